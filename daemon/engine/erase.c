@@ -20,14 +20,15 @@ struct called {
 
 struct sw_erasure {
     const struct sw_engine *e;
-    struct sw_arena arena;         /* as long as it is there */
-    struct sw_arena text;          /* the one in hand */
-    uint32_t household, person;    /* person SW_NONE: all of it */
-    SW_ROWS(struct called) called; /* the first is who it was about */
-    SW_ROWS(uint64_t) told;        /* what the county decided to be about them */
-    char name[NAME_MAX];           /* "~412" */
+    struct sw_arena arena;      /* as long as it is there */
+    struct sw_arena text;       /* the one in hand */
+    uint32_t household, person; /* person SW_NONE: all of it */
+    SW_ROWS(struct called) called;
+    SW_ROWS(uint64_t) told; /* what the county decided to be about them */
+    char name[NAME_MAX];    /* "~412" */
     int64_t seq;
     struct sw_str body;
+    struct sw_str households; /* see sw_erasure_households() */
 };
 
 /* ---- who ---------------------------------------------------------------------------------- */
@@ -63,18 +64,32 @@ static void call_person(struct sw_erasure *x, uint32_t person)
     }
 }
 
-static void call_household(struct sw_erasure *x)
+/* Lists the household and those merged into it. Their ids are erased only if all of it is. */
+static void list_households(struct sw_erasure *x)
 {
     const struct sw_registry *r = &x->e->registry;
+    struct sw_buf ids = {0};
+    struct sw_jw w = {.out = &ids};
 
-    call(x, SW_STR("household"), sw_intern_text(&r->household_id, x->household));
+    sw_jw_array(&w);
     for (uint32_t h = 0; h < r->household_id.count; h++) {
         struct sw_str id = sw_intern_text(&r->household_id, h);
 
-        if (h != x->household && r->household[h].merged_into != SW_NONE &&
-            sw_registry_household(r, id) == x->household)
+        if (h != x->household && (r->household[h].merged_into == SW_NONE ||
+                                  sw_registry_household(r, id) != x->household))
+            continue;
+        sw_jw_str(&w, id);
+        if (x->person == SW_NONE)
             call(x, SW_STR("household"), id);
     }
+    sw_jw_end(&w);
+    x->households = sw_buf_move(&ids, &x->arena);
+}
+
+static void call_members(struct sw_erasure *x)
+{
+    const struct sw_registry *r = &x->e->registry;
+
     for (uint32_t p = r->household[x->household].first_person; p != SW_NONE;
          p = r->person[p].next_in_household)
         call_person(x, p);
@@ -160,10 +175,11 @@ static bool find(struct sw_erasure *x, struct sw_str subject)
         x->household = r->person[x->person].household;
     if (x->household == SW_NONE || r->household[x->household].merged_into != SW_NONE)
         return false;
+    list_households(x);
     if (x->person != SW_NONE)
         call_person(x, x->person);
     else
-        call_household(x);
+        call_members(x);
     return true;
 }
 
@@ -273,10 +289,9 @@ struct sw_str sw_erasure_body(const struct sw_erasure *x)
     return x->body;
 }
 
-struct sw_str sw_erasure_household(const struct sw_erasure *x)
+struct sw_str sw_erasure_households(const struct sw_erasure *x)
 {
-    return x->called.n == 0 ? SW_STR("")
-                            : sw_intern_text(&x->e->registry.household_id, x->household);
+    return x->households;
 }
 
 struct sw_str sw_erasure_renamed(const struct sw_erasure *x)

@@ -78,7 +78,7 @@ static enum sw_code commit(struct sw_part *p, struct sw_erasure *x, const struct
                            struct sw_err *err)
 {
     const struct sw_forgotten f = {.ctx = x,
-                                   .household = sw_erasure_household(x),
+                                   .households = sw_erasure_households(x),
                                    .renamed = sw_erasure_renamed(x),
                                    .mark = sw_erasure_mark(x),
                                    .input = left_of_input,
@@ -88,7 +88,7 @@ static enum sw_code commit(struct sw_part *p, struct sw_erasure *x, const struct
                                 .old_pos = p->pos,
                                 .new_pos = in->seq,
                                 .inputs = {in, 1},
-                                .forgotten = f.household.n > 0 ? &f : NULL};
+                                .forgotten = f.households.n > 0 ? &f : NULL};
 
     return commit_and_withdraw(p, &c, err);
 }
@@ -111,7 +111,7 @@ static enum sw_code read_anew(struct sw_part *p, struct sw_err *err)
 static enum sw_code forget(struct sw_part *p, struct sw_erasure *x, struct sw_err *err)
 {
     const struct sw_input in = {p->pos + 1, sw_part_now(p), SW_IN_EVENT, sw_erasure_body(x)};
-    bool is_there = sw_erasure_household(x).n > 0;
+    bool is_there = sw_erasure_households(x).n > 0;
     enum sw_code rc = is_there ? sw_part_snapshot_drop(p, err) : SW_OK;
 
     if (rc == SW_OK)

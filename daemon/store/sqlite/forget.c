@@ -26,7 +26,8 @@ enum forgetting {
     FORGETTING_TEXTS
 };
 
-#define THEIR_CASES "(SELECT number FROM cases WHERE household = ?1)"
+#define THEIR_IDS   "(SELECT value FROM json_each(?1))"
+#define THEIR_CASES "(SELECT number FROM cases WHERE household IN " THEIR_IDS ")"
 #define ITS_MESSAGE "CASE kind WHEN 'message' THEN json_extract(data, '$.message') ELSE '' END"
 
 static const char *const forgetting[FORGETTING_TEXTS] = {
@@ -41,7 +42,7 @@ static const char *const forgetting[FORGETTING_TEXTS] = {
     [STEP_SET] = "UPDATE step SET text = '', data = ?2 WHERE id = ?1",
     [MESSAGES] = "SELECT id, body, number IN " THEIR_CASES " FROM message",
     [MESSAGE_SET] = "UPDATE message SET body = ?2, detail = '', state = 2 WHERE id = ?1",
-    [CASES] = "SELECT number, causes, household = ?1 FROM cases",
+    [CASES] = "SELECT number, causes, household IN " THEIR_IDS " FROM cases",
     [CASE_SET] = "UPDATE cases SET name = '', causes = ?2 WHERE number = ?1",
     [CASE_LAST] = "SELECT id, data FROM step WHERE number = ?1 AND instr(data, '\"row\"') > 0"
                   " ORDER BY id DESC LIMIT 1",
@@ -52,7 +53,7 @@ static const char *const forgetting[FORGETTING_TEXTS] = {
     [REFUSED_DROP] = "DELETE FROM rejected WHERE id = ?1",
     [NOTICES] = "UPDATE notice SET text = '' WHERE number IN " THEIR_CASES,
     /* without it nobody can try what a step may have said */
-    [SALTS] = "UPDATE cases SET salt = x'' WHERE household = ?1",
+    [SALTS] = "UPDATE cases SET salt = x'' WHERE household IN " THEIR_IDS,
 };
 
 struct forgetter {
@@ -186,7 +187,7 @@ static enum sw_code go_through(struct forgetter *g, size_t table)
     enum sw_code end;
 
     if (tables[table].rows != TASKS && tables[table].rows != REFUSED)
-        sw_put_str(&u, g->f->household);
+        sw_put_str(&u, g->f->households);
     while (rc == SW_OK && sw_use_row(&u))
         rc = tables[table].forget(g, &u);
     end = sw_use_end(&u, rc == SW_OK ? g->err : NULL);
@@ -195,28 +196,55 @@ static enum sw_code go_through(struct forgetter *g, size_t table)
 
 /* ---- what was decided ----------------------------------------------------------------------- */
 
-/* Of a household that goes nothing is left but its cases, all of them closed, and what it was
- * called in a silence. */
-static const char gone[] =
-    "DELETE FROM subject WHERE id = 'household/' || %Q;"
-    "DELETE FROM hit WHERE subject = 'household/' || %Q;"
-    "DELETE FROM own_event WHERE household = %Q;"
-    "UPDATE silence SET household = %Q, reason = '' WHERE household = %Q;"
-    "UPDATE cases SET closed = (SELECT today FROM county), state = 'closed', wakes = NULL,"
-    " clock_runs = 0, due = 0 WHERE household = %Q AND state <> 'closed';"
-    "UPDATE cases SET household = %Q, subject = 'household/' || %Q WHERE household = %Q;";
+/* Runs one statement with ?1 the erased ids, ?2 their new name and ?3 the prefix of both. */
+static enum sw_code run_on_households(struct forgetter *g, const char *sql, const char *prefix)
+{
+    const struct sw_str value[] = {g->f->households, g->f->renamed, sw_str(prefix)};
+    sqlite3_stmt *stmt = NULL;
+    int rc = sqlite3_prepare_v2(g->db.handle, sql, -1, &stmt, NULL);
 
+    for (int i = 0; rc == SQLITE_OK && i < sqlite3_bind_parameter_count(stmt); i++)
+        rc = sqlite3_bind_text64(stmt, i + 1, value[i].p, value[i].n, SQLITE_STATIC, SQLITE_UTF8);
+    if (rc == SQLITE_OK)
+        rc = sqlite3_step(stmt);
+    sqlite3_finalize(stmt);
+    return rc == SQLITE_DONE ? SW_OK : sw_db_fail(&g->db, rc, g->err);
+}
+
+#define PREFIXED_IDS "(SELECT ?3 || value FROM json_each(?1))"
+
+/* Removes the erased ids from the tables that the engine loads at a start. */
+static enum sw_code forget_ids(struct forgetter *g)
+{
+    static const char *const sql[] = {
+        "DELETE FROM subject WHERE id IN " PREFIXED_IDS,
+        "DELETE FROM hit WHERE subject IN " PREFIXED_IDS,
+        "UPDATE cases SET subject = ?3 || ?2 WHERE subject IN " PREFIXED_IDS,
+        "UPDATE silence SET household = ?2 WHERE household IN " THEIR_IDS,
+    };
+    enum sw_code rc = SW_OK;
+
+    for (size_t i = 0; rc == SW_OK && i < SW_COUNTOF(sql); i++)
+        rc = run_on_households(g, sql[i], "household/");
+    return rc;
+}
+
+/* Erases whole households. Only their cases, all closed, and their silences remain, under the new
+ * name. The statements here are for tables that need more than forget_ids() does. */
 static enum sw_code forget_household(struct forgetter *g)
 {
-    char *of = sw_str_dup(g->f->household);
-    char *as = sw_str_dup(g->f->renamed);
-    char *sql = sqlite3_mprintf(gone, of, of, of, as, of, of, as, as, of);
-    enum sw_code rc = sw_db_exec(&g->db, sql, g->err);
+    static const char *const sql[] = {
+        "DELETE FROM own_event WHERE household IN " THEIR_IDS,
+        "UPDATE silence SET reason = '' WHERE household IN " THEIR_IDS,
+        ("UPDATE cases SET closed = (SELECT today FROM county), state = 'closed', wakes = NULL,"
+         " clock_runs = 0, due = 0 WHERE state <> 'closed' AND household IN " THEIR_IDS),
+        "UPDATE cases SET household = ?2 WHERE household IN " THEIR_IDS,
+    };
+    enum sw_code rc = SW_OK;
 
-    sqlite3_free(sql);
-    free(of);
-    free(as);
-    return rc;
+    for (size_t i = 0; rc == SW_OK && i < SW_COUNTOF(sql); i++)
+        rc = run_on_households(g, sql[i], "");
+    return rc == SW_OK ? forget_ids(g) : rc;
 }
 
 /* What earlier versions of the program left (migrate.c) knows everybody. */
@@ -243,7 +271,7 @@ enum sw_code sw_store_forget(struct sw_db *db, const struct sw_forgotten *f, str
     for (int text = NOTICES; rc == SW_OK && text <= SALTS; text++) {
         struct sw_use u = sw_use(&g.db, text);
 
-        sw_put_str(&u, f->household);
+        sw_put_str(&u, f->households);
         rc = sw_use_run(&u, err);
     }
     for (size_t t = 0; rc == SW_OK && t < SW_COUNTOF(tables); t++)

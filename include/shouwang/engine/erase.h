@@ -29,10 +29,11 @@ void sw_erasure_free(struct sw_erasure *x);
 
 /* The order as it goes into the log, without whom it was about. */
 struct sw_str sw_erasure_body(const struct sw_erasure *x);
-/* The household whose cases lose their words, empty: nobody is registered; what it is called from
- * now on, empty: it stays, one person of it goes; and what stands in place of a text that is gone.
- */
-struct sw_str sw_erasure_household(const struct sw_erasure *x);
+/* Returns a JSON array with the ids of the household and of all households that were merged into
+ * it. Their cases lose their words. Empty if nobody is registered under the erased id. */
+struct sw_str sw_erasure_households(const struct sw_erasure *x);
+/* What it is called from now on, empty: it stays, one person of it goes; and what stands in place
+ * of a text that is gone. */
 struct sw_str sw_erasure_renamed(const struct sw_erasure *x);
 struct sw_str sw_erasure_mark(const struct sw_erasure *x);
 

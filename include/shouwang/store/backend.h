@@ -92,9 +92,9 @@ struct sw_kept_type {
  * text that has them gives way to what is left of it, and no byte of it stays in the file. */
 struct sw_forgotten {
     void *ctx;
-    struct sw_str household; /* the cases of this one lose their words */
-    struct sw_str renamed;   /* what it is called from now on; empty: it stays, without a person */
-    struct sw_str mark;      /* in place of a text that is gone */
+    struct sw_str households; /* a JSON array of ids: their cases lose their words */
+    struct sw_str renamed;    /* what it is called from now on; empty: it stays, without a person */
+    struct sw_str mark;       /* in place of a text that is gone */
     /* False: all of it is left. `told`: a case of theirs has a step that came of it. */
     bool (*input)(void *ctx, const struct sw_input *in, bool told, struct sw_buf *out);
     bool (*names)(void *ctx, struct sw_str text);
