@@ -1,11 +1,12 @@
 /* part_erase.c - somebody is erased on request.
  *
  * The order waits until everything before it is on disk, and nothing is taken meanwhile. Then one
- * transaction has the order and takes the words out of every row (sqlite/forget.c), and the county
- * is read anew, as at a start without a snapshot: memory knows what the database says and nothing
- * else, so there is nothing in it to be searched. That takes as long as such a start. Killed before
- * the transaction, nothing has happened and the order is sent again; after it, the next start reads
- * what is left.
+ * transaction has the order and takes the words out of every row (sqlite/forget.c),. Before it
+ * is committed, the county is loaded from it, as at a start without a snapshot: memory knows what
+ * the database says and nothing else, so there is nothing in it to be searched. That takes as long
+ * as such a start. If loading fails, the transaction is rolled back and the order is refused.
+ * Killed before the commit, nothing has happened and the order is sent again; after it, the next
+ * start reads what is left.
  *
  * The snapshot goes first, for it has them, too. Copies of the database as earlier versions of the
  * program left it go as well. */
@@ -19,19 +20,44 @@
 
 /* ---- the engine's answers, as the store asks ------------------------------------------------ */
 
+struct erasing {
+    struct sw_part *part;
+    struct sw_erasure *erasure;
+    struct sw_engine *loaded; /* the county after the erasure */
+};
+
 static bool left_of_input(void *ctx, const struct sw_input *in, bool told, struct sw_buf *out)
 {
-    return sw_erasure_input(ctx, in, told, out);
+    const struct erasing *g = ctx;
+
+    return sw_erasure_input(g->erasure, in, told, out);
 }
 
 static bool names_them(void *ctx, struct sw_str text)
 {
-    return sw_erasure_names(ctx, text);
+    const struct erasing *g = ctx;
+
+    return sw_erasure_names(g->erasure, text);
 }
 
 static void rest_of(void *ctx, struct sw_str json, struct sw_buf *out)
 {
-    sw_erased_rest(sw_erasure_seq(ctx), json, out);
+    const struct erasing *g = ctx;
+
+    sw_erased_rest(sw_erasure_seq(g->erasure), json, out);
+}
+
+static enum sw_code load_result(void *ctx, void *reader, struct sw_err *err)
+{
+    struct erasing *g = ctx;
+    struct sw_err why;
+
+    if (sw_part_load(g->part, reader, &g->loaded, &why) == SW_OK)
+        return SW_OK;
+    sw_log(SW_LOG_ERROR, "store", "an erasure was rolled back", "error=\"%s\"", why.text);
+    return sw_fail(err, SW_EINVALID,
+                   _("nothing was erased, because the county could not be loaded afterwards; the "
+                     "service goes on as before; please report this with the service's log"));
 }
 
 /* ---- texts that have not gone ---------------------------------------------------------------- */
@@ -73,24 +99,34 @@ static enum sw_code commit_and_withdraw(struct sw_part *p, const struct sw_commi
 
 /* ---- carried out ---------------------------------------------------------------------------- */
 
-/* Nobody else uses the handle now. */
+/* Commits the erasure and switches to the engine loaded from it. The writer must be stopped. */
 static enum sw_code commit(struct sw_part *p, struct sw_erasure *x, const struct sw_input *in,
                            struct sw_err *err)
 {
-    const struct sw_forgotten f = {.ctx = x,
+    struct erasing g = {p, x, NULL};
+    const struct sw_forgotten f = {.ctx = &g,
                                    .households = sw_erasure_households(x),
                                    .renamed = sw_erasure_renamed(x),
                                    .mark = sw_erasure_mark(x),
                                    .input = left_of_input,
                                    .names = names_them,
-                                   .rest = rest_of};
+                                   .rest = rest_of,
+                                   .check = load_result};
     const struct sw_commit c = {.epoch = p->lease.epoch,
                                 .old_pos = p->pos,
                                 .new_pos = in->seq,
                                 .inputs = {in, 1},
                                 .forgotten = f.households.n > 0 ? &f : NULL};
+    enum sw_code rc = commit_and_withdraw(p, &c, err);
 
-    return commit_and_withdraw(p, &c, err);
+    if (rc != SW_OK || g.loaded == NULL) {
+        sw_engine_free(g.loaded);
+        return rc;
+    }
+    sw_engine_free(p->engine);
+    p->engine = g.loaded;
+    p->now = sw_engine_now(p->engine);
+    return SW_OK;
 }
 
 /* The county is read without the snapshot, which has what the log does not have any more. */
@@ -118,13 +154,9 @@ static enum sw_code forget(struct sw_part *p, struct sw_erasure *x, struct sw_er
         rc = commit(p, x, &in, err);
     if (rc != SW_OK)
         return rc;
-    if (is_there) {
-        rc = read_anew(p, err);
-    } else {
+    if (!is_there)
         SW_ASSERT(sw_engine_learn(p->engine, &in));
-        p->applied_pos = in.seq;
-    }
-    p->pos = p->handed_pos = p->applied_pos;
+    p->pos = p->handed_pos = p->applied_pos = in.seq;
     sw_log(SW_LOG_INFO, "store", "somebody was erased", "input=%lld", (long long)in.seq);
     return rc;
 }
@@ -175,11 +207,13 @@ static enum sw_code carry_out_order(struct sw_part *p, struct sw_err *err)
         answer(p, SW_ACK_REFUSED, sw_refusal_name(why), err->text);
     else if (rc == SW_OK)
         answer(p, SW_ACK_STORED, "", "");
+    else if (rc == SW_EINVALID)
+        answer(p, SW_ACK_REFUSED, "unloadable", err->text);
     else if (rc == SW_EFULL || rc == SW_EBUSY)
         answer(p, SW_ACK_LATER, "", err->text);
     sw_erasure_free(x);
     free(order);
-    return rc;
+    return rc == SW_EINVALID ? SW_OK : rc;
 }
 
 void sw_part_when_still(struct sw_part *p)

@@ -55,6 +55,24 @@ enum sw_code sw_part_read_county(struct sw_part *p, bool *lived, struct sw_err *
     return rc;
 }
 
+enum sw_code sw_part_load(struct sw_part *p, void *reader, struct sw_engine **out,
+                          struct sw_err *err)
+{
+    struct sw_query q = {.backend = p->conf.backend,
+                         .reader = reader,
+                         .path = sw_strdup(p->conf.where),
+                         .key_file = p->conf.key_file};
+    struct opening o = {.p = p};
+    struct sw_replay r = {.q = &q, .err = err, .each = on_input, .ctx = &o};
+    enum sw_code rc = sw_replay_county(&r, NULL);
+
+    free(q.path);
+    if (rc != SW_OK)
+        sw_engine_free(r.engine);
+    *out = rc == SW_OK ? r.engine : NULL;
+    return rc;
+}
+
 static void tell_program(struct sw_part *p)
 {
     struct sw_buf body = {0};

@@ -195,6 +195,10 @@ void sw_part_end_reading(struct sw_part *p); /* nobody wants it any more */
 /* The engine, as the database has the county. *lived: decisions were not kept yet, and were made
  * once more. */
 enum sw_code sw_part_read_county(struct sw_part *p, bool *lived, struct sw_err *err);
+/* Loads the county from the backend's `reader` into a new engine, without a snapshot. *out is NULL
+ * on failure. */
+enum sw_code sw_part_load(struct sw_part *p, void *reader, struct sw_engine **out,
+                          struct sw_err *err);
 
 /* ---- part.c ------------------------------------------------------------------------------- */
 

@@ -278,7 +278,10 @@ enum sw_code sw_store_forget(struct sw_db *db, const struct sw_forgotten *f, str
         rc = go_through(&g, t);
     if (rc == SW_OK && f->renamed.n > 0)
         rc = forget_household(&g);
-    drop_older(db);
+    if (rc == SW_OK && f->check != NULL)
+        rc = sw_store_check_forgotten(db, f, err);
+    if (rc == SW_OK)
+        drop_older(db);
     for (size_t i = 0; i < FORGETTING_TEXTS; i++)
         sqlite3_finalize(stmt[i]);
     sw_buf_free(&g.rest);

@@ -127,8 +127,8 @@ static const char *const texts[QUERY_KEPT] = {
     [QUERY_TRACES] = TRACES("1"),
     [QUERY_TRACES_OF] = TRACES("subject = ?2"),
     [QUERY_META] = "SELECT value FROM meta WHERE name = ?1",
-    [QUERY_HOLD] = "BEGIN",
-    [QUERY_RELEASE] = "COMMIT",
+    [QUERY_HOLD] = "SAVEPOINT look",
+    [QUERY_RELEASE] = "RELEASE look",
     [QUERY_FINDINGS] = FINDINGS("(SELECT coalesce(sum(n), 0) AS gone, coalesce(max(until), 0) AS"
                                 " until FROM forgotten)"),
     [QUERY_FINDINGS_EARLIER] = FINDINGS("(SELECT 0 AS gone, 0 AS until)"),
@@ -201,6 +201,21 @@ enum sw_code sw_store_look(void **reader, const char *where, const sw_time *dead
     sqlite3_progress_handler(r->db.handle, OPS_PER_LOOK, on_progress, r);
     *reader = r;
     return SW_OK;
+}
+
+enum sw_code sw_store_check_forgotten(struct sw_db *db, const struct sw_forgotten *f,
+                                      struct sw_err *err)
+{
+    struct sw_db view = {.handle = db->handle, .path = sw_strdup(db->path)};
+    enum sw_code rc;
+
+    view.own = sw_kept_texts(texts, QUERY_KEPT, false, &view.n);
+    view.text = (const char *const *)view.own;
+    view.stmt = sw_calloc(view.n, sizeof(*view.stmt));
+    rc = f->check(f->ctx, &view, err);
+    view.handle = NULL; /* the connection stays open */
+    sw_db_close(&view);
+    return rc == SW_OK ? rc : SW_EINVALID;
 }
 
 /* Whoever owns the copy next learns that others know more than it does. */

@@ -159,7 +159,7 @@ enum sw_code sw_store_note(struct sw_store *s, enum sw_code rc)
 {
     int on = 1;
 
-    if (rc == SW_OK || rc == SW_EFULL || rc == SW_EBUSY || s->stopped)
+    if (rc == SW_OK || rc == SW_EFULL || rc == SW_EBUSY || rc == SW_EINVALID || s->stopped)
         return rc;
     s->stopped = true;
     /* Closing must not write either. */

@@ -128,6 +128,9 @@ enum sw_code sw_store_look(void **reader, const char *where, const sw_time *dead
                            struct sw_err *err);
 enum sw_code sw_store_copy(void *reader, const char *to, sw_time restored, struct sw_err *err);
 void sw_store_leave(void *reader);
+/* Calls f->check with a reader inside the open transaction. Returns SW_EINVALID if it fails. */
+enum sw_code sw_store_check_forgotten(struct sw_db *db, const struct sw_forgotten *f,
+                                      struct sw_err *err);
 /* replace.c */
 enum sw_code sw_store_replace(const char *where, const char *suffix,
                               enum sw_code (*make)(void *ctx, const char *copy, struct sw_err *err),

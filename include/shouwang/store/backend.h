@@ -99,6 +99,9 @@ struct sw_forgotten {
     bool (*input)(void *ctx, const struct sw_input *in, bool told, struct sw_buf *out);
     bool (*names)(void *ctx, struct sw_str text);
     void (*rest)(void *ctx, struct sw_str json, struct sw_buf *out); /* data of steps, causes */
+    /* Called just before the commit, with a reader (see `row` and `end`) that sees the changes.
+     * If it fails, nothing is committed and the commit returns SW_EINVALID. NULL: no check. */
+    enum sw_code (*check)(void *ctx, void *reader, struct sw_err *err);
 };
 
 /* What is older than it is kept goes, some rows at a time. */
