@@ -227,6 +227,9 @@ size_t sw_kept_shape(size_t table, struct sw_kept_shape *out)
 
         out->column[i].name = t->column[i].name;
         out->column[i].is_there = t->column[i].is_there;
+        out->column[i].household_prefix = is == IS_SUBJECT     ? "household/"
+                                          : is == IS_HOUSEHOLD ? ""
+                                                               : NULL;
         out->column[i].kind = is >= IS_NAMED              ? SW_CELL_TEXT
                               : kinds[is] != SW_CELL_NULL ? kinds[is]
                                                           : SW_CELL_INT;

@@ -214,6 +214,9 @@ struct sw_kept_shape {
         const char *name;
         enum sw_cell_kind kind; /* of a value; any may be missing but the keys */
         bool is_there;          /* a column of the row itself (of a case) that is only read */
+        /* If the column can name a household: the text before the id, "" or "household/". Else
+         * NULL. Erasure finds the rows of a household by this. */
+        const char *household_prefix;
     } column[SW_KEPT_COLUMNS];
 };
 /* How many columns table 0, 1 … has; 0: there is no such table. */
