@@ -213,19 +213,37 @@ static enum sw_code run_on_households(struct forgetter *g, const char *sql, cons
 
 #define PREFIXED_IDS "(SELECT ?3 || value FROM json_each(?1))"
 
-/* Removes the erased ids from the tables that the engine loads at a start. */
+/* Deletes the rows whose key column names an erased household, or renames the household if the
+ * column is no key. */
+static enum sw_code forget_in_column(struct forgetter *g, const struct sw_kept_shape *s, size_t i)
+{
+    const char *column = s->column[i].name;
+    struct sw_buf sql = {0};
+    enum sw_code rc;
+
+    if (i < s->keys)
+        sw_buf_printf(&sql, "DELETE FROM %s", s->name);
+    else
+        sw_buf_printf(&sql, "UPDATE %s SET %s = ?3 || ?2", s->name, column);
+    sw_buf_printf(&sql, " WHERE %s IN " PREFIXED_IDS, column);
+    rc = run_on_households(g, sql.p, s->column[i].household_prefix);
+    sw_buf_free(&sql);
+    return rc;
+}
+
+/* Removes the erased ids from the tables that the engine loads at a start. The tables' own
+ * description says which columns name households, so a new table needs no change here. */
 static enum sw_code forget_ids(struct forgetter *g)
 {
-    static const char *const sql[] = {
-        "DELETE FROM subject WHERE id IN " PREFIXED_IDS,
-        "DELETE FROM hit WHERE subject IN " PREFIXED_IDS,
-        "UPDATE cases SET subject = ?3 || ?2 WHERE subject IN " PREFIXED_IDS,
-        "UPDATE silence SET household = ?2 WHERE household IN " THEIR_IDS,
-    };
+    struct sw_kept_shape s;
     enum sw_code rc = SW_OK;
 
-    for (size_t i = 0; rc == SW_OK && i < SW_COUNTOF(sql); i++)
-        rc = run_on_households(g, sql[i], "household/");
+    for (size_t t = 0; sw_kept_shape(t, &s) > 0; t++) {
+        for (size_t i = 0; rc == SW_OK && i < s.n; i++) {
+            if (s.column[i].household_prefix != NULL)
+                rc = forget_in_column(g, &s, i);
+        }
+    }
     return rc;
 }
 
