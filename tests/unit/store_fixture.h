@@ -59,9 +59,9 @@ __attribute__((weak)) size_t sw_kept_shape(size_t table, struct sw_kept_shape *o
     *out = (struct sw_kept_shape){"thing",
                                   3,
                                   1,
-                                  {{"id", SW_CELL_INT, false},
-                                   {"word", SW_CELL_TEXT, false},
-                                   {"share", SW_CELL_REAL, false}}};
+                                  {{"id", SW_CELL_INT, false, NULL},
+                                   {"word", SW_CELL_TEXT, false, NULL},
+                                   {"share", SW_CELL_REAL, false, NULL}}};
     return table == 0 ? out->n : 0;
 }
 
