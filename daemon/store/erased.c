@@ -28,12 +28,11 @@ enum sw_code sw_query_erased(struct sw_query *q, int64_t after,
                              void (*row)(void *ctx, const struct sw_erased_row *r), void *ctx,
                              struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_ERASURES);
+    struct sw_use u = sw_query_scan(q, QUERY_ERASURES);
     struct sw_arena arena = {0};
     struct sw_erased_row r;
     enum sw_code rc;
 
-    q->deadline = 0;
     sw_put_int(&u, after);
     while (sw_use_row(&u)) {
         struct sw_input in = sw_get_input(&u);

@@ -82,10 +82,20 @@ void sw_query_limit(struct sw_query *q, sw_time limit)
     q->limit = limit;
 }
 
+struct sw_use sw_query_scan(struct sw_query *q, enum sw_question question)
+{
+    return (struct sw_use){.backend = q->backend,
+                           .reader = q->reader,
+                           .question = (int)question,
+                           .in_force = &q->deadline};
+}
+
 struct sw_use sw_query_use(struct sw_query *q, enum sw_question question)
 {
-    q->deadline = monotonic() + q->limit;
-    return (struct sw_use){.backend = q->backend, .reader = q->reader, .question = (int)question};
+    struct sw_use u = sw_query_scan(q, question);
+
+    u.deadline = monotonic() + q->limit;
+    return u;
 }
 
 static int64_t rows_of(uint32_t limit)
@@ -143,9 +153,8 @@ enum sw_code sw_query_all_cases(struct sw_query *q,
                                 void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
                                 struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_ROWS);
+    struct sw_use u = sw_query_scan(q, QUERY_ROWS);
 
-    q->deadline = 0;
     while (sw_use_row(&u)) {
         struct sw_case_row c = sw_query_get_case(&u);
 
@@ -158,9 +167,8 @@ enum sw_code sw_query_all_missed(struct sw_query *q,
                                  void (*row)(void *ctx, const struct sw_task_row *m), void *ctx,
                                  struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_MISSED);
+    struct sw_use u = sw_query_scan(q, QUERY_MISSED);
 
-    q->deadline = 0;
     while (sw_use_row(&u)) {
         struct sw_task_row m = sw_query_get_task(&u);
 
@@ -300,9 +308,8 @@ enum sw_code sw_query_log(struct sw_query *q, int64_t after,
                           void (*row)(void *ctx, const struct sw_input *in), void *ctx,
                           struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_LOG);
+    struct sw_use u = sw_query_scan(q, QUERY_LOG);
 
-    q->deadline = 0;
     sw_put_int(&u, after);
     while (sw_use_row(&u)) {
         struct sw_input in = sw_get_input(&u);
@@ -459,9 +466,8 @@ enum sw_code sw_query_counts(struct sw_query *q,
 enum sw_code sw_query_check(struct sw_query *q, void (*row)(void *ctx, struct sw_str finding),
                             void *ctx, struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, q->is_earlier ? QUERY_FINDINGS_EARLIER : QUERY_FINDINGS);
+    struct sw_use u = sw_query_scan(q, q->is_earlier ? QUERY_FINDINGS_EARLIER : QUERY_FINDINGS);
 
-    q->deadline = 0;
     while (sw_use_row(&u))
         row(ctx, sw_get_str(&u));
     return sw_use_end(&u, err);
@@ -469,6 +475,5 @@ enum sw_code sw_query_check(struct sw_query *q, void (*row)(void *ctx, struct sw
 
 enum sw_code sw_query_backup(struct sw_query *q, const char *to, struct sw_err *err)
 {
-    q->deadline = 0;
     return q->backend->copy(q->reader, to, 0, err);
 }

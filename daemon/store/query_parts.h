@@ -13,13 +13,15 @@ struct sw_query {
     bool is_earlier;      /* of a version before this program's */
     const char *key_file; /* NULL: not said */
     sw_time limit;
-    sw_time deadline; /* monotonic, 0: none */
+    sw_time deadline; /* of the use that is being read; monotonic, 0: none */
 };
 
 /* As sw_query_open(), also one of an earlier version: not every list can be read from it. */
 enum sw_code sw_query_open_any(struct sw_query **out, const char *path, struct sw_err *err);
 /* A use whose time begins now. */
 struct sw_use sw_query_use(struct sw_query *q, enum sw_question question);
+/* Returns a use without a time limit, for reading a whole table. */
+struct sw_use sw_query_scan(struct sw_query *q, enum sw_question question);
 struct sw_case_row sw_query_get_case(struct sw_use *u);
 struct sw_task_row sw_query_get_task(struct sw_use *u);
 /* Every case by number; every household found without one, the oldest first. As long as it takes.

@@ -48,11 +48,15 @@ void sw_put_str_or_null(struct sw_use *u, struct sw_str s)
 bool sw_use_row(struct sw_use *u)
 {
     u->next = 0;
+    if (u->in_force != NULL)
+        *u->in_force = u->deadline;
     return u->backend->row(u);
 }
 
 enum sw_code sw_use_end(struct sw_use *u, struct sw_err *err)
 {
+    if (u->in_force != NULL)
+        *u->in_force = 0; /* a copy that follows has no limit */
     return u->backend->end(u, err);
 }
 

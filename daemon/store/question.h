@@ -80,6 +80,10 @@ struct sw_use {
     const struct sw_backend *backend;
     void *reader;
     int question;
+    /* Each use has its own time limit, so that uses can nest. It is copied to *in_force, where the
+     * backend looks, before each row. CLOCK_MONOTONIC; 0: no limit. */
+    sw_time deadline;
+    sw_time *in_force;             /* NULL: the backend has no time limit */
     void *answer;                  /* the backend's, NULL before the first row */
     int result;                    /* the backend's, 0 at first */
     size_t n, next;                /* cells there are; the next one to be read */

@@ -49,7 +49,7 @@ static void compare(struct recompute *r, const struct sw_step_row *made)
 /* What another program decided stays decided, and this one may say otherwise. */
 static enum sw_code check_programs(struct sw_query *q, struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_INPUTS);
+    struct sw_use u = sw_query_scan(q, QUERY_INPUTS);
     struct sw_buf last = {0};
     int64_t changes = 0;
     enum sw_code rc;
@@ -77,7 +77,7 @@ static void count_erased(void *ctx, const struct sw_erased_row *r)
 
 static enum sw_code check_whole(struct sw_query *q, struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_FORGOTTEN);
+    struct sw_use u = sw_query_scan(q, QUERY_FORGOTTEN);
     size_t n = 0;
     enum sw_code rc;
 
@@ -127,7 +127,7 @@ enum sw_code sw_query_recompute(struct sw_query *q,
         sw_query_end(q);
         return rc;
     }
-    r.stored = sw_query_use(q, QUERY_RECORD);
+    r.stored = sw_query_scan(q, QUERY_RECORD);
     rc = sw_replay_run(&log);
     if (rc == SW_OK && !r.stop && next_stored(&r, &position, &s))
         wrong(&r, position, s.number, _("the log does not bring about this step"));

@@ -18,7 +18,7 @@ enum { LOOKS = 3 }; /* at a snapshot that is replaced while it is read */
 static enum sw_code read_meta(struct sw_query *q, const char *name, void *out, size_t size,
                               bool *found, struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_META);
+    struct sw_use u = sw_query_scan(q, QUERY_META);
 
     return sw_use_meta(&u, name, out, size, found, err);
 }
@@ -60,7 +60,7 @@ static enum sw_code read_rules(struct sw_query *q, struct sw_str digest, struct 
 static enum sw_code number_rules(struct sw_query *q, struct sw_ruleset *rules, int64_t seq,
                                  struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_ACTIVATION);
+    struct sw_use u = sw_query_scan(q, QUERY_ACTIVATION);
 
     sw_put_int(&u, seq);
     while (sw_use_row(&u))
@@ -80,7 +80,6 @@ static enum sw_code take_rules(struct sw_replay *r, const struct sw_input *in)
         rc = number_rules(r->q, rules, in->seq, r->err);
     if (rc == SW_OK && r->engine == NULL)
         rc = read_key(r->q, &key, r->err);
-    r->q->deadline = 0;
     if (rc != SW_OK) {
         sw_ruleset_free(rules);
         return rc;
@@ -126,16 +125,15 @@ static enum sw_code apply(struct sw_replay *r, const struct sw_input *in, bool *
 
 enum sw_code sw_replay_run(struct sw_replay *r)
 {
-    struct sw_use u = sw_query_use(r->q, QUERY_LOG);
+    struct sw_use u = sw_query_scan(r->q, QUERY_LOG);
     enum sw_code rc = SW_OK;
     enum sw_code end;
     bool more = true;
     struct sw_input in;
 
-    r->q->deadline = 0; /* as long as it takes */
     sw_put_int(&u, r->pos);
     if (r->learns) {
-        r->events = sw_query_use(r->q, (enum sw_question)(QUERY_KEPT + SW_KEPT_EVENTS));
+        r->events = sw_query_scan(r->q, (enum sw_question)(QUERY_KEPT + SW_KEPT_EVENTS));
         r->has_event = sw_use_row(&r->events);
     }
     while (rc == SW_OK && more && sw_use_row(&u)) {
@@ -156,7 +154,7 @@ enum sw_code sw_replay_run(struct sw_replay *r)
 
 static enum sw_code recall_table(struct sw_replay *r, size_t table, const char *name)
 {
-    struct sw_use u = sw_query_use(r->q, (enum sw_question)(QUERY_KEPT + table));
+    struct sw_use u = sw_query_scan(r->q, (enum sw_question)(QUERY_KEPT + table));
     int64_t strange = 0;
     enum sw_code rc;
 
@@ -200,7 +198,7 @@ static enum sw_code recall(struct sw_replay *r)
 /* Whether decisions were kept from the first input on. */
 static enum sw_code ask_kept(struct sw_replay *r, bool *is)
 {
-    struct sw_use u = sw_query_use(r->q, (enum sw_question)(QUERY_KEPT + SW_KEPT_COUNTY));
+    struct sw_use u = sw_query_scan(r->q, (enum sw_question)(QUERY_KEPT + SW_KEPT_COUNTY));
 
     *is = sw_use_row(&u);
     return sw_use_end(&u, r->err);
@@ -208,7 +206,7 @@ static enum sw_code ask_kept(struct sw_replay *r, bool *is)
 
 enum sw_code sw_query_program(struct sw_query *q, struct sw_buf *out, struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, (enum sw_question)(QUERY_KEPT + SW_KEPT_COUNTY));
+    struct sw_use u = sw_query_scan(q, (enum sw_question)(QUERY_KEPT + SW_KEPT_COUNTY));
     struct sw_kept_shape s;
     size_t n = sw_kept_shape(SW_KEPT_COUNTY, &s);
     size_t column = 0;
@@ -258,7 +256,7 @@ static enum sw_code load_snapshot(struct sw_replay *r, const char *path)
 /* Rows left the log since: the snapshot knows what they said. */
 static enum sw_code ask_forgotten(struct sw_replay *r, bool *is_ours)
 {
-    struct sw_use u = sw_query_use(r->q, QUERY_FORGOTTEN);
+    struct sw_use u = sw_query_scan(r->q, QUERY_FORGOTTEN);
     int64_t pos = 0;
 
     while (sw_use_row(&u))
@@ -277,7 +275,7 @@ static void on_erased(void *ctx, const struct sw_erased_row *r)
  * grows on with another story, and a snapshot from before somebody was erased knows them. */
 static enum sw_code ask_end(struct sw_replay *r, int64_t *end)
 {
-    struct sw_use u = sw_query_use(r->q, QUERY_END);
+    struct sw_use u = sw_query_scan(r->q, QUERY_END);
     bool is_ours = false;
     enum sw_code rc;
 
@@ -287,7 +285,7 @@ static enum sw_code ask_end(struct sw_replay *r, int64_t *end)
     rc = sw_use_end(&u, r->err);
     if (rc != SW_OK || r->engine == NULL)
         return rc;
-    u = sw_query_use(r->q, QUERY_INPUT);
+    u = sw_query_scan(r->q, QUERY_INPUT);
     sw_put_int(&u, r->pos);
     while (sw_use_row(&u)) {
         struct sw_input in = sw_get_input(&u);

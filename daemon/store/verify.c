@@ -64,13 +64,12 @@ enum sw_code sw_query_record(struct sw_query *q, int64_t number,
                              void (*row)(void *ctx, const struct sw_sealed_step *s), void *ctx,
                              struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, number == 0 ? QUERY_RECORD : QUERY_RECORD_CASE);
+    struct sw_use u =
+        number == 0 ? sw_query_scan(q, QUERY_RECORD) : sw_query_use(q, QUERY_RECORD_CASE);
     struct sw_sealed_step s;
 
     if (number != 0)
         sw_put_int(&u, number);
-    else
-        q->deadline = 0;
     while (sw_use_row(&u)) {
         s.position = sw_get_int(&u);
         s.step = sw_get_step(&u);
@@ -100,7 +99,7 @@ static bool is_seal(struct sw_str bytes, const struct sw_seal *seal)
 enum sw_code sw_query_record_head(struct sw_query *q, struct sw_record_head *out,
                                   struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_RECORD_HEAD);
+    struct sw_use u = sw_query_scan(q, QUERY_RECORD_HEAD);
 
     *out = (struct sw_record_head){0};
     if (sw_use_row(&u)) {
@@ -131,7 +130,7 @@ static bool was_erased(const struct verify *v, int64_t seq)
 
 static enum sw_code ask_forgotten(struct verify *v)
 {
-    struct sw_use u = sw_query_use(v->q, QUERY_FORGOTTEN);
+    struct sw_use u = sw_query_scan(v->q, QUERY_FORGOTTEN);
 
     while (sw_use_row(&u)) {
         if (sw_get_int(&u) > 0)
@@ -173,12 +172,11 @@ static void check_message(struct verify *v, const struct sw_sealed_step *s,
                           const struct sw_json *data)
 {
     struct sw_str id = sw_json_text(data, "message");
-    struct sw_use u = sw_query_use(v->q, QUERY_MESSAGE);
+    struct sw_use u = sw_query_scan(v->q, QUERY_MESSAGE);
     char room[MESSAGE_ID_SIZE];
     struct sw_queue_row r;
     const char *fault = N_("is gone");
 
-    v->q->deadline = 0;
     sw_put_int(&u, sw_message_rowid(id));
     if (sw_use_row(&u)) {
         struct sw_str left;
@@ -226,7 +224,6 @@ static void check_rules(struct verify *v, const struct sw_sealed_step *s,
     if (digest.n == 0 || sw_intern_find(&v->rules, digest) != SW_NONE)
         return;
     sw_intern_add(&v->rules, digest);
-    v->q->deadline = 0;
     if (!are_rules(v, digest) && v->rc == SW_OK)
         wrong(v, s->position, s->step.number, _("the rules %.*s are gone, or other than they were"),
               SW_STR_ARG(sw_str_sub(digest, 0, 12)));
@@ -299,7 +296,7 @@ static void check_data(struct verify *v, const struct sw_sealed_step *s, struct 
 
 static enum sw_code read_before(struct verify *v)
 {
-    struct sw_use u = sw_query_use(v->q, QUERY_META);
+    struct sw_use u = sw_query_scan(v->q, QUERY_META);
 
     sw_put_str(&u, SW_STR(SW_RECORD_BEFORE));
     if (sw_use_row(&u) && !sw_record_head_read(sw_get_str(&u), &v->before))
@@ -409,9 +406,8 @@ static void check_case(struct verify *v, const struct sw_case_row *c)
 
 static void check_cases(struct verify *v)
 {
-    struct sw_use u = sw_query_use(v->q, QUERY_ROWS);
+    struct sw_use u = sw_query_scan(v->q, QUERY_ROWS);
 
-    v->q->deadline = 0;
     while (v->rc == SW_OK && sw_use_row(&u)) {
         struct sw_case_row c = sw_query_get_case(&u);
 
@@ -436,7 +432,6 @@ enum sw_code sw_query_verify(struct sw_query *q, const struct sw_record_head *no
 
     if (rc != SW_OK)
         return rc;
-    q->deadline = 0;
     sw_intern_init(&v.rules, (struct sw_hash_key){0, 0});
     v.rc = read_before(&v);
     if (v.rc == SW_OK)

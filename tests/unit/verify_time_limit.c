@@ -1,0 +1,77 @@
+/* Lists stop at a time limit; checking, backing up and loading a county do not. A limit that has
+ * already run out stands for a county that is too large for it. */
+#include "part_help.h"
+#include "store/query_parts.h"
+#include "store_fixture.h"
+#include <shouwang/store/record.h>
+
+enum { HOUSEHOLDS = 200 };
+
+/* Makes a red case for each household. No cadre is registered, so no step is about a message. */
+static void make_county(void)
+{
+    struct sw_diag diag = {0};
+    const struct sw_part_conf conf = {
+        .backend = &sw_backend_sqlite,
+        .where = db_path,
+        .hooks = {NULL, tell_clock, claim_none, keep_message, keep_change, NULL, bail_out},
+        .rules = sw_rules_compile("rules", &diag),
+    };
+    struct sw_part *p = open_part_with(&conf);
+
+    tell(p, "registry.area", "area/610999", "{\"name\":\"平川县\"}");
+    for (int h = 0; h < HOUSEHOLDS; h++) {
+        char subject[40];
+
+        snprintf(subject, sizeof(subject), "household/H%d", h);
+        tell(p, "registry.household", subject, "{\"area\":\"610999\",\"kind\":\"none\"}");
+        tell(p, "house.lost", subject, "{\"cause\":\"fire\",\"damage\":\"collapsed\"}");
+    }
+    sw_part_close(p);
+    sw_diag_free(&diag);
+}
+
+static void count_wrong(void *ctx, const struct sw_wrong *wrong)
+{
+    (void)wrong;
+    ++*(int *)ctx;
+}
+
+static void count_case(void *ctx, const struct sw_case_row *c)
+{
+    (void)c;
+    ++*(int *)ctx;
+}
+
+int main(void)
+{
+    const struct sw_case_filter all = {.limit = HOUSEHOLDS};
+    struct sw_engine *engine = NULL;
+    struct sw_query *q;
+    struct sw_err err;
+    char copy[700];
+    int64_t pos;
+    int wrong = 0;
+    int cases = 0;
+
+    make_folder();
+    make_county();
+    if (sw_query_open(&q, db_path, &err) != SW_OK)
+        bail_out(NULL, err.text);
+    is_int(sw_query_cases(q, &all, count_case, &cases, &err), SW_OK);
+    is_int(cases, HOUSEHOLDS);
+    sw_query_limit(q, -1);
+    is_int_named(sw_query_verify(q, NULL, count_wrong, &wrong, &err), SW_OK,
+                 "verify and the check of a backup read the whole record");
+    is_int_named(sw_query_recompute(q, count_wrong, &wrong, &err), SW_OK, "so does verify --log");
+    is_int(wrong, 0);
+    is_int_named(sw_query_engine(q, NULL, &engine, &pos, &err), SW_OK, "a start loads every table");
+    is_int_named(sw_query_cases(q, &all, count_case, &cases, &err), SW_EBUSY,
+                 "a list is still stopped afterwards");
+    snprintf(copy, sizeof(copy), "%s/copy.db", folder);
+    is_int_named(q->backend->copy(q->reader, copy, 0, &err), SW_OK, "the copy of a restore is not");
+    unlink(copy);
+    sw_engine_free(engine);
+    sw_query_close(q);
+    return done_testing();
+}
