@@ -147,6 +147,32 @@ static int64_t ask(const char *sql)
     return out;
 }
 
+/* Returns what the background check says after it has read every table several times. */
+static enum sw_code scrub(void)
+{
+    struct sw_lease lease;
+    struct sw_err err;
+    void *h = NULL;
+    enum sw_code rc = sw_backend_sqlite.open(&h, db_path, &lease, &err);
+
+    for (int turn = 0; turn < 100 && rc == SW_OK; turn++)
+        rc = sw_backend_sqlite.idle(h, &err);
+    if (h != NULL)
+        sw_backend_sqlite.close(h);
+    return rc;
+}
+
+static void test_scrub(void)
+{
+    sqlite3 *db;
+
+    is_int_named(scrub(), SW_OK, "the gaps that retention leaves in the log are no damage");
+    sqlite3_open(db_path, &db);
+    sqlite3_exec(db, "UPDATE trace SET person = CAST(x'ff' AS TEXT)", NULL, NULL, NULL);
+    sqlite3_close(db);
+    is_int_named(scrub(), SW_EUNKNOWN, "damage in a table of a later version is found");
+}
+
 int main(void)
 {
     struct sw_diag diag = {0};
@@ -189,5 +215,6 @@ int main(void)
     is_int_named(ask("SELECT group_concat(kind) = 'logout' FROM trace"), 1,
                  "looks go with the cases, a logout stays");
     is_int(ask("SELECT count(*) FROM event WHERE body LIKE '%page.viewed%'"), 0);
+    test_scrub();
     return done_testing();
 }

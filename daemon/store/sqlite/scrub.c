@@ -8,16 +8,7 @@
 #include "sqlite.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
-
-static const struct {
-    const char *name;
-    int text;
-    bool is_dense;
-} tables[] = {
-    {"event", TEXT_SCRUB_EVENT, true},    {"cases", TEXT_SCRUB_CASES, false},
-    {"step", TEXT_SCRUB_STEP, false},     {"message", TEXT_SCRUB_MESSAGE, false},
-    {"bundle", TEXT_SCRUB_BUNDLE, false},
-};
+#include <stdio.h>
 
 /* The row's pages were read for its values; of these the texts are to be texts. */
 static bool makes_sense(const struct sw_use *u)
@@ -32,43 +23,73 @@ static bool makes_sense(const struct sw_use *u)
     return good;
 }
 
-/* The next rows of the table in hand; *n: how many there were. */
-static enum sw_code read_some(struct sw_store *s, int *n, struct sw_err *err)
+/* Moves on to the next table of the file, or back to the first. */
+static enum sw_code next_table(struct sw_store *s, struct sw_err *err)
 {
-    struct sw_use u = sw_use(&s->db, tables[s->scrub.table].text);
-    bool good = true;
+    struct sw_use u = sw_use(&s->db, TEXT_SCRUB_NEXT);
+    char name[sizeof(s->scrub.table)] = "";
     enum sw_code rc;
 
-    sw_put_int(&u, s->scrub.row);
-    for (*n = 0; good && sw_use_row(&u); ++*n) {
-        int64_t row = sw_get_int(&u);
+    sw_put_str(&u, sw_str(s->scrub.table));
+    if (sw_use_row(&u)) {
+        struct sw_str found = sw_get_str(&u);
 
-        good = makes_sense(&u) && (!tables[s->scrub.table].is_dense || row == s->scrub.row + 1);
-        s->scrub.row = row;
+        snprintf(name, sizeof(name), "%.*s", SW_STR_ARG(found));
     }
     rc = sw_use_end(&u, err);
+    memcpy(s->scrub.table, name, sizeof(name));
+    s->scrub.row = 0;
+    return rc;
+}
+
+/* Reads the next rows of the current table and sets *n to their number. Only the log must be
+ * without gaps, and only after the part that retention has been through. */
+static enum sw_code read_some(struct sw_store *s, int *n, struct sw_err *err)
+{
+    char *sql = sqlite3_mprintf("SELECT rowid, * FROM \"%w\" WHERE rowid > ?1 ORDER BY 1 LIMIT %d",
+                                s->scrub.table, SCRUB_ROWS);
+    const char *text = sql;
+    sqlite3_stmt *stmt = NULL;
+    struct sw_db db = {s->db.handle, s->db.path, &text, NULL, &stmt, 1};
+    struct sw_use u = sw_use(&db, 0);
+    int64_t gaps_until = INT64_MAX;
+    bool good = true;
+    enum sw_code rc = SW_OK;
+
+    if (strcmp(s->scrub.table, "event") == 0)
+        rc = sw_db_ask(&db, "SELECT max(until) FROM forgotten", &gaps_until, err);
+    sw_put_int(&u, s->scrub.row);
+    for (*n = 0; rc == SW_OK && good && sw_use_row(&u); ++*n) {
+        int64_t row = sw_get_int(&u);
+
+        good = makes_sense(&u) && (row - 1 == s->scrub.row || row - 1 <= gaps_until);
+        s->scrub.row = row;
+    }
+    if (rc == SW_OK)
+        rc = sw_use_end(&u, err);
+    sqlite3_finalize(stmt);
+    sqlite3_free(sql);
     return good ? rc : SW_EBAD;
 }
 
 enum sw_code sw_store_scrub(struct sw_store *s, struct sw_err *err)
 {
-    enum sw_code rc;
-    int n;
+    enum sw_code rc = SW_OK;
+    int n = 0;
 
     if (s->scrub.found)
         return SW_OK;
-    rc = read_some(s, &n, err);
+    if (s->scrub.table[0] != '\0')
+        rc = read_some(s, &n, err);
+    if (rc == SW_OK && n < SCRUB_ROWS)
+        rc = next_table(s, err);
     if (rc == SW_EBAD || rc == SW_EIO) {
         s->scrub.found = true;
         return sw_fail(
             err, SW_EUNKNOWN,
             _("database %s is damaged: table %s behind row %lld; `shouwang verify` tells "
               "more, restore a backup from before"),
-            s->db.path, tables[s->scrub.table].name, (long long)s->scrub.row);
-    }
-    if (rc == SW_OK && n < SCRUB_ROWS) {
-        s->scrub.table = (s->scrub.table + 1) % SW_COUNTOF(tables);
-        s->scrub.row = 0;
+            s->db.path, s->scrub.table, (long long)s->scrub.row);
     }
     return SW_OK;
 }

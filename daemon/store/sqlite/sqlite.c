@@ -23,10 +23,6 @@ enum {
     BUSY_MS = 2000,
 };
 
-/* Whole rows behind one, their number in front: scrub.c. */
-#define SCRUB(table, row)                                                                          \
-    "SELECT " row ", * FROM " table " WHERE " row " > ?1 ORDER BY " row " LIMIT 1000"
-
 /* The newest 500 refused inputs of each feed stay, whatever others send. From feed to feed by the
  * index: this is asked in every commit that has a refusal. */
 #define SPARED                                                                                     \
@@ -94,11 +90,11 @@ static const char *const texts[STORE_TEXTS] = {
                " WHERE feed = name)) FROM spared WHERE above NOT NULL) RETURNING length(body)",
     [TEXT_TAKE_OVER] = "UPDATE part SET epoch = epoch + 1 WHERE part = 0 RETURNING epoch, pos",
     [TEXT_META] = "SELECT value FROM meta WHERE name = ?1",
-    [TEXT_SCRUB_EVENT] = SCRUB("event", "seq"),
-    [TEXT_SCRUB_CASES] = SCRUB("cases", "number"),
-    [TEXT_SCRUB_STEP] = SCRUB("step", "id"),
-    [TEXT_SCRUB_MESSAGE] = SCRUB("message", "id"),
-    [TEXT_SCRUB_BUNDLE] = SCRUB("bundle", "rowid"),
+    /* Tables without rowid are left out, because each start reads the large ones. So are refused
+     * inputs, which need not be valid text. */
+    [TEXT_SCRUB_NEXT] = "SELECT name FROM pragma_table_list WHERE schema = 'main' AND NOT wr"
+                        " AND type = 'table' AND name NOT LIKE 'sqlite%' AND name <> 'rejected'"
+                        " ORDER BY name <= ?1, name LIMIT 1",
     [TEXT_READ_LOG] = "SELECT seq, now, kind, body FROM event WHERE seq > ?1 ORDER BY seq",
     [TEXT_READ_CASES] = "SELECT number, household, area, state FROM cases ORDER BY number",
     [TEXT_READ_OUTBOX] =

@@ -29,9 +29,9 @@ struct sw_store {
     bool remembers;   /* the WAL has what was erased since */
     int64_t rejected; /* bytes of the refused inputs that are kept, -1: not counted yet */
     struct {
-        size_t table;
-        int64_t row; /* the last that was read */
-        bool found;  /* damage: told once */
+        char table[64]; /* empty: none yet */
+        int64_t row;    /* the last that was read */
+        bool found;     /* damage: told once */
     } scrub;
     struct sw_store_file file[STORE_FILES]; /* those that are open */
     unsigned char head[STORE_HEAD];         /* of the database, as we left it */
@@ -67,11 +67,7 @@ enum sw_store_text {
     TEXT_DROP_REJECTED,
     TEXT_TAKE_OVER,
     TEXT_META,
-    TEXT_SCRUB_EVENT,
-    TEXT_SCRUB_CASES,
-    TEXT_SCRUB_STEP,
-    TEXT_SCRUB_MESSAGE,
-    TEXT_SCRUB_BUNDLE,
+    TEXT_SCRUB_NEXT,
     TEXT_READ_LOG,
     TEXT_READ_CASES,
     TEXT_READ_OUTBOX,
