@@ -1,6 +1,8 @@
-/* verify.c - `verify`: is the record of cases as it was written? Of a database, by its chains and,
- * when asked, by its log; of a printed proof, by nothing but itself. */
+/* verify.c - `verify`: is the record of cases as it was written? Of a database, by its chains, by
+ * loading it as a start does and, when asked, by its log; of a printed proof, by nothing but
+ * itself. */
 #include "proof.h"
+#include <errno.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
@@ -8,6 +10,7 @@
 #include <shouwang/base/version.h>
 #include <shouwang/rules/steps.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 enum { SHOWN_MAX = 20, DOCUMENT_MAX = 64 << 20 };
 
@@ -328,8 +331,26 @@ static void put_erased(void *ctx, const struct sw_erased_row *r)
     sw_jw_end(&w);
 }
 
-static int check_database(const char *path, const struct sw_record_head *noted,
-                          const char *key_file, struct findings *f)
+struct options {
+    const struct sw_record_head *noted; /* --head; NULL: none */
+    const char *key_file;               /* NULL: not known */
+    bool with_log;
+};
+
+/* Reports what would keep the service from starting. An account that may not read the key checks
+ * everything else. */
+static void check_start(struct sw_query *q, const char *key_file, struct findings *f)
+{
+    struct sw_err err;
+
+    if (key_file != NULL && access(key_file, R_OK) != 0 && errno == EACCES)
+        key_file = NULL;
+    sw_query_key_file(q, key_file);
+    if (sw_query_try_start(q, &err) != SW_OK)
+        wrong(f, 0, 0, _("the service could not start from this database: %s"), err.text);
+}
+
+static int check_database(const char *path, const struct options *o, struct findings *f)
 {
     struct sw_query *q;
     struct sw_record_head head = {0};
@@ -339,11 +360,11 @@ static int check_database(const char *path, const struct sw_record_head *noted,
 
     if (rc != SW_OK)
         return ctl_fail("%s", err.text);
-    rc = sw_query_verify(q, noted, put_wrong, f, &err);
+    rc = sw_query_verify(q, o->noted, put_wrong, f, &err);
     if (rc == SW_OK)
         rc = sw_query_erased(q, 0, put_erased, f, &err);
-    sw_query_key_file(q, key_file);
-    if (rc == SW_OK && key_file != NULL)
+    sw_query_key_file(q, o->key_file);
+    if (rc == SW_OK && o->with_log)
         rc = sw_query_recompute(q, put_wrong, f, &err);
     if (rc == SW_ENOTFOUND) {
         fprintf(stderr, "%s\n", err.text);
@@ -351,6 +372,8 @@ static int check_database(const char *path, const struct sw_record_head *noted,
     }
     if (rc == SW_OK)
         rc = sw_query_check(q, on_damage, f, &err);
+    if (rc == SW_OK)
+        check_start(q, o->key_file, f);
     if (rc == SW_OK)
         rc = sw_query_record_head(q, &head, &err);
     sw_query_close(q);
@@ -365,9 +388,7 @@ static int check_database(const char *path, const struct sw_record_head *noted,
 
 /* ---- the verb ----------------------------------------------------------------------------- */
 
-/* `key_file`: with the log, from which the record follows; NULL: without. */
-static int check_file(struct ctl *c, const char *path, const struct sw_record_head *noted,
-                      const char *key_file, struct findings *f)
+static int check_file(struct ctl *c, const char *path, const struct options *o, struct findings *f)
 {
     static const char magic[] = "SQLite format 3";
     struct sw_buf text = {0};
@@ -381,9 +402,9 @@ static int check_file(struct ctl *c, const char *path, const struct sw_record_he
 
         fclose(file);
         if (n == sizeof(start) && memcmp(start, magic, sizeof(start)) == 0)
-            return check_database(path, noted, key_file, f);
+            return check_database(path, o, f);
     }
-    if (noted != NULL || key_file != NULL)
+    if (o->noted != NULL || o->with_log)
         return ctl_fail(_("--head and --log are about a database, and %s is none"), path);
     if (sw_file_read(path, DOCUMENT_MAX, &text, &err) != SW_OK)
         result = ctl_fail("%s: %s", path, err.text);
@@ -431,17 +452,15 @@ int ctl_verify(struct ctl *c, int argc, char **argv)
         return ctl_fail(_("--head: expected STEPS:LINK as a proof prints it"));
     if ((argc == 1 || (with_log && key_file == NULL)) && ctl_config(c) == NULL)
         return CTL_FAILED;
-    if (!with_log)
-        key_file = NULL;
-    else if (key_file == NULL)
+    if (key_file == NULL && (argc == 1 || with_log))
         key_file = c->config->key_file;
     if (f.json) {
         sw_jw_object(&w);
         sw_jw_key(&w, "wrong");
         sw_jw_array(&w);
     }
-    result = check_file(c, argc == 2 ? argv[1] : c->config->database, head == NULL ? NULL : &noted,
-                        key_file, &f);
+    result = check_file(c, argc == 2 ? argv[1] : c->config->database,
+                        &(struct options){head == NULL ? NULL : &noted, key_file, with_log}, &f);
     result = finish(&f, result);
     sw_buf_free(&f.erased);
     sw_buf_free(&out);

@@ -12,6 +12,7 @@ struct sw_query {
     char *path;
     bool is_earlier;      /* of a version before this program's */
     const char *key_file; /* NULL: not said */
+    bool ignores_key;     /* see sw_query_try_start() */
     sw_time limit;
     sw_time deadline; /* of the use that is being read; monotonic, 0: none */
 };

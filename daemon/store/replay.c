@@ -42,6 +42,8 @@ static enum sw_code read_key(struct sw_query *q, struct sw_hash_key *key, struct
         return rc;
     if (!found)
         return fail_meta(q, "key", err);
+    if (q->ignores_key)
+        return SW_OK;
     return sw_key_read(q->key_file, print, q->path, key, err);
 }
 
@@ -371,5 +373,17 @@ enum sw_code sw_query_engine(struct sw_query *q, const char *snapshot, struct sw
     }
     *out = r.engine;
     *pos = r.pos;
+    return rc;
+}
+
+enum sw_code sw_query_try_start(struct sw_query *q, struct sw_err *err)
+{
+    struct sw_replay r = {.q = q, .err = err};
+    enum sw_code rc;
+
+    q->ignores_key = q->key_file == NULL;
+    rc = sw_replay_county(&r, NULL);
+    q->ignores_key = false;
+    sw_engine_free(r.engine);
     return rc;
 }

@@ -48,6 +48,10 @@ change_db "insert into receiver (cadre) values ('nobody')"
 like "$(erase household/H100421 2>&1)" "nothing was erased" "an erasure after which the county cannot be loaded is refused"
 is "$(db "select household from cases where number = 100")" H100421 "it changes nothing"
 like "$(bill b-4 H100422 P2 1)" "1 stored" "and the service goes on"
+like "$(shouwang verify)" "could not start" "verify finds what would stop the next start"
+sqlite3 "$work/data/shouwang.db" ".backup $work/unloadable.db"
+shouwang verify "$work/unloadable.db" >/dev/null
+is $? 1 "also in a copy, without its key"
 change_db "delete from receiver where cadre = 'nobody'"
 
 letter=$(erase household/H100421 2>&1)

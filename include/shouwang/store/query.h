@@ -122,6 +122,11 @@ void sw_query_end(struct sw_query *q);
 enum sw_code sw_query_engine(struct sw_query *q, const char *snapshot, struct sw_engine **out,
                              int64_t *pos, struct sw_err *err);
 
+/* Loads the county the way a start without a snapshot does, and returns what that start would.
+ * Without a key file (sw_query_key_file) a stand-in key is used, which finds the same faults in the
+ * database. */
+enum sw_code sw_query_try_start(struct sw_query *q, struct sw_err *err);
+
 /* Every page, row and reference; one text per finding, SW_OK also when there are some. As long as
  * it takes: minutes for a year of a province. */
 enum sw_code sw_query_check(struct sw_query *q, void (*row)(void *ctx, struct sw_str finding),
