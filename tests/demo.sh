@@ -37,21 +37,13 @@ pids=""
 stop_all() {
     for pid in $pids; do kill "$pid" 2>/dev/null; done
     for pid in $pids; do wait "$pid" 2>/dev/null; done
-    [ -d "$work/kannel" ] && "$kannel" stop "$work/kannel" >/dev/null 2>&1
+    [ -d "$work/kannel" ] && "$kannel" stop "$work/kannel"
     pids=""
 }
 trap stop_all EXIT
 trap 'exit 130' INT TERM
 
-wait_for() { # wait_for SECONDS COMMAND…
-    tries=$(($1 * 20))
-    shift
-    until "$@" >/dev/null 2>&1; do
-        tries=$((tries - 1))
-        [ $tries -gt 0 ] || return 1
-        sleep 0.05
-    done
-}
+. "$top/tests/e2e/wait.sh"
 
 clock=() # before a program's name: its clock is another
 shouwang() { "${clock[@]}" "$build/shouwang" "$@"; }
@@ -73,7 +65,7 @@ start_parts() {
     [ -n "${KANNEL_SEND:-}" ] || die "Kannel does not start" "短信网关 Kannel 没有启动"
     "$build/tests/e2e/sink" "$work/team.jsonl" >"$work/sink.port" 2>"$work/sink.log" &
     pids="$pids $!"
-    wait_for 5 test -s "$work/sink.port" || die "the teams' platform does not start" "工作队的平台没有启动"
+    eventually test -s "$work/sink.port" || die "the teams' platform does not start" "工作队的平台没有启动"
     (umask 077
         printf '%s\n' "$KANNEL_PASSWORD" >"$work/password"
         printf 'whsec_%s\n' "$(head -c 24 /dev/urandom | base64)" >"$work/secret")
@@ -102,7 +94,7 @@ END
     LANGUAGE=${KEEP:+zh_CN:}${LANGUAGE:-} "${clock[@]}" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>"$work/daemon.log" &
     daemon=$!
     pids="$pids $daemon"
-    wait_for 20 shouwang status || die "the daemon does not start" "守望没有启动"
+    eventually shouwang status || die "the daemon does not start" "守望没有启动"
     "$kannel" setup "$work/kannel" "$(shouwang gateways setup)" ||
         die "Kannel does not take its setup" "短信网关 Kannel 没有接受配置"
 }
@@ -116,7 +108,7 @@ set_clock() { # set_clock HH:MM: of today
 has_text() { "$kannel" inbox "$work/kannel" | grep "^$phone.*$1"; }
 await() { # await PHONE PART: a text with it, which is shown
     phone=$1
-    wait_for 10 has_text "$2" || die "no text came to $1" "$1 没有收到短信"
+    eventually has_text "$2" || die "no text came to $1" "$1 没有收到短信"
     has_text "$2" | tail -n 1 | sed "s/\t/$plain  /; s/^/  $dim/"
 }
 
@@ -208,14 +200,18 @@ state_of() { # state_of CASE: as the tool shows it
     shouwang cases show "$1" | sed -n '2s/^.*[;；] *//p'
 }
 
+# Kannel logs a reply once the daemon has answered it, which is after the commit.
+replies_logged() { grep -a -c 'SMS HTTP-request' "$work/kannel/smsbox-access.log"; }
+
 # A handset answers the alert of case $code, first as its owner is asked to, then as told.
 reply() { # reply WORD; true when the case moved
     before=$(state_of "$code")
     say "  ${green}$phone answers \"$1\"${plain}" "  ${green}$phone 回复“$1”${plain}"
-    "$kannel" reply "$work/kannel" "$phone" "$1" >/dev/null 2>&1 || return 1
+    logged=$(replies_logged)
+    "$kannel" reply "$work/kannel" "$phone" "$1" || return 1
     replies=$((replies + 1))
-    has_moved() { [ "$(state_of "$code")" != "$before" ]; }
-    wait_for 4 has_moved || return 1
+    is_committed() { [ "$(replies_logged)" -gt "$logged" ]; }
+    eventually is_committed && [ "$(state_of "$code")" != "$before" ] || return 1
     moves=$((moves + 1))
     moved=$code
     say "  ${green}case $code: $before → $(state_of "$code")${plain}" \
@@ -244,14 +240,15 @@ go_live() {
     publisher=$!
     pids="$pids $publisher"
     while kill -0 "$publisher" 2>/dev/null; do
-        sleep 0.7
+        sleep 0.7 # the pace of the display
         show_texts
         answer_one
     done
     wait "$publisher"
     quiet() { [ "$(status_of '[.gateways[] | .waiting + .in_flight] | add')" = 0 ]; }
-    wait_for 15 quiet
-    sleep 1 # receipts
+    eventually quiet
+    have_receipts() { [ -z "$(shouwang queue show --gateway sms --fate accepted --json)" ]; }
+    eventually have_receipts
     show_texts
 }
 

@@ -93,10 +93,10 @@ follow 三
 status_is .county.households 300
 passes $? "the county is there" "$said"
 collapse 1 610999100201-0001
-wait_for 20 has_text 1 "红色预警.*0001)"
+wait_for has_text 1 "红色预警.*0001)"
 read -r phone number <<<"$("$kannel" inbox "$work" | sed -n 's/\t.*0001).*编号\([0-9]*\).*/ \1/p')"
 answer "$phone" "$number 1" # several cases may be his
-wait_for 20 case_is "$number" 属实待帮扶
+wait_for case_is "$number" 属实待帮扶
 passes $? "somebody answers there, too" "$(inside "shouwang cases show $number")"
 
 printf 'id,household,name,idno\nP1,610999100201-0001,张三,11010519491231002X\n' >"$home/persons.csv"
@@ -104,7 +104,7 @@ printf '%s\n' 平川县2026年3月住院结算清单,,,,, 姓名,证件号码,�
     "张三,11010519491231002X,普通住院,$(county_date +%F),800,JS001" >"$home/医保局3月.csv"
 inside 'shouwang import persons.csv' >/dev/null
 follow 四
-wait_for 60 test -e "$machine/var/lib/shouwang/inbox/done/医保局3月.csv"
+wait_for test -e "$machine/var/lib/shouwang/inbox/done/医保局3月.csv"
 passes $? "the list in the inbox is worked through" "$(ls -R "$machine/var/lib/shouwang/inbox")"
 like "$(cat "$machine"/var/lib/shouwang/inbox/done/*.report.txt)" "存入 1 条" "its row counts"
 
@@ -167,12 +167,12 @@ cases() { inside 'shouwang cases list --all --limit 100000 --json' | jq -c '[.ca
 drop_in WatchdogSec=2 || passes 1 "a drop-in"
 before=$(main_pid)
 inside "kill -STOP $before"
-wait_for 60 is_new
+wait_for is_new
 passes $? "a daemon that hangs is started again"
 before=$(main_pid)
 collapse 2 610999100201-0002
 inside "kill -KILL $before"
-wait_for 30 is_new
+wait_for is_new
 passes $? "so is one that died"
 known=$(cases)
 like "$known" 610999100201-0002 "with what it had just acknowledged"
@@ -191,7 +191,7 @@ clock 0
 drop_in Environment=LD_PRELOAD=/usr/local/lib/clock.so Environment=CLOCK_OFF=/usr/local/lib/clock.off
 clock $((2 * 86400))
 collapse 3 610999100201-0003
-wait_for 30 has_text 1 "红色预警.*0003)"
+wait_for has_text 1 "红色预警.*0003)"
 passes $? "the clock leaps by two days, and alerts go out" "$(inside 'shouwang status; shouwang queue show')"
 snapshot() { stat -c %i "$machine/var/lib/shouwang/shouwang.snapshot"; }
 has_other_snapshot() { [ "$(snapshot)" != "$before" ]; }
@@ -199,7 +199,7 @@ sleep 11 # no two are written within ten seconds
 before=$(snapshot)
 clock $((2 * 86400 + 3600)) # one is due a quarter of an hour after the first commit
 collapse 6 610999100201-0006
-wait_for 30 has_other_snapshot
+wait_for has_other_snapshot
 passes $? "a snapshot is written while it runs"
 clock 0
 rm "$machine/etc/systemd/system/shouwangd.service.d/test.conf"
@@ -222,7 +222,7 @@ is "$(grep -c '^    profile: kannel' "$machine/etc/shouwang/shouwang.yaml")" 1 "
 ok $? "what nobody touched is new"
 is "$(cases)" "$known" "the cases are the same"
 collapse 4 610999100201-0004
-wait_for 30 has_text 1 "红色预警.*0004)"
+wait_for has_text 1 "红色预警.*0004)"
 passes $? "and alerts go out"
 
 database() { inside "systemctl stop shouwangd; sqlite3 /var/lib/shouwang/shouwang.db 'PRAGMA user_version$1'"; }

@@ -51,7 +51,7 @@ boot_machine() {
         --kill-signal=SIGRTMIN+14 -D "$machine" >"$work/console.log" 2>&1 </dev/null 9>&- &
     nspawn=$!
     pids="$pids $nspawn"
-    wait_for 60 is_up
+    wait_for is_up
 }
 is_up() { # nspawn's first child is not yet the machine's first process
     init=$(cut -d " " -f 1 "/proc/$nspawn/task/$nspawn/children") && [ -n "$init" ] || return 1

@@ -18,20 +18,22 @@ sed -i 's/^bad_number_after: .*/bad_number_after: 100/' "$work/rules/people.yaml
 echo 'channels: [{gateway: sms, minutes: 10}, {gateway: second, minutes: 10}, {gateway: third, minutes: 10}]' >>"$work/rules/people.yaml"
 flood $households east west
 start_daemon
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 
 # Half of them wait, so that red has whom to overtake; the others come between the kills.
 queue pause sms east west
-head -$((households / 2)) "$work/events" | shouwang publish - >/dev/null 2>&1
+head -$((households / 2)) "$work/events" | shouwang publish -
 backlog=$(db "select max(id) from message")
 tail -n +$((households / 2 + 1)) "$work/events" | split -n r/"$kills" - "$work/part-"
 queue resume sms east west
 few_wait() { [ "$(db 'select count(*) from message where state <> 2')" -le "$1" ]; }
+attempts() { db 'select sum(attempts) from message'; }
+has_progressed() { few_wait "$1" || [ "$(attempts)" -ge $(($2 + 50)) ]; }
 left=$kills
 for part in "$work"/part-*; do
-    wait_for 1 few_wait $((households * --left / kills))
-    shouwang publish "$part" >/dev/null 2>&1
-    sleep 0.0$((RANDOM % 10))
+    wait_for has_progressed $((households * --left / kills)) "$(attempts)"
+    shouwang publish "$part"
+    sleep 0.0$((RANDOM % 10)) # varies the moment of the kill
     stop_daemon KILL
     start_daemon
 done
@@ -43,10 +45,10 @@ touch "$work/calm"
 shouwang reload >/dev/null 2>&1
 no_timer() { [ "$(db "select count(*) from message where channel_until < ($(date +%s) + $ten) * 1000000")" = 0 ]; }
 for _ in $(seq 12); do
-    wait_for 120 few_wait 0 || break
+    wait_for few_wait 0 || break
     [ "$(db 'select count(channel_until) from message')" -gt 0 ] || break
     clock $((ten += 601))
-    wait_for 60 no_timer
+    wait_for no_timer
 done
 shouwang queue dead --json | jq -r '[.id, .owner] | @csv' >"$work/dead.csv"
 stop_daemon

@@ -55,7 +55,7 @@ for door in ${DOORS:-router secure sub http}; do
     rm -rf "$work"/data/* "$spool"
     bills "$door" "$events" | fill_spool
     start_daemon
-    shouwang import "$work/county" 2>/dev/null
+    shouwang import "$work/county"
     first=$(db 'select pos from part')
     most=0 memory=0 in_time=0 SECONDS=0
     begin
@@ -72,9 +72,7 @@ for door in ${DOORS:-router secure sub http}; do
             most=$((held > most ? held : most)) memory=$(($(peak) > memory ? $(peak) : memory))
             stop_daemon KILL
             kill -0 "$sender" 2>/dev/null && in_time=$((in_time + 1))
-            start_daemon || until curl -fso /dev/null "http://127.0.0.1:$http_port/-/ready"; do # a long log
-                kill -0 "$daemon_pid" && sleep 1 || exit 1
-            done
+            patience=$((patience + events / 2000)) start_daemon || exit 1 # the soak has a long log to read
         fi
     done
     wait "$sender"

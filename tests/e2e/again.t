@@ -16,7 +16,7 @@ bills() { # bills NAME MARK: a list of old bills, put into the inbox at once
     } >"$inbox/.$1"
     mv "$inbox/.$1" "$inbox/$1"
 }
-taken() { wait_for 30 test -e "$inbox/done/$1"; }
+taken() { wait_for test -e "$inbox/done/$1"; }
 report() { cat "$inbox/done/$1.report.txt"; }
 lost_job() { event "$1" work.lost household/H100422 '{"person":"P2","reason":"cut"}' ",\"time\":\"$2\"" | shouwang publish - 2>&1; }
 events() { db "select count(*) from event where body like '%$1%'"; }
@@ -24,15 +24,15 @@ has_event() { [ "$(events "$1")" = 1 ]; }
 missing() { status_of '[.feeds[] | select(.send_again_from_us) | .name] | join(" ")'; }
 
 start_daemon
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 "$build/shouwang" import --watch --settle 0 2>"$work/inbox.log" &
 pids="$pids $!"
-wait_for 10 test -d "$inbox/failed"
+wait_for test -d "$inbox/failed"
 bills 医保局1.csv A
 taken 医保局1.csv
 like "$(report 医保局1.csv)" "3 stored" "a list before the backup"
 like "$(lost_job w1 "$(date -u +%FT%TZ)")" "1 stored, 0 known already" "and an event of another department"
-sleep 1 # the times of files and inputs are compared
+wait_for_next_second # the times of files and inputs are compared
 mkdir "$work/backups"
 shouwang backup "$work/backups" >/dev/null
 ok $? "a backup"
@@ -50,7 +50,7 @@ mkfifo "$work/pipe"
 pids="$pids $!"
 exec 9>"$work/pipe"
 event pipe1 medical.bill household/H100422 '{"person":"P2","kind":"outpatient","self_paid":1}' >&9
-wait_for 10 has_event '"pipe1"'
+wait_for has_event '"pipe1"'
 ok $? "and a program that goes on sending"
 is "$(missing)$(grep -h restored "$work/pipe.log" "$work/inbox.log")" "" "nobody is told anything yet"
 is "$(shouwang feeds list | grep -c "SEND AGAIN")" 0 "nor is there a column for it"
@@ -74,7 +74,7 @@ is "$(missing)" 人社局 "whose data are missing is told, and not of whom the i
 like "$(shouwang feeds list)" "SEND AGAIN FROM" "in the list, too"
 like "$(shouwang feeds list | grep 人社局)" "$(county_date +%F) " "from when on"
 event pipe2 medical.bill household/H100422 '{"person":"P2","kind":"outpatient","self_paid":1}' >&9
-wait_for 10 has_event '"pipe2"'
+wait_for has_event '"pipe2"'
 like "$(cat "$work/pipe.log")" "what was sent after $(county_date +%F) " "a program that only passes things on says from when on"
 exec 9>&-
 lost_job w3 "$(date -u +%FT%TZ)" >/dev/null
@@ -83,7 +83,7 @@ from() { status_of '.feeds[] | select(.name == "人社局") | .send_again_from_u
 first=$(from)
 mkdir "$work/later"
 shouwang backup "$work/later" >/dev/null
-sleep 1
+wait_for_next_second
 between=$(date -u +%FT%TZ)
 stop_daemon
 shouwang restore "$work/later" >/dev/null
@@ -92,6 +92,6 @@ is "$(from)" "$first" "nor does another restore forget it"
 like "$(lost_job w1 "$late")" "0 stored, 1 known already" "what the backup has is known"
 like "$(lost_job w2 "$late")" "1 stored, 0 known already" "what was lost comes again"
 is "$(missing)" 医保局 "and is not missing any more"
-event h1 feed.heartbeat feed/医保局 '{}' ",\"time\":\"$between\"" | shouwang publish - >/dev/null 2>&1
+event h1 feed.heartbeat feed/医保局 '{}' ",\"time\":\"$between\"" | shouwang publish -
 is "$(missing)" "" "nor is who says that there was nothing"
 done_testing

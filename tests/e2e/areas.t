@@ -7,22 +7,22 @@ write_config
 small_county
 start_daemon
 ok $? "the daemon runs"
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 ok $? "a corner of a county"
 {
     event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":9000}'
     event b2 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":30000}'
-} | shouwang publish - >/dev/null 2>&1
+} | shouwang publish -
 ok $? "two cases in a village"
 cat >"$work/areas-new.csv" <<END
 code,name,parent,replaces,from
 610999102000,青山镇,610999000000,,
 610999102501,新石桥村,610999102000,610999101201,$(county_date +%F)
 END
-shouwang import "$work/areas-new.csv" >/dev/null 2>&1
+shouwang import "$work/areas-new.csv"
 ok $? "it gets another code, in another town"
 event b3 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":500}' |
-    shouwang publish - >/dev/null 2>&1
+    shouwang publish -
 
 cases() { shouwang cases list --all --json --area "$1" | jq -r .household | sort | xargs; }
 is "$(cases 610999102501)" "H100421 H100422" "the new code shows its cases"

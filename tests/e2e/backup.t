@@ -10,8 +10,8 @@ data=$work/data
 mkdir -p "$work/backups" "$work/secrets" "$work/rules/secrets"
 echo hidden-word | tee "$work/secrets/password" >"$work/rules/secrets/password"
 start_daemon
-shouwang import "$work/county" >/dev/null 2>&1
-event e1 accident.report household/H100421 '{"person":"P1","outcome":"death"}' | shouwang publish - >/dev/null 2>&1
+shouwang import "$work/county"
+event e1 accident.report household/H100421 '{"person":"P1","outcome":"death"}' | shouwang publish -
 backups() { (cd "$work/backups" && ls -A); }
 newest() { echo "$work/backups/$(backups | tail -n 1)"; }
 whole() { shouwang verify "$1/shouwang.db" 2>&1 | head -n 1 | cut -d: -f1; }
@@ -23,7 +23,7 @@ for n in $(seq 3000); do
 done >"$work/bills"
 shouwang publish "$work/bills" >"$work/bills.log" 2>&1 &
 publisher=$!
-wait_for 20 sh -c "[ \$(sqlite3 -readonly '$data/shouwang.db' 'select count(*) from event') -gt 200 ]"
+wait_for sh -c "[ \$(sqlite3 -readonly '$data/shouwang.db' 'select count(*) from event') -gt 200 ]"
 said=$(shouwang backup "$work/backups/")
 is $? 0 "a backup while events come in"
 wait "$publisher"
@@ -84,7 +84,7 @@ refused() { # refused PART NAME ARGUMENT…
     is "$(cd "$data" && ls -A -i)" "$was" "and nothing was touched"
 }
 refused "is in use by process $daemon_pid" "no restore while the service runs" "$first"
-event e2 accident.report household/H100422 '{"person":"P2","outcome":"death"}' | shouwang publish - >/dev/null 2>&1
+event e2 accident.report household/H100422 '{"person":"P2","outcome":"death"}' | shouwang publish -
 is "$(db 'select count(*) from cases')" 2 "after the backup there is another case"
 stop_daemon KILL
 inputs=$(db 'select count(*) from event')
@@ -106,6 +106,7 @@ refused "is that of another database; name the backup's own with --key" "nor wit
 [ "$(id -u)" -ne 0 ] || chown -R 65534:65534 "$data"
 chmod 750 "$data"
 rm -f "$data/shouwang.db.lock"
+began=$(date +%s)
 said=$(shouwang restore --key "$work/kept.key" "$first")
 is $? 0 "with its own key it takes the database's place"
 like "$said" "shouwang queue release" "it says what is to be done now"
@@ -120,7 +121,7 @@ is "$(cat "$data"/shouwang.key.20*)" 00112233445566778899aabbccddeeff "the other
 is "$(sqlite3 "$(ls "$data"/shouwang.db.20* | head -n 1)" 'select count(*) from event')" "$inputs" \
     "so is the database that was there, with what it had acknowledged last"
 marked=$(db "select value from meta where name = 'restored'")
-[ $((marked / 1000000 - $(date +%s))) -ge -60 ]
+[ $((marked / 1000000)) -ge "$began" ]
 ok $? "the database knows that it was restored"
 start_daemon
 ok $? "the service goes on"

@@ -22,11 +22,11 @@ hurt() { # hurt ID HOUSEHOLD [MORE]: somebody dies in an accident; red, so nothi
 echo "H100423,610999101201,王五,none,2,60000,true" >>"$work/county/households.csv"
 echo "P3,H100423,王五" >>"$work/county/persons.csv"
 start_daemon
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 printf 'id,household,name\nP2,H100422,李四\n' >"$work/persons.csv"
-shouwang import "$work/persons.csv" >/dev/null 2>&1
+shouwang import "$work/persons.csv"
 hurt a1 H100421 >/dev/null
-wait_for 10 sent 2
+wait_for sent 2
 ok $? "an alert goes out"
 
 gets() { curl -s "http://127.0.0.1:$http_port$1"; }
@@ -42,23 +42,22 @@ like "$(LANGUAGE=zh_CN shouwang status)" "请校准本机时钟" "so does status
 hurt a0 H100423 >/dev/null
 more() { sent $((n + 1)); }
 n=2
-wait_for 10 more
+wait_for more
 ok $? "alerts go out all the same"
 settled() { [ "$(db "select count(*) from message where state <> 2 and gateway = 'sms'")" = 0 ]; }
-wait_for 10 settled
+wait_for settled
 n=$(wc -l <"$work/sink.jsonl")
 clock $((10 * day))
 is_ahead() { gets /metrics | grep -q '^shouwang_clock_off_seconds 8'; }
-wait_for 10 is_ahead
+wait_for is_ahead
 ok $? "it is put right: ten days ahead is not believed at once"
 like "$(shouwang status)" "NOTHING IS SENT" "and status says what that means"
 hurt a2 H100422 >/dev/null
 is "$(shouwang cases list --json | jq -s length)" 3 "an event without a time is taken"
-sleep 1
-more
-is $? 1 "nothing is sent meanwhile"
+# A message that may leave gets its first attempt in the commit that stores the event.
+is "$(db "select sum(attempts) from message")" "$n" "nothing is sent meanwhile"
 like "$(shouwang clock confirm)" "$(county_date -d "10 days" +%Y-%m-%d)" "somebody looks at the clock"
-wait_for 20 sent $((n + 2))
+wait_for sent $((n + 2))
 ok $? "the alert that waited goes out"
 is "$(db "select count(*) from message where fate = 'expired' and gateway = 'sms'")" 0 "nothing has expired"
 is "$(gets /-/ready)" ready "ready again"
@@ -66,11 +65,11 @@ is "$(gets /-/ready)" ready "ready again"
 # ---- a start in a wrong year, put right by events --------------------------------------------------
 stop_daemon
 clock $((375 * day))
-start_daemon
 before=$(db "select max(now) from event")
-sleep 1.5
-is "$(db "select max(now) from event")" "$before" "a year ahead: the county stays where it was"
+start_daemon
+wait_for prints true status_of ".store.clock_off_s > 300 * $day"
 stop_daemon
+is "$(db "select (max(now) - $before) / 1000000 / $day from event")" 0 "a year ahead: the county stays where it was"
 clock $((40 * day))
 start_daemon
 hurt a3 H100421 ",\"time\":\"$(now_at 40)\"" >/dev/null

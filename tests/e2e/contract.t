@@ -54,7 +54,7 @@ told() { db "select count(*) from message where body like '%feed.alert%refused%'
 is_told() { [ "$(told)" = 1 ]; }
 many bad 450 unheard
 many good 70
-wait_for 20 is_told
+wait_for is_told
 is "$(troubles) $(told)" "refused 1" "a feed of which much is refused is raised to the county"
 stop_daemon KILL
 start_daemon
@@ -62,7 +62,7 @@ is "$(troubles)" refused "and stays so"
 like "$(shouwang rejected retry --feed 医保局)" "0 taken, 450 refused again" "many are worked through"
 clock $(($(date -d "$today 10:00 +0800 tomorrow" +%s) - $(date +%s)))
 many good 70
-wait_for 20 has ""
+wait_for has ""
 is "$(troubles)$(told)" 1 "until it is well again on another day"
 
 # ---- feeds show ----------------------------------------------------------------------------------
@@ -78,7 +78,7 @@ is "$(show '[.events, .late_hours_p50, .late_hours_max]')" "[72,48,720]" "how mu
 is "$(show '.refused[0]')" '{"reason":"bad_field","events":452,"open":450}' "what was refused"
 is "$(show '.types[0] | [.rules, .never_sent, .never_read]')" '[1,["km"],["note"]]' "fields that rules wait for in vain, and those that nobody reads"
 like "$(shouwang feeds show 医保局)" "numbered by yibao: 2 are missing" "gaps, for people"
-sqlite3 -cmd '.timeout 20000' "$work/data/shouwang.db" "insert into rejected (id, at, door, reason, text, body) values (200000, 0, '', '', '', x'')"
+sqlite3 "$work/data/shouwang.db" "insert into rejected (id, at, door, reason, text, body) values (200000, 0, '', '', '', x'')"
 many worse 600 unheard # as if it were the end of a flood
 is "$(ids --feed 水利局) $(db "select count(*) from rejected where feed = '医保局'")" "w1 600" "a feed's flood pushes out its own rows, not another's last"
 
@@ -137,7 +137,7 @@ is "$(shouwang check rules "$work/wrong" 2>&1 | grep -c 'must be the same enum\|
 fact person/P1 '{"household":"H100421","idno":"11010519491231002X"}' 0 | own
 run "$build/shouwang" feeds tap 医保局 >"$work/tap" 2>"$work/tap.log" &
 tap=$!
-wait_for 20 grep -q recording "$work/tap.log"
+wait_for grep -q recording "$work/tap.log"
 {
     bill JS77 inpatient ',"personname":"张三","remark":"秘密"' | sed s,person/P1,person-idno/11010519491231002X,
     bill JS78 inpatient ',"reverses":"JS77"'

@@ -35,7 +35,7 @@ like "$out" "1 stored, 1 known already, 2 refused" "stored, repeated and refused
 like "$out" "events.jsonl:3: no event type medical.bil" "a refusal by line"
 like "$(shouwang publish <(event v1 visit.done household/H100421 '{}') 2>&1)" "1 stored, 0 known" \
     "what a pipe holds, which can be read only once"
-event b3 visit.done household/H100422 '{}' | shouwang publish - >/dev/null 2>&1
+event b3 visit.done household/H100422 '{}' | shouwang publish -
 ok $? "events from a pipe"
 before=$(status_of .store.commits)
 for i in $(seq 1000); do event "many$i" visit.done household/H100422 '{}'; done >"$work/many.jsonl"
@@ -49,7 +49,7 @@ publisher=$!
 {
     event waited visit.done household/H100422 '{}'
     stored_one() { [ "$(db "SELECT count(*) FROM event WHERE body LIKE '%\"waited\"%'")" = 1 ]; }
-    wait_for 10 stored_one
+    wait_for stored_one
     echo $? >"$work/answered"
     printf '%s' "$(event last visit.done household/H100422 '{}')"
 } >"$work/pipe"
@@ -108,7 +108,7 @@ shouwang case act 100 not_true --by C1 >/dev/null 2>&1
 is $? 1 "not true needs a reason"
 
 # ---- about people nobody knows -------------------------------------------------------------------
-event u1 accident.report person/P9 '{"outcome":"death"}' | shouwang publish - >/dev/null 2>&1
+event u1 accident.report person/P9 '{"outcome":"death"}' | shouwang publish -
 ok $? "an event about a person who is not registered is taken"
 is "$(shouwang parked list --json | jq -r '.subject + " " + .waits_for + " " + (.red | tostring)')" \
     "person/P9 person/P9 true" "and waits in a list"
@@ -117,7 +117,7 @@ like "$(shouwang status)" "1 SERIOUS events about people who are not registered"
 like "$(curl -s "http://127.0.0.1:$http_port/metrics")" "shouwang_parked_red 1" "and metrics"
 printf 'id,household,name\nP9,H100422,王五\n' >"$work/more.csv"
 cp "$work/more.csv" "$work/persons-more.csv"
-shouwang import "$work/persons-more.csv" >/dev/null 2>&1
+shouwang import "$work/persons-more.csv"
 is "$(status_of .county.parked) $(shouwang parked list --json | wc -l)" "0 0" "until the person comes"
 is "$(shouwang cases list --json | jq -r 'select(.household == "H100422") | .level')" red "and it takes effect"
 
@@ -129,7 +129,7 @@ is $? 1 "check finds a misspelt field"
 like "$out" "self_paid" "and suggests the right one"
 rules_before=$(grep -c '^  - rule: ' "$work"/rules/*.yaml | awk -F: '{ n += $2 } END { print n }')
 kill -HUP "$daemon_pid"
-wait_for 5 grep -q 'msg="refused, the old ones stay"' "$work/daemon.log"
+wait_for grep -q 'msg="refused, the old ones stay"' "$work/daemon.log"
 ok $? "SIGHUP refuses bad rules"
 like "$(grep 'the old ones stay' "$work/daemon.log" | head -1)" "health.yaml:" "with file and line"
 is "$(status_of .rules.last_reload_good)" false "and status says so"
@@ -150,7 +150,7 @@ like "$out" "SUCCESS" "all pass"
 before=$(status_of .rules.digest)
 shouwang reload >/dev/null
 ok $? "and is taken"
-wait_for 5 sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | jq -r .rules.digest)\" != $before ]"
+wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | jq -r .rules.digest)\" != $before ]"
 ok $? "at once"
 
 # ---- the numbers as a table, as a Chinese office program saves it ----------------------------------
@@ -170,14 +170,14 @@ out=$(shouwang reload 2>&1)
 ok $? "in GB18030, with full-width digits, it is taken"
 like "$out" "areas.yaml:3:12: warning: no area is called 石桥乡, so this changes nothing; did you mean 石桥村?" \
     "a place nobody knows is told"
-wait_for 5 sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | jq -r .rules.params)\" = 8 ]"
+wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | jq -r .rules.params)\" = 8 ]"
 ok $? "its edition is active"
 out=$(shouwang status)
 like "$out" "parameters, edition 8" "status names it"
 like "$out" "$(sed -n 's/^version: //p' "$work/rules/base.yaml") (base.yaml)" "and the edition of the rules"
 like "$out" "warning, areas.yaml: no area is called 石桥乡" "and what is odd"
 event b9 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":60000}' |
-    shouwang publish - >/dev/null 2>&1
+    shouwang publish -
 like "$(shouwang cases show 100)" "参数第8版，第3次启用，石桥村 " "a case remembers by which numbers it came about"
 
 # ---- one owner, clean end, quick start -----------------------------------------------------------

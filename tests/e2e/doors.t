@@ -37,7 +37,7 @@ listen "ipc://$door/events" nobody-knows
 out=$(shouwang check config)
 is $? 1 "a group that is missing is a mistake"
 like "$out" "there is no group nobody-knows; make it" "with what to do"
-timeout 20 "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>"$work/refused.log"
+timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>"$work/refused.log"
 is $? 1 "the daemon does not start without it"
 like "$(cat "$work/refused.log")" "there is no group nobody-knows" "and says so"
 

@@ -18,7 +18,7 @@ bill() { # bill ID HOUSEHOLD PERSON AMOUNT
     event "$1" medical.bill "household/$2" "{\"person\":\"$3\",\"kind\":\"inpatient\",\"self_paid\":$4}" |
         shouwang publish - 2>&1
 }
-closed() { [ "$(db "select count(*) from cases where state <> 'closed'")" = 0 ]; }
+closed() { [ "$(db "select count(*) from cases where number = 100 and outcome = 'not_true'")" = 1 ]; }
 settled() { [ "$(db "select count(*) from message where state <> 2")" = 0 ]; }
 token=欧阳雪梅
 traces() { # the files that have any of them; the marks and the lock are searched, too
@@ -27,15 +27,15 @@ traces() { # the files that have any of them; the marks and the lock are searche
 erase() { shouwang person erase "$@" --by 孙主任 --reason 本人书面申请; }
 
 start_daemon
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 token=$(db "select body from event where body like '%P770001%'" | grep -o 'id~[a-p]*' | head -1)
 bill b-31415 H100421 P770001 31415.92 >/dev/null
 bill b-2 H100422 P2 27182.81 >/dev/null
-wait_for 10 settled
+wait_for settled
 like "$(erase household/H100421 2>&1)" "100" "while their case is open, they are not erased"
 call_in mo "id=r1&from=13800138001&text=100%203%20%E6%AC%A7%E9%98%B3%E9%9B%AA%E6%A2%85%E5%AE%B6"
 call_in mo "id=r2&from=13800138001&text=101%203%20x"
-wait_for 10 closed && wait_for 10 settled
+wait_for closed && wait_for settled
 sqlite3 "$work/data/shouwang.db" ".backup $work/older.db"
 stop_daemon
 start_daemon # so that there is a snapshot that knows them
@@ -61,7 +61,7 @@ like "$letter" "备份" "it says what is not erased with it"
 is "$(traces)" "" "no file has a byte of it"
 gone() { [ -z "$(traces)" ] && [ -s "$work/data/shouwang.snapshot" ]; }
 bill b-3 H100422 P2 1 >/dev/null
-wait_for 10 gone
+wait_for gone
 ok $? "the snapshot was written anew, without them"
 is "$(shouwang figures --by village --csv)" "$figures" "the figures are as before"
 verified=$(LANG=zh_CN.UTF-8 LC_ALL= shouwang verify)
@@ -95,10 +95,10 @@ for i in 1 2 3 4 5 6 7 8; do
     id=H88800$i
     printf 'id,area,name,kind,members_n,income_12m,house_lived\n%s,610999101201,赵钱孙,none,3,60000,true\n' \
         "$id" >"$work/households.csv"
-    shouwang import "$work/households.csv" >/dev/null 2>&1
+    shouwang import "$work/households.csv"
     (erase "household/$id" >/dev/null 2>&1) &
     order=$!
-    sleep "0.0$((i * 7 % 10))"
+    sleep "0.0$((i * 7 % 10))" # varies the moment of the kill
     stop_daemon KILL
     start_daemon
     wait "$order" # it sends the order again where it was not answered

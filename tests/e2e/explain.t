@@ -10,11 +10,11 @@ out=$(shouwang explain H100421 2>&1)
 is $? 1 "without a daemon there is no page"
 like "$out" "explain asks the running shouwangd" "and it is said why"
 start_daemon
-shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county" >/dev/null 2>&1
+shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 {
     event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}'
     event b2 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":9000}'
-} | shouwang publish - >/dev/null 2>&1
+} | shouwang publish -
 url="http://localhost/api/v1/explain"
 status=$(curl -s "http://127.0.0.1:$http_port/api/v1/status")
 today=$(echo "$status" | jq -r .county.day)
@@ -104,7 +104,7 @@ is "$(code -X POST "$url?household=H100421")" 405 "only GET"
 # ---- new rules -----------------------------------------------------------------------------------
 sed -i 's/^med_line_poor: \(.*\)value: 5000/med_line_poor: \1value: 5500/' "$work/rules/params.yaml"
 shouwang reload >/dev/null
-wait_for 5 sh -c "[ \"\$(curl -s --unix-socket '$work/data/control' '$url?household=H100421' | jq -r .ruleset)\" != \
+wait_for sh -c "[ \"\$(curl -s --unix-socket '$work/data/control' '$url?household=H100421' | jq -r .ruleset)\" != \
     \"$(echo "$page" | jq -r .ruleset)\" ]"
 is "$(shouwang explain H100421 --json | rule med_oop_12m '.parts[0].right.value')" 5500 \
     "after a reload the page is made with the new numbers"

@@ -16,7 +16,7 @@ for n in $(seq 1 200); do echo "Q$n,H9$n,人$n,"; done >>"$work/county/persons.c
 sed -i 's/^subject: .*/subject: {person: 人员编号}/' "$work/rules/feeds/医保局.yaml"
 start_daemon
 ok $? "the daemon runs"
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 ok $? "a registry loads"
 
 month_end() { # month_end ROWS MARK: a list in UTF-8; every hundredth row is bad
@@ -39,18 +39,8 @@ sums() { grep -o '[0-9]* stored, [0-9]* known already, [0-9]* refused' "$1" | ta
 bad=$((rows / 100))
 list="$work/医保局3月.csv"
 month_end "$rows" JS | iconv -f UTF-8 -t GB18030 >"$list"
-begun=$(date +%s.%N)
-"$build/shouwang" import "$list" 2>"$work/import.txt" &
-tool=$!
-peak=0
-while kill -0 $tool 2>/dev/null; do
-    now=$(awk '/VmHWM/ { print $2 }' /proc/$tool/status 2>/dev/null)
-    [ "${now:-0}" -gt "$peak" ] && peak=$now
-    sleep 0.02
-done
-wait $tool
+shouwang import "$list" 2>"$work/import.txt"
 is $? 1 "bad rows are told by the exit code"
-echo "# $rows rows ($(stat -c %s "$list") bytes) in $(awk "BEGIN { printf \"%.2f\", $(date +%s.%N) - $begun }") s; the tool took $((peak / 1024)) MiB, the daemon $(($(awk '/VmRSS/ { print $2 }' /proc/$daemon_pid/status) / 1024)) MiB"
 is "$(sums "$work/import.txt")" "$((rows - bad)) stored, 0 known already, $bad refused" "all good rows are in"
 like "$(cat "$work/import.txt")" "GB18030, commas, titles in line 3" "encoding, separator and header are told"
 is "$(grep -c "3月.csv:[0-9]*: " "$work/import.txt")" "$bad" "every bad row is told by its line"
@@ -158,13 +148,13 @@ for n in 301 302; do
     echo "H9$n,610999101201,户$n,none,3,60000,true" >>"$work/more/households.csv"
     echo "Q$n,H9$n,人$n," >>"$work/more/persons.csv"
 done
-shouwang import "$work/more" >/dev/null 2>&1
+shouwang import "$work/more"
 year_list 02-28 Q301,18000 Q302,19000
 ok $? "the list of February goes in"
 is "$(case_of H9301) $(case_of H9302)" "24.0 25.33" "and raises two cases"
 year_list 03-31 Q301,21000
 is "$(case_of H9301)" "28.0" "March replaces February: 21 000, not 39 000"
-wait_for 10 sh -c "[ \"\$(sqlite3 -readonly '$work/data/shouwang.db' \"select score from cases where household = 'H9302'\")\" = 0.0 ]"
+wait_for sh -c "[ \"\$(sqlite3 -readonly '$work/data/shouwang.db' \"select score from cases where household = 'H9302'\")\" = 0.0 ]"
 ok $? "who is not in it any more is taken away"
 like "$(db "select group_concat(kind) from step where number = (select number from cases where household = 'H9302')")" "unlisted" "with the reason in the case"
 year_list 02-28 Q301,18000 Q302,19000
@@ -180,7 +170,7 @@ like "$(status_of '.feeds[] | select(.name == "医保局") | .troubles | tostrin
 month_end "$rows" KS >"$work/医保局5月.csv"
 shouwang import "$work/医保局5月.csv" 2>"$work/import.txt" &
 tool=$!
-wait_for 20 sh -c "[ \$(sqlite3 -readonly '$work/data/shouwang.db' \"select count(*) from event where body like '%KS%' or seq > $((rows + 2000))\") -gt 0 ]"
+wait_for sh -c "[ \$(sqlite3 -readonly '$work/data/shouwang.db' \"select count(*) from event where body like '%KS%' or seq > $((rows + 2000))\") -gt 0 ]"
 kill -9 "$daemon_pid"
 wait "$daemon_pid" 2>/dev/null
 start_daemon
@@ -197,7 +187,7 @@ watch() {
     pids="$pids $watcher"
 }
 watch
-wait_for 10 test -d "$work/inbox/failed"
+wait_for test -d "$work/inbox/failed"
 ok $? "the folder is made where there is none"
 kill -TERM $watcher
 wait $watcher
@@ -206,7 +196,7 @@ month_end 1000 B >"$work/inbox/医保局b.csv"
 echo "nobody knows this" >"$work/inbox/都不认识.csv"
 month_end 1000 D >"$work/inbox/医保局d.csv.part"
 watch
-wait_for 20 test -e "$work/inbox/failed/都不认识.csv"
+wait_for test -e "$work/inbox/failed/都不认识.csv"
 ok $? "an inbox is worked through in order of name"
 ok $([ -e "$work/inbox/done/医保局a.csv" ] && [ -e "$work/inbox/done/医保局b.csv" ]; echo $?) "good lists go to done/"
 like "$(cat "$work/inbox/done/医保局a.csv.report.txt")" "1000 rows: 990 stored, 0 known already, 10 refused" "with a report"
@@ -219,32 +209,45 @@ like "$(cat "$work/second.txt")" "another process" "and told why"
 
 month_end "$rows" E >"$work/inbox/.医保局e.csv"
 before=$(db 'select max(seq) from event')
+has_begun() { # the watcher runs only in short steps, so that it cannot finish while we look
+    kill -CONT $watcher
+    sleep 0.01
+    kill -STOP $watcher
+    [ "$(db 'select max(seq) from event')" -gt "$before" ]
+}
 mv "$work/inbox/.医保局e.csv" "$work/inbox/医保局e.csv"
-wait_for 20 sh -c "[ \$(sqlite3 -readonly '$work/data/shouwang.db' 'select max(seq) from event') -gt $before ]"
+wait_for has_begun
 kill -9 $watcher
 wait $watcher 2>/dev/null
 ok $([ -e "$work/inbox/医保局e.csv" ]; echo $?) "killed in the middle, the file is still there"
 watch
-wait_for 30 test -e "$work/inbox/done/医保局e.csv"
+wait_for test -e "$work/inbox/done/医保局e.csv"
 ok $? "and is worked through again"
 is "$(db "select count(*) from event where seq > $before and body like '%table/医保局%'")" $((rows - bad)) "each row counts once"
 
 # A list that grows while it is watched is taken when it has stopped growing.
 month_end 400 F >"$work/f.csv"
-for part in 1 2 3 4 5 6; do
-    head -c $((part * $(stat -c %s "$work/f.csv") / 6)) "$work/f.csv" | tail -c +$((1 + $(stat -c %s "$work/inbox/医保局f.csv" 2>/dev/null || echo 0))) >>"$work/inbox/医保局f.csv"
-    sleep 0.2 # longer than it is let settle in all, far shorter each time
-done
-wait_for 20 test -e "$work/inbox/done/医保局f.csv"
+# It grows byte by byte until a complete list that came after it has been taken.
+month_end 10 G >"$work/g.csv"
+perl -e 'my ($work, $inbox) = @ARGV;
+    my $rest = do { local $/; <STDIN> };
+    open my $out, ">", "$inbox/医保局f.csv" or die;
+    rename "$work/g.csv", "$inbox/医保局g.csv" or die;
+    until (-e "$inbox/done/医保局g.csv" or $rest eq "") {
+        syswrite $out, substr $rest, 0, 1, "";
+        select undef, undef, undef, 0.01;
+    }
+    syswrite $out, $rest' "$work" "$work/inbox" <"$work/f.csv"
+wait_for test -e "$work/inbox/done/医保局f.csv"
 like "$(cat "$work/inbox/done/医保局f.csv.report.txt")" "400 rows: 396 stored, 0 known already, 4 refused" "a growing file is taken when it is whole"
 month_end 400 F >"$work/inbox/医保局f.csv"
-wait_for 20 test -e "$work/inbox/done/医保局f.csv.2"
+wait_for test -e "$work/inbox/done/医保局f.csv.2"
 ok $? "the same name again overwrites nothing"
 like "$(cat "$work/inbox/done/医保局f.csv.2.report.txt")" "400 rows: 0 stored, 396 known already, 4 refused" "and counts nothing twice"
 # What cannot be read holds up nobody.
 truncate -s 1025M "$work/inbox/cadres-big.csv"
 printf 'id,name,phone\nC76,李干部,13800138076\n' >"$work/inbox/cadres-small.csv"
-wait_for 20 test -e "$work/inbox/done/cadres-small.csv"
+wait_for test -e "$work/inbox/done/cadres-small.csv"
 ok $? "a file behind one that is too large is worked through"
 like "$(cat "$work/inbox/failed/cadres-big.csv.report.txt" 2>&1)" "larger than 1 GiB" "which goes to failed/ with the reason"
 rm -f "$work/inbox/failed/cadres-big.csv"
@@ -256,7 +259,7 @@ rm -f "$work/inbox/failed/cadres-big.csv"
 } >"$work/inbox/assignments-new.csv"
 printf 'id,name,phone\nC77,孙干部,13800138077\n' | iconv -f UTF-8 -t GB18030 >"$work/inbox/cadres-new.csv"
 printf 'id,area,name,members_n\nH77,610999101201,吴七,3\nH78,610999101299,无此村,3\nH79,610999101201,"吴九,3\n' >"$work/inbox/households-new.csv"
-wait_for 20 test -e "$work/inbox/done/assignments-new.csv"
+wait_for test -e "$work/inbox/done/assignments-new.csv"
 ok $? "tables of the registry are worked through"
 like "$(cat "$work/inbox/done/cadres-new.csv.report.txt")" "the registry's cadres, GB18030" "in any encoding"
 like "$(cat "$work/inbox/done/assignments-new.csv.report.txt")" "2 rows: 1 stored, 0 known already, 1 refused" "those last that need the others"
@@ -264,7 +267,7 @@ like "$(cat "$work/inbox/done/households-new.csv.report.txt")" "3 rows: 1 stored
 like "$(cat "$work/inbox/done/households-new.csv.report.txt")" "households-new.csv:3: " "by line"
 is "$(grep -c 'H78\|H79' "$work/inbox/done/households-new.csv.rejected.csv")" 2 "and the refused rows"
 sed 's/610999101299/610999101201/; 3d' "$work/inbox/done/households-new.csv.rejected.csv" >"$work/inbox/households-again.csv"
-wait_for 20 test -e "$work/inbox/done/households-again.csv"
+wait_for test -e "$work/inbox/done/households-again.csv"
 like "$(cat "$work/inbox/done/households-again.csv.report.txt")" "1 rows: 1 stored" "which go in when they are corrected"
 kill -TERM $watcher
 wait $watcher

@@ -13,7 +13,7 @@ secure_config "  sub:
 small_county
 more_households 200
 start_daemon
-shouwang import "$work/county" 2>/dev/null
+shouwang import "$work/county"
 stop_daemon
 spool=$work/spool
 gaps() { status_of '.gaps | "\(.open) \(.lost)"'; }
@@ -46,7 +46,7 @@ is "$("$build/tests/e2e/rogue" hear "$pub" "$work/stranger.key" "$(key yibao)")"
 like "$(send yibao --spool "$spool")" "another publisher is using" "one publisher to a spool"
 was=$(status_of .doors.sub.events)
 is_heard() { bills "d$RANDOM" 1 >&3 && [ "$(status_of .doors.sub.events)" -gt "$was" ]; }
-wait_for 60 is_heard
+wait_for is_heard
 ok $? "and does, with CURVE"
 bills foreign 1 | sed s,/yibao,/other, >&3
 exec 3>&-
@@ -54,7 +54,7 @@ wait $!
 like "$(cat "$work/out")" "(foreign_source)" "what a subscription refuses is told all the same"
 
 rogue lossy "ipc://$work/pub" "ipc://$work/lossy"
-wait_for 20 subscribed 1
+wait_for subscribed 1
 was=$(metric 'feed_skipped_total{feed="医保局"}')
 are_seen() { metric_is 'feed_skipped_total{feed="医保局"}' -ge $((was + 25)); }
 for round in $(seq 20); do # on a busy machine all may go by the router before anybody has subscribed
@@ -70,8 +70,8 @@ is "$(gaps)" "0 0" "and filled"
 bills f 1001 | awk 'NR % 100 { sub(/}$/, ",\"sequence\":\"" sprintf("%020d", NR) "\"}"); print }' >"$work/bus.jsonl"
 event x visit.done household/G1 {} | sed s,e2e,/yibao, >>"$work/bus.jsonl"
 rogue say "ipc://$work/bus" <"$work/bus.jsonl"
-wait_for 30 gaps_are "10 0"
-wait_for 30 metric_is 'rejected_total{reason="foreign_type"}' -eq 1
+wait_for gaps_are "10 0"
+wait_for metric_is 'rejected_total{reason="foreign_type"}' -eq 1
 ok $? "a subscription has its feed's rights"
 like "$(cat "$work/daemon.log")" 'msg="a gap" feed=医保局' "gaps are logged"
 stop_daemon KILL
@@ -80,12 +80,12 @@ like "$(shouwang gaps list)" "$(seq -s, 100 100 1000),1002-" "each is named, als
 like "$(shouwang status)" "10 numbered events have not come" "status says so"
 is "$(metric 'feed_missing{feed="医保局"}')" 10 "and a metric"
 like "$(shouwang gaps drop /yibao)" "10 events count as lost" "until somebody gives them up"
-wait_for 20 gaps_are "0 10"
+wait_for gaps_are "0 10"
 ok $? "which is kept"
 
 bills h 1 >"$work/early.jsonl"
 rogue say "ipc://$work/early" <"$work/early.jsonl"
-wait_for 30 metric_is 'rejected_total{reason="not_yet"}' -eq 1
+wait_for metric_is 'rejected_total{reason="not_yet"}' -eq 1
 ok $? "what cannot be taken now, and nobody would send again, is kept"
 
 mv "$spool"/*.jsonl "$spool/$(printf %016d $((10#$(basename "$spool"/*.jsonl .jsonl) + 7))).jsonl"

@@ -18,6 +18,8 @@ gateways=$(
     webhook dead "http://127.0.0.1:$dead_port/hook"
 )
 write_config
+# Retries come within seconds, and a hanging request ends long before the test would give up.
+sed -i 's/delays_s: \[[^]]*\]/delays_s: [0, 1]/; s/timeout_s: [0-9]*/timeout_s: 5/' "$work/rules/gateways/standard-webhooks.yaml"
 for name in slow error hang busy; do sink_mode $name $name; done
 
 # Six villages, each with a team whose group hangs on another gateway.
@@ -44,7 +46,7 @@ for name in good slow error hang busy dead; do
 done
 start_daemon
 ok $? "ready"
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 ok $? "six villages"
 
 for k in $(seq 1 30); do
@@ -52,23 +54,21 @@ for k in $(seq 1 30); do
         event "b$i-$k" medical.bill "household/H$i-$k" "{\"person\":\"P$i-$k\",\"kind\":\"inpatient\",\"self_paid\":6000}"
     done
 done >"$work/events.jsonl"
-begin=$(date +%s%N)
-shouwang publish "$work/events.jsonl" >/dev/null 2>&1
+shouwang publish "$work/events.jsonl"
 ok $? "180 alerts"
-spent=$((($(date +%s%N) - begin) / 1000000))
-[ $spent -lt 5000 ]
-ok $? "scoring does not wait for gateways ($spent ms)"
+is "$(status_of '[.county.open_cases, (.gateways[] | select(.name == "hang") | .accepted)] | join(" ")')" "180 0" \
+    "scoring does not wait for gateways"
 
-good() { [ "$(grep -c '"path":"/as/good"' "$work/sink.jsonl")" -eq 30 ]; }
-wait_for 5 good
+good() { [ "$(jq -r 'select(.path == "/as/good") | ."webhook-id"' "$work/sink.jsonl" | sort -u | wc -l)" -eq 30 ]; }
+wait_for good
 ok $? "the good gateway has its 30 messages while the others are ill"
-is "$(status_of '.gateways[] | select(.name=="good") | .accepted')" 30 "and has taken them"
+becomes 30 "and has taken them" status_of '.gateways[] | select(.name=="good") | .accepted'
 [ "$(status_of '.gateways[] | select(.name=="dead") | .waiting + .in_flight')" -eq 30 ]
 ok $? "the dead one's wait"
 is_down() { # is_down NAME 0|1: what a metric says
     curl -fs "http://127.0.0.1:$http_port/metrics" | grep -q -x "shouwang_gateway_down{gateway=\"$1\"} $2"
 }
-wait_for 20 is_down dead 1 && is_down good 0
+wait_for is_down dead 1 && is_down good 0
 ok $? "a metric tells which one takes nothing"
 like "$(shouwang status | grep '^dead ')" "TAKES NO MESSAGES since $(county_date +%Y-)" "status, since when"
 like "$(shouwang status | grep '^dead ')" "connect" "and why"
@@ -79,7 +79,7 @@ for name in slow error hang busy; do sink_mode $name ok; done
 "$build/tests/e2e/sink" "$work/dead.jsonl" "$dead_port" >/dev/null 2>>"$work/sink.log" &
 pids="$pids $!"
 all_in() { [ "$(db "select count(*) from message where fate='accepted'")" -eq 180 ]; }
-wait_for 90 all_in
+wait_for all_in
 ok $? "everything pending arrives after they recover"
 is "$(shouwang status | grep -c 'TAKES NO MESSAGES')" 0 "and no gateway is out of order any more"
 is "$(db 'select count(*) from message')" 180 "one message per alert"

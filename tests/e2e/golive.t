@@ -6,17 +6,17 @@
 big_county 6000
 start_daemon
 first=$(jq -r .history.first_day "$work/county/expected.json")
-shouwang import --history --as-of "$first" "$work/county" >/dev/null 2>&1
-shouwang publish --history --quiet "$work/county/history.jsonl" >/dev/null 2>&1
+shouwang import --history --as-of "$first" "$work/county"
+shouwang publish --history --quiet "$work/county/history.jsonl"
 shouwang history end >/dev/null 2>&1
 ok $? "the past was told"
 open=$(status_of .county.open_cases)
 echo "# ""$open cases are open"
 test "$open" -gt 20
 ok $? "and left cases open"
-shouwang publish --quiet "$work/county/live.jsonl" >/dev/null 2>&1
+shouwang publish --quiet "$work/county/live.jsonl"
 all_sent() { [ "$(db "select count(*) from message where state <> 2")" = 0 ]; }
-wait_for 60 all_sent
+wait_for all_sent
 ok $? "the day's texts are out"
 texts="select receiver, kind, body from message where gateway = 'sms'"
 is "$(db "select count(*) from ($texts) where kind in ('remind', 'escalate')")" 0 "nobody is reminded on the first day"

@@ -8,13 +8,13 @@ big_county "$households"
 [ "$households" -lt 50000 ] || ulimit -Sv 1048576 # not in every run: sanitizers need far more
 start_daemon
 ulimit -Sv unlimited
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 is "$(status_of .county.households)" "$households" "a county of $households households"
 
 watch_health
-event h1 disaster.hail area/610999000000 '{"severity":5}' | shouwang publish - >/dev/null 2>&1
+event h1 disaster.hail area/610999000000 '{"severity":5}' | shouwang publish -
 ok $? "hail over all of it"
-wait_for 120 all_told
+wait_for all_told
 is "$(untold)" 0 "of each of $(status_of .county.open_cases) cases somebody is told"
 ask_health
 stop_daemon

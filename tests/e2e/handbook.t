@@ -59,15 +59,15 @@ start_daemon
     { bill 1 9000; bill 2 3500; bill 3 8000; bill 4 2500; bill 5 2400; } | shouwang publish -
 } >/dev/null 2>&1
 at "23 08:01"
-wait_for 10 are_sent question 1
+wait_for are_sent question 1
 says 13800138003 102
-wait_for 10 are_asking 2
-wait_for 10 are_sent receipt 1
+wait_for are_asking 2
+wait_for are_sent receipt 1
 at "24 08:01"
-wait_for 10 are_sent question 2
+wait_for are_sent question 2
 says 13800138002 3
-wait_for 10 are_asking 0
-wait_for 10 are_sent receipt 2
+wait_for are_asking 0
+wait_for are_sent receipt 2
 
 # ---- its commands ---------------------------------------------------------------------------------
 

@@ -11,7 +11,7 @@ write_config
 small_county
 start_daemon
 ok $? "the daemon runs"
-shouwang import --history --as-of 2025-12-01 "$work/county" >/dev/null 2>&1
+shouwang import --history --as-of 2025-12-01 "$work/county"
 ok $? "a registry as of a day gone by"
 is "$(status_of .county.in_history)" true "a history has begun"
 
@@ -35,7 +35,7 @@ ok $((${status_day%%-*} > $(county_date +%Y))) "and does not take the county's c
 event l1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":9000}' |
     shouwang publish - >"$work/live.out" 2>&1 &
 live_pid=$!
-wait_for 5 grep -q "waiting: the county's history is being told" "$work/live.out"
+wait_for grep -q "waiting: the county's history is being told" "$work/live.out"
 ok $? "a live publisher waits and is told why"
 is "$(db 'select count(*) from message')" 0 "nobody is messaged about the past"
 shouwang history end
@@ -48,12 +48,12 @@ is "$(shouwang cases list --json --all | jq -r 'select(.household == "H100422") 
 is "$(shouwang cases list --json --all | jq -r 'select(.household == "H100421") | .state' | sort | xargs)" \
     "closed open" "what was mended in the past is a closed one"
 is_introduced() { [ "$(db "select count(*) from message where kind = 'handover'")" = 1 ]; }
-wait_for 5 is_introduced
+wait_for is_introduced
 like "$(db "select replace(body, '大溪镇', '') from message where kind = 'handover'")" "转您负责(橙色):石桥村李*(户号0422)" \
     "who looks after them is told of what the past left open"
 is "$(db "select count(*) from message where kind in ('remind', 'escalate')")" 0 "before anybody is reminded"
 arrived() { [ "$(jq -rs 'map(.body | fromjson | select(.data.tail == "0421")) | length' "$work/sink.jsonl")" -eq 1 ]; }
-wait_for 5 arrived
+wait_for arrived
 ok $? "the live one is alerted"
 
 out=$(shouwang publish --history "$work/history.jsonl" 2>&1)

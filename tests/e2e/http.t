@@ -50,12 +50,12 @@ like "$(bill x5 | post bank) $(answer .detail)" "503 the county has to give é“¶è
 mkfifo "$work/sql"
 sqlite3 "$work/data/shouwang.db" <"$work/sql" >/dev/null &
 exec 7>"$work/sql"
-printf '.timeout 20000\nbegin immediate;\n.shell touch %s\n' "$work/locked" >&7
-wait_for 20 test -e "$work/locked"
+printf 'begin immediate;\n.shell touch %s\n' "$work/locked" >&7
+wait_for test -e "$work/locked"
 senders=""
 send() { post "$1" json -w '%{http_code}/%header{retry-after}\n' >>"$work/statuses" <<<"$2" 7>&- & senders="$senders $!"; }
 for id in w1 w2 w3; do send yibao "$(bill $id)$(printf %9000s)"; done
-wait_for 15 test -s "$work/statuses"
+wait_for test -s "$work/statuses"
 send yibao "$(bill w5)" # a small one has room beside its feed's large ones
 send daxi "$(event w4 visit.done household/H100421 {} | from daxi)"
 is "$(cat "$work/statuses")" 429/1 "nothing is acknowledged before the commit, and what finds no room is told when to come again"
@@ -78,7 +78,7 @@ alert() { # alert NUMBER TYPE REFERS-TO INFOS
 }
 cap() { echo "$(post "${1:-qixiang}" cap+xml) $(answer '.stored // .detail')"; }
 are_red() { [ "$(status_of .county.judging)$(db "select household from cases where level = 'red' and state <> 'closed' order by 1" | xargs)" = "false$1" ]; }
-red() { wait_for 20 are_red "$1"; ok $? "$2"; }
+red() { wait_for are_red "$1"; ok $? "$2"; }
 newest() { db "select body from event where body like '%capidentifier%' order by seq desc limit 1" | jq -rc "$1"; }
 
 first=$(alert 01 Alert "" "$(info Extreme 610999101201 en-US; info Extreme 610999101201; info Extreme 610998)")

@@ -9,7 +9,7 @@ printf 'id,household,name,birth,idno\nP1,H100421,张三丰,1949-12-31,1101051949
     >"$work/county/persons.csv"
 start_daemon
 ok $? "the daemon runs"
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 ok $? "a corner of a county"
 
 bill='{"kind":"inpatient","self_paid":90000}'
@@ -17,7 +17,7 @@ bill='{"kind":"inpatient","self_paid":90000}'
     event a1 medical.bill person-idno/11010519491231002X "$bill" ',"personname":"章三丰"'
     event a2 medical.bill person-idno/440524188001010014 "$bill" ',"personname":"欧阳·修远","personbirth":"1980-05-06","personarea":"石桥村"'
     event a3 accident.report person-name/孙七妹 '{"outcome":"death"}' ',"personarea":"石桥村"'
-} | shouwang publish - >/dev/null 2>&1
+} | shouwang publish -
 ok $? "three events about people who do not fit are taken"
 is "$(status_of .county.parked) $(status_of .county.doubtful)" "3 2" "they wait"
 like "$(shouwang status)" "2 of them are about somebody to be decided on" "status says so"
@@ -43,7 +43,7 @@ ok $? "the county says who it is"
 like "$out" "P2: 欧* 1980 大溪镇石桥村, household H100422" "and sees whom it means"
 is "$(shouwang cases list --json | jq -r .household)" H100422 "the bill takes effect"
 like "$(shouwang cases show 100 2>&1)" 专干刘 "the case says who decided"
-event a4 medical.bill person-idno/440524188001010014 "$bill" | shouwang publish - >/dev/null 2>&1
+event a4 medical.bill person-idno/440524188001010014 "$bill" | shouwang publish -
 is "$(status_of .county.parked)" 2 "the number is theirs from now on"
 
 shouwang mismatch decline "$(id_of '章*')" 2>/dev/null
@@ -70,7 +70,7 @@ is "$(db "select count(*) from event where body like '%parked.drop%' and body li
     event b1 medical.bill household/H100999 "${bill/{/{\"person\":\"P98\",}"
     event b2 medical.bill household/H100999 "${bill/{/{\"person\":\"P98\",}"
     event b3 medical.bill household/H100999 '{}' ',"reverses":"b1"' | sed 's/"data":{},//'
-} | shouwang publish - >/dev/null 2>&1
+} | shouwang publish -
 is "$(shouwang parked list --json | jq -r 'select(.withdrawn) | .id')" b1 "what is taken back while it waits is marked"
 is "$(shouwang parked list | grep -c withdrawn)" 1 "and people see it"
 shouwang parked drop $(shouwang parked list --json | jq -r .handle) --reason 测试 --by 专干刘 2>/dev/null
@@ -88,7 +88,7 @@ is "$(none_in "$work"/data/shouwang*)" 0 "nor in the snapshot"
 rm -f "$work"/data/*.snapshot
 start_daemon
 is "$(status_of '.county | del(.judged)')" "$(echo "$state" | jq 'del(.judged)')" "the log alone gives the same county"
-event a5 medical.bill person-idno/440524188001010014 "$bill" | shouwang publish - >/dev/null 2>&1
+event a5 medical.bill person-idno/440524188001010014 "$bill" | shouwang publish -
 is "$(status_of .county.parked)" 0 "and the same decisions"
 stop_daemon
 done_testing

@@ -44,14 +44,16 @@ like "$("$build/shouwangd" -h)" "usage: shouwangd" "shouwangd -h"
 bad=
 verbs=$(shouwang help | sed -n 's/^  \([a-z]\+\( [a-z]\+\)\?\)  .*/\1/p')
 while read -r verb; do
-    for form in "$verb" "$(echo "$verb" | sed 's/^\([a-z]*[^s ]\)s\? /\1 /')" "$(echo "$verb" | sed 's/^\([a-z]*[^s ]\)s\? /\1s /')"; do
+    while read -r form; do
         for flag in --help -h; do
             # shellcheck disable=SC2086
             case $(shouwang $form $flag 2>&1) in "usage: shouwang $verb"*) ;; *) bad="$bad, $form $flag" ;; esac
         done
         # shellcheck disable=SC2086
         case $(shouwang help $form 2>&1) in "  $verb "*) ;; *) bad="$bad, help $form" ;; esac
-    done
+    done <<END
+$(echo "$verb" | sed 'p; s/^\([a-z]*[^s ]\)s\? /\1 /; p; s/^\([a-z]*[^s ]\)s\? /\1s /' | sort -u)
+END
 done <<END
 $verbs
 END

@@ -16,6 +16,7 @@
 # receives, and each reply is a short-lived one on the other port. Outgoing messages are routed to
 # the first only.
 set -u
+. "$(dirname "$0")/wait.sh"
 
 PATH=$PATH:/usr/sbin # where Debian puts the boxes, and users have no path to
 fakesmsc=/usr/lib/kannel/test/fakesmsc
@@ -27,13 +28,8 @@ die() {
     exit 1
 }
 
-wait_port() { # seconds/10 to wait until somebody listens
-    for _ in $(seq "$2"); do
-        (exec 3<>"/dev/tcp/127.0.0.1/$1") 2>/dev/null && return 0
-        sleep 0.1
-    done
-    return 1
-}
+is_listening() { (exec 3<>"/dev/tcp/127.0.0.1/$1"); }
+has_lines() { [ "$(grep -a -c "$2" "$1")" -ge "$3" ]; } # has_lines FILE PATTERN N: at least N match
 
 write_config() {
     cat >"$dir/kannel.conf" <<END
@@ -118,10 +114,14 @@ END
 }
 
 start_smsbox() {
+    : >"$dir/smsbox.log"
     smsbox -v 4 "$dir/kannel.conf" >"$dir/smsbox.out" 2>&1 </dev/null &
     echo $! >"$dir/smsbox.pid"
     echo $! >>"$dir/pids"
-    wait_port "$send" 100 || { stop "$dir"; die "smsbox did not start; see $dir/smsbox.log"; }
+    if ! eventually has_lines "$dir/smsbox.log" 'Connected to bearerbox' 1 || ! eventually is_listening "$send"; then
+        stop "$dir"
+        die "smsbox did not start: $(tail -n 5 "$dir/smsbox.log")"
+    fi
 }
 
 setup() {
@@ -130,8 +130,9 @@ setup() {
     send=$(sed -n 's/^sendsms-port = //p' "$dir/kannel.conf")
     line=$line perl -i -pe 's/^get-url = .*/$ENV{line}/' "$dir/kannel.conf"
     old=$(cat "$dir/smsbox.pid")
-    kill -TERM "$old"
-    for _ in $(seq 50); do alive "$old" || break; sleep 0.1; done
+    kill -KILL "$old"
+    eventually has_ended "$old" || die "the old smsbox does not end"
+    sed -i "/^$old\$/d" "$dir/pids"
     start_smsbox
 }
 
@@ -148,9 +149,9 @@ start() {
     : >"$dir/pids"
     bearerbox -v 4 "$dir/kannel.conf" >"$dir/bearerbox.out" 2>&1 </dev/null &
     echo $! >>"$dir/pids"
-    if ! wait_port "$box" 100 || ! wait_port "$phones" 50; then
+    if ! eventually is_listening "$box" || ! eventually is_listening "$phones"; then
         stop "$dir"
-        die "bearerbox did not start; see $dir/bearerbox.log"
+        die "bearerbox did not start: $(tail -n 5 "$dir/bearerbox.log")"
     fi
     start_smsbox
     # -m 0: sends nothing, only receives; the message it wants anyway is never sent.
@@ -167,23 +168,13 @@ KANNEL_PIDS="$(tr '\n' ' ' <"$dir/pids")"
 END
 }
 
-alive() { # a zombie is not: where nobody collects orphans it would stay for ever
-    [ -e "/proc/$1/status" ] && ! grep -qs '^State:.*Z' "/proc/$1/status"
-}
-
-# bearerbox with replies it could not hand over ignores SIGTERM for long: two seconds, then KILL.
+# SIGKILL, because bearerbox ignores SIGTERM for long while it holds replies, and nothing is to be saved.
 stop() {
     dir=$1
     [ -e "$dir/pids" ] || return 0
     pids=$(tac "$dir/pids")
-    for pid in $pids; do kill -TERM "$pid" 2>/dev/null; done
-    for _ in $(seq 20); do
-        left=0
-        for pid in $pids; do alive "$pid" && left=1; done
-        [ $left = 0 ] && break
-        sleep 0.1
-    done
-    for pid in $pids; do alive "$pid" && kill -KILL "$pid" 2>/dev/null; done
+    for pid in $pids; do has_ended "$pid" || kill -KILL "$pid"; done
+    for pid in $pids; do eventually has_ended "$pid" || die "process $pid does not end"; done
     rm -f "$dir/pids"
 }
 
@@ -212,19 +203,18 @@ inbox() {
         print "$to\t$out\n";' "$1/inbox"
 }
 
-# fakesmsc stays connected after its last message; it is ended once it says that it has sent.
+# fakesmsc stays connected after its last message. It is ended once bearerbox has logged the reply.
 reply() {
+    received='Receive SMS \[SMSC:replies\]'
+    before=$(grep -a -c "$received" "$1/access.log")
     coded=$(printf %s "$3" | iconv -f UTF-8 -t UTF-16BE | perl -0777 -pe 's/(.)/sprintf "%%%02X", ord $1/sge')
     "$fakesmsc" -H 127.0.0.1 -r "$(cat "$1/reply-port")" -i 1 -m 1 "$2 $sender ucs2 $coded" \
         >"$1/reply" 2>&1 </dev/null &
-    for _ in $(seq 100); do
-        grep -q 'sent message 1' "$1/reply" && break
-        sleep 0.1
-    done
-    sleep 0.2
-    kill -TERM $! 2>/dev/null
+    eventually has_lines "$1/access.log" "$received" $((before + 1))
+    status=$?
+    kill -KILL $!
     wait $! 2>/dev/null
-    grep -q 'sent message 1' "$1/reply" || die "the reply was not sent; see $1/reply"
+    [ $status = 0 ] || die "Kannel did not receive the reply: $(tail -n 5 "$1/reply")"
 }
 
 case "${1:-}:$#" in

@@ -10,29 +10,27 @@ rm "$work/county/teams.csv"
 sed -i /T1/d "$work/county/assignments.csv"
 clock 0
 up=/-/healthy
-refund() { # refund ID AMOUNT
-    event "$1" medical.refund household/H100421 "{\"person\":\"P1\",\"payer\":\"relief\",\"amount\":$2}" |
-        shouwang publish - 2>&1
-}
+refund_event() { event "$1" medical.refund household/H100421 "{\"person\":\"P1\",\"payer\":\"relief\",\"amount\":$2}"; }
+refund() { refund_event "$@" | shouwang publish - 2>&1; } # refund ID AMOUNT
 start_daemon
-shouwang import "$work/county" >/dev/null 2>&1
-for i in $(seq 1 40); do refund "old-$i" "31415.$((10 + i))"; done >/dev/null
+shouwang import "$work/county"
+for i in $(seq 1 40); do refund_event "old-$i" "31415.$((10 + i))"; done | shouwang publish -
 like "$(grep -la 31415 "$work"/data/shouwang.*)" shouwang.db "refunds are in the log"
 old() { db "select count(*) from event where body like '%31415%'"; }
 clock $((430 * 86400))
-wait_for 10 shouwang clock confirm
+wait_for shouwang clock confirm
 gone() { [ "$(old)" = 0 ]; }
-wait_for 20 gone
+wait_for gone
 ok $? "more than a year later they leave it, while the service runs"
 refund new-1 27182.81 >/dev/null
 forgotten() { grep -q "forgotten.*rows=40" "$work/daemon.log"; }
-wait_for 20 forgotten
+wait_for forgotten
 ok $? "memory forgets them, too"
 like "$(refund old-1 1.5)" "1 stored, 0 known already" "an id of theirs is a new one"
 like "$(refund old-1 1.5)" "1 known already" "once"
 like "$(refund new-1 27182.81)" "1 known already" "what came meanwhile is known"
 is_nowhere() { ! grep -qa 31415 "$work"/data/shouwang.*; }
-wait_for 20 is_nowhere # the snapshot is written anew beside everything else
+wait_for is_nowhere # the snapshot is written anew beside everything else
 ok $? "no file has them"
 is "$(status_of '.county | .households, .persons' | tr '\n' ' ')" "2 2 " "everybody is still registered"
 shouwang verify >/dev/null

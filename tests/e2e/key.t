@@ -11,9 +11,9 @@ key=$work/data/shouwang.key
 base=$work/data/shouwang.db
 start_daemon
 ok $? "the daemon runs"
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 bill='{"kind":"inpatient","self_paid":90000}'
-event a1 medical.bill person-idno/11010519491231002X "$bill" | shouwang publish - >/dev/null 2>&1
+event a1 medical.bill person-idno/11010519491231002X "$bill" | shouwang publish -
 is "$(shouwang cases list --json | jq -r .household)" H100421 "somebody is found by number"
 
 is "$(stat -c '%a %s' "$key")" "600 33" "the first start makes the key's file, for nobody else to read"
@@ -39,7 +39,7 @@ stop_daemon
 is "$(places "$work"/data/shouwang*)" "$key " "nor is it in the snapshot"
 
 fails() { # fails PART NAME: the daemon does not start and says why
-    timeout 20 "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>"$work/fails.log"
+    timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>"$work/fails.log"
     is $? 1 "$2"
     like "$(cat "$work/fails.log")" "$1" "which is told"
 }
@@ -47,7 +47,7 @@ again() { # again NAME: it starts and knows what it knew
     rm -f "$work"/data/*.snapshot
     start_daemon
     is "$(status_of '.county | del(.judged)')" "$before" "$1"
-    event a1 medical.bill person-idno/11010519491231002X "$bill" | timeout 30 "$build/shouwang" publish - >"$work/again.txt" 2>&1
+    event a1 medical.bill person-idno/11010519491231002X "$bill" | timeout "$patience" "$build/shouwang" publish - >"$work/again.txt" 2>&1
     is "$(status_of '.county | del(.judged)')" "$before" "and whom the numbers mean"
     stop_daemon
 }

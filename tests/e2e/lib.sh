@@ -11,13 +11,14 @@ unset LANGUAGE LANG NOTIFY_SOCKET WATCHDOG_USEC
 count=0
 failed=0
 pids=""
+. "$top/tests/e2e/wait.sh"
 
 finish() {
     status=$?
     for pid in $pids; do kill "$pid" 2>/dev/null; done
     for pid in $pids; do wait "$pid" 2>/dev/null; done
     [ -x "$top/tests/e2e/kannel.sh" ] && [ -d "$work/kannel" ] &&
-        "$top/tests/e2e/kannel.sh" stop "$work/kannel" >/dev/null 2>&1
+        "$top/tests/e2e/kannel.sh" stop "$work/kannel"
     if [ $failed -ne 0 ] || [ $status -ne 0 ]; then
         for log in "$work"/*.log; do
             [ -s "$log" ] && { echo "# --- $(basename "$log")"; tail -30 "$log" | sed 's/^/# /'; }
@@ -63,21 +64,22 @@ skip_all() { echo "1..0 # SKIP $1"; exit 0; }
 
 free_ports() { "$top/tests/e2e/free-ports" "$1"; } # one a line
 
-wait_for() { # wait_for SECONDS COMMAND…: until it succeeds
-    tries=$(($1 * 20))
-    shift
-    while [ $tries -gt 0 ]; do
-        "$@" >/dev/null 2>&1 && return 0
-        sleep 0.05
-        tries=$((tries - 1))
-    done
-    return 1
+# wait_for COMMAND…: repeats the command until it succeeds. A timeout fails the test.
+wait_for() {
+    case $1 in [0-9]*) shift ;; esac
+    eventually "$@" || { failed=1; return 1; }
 }
 
+prints() { [ "$("${@:2}")" = "$1" ]; } # prints WANT COMMAND…
 becomes() { # becomes WANT NAME COMMAND…: a test that it comes to print that
-    is_so() { [ "$("${@:2}")" = "$1" ]; }
-    wait_for 40 is_so "$1" "${@:3}"
+    wait_for prints "$1" "${@:3}"
     is "$("${@:3}")" "$1" "$2"
+}
+
+# Returns when the clock shows a later second, so that times written in whole seconds have an order.
+wait_for_next_second() {
+    is_later() { [ "$EPOCHSECONDS" -gt "$1" ]; }
+    wait_for is_later "$EPOCHSECONDS"
 }
 
 # write_config: $gateways (YAML, indented by two) is the gateways: section.
@@ -113,7 +115,8 @@ start_daemon() { # the log is $work/daemon.log
     run "${daemon:-$build/shouwangd}" --config "$SHOUWANG_CONFIG" 2>>"$work/daemon.log" &
     daemon_pid=$!
     pids="$pids $daemon_pid"
-    wait_for 20 curl -fs "http://127.0.0.1:$http_port${up:-/-/ready}"
+    is_up_or_ended() { curl -fs "http://127.0.0.1:$http_port${up:-/-/ready}" || has_ended "$daemon_pid"; }
+    wait_for is_up_or_ended && ! has_ended "$daemon_pid"
 }
 
 stop_daemon() { # stop_daemon [SIGNAL]; its exit status
@@ -130,13 +133,14 @@ in_url() { # in_url dlr|mo: where the gateway sms tells of receipts, of replies
     echo "http://127.0.0.1:$http_port/in/sms/$1/$token"
 }
 call_in() { curl -fs "$(in_url "$1")?$2" >/dev/null; } # call_in dlr|mo QUERY
+sqlite3() { command sqlite3 -cmd ".timeout ${patience}000" "$@"; } # waits for the daemon's locks
 db() { sqlite3 -readonly "$work/data/shouwang.db" "$1"; }
 
 start_sink() { # the gateways' other end; requests in $work/sink.jsonl, its port in $sink_port
     : >"$work/sink.jsonl"
     "$build/tests/e2e/sink" "$work/sink.jsonl" >"$work/sink.port" 2>"$work/sink.log" &
     pids="$pids $!"
-    wait_for 5 test -s "$work/sink.port"
+    wait_for test -s "$work/sink.port"
     sink_port=$(cat "$work/sink.port")
 }
 sink_mode() { curl -fs "http://127.0.0.1:$sink_port/mode?name=$1&mode=$2" >/dev/null; }
@@ -205,13 +209,15 @@ watch_health() {
         now=${EPOCHREALTIME/./}
         echo $(((now - ${last:-$now}) / 1000)) >>"$work/silences"
         last=$now
-        sleep 0.01
+        sleep 0.1
     done &
+    health_pid=$!
     pids="$pids $!"
 }
-ask_health() { # the watchdog would wait for a minute; how long it really is, the bench holds
+ask_health() { # the limit is systemd's watchdog; the benchmarks measure the real pauses
+    wait_for test -s "$work/silences"
     silence=$(sort -n "$work/silences" | tail -1)
-    [ "$silence" -lt 10000 ]
+    ! has_ended "$health_pid" && [ "$silence" -lt 60000 ]
     ok $? "the service answers all the while"
     awk -v ms="$silence" '/VmHWM/ { print "# silent for at most " ms " ms, up to " int($2 / 1024) " MiB of memory" }' \
         "/proc/$daemon_pid/status"

@@ -6,19 +6,19 @@
 write_config
 small_county
 start_daemon
-shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county" >/dev/null 2>&1
+shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' |
-    shouwang publish - >/dev/null 2>&1
+    shouwang publish -
 case_there() { [ -n "$(shouwang cases list --json)" ]; }
-wait_for 10 case_there
+wait_for case_there
 ok $? "a case"
 shouwang case act 100 needs_help --by C2 >/dev/null 2>&1
 { # somebody to be visited
     event r1 registry.household household/H100422 '{"kind":"out"}'
     event r2 feed.heartbeat feed/乡镇 '{}'
-} | shouwang publish - >/dev/null 2>&1
+} | shouwang publish -
 task_there() { [ -n "$(shouwang tasks list --rule visit_former --json)" ]; }
-wait_for 10 task_there
+wait_for task_there
 ok $? "a task"
 stop_daemon
 

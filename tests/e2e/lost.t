@@ -7,10 +7,10 @@ write_config
 small_county
 data=$work/data
 start_daemon
-shouwang import "$work/county" >/dev/null 2>&1
-tell() { # tell ID: what the publisher was told
+shouwang import "$work/county"
+tell() { # tell ID [SECONDS]: what the publisher was told
     event "$1" accident.report household/H100421 '{"person":"P1","outcome":"injury"}' >"$work/event"
-    timeout 5 "$build/shouwang" publish "$work/event" 2>&1
+    shouwang publish --wait "${2:-$patience}" "$work/event" 2>&1
 }
 ends() { # ends NAME: the daemon has ended by itself, and not well
     wait "$daemon_pid"
@@ -23,12 +23,12 @@ like "$(tell e2)" "1 stored" "another one, after the backup"
 
 # ---- removed -------------------------------------------------------------------------------------
 mv "$data/shouwang.db" "$work/away.db"
-out=$(tell e3)
-case $out in *" stored"*) ok 1 "the next one is not: $out" ;; *) ok 0 "the next one is not" ;; esac
+out=$(tell e3 1) # no answer will come
+case $out in *"1 stored"*) ok 1 "the next one is not: $out" ;; *) ok 0 "the next one is not" ;; esac
 ends "the daemon stops"
 like "$(cat "$work/daemon.log")" "was removed or renamed while in use" "and says why"
 for _ in 1 2; do # a service is started again and again
-    timeout 20 "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>"$work/again.log"
+    timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>"$work/again.log"
     is $? 1 "it does not start with an empty county"
     like "$(cat "$work/again.log")" "shouwang.db is missing, and its key" "and does not blame the key"
 done

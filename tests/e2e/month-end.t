@@ -8,12 +8,12 @@ bills=${BILLS:-20000}
 
 big_county "$households"
 start_daemon
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 sink_mode sms hang
 sink_mode team hang
-event h1 disaster.hail area/610999000000 '{"severity":5}' | shouwang publish - >/dev/null 2>&1
+event h1 disaster.hail area/610999000000 '{"severity":5}' | shouwang publish -
 is_sent() { [ "$(status_of .county.judging)" = false ] && [ "$(db "select count(*) from message")" -gt 0 ]; }
-wait_for 60 is_sent
+wait_for is_sent
 ok $? "messages are on their way to gateways that hang"
 cat >"$work/rules/new.yaml" <<END
 rules:
@@ -28,7 +28,7 @@ rules:
 END
 shouwang reload --release --by 李主任 --reason 演练 >/dev/null 2>&1
 is_held() { [ "$(status_of '.county | .storms == 1 and (.judging | not)')" = true ]; }
-wait_for 60 is_held
+wait_for is_held
 ok $? "a rule that means everybody is held as a storm"
 echo "# $(status_of .county.notices) notices wait"
 
@@ -42,7 +42,7 @@ awk -F, -v bills="$bills" -v day="$(county_date +%F)" 'NR > 1 { person[n++] = $1
     "$work/county/persons.csv" >"$work/bills"
 watch_health
 begun=${EPOCHREALTIME/./}
-shouwang publish --quiet "$work/bills" >/dev/null 2>&1
+shouwang publish --quiet "$work/bills"
 is $? 0 "$bills bills are taken"
 echo "# $((bills * 1000000 / (${EPOCHREALTIME/./} - begun))) a second"
 ask_health
@@ -54,7 +54,7 @@ sink_mode sms ok
 sink_mode team ok
 shouwang storm release 1 --by 李主任 --reason 演练 2>/dev/null
 is $? 0 "the storm is released"
-wait_for 120 all_told
+wait_for all_told
 is "$(untold)" 0 "of each of $(status_of .county.open_cases) cases somebody is told, today or in the morning"
 ask_health
 stop_daemon KILL # it would wait for the gateways

@@ -6,7 +6,7 @@
 write_config
 small_county
 start_daemon
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 take() { shouwang import "$@" 2>&1 | tail -1; } # what became of its rows
 
 # ---- a short list as Chinese Excel saves it ------------------------------------------------------
@@ -104,7 +104,7 @@ like "$(db "select body from event where body like '%household/H7\"%'")" \
 like "$(db "select body from event where body like '%assignment/A7\"%'")" '"from":"2026-01-01"' "and dates"
 printf 'id,household,name,idno\nP1,H7,张三,610999195001010014\nP2,H7,李四,610999194803120026\nP3,H7,王五,610999197006070031\n' \
     >"$work/persons-7.csv"
-shouwang import "$work/persons-7.csv" >/dev/null 2>&1
+shouwang import "$work/persons-7.csv"
 cp "$books/医保局3月.xlsx" "$work/"
 out=$(shouwang import "$work/医保局3月.xlsx" 2>&1)
 like "$out" "医保局 (medical.bill), sheet 3月结算, titles in line 3" "a department's list is found on its sheet"

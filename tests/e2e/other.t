@@ -56,7 +56,7 @@ days="select distinct date(at / 1000000, 'unixepoch', '+8 hours'), text like '%ç
 
 program tests/e2e/other/shouwangd
 start_daemon
-wait_for 20 judged
+wait_for judged
 ok $? "another program judges everybody anew"
 is "$(db "select $same from cases where number <= $last")" "$(ask ordinary "select $same from cases")" \
     "each case keeps its number, household, state, outcome and owner"
@@ -78,20 +78,23 @@ keep judged
 back ordinary
 rm "$work/data/shouwang.snapshot"
 start_daemon
-wait_for 20 judged
+wait_for judged
 is "$(db "$new" | diff - "$work/new")" "" "the same without the snapshot that the one before it left"
 stop_daemon
 
+is_cut_or_judged() { has_ended "$daemon_pid" || judged; }
 for changes in 150 100 200 250 300; do # of the disk, then the power fails
     back ordinary
-    (SW_FAULT=cut:$changes timeout 20 "$daemon" --config "$SHOUWANG_CONFIG" || true) 2>>"$work/cut.log"
+    SW_FAULT=cut:$changes start_daemon
+    wait_for is_cut_or_judged
+    has_ended "$daemon_pid" || stop_daemon KILL
     half=$(sqlite3 "$work/data/shouwang.db" "select count(*) from step, county where seq > $pos and rules_changed")
     [ "$half" -gt 0 ] && break
 done
 [ "$half" -gt 0 ]
 ok $? "cut off when some are judged and some are not"
 start_daemon
-wait_for 20 judged
+wait_for judged
 is "$(db "$new" | diff - "$work/new")" "" "it goes on, to the same end"
 stop_daemon
 
@@ -99,7 +102,7 @@ back ordinary
 later 3
 sed -i 's/^storm: {factor: 2/storm: {factor: 3/' "$work/rules/messages.yaml"
 start_daemon
-wait_for 20 judged
+wait_for judged
 is "$(db "$days")" "$today|1" "after three days without power, and with other rules: what is new is of today"
 [ "$(db "select count(distinct number) from notice where waits = 'storm'")" -gt 50 ]
 ok $? "and held"
@@ -126,7 +129,7 @@ is "$(sqlite3 "$work/data/shouwang.db" "attach '$work/judged/shouwang.db' as was
     select number, c.state from cases c join was.cases w using (number) where c.state <> w.state")" "$1|helped" \
     "an answer by number moves that case and no other"
 later 1
-wait_for 20 passed
+wait_for passed
 is "$(sqlite3 "$work/data/shouwang.db" "attach '$work/judged/shouwang.db' as was;
     select number from was.notice where waits = 'storm' and number not in (select number from notice where waits = 'storm')
     except select number from step where kind = 'cause' and seq > (select pos from was.part)")" "" \
@@ -145,7 +148,7 @@ keep released
 
 program shouwangd
 : >"$work/daemon.log"
-timeout 20 "$daemon" --config "$SHOUWANG_CONFIG" 2>>"$work/daemon.log"
+timeout "$patience" "$daemon" --config "$SHOUWANG_CONFIG" 2>>"$work/daemon.log"
 is $? 1 "the program before it is refused"
 like "$(cat "$work/daemon.log")" "go on with that or a later one" "and says what to do"
 is "$(db .dump | diff - <(ask released .dump))" "" "nothing in the database changes"

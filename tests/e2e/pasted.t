@@ -10,14 +10,13 @@ ok $? "the daemon runs"
 # A village's household may be called like a message, another like a case.
 printf 'id,area,name,kind,members_n\n610999110207-0002,610999101201,王五,none,3\n101,610999101201,赵六,none,2\n3,610999101201,钱七,none,2\n' \
     >"$work/county/households-2.csv"
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 {
     event 1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":30000}'
     event 2 accident.report household/H100422 '{"person":"P2","outcome":"death"}'
     event 3 medical.bill person/P9 '{"kind":"inpatient","self_paid":30000}'
-} | shouwang publish - 2>/dev/null
+} | shouwang publish -
 shouwang silence add --area 610999101201 --until "$(county_date -d '5 days' +%F)" --reason x --by C1
-wait_for 5 sh -c "[ \"\$($build/shouwang queue show --waiting --json | wc -l)\" = 0 ]"
 message=$(shouwang queue show --case 100 --json | jq -r .id | tail -1)
 parked=$(shouwang parked list --json | jq -r .handle)
 
@@ -50,10 +49,10 @@ is "$(LANGUAGE=zh_CN LC_ALL=C.UTF-8 shouwang cases list --level 橙色 --json | 
     "$(shouwang cases list --level orange --json | jq -r .number | xargs)" "a level by its label"
 like "$(shouwang case act 100 属实 --by C1 2>&1)" "属实 may be any of 属实需帮扶、属实已帮扶、不属实" "half a word is not guessed"
 printf 'id,name,phone\nC8,王干部,13800138008\n' >"$work/cadres-8.csv"
-shouwang import "$work/cadres-8.csv" >/dev/null 2>&1
+shouwang import "$work/cadres-8.csv"
 like "$(shouwang cases list --owner 王干部 2>&1)" "王干部 may be any of C1, C8; name one by its id" "nor is one of two"
 echo '{"specversion":"1.0","id":"c8","source":"e2e","type":"registry.cadre","subject":"cadre/C8","data":{"name":"王八"}}' |
-    shouwang publish - 2>/dev/null
+    shouwang publish -
 
 # The word in front, the id, and where it is pasted.
 while IFS='|' read -r word id command; do

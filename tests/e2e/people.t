@@ -7,10 +7,10 @@ write_config
 small_county
 start_daemon
 ok $? "the daemon runs"
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 ok $? "a registry loads"
 event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":7000}' |
-    shouwang publish - >/dev/null 2>&1
+    shouwang publish -
 ok $? "an event opens a case"
 case_of() { shouwang cases list --json | jq -r "select(.household == \"$1\") | $2"; }
 is "$(case_of H100421 .owner)" C1 "it is the cadre's"
@@ -21,7 +21,7 @@ today=$(county_date +%F)
 yesterday=$(county_date -d yesterday +%F)
 mkdir "$work/rotation"
 printf 'id,household,cadre,from,until\nA1,H100421,C1,2020-01-01,%s\n' "$yesterday" >"$work/rotation/assignments.csv"
-shouwang import "$work/rotation/assignments.csv" >/dev/null 2>&1
+shouwang import "$work/rotation/assignments.csv"
 ok $? "an assignment ends"
 is "$(case_of H100421 .owner)" C2 "the case is the team's at once"
 like "$(shouwang cases show 100)" "没有帮扶责任人，由驻村工作队负责" "and says why"

@@ -13,15 +13,15 @@ write_config
 sed -i 's/^bad_number_after: .*/bad_number_after: 2/; s/tell: \[cadre, team\]/tell: [cadre]/' "$work/rules/people.yaml"
 small_county
 start_daemon
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 ok $? "the daemon runs and a registry loads"
 
 # ---- two alerts that never arrive ----------------------------------------------------------------
 alert() { # alert ID HOUSEHOLD PERSON NUMBER AMOUNT: its message's id in $message
     event "$1" medical.bill "household/$2" "{\"person\":\"$3\",\"kind\":\"inpatient\",\"self_paid\":$5}" |
-        shouwang publish - >/dev/null 2>&1
-    sent() { [ "$(db "select count(*) from message where receiver = '13800138001' and fate = 'accepted'")" -eq "$4" ]; }
-    wait_for 10 sent "$@"
+        shouwang publish -
+    sent() { [ "$(db "select count(*) from message where receiver = '13800138001' and fate is not null")" -eq "$4" ]; }
+    wait_for sent "$@"
     message=$(db "select (id >> 20) || '-' || (id & 1048575) from message where receiver = '13800138001' order by id desc limit 1")
 }
 failed_receipt() { call_in dlr "id=$message&type=2"; }
@@ -29,13 +29,13 @@ receipts() { [ "$(db "select count(*) from step where kind = 'receipt' and json_
 
 alert b1 H100421 P1 1 6000
 failed_receipt
-wait_for 5 receipts 1
+wait_for receipts 1
 ok $? "the first does not arrive"
 is "$(shouwang phones bad --json)" "" "which is no reason to worry"
 is "$(grep -c '"path":"/as/team"' "$work/sink.jsonl")" 0 "and the team's group is not told"
 alert b2 H100422 P2 2 50000
 failed_receipt
-wait_for 5 receipts 2
+wait_for receipts 2
 ok $? "nor does the second"
 is "$(shouwang phones bad --json | jq -r '.cadre + " " + .name + " " + .phone + " " + (.failures | tostring) + " " + (.cases | tostring)')" \
     "C1 王干部 138****8001 2 [100,101]" "the number is listed with its cases"
@@ -46,7 +46,7 @@ like "$(LANGUAGE=zh_CN shouwang phones bad)" "失败次数" "in Chinese by LANGU
 is "$(control -o /dev/null -w '%{http_code}' http://localhost/api/v1/phones)" 200 "and over HTTP"
 like "$(shouwang cases show 100)" "王干部的手机号连续2次送不到，同时通知石桥村工作队" "the case says who is told as well"
 group_told() { grep -q '"path":"/as/team"' "$work/sink.jsonl"; }
-wait_for 10 group_told
+wait_for group_told
 ok $? "and the team's group is"
 
 # ---- a restart, an answer ------------------------------------------------------------------------
@@ -55,7 +55,7 @@ start_daemon
 is "$(shouwang phones bad --json | jq -r .cadre)" C1 "a restart forgets nothing"
 call_in mo "from=13800138001&text=100%200&id=m1"
 none() { [ -z "$(shouwang phones bad --json)" ]; }
-wait_for 5 none
+wait_for none
 ok $? "an answer makes it good again"
 shouwang verify >/dev/null
 ok $? "the record is whole"

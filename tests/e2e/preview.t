@@ -17,10 +17,10 @@ for n in $(seq 10 49); do # forty households that spent 3000 yuan each, ten of t
     echo "PX$n,H1005$n,王五" >>"$work/county/persons.csv"
 done
 start_daemon
-shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county" >/dev/null 2>&1
+shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 for n in $(seq 10 49); do
     event "b$n" medical.bill "household/H1005$n" '{"person":"PX'"$n"'","kind":"inpatient","self_paid":3000}'
-done | shouwang publish - >/dev/null 2>&1
+done | shouwang publish -
 is "$(status_of .county.open_cases)" 0 "forty bills of 3000 yuan are below every line"
 
 # What must be as it was: log, record, cases, messages, tasks and the snapshot.
@@ -62,7 +62,7 @@ is "$(status_of .rules.digest)" "$(shown .active)" "and the rules in force are w
 cp "$work/other/params.yaml" "$work/rules/params.yaml"
 shouwang reload >/dev/null
 is_held() { [ "$(status_of .county.storms)" = 1 ]; }
-wait_for 10 is_held
+wait_for is_held
 is "$(status_of .county.open_cases)" "$(shown .cases.opened)" "saved, it opens as many cases as were shown"
 is "$(status_of '.county.by_level | "\(.red) \(.orange) \(.yellow) \(.none)"')" \
     "$(shown '[.households.levels[].after | tostring] | join(" ")')" "on the same levels"

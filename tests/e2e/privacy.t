@@ -15,7 +15,7 @@ sed -i 's/^  医保局: {/&source: yibao, /' "$work/rules/schema.yaml"
 small_county
 start_daemon
 ok $? "the daemon runs"
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 ok $? "a corner of a county"
 
 # ---- numbers, some with X, and phones; which are those of nobody in particular ---------------------
@@ -138,7 +138,7 @@ fi
 # ---- and it still works ----------------------------------------------------------------------------
 idno=$(head -1 "$work/numbers" | cut -d' ' -f1)
 before=$(status_of .inputs.accepted)
-event last work.lost "person-idno/$idno" '{"reason":"cut"}' | shouwang publish - >/dev/null 2>&1
+event last work.lost "person-idno/$idno" '{"reason":"cut"}' | shouwang publish -
 ok $? "a person is found by the number"
 is "$(db "select count(*) from event where body like '%$idno%'")" 0 "which is not kept"
 is "$(status_of .inputs.accepted)" $((before + 1)) "the event is"

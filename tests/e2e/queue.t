@@ -13,13 +13,13 @@ echo 'channels: [{gateway: sms, minutes: 30}, {gateway: spare}]' >>"$work/rules/
 small_county
 clock 0
 start_daemon
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 
 say() { shouwang queue "$@" --by 李主任 --reason 检修 2>&1; }
-alert() { event "b$1" medical.bill "household/H10042$1" "{\"person\":\"P$1\",\"kind\":\"inpatient\",\"self_paid\":$2}" | shouwang publish - >/dev/null 2>&1; }
+alert() { event "b$1" medical.bill "household/H10042$1" "{\"person\":\"P$1\",\"kind\":\"inpatient\",\"self_paid\":$2}" | shouwang publish -; }
 fates() { db "select group_concat(gateway || ':' || coalesce(fate, '-'), ' ') from message"; }
 ends_with() { [[ $(fates) == *"$1" ]]; }
-comes_to() { wait_for 20 ends_with "$1"; like "$(fates)." "$1." "$2"; }
+comes_to() { wait_for ends_with "$1"; like "$(fates)." "$1." "$2"; }
 newest() { shouwang queue show --limit 1 --json | jq -r .id; }
 metric() { curl -fs "http://127.0.0.1:$http_port/metrics" | grep -F "shouwang_$1 " | grep -v '^#' | cut -d' ' -f2; }
 requests() { grep -c "$1" "$work/sink.jsonl"; }
@@ -37,8 +37,12 @@ like "$(shouwang queue shape)" "PAUSED since" "a pause outlasts kill -9"
 is "$(metric 'gateway_paused{gateway="sms"}')" 1 "and is a metric"
 clock 600
 is "$(shouwang queue shape --json | jq .under_20m)" 1 "the text waits, and grows older"
+deadline() { db 'select max(channel_until) from message'; }
+has_moved() { [ "$(deadline)" != "$1" ]; }
+was=$(deadline)
 clock 1900
-wait_for 3 ends_with "spare:-" || clock 2300 # a leap is an absence, after which the queue has five minutes
+wait_for has_moved "$was"
+ends_with "spare:-" || clock 2300 # a leap is an absence, after which the queue has five minutes
 comes_to "sms:superseded spare:-" "after its minutes it is the next channel's"
 like "$(shouwang queue shape | grep ^spare)" "not configured" "which is named as missing"
 

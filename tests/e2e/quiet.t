@@ -12,18 +12,18 @@ storm: {factor: 10, least: 1, days: 28}
 silence: {share: 0.5, longest: 90d}
 END
 start_daemon
-shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county" >/dev/null 2>&1
+shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 {
     event b1 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":3000}'
     event b2 medical.bill household/H100423 '{"person":"P3","kind":"inpatient","self_paid":3000}'
-} | shouwang publish - >/dev/null 2>&1
+} | shouwang publish -
 is "$(status_of .county.open_cases)" 0 "two bills of 3000 yuan are below every line"
 
 # ---- a line of 20000 written as 2000 ----------------------------------------------------------------
 sed -i 's/^\(med_line_other.*value: \)20000, min: 5000/\12000, min: 1000/' "$work/rules/params.yaml"
 shouwang reload >/dev/null
 is_held() { [ "$(status_of .county.storms)" = 1 ]; }
-wait_for 10 is_held
+wait_for is_held
 is "$(status_of .county.storms)" 1 "new lines that raise many are held"
 is "$(shouwang queue show --json | wc -l)" 0 "and not one message has left"
 like "$(shouwang status)" "shouwang storm list" "status says so"
@@ -49,7 +49,7 @@ for line in 20000 2000 20000; do
     shouwang reload >/dev/null
 done
 is_calm() { [ "$(status_of .county.judging)" = false ] && [ "$(status_of .county.open_cases)" = 0 ]; }
-wait_for 10 is_calm
+wait_for is_calm
 is "$(status_of .county.open_cases)" 0 "a typo that was put right at once leaves no case"
 is "$(status_of .county.storms)" 0 "and no storm"
 is "$(shouwang queue show --json | wc -l)" 0 "and nobody was told"

@@ -12,22 +12,22 @@ gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\
 write_config
 small_county
 start_daemon
-shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county" >/dev/null 2>&1
+shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 {
     event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}'
     event b2 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":"many"}'
     event b3 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":100}'
-} | shouwang publish - >/dev/null 2>&1
+} | shouwang publish -
 accepted() { [ "$(db "select count(*) from message where fate = 'accepted'")" -eq 3 ]; }
-wait_for 10 accepted
+wait_for accepted
 ok $? "an alert to a cadre, a leader and a group"
 first=$(db "select (id >> 20) || '-' || (id & 1048575) from message where receiver = '13800138001'")
 call_in dlr "id=$first&type=1"
 call_in dlr "id=$first&type=1"
-wait_for 5 sh -c "$build/shouwang cases show 100 | grep -q delivered"
+wait_for sh -c "$build/shouwang cases show 100 | grep -q delivered"
 call_in mo "from=13800138001&text=1&id=m1"
 answered() { [ "$(db "select count(*) from step where kind = 'needs_help'")" -eq 1 ]; }
-wait_for 5 answered
+wait_for answered
 ok $? "a receipt and an answer"
 
 # ---- the record ----------------------------------------------------------------------------------

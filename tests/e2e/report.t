@@ -7,15 +7,15 @@ write_config
 small_county
 printf 'H100423,610999101201,王五,none,2,60000,true\n' >>"$work/county/households.csv"
 start_daemon
-shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county" >/dev/null 2>&1
+shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 month=$(county_date +%Y-%m)
 {
     event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}'
     event b2 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":25000}'
     event b3 disaster.loss household/H100423 '{"kind":"flood","loss":21000}'
-} | shouwang publish - >/dev/null 2>&1
+} | shouwang publish -
 three_cases() { [ "$(shouwang cases list --json | wc -l)" = 3 ]; }
-wait_for 10 three_cases
+wait_for three_cases
 ok $? "three cases"
 case_of() { shouwang cases list --json | jq "select(.household == \"$1\").case"; }
 first=$(case_of H100421) second=$(case_of H100422)
@@ -23,16 +23,16 @@ shouwang case act "$first" needs_help --by C2 >/dev/null 2>&1
 shouwang case act "$first" measure --measure 医疗救助 --by C2 >/dev/null 2>&1
 shouwang case act "$second" not_true --reason 34 --by C2 >/dev/null 2>&1
 # What was withdrawn in the same month never was.
-event b4 disaster.loss household/H100423 '{}' ',"reverses":"b3"' | sed 's/"data":{},//' | shouwang publish - >/dev/null 2>&1
+event b4 disaster.loss household/H100423 '{}' ',"reverses":"b3"' | sed 's/"data":{},//' | shouwang publish -
 withdrawn() { [ -z "$(case_of H100423)" ]; }
-wait_for 10 withdrawn
+wait_for withdrawn
 ok $? "one of them was nothing"
 # Somebody comes to be monitored whom no alert had named.
 printf 'id,area,monitored\nH100424,610999101201,false\n' >"$work/households-new.csv"
-shouwang import "$work/households-new.csv" >/dev/null 2>&1
-sleep 1.1 # what is told of one second keeps its order only by chance
+shouwang import "$work/households-new.csv"
+wait_for_next_second # events of the same second have no certain order
 printf 'id,monitored\nH100424,true\n' >"$work/households-again.csv"
-shouwang import "$work/households-again.csv" >/dev/null 2>&1
+shouwang import "$work/households-again.csv"
 stop_daemon
 
 # ---- the month -----------------------------------------------------------------------------------

@@ -13,11 +13,12 @@ rm "$work/county/teams.csv"
 sed -i /T1/d "$work/county/assignments.csv"
 hurt() { # hurt ID HOUSEHOLD: red, so nothing is put off
     event "$1" accident.report "household/$2" "{\"person\":\"P${2#H10042}\",\"outcome\":\"death\"}" |
-        shouwang publish - >/dev/null 2>&1
+        shouwang publish -
 }
 sent() { [ "$(wc -l <"$work/sink.jsonl")" -ge "$1" ]; }
 cases() { db "select number, household, state, outcome from cases order by number" | tr '\n' ' '; }
 settled() { [ "$(db "select count(*) from message where state <> 2")" = 0 ]; }
+sms_is_held() { [ "$(status_of '.gateways[] | select(.name == "sms") | .waiting > 0 and .in_flight == 0')" = true ]; }
 put_back() { # the backup, by hand
     stop_daemon
     rm "$work"/data/shouwang.db*
@@ -27,12 +28,12 @@ put_back() { # the backup, by hand
 
 start_daemon
 printf 'id,household,name\nP1,H100421,张三\nP2,H100422,李四\n' >"$work/county/persons.csv"
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 hurt a1 H100421
-wait_for 10 sent 1 && wait_for 10 settled
+wait_for sent 1 && wait_for settled
 sqlite3 "$work/data/shouwang.db" ".backup $work/backup.db"
 hurt a2 H100422
-wait_for 10 sent 2 && wait_for 10 settled
+wait_for sent 2 && wait_for settled
 is "$(cases)" "100|H100421|open| 101|H100422|open| " "two cases, the second after the backup"
 lost=$(db "select id from message where number = 101 order by id")
 
@@ -44,16 +45,16 @@ hurt a3 H100422
 case $(db "select max(number) from cases") in 100 | 101) false ;; *) [ "$(db "select count(*) from cases")" = 2 ] ;; esac
 ok $? "a new case has a number that nobody had"
 number=$(db "select max(number) from cases")
-sleep 1
-is "$(wc -l <"$work/sink.jsonl")" 2 "nothing is sent"
+wait_for sms_is_held
+is "$(wc -l <"$work/sink.jsonl") $(db "select max(attempts) from message where number = $number")" "2 0" "nothing is sent"
 call_in mo "id=r1&from=13800138001&text=101%203%20%E5%A4%96%E5%87%BA"
 is "$(cases)" "100|H100421|open| $number|H100422|open| " "an answer to a case of the lost time changes nobody's"
 hurt a2 H100422
 is "$(cases)" "100|H100421|open| $number|H100422|open| " "what departments send again finds its case"
 like "$(shouwang queue release)" "go out again" "somebody releases"
-wait_for 10 sent 3
+wait_for sent 3
 ok $? "and what waited goes out"
-wait_for 10 settled
+wait_for settled
 is "$(db "select count(*) from message where id in ($(echo "$lost" | tr '\n' ',' | sed 's/,$//'))")" 0 \
     "no message has an id of the lost time"
 
@@ -62,7 +63,7 @@ hurt a4 H100422
 [ "$(db "select max(number) from cases")" -gt "$number" ]
 ok $? "restored once more: the numbers go on behind those given since"
 like "$(shouwang queue drop --until "$(date +%FT%TZ -d '1 minute')")" "go out again" "what waits is old news"
-wait_for 10 settled
+wait_for settled
 is "$(db "select distinct fate from message where number > 100")" dropped "it is not sent, and says so"
 before=$(wc -l <"$work/sink.jsonl")
 stop_daemon

@@ -42,7 +42,7 @@ done
 
 clock 0
 start_daemon
-shouwang import "$work/county" 2>/dev/null
+shouwang import "$work/county"
 
 # ---- who gets in ---------------------------------------------------------------------------------
 like "$(bill yibao /yibao YB1 P1 90000)" "1 stored" "a department reports"
@@ -56,7 +56,7 @@ like "$(log)" 'has expired" from=127.0.0.1 feed=医保局' "logged"
 is "$(metric credentials_unknown_total) $(metric credentials_expired_total)" "1 1" "both are counted"
 like "$(wait=1 server_key=$stranger bill yibao /yibao x)" "is --server-key its key" "who takes us for somebody else"
 like "$(event x visit.done household/H9 {} | shouwang publish --wait 1 --endpoint "$secure" - 2>&1)" "0 stored" "or has no key"
-wait_for 20 metric_is 'door_bad_handshakes_total{door="secure"}' -gt 0
+wait_for metric_is 'door_bad_handshakes_total{door="secure"}' -gt 0
 ok $? "is counted too"
 like "$(echo {} | send yibao --history -)" "at the county's own door" "no feed tells a history"
 
@@ -89,13 +89,13 @@ is "$(metric 'feed_rejected_total{feed="卫生院"}')" 6 "also by feed"
 like "$(says yibao /yibao big medical.bill person/P1 "\"$(printf '%0200000d' 0)\"")" " 1 refused" "what no frame holds is refused, not tried for ever"
 
 says early /canlian h feed.heartbeat feed/残联 null >"$work/early" &
-wait_for 20 grep -q "give 残联 a source" "$work/early"
+wait_for grep -q "give 残联 a source" "$work/early"
 feed '残联: {source: /canlian}'
 shouwang reload >/dev/null 2>&1
 wait $!
 like "$(cat "$work/early")" "1 stored" "a feed that the schema lacks waits, and loses nothing"
 
-event moves registry.household household/H100422 '{"area":"610999102000"}' | shouwang publish - 2>/dev/null
+event moves registry.household household/H100422 '{"area":"610999102000"}' | shouwang publish -
 like "$(bill clinic /clinic new P2)" "(foreign_area)" "of who has moved away nothing new"
 like "$(bill clinic /clinic in P2)" "1 known already" "but a repeat"
 like "$(says clinic /clinic back medical.bill person/P2 null ',"reverses":"in"')" "1 stored" "and a taking back"
@@ -111,11 +111,11 @@ cut='door_cut_total{door="secure"}'
 is "$("$build/tests/e2e/rogue" endless "$secure" "$work/clinic.key" "$server_key")" cut "a message without end"
 rogue deaf "$secure" "$work/clinic.key" "$server_key"
 dropped() { [ "$(status_of .doors.secure.unreachable)" -gt 0 ] || metric_is "$cut" -gt 1; }
-wait_for 120 dropped
+wait_for dropped
 ok $? "answers that nobody reads are not kept"
 kill $!
 rogue flood "$secure" "$work/clinic.key" "$server_key"
-wait_for 60 metric_is 'door_no_room_total{door="secure"}' -gt 0
+wait_for metric_is 'door_no_room_total{door="secure"}' -gt 0
 ok $? "a flood is put off"
 like "$(bill yibao /yibao beside P2)" "1 stored" "another feed comes through"
 is "$(metric 'feed_waits_total{feed="医保局"}')" 0 "without waiting once"
@@ -125,7 +125,7 @@ kill $!
 was=$(metric "$cut")
 perl -MIO::Socket::INET -e '@all = map { IO::Socket::INET->new($ARGV[0]) } 1 .. 400; sleep' "${secure#tcp://}" &
 pids="$pids $!"
-wait_for 60 metric_is "$cut" -ge $((was + 300))
+wait_for metric_is "$cut" -ge $((was + 300))
 ok $? "of 400 strangers who say nothing most are sent away"
 like "$(bill yibao /yibao among P2)" "1 stored" "and a department gets in"
 echo "# up to $before MiB before, $(peak) after"
@@ -137,7 +137,7 @@ mkfifo "$work/pipe"
 send next "$work/pipe" >"$work/outlasts" &
 exec 3>"$work/pipe"
 event n1 feed.heartbeat feed/医保局 null | sed s,e2e,/yibao, >&3
-wait_for 20 metric_is 'feed_duplicates_total{feed="医保局"}' -ge 2
+wait_for metric_is 'feed_duplicates_total{feed="医保局"}' -ge 2
 clock $((3 * 86400))
 event n2 feed.heartbeat feed/医保局 null | sed s,e2e,/yibao, >&3
 exec 3>&-

@@ -28,7 +28,7 @@ start_daemon
 ok $? "the daemon runs"
 "$kannel" setup "$work/kannel" "$(shouwang gateways setup)"
 ok $? "Kannel is told where replies go"
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 ok $? "a corner of a county"
 "$build/tests/e2e/listen" "ipc://$work/said" "$work/heard" 2>>"$work/listen.log" &
 pids="$pids $!"
@@ -38,45 +38,45 @@ has_text() { inbox "$1" | grep -q -F "$2"; }
 case_is() { [ "$(shouwang cases show "$1" --json | jq -r .state)" = "$2" ]; }
 
 event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' |
-    shouwang publish - >/dev/null 2>&1
-wait_for 10 has_text 13800138001 编号100
+    shouwang publish -
+wait_for has_text 13800138001 编号100
 ok $? "the cadre's phone gets the alert"
 is "$(inbox 13800138001 | head -1)" \
     "【平川县防返贫】橙色预警:大溪镇石桥村张*(户号0421)医疗支出超线,请5个工作日内入户。编号100,回1需帮 2已帮 3不实 4未遇" \
     "in Chinese, to the letter"
-wait_for 10 has_text 13800138002 编号100
+wait_for has_text 13800138002 编号100
 ok $? "the team's leader too"
 delivered() { [ "$(db "select count(*) from message where fate='delivered'")" -eq 2 ]; }
-wait_for 10 delivered
+wait_for delivered
 ok $? "receipts come back"
 
-"$kannel" reply "$work/kannel" 13800138001 "啥意思" >/dev/null 2>&1
-wait_for 10 has_text 13800138001 没有看懂
+"$kannel" reply "$work/kannel" 13800138001 "啥意思"
+wait_for has_text 13800138001 没有看懂
 ok $? "an unclear answer gets one question"
-"$kannel" reply "$work/kannel" 13900000000 "1" >/dev/null 2>&1
-"$kannel" reply "$work/kannel" 13800138001 " １ " >/dev/null 2>&1
-wait_for 10 case_is 100 visited
+"$kannel" reply "$work/kannel" 13900000000 "1"
+"$kannel" reply "$work/kannel" 13800138001 " １ "
+wait_for case_is 100 visited
 ok $? "one full-width digit moves the case"
 is "$(shouwang cases show 100 --json | jq -r '[.steps[] | select(.kind == "needs_help")][-1] | .actor + " " + .kind')" "C1 needs_help" \
     "by the cadre who answered"
 heard() { grep -q "^visit.result" "$work/heard"; }
-wait_for 5 heard
+wait_for heard
 ok $? "who subscribed hears what the visit found"
 is "$(grep '^visit.result' "$work/heard" | cut -f2 | jq -c '[.subject, .data.case, .data.step, .data.state]')" \
     '["household/H100421",100,"needs_help","visited"]' "of whom, and what"
 is "$(inbox 13900000000)" "" "a stranger gets no answer"
-"$kannel" reply "$work/kannel" 13900000001 "家里没钱看病，求助" >/dev/null 2>&1
+"$kannel" reply "$work/kannel" 13900000001 "家里没钱看病，求助"
 listed() { shouwang replies list --json | jq -r '.reply, .why, .phone, .text' | paste -sd' '; }
 asked() { listed | grep -q help; }
-wait_for 10 asked
+wait_for asked
 is "$(shouwang replies list --json | jq -r 'select(.why == "help") | .phone + " " + .text')" \
     "****0001 家里没钱看病，求助" "the county reads who asks for help"
 shouwang replies place "$(shouwang replies list --json | jq -r 'select(.why == "help") | .reply')" H100421 \
     --by 李主任 --kind ill
 is $? 0 "and makes it the household's own report"
 is "$(shouwang replies list --json | jq -r .why)" stranger "which needs nobody any more"
-is "$(db "select count(*) from message where gateway = 'sms' and (fate is null or fate not in ('delivered','accepted'))")" 0 \
-    "no message is left over"
+becomes 0 "no message is left over" \
+    db "select count(*) from message where gateway = 'sms' and (fate is null or fate not in ('delivered','accepted'))"
 ! grep -q -E '1380013800[0-9]|张三|self_paid' "$work/daemon.log"
 ok $? "the log names nobody"
 stop_daemon TERM

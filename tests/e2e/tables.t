@@ -12,7 +12,7 @@ write_config
 small_county
 start_daemon
 ok $? "the daemon runs"
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 ok $? "a registry loads"
 
 # The registry's tables in whatever encoding a spreadsheet saves: names come out the same.
@@ -71,7 +71,7 @@ ok $((refused <= rows / 20)) "a good share of them is refused"
 like "$(grep -m1 -a 'csv:[0-9]*: ' "$work/import.txt")" "csv:" "with the line"
 is "$(db 'select count(*) from rejected where length(reason) < 3 or length(text) < 3')" 0 \
     "all that were refused have a reason and a text"
-wait_for 5 curl -fs "http://127.0.0.1:$http_port/-/healthy"
+wait_for curl -fs "http://127.0.0.1:$http_port/-/healthy"
 ok $? "the daemon is healthy"
 
 spoil '",'\'' ' >"$work/households-quotes.csv"
@@ -80,7 +80,7 @@ is $? 1 "spoilt quotes are told too"
 ok $(($(sum_of "$work/import.txt") > rows || $(sum_of "$work/import.txt") < rows * 9 / 10)) \
     "and cost the rows around them at most"
 event after medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' |
-    shouwang publish - >/dev/null 2>&1
+    shouwang publish -
 ok $? "events go in as before"
 is "$(shouwang cases list --json | jq -r .household)" H100421 "and are judged"
 
@@ -98,7 +98,7 @@ END
 shouwang check rules "$work/rules" >/dev/null
 ok $? "a table's columns for name, birth and village are declared"
 printf 'id,household,name,birth,idno\nP2,H100422,欧阳修远,1980-05-06,\n' >"$work/county/persons.csv"
-shouwang import "$work/county/persons.csv" >/dev/null 2>&1
+shouwang import "$work/county/persons.csv"
 today=$(county_date +%Y/%-m/%-d)
 cat >"$work/县医院.csv" <<END
 姓名,证件号码,出生日期,所在村,结算日期,类别,个人负担,结算单号

@@ -30,14 +30,14 @@ rested() { # nothing waits longer than it was to
     [ "$(db "select count(*) from notice where waits not in ('nothing', 'settled') and until <= (select max(now) from event)")" = 0 ] && settled
 }
 told() { # how many requests gateways got, once all is said
-    wait_for 10 settled
+    wait_for settled
     wc -l <"$work/sink.jsonl"
 }
 refuses() { # refuses NAME WHY HOW_MANY
     older=$(db "pragma user_version")
     was=$(sqlite3 "$work/data/shouwang.db" .dump | sha256sum)
     : >"$work/daemon.log"
-    (run timeout 20 "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>>"$work/daemon.log")
+    (run timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>>"$work/daemon.log")
     is $? 1 "$1: $2 is not gone on with"
     like "$(cat "$work/daemon.log")" "would decide the past otherwise: $3 cases differ" "$1: it says why"
     like "$(cat "$work/daemon.log")" "go on with the version before it, and the database as it left it ($work/data/shouwang.db.v" \
@@ -96,7 +96,7 @@ for name in 65e5d55 tables 3f42a21; do
     household=$(db "select json_extract(body, '\$.subject') s from event where kind = 1 and
         body like '%\"registry.household\"%' and substr(s, 11) not in (select household from cases) limit 1")
     event late accident.report "$household" "{\"person\":\"${household#*/}-01\",\"outcome\":\"death\"}" |
-        shouwang publish - >/dev/null 2>&1
+        shouwang publish -
     answer "$2"
     told=$(told)
     [ "$told" -gt "$waited" ]
@@ -120,7 +120,7 @@ for name in 65e5d55 tables 3f42a21; do
 
     clock $(($(date -d "$(county_date -d "@$(db "select max(now) / 1000000 from event")" +%F)T08:30+08:00 1 day" +%s) - $(date +%s)))
     start_daemon
-    wait_for 10 rested
+    wait_for rested
     ok $? "$name: in the morning people are told what waited for it"
     is "$(jq -r '(.to // "") + " " + (.text // "") + .body' "$work/sink.jsonl" | sort | uniq -d)" "" "$name: and nobody anything twice"
     stop_daemon

@@ -5,7 +5,7 @@
 
 "$top/tests/e2e/vendors" "$work" >"$work/port" 2>"$work/vendors.log" &
 pids="$pids $!"
-wait_for 20 test -s "$work/port"
+wait_for test -s "$work/port"
 base=http://127.0.0.1:$(cat "$work/port")
 key=hunter2-hunter2-hunter2
 write_config
@@ -47,7 +47,7 @@ done
 sed -i 's/13900099999/13900091111/' "$work/county/cadres.csv"
 sed -n 's/.*,\(1[0-9]*\)$/\1,u\1/p' "$work/county/cadres.csv" >"$work/users.csv"
 configure "$(entry cloudmas)" "$(entry wecom-robot)"
-start_daemon && shouwang import "$work/county" >/dev/null 2>&1
+start_daemon && shouwang import "$work/county"
 ok $? "a county"
 [ $failed = 0 ] || exit 1 # everything below would wait in vain
 
@@ -62,7 +62,7 @@ alert() { # alert PROFILE MORE ROBOT FATES (of the group, then by number)
     shouwang reload >>"$work/tool.log" 2>&1
     shouwang gateways setup >"$work/setup"
     event "b$n" medical.bill "household/H777$n" "{\"person\":\"Q$n\",\"kind\":\"inpatient\",\"self_paid\":6543.21}" |
-        shouwang publish - >/dev/null 2>&1
+        shouwang publish -
     becomes "$4" "$1, $3: what became of each" fates
     like "$(grep -E "^$1 u?139000${n}8001" "$work/got")" "第$n村张*" "$1: the cadre has it"
     like "$(grep "^$3 .*https://sw.example/c/$case" "$work/got")" "预警(橙色):大溪镇第$n村医疗支出超线,涉及1户" "$3: and the group, with a link"

@@ -9,7 +9,7 @@ for n in $(seq 10 49); do # forty households that spent 3000 yuan each
     echo "PX$n,H1005$n,王五" >>"$work/county/persons.csv"
 done
 start_daemon
-shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county" >/dev/null 2>&1
+shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 
 history() { shouwang rules history --json | jq -r "$1"; } # the newest first
 line() { sed -i "s/^\(med_line_other.*value: \)[0-9]*, min: [0-9]*/\1$1, min: 1000/" "$work/rules/params.yaml"; }
@@ -25,7 +25,7 @@ cp "$work/params.yaml" "$work/rules/params.yaml"
 shouwang reload >/dev/null
 for n in $(seq 10 49); do
     event "b$n" medical.bill "household/H1005$n" '{"person":"PX'"$n"'","kind":"inpatient","self_paid":3000}'
-done | shouwang publish - >/dev/null 2>&1
+done | shouwang publish -
 
 # ---- who and why -----------------------------------------------------------------------------------
 line 19000
@@ -43,7 +43,7 @@ like "$out" "/rules are as they were" "who changed a copy hears which folder cou
 line 18000
 kill -HUP "$daemon_pid"
 is_next() { [ "$(history .number | head -1)" = 5 ]; }
-wait_for 10 is_next
+wait_for is_next
 is "$(history '"\(.origin)[\(.by)]"' | head -1)" "reload[]" "after a signal nobody said"
 
 # ---- more than may come unasked ----------------------------------------------------------------------
@@ -76,7 +76,7 @@ is "$? $(status_of '.rules.held')" "0 " "somebody's word releases them"
 like "$(cat "$work/out")" "households newly on a level 40, cases opened 40" "what comes of it is told"
 is "$(history '"\(.number) \(.by) \(.preview.cases)"' | head -2 | tr '\n' ' ')" "7 李主任 40 6 甲 0 " "and kept, in order"
 all_judged() { [ "$(status_of '"\(.county.open_cases) \(.county.judging)"')" = "40 false" ]; }
-wait_for 10 all_judged
+wait_for all_judged
 ok $? "it comes out as it was told"
 like "$(shouwang status)" "activation 7, by 李主任: 按新标准" "status names them"
 like "$(shouwang cases show 100)" "参数第2版，第7次启用" "a case says by which activation, the files' own number being as before"
@@ -109,7 +109,7 @@ shouwang rules preview 6 --limit 1000 --json >"$work/preview.json"
 back >"$work/out" 2>&1
 is $? 0 "the rules before the present ones come back"
 settled() { [ "$(status_of .county.judging)" = false ]; }
-wait_for 10 settled
+wait_for settled
 db "select substr(id, 11) || ' ' || level from subject where id like 'household/%'" >"$work/subjects"
 is "$(jq -r '.list[] | select(.household != "") | .household' "$work/preview.json" | while read -r h; do
     echo "$h $(awk -v h="$h" '$1 == h { l = $2 } END { print l == "" ? "none" : l }' "$work/subjects")"; done | sort)" \
@@ -147,7 +147,7 @@ halves=0
 turns=0
 for ms in 010 040 080 100 120 140 160 180 200 220 250 300 400 500; do
     "$build/shouwang" rules rollback --release --by 甲 --reason 试 >/dev/null 2>&1 &
-    sleep "0.$ms"
+    sleep "0.$ms" # varies the moment of the kill
     kill -KILL $! 2>/dev/null
     wait $! 2>/dev/null
     is_now=$(folder)

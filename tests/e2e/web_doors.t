@@ -13,11 +13,11 @@ printf '#!/bin/sh\nulimit -n 256\nexec "%s" "$@"\n' "${daemon:-$build/shouwangd}
 chmod +x "$work/few-descriptors"
 daemon=$work/few-descriptors
 start_daemon
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang import "$work/county"
 event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' |
-    shouwang publish - >/dev/null 2>&1
+    shouwang publish -
 case_is() { [ "$(shouwang cases show 100 --json | jq -r .state)" = "$1" ]; }
-wait_for 10 case_is open
+wait_for case_is open
 ok $? "a case is open"
 base="http://127.0.0.1:$http_port"
 code() { curl -s -o /dev/null -w '%{http_code}' "$@"; }
@@ -61,7 +61,7 @@ END
     nginx -p "$work" -c "$work/nginx.conf" 2>>"$work/nginx.log" &
     pids="$pids $!"
     proxy="http://127.0.0.1:$proxy_port"
-    wait_for 10 curl -fs "$proxy/-/healthy"
+    wait_for curl -fs "$proxy/-/healthy"
     ok $? "nginx forwards"
     is "$(code "$proxy/api/v1/explain?household=H100421")" 404 "no household's page through it"
     is "$(code -X POST "$proxy/-/reload")" 404 "no reload"
@@ -108,19 +108,19 @@ perl -MIO::Socket::INET -e '
         select undef, undef, undef, 0.5;
     }' "$http_port" 400 >"$work/crowd" 2>/dev/null &
 pids="$pids $!"
-wait_for 10 grep -q connected "$work/crowd"
+wait_for grep -q connected "$work/crowd"
 ok $? "400 strangers hold connections"
-served=0
+served=0 # within 5 s: after 10 the server cuts the strangers off, and an answer would prove nothing
 for _ in $(seq 20); do [ "$(code -m 5 "$base/-/healthy")" = 200 ] && served=$((served + 1)); done
 is $served 20 "health is answered all the same"
 is "$(code -m 5 "$mo?from=13800138001&text=100%201&id=y")" 200 "and a cadre's reply taken"
-wait_for 5 case_is visited
+wait_for case_is visited
 ok $? "which moves the case"
 asked() { grep -c cgi-bin/sendsms "$work/sink.jsonl"; }
 before=$(asked)
 event b2 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":50000}' |
-    shouwang publish - >/dev/null 2>&1
+    shouwang publish -
 more() { [ "$(asked)" -gt "$before" ]; }
-wait_for 10 more
+wait_for more
 ok $? "and gateways are reached, with 256 descriptors for all"
 done_testing

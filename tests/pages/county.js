@@ -24,7 +24,7 @@ export const people = {
 export const phoneOf = who => String(13800138001 + Object.keys(people).indexOf(who));
 
 export async function until(what, condition) {
-  for (const end = Date.now() + 90000; Date.now() < end; await new Promise(go => setTimeout(go, 50))) {
+  for (const end = Date.now() + 120000; Date.now() < end; await new Promise(go => setTimeout(go, 50))) {
     const value = await condition();
     if (value) return value;
   }
@@ -128,7 +128,7 @@ gateways:
   read(file) { return fs.readFileSync(`${this.work}/${file}`, 'utf8'); }
   write(file, text) { fs.writeFileSync(`${this.work}/${file}`, text, { mode: 0o600 }); }
   edit(file, from, to) { this.write(file, this.read(file).replace(from, to)); }
-  sql(text) { return String(execFileSync('sqlite3', ['-readonly', '-cmd', '.timeout 9000', `${this.work}/data/shouwang.db`, text])).trim(); }
+  sql(text) { return String(execFileSync('sqlite3', ['-readonly', '-cmd', '.timeout 120000', `${this.work}/data/shouwang.db`, text])).trim(); }
   get now() { return Math.round(Date.now() / 1000) + this.#ahead; }
 
   setClock(time) { this.pass(Date.parse(`${time}+08:00`) / 1000 - this.now); }

@@ -27,7 +27,7 @@ http {
 END
 nginx -p "$work" -c nginx.conf -e nginx.log &
 pids="$pids $!"
-wait_for 30 curl -fks "https://127.0.0.1:$tls/api/v2/status"
+wait_for curl -fks "https://127.0.0.1:$tls/api/v2/status"
 ok $? "both run"
 
 at() { echo "  $1: {profile: alertmanager, params: {base: \"https://127.0.0.1:$tls$2\"}, change: {request: {pinned_key: \"$3\"}}}"; }
@@ -48,16 +48,16 @@ like "$(try down)" "not now" "502"
 like "$(try cut)" "not now" "cut off"
 
 small_county
-start_daemon && shouwang import "$work/county" >/dev/null 2>&1
-event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' | shouwang publish - >/dev/null 2>&1
+start_daemon && shouwang import "$work/county"
+event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' | shouwang publish -
 alerts() { amtool --alertmanager.url "http://127.0.0.1:$port" alert query -o json | jq -r ".[] | $1"; }
 becomes "100 warning 大溪镇石桥村" "the alert is there, and none of those before" alerts '.labels | "\(.case) \(.severity) \(.place)"'
 like "$(alerts .annotations.summary)" "医疗支出超线" "in words"
 
 sed -i '/^  team:/s|sha256//[^"]*||' "$work/shouwang.yaml"
 shouwang reload >/dev/null 2>&1
-event b2 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":90000}' | shouwang publish - >/dev/null 2>&1
+event b2 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":90000}' | shouwang publish -
 is_doubted() { shouwang queue show --gateway team --json | jq -r .detail | grep -q certificate; }
-wait_for 20 is_doubted
+wait_for is_doubted
 ok $? "a pin that is taken away leaves no trust behind"
 done_testing

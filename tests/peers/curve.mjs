@@ -46,7 +46,7 @@ for (const [reason, more] of [["foreign_source", { source: "/minzheng" }], ["for
 const stranger = dealer(curveKeyPair());
 const refused = new Promise((resolve) => stranger.events.on("handshake:error:auth", () => resolve("kept out")));
 stranger.connect(endpoint);
-is(await Promise.race([refused, setTimeout(30000)]), "kept out", "another key is not");
+is(await Promise.race([refused, setTimeout(120000, "timed out", { ref: false })]), "kept out", "another key is not");
 stranger.close();
 
 const bus = new XPublisher({ curveServer: true, curveSecretKey: own.secretKey, sendHighWaterMark: 0, receiveTimeout: 30000, linger: 0 });
@@ -55,7 +55,7 @@ const missing = async () => (await ask("HELLO", "live", "/yibao"))[4];
 await bus.bind(address);
 await bus.receive(); // the subscription
 for (let n = 1; n <= 1001; n++) if (n % 100 !== 0) await bus.send(["medical.bill", numbered(n)]);
-for (let i = 0; i < 600 && !(await missing()).endsWith("1002-"); i++) await setTimeout(50);
+for (let i = 0; i < 2400 && !(await missing()).endsWith("1002-"); i++) await setTimeout(50);
 is(await missing(), "100,200,300,400,500,600,700,800,900,1000,1002-", "CREDIT names each that was dropped");
 await ask("EVENTS", "fill", ...(await missing()).split(",").slice(0, -1).map(numbered));
 is(await missing(), "1002-", "and none once they are sent");

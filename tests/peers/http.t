@@ -18,18 +18,18 @@ for client in $clients; do
     mkdir "$work/$language" && cd "$work/$language" || exit 1
     block "$language" >"$file"
     block json | sed "s/JS001/$language/; s/2026-03-05/$(county_date +%F)/" >events.json
-    timeout 120 "$program" "$file" >said 2>complained &
+    timeout "$patience" "$program" "$file" >said 2>complained &
     sender[$language]=$!
     pids="$pids $!"
 done
-for language in "${!sender[@]}"; do wait_for 60 test -s "$work/$language/complained"; done
+for language in "${!sender[@]}"; do wait_for test -s "$work/$language/complained"; done
 start_daemon
 for client in $clients; do
     IFS=: read -r language program file <<<"$client"
     cd "$work/$language" || exit 1
     wait "${sender[$language]}"
     is "$? $(jq .stored said) $(($(wc -l <"$file") <= 10))" "0 1 1" "$language: ten lines wait for the daemon and report"
-    said=$(TOKEN=old timeout 120 "$program" "$file" 2>&1) && said="it went well"
+    said=$(TOKEN=old timeout "$patience" "$program" "$file" 2>&1) && said="it went well"
     like "$said" "was good until" "$language: and fail with the reason"
 done
 
@@ -52,7 +52,7 @@ END
 nginx -p "$work" -c nginx.conf -e nginx.log &
 pids="$pids $!"
 url=https://localhost:$port/events
-wait_for 20 curl -sk "$url"
+wait_for curl -sk "$url"
 through() { bill tls | post "$1" json --cacert server.pem "${@:2}"; }
 is "$(through '' --cert yibao.pem --key yibao.key) $(through yibao)" "202 202" "through nginx by certificate, or by token"
 is "$(through '' --cert forged.pem --key forged.key) $(through '' -H 'X-Client-Subject: CN=yibao')" "400 401" "not by one's own certificate, or header"

@@ -11,7 +11,7 @@ like "$said" "out of order" "without its folder"
 like "$said" "OUTC_<number>_" "which is named, but not the phone"
 mkdir "$work/outbox"
 small_county
-start_daemon && shouwang import "$work/county" >/dev/null 2>&1
+start_daemon && shouwang import "$work/county"
 ok $? "a county"
 
 shouwang gateways setup >"$work/tell.sh"
@@ -35,7 +35,7 @@ END
 gammu-smsd -c "$work/rc" >/dev/null &
 pids="$pids $!"
 
-event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' | shouwang publish - >/dev/null 2>&1
+event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' | shouwang publish -
 becomes 2 "the modem says that both left" db "select count(*) from message where fate = 'buffered'"
 like "$(cat "$work/smsd.log")" "橙色预警:大溪镇石桥村张*(户号0421)" "it read the Chinese"
 write() { gammu -c "$work/rc" savesms TEXT -folder 1 -unread -sender "$1" -unicode -len 400 -text "$2" >/dev/null; }

@@ -4,7 +4,7 @@
 
 node "$top/tests/peers/smsc.mjs" >"$work/smsc.log" &
 pids="$pids $!"
-wait_for 30 test -s "$work/smsc.log"
+wait_for test -s "$work/smsc.log"
 eval "$(KANNEL_RESEND=1 KANNEL_SMPP=$(cat "$work/smsc.log") "$top/tests/e2e/kannel.sh" start "$work/kannel")"
 gateways="  sms: {profile: kannel, params: {base: \"$KANNEL_SEND\", our_base: US}, secrets: {password: $KANNEL_PASSWORD}}"
 write_config
@@ -18,11 +18,11 @@ for n in $numbers; do
     echo "A$n,H$n,,C$n,,2026-01-01," >>"$work/county/assignments.csv"
 done
 start_daemon && "$top/tests/e2e/kannel.sh" setup "$work/kannel" "$(shouwang gateways setup)" &&
-    shouwang import "$work/county" >/dev/null 2>&1
+    shouwang import "$work/county"
 ok $? "a county, Kannel and a carrier"
 for n in $numbers; do
     event "b$n" medical.bill "household/H$n" "{\"person\":\"P$n\",\"kind\":\"inpatient\",\"self_paid\":6000}"
-done | shouwang publish - >/dev/null 2>&1
+done | shouwang publish -
 
 alert() { shouwang queue show --to "1390000$1" --json | jq -r "select(.kind == \"alert\") | .$2"; }
 becomes delivered "delivered" alert 8001 fate

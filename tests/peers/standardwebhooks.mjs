@@ -39,7 +39,7 @@ function post({ id = "12-0", keys = [secret], body = event, time }) {
     if (time !== undefined) env.WEBHOOK_TIME = String(time);
     const url = `http://127.0.0.1:${server.address().port}/hook`;
     return new Promise((resolve, reject) => {
-        const child = spawn(program, [url, id, ...keys], { cwd: root, env, timeout: 30000 });
+        const child = spawn(program, [url, id, ...keys], { cwd: root, env, timeout: 120000 });
         let out = "";
         child.stdout.on("data", (text) => (out += text));
         child.stderr.pipe(process.stderr);
@@ -94,7 +94,8 @@ async function main() {
     ok((await post({})) === "retry", "500 is tried again");
 
     const one = { ...last };
-    await new Promise((resolve) => setTimeout(resolve, 1100));
+    while (Date.now() < (Number(one.headers["webhook-timestamp"]) + 1.1) * 1000)
+        await new Promise((resolve) => setTimeout(resolve, 50));
     await post({});
     ok(last.headers["webhook-id"] === one.headers["webhook-id"] &&
         last.headers["webhook-timestamp"] !== one.headers["webhook-timestamp"],

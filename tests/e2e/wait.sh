@@ -1,0 +1,22 @@
+# wait.sh - waiting for conditions, for lib.sh, kannel.sh and demo.sh (bash).
+
+# The one timeout of all tests, in seconds. Only a failing test ever waits this long.
+patience=${TEST_TIMEOUT:-120}
+
+# eventually COMMAND…: repeats the command until it succeeds. On a timeout, returns 1 and prints the
+# command and its last errors.
+eventually() {
+    local deadline=$((SECONDS + patience)) pause=10
+    until "$@" >/dev/null 2>&1; do
+        if [ $SECONDS -ge $deadline ]; then
+            "$@" >/dev/null && return 0
+            echo "# timed out after $patience s waiting for: $*" >&2
+            return 1
+        fi
+        sleep "${pause}e-3"
+        pause=$((pause < 200 ? pause * 3 / 2 : pause)) # polling must not starve what it waits for
+    done
+}
+
+# has_ended PID: a zombie has ended too; without an init that collects orphans it would stay for ever.
+has_ended() { [ ! -e "/proc/$1" ] || grep -qs '^State:.*Z' "/proc/$1/status"; }
