@@ -22,9 +22,9 @@ ALL_LDFLAGS = -pie -Wl,-z,relro,-z,now $(LDFLAGS)
 rooms = state judge cases notify feeds lists
 pure = base lang model rules $(rooms:%=engine/%) engine explain
 edge = store store/sqlite intake delivery web web/pages
-LIBS_pure = -lyaml -lyajl -lcrypto -lm -ldl
+LIBS_pure = -lyaml -lyajl -lcrypto -lm
 LIBS_sqlite = -lsqlite3
-LIBS = -lev -lzmq $(LIBS_sqlite) -lcurl -lmicrohttpd -lexpat -lz $(LIBS_pure) -lpthread
+LIBS = -lev -lzmq $(LIBS_sqlite) -lcurl -lmicrohttpd -lexpat -lz $(LIBS_pure) -lpthread -ldl
 headers = ev.h zmq.h store/sqlite/sql.h curl/curl.h microhttpd.h yaml.h yajl/yajl_parse.h openssl/evp.h \
           expat.h zlib.h
 
@@ -36,6 +36,7 @@ judging := $(sort $(foreach d,$(pure),$(wildcard daemon/$(d)/*.[ch] include/shou
 edge_obj := $(call obj,$(call src,$(edge)))
 ctl_obj := $(call obj,$(call src,ctl))
 shared_ctl := $(call obj,daemon/ctl/activate.c daemon/ctl/config.c daemon/ctl/rulecheck.c)
+wipe := $(B)/daemon/wipe.o # replaces free(), so it is in no library
 unit_prog := $(patsubst %.c,$(B)/%,$(wildcard tests/unit/*.c))
 programs := $(B)/shouwangd $(B)/shouwang
 mo := $(B)/locale/zh_CN/LC_MESSAGES/shouwang.mo
@@ -75,10 +76,10 @@ $(B)/libshouwang.a: $(pure_obj) | $(B)/version.o
 $(B)/libedge.a: $(edge_obj)
 	$(call q,AR,$@) rm -f $@ && ar rcs $@ $^
 
-$(B)/shouwangd: $(B)/version.o $(B)/daemon/main.o $(shared_ctl) $(B)/libedge.a $(B)/libshouwang.a
+$(B)/shouwangd: $(B)/version.o $(wipe) $(B)/daemon/main.o $(shared_ctl) $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
-$(B)/shouwang: $(B)/version.o $(ctl_obj) $(B)/libedge.a $(B)/libshouwang.a
+$(B)/shouwang: $(B)/version.o $(wipe) $(ctl_obj) $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
 $(B)/locale/%/LC_MESSAGES/shouwang.mo: daemon/ctl/po/%.po
@@ -87,6 +88,8 @@ $(B)/locale/%/LC_MESSAGES/shouwang.mo: daemon/ctl/po/%.po
 
 $(B)/tests/unit/%: $(B)/tests/unit/%.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
+
+$(B)/tests/unit/base_memory: $(wipe)
 
 $(B)/tests/unit/schema_files $(addprefix $(B)/tests/unit/,again doors keep mutants part present record verify_time_limit year): $(B)/tests/unit/%: $(B)/tests/unit/%.o \
     $(shared_ctl) $(B)/libedge.a $(B)/libshouwang.a

@@ -1,50 +1,9 @@
-/* mem.c - allocation that either succeeds or ends the process; what is given back is wiped. */
-#include <dlfcn.h>
-#include <malloc.h>
+/* mem.c - allocation that either succeeds or ends the process. */
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-/* These two take the place of the C library's in the whole process, because libraries copy what
- * people send, too. M_PERTURB is not enough: glibc keeps small blocks for reuse as they are.
- * Not inlined: who knows the size that was asked for takes the usable one for an overflow. */
-#if !SW_ASAN
-static void (*next_free)(void *); /* glibc's, or that of an allocator which the machine preloads */
-
-__attribute__((constructor)) static void find_next_free(void)
-{
-    *(void **)&next_free = dlsym(RTLD_NEXT, "free");
-}
-
-__attribute__((noinline)) void free(void *p)
-{
-    if (p == NULL || next_free == NULL) /* what libraries free while they are loaded is kept */
-        return;
-    explicit_bzero(p, malloc_usable_size(p));
-    next_free(p);
-}
-
-__attribute__((noinline)) void *realloc(void *old, size_t size)
-{
-    size_t had = malloc_usable_size(old);
-    void *p = NULL;
-
-    if (old == NULL)
-        return malloc(size);
-    if (size <= had && size > had / 2)
-        return old;
-    if (size > 0) { /* else it is free(), as glibc has it */
-        p = malloc(size);
-        if (p == NULL)
-            return NULL;
-        memcpy(p, old, size < had ? size : had);
-    }
-    free(old);
-    return p;
-}
-#endif
 
 static void out_of_memory(size_t size) SW_NORETURN;
 

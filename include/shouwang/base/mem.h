@@ -3,9 +3,9 @@
  * A daemon that has run out of memory cannot keep a promise it has not yet committed; it is stopped
  * and rebuilt from the log instead (Postfix's mymalloc has the same contract). Callers never test
  * the result. Free with free().
- * In a program that links this, free() and realloc() wipe what they give back, also for libraries:
- * no identity number stays in the heap once its text is done with. Not so under AddressSanitizer.
- * It costs a memset() a block, and a block that outgrows its room is always copied. */
+ * The library leaves free() and realloc() to the C library. shouwangd and shouwang replace them
+ * with versions that erase released memory (daemon/wipe.c), so that no identity number stays in the
+ * heap. Another program that handles personal data should do the same. */
 #ifndef SHOUWANG_BASE_MEM_H
 #define SHOUWANG_BASE_MEM_H
 

@@ -1,0 +1,50 @@
+/* wipe.c - free() and realloc() that erase the memory they release, so that no identity number or
+ * phone number stays in the heap.
+ *
+ * They replace the C library's functions in the whole process, because libraries copy incoming data
+ * too. That is a decision for a program, so only shouwangd and shouwang link this file; it is not
+ * part of libshouwang.a. M_PERTURB is not enough: glibc keeps small blocks for reuse as they are.
+ * The cost is one memset() per block, and a block that outgrows its size is always copied.
+ * AddressSanitizer brings its own allocator, so nothing is replaced there. */
+#include <dlfcn.h>
+#include <malloc.h>
+#include <shouwang/base/mem.h>
+#include <stdlib.h>
+#include <string.h>
+
+#if !SW_ASAN
+static void (*next_free)(void *); /* glibc's, or that of an allocator which the machine preloads */
+
+__attribute__((constructor)) static void find_next_free(void)
+{
+    *(void **)&next_free = dlsym(RTLD_NEXT, "free");
+}
+
+/* Not inlined: a compiler that knows the requested size reports the usable size as an overflow. */
+__attribute__((noinline)) void free(void *p)
+{
+    if (p == NULL || next_free == NULL) /* what libraries free while they are loaded is kept */
+        return;
+    explicit_bzero(p, malloc_usable_size(p));
+    next_free(p);
+}
+
+__attribute__((noinline)) void *realloc(void *old, size_t size)
+{
+    size_t had = malloc_usable_size(old);
+    void *p = NULL;
+
+    if (old == NULL)
+        return malloc(size);
+    if (size <= had && size > had / 2)
+        return old;
+    if (size > 0) { /* else it is free(), as glibc has it */
+        p = malloc(size);
+        if (p == NULL)
+            return NULL;
+        memcpy(p, old, size < had ? size : had);
+    }
+    free(old);
+    return p;
+}
+#endif
