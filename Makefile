@@ -91,7 +91,7 @@ $(B)/tests/unit/%: $(B)/tests/unit/%.o $(B)/libedge.a $(B)/libshouwang.a
 
 $(B)/tests/unit/base_memory: $(wipe)
 
-$(B)/tests/unit/schema_files $(addprefix $(B)/tests/unit/,again doors keep mutants part present record verify_time_limit year): $(B)/tests/unit/%: $(B)/tests/unit/%.o \
+$(B)/tests/unit/schema_files $(addprefix $(B)/tests/unit/,doors keep mutants part read_only_county record restart_from_store verify_time_limit year): $(B)/tests/unit/%: $(B)/tests/unit/%.o \
     $(shared_ctl) $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
