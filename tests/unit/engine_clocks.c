@@ -75,45 +75,31 @@ static const char *const registry[] = {
     "assignment/B2\",\"type\":\"registry.assignment\",\"data\":{\"area\":\"A\",\"team\":\"T2\"}",
 };
 
-struct county {
-    struct sw_engine *e;
-    struct sw_effects fx;
+struct seen {
     struct sw_buf told; /* every step and its moment */
     struct sw_buf sent; /* every message */
-    sw_time now;
-    int64_t seq;
     unsigned ids;
-    struct sw_ruleset *rules;
 };
+#include "county_fixture.h"
 
-static void restart(struct county *c)
+static void observe(struct county *c)
 {
-    c->e = through_snapshot(c->e, c->rules, c->seq);
-}
-
-static void feed(struct county *c, enum sw_input_kind kind, struct sw_str body)
-{
-    struct sw_input in = {++c->seq, c->now, kind, body};
-    enum sw_refusal why;
-    struct sw_err err = {.code = SW_OK};
-
-    if (sw_engine_apply(c->e, &in, &c->fx, &why, &err) == SW_VERDICT_REJECTED)
-        exit(printf("Bail out! %s: %.*s\n", err.text, SW_STR_ARG(body)));
+    if (c->verdict == SW_VERDICT_REJECTED)
+        exit(printf("Bail out! %s\n", c->err.text));
     for (size_t i = 0; i < c->fx.steps.n; i++) {
         const struct sw_step_row *s = &c->fx.steps.at[i];
         char at[SW_RFC3339_SIZE];
 
-        sw_buf_printf(&c->told, "%lld %s %.*s %.*s %.*s\n", (long long)s->number,
+        sw_buf_printf(&c->seen.told, "%lld %s %.*s %.*s %.*s\n", (long long)s->number,
                       sw_rfc3339_format(s->at, 28800, at), SW_STR_ARG(s->kind),
                       SW_STR_ARG(s->actor), SW_STR_ARG(s->text));
     }
     for (size_t i = 0; i < c->fx.messages.n; i++) {
         const struct sw_message_row *m = &c->fx.messages.at[i];
 
-        sw_buf_printf(&c->sent, "%.*s to %.*s: %.*s\n", SW_STR_ARG(m->kind), SW_STR_ARG(m->to),
+        sw_buf_printf(&c->seen.sent, "%.*s to %.*s: %.*s\n", SW_STR_ARG(m->kind), SW_STR_ARG(m->to),
                       SW_STR_ARG(m->body));
     }
-    sw_effects_reset(&c->fx);
 }
 
 static void tick(struct county *c, sw_time at)
@@ -184,7 +170,7 @@ static void pass_finely(struct county *c, sw_time to, struct tap_random *dice)
         if (sw_zone_day(c->e->rules->schema->zone, then) == c->e->today)
             tick(c, then);
         if (tap_below(dice, 9) == 0)
-            restart(c);
+            county_restart(c);
     }
 }
 
@@ -201,7 +187,7 @@ static void event(struct county *c, const char *rest)
     snprintf(body, sizeof(body),
              "{\"specversion\":\"1.0\",\"source\":\"t\",\"id\":\"e%u\",\"time\":\"%s\","
              "\"subject\":\"%s}",
-             ++c->ids, sw_rfc3339_format(c->now, 0, at), rest);
+             ++c->seen.ids, sw_rfc3339_format(c->now, 0, at), rest);
     feed(c, SW_IN_EVENT, sw_str(body));
 }
 
@@ -219,7 +205,7 @@ static void happen(struct county *c, const struct happening *h)
         snprintf(
             text, sizeof(text),
             "{\"gateway\":\"sms\",\"id\":\"r%u\",\"from\":\"1380013800%u\",\"text\":\"%u %u\"}",
-            ++c->ids, h->what % 3, FIRST_CASE + h->who, h->what / 3);
+            ++c->seen.ids, h->what % 3, FIRST_CASE + h->who, h->what / 3);
         feed(c, SW_IN_REPLY, sw_str(text));
     } else if (h->who < c->e->cases.n && h->kind == PAUSE) {
         sw_clock_pause(c->e, h->who, c->now + (sw_time)(h->what + 1) * 7 * 3600 * SW_SECOND);
@@ -282,8 +268,8 @@ static void open_county(struct county *c, struct sw_ruleset *rules, sw_time begi
 {
     char text[SW_RFC3339_SIZE];
 
-    *c = (struct county){.rules = rules, .now = begin};
-    c->e = sw_engine_new((struct sw_hash_key){1, 2}, sw_ruleset_ref(rules));
+    county_open(c, sw_ruleset_ref(rules));
+    c->now = begin;
     feed(c, SW_IN_TICK, sw_engine_tick(c->e, begin, text));
     for (size_t i = 0; i < SW_COUNTOF(registry); i++)
         event(c, registry[i]);
@@ -366,22 +352,22 @@ int main(void)
         for (int k = 0; k < (int)SW_COUNTOF(clocks); k++) {
             open_county(&c[k], rules, begin);
             good &= live(&c[k], k, h, begin + (DAYS + 20) * 86400 * SW_SECOND, &dice);
-            if (strcmp(c[0].told.p, c[k].told.p) == 0 && strcmp(c[0].sent.p, c[k].sent.p) == 0 &&
+            if (strcmp(c[0].seen.told.p, c[k].seen.told.p) == 0 &&
+                strcmp(c[0].seen.sent.p, c[k].seen.sent.p) == 0 &&
                 sw_engine_digest(c[0].e) == sw_engine_digest(c[k].e))
                 continue;
             note("clock %d", k);
-            show_difference(c[0].told.p, c[k].told.p);
-            show_difference(c[0].sent.p, c[k].sent.p);
+            show_difference(c[0].seen.told.p, c[k].seen.told.p);
+            show_difference(c[0].seen.sent.p, c[k].seen.sent.p);
             same = false;
         }
         ok_named(same, "the same is told and known, however often the clock ticked");
         ok_named(good, "each open case that waits has one next moment");
-        count_kinds(c[0].told.p, count);
+        count_kinds(c[0].seen.told.p, count);
         for (size_t k = 0; k < SW_COUNTOF(clocks); k++) {
-            sw_engine_free(c[k].e);
-            sw_effects_free(&c[k].fx);
-            sw_buf_free(&c[k].told);
-            sw_buf_free(&c[k].sent);
+            county_close(&c[k]);
+            sw_buf_free(&c[k].seen.told);
+            sw_buf_free(&c[k].seen.sent);
         }
     }
     note("%zu reminded, %zu escalated, %zu overdue, %zu pauses ran out", count[0], count[1],

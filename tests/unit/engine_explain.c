@@ -11,18 +11,12 @@ enum { HOUSEHOLDS = 6, ROUNDS = 10, AHEAD = 260, PERSONS_PER = 2 };
 
 /* ---- a county -------------------------------------------------------------------------------- */
 
-struct county {
-    struct sw_engine *e;
+struct seen {
     struct sw_ruleset *explained;
-    struct sw_effects fx;
     struct sw_arena arena;
-    struct sw_time_now {
-        sw_time at;
-        sw_day day;
-    } now;
-    int64_t seq;
     size_t refused;
 };
+#include "county_fixture.h"
 
 static const char schema_text[] =
     "schema: 1\ntimezone: Asia/Shanghai\n"
@@ -50,58 +44,20 @@ static const char heads_text[] =
 static struct sw_ruleset *build(const char *schema, const char *params, const char *areas,
                                 const char *rules)
 {
-    const char *const file[][2] = {{"areas.yaml", areas},
-                                   {"params.yaml", params},
-                                   {"rules.yaml", rules},
-                                   {"schema.yaml", schema}};
-    struct sw_buf packed = {0};
-    struct sw_jw w = {.out = &packed};
-    struct sw_diag diag = {0};
-    struct sw_ruleset *rs;
+    const struct rule_file files[] = {{"areas.yaml", sw_str(areas)},
+                                      {"params.yaml", sw_str(params)},
+                                      {"rules.yaml", sw_str(rules)},
+                                      {"schema.yaml", sw_str(schema)}};
 
-    sw_jw_object(&w);
-    for (size_t i = 0; i < SW_COUNTOF(file); i++)
-        sw_jw_member(&w, file[i][0], sw_str(file[i][1]));
-    sw_jw_end(&w);
-    rs = sw_ruleset_build(sw_bundle_unpack(sw_buf_view(&packed), NULL), "", &diag);
-    if (rs == NULL)
-        sw_diag_print(&diag, stdout);
-    sw_diag_free(&diag);
-    sw_buf_free(&packed);
-    SW_ASSERT(rs != NULL);
-    return rs;
+    return must_build_rules(files, SW_COUNTOF(files));
 }
 
-static void feed(struct county *c, enum sw_input_kind kind, struct sw_str body)
+static void observe(struct county *c)
 {
-    struct sw_input in = {++c->seq, c->now.at, kind, body};
-    enum sw_refusal why;
-    struct sw_err err = {.code = SW_OK};
-
-    if (sw_engine_apply(c->e, &in, &c->fx, &why, &err) == SW_VERDICT_REJECTED) {
-        note("refused: %s", err.text);
-        c->refused++;
+    if (c->verdict == SW_VERDICT_REJECTED) {
+        note("refused: %s", c->err.text);
+        c->seen.refused++;
     }
-    sw_effects_reset(&c->fx);
-}
-
-static void tick(struct county *c, sw_day day)
-{
-    char text[SW_DATE_SIZE];
-    sw_time noon = sw_zone_midnight(sw_engine_rules(c->e)->schema->zone, day) + 43200 * SW_SECOND;
-
-    c->now.day = day;
-    if (noon > c->now.at)
-        c->now.at = noon;
-    feed(c, SW_IN_TICK, sw_str(sw_date_format(day, text)));
-}
-
-static void pass_to(struct county *c, sw_day day)
-{
-    while (sw_engine_due(c->e) <= day)
-        tick(c, sw_engine_due(c->e) > c->now.day ? sw_engine_due(c->e) : c->now.day);
-    if (c->now.day != day)
-        tick(c, day);
 }
 
 /* One event of `day`, learned now. */
@@ -121,11 +77,10 @@ static void tell(struct county *c, sw_day day, const char *type, const char *sub
 
 static void open_county(struct county *c, struct sw_ruleset *rs, sw_day day)
 {
-    *c = (struct county){.e = sw_engine_new((struct sw_hash_key){1, 2}, rs)};
-    c->explained = sw_ruleset_explained(rs);
-    SW_ASSERT(c->explained != NULL);
-    c->now.day = day;
-    tick(c, day);
+    county_open(c, rs);
+    c->seen.explained = sw_ruleset_explained(rs);
+    SW_ASSERT(c->seen.explained != NULL);
+    pass_to_day(c, day);
     tell(c, day, "registry.area", "area/610999000000", "{\"name\":\"平川县\"}");
     tell(c, day, "registry.area", "area/610999101000",
          "{\"name\":\"大溪镇\",\"parent\":\"610999000000\"}");
@@ -137,10 +92,9 @@ static void open_county(struct county *c, struct sw_ruleset *rs, sw_day day)
 
 static void close_county(struct county *c)
 {
-    sw_engine_free(c->e);
-    sw_ruleset_free(c->explained);
-    sw_effects_free(&c->fx);
-    sw_arena_free(&c->arena);
+    county_close(c);
+    sw_ruleset_free(c->seen.explained);
+    sw_arena_free(&c->seen.arena);
 }
 
 static sw_day day_of(const char *text)
@@ -153,7 +107,7 @@ static sw_day day_of(const char *text)
 
 /* ---- pages ----------------------------------------------------------------------------------- */
 
-/* The page of a household, in c->arena; NULL: no page, or it is no JSON. */
+/* The page of a household, in c->seen.arena; NULL: no page, or it is no JSON. */
 static const struct sw_json *ask(struct county *c, const char *household, sw_day day,
                                  const char *rule)
 {
@@ -163,11 +117,11 @@ static const struct sw_json *ask(struct county *c, const char *household, sw_day
     struct sw_json *page = NULL;
     struct sw_str text;
 
-    if (sw_engine_explain(c->e, c->explained, &question, &out, &err) != SW_OK)
+    if (sw_engine_explain(c->e, c->seen.explained, &question, &out, &err) != SW_OK)
         note("%s", err.text);
-    text = sw_arena_str(&c->arena, sw_buf_view(&out));
+    text = sw_arena_str(&c->seen.arena, sw_buf_view(&out));
     sw_buf_free(&out);
-    if (sw_json_parse(&c->arena, text, &page, &err) != SW_OK)
+    if (sw_json_parse(&c->seen.arena, text, &page, &err) != SW_OK)
         note("no JSON: %s", err.text);
     return page;
 }
@@ -255,17 +209,18 @@ static void make_plain_county(void)
     sw_buf_printf(&rules, "%s%s", heads_text, plain_rules);
     open_county(&c, build(schema_text, plain_params, plain_areas, rules.p), day_of("2025-01-01"));
     sw_buf_free(&rules);
-    tell(&c, c.now.day, "registry.household", "household/H1",
+    tell(&c, sw_engine_day(c.e), "registry.household", "household/H1",
          "{\"area\":\"610999101201\",\"name\":\"张三\",\"kind\":\"none\",\"members_n\":3,"
          "\"income\":60000}");
-    tell(&c, c.now.day, "registry.household", "household/H2",
+    tell(&c, sw_engine_day(c.e), "registry.household", "household/H2",
          "{\"area\":\"610999101202\",\"name\":\"李四\",\"kind\":\"out\",\"members_n\":4}");
-    tell(&c, c.now.day, "visit", "household/H1", "{}");
-    pass_to(&c, day_of("2025-01-11"));
-    tell(&c, c.now.day, "bill", "household/H1", "{\"kind\":\"inpatient\",\"paid\":4000}");
-    tell(&c, c.now.day, "bill", "household/H2", "{\"kind\":\"drug\",\"paid\":\"1500.50\"}");
-    pass_to(&c, day_of("2025-02-10"));
-    is_int_named((int64_t)c.refused, 0, "the county takes it all in");
+    tell(&c, sw_engine_day(c.e), "visit", "household/H1", "{}");
+    pass_to_day(&c, day_of("2025-01-11"));
+    tell(&c, sw_engine_day(c.e), "bill", "household/H1", "{\"kind\":\"inpatient\",\"paid\":4000}");
+    tell(&c, sw_engine_day(c.e), "bill", "household/H2",
+         "{\"kind\":\"drug\",\"paid\":\"1500.50\"}");
+    pass_to_day(&c, day_of("2025-02-10"));
+    is_int_named((int64_t)c.seen.refused, 0, "the county takes it all in");
 }
 
 static void test_head(void)
@@ -369,7 +324,7 @@ static void test_unknown_and_waiting(void)
     is_str(at(r, "when_changes.day"), "2025-03-03");
     is_str(at(r, "when_changes.to"), "true");
     is_str_named(at(r, "hit_changes.day"), "2025-03-13", "it must hold for ten days");
-    pass_to(&c, day_of("2025-03-05"));
+    pass_to_day(&c, day_of("2025-03-05"));
     r = rule_of(ask(&c, "H1", SW_DAY_NEVER, ""), "alone");
     is_str(at(r, "hit.state"), "waiting");
     is_str(at(r, "hit.since"), "2025-03-03");
@@ -416,11 +371,11 @@ static void test_refusals(void)
 
     is_int_named(sw_json_get(page, "rules")->count, 1, "one rule when one is asked for");
     is_str(at(page, "rules.0.rule"), "poor");
-    is_int(sw_engine_explain(c.e, c.explained, &question, &out, &err), SW_ENOTFOUND);
+    is_int(sw_engine_explain(c.e, c.seen.explained, &question, &out, &err), SW_ENOTFOUND);
     is_str(sw_str(err.text), "there is no household or area H9");
     question.household = SW_STR("H1");
     question.rule = SW_STR("pour");
-    is_int(sw_engine_explain(c.e, c.explained, &question, &out, &err), SW_ENOTFOUND);
+    is_int(sw_engine_explain(c.e, c.seen.explained, &question, &out, &err), SW_ENOTFOUND);
     is_str(sw_str(err.text), "there is no rule pour; did you mean poor?");
     is_int_named((int64_t)out.n, 0, "nothing is written then");
     for (size_t i = 0; i < 4; i++) {
@@ -473,17 +428,17 @@ static void make_area_county(void)
     open_county(&c, build(feeding_schema, "params: 1\n", "overrides: []\n", rules.p),
                 day_of("2025-01-01"));
     sw_buf_free(&rules);
-    tell(&c, c.now.day, "registry.household", "household/H1",
+    tell(&c, sw_engine_day(c.e), "registry.household", "household/H1",
          "{\"area\":\"610999101201\",\"kind\":\"none\"}");
-    tell(&c, c.now.day, "registry.household", "household/H2",
+    tell(&c, sw_engine_day(c.e), "registry.household", "household/H2",
          "{\"area\":\"610999101201\",\"kind\":\"out\"}");
-    tell(&c, c.now.day, "registry.person", "person/P1", "{\"household\":\"H1\"}");
-    tell(&c, c.now.day, "bill", "household/H1", "{\"paid\":100}");
-    tell(&c, c.now.day, "lost", "household/H1", "{\"person\":\"P1\"}");
-    pass_to(&c, day_of("2025-01-21"));
-    tell(&c, c.now.day, "bill", "household/H2", "{\"paid\":100}");
-    pass_to(&c, day_of("2025-01-22"));
-    is_int_named((int64_t)c.refused, 0, "the county takes it all in");
+    tell(&c, sw_engine_day(c.e), "registry.person", "person/P1", "{\"household\":\"H1\"}");
+    tell(&c, sw_engine_day(c.e), "bill", "household/H1", "{\"paid\":100}");
+    tell(&c, sw_engine_day(c.e), "lost", "household/H1", "{\"person\":\"P1\"}");
+    pass_to_day(&c, day_of("2025-01-21"));
+    tell(&c, sw_engine_day(c.e), "bill", "household/H2", "{\"paid\":100}");
+    pass_to_day(&c, day_of("2025-01-22"));
+    is_int_named((int64_t)c.seen.refused, 0, "the county takes it all in");
 }
 
 static void test_areas(void)
@@ -521,7 +476,7 @@ static void test_areas(void)
     is_str(at(r, "hit.state"), "held");
     is_str(at(r, "hit.held_by"), "人社局");
     is_str_named(at(r, "hit_changes"), "(absent)", "as long as nothing is heard");
-    is_int(sw_engine_explain(c.e, c.explained, &question, &out, &err), SW_ENOTFOUND);
+    is_int(sw_engine_explain(c.e, c.seen.explained, &question, &out, &err), SW_ENOTFOUND);
     is_str(sw_str(err.text), "the rule ill is not about H1");
     ok_named(sw_engine_digest(c.e) == before, "asking changed nothing");
     close_county(&c);
@@ -636,11 +591,11 @@ static void random_household(struct tap_random *r, struct county *k, int h)
         n += snprintf(data + n, sizeof(data) - (size_t)n, ",\"since\":\"2025-%02d-05\"",
                       (int)between(r, 1, 12));
     snprintf(data + n, sizeof(data) - (size_t)n, "}");
-    tell(k, k->now.day, "registry.household", subject, data);
+    tell(k, sw_engine_day(k->e), "registry.household", subject, data);
     for (int i = 0; i < PERSONS_PER; i++) {
         snprintf(person, sizeof(person), "person/P%d", h * PERSONS_PER + i);
         snprintf(data, sizeof(data), "{\"household\":\"H%d\"}", h);
-        tell(k, k->now.day, "registry.person", person, data);
+        tell(k, sw_engine_day(k->e), "registry.person", person, data);
     }
 }
 
@@ -749,15 +704,15 @@ static void watch(struct county *k, int h, struct foretold *f)
         bool counted = counts(at(r, "hit.state"));
 
         if (f[i].seen_when == SW_DAY_NEVER && !sw_str_is(truth, f[i].truth)) {
-            f[i].seen_when = k->now.day;
+            f[i].seen_when = sw_engine_day(k->e);
             keep_text(f[i].seen_to, truth);
         }
         if (f[i].seen_hit == SW_DAY_NEVER && counted != f[i].counted) {
-            f[i].seen_hit = k->now.day;
+            f[i].seen_hit = sw_engine_day(k->e);
             f[i].seen_hit_to = counted;
         }
     }
-    sw_arena_reset(&k->arena);
+    sw_arena_reset(&k->seen.arena);
 }
 
 static size_t told_wrong(const struct foretold *f, sw_day last, int h, size_t changes[2])
@@ -801,20 +756,20 @@ static void run_round(struct tap_random *r, struct tally *t)
     for (int h = 0; h < HOUSEHOLDS; h++)
         random_household(r, &k, h);
     for (sw_day day = start; day < now; day += (sw_day)between(r, 0, 6)) {
-        pass_to(&k, day > k.now.day ? day : k.now.day);
+        pass_to_day(&k, day > sw_engine_day(k.e) ? day : sw_engine_day(k.e));
         random_event(r, &k, day - (sw_day)between(r, 0, 3) * 5 > start ? day - 5 : day);
     }
-    pass_to(&k, now);
+    pass_to_day(&k, now);
     digest = sw_engine_digest(k.e);
     for (int h = 0; h < HOUSEHOLDS; h++)
         foretell(&k, h, foretold[h]);
-    sw_arena_reset(&k.arena);
+    sw_arena_reset(&k.seen.arena);
     before = ask(&k, "H1", far, "");
-    aside = k.arena; /* watching forgets what was asked */
-    k.arena = (struct sw_arena){0};
-    t->touched |= sw_engine_digest(k.e) != digest || k.refused > 0;
+    aside = k.seen.arena; /* watching forgets what was asked */
+    k.seen.arena = (struct sw_arena){0};
+    t->touched |= sw_engine_digest(k.e) != digest || k.seen.refused > 0;
     for (sw_day day = now + 1; day <= now + AHEAD; day++) {
-        pass_to(&k, day);
+        pass_to_day(&k, day);
         if (day == far) {
             t->disagree += compare_days(before, ask(&k, "H1", SW_DAY_NEVER, ""));
             t->compared++;

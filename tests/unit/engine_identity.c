@@ -14,7 +14,7 @@ enum { COUNTIES = 300, PERSONS = 6, NUMBERS = 8, NAMES = 4, STORY = 40, TEXT = 6
 static const char *const names[NAMES] = {"张三", "张三丰", "阿卜杜拉·买买提", "李四"};
 static const char *const spelt[NAMES] = {"张　三", "张三丰", "阿卜杜拉•买买提", " 李四"};
 
-struct county {
+struct story {
     struct sw_ruleset *rules;
     char told[STORY][TEXT]; /* one input each */
     size_t n;
@@ -24,12 +24,10 @@ struct county {
     int owner[NUMBERS]; /* the person a decision gave an unregistered number, -1 */
 };
 
-struct run {
-    struct sw_engine *e;
-    struct sw_effects fx;
-    int64_t seq;
+struct seen {
     size_t refused;
 };
+#include "county_fixture.h"
 
 static bool always(void *ctx)
 {
@@ -60,7 +58,7 @@ static void number(int i, char out[SW_IDNO_SIZE])
 
 /* Persons are registered with their numbers at any time; `bare`: without, before all else, so that
  * they have the same numbers of ours in any order. */
-static void put_person(const struct county *c, int p, bool bare, char out[TEXT])
+static void put_person(const struct story *c, int p, bool bare, char out[TEXT])
 {
     char idno[SW_IDNO_SIZE];
     char with[60] = "";
@@ -101,7 +99,7 @@ static void random_who(struct tap_random *r, char subject[100], char more[200])
                  60 + tap_below(r, 2));
 }
 
-static void put_event(struct county *c, int i, const char *subject, const char *more)
+static void put_event(struct story *c, int i, const char *subject, const char *more)
 {
     snprintf(c->told[c->n], TEXT,
              "{\"specversion\":\"1.0\",\"id\":\"e%d\",\"source\":\"t\",\"type\":\"work.lost\","
@@ -112,7 +110,7 @@ static void put_event(struct county *c, int i, const char *subject, const char *
 }
 
 /* True when nothing told of the person contradicts what is registered. */
-static bool fits(const struct county *c, int p, const struct sw_registry *key,
+static bool fits(const struct story *c, int p, const struct sw_registry *key,
                  const struct sw_who *who)
 {
     static const char front[] = "{\"personname\":\"";
@@ -132,7 +130,7 @@ static bool fits(const struct county *c, int p, const struct sw_registry *key,
 
 /* The decision about what an event says of somebody, unless there is one; a number that nobody is
  * registered with goes to one person only. */
-static void put_decision(struct county *c, struct tap_random *r, const struct sw_registry *key,
+static void put_decision(struct story *c, struct tap_random *r, const struct sw_registry *key,
                          const char *event)
 {
     struct sw_arena arena = {0};
@@ -193,7 +191,7 @@ static void put_decision(struct county *c, struct tap_random *r, const struct sw
     sw_arena_free(&arena);
 }
 
-static void make_county(struct county *c, struct tap_random *r, const struct sw_registry *key)
+static void make_county(struct story *c, struct tap_random *r, const struct sw_registry *key)
 {
     size_t events;
 
@@ -221,28 +219,29 @@ static void make_county(struct county *c, struct tap_random *r, const struct sw_
 /* ---- telling it -------------------------------------------------------------------------------
  */
 
-static void apply(struct run *r, enum sw_input_kind kind, const char *text)
+static void observe(struct county *c)
 {
-    struct sw_buf room = {0};
-    struct sw_input in = {++r->seq, (sw_time)1775000000 * SW_SECOND + r->seq, kind,
-                          kind == SW_IN_EVENT ? veiled(text, &room) : sw_str(text)};
-    struct sw_err err = {.code = SW_OK};
-    enum sw_refusal why;
-
-    if (sw_engine_apply(r->e, &in, &r->fx, &why, &err) == SW_VERDICT_REJECTED) {
-        note("%s: %s", err.text, text);
-        r->refused++;
+    if (c->verdict == SW_VERDICT_REJECTED) {
+        note("refused: %s", c->err.text);
+        c->seen.refused++;
     }
-    sw_effects_reset(&r->fx);
-    sw_buf_free(&room);
+}
+
+static void apply(struct county *r, enum sw_input_kind kind, const char *text)
+{
+    struct sw_buf body = {0};
+
+    r->now = (sw_time)1775000000 * SW_SECOND + r->seq;
+    feed(r, kind, kind == SW_IN_EVENT ? veiled(text, &body) : sw_str(text));
+    sw_buf_free(&body);
 }
 
 /* Areas, households and bare persons come first, so that they have the same numbers. */
-static void begin(struct run *r, const struct county *c)
+static void begin(struct county *r, const struct story *c)
 {
     char text[TEXT];
 
-    *r = (struct run){.e = sw_engine_new((struct sw_hash_key){1, 2}, sw_ruleset_ref(c->rules))};
+    county_open(r, sw_ruleset_ref(c->rules));
     apply(r, SW_IN_TICK, "2026-04-01");
     apply(r, SW_IN_EVENT,
           "{\"specversion\":\"1.0\",\"id\":\"a\",\"source\":\"t\",\"type\":\"registry.area\","
@@ -262,15 +261,7 @@ static void begin(struct run *r, const struct county *c)
     }
 }
 
-static void go_through_snapshot(struct run *r, const struct county *c)
-{
-    uint64_t digest = sw_engine_digest(r->e);
-
-    r->e = through_snapshot(r->e, c->rules, r->seq);
-    SW_ASSERT(sw_engine_digest(r->e) == digest);
-}
-
-static void tell(struct run *r, const struct county *c, struct tap_random *shuffle)
+static void tell(struct county *r, const struct story *c, struct tap_random *shuffle)
 {
     size_t order[STORY];
     size_t stop = tap_below(shuffle, (uint32_t)c->n);
@@ -285,7 +276,7 @@ static void tell(struct run *r, const struct county *c, struct tap_random *shuff
     for (size_t i = 0; i < c->n; i++) {
         apply(r, SW_IN_EVENT, c->told[order[i]]);
         if (i == stop)
-            go_through_snapshot(r, c);
+            county_restart(r);
     }
 }
 
@@ -305,7 +296,7 @@ static bool same_histories(const struct sw_engine *a, const struct sw_engine *b)
 
 int main(void)
 {
-    static struct county c;
+    static struct story c;
     struct tap_random r = tap_seed();
     const struct rule_file files[] = {
         {"schema.yaml", sw_str(small_schema)},
@@ -324,14 +315,14 @@ int main(void)
     SW_ASSERT(c.rules != NULL);
     for (int i = 0; i < COUNTIES; i++) {
         struct sw_registry key;
-        struct run a;
+        struct county a;
 
         sw_registry_init(&key, (struct sw_hash_key){1, 2});
         make_county(&c, &r, &key);
         sw_registry_free(&key);
         tell(&a, &c, &r);
         for (int again = 0; again < 3; again++) {
-            struct run b;
+            struct county b;
 
             tell(&b, &c, &r);
             if (!same_histories(a.e, b.e) && ++differ < 3) {
@@ -339,14 +330,14 @@ int main(void)
                 for (size_t k = 0; k < c.n; k++)
                     note("%s", c.told[k]);
             }
-            refused += b.refused;
-            sw_engine_free(b.e);
-            sw_effects_free(&b.fx);
+            refused += b.seen.refused;
+            differ += b.restarts_differed;
+            county_close(&b);
         }
         parked += a.e->parked.n;
         decided += a.e->registry.matches;
-        sw_engine_free(a.e);
-        sw_effects_free(&a.fx);
+        differ += a.restarts_differed;
+        county_close(&a);
     }
     is_int_named((int64_t)differ, 0, "any order gives the same histories");
     is_int_named((int64_t)refused, 0, "nothing is refused");

@@ -79,47 +79,16 @@ static const struct {
 
 /* ---- a county ------------------------------------------------------------------------------- */
 
-struct county {
-    struct sw_engine *e;
-    struct sw_ruleset *rules;
-    struct sw_effects fx;
-    sw_time now;
-    int64_t seq;
-    enum sw_refusal why;
+struct seen {
     char text[400]; /* of the newest step */
 };
+#include "county_fixture.h"
 
-static enum sw_verdict feed(struct county *c, enum sw_input_kind kind, struct sw_str body)
+static void observe(struct county *c)
 {
-    struct sw_input in = {++c->seq, c->now, kind, body};
-    struct sw_err err = {.code = SW_OK};
-    enum sw_verdict v;
-
-    sw_effects_reset(&c->fx);
-    v = sw_engine_apply(c->e, &in, &c->fx, &c->why, &err);
     if (c->fx.steps.n > 0)
-        snprintf(c->text, sizeof(c->text), "%.*s",
+        snprintf(c->seen.text, sizeof(c->seen.text), "%.*s",
                  SW_STR_ARG(c->fx.steps.at[c->fx.steps.n - 1].text));
-    return v;
-}
-
-static enum sw_verdict tell(struct county *c, const char *type, const char *subject,
-                            const char *data, const char *more)
-{
-    struct sw_buf text = {0};
-    char at[SW_RFC3339_SIZE];
-    enum sw_verdict v;
-
-    sw_buf_printf(&text,
-                  "{\"specversion\":\"1.0\",\"source\":\"t\",\"type\":\"%s\",\"subject\":\"%s\","
-                  "\"time\":\"%s\",\"id\":\"e%lld\"%s",
-                  type, subject, sw_rfc3339_format(c->now, 28800, at), (long long)c->seq, more);
-    if (data != NULL)
-        sw_buf_printf(&text, ",\"data\":{%s}", data);
-    sw_buf_cstr(&text, "}");
-    v = feed(c, SW_IN_EVENT, sw_buf_view(&text));
-    sw_buf_free(&text);
-    return v;
 }
 
 static void pass_days(struct county *c, int days)
@@ -158,23 +127,19 @@ static void open_county(struct county *c)
     struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},
                                 {"params.yaml", sw_str(params)},
                                 {"rules.yaml", sw_str(small_rules)}};
-    struct sw_diag diag = {0};
     char subject[32];
     char text[100];
 
-    *c = (struct county){.now = INT64_C(1704157200) * SW_SECOND}; /* 2 January 2024, nine o'clock */
-    c->rules = build_rules(files, SW_COUNTOF(files), &diag);
-    sw_diag_print(&diag, stdout);
-    sw_diag_free(&diag);
-    c->e = sw_engine_new((struct sw_hash_key){1, 2}, sw_ruleset_ref(c->rules));
+    county_open(c, must_build_rules(files, SW_COUNTOF(files)));
+    c->now = INT64_C(1704157200) * SW_SECOND; /* 2 January 2024, nine o'clock */
     feed(c, SW_IN_TICK, SW_STR("2024-01-02"));
     for (size_t i = 0; i < SW_COUNTOF(people); i++)
-        tell(c, people[i][0], people[i][1], data[i], "");
+        feed_event_now(c, people[i][0], people[i][1], data[i], "");
     /* C0 is all in one; C1 … C4: cadre, team, township, county */
     for (int i = 0; i <= 4; i++) {
         snprintf(subject, sizeof(subject), "cadre/C%d", i);
         snprintf(text, sizeof(text), "\"name\":\"甲\",\"phone\":\"1380013800%d\"", i);
-        tell(c, "registry.cadre", subject, text, "");
+        feed_event_now(c, "registry.cadre", subject, text, "");
     }
 }
 
@@ -185,24 +150,17 @@ static void assign(struct county *c, const char *cadre, const char *const leader
     char text[100];
 
     snprintf(text, sizeof(text), "\"household\":\"H1\",\"cadre\":\"%s\"", cadre);
-    tell(c, "registry.assignment", "assignment/A1", text, "");
+    feed_event_now(c, "registry.assignment", "assignment/A1", text, "");
     snprintf(text, sizeof(text), "\"household\":\"H2\",\"cadre\":\"%s\"", cadre);
-    tell(c, "registry.assignment", "assignment/A2", text, "");
+    feed_event_now(c, "registry.assignment", "assignment/A2", text, "");
     for (int i = 0; i < 3; i++) {
         snprintf(subject, sizeof(subject), "team/T%d", i);
         snprintf(text, sizeof(text), "\"name\":\"队\",\"leader\":\"%s\"", leader[i]);
-        tell(c, "registry.team", subject, text, "");
+        feed_event_now(c, "registry.team", subject, text, "");
         snprintf(subject, sizeof(subject), "assignment/B%d", i);
         snprintf(text, sizeof(text), "\"area\":\"%s\",\"team\":\"T%d\"", areas[i], i);
-        tell(c, "registry.assignment", subject, text, "");
+        feed_event_now(c, "registry.assignment", subject, text, "");
     }
-}
-
-static void close_county(struct county *c)
-{
-    sw_effects_free(&c->fx);
-    sw_engine_free(c->e);
-    sw_ruleset_free(c->rules);
 }
 
 static const char *state_of(const struct county *c, uint32_t index)
@@ -220,7 +178,7 @@ static enum sw_verdict act(struct county *c, const char *act, const char *by, co
     char text[300];
 
     snprintf(text, sizeof(text), "\"act\":\"%s\",\"by\":\"%s\"%s", act, by, more);
-    return tell(c, SW_CASE_ACT, "case/100", text, "");
+    return feed_event_now(c, SW_CASE_ACT, "case/100", text, "");
 }
 
 /* ---- every pair ------------------------------------------------------------------------------ */
@@ -232,7 +190,7 @@ static void stand_at(struct county *c, uint8_t state)
 
     open_county(c);
     assign(c, "C0", all);
-    tell(c, "medical.bill", "household/H1", "\"person\":\"P1\",\"paid\":900", "");
+    feed_event_now(c, "medical.bill", "household/H1", "\"person\":\"P1\",\"paid\":900", "");
     c->e->households.at[0].level = 0;
     c->e->cases.at[0].state = state;
     c->e->cases.at[0].proposer = 1;
@@ -261,7 +219,7 @@ static void check_person(const char *state, uint8_t s, uint8_t event, const char
              name);
     if (want == NULL)
         ok_named(sw_str_is(c.fx.steps.at[0].kind, "answer_refused"), "and a step says so");
-    close_county(&c);
+    county_close(&c);
 }
 
 static void check_engine(const char *state, uint8_t s, uint8_t event, const char *want)
@@ -282,7 +240,7 @@ static void check_engine(const char *state, uint8_t s, uint8_t event, const char
         c.e->fx = NULL;
         ok_named(is_state(&c, want), name);
     }
-    close_county(&c);
+    county_close(&c);
 }
 
 static void test_every_pair(void)
@@ -298,7 +256,7 @@ static void test_every_pair(void)
             (v < ON_BY_ENGINE ? check_person : check_engine)(expected[s].state, s, v,
                                                              expected[s].next[v]);
     }
-    close_county(&c);
+    county_close(&c);
 }
 
 /* ---- who, when and why not ------------------------------------------------------------------- */
@@ -316,17 +274,18 @@ static void test_repeats(void)
 
     open_county(&c);
     assign(&c, "C1", each);
-    tell(&c, "medical.bill", "household/H1", "\"person\":\"P1\",\"paid\":900", "");
+    feed_event_now(&c, "medical.bill", "household/H1", "\"person\":\"P1\",\"paid\":900", "");
     is_int(feed(&c, SW_IN_EVENT, sw_str(said)), SW_VERDICT_ACCEPTED);
     act(&c, "needs_help", "C2", "");
     steps = c.e->cases.at[0].steps;
     is_int_named(feed(&c, SW_IN_EVENT, sw_str(said)), SW_VERDICT_DUPLICATE, "said again");
-    tell(&c, "registry.assignment", "assignment/A1", "\"household\":\"H1\",\"cadre\":\"C0\"", "");
+    feed_event_now(&c, "registry.assignment", "assignment/A1",
+                   "\"household\":\"H1\",\"cadre\":\"C0\"", "");
     steps += 1; /* handed over */
     is_int_named(feed(&c, SW_IN_EVENT, sw_str(said)), SW_VERDICT_DUPLICATE,
                  "and again by who does not look after the household any more");
     is_int_named(c.e->cases.at[0].steps, steps, "nothing came of it");
-    close_county(&c);
+    county_close(&c);
 }
 
 static void test_races(void)
@@ -337,15 +296,15 @@ static void test_races(void)
 
     open_county(&c);
     assign(&c, "C1", each);
-    tell(&c, "medical.bill", "household/H1", "\"person\":\"P1\",\"paid\":900", "");
+    feed_event_now(&c, "medical.bill", "household/H1", "\"person\":\"P1\",\"paid\":900", "");
     snprintf(more, sizeof(more), ",\"if_step\":%u", c.e->cases.at[0].steps);
     is_int(act(&c, "acknowledged", "C1", more), SW_VERDICT_ACCEPTED);
     ok(is_state(&c, "acknowledged"));
     act(&c, "needs_help", "C2", more);
     ok_named(is_state(&c, "acknowledged"), "who saw an older case changes nothing");
-    is_str(sw_str(c.text), "“属实需帮扶”未受理：个案已经有了新的记录");
+    is_str(sw_str(c.seen.text), "“属实需帮扶”未受理：个案已经有了新的记录");
     act(&c, "needs_help", "C2", ",\"if_state\":\"open\"");
-    is_str(sw_str(c.text), "“属实需帮扶”未受理：个案已经是“已收到”");
+    is_str(sw_str(c.seen.text), "“属实需帮扶”未受理：个案已经是“已收到”");
     act(&c, "needs_help", "C2", ",\"if_state\":\"acknowledged\"");
     ok(is_state(&c, "visited"));
     is_int_named(act(&c, "not_true", "C1", ""), SW_VERDICT_REJECTED, "not true without a reason");
@@ -358,16 +317,17 @@ static void test_races(void)
     is_int_named(c.e->cases.at[0].reason, 1, "by the list's reason");
     ok(sw_open_case(c.e, 0) == SW_NONE && c.e->open.n == 0);
     act(&c, "acknowledged", "C1", "");
-    is_str(sw_str(c.text), "“收到”未受理：已办结");
+    is_str(sw_str(c.seen.text), "“收到”未受理：已办结");
     act(&c, "needs_help", "C1", "");
-    is_str_named(sw_str(c.text), "“属实需帮扶”未受理：上级已经裁定", "who decided stays right");
+    is_str_named(sw_str(c.seen.text), "“属实需帮扶”未受理：上级已经裁定",
+                 "who decided stays right");
     is_int(act(&c, "acknowledged", "C9", ""), SW_VERDICT_REJECTED);
     is_int(c.why, SW_REFUSED_UNKNOWN_SUBJECT);
     is_int_named(act(&c, "acknowledged", "C0", ""), SW_VERDICT_REJECTED, "a stranger");
     is_int(c.why, SW_REFUSED_CONFLICT);
     is_int(act(&c, "relapsed", "C1", ""), SW_VERDICT_REJECTED);
     is_int(c.why, SW_REFUSED_BAD_FIELD);
-    close_county(&c);
+    county_close(&c);
 }
 
 /* ---- files that are no tables ---------------------------------------------------------------- */
@@ -463,14 +423,6 @@ static struct sw_ruleset *rules_with_states(const char *more, const char *moves)
     return rules;
 }
 
-static void change_rules(struct county *c, struct sw_ruleset *rules)
-{
-    sw_engine_set_rules(c->e, sw_ruleset_ref(rules));
-    feed(c, SW_IN_RULES, sw_str(sw_ruleset_digest(rules)));
-    sw_ruleset_free(c->rules);
-    c->rules = rules;
-}
-
 /* A case whose state is gone begins anew: the nearest looks at it, within the time of an alert. */
 static void test_state_gone(void)
 {
@@ -487,11 +439,11 @@ static void test_state_gone(void)
     open_county(&c);
     assign(&c, "C1", each);
     change_rules(&c, rules_with_states(states, moves));
-    tell(&c, "medical.bill", "household/H1", "\"person\":\"P1\",\"paid\":900", "");
-    tell(&c, "medical.bill", "household/H2", "\"person\":\"P2\",\"paid\":900", "");
+    feed_event_now(&c, "medical.bill", "household/H1", "\"person\":\"P1\",\"paid\":900", "");
+    feed_event_now(&c, "medical.bill", "household/H2", "\"person\":\"P2\",\"paid\":900", "");
     due = c.e->cases.at[0].due;
     act(&c, "passed_up", "C1", "");
-    tell(&c, SW_CASE_ACT, "case/101", "\"act\":\"acknowledged\",\"by\":\"C1\"", "");
+    feed_event_now(&c, SW_CASE_ACT, "case/101", "\"act\":\"acknowledged\",\"by\":\"C1\"", "");
     ok_named(is_state(&c, "higher") && !c.e->cases.at[0].clock.runs, "a state without a time");
     is_int_named(c.e->cases.at[0].owner, 3, "the township's");
     pass_days(&c, 30);
@@ -505,7 +457,7 @@ static void test_state_gone(void)
     }
     pass_days(&c, 10);
     ok_named(c.e->cases.at[0].clock.late && c.e->cases.at[1].clock.late, "which passes");
-    close_county(&c);
+    county_close(&c);
 }
 
 /* ---- at random --------------------------------------------------------------------------------
@@ -531,7 +483,7 @@ static void act_at_random(struct county *c, struct tap_random *r)
     snprintf(subject, sizeof(subject), "case/%u", case_at_random(c, r));
     snprintf(data, sizeof(data), "\"act\":\"%s\",\"by\":\"C%u\",\"measure\":\"relief\"%s", event,
              tap_below(r, 5), reasons[tap_below(r, 3)]);
-    tell(c, SW_CASE_ACT, subject, data, "");
+    feed_event_now(c, SW_CASE_ACT, subject, data, "");
 }
 
 /* Years with bills and years without: a case is cleared only when its risk is gone. */
@@ -548,7 +500,7 @@ static void happen_at_random(struct county *c, struct tap_random *r)
             break;
         snprintf(subject, sizeof(subject), "household/H%u", house);
         snprintf(text, sizeof(text), "\"person\":\"P%u\",\"paid\":900", house);
-        tell(c, "medical.bill", subject, text, "");
+        feed_event_now(c, "medical.bill", subject, text, "");
         break;
     case 1: pass_days(c, 1 + (int)tap_below(r, 45)); break;
     case 2:
@@ -623,7 +575,7 @@ static void test_at_random(void)
              wrong == NULL ? "every case has an owner, a way on, and ends rightly" : wrong);
     is_int_named(reached, all, "every state was reached");
     note("%u cases; every state was reached after %d happenings", c.e->cases.n, last);
-    close_county(&c);
+    county_close(&c);
 }
 
 int main(void)

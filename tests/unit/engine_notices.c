@@ -7,8 +7,6 @@
  *   - the state goes through a snapshot and back. */
 #include "../tap.h"
 #include "engine/rooms.h"
-#include "ruleset_help.h"
-#include "snapshot_help.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
@@ -66,22 +64,18 @@ struct outside {
     bool is_told, is_explained;
 };
 
-struct county {
-    struct sw_engine *e;
-    struct sw_ruleset *rules;   /* those that hold, one of … */
-    struct sw_ruleset *both[2]; /* … these */
-    struct sw_effects fx;
+struct seen {
+    struct sw_ruleset *both[2]; /* the active rules are one of these */
     struct tap_random random;
-    sw_time now;
-    int64_t seq;
     struct outside by_case[CASES_MAX][CADRES];
     uint16_t in_day[CADRES][DAYS + 400], in_month[CADRES][40], digests[CADRES][DAYS + 400];
     sw_day first;
     char reversible[EVENTS_KEPT][2][32]; /* household, id */
     size_t n_reversible;
-    size_t over_day, over_month, over_digests, in_quiet, too_long, differed;
+    size_t over_day, over_month, over_digests, in_quiet, too_long;
     size_t messages, deferred, held, muted, grouped, digest, neutral; /* that all of it happened */
 };
+#include "county_fixture.h"
 
 /* ---- reading what came of an input ---------------------------------------------------------- */
 
@@ -110,7 +104,7 @@ static void read_numbers(struct county *c, struct sw_str body, uint32_t cadre)
             number = number * 10 + body.p[i] - '0';
         for (int64_t k = to ? before : number; k <= number; k++) {
             if (k >= FIRST_CASE && k - FIRST_CASE < CASES_MAX)
-                c->by_case[k - FIRST_CASE][cadre].is_told = true;
+                c->seen.by_case[k - FIRST_CASE][cadre].is_told = true;
         }
         before = number;
     }
@@ -131,81 +125,47 @@ static void look_at_message(struct county *c, const struct sw_message_row *m)
     int64_t minute = (m->created - sw_zone_midnight(zone, day)) / (60 * SW_SECOND);
     uint32_t cadre = cadre_of(m->to);
 
-    c->messages++;
-    c->too_long += sw_utf8_length(m->body) > (is_list(m) ? SMS_TWO : SMS_CHARACTERS);
+    c->seen.messages++;
+    c->seen.too_long += sw_utf8_length(m->body) > (is_list(m) ? SMS_TWO : SMS_CHARACTERS);
     if (cadre >= CADRES || sw_str_is(m->kind, "storm") || sw_str_is(m->kind, "clarify"))
         return;
     read_numbers(c, m->body, cadre);
-    c->grouped += sw_str_is(m->kind, "many");
+    c->seen.grouped += sw_str_is(m->kind, "many");
     if (is_red(m) && !sw_str_is(m->kind, "digest"))
         return;
-    c->in_quiet += minute >= 21 * 60 || minute < 7 * 60;
+    c->seen.in_quiet += minute >= 21 * 60 || minute < 7 * 60;
     if (sw_str_is(m->kind, "digest")) {
-        c->digest++;
-        c->over_digests += ++c->digests[cadre][day - c->first] > 1;
+        c->seen.digest++;
+        c->seen.over_digests += ++c->seen.digests[cadre][day - c->seen.first] > 1;
         return;
     }
     if (memmem(m->body.p, m->body.n, "件在办", 9) != NULL)
         return; /* several cases handed over are a list, which is in no budget */
-    c->over_day += ++c->in_day[cadre][day - c->first] > PER_DAY;
-    c->over_month += ++c->in_month[cadre][civil.month + 12 * (civil.year - 2026)] > PER_MONTH;
+    c->seen.over_day += ++c->seen.in_day[cadre][day - c->seen.first] > PER_DAY;
+    c->seen.over_month +=
+        ++c->seen.in_month[cadre][civil.month + 12 * (civil.year - 2026)] > PER_MONTH;
 }
 
 static void look_at_step(struct county *c, const struct sw_step_row *s)
 {
     bool ends = sw_str_is(s->kind, "not_sent") || sw_str_is(s->kind, "discarded");
 
-    c->deferred += sw_str_is(s->kind, "deferred");
-    c->held += sw_str_is(s->kind, "held");
-    c->muted += sw_str_is(s->kind, "muted");
-    c->neutral += memmem(s->text.p, s->text.n, "两相抵消", 12) != NULL;
+    c->seen.deferred += sw_str_is(s->kind, "deferred");
+    c->seen.held += sw_str_is(s->kind, "held");
+    c->seen.muted += sw_str_is(s->kind, "muted");
+    c->seen.neutral += memmem(s->text.p, s->text.n, "两相抵消", 12) != NULL;
     for (uint32_t k = 0; k < CADRES && ends; k++)
-        c->by_case[s->number - FIRST_CASE][k].is_explained = true;
+        c->seen.by_case[s->number - FIRST_CASE][k].is_explained = true;
 }
 
-static void reload(struct county *c)
+static void observe(struct county *c)
 {
-    uint64_t digest = sw_engine_digest(c->e);
-
-    c->e = through_snapshot(c->e, c->rules, c->seq);
-    c->differed += sw_engine_digest(c->e) != digest;
-}
-
-static enum sw_verdict feed(struct county *c, enum sw_input_kind kind, struct sw_str body)
-{
-    struct sw_input in = {++c->seq, c->now, kind, body};
-    struct sw_err err = {.code = SW_OK};
-    enum sw_refusal why;
-    enum sw_verdict v = sw_engine_apply(c->e, &in, &c->fx, &why, &err);
-
     for (size_t i = 0; i < c->fx.messages.n; i++)
         look_at_message(c, &c->fx.messages.at[i]);
     for (size_t i = 0; i < c->fx.steps.n; i++)
         look_at_step(c, &c->fx.steps.at[i]);
-    sw_effects_reset(&c->fx);
     if (c->seq % 16 == 0)
-        reload(c);
-    return v;
-}
-
-/* ---- time ----------------------------------------------------------------------------------- */
-
-static void pass_to(struct county *c, sw_time when)
-{
-    char text[SW_RFC3339_SIZE];
-
-    for (;;) {
-        bool first = sw_engine_day(c->e) == SW_DAY_NEVER;
-        sw_time next =
-            first ? sw_zone_midnight(c->rules->schema->zone, c->first) : sw_engine_next(c->e);
-
-        if (next > when)
-            break;
-        if (next > c->now)
-            c->now = next;
-        feed(c, SW_IN_TICK, sw_engine_tick(c->e, next, text));
-    }
-    c->now = when;
+        county_restart(c);
 }
 
 /* ---- telling -------------------------------------------------------------------------------- */
@@ -213,15 +173,8 @@ static void pass_to(struct county *c, sw_time when)
 static void tell(struct county *c, const char *type, const char *subject, const char *data,
                  const char *more)
 {
-    char text[600];
-    char at[SW_RFC3339_SIZE];
-    enum sw_verdict v;
+    enum sw_verdict v = feed_event_now(c, type, subject, data, more);
 
-    snprintf(text, sizeof(text),
-             "{\"specversion\":\"1.0\",\"source\":\"t\",\"id\":\"e%lld\",\"type\":\"%s\","
-             "\"subject\":\"%s\",\"time\":\"%s\"%s,\"data\":{%s}}",
-             (long long)c->seq, type, subject, sw_rfc3339_format(c->now, 0, at), more, data);
-    v = feed(c, SW_IN_EVENT, sw_str(text));
     SW_ASSERT(v == SW_VERDICT_ACCEPTED || !sw_str_starts(sw_str(type), SW_STR("registry.")));
     pass_to(c, c->now);
 }
@@ -232,14 +185,8 @@ static struct sw_ruleset *rules_with(const char *rules, const char *params, cons
                                       {"rules.yaml", sw_str(rules)},
                                       {"params.yaml", sw_str(params)},
                                       {"messages.yaml", sw_str(messages)}};
-    struct sw_diag diag = {0};
-    struct sw_ruleset *built = build_rules(files, SW_COUNTOF(files), &diag);
 
-    if (built == NULL)
-        sw_diag_print(&diag, stdout);
-    SW_ASSERT(built != NULL);
-    sw_diag_free(&diag);
-    return built;
+    return must_build_rules(files, SW_COUNTOF(files));
 }
 
 static void open_county(struct county *c)
@@ -247,12 +194,12 @@ static void open_county(struct county *c)
     char a[64];
     char d[200];
 
-    *c = (struct county){.first = sw_day_of(2026, 3, 2)};
-    for (size_t i = 0; i < SW_COUNTOF(c->both); i++)
-        c->both[i] = rules_with(rules_text, params_text[i], messages_text);
-    c->rules = c->both[0];
-    c->e = sw_engine_new((struct sw_hash_key){1, 2}, sw_ruleset_ref(c->rules));
-    pass_to(c, sw_zone_midnight(c->rules->schema->zone, c->first) + 32400 * SW_SECOND);
+    county_open(c, rules_with(rules_text, params_text[0], messages_text));
+    c->seen.both[0] = sw_ruleset_ref(c->rules);
+    c->seen.both[1] = rules_with(rules_text, params_text[1], messages_text);
+    c->seen.first = sw_day_of(2026, 3, 2);
+    pass_to(c, sw_zone_midnight(c->rules->schema->zone, c->seen.first));
+    pass_to(c, sw_zone_midnight(c->rules->schema->zone, c->seen.first) + 32400 * SW_SECOND);
     tell(c, "registry.area", "area/610999000000", "\"name\":\"县\"", "");
     tell(c, "registry.area", "area/610999101000", "\"name\":\"镇\",\"parent\":\"610999000000\"",
          "");
@@ -281,10 +228,9 @@ static void open_county(struct county *c)
 
 static void close_county(struct county *c)
 {
-    sw_engine_free(c->e);
-    for (size_t i = 0; i < SW_COUNTOF(c->both); i++)
-        sw_ruleset_free(c->both[i]);
-    sw_effects_free(&c->fx);
+    county_close(c);
+    for (size_t i = 0; i < SW_COUNTOF(c->seen.both); i++)
+        sw_ruleset_free(c->seen.both[i]);
 }
 
 /* ---- what happens --------------------------------------------------------------------------- */
@@ -292,23 +238,25 @@ static void close_county(struct county *c)
 static void some_event(struct county *c)
 {
     static const char *const types[] = {"bill", "bill", "bill", "bill", "loss", "loss", "hurt"};
-    uint32_t h = tap_below(&c->random, HOUSEHOLDS);
-    const char *type = types[tap_below(&c->random, SW_COUNTOF(types))];
-    char *kept = c->reversible[c->n_reversible % EVENTS_KEPT][0];
+    uint32_t h = tap_below(&c->seen.random, HOUSEHOLDS);
+    const char *type = types[tap_below(&c->seen.random, SW_COUNTOF(types))];
+    char *kept = c->seen.reversible[c->seen.n_reversible % EVENTS_KEPT][0];
     char data[64];
 
     snprintf(kept, 32, "household/H%c%c", (char)('a' + h / 26), (char)('a' + h % 26));
-    snprintf(c->reversible[c->n_reversible % EVENTS_KEPT][1], 32, "e%lld", (long long)c->seq);
-    snprintf(data, sizeof(data), "\"paid\":%u", 40 + tap_below(&c->random, 100));
+    snprintf(c->seen.reversible[c->seen.n_reversible % EVENTS_KEPT][1], 32, "e%lld",
+             (long long)c->seq);
+    snprintf(data, sizeof(data), "\"paid\":%u", 40 + tap_below(&c->seen.random, 100));
     tell(c, type, kept, strcmp(type, "bill") == 0 ? data : "", "");
-    c->n_reversible++;
+    c->seen.n_reversible++;
 }
 
 static void take_back(struct county *c)
 {
-    size_t n = c->n_reversible < EVENTS_KEPT ? c->n_reversible : EVENTS_KEPT;
-    size_t i =
-        n == 0 ? 0 : (c->n_reversible - 1 - tap_below(&c->random, n < 3 ? 1 : 3)) % EVENTS_KEPT;
+    size_t n = c->seen.n_reversible < EVENTS_KEPT ? c->seen.n_reversible : EVENTS_KEPT;
+    size_t i = n == 0 ? 0
+                      : (c->seen.n_reversible - 1 - tap_below(&c->seen.random, n < 3 ? 1 : 3)) %
+                            EVENTS_KEPT;
     char text[400];
     char at[SW_RFC3339_SIZE];
 
@@ -320,8 +268,8 @@ static void take_back(struct county *c)
         snprintf(text, sizeof(text),
                  "{\"specversion\":\"1.0\",\"source\":\"t\",\"id\":\"r%lld\",\"type\":\"%s\","
                  "\"subject\":\"%s\",\"time\":\"%s\",\"reverses\":\"%s\"}",
-                 (long long)c->seq, types[k], c->reversible[i][0], sw_rfc3339_format(c->now, 0, at),
-                 c->reversible[i][1]);
+                 (long long)c->seq, types[k], c->seen.reversible[i][0],
+                 sw_rfc3339_format(c->now, 0, at), c->seen.reversible[i][1]);
         feed(c, SW_IN_EVENT, sw_str(text));
         pass_to(c, c->now);
     }
@@ -331,7 +279,7 @@ static void answer(struct county *c)
 {
     char text[200];
     uint32_t n = c->e->cases.n;
-    uint32_t number = n == 0 ? 0 : tap_below(&c->random, n);
+    uint32_t number = n == 0 ? 0 : tap_below(&c->seen.random, n);
 
     if (n == 0 || c->e->cases.at[number].owner == SW_NONE)
         return;
@@ -346,15 +294,15 @@ static void hush(struct county *c)
 {
     char data[200];
     char date[SW_DATE_SIZE];
-    uint32_t h = tap_below(&c->random, HOUSEHOLDS);
+    uint32_t h = tap_below(&c->seen.random, HOUSEHOLDS);
 
-    sw_date_format(c->e->today + (sw_day)tap_below(&c->random, 8), date);
-    if (tap_below(&c->random, 2) == 0)
+    sw_date_format(c->e->today + (sw_day)tap_below(&c->seen.random, 8), date);
+    if (tap_below(&c->seen.random, 2) == 0)
         snprintf(data, sizeof(data), "\"household\":\"H%c%c\"", (char)('a' + h / 26),
                  (char)('a' + h % 26));
     else
         snprintf(data, sizeof(data), "\"area\":\"61099910120%u\",\"level\":\"orange\"",
-                 tap_below(&c->random, VILLAGES));
+                 tap_below(&c->seen.random, VILLAGES));
     snprintf(data + strlen(data), sizeof(data) - strlen(data),
              ",\"until\":\"%s\",\"by\":\"主任\",\"reason\":\"试\"", date);
     tell(c, "silence.add", "silence/new", data, "");
@@ -371,15 +319,16 @@ static void settle(struct county *c, uint32_t number, const char *what)
 static void settle_storms(struct county *c, bool all)
 {
     for (uint32_t i = 0; i < c->e->notices.storm.n; i++) {
-        if (c->e->notices.storm.at[i].state == STORM_HELD && (all || tap_below(&c->random, 3) == 0))
-            settle(c, i, tap_below(&c->random, 3) > 0 ? "storm.release" : "storm.discard");
+        if (c->e->notices.storm.at[i].state == STORM_HELD &&
+            (all || tap_below(&c->seen.random, 3) == 0))
+            settle(c, i, tap_below(&c->seen.random, 3) > 0 ? "storm.release" : "storm.discard");
     }
 }
 
 /* Hail over a village: it is told of by households. */
 static void wave(struct county *c)
 {
-    uint32_t village = tap_below(&c->random, VILLAGES);
+    uint32_t village = tap_below(&c->seen.random, VILLAGES);
     char subject[40];
 
     for (uint32_t k = 0; k < HOUSEHOLDS / VILLAGES; k++) {
@@ -394,7 +343,7 @@ static void wave(struct county *c)
 /* Somebody leaves a digit out of the line, or puts it back. */
 static void other_line(struct county *c)
 {
-    c->rules = c->rules == c->both[0] ? c->both[1] : c->both[0];
+    c->rules = c->rules == c->seen.both[0] ? c->seen.both[1] : c->seen.both[0];
     sw_engine_set_rules(c->e, sw_ruleset_ref(c->rules));
     feed(c, SW_IN_RULES, sw_str(sw_ruleset_digest(c->rules)));
     pass_to(c, c->now);
@@ -416,7 +365,7 @@ static void live(struct county *c)
     sw_time end = c->now + (sw_time)DAYS * 86400 * SW_SECOND;
 
     while (c->now < end) {
-        uint32_t what = tap_below(&c->random, 100);
+        uint32_t what = tap_below(&c->seen.random, 100);
 
         if (what < 50 || (what < 60 && c->now % 2 == 0))
             some_event(c);
@@ -430,11 +379,11 @@ static void live(struct county *c)
             wave(c);
         else if (what < 94)
             settle_storms(c, false);
-        if (tap_below(&c->random, 300) == 0) {
+        if (tap_below(&c->seen.random, 300) == 0) {
             everybody(c);
             other_line(c);
         }
-        pass_to(c, c->now + (sw_time)tap_below(&c->random, 90) * 60 * SW_SECOND);
+        pass_to(c, c->now + (sw_time)tap_below(&c->seen.random, 90) * 60 * SW_SECOND);
     }
 }
 
@@ -446,8 +395,8 @@ static size_t lost(const struct county *c)
 
     for (uint32_t i = 0; i < c->e->cases.n && i < CASES_MAX; i++) {
         uint32_t owner = c->e->cases.at[i].owner;
-        bool fine =
-            owner != SW_NONE && (c->by_case[i][owner].is_told || c->by_case[i][owner].is_explained);
+        bool fine = owner != SW_NONE &&
+                    (c->seen.by_case[i][owner].is_told || c->seen.by_case[i][owner].is_explained);
 
         if (!fine && n++ < 5)
             note("case %u of cadre %d: neither told nor explained", FIRST_CASE + i, (int)owner);
@@ -465,7 +414,7 @@ static void play(struct tap_random *random, size_t happened[HAPPENINGS])
     static struct county c;
 
     open_county(&c);
-    c.random = *random;
+    c.seen.random = *random;
     live(&c);
     settle_storms(&c, true);
     /* What still waits has its end: silences run out, digests follow one another. */
@@ -473,23 +422,24 @@ static void play(struct tap_random *random, size_t happened[HAPPENINGS])
         pass_to(&c, c.now + 86400 * SW_SECOND);
     note("%u cases, %zu messages; %zu put off, %zu held, %zu hushed, %zu grouped, %zu digests, "
          "%zu settled with their correction",
-         c.e->cases.n, c.messages, c.deferred, c.held, c.muted, c.grouped, c.digest, c.neutral);
-    is_int_named((int64_t)c.over_day, 0, "nobody gets more a day than the budget but red");
-    is_int_named((int64_t)c.over_month, 0, "nor a month");
-    is_int_named((int64_t)c.over_digests, 0, "nor more than one digest a day");
-    is_int_named((int64_t)c.in_quiet, 0, "nobody is woken but by red");
-    is_int_named((int64_t)c.too_long, 0,
+         c.e->cases.n, c.seen.messages, c.seen.deferred, c.seen.held, c.seen.muted, c.seen.grouped,
+         c.seen.digest, c.seen.neutral);
+    is_int_named((int64_t)c.seen.over_day, 0, "nobody gets more a day than the budget but red");
+    is_int_named((int64_t)c.seen.over_month, 0, "nor a month");
+    is_int_named((int64_t)c.seen.over_digests, 0, "nor more than one digest a day");
+    is_int_named((int64_t)c.seen.in_quiet, 0, "nobody is woken but by red");
+    is_int_named((int64_t)c.seen.too_long, 0,
                  "a text of one family fits one message, one of several two");
     is_int_named(sw_notices_waiting(c.e), 0, "nothing waits for ever");
     is_int_named((int64_t)lost(&c), 0, "and nothing is lost");
-    is_int_named((int64_t)c.differed, 0, "snapshots came back as they were");
-    happened[0] += c.deferred;
-    happened[1] += c.held;
-    happened[2] += c.muted;
-    happened[3] += c.grouped;
-    happened[4] += c.digest;
-    happened[5] += c.neutral;
-    *random = c.random;
+    is_int_named((int64_t)c.restarts_differed, 0, "snapshots came back as they were");
+    happened[0] += c.seen.deferred;
+    happened[1] += c.seen.held;
+    happened[2] += c.seen.muted;
+    happened[3] += c.seen.grouped;
+    happened[4] += c.seen.digest;
+    happened[5] += c.seen.neutral;
+    *random = c.seen.random;
     close_county(&c);
 }
 
@@ -498,8 +448,8 @@ static void play(struct tap_random *random, size_t happened[HAPPENINGS])
 /* The county's rules from now on, kept as one of both. */
 static void use_rules(struct county *c, size_t which, struct sw_ruleset *rules)
 {
-    sw_ruleset_free(c->both[which]);
-    c->rules = c->both[which] = rules;
+    sw_ruleset_free(c->seen.both[which]);
+    c->rules = c->seen.both[which] = rules;
     sw_engine_set_rules(c->e, sw_ruleset_ref(rules));
     feed(c, SW_IN_RULES, sw_str(sw_ruleset_digest(rules)));
 }
@@ -532,7 +482,7 @@ static void test_long_group(void)
 
     open_county(&c);
     use_rules(&c, 1, rules_with(graded_text, graded_params[0], calm_text));
-    midnight = sw_zone_midnight(c.rules->schema->zone, c.first + 1);
+    midnight = sw_zone_midnight(c.rules->schema->zone, c.seen.first + 1);
     pass_to(&c, midnight - 7200 * SW_SECOND);
     for (int i = 0; i < 8; i++) { /* in between others, so that numbers are in no row */
         char subject[32];
@@ -545,8 +495,8 @@ static void test_long_group(void)
     last = sw_open_case(c.e, 7);
     is_int_named(c.e->cases.at[last].level, 2, "the last one is orange");
     pass_to(&c, midnight + 7 * 3600 * SW_SECOND);
-    ok_named(c.by_case[last][0].is_told, "named in the morning");
-    is_int_named((int64_t)c.grouped, 2, "in one text each for two cadres");
+    ok_named(c.seen.by_case[last][0].is_told, "named in the morning");
+    is_int_named((int64_t)c.seen.grouped, 2, "in one text each for two cadres");
     pass_to(&c, midnight + 9 * 3600 * SW_SECOND);
     is_int_named(sw_notices_waiting(c.e), 0, "the others are in the next");
     is_int((int64_t)lost(&c), 0);
@@ -580,7 +530,7 @@ static void test_held_once(void)
         snprintf(subject, sizeof(subject), "household/Ha%c", 'a' + i);
         tell(&c, "bill", subject, "\"paid\":50", "");
     }
-    morning = sw_zone_midnight(c.rules->schema->zone, c.first + 1) + 32400 * SW_SECOND;
+    morning = sw_zone_midnight(c.rules->schema->zone, c.seen.first + 1) + 32400 * SW_SECOND;
     pass_to(&c, morning);
     is_int_named(sw_notices_waiting(c.e), 3, "three letters of two cases are hushed");
     use_rules(&c, 1, rules_with(graded_text, graded_params[1], messages_text));
@@ -609,7 +559,7 @@ static void tell_many(int n)
 
     open_county(&c);
     use_rules(&c, 1, rules_with(rules_text, params_text[0], tight_text));
-    midnight = sw_zone_midnight(c.rules->schema->zone, c.first + 1);
+    midnight = sw_zone_midnight(c.rules->schema->zone, c.seen.first + 1);
     pass_to(&c, midnight - 7200 * SW_SECOND);
     for (int i = 0; i < 2 * n; i++) {
         char subject[40];

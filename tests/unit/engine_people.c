@@ -4,8 +4,6 @@
  * code. */
 #include "../tap.h"
 #include "engine/rooms.h"
-#include "ruleset_help.h"
-#include "snapshot_help.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/lists.h>
 
@@ -59,17 +57,13 @@ struct list {
     int n;
 };
 
-struct county {
-    struct sw_engine *e;
-    struct sw_ruleset *rules;
-    struct sw_effects fx;
-    sw_time now;
-    int64_t seq;
+struct seen {
     size_t texts, handovers, alerts, owners;
     char last_to[16];
     int alerted[1000]; /* by the last three digits of the phone */
     int handed[1000];
 };
+#include "county_fixture.h"
 
 static struct list of_households, of_areas, absences;
 static int leader[TEAMS], role_of[TEAMS]; /* -1: none, or the usual one */
@@ -85,50 +79,24 @@ static int tail(struct sw_str phone)
     return (int)n;
 }
 
-static void look_at_messages(struct county *c)
+static void observe(struct county *c)
 {
+    if (c->verdict == SW_VERDICT_REJECTED)
+        note("refused: %s", c->err.text);
     for (size_t i = 0; i < c->fx.messages.n; i++) {
         const struct sw_message_row *m = &c->fx.messages.at[i];
         bool handover = sw_str_is(m->kind, "handover");
 
         if (!sw_str_is(m->gateway, "sms"))
             continue;
-        c->texts++;
-        c->handovers += handover;
-        c->owners += sw_str_is(m->kind, "owners");
-        c->alerts += sw_str_is(m->kind, "alert");
-        c->handed[tail(m->to)] += handover;
-        c->alerted[tail(m->to)] += sw_str_is(m->kind, "alert") || sw_str_is(m->kind, "rise");
-        snprintf(c->last_to, sizeof(c->last_to), "%.*s", SW_STR_ARG(m->to));
+        c->seen.texts++;
+        c->seen.handovers += handover;
+        c->seen.owners += sw_str_is(m->kind, "owners");
+        c->seen.alerts += sw_str_is(m->kind, "alert");
+        c->seen.handed[tail(m->to)] += handover;
+        c->seen.alerted[tail(m->to)] += sw_str_is(m->kind, "alert") || sw_str_is(m->kind, "rise");
+        snprintf(c->seen.last_to, sizeof(c->seen.last_to), "%.*s", SW_STR_ARG(m->to));
     }
-}
-
-static enum sw_verdict feed(struct county *c, enum sw_input_kind kind, struct sw_str body)
-{
-    struct sw_input in = {++c->seq, c->now, kind, body};
-    struct sw_err err = {.code = SW_OK};
-    enum sw_refusal why;
-    enum sw_verdict v;
-
-    sw_effects_reset(&c->fx);
-    v = sw_engine_apply(c->e, &in, &c->fx, &why, &err);
-    if (v == SW_VERDICT_REJECTED)
-        note("%s: %.*s", err.text, SW_STR_ARG(body));
-    look_at_messages(c);
-    return v;
-}
-
-/* As the store does: each moment at which something is due, in order. */
-static void pass_to(struct county *c, sw_time when)
-{
-    sw_time next;
-    char text[SW_RFC3339_SIZE];
-
-    while ((next = sw_engine_day(c->e) == SW_DAY_NEVER ? when : sw_engine_next(c->e)) <= when) {
-        c->now = next > c->now ? next : c->now;
-        feed(c, SW_IN_TICK, sw_engine_tick(c->e, next, text));
-    }
-    c->now = when;
 }
 
 static sw_time at(const struct county *c, const char *date, int hour, int minute)
@@ -145,17 +113,9 @@ static enum sw_verdict tell(struct county *c, const char *data, const char *type
                             const char *subject_of, int n)
 {
     char subject[64];
-    char text[600];
 
-    if (n < 0)
-        snprintf(subject, sizeof(subject), "%s", subject_of);
-    else
-        snprintf(subject, sizeof(subject), "%s%d", subject_of, n);
-    snprintf(text, sizeof(text),
-             "{\"specversion\":\"1.0\",\"source\":\"t\",\"id\":\"e%lld\",\"type\":\"%s\","
-             "\"subject\":\"%s\",\"data\":{%s}}",
-             (long long)c->seq, type, subject, data);
-    return feed(c, SW_IN_EVENT, sw_str(text));
+    snprintf(subject, sizeof(subject), "%s%d", subject_of, n);
+    return feed_event(c, NULL, type, n < 0 ? subject_of : subject, data, "");
 }
 
 static const char *say(char out[300], const char *fmt, ...) SW_PRINTF(2, 3);
@@ -182,39 +142,23 @@ static void add_cadres(struct county *c, int first, int n)
 static void open_county(struct county *c)
 {
     static const char *const names[AREAS] = {"石桥村", "东沟村", "大溪镇", "平川县"};
-    struct sw_diag diag = {0};
     char data[300];
     char subject[300];
 
-    *c = (struct county){0};
-    c->rules = build_rules((struct rule_file[]){{"people.yaml", sw_str(people_text)},
-                                                {"rules.yaml", sw_str(rules_text)},
-                                                {"schema.yaml", sw_str(schema_text)}},
-                           3, &diag);
-    if (c->rules == NULL)
-        sw_diag_print(&diag, stdout);
-    SW_ASSERT(c->rules != NULL);
-    sw_diag_free(&diag);
-    c->e = sw_engine_new((struct sw_hash_key){1, 2}, sw_ruleset_ref(c->rules));
+    county_open(c, must_build_rules((struct rule_file[]){{"people.yaml", sw_str(people_text)},
+                                                         {"rules.yaml", sw_str(rules_text)},
+                                                         {"schema.yaml", sw_str(schema_text)}},
+                                    3));
     pass_to(c, at(c, "2026-03-02", 9, 0));
     for (int a = AREAS; a-- > 0;)
         tell(c, say(data, "\"name\":\"%s\"", names[a]), "registry.area",
              say(subject, "area/%s", codes[a]), -1);
 }
 
-static void close_county(struct county *c)
-{
-    sw_engine_free(c->e);
-    sw_ruleset_free(c->rules);
-    sw_effects_free(&c->fx);
-}
-
 static void restart(struct county *c)
 {
-    uint64_t digest = sw_engine_digest(c->e);
-
-    c->e = through_snapshot(c->e, c->rules, c->seq);
-    if (sw_engine_digest(c->e) != digest)
+    county_restart(c);
+    if (c->restarts_differed > 0)
         exit(printf("Bail out! the snapshot is another state\n"));
 }
 
@@ -530,11 +474,11 @@ static void test_any_changes(void)
             note("at step %d", n);
     }
     note("%zu steps owned, %zu without owner, %u cases, %zu handovers", owned, ownerless,
-         c.e->cases.n, c.handovers);
+         c.e->cases.n, c.seen.handovers);
     ok_named(good, "whatever changes, every open case has the owner it should have");
     ok_named(owned > STEPS / 2 && ownerless > 0, "there were cases with and without owner");
-    ok_named(c.handovers > 20, "cases were handed over");
-    close_county(&c);
+    ok_named(c.seen.handovers > 20, "cases were handed over");
+    county_close(&c);
 }
 
 /* ---- a rotation ---------------------------------------------------------------------------- */
@@ -557,7 +501,7 @@ static void open_rotation(struct county *c)
             tell(c, "\"paid\":1", "bill", "household/H", i);
     }
     is_int_named(c->e->open.n, WITH_CASES, "cases are open");
-    is_int_named((int64_t)c->texts, WITH_CASES, "each told to its cadre");
+    is_int_named((int64_t)c->seen.texts, WITH_CASES, "each told to its cadre");
 }
 
 static void rotate(struct county *c, const char *last, const char *first)
@@ -585,9 +529,9 @@ static void check_rotated(const struct county *c)
     size_t theirs = 0;
 
     for (int i = 0; i < ROTATED; i++) {
-        once += i < WITH_CASES && c->handed[NEWCOMERS + i] == 1;
-        others += i >= WITH_CASES && c->handed[NEWCOMERS + i] > 0;
-        leavers += c->handed[i];
+        once += i < WITH_CASES && c->seen.handed[NEWCOMERS + i] == 1;
+        others += i >= WITH_CASES && c->seen.handed[NEWCOMERS + i] > 0;
+        leavers += c->seen.handed[i];
     }
     for (uint32_t i = 0; i < c->e->open.n; i++) {
         const struct sw_case *x = &c->e->cases.at[c->e->open.at[i]];
@@ -608,26 +552,26 @@ static void test_rotation_at_midnight(void)
 
     open_rotation(&c);
     rotate(&c, "2026-03-10", "2026-03-11");
-    is_int_named((int64_t)c.handovers, 0, "a rotation to come changes nothing yet");
+    is_int_named((int64_t)c.seen.handovers, 0, "a rotation to come changes nothing yet");
     pass_to(&c, at(&c, "2026-03-10", 23, 59));
     tell(&c, "\"paid\":1", "bill", "household/H", 300);
-    is_str_named(sw_str(c.last_to), "13800138300",
+    is_str_named(sw_str(c.seen.last_to), "13800138300",
                  "one minute before midnight the old cadre is told");
-    is_int(c.alerted[300], 1);
+    is_int(c.seen.alerted[300], 1);
     pass_to(&c, at(&c, "2026-03-11", 0, 1));
-    is_int_named((int64_t)c.handovers, 0, "nobody is woken at once");
+    is_int_named((int64_t)c.seen.handovers, 0, "nobody is woken at once");
     tell(&c, "\"paid\":1", "bill", "household/H", 301);
-    is_int_named(c.alerted[NEWCOMERS + 301], 1, "one minute after it the newcomer");
-    is_int(c.alerted[301], 0);
+    is_int_named(c.seen.alerted[NEWCOMERS + 301], 1, "one minute after it the newcomer");
+    is_int(c.seen.alerted[301], 0);
     restart(&c);
     pass_to(&c, at(&c, "2026-03-11", 0, 30));
-    is_int_named(c.handed[NEWCOMERS + 300], 1, "the case of 23:59 went over, too");
-    c.handed[NEWCOMERS + 300] = 0;
-    is_int_named(c.handed[NEWCOMERS + 301], 0, "who had the alert is not told again");
+    is_int_named(c.seen.handed[NEWCOMERS + 300], 1, "the case of 23:59 went over, too");
+    c.seen.handed[NEWCOMERS + 300] = 0;
+    is_int_named(c.seen.handed[NEWCOMERS + 301], 0, "who had the alert is not told again");
     check_rotated(&c);
     pass_to(&c, at(&c, "2026-03-20", 0, 0));
-    is_int_named((int64_t)c.handovers, WITH_CASES + 1, "and nobody ever after");
-    close_county(&c);
+    is_int_named((int64_t)c.seen.handovers, WITH_CASES + 1, "and nobody ever after");
+    county_close(&c);
 }
 
 /* A table for today: every case is for a while nobody's own, and back within the minutes. */
@@ -640,7 +584,7 @@ static void test_rotation_by_table(void)
     rotate(&c, "2026-03-10", "2026-03-11");
     pass_to(&c, at(&c, "2026-03-11", 15, 0));
     check_rotated(&c);
-    close_county(&c);
+    county_close(&c);
 }
 
 /* One person takes over everything. */
@@ -660,7 +604,7 @@ static void test_many_to_one(void)
     ok_named(memmem(m->body.p, m->body.n, "200件", strlen("200件")) != NULL, "it says how many");
     ok_named(memmem(m->body.p, m->body.n, "因病100、", strlen("因病100、")) != NULL,
              "and the first of them, with their causes");
-    close_county(&c);
+    county_close(&c);
 }
 
 /* ---- copies, routes, lists ----------------------------------------------------------------- */
@@ -680,26 +624,16 @@ static void test_routes(void)
     tell(&c, "\"area\":\"610999101201\",\"poor\":true", "registry.household", "household/H", 0);
     tell(&c, "\"household\":\"H0\",\"cadre\":\"C5\"", "registry.assignment", "assignment/A", 5);
     tell(&c, "\"paid\":1", "bill", "household/H", 0);
-    is_int_named((int64_t)c.texts, 2, "yellow: the cadre and the team");
+    is_int_named((int64_t)c.seen.texts, 2, "yellow: the cadre and the team");
     is_int(number_of(c.e->cases.at[0].owner), 5);
     tell(&c, "\"paid\":2", "bill", "household/H", 0);
     is_int_named(number_of(c.e->cases.at[0].owner), 1, "red: the township owns it");
-    is_int_named((int64_t)c.texts, 2 + 4,
+    is_int_named((int64_t)c.seen.texts, 2 + 4,
                  "the cadre and the team are told, the department has a copy");
-    is_int_named(c.alerted[2], 0, "a copy is no alert");
-    is_str_named(sw_str(c.last_to), "13800138002", "a department's team has it");
+    is_int_named(c.seen.alerted[2], 0, "a copy is no alert");
+    is_str_named(sw_str(c.seen.last_to), "13800138002", "a department's team has it");
     ok_named(!sw_has_charge(c.e, &c.e->cases.at[0], 7), "who has no part in it may not answer");
-    close_county(&c);
-}
-
-/* Other rules become active, as the log has it. */
-static void change_rules(struct county *c, struct sw_ruleset *rules)
-{
-    SW_ASSERT(rules != NULL);
-    sw_engine_set_rules(c->e, sw_ruleset_ref(rules));
-    feed(c, SW_IN_RULES, sw_str(sw_ruleset_digest(rules)));
-    sw_ruleset_free(c->rules);
-    c->rules = rules;
+    county_close(&c);
 }
 
 /* A case that is over has a route and a role, too: the village's team may still contradict. */
@@ -741,7 +675,7 @@ static void test_routes_gone(void)
     is_int_named(number_of(c.e->cases.at[0].owner), 1, "the cadre's is the township's now");
     is_int_named(number_of(c.e->cases.at[1].owner), 2, "the township's the county's");
     sw_diag_free(&diag);
-    close_county(&c);
+    county_close(&c);
 }
 
 /* needs_owner chooses who is listed; the county is told once when the number changes. */
@@ -761,20 +695,20 @@ static void test_missing(void)
              "by needs_owner");
     ok_named(strstr(list.p, "\"role\":\"县专干\"") != NULL, "it says who stands in");
     pass_to(&c, at(&c, "2026-03-03", 9, 0));
-    is_int_named((int64_t)c.owners, 1, "the county is told the next morning");
+    is_int_named((int64_t)c.seen.owners, 1, "the county is told the next morning");
     is_int(c.e->ownerless, 1);
     pass_to(&c, at(&c, "2026-03-20", 9, 0));
-    is_int_named((int64_t)c.owners, 1, "once");
+    is_int_named((int64_t)c.seen.owners, 1, "once");
     tell(&c, "\"area\":\"610999101201\",\"poor\":true", "registry.household", "household/H", 1);
     pass_to(&c, at(&c, "2026-03-21", 9, 0));
-    is_int_named((int64_t)c.owners, 2, "and again when there are more");
+    is_int_named((int64_t)c.seen.owners, 2, "and again when there are more");
     tell(&c, "\"household\":\"H0\",\"cadre\":\"C5\"", "registry.assignment", "assignment/A", 5);
     tell(&c, "\"household\":\"H1\",\"cadre\":\"C5\"", "registry.assignment", "assignment/A", 6);
     pass_to(&c, at(&c, "2026-03-22", 9, 0));
-    is_int_named((int64_t)c.owners, 2, "not when there is nobody any more");
+    is_int_named((int64_t)c.seen.owners, 2, "not when there is nobody any more");
     is_int(c.e->ownerless, 0);
     sw_buf_free(&list);
-    close_county(&c);
+    county_close(&c);
 }
 
 int main(void)

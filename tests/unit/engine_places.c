@@ -3,7 +3,6 @@
  * a township of 20 000 households is a few messages, judged a bounded number at a time. */
 #include "../tap.h"
 #include "engine/rooms.h"
-#include "ruleset_help.h"
 #include <shouwang/base/mem.h>
 
 static const char schema_text[] =
@@ -38,92 +37,43 @@ static const char rules_text[] =
     "  - {rule: work, kind: task, label: 查看受灾, category: disaster, message: 请查看受灾,\n"
     "     when: 'hail.within(days(10)).count() >= 1 && hh.poor'}\n";
 
-struct county {
-    struct sw_engine *e;
-    struct sw_ruleset *rules;
-    struct sw_effects fx;
-    sw_time now;
-    int64_t seq;
+struct seen {
     size_t texts, tasks, inputs;
-    uint64_t most; /* judgements of one input */
-    enum sw_refusal why;
+    uint64_t most;   /* judgements of one input */
+    uint64_t judged; /* before the newest input */
 };
+#include "county_fixture.h"
 
-static enum sw_verdict feed(struct county *c, enum sw_input_kind kind, struct sw_str body)
+static void observe(struct county *c)
 {
-    struct sw_input in = {++c->seq, c->now, kind, body};
-    struct sw_err err = {.code = SW_OK};
-    uint64_t before = c->e->judged;
-    enum sw_verdict v = sw_engine_apply(c->e, &in, &c->fx, &c->why, &err);
-
-    if (c->e->judged - before > c->most)
-        c->most = c->e->judged - before;
-    c->inputs++;
-    c->texts += c->fx.messages.n;
-    c->tasks += c->fx.tasks.n;
-    sw_effects_reset(&c->fx);
-    return v;
-}
-
-static void pass_to(struct county *c, const char *date)
-{
-    sw_day day = 0;
-    char text[SW_DATE_SIZE];
-
-    sw_date_parse(sw_str(date), &day);
-    while (sw_engine_day(c->e) != day || sw_engine_due(c->e) <= day) {
-        sw_day due = sw_engine_due(c->e);
-        sw_day reached = sw_engine_day(c->e);
-        sw_day next = due < day ? due : day;
-
-        if (reached != SW_DAY_NEVER && next < reached)
-            next = reached;
-        c->now = sw_zone_midnight(c->rules->schema->zone, next) + 43200 * SW_SECOND;
-        feed(c, SW_IN_TICK, sw_str(sw_date_format(next, text)));
-    }
+    if (c->e->judged - c->seen.judged > c->seen.most)
+        c->seen.most = c->e->judged - c->seen.judged;
+    c->seen.judged = c->e->judged;
+    c->seen.inputs++;
+    c->seen.texts += c->fx.messages.n;
+    c->seen.tasks += c->fx.tasks.n;
 }
 
 /* An input and nothing more: what is due stays due. */
 static enum sw_verdict tell(struct county *c, const char *type, const char *subject,
                             const char *data)
 {
-    char text[512];
-
-    snprintf(text, sizeof(text),
-             "{\"specversion\":\"1.0\",\"source\":\"t\",\"id\":\"e%lld\",\"type\":\"%s\","
-             "\"subject\":\"%s\",\"data\":{%s}}",
-             (long long)c->seq, type, subject, data);
-    return feed(c, SW_IN_EVENT, sw_str(text));
+    return feed_event(c, NULL, type, subject, data, "");
 }
 
 static void open_county(struct county *c)
 {
-    struct sw_diag diag = {0};
-
-    *c = (struct county){0};
-    c->rules = build_rules((struct rule_file[]){{"areas.yaml", sw_str(areas_text)},
-                                                {"params.yaml", sw_str(params_text)},
-                                                {"rules.yaml", sw_str(rules_text)},
-                                                {"schema.yaml", sw_str(schema_text)}},
-                           4, &diag);
-    if (c->rules == NULL)
-        sw_diag_print(&diag, stdout);
-    SW_ASSERT(c->rules != NULL);
-    c->e = sw_engine_new((struct sw_hash_key){1, 2}, sw_ruleset_ref(c->rules));
-    pass_to(c, "2024-07-01");
+    county_open(c, must_build_rules((struct rule_file[]){{"areas.yaml", sw_str(areas_text)},
+                                                         {"params.yaml", sw_str(params_text)},
+                                                         {"rules.yaml", sw_str(rules_text)},
+                                                         {"schema.yaml", sw_str(schema_text)}},
+                                    4));
+    pass_to_date(c, "2024-07-01");
     tell(c, "registry.area", "area/610999000000", "\"name\":\"平川县\"");
     tell(c, "registry.area", "area/610999101000", "\"name\":\"大溪镇\"");
     tell(c, "registry.area", "area/610999102000", "\"name\":\"青山镇\"");
     tell(c, "registry.area", "area/610999101201", "\"name\":\"石桥村\"");
     tell(c, "registry.household", "household/H1", "\"area\":\"610999101201\",\"poor\":true");
-    sw_diag_free(&diag);
-}
-
-static void close_county(struct county *c)
-{
-    sw_engine_free(c->e);
-    sw_ruleset_free(c->rules);
-    sw_effects_free(&c->fx);
 }
 
 /* ---- a new code ------------------------------------------------------------------------------ */
@@ -162,7 +112,7 @@ static void test_recode(void)
     is_int_named((int64_t)line_of(&c, "610999102501", "2024-07-01"), 500, "its own line");
     tell(&c, "loss", "household/H1", "\"amount\":499");
     is_int(sw_subject_kind(c.e, AREA_BIT | (c.e->registry.area_code.count - 1)), SUBJECT_KINDS);
-    pass_to(&c, "2024-08-01");
+    pass_to_date(&c, "2024-08-01");
     ok(sw_str_is(sw_area_name(&c.e->registry, place), "新石桥村"));
     ok(sw_str_is(sw_area_code(&c.e->registry, place), "610999102501"));
     is_int_named(c.e->registry.area[place].parent, area(&c, "610999102000"), "in the new town");
@@ -175,7 +125,7 @@ static void test_recode(void)
     is_int_named((int64_t)n.areas, 4, "a code is not a place");
     tell(&c, "registry.household", "household/H2", "\"area\":\"610999101201\"");
     is_int_named(c.e->registry.household[1].area, place, "who comes by the old code lives here");
-    close_county(&c);
+    county_close(&c);
 }
 
 /* Any order of telling two steps of a chain ends in the same place. */
@@ -195,7 +145,7 @@ static void test_chain(void)
 
         open_county(&c);
         for (size_t d = 0; d < 3; d++) {
-            pass_to(&c, dates[d]);
+            pass_to_date(&c, dates[d]);
             for (size_t s = 0; s < 2 && d == told; s++)
                 is_int(tell(&c, "registry.area", steps[s][0], steps[s][1]), SW_VERDICT_ACCEPTED);
             if (d >= told)
@@ -207,7 +157,7 @@ static void test_chain(void)
                     "\"name\":\"丁\",\"replaces\":\"610999101201\""),
                SW_VERDICT_REJECTED);
         is_int(c.why, SW_REFUSED_CONFLICT);
-        close_county(&c);
+        county_close(&c);
     }
 }
 
@@ -236,17 +186,17 @@ static void test_daily(void)
     place = area(&c, "610999101201");
     tell(&c, "loss", "household/H1", "\"amount\":1");
     tell(&c, "loss", "household/H1", "\"amount\":1");
-    pass_to(&c, "2024-08-29");
+    pass_to_date(&c, "2024-08-29");
     ok_named(!is_quiet(&c, place), "the last one was 59 days ago");
-    pass_to(&c, "2024-08-30");
+    pass_to_date(&c, "2024-08-30");
     ok_named(is_quiet(&c, place), "60 days, where others were before");
-    c.most = 0;
+    c.seen.most = 0;
     tell(&c, "loss", "household/H1", "\"amount\":1");
-    is_int_named((int64_t)c.most, 1, "an event judges its household and not the village");
+    is_int_named((int64_t)c.seen.most, 1, "an event judges its household and not the village");
     ok(is_quiet(&c, place));
-    pass_to(&c, "2024-08-31");
+    pass_to_date(&c, "2024-08-31");
     ok_named(!is_quiet(&c, place), "the day after it does");
-    close_county(&c);
+    county_close(&c);
 }
 
 /* ---- a storm --------------------------------------------------------------------------------- */
@@ -274,7 +224,7 @@ static void settle_township(struct county *c)
             tell(c, "registry.household", subject, data);
         }
     }
-    pass_to(c, "2024-07-01");
+    pass_to_date(c, "2024-07-01");
 }
 
 static void test_storm(void)
@@ -283,19 +233,20 @@ static void test_storm(void)
 
     open_county(&c);
     settle_township(&c);
-    c.texts = c.tasks = c.inputs = 0;
-    c.most = 0;
+    c.seen.texts = c.seen.tasks = c.seen.inputs = 0;
+    c.seen.most = 0;
     is_int(tell(&c, "hail", "area/610999102000", "\"grade\":5"), SW_VERDICT_ACCEPTED);
-    is_int_named((int64_t)c.most, 0, "the event itself judges nobody");
-    pass_to(&c, "2024-07-01");
-    is_int_named((int64_t)c.texts, VILLAGES, "one message a village, to its team");
-    is_int_named((int64_t)c.tasks, 2 * VILLAGES * HOUSEHOLDS / POOR_EVERY,
+    is_int_named((int64_t)c.seen.most, 0, "the event itself judges nobody");
+    pass_to_date(&c, "2024-07-01");
+    is_int_named((int64_t)c.seen.texts, VILLAGES, "one message a village, to its team");
+    is_int_named((int64_t)c.seen.tasks, 2 * VILLAGES * HOUSEHOLDS / POOR_EVERY,
                  "one task a household by the village's list, one by the rule about households");
     is_int_named((int64_t)c.e->open.n, VILLAGES, "one case a village, none for a household");
-    ok_named(c.most <= DUE_PER_TICK, "no input judges more than its share");
-    note("%zu inputs, at most %llu judgements each", c.inputs, (unsigned long long)c.most);
-    ok_named(c.inputs > VILLAGES * HOUSEHOLDS / DUE_PER_TICK, "so it takes many");
-    close_county(&c);
+    ok_named(c.seen.most <= DUE_PER_TICK, "no input judges more than its share");
+    note("%zu inputs, at most %llu judgements each", c.seen.inputs,
+         (unsigned long long)c.seen.most);
+    ok_named(c.seen.inputs > VILLAGES * HOUSEHOLDS / DUE_PER_TICK, "so it takes many");
+    county_close(&c);
 }
 
 int main(void)

@@ -3,8 +3,6 @@
  * through the real engine; after each step the state goes through a snapshot and back. */
 #include "../tap.h"
 #include "engine/rooms.h"
-#include "ruleset_help.h"
-#include "snapshot_help.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/lists.h>
 #include <stdlib.h>
@@ -76,95 +74,42 @@ static const char rules_text[] =
     "  - {rule: crowded, subject: village, label: 户多, category: work, score: 1, message: m,\n"
     "     when: 'area.households >= 4'}\n";
 
-struct county {
-    struct sw_engine *e;
-    struct sw_ruleset *rules;
-    struct sw_effects fx;
-    sw_time now;
-    int64_t seq;
+struct seen {
     size_t texts, tasks, settled; /* since the last look */
     char last[512], before[512];  /* the newest text message, and the one before it */
     char step[1024];              /* the newest step of a case that raised something */
-    enum sw_refusal why;
-    size_t differed; /* snapshots that came back as something else */
 };
-
-/* ---- through a snapshot and back ------------------------------------------------------------- */
-
-static void reload(struct county *c)
-{
-    uint64_t digest = sw_engine_digest(c->e);
-
-    c->e = through_snapshot(c->e, c->rules, c->seq);
-    c->differed += sw_engine_digest(c->e) != digest;
-}
+#include "county_fixture.h"
 
 /* ---- telling --------------------------------------------------------------------------------- */
 
-static enum sw_verdict feed(struct county *c, enum sw_input_kind kind, struct sw_str body)
+static void observe(struct county *c)
 {
-    struct sw_input in = {++c->seq, c->now, kind, body};
-    struct sw_err err = {.code = SW_OK};
-    enum sw_verdict v = sw_engine_apply(c->e, &in, &c->fx, &c->why, &err);
-
-    if (v == SW_VERDICT_REJECTED)
-        note("refused: %s", err.text);
+    if (c->verdict == SW_VERDICT_REJECTED)
+        note("refused: %s", c->err.text);
     for (size_t i = 0; i < c->fx.messages.n; i++) {
-        memcpy(c->before, c->last, sizeof(c->before));
-        snprintf(c->last, sizeof(c->last), "%.*s", SW_STR_ARG(c->fx.messages.at[i].body));
+        memcpy(c->seen.before, c->seen.last, sizeof(c->seen.before));
+        snprintf(c->seen.last, sizeof(c->seen.last), "%.*s", SW_STR_ARG(c->fx.messages.at[i].body));
     }
     for (size_t i = 0; i < c->fx.steps.n; i++) {
         if (sw_str_is(c->fx.steps.at[i].kind, "raised"))
-            snprintf(c->step, sizeof(c->step), "%.*s", SW_STR_ARG(c->fx.steps.at[i].text));
+            snprintf(c->seen.step, sizeof(c->seen.step), "%.*s",
+                     SW_STR_ARG(c->fx.steps.at[i].text));
     }
-    c->texts += c->fx.messages.n;
+    c->seen.texts += c->fx.messages.n;
     for (size_t i = 0; i < c->fx.tasks.n; i++) {
-        c->tasks += c->fx.tasks.at[i].closed == 0;
-        c->settled += c->fx.tasks.at[i].closed != 0;
+        c->seen.tasks += c->fx.tasks.at[i].closed == 0;
+        c->seen.settled += c->fx.tasks.at[i].closed != 0;
     }
-    sw_effects_reset(&c->fx);
-    reload(c);
-    return v;
-}
-
-static void pass_to(struct county *c, const char *date)
-{
-    sw_day day = 0;
-    char text[SW_DATE_SIZE];
-
-    sw_date_parse(sw_str(date), &day);
-    for (;;) {
-        sw_day due = sw_engine_due(c->e);
-        sw_day reached = sw_engine_day(c->e);
-        sw_day next = due < day ? due : day;
-
-        if (reached == day && due > day)
-            return;
-        if (reached != SW_DAY_NEVER && next < reached)
-            next = reached;
-        c->now = sw_zone_midnight(c->rules->schema->zone, next) + 43200 * SW_SECOND;
-        feed(c, SW_IN_TICK, sw_str(sw_date_format(next, text)));
-    }
+    county_restart(c);
 }
 
 static enum sw_verdict tell_all(struct county *c, const char *at, const char *type,
                                 const char *subject, const char *data, const char *more)
 {
-    struct sw_buf text = {0};
-    char id[64];
-    enum sw_verdict v;
+    enum sw_verdict v = feed_event(c, at, type, subject, data, more);
 
-    snprintf(id, sizeof(id), ",\"id\":\"e%lld\"", (long long)c->seq);
-    sw_buf_printf(&text,
-                  "{\"specversion\":\"1.0\",\"source\":\"t\",\"type\":\"%s\",\"subject\":\"%s\","
-                  "\"time\":\"%s\"%s%s",
-                  type, subject, at, more, strstr(more, "\"id\"") == NULL ? id : "");
-    if (data != NULL)
-        sw_buf_printf(&text, ",\"data\":{%s}", data);
-    sw_buf_cstr(&text, "}");
-    v = feed(c, SW_IN_EVENT, sw_buf_view(&text));
-    sw_buf_free(&text);
-    pass_to(c, sw_date_format(sw_engine_day(c->e), (char[SW_DATE_SIZE]){""}));
+    pass_to_day(c, sw_engine_day(c->e));
     return v;
 }
 
@@ -200,7 +145,7 @@ static void reply(struct county *c, const char *text)
                   (long long)c->seq, text);
     feed(c, SW_IN_REPLY, sw_buf_view(&body));
     sw_buf_free(&body);
-    pass_to(c, sw_date_format(sw_engine_day(c->e), (char[SW_DATE_SIZE]){""}));
+    pass_to_day(c, sw_engine_day(c->e));
 }
 
 /* ---- looking --------------------------------------------------------------------------------- */
@@ -233,15 +178,9 @@ static void open_county(struct county *c)
 {
     struct rule_file files[] = {{"rules.yaml", sw_str(rules_text)},
                                 {"schema.yaml", sw_str(schema_text)}};
-    struct sw_diag diag = {0};
 
-    *c = (struct county){.rules = build_rules(files, SW_COUNTOF(files), &diag)};
-    if (c->rules == NULL)
-        sw_diag_print(&diag, stdout);
-    sw_diag_free(&diag);
-    SW_ASSERT(c->rules != NULL);
-    c->e = sw_engine_new((struct sw_hash_key){1, 2}, sw_ruleset_ref(c->rules));
-    pass_to(c, "2024-01-01");
+    county_open(c, must_build_rules(files, SW_COUNTOF(files)));
+    pass_to_date(c, "2024-01-01");
     tell(c, "registry.area", "area/610999000000", "\"name\":\"平川县\"");
     tell(c, "registry.area", "area/610999101000", "\"name\":\"大溪镇\"");
     tell(c, "registry.area", "area/610999101201", "\"name\":\"石桥村\"");
@@ -262,15 +201,13 @@ static void open_county(struct county *c)
                  "\"household\":\"H%d\",\"birth\":\"1980-01-01\",\"insured\":\"yes\"", h);
         tell(c, "registry.person", subject, data);
     }
-    c->texts = c->tasks = 0;
+    c->seen.texts = c->seen.tasks = 0;
 }
 
 static void close_county(struct county *c)
 {
-    is_int_named((int64_t)c->differed, 0, "snapshots give back the same state");
-    sw_effects_free(&c->fx);
-    sw_engine_free(c->e);
-    sw_ruleset_free(c->rules);
+    is_int_named(c->restarts_differed, 0, "snapshots give back the same state");
+    county_close(c);
 }
 
 /* ---- stories --------------------------------------------------------------------------------- */
@@ -288,16 +225,16 @@ static void test_members(void)
     tell(&c, "registry.person", "person/P1", "\"household\":\"H1\",\"insured\":\"no\"");
     ok_named(is_on(&c, "uninsured", "H1"), "so does what becomes known of another member");
     ok_named(is_on(&c, "small", "H1"), "count_fired() counts two categories");
-    pass_to(&c, "2024-02-01");
+    pass_to_date(&c, "2024-02-01");
     tell(&c, "registry.person", "person/P1", "\"household\":\"H1\",\"insured\":\"yes\"");
     ok_named(!is_on(&c, "uninsured", "H1"), "the newest fact holds");
     ok(is_on(&c, "minor", "H1"));
     tell(&c, "registry.person", "person/P9", "\"household\":\"H2\",\"birth\":\"2010-05-20\"");
     ok_named(!is_on(&c, "minor", "H1") && is_on(&c, "minor", "H2"),
              "who moves is counted where they live");
-    pass_to(&c, "2026-05-19");
+    pass_to_date(&c, "2026-05-19");
     ok_named(is_on(&c, "minor", "H2"), "the day before the sixteenth birthday");
-    pass_to(&c, "2026-05-20");
+    pass_to_date(&c, "2026-05-20");
     ok_named(!is_on(&c, "minor", "H2"), "the birthday, without any event");
     close_county(&c);
 }
@@ -326,7 +263,7 @@ static void test_moves(void)
     tell(&c, "registry.person", "person/P1", "\"household\":\"H2\"");
     on_are(&c, "sick", "H2");
     /* an older change that is told later moves nobody */
-    pass_to(&c, "2024-01-10");
+    pass_to_date(&c, "2024-01-10");
     tell_at(&c, "2023-12-01", "registry.person", "person/P1", "\"household\":\"H3\"");
     on_are(&c, "sick", "H2");
     /* a bill told now reaches the household of now, by either name */
@@ -358,18 +295,18 @@ static void test_taken_back(void)
     is_int_named(state_of(&c, "cluster", place(&c, "610999101201")), HIT_OFF,
                  "two, as soon as one is taken back");
     /* with data of its own it is a correction: both types are looked at */
-    c.tasks = 0;
+    c.seen.tasks = 0;
     tell_more(&c, "debt", "household/H2", "", ",\"reverses\":\"s2\"");
     on_are(&c, "sick", "H3");
-    is_int_named(c.tasks, 1, "the debt asks for the income");
+    is_int_named(c.seen.tasks, 1, "the debt asks for the income");
     /* and facts concern every rule */
     tell_more(&c, "registry.household", "household/H3", "\"area\":\"610999101201\",\"income\":900",
               ",\"id\":\"f1\"");
     tell(&c, "debt", "household/H3", "");
     on_are(&c, "poor_income", "H3");
-    c.tasks = 0;
+    c.seen.tasks = 0;
     tell_more(&c, "severe", "household/H3", NULL, ",\"reverses\":\"f1\"");
-    is_int_named(c.tasks, 1, "the income is not known any more");
+    is_int_named(c.seen.tasks, 1, "the income is not known any more");
     close_county(&c);
 }
 
@@ -493,7 +430,7 @@ static void test_households(void)
          "\"area\":\"610999101201\",\"from\":\"H2\",\"kind\":\"none\"");
     tell(&c, "registry.person", "person/P2", "\"household\":\"H5\"");
     on_are(&c, "sick", "H2 H4 H5");
-    ok_named(strstr(c.step, "由 H2 分户") != NULL, c.step);
+    ok_named(strstr(c.seen.step, "由 H2 分户") != NULL, c.seen.step);
     close_county(&c);
 }
 
@@ -507,26 +444,26 @@ static void test_village(void)
     tell(&c, "severe", "person/P2", "");
     tell(&c, "severe", "person/P4", "");
     is_int(state_of(&c, "cluster", place(&c, "610999101201")), HIT_OFF);
-    c.texts = c.tasks = 0;
+    c.seen.texts = c.seen.tasks = 0;
     tell_more(&c, "severe", "person/P3", "", "");
     is_int_named(state_of(&c, "cluster", place(&c, "610999101201")), HIT_ON,
                  "three households of one village");
     is_int(state_of(&c, "cluster", place(&c, "610999101202")), HIT_OFF);
     is_int(sw_subject_of(c.e, place(&c, "610999101201"))->level, 2);
-    is_int_named((int64_t)c.texts, 2, "one text about the household, one about the village");
-    ok_named(strstr(c.before, "红色预警:大溪镇石桥村大病聚集,涉及1户") != NULL,
+    is_int_named((int64_t)c.seen.texts, 2, "one text about the household, one about the village");
+    ok_named(strstr(c.seen.before, "红色预警:大溪镇石桥村大病聚集,涉及1户") != NULL,
              "the higher level goes first");
-    is_int_named((int64_t)c.tasks, 1, "a task for the one household that the rule lists");
-    c.texts = c.tasks = 0;
+    is_int_named((int64_t)c.seen.tasks, 1, "a task for the one household that the rule lists");
+    c.seen.texts = c.seen.tasks = 0;
     tell(&c, "severe", "person/P1", "");
-    is_int_named((int64_t)(c.texts + c.tasks), 0, "the same again is silence");
-    pass_to(&c, "2024-03-30");
+    is_int_named((int64_t)(c.seen.texts + c.seen.tasks), 0, "the same again is silence");
+    pass_to_date(&c, "2024-03-30");
     is_int(state_of(&c, "cluster", place(&c, "610999101201")), HIT_ON);
-    c.settled = 0;
-    pass_to(&c, "2024-03-31");
+    c.seen.settled = 0;
+    pass_to_date(&c, "2024-03-31");
     is_int_named(state_of(&c, "cluster", place(&c, "610999101201")), HIT_OFF,
                  "ninety days later it is over by itself");
-    is_int_named((int64_t)c.settled, 1, "and so is the task of the household it listed");
+    is_int_named((int64_t)c.seen.settled, 1, "and so is the task of the household it listed");
     close_county(&c);
 }
 
@@ -567,7 +504,7 @@ static void test_decisions(void)
     reply(&c, "34");
     is_int_named((int64_t)c.e->open.n, 0, "closed as not true");
     ok(!is_on(&c, "relapse", "H1"));
-    pass_to(&c, "2024-05-01");
+    pass_to_date(&c, "2024-05-01");
     is_int(c.e->households.at[0].level, 0);
     tell(&c, "severe", "person/P1", "");
     ok_named(is_on(&c, "relapse", "H1"), "an alert after a closed case is one");
@@ -603,13 +540,13 @@ static void test_around(void)
     tell(&c, "registry.household", "household/H5", "\"area\":\"610999101201\",\"kind\":\"none\"");
     is_int_named(state_of(&c, "crowded", place(&c, "610999101201")), HIT_ON, "or is new there");
     tell(&c, "hail", "area/610999101201", "\"grade\":4");
-    c.tasks = 0;
+    c.seen.tasks = 0;
     tell(&c, "registry.person", "person/P5", "\"household\":\"H5\"");
-    is_int((int64_t)c.tasks, 0);
+    is_int((int64_t)c.seen.tasks, 0);
     tell(&c, "severe", "person/P5", "");
-    is_int_named((int64_t)c.tasks, 1, "who comes onto the list later is a task then");
+    is_int_named((int64_t)c.seen.tasks, 1, "who comes onto the list later is a task then");
     tell(&c, "severe", "person/P5", "");
-    is_int_named((int64_t)c.tasks, 1, "once");
+    is_int_named((int64_t)c.seen.tasks, 1, "once");
     close_county(&c);
 }
 
@@ -621,9 +558,9 @@ static void test_silence(void)
 
     open_county(&c);
     tell(&c, "lost", "person/P1", "");
-    pass_to(&c, "2024-01-21");
+    pass_to_date(&c, "2024-01-21");
     is_int_named(state_of(&c, "jobless", 0), HIT_HELD, "the bureau was last heard of 20 days ago");
-    is_int_named((int64_t)c.texts, 0, "nobody is told");
+    is_int_named((int64_t)c.seen.texts, 0, "nobody is told");
     feed = sw_list_read(c.e, &sw_list_feeds, &arena)->first;
     ok_named(sw_json_is_true(feed, "stale") &&
                  sw_json_int(feed, "held") + sw_json_int(feed->next, "held") == 1 &&
@@ -633,7 +570,7 @@ static void test_silence(void)
     is_int(tell(&c, "feed.heartbeat", "feed/人社局", ""), SW_VERDICT_ACCEPTED);
     is_int_named(state_of(&c, "jobless", 0), HIT_ON, "it is there and knows of no new job");
     is_int(tell(&c, "feed.heartbeat", "feed/人社局", ""), SW_VERDICT_DUPLICATE);
-    pass_to(&c, "2024-03-01");
+    pass_to_date(&c, "2024-03-01");
     is_int_named(state_of(&c, "jobless", 0), HIT_ON, "what counts goes on counting");
     tell(&c, "hired", "person/P1", "");
     is_int(state_of(&c, "jobless", 0), HIT_OFF);
@@ -646,20 +583,20 @@ static void test_tasks(void)
     struct county c;
 
     open_county(&c);
-    c.tasks = c.settled = 0;
+    c.seen.tasks = c.seen.settled = 0;
     tell(&c, "debt", "household/H1", "");
-    is_int_named((int64_t)c.tasks, 1, "the income is to be found out");
+    is_int_named((int64_t)c.seen.tasks, 1, "the income is to be found out");
     is_int_named(state_of(&c, "unvisited", 0), HIT_HELD,
                  "who was not visited is not known while the townships are silent");
     tell(&c, "feed.heartbeat", "feed/乡镇", "");
     is_int(state_of(&c, "unvisited", 0), HIT_ON);
-    is_int_named((int64_t)c.tasks, 2, "now a visit is asked for");
-    is_int((int64_t)c.settled, 0);
+    is_int_named((int64_t)c.seen.tasks, 2, "now a visit is asked for");
+    is_int((int64_t)c.seen.settled, 0);
     tell(&c, "registry.household", "household/H1", "\"income\":5000");
-    is_int_named((int64_t)c.settled, 1, "what was asked is known");
+    is_int_named((int64_t)c.seen.settled, 1, "what was asked is known");
     tell(&c, "visit", "household/H1", "");
-    is_int_named((int64_t)c.settled, 2, "what was asked for is done");
-    is_int((int64_t)c.tasks, 2);
+    is_int_named((int64_t)c.seen.settled, 2, "what was asked for is done");
+    is_int((int64_t)c.seen.tasks, 2);
     close_county(&c);
 }
 

@@ -1,8 +1,6 @@
 /* Many households due on one day: they are spread over ticks, nothing is said of those whose level
  * stays, and a restart between two ticks changes nothing. */
 #include "../tap.h"
-#include "ruleset_help.h"
-#include "snapshot_help.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/engine.h>
@@ -28,36 +26,27 @@ static const char rules_text[] =
 static const char params_text[] = "line: {label: 线, unit: 元, min: 1, max: 9000, values: [{value: "
                                   "100}, {from: 2025-03-01, value: 5000}]}\n";
 
-struct county {
-    struct sw_engine *e;
-    struct sw_ruleset *rules;
-    struct sw_effects fx;
-    sw_time now;
-    int64_t seq;
+struct seen {
     size_t messages, tasks, eased, causes;
 };
+#include "county_fixture.h"
 
 static void restart(struct county *c)
 {
-    c->e = through_snapshot(c->e, c->rules, c->seq);
+    county_restart(c);
     SW_ASSERT(sw_engine_now(c->e) == c->now);
 }
 
-static void feed(struct county *c, enum sw_input_kind kind, struct sw_str body)
+static void observe(struct county *c)
 {
-    struct sw_input in = {++c->seq, c->now, kind, body};
-    enum sw_refusal why;
-    struct sw_err err = {.code = SW_OK};
-
-    if (sw_engine_apply(c->e, &in, &c->fx, &why, &err) != SW_VERDICT_ACCEPTED)
-        exit(printf("Bail out! %s\n", err.text));
-    c->messages += c->fx.messages.n;
-    c->tasks += c->fx.tasks.n;
+    if (c->verdict != SW_VERDICT_ACCEPTED)
+        exit(printf("Bail out! %s\n", c->err.text));
+    c->seen.messages += c->fx.messages.n;
+    c->seen.tasks += c->fx.tasks.n;
     for (size_t i = 0; i < c->fx.steps.n; i++) {
-        c->eased += sw_str_is(c->fx.steps.at[i].kind, "eased");
-        c->causes += sw_str_is(c->fx.steps.at[i].kind, "cause");
+        c->seen.eased += sw_str_is(c->fx.steps.at[i].kind, "eased");
+        c->seen.causes += sw_str_is(c->fx.steps.at[i].kind, "cause");
     }
-    sw_effects_reset(&c->fx);
 }
 
 static void tick(struct county *c, sw_day day)
@@ -70,14 +59,7 @@ static void tick(struct county *c, sw_day day)
 
 static void tell(struct county *c, const char *type, const char *subject, const char *data)
 {
-    char at[SW_RFC3339_SIZE];
-    char text[400];
-
-    snprintf(text, sizeof(text),
-             "{\"specversion\":\"1.0\",\"source\":\"t\",\"id\":\"e%lld\",\"type\":\"%s\","
-             "\"subject\":\"%s\",\"time\":\"%s\",\"data\":{%s}}",
-             (long long)c->seq, type, subject, sw_rfc3339_format(c->now, 28800, at), data);
-    feed(c, SW_IN_EVENT, sw_str(text));
+    feed_event_now(c, type, subject, data, "");
 }
 
 /* Yellow households, every one with a cadre to be told. */
@@ -86,14 +68,8 @@ static void settle(struct county *c, sw_day day, int households)
     const struct rule_file files[] = {{"schema.yaml", sw_str(schema_text)},
                                       {"params.yaml", sw_str(params_text)},
                                       {"rules.yaml", sw_str(rules_text)}};
-    struct sw_diag diag = {0};
 
-    *c = (struct county){.rules = build_rules(files, SW_COUNTOF(files), &diag)};
-    if (c->rules == NULL)
-        sw_diag_print(&diag, stdout);
-    SW_ASSERT(c->rules != NULL);
-    sw_diag_free(&diag);
-    c->e = sw_engine_new((struct sw_hash_key){1, 2}, sw_ruleset_ref(c->rules));
+    county_open(c, must_build_rules(files, SW_COUNTOF(files)));
     tick(c, day);
     tell(c, "registry.area", "area/610999000000", "\"name\":\"平川县\"");
     tell(c, "registry.cadre", "cadre/C1", "\"name\":\"王\",\"phone\":\"13800138001\"");
@@ -119,13 +95,6 @@ static uint64_t on_level(const struct county *c, size_t level)
     return counts.by_level[level];
 }
 
-static void leave(struct county *c)
-{
-    sw_engine_free(c->e);
-    sw_ruleset_free(c->rules);
-    sw_effects_free(&c->fx);
-}
-
 /* ---- the stories -------------------------------------------------------------------------- */
 
 static void test_new_year(void)
@@ -137,8 +106,8 @@ static void test_new_year(void)
     settle(&a, sw_day_of(2024, 12, 30), HOUSEHOLDS);
     settle(&b, sw_day_of(2024, 12, 30), HOUSEHOLDS);
     is_int_named(on_level(&a, 1), HOUSEHOLDS, "all are yellow");
-    is_int_named(a.messages, HOUSEHOLDS, "and each was told once");
-    a.messages = b.messages = 0;
+    is_int_named(a.seen.messages, HOUSEHOLDS, "and each was told once");
+    a.seen.messages = b.seen.messages = 0;
     is_int_named(sw_engine_due(a.e), day, "the next day on which anything changes is 1 January");
     for (int n = 1; n <= 3; n++) {
         int done = n * PER_TICK < HOUSEHOLDS ? n * PER_TICK : HOUSEHOLDS;
@@ -151,11 +120,11 @@ static void test_new_year(void)
         ok_named(sw_engine_digest(a.e) == sw_engine_digest(b.e),
                  "a restart between changes nothing");
     }
-    is_int_named(a.eased, HOUSEHOLDS, "each case says so once");
-    is_int_named(b.eased, HOUSEHOLDS, "with restarts too");
-    is_int_named(a.messages + b.messages, 0, "and nobody is sent a message about it");
-    leave(&a);
-    leave(&b);
+    is_int_named(a.seen.eased, HOUSEHOLDS, "each case says so once");
+    is_int_named(b.seen.eased, HOUSEHOLDS, "with restarts too");
+    is_int_named(a.seen.messages + b.seen.messages, 0, "and nobody is sent a message about it");
+    county_close(&a);
+    county_close(&b);
 }
 
 /* A line that rises over everybody by its date: points for all, a level for nobody. */
@@ -166,7 +135,7 @@ static void test_standard(void)
     size_t told;
 
     settle(&c, sw_day_of(2025, 2, 28), HOUSEHOLDS);
-    told = c.messages;
+    told = c.seen.messages;
     is_int_named(sw_engine_due(c.e), day, "the day of the new line is due");
     for (int n = 0; n < 2; n++)
         tick(&c, day);
@@ -174,13 +143,13 @@ static void test_standard(void)
     tick(&c, day);
     ok_named(sw_engine_due(c.e) > day, "three ticks are enough");
     is_int_named(on_level(&c, 1), HOUSEHOLDS, "all stay yellow");
-    is_int_named(c.eased, 0, "nothing eased");
-    is_int_named(c.messages - told, 0, "and nobody is sent that there is one cause more");
-    is_int_named(c.causes, HOUSEHOLDS, "but each case has it");
+    is_int_named(c.seen.eased, 0, "nothing eased");
+    is_int_named(c.seen.messages - told, 0, "and nobody is sent that there is one cause more");
+    is_int_named(c.seen.causes, HOUSEHOLDS, "but each case has it");
     tell(&c, "registry.household", "household/H7", "\"area\":\"610999000000\",\"income\":9000");
     tell(&c, "registry.household", "household/H7", "\"area\":\"610999000000\",\"income\":2000");
-    is_int_named(c.messages - told, 0, "what was in the case is no news the same day");
-    leave(&c);
+    is_int_named(c.seen.messages - told, 0, "what was in the case is no news the same day");
+    county_close(&c);
 }
 
 /* What nobody knows is asked again, though nothing happens to the household. */
@@ -191,13 +160,13 @@ static void test_question(void)
 
     settle(&c, day, 0);
     tell(&c, "registry.household", "household/H0", "\"area\":\"610999000000\"");
-    is_int_named(c.tasks, 1, "a household without an income is asked about");
+    is_int_named(c.seen.tasks, 1, "a household without an income is asked about");
     for (int month = 1; month <= 3; month++) {
         is_int_named(sw_engine_due(c.e), day + 30 * month, "again when thirty days are over");
         tick(&c, day + 30 * month);
-        is_int_named(c.tasks, 1 + month, "so it is asked again");
+        is_int_named(c.seen.tasks, 1 + month, "so it is asked again");
     }
-    leave(&c);
+    county_close(&c);
 }
 
 int main(void)

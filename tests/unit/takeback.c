@@ -7,8 +7,6 @@
  */
 #include "../tap.h"
 #include "engine/rooms.h"
-#include "ruleset_help.h"
-#include "snapshot_help.h"
 #include <stdlib.h>
 
 enum { HOUSEHOLDS = 10, DAYS = 130, KEPT = 64 };
@@ -74,12 +72,11 @@ static const struct {
 
 enum { BEFORE, CHANGED, RULESETS };
 
-struct county {
-    struct sw_engine *e;
-    struct sw_effects fx;
+struct seen {
     bool believes[HOUSEHOLDS]; /* who looks after it was told of a risk, and not that it was none */
     size_t untold, twice;      /* taken back from who had not been told; told, and told again */
 };
+#include "county_fixture.h"
 
 struct run {
     struct sw_ruleset *rules[RULESETS], *active;
@@ -102,26 +99,27 @@ static void hear(struct county *c, const struct sw_message_row *m)
     if (h >= HOUSEHOLDS || sw_str_is(m->kind, "remind") || sw_str_is(m->kind, "escalate"))
         return;
     if (sw_str_is(m->kind, "withdrawn")) {
-        c->untold += !c->believes[h];
-        c->believes[h] = false;
+        c->seen.untold += !c->seen.believes[h];
+        c->seen.believes[h] = false;
         return;
     }
-    c->twice += c->believes[h] && sw_str_is(m->kind, "alert");
-    c->believes[h] = true;
+    c->seen.twice += c->seen.believes[h] && sw_str_is(m->kind, "alert");
+    c->seen.believes[h] = true;
 }
 
-static enum sw_verdict feed(struct run *r, struct county *c, enum sw_input_kind kind,
-                            struct sw_str body)
+static void observe(struct county *c)
 {
-    struct sw_input in = {++r->seq, r->now, kind, body};
-    struct sw_err err = {.code = SW_OK};
-    enum sw_refusal why;
-    enum sw_verdict v = sw_engine_apply(c->e, &in, &c->fx, &why, &err);
-
     for (size_t i = 0; i < c->fx.messages.n; i++)
         hear(c, &c->fx.messages.at[i]);
-    sw_effects_reset(&c->fx);
-    return v;
+}
+
+/* Feeds one of the two counties, which share the clock and the numbering of inputs. */
+static enum sw_verdict feed_one(struct run *r, struct county *c, enum sw_input_kind kind,
+                                struct sw_str body)
+{
+    c->now = r->now;
+    c->seq = r->seq++;
+    return feed(c, kind, body);
 }
 
 /* What is due up to now happens. */
@@ -134,7 +132,7 @@ static void pass(struct run *r, struct county *c, sw_time until)
                        ? sw_zone_midnight(r->rules[BEFORE]->schema->zone, r->first)
                        : sw_engine_next(c->e)) <= until) {
         r->now = next > r->now ? next : r->now;
-        feed(r, c, SW_IN_TICK, sw_engine_tick(c->e, next, text));
+        feed_one(r, c, SW_IN_TICK, sw_engine_tick(c->e, next, text));
     }
 }
 
@@ -150,8 +148,8 @@ static void pass_both(struct run *r, sw_time until)
 
 static void tell(struct run *r, const char *text)
 {
-    feed(r, &r->lived, SW_IN_EVENT, sw_str(text));
-    feed(r, &r->tried, SW_IN_EVENT, sw_str(text));
+    feed_one(r, &r->lived, SW_IN_EVENT, sw_str(text));
+    feed_one(r, &r->tried, SW_IN_EVENT, sw_str(text));
     pass_both(r, r->now);
 }
 
@@ -201,8 +199,8 @@ static void tell_of(struct run *r, const char *kind, const char *id, const char 
 
 static void begin(struct run *r)
 {
-    r->lived.e = sw_engine_new((struct sw_hash_key){1, 2}, sw_ruleset_ref(r->rules[BEFORE]));
-    r->tried.e = sw_engine_new((struct sw_hash_key){1, 2}, sw_ruleset_ref(r->rules[BEFORE]));
+    county_open(&r->lived, sw_ruleset_ref(r->rules[BEFORE]));
+    county_open(&r->tried, sw_ruleset_ref(r->rules[BEFORE]));
     r->first = sw_day_of(2026, 3, 2);
     pass_both(r, sw_zone_midnight(r->rules[BEFORE]->schema->zone, r->first) + 32400 * SW_SECOND);
     tell_of(r, "area", "610999000000", "\"name\":\"县\"");
@@ -268,7 +266,7 @@ static void change(struct run *r, struct sw_ruleset *rules)
 {
     r->active = rules;
     sw_engine_set_rules(r->tried.e, sw_ruleset_ref(rules));
-    feed(r, &r->tried, SW_IN_RULES, sw_str(sw_ruleset_digest(rules)));
+    feed_one(r, &r->tried, SW_IN_RULES, sw_str(sw_ruleset_digest(rules)));
 }
 
 /* ---- are they the same? -----------------------------------------------------------------------
@@ -330,8 +328,8 @@ static bool is_other(const struct run *r)
                        (int64_t)(sw_score(b, h) * 100)) ||
                 differ(r, h, "open case", sw_open_case(a, h) != SW_NONE,
                        sw_open_case(a, h) != SW_NONE || sw_open_case(b, h) != SW_NONE) ||
-                differ(r, h, "belief", r->lived.believes[h],
-                       r->lived.believes[h] || (r->tried.believes[h] && !is_held(b, h)));
+                differ(r, h, "belief", r->lived.seen.believes[h],
+                       r->lived.seen.believes[h] || (r->tried.seen.believes[h] && !is_held(b, h)));
         if (other && getenv("SHOW") != NULL)
             show(r, h);
     }
@@ -339,7 +337,7 @@ static bool is_other(const struct run *r)
         other = differ(r, AREA_BIT | a, "level", r->lived.e->places.at[a].level,
                        r->tried.e->places.at[a].level);
     return other || differ(r, SW_NONE, "corrections of what nobody was told", 0,
-                           (int64_t)(r->lived.untold + r->tried.untold));
+                           (int64_t)(r->lived.seen.untold + r->tried.seen.untold));
 }
 
 /* The program ends and starts again: what was written down is read back. */
@@ -380,12 +378,6 @@ static bool live(struct run *r)
     return true;
 }
 
-static void end(struct county *c)
-{
-    sw_engine_free(c->e);
-    sw_effects_free(&c->fx);
-}
-
 /* The county that these numbers make; they go on to the next. */
 static bool comes_out_alike(struct tap_random *random)
 {
@@ -399,8 +391,8 @@ static bool comes_out_alike(struct tap_random *random)
     begin(&r);
     alike = live(&r) && r.restarts_differ == 0;
     *random = r.random;
-    end(&r.lived);
-    end(&r.tried);
+    county_close(&r.lived);
+    county_close(&r.tried);
     sw_ruleset_free(r.rules[BEFORE]);
     sw_ruleset_free(r.rules[CHANGED]);
     return alike;
