@@ -12,6 +12,10 @@
 #include <string.h>
 #include <time.h>
 
+/* The one timeout of all tests, in seconds, as in e2e/wait.sh. Only a failing test waits this long.
+ */
+#define TAP_PATIENCE 120
+
 static int tap_count, tap_failures;
 
 static inline bool tap_result(bool passed, const char *file, int line, const char *what)

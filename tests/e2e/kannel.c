@@ -134,9 +134,9 @@ static enum sw_answer send_text(const struct sw_gateways *g, const char *id, con
     return o.answer;
 }
 
-static bool wait_input(const char *wanted, double seconds)
+static bool wait_input(const char *wanted)
 {
-    double until = ev_time() + seconds;
+    double until = ev_time() + TAP_PATIENCE;
 
     while (ev_time() < until) {
         for (size_t i = 0; i < n_inputs; i++) {
@@ -150,9 +150,9 @@ static bool wait_input(const char *wanted, double seconds)
     return false;
 }
 
-static bool wait_inbox(const char *wanted, double seconds)
+static bool wait_inbox(const char *wanted)
 {
-    double until = ev_time() + seconds;
+    double until = ev_time() + TAP_PATIENCE;
     char command[256];
     char out[8192];
 
@@ -179,16 +179,16 @@ static void test_there_and_back(void)
            SW_ANSWER_ACCEPTED);
     is_str(sw_str(detail), "HTTP 202, code 0");
     snprintf(line, sizeof(line), "13800138000\t%s\n", text);
-    ok_named(wait_inbox(line, 5.), "the phone has the text, byte for byte");
-    ok_named(wait_input("{\"message\":\"12-0\",\"state\":\"accepted\",\"detail\":\"ACK/\"}", 5.),
+    ok_named(wait_inbox(line), "the phone has the text, byte for byte");
+    ok_named(wait_input("{\"message\":\"12-0\",\"state\":\"accepted\",\"detail\":\"ACK/\"}"),
              "receipt: accepted by the carrier");
-    ok_named(wait_input("{\"message\":\"12-0\",\"state\":\"delivered\",\"detail\":\"\"}", 5.),
+    ok_named(wait_input("{\"message\":\"12-0\",\"state\":\"delivered\",\"detail\":\"\"}"),
              "receipt: delivered");
     snprintf(command, sizeof(command), SCRIPT " reply %s 8613800138000 '1 已转移，安全'", folder);
     is_int(run(command, out, sizeof(out)), 0);
-    ok_named(wait_input("\"from\":\"13800138000\",\"text\":\"1 已转移，安全\"}", 5.),
+    ok_named(wait_input("\"from\":\"13800138000\",\"text\":\"1 已转移，安全\"}"),
              "the phone's answer, its number without 86");
-    ok(wait_input("{\"gateway\":\"sms\",\"id\":\"", 1.));
+    ok(wait_input("{\"gateway\":\"sms\",\"id\":\""));
 }
 
 static void test_long(void)
@@ -204,7 +204,7 @@ static void test_long(void)
     is_int(send_text(gateways, "13-0", "13800138001", text, detail, sizeof(detail)),
            SW_ANSWER_ACCEPTED);
     snprintf(line, sizeof(line), "13800138001\t%s\n", text);
-    ok_named(wait_inbox(line, 5.), "a long text arrives in parts and whole");
+    ok_named(wait_inbox(line), "a long text arrives in parts and whole");
 }
 
 static void test_wrong_password(void)
@@ -231,8 +231,8 @@ static void test_gone_and_back(void)
     ok(tell_kannel());
     is_int(send_text(gateways, "15-0", "13800138000", "还在吗", detail, sizeof(detail)),
            SW_ANSWER_ACCEPTED);
-    ok(wait_inbox("13800138000\t还在吗\n", 5.));
-    ok(wait_input("{\"message\":\"15-0\",\"state\":\"delivered\"", 5.));
+    ok(wait_inbox("13800138000\t还在吗\n"));
+    ok(wait_input("{\"message\":\"15-0\",\"state\":\"delivered\""));
 }
 
 int main(void)

@@ -1,6 +1,7 @@
 /* The courier against a gateway with tokens: how often one is fetched, what follows when it is
  * stale or refused, polls that wait for room, and a reload or an end in the middle of it all. */
 #include "delivery_help.h"
+#include "virtual_time.h"
 #include <shouwang/delivery/courier.h>
 
 static const char profile[] =

@@ -138,7 +138,7 @@ static inline struct help_reply help_fetch(struct ev_loop *loop, struct sw_http 
     struct help_reply reply = {0};
 
     sw_http_send(http, r, help_done, &reply);
-    if (!help_run(loop, &reply.done, 10.))
+    if (!help_run(loop, &reply.done, TAP_PATIENCE))
         abort(); /* `reply` would be written to later */
     return reply;
 }

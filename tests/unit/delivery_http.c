@@ -1,6 +1,7 @@
 /* The HTTP client against servers that behave and servers that do not: which of the three ends a
  * request has decides whether a message may be sent twice. */
 #include "delivery_help.h"
+#include "virtual_time.h"
 #include <arpa/inet.h>
 #include <netinet/in.h>
 #include <shouwang/base/url.h>

@@ -1,6 +1,7 @@
 /* The scheduler on a real loop, against a server that is quick, slow, failing, hanging or dead, and
  * a store that commits after a while. */
 #include "delivery_double.h"
+#include "virtual_time.h"
 #include <shouwang/base/log.h>
 
 /* ---- gateways and messages ---- */

@@ -9,10 +9,11 @@
 #include <shouwang/intake/doors.h>
 #include <shouwang/intake/publisher.h>
 #include <signal.h>
+#include <sys/syscall.h>
 #include <sys/time.h>
 #include <zmq.h>
 
-enum { MESSAGES = 600, MANY = 1000, CREDIT = 4000, SIGNAL_EVERY = 20 /* us */, PATIENCE = 20000 };
+enum { MESSAGES = 600, MANY = 1000, CREDIT = 4000, SIGNAL_EVERY = 20 /* us */ };
 enum { UNREAD = 600, REFUSED = 250 }; /* messages nobody reads the answers of; events in each */
 
 static volatile sig_atomic_t signals;
@@ -92,7 +93,7 @@ static bool is_answer(char part[8][64], size_t n, unsigned int number)
 
 static void *publish(void *done)
 {
-    const int patience = PATIENCE;
+    const int patience = TAP_PATIENCE * 1000;
     void *socket = zmq_socket(context, ZMQ_DEALER);
     char part[8][64];
     size_t n;
@@ -183,11 +184,24 @@ static void *publish_bad(void *done)
     return NULL;
 }
 
+/* Replaces the C library's function, so that one thread can skip time without sleeping. */
+static _Thread_local time_t skipped_seconds;
+
+int clock_gettime(clockid_t clock, struct timespec *ts)
+{
+    int rc = (int)syscall(SYS_clock_gettime, clock, ts);
+
+    ts->tv_sec += skipped_seconds;
+    return rc;
+}
+
 /* A quiet night, and then more than one message at once. */
 static void *publish_after_pause(void *done)
 {
-    struct sw_publisher_conf conf = {
-        .endpoint = endpoint, .batch = 2, .patience = 3 * SW_SECOND, .stored = on_stored};
+    struct sw_publisher_conf conf = {.endpoint = endpoint,
+                                     .batch = 2,
+                                     .patience = TAP_PATIENCE * SW_SECOND,
+                                     .stored = on_stored};
     struct sw_publisher *p;
     struct sw_err err;
     char text[200];
@@ -202,7 +216,7 @@ static void *publish_after_pause(void *done)
         rc = sw_publish(p, sw_str(text), 1, &err);
         if (rc == SW_OK && i == 0) {
             rc = sw_publisher_flush(p, &err);
-            nanosleep(&(struct timespec){3, 1000000}, NULL);
+            skipped_seconds = 8 * 3600;
         }
     }
     if (rc == SW_OK)

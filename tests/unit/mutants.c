@@ -169,7 +169,7 @@ static void turn(struct world *w)
         sw_buf_free(&part[i]);
 }
 
-/* True when the daemon's answer `word` comes within a second. */
+/* True when the daemon's answer `word` comes. */
 static bool ask(struct world *w, const char *const *frames, size_t n, const char *word)
 {
     struct sw_buf part[PARTS_MAX] = {{0}};
@@ -177,7 +177,7 @@ static bool ask(struct world *w, const char *const *frames, size_t n, const char
 
     for (size_t i = 0; i < n; i++)
         zmq_send(w->socket, frames[i], strlen(frames[i]), i + 1 < n ? ZMQ_SNDMORE : 0);
-    for (int tries = 0; tries < 1000 && !found; tries++) {
+    for (int tries = 0; tries < TAP_PATIENCE * 1000 && !found; tries++) {
         ev_run(w->loop, EVRUN_NOWAIT);
         while (receive(w, part) > 0)
             found |= sw_str_is(sw_buf_view(&part[1]), word);

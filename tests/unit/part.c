@@ -65,7 +65,7 @@ static void fill_pipeline(struct sw_part *p)
 static void empty_pipeline(struct sw_part *p, struct ev_loop *loop)
 {
     struct sw_part_counts counts;
-    double end = ev_time() + 20;
+    double end = ev_time() + TAP_PATIENCE;
 
     is_full = false;
     do {
@@ -163,7 +163,7 @@ static void test_damaged(struct ev_loop *loop)
 {
     struct sw_part *p;
     struct sw_part_counts counts;
-    double end = ev_time() + 20;
+    double end = ev_time() + TAP_PATIENCE;
 
     open_part(&p, rules_with(1000), loop);
     tell(p, "registry.area", "area/6109", "{\"name\":\"县\"}");

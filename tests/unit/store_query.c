@@ -210,7 +210,7 @@ static void test_limit_stops(void)
     sw_query_limit(q, -1);
     is_int(sw_query_cases(q, &f, see_case, &s, &err), SW_EBUSY);
     ok_named(strstr(err.text, "took too long") != NULL, err.text);
-    sw_query_limit(q, SW_SECOND);
+    sw_query_limit(q, TAP_PATIENCE * SW_SECOND);
     is_int_named(sw_query_cases(q, &f, see_case, &s, &err), SW_OK, "and the next one works");
     sw_query_close(q);
     sqlite->close(h);

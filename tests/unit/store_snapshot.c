@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/store/snapshot.h>
+#include <signal.h>
 #include <sys/file.h>
 #include <sys/wait.h>
 
@@ -19,7 +20,7 @@ struct sw_engine {
     unsigned char *bytes;
     size_t piece;    /* saved and loaded in pieces of this size */
     bool refuses;    /* to be saved */
-    useconds_t slow; /* to be saved */
+    bool never_ends; /* saving it */
 };
 
 static size_t load_piece = 1000;
@@ -39,7 +40,8 @@ bool sw_engine_save(const struct sw_engine *e, int64_t seq,
 {
     bool good = !e->refuses && put(ctx, &seq, sizeof(seq)) && put(ctx, &e->n, sizeof(e->n));
 
-    usleep(e->slow);
+    while (e->never_ends)
+        pause();
     for (size_t at = 0; good && at < e->n; at += e->piece)
         good = put(ctx, e->bytes + at, e->n - at < e->piece ? e->n - at : e->piece);
     return good;
@@ -191,7 +193,7 @@ static void test_belonging(struct tap_random *r)
     is_int_named(sw_snapshot_peek(path, &other, digest, &seq, &err), SW_EBAD, "ahead of its log");
     is_int_named(sw_snapshot_peek(path, &lease, digest, &seq, &err), SW_ENOTFOUND, "is removed");
     e->refuses = true;
-    e->slow = 0;
+    e->never_ends = false;
     is_int(sw_snapshot_write(path, e, 800, &lease, &err), SW_EBAD);
     is_int(sw_snapshot_write("/nonexistent/snapshot", e, 800, &lease, &err), SW_ENOTFOUND);
     ok(sw_snapshot_fork("/nonexistent/snapshot", e, 800, &lease, &err) == -1);
@@ -296,18 +298,20 @@ static void test_fork(struct tap_random *r)
     is_int(sw_snapshot_publish(path, &err), SW_OK);
     ok_named(loads_same(was, 500), "as it was at the fork");
 
-    e->slow = 1000000;
+    e->never_ends = true;
     child = sw_snapshot_fork(path, e, 500, &lease, &err);
     close(locked);
     again = open(lock_path, O_RDWR);
-    for (int i = 0; i < 900 && (free_again = flock(again, LOCK_EX | LOCK_NB)) != 0; i++)
+    for (int i = 0; i < TAP_PATIENCE * 1000 && (free_again = flock(again, LOCK_EX | LOCK_NB)) != 0;
+         i++)
         usleep(1000);
     ok_named(free_again == 0 && waitpid(child, &status, WNOHANG) == 0,
              "a child does not keep our locks");
+    kill(child, SIGKILL);
     waitpid(child, &status, 0);
     close(again);
     e->refuses = true;
-    e->slow = 0;
+    e->never_ends = false;
     child = sw_snapshot_fork(path, e, 500, &lease, &err);
     waitpid(child, &status, 0);
     is_int_named(WEXITSTATUS(status), SW_EBAD, "a failure is its status");

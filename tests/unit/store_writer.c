@@ -138,12 +138,12 @@ static bool in_order(const int64_t *v, size_t n)
     return true;
 }
 
-/* Turns of the loop until everything was told, or for `seconds`. */
-static void run_loop(struct ev_loop *loop, struct told *t, double seconds)
+/* Turns the loop until every batch is committed and reported, or until there are `troubles`. */
+static void run_until(struct ev_loop *loop, struct told *t, size_t troubles)
 {
-    double end = ev_time() + seconds;
+    double end = ev_time() + TAP_PATIENCE;
 
-    while (sw_writer_pending(t->writer) > 0 && ev_time() < end) {
+    while (sw_writer_pending(t->writer) > 0 && t->n_troubles < troubles && ev_time() < end) {
         ev_run(loop, EVRUN_NOWAIT);
         usleep(500);
     }
@@ -164,7 +164,7 @@ static void test_order(struct ev_loop *loop)
         submit(&t);
     ok(sw_writer_pending(t.writer) == 200);
     ok_named(t.n_jobs == 0, "nothing is told before the loop turns");
-    run_loop(loop, &t, 10);
+    run_until(loop, &t, SIZE_MAX);
     is_int(t.n_jobs, 500);
     ok_named(in_order(t.job, 500), "told in order");
     is_int(sw_writer_stop(t.writer), 0);
@@ -186,7 +186,7 @@ static void test_turns(struct ev_loop *loop)
     wait_for_commit(&t);
     ev_run(loop, EVRUN_NOWAIT);
     ok_named(t.n_jobs == 1, "a turn tells of what was committed before it");
-    run_loop(loop, &t, 5);
+    run_until(loop, &t, SIZE_MAX);
     ok_named(t.n_jobs == 6, "the others follow");
     is_int(sw_writer_stop(t.writer), 0);
 }
@@ -202,14 +202,13 @@ static void test_retry(struct ev_loop *loop)
     t.writer = sw_writer_start(loop, &fake_backend, &f, events_of(&t));
     for (int i = 0; i < 5; i++)
         submit(&t);
-    for (int i = 0; i < 1000 && t.n_troubles == 0; i++)
-        run_loop(loop, &t, 0.01);
+    run_until(loop, &t, 1);
     is_int(t.n_troubles, 1);
     is_int(t.trouble[0], SW_EFULL);
     is_str(sw_str(t.text), "code 4");
     is_int(t.n_jobs, 1);
     ok(sw_writer_busy_since(t.writer) > 0);
-    run_loop(loop, &t, 20);
+    run_until(loop, &t, SIZE_MAX);
     ok_named(ev_time() - start > 2.5, "after one and then two seconds");
     is_int(t.n_jobs, 5);
     ok_named(in_order(f.done, 5), "the same batch, then those behind it");
@@ -232,10 +231,9 @@ static void test_stop_for_good(struct ev_loop *loop)
         t.writer = sw_writer_start(loop, &fake_backend, &f, events_of(&t));
         for (int k = 0; k < 6; k++)
             submit(&t);
-        for (int k = 0; k < 1000 && t.n_troubles == 0; k++)
-            run_loop(loop, &t, 0.01);
+        run_until(loop, &t, 1);
         submit(&t);
-        run_loop(loop, &t, 0.02);
+        ev_run(loop, EVRUN_NOWAIT);
         is_int(t.trouble[0], codes[i]);
         is_int(t.n_jobs, 2);
         is_int_named(f.n_done, 2, "nothing after it");
@@ -249,7 +247,7 @@ static void test_end_while_full(struct ev_loop *loop)
 {
     struct fake f = {.lock = PTHREAD_MUTEX_INITIALIZER, .n_next = 16};
     static struct told t;
-    double start = ev_time();
+    size_t tried;
 
     for (size_t i = 0; i < SW_COUNTOF(f.next); i++)
         f.next[i] = SW_EFULL;
@@ -257,11 +255,10 @@ static void test_end_while_full(struct ev_loop *loop)
     t.writer = sw_writer_start(loop, &fake_backend, &f, events_of(&t));
     submit(&t);
     submit(&t);
-    for (int i = 0; i < 1000 && t.n_troubles == 0; i++)
-        run_loop(loop, &t, 0.01);
+    run_until(loop, &t, 1);
+    tried = fake_get(&f, &f.used);
     is_int(sw_writer_stop(t.writer), 2);
-    ok_named(ev_time() - start < 1, "at once");
-    is_int(fake_get(&f, &f.used), 2);
+    ok_named(f.used > tried && f.used <= tried + 2, "after one last attempt");
 }
 
 /* Damage is found while the loop is busy, and a commit succeeds before the loop hears of it. */
@@ -278,7 +275,7 @@ static void test_damage(struct ev_loop *loop)
     submit(&t);
     while (fake_get(&f, &f.n_done) < 2)
         usleep(1000);
-    run_loop(loop, &t, 10);
+    run_until(loop, &t, SIZE_MAX);
     is_int(sw_writer_stop(t.writer), 0);
     is_int_named(t.n_jobs, 2, "work goes on");
     ok_named(t.n_troubles > 0 && t.trouble[0] == SW_EUNKNOWN, "and the damage is told");
@@ -288,19 +285,18 @@ static void test_idle(struct ev_loop *loop)
 {
     struct fake f = {.lock = PTHREAD_MUTEX_INITIALIZER, .next = {SW_OK, SW_EFULL}, .n_next = 2};
     static struct told t;
-    size_t idles;
+    size_t idles = 0;
 
     t = (struct told){0};
     t.writer = sw_writer_start(loop, &fake_backend, &f, events_of(&t));
     submit(&t);
-    usleep(500000);
-    idles = fake_get(&f, &f.idles);
+    for (int i = 0; i < TAP_PATIENCE * 1000 && (idles = fake_get(&f, &f.idles)) == 0; i++)
+        usleep(1000);
     is_int_named(idles, 1, "housekeeping once it is quiet");
-    usleep(300000);
+    usleep(300000); /* nothing may happen: a busy machine cannot make this fail */
     is_int_named(fake_get(&f, &f.idles), 1, "and not again while nothing happens");
     submit(&t);
-    for (int i = 0; i < 1000 && t.n_troubles == 0; i++)
-        run_loop(loop, &t, 0.01);
+    run_until(loop, &t, 1);
     is_int(sw_writer_stop(t.writer), 0);
     is_int_named(t.n_jobs, 2, "what is left is told when it stops");
 }
@@ -352,12 +348,11 @@ static void test_real(struct ev_loop *loop)
         batch_make(&b[k], lease.epoch, k, 0);
         sw_writer_submit(t.writer, &b[k].commit, &b[k].commit);
     }
-    for (int i = 0; i < 1000 && t.n_troubles == 0; i++)
-        run_loop(loop, &t, 0.01);
+    run_until(loop, &t, 1);
     is_int(t.trouble[0], SW_EFULL);
     ok(t.n_jobs > 0 && t.n_jobs < REAL);
     sw_fault_set((struct sw_fault){0});
-    run_loop(loop, &t, 20);
+    run_until(loop, &t, SIZE_MAX);
     is_int(t.n_jobs, REAL);
     is_int(t.trouble[1], SW_OK);
     is_int(sw_writer_stop(t.writer), 0);

@@ -1,5 +1,6 @@
 /* The HTTP server: routes, late answers, limits, and every order in which its two ends can go. */
 #include "delivery_help.h"
+#include "virtual_time.h"
 #include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>

@@ -9,6 +9,7 @@ static double leap; /* of the wall clock, as the loop tells it */
 #include "../../daemon/web/httpd.c"
 
 #include "delivery_help.h"
+#include "virtual_time.h"
 #include <arpa/inet.h>
 #include <errno.h>
 
