@@ -269,7 +269,7 @@ test-boot:
 	@$(MAKE) -s --no-print-directory deb county $(B)/tests/e2e/clock.so
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --comments tests/boot/boot.t
 
-soak: all county $(addprefix $(B)/tests/,unit/takeback unit/mutants crash/kill crash/shouwangd e2e/sink)
+soak: all county $(addprefix $(B)/tests/,unit/takeback unit/mutants crash/kill crash/shouwangd e2e/sink e2e/clock.so)
 	$(B)/tests/unit/takeback $${COUNTIES:-3000}
 	MUTANTS=10000 $(B)/tests/unit/mutants
 	KILLS=200 EVENTS=20000 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/kill.t
@@ -282,6 +282,7 @@ soak-doors: all
 	EVENTS=$${EVENTS:-2000000} KILLS=$${KILLS:-20} SHOUWANG_BUILD=$(abspath $(B)) tests/crash/doors.t
 .PHONY: soak-doors
 
+	KILLS=100 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/kill-shipped-rules.t
 .PHONY: soak-queue bench-queue
 soak: soak-queue
 soak-queue: all $(B)/tests/crash/moody $(B)/tests/e2e/clock.so

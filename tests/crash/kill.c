@@ -1,6 +1,6 @@
 /* kill.c - hundreds of kill -9 while a resending publisher streams events.
  *
- *   kill BUILD [KILLS [EVENTS [FAULTS]]]
+ *   [RULES=folder] kill BUILD [KILLS [EVENTS [FAULTS]]]
  *
  * The same events are first published to a daemon nobody disturbs. Then, on an empty folder again,
  * to one that is killed at random moments and started anew; with FAULTS the fresh starts also run
@@ -119,16 +119,17 @@ static bool answers(const struct trial *t)
 {
     char command[300];
 
-    snprintf(command, sizeof(command), "curl -fs -o /dev/null --max-time 2 %s/-/ready", t->url);
+    snprintf(command, sizeof(command), "curl -fs -o /dev/null --max-time %d %s/-/ready",
+             TAP_PATIENCE, t->url);
     return run(command) == 0;
 }
 
-/* False when it ended by itself or took twenty seconds. */
+/* Returns false when the daemon ended by itself or the timeout expired. */
 static bool wait_ready(const struct trial *t)
 {
     siginfo_t gone = {.si_pid = 0};
 
-    for (int i = 0; i < 400 && gone.si_pid == 0; i++) {
+    for (time_t end = time(NULL) + TAP_PATIENCE; time(NULL) < end && gone.si_pid == 0;) {
         if (answers(t))
             return true;
         waitid(P_PID, (id_t)t->daemon, &gone, WEXITED | WNOHANG | WNOWAIT);
@@ -160,7 +161,7 @@ static unsigned int start_sink(struct trial *t)
     snprintf(command, sizeof(command), "%s/tests/e2e/sink %s >%s & echo $! >%s.pid", t->build, log,
              port, port);
     run(command);
-    for (int i = 0; i < 200 && text[0] == '\0'; i++) {
+    for (int i = 0; i < TAP_PATIENCE * 50 && text[0] == '\0'; i++) {
         usleep(20000);
         f = fopen(port, "re");
         if (f != NULL && fgets(text, sizeof(text), f) == NULL)
@@ -177,13 +178,9 @@ static unsigned int start_sink(struct trial *t)
     return (unsigned int)strtoul(text, NULL, 10);
 }
 
-/* Two free ports, one after the other by the kernel's choice. */
 static void free_ports(unsigned int port[2])
 {
-    FILE *p = popen("perl -MSocket -e 'for (1..2) { socket(my $s, PF_INET, SOCK_STREAM, 0);"
-                    " bind($s, sockaddr_in(0, INADDR_LOOPBACK)); push @k, $s;"
-                    " print +(sockaddr_in(getsockname $s))[0], \"\\n\" }'",
-                    "re");
+    FILE *p = popen("tests/e2e/free-ports 2", "re");
 
     for (int i = 0; p != NULL && i < 2; i++) {
         char text[32];
@@ -275,7 +272,7 @@ static void *publish(void *arg)
     struct sw_publisher *pub;
     struct sw_publisher_conf conf = {.endpoint = p->endpoint,
                                      .batch = 20,
-                                     .patience = 300 * SW_SECOND,
+                                     .patience = 5 * TAP_PATIENCE * SW_SECOND,
                                      .silence = SW_SECOND / 20,
                                      .refused = on_refused,
                                      .stored = on_stored};
@@ -310,6 +307,7 @@ static sqlite3 *open_database(const struct trial *t)
     path_in(path, t, "data/shouwang.db");
     if (sqlite3_open_v2(path, &db, SQLITE_OPEN_READONLY, NULL) != SQLITE_OK)
         die("database");
+    sqlite3_busy_timeout(db, TAP_PATIENCE * 1000);
     return db;
 }
 
@@ -497,7 +495,7 @@ static void check_deliveries(struct trial *t)
 /* Until no message waits any more. */
 static bool wait_delivered(struct trial *t)
 {
-    for (int i = 0; i < 1200; i++) {
+    for (int i = 0; i < TAP_PATIENCE * 10; i++) {
         sqlite3 *db = open_database(t);
         int64_t waiting = query_number(db, "SELECT count(*) FROM message WHERE state <> 2");
 
@@ -591,11 +589,16 @@ static void make_county(const char *build, const char *folder)
     char command[900];
 
     snprintf(command, sizeof(command),
-             "%s/tests/data/county/county --seed 5 --scale 0.2 %s/county >/dev/null && cp -rL "
-             "tests/data/plain %s/rules && sed -i '/^# ---- 少打扰/,$d' %s/rules/messages.yaml",
-             build, folder, folder, folder);
+             "%s/tests/data/county/county --seed 5 --scale 0.2 %s/county >/dev/null && "
+             "cp -rL \"${RULES:-tests/data/plain}\" %s/rules",
+             build, folder, folder);
     if (run(command) != 0)
         die("county");
+    /* Without quiet hours and budgets, the plain rules behave the same at every hour. */
+    snprintf(command, sizeof(command), "sed -i '/^# ---- 少打扰/,$d' %s/rules/messages.yaml",
+             folder);
+    if (getenv("RULES") == NULL && run(command) != 0)
+        die("rules");
 }
 
 static void on_wrong(void *ctx, const struct sw_wrong *w)

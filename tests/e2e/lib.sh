@@ -102,8 +102,12 @@ ${gateways:-"  {}"}
 END
 }
 
+# Replaces the rules of write_config by rules/, unchanged: quiet hours, budgets and questions apply.
+use_shipped_rules() { rm -rf "$work/rules" && cp -rL "$top/rules" "$work/rules"; }
+
 # clock SECONDS: daemon and tool see a clock that is off by so many, also while they run (clock.c).
 clock() { perl -e 'print pack("q", $ARGV[0])' -- "$1" | dd of="$work/off" conv=notrunc status=none; }
+clock_at() { clock $(($(date -d "$1 +0800" +%s) - $(date +%s))); } # clock_at "2026-11-23 08:00": county time
 run() { # run PROGRAM…: in the shell's place, with that clock if there is one
     # A sanitizer wants to be loaded first; here another library is, on purpose.
     [ ! -e "$work/off" ] || export CLOCK_OFF="$work/off" LD_PRELOAD="$build/tests/e2e/clock.so" \
@@ -144,6 +148,24 @@ start_sink() { # the gateways' other end; requests in $work/sink.jsonl, its port
     sink_port=$(cat "$work/sink.port")
 }
 sink_mode() { curl -fs "http://127.0.0.1:$sink_port/mode?name=$1&mode=$2" >/dev/null; }
+
+# Starts Kannel with fake phones, and the daemon with Kannel as its only gateway. After write_config.
+start_with_kannel() {
+    eval "$("$top/tests/e2e/kannel.sh" start "$work/kannel")"
+    [ -n "${KANNEL_SEND:-}" ] || return
+    (umask 077 && echo "$KANNEL_PASSWORD" >"$work/password")
+    sed -i '/^gateways:/,$d' "$SHOUWANG_CONFIG"
+    cat >>"$SHOUWANG_CONFIG" <<END
+gateways:
+  sms:
+    profile: kannel
+    params: {base: "$KANNEL_SEND", username: "$KANNEL_USER", sender: "$KANNEL_SENDER", our_base: "http://127.0.0.1:$http_port"}
+    secrets: {password_file: password}
+END
+    start_daemon && "$top/tests/e2e/kannel.sh" setup "$work/kannel" "$(shouwang gateways setup)"
+}
+inbox() { "$top/tests/e2e/kannel.sh" inbox "$work/kannel" | grep "^$1" | cut -f2; } # inbox PHONE
+has_text() { inbox "$1" | grep -q -F "$2"; }                                        # has_text PHONE PART
 
 # A corner of a county: two households, two cadres, a team with a group.
 small_county() {

@@ -5,36 +5,15 @@
 [ -x /usr/lib/kannel/test/fakesmsc ] || skip_all "Kannel is not installed"
 
 kannel="$top/tests/e2e/kannel.sh"
-echo pw >"$work/password"
-chmod 600 "$work/password"
-gateways="  {}"
-write_config # for the ports; the gateway's are known only when Kannel runs
-eval "$("$kannel" start "$work/kannel")"
-[ -n "${KANNEL_SEND:-}" ]
-ok $? "Kannel runs"
-echo "$KANNEL_PASSWORD" >"$work/password"
-cat >>"$SHOUWANG_CONFIG" <<END
-END
-sed -i '/^gateways:/,$d' "$SHOUWANG_CONFIG"
-cat >>"$SHOUWANG_CONFIG" <<END
-gateways:
-  sms:
-    profile: kannel
-    params: {base: "$KANNEL_SEND", username: "$KANNEL_USER", sender: "$KANNEL_SENDER", our_base: "http://127.0.0.1:$http_port"}
-    secrets: {password_file: password}
-END
+write_config
 small_county
-start_daemon
-ok $? "the daemon runs"
-"$kannel" setup "$work/kannel" "$(shouwang gateways setup)"
-ok $? "Kannel is told where replies go"
+start_with_kannel
+ok $? "Kannel and the daemon run, and Kannel knows where replies go"
 shouwang import "$work/county"
 ok $? "a corner of a county"
 "$build/tests/e2e/listen" "ipc://$work/said" "$work/heard" 2>>"$work/listen.log" &
 pids="$pids $!"
 
-inbox() { "$kannel" inbox "$work/kannel" | grep "^$1" | cut -f2; }
-has_text() { inbox "$1" | grep -q -F "$2"; }
 case_is() { [ "$(shouwang cases show "$1" --json | jq -r .state)" = "$2" ]; }
 
 event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' |

@@ -10,11 +10,14 @@ echo pw >"$work/password"
 chmod 600 "$work/password"
 gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}
   team: {profile: standard-webhooks, params: {url: \"http://127.0.0.1:$sink_port/ok\"}, secrets: {secret: whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw}}"
-write_config
-cp "$plain/messages.yaml" "$work/rules/"
 lived=$top/tests/data/lived
 
 take() { # take NAME: its database, and the clock a minute after its last input
+    write_config
+    case $1 in # the rules that it lived with, as they are today
+    [0-9].*) use_shipped_rules ;;
+    *) cp "$plain/messages.yaml" "$work/rules/" ;;
+    esac
     rm -f "$work/data"/*
     gunzip -c "$lived/$1.db.gz" >"$work/data/shouwang.db"
     cp "$lived/$1.key" "$work/data/shouwang.key"
@@ -66,7 +69,7 @@ moves() { # moves NAME NUMBER: the case that is answered, and no other
     same "$(cases "number <> $2")" "$others" "$1: and no other"
 }
 
-for name in 65e5d55 tables 3f42a21; do
+for name in 0.2.0 65e5d55 tables 3f42a21; do
     take "$name"
     before=$(cases)
     sent="id <= $(db "select max(id) from message") and id not in (0$(db "select ',' || id from message where state <> 2" | tr -d '\n'))"
@@ -89,14 +92,13 @@ for name in 65e5d55 tables 3f42a21; do
     before=$(cases)
     goes_on "$name, without"
 
-    # It lives on after a backup: another household has an accident, another case is answered.
+    # It lives on after a backup: a house collapses, another case is answered.
     last=$(echo "$before" | tail -n 1 | cut -d '|' -f 1)
     mkdir "$work/backups"
     shouwang backup "$work/backups" >/dev/null
     household=$(db "select json_extract(body, '\$.subject') s from event where kind = 1 and
         body like '%\"registry.household\"%' and substr(s, 11) not in (select household from cases) limit 1")
-    event late accident.report "$household" "{\"person\":\"${household#*/}-01\",\"outcome\":\"death\"}" |
-        shouwang publish -
+    event late house.lost "$household" '{"cause":"flood","damage":"collapsed"}' | shouwang publish -
     answer "$2"
     told=$(told)
     [ "$told" -gt "$waited" ]

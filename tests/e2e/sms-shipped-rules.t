@@ -1,0 +1,48 @@
+#!/bin/bash
+# The main path on the shipped rules, through a real Kannel: a hospital bill arrives at night, the
+# village informant is asked in the morning, the answer alerts the cadre, and the cadre's reply moves
+# the case. A collapsed house alerts the cadre without a question.
+. "$(dirname "$0")/lib.sh"
+[ -x /usr/lib/kannel/test/fakesmsc ] || skip_all "Kannel is not installed"
+
+cadre=13800138001 informant=13800138002
+reply() { "$top/tests/e2e/kannel.sh" reply "$work/kannel" "$@"; }
+state_of() { shouwang cases show "$1" --json | jq -r .state; }
+
+write_config
+use_shipped_rules
+small_county
+cat >"$work/county/households.csv" <<END
+id,area,name,kind,members_n,income_12m,cushion
+H100421,610999101201,张三,none,4,40000,1
+H100422,610999101201,李四,none,3,60000,1
+END
+printf 'id,name,leader,role\nT1,石桥村信息员,C2,village\n' >"$work/county/teams.csv"
+clock_at "2026-11-23 05:00"
+start_with_kannel && shouwang import "$work/county"
+ok $? "Kannel and the daemon run with a small county"
+
+event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":16000}' | shouwang publish -
+is "$(state_of 100) $(db 'select count(*) from message')" "asking 0" "a large bill opens a case, and wakes nobody"
+
+clock_at "2026-11-23 08:01"
+wait_for has_text $informant 扛
+like "$(inbox $informant)" "张*" "in the morning the informant is asked about the family"
+is "$(db "select count(*) from message where receiver = '$cadre'")" 0 "the cadre is not sent there yet"
+
+reply $informant 扛不住
+wait_for has_text $cadre 编号100
+like "$(inbox $cadre)" "石桥村张*(户号0421)" "the answer that they cannot cope alerts the cadre"
+reply $cadre 1
+becomes visited "the cadre's reply moves the case" state_of 100
+
+event a1 house.lost household/H100422 '{"cause":"flood","damage":"collapsed"}' | shouwang publish -
+wait_for has_text $cadre 编号101
+like "$(inbox $cadre | grep 编号101)" "石桥村李*(户号0422)" "a collapsed house alerts the cadre without a question"
+
+becomes 0 "every message has its delivery report" db "select count(*) from message where fate is not 'delivered'"
+shouwang verify >/dev/null
+ok $? "the audit record is intact"
+stop_daemon
+is "$daemon_status" 0 "the daemon stops cleanly"
+done_testing
