@@ -186,7 +186,8 @@ help:
 	@echo 'make              build the daemon, the tool and the library into $(B)/'
 	@echo 'make demo         install what is missing; a county, a year, a live day: about a minute'
 	@echo 'make test         install what is missing; every test that needs Debian packages only'
-	@echo 'make asan         the same with AddressSanitizer and UBSan, in $(B)-asan/'
+	@echo 'make check-all    what CI has no time for; STEPS="$(STEPS)"'
+	@echo 'make asan         make test with AddressSanitizer and UBSan, in $(B)-asan/'
 	@echo 'make test-peers   checks with npm'"'"'s clients and those of http.md (installs Node, Python, Java)'
 	@echo 'make test-pages   the pages in Chromium, behind nginx; pictures in $(B)/pages/'
 	@echo 'make test-boot    the package in a bare Debian that boots, by systemd/README.md (root)'
@@ -219,17 +220,24 @@ test_prog := $(unit_prog) $(scenario) $(B)/tests/e2e/sink $(B)/tests/e2e/listen 
              $(B)/tests/crash/moody $(B)/tests/e2e/kannel $(B)/tests/e2e/clock.so $(other)/shouwangd \
              $(B)/tests/crash/shouwangd $(B)/tests/crash/kill $(fuzz_prog)
 
-slow := tests/crash/kill.t tests/e2e/worth.t tests/crash/disk.t tests/e2e/gateways.t # begun first
+slow := tests/e2e/worth.t $(wildcard tests/crash/*.t) tests/e2e/upgrade.t tests/e2e/feeds.t # begun first
 
 test:
 	@.ci/packages test
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(test_prog) $(worth_prog)
 	@$(MAKE) -s --no-print-directory prove
+# Two tests per core, because many of them wait for a peer or the disk much of the time.
 prove:
-	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --failures -j2 --exec tests/tap \
+	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --failures -j$$((2 * $$(nproc))) --exec tests/tap \
 	    $(slow) $(filter-out $(slow),$(scripts)) $(B)/tests/e2e/kannel $(unit_prog) $(scenarios)
 
-# The same with AddressSanitizer, UBSan and leak detection, in a folder of its own.
+# The checks that .ci/run has no time for, the quickest first. STEPS="asan fuzz" runs only those.
+STEPS = clang lto arm64 peers boot bench fuzz asan
+check-all:
+	@.ci/run $(STEPS)
+.PHONY: check-all
+
+# `make test` with AddressSanitizer, UBSan and leak detection, in a folder of its own.
 asan:
 	@ASAN_OPTIONS=$${ASAN_OPTIONS-malloc_context_size=6:quarantine_size_mb=32} \
 	    $(MAKE) -s --no-print-directory B=$(B)-asan \
@@ -245,13 +253,13 @@ golden: $(scenario)
 
 test-peers:
 	@.ci/packages test peers
-	@$(MAKE) --no-print-directory all $(B)/tests/peers/post_webhook
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(B)/tests/peers/post_webhook
 	cd tests/peers && npm ci --no-fund --no-audit
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer tests/peers/*.t
 
 test-pages:
 	@.ci/packages test pages
-	@$(MAKE) -s --no-print-directory all county $(B)/tests/e2e/clock.so
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/e2e/clock.so
 	cd tests/pages && npm ci --no-fund --no-audit
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --comments -j2 --exec node tests/pages/*.t.js
 # The handbooks' pictures anew, after a change that is to be seen.
@@ -266,13 +274,15 @@ bench-pages: all county $(B)/tests/e2e/clock.so
 # As root: a machine of its own is made and booted beside this one.
 test-boot:
 	@.ci/packages deb boot
-	@$(MAKE) -s --no-print-directory deb county $(B)/tests/e2e/clock.so
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/e2e/clock.so
+	@$(MAKE) -s --no-print-directory deb
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --comments tests/boot/boot.t
 
 soak: all county $(addprefix $(B)/tests/,unit/takeback unit/mutants crash/kill crash/shouwangd e2e/sink e2e/clock.so)
 	$(B)/tests/unit/takeback $${COUNTIES:-3000}
 	MUTANTS=10000 $(B)/tests/unit/mutants
 	KILLS=200 EVENTS=20000 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/kill.t
+	KILLS=100 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/kill-shipped-rules.t
 	KILLS=40 EVENTS=8000 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/disk.t
 	@.ci/packages lint
 	tests/lint/tidy $(B) 225000
@@ -282,7 +292,6 @@ soak-doors: all
 	EVENTS=$${EVENTS:-2000000} KILLS=$${KILLS:-20} SHOUWANG_BUILD=$(abspath $(B)) tests/crash/doors.t
 .PHONY: soak-doors
 
-	KILLS=100 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/kill-shipped-rules.t
 .PHONY: soak-queue bench-queue
 soak: soak-queue
 soak-queue: all $(B)/tests/crash/moody $(B)/tests/e2e/clock.so
@@ -362,11 +371,11 @@ $(B)/tests/bench/rules.o: ALL_CFLAGS += -isystem /usr/include/luajit-2.1
 
 bench:
 	@.ci/packages bench
-	@$(MAKE) --no-print-directory $(B)/shouwangd $(bench_prog) $(B)/tests/bench/webhooks
+	@$(MAKE) -j$$(nproc) --no-print-directory $(B)/shouwangd $(bench_prog) $(B)/tests/bench/webhooks
 	$(B)/tests/bench/run $(B) $(or $(BENCH_ROWS),1 2 3 4 5 6 7 17 18 19)
 bench-rules:
 	@.ci/packages bench
-	@$(MAKE) --no-print-directory $(B)/tests/bench/run $(rules_prog)
+	@$(MAKE) -j$$(nproc) --no-print-directory $(B)/tests/bench/run $(rules_prog)
 	$(B)/tests/bench/run $(B) $(or $(BENCH_ROWS),8 9 10 11 12 13 14 15 16)
 bench-smoke: export BENCH_SMOKE = 1
 bench-smoke: bench bench-rules
