@@ -26,6 +26,11 @@ static void tell_text(const struct sw_json *row, struct sw_buf *out)
         sw_buf_printf(out, "\n%.*s", SW_STR_ARG(link));
     if (sw_json_is_true(row, "shortened"))
         sw_buf_printf(out, "\n%s", _("(shortened for the template)"));
+    if (sw_json_is_true(row, "link_dropped"))
+        sw_buf_printf(
+            out, "\n%s",
+            _("the link is left out: this gateway takes no web address in a template variable; "
+              "have a template approved with the address among its fixed words"));
     if (sw_json_get(row, "unfit") != NULL)
         sw_buf_printf(out, _("\ncannot be sent: %.*s"), SW_STR_ARG(sw_json_text(row, "unfit")));
 }
@@ -43,6 +48,7 @@ static void tell_text(const struct sw_json *row, struct sw_buf *out)
            "元", "YUAN", SW_LOOK_NUMBER, .is_rare = true)                                          \
     COLUMN("link", SOME(shown.link), NULL)                                                         \
     COLUMN("shortened", sw_cell_bool(shown.is_shortened), NULL)                                    \
+    COLUMN("link_dropped", sw_cell_bool(shown.is_link_dropped), NULL)                              \
     COLUMN("unfit", SOME(sw_str(err.text)), NULL)                                                  \
     COLUMN("text", sw_cell_text(shown.text), "内容", "TEXT", .tell = tell_text)
 
@@ -65,7 +71,7 @@ static void render(struct rendering *r, const struct sw_message_row *m)
         sw_gateway_request(gw, &(struct sw_attempt){&m, .n = 1}, arena, &request, &shown, &err);
     if (m->number > 0)
         ctl_mask_phone(m->to, phone);
-    r->unfit += err.code != SW_OK;
+    r->unfit += err.code != SW_OK || shown.is_link_dropped;
     r->segments += shown.segments;
     r->yuan += shown.yuan;
     CTL_PUT_ROW(&r->rows, columns, ROW);

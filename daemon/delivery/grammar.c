@@ -201,7 +201,12 @@ static const struct sw_key length_rows[] = {
 };
 TABLE(length);
 static const struct sw_keys bytes = {"bytes", &length_rows[0], .n = 1};
-static const struct sw_keys characters = {"characters", &length_rows[1], .n = 1};
+
+static const struct sw_key variable_rows[] = {
+    {"max_chars", N_("most characters"), SIZE},
+    {"links", N_("true: the provider accepts a web address in it"), SW_BOOL},
+};
+TABLE(variable);
 
 static const struct sw_key limits_rows[] = {
     {"rate", N_("most requests in a time"), SW_LIST_TO(SW_RATES_MAX, SW_MAP(sw_rate_keys))},
@@ -210,7 +215,7 @@ static const struct sw_key limits_rows[] = {
     {"batch", N_("most receivers of one request"), SW_INT(1, 5000)},
     {"text", N_("how long it may be"), SW_MAP(length)},
     {"body", N_("how long it may be"), SW_MAP(bytes)},
-    {"template_var", N_("how long it may be"), SW_MAP(characters)},
+    {"template_var", N_("what a variable of a template may hold"), SW_MAP(variable)},
 };
 TABLE(limits);
 

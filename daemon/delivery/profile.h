@@ -201,6 +201,7 @@ struct limits {
     size_t n_rates;
     sw_time cooldown; /* when rate limited and nobody said for how long */
     size_t max_bytes, max_chars, max_segments, max_body, max_variable;
+    bool allows_links; /* in template variables */
     uint32_t concurrency, batch;
     struct phrase account;
 };

@@ -8,7 +8,8 @@
  *   2. the template takes `any` text, spread over its variables; best at pauses, and over few
  *   3. as 1, but a variable has to be shortened
  *
- * No number is ever cut or dropped: people answer with them. */
+ * No number is ever cut or dropped: people answer with them. Providers reject a web address in a
+ * variable, so a link is left out unless a template has the address among its fixed words. */
 #include "eval.h"
 #include "load.h"
 #include <shouwang/base/i18n.h>
@@ -259,6 +260,60 @@ static size_t try_template(struct fit *f, struct sw_arena *arena)
     return rank + f->t->n_fixed;
 }
 
+/* ---- links ---- */
+
+static bool is_in_address(int32_t c)
+{
+    return c > ' ' && c < 0x7f && strchr(",;()<>\"", c) == NULL;
+}
+
+/* Returns the first web address in the text; its length is 0 if there is none. */
+static struct chars find_link(struct chars text)
+{
+    static const char *const marks[] = {"://", "www.", ".cn", ".com", ".net", ".org"};
+
+    for (size_t from = 0; from < text.n; from++) {
+        char word[TEXT_MAX + 1];
+        size_t n = 0;
+
+        for (; n < TEXT_MAX && from + n < text.n && is_in_address(text.at[from + n]); n++)
+            word[n] = (char)text.at[from + n];
+        word[n] = '\0';
+        for (size_t i = 0; i < SW_COUNTOF(marks); i++) {
+            if (strcasestr(word, marks[i]) != NULL)
+                return (struct chars){text.at + from, n};
+        }
+        from += n;
+    }
+    return (struct chars){text.at, 0};
+}
+
+static bool has_link_in_variable(const struct fit *f)
+{
+    for (size_t k = 0; k < f->t->n; k++) {
+        if (find_link(f->value[k]).n > 0)
+            return true;
+    }
+    return false;
+}
+
+/* Removes every web address, and the blank before it. Returns false if there was none. */
+static bool drop_links(struct chars *text)
+{
+    size_t before = text->n;
+
+    for (struct chars link; (link = find_link(*text)).n > 0;) {
+        size_t end = (size_t)(link.at - text->at) + link.n;
+        int32_t *to = link.at > text->at && link.at[-1] == ' ' ? link.at - 1 : link.at;
+
+        memmove(to, text->at + end, (text->n - end) * sizeof(*to));
+        text->n = (size_t)(to - text->at) + text->n - end;
+    }
+    return text->n < before;
+}
+
+/* ---- choosing ---- */
+
 static struct sw_str fill(struct eval *e, const struct fit *f)
 {
     struct sw_buf shown = {0};
@@ -285,24 +340,38 @@ static struct sw_str fill(struct eval *e, const struct fit *f)
     return sw_buf_move(&shown, e->arena);
 }
 
-struct sw_str sw_eval_template(struct eval *e, struct sw_str text)
+/* Returns the best way to carry the text; its template is NULL if there is none. */
+static struct fit best_fit(struct eval *e, struct chars text)
 {
-    struct chars c = chars_of(e->arena, text);
+    const struct limits *limits = &e->gw->limits;
     struct fit best = {0};
     size_t most = 0;
 
-    for (size_t i = 0; i < c.n; i++) /* providers take these for a second signature */
-        c.at[i] = c.at[i] == L'【' ? '(' : c.at[i] == L'】' ? ')' : c.at[i];
-    for (const struct approved *t = e->gw->templates; t != NULL && c.n <= TEXT_MAX; t = t->next) {
-        struct fit f = {.t = t, .text = c, .max = e->gw->limits.max_variable};
+    for (const struct approved *t = e->gw->templates; t != NULL && text.n <= TEXT_MAX;
+         t = t->next) {
+        struct fit f = {.t = t, .text = text, .max = limits->max_variable};
         size_t worth = try_template(&f, e->arena);
 
-        if (worth > most) {
+        if (worth > most && (limits->allows_links || !has_link_in_variable(&f))) {
             most = worth;
             best = f;
         }
     }
-    if (most == 0)
+    return best;
+}
+
+struct sw_str sw_eval_template(struct eval *e, struct sw_str text)
+{
+    struct chars c = chars_of(e->arena, text);
+    struct fit best;
+
+    for (size_t i = 0; i < c.n; i++) /* providers take these for a second signature */
+        c.at[i] = c.at[i] == L'【' ? '(' : c.at[i] == L'】' ? ')' : c.at[i];
+    best = best_fit(e, c);
+    e->shown.is_link_dropped = best.t == NULL && drop_links(&c);
+    if (e->shown.is_link_dropped)
+        best = best_fit(e, c);
+    if (best.t == NULL)
         return sw_eval_fail(
             e, _("the text fits none of this gateway's templates; have one approved for it"));
     return fill(e, &best);

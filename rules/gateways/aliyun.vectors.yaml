@@ -30,6 +30,7 @@
     - [renonce, 400, '{"Code":"SignatureNonceUsed"}']
     - [clock, 400, '{"Code":"InvalidTimeStamp.Expired"}']
     - [disabled, 200, '{"Code":"isv.AMOUNT_NOT_ENOUGH"}']
+    - [retry, 200, '{"Code":"isv.NEVER_SEEN"}']
     - [unfit, 200, '{"Code":"isv.SMS_TEMPLATE_ILLEGAL"}']
     - [permanent, 200, '{"Code":"isv.MOBILE_NUMBER_ILLEGAL"}']
 

@@ -55,7 +55,10 @@ response:
                isv.ACCOUNT_ABNORMAL, isv.PRODUCT_UN_SUBSCRIPT, isv.MONTH_LIMIT_CONTROL, isv.SMS_SIGNATURE_ILLEGAL, isv.SMS_SIGN_ILLEGAL,
                isv.SIGN_STATE_ILLEGAL, isv.SMS_SIGNATURE_SCENE_ILLEGAL, isv.DENY_IP_RANGE, isv.EXTEND_CODE_ERROR]
     permanent:    [{code: [isv.MOBILE_NUMBER_ILLEGAL, isv.MOBILE_COUNT_OVER_LIMIT, isv.BLACK_KEY_CONTROL_LIMIT]}]
-    default: unfit                        # 一个模板不对，不拦着别的模板
+    unfit:                                # 一个模板不对，不拦着别的模板
+      - code: [isv.SMS_TEMPLATE_ILLEGAL, isv.TEMPLATE_MISSING_PARAMETERS, isv.TEMPLATE_PARAMS_ILLEGAL, isv.SMS_CONTENT_ILLEGAL,
+               isv.INVALID_PARAMETERS, isv.INVALID_JSON_PARAM, isv.PARAM_LENGTH_LIMIT, isv.PARAM_NOT_SUPPORT_URL]
+    default: retry
 
 limits:
   batch: 1000

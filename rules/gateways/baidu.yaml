@@ -40,7 +40,7 @@ response:
     rate_limited: [{status: 429}]
     retry:        [{status: 5xx}, timeout, unreadable]
     disabled:     [{status: [401, 403, 404]}]
-    default: unfit
+    default: retry
 
 setup: "状态回调地址：${our_base}/in/${gateway}/report/${path_token}"
 

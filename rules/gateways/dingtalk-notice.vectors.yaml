@@ -7,6 +7,8 @@
   now: 1577262236
   holds: ['{"agent_id":123456789,"userid_list":"zhangsan","msg":{"msgtype":"text","text":{"content":"红色预警\n(消息7-0)"}}}']
   answers:
+    - [retry, 200, '{"errcode":77001}']
+    - [retry, 200, '{"errcode":88,"sub_code":"77001"}']
     - [accepted, 200, '{"errcode":0,"task_id":256271667526,"request_id":"r"}']
     - [stale_token, 200, '{"errcode":88,"sub_code":"40014","sub_msg":"不合法的access_token"}']
     - [disabled, 200, '{"errcode":88,"sub_code":"60011"}']

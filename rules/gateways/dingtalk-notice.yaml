@@ -33,8 +33,9 @@ response:
     stale_token:  [{code: [40014, 42001]}]
     rate_limited: [{code: [90002, 90018, 143103, 143104]}, {path: $.status, eq: 1111}, {status: 429}]
     retry:        [{code: -1}, {status: 5xx}, timeout, unreadable]
-    disabled:     [{code: [60011, 60020]}, {path: $.errcode, eq: 88}]
-    default: unfit
+    disabled:     [{code: [40001, 40089, 60011, 60020]}]
+    unfit:        [{code: [33012, 40035]}]
+    default: retry
 
 limits:
   rate: [{scope: recipient, count: 500, window_s: 86400}, {scope: account, count: 15, window_s: 1}]

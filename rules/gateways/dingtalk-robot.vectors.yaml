@@ -7,6 +7,7 @@
     - "/robot/send?access_token=t&timestamp=1577262236757&sign=hmPWwU%2B7lVdm3ZZz0r9tSfx0L4Q26jWOZr9%2BGs6EZQM%3D\n"
     - '"msgUuid":"7-0"'
   answers:
+    - [retry, 200, '{"errcode":77001}']
     - [accepted, 200, '{"errcode":0,"errmsg":"ok"}']
     - [accepted, 200, '{"errcode":"0","errmsg":"ok"}']
     - [rate_limited 600s, 200, '{"errcode":130101,"errmsg":"send too fast, exceed 20 times per minute"}']

@@ -26,7 +26,8 @@ response:
     retry:        [{code: -1}, {status: 5xx}, timeout, unreadable]
     clock:        [{code: 310000, match: timestamp}]
     disabled:     [{code: [310000, 300001, 300005, 400013, 400101, 400102, 400106]}]
-    default: permanent
+    permanent:    [{code: [43002, 43004, 400105, 430101, 430102, 430103, 430104]}]
+    default: retry
 
 limits:
   rate: [{count: 18, window_s: 60, cooldown_s: 600}]   # 过了 20 条罚停十分钟，所以留一点余地

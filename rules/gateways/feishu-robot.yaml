@@ -21,10 +21,11 @@ response:
   success: {status: 200, any: [{path: $.code, eq: 0}, {path: $.StatusCode, eq: 0}]}
   code: $.code
   classes:
-    rate_limited: [{code: [11232, 99991400]}, {status: 429}]   # 整点、半点常见
+    rate_limited: [{code: [11232, 99991400]}, {code: 9499, match: "[Tt]oo [Mm]any"}, {status: 429}]   # 整点、半点常见
     retry:        [{status: 5xx}, timeout, unreadable]
     disabled:     [{code: [19001, 19021, 19022, 19024]}]       # 19021：密钥不对，或时间差一小时以上
-    default: permanent
+    permanent:    [{code: [19002, 19036]}, {code: 9499, match: "Bad Request"}]
+    default: retry
 
 limits:
   rate: [{count: 100, window_s: 60, cooldown_s: 60}, {count: 5, window_s: 1}]

@@ -14,6 +14,7 @@
       - 200
       - '{"code":"E000510","result":[{"smsMsgId":"a_1","originTo":"+8613800138000","status":"000000"},
           {"smsMsgId":"a_2","originTo":"+8613800138001","status":"E200028"}]}'
+    - [retry retry, 400, '{"code":"E077001"}']
     - [clock clock, 401, '{"code":"E000104"}']
     - [disabled disabled, 400, '{"code":"E000021"}']
   calls:

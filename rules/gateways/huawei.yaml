@@ -46,7 +46,8 @@ response:
     retry:        [{code: E000000}, {status: 5xx}, timeout, unreadable]
     clock:        [{code: E000104}]
     disabled:     [{status: [401, 403]}, {match: '"E0000(0[1-8]|2[0-3])"'}, {code: [E000111, E000112, E000620]}]
-    default: unfit
+    unfit:        [{code: [E000503, E000510, E200028, E200029, E200030, E200031, E200033, E200041]}]
+    default: retry
 
 limits:
   batch: 500

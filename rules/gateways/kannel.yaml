@@ -46,7 +46,7 @@ response:
     # 密码或地址错（答话的不是 Kannel）：停用这个网关并告警，修好后自动恢复
     disabled:  [{status: [3xx, 401, 403, 404, 405, 407, 410, 421]}]
     permanent: [{status: [400]}]        # 这一条短信本身有问题，不再发
-    default: permanent
+    default: retry                      # 不认识的回答：过一会儿再发
 
 limits:
   text: {max_segments: 5}             # 一条消息最多拆成 5 条短信（单条 70 字，拆开后每条 67 字）

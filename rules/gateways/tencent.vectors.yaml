@@ -7,6 +7,8 @@
   now: 1795283319
   holds: ["AKID/2026-11-21/sms/tc3_request, SignedHeaders=content-type;host, Signature=c8f74eaf3e801b50fbf95ffc35ebe4f2bbc9472e18864fa32995dc32e53a0f18"]
   answers:
+    - [retry, 200, '{"Response":{"Error":{"Code":"NeverSeen"}}}']
+    - [unfit, 200, '{"Response":{"Error":{"Code":"FailedOperation.TemplateIncorrectOrUnapproved"}}}']
     - [disabled, 200, '{"Response":{"Error":{"Code":"AuthFailure.SignatureFailure"}}}']
     - [clock, 200, '{"Response":{"Error":{"Code":"AuthFailure.SignatureExpire"}}}']
     - [rate_limited 5s, 200, '{"Response":{"Error":{"Code":"RequestLimitExceeded.UinLimitExceeded"}}}']

@@ -60,7 +60,11 @@ response:
       - match: '"(AuthFailure|UnauthorizedOperation)'
       - code: [FailedOperation.InsufficientBalanceInSmsPackage, FailedOperation.SignatureIncorrectOrUnapproved, InvalidParameterValue.SdkAppIdNotExist]
     permanent: [{code: [InvalidParameterValue.IncorrectPhoneNumber, FailedOperation.PhoneNumberInBlacklist, LimitExceeded.PhoneNumberCountLimit]}]
-    default: unfit
+    unfit:
+      - code: [FailedOperation.TemplateIncorrectOrUnapproved, FailedOperation.TemplateParamSetNotMatchApprovedTemplate, FailedOperation.ContainSensitiveWord,
+               InvalidParameterValue.ContentLengthLimit, InvalidParameterValue.TemplateParameterLengthLimit,
+               InvalidParameterValue.TemplateParameterFormatError, InvalidParameterValue.ProhibitedUseUrlInTemplateParameter]
+    default: retry
 
 limits:
   batch: 200

@@ -7,6 +7,7 @@
   now: 1409659589
   holds: ["/cgi-bin/message/send?access_token=TOKEN\n", '{"touser":"zhangsan","msgtype":"text","agentid":1000002,"text":{"content":"【守望】红色预警"}']
   answers:
+    - [retry, 200, '{"errcode":77001}']
     - [accepted, 200, '{"errcode":0,"errmsg":"ok","invaliduser":"","msgid":"m"}']
     - [unfit, 200, '{"errcode":0,"errmsg":"ok","invaliduser":"zhangsan"}']
     - [unfit, 200, '{"errcode":0,"errmsg":"ok","invaliduser":"","unlicenseduser" : "zhangsan"}']

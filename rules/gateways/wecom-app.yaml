@@ -42,7 +42,10 @@ response:
     rate_limited: [{code: [45009, 45033]}, {status: 429}]
     retry:        [{code: -1}, {status: 5xx}, timeout, unreadable]
     disabled:     [{code: [40001, 40013, 60011, 60020]}]
-    default: unfit                        # 账号不对不等于手机号不对
+    unfit:                                # 账号不对不等于手机号不对
+      - code: [40003, 40008, 40058, 44004, 45002, 81013]
+      - match: '"(invaliduser|unlicenseduser)" *: *"[^"]'
+    default: retry
 
 limits:                                   # 发给一个人的超了会被悄悄丢掉，所以自己先限住
   rate: [{scope: recipient, count: 16, window_s: 60}, {scope: account, count: 150, window_s: 1}]

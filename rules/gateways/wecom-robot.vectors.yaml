@@ -6,6 +6,7 @@
     - "POST https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=k-1\n"
     - '{"msgtype":"text","text":{"content":"红色预警\nhttps://sw.example/c/100"}}'
   answers:
+    - [retry, 200, '{"errcode":77001}']
     - [accepted, 200, '{"errcode":0,"errmsg":"ok"}']
     - [rate_limited 60s, 200, '{"errcode":45009,"errmsg":"api freq out of limit"}']
     - [retry, 200, '{"errcode":-1}']

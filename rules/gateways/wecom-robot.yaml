@@ -23,7 +23,8 @@ response:                                 # 失败也答 200：errcode 必须有
     rate_limited: [{code: [45009, 45033]}, {status: 429}]
     retry:        [{code: [-1, 6000]}, {status: 5xx}, timeout, unreadable]
     disabled:     [{code: [93000, 93004, 93008]}]   # 机器人被删、停用、不在群里
-    default: permanent
+    permanent:    [{code: [40008, 40033, 40035, 40058, 44004, 45002]}]
+    default: retry
 
 limits:
   rate: [{count: 20, window_s: 60, cooldown_s: 60}]

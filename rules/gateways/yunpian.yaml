@@ -23,7 +23,8 @@ response:
     rate_limited: [{code: [-4, -5]}, {status: 429}]
     retry:        [{code: [-50, -51, -53]}, {status: 5xx}, timeout, unreadable]
     disabled:     [{code: [-1, -2, -3, 3]}]
-    default: unfit
+    unfit:        [{code: [1, 2, 4, 5, 7, 10]}]
+    default: retry
 
 receipts:
   poll:

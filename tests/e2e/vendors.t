@@ -96,6 +96,9 @@ is "$(shouwang render $case --json | jq -c 'select(.to == "139****8001") | [.tem
 like "$(shouwang render $case)" "2 short messages, 0.090 yuan" "and what it costs"
 shouwang texts | shouwang render - >"$work/render.log"
 ok $? "two templates carry every text there is"
+linked=$(echo '【平川县】红色预警:大溪镇第2村,请今天入户。编号7 https://sw.example/c/7' | shouwang render - 2>&1)
+like "$? $linked" "1 " "render fails for a link that no template carries"
+like "$linked" "no web address in a template variable" "and says why"
 like "$(shouwang render 999 2>&1)" "no message of case 999" "no such case"
 reply
 failures sms aliyun

@@ -75,6 +75,29 @@ static void test_choice(void)
     }
 }
 
+static void test_links_stay_out_of_variables(void)
+{
+    static const char *const rows[][3] = {
+        {TWO, "请入户,编号7 https://a.example/c/7", "【平川】提醒：请入户，编号7"},
+        {TWO, "见www.pingchuan.example,编号7", "【平川】提醒：见，编号7"},
+        {LOOSE, "红色预警:编号7 sw.pingchuan.gov.cn/c/7。请入户", "【平川】红色预警:编号7。请入户"},
+        {LOOSE, "红色预警:编号7 http://10.1.2.3:7481/a/rather/long/path/c/7",
+         "【平川】红色预警:编号7"},
+        {LOOSE, "红色预警:花销1.5倍,No.7", "【平川】红色预警:花销1.5倍,No.7"},
+        {TWO ",{id: link, text: \"${what} https://a.example/c/${case}\"}",
+         "请入户 https://a.example/c/7", "【平川】请入户 https://a.example/c/7"},
+    };
+
+    for (size_t i = 0; i < SW_COUNTOF(rows); i++) {
+        struct sw_gateways *g = aliyun(rows[i][0]);
+        struct sw_rendered shown = render(g, rows[i][1]);
+
+        is_str(shown.text, rows[i][2]);
+        is_int(shown.is_link_dropped, strstr(rows[i][2], rows[i][1]) == NULL);
+        sw_gateways_free(g);
+    }
+}
+
 static void test_findings(void)
 {
     static const char *const rows[][2] = {
@@ -178,6 +201,7 @@ static void test_random(const char *templates)
 int main(void)
 {
     test_choice();
+    test_links_stay_out_of_variables();
     test_findings();
     test_segments();
     test_random(LOOSE);

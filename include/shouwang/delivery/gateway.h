@@ -82,6 +82,7 @@ struct sw_attempt {
 struct sw_rendered {
     struct sw_str text;              /* with the provider's signature and its template's words */
     struct sw_str link, template_id; /* empty: none */
+    bool is_link_dropped;            /* the gateway takes no link in a template variable */
     bool is_shortened;               /* to fit the template */
     size_t segments;                 /* 0: it is no short message */
     double yuan;                     /* for one receiver; 0: the gateway has no price */
