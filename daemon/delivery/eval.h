@@ -69,8 +69,11 @@ struct sw_str sw_message_ref(const struct sw_gateway *gw, struct sw_str gateway_
 /* inbound.c: the answer to a poll, `about` one message or NULL. True: its state is the last that
  * this gateway can tell. */
 bool sw_read_polled(const struct sw_gateway *gw, const struct door *d,
-                    const struct sw_message_row *about, struct sw_str body, struct sw_arena *arena,
-                    struct sw_inbound *out);
+                    const struct sw_message_row *about, const struct sw_http_result *answer,
+                    struct sw_arena *arena, struct sw_inbound *out);
+/* Returns an input that the engine refuses, so that `text` is listed among the refused inputs. */
+struct sw_str sw_unread_input(const struct sw_gateway *gw, struct sw_str text,
+                              struct sw_arena *arena);
 /* guard.c */
 /* What the call says, if it is signed as the door wants it; else absent. */
 struct sw_str sw_guard_open(struct eval *e, const struct door *d);

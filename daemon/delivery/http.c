@@ -138,7 +138,8 @@ static struct sw_str read_retry_after(CURL *easy, char *text, size_t size)
 /* curl says the transfer is over. */
 static void finish(struct sw_http *h, struct transfer *t, CURLcode code)
 {
-    struct sw_http_result r = {.end = SW_HTTP_ANSWERED, .body = sw_buf_view(&t->answer)};
+    struct sw_http_result r = {
+        .end = SW_HTTP_ANSWERED, .body = sw_buf_view(&t->answer), .is_cut = t->is_cut};
     char retry_after[24];
     long status = 0;
 

@@ -31,7 +31,8 @@ struct call {
     struct sw_inbound *out;
     struct sw_str text;         /* with a NUL behind it */
     const struct sw_json *item; /* PARSE_JSON */
-    size_t unread;
+    size_t unread;              /* entries */
+    size_t n_unread_inputs;     /* that stand for them */
     bool is_settled;
 };
 
@@ -200,18 +201,23 @@ static bool is_wanted(struct call *c)
     return true;
 }
 
-static void put_unread(struct call *c, struct sw_jw *w)
+struct sw_str sw_unread_input(const struct sw_gateway *gw, struct sw_str text,
+                              struct sw_arena *arena)
 {
-    struct sw_buf entry = {0};
+    struct sw_buf json = {0};
+    struct sw_jw w = {.out = &json};
 
-    if (c->item != NULL)
-        sw_jw_value(&(struct sw_jw){.out = &entry}, c->item);
-    sw_jw_member(w, "gateway", c->gw->name);
-    sw_jw_member(w, "unread",
-                 sw_safe_text(c->gw, c->arena, c->item == NULL ? c->text : sw_buf_view(&entry),
-                              REPLY_CHARS));
-    sw_buf_free(&entry);
-    c->unread++;
+    sw_jw_object(&w);
+    sw_jw_member(&w, "gateway", gw->name);
+    sw_jw_member(&w, "unread", sw_safe_text(gw, arena, text, REPLY_CHARS));
+    sw_jw_end(&w);
+    return sw_buf_move(&json, arena);
+}
+
+static void add_unread(struct call *c, struct sw_str text)
+{
+    c->out->input[c->out->n++] = sw_unread_input(c->gw, text, c->arena);
+    c->n_unread_inputs++;
 }
 
 static void read_entry(struct call *c)
@@ -221,15 +227,31 @@ static void read_entry(struct call *c)
 
     sw_buf_reserve(&json, 1000); /* growing would leave copies behind */
     sw_jw_object(&w);
-    if (!(c->out->kind == SW_INBOUND_REPLY ? put_reply(c, &w) : put_receipt(c, &w))) {
-        if (c->unread == UNREAD_KEPT) {
-            sw_buf_free(&json);
-            return;
-        }
-        put_unread(c, &w);
+    if (c->out->kind == SW_INBOUND_REPLY ? put_reply(c, &w) : put_receipt(c, &w)) {
+        sw_jw_end(&w);
+        c->out->input[c->out->n++] = sw_buf_move(&json, c->arena);
+        return;
     }
-    sw_jw_end(&w);
-    c->out->input[c->out->n++] = sw_buf_move(&json, c->arena);
+    if (c->unread++ < UNREAD_KEPT) {
+        sw_buf_clear(&json);
+        if (c->item != NULL)
+            sw_jw_value(&(struct sw_jw){.out = &json}, c->item);
+        add_unread(c, c->item == NULL ? c->text : sw_buf_view(&json));
+    }
+    sw_buf_free(&json);
+}
+
+/* Makes space for `n` entries and for one note that the answer was cut. */
+static void begin_inputs(struct call *c, size_t n)
+{
+    const struct door *d = c->door;
+
+    *c->out = (struct sw_inbound){
+        .kind = d == &c->gw->profile->door[DOOR_REPLIES] ? SW_INBOUND_REPLY : SW_INBOUND_FATE,
+        .input = SW_ARENA_ARRAY(c->arena, struct sw_str, n + 1),
+        .status = d->status,
+        .body = d->reply,
+    };
 }
 
 static void read_entries(struct call *c)
@@ -251,25 +273,71 @@ static void read_entries(struct call *c)
         n = c->item->count;
         c->item = c->item->first;
     }
-    *c->out = (struct sw_inbound){
-        .kind = d == &c->gw->profile->door[DOOR_REPLIES] ? SW_INBOUND_REPLY : SW_INBOUND_FATE,
-        .input = SW_ARENA_ARRAY(c->arena, struct sw_str, n),
-        .status = d->status,
-        .body = d->reply,
-    };
+    begin_inputs(c, n);
     for (; n > 0; n--, c->item = c->item == NULL ? NULL : c->item->next) {
         if (is_wanted(c))
             read_entry(c);
     }
+    if (c->unread > UNREAD_KEPT)
+        add_unread(c, sw_arena_printf(c->arena, _("%zu more entries could not be read"),
+                                      c->unread - UNREAD_KEPT));
+}
+
+/* Returns JSON that was cut off as a whole document that ends with its last complete entry. Entries
+ * are inside `depth` brackets. The result is empty if no entry is complete. */
+static struct sw_str complete_entries(struct sw_str s, size_t depth, struct sw_arena *arena)
+{
+    char open[PATH_MAX_PARTS + 1];
+    char closing[PATH_MAX_PARTS + 2] = "";
+    size_t level = 0;
+    size_t end = 0;
+
+    for (size_t at = 0; at < s.n; at++) {
+        char c = s.p[at];
+
+        if (c == '"') {
+            while (++at < s.n && s.p[at] != '"')
+                at += s.p[at] == '\\';
+        } else if ((c == '[' || c == '{') && level++ < depth) {
+            open[level - 1] = c;
+        } else if ((c == ']' || c == '}') && level > 0) {
+            level--;
+        } else if (c == ',' && level == depth && open[depth - 1] == '[') {
+            end = at;
+            for (size_t i = 0; i < depth; i++)
+                closing[i] = open[depth - 1 - i] == '[' ? ']' : '}';
+        }
+    }
+    return sw_arena_printf(arena, "%.*s%s", (int)end, s.p, closing);
+}
+
+/* Takes what arrived whole, and records that the rest is lost: it may not be handed out again. */
+static void read_oversized(struct call *c, struct sw_str head)
+{
+    c->text = complete_entries(head, c->door->items.n + 1U, c->arena);
+    if (c->door->parse == PARSE_JSON)
+        read_entries(c);
+    if (c->out->input == NULL)
+        begin_inputs(c, 0);
+    add_unread(c, sw_arena_printf(c->arena,
+                                  _("the answer is longer than %zu KiB: %zu entries were read and "
+                                    "the rest is lost; ask for fewer at a time"),
+                                  head.n >> 10, c->out->n - c->n_unread_inputs));
 }
 
 bool sw_read_polled(const struct sw_gateway *gw, const struct door *d,
-                    const struct sw_message_row *about, struct sw_str body, struct sw_arena *arena,
-                    struct sw_inbound *out)
+                    const struct sw_message_row *about, const struct sw_http_result *answer,
+                    struct sw_arena *arena, struct sw_inbound *out)
 {
-    struct call c = {gw, d, about, arena, out, .text = sw_arena_str(arena, body)};
+    struct call c = {gw, d, about, .arena = arena, .out = out};
 
-    read_entries(&c);
+    *out = (struct sw_inbound){.kind = SW_INBOUND_REFUSED};
+    if (answer->is_cut) {
+        read_oversized(&c, answer->body);
+    } else {
+        c.text = sw_arena_str(arena, answer->body);
+        read_entries(&c);
+    }
     return c.is_settled;
 }
 
@@ -291,7 +359,7 @@ static void take_call(struct call *c, const struct sw_inbound_request *r)
         *c->out = (struct sw_inbound){SW_INBOUND_REPLY, .status = 200, .body = c->text};
     else
         read_entries(c);
-    if (c->unread > 0 && c->unread == c->out->n)
+    if (c->unread > 0 && c->n_unread_inputs == c->out->n)
         refuse(c, 400,
                c->out->kind == SW_INBOUND_REPLY
                    ? _("id, from or text is missing or malformed\n")

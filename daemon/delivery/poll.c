@@ -23,6 +23,7 @@ struct poller {
     size_t door;
     ev_timer timer;
     bool is_asking;
+    bool is_garbled;           /* an unreadable answer was recorded, and no good one came since */
     sw_time rests_until;       /* steady */
     struct sw_heap questions;  /* by when they are due */
     struct question *question; /* the one that is being asked */
@@ -94,6 +95,19 @@ static bool hand_over(struct poller *p)
     return true;
 }
 
+/* Lists a successful answer that could not be read among the refused inputs, because it may hold
+ * entries that are handed out only once. Of a run of such answers only the first is listed. */
+static void record_garbled(struct poller *p, const struct sw_gateway *gw,
+                           const struct sw_http_result *result)
+{
+    if (p->is_garbled || p->question != NULL || result == NULL || result->status / 100 != 2 ||
+        result->body.n == 0)
+        return;
+    p->is_garbled = true;
+    p->heard.input = SW_ARENA_NEW(&p->arena, struct sw_str);
+    p->heard.input[p->heard.n++] = sw_unread_input(gw, result->body, &p->arena);
+}
+
 static void on_answer(struct talk *t, const struct sw_http_result *result,
                       const struct sw_outcome *failure)
 {
@@ -104,8 +118,8 @@ static void on_answer(struct talk *t, const struct sw_http_result *result,
 
     p->heard = (struct sw_inbound){.kind = SW_INBOUND_REFUSED};
     if (result != NULL && result->status / 100 == 2)
-        is_settled = sw_read_polled(t->gw, d, p->question == NULL ? NULL : t->attempt.m[0],
-                                    result->body, &p->arena, &p->heard);
+        is_settled = sw_read_polled(t->gw, d, p->question == NULL ? NULL : t->attempt.m[0], result,
+                                    &p->arena, &p->heard);
     if (p->heard.kind == SW_INBOUND_REFUSED) {
         struct sw_outcome o =
             result == NULL ? *failure : sw_judge_failure(t->gw, result, &t->arena);
@@ -113,6 +127,9 @@ static void on_answer(struct talk *t, const struct sw_http_result *result,
         sw_log(SW_LOG_WARN, "gateway", "cannot fetch receipts or replies",
                "gateway=%s detail=\"%.*s\"", p->gateway, SW_STR_ARG(o.detail));
         rest += o.wait + SW_SECOND;
+        record_garbled(p, t->gw, result);
+    } else {
+        p->is_garbled = false;
     }
     if (p->heard.n > 1 && rest > SW_SECOND)
         rest = SW_SECOND; /* there may be more */

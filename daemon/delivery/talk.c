@@ -15,7 +15,8 @@
 #include <stdlib.h>
 #include <time.h>
 
-enum { ANSWER_MAX = 4 << 20 };              /* a batch's, or a night's receipts */
+/* Bytes of the answer to a batch or a poll. Parsed JSON can take 40 times its size. */
+enum { ANSWER_MAX = 1 << 20 };
 enum { TTL_MAX = 86400, TTL_MARGIN = 300 }; /* seconds */
 
 struct token {
@@ -146,7 +147,7 @@ static void say(struct talk *t, struct sw_str token)
     } else if (t->request->is_file) {
         write_file(t, &r);
     } else {
-        r.answer_max = t->attempt.n == 1 ? 0 : ANSWER_MAX;
+        r.answer_max = t->attempt.n == 1 || t->request == &t->gw->profile->token ? 0 : ANSWER_MAX;
         t->is_with_curl = true;
         sw_http_send(t->courier->http, &r, on_result, t);
         return;

@@ -33,6 +33,7 @@ static struct {
     int tokens, oldest_good, ttl, sends, polls;
     bool refuses;
     char sent[64];
+    struct sw_buf next_poll; /* is answered once, if it is not empty */
 } server;
 static struct sw_buf told;
 static int awaited, no_room;
@@ -53,6 +54,10 @@ static void serve(void *ctx, struct sw_exchange *x, const struct sw_http_incomin
         body = "{\"code\":1}";
     } else if (sw_str_is(in->path, "/g7")) {
         body = "{\"got\":[\"+8613800138000\"]}";
+    } else if (sw_str_is(in->path, "/replies") && server.next_poll.n > 0) {
+        sw_exchange_answer(x, 200, "application/json", sw_buf_view(&server.next_poll));
+        sw_buf_free(&server.next_poll);
+        return;
     } else if (sw_str_is(in->path, "/replies")) {
         body = server.polls++ == 0 ? "[{\"f\":\"1\",\"t\":\"a\"},{\"f\":\"13800138000\"}]" : "[]";
     } else {
@@ -161,6 +166,40 @@ static void test_nonce(void)
     ok_named(strcmp(before, server.sent) != 0, "with another");
 }
 
+static void expect_ending(int calls, const char *end, const char *name)
+{
+    awaited = calls;
+    is_done = false;
+    help_run(loop, &is_done, 30.);
+    is_str_named(sw_str_sub(sw_buf_view(&told), told.n - strlen(end), strlen(end)), end, name);
+    sw_buf_free(&told);
+}
+
+static void test_bad_polls_are_reported(void)
+{
+    use("all");
+    server.polls = 1;
+    sw_buf_printf(&server.next_poll,
+                  "[{\"f\":\"1\",\"t\":\"],\\\"\"},{\"f\":\"2\",\"t\":\"b\",\"x\":[1,2]},"
+                  "{\"f\":\"3\",\"t\":\"%*s\"}]",
+                  2 << 20, "");
+    expect(3,
+           "reply{\"gateway\":\"sms\",\"id\":\"],\\\"\",\"from\":\"1\",\"text\":\"],\\\"\"} "
+           "reply{\"gateway\":\"sms\",\"id\":\"b\",\"from\":\"2\",\"text\":\"b\"} "
+           "reply{\"gateway\":\"sms\",\"unread\":\"the answer is longer than 1024 KiB: 2 entries "
+           "were read and the rest is lost; ask for fewer at a time\"}",
+           "of an oversized answer the whole entries count, and the loss is recorded");
+    sw_buf_cstr(&server.next_poll, "[{\"f\":\"13800138000\",\"t\":a}]");
+    expect_ending(1, "\"unread\":\"[{\\\"f\\\":\\\"<number>\\\",\\\"t\\\":a}]\"} ",
+                  "an answer that is not JSON is recorded");
+    for (int i = 0; i < 130; i++)
+        sw_buf_cstr(&server.next_poll, i == 0 ? "[1" : i < 129 ? ",1" : ",1]");
+    expect_ending(101, "\"30 more entries could not be read\"} ",
+                  "unreadable entries beyond those that are kept are counted");
+    use("");
+    server.polls = 0;
+}
+
 static void test_polls(void)
 {
     use("each");
@@ -200,6 +239,7 @@ int main(void)
     test_tokens();
     test_batch();
     test_nonce();
+    test_bad_polls_are_reported();
     test_polls();
     send_times(&good, 2);
     send_times(&bad, 1);

@@ -35,6 +35,7 @@ struct sw_http_result {
     enum sw_http_end end;
     int status;
     struct sw_str body;        /* the first answer_max bytes of it */
+    bool is_cut;               /* the answer was longer than that */
     struct sw_str retry_after; /* in seconds, whichever form the header had; empty: none */
     const char *error;         /* in words when not answered, else NULL */
     sw_time took;
