@@ -1,52 +1,43 @@
 /* err.c - errors as values. */
 #include <shouwang/base/err.h>
+#include <shouwang/base/utf8.h>
 #include <stdio.h>
 #include <string.h>
 
 enum { TEXT_SIZE = sizeof(((struct sw_err *)0)->text) };
 
-/* Fill a text, cut at a character border when it is too long. */
-static void set_text(char text[TEXT_SIZE], const char *fmt, va_list ap) SW_PRINTF(2, 0);
-
-static void set_text(char text[TEXT_SIZE], const char *fmt, va_list ap)
+enum sw_code sw_vfail(struct sw_err *err, enum sw_code code, const char *fmt, va_list ap)
 {
-    char wide[TEXT_SIZE + 1];
-    size_t n;
+    char wide[TEXT_SIZE + 1]; /* one more byte shows whether the last character is whole */
 
+    if (err == NULL)
+        return code;
     vsnprintf(wide, sizeof(wide), fmt, ap);
-    n = strlen(wide);
-    if (n == TEXT_SIZE)
-        n--;
-    while (n > 0 && ((unsigned char)wide[n] & 0xc0) == 0x80)
-        n--;
-    memset(text, 0, TEXT_SIZE);
-    memcpy(text, wide, n);
+    err->code = code;
+    sw_utf8_copy(err->text, TEXT_SIZE, sw_str(wide));
+    sw_utf8_repair(err->text, strlen(err->text));
+    return code;
 }
 
 enum sw_code sw_fail(struct sw_err *err, enum sw_code code, const char *fmt, ...)
 {
     va_list ap;
 
-    if (err == NULL)
-        return code;
-    err->code = code;
     va_start(ap, fmt);
-    set_text(err->text, fmt, ap);
+    sw_vfail(err, code, fmt, ap);
     va_end(ap);
     return code;
 }
 
 enum sw_code sw_fail_prefix(struct sw_err *err, const char *fmt, ...)
 {
-    char rest[TEXT_SIZE];
-    char prefix[TEXT_SIZE];
+    struct sw_err prefix;
     va_list ap;
 
     if (err == NULL)
         return SW_EINVALID;
-    memcpy(rest, err->text, sizeof(rest));
     va_start(ap, fmt);
-    set_text(prefix, fmt, ap);
+    sw_vfail(&prefix, err->code, fmt, ap);
     va_end(ap);
-    return sw_fail(err, err->code, "%s: %s", prefix, rest);
+    return sw_fail(err, err->code, "%s: %s", prefix.text, err->text);
 }

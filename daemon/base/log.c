@@ -6,6 +6,7 @@
 #include <shouwang/base/buf.h>
 #include <shouwang/base/date.h>
 #include <shouwang/base/log.h>
+#include <shouwang/base/utf8.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -78,6 +79,7 @@ static void put_pairs(struct sw_buf *line, const char *pairs, va_list ap)
     if (pairs == NULL)
         return;
     sw_buf_vprintf(&text, pairs, ap);
+    sw_utf8_repair(text.p, text.n);
     quoted = strchr(pairs, '"') == NULL ? NULL : strstr(text.p, "=\"");
     sw_buf_char(line, ' ');
     for (const char *p = text.p; p < text.p + text.n; p++) {

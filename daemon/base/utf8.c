@@ -139,6 +139,38 @@ struct sw_str sw_utf8_prefix(struct sw_str s, size_t n)
     return sw_str_sub(s, 0, at);
 }
 
+struct sw_str sw_utf8_suffix(struct sw_str s, size_t n)
+{
+    size_t at = s.n;
+
+    while (at > 0 && n > 0)
+        n -= is_lead(s.p[--at]);
+    return sw_str_sub(s, at, s.n);
+}
+
+struct sw_str sw_utf8_cut(struct sw_str s, size_t bytes)
+{
+    for (int back = 0; back < 3 && bytes > 0 && bytes < s.n && !is_lead(s.p[bytes]); back++)
+        bytes--;
+    return sw_str_sub(s, 0, bytes);
+}
+
+void sw_utf8_copy(char *out, size_t size, struct sw_str s)
+{
+    s = sw_utf8_cut(s, size - 1);
+    memset(out, 0, size);
+    if (s.n > 0)
+        memcpy(out, s.p, s.n);
+}
+
+void sw_utf8_repair(char *text, size_t n)
+{
+    for (size_t at = 0; at < n;) {
+        if (sw_utf8_next((struct sw_str){text, n}, &at) <= 0)
+            text[at - 1] = '?';
+    }
+}
+
 /* Blocks of wide (2) and zero-width (0) characters; Unicode 15, EastAsianWidth W and F, joined
  * where only unassigned points lie between. */
 static const struct {

@@ -5,6 +5,7 @@
 #include <pwd.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
+#include <shouwang/base/utf8.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -67,7 +68,7 @@ int act_send(struct ctl *c, const struct act *a, const char *type, const char *s
 
     if (status != CTL_GOOD)
         return status;
-    snprintf(what, sizeof(what), "%s", subject);
+    sw_utf8_copy(what, sizeof(what), sw_str(subject));
     f.refuse = on_refused;
     f.refuse_ctx = what;
     put_act(a, type, subject, data, n, &event);

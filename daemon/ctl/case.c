@@ -1,6 +1,7 @@
 /* case.c - acting on a case, and the table of what can be done. */
 #include "act.h"
 #include <shouwang/base/i18n.h>
+#include <shouwang/base/utf8.h>
 #include <shouwang/model/event.h>
 #include <shouwang/rules/ruleset.h>
 #include <shouwang/store/query.h>
@@ -21,7 +22,7 @@ static void on_step(void *ctx, const struct sw_step_row *s)
     if (!sw_str_is(s->actor, n->by))
         return;
     snprintf(n->kind, sizeof(n->kind), "%.*s", SW_STR_ARG(s->kind));
-    snprintf(n->text, sizeof(n->text), "%.*s", SW_STR_ARG(s->text));
+    sw_utf8_copy(n->text, sizeof(n->text), s->text);
 }
 
 static void on_case(void *ctx, const struct sw_case_row *r)

@@ -8,6 +8,7 @@
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/share.h>
+#include <shouwang/base/utf8.h>
 #include <shouwang/engine/engine.h>
 #include <shouwang/engine/lists.h>
 #include <shouwang/store/figures.h>
@@ -241,7 +242,7 @@ static void put_json(struct sw_buf *out, const struct sw_figures_row *r)
 static void take_town(void *ctx, const struct sw_named_text *text, size_t n)
 {
     struct towns *t = ctx;
-    struct sw_str code = sw_str_sub(sw_text_named(text, n, SW_STR("area"))->value, 0, TOWN_DIGITS);
+    struct sw_str code = sw_utf8_prefix(sw_text_named(text, n, SW_STR("area"))->value, TOWN_DIGITS);
     uint32_t known = t->code.count;
 
     if (sw_intern_add(&t->code, code) < known)

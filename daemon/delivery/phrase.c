@@ -172,14 +172,12 @@ void sw_load_operand(struct loader *l, const struct sw_yaml *y, struct operand *
 
 struct sw_str sw_eval_fail(struct eval *e, const char *fmt, ...)
 {
-    char text[sizeof(e->err.text)];
     va_list ap;
 
     va_start(ap, fmt);
-    vsnprintf(text, sizeof(text), fmt, ap);
-    va_end(ap);
     if (e->err.code == SW_OK)
-        sw_fail(&e->err, SW_EINVALID, "%s", text);
+        sw_vfail(&e->err, SW_EINVALID, fmt, ap);
+    va_end(ap);
     return ABSENT;
 }
 

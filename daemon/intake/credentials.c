@@ -2,6 +2,7 @@
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
+#include <shouwang/base/utf8.h>
 #include <shouwang/intake/credentials.h>
 
 static const struct sw_key credential[] = {
@@ -85,7 +86,7 @@ struct sw_str sw_credentials_feed(struct sw_credentials *all, const struct sw_pa
     if (c == NULL) {
         all->unknown++;
         sw_log(SW_LOG_WARN, "intake", "a stranger is kept out", "from=%.*s %s=\"%.*s\"",
-               SW_STR_ARG(from), credential[kind].name, SW_STR_ARG(sw_str_sub(text, 0, 200)));
+               SW_STR_ARG(from), credential[kind].name, SW_STR_ARG(sw_utf8_cut(text, 200)));
         sw_fail(err, SW_ENOTFOUND, _("no feed has this credential; ask the county for one"));
         return SW_STR("");
     }

@@ -10,6 +10,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/name.h>
+#include <shouwang/base/utf8.h>
 #include <shouwang/base/veil.h>
 #include <shouwang/model/replace.h>
 #include <stdlib.h>
@@ -64,7 +65,7 @@ static struct sw_str cell_of(const struct row *r, size_t column)
 
 static void refuse_date(struct row *r, const struct sw_layout_column *c, struct sw_str cell)
 {
-    struct sw_str shown = sw_str_sub(cell, 0, 60);
+    struct sw_str shown = sw_utf8_cut(cell, 60);
     struct sw_err why;
 
     sw_fail(&why, SW_EINVALID, _("a date such as 2024-03-01 is expected, not \"%.*s\""),

@@ -3,6 +3,7 @@
 #include "event_parts.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>
+#include <shouwang/base/utf8.h>
 #include <shouwang/base/veil.h>
 #include <shouwang/model/event.h>
 #include <shouwang/model/registry.h>
@@ -155,7 +156,7 @@ static enum sw_refusal bad(const struct sw_field *f, const char *wanted, struct 
                 SW_STR_ARG(f->name), wanted);
     else
         sw_fail(err, SW_EINVALID, _("%.*s must be %s, not \"%.*s\""), SW_STR_ARG(f->name), wanted,
-                (int)(got.n < 40 ? got.n : 40), got.p);
+                SW_STR_ARG(sw_utf8_cut(got, 40)));
     return SW_REFUSED_BAD_FIELD;
 }
 
@@ -232,7 +233,7 @@ static enum sw_refusal read_enum(const struct sw_field *f, const struct sw_json 
     }
     sw_put_choices(&there, v->text, names, labels, n);
     sw_fail(err, SW_EINVALID, _("%.*s has no value \"%.*s\"%s"), SW_STR_ARG(f->name),
-            (int)(v->text.n < 40 ? v->text.n : 40), v->text.p, there.p);
+            SW_STR_ARG(sw_utf8_cut(v->text, 40)), there.p);
     sw_buf_free(&there);
     return SW_REFUSED_BAD_FIELD;
 }

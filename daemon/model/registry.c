@@ -2,6 +2,7 @@
  * registry_apply.c. */
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/base/utf8.h>
 #include <shouwang/model/registry.h>
 #include <stdlib.h>
 
@@ -76,7 +77,7 @@ uint32_t sw_event_content(const struct sw_registry *r, const struct sw_envelope 
 
 enum sw_refusal sw_event_reused(const struct sw_envelope *in, struct sw_err *err)
 {
-    struct sw_str id = sw_str_sub(in->id, 0, 64);
+    struct sw_str id = sw_utf8_cut(in->id, 64);
 
     sw_fail(err, SW_EINVALID,
             _("id %.*s came before and said something else: a correction has an id of its own and "

@@ -4,6 +4,7 @@
 #include <shouwang/base/intern.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/base/utf8.h>
 #include <shouwang/engine/fates.h>
 #include <shouwang/rules/steps.h>
 #include <shouwang/store/figures.h>
@@ -127,7 +128,7 @@ static uint32_t row_of(struct counting *c, sw_time at, struct sw_str area, struc
     case SW_FIGURES_BY_MONTH:
         return row_named(c, sw_arena_printf(&c->arena, "%04d-%02d", day.year, day.month),
                          SW_STR(""));
-    case SW_FIGURES_BY_TOWN: return row_named(c, sw_str_sub(area, 0, TOWN_DIGITS), SW_STR(""));
+    case SW_FIGURES_BY_TOWN: return row_named(c, sw_utf8_prefix(area, TOWN_DIGITS), SW_STR(""));
     case SW_FIGURES_BY_VILLAGE: return row_named(c, area, place);
     case SW_FIGURES_BY_LEVEL:
     case SW_FIGURES_BY_RULE:

@@ -49,13 +49,11 @@ static struct sw_str feed_of(const struct sw_part *p, const struct sw_offer *o)
 /* The beginning of a long text, not up to the middle of a character, and how long it was. */
 static struct sw_str shorten(struct sw_arena *arena, struct sw_str text)
 {
-    struct sw_str head = sw_str_sub(text, 0, REFUSED_BYTES);
-    size_t whole = sw_utf8_check(head);
+    struct sw_str head = sw_utf8_cut(text, REFUSED_BYTES);
     char *p;
 
     if (text.n <= REFUSED_BYTES)
         return sw_arena_str(arena, text);
-    head.n = head.n - whole < 4 ? whole : head.n;
     p = sw_arena_alloc(arena, head.n + NOTE_BYTES);
     memcpy(p, head.p, head.n);
     head.n += (size_t)snprintf(p + head.n, NOTE_BYTES, " … (%zu bytes)", text.n);

@@ -7,6 +7,7 @@
 #include <shouwang/base/intern.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/base/utf8.h>
 #include <shouwang/rules/ruleset.h>
 #include <shouwang/rules/steps.h>
 #include <shouwang/store/record.h>
@@ -114,8 +115,9 @@ enum sw_code sw_query_record_head(struct sw_query *q, struct sw_record_head *out
 static bool is_masked(struct sw_str to, struct sw_str masked)
 {
     return to.n < 8 ? sw_str_eq(to, masked)
-                    : masked.n == 11 && memcmp(to.p, masked.p, 3) == 0 &&
-                          memcmp(to.p + to.n - 4, masked.p + 7, 4) == 0;
+                    : sw_utf8_length(masked) == 11 &&
+                          sw_str_eq(sw_utf8_prefix(to, 3), sw_utf8_prefix(masked, 3)) &&
+                          sw_str_eq(sw_utf8_suffix(to, 4), sw_utf8_suffix(masked, 4));
 }
 
 /* The words went with somebody who was erased by this input; 0: the time was over for them. */

@@ -12,7 +12,6 @@
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/url.h>
-#include <shouwang/base/utf8.h>
 #include <shouwang/intake/posted.h>
 #include <shouwang/model/rights.h>
 #include <shouwang/web/events.h>
@@ -69,19 +68,6 @@ static const struct {
     {503, "Service Unavailable", "Retry-After", "10"},
 };
 
-/* A text may quote the beginning of what came, up to the middle of a character. */
-static void put_detail(struct sw_jw *w, struct sw_str text)
-{
-    struct sw_buf whole = {0};
-
-    for (size_t n; text.n > 0; text = sw_str_sub(text, n + 1, text.n)) {
-        n = sw_utf8_check(text);
-        sw_buf_put(&whole, text.p, n);
-    }
-    sw_jw_member(w, "detail", sw_buf_view(&whole));
-    sw_buf_free(&whole);
-}
-
 static void put_problem(struct sw_jw *w, struct sw_exchange *x, int status, struct sw_str detail)
 {
     size_t i = 0;
@@ -92,7 +78,7 @@ static void put_problem(struct sw_jw *w, struct sw_exchange *x, int status, stru
         sw_exchange_set(x, problems[i].header, problems[i].value);
     sw_jw_member(w, "title", sw_str(problems[i].title));
     sw_jw_member_int(w, "status", status);
-    put_detail(w, detail);
+    sw_jw_member(w, "detail", detail);
 }
 
 static void send_object(struct sw_exchange *x, int status, struct sw_jw *w)
@@ -152,7 +138,7 @@ static void add_error(struct request *r, size_t index, const struct sw_ack *a)
     sw_jw_object(&w);
     sw_jw_member_int(&w, "index", (int64_t)index);
     sw_jw_member(&w, "reason", sw_str(a->reason));
-    put_detail(&w, a->text);
+    sw_jw_member(&w, "detail", a->text);
     sw_jw_end(&w);
 }
 

@@ -155,6 +155,8 @@ static void offer(struct play *p, enum sw_input_kind kind, struct sw_str body)
     if (!sw_part_push(p->part, &o))
         bail(p, "the part turned an input away");
     while (sw_part_pass_time(p->part)) {}
+    if (sw_utf8_check(sw_str(p->ack_text)) < strlen(p->ack_text))
+        bail(p, "the reason for a refusal is not UTF-8");
 }
 
 static const struct sw_stream *stream_named(const struct play *p, struct sw_str type)

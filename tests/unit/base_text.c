@@ -32,6 +32,30 @@ static void test_strings(void)
     is_str(sw_str_trim(SW_STR(" \t a b \r\n")), "a b");
 }
 
+static void test_cuts_keep_characters_whole(void)
+{
+    const struct sw_str text = SW_STR("a雨𠮷é村");
+    static const size_t kept[] = {0, 1, 1, 1, 4, 4, 4, 4, 8, 8, 10, 10, 10, 13, 13};
+    char broken[] = "雨\xe9\x9b,\0\xff村";
+    char small[8];
+    struct sw_err err;
+
+    for (size_t bytes = 0; bytes < SW_COUNTOF(kept); bytes++)
+        is_int(sw_utf8_cut(text, bytes).n, kept[bytes]);
+    is_str(sw_utf8_suffix(text, 3), "𠮷é村");
+    is_str(sw_utf8_suffix(text, 9), "a雨𠮷é村");
+    sw_utf8_copy(small, sizeof(small), text);
+    is_str(sw_str(small), "a雨");
+    sw_utf8_repair(broken, sizeof(broken) - 1);
+    is_str(sw_str(broken), "雨??,??村");
+    sw_fail(&err, SW_EINVALID, "not \"%.4s\"", "暴雨");
+    is_str(sw_str(err.text), "not \"暴?\"");
+    for (int pad = (int)sizeof(err.text) - 4; pad < (int)sizeof(err.text); pad++) {
+        sw_fail(&err, SW_EINVALID, "%*s𠮷", pad, "");
+        is_int(strlen(err.text), pad);
+    }
+}
+
 static void test_utf8(void)
 {
     static const struct {
@@ -275,6 +299,7 @@ int main(void)
 {
     test_strings();
     test_utf8();
+    test_cuts_keep_characters_whole();
     test_numbers();
     test_shares();
     test_days();

@@ -1,5 +1,6 @@
 /* replies.c - texts from phones that a person has to read and answer, the newest first. */
 #include "engine/lists/cells.h"
+#include <shouwang/base/utf8.h>
 
 #define ROW(COLUMN)                                                                                \
     COLUMN("reply", sw_cell_int(u->number), "短信号", "REPLY", SW_LOOK_NUMBER)                     \
@@ -22,7 +23,7 @@ static void put(struct sw_engine *e, struct sw_jw *w)
             cadre == SW_NONE ? SW_STR("") : sw_registry_text(r, r->cadre[cadre].name);
         struct sw_str phone = sw_str(u->phone); /* or its token: both end with the last four */
         struct sw_str masked =
-            sw_arena_printf(&e->arena, "****%.*s", SW_STR_ARG(sw_str_sub(phone, phone.n - 4, 4)));
+            sw_arena_printf(&e->arena, "****%.*s", SW_STR_ARG(sw_utf8_suffix(phone, 4)));
 
         SW_PUT_ROW(w, columns, ROW);
     }

@@ -8,9 +8,7 @@
 
 struct sw_str sw_viewer_tail(struct sw_str id)
 {
-    size_t n = sw_utf8_length(id);
-
-    return sw_str_sub(id, sw_utf8_prefix(id, n > 4 ? n - 4 : 0).n, id.n);
+    return sw_utf8_suffix(id, 4);
 }
 
 /* `number`: of the storm or the silence; 0: any. */

@@ -41,7 +41,7 @@ bool sw_letter_add(struct sw_engine *e, struct sw_str phone, struct sw_str text,
     if (e->letters.n == LETTER_MAX)
         drop(e, 0);
     u.number = ++e->last_letter;
-    snprintf(u.phone, sizeof(u.phone), "%.*s", SW_STR_ARG(phone));
+    sw_utf8_copy(u.phone, sizeof(u.phone), phone);
     snprintf(u.text, sizeof(u.text), "%.*s", SW_STR_ARG(begin));
     *SW_ADD(e->letters) = u;
     sw_touch(e, KEPT_LETTER, u.number);

@@ -137,7 +137,7 @@ uint32_t sw_engine_put_called(const struct sw_engine *e, const struct sw_names_a
     uint64_t hash = sw_name_hash(r, name);
     uint32_t household = SW_NONE, index, n = 0;
     struct sw_str id;
-    size_t from;
+    struct sw_str tail = SW_STR("");
 
     for (uint32_t h = sw_area_next(r, asked->area, SW_NONE); h != SW_NONE && hash != 0;
          h = sw_area_next(r, asked->area, h)) {
@@ -148,13 +148,13 @@ uint32_t sw_engine_put_called(const struct sw_engine *e, const struct sw_names_a
         return n;
     index = asked->is_numbered ? SW_NONE : case_of(e, asked->phone, household);
     id = sw_intern_text(&r->household_id, household);
-    from = id.n > CODE_DIGITS ? id.n - CODE_DIGITS : 0;
-    while (from > 0 && household_of(r, asked->area, sw_str_sub(id, from, id.n)) != household)
-        from--;
+    for (size_t length = CODE_DIGITS;
+         tail.n < id.n && household_of(r, asked->area, tail) != household; length++)
+        tail = sw_utf8_suffix(id, length);
     if (index != SW_NONE)
         sw_buf_printf(out, " %u ", sw_case_number(e, index));
     else if (asked->is_open)
-        sw_buf_printf(out, CODE "%.*s", SW_STR_ARG(sw_str_sub(id, from, id.n)));
+        sw_buf_printf(out, CODE "%.*s", SW_STR_ARG(tail));
     else
         sw_buf_cstr(out, "别的人");
     return 1;

@@ -5,6 +5,7 @@
  * like any message: they learn which of their rows were true. */
 #include "engine/rooms.h"
 #include <shouwang/base/json.h>
+#include <shouwang/base/utf8.h>
 
 #define VISIT_RESULT "visit.result"
 
@@ -59,7 +60,7 @@ static struct sw_str body_of(struct sw_engine *e, uint32_t index, const struct s
     sw_jw_member(&w, "id", said->id);
     sw_jw_member(
         &w, "source",
-        sw_arena_printf(&e->arena, "shouwang/%.*s", SW_STR_ARG(sw_str_sub(row->area, 0, 6))));
+        sw_arena_printf(&e->arena, "shouwang/%.*s", SW_STR_ARG(sw_utf8_prefix(row->area, 6))));
     sw_jw_member(&w, "type", said->type);
     sw_jw_member(&w, "subject",
                  row->household.n > 0

@@ -3,6 +3,7 @@
 #include "engine/rooms.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/base/utf8.h>
 
 enum { SENT_KEPT_DAYS = 60, SENT_ID_BITS = 20 };
 
@@ -39,7 +40,8 @@ struct sw_str sw_masked_phone(struct sw_engine *e, struct sw_str phone)
 {
     return phone.n < 8
                ? phone
-               : sw_arena_printf(&e->arena, "%.*s****%.*s", 3, phone.p, 4, phone.p + phone.n - 4);
+               : sw_arena_printf(&e->arena, "%.*s****%.*s", SW_STR_ARG(sw_utf8_prefix(phone, 3)),
+                                 SW_STR_ARG(sw_utf8_suffix(phone, 4)));
 }
 
 /* The text itself is in the message's row: its digest binds it. */

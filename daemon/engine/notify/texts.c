@@ -42,7 +42,7 @@ static struct sw_str tail_of(struct sw_engine *e, uint32_t subject)
     if (sw_is_area(subject))
         return SW_STR("");
     id = sw_intern_text(&e->registry.household_id, subject);
-    return sw_arena_str(&e->arena, id.n > 4 ? sw_str_sub(id, id.n - 4, 4) : id);
+    return sw_arena_str(&e->arena, sw_utf8_suffix(id, 4));
 }
 
 struct sw_str sw_rule_cause(struct sw_engine *e, uint32_t rule)

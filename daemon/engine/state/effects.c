@@ -1,6 +1,7 @@
 /* effects.c - rows an input brings about. */
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
+#include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
 void sw_effects_reset(struct sw_effects *fx)
@@ -24,19 +25,41 @@ void sw_effects_free(struct sw_effects *fx)
     *fx = (struct sw_effects){0};
 }
 
+/* Returns the text as valid UTF-8 without NUL, which is all that a database has to accept. */
+static struct sw_str repaired(struct sw_engine *e, struct sw_str text)
+{
+    char *copy;
+
+    if (text.n == 0 || (sw_utf8_check(text) == text.n && memchr(text.p, 0, text.n) == NULL))
+        return text;
+    copy = memcpy(sw_arena_zalloc(&e->fx->arena, text.n + 1), text.p, text.n);
+    sw_utf8_repair(copy, text.n);
+    return (struct sw_str){copy, text.n};
+}
+
 void sw_fx_step(struct sw_engine *e, const struct sw_step_row *row)
 {
-    *SW_ADD(e->fx->steps) = *row;
+    struct sw_step_row *step = SW_ADD(e->fx->steps);
+
+    *step = *row;
+    step->actor = repaired(e, row->actor);
+    step->text = repaired(e, row->text);
 }
 
 void sw_fx_message(struct sw_engine *e, const struct sw_message_row *row)
 {
-    *SW_ADD(e->fx->messages) = *row;
+    struct sw_message_row *message = SW_ADD(e->fx->messages);
+
+    *message = *row;
+    message->body = repaired(e, row->body);
 }
 
 void sw_fx_task(struct sw_engine *e, const struct sw_task_row *row)
 {
-    *SW_ADD(e->fx->tasks) = *row;
+    struct sw_task_row *task = SW_ADD(e->fx->tasks);
+
+    *task = *row;
+    task->text = repaired(e, row->text);
 }
 
 void sw_fx_fate(struct sw_engine *e, const struct sw_fate_row *row)

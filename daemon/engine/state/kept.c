@@ -4,6 +4,7 @@
  * anew: a row has their names. */
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
+#include <shouwang/base/utf8.h>
 
 /* ---- names -------------------------------------------------------------------------------- */
 
@@ -198,9 +199,7 @@ void sw_cell_take(struct sw_engine *e, const struct sw_member *c, void *object, 
     } else if (c->is == IS_STR) {
         *(struct sw_str *)p = cell->s;
     } else if (c->is == IS_CHARS) {
-        memset(p, 0, c->size);
-        if (cell->s.n > 0)
-            memcpy(p, cell->s.p, cell->s.n < c->size ? cell->s.n : c->size - 1U);
+        sw_utf8_copy(p, c->size, cell->s);
     } else if (c->is == IS_TEXT_OF) {
         *(char **)p = cell->s.n == 0 ? NULL : sw_str_dup(cell->s);
     } else {

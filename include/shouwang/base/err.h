@@ -24,8 +24,10 @@ struct sw_err {
 };
 
 /* Fill *err (may be NULL) and return `code`: `return sw_fail(err, SW_EIO, "%s: %s", path, …);`
- * A text that is too long is cut at a character border. */
+ * A text that is too long is cut at a character border; bytes that are not UTF-8 become '?'. */
 enum sw_code sw_fail(struct sw_err *err, enum sw_code code, const char *fmt, ...) SW_PRINTF(3, 4);
+enum sw_code sw_vfail(struct sw_err *err, enum sw_code code, const char *fmt, va_list ap)
+    SW_PRINTF(3, 0);
 /* Put "fmt: " in front of the text that is there. Returns err->code. */
 enum sw_code sw_fail_prefix(struct sw_err *err, const char *fmt, ...) SW_PRINTF(2, 3);
 

@@ -20,6 +20,14 @@ size_t sw_utf8_put(char *out, uint32_t cp);
 size_t sw_utf8_length(struct sw_str s);
 /* The first `n` code points of a valid string (all of it if shorter). */
 struct sw_str sw_utf8_prefix(struct sw_str s, size_t n);
+/* Returns the last `n` code points of a valid string (all of it if shorter). */
+struct sw_str sw_utf8_suffix(struct sw_str s, size_t n);
+/* Returns the longest beginning of at most `bytes` bytes that does not end inside a character. */
+struct sw_str sw_utf8_cut(struct sw_str s, size_t bytes);
+/* Copies as many whole characters as fit into `size` bytes, and fills the rest with NUL. */
+void sw_utf8_copy(char *out, size_t size, struct sw_str s);
+/* Replaces NUL and every byte that is not part of a valid character by '?', in place. */
+void sw_utf8_repair(char *text, size_t n);
 /* Terminal columns: East Asian wide and full-width characters count two, combining marks none. */
 size_t sw_utf8_width(struct sw_str s);
 
