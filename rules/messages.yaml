@@ -52,6 +52,8 @@ storm_alert: "预警激增:{{rule}}今日{{count}}户,平常{{usual}}户,已暂�
 # 部门的数据：一个部门不对（feed 部门，trouble 怎么不对），几个部门同时不对（count 几个，feed 前三个）
 feed_alert: "数据报警:{{feed}}{{trouble}}。请联系核实,恢复后自动解除。"
 feeds_alert: "数据报警:{{count}}个部门数据异常:{{feed}}。请登录查看,恢复后自动解除。"
+# 气象局的预警信号灾种不明（夜里也发），或者更新、解除对不上原来的预警
+warning_review: "预警信号待核对:{{feed}}{{trouble}}。请登录,在部门一页处理。"
 # 个案轮到下一个人办：state 现在的状态（cases.yaml） until 几月几日前
 ask: "编号{{case}}{{place}}{{name}}(户号{{tail}}){{cause}}:{{state}},请{{until}}办理。{{reply}}"
 area_ask: "编号{{case}}{{place}}{{cause}}:{{state}},请{{until}}办理。{{reply}}"

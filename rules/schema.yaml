@@ -8,6 +8,8 @@
 #   scope:    area 表示按地区发生（一条覆盖整个村或乡镇），不写则按户
 #   leaves:   true 表示从这天起这个人不再算家庭成员（撤销后恢复）
 #   end:      哪个日期字段是最后一天，规则里才能用 open()、ends_within()
+#   end_hour: 按地区发生的事件：哪个小数字段是最后一天的几点结束（9.5 是九点半）；没有这个字段就到当天结束
+#   review:   按地区发生的事件：这些字段的值都在所列之中的，列入“待核对的预警信号”，并通知县专班
 #   replaces: 每一行替换以前的那一行，不是相加：同一户（同一人、同一地区）之内，按发生日
 #             year 同一年、month 同一月、day 同一天、periods 里的名字（如 school_year）同一期、all 不论哪天。
 #             哪一行算新，看 recordedtime（没有就看 time），不看谁先到；撤回一行，就回到它前面的那一行
@@ -45,7 +47,8 @@ enums:
   left_why: {married: 婚嫁迁出, moved: 户口迁出, jailed: 服刑, enlisted: 参军, other: 其他}
   death_cause: {ill: 疾病, accident: 意外, other: 其他}
   warning: {blue: 蓝色, yellow: 黄色, orange: 橙色, red: 红色}
-  danger: {rain: 暴雨, flood: 山洪, slide: 地质灾害, wind: 大风, cold: 寒潮, fire: 森林火险, other: 其他}
+  danger: {rain: 暴雨, flood: 山洪, slide: 地质灾害, wind: 大风, cold: 寒潮, fire: 森林火险, other: 其他,
+           typhoon: 台风, snow: 暴雪, ice: 冰冻, fog: 雾霾, dust: 沙尘, heat: 高温, drought: 干旱, thunder: 雷电, hail: 冰雹}
   facility: {road: 道路, power: 供电, irrigation: 灌溉, network: 通信}
   farm_kind: {animal: 养殖, crop: 种植}
   product: {grain: 粮食, vegetable: 蔬菜, fruit: 水果, tea: 茶叶, herb: 药材, pig: 生猪, cattle: 牛羊, poultry: 禽蛋, other: 其他}
@@ -341,11 +344,23 @@ events:
     feed: 气象局
     scope: area
     end: until
-    fields: {kind: {type: enum(danger), label: 灾种}, level: {type: enum(warning), label: 预警等级}, until: {type: date, label: 有效到哪天}}
+    end_hour: hour
+    fields:
+      kind: {type: enum(danger), label: 灾种}
+      level: {type: enum(warning), label: 预警等级}
+      until: {type: date, label: 有效到哪天}
+      hour: {type: number, optional: true, min: 0, max: 24, label: 有效到几点}
+    review: {kind: [other], level: [orange, red]}
     cap:
-      kind: {from: event, words: {暴雨: rain, 洪: flood, 地质: slide, 滑坡: slide, 泥石流: slide, 大风: wind, 台风: wind, 寒潮: cold, 火险: fire}, else: other}
+      kind: # 先对上的算，所以要转移的灾种写在前面
+        from: event
+        words: {暴雨: rain, 强降雨: rain, 强降水: rain, 洪: flood, 地质: slide, 滑坡: slide, 泥石流: slide, 崩塌: slide, 台风: typhoon,
+                大风: wind, 寒潮: cold, 低温: cold, 霜冻: cold, 火险: fire, 暴雪: snow, 大雪: snow, 结冰: ice, 冰冻: ice, 雾: fog, 霾: fog,
+                沙尘: dust, 高温: heat, 干旱: drought, 雷电: thunder, 冰雹: hail}
+        else: other
       level: {from: severity, words: {Extreme: red, Severe: orange, Moderate: yellow, Minor: blue}}
       until: {from: expires}
+      hour: {from: expires}
   accident.report:
     label: 意外事故
     feed: 公安局

@@ -3,6 +3,9 @@
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {fire_big: 20000, dropout_days: 7, absent_days: 8}
 
+lists:
+  evacuate_kinds: [rain, flood, slide, typhoon] # 哪些灾种的橙色、红色预警要转移隐患点的户；灾种见 schema.yaml 的 danger
+
 rules:
   # ---- 直接入户
   - rule: house_lost
@@ -54,10 +57,11 @@ rules:
     category: disaster
     tags: [now]
     sms: 灾害隐患待转移
-    when: hh.hazard_site && hazard.warning.open().where(level in ["orange", "red"]).count() >= 1
+    when: hh.hazard_site && hazard.warning.open().where(kind in evacuate_kinds && level in ["orange", "red"]).count() >= 1
     score: 0
     hard: red
     ask: 0
+    each_time: true # 每场雨都要转移，不因为几天前通知过就不发
     unknown: "false"
     message: "所在地发布了橙色以上灾害预警信号，这户在隐患点名单上，请转移"
     tests:
@@ -67,6 +71,14 @@ rules:
           - {on: 2024-06-20, area: 石桥村, hazard.warning: {kind: rain, level: yellow, until: 2024-06-25}}
           - {on: 2024-07-01, area: 石桥村, hazard.warning: {kind: rain, level: orange, until: 2024-07-03}}
         expect: {2024-06-30: off, 2024-07-01: {truth: true, level: red, alert: red}, 2024-07-03: on, 2024-07-04: off}
+      - name: 大雾、高温和不认识的灾种不转移，台风转移
+        household: {kind: none, members_n: 3, village: 石桥村, hazard_site: true}
+        events:
+          - {on: 2024-07-01, area: 石桥村, hazard.warning: {kind: fog, level: red, until: 2024-07-03}}
+          - {on: 2024-07-01, area: 石桥村, hazard.warning: {kind: heat, level: orange, until: 2024-07-03}}
+          - {on: 2024-07-01, area: 石桥村, hazard.warning: {kind: other, level: red, until: 2024-07-03}}
+          - {on: 2024-07-02, area: 石桥村, hazard.warning: {kind: typhoon, level: orange, until: 2024-07-03}}
+        expect: {2024-07-01: off, 2024-07-02: on}
       - name: 不在名单上的不算
         household: {kind: none, members_n: 3, village: 石桥村, hazard_site: false}
         events: [{on: 2024-07-01, area: 石桥村, hazard.warning: {kind: rain, level: red, until: 2024-07-03}}]

@@ -65,6 +65,7 @@ int ctl_gateways_list(struct ctl *c, int argc, char **argv);
 int ctl_gateways_test(struct ctl *c, int argc, char **argv);
 int ctl_render(struct ctl *c, int argc, char **argv);
 int ctl_storm_release(struct ctl *c, int argc, char **argv);
+int ctl_warnings_done(struct ctl *c, int argc, char **argv);
 int ctl_replies_done(struct ctl *c, int argc, char **argv);
 int ctl_replies_place(struct ctl *c, int argc, char **argv);
 int ctl_storm_discard(struct ctl *c, int argc, char **argv);

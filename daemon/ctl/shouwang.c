@@ -117,6 +117,8 @@ static const struct ctl_verb own_verbs[] = {
      N_("somebody has answered a text of the list `replies list`"), ctl_replies_done},
     {"replies place", "NUMBER HOUSEHOLD --by WHO [--kind KIND] [--endpoint ADDRESS]",
      N_("a text that asks for help becomes the household's own report"), ctl_replies_place},
+    {"warnings done", "NUMBER --by WHO --reason WHY [--endpoint ADDRESS]",
+     N_("a warning of `warnings list` has been reviewed"), ctl_warnings_done},
     {"silence end", "NUMBER --by WHO --reason WHY [--endpoint ADDRESS]",
      N_("end a silence before its time"), ctl_silence_end},
     {"gateways list", "[--json]", N_("the ways out: what waits, what was accepted, what is wrong"),

@@ -32,6 +32,11 @@ int ctl_storm_discard(struct ctl *c, int argc, char **argv)
     return act_on(c, argc, argv, "storm.discard", "storm");
 }
 
+int ctl_warnings_done(struct ctl *c, int argc, char **argv)
+{
+    return act_on(c, argc, argv, SW_WARNING_DONE, "warning");
+}
+
 int ctl_silence_end(struct ctl *c, int argc, char **argv)
 {
     return act_on(c, argc, argv, "silence.end", "silence");

@@ -396,6 +396,7 @@ static const struct {
     {"owners", N_("without owner")},
     {"phones", N_("dead numbers")},
     {"feed", N_("data of departments")},
+    {"warning", N_("hazard warning to review")},
     {"asking", N_("asked first")},
     {"question", N_("question")},
     {"visited", N_("true, to be helped")},

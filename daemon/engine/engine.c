@@ -49,6 +49,7 @@ void sw_engine_free(struct sw_engine *e)
     free(e->households.at);
     free(e->places.at);
     free(e->feed);
+    free(e->warnings.recent.at);
     free(e->amounts);
     free(e->cases.at);
     free(e->open.at);

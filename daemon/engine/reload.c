@@ -133,6 +133,7 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
     sw_program_rests(e);
     sw_clocks_rules(e, old->calendar);
     sw_people_carry(e, old);
+    sw_expiries_plan(e);
     sw_feeds_pass_day(e); /* other periods: other troubles */
     sw_feeds_tell(e);
     sw_ruleset_free(old);

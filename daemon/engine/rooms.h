@@ -31,6 +31,7 @@ struct sw_engine {
     SW_ROWS(struct sw_subject) households; /* by household */
     SW_ROWS(struct sw_subject) places;     /* by area */
     struct sw_feed_watch *feed;            /* by number of the feed */
+    struct sw_warnings warnings;           /* hazard warnings that arrived lately */
     struct sw_amounts *amounts;            /* by stream */
     SW_ROWS(struct sw_case) cases;         /* in order of their numbers */
     SW_ROWS(uint32_t) open;                /* indexes of open cases, ascending */

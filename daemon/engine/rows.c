@@ -312,6 +312,7 @@ void sw_engine_recalled(struct sw_engine *e)
     sw_wake_at(e, e->phones_at, SW_WAKE_PHONES, 0);
     sw_wake_at(e, sw_unsettled_wanted(e, 0), SW_WAKE_CHANNEL, 0);
     sw_wake_at(e, e->drill_at, SW_WAKE_DRILL, 0);
+    sw_expiries_plan(e);
     sw_storms_back(e);
     look_at_all(e);
     sw_program_rests(e);

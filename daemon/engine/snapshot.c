@@ -221,6 +221,8 @@ static void walk_engine(struct walk *w, struct sw_engine *e)
 {
     walk_registry(w, &e->registry);
     walk_parked(w, e);
+    ROWS(w, e->warnings.recent);
+    FIELD(w, e->warnings.last_number);
     walk_notices(w, &e->notices);
     walk_messages(w, &e->out);
     FIELD(w, e->n_reply);
@@ -278,7 +280,7 @@ static void put_maker(const struct sw_ruleset *rules, char out[MADE_BY_MAX])
         sizeof(struct sw_receiver),   sizeof(struct sw_alerts),    sizeof(struct sw_storm),
         sizeof(struct sw_silence),    sizeof(struct sw_full_list), sizeof(struct sw_match),
         sizeof(struct sw_phone),      sizeof(struct sw_letter),    sizeof(struct sw_unsettled),
-        sizeof(struct sw_ref),        sizeof(struct sw_pause)};
+        sizeof(struct sw_ref),        sizeof(struct sw_pause),     sizeof(struct sw_warning)};
 
     for (size_t i = 0; i < SW_COUNTOF(sizes); i++)
         layout = layout * 131 + (uint32_t)sizes[i];
@@ -469,6 +471,8 @@ uint64_t sw_engine_facts(const struct sw_engine *e)
     fold_history(&digest, &r->keys);
     fold_history(&digest, &r->erased);
     fold_parked(&digest, e);
+    if (e->warnings.recent.n > 0)
+        FOLD(&digest, e->warnings.recent.at, e->warnings.recent.n);
     FOLD(&digest, e->feed, e->rules->schema->n_feeds);
     FOLD(&digest, e->amounts, e->rules->schema->n_streams);
     fold(&digest, e->reply, sizeof(e->reply));

@@ -138,6 +138,19 @@ static void spread(struct sw_engine *e)
     e->spread_is_statement = e->is_statement;
 }
 
+static void follow_area_event(struct sw_engine *e, const struct sw_envelope *env,
+                              const struct sw_event *ev, const struct sw_stream *also,
+                              enum sw_gone gone)
+{
+    if (also != NULL)
+        sw_area_due(e, ev->subject, also->id, gone);
+    if (ev->has_data) {
+        sw_expiry_plan(e, ev->stream, ev->value);
+        sw_warning_arrived(e, env, ev);
+    }
+    spread(e);
+}
+
 /* Nobody could tell it from a repeat of what was forgotten. */
 static bool is_too_old(const struct sw_engine *e, const struct sw_event *ev)
 {
@@ -198,12 +211,10 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
     }
     e->happened = sw_said_on(e, &ev);
     e->is_statement = ev.stream->replaces != SW_REPLACES_NONE;
-    if (ev.is_area && news)
-        sw_area_due(e, ev.subject, ev.stream->id, gone);
-    if (ev.is_area && also != NULL)
-        sw_area_due(e, ev.subject, also->id, gone);
     if (ev.is_area) {
-        spread(e);
+        if (news)
+            sw_area_due(e, ev.subject, ev.stream->id, gone);
+        follow_area_event(e, env, &ev, also, gone);
         return SW_VERDICT_ACCEPTED;
     }
     if (ev.reverses != 0)
@@ -332,6 +343,8 @@ enum sw_verdict sw_text_apply(struct sw_engine *e, const struct sw_input *in)
         return sw_case_act_apply(e, &env);
     if (sw_str_is(env.type, SW_PARKED_DROP))
         return sw_parked_drop(e, &env);
+    if (sw_str_is(env.type, SW_WARNING_UNMATCHED) || sw_str_is(env.type, SW_WARNING_DONE))
+        return sw_warning_apply(e, &env);
     if (sw_str_is(env.type, SW_SETTLE))
         return sw_difference_settle(e, &env);
     if (sw_str_starts(env.type, SW_STR(SW_PAGE)))

@@ -25,6 +25,7 @@ static const struct {
     [SW_WAKE_PHONES] = {sw_phones_wanted, sw_phones_fire},
     [SW_WAKE_CHANNEL] = {sw_unsettled_wanted, sw_channel_fire},
     [SW_WAKE_DRILL] = {sw_drill_wanted, sw_drill_fire},
+    [SW_WAKE_EXPIRY] = {sw_expiry_wanted, sw_expiry_fire},
 };
 
 /* The next timer that holds; entries before it that do not are forgotten. */
@@ -80,6 +81,8 @@ static bool fire_before(struct sw_engine *e, sw_time end)
         timers[due.who >> 32].fire(e, (uint32_t)due.who);
         sw_tell_all(e);
         sw_arena_reset(&e->arena);
+        if (due.who >> 32 == SW_WAKE_EXPIRY && sw_engine_due(e) <= e->today)
+            return false; /* they are evaluated before time goes on */
     }
     return true;
 }

@@ -3,8 +3,9 @@
  *
  * An alert is known by its sender and identifier. What it says of an area has the ids NAME-0,
  * NAME-1 … there; so an Update or Cancel, which need not name any area, finds in the areas'
- * histories what it takes back, and nothing is remembered here. */
-#include "xml.h"
+ * histories what it takes back. A reference that is written otherwise is looked up by the engine
+ * (engine/warnings.h). */
+#include "cap_dialect.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
@@ -16,10 +17,12 @@
 #define USUAL_LIFE (86400 * SW_SECOND) /* without <expires>, which CAP leaves to the recipient */
 
 enum {
-    NAME_LETTERS = 24,
+    NAME_LETTERS = SW_WARNING_LETTERS,
     ID_SIZE = 64,
     REFERENCES_MAX = 100,
-    SHOWN = 40 /* characters of a bad text */
+    REFERENCES_KEPT = 500, /* characters, if they do not match */
+    TITLE_MAX = 40,        /* characters */
+    SHOWN = 40             /* characters of a bad text */
 };
 
 struct reading {
@@ -30,7 +33,8 @@ struct reading {
     const struct sw_stream *st;
     sw_time sent;
     bool has_foreign, has_other; /* codes of other counties; any others */
-    char name[NAME_LETTERS + 1];
+    bool has_expired;            /* a part of it was left out for that reason */
+    char name[NAME_LETTERS + 1], full[NAME_LETTERS + 1], identifier[NAME_LETTERS + 1];
     struct {
         uint32_t events;
         const struct xml *info; /* the last that named it */
@@ -48,23 +52,35 @@ static enum sw_refusal bad(struct reading *r, const char *element, const char *w
 static enum sw_refusal read_time(struct reading *r, const char *element, struct sw_str text,
                                  sw_time *at)
 {
-    return sw_rfc3339_parse(text, at)
+    return cap_time(text, r->in->schema->zone, at)
                ? SW_ACCEPTED
                : bad(r, element, _("a time such as 2026-11-21T09:40:00+08:00"), text);
 }
 
 /* In letters: identifiers are long runs of digits, which would be veiled. */
-static void name_alert(struct sw_str sender, struct sw_str identifier, char out[NAME_LETTERS + 1])
+static void digest_of(struct sw_str text, char out[NAME_LETTERS + 1])
 {
     unsigned char digest[SW_DIGEST_MAX];
-    struct sw_buf both = {0};
 
-    sw_buf_printf(&both, "%.*s,%.*s", SW_STR_ARG(sender), SW_STR_ARG(identifier));
-    sw_digest("sha256", sw_buf_view(&both), digest);
+    sw_digest("sha256", text, digest);
     for (size_t i = 0; i < NAME_LETTERS; i++)
         out[i] = (char)('a' + digest[i] % 16);
     out[NAME_LETTERS] = '\0';
-    sw_buf_free(&both);
+}
+
+static void plain_digest_of(struct sw_str text, char out[NAME_LETTERS + 1])
+{
+    struct sw_buf plain = {0};
+
+    cap_put_plain(&plain, text);
+    digest_of(plain.n > 0 ? sw_buf_view(&plain) : text, out);
+    sw_buf_free(&plain);
+}
+
+static struct sw_str with_sender(const struct reading *r, struct sw_str identifier)
+{
+    return sw_arena_printf(&r->out->arena, "%.*s,%.*s", SW_STR_ARG(xml_text(r->alert, "sender")),
+                           SW_STR_ARG(identifier));
 }
 
 static struct sw_str event_id(const char *name, uint32_t n, char out[ID_SIZE])
@@ -73,55 +89,77 @@ static struct sw_str event_id(const char *name, uint32_t n, char out[ID_SIZE])
     return sw_str(out);
 }
 
-/* `key` is "data" or "reverses", `json` its value. */
+static void begin_event(struct reading *r, struct sw_jw *w, struct sw_str id, struct sw_str type,
+                        struct sw_str subject)
+{
+    char sent[SW_RFC3339_SIZE];
+
+    sw_jw_object(w);
+    sw_jw_member(w, "specversion", SW_STR("1.0"));
+    sw_jw_member(w, "id", id);
+    sw_jw_member(w, "source", r->in->source);
+    sw_jw_member(w, "type", type);
+    sw_jw_member(w, "subject", subject);
+    sw_jw_member(w, "time", sw_str(sw_rfc3339_format(r->sent, 0, sent)));
+    sw_jw_member(w, "capidentifier", sw_utf8_prefix(xml_text(r->alert, "identifier"), ID_SIZE));
+}
+
+static enum sw_refusal end_event(struct reading *r, struct sw_jw *w)
+{
+    sw_jw_end(w);
+    return sw_posted_add(r->out, sw_buf_move(w->out, &r->out->arena), r->err);
+}
+
+/* Adds a warning with `json` as its data or, if `info` is NULL, the retraction of that id. */
 static enum sw_refusal put_event(struct reading *r, uint32_t area, struct sw_str id,
-                                 const char *key, struct sw_str json)
+                                 const struct xml *info, struct sw_str json)
 {
     struct sw_str code = sw_area_code(r->in->registry, area);
-    struct sw_arena *arena = &r->out->arena;
-    char sent[SW_RFC3339_SIZE];
     struct sw_buf event = {0};
     struct sw_jw w = {.out = &event};
 
-    sw_jw_object(&w);
-    sw_jw_member(&w, "specversion", SW_STR("1.0"));
-    sw_jw_member(&w, "id", id);
-    sw_jw_member(&w, "source", r->in->source);
-    sw_jw_member(&w, "type", r->st->name);
-    sw_jw_member(&w, "subject", sw_arena_printf(arena, "area/%.*s", SW_STR_ARG(code)));
-    sw_jw_member(&w, "time", sw_str(sw_rfc3339_format(r->sent, 0, sent)));
-    sw_jw_member(&w, "capidentifier", sw_utf8_prefix(xml_text(r->alert, "identifier"), ID_SIZE));
-    sw_jw_key(&w, key);
+    begin_event(r, &w, id, r->st->name,
+                sw_arena_printf(&r->out->arena, "area/%.*s", SW_STR_ARG(code)));
+    if (info != NULL) {
+        sw_jw_member(&w, SW_WARNING_NAME, sw_str(r->name));
+        sw_jw_member(&w, SW_WARNING_FULL, sw_str(r->full));
+        sw_jw_member(&w, SW_WARNING_SHORT, sw_str(r->identifier));
+        sw_jw_member(&w, SW_WARNING_TITLE, sw_utf8_prefix(cap_title(info), TITLE_MAX));
+    }
+    sw_jw_key(&w, info != NULL ? "data" : "reverses");
     sw_jw_raw(&w, json);
-    sw_jw_end(&w);
-    return sw_posted_add(r->out, sw_buf_move(&event, arena), r->err);
+    return end_event(r, &w);
 }
 
 /* ---- what it says ------------------------------------------------------------------------- */
 
-static enum sw_refusal put_date(struct reading *r, const struct xml *info, const char *element,
-                                struct sw_jw *w)
+/* Writes the day of a time element into a date field, or its hour into the field of `end_hour:`. */
+static enum sw_refusal put_time(struct reading *r, const struct xml *info, const char *element,
+                                const struct sw_field *f, struct sw_jw *w)
 {
+    const struct sw_zone *zone = r->in->schema->zone;
     struct sw_str text = xml_text(info, element);
     bool is_end = strcmp(element, "expires") == 0;
     sw_time at = r->sent + (is_end ? USUAL_LIFE : 0);
     enum sw_refusal why = text.n == 0 ? SW_ACCEPTED : read_time(r, element, text, &at);
-    char day[SW_DATE_SIZE];
+    sw_day day = sw_zone_day(zone, at - is_end); /* what ends at midnight has none of the new day */
+    int64_t minutes = ((at - sw_zone_midnight(zone, day)) / SW_SECOND + 59) / 60;
+    char date[SW_DATE_SIZE];
 
-    /* What ends at midnight has nothing of the new day. */
-    sw_jw_cstr(w, sw_date_format(sw_zone_day(r->in->schema->zone, at - is_end), day));
+    if (f->type == SW_FDATE)
+        sw_jw_cstr(w, sw_date_format(day, date));
+    else /* two decimals tell every minute apart */
+        sw_jw_double(w, (double)(((minutes < 1440 ? minutes : 1440) * 100 + 30) / 60) / 100);
     return why;
 }
 
-static bool has_word(const struct xml *info, const char *element, struct sw_str word)
+/* Checks whether a warning is over although a schema without `end_hour:` would count it today. */
+static bool is_over_unnoticed(const struct reading *r, const struct xml *info)
 {
-    XML_EACH(x, info, element) {
-        struct sw_str text = x->first == NULL ? x->text : xml_text(x, "value");
+    sw_time at;
 
-        if (text.n > 0 && memmem(text.p, text.n, word.p, word.n) != NULL)
-            return true;
-    }
-    return false;
+    return r->st->end_hour == 0 && cap_time(xml_text(info, "expires"), r->in->schema->zone, &at) &&
+           at <= r->in->now;
 }
 
 /* `how`: the field's entry of `cap:`. */
@@ -131,14 +169,16 @@ static enum sw_refusal put_field(struct reading *r, const struct xml *info,
     const struct sw_field *f = sw_stream_field(r->st, how->key, NULL);
     const char *element = sw_yaml_get(how, "from")->text.p;
     const struct sw_yaml *value;
+    struct sw_str said = cap_words(&r->out->arena, info, element);
     struct sw_buf words = {0};
     struct sw_str wanted;
 
     sw_jw_key_str(w, f->name);
-    if (f->type == SW_FDATE)
-        return put_date(r, info, element, w);
+    if (f->type == SW_FDATE || f->type == SW_FNUMBER)
+        return put_time(r, info, element, f, w);
     for (value = sw_yaml_get(how, "words")->first;
-         value != NULL && !has_word(info, element, value->key); value = value->next)
+         value != NULL && memmem(said.p, said.n, value->key.p, value->key.n) == NULL;
+         value = value->next)
         sw_buf_printf(&words, "%s%.*s", words.n == 0 ? "" : "|", SW_STR_ARG(value->key));
     wanted = sw_buf_move(&words, &r->out->arena);
     value = value == NULL ? sw_yaml_get(how, "else") : value;
@@ -220,23 +260,33 @@ static uint32_t area_called(const struct sw_registry *reg, struct sw_str name)
     return n == 1 ? found : SW_NONE;
 }
 
+static void mark_code(struct reading *r, const struct xml *info, struct sw_str code)
+{
+    const struct sw_registry *reg = r->in->registry;
+    struct sw_str stem = stem_of(code);
+
+    if (is_foreign(reg, code))
+        r->has_foreign = true;
+    else
+        r->has_other = true;
+    for (uint32_t a = 0; a < reg->area_code.count; a++) {
+        if (has_code(reg, a, stem))
+            r->area[reg->area[a].is].info = info;
+    }
+}
+
 /* Codes that are not ours are the neighbours'. A place without one might be ours. */
 static enum sw_refusal mark_areas(struct reading *r, const struct xml *info, const struct xml *area)
 {
     const struct sw_registry *reg = r->in->registry;
     uint32_t called;
 
-    XML_EACH(code, area, "geocode") {
-        struct sw_str stem = stem_of(xml_text(code, "value"));
+    XML_EACH(geocode, area, "geocode") { /* the national system writes a bare list */
+        struct sw_str codes = geocode->first == NULL ? geocode->text : xml_text(geocode, "value");
+        struct sw_str code;
 
-        if (is_foreign(reg, xml_text(code, "value")))
-            r->has_foreign = true;
-        else
-            r->has_other = true;
-        for (uint32_t a = 0; a < reg->area_code.count; a++) {
-            if (has_code(reg, a, stem))
-                r->area[reg->area[a].is].info = info;
-        }
+        while (sw_str_split(&codes, ',', &code))
+            mark_code(r, info, sw_str_trim(code));
     }
     if (xml_find(area->first, "geocode") != NULL)
         return SW_ACCEPTED;
@@ -262,10 +312,14 @@ static enum sw_refusal read_info(struct reading *r, const struct xml *info, bool
     for (uint32_t a = 0; a < r->in->registry->area_code.count && why == SW_ACCEPTED; a++) {
         if (r->area[a].info != info)
             continue;
+        if (!cancels && is_over_unnoticed(r, info)) {
+            r->has_expired = true;
+            continue;
+        }
         if (!cancels && data.p == NULL)
             why = read_data(r, info, &data);
         if (!cancels && why == SW_ACCEPTED)
-            why = put_event(r, a, event_id(r->name, r->area[a].events, id), "data", data);
+            why = put_event(r, a, event_id(r->name, r->area[a].events, id), info, data);
         r->area[a].events++;
     }
     return why;
@@ -313,35 +367,95 @@ static enum sw_refusal take_back(struct reading *r, const char *name, uint32_t a
         struct sw_str end = sw_arena_printf(&r->out->arena, "%s-ends", id);
 
         if (r->out->n == 0 || !is_known(r, area, end))
-            why =
-                put_event(r, area, end, "reverses", sw_arena_printf(&r->out->arena, "\"%s\"", id));
+            why = put_event(r, area, end, NULL, sw_arena_printf(&r->out->arena, "\"%s\"", id));
     }
     return why;
 }
 
-/* "sender,identifier,sent", with blanks between them. */
+static bool has_arrived(const struct reading *r, const char *name)
+{
+    char id[ID_SIZE];
+
+    for (uint32_t a = 0; a < r->in->registry->area_code.count; a++) {
+        if (is_known(r, a, event_id(name, 0, id)))
+            return true;
+    }
+    return false;
+}
+
+/* Returns how many of this feed's warnings a reference matches. `name` is that of the only one or,
+ * if there is none, the name that it would have if it arrived later. */
+static size_t resolve(const struct reading *r, struct sw_str reference, char name[NAME_LETTERS + 1])
+{
+    bool has_sender = memchr(reference.p, ',', reference.n) != NULL;
+    char plain[NAME_LETTERS + 1];
+    size_t n = 0;
+
+    digest_of(has_sender ? reference : with_sender(r, reference), name);
+    if (has_sender && has_arrived(r, name))
+        return 1;
+    plain_digest_of(reference, plain);
+    if (r->in->engine != NULL)
+        n = sw_engine_find_warning(r->in->engine, r->in->source, sw_str(plain), r->name, name);
+    return n > 0 ? n : strcmp(name, r->name) != 0 && has_arrived(r, name);
+}
+
+static enum sw_refusal put_unmatched(struct reading *r, bool is_ambiguous)
+{
+    const struct xml *info = xml_find(r->alert->first, "info");
+    struct sw_arena *arena = &r->out->arena;
+    struct sw_str text = info == NULL ? SW_STR("") : cap_title(info);
+    struct sw_buf event = {0};
+    struct sw_jw w = {.out = &event};
+
+    text = sw_arena_printf(arena, "%.*s %.*s", SW_STR_ARG(sw_utf8_prefix(text, TITLE_MAX)),
+                           SW_STR_ARG(sw_utf8_prefix(xml_text(r->alert, "sender"), TITLE_MAX)));
+    begin_event(r, &w, sw_arena_printf(arena, "%s-unmatched", r->name),
+                SW_STR(SW_WARNING_UNMATCHED),
+                sw_arena_printf(arena, "feed/%.*s", SW_STR_ARG(r->in->feed)));
+    sw_jw_key(&w, "data");
+    sw_jw_object(&w);
+    sw_jw_member(&w, "text", sw_str_trim(text));
+    sw_jw_member(&w, "references",
+                 sw_utf8_prefix(xml_text(r->alert, "references"), REFERENCES_KEPT));
+    sw_jw_key(&w, "cancels");
+    sw_jw_bool(&w, sw_str_is(xml_text(r->alert, "msgType"), "Cancel"));
+    sw_jw_key(&w, "ambiguous");
+    sw_jw_bool(&w, is_ambiguous);
+    sw_jw_end(&w);
+    return end_event(r, &w);
+}
+
+/* Retracts each warning that a reference matches alone, and has the message listed for a person if
+ * a reference matches none or several. */
 static enum sw_refusal read_references(struct reading *r)
 {
     struct sw_str rest = xml_text(r->alert, "references");
     enum sw_refusal why = SW_ACCEPTED;
+    bool is_ambiguous = false;
+    size_t matched = 0;
+    size_t n = 0;
 
-    for (size_t n = 0; why == SW_ACCEPTED && (n == 0 || rest.n > 0); n++) {
-        struct sw_str reference = sw_str_sub(rest, 0, rest.n == 0 ? 0 : strcspn(rest.p, " \t\r\n"));
-        struct sw_str sent = reference;
-        struct sw_str sender, identifier;
+    for (struct sw_str one; why == SW_ACCEPTED && (one = cap_next_reference(&rest)).n > 0; n++) {
         char name[NAME_LETTERS + 1];
+        size_t matches;
 
-        if (!sw_str_split(&sent, ',', &sender) || !sw_str_split(&sent, ',', &identifier) ||
-            n == REFERENCES_MAX)
-            return bad(r, "references", _("1 to 100 times sender,identifier,sent"), reference);
-        name_alert(sender, identifier, name);
+        if (n == REFERENCES_MAX)
+            return bad(r, "references", _("1 to 100 times sender,identifier,sent"), one);
+        matches = resolve(r, one, name);
+        matched += matches == 1;
+        is_ambiguous |= matches > 1;
+        if (matches > 1)
+            continue;
         if (strcmp(name, r->name) == 0)
-            return bad(r, "identifier", _("a new one in each message"), identifier);
+            return bad(r, "identifier", _("a new one in each message"), one);
         for (uint32_t a = 0; a < r->in->registry->area_code.count && why == SW_ACCEPTED; a++)
             why = take_back(r, name, a);
-        rest = sw_str_trim(sw_str_sub(rest, reference.n, rest.n));
     }
-    return why;
+    if (why != SW_ACCEPTED || (n > 0 && matched == n) ||
+        (r->has_foreign && !r->has_other && r->out->n == 0 && !is_ambiguous))
+        return why;
+    return put_unmatched(r, is_ambiguous);
 }
 
 /* ---- the alert ---------------------------------------------------------------------------- */
@@ -366,6 +480,8 @@ static enum sw_refusal read_head(struct reading *r)
                  {"sender", NULL},
                  {"status", "Actual|Exercise|System|Test|Draft"},
                  {"msgType", "Alert|Update|Cancel|Ack|Error"}};
+    const char *sent = xml_find(r->alert->first, "sendTime") != NULL ? "sendTime" : "sent";
+    struct sw_str identifier = xml_text(r->alert, "identifier");
 
     if (!sw_str_is(r->alert->name, "alert"))
         return bad(r, "alert xmlns", NAMESPACE, r->alert->name);
@@ -377,8 +493,10 @@ static enum sw_refusal read_head(struct reading *r)
                        musts[i].words == NULL ? _("a text that says something") : musts[i].words,
                        text);
     }
-    name_alert(xml_text(r->alert, "sender"), xml_text(r->alert, "identifier"), r->name);
-    return read_time(r, "sent", xml_text(r->alert, "sent"), &r->sent);
+    digest_of(with_sender(r, identifier), r->name);
+    plain_digest_of(with_sender(r, identifier), r->full);
+    plain_digest_of(identifier, r->identifier);
+    return read_time(r, sent, xml_text(r->alert, sent), &r->sent);
 }
 
 /* The feed's own, else another's: whether it may report that is asked of every event. */
@@ -413,7 +531,7 @@ enum sw_refusal sw_cap_read(const struct sw_post *in, struct sw_posted *out, str
     why = read_infos(&r, sw_str_is(kind, "Cancel")); /* first, so that no level falls in between */
     if (why == SW_ACCEPTED && !sw_str_is(kind, "Alert"))
         why = read_references(&r);
-    if (why != SW_ACCEPTED || out->n > 0 || (r.has_foreign && !r.has_other))
+    if (why != SW_ACCEPTED || out->n > 0 || r.has_expired || (r.has_foreign && !r.has_other))
         return why;
     sw_fail(err, SW_ENOTFOUND,
             _("CAP: it names no area of this county, and no alert that is known here"));

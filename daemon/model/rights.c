@@ -127,6 +127,15 @@ static bool has_type(const struct sw_feed *f, const struct sw_stream *st, struct
     return y != NULL || (st != NULL && sw_str_eq(st->feed, f->name));
 }
 
+static bool reports_warnings(const struct sw_schema *s, const struct sw_feed *f)
+{
+    for (const struct sw_stream *st = s->streams; st < s->streams + s->n_streams; st++) {
+        if (st->cap != NULL && has_type(f, st, st->name))
+            return true;
+    }
+    return false;
+}
+
 uint32_t sw_feed_behind(const struct sw_schema *s, const struct sw_stream *st, struct sw_str source)
 {
     for (uint32_t i = 0; i < s->n_feeds; i++) {
@@ -214,7 +223,8 @@ enum sw_refusal sw_feed_may(const struct sw_schema *s, const struct sw_registry 
                 SW_STR_ARG(f->name), SW_STR_ARG(f->source), SW_STR_ARG(in->source));
         return SW_REFUSED_FOREIGN_SOURCE;
     }
-    if (sw_str_is(in->type, SW_HEARTBEAT) || sw_str_is(in->type, SW_BATCH_CLOSED))
+    if (sw_str_is(in->type, SW_HEARTBEAT) || sw_str_is(in->type, SW_BATCH_CLOSED) ||
+        (sw_str_is(in->type, SW_WARNING_UNMATCHED) && reports_warnings(s, f)))
         return may_speak_for(f, in, err);
     if (!has_type(f, st, in->type)) {
         sw_fail(err, SW_EINVALID,

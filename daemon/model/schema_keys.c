@@ -45,6 +45,9 @@ static const struct sw_keys cap_field_keys = {SW_TABLE("cap_field", cap_field)};
 static const struct sw_keys cap_keys = {SW_EACH("cap", SW_MAP(cap_field_keys)),
                                         .names = SW_NAMES_WORDS};
 
+static const struct sw_keys review_keys = {SW_EACH("review", SW_LIST(SW_SCALAR)),
+                                           .names = SW_NAMES_WORDS};
+
 static const struct sw_key compare[] = {
     {"fact",
      N_("what the register calls it, under household: or, where rows name a person, person:"),
@@ -79,6 +82,12 @@ static const struct sw_key stream[] = {
      SW_LIST_TO(SW_FIELDS_MAX, SW_TEXT)},
     {"end", N_("the date field that is an event's last day, for open() and ends_within()"),
      SW_TEXT},
+    {"end_hour",
+     N_("with end: and scope: area: the number field with the hour of that day at which it ends"),
+     SW_TEXT},
+    {"review",
+     N_("an event is listed for a person if each of these fields has one of these values"),
+     SW_MAP(review_keys), SW_INTO(sw_stream, review)},
     {"keep", N_("how long its events are kept, such as 3y; without it for good"), SW_DAYS,
      SW_INTO(sw_stream, keep)},
     {"cap", N_("CAP 1.2 alerts become events of this type: where each field comes from"),

@@ -47,10 +47,11 @@ static int64_t value_named(const struct sw_field *f, const struct sw_yaml *y, in
 static void check_cap_field(const struct sw_stream *st, const struct sw_yaml *y,
                             struct sw_diag *diag)
 {
-    const struct sw_field *f = field_named(st, y->key, y->key_at, NULL, diag);
+    uint32_t i = 0;
+    const struct sw_field *f = field_named(st, y->key, y->key_at, &i, diag);
     const struct sw_yaml *words = sw_yaml_get(y, "words");
 
-    if (f == NULL || f->type == SW_FDATE)
+    if (f == NULL || f->type == SW_FDATE || i + 1 == st->end_hour)
         return;
     if (!is_discrete(f) || words == NULL) {
         sw_diag_add(diag, SW_ERROR, y->key_at,
@@ -78,6 +79,36 @@ static void check_cap(const struct sw_stream *st, struct sw_diag *diag)
         if (y == NULL && !st->fields[i].optional)
             sw_diag_add(diag, SW_ERROR, st->cap->key_at, _("%.*s: the field %.*s is missing"),
                         SW_STR_ARG(st->cap->key), SW_STR_ARG(st->fields[i].name));
+    }
+}
+
+/* ---- end_hour: and review: ---------------------------------------------------------------- */
+
+static void read_end_hour(struct sw_stream *st, const struct sw_yaml *y, struct sw_diag *diag)
+{
+    uint32_t i;
+    const struct sw_field *f = sw_stream_field(st, y->text, &i);
+
+    if (f != NULL && f->type == SW_FNUMBER && st->end != 0 && st->scope == SW_AREA)
+        st->end_hour = i + 1;
+    else
+        sw_diag_add(diag, SW_ERROR, y->at,
+                    _("end_hour: names a number field of %.*s, which needs end: and scope: area"),
+                    SW_STR_ARG(st->name));
+}
+
+static void check_review(const struct sw_stream *st, struct sw_diag *diag)
+{
+    for (const struct sw_yaml *y = st->review->first; y != NULL; y = y->next) {
+        const struct sw_field *f = field_named(st, y->key, y->key_at, NULL, diag);
+
+        if (f != NULL && (f->type != SW_FENUM || st->scope != SW_AREA)) {
+            sw_diag_add(diag, SW_ERROR, y->key_at,
+                        _("review: takes enum fields, of a type with scope: area"));
+            continue;
+        }
+        for (const struct sw_yaml *v = y->first; f != NULL && v != NULL; v = v->next)
+            value_named(f, v, INT64_MAX, diag);
     }
 }
 
@@ -115,6 +146,10 @@ void sw_schema_read_links(struct sw_schema *s, const struct sw_yaml *events, str
     for (const struct sw_yaml *y = events == NULL ? NULL : events->first; y != NULL; y = y->next) {
         const struct sw_stream *st = sw_schema_stream(s, y->key);
 
+        if (st != NULL && sw_yaml_get(y, "end_hour") != NULL)
+            read_end_hour(&s->streams[st->id], sw_yaml_get(y, "end_hour"), diag);
+        if (st != NULL && st->review != NULL)
+            check_review(st, diag);
         if (st != NULL && st->cap != NULL)
             check_cap(st, diag);
         if (st != NULL && sw_yaml_get(y, "compare") != NULL)

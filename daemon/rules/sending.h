@@ -98,6 +98,7 @@ enum sw_template {
     TEXT_DRILL,
     TEXT_FEED_ALERT,
     TEXT_FEEDS_ALERT,
+    TEXT_WARNING,
     TEXTS
 };
 

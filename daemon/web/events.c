@@ -209,8 +209,10 @@ static void end_reading(struct request *r, enum sw_refusal why)
     if (why != SW_ACCEPTED) {
         /* An alert is public. In anything else that cannot be read nobody knows where names stand.
          */
-        r->posted.event[0] =
-            strstr(r->post.body.p, ":emergency:cap:") != NULL ? r->post.body : SW_STR("");
+        bool is_alert = strstr(r->post.body.p, ":emergency:cap:") != NULL ||
+                        strstr(r->post.body.p, "<msgType>") != NULL;
+
+        r->posted.event[0] = is_alert ? r->post.body : SW_STR("");
         r->posted.n = 1;
     }
     if (!has_more(r))
@@ -223,6 +225,8 @@ static void read_alert(const struct sw_events *d, struct request *r)
     r->posted.is_alert = false;
     r->post.schema = schema_of(d);
     r->post.registry = sw_engine_registry(sw_part_engine(d->conf.part));
+    r->post.engine = sw_part_engine(d->conf.part);
+    r->post.now = (sw_time)(ev_now(d->conf.loop) * SW_SECOND);
     end_reading(r, sw_cap_read(&r->post, &r->posted, &r->err));
 }
 

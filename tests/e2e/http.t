@@ -84,7 +84,7 @@ newest() { db "select body from event where body like '%capidentifier%' order by
 first=$(alert 01 Alert "" "$(info Extreme 610999101201 en-US; info Extreme 610999101201; info Extreme 610998)")
 is "$(cap <<<"${first/Actual/Exercise}")" "202 0" "a drill warns nobody"
 is "$(cap yibao <<<"$first")" "403 0" "nor does a department that has no weather"
-is "$(cap <<<"$first") $(newest .data)" "202 1 {\"kind\":\"rain\",\"level\":\"red\",\"until\":\"$(county_date -d '2 days' +%F)\"}" \
+is "$(cap <<<"$first") $(newest .data)" "202 1 {\"kind\":\"rain\",\"level\":\"red\",\"until\":\"$(county_date -d '2 days' +%F)\",\"hour\":24}" \
     "an alert is one event, whatever other languages and counties it has"
 red H100421 "who lives on a slope there is red"
 is "$(iconv -t gbk <<<"${first/UTF-8/GB2312}" | cap) $(counts)" "202 0 [0,1,0]" "again, in GBK: once"
@@ -109,7 +109,12 @@ before=$(peak)
 echo "<a xmlns:p='$(printf %0100000d 0)' $(seq -f "p:a%g=''" 3000)/>" | cap >/dev/null
 ok $(($(peak) - before > 100)) "a long namespace is not copied for each attribute"
 like "$(cap <<<"${first//Extreme/Unknown}")" '400 CAP: <severity> must be Extreme|Severe|Moderate|Minor, not "Unknown"' "a word that means nothing"
-like "$(alert 08 Update "" "$(info Minor 610999)" | cap)" "400 CAP: <references>" "an Update of nothing"
+is "$(alert 08 Update "" "$(info Minor 610999)" | cap)" "202 2" "an Update of nothing counts"
+to_review() { shouwang warnings list --json | jq -r '[.warning, .why] | join(":")' | xargs; }
+is "$(to_review)" "2:unmatched 1:unmatched" "and is listed, like the Cancel that came too early"
+shouwang warnings done 1 --by 李主任 --reason 问过气象台 2>>"$work/publish.log"
+is "$(to_review)" 2:unmatched "until somebody has reviewed it"
+is "$(alert 10 Cancel 08 | cap yibao) $(to_review)" "403 0 2:unmatched" "a department without weather cancels nothing"
 like "$(cap <<<"${first/<alert/<!DOCTYPE a [<!ENTITY x SYSTEM 'file:///etc/passwd'>]><alert}")" "400 XML, line 1: a DOCTYPE" "no entities"
 like "$(shouwang rejected list --feed 气象局 --limit 1 --json)" "<msgType>Alert" "a refused alert is kept"
 

@@ -136,7 +136,7 @@ report=$(grep -o 'http.*/report/.*' "$work/setup")
 post() { curl -s -o /dev/null -w '%{http_code}' --data-binary @- "$1"; }
 is "$(jq -cn '[range(3000) | {msgGroup: ., mobile: "13900018001", reportStatus: "x"}] + [{mobile: "13900018001"}]' | post "$report")" \
     200 "3 000 receipts in one call, and one that makes no sense"
-like "$(shouwang rejected list --json | tee -a "$work/tool.log")" unread "which is kept"
+like "$(shouwang rejected list --json | tee -a "$work/tool.log")" "gateway sms sent something that could not be read" "which is kept"
 is "$(echo '{"mobile":"13900018001"}' | post "$report")" 400 "nothing but that"
 is "$(echo '[]' | post "${report}0")" 403 "another secret"
 printf '13900018001,a|b\n13900018002,c\n13900018002,d\n' >"$work/users.csv"

@@ -6,6 +6,7 @@
 #include "../tap.h"
 #include "../unit/part_help.h"
 #include "golden.h"
+#include "warning.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
@@ -16,6 +17,7 @@
 #include <shouwang/engine/fates.h>
 #include <shouwang/engine/lists.h>
 #include <shouwang/explain/preview.h>
+#include <shouwang/intake/posted.h>
 #include <shouwang/intake/table.h>
 #include <shouwang/store/figures.h>
 #include <shouwang/store/query.h>
@@ -441,6 +443,29 @@ static void do_reply(struct play *p, struct sw_str *word, size_t n)
     sw_jw_end(&w);
     offer(p, SW_IN_REPLY, sw_buf_view(&out));
     sw_buf_free(&out);
+}
+
+/* warning SOURCE TYPE element=text …: an alert in XML, as the weather service would post it. */
+static void do_warning(struct play *p, struct sw_str *word, size_t n)
+{
+    const struct sw_engine *e = sw_part_engine(p->part);
+    struct sw_post in = {.feed = SW_STR("气象局"), .source = word[1], .engine = e, .now = p->now};
+    struct sw_posted out = {.n = 0};
+    struct sw_buf xml = {0};
+    struct sw_err err;
+    enum sw_refusal why;
+
+    warning_xml(word[2], word + 3, n - 3, p->now, &xml);
+    in.body = sw_buf_view(&xml);
+    in.schema = sw_ruleset_schema(p->ruleset);
+    in.registry = sw_engine_registry(e);
+    why = sw_cap_read(&in, &out, &err);
+    p->ack = (struct sw_ack){
+        why == SW_ACCEPTED ? SW_ACK_REPEATED : SW_ACK_REFUSED, sw_refusal_name(why), {NULL, 0}};
+    for (size_t i = 0; i < out.n && why == SW_ACCEPTED; i++)
+        offer(p, SW_IN_EVENT, out.event[i]);
+    sw_arena_free(&out.arena);
+    sw_buf_free(&xml);
 }
 
 static void refuse_row(struct play *p, uint32_t line, struct sw_str why)
@@ -1079,6 +1104,25 @@ static bool expect_row(struct play *p, struct sw_str *word, size_t n)
 }
 
 /* expect dead N [PART]: so many dead letters; their list says this */
+/* expect warnings N "part": so many warnings wait for review; their list says it */
+static bool expect_warnings(struct play *p, struct sw_str *word, size_t n)
+{
+    struct sw_arena arena = {0};
+    struct sw_buf text = {0};
+    int64_t want;
+    bool good;
+
+    put_list(p, &sw_list_warnings, &text);
+    good = sw_str_int(word[2], &want) &&
+           sw_list_read(sw_part_engine(p->part), &sw_list_warnings, &arena)->count == want &&
+           (n < 4 || memmem(text.p, text.n, word[3].p, word[3].n) != NULL);
+    if (!good)
+        note("%s", text.p);
+    sw_buf_free(&text);
+    sw_arena_free(&arena);
+    return good;
+}
+
 static bool expect_dead(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_buf text = {0};
@@ -1459,7 +1503,7 @@ static const struct {
     {"phones", expect_phones},       {"dead", expect_dead},         {"preview", expect_preview},
     {"ahead", expect_preview},       {"clock", expect_clock},       {"later", expect_ack},
     {"gone", expect_gone},           {"there", expect_gone},        {"erased", expect_erased},
-    {"receipts", expect_messages},
+    {"receipts", expect_messages},   {"warnings", expect_warnings},
 };
 
 static void do_expect(struct play *p, struct sw_str *word, size_t n)
@@ -1494,6 +1538,7 @@ static const struct {
     {"amend", 4, do_amend},         {"absence", 3, do_register}, {"act", 4, do_act},
     {"accept", 3, do_decide},       {"decline", 2, do_decide},   {"drop", 2, do_drop},
     {"fate", 3, do_fate},           {"import", 2, do_import},    {"confirm", 1, do_confirm},
+    {"warning", 3, do_warning},
 };
 
 /* ---- lines -------------------------------------------------------------------------------- */

@@ -127,7 +127,8 @@ enum sw_notice_kind {
     NOTICE_OWNERS,
     NOTICE_PHONES,
     NOTICE_FEED,
-    NOTICE_RECEIPT /* of what they answered: receipts.c */
+    NOTICE_WARNING, /* is sent in quiet hours, too */
+    NOTICE_RECEIPT  /* of what they answered: receipts.c */
 };
 
 /* ---- review.c ------------------------------------------------------------------------------- */

@@ -3,6 +3,7 @@
 #define ENGINE_FEEDS_H
 
 #include "engine/cases/cases.h"
+#include <shouwang/engine/warnings.h>
 
 enum { BATCHES_KEPT = 12, AMOUNTS_PER_DECADE = 8, AMOUNT_STEPS = 13 * AMOUNTS_PER_DECADE };
 
@@ -119,5 +120,34 @@ bool sw_parked_is_open(const struct sw_engine *e, const struct sw_parked *p);
 /* ---- rows.c --------------------------------------------------------------------------------- */
 
 void sw_keep_parked(struct sw_engine *e, const struct sw_parked *p, bool gone);
+
+/* ---- warnings.c ----------------------------------------------------------------------------- */
+
+enum sw_warning_why { WARNING_REVIEW, WARNING_UNKNOWN, WARNING_AMBIGUOUS };
+
+struct sw_warning {
+    uint64_t key, full, identifier; /* sw_event_key() of its source and its three digests */
+    sw_time at;
+    sw_day day;
+    uint32_t number;      /* on the list; 0: it needs no review */
+    uint32_t area, areas; /* the first of the areas that need a review, and how many there are */
+    uint8_t why;          /* enum sw_warning_why */
+    bool is_done;
+    char name[SW_WARNING_LETTERS + 1];
+    char feed[64];
+    char text[192];
+};
+
+struct sw_warnings {
+    SW_ROWS(struct sw_warning) recent; /* the oldest first */
+    uint32_t last_number;
+};
+
+/* Remembers a recorded event over an area if it is part of an alert, and lists it if need be. */
+void sw_warning_arrived(struct sw_engine *e, const struct sw_envelope *env,
+                        const struct sw_event *ev);
+/* Applies SW_WARNING_UNMATCHED or SW_WARNING_DONE. */
+enum sw_verdict sw_warning_apply(struct sw_engine *e, const struct sw_envelope *env);
+bool sw_warning_is_listed(const struct sw_engine *e, const struct sw_warning *w);
 
 #endif

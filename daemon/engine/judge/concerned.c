@@ -50,3 +50,21 @@ void sw_area_due(struct sw_engine *e, uint32_t area, uint32_t stream, enum sw_go
     due_inside(e, area, stream, gone);
     sw_around_due(e, e->registry.area[area].parent, &e->rules->area_by_stream[stream], gone);
 }
+
+static void due_if_expired(struct sw_engine *e, uint32_t area, const struct sw_stream *st,
+                           const struct sw_value *field)
+{
+    if (sw_expiry_of(e, st, field) == e->now)
+        sw_area_due(e, area, st->id, NOT_GONE);
+}
+
+void sw_expiry_fire(struct sw_engine *e, uint32_t minute)
+{
+    const struct sw_due *top;
+
+    /* Every area of a warning has set the same timer. */
+    while ((top = sw_heap_top(&e->wakes)) != NULL &&
+           top->who == ((uint64_t)SW_WAKE_EXPIRY << 32 | minute))
+        sw_heap_pop(&e->wakes);
+    sw_expiries_each(e, due_if_expired);
+}

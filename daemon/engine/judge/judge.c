@@ -351,6 +351,8 @@ static bool is_news(struct judging *j, const struct sw_subject *st, const struct
         return false;
     if (r->hard == 0 && sw_is_part(j->e->rules, h->rule))
         return false; /* what it adds up to is */
+    if (r->each_time && sw_rules_has(&j->begun, h->rule))
+        return true;
     if (is_borne && r->again_after > 0)
         return is_more(j, st, r);
     if (h->told == 0 || h->since <= h->told)

@@ -125,6 +125,8 @@ void sw_around_due(struct sw_engine *e, uint32_t area, const struct sw_rule_set 
                    enum sw_gone gone);
 /* The same of whom an event over an area concerns: its households, the areas around and inside. */
 void sw_area_due(struct sw_engine *e, uint32_t area, uint32_t stream, enum sw_gone gone);
+/* Marks as due the areas of the events that end now (state/expiry.c). */
+void sw_expiry_fire(struct sw_engine *e, uint32_t minute);
 
 /* ---- standards.c ---------------------------------------------------------------------------- */
 

@@ -90,7 +90,8 @@ static void put_off(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits
 static void decide(struct sw_engine *e, struct sw_notice *n)
 {
     bool to_group = (n->to & TEAM_BIT) != 0;
-    bool urgent = n->index != SW_NONE && sw_level_is_urgent(e, sw_notice_level(e, n));
+    bool urgent = n->index == SW_NONE ? n->kind == NOTICE_WARNING
+                                      : sw_level_is_urgent(e, sw_notice_level(e, n));
     sw_time until;
 
     if (sw_notice_is_obsolete(e, n) || is_hushed(e, n))

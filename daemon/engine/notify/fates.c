@@ -206,6 +206,16 @@ static enum sw_verdict expects_reply(const struct sw_engine *e, struct sw_str fr
     return SW_VERDICT_REJECTED;
 }
 
+/* Gives the reason for an entry or an answer that delivery/inbound.c could not read. */
+static enum sw_verdict refuse_unread(const struct sw_json *input, enum sw_refusal *why,
+                                     struct sw_err *err)
+{
+    *why = SW_REFUSED_ENVELOPE;
+    sw_fail(err, SW_EINVALID, _("gateway %.*s sent something that could not be read: %.*s"),
+            SW_STR_ARG(sw_json_text(input, "gateway")), SW_STR_ARG(sw_json_text(input, "unread")));
+    return SW_VERDICT_REJECTED;
+}
+
 enum sw_verdict sw_engine_expects(const struct sw_engine *e, enum sw_input_kind kind,
                                   struct sw_str body, enum sw_refusal *why, struct sw_err *err)
 {
@@ -216,6 +226,8 @@ enum sw_verdict sw_engine_expects(const struct sw_engine *e, enum sw_input_kind 
 
     if (sw_json_parse(&arena, body, &v, err) != SW_OK)
         verdict = SW_VERDICT_ACCEPTED; /* applying it says what is wrong */
+    else if (sw_json_get(v, "unread") != NULL)
+        verdict = refuse_unread(v, why, err);
     else if (kind == SW_IN_REPLY)
         verdict = expects_reply(e, sw_json_text(v, "from"), why, err);
     else if (kind == SW_IN_FATE && read_word(e, v, &w) && !is_news(e, &w))

@@ -6,7 +6,7 @@
 const char *const sw_notice_kinds[] = {"alert",    "rise",     "cause",  "withdrawn", "corrected",
                                        "remind",   "escalate", "copy",   "handover",  "ask",
                                        "question", "storm",    "owners", "phones",    "feed",
-                                       "receipt",  NULL};
+                                       "warning",  "receipt",  NULL};
 static const char *const waits[] = {"nothing", "quiet",   "group", "budget",  "morning",
                                     "storm",   "silence", "turn",  "settled", NULL};
 

@@ -105,11 +105,14 @@ static void gather(struct rows *g, const struct sw_history *h, struct sw_value h
 {
     struct sw_cursor c = *g->want;
 
+    if (stream_of(g)->end_hour != 0)
+        c.need = UINT64_MAX;
     sw_history_open(h, &c);
     for (;;) {
         c.room = SW_ARENA_ARRAY(&g->e->arena, struct sw_value, stream_of(g)->n_fields + 1);
         if (!sw_history_next(stream_of(g), &c))
             return;
+        sw_expiry_apply(g->e, stream_of(g), c.room);
         c.room[stream_of(g)->n_fields] = household;
         if (g->n == g->cap) {
             struct row *old = g->at;

@@ -120,6 +120,7 @@ static void gather(struct sw_engine *e, const struct sw_stream *st, uint32_t are
             c.room = SW_ARENA_ARRAY(&e->arena, struct sw_value, st->n_fields);
             if (!sw_history_next(st, &c))
                 break;
+            sw_expiry_apply(e, st, c.room);
             for (; i > 0 && g->row[i - 1].day > c.day; i--)
                 g->row[i] = g->row[i - 1];
             g->row[i].day = c.day;

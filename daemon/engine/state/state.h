@@ -111,6 +111,7 @@ enum sw_wake {
     SW_WAKE_PHONES,
     SW_WAKE_CHANNEL,
     SW_WAKE_DRILL,
+    SW_WAKE_EXPIRY,
     SW_WAKES
 };
 
@@ -146,6 +147,24 @@ void sw_wake_at(struct sw_engine *e, sw_time when, enum sw_wake what, uint32_t i
 void sw_households_due(struct sw_engine *e);
 void sw_all_due(struct sw_engine *e); /* places, too */
 void sw_set_due(struct sw_engine *e, uint32_t subject, sw_day day);
+
+/* ---- expiry.c ------------------------------------------------------------------------------- */
+
+/* Returns when an event with these fields ends within its last day; SW_TIME_NEVER if it does not.
+ */
+sw_time sw_expiry_of(const struct sw_engine *e, const struct sw_stream *st,
+                     const struct sw_value *field);
+/* Moves the last day of an event that has ended today to yesterday, before rules read it. */
+void sw_expiry_apply(const struct sw_engine *e, const struct sw_stream *st, struct sw_value *field);
+/* Sets the timer for the end of one event. */
+void sw_expiry_plan(struct sw_engine *e, const struct sw_stream *st, const struct sw_value *field);
+/* Sets the timers of all events, after a start or a change of rules. */
+void sw_expiries_plan(struct sw_engine *e);
+sw_time sw_expiry_wanted(const struct sw_engine *e, uint32_t minute);
+/* Calls `visit` for every event of a type with `end_hour:`. */
+typedef void sw_expiry_visit(struct sw_engine *e, uint32_t area, const struct sw_stream *st,
+                             const struct sw_value *field);
+void sw_expiries_each(struct sw_engine *e, sw_expiry_visit *visit);
 
 /* ---- frame.c -------------------------------------------------------------------------------- */
 

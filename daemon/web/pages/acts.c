@@ -243,6 +243,7 @@ static const struct kind {
     {"storm.discard", SW_CAN_SETTLE, true, {"reason"}},
     {"registry.match", SW_CAN_SETTLE, false, {"reason", "person", "idno"}},
     {SW_PARKED_DROP, SW_CAN_SETTLE, false, {"reason"}},
+    {SW_WARNING_DONE, SW_CAN_SETTLE, false, {"reason"}},
     {"message.retry", SW_CAN_SETTLE, false, {"reason"}},
     {"message.drop", SW_CAN_SETTLE, false, {"reason"}},
     {"reply.done", SW_CAN_SETTLE, false, {"reason"}},

@@ -41,6 +41,7 @@ static void put_waiting(struct sw_request *r)
     sw_jw_member_int(&r->w, "parked", (int64_t)counts.parked);
     sw_jw_member_int(&r->w, "mismatches", doubtful);
     sw_jw_member_int(&r->w, "feeds", troubled);
+    sw_jw_member_int(&r->w, "warnings", sw_list_read(e, &sw_list_warnings, &r->arena)->count);
     sw_jw_member_int(&r->w, "dead", sw_list_read(e, &sw_list_dead, &r->arena)->count);
     sw_jw_member_int(&r->w, "replies", sw_list_read(e, &sw_list_replies, &r->arena)->count);
 }

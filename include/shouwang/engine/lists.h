@@ -91,6 +91,7 @@ struct sw_county_list {
     LIST(dead)                                                                                     \
     LIST(reach)                                                                                    \
     LIST(feeds)                                                                                    \
+    LIST(warnings)                                                                                 \
     LIST(mismatches)                                                                               \
     LIST(owners) LIST(parked) LIST(phones) LIST(replies) LIST(silences) LIST(storms)
 #define LIST(name) extern const struct sw_county_list sw_list_##name;

@@ -3,6 +3,7 @@
 #ifndef SHOUWANG_INTAKE_POSTED_H
 #define SHOUWANG_INTAKE_POSTED_H
 
+#include <shouwang/engine/warnings.h>
 #include <shouwang/model/registry.h>
 
 #define SW_POSTED_MAX 1000 /* events of one request */
@@ -24,6 +25,8 @@ struct sw_post {
     struct sw_str feed, source;
     const struct sw_schema *schema;
     const struct sw_registry *registry;
+    const struct sw_engine *engine; /* NULL: only exact references are resolved */
+    sw_time now;
 };
 
 /* By its Content-Type: CloudEvents' structured, batched or binary mode, or a CAP 1.2 alert. A
@@ -32,6 +35,7 @@ struct sw_post {
 enum sw_refusal sw_post_read(const struct sw_post *in, struct sw_posted *out, struct sw_err *err);
 
 /* A CAP alert: an event for each registered area it names, then one for each that it takes back.
+ * One more, SW_WARNING_UNMATCHED, if a reference does not match exactly one warning of this feed.
  * None for drills, acknowledgements and other counties. O(areas of the county) for each alert that
  * it refers to. */
 enum sw_refusal sw_cap_read(const struct sw_post *in, struct sw_posted *out, struct sw_err *err);

@@ -18,6 +18,9 @@ struct sw_registry;
 #define SW_PARKED_DROP     "parked.drop"       /* what waits is to wait no longer */
 #define SW_SETTLE          "difference.settle" /* a list and the register may differ in this */
 
+#define SW_WARNING_UNMATCHED "warning.unmatched" /* an update or cancellation of no one warning */
+#define SW_WARNING_DONE      "warning.done"      /* a person has reviewed a listed warning */
+
 /* Why an event was refused; the names are the `reason` of counters and of the table of refused
  * inputs. */
 enum sw_refusal {

@@ -71,7 +71,9 @@ struct sw_stream {
     uint8_t presence; /* bytes of a record's presence bits, one bit per field */
     struct sw_field *fields;
     uint32_t n_fields;
-    uint32_t end;         /* 1 + number of the date field with an event's last day, 0: none */
+    uint32_t end; /* 1 + number of the date field with an event's last day, 0: none */
+    uint32_t
+        end_hour; /* 1 + number of the field with the hour at which it ends that day, 0: none */
     uint32_t feed_number; /* in sw_schema.feeds */
     bool facts;           /* they hold from a day on; of two of one moment the later to come */
     bool leaves;          /* whom it names is no member of the household from that day on */
@@ -81,7 +83,8 @@ struct sw_stream {
     uint64_t key;         /* fields that tell rows apart which replace one another, one bit each */
     int32_t keep;         /* so many days its events are kept, 0: for good */
     struct sw_compare compare;
-    const struct sw_yaml *cap; /* `cap:`, checked: field to {from, words, else}; NULL: none */
+    const struct sw_yaml *cap;    /* `cap:`, checked: field to {from, words, else}; NULL: none */
+    const struct sw_yaml *review; /* `review:`, checked: enum field to values; NULL: none */
 };
 
 /* Who sends events. A feed that has been silent for longer than its period is stale: that nothing

@@ -117,6 +117,10 @@ export const Mismatches = () => html`
 const saveRefused = feed => async () => saveCsv(`${feed}没收下的-${me.today}`, readCsv(await ask(`rejected?${query({ feed })}`)));
 
 export const Feeds = () => html`
+  <${List} name="warnings" id="warning" title="待核对的预警信号" note="灾种不明的没有派人；对不上的更新和解除没有结束任何预警" columns=${{
+    '时间': w => minute(w.at), '发自': 'feed', '地点': 'place', '内容…': 'text', '怎么回事…': w => w.in_words.why,
+    '办理…': w => withReason('核对过了', 'warning.done', `warning/${w.warning}`),
+  }} />
   <${List} name="feeds" title="部门" columns=${{
     '部门': 'name', '几天一报': 'period_days', '最近消息': f => f.heard || '还没有', '最近一批到了': f => f.in_words.rows_arrived,
     '等它的预警': 'held', '情况…': f => html`<span class=${(f.stale || f.troubles.length > 0) && 'bad'}>${f.in_words.troubles}</span>`,
@@ -149,7 +153,7 @@ function TraceList({ kind, of, title, note, columns, children }) {
 
 const lists = {
   cases: '个案', owners: '没有责任人的户', phones: '送不到的人', storms: '激增', silences: '静默', mismatches: '对不上的人',
-  parked: '等登记的事件', feeds: '部门', replies: '短信', dead: '没送到的消息', preview: '试算', rejected: '没收下的数据',
+  parked: '等登记的事件', feeds: '部门', warnings: '预警信号', replies: '短信', dead: '没送到的消息', preview: '试算', rejected: '没收下的数据',
 };
 
 function lookedAt({ subject }) {

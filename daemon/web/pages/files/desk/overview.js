@@ -13,6 +13,7 @@ function Waiting({ data }) {
     [data.storms, '激增扣住，等放行', '#quiet'],
     [data.proposals || undefined, '改数字等你同意', '#tune'],
     [data.mismatches, '对不上是谁', '#mismatches'],
+    [data.warnings || undefined, '预警信号待核对', '#feeds'],
     [data.feeds, '部门没报或报错', '#feeds'],
     [data.parked, '等登记的事件', '#mismatches'],
     [data.dead, '消息没送到', '#letters'],

@@ -1,0 +1,211 @@
+/* warnings.c - hazard warnings of the last 90 days, and those of them that a person has to review:
+ * a warning that matches `review:` of its event type, such as an unknown kind at orange or red, and
+ * an update or cancellation that does not refer to exactly one warning.
+ *
+ * All of this is derived from the log, including "warning.done", so it needs no table. */
+#include "engine/rooms.h"
+#include <shouwang/base/i18n.h>
+#include <shouwang/base/utf8.h>
+#include <shouwang/model/rights.h>
+
+enum { WARNINGS_MAX = 5000, WARNING_DAYS = 90, TITLE_IN_SMS = 12 /* characters */ };
+
+static bool is_recent(const struct sw_engine *e, const struct sw_warning *w)
+{
+    return e->today - w->day <= WARNING_DAYS;
+}
+
+bool sw_warning_is_listed(const struct sw_engine *e, const struct sw_warning *w)
+{
+    return w->number != 0 && !w->is_done && is_recent(e, w);
+}
+
+/* Returns the entry of this name, which is added if it is new. */
+static struct sw_warning *entry_of(struct sw_engine *e, struct sw_str source, struct sw_str name)
+{
+    struct sw_warnings *all = &e->warnings;
+    uint64_t key = sw_event_key(&e->registry, source, name);
+    struct sw_warning *w;
+
+    for (uint32_t i = all->recent.n; i-- > 0;) {
+        if (all->recent.at[i].key == key)
+            return &all->recent.at[i];
+    }
+    while (all->recent.n == WARNINGS_MAX || (all->recent.n > 0 && !is_recent(e, all->recent.at)))
+        memmove(all->recent.at, all->recent.at + 1, --all->recent.n * sizeof(*w));
+    w = memset(SW_ADD(all->recent), 0, sizeof(*w)); /* the digest reads its padding */
+    w->key = key;
+    w->at = e->now;
+    w->day = e->today;
+    sw_utf8_copy(w->name, sizeof(w->name), name);
+    return w;
+}
+
+size_t sw_engine_find_warning(const struct sw_engine *e, struct sw_str source, struct sw_str digest,
+                              const char *own, char name[SW_WARNING_LETTERS + 1])
+{
+    uint64_t key = sw_event_key(&e->registry, source, digest);
+    size_t n = 0;
+
+    for (uint32_t i = 0; i < e->warnings.recent.n; i++) {
+        const struct sw_warning *w = &e->warnings.recent.at[i];
+
+        if ((w->full != key && w->identifier != key) || strcmp(w->name, own) == 0)
+            continue;
+        memcpy(name, w->name, sizeof(w->name));
+        n++;
+    }
+    return n;
+}
+
+/* ---- the list ----------------------------------------------------------------------------- */
+
+static void add_to_list(struct sw_engine *e, struct sw_warning *w, enum sw_warning_why why,
+                        uint32_t feed, struct sw_str text)
+{
+    w->number = ++e->warnings.last_number;
+    w->why = (uint8_t)why;
+    sw_utf8_copy(w->feed, sizeof(w->feed), e->rules->schema->feeds[feed].name);
+    sw_utf8_copy(w->text, sizeof(w->text), text);
+}
+
+static void notify_county(struct sw_engine *e, const struct sw_warning *w, enum sw_notice_kind kind,
+                          struct sw_str trouble)
+{
+    const struct sw_pair pairs[] = {{"feed", sw_str(w->feed)}, {"trouble", trouble}};
+    struct sw_webhook hook;
+    struct sw_jw *event;
+
+    if (e->learns)
+        return;
+    event = sw_webhook_begin(e, &hook, "warning.listed");
+    sw_jw_member_int(event, "warning", w->number);
+    sw_jw_member(event, "feed", sw_str(w->feed));
+    sw_notify_county(e, kind,
+                     sw_fill(e, e->rules->wording.text[TEXT_WARNING], pairs, SW_COUNTOF(pairs)),
+                     sw_webhook_end(e, &hook));
+}
+
+/* Returns the labels of the event's values if all of them are among those that `review:` names, and
+ * an empty text otherwise. */
+static struct sw_str reviewed_values(struct sw_engine *e, const struct sw_event *ev)
+{
+    struct sw_str labels = SW_STR("");
+
+    for (const struct sw_yaml *y = ev->stream->review->first; y != NULL; y = y->next) {
+        uint32_t i;
+        const struct sw_field *f = sw_stream_field(ev->stream, y->key, &i);
+        const struct sw_yaml *wanted = ev->value[i].kind == SW_KUNKNOWN ? NULL : y->first;
+        const struct sw_enum_item *item = wanted == NULL ? NULL : &f->of->items[ev->value[i].i];
+
+        while (wanted != NULL && !sw_str_eq(wanted->text, item->name))
+            wanted = wanted->next;
+        if (wanted == NULL)
+            return SW_STR("");
+        labels = sw_arena_printf(&e->arena, "%s%s%.*s", labels.p, labels.n > 0 ? "," : "",
+                                 SW_STR_ARG(item->label.n > 0 ? item->label : item->name));
+    }
+    return labels;
+}
+
+static bool has_expired(const struct sw_engine *e, const struct sw_event *ev)
+{
+    const struct sw_stream *st = ev->stream;
+
+    return st->end != 0 && ev->value[st->end - 1].kind != SW_KUNKNOWN &&
+           (ev->value[st->end - 1].i < e->today || sw_expiry_of(e, st, ev->value) <= e->now);
+}
+
+void sw_warning_arrived(struct sw_engine *e, const struct sw_envelope *env,
+                        const struct sw_event *ev)
+{
+    struct sw_str name = sw_json_text(env->whole, SW_WARNING_NAME);
+    struct sw_str title = sw_json_text(env->whole, SW_WARNING_TITLE);
+    struct sw_str labels = SW_STR("");
+    struct sw_warning *w;
+
+    if (ev->stream->review != NULL && !e->history && !has_expired(e, ev))
+        labels = reviewed_values(e, ev);
+    if (name.n == 0 && labels.n == 0)
+        return;
+    w = entry_of(e, env->source, name.n > 0 ? name : env->id);
+    w->full = sw_event_key(&e->registry, env->source, sw_json_text(env->whole, SW_WARNING_FULL));
+    w->identifier =
+        sw_event_key(&e->registry, env->source, sw_json_text(env->whole, SW_WARNING_SHORT));
+    if (labels.n == 0 || w->areas++ > 0)
+        return;
+    w->area = ev->subject;
+    title = title.n > 0 ? title : ev->stream->label;
+    add_to_list(e, w, WARNING_REVIEW, sw_feed_behind(e->rules->schema, ev->stream, env->source),
+                sw_arena_printf(&e->arena, "%.*s(%s)", SW_STR_ARG(title), labels.p));
+    notify_county(e, w, NOTICE_WARNING,
+                  sw_arena_printf(&e->arena, "发来%.*s(%s),要不要转移须人工判断",
+                                  SW_STR_ARG(sw_utf8_prefix(title, TITLE_IN_SMS)), labels.p));
+}
+
+static bool has_unmatched_of_today(const struct sw_engine *e)
+{
+    for (uint32_t i = 0; i < e->warnings.recent.n; i++) {
+        const struct sw_warning *w = &e->warnings.recent.at[i];
+
+        if (sw_warning_is_listed(e, w) && w->why != WARNING_REVIEW && w->day == e->today)
+            return true;
+    }
+    return false;
+}
+
+static enum sw_verdict apply_unmatched(struct sw_engine *e, const struct sw_envelope *env)
+{
+    uint32_t feed = sw_feed_find(e->rules->schema, env, e->err);
+    const char *change = sw_json_is_true(env->data, "cancels") ? "解除" : "更新";
+    bool is_notified = has_unmatched_of_today(e);
+    struct sw_warning *w;
+
+    if (feed == SW_NONE) {
+        e->why = SW_REFUSED_UNKNOWN_SUBJECT;
+        return SW_VERDICT_REJECTED;
+    }
+    if (e->history)
+        return SW_VERDICT_ACCEPTED;
+    w = entry_of(e, env->source, env->id);
+    add_to_list(
+        e, w, sw_json_is_true(env->data, "ambiguous") ? WARNING_AMBIGUOUS : WARNING_UNKNOWN, feed,
+        sw_arena_printf(&e->arena, "%s:%.*s", change, SW_STR_ARG(sw_json_text(env->data, "text"))));
+    if (!is_notified)
+        notify_county(e, w, NOTICE_FEED,
+                      sw_arena_printf(&e->arena, "的一条%s对不上原来的预警", change));
+    return SW_VERDICT_ACCEPTED;
+}
+
+static enum sw_verdict apply_done(struct sw_engine *e, const struct sw_envelope *env)
+{
+    struct sw_str by;
+    struct sw_str reason;
+    uint32_t index;
+
+    e->why = sw_act_read(env, "warning", e->warnings.last_number, &index, &by, &reason, e->err);
+    if (e->why != SW_ACCEPTED)
+        return SW_VERDICT_REJECTED;
+    for (uint32_t i = 0; i < e->warnings.recent.n; i++) {
+        struct sw_warning *w = &e->warnings.recent.at[i];
+
+        if (w->number == index + 1 && sw_warning_is_listed(e, w)) {
+            w->is_done = true;
+            return SW_VERDICT_ACCEPTED;
+        }
+    }
+    return sw_refuse(e, SW_REFUSED_CONFLICT, _("%.*s is no longer on the list of warnings"),
+                     SW_STR_ARG(env->subject));
+}
+
+enum sw_verdict sw_warning_apply(struct sw_engine *e, const struct sw_envelope *env)
+{
+    enum sw_verdict verdict;
+
+    if (sw_came_before(e, &e->registry.keys, env, &verdict))
+        return verdict;
+    verdict = sw_str_is(env->type, SW_WARNING_DONE) ? apply_done(e, env) : apply_unmatched(e, env);
+    if (verdict == SW_VERDICT_ACCEPTED) /* without content: matches may differ when it is resent */
+        sw_history_note(&e->registry.keys, sw_event_key(&e->registry, env->source, env->id), 0);
+    return verdict;
+}

@@ -1,0 +1,70 @@
+/* expiry.c - events over areas that end at an hour of their last day (`end_hour:` in schema.yaml).
+ *
+ * Rules count in days. So from that hour on they are shown the event as having ended yesterday, and
+ * a timer has the area evaluated again. The timer's index is the minute since 1970. */
+#include "engine/rooms.h"
+#include <math.h>
+
+#define MINUTE (60 * SW_SECOND)
+
+sw_time sw_expiry_of(const struct sw_engine *e, const struct sw_stream *st,
+                     const struct sw_value *field)
+{
+    const struct sw_value *day = st->end_hour == 0 ? NULL : &field[st->end - 1];
+    const struct sw_value *hour = st->end_hour == 0 ? NULL : &field[st->end_hour - 1];
+
+    if (day == NULL || day->kind == SW_KUNKNOWN || hour->kind == SW_KUNKNOWN || hour->d >= 24)
+        return SW_TIME_NEVER;
+    return sw_zone_midnight(e->rules->schema->zone, (sw_day)day->i) +
+           lround(fmax(hour->d, 0) * 60) * MINUTE;
+}
+
+void sw_expiry_apply(const struct sw_engine *e, const struct sw_stream *st, struct sw_value *field)
+{
+    /* A view of an earlier day shows that day as a whole. */
+    if (sw_expiry_of(e, st, field) <= e->now && field[st->end - 1].i == e->today &&
+        sw_zone_day(e->rules->schema->zone, e->now) == e->today)
+        field[st->end - 1].i--;
+}
+
+void sw_expiry_plan(struct sw_engine *e, const struct sw_stream *st, const struct sw_value *field)
+{
+    sw_time at = sw_expiry_of(e, st, field);
+
+    if (at > e->now && at / MINUTE <= UINT32_MAX && !e->learns)
+        sw_wake_at(e, at, SW_WAKE_EXPIRY, (uint32_t)(at / MINUTE));
+}
+
+sw_time sw_expiry_wanted(const struct sw_engine *e, uint32_t minute)
+{
+    (void)e;
+    return minute * MINUTE;
+}
+
+void sw_expiries_each(struct sw_engine *e, sw_expiry_visit *visit)
+{
+    const struct sw_schema *s = e->rules->schema;
+    struct sw_value field[SW_FIELDS_MAX];
+
+    for (const struct sw_stream *st = s->streams; st < s->streams + s->n_streams; st++) {
+        for (uint32_t area = 0; st->end_hour != 0 && area < e->places.n; area++) {
+            struct sw_cursor c = {.stream = st->id, .need = UINT64_MAX, .room = field};
+
+            sw_history_open(&e->registry.area[area].history, &c);
+            while (sw_history_next(st, &c))
+                visit(e, area, st, field);
+        }
+    }
+}
+
+static void plan(struct sw_engine *e, uint32_t area, const struct sw_stream *st,
+                 const struct sw_value *field)
+{
+    (void)area;
+    sw_expiry_plan(e, st, field);
+}
+
+void sw_expiries_plan(struct sw_engine *e)
+{
+    sw_expiries_each(e, plan);
+}

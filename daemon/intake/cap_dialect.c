@@ -1,0 +1,158 @@
+/* cap_dialect.c - how real senders depart from CAP 1.2. The national warning system
+ * (国家突发事件预警信息发布系统) writes codes for events and colours for severities, and others put
+ * commas and blanks where CAP forbids them. */
+#include "cap_dialect.h"
+#include <shouwang/base/date.h>
+#include <shouwang/base/utf8.h>
+#include <stdio.h>
+#include <strings.h>
+
+struct synonym {
+    const char *theirs, *ours;
+};
+
+/* A county adds further codes to `words:` in schema.yaml. */
+static const struct synonym events[] = {
+    {"11B01", "台风"},     {"11B03", "暴雨"},     {"11B04", "暴雪"}, {"11B05", "寒潮"},
+    {"11B06", "大风"},     {"11B07", "沙尘暴"},   {"11B09", "高温"}, {"11B14", "雷电"},
+    {"11B15", "冰雹"},     {"11B16", "霜冻"},     {"11B17", "大雾"}, {"11B19", "霾"},
+    {"11B20", "雷雨大风"}, {"11B21", "道路结冰"}, {"11B22", "干旱"}, {"11B25", "森林火险"},
+    {"11B37", "地质灾害"}, {NULL, NULL}};
+
+static const struct synonym severities[] = {
+    {"Red", "Extreme"},   {"Orange", "Severe"}, {"Yellow", "Moderate"},
+    {"Blue", "Minor"},    {"红色", "Extreme"},  {"橙色", "Severe"},
+    {"黄色", "Moderate"}, {"蓝色", "Minor"},    {NULL, NULL}};
+
+static struct sw_str translate(const struct synonym *s, struct sw_str text)
+{
+    while (s->theirs != NULL &&
+           (strlen(s->theirs) != text.n || strncasecmp(s->theirs, text.p, text.n) != 0))
+        s++;
+    return sw_str(s->theirs == NULL ? "" : s->ours);
+}
+
+static struct sw_str value_of(const struct xml *x)
+{
+    return x->first == NULL ? x->text : xml_text(x, "value");
+}
+
+struct sw_str cap_words(struct sw_arena *arena, const struct xml *info, const char *element)
+{
+    bool is_event = strcmp(element, "event") == 0;
+    struct sw_buf words = {0};
+
+    for (const struct xml *x = info->first; x != NULL; x = x->next) {
+        if (sw_str_is(x->name, element) ||
+            (is_event && (sw_str_is(x->name, "eventType") || sw_str_is(x->name, "eventCode"))))
+            sw_buf_printf(&words, "%.*s %.*s ", SW_STR_ARG(value_of(x)),
+                          SW_STR_ARG(translate(is_event ? events : severities, value_of(x))));
+    }
+    return sw_buf_move(&words, arena);
+}
+
+struct sw_str cap_title(const struct xml *info)
+{
+    const struct sw_str titles[] = {xml_text(info, "event"),
+                                    translate(events, xml_text(info, "eventType")),
+                                    xml_text(info, "headline"), xml_text(info, "eventType")};
+    size_t i = 0;
+
+    while (i + 1 < SW_COUNTOF(titles) && titles[i].n == 0)
+        i++;
+    return titles[i];
+}
+
+bool cap_time(struct sw_str text, const struct sw_zone *zone, sw_time *at)
+{
+    enum { DATE = 10, LOCAL = 19, LONGEST = 40 };
+    char strict[LONGEST + 2];
+
+    if (text.n < LOCAL || text.n > LONGEST)
+        return false;
+    snprintf(strict, sizeof(strict), "%.*s%s", SW_STR_ARG(text), text.n == LOCAL ? "Z" : "");
+    if (strict[DATE] == ' ')
+        strict[DATE] = 'T';
+    if (!sw_rfc3339_parse(sw_str(strict), at))
+        return false;
+    if (text.n == LOCAL)
+        *at -= sw_zone_offset(zone, *at) * SW_SECOND;
+    return true;
+}
+
+/* ---- references --------------------------------------------------------------------------- */
+
+/* Returns the offset of the first separator at or behind `at`, or the length of the text. */
+static size_t end_of_word(struct sw_str s, size_t at)
+{
+    while (at < s.n && strchr(" \t\r\n;", s.p[at]) == NULL)
+        at++;
+    return at;
+}
+
+/* Returns the length in bytes of the comma that `s` begins with, and 0 if there is none. */
+static size_t comma_length(struct sw_str s)
+{
+    return sw_str_starts(s, SW_STR("，")) ? strlen("，") : sw_str_starts(s, SW_STR(","));
+}
+
+/* Returns the length of a comma and a time at the beginning of `s`, and 0 if there are none. */
+static size_t time_length(struct sw_str s)
+{
+    enum { DATE = 10 };
+    size_t at = comma_length(s);
+    sw_day day;
+
+    if (at == 0)
+        return 0;
+    while (at < s.n && s.p[at] == ' ')
+        at++;
+    if (!sw_date_parse(sw_str_sub(s, at, DATE), &day) || s.n < at + DATE + 4 ||
+        s.p[at + DATE + 3] != ':')
+        return 0;
+    at += DATE + 1;
+    while (at < s.n && strchr("0123456789:+-.Z", s.p[at]) != NULL)
+        at++;
+    return at;
+}
+
+struct sw_str cap_next_reference(struct sw_str *rest)
+{
+    struct sw_str s = *rest;
+    struct sw_str word;
+    const char *comma;
+
+    while (s.n > 0 && (end_of_word(s, 0) == 0 || s.p[0] == ','))
+        s = sw_str_sub(s, 1, s.n);
+    for (size_t at = 1; at < s.n; at++) { /* a sender may hold commas and blanks; a time ends it */
+        size_t n = time_length(sw_str_sub(s, at, s.n));
+
+        if (n > 0) {
+            *rest = sw_str_sub(s, at + n, s.n);
+            return sw_str_sub(s, 0, at);
+        }
+    }
+    word = sw_str_sub(s, 0, end_of_word(s, 0));
+    *rest = sw_str_sub(s, word.n, s.n);
+    comma = word.n == 0 ? NULL : memrchr(word.p, ',', word.n);
+    if (comma != NULL && comma != memchr(word.p, ',', word.n)) /* a time in some other form */
+        word.n = (size_t)(comma - word.p);
+    return word;
+}
+
+void cap_put_plain(struct sw_buf *out, struct sw_str text)
+{
+    for (size_t at = 0; at < text.n;) {
+        size_t from = at;
+        int32_t c = sw_utf8_next(text, &at);
+
+        if (c > 0xff00 && c < 0xff5f) /* full-width ASCII */
+            c -= 0xfee0;
+        if (c >= 'A' && c <= 'Z')
+            c += 'a' - 'A';
+        if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'))
+            sw_buf_char(out, (char)c);
+        else if (c >= 0xc0 && !(c >= 0x2000 && c <= 0x206f) && !(c >= 0x3000 && c <= 0x3020))
+            sw_buf_put(out, text.p + from, at - from);
+    }
+}
