@@ -163,6 +163,8 @@ static enum sw_code add_columns_15(struct sw_db *db, struct sw_err *err)
     return rc;
 }
 
+static const char *const safeguards_16[] = {"-- the tables and columns of 0.3.0: kept.c\n", NULL};
+
 const struct sw_migration sw_migrations[] = {
     {schema_1, make_identity},
     {deadlines_2, NULL},
@@ -179,6 +181,7 @@ const struct sw_migration sw_migrations[] = {
     {activations_13, NULL},
     {voices_14, sw_store_make_kept},
     {live_15, add_columns_15},
+    {safeguards_16, sw_store_make_kept},
 };
 const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
 
