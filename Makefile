@@ -244,12 +244,11 @@ asan:
 	    CFLAGS='-O1 -g -U_FORTIFY_SOURCE -fno-omit-frame-pointer -fsanitize=address,undefined \
 	            -fno-sanitize-recover=undefined' test
 
-# After a change that is to change what stories come to: read the difference, then keep the new.
+# Rewrites the golden records after an intended change; read the diff. STORIES="a.scn b.scn": only these.
 golden: $(scenario)
-	for story in $(scenarios); do RESTART_EVERY=0 $(scenario) $$story 2>/dev/null | sed -n 's/^# golden //p'; done \
-	    >tests/scenario/golden.new
-	mv tests/scenario/golden.new tests/scenario/golden
-	git diff --stat tests/scenario/golden
+	@for story in $(or $(addprefix tests/scenario/,$(notdir $(STORIES))),$(scenarios)); do \
+	    GOLDEN=write RESTART_EVERY=0 $(scenario) $$story 2>/dev/null | grep -E '^(not ok|Bail out)'; done; true
+	@git --no-pager diff --stat tests/scenario/golden
 
 test-peers:
 	@.ci/packages test peers

@@ -1,88 +1,162 @@
 /* golden.c - see golden.h. */
 #include "golden.h"
-#include <shouwang/base/crypt.h>
+#include "../tap.h"
+#include <shouwang/base/file.h>
+#include <shouwang/base/json.h>
 #include <shouwang/rules/steps.h>
 #include <shouwang/store/record.h>
-#include <stdio.h>
-#include <stdlib.h>
+
+struct record {
+    struct sw_buf text;
+    const struct sw_zone *zone;
+};
+
+/* Appends a local time, such as " 2026-03-01T09:00:00", or " -" for none. */
+static void put_time(struct record *r, sw_time at)
+{
+    char text[SW_RFC3339_SIZE];
+
+    sw_rfc3339_format(at, sw_zone_offset(r->zone, at), text);
+    sw_buf_printf(&r->text, " %.19s", at == 0 ? "-" : text);
+}
+
+/* Appends a word, or " -" if it is empty. */
+static void put_word(struct record *r, struct sw_str word)
+{
+    sw_buf_printf(&r->text, " %.*s", SW_STR_ARG(word.n == 0 ? SW_STR("-") : word));
+}
 
 static void put_case(void *ctx, const struct sw_case_row *c)
 {
-    sw_buf_printf(ctx, "case %lld %.*s %.*s %.*s %.*s %.*s %.*s %.17g %lld %lld %lld %.*s\n",
-                  (long long)c->number, SW_STR_ARG(c->household), SW_STR_ARG(c->area),
-                  SW_STR_ARG(c->state), SW_STR_ARG(c->level), SW_STR_ARG(c->outcome),
-                  SW_STR_ARG(c->owner), c->score, (long long)c->opened, (long long)c->updated,
-                  (long long)c->due, SW_STR_ARG(c->causes));
+    const struct sw_str words[] = {c->household, c->area, c->state, c->level, c->outcome, c->owner};
+    struct record *r = ctx;
+    struct sw_arena arena = {0};
+    struct sw_json *causes;
+    struct sw_err err;
+
+    sw_buf_printf(&r->text, "case %lld", (long long)c->number);
+    for (size_t i = 0; i < SW_COUNTOF(words); i++)
+        put_word(r, words[i]);
+    sw_buf_printf(&r->text, " %.12g", c->score);
+    put_time(r, c->opened);
+    put_time(r, c->updated);
+    put_time(r, c->due);
+    sw_buf_cstr(&r->text, "\n");
+    if (sw_json_parse(&arena, c->causes, &causes, &err) != SW_OK)
+        causes = NULL; /* removed by retention or erasure */
+    for (const struct sw_json *m = causes == NULL ? NULL : causes->first; m != NULL; m = m->next) {
+        sw_buf_cstr(&r->text, "  cause");
+        for (const struct sw_json *v = m->first; v != NULL; v = v->next)
+            put_word(r, v->text);
+        sw_buf_cstr(&r->text, "\n");
+    }
+    sw_arena_free(&arena);
 }
 
-/* Steps about messages name them by their ids: those follow below. */
+/* Skips steps about messages: they hold message ids, and the messages themselves follow. */
 static void put_step(void *ctx, const struct sw_sealed_step *s)
 {
-    const struct sw_step_row *r = &s->step;
+    struct record *r = ctx;
 
-    if (sw_step_called(r->kind) != STEP_MESSAGE)
-        sw_buf_printf(ctx, "step %lld %lld %.*s %.*s %.*s\n", (long long)r->number,
-                      (long long)r->at, SW_STR_ARG(r->kind), SW_STR_ARG(r->actor),
-                      SW_STR_ARG(r->text));
+    if (sw_step_called(s->step.kind) == STEP_MESSAGE)
+        return;
+    sw_buf_printf(&r->text, "step %lld", (long long)s->step.number);
+    put_time(r, s->step.at);
+    put_word(r, s->step.kind);
+    put_word(r, s->step.actor);
+    put_word(r, s->step.text);
+    sw_buf_cstr(&r->text, "\n");
 }
 
-/* Events to groups carry ids of their own; what they tell stands in the steps. */
-static void put_message(void *ctx, const struct sw_queue_row *m)
+/* Leaves out the JSON body of a webhook: it holds ids, and its content is in the steps. */
+static void put_message(void *ctx, const struct sw_queue_row *row)
 {
-    const struct sw_message_row *r = &m->out.message;
+    const struct sw_message_row *m = &row->out.message;
+    struct record *r = ctx;
 
-    sw_buf_printf(ctx, "message %lld %lld %.*s %.*s %.*s %.*s\n", (long long)r->number,
-                  (long long)r->created, SW_STR_ARG(r->kind), SW_STR_ARG(r->gateway),
-                  SW_STR_ARG(r->to),
-                  SW_STR_ARG(r->body.n > 0 && r->body.p[0] == '{' ? SW_STR("-") : r->body));
+    sw_buf_printf(&r->text, "message %lld", (long long)m->number);
+    put_time(r, m->created);
+    put_word(r, m->kind);
+    put_word(r, m->gateway);
+    put_word(r, m->to);
+    put_word(r, sw_str_starts(m->body, SW_STR("{")) ? SW_STR("") : m->body);
+    sw_buf_cstr(&r->text, "\n");
 }
 
-/* Who is not registered is named by a token, which each database's key makes anew. */
+/* Leaves out the pseudonym of an unregistered person, which depends on the database's key. */
 static void put_task(void *ctx, const struct sw_task_row *t)
 {
-    struct sw_str who = sw_str_starts(t->household, SW_STR("person-")) ? SW_STR("-") : t->household;
+    struct record *r = ctx;
 
-    sw_buf_printf(ctx, "task %.*s %.*s %.*s\n", SW_STR_ARG(who), SW_STR_ARG(t->rule),
-                  SW_STR_ARG(t->text));
+    sw_buf_cstr(&r->text, "task");
+    put_word(r, sw_str_starts(t->household, SW_STR("person-")) ? SW_STR("") : t->household);
+    put_word(r, t->rule);
+    put_word(r, t->text);
+    sw_buf_cstr(&r->text, "\n");
 }
 
-void golden_hash(const char *path, char out[65])
+static void read_database(const char *path, struct record *r)
 {
     const struct sw_case_filter all_cases = {.limit = UINT32_MAX};
     const struct sw_queue_filter all_messages = {.limit = UINT32_MAX};
-    unsigned char digest[SW_DIGEST_MAX];
-    struct sw_buf text = {0};
-    struct sw_buf hex = {0};
     struct sw_query *q;
     struct sw_err err;
 
     if (sw_query_open(&q, path, &err) != SW_OK ||
-        sw_query_cases(q, &all_cases, put_case, &text, &err) != SW_OK ||
-        sw_query_record(q, 0, put_step, &text, &err) != SW_OK ||
-        sw_query_queue(q, &all_messages, put_message, &text, &err) != SW_OK ||
-        sw_query_tasks(q, true, UINT32_MAX, put_task, &text, &err) != SW_OK) {
+        sw_query_cases(q, &all_cases, put_case, r, &err) != SW_OK ||
+        sw_query_record(q, 0, put_step, r, &err) != SW_OK ||
+        sw_query_queue(q, &all_messages, put_message, r, &err) != SW_OK ||
+        sw_query_tasks(q, true, UINT32_MAX, put_task, r, &err) != SW_OK) {
         printf("Bail out! %s\n", err.text);
         exit(1);
     }
     sw_query_close(q);
-    if (getenv("GOLDEN_TEXT") != NULL) /* to see what is another */
-        fwrite(text.p, 1, text.n, stderr);
-    sw_hex_put(&hex, (struct sw_str){(const char *)digest,
-                                     sw_digest("sha256", sw_buf_view(&text), digest)});
-    snprintf(out, 65, "%s", hex.p);
-    sw_buf_free(&hex);
-    sw_buf_free(&text);
 }
 
-bool golden_kept(const char *story, char out[65])
+static void note_first_difference(const char *path, struct sw_str want, struct sw_str got)
 {
-    FILE *f = fopen("tests/scenario/golden", "r");
-    char name[100];
-    bool found = false;
+    for (unsigned line = 1; want.n > 0 || got.n > 0; line++) {
+        struct sw_str old = SW_STR("");
+        struct sw_str new = SW_STR("");
 
-    while (f != NULL && !found && fscanf(f, "%99s %64s", name, out) == 2)
-        found = strcmp(name, story) == 0;
-    if (f != NULL)
-        fclose(f);
-    return found;
+        sw_str_split(&want, '\n', &old);
+        sw_str_split(&got, '\n', &new);
+        if (!sw_str_eq(old, new)) {
+            note("%s:%u:\n# - %.*s\n# + %.*s", path, line, SW_STR_ARG(old), SW_STR_ARG(new));
+            return;
+        }
+    }
+}
+
+static bool write_text(const char *path, struct sw_str text)
+{
+    FILE *f = fopen(path, "we");
+    bool written = f != NULL && (text.n == 0 || fwrite(text.p, text.n, 1, f) == 1);
+
+    return f != NULL && fclose(f) == 0 && written;
+}
+
+bool golden_matches(const char *story, const char *database, const struct sw_zone *zone)
+{
+    const char *mode = getenv("GOLDEN");
+    const char *name = strrchr(story, '/') == NULL ? story : strrchr(story, '/') + 1;
+    struct record got = {.zone = zone};
+    struct sw_buf want = {0};
+    struct sw_buf path = {0};
+    struct sw_err err;
+    bool same = false;
+
+    read_database(database, &got);
+    sw_buf_printf(&path, "%.*sgolden/%.*s.txt", (int)(name - story), story, (int)strcspn(name, "."),
+                  name);
+    if (mode != NULL && strcmp(mode, "write") == 0)
+        same = write_text(path.p, sw_buf_view(&got.text));
+    else if (sw_file_read(path.p, SIZE_MAX / 2, &want, &err) != SW_OK)
+        note("%s", err.text);
+    else if (!(same = sw_str_eq(sw_buf_view(&want), sw_buf_view(&got.text))))
+        note_first_difference(path.p, sw_buf_view(&want), sw_buf_view(&got.text));
+    sw_buf_free(&got.text);
+    sw_buf_free(&want);
+    sw_buf_free(&path);
+    return same;
 }

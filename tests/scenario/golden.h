@@ -1,14 +1,15 @@
-/* golden.h - what a story came to, as one hash: every case, step and message, without what depends
- * on how the log is numbered or which edition of the rules judged. `golden` beside it keeps one a
- * story, so that a change that is to change nothing can be seen to. */
+/* golden.h - the result of a scenario as readable text: every case, step, message and task, without
+ * anything that depends on how the log is numbered. The expected text of NAME.scn is
+ * golden/NAME.txt beside it, so a change in behaviour shows up as a diff. */
 #ifndef TESTS_SCENARIO_GOLDEN_H
 #define TESTS_SCENARIO_GOLDEN_H
 
+#include <shouwang/base/date.h>
 #include <shouwang/store/query.h>
 
-/* In hex, of the database at `path`. */
-void golden_hash(const char *path, char out[65]);
-/* The one that is kept of a story; false: none is. */
-bool golden_kept(const char *story, char out[65]);
+/* Compares the database with the golden record of the scenario file `story`, and prints the first
+ * line that differs. Times are written in `zone`. With GOLDEN=write in the environment, replaces
+ * the golden record instead and returns true. */
+bool golden_matches(const char *story, const char *database, const struct sw_zone *zone);
 
 #endif

@@ -1711,21 +1711,6 @@ static bool has_proof(struct play *p)
     return good && n == 0;
 }
 
-/* What the story came to is what it came to before: see golden.h. */
-static void compare_golden(const struct play *p)
-{
-    const char *slash = strrchr(p->file, '/');
-    const char *story = slash == NULL ? p->file : slash + 1;
-    char kept[65] = "none";
-    char hash[65];
-
-    golden_hash(p->database, hash);
-    note("golden %s %s", story, hash);
-    golden_kept(story, kept);
-    ok_named(strcmp(hash, kept) == 0,
-             "every case, step and message is as before (else: make golden)");
-}
-
 static void remove_database(const char *path)
 {
     static const char *const ends[] = {"", "-wal", "-shm", ".lock", "-lock"};
@@ -1773,7 +1758,8 @@ static void play_once(const char *file, const char *rules, long crash_every, boo
     play_file(&p);
     do_crash(&p, NULL, 0);
     if (crash_every == 0)
-        compare_golden(&p);
+        ok_named(golden_matches(file, p.database, p.zone),
+                 "every case, step and message is as before (else: make golden)");
     ok_named(!p.is_another, "the log gives the same state again");
     ok_named(!p.is_surprised, "each change of rules came out as its preview");
     ok_named(has_proof(&p), "the record of cases is whole, and the log gives it again");
