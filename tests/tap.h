@@ -16,7 +16,8 @@
  */
 #define TAP_PATIENCE 120
 
-static int tap_count, tap_failures;
+/* Weak, so that a test program made of several files has one count. */
+__attribute__((weak)) int tap_count, tap_failures;
 
 static inline bool tap_result(bool passed, const char *file, int line, const char *what)
 {

@@ -1,12 +1,10 @@
-/* run.c - plays one .scn file: a county, its events and its people on a clock of its own, through
- * the real engine and a real store. The language is described in tests/scenario/README.md.
- *
- * Every line that expects something is one TAP check named after the line. */
+/* play.c - the commands and expectations of the scenario language: see play.h. */
+#include "play.h"
 #include "../../daemon/store/query_parts.h"
 #include "../tap.h"
 #include "../unit/part_help.h"
-#include "golden.h"
 #include "warning.h"
+#include <ftw.h>
 #include <shouwang/base/date.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
@@ -24,45 +22,6 @@
 #include <shouwang/store/record.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
-
-enum { WORDS_MAX = 40, ROOM = 256 << 20 /* bytes free where a story is played */ };
-
-struct sent {
-    char *id, *to, *gateway, *body, *kind;
-    int64_t number;
-};
-
-/* How many events of a type were stored; those that take one back are none. */
-struct told {
-    char *type;
-    int64_t n;
-};
-
-struct play {
-    const char *file, *rules;
-    char *database, *snapshot; /* snapshot: NULL: none, as after kill -9 */
-    unsigned starts;           /* each third is without a snapshot, the next has an older one */
-    bool is_cached;            /* the county was opened with the snapshot */
-    struct sw_ruleset *ruleset;
-    struct sw_part *part;
-    const struct sw_zone *zone;
-    sw_time now;
-    struct sent *sent;                /* every message that reached the disk */
-    size_t n_sent, cap_sent, seen[3]; /* by an expect line: messages, reminders, receipts */
-    struct sw_ack ack;                /* of the last offer */
-    char ack_text[400];
-    size_t rows[SW_ACK_LATER + 1]; /* of the last table, by what became of them */
-    struct sw_buf bad_rows;        /* its refused ones: "52: the reason", one a line */
-    unsigned int serial;
-    uint32_t line;
-    struct told *told; /* events of departments, by type */
-    size_t n_told, cap_told;
-    struct sw_buf preview; /* of the newest change of rules … */
-    struct sw_buf ahead;   /* … and of the day on which its dated numbers change; may be empty */
-    long crash_every;      /* so many lines; 0: never */
-    bool is_another;       /* a replayed state was not the one that was lost */
-    bool is_surprised;     /* a change of rules came out otherwise than its preview */
-};
 
 /* ---- the part's hooks --------------------------------------------------------------------- */
 
@@ -107,13 +66,13 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *a)
 
 /* ---- up and down -------------------------------------------------------------------------- */
 
-static void bail(struct play *p, const char *why)
+void bail(struct play *p, const char *why)
 {
     printf("Bail out! %s:%u: %s\n", p->file, p->line, why);
     exit(1);
 }
 
-static void open_part(struct play *p)
+void open_part(struct play *p)
 {
     bool is_cached = p->starts++ % 3 < 2 && p->snapshot != NULL;
     struct sw_part_conf conf = {
@@ -147,7 +106,7 @@ static void load_rules(struct play *p, const char *dir)
 
 /* ---- offering ----------------------------------------------------------------------------- */
 
-static void offer(struct play *p, enum sw_input_kind kind, struct sw_str body)
+void offer(struct play *p, enum sw_input_kind kind, struct sw_str body)
 {
     static struct sw_source source = {"scenario", NULL, on_ack, NULL};
     struct sw_offer o = {.source = &source, .kind = kind, .body = body};
@@ -565,7 +524,7 @@ static void do_fate(struct play *p, struct sw_str *word, size_t n)
 
 /* The process dies and is started again: what was committed is there, nothing else; or it ends in
  * good order and goes on from its snapshot. */
-static void do_crash(struct play *p, struct sw_str *word, size_t n)
+void do_crash(struct play *p, struct sw_str *word, size_t n)
 {
     uint64_t digest = sw_engine_digest(sw_part_engine(p->part));
 
@@ -581,7 +540,7 @@ static void do_crash(struct play *p, struct sw_str *word, size_t n)
 
 /* The rules become active; what they bring was to be seen before, to the byte, and looking at it
  * changed nothing. */
-static void activate(struct play *p)
+void activate(struct play *p)
 {
     struct sw_arena arena = {0};
     struct sw_json *root;
@@ -1568,7 +1527,7 @@ static size_t split_words(char *line, struct sw_str *word)
     return n;
 }
 
-static void run_command(struct play *p, struct sw_str *word, size_t n)
+void run_command(struct play *p, struct sw_str *word, size_t n)
 {
     for (size_t i = 0; i < SW_COUNTOF(commands); i++) {
         if (sw_str_is(word[0], commands[i].word)) {
@@ -1614,7 +1573,7 @@ static void run_many(struct play *p, const struct sw_str *word, size_t n)
     sw_arena_free(&arena);
 }
 
-static void run_line(struct play *p, char *line)
+void run_line(struct play *p, char *line)
 {
     struct sw_str word[WORDS_MAX];
     size_t n = split_words(line, word);
@@ -1640,24 +1599,6 @@ static void run_line(struct play *p, char *line)
         run_many(p, word, n);
     else
         run_command(p, word, n);
-}
-
-static void play_file(struct play *p)
-{
-    FILE *f = fopen(p->file, "re");
-    char *line = NULL;
-    size_t cap = 0;
-
-    if (f == NULL)
-        bail(p, "cannot open the scenario");
-    while (getline(&line, &cap, f) >= 0) {
-        p->line++;
-        run_line(p, line);
-        if (p->crash_every > 0 && p->line % p->crash_every == 0 && p->part != NULL)
-            do_crash(p, NULL, 0);
-    }
-    free(line);
-    fclose(f);
 }
 
 static void on_wrong(void *ctx, const struct sw_wrong *w)
@@ -1692,7 +1633,7 @@ static bool has_forgotten(struct sw_query *q, struct sw_err *err)
 
 /* The record of cases is whole, and the log brings about every step of it once more, unless it has
  * not everything any more; no row of it is missing for another reason. */
-static bool has_proof(struct play *p)
+bool has_proof(struct play *p)
 {
     struct sw_query *q;
     struct sw_err err;
@@ -1711,21 +1652,9 @@ static bool has_proof(struct play *p)
     return good && n == 0;
 }
 
-static void remove_database(const char *path)
-{
-    static const char *const ends[] = {"", "-wal", "-shm", ".lock", "-lock"};
-
-    for (size_t i = 0; i < SW_COUNTOF(ends); i++) {
-        char name[300];
-
-        snprintf(name, sizeof(name), "%s%s", path, ends[i]);
-        unlink(name);
-    }
-}
-
 /* In memory where there is room (containers have 64 MB): a story ends no machine's power, and
  * waiting for the disk after every line would be most of its time. */
-static void make_folder(struct play *p, char dir[64])
+static void make_folder(struct play *p)
 {
     static const char *const places[] = {"/dev/shm", "/tmp"};
 
@@ -1734,71 +1663,56 @@ static void make_folder(struct play *p, char dir[64])
 
         if (statvfs(places[i], &fs) != 0 || fs.f_bavail < ROOM / fs.f_frsize)
             continue;
-        snprintf(dir, 64, "%s/shouwang-scn-XXXXXX", places[i]);
-        if (mkdtemp(dir) != NULL)
+        snprintf(p->folder, sizeof(p->folder), "%s/shouwang-scn-XXXXXX", places[i]);
+        if (mkdtemp(p->folder) != NULL)
             return;
     }
     bail(p, "no temporary folder");
 }
 
-/* The whole story on a database of its own. */
-static void play_once(const char *file, const char *rules, long crash_every, bool snapshots)
+void play_begin(struct play *p, bool with_snapshots)
 {
-    struct play p = {.file = file, .rules = rules, .crash_every = crash_every};
-    char dir[64];
-    char path[80];
-    char snapshot[80];
+    struct sw_buf snapshot = {0};
 
-    make_folder(&p, dir);
-    snprintf(path, sizeof(path), "%s/s.db", dir);
-    p.database = path;
-    snprintf(snapshot, sizeof(snapshot), "%s/s.snap", dir);
-    p.snapshot = snapshots ? snapshot : NULL;
-    load_rules(&p, p.rules);
-    play_file(&p);
-    do_crash(&p, NULL, 0);
-    if (crash_every == 0)
-        ok_named(golden_matches(file, p.database, p.zone),
-                 "every case, step and message is as before (else: make golden)");
-    ok_named(!p.is_another, "the log gives the same state again");
-    ok_named(!p.is_surprised, "each change of rules came out as its preview");
-    ok_named(has_proof(&p), "the record of cases is whole, and the log gives it again");
-    sw_part_close(p.part);
-    sw_ruleset_free(p.ruleset);
-    for (size_t i = 0; i < p.n_sent; i++) {
-        free(p.sent[i].id);
-        free(p.sent[i].to);
-        free(p.sent[i].gateway);
-        free(p.sent[i].body);
-        free(p.sent[i].kind);
-    }
-    free(p.sent);
-    for (size_t i = 0; i < p.n_told; i++)
-        free(p.told[i].type);
-    free(p.told);
-    sw_buf_free(&p.bad_rows);
-    sw_buf_free(&p.preview);
-    sw_buf_free(&p.ahead);
-    remove_database(path);
-    unlink(snapshot);
-    rmdir(dir);
+    make_folder(p);
+    snprintf(p->database, sizeof(p->database), "%s/s.db", p->folder);
+    if (with_snapshots)
+        sw_buf_printf(&snapshot, "%s/s.snap", p->folder);
+    p->snapshot = snapshot.p;
+    load_rules(p, p->rules);
 }
 
-int main(int argc, char **argv)
+static int remove_entry(const char *path, const struct stat *st, int kind, struct FTW *at)
 {
-    const char *rules = argc > 2 ? argv[2] : "tests/data/plain";
-    const char *given = getenv("RESTART_EVERY"); /* so many lines; 0: never, which is quick */
-    long every = given == NULL ? 1 : strtol(given, NULL, 10);
+    (void)st;
+    (void)kind;
+    (void)at;
+    return remove(path);
+}
 
-    if (argc < 2)
-        return 2;
-    sw_i18n_init();
-    play_once(argv[1], rules, 0, false);
-    if (every == 0)
-        return done_testing();
-    note("once more, killed between its lines");
-    play_once(argv[1], rules, every, false);
-    note("once more, ended and started between its lines");
-    play_once(argv[1], rules, every, true);
-    return done_testing();
+void remove_folder(const char *path)
+{
+    nftw(path, remove_entry, 4, FTW_DEPTH | FTW_PHYS);
+}
+
+void play_end(struct play *p)
+{
+    sw_part_close(p->part);
+    sw_ruleset_free(p->ruleset);
+    for (size_t i = 0; i < p->n_sent; i++) {
+        free(p->sent[i].id);
+        free(p->sent[i].to);
+        free(p->sent[i].gateway);
+        free(p->sent[i].body);
+        free(p->sent[i].kind);
+    }
+    free(p->sent);
+    for (size_t i = 0; i < p->n_told; i++)
+        free(p->told[i].type);
+    free(p->told);
+    sw_buf_free(&p->bad_rows);
+    sw_buf_free(&p->preview);
+    sw_buf_free(&p->ahead);
+    free(p->snapshot);
+    remove_folder(p->folder);
 }

@@ -1,0 +1,60 @@
+/* main.c - plays one .scn file three times: as it stands, killed between its lines, and stopped in
+ * good order between its lines. Every `expect` line is one TAP check. */
+#include "../tap.h"
+#include "golden.h"
+#include "play.h"
+#include <shouwang/base/i18n.h>
+
+static void play_file(struct play *p)
+{
+    FILE *f = fopen(p->file, "re");
+    char *line = NULL;
+    size_t cap = 0;
+
+    if (f == NULL)
+        bail(p, "cannot open the scenario");
+    while (getline(&line, &cap, f) >= 0) {
+        p->line++;
+        run_line(p, line);
+        if (p->crash_every > 0 && p->line % p->crash_every == 0 && p->part != NULL)
+            do_crash(p, NULL, 0);
+    }
+    free(line);
+    fclose(f);
+}
+
+/* Plays the whole story on a database of its own. */
+static void play_once(const char *file, const char *rules, long crash_every, bool snapshots)
+{
+    struct play p = {.file = file, .rules = rules, .crash_every = crash_every};
+
+    play_begin(&p, snapshots);
+    play_file(&p);
+    do_crash(&p, NULL, 0);
+    if (crash_every == 0)
+        ok_named(golden_matches(file, p.database, p.zone),
+                 "every case, step and message is as before (else: make golden)");
+    ok_named(!p.is_another, "the log gives the same state again");
+    ok_named(!p.is_surprised, "each change of rules came out as its preview");
+    ok_named(has_proof(&p), "the record of cases is whole, and the log gives it again");
+    play_end(&p);
+}
+
+int main(int argc, char **argv)
+{
+    const char *rules = argc > 2 ? argv[2] : "tests/data/plain";
+    const char *given = getenv("RESTART_EVERY"); /* so many lines; 0: never, which is quick */
+    long every = given == NULL ? 1 : strtol(given, NULL, 10);
+
+    if (argc < 2)
+        return 2;
+    sw_i18n_init();
+    play_once(argv[1], rules, 0, false);
+    if (every == 0)
+        return done_testing();
+    note("once more, killed between its lines");
+    play_once(argv[1], rules, every, false);
+    note("once more, ended and started between its lines");
+    play_once(argv[1], rules, every, true);
+    return done_testing();
+}
