@@ -152,6 +152,18 @@ await test('a message that did not arrive is sent again', async () => {
   await until('the text', () => county.texts.some(t => t.to.endsWith(phoneOf('colleague')) && t.text.includes(number)));
 });
 
+await test('a red warning of an unknown kind is shown until somebody has reviewed it', async () => {
+  await county.publish(['hazard.warning', `area/${VILLAGE}`, { kind: 'other', level: 'red', until: '2099-01-01' }]);
+  await page.reload();
+  await open('overview');
+  await sees(page, '预警信号待核对');
+  await open('feeds');
+  await sees(row('灾害预警信号(其他,红色)'), '石桥村');
+  await say(row('灾害预警信号(其他,红色)'), '核对过了', '已电话通知村里');
+  await sees(page, '办好了1件');
+  assert.doesNotMatch(await county.tool('warnings', 'list'), /石桥村/);
+});
+
 await test('departments, letters, the report, who looked', async () => {
   await open('overview');
   await county.reply('colleague', '路断了车进不去咋个整');
