@@ -57,6 +57,7 @@ static void on_input(void *ctx, const struct sw_input *in)
         [SW_IN_RESTORED] = "恢复备份 ",
         [SW_IN_PROGRAM] = "换用程序 ",
         [SW_IN_REFUSALS] = "部门数据被拒收 ",
+        [SW_IN_BATCH] = "同一批里这一户的多条数据，合在一起判断",
     };
     struct why *y = ctx;
 
@@ -67,7 +68,7 @@ static void on_input(void *ctx, const struct sw_input *in)
         put_event(y, in->body);
     else if (in->kind == SW_IN_RULES)
         sw_buf_printf(y->out, "%.12s 生效", in->body.p);
-    else if (in->kind != SW_IN_REPLY && in->kind != SW_IN_FATE)
+    else if (in->kind != SW_IN_REPLY && in->kind != SW_IN_FATE && in->kind != SW_IN_BATCH)
         sw_buf_str(y->out, in->body);
 }
 

@@ -11,6 +11,7 @@ struct sw_engine *sw_engine_new(struct sw_hash_key key, struct sw_ruleset *rules
 
     sw_registry_init(&e->registry, key);
     e->dropped = SW_HISTORY_NONE;
+    e->evaluated = SW_NONE;
     e->today = e->rules_since = e->spread = e->before.since = SW_DAY_NEVER;
     e->handover_at = e->count_at = SW_TIME_NEVER;
     sw_program_begin(e);
@@ -59,6 +60,7 @@ void sw_engine_free(struct sw_engine *e)
     free(e->letters.at);
     free(e->changes.at);
     free(e->tellings.at);
+    free(e->deferred.at);
     free(e->fired);
     sw_before_end(e);
     free(e);
@@ -72,6 +74,7 @@ static enum sw_verdict (*const apply[SW_INPUTS])(struct sw_engine *e, const stru
     [SW_IN_RULES] = sw_rules_apply,     [SW_IN_HISTORY] = sw_bound_apply,
     [SW_IN_OUTAGE] = sw_bound_apply,    [SW_IN_RESTORED] = sw_restored_apply,
     [SW_IN_PROGRAM] = sw_program_apply, [SW_IN_REFUSALS] = sw_refusals_apply,
+    [SW_IN_BATCH] = sw_deferral_apply,
 };
 
 /* All but what tells time and rules needs a day. */
@@ -93,6 +96,8 @@ enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
     e->messages = 0;
     e->happened = SW_DAY_NEVER;
     e->by_time = false;
+    if (in->kind != SW_IN_BATCH)
+        e->evaluated = SW_NONE;
     sw_keep_begin(e);
     sw_time_comes(e, in);
     verdict = apply[in->kind](e, in);
@@ -142,6 +147,11 @@ bool sw_engine_learn(struct sw_engine *e, const struct sw_input *in)
 sw_time sw_engine_now(const struct sw_engine *e)
 {
     return e->came;
+}
+
+uint32_t sw_engine_evaluated(const struct sw_engine *e)
+{
+    return e->evaluated;
 }
 
 sw_day sw_engine_day(const struct sw_engine *e)

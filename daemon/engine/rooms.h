@@ -21,6 +21,17 @@ struct sw_before {
     uint32_t now[RULES_MAX];   /* by its rule: today's of that name; SW_NONE */
 };
 
+/* Events of one household that are recorded, but not evaluated yet; take.c. */
+struct sw_unevaluated {
+    uint32_t household;
+    sw_day happened; /* of the last one, as in struct sw_engine */
+    bool is_statement;
+    bool all_rules; /* registered facts were retracted, which concerns every rule */
+    enum sw_gone gone;
+    uint16_t n_streams;
+    uint16_t stream[SW_STREAMS_MAX + 1];
+};
+
 struct sw_engine {
     struct sw_registry registry;
     struct sw_ruleset *rules, *next_rules;
@@ -76,6 +87,8 @@ struct sw_engine {
     SW_ROWS(struct sw_telling) tellings; /* who is still to be told of them */
 
     /* working storage, not state */
+    SW_ROWS(struct sw_unevaluated) deferred; /* empty at the end of every commit */
+    uint32_t evaluated;                      /* sw_engine_evaluated() */
     struct sw_keeping keeping;
     struct sw_arena arena; /* one input */
     struct sw_reads *reads;
@@ -179,6 +192,7 @@ extern const struct sw_table sw_event_table, sw_subject_table, sw_hit_table,
 /* ---- take.c --------------------------------------------------------------------------------- */
 
 enum sw_verdict sw_text_apply(struct sw_engine *e, const struct sw_input *in);
+enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in); /* SW_IN_BATCH */
 
 /* ---- ticks.c -------------------------------------------------------------------------------- */
 

@@ -8,6 +8,11 @@
 #include <shouwang/engine/erase.h>
 #include <shouwang/model/rights.h>
 
+/* A household with a history no longer than this is cheap to evaluate and is never deferred. So
+ * what is decided about an ordinary household does not depend on how its events were split into
+ * batches. */
+enum { SHORT_HISTORY = 512 /* bytes: about 25 bills */ };
+
 /* Every household and area has a standing. */
 static void grow_subjects(struct sw_engine *e)
 {
@@ -104,30 +109,82 @@ static bool may_wait(const struct sw_engine *e, const struct sw_event *ev)
     return ev->missing.n > 0 && !e->rules->schema->refuse_unknown && !e->registry.lenient;
 }
 
-static void judge_around(struct sw_engine *e, const struct sw_event *ev, const struct sw_stream *st,
-                         enum sw_gone gone)
+/* Evaluates the rules that read the streams of these events, for the household and for the areas
+ * around it. Returns false if no rule about households reads them. */
+static bool evaluate(struct sw_engine *e, const struct sw_unevaluated *u)
 {
-    if (st != NULL && !is_empty(&e->rules->area_by_stream[st->id]))
-        sw_review_around(e, ev->subject, st->id, gone);
+    struct sw_rule_set rules = {{0}};
+    const struct sw_occasion why = {.rules = u->all_rules ? NULL : &rules, .gone = u->gone};
+    bool is_read;
+
+    for (size_t i = 0; i < u->n_streams; i++) {
+        for (size_t w = 0; w < RULE_WORDS; w++)
+            rules.word[w] |= e->rules->by_stream[u->stream[i]].word[w];
+    }
+    is_read = u->all_rules || !is_empty(&rules);
+    e->happened = u->happened;
+    e->is_statement = u->is_statement;
+    if (is_read)
+        sw_review(e, u->household, &why);
+    for (size_t i = 0; i < u->n_streams; i++) {
+        if (!is_empty(&e->rules->area_by_stream[u->stream[i]]))
+            sw_review_around(e, u->household, u->stream[i], u->gone);
+    }
+    sw_judge_lists(e, u->household);
+    return is_read;
 }
 
-/* An event of a household is in its history: whom it concerns is judged. Facts taken back (`also`)
- * concern every rule. */
+static void add_stream(struct sw_unevaluated *u, const struct sw_stream *st)
+{
+    for (size_t i = 0; i < u->n_streams; i++) {
+        if (u->stream[i] == st->id)
+            return;
+    }
+    u->stream[u->n_streams++] = (uint16_t)st->id;
+}
+
+/* Evaluates the household of an event that was just recorded, or notes the event for the end of the
+ * batch if the household is deferred. `also` is the stream of what it retracted, if another. */
 static void follow_event(struct sw_engine *e, const struct sw_event *ev,
                          const struct sw_stream *also, enum sw_gone gone)
 {
-    struct sw_rule_set rules = e->rules->by_stream[ev->stream->id];
-    struct sw_occasion why = {.rules = &rules, .gone = gone};
+    struct sw_unevaluated alone = {.household = ev->subject};
+    struct sw_unevaluated *u = &alone;
 
-    for (size_t w = 0; also != NULL && w < RULE_WORDS; w++)
-        rules.word[w] |= e->rules->by_stream[also->id].word[w];
-    if (also != NULL && also->facts)
-        why.rules = NULL;
-    if (why.rules == NULL || !is_empty(&rules))
-        sw_review(e, ev->subject, &why);
-    judge_around(e, ev, ev->stream, gone);
-    judge_around(e, ev, also, gone);
-    sw_judge_lists(e, ev->subject);
+    for (uint32_t i = 0; i < e->deferred.n; i++) {
+        if (e->deferred.at[i].household == ev->subject)
+            u = &e->deferred.at[i];
+    }
+    u->happened = e->happened;
+    u->is_statement = e->is_statement;
+    u->gone = gone != NOT_GONE ? gone : u->gone;
+    u->all_rules |= also != NULL && also->facts;
+    add_stream(u, ev->stream);
+    if (also != NULL)
+        add_stream(u, also);
+    if (u == &alone && evaluate(e, u) &&
+        sw_history_length(&e->registry.household[ev->subject].history) > SHORT_HISTORY)
+        e->evaluated = ev->subject;
+}
+
+enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in)
+{
+    if (e->learns)
+        return SW_VERDICT_ACCEPTED;
+    if (sw_str_is(in->body, "defer")) {
+        if (e->evaluated != SW_NONE)
+            *SW_ADD(e->deferred) = (struct sw_unevaluated){.household = e->evaluated};
+        return SW_VERDICT_ACCEPTED;
+    }
+    for (uint32_t i = 0; i < e->deferred.n; i++) {
+        if (e->deferred.at[i].n_streams == 0)
+            continue;
+        evaluate(e, &e->deferred.at[i]);
+        sw_tell_all(e);
+        sw_arena_reset(&e->arena);
+    }
+    e->deferred.n = 0;
+    return SW_VERDICT_ACCEPTED;
 }
 
 /* Whom an event over an area concerns is judged by the ticks that come next, before anything else.

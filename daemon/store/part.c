@@ -40,6 +40,7 @@ void sw_batch_free(struct batch *b)
     free(b->rejected.at);
     free(b->waiters.at);
     free(b->tokens.at);
+    free(b->evaluated.at);
     free(b->claimed.at);
     free(b->bundles.at);
     free(b->activations.at);
@@ -79,7 +80,7 @@ static void give_back(struct sw_part *p, struct batch *b)
     sw_arena_reset(&b->arena);
     sw_effects_reset(&b->fx);
     b->inputs.n = b->outbox.n = b->rejected.n = b->waiters.n = b->tokens.n = b->claimed.n = 0;
-    b->bundles.n = b->activations.n = b->gaps.n = 0;
+    b->bundles.n = b->activations.n = b->gaps.n = b->evaluated.n = 0;
     b->reserves = 0;
     b->sweeps = b->has_gaps = false;
     b->next = p->spare;
@@ -118,6 +119,7 @@ void sw_part_flush(struct sw_part *p)
         answer_repeats(p);
         return;
     }
+    sw_part_evaluate_deferred(p);
     sw_part_reserve(p, b);
     sw_part_gaps_put(p, b);
     b->commit = (struct sw_commit){
@@ -247,10 +249,15 @@ enum sw_verdict sw_part_apply(struct sw_part *p, enum sw_input_kind kind, sw_tim
                               struct sw_str body, struct sw_refused *refused)
 {
     struct batch *b = p->open;
-    size_t messages = b->fx.messages.n;
-    struct sw_input in = {p->applied_pos + 1, now, kind, body};
-    enum sw_verdict verdict = sw_engine_apply(p->engine, &in, &b->fx, &refused->why, &refused->err);
+    struct sw_input in = {.now = now, .kind = kind, .body = body};
+    enum sw_verdict verdict;
+    size_t messages;
 
+    if (kind != SW_IN_EVENT && kind != SW_IN_BATCH)
+        sw_part_evaluate_deferred(p); /* time, rules and replies meet evaluated households */
+    in.seq = p->applied_pos + 1;
+    messages = b->fx.messages.n;
+    verdict = sw_engine_apply(p->engine, &in, &b->fx, &refused->why, &refused->err);
     p->now = now;
     if (verdict != SW_VERDICT_ACCEPTED)
         return verdict;
@@ -266,6 +273,36 @@ void sw_part_tell(struct sw_part *p, enum sw_input_kind kind, sw_time now, struc
     struct sw_refused refused;
 
     SW_ASSERT(sw_part_apply(p, kind, now, body, &refused) == SW_VERDICT_ACCEPTED);
+}
+
+/* ---- many events of one household ---------------------------------------------------------- */
+
+/* Defers a household when it has been evaluated for the second time in the open batch. Waiting for
+ * the second time keeps ordinary traffic free of extra log rows. A backfill is never deferred,
+ * because each of its events has a time of its own. */
+static void defer_if_repeated(struct sw_part *p)
+{
+    struct batch *b = p->open;
+    uint32_t household = sw_engine_evaluated(p->engine);
+
+    if (household == SW_NONE || sw_engine_in_history(p->engine))
+        return;
+    for (size_t i = 0; i < b->evaluated.n; i++) {
+        if (b->evaluated.at[i] == household) {
+            sw_part_tell(p, SW_IN_BATCH, p->now, SW_STR("defer"));
+            b->defers = true;
+            return;
+        }
+    }
+    *ADD(b->evaluated) = household;
+}
+
+void sw_part_evaluate_deferred(struct sw_part *p)
+{
+    if (!p->open->defers)
+        return;
+    p->open->defers = false;
+    sw_part_tell(p, SW_IN_BATCH, p->now, SW_STR("evaluate"));
 }
 
 /* ---- offers ------------------------------------------------------------------------------- */
@@ -361,6 +398,7 @@ static bool take(struct sw_part *p, const struct sw_offer *o)
         sw_part_feed(p, o->feed)->accepted++;
         wait_for_commit(p, o, SW_ACK_STORED,
                         refused.why == SW_ACCEPTED ? "" : sw_refusal_name(refused.why), SW_STR(""));
+        defer_if_repeated(p);
     } else if (verdict == SW_VERDICT_DUPLICATE) {
         p->counts.duplicates++;
         sw_part_feed(p, o->feed)->duplicates++;
@@ -422,10 +460,12 @@ static bool has_room(struct sw_part *p, const struct sw_offer *o)
     return true;
 }
 
-static void end_offer(struct sw_part *p)
+static void end_offer(struct sw_part *p, const struct sw_offer *o)
 {
     if (is_full(p->open))
         sw_part_flush(p);
+    if (o->more)
+        return;
     sw_part_touch(p);
     if (p->conf.loop == NULL)
         sw_part_when_still(p);
@@ -443,7 +483,7 @@ bool sw_part_push(struct sw_part *p, const struct sw_offer *o)
     sw_arena_reset(&arena);
     sw_arena_free(&p->offer);
     p->offer = arena;
-    end_offer(p);
+    end_offer(p, o);
     return taken;
 }
 
@@ -456,7 +496,7 @@ bool sw_part_refuse(struct sw_part *p, const struct sw_offer *o, enum sw_refusal
         return false;
     sw_fail(&refused.err, SW_EINVALID, "%s", text);
     sw_part_reject(p, o, &refused);
-    end_offer(p);
+    end_offer(p, o);
     return true;
 }
 
@@ -471,7 +511,7 @@ bool sw_part_drop(struct sw_part *p, const struct sw_offer *o)
         .ended = sw_part_now(p),
         .note = sw_arena_str(arena, sw_part_veiled(p, SW_VEIL_WHOLLY, o->body, arena))};
     *ADD(p->open->waiters) = (struct waiter){o->source, o->token, {SW_ACK_STORED, "", SW_STR("")}};
-    end_offer(p);
+    end_offer(p, o);
     return true;
 }
 

@@ -127,8 +127,8 @@ static void rest_of(struct sw_str json, struct sw_buf *out)
 /* What people did about cases, and what became of messages, goes with the cases. */
 static void put_sweep(struct sw_part *p, struct batch *b)
 {
-    static const char *const of_cases[] = {"reply",     "fate",        "tick",      "outage",
-                                           SW_CASE_ACT, "page.viewed", SW_HEARTBEAT};
+    static const char *const of_cases[] = {"reply", "fate",      "tick",        "outage",
+                                           "batch", SW_CASE_ACT, "page.viewed", SW_HEARTBEAT};
     const struct sw_ruleset *rules = sw_engine_rules(p->engine);
     const struct sw_schema *s = sw_ruleset_schema(rules);
     sw_day today = sw_engine_day(p->engine);

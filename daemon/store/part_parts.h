@@ -34,7 +34,9 @@ struct batch {
     ROWS(struct sw_rejected_row) rejected;
     ROWS(struct waiter) waiters;
     ROWS(uint64_t) tokens;
-    ROWS(bool) claimed; /* one per message in fx */
+    ROWS(uint32_t) evaluated; /* households, by its events */
+    bool defers;              /* some of them wait for the end of the batch */
+    ROWS(bool) claimed;       /* one per message in fx */
     ROWS(struct sw_bundle_row) bundles;
     struct sw_sweep sweep;
     bool sweeps;
@@ -207,6 +209,8 @@ void sw_part_touch(struct sw_part *p);
 void sw_part_flush_in_turn(struct sw_part *p); /* once the writer is free, or the batch full */
 /* A ruleset that waits becomes active before the next input, at that input's time. */
 void sw_part_activate_waiting(struct sw_part *p, sw_time now);
+/* Evaluates the households that wait for the end of the open batch, if there are any. */
+void sw_part_evaluate_deferred(struct sw_part *p);
 /* Answers to an offer: never, and not now. */
 void sw_part_reject(struct sw_part *p, const struct sw_offer *o, const struct sw_refused *refused);
 void sw_part_later(struct sw_part *p, const struct sw_offer *o, const char *why);

@@ -61,6 +61,7 @@ void sw_part_activate_waiting(struct sw_part *p, sw_time now)
 
     if (p->next_rules == NULL)
         return;
+    sw_part_evaluate_deferred(p); /* first, because it takes a position in the log */
     sw_bundle_pack(sw_ruleset_bundle(p->next_rules), &packed);
     row = (struct sw_bundle_row){
         .digest = sw_arena_str(&b->arena, sw_str(sw_ruleset_digest(p->next_rules))),

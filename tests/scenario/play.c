@@ -109,13 +109,13 @@ static void load_rules(struct play *p, const char *dir)
 void offer(struct play *p, enum sw_input_kind kind, struct sw_str body)
 {
     static struct sw_source source = {"scenario", NULL, on_ack, NULL};
-    struct sw_offer o = {.source = &source, .kind = kind, .body = body};
+    struct sw_offer o = {.source = &source, .kind = kind, .body = body, .more = p->in_batch};
 
     source.ctx = p;
     p->ack = (struct sw_ack){SW_ACK_LATER, "", {NULL, 0}};
     if (!sw_part_push(p->part, &o))
         bail(p, "the part turned an input away");
-    while (sw_part_pass_time(p->part)) {}
+    while (!p->in_batch && sw_part_pass_time(p->part)) {}
     if (sw_utf8_check(sw_str(p->ack_text)) < strlen(p->ack_text))
         bail(p, "the reason for a refusal is not UTF-8");
 }
@@ -1448,6 +1448,17 @@ static bool expect_erased(struct play *p, struct sw_str *word, size_t n)
     return good;
 }
 
+/* expect work N: the last batch took at most so many evaluations */
+static bool expect_work(struct play *p, struct sw_str *word, size_t n)
+{
+    int64_t most;
+
+    if (n < 3 || !sw_str_int(word[2], &most))
+        bail(p, "how many?");
+    note("took %llu", (unsigned long long)p->evaluations);
+    return p->evaluations > 0 && p->evaluations <= (uint64_t)most;
+}
+
 static const struct {
     const char *word;
     bool (*check)(struct play *p, struct sw_str *word, size_t n);
@@ -1462,7 +1473,7 @@ static const struct {
     {"phones", expect_phones},       {"dead", expect_dead},         {"preview", expect_preview},
     {"ahead", expect_preview},       {"clock", expect_clock},       {"later", expect_ack},
     {"gone", expect_gone},           {"there", expect_gone},        {"erased", expect_erased},
-    {"receipts", expect_messages},   {"warnings", expect_warnings},
+    {"receipts", expect_messages},   {"warnings", expect_warnings}, {"work", expect_work},
 };
 
 static void do_expect(struct play *p, struct sw_str *word, size_t n)
@@ -1573,6 +1584,24 @@ static void run_many(struct play *p, const struct sw_str *word, size_t n)
     sw_arena_free(&arena);
 }
 
+/* batch N event …: like many, but as one request, without a commit after each event */
+static void run_batch(struct play *p, const struct sw_str *word, size_t n)
+{
+    struct sw_engine_counts before;
+    struct sw_engine_counts after;
+
+    if (n < 3 || !sw_str_is(word[2], "event"))
+        bail(p, "a batch holds events");
+    sw_engine_count(sw_part_engine(p->part), &before);
+    p->in_batch = true;
+    run_many(p, word, n);
+    p->in_batch = false;
+    sw_part_flush(p->part);
+    while (sw_part_pass_time(p->part)) {}
+    sw_engine_count(sw_part_engine(p->part), &after);
+    p->evaluations = after.judged - before.judged;
+}
+
 void run_line(struct play *p, char *line)
 {
     struct sw_str word[WORDS_MAX];
@@ -1597,6 +1626,8 @@ void run_line(struct play *p, char *line)
     }
     if (sw_str_is(word[0], "many"))
         run_many(p, word, n);
+    else if (sw_str_is(word[0], "batch"))
+        run_batch(p, word, n);
     else
         run_command(p, word, n);
 }

@@ -35,6 +35,8 @@ struct play {
     char ack_text[400];
     size_t rows[SW_ACK_LATER + 1]; /* of the last table, by what became of them */
     struct sw_buf bad_rows;        /* its refused ones: "52: the reason", one a line */
+    bool in_batch;                 /* offers share one commit */
+    uint64_t evaluations;          /* that the last batch took */
     unsigned int serial;
     uint32_t line;
     struct told *told; /* events of departments, by type */

@@ -283,8 +283,10 @@ static enum sw_code pass_fence(struct sw_db *db, const struct sw_commit *c, stru
     sw_put_int(&u, c->epoch);
     sw_put_int(&u, c->old_pos);
     sw_put_int(&u, c->new_pos);
-    for (size_t kind = SW_IN_EVENT; kind < SW_INPUTS; kind++)
-        sw_put_int(&u, count[kind]);
+    for (size_t kind = SW_IN_EVENT; kind < SW_INPUTS; kind++) {
+        if (kind != SW_IN_BATCH) /* not counted: it says nothing about the county */
+            sw_put_int(&u, count[kind]);
+    }
     rc = sw_use_run(&u, err);
     if (rc == SW_OK && sqlite3_changes(db->handle) != 1)
         rc = fail_fenced(db, c, err);

@@ -34,7 +34,7 @@ static const char *const sweeping[SWEEPING_TEXTS] = {
     [OLD] = "SELECT seq, now, CASE WHEN kind = 1 AND body <> '' THEN json_extract(body, '$.type')"
             " WHEN kind = 2 THEN 'reply' WHEN kind = 3 THEN 'fate' WHEN kind = 4 AND seq <>"
             " (SELECT seq FROM event WHERE kind = 4 ORDER BY seq LIMIT 1) THEN 'tick'"
-            " WHEN kind = 7 THEN 'outage'"
+            " WHEN kind = 7 THEN 'outage' WHEN kind = 11 THEN 'batch'"
             " END FROM event WHERE seq > ?1 ORDER BY seq LIMIT ?2",
     [DROP] = "DELETE FROM event WHERE seq = ?1",
     [DROP_OWN] = "DELETE FROM own_event WHERE type = ?1 AND at < ?2",

@@ -29,6 +29,9 @@ enum sw_input_kind {
     SW_IN_PROGRAM,  /* body: sw_program and sw_version, a space between them: another program than
                        before goes on from here */
     SW_IN_REFUSALS, /* body: "many FEED" or "few FEED": of its events are refused lately */
+    SW_IN_BATCH,    /* body: "defer": further events of the household that the previous input
+                       evaluated are only recorded; or "evaluate": all such households are
+                       evaluated now, once each. Both are in the same commit. */
     SW_INPUTS
 };
 
@@ -201,6 +204,10 @@ const char *sw_feed_trouble_name(enum sw_feed_trouble t); /* "silent" */
 /* Since when a feed of the active schema has it; 0: it has not. */
 sw_day sw_engine_trouble(const struct sw_engine *e, const struct sw_feed *f,
                          enum sw_feed_trouble t);
+
+/* Returns the number of the household that the last input evaluated because of a department's
+ * event, if its history is long enough to be worth deferring; else SW_NONE. See SW_IN_BATCH. */
+uint32_t sw_engine_evaluated(const struct sw_engine *e);
 
 /* ---- what was decided, as rows --------------------------------------------------------------- */
 

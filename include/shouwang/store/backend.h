@@ -106,8 +106,8 @@ struct sw_forgotten {
 
 /* What is older than it is kept goes, some rows at a time. */
 struct sw_sweep {
-    /* Events of these; `before`: by when they came. Also "reply", "fate", "outage" and "tick",
-     * but for the first of these. */
+    /* Events of these; `before`: by when they came. Also "reply", "fate", "outage", "batch" and
+     * "tick", but for the first of these. */
     SW_VIEW(struct sw_kept_type) types;
     sw_time cases; /* the words of cases that ended before; 0: of none */
     void (*rest)(struct sw_str json, struct sw_buf *out); /* as in sw_forgotten */

@@ -8,7 +8,11 @@
  * An input is applied in memory at once and joins the open batch. A batch is handed to the writer
  * when the writer has room, so batches are as large as the disk is slow (group commit), at most
  * SW_BATCH_INPUTS inputs. Nobody is told anything before the commit. A duplicate waits for the
- * batch that is open when it comes: the input it repeats is in that batch or an earlier one. */
+ * batch that is open when it comes: the input it repeats is in that batch or an earlier one.
+ *
+ * A household with a long history that gets many events in one batch is evaluated for the first
+ * two, and then once for all the others when the batch ends. The log records this (SW_IN_BATCH), so
+ * replaying it gives the same decisions. */
 #ifndef SHOUWANG_STORE_PART_H
 #define SHOUWANG_STORE_PART_H
 
@@ -49,6 +53,7 @@ struct sw_offer {
     enum sw_input_kind kind; /* event, reply or fate */
     struct sw_str body;      /* copied */
     bool history;            /* part of a told history: its own time is the time */
+    bool more;               /* without a loop: the batch stays open for the next offer */
     /* Whose event it is, as the door has made sure: it is taken if that feed of the schema may say
      * it (model/rights.h). Empty: the county's own, which may say anything. */
     struct sw_str feed;
