@@ -10,6 +10,7 @@
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/rules/steps.h>
 #include <stdlib.h>
 
 /* ---- batches ------------------------------------------------------------------------------ */
@@ -374,6 +375,18 @@ void sw_part_later(struct sw_part *p, const struct sw_offer *o, const char *why)
         o->source->ack(o->source->ctx, o->token, &(struct sw_ack){SW_ACK_LATER, "", sw_str(why)});
 }
 
+/* Returns why a case did not accept the action just applied, or an empty text. */
+static struct sw_str action_refusal(const struct sw_part *p)
+{
+    const struct sw_effects *fx = &p->open->fx;
+
+    for (size_t i = fx->steps.n; i > 0 && fx->steps.at[i - 1].seq == p->applied_pos; i--) {
+        if (sw_step_called(fx->steps.at[i - 1].kind) == STEP_ANSWER_REFUSED)
+            return fx->steps.at[i - 1].text;
+    }
+    return SW_STR("");
+}
+
 /* An offer without identity numbers, at its time. */
 static bool take(struct sw_part *p, const struct sw_offer *o)
 {
@@ -397,7 +410,8 @@ static bool take(struct sw_part *p, const struct sw_offer *o)
         p->counts.accepted++;
         sw_part_feed(p, o->feed)->accepted++;
         wait_for_commit(p, o, SW_ACK_STORED,
-                        refused.why == SW_ACCEPTED ? "" : sw_refusal_name(refused.why), SW_STR(""));
+                        refused.why == SW_ACCEPTED ? "" : sw_refusal_name(refused.why),
+                        action_refusal(p));
         defer_if_repeated(p);
     } else if (verdict == SW_VERDICT_DUPLICATE) {
         p->counts.duplicates++;

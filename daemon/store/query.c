@@ -213,6 +213,22 @@ enum sw_code sw_query_steps(struct sw_query *q, int64_t number,
     return sw_use_end(&u, err);
 }
 
+enum sw_code sw_query_newest_steps(struct sw_query *q, int64_t number, uint32_t most,
+                                   void (*row)(void *ctx, const struct sw_step_row *s), void *ctx,
+                                   struct sw_err *err)
+{
+    struct sw_use u = sw_query_use(q, QUERY_STEPS_NEWEST);
+
+    sw_put_int(&u, number);
+    sw_put_int(&u, most);
+    while (sw_use_row(&u)) {
+        struct sw_step_row s = sw_get_step(&u);
+
+        row(ctx, &s);
+    }
+    return sw_use_end(&u, err);
+}
+
 /* ---- messages ------------------------------------------------------------------------------- */
 
 static enum sw_question queue_text(const struct sw_queue_filter *f)

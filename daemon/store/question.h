@@ -22,8 +22,9 @@ enum sw_question {
      * struct sw_case_filter. Of any state; of those that are not closed. */
     QUERY_CASES,
     QUERY_CASES_OPEN,
-    QUERY_CASE,  /* number → case */
-    QUERY_STEPS, /* number → step, the oldest first */
+    QUERY_CASE,         /* number → case */
+    QUERY_STEPS,        /* number → step, the oldest first */
+    QUERY_STEPS_NEWEST, /* number, how many → step, the newest first */
     /* id below, gateway, fate, number of a case, waiting only, how many, to → message, the newest
      * first: struct sw_queue_filter. The same four times; a backend may be quicker with the last
      * three, where the case, `waiting only` or the fate is given. */

@@ -82,6 +82,8 @@ static const char *const texts[QUERY_KEPT] = {
     [QUERY_CASE] = CASE_COLUMNS "number = ?1",
     [QUERY_STEPS] =
         "SELECT number, at, kind, actor, text, seq, data FROM step WHERE number = ?1 ORDER BY id",
+    [QUERY_STEPS_NEWEST] = ("SELECT number, at, kind, actor, text, seq, data FROM step"
+                            " WHERE number = ?1 ORDER BY id DESC LIMIT ?2"),
     [QUERY_QUEUE] = QUEUE("1"),
     [QUERY_QUEUE_CASE] = QUEUE("number = ?4"),
     [QUERY_QUEUE_WAITING] = QUEUE("state <> 2"),

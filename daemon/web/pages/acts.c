@@ -7,6 +7,7 @@
 #include <shouwang/rules/steps.h>
 
 enum { ACTS_MAX = 25, HOUSEHOLDS_MAX = 200, FIELDS_MAX = 6 };
+enum { STEPS_SEARCHED = 100 }; /* the newest of a case, so that a long one costs no more */
 
 static const char not_yours[] = "没有这件事，或者它不归你管";
 
@@ -33,16 +34,17 @@ static void look_into(void *ctx, const struct sw_input *in)
     s->is_found = memmem(in->body.p, in->body.n, s->id.p, s->id.n) != NULL;
 }
 
-/* By the step of this very event: it may be sent again long after, and others since. */
+/* Returns why an action was refused, or an empty text. The acknowledgement says so the first time.
+ * Only for an action that is sent again is the step of the first attempt looked up. */
 static struct sw_str refusal_of(struct sw_request *r, const struct sw_deed *d)
 {
     struct search search = {d->id, false};
     struct sw_err err;
 
-    if (!d->moves_case || d->refused.n > 0)
+    if (!d->moves_case || !d->is_repeat)
         return d->refused;
-    for (const struct sw_step_row *s = sw_steps(r, sw_number(id_in(d->subject))); s->number != 0;
-         s++) {
+    for (const struct sw_step_row *s = sw_steps(r, sw_number(id_in(d->subject)), STEPS_SEARCHED);
+         s->number != 0; s++) {
         enum sw_code rc;
 
         if (!sw_str_eq(s->actor, d->by) || sw_step_called(s->kind) != STEP_ANSWER_REFUSED)
@@ -94,9 +96,18 @@ static int when_stored(struct sw_request *r)
 
 static bool was_reminded_today(struct sw_request *r, int64_t number)
 {
-    for (const struct sw_step_row *s = sw_steps(r, number); s->number != 0; s++) {
+    for (const struct sw_step_row *s = sw_steps(r, number, STEPS_SEARCHED); s->number != 0; s++) {
         if (sw_step_called(s->kind) == STEP_REMINDED &&
             sw_zone_day(sw_zone_of(r), s->at) == sw_zone_day(sw_zone_of(r), r->now))
+            return true;
+    }
+    return false;
+}
+
+static bool is_moved_already(const struct sw_request *r, struct sw_str subject)
+{
+    for (const struct sw_deed *d = r->deeds; d != NULL; d = d->next) {
+        if (d->moves_case && sw_str_eq(d->subject, subject))
             return true;
     }
     return false;
@@ -116,6 +127,8 @@ static void act_on_case(struct sw_request *r, struct sw_str id, const struct sw_
         sw_deed_refuse(r, subject, not_yours);
     else if (reminds && was_reminded_today(r, number))
         sw_deed_refuse(r, subject, "今天已经催过了");
+    else if (is_moved_already(r, subject))
+        sw_deed_refuse(r, subject, "同一件事一次只能答一回");
     else
         sw_deed(r, SW_CASE_ACT, subject, as, data,
                 reminds ? sw_str_sub(sw_when(r, r->now), 0, 10) : once)

@@ -92,13 +92,16 @@ static void take_step(void *ctx, const struct sw_step_row *s)
         *text[i] = sw_arena_str(&l->r->arena, *text[i]);
 }
 
-const struct sw_step_row *sw_steps(struct sw_request *r, int64_t number)
+const struct sw_step_row *sw_steps(struct sw_request *r, int64_t number, uint32_t newest)
 {
+    struct sw_query *q = r->pages->query;
     struct reading l = {.r = r};
     struct sw_step_row *steps;
     struct sw_err err;
 
-    r->has_failed |= sw_query_steps(r->pages->query, number, take_step, &l, &err) != SW_OK;
+    r->has_failed |=
+        (newest == 0 ? sw_query_steps(q, number, take_step, &l, &err)
+                     : sw_query_newest_steps(q, number, newest, take_step, &l, &err)) != SW_OK;
     steps = SW_ARENA_ARRAY(&r->arena, struct sw_step_row, l.steps.n + 1);
     for (uint32_t i = 0; i < l.steps.n; i++)
         steps[i] = l.steps.at[i];
@@ -211,7 +214,7 @@ int sw_get_story(struct sw_request *r)
     if (status != 200)
         return status;
     sw_jw_list(&r->w, "steps");
-    for (const struct sw_step_row *s = sw_steps(r, sw_number(r->rest)); s->number != 0; s++)
+    for (const struct sw_step_row *s = sw_steps(r, sw_number(r->rest), 0); s->number != 0; s++)
         put_step(r, s);
     sw_jw_end(&r->w);
     sw_jw_list(&r->w, "looks");

@@ -67,8 +67,9 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *a)
     struct sw_deed *d = (struct sw_deed *)(uintptr_t)token;
 
     (void)ctx;
-    if (a->kind == SW_ACK_REFUSED)
+    if (a->kind == SW_ACK_REFUSED || a->kind == SW_ACK_STORED)
         d->refused = sw_arena_str(&d->request->arena, a->text);
+    d->is_repeat = a->kind == SW_ACK_REPEATED;
     d->request->has_failed |= a->kind == SW_ACK_LATER;
     count_down(d->request);
 }

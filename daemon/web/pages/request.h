@@ -26,7 +26,8 @@ struct sw_deed {
     struct sw_str id, subject, by;
     struct sw_str body;    /* empty: it was refused before it became one */
     struct sw_str refused; /* why, for people; after the commit, empty: it was stored */
-    bool moves_case;       /* stored is not yet done: its step tells */
+    bool moves_case;       /* stored is not yet done: the case may refuse it */
+    bool is_repeat;        /* it was stored by an earlier request */
 };
 
 struct sw_request {
@@ -175,8 +176,9 @@ int sw_say_log_in(struct sw_request *r);
 void sw_logins_free(struct sw_pages *p);
 /* cases.c */
 sw_handler sw_get_home, sw_get_my, sw_get_case, sw_get_story, sw_get_cases, sw_get_export;
-/* Its steps, the oldest first, in the arena; one with number 0 ends them. */
-const struct sw_step_row *sw_steps(struct sw_request *r, int64_t number);
+/* Returns the `newest` steps of a case, newest first, or with 0 all of them, oldest first. They are
+ * in the arena; one with number 0 ends them. */
+const struct sw_step_row *sw_steps(struct sw_request *r, int64_t number, uint32_t newest);
 /* acts.c */
 sw_handler sw_post_case, sw_post_my, sw_post_acts;
 /* desk.c */

@@ -34,7 +34,9 @@ enum sw_ack_kind {
 struct sw_ack {
     enum sw_ack_kind kind;
     const char *reason; /* sw_refusal_name() of a refusal, or of why a stored one waits; else "" */
-    struct sw_str text; /* for people; valid during the call */
+    /* For people; valid during the call. With SW_ACK_STORED it is empty unless the input was an
+     * action that its case did not accept; then it says why. */
+    struct sw_str text;
 };
 
 /* Somebody who offers inputs: a door. */

@@ -41,6 +41,10 @@ enum sw_code sw_query_case(struct sw_query *q, int64_t number,
 enum sw_code sw_query_steps(struct sw_query *q, int64_t number,
                             void (*row)(void *ctx, const struct sw_step_row *s), void *ctx,
                             struct sw_err *err); /* oldest first */
+/* Reads at most `most` steps of a case, the newest first. */
+enum sw_code sw_query_newest_steps(struct sw_query *q, int64_t number, uint32_t most,
+                                   void (*row)(void *ctx, const struct sw_step_row *s), void *ctx,
+                                   struct sw_err *err);
 
 struct sw_queue_row {
     struct sw_outbox_row out;
