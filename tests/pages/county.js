@@ -81,7 +81,7 @@ export class County {
 rules: rules
 intake: {router: ["ipc://events"]}
 http: {listen: "127.0.0.1:${gateways}"}
-pages: {listen: "127.0.0.1:${own}", address: "${this.address}", reply_to: "10690000", platform_file: secret}
+pages: {listen: "127.0.0.1:${own}", address: "${this.address}", reply_to: "10690000", platform_file: secret, requests_per_minute: 1000000}
 gateways:
   sms: {profile: kannel, params: {base: "http://127.0.0.1:${gateway.address().port}", our_base: "http://127.0.0.1:${gateways}"}, secrets: {password_file: secret}}
 `);

@@ -2,6 +2,7 @@
 #ifndef WEB_REQUEST_H
 #define WEB_REQUEST_H
 
+#include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/viewer.h>
 #include <shouwang/store/query.h>
@@ -68,6 +69,8 @@ struct sw_pages {
     struct sw_login *logins;
     struct sw_child *children;
     struct sw_county *counties;
+    struct sw_intern persons; /* ids of those who have made a request … */
+    SW_ROWS(sw_time) due;     /* … and for each the due time of rate.c */
 };
 
 static inline const struct sw_engine *sw_engine_of(const struct sw_request *r)
@@ -132,6 +135,11 @@ void sw_session_read(struct sw_request *r);
 /* The browser is r->viewer's from now on, or nobody's. */
 void sw_session_write(struct sw_request *r);
 struct sw_str sw_session_token(struct sw_request *r); /* that all their forms carry */
+
+/* ---- rate.c --------------------------------------------------------------------------------- */
+
+/* Counts a request of r->viewer. Returns false if that person has made too many lately. */
+bool sw_rate_allows(struct sw_request *r, bool is_post);
 
 /* ---- deeds.c ----------------------------------------------------------------------------------
  */

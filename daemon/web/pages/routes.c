@@ -114,6 +114,10 @@ static int guard(struct sw_request *r, struct sw_str method)
         return sw_say_log_in(r);
     if (sw_str_is(method, "POST") && !sw_is_same_secret(sw_field(r, "token"), sw_session_token(r)))
         return sw_say(r, 403, "这一页是别人登录时打开的，请重新打开。");
+    if (t->handler != sw_post_logout && !sw_rate_allows(r, sw_str_is(method, "POST"))) {
+        sw_exchange_set(r->x, "Retry-After", "60");
+        return sw_say(r, 429, "操作太频繁，请过一分钟再试。");
+    }
     return t->handler(r);
 }
 
@@ -184,6 +188,8 @@ void sw_pages_free(struct sw_pages *p)
         return;
     sw_logins_free(p);
     sw_counties_free(p);
+    sw_intern_free(&p->persons);
+    free(p->due.at);
     sw_buf_free(&p->policy);
     sw_buf_free(&p->platform);
     free(p);

@@ -18,11 +18,12 @@ enum { SW_PAGES_COUNTIES = 32 };
 
 /* Everything is borrowed and outlives the pages. */
 struct sw_pages_conf {
-    struct sw_str listen;   /* empty: there are no pages */
-    struct sw_str address;  /* as browsers call them: "https://sw.example.gov.cn" */
-    const char *host[2];    /* its name, for sw_httpd_names() */
-    struct sw_str reply_to; /* the number that takes text messages; empty: none is offered */
-    const char *platform;   /* file with the token of a platform that knows the user, or NULL */
+    struct sw_str listen;        /* empty: there are no pages */
+    struct sw_str address;       /* as browsers call them: "https://sw.example.gov.cn" */
+    const char *host[2];         /* its name, for sw_httpd_names() */
+    struct sw_str reply_to;      /* the number that takes text messages; empty: none is offered */
+    int64_t requests_per_minute; /* of one person; a POST counts as five */
+    const char *platform; /* file with the token of a platform that knows the user, or NULL */
     const char *county[SW_PAGES_COUNTIES + 1]; /* files with links of other counties' screens */
     const char *config, *rules;                /* paths, for the tool and for the rules' tests */
     /* How many tests of that folder fail with these rules; which, in `text`. */

@@ -46,7 +46,7 @@
       busy = false;
       try { told = JSON.parse(x.responseText); } catch (e) { /* not from us */ }
       if (x.status == 403 && told.says) return say('还没有送出，登录以后会送出。', [['登录', '/login?to=' + a.to]]);
-      if (!told.says || x.status > 499) return wait(a, x.status ? '系统忙。' : '现在没有网络。');
+      if (!told.says || x.status > 499 || x.status == 429) return wait(a, told.says || (x.status ? '系统忙。' : '现在没有网络。'));
       drop(a);
       if (x.status == 200 && kept().length) return send();
       say((a.to == location.pathname ? '' : '先前答的' + a.to.replace(/\D/g, '') + '，') + told.says + (x.status == 200 ? '：' + a.says : '要是已经用短信答过，就不用再办。'), [['看最新情况', a.to]]);
