@@ -18,6 +18,7 @@
 #include <shouwang/base/version.h>
 #include <shouwang/web/api.h>
 #include <shouwang/web/events.h>
+#include <shouwang/web/no_space.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -27,7 +28,8 @@
 
 enum {
     DRAIN_SECONDS = 10,
-    EARLIEST = 20454 /* 2026-01-01: this program did not run on any day before */
+    RETRY_SECONDS_MAX = 10, /* between attempts to start on a full disk */
+    EARLIEST = 20454        /* 2026-01-01: this program did not run on any day before */
 };
 
 #define STALLED (90 * SW_SECOND) /* a commit or scheduler older than this is no progress */
@@ -54,6 +56,7 @@ struct daemon {
     ev_signal term, interrupt, hangup;
     ev_timer watchdog, drained;
     bool stopping, failed;
+    bool said_full; /* in the status for the service manager */
 };
 
 /* ---- time --------------------------------------------------------------------------------- */
@@ -299,6 +302,10 @@ static void on_watchdog(struct ev_loop *loop, ev_timer *w, int revents)
     (void)loop;
     (void)revents;
     sw_part_count(d->part, &counts);
+    if (counts.store_full != d->said_full && !d->stopping)
+        sw_notify_manager("STATUS=%s",
+                          counts.store_full ? "cannot write; is the disk full?" : "running");
+    d->said_full = counts.store_full;
     if (counts.oldest_batch != 0 && t - counts.oldest_batch > STALLED && !counts.store_full) {
         sw_log(SW_LOG_ERROR, "main", "no commit for too long", NULL);
         return;
@@ -349,7 +356,8 @@ static bool load_config(struct daemon *d, const char *path)
     return d->gateways != NULL;
 }
 
-static bool open_part(struct daemon *d)
+/* Returns SW_EFULL, with *err, if it is worth another attempt. Logs any other failure. */
+static enum sw_code try_open_part(struct daemon *d, struct sw_err *err)
 {
     struct sw_buf findings = {0}; /* of rules for an empty county; of others the activator tells */
     struct sw_part_conf conf = {
@@ -364,14 +372,64 @@ static bool open_part(struct daemon *d)
         .rules = sw_rules_load(d->config->rules, &findings),
         .progress = on_progress,
     };
-    struct sw_err err;
-    sw_time begun = read_clock(CLOCK_MONOTONIC);
+    enum sw_code rc = sw_part_open(&d->part, &conf, err);
 
-    if (sw_part_open(&d->part, &conf, &err) != SW_OK) {
+    if (rc != SW_OK && rc != SW_EFULL) {
         sw_log_text(SW_LOG_ERROR, sw_buf_view(&findings));
-        sw_log(SW_LOG_ERROR, "store", "cannot open", "error=\"%s\"", err.text);
+        sw_log(SW_LOG_ERROR, "store", "cannot open", "error=\"%s\"", err->text);
     }
     sw_buf_free(&findings);
+    return rc;
+}
+
+static void on_retry(int revents, void *loop)
+{
+    (void)revents;
+    ev_break(loop, EVBREAK_ALL);
+}
+
+/* Tries to open the store until there is space, and meanwhile tells every HTTP client why nothing
+ * works. Uses a loop of its own, so that no gateway is polled for replies that cannot be stored. */
+static void wait_for_space(struct daemon *d, struct sw_err *err)
+{
+    const struct sw_config *c = d->config;
+    const struct sw_str address[] = {sw_str(c->control), c->http, c->pages.listen};
+    const char *const *names[] = {NULL, c->http_name, c->pages.host};
+    struct sw_httpd *server[SW_COUNTOF(address)] = {NULL};
+    struct ev_loop *loop = ev_loop_new(EVFLAG_AUTO);
+    int seconds = 0;
+
+    signal(SIGHUP, SIG_IGN); /* there is nothing to reload yet */
+    sw_log(SW_LOG_ERROR, "store", "waiting for disk space before starting", "error=\"%s\"",
+           err->text);
+    for (size_t i = 0; i < SW_COUNTOF(address); i++) {
+        if (address[i].n == 0 || sw_httpd_start(&server[i], loop, address[i],
+                                                (unsigned int)c->http_connections, err) != SW_OK)
+            continue; /* the control socket may be on the full disk */
+        sw_httpd_names(server[i], names[i]);
+        sw_no_space_install(server[i], names[i] == c->pages.host);
+    }
+    do {
+        seconds += seconds < RETRY_SECONDS_MAX;
+        sw_notify_manager(
+            "EXTEND_TIMEOUT_USEC=600000000\nSTATUS=the disk is full; waiting for space");
+        ev_now_update(loop);
+        ev_once(loop, -1, 0, seconds, on_retry, loop);
+        ev_run(loop, 0);
+    } while (try_open_part(d, err) == SW_EFULL);
+    for (size_t i = 0; i < SW_COUNTOF(address); i++)
+        sw_httpd_stop(server[i]);
+    ev_loop_destroy(loop);
+    ev_now_update(d->loop);
+}
+
+static bool open_part(struct daemon *d)
+{
+    sw_time begun = read_clock(CLOCK_MONOTONIC);
+    struct sw_err err;
+
+    if (try_open_part(d, &err) == SW_EFULL)
+        wait_for_space(d, &err);
     if (d->part == NULL)
         return false;
     use_gateways(d);

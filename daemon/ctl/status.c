@@ -494,12 +494,16 @@ int ctl_status(struct ctl *c, int argc, char **argv)
     struct sw_err err = {.code = SW_OK};
     struct sw_json *status = NULL;
     int result = CTL_GOOD;
+    int code;
 
     if (ctl_unknown_options(argc, argv) || argc > 1)
         return CTL_USAGE;
     if (ctl_config(c) == NULL)
         return CTL_FAILED;
-    if (ctl_request(c, "GET", "/api/v1/status", &body, &err) != 200)
+    code = ctl_request(c, "GET", "/api/v1/status", &body, &err);
+    if (code == 503) /* it is starting or stopping, and says why */
+        result = ctl_fail("%.*s", SW_STR_ARG(sw_str_trim(sw_buf_view(&body))));
+    else if (code != 200)
         result = show_store(c, &err);
     else if (c->json)
         fwrite(body.p, 1, body.n, stdout);

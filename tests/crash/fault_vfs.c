@@ -44,6 +44,7 @@ struct file {
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* guards all that follows */
 static struct sw_fault fault;
+static const char *full_while; /* path; NULL: none */
 static uint64_t writes, syncs, bytes_written, operations;
 static uint64_t power = 1; /* +1 at every cut: files of an older era are dead */
 static bool fired, cut, kill_on_cut;
@@ -322,6 +323,8 @@ static int write_locked(struct file *f, const void *bytes, int n, sqlite3_int64 
         (void)pass_write(f, bytes, n / 2, at);
         return SQLITE_IOERR_WRITE;
     }
+    if (full_while != NULL && access(full_while, F_OK) == 0)
+        return SQLITE_FULL;
     bytes_written += (uint64_t)n;
     if (fault.kind == SW_FAULT_FULL && bytes_written > fault.n) {
         fired = true;
@@ -591,7 +594,9 @@ void sw_fault_vfs_register(void)
     vfs.xDelete = vfs_delete;
     vfs.pNext = NULL;
     SW_ASSERT(sqlite3_vfs_register(&vfs, 1) == SQLITE_OK);
-    if (wanted != NULL) {
+    if (wanted != NULL && strncmp(wanted, "full-while:", strlen("full-while:")) == 0) {
+        full_while = strchr(wanted, ':') + 1;
+    } else if (wanted != NULL) {
         kill_on_cut = true;
         sw_fault_set(parse_fault(wanted));
     }

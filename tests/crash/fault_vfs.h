@@ -6,6 +6,7 @@
  *     SW_FAULT=sync:57      the 57th sync fails (sync:57+: every one from there on); what it should
  *                           have kept will never reach the disk unless it is written again
  *     SW_FAULT=full:1000000 after so many bytes the disk is full
+ *     SW_FAULT=full-while:PATH  the disk is full as long as that file exists
  *     SW_FAULT=cut:80:7     power is cut before the 80th write, truncation or sync: what was not
  *                           synced is kept, lost or torn into sectors as the seed 7 decides, and
  *                           the process is killed

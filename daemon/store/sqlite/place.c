@@ -89,6 +89,21 @@ enum sw_code sw_place_sync(const char *path, struct sw_err *err)
     return sync_place(path, false, err);
 }
 
+bool sw_place_is_full(const char *path)
+{
+    const uint64_t little = 256 << 10; /* bytes */
+    struct sw_buf dir = {0};
+    struct statfs fs;
+    bool is_full;
+
+    put_directory(&dir, path);
+    is_full = statfs(dir.p, &fs) == 0 &&
+              ((fs.f_blocks > 0 && fs.f_bavail * (uint64_t)fs.f_bsize < little) ||
+               (fs.f_files > 0 && fs.f_ffree == 0));
+    sw_buf_free(&dir);
+    return is_full;
+}
+
 static enum sw_code fail_locked(int fd, const char *path, struct sw_err *err)
 {
     char owner[24];

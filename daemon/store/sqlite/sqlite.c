@@ -399,6 +399,9 @@ static enum sw_code open_store(void **handle, const char *where, struct sw_lease
         rc = opening[i](s, where, err);
     if (rc == SW_OK)
         rc = take_over(s, out, err);
+    /* SQLite reports a plain I/O error when it cannot create or extend its side files. */
+    if (rc == SW_EIO && !s->in_memory && sw_place_is_full(where))
+        rc = sw_fail(err, SW_EFULL, _("database %s: the disk is full; make room on it"), where);
     if (rc == SW_OK)
         *handle = s;
     else

@@ -80,6 +80,8 @@ enum sw_store_text {
 /* place.c: a directory that can be synced, on a local disk; its lock; its sync. */
 enum sw_code sw_place_check(const char *path, struct sw_err *err);
 enum sw_code sw_place_lock(const char *path, int *lock, struct sw_err *err);
+/* Checks whether the disk of `path` has next to no space or no free inodes. */
+bool sw_place_is_full(const char *path);
 /* fsync of the directory `path` lies in. */
 enum sw_code sw_place_sync(const char *path, struct sw_err *err);
 

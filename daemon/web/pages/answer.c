@@ -3,6 +3,7 @@
 #include "request.h"
 #include "template.h"
 #include <shouwang/base/crypt.h>
+#include <shouwang/web/no_space.h>
 #include <stdarg.h>
 
 static const struct {
@@ -79,8 +80,19 @@ int sw_say(struct sw_request *r, int status, const char *format, ...)
     return status;
 }
 
+bool sw_store_is_full(const struct sw_pages *p)
+{
+    struct sw_part_counts counts = {.store_full = false};
+
+    if (p->query != NULL) /* else the part is being closed */
+        sw_part_count(p->api->part, &counts);
+    return counts.store_full;
+}
+
 int sw_say_busy(struct sw_request *r)
 {
+    if (sw_store_is_full(r->pages))
+        return sw_say(r, 503, SW_NO_SPACE_SAYS);
     return sw_say(r, 503, "系统忙，请过一分钟再试；急事请直接回短信。");
 }
 
@@ -130,8 +142,10 @@ static void let_keep(struct sw_request *r)
     }
 }
 
-void sw_answer(struct sw_request *r)
+void sw_answer_early(struct sw_request *r)
 {
+    if (r->x == NULL)
+        return;
     if (r->has_failed)
         r->status = sw_say_busy(r);
     if (r->type == NULL) {
@@ -145,5 +159,11 @@ void sw_answer(struct sw_request *r)
     sw_exchange_set(r->x, "Content-Security-Policy", r->pages->policy.p);
     sw_exchange_set(r->x, "Referrer-Policy", "same-origin"); /* with less, forms name no Origin */
     sw_exchange_answer(r->x, r->status, r->type, sw_buf_view(&r->out));
+    r->x = NULL;
+}
+
+void sw_answer(struct sw_request *r)
+{
+    sw_answer_early(r);
     sw_request_free(r);
 }

@@ -52,8 +52,14 @@ struct sw_deed *sw_deed(struct sw_request *r, const char *type, struct sw_str su
 /* One less to wait for: a deed, or the door itself. */
 static void count_down(struct sw_request *r)
 {
+    struct sw_request **link = &r->pages->waiting;
+
     if (--r->unanswered > 0)
         return;
+    while (*link != NULL && *link != r)
+        link = &(*link)->next_waiting;
+    if (*link != NULL)
+        *link = r->next_waiting;
     r->has_failed |= r->pages->query == NULL;
     for (const struct sw_deed *d = r->deeds; d != NULL && r->then == NULL; d = d->next)
         r->has_failed |= d->refused.n > 0; /* a trace: nothing is shown without it */
@@ -115,16 +121,38 @@ void sw_finish(struct sw_request *r, int status)
     r->unanswered = 1;
     for (; *end != NULL && r->deeds != NULL; end = &(*end)->next)
         r->has_failed |= ++n == AT_DOOR_MAX;
+    r->has_failed |= r->deeds != NULL && status < 400 && sw_store_is_full(r->pages);
     if (r->deeds == NULL || r->has_failed || status >= 400) {
         count_down(r);
         return;
     }
+    r->next_waiting = r->pages->waiting;
+    r->pages->waiting = r;
     r->unsent = r->deeds;
     *end = r;
     go_on(r->pages);
 }
 
+/* Tells waiting clients that the disk is full, before their request times out. Their events stay
+ * queued, and sending them again does no harm. */
+static void on_stall(struct ev_loop *loop, ev_timer *w, int revents)
+{
+    struct sw_pages *p = w->data;
+
+    (void)loop;
+    (void)revents;
+    if (p->waiting == NULL || !sw_store_is_full(p))
+        return;
+    for (struct sw_request *r = p->waiting; r != NULL; r = r->next_waiting) {
+        r->has_failed = true;
+        sw_answer_early(r);
+    }
+}
+
 void sw_deeds_begin(struct sw_pages *p)
 {
+    ev_timer_init(&p->stall, on_stall, 1., 1.);
+    p->stall.data = p;
+    ev_timer_start(p->api->loop, &p->stall);
     p->source = (struct sw_source){.name = "pages", .ctx = p, .ack = on_ack, .resume = go_on};
 }

@@ -2,6 +2,7 @@
 #ifndef WEB_REQUEST_H
 #define WEB_REQUEST_H
 
+#include <ev.h>
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/viewer.h>
@@ -33,7 +34,8 @@ struct sw_deed {
 
 struct sw_request {
     struct sw_pages *pages;
-    struct sw_exchange *x;
+    struct sw_exchange *x; /* NULL: it was answered early */
+    struct sw_request *next_waiting;
     struct sw_request *next;  /* at the door */
     struct sw_arena arena;    /* all texts of the request */
     struct sw_str path, rest; /* rest: behind a route's last slash */
@@ -65,6 +67,8 @@ struct sw_pages {
     struct sw_buf policy, platform; /* Content-Security-Policy; the platform's token */
     struct sw_source source;
     struct sw_request *at_door; /* whose deeds the part has not taken yet, the oldest first */
+    struct sw_request *waiting; /* all that wait for a commit */
+    ev_timer stall;             /* answers those if the disk is full */
     struct sw_courier *courier;
     struct sw_login *logins;
     struct sw_child *children;
@@ -120,6 +124,9 @@ int sw_go_to(struct sw_request *r, const char *path);
 int sw_send_file(struct sw_request *r, struct sw_str name);
 /* To the client; the request is gone. */
 void sw_answer(struct sw_request *r);
+/* Sends the answer unless it was sent before. The request stays valid. */
+void sw_answer_early(struct sw_request *r);
+bool sw_store_is_full(const struct sw_pages *p);
 
 /* ---- session.c --------------------------------------------------------------------------------
  */

@@ -175,6 +175,7 @@ void sw_pages_stop(struct sw_pages *p)
 {
     if (p == NULL)
         return;
+    ev_timer_stop(p->api->loop, &p->stall);
     sw_query_close(p->query);
     p->query = NULL;
     sw_children_stop(p);

@@ -1,0 +1,39 @@
+/* no_space.c - what the HTTP servers answer while the service waits for disk space at its start. */
+#include <shouwang/base/i18n.h>
+#include <shouwang/web/httpd.h>
+#include <shouwang/web/no_space.h>
+
+static void on_request(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
+{
+    static const char type[] = "text/plain; charset=utf-8";
+
+    (void)ctx;
+    if (sw_str_is(in->path, "/-/healthy")) { /* a restart would not help */
+        sw_exchange_answer(x, 200, type, SW_STR("healthy\n"));
+        return;
+    }
+    sw_exchange_set(x, "Retry-After", "60");
+    sw_exchange_answer(
+        x, 503, type,
+        sw_str(_("the disk is full; the service starts by itself as soon as there is space\n")));
+}
+
+static void on_page(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
+{
+    (void)ctx;
+    sw_exchange_set(x, "Retry-After", "60");
+    if (sw_str_is(sw_exchange_get(x, "Accept"), "application/json") ||
+        sw_str_starts(in->path, SW_STR("/api/")))
+        sw_exchange_answer(x, 503, "application/json",
+                           SW_STR("{\"says\":\"" SW_NO_SPACE_SAYS "\"}"));
+    else
+        sw_exchange_answer(x, 503, "text/html; charset=utf-8",
+                           SW_STR("<!doctype html><html lang=\"zh-CN\"><meta charset=\"utf-8\">"
+                                  "<meta name=\"viewport\" content=\"width=device-width\">"
+                                  "<title>守望</title><h1>" SW_NO_SPACE_SAYS "</h1></html>\n"));
+}
+
+void sw_no_space_install(struct sw_httpd *h, bool for_pages)
+{
+    sw_httpd_route(h, "/", for_pages ? on_page : on_request, NULL);
+}

@@ -1,0 +1,32 @@
+# pages.sh - the pages without a browser: a small county on the shipped rules, in which H100421 has
+# the red case 100. Sourced after lib.sh.
+
+pages_config() { # pages_config [MORE KEYS]
+    write_config
+    rm -rf "$work/rules"
+    cp -rL "$top/rules" "$work/rules"
+    pages_port=$(free_ports 1)
+    pages=http://127.0.0.1:$pages_port
+    echo "pages: {listen: \"127.0.0.1:$pages_port\", address: \"$pages\"${1:+, $1}}" >>"$SHOUWANG_CONFIG"
+}
+
+house_lost() { # house_lost HOUSEHOLD
+    event "lost-$1" house.lost "household/$1" '{"cause":"flood","damage":"collapsed"}' | shouwang publish - >/dev/null 2>&1
+}
+
+pages_county() {
+    small_county
+    shouwang import "$work/county" >/dev/null 2>&1
+    house_lost H100421
+}
+
+log_in() { # log_in CADRE PHONE
+    local code
+    code=$(shouwang login "$1" | grep -oP '\b\d{6}\b')
+    curl -s -o /dev/null -c "$work/$1.cookies" -d "phone=$2&code=$code" "$pages/login"
+    curl -s -b "$work/$1.cookies" "$pages/my" | grep -oP 'data-token="\K\w+' >"$work/$1.token"
+}
+
+page() { # page CADRE PATH [FORM]: prints the answer as JSON, and status=NNN
+    curl -s -H 'Accept: application/json' -w ' status=%{http_code}' -b "$work/$1.cookies" ${3:+-d "token=$(cat "$work/$1.token")&$3"} "$pages$2"
+}
