@@ -11,10 +11,12 @@
  * The snapshot goes first, for it has them, too. Copies of the database as earlier versions of the
  * program left it go as well. */
 #include "part_parts.h"
+#include "query_parts.h"
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
 #include <shouwang/engine/erase.h>
+#include <shouwang/store/record.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -99,7 +101,8 @@ static enum sw_code commit_and_withdraw(struct sw_part *p, const struct sw_commi
 
 /* ---- carried out ---------------------------------------------------------------------------- */
 
-/* Commits the erasure and switches to the engine loaded from it. The writer must be stopped. */
+/* Commits the erasure and switches to the engine loaded from it. The writer must be stopped.
+ * `in` is the order, or NULL if the log has it already. */
 static enum sw_code commit(struct sw_part *p, struct sw_erasure *x, const struct sw_input *in,
                            struct sw_err *err)
 {
@@ -114,8 +117,8 @@ static enum sw_code commit(struct sw_part *p, struct sw_erasure *x, const struct
                                    .check = load_result};
     const struct sw_commit c = {.epoch = p->lease.epoch,
                                 .old_pos = p->pos,
-                                .new_pos = in->seq,
-                                .inputs = {in, 1},
+                                .new_pos = p->pos + (in != NULL),
+                                .inputs = {in, in != NULL},
                                 .forgotten = f.households.n > 0 ? &f : NULL};
     enum sw_code rc = commit_and_withdraw(p, &c, err);
 
@@ -241,6 +244,63 @@ void sw_part_erase_soon(struct sw_part *p, const struct sw_offer *o)
 }
 
 /* ---- an older database ---------------------------------------------------------------------- */
+
+/* Adds the id of every household that a row of a persisted table names. */
+static enum sw_code collect_households(struct sw_query *q, struct sw_intern *ids,
+                                       struct sw_err *err)
+{
+    struct sw_kept_shape s;
+    enum sw_code rc = SW_OK;
+
+    for (size_t t = 0; rc == SW_OK && sw_kept_shape(t, &s) > 0; t++) {
+        struct sw_use u = sw_query_scan(q, (enum sw_question)(QUERY_KEPT + t));
+
+        while (sw_use_row(&u)) {
+            for (size_t i = 0; i < s.n; i++) {
+                const char *prefix = s.column[i].household_prefix;
+                struct sw_str text = sw_get_str(&u);
+
+                if (prefix != NULL && text.n > 0 && sw_str_starts(text, sw_str(prefix)))
+                    sw_intern_add(ids, sw_str_sub(text, strlen(prefix), text.n));
+            }
+        }
+        rc = sw_use_end(&u, err);
+    }
+    return rc;
+}
+
+static void note_newest(void *ctx, const struct sw_erased_row *r)
+{
+    if (r->household)
+        *(int64_t *)ctx = r->seq;
+}
+
+enum sw_code sw_part_finish_erasure(struct sw_part *p, struct sw_err *err)
+{
+    struct sw_intern ids = {.count = 0};
+    struct sw_erasure *x = NULL;
+    struct sw_query *q = NULL;
+    enum sw_code rc = SW_EBAD;
+    struct sw_err why;
+    int64_t seq = 0;
+
+    if (sw_query_open(&q, p->conf.where, &why) == SW_OK &&
+        sw_query_erased(q, 0, note_newest, &seq, &why) == SW_OK && seq > 0 &&
+        collect_households(q, &ids, &why) == SW_OK)
+        x = sw_erasure_of_leftovers(p->engine, seq, &ids);
+    sw_query_close(q);
+    p->pos = p->applied_pos;
+    if (x != NULL)
+        rc = commit(p, x, NULL, &why);
+    if (rc == SW_OK)
+        sw_log(SW_LOG_WARN, "store", "an unfinished erasure was completed", "input=%lld",
+               (long long)seq);
+    else if (x != NULL && rc != SW_EINVALID)
+        *err = why;
+    sw_erasure_free(x);
+    sw_intern_free(&ids);
+    return rc == SW_EINVALID ? SW_EBAD : rc;
+}
 
 static bool is_known(const struct sw_part *p, uint64_t key, sw_time at)
 {

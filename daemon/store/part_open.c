@@ -306,6 +306,8 @@ enum sw_code sw_part_open(struct sw_part **out, const struct sw_part_conf *conf,
         rc = take_key(p, err);
     if (rc == SW_OK && p->lease.pos > 0)
         rc = sw_part_read_county(p, &lived, err);
+    if (rc == SW_EBAD && p->engine != NULL && !lived && p->applied_pos == p->lease.pos)
+        rc = sw_part_finish_erasure(p, err);
     if (rc == SW_OK && lived)
         rc = compare_cases(p, err);
     if (rc == SW_OK)

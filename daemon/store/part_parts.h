@@ -180,6 +180,10 @@ void sw_part_erase_soon(struct sw_part *p, const struct sw_offer *o);
 void sw_part_when_still(struct sw_part *p);
 /* Delivery is told that the message is final on disk. */
 void sw_part_withdraw(struct sw_part *p, struct sw_str message);
+/* Repairs a database in which version 0.2.0 left rows of an erased household, and loads the county.
+ * p->engine holds the facts that a failed load has read. Returns SW_EBAD, with *err as it was, if
+ * that is not the damage. */
+enum sw_code sw_part_finish_erasure(struct sw_part *p, struct sw_err *err);
 /* `marked`: a line each, hash and seconds since 1970. Before there is a writer. */
 enum sw_code sw_part_erase_again(struct sw_part *p, struct sw_str marked, struct sw_err *err);
 

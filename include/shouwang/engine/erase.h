@@ -11,6 +11,7 @@
 #ifndef SHOUWANG_ENGINE_ERASE_H
 #define SHOUWANG_ENGINE_ERASE_H
 
+#include <shouwang/base/intern.h>
 #include <shouwang/engine/engine.h>
 
 #define SW_PERSON_ERASE "person.erase" /* about household/ID or person/ID, with by and reason */
@@ -25,6 +26,10 @@ struct sw_erasure *sw_erasure_new(const struct sw_engine *e, const struct sw_inp
  * sw_engine_erased() gives them. Also of who is not registered, so that they do not come back. */
 struct sw_erasure *sw_erasure_again(const struct sw_engine *e, int64_t seq, uint64_t key,
                                     sw_time at);
+/* Returns the rest of the erasure that input `seq` ordered, or NULL if nothing is left. It covers
+ * those of `ids` that belong to an erased household which is not registered again. */
+struct sw_erasure *sw_erasure_of_leftovers(const struct sw_engine *e, int64_t seq,
+                                           const struct sw_intern *ids);
 void sw_erasure_free(struct sw_erasure *x);
 
 /* The order as it goes into the log, without whom it was about. */
