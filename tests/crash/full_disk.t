@@ -8,7 +8,7 @@ pages_config
 perl -MIO::Socket::UNIX -e '$| = 1; $s = IO::Socket::UNIX->new(Type => SOCK_DGRAM, Local => $ARGV[0]);
     print "$m\n" while defined $s->recv($m, 999)' "$work/notify" >"$work/systemd" &
 pids="$pids $!"
-wait_for 20 test -S "$work/notify"
+wait_for test -S "$work/notify"
 daemon=$build/tests/crash/shouwangd
 start() { NOTIFY_SOCKET=$work/notify WATCHDOG_USEC=400000 SW_FAULT=full-while:$work/full up=/-/healthy start_daemon; }
 readiness() { curl -s -o /dev/null -w '%{http_code}' "http://127.0.0.1:$http_port/-/ready"; }
@@ -22,7 +22,7 @@ is "$(readiness)" 503 "it is not ready"
 like "$(shouwang status 2>&1)" "the disk is full" "status says why"
 like "$(cat "$work/daemon.log")" "waiting for disk space" "so does the log"
 becomes "STATUS=the disk is full; waiting for space" "and systemd's status" last_status
-wait_for 40 extended_twice
+wait_for extended_twice
 ok $? "the start timeout is extended with every attempt"
 is "$(grep -c READY "$work/systemd")" 0 "systemd is not told that it is ready"
 rm "$work/full"

@@ -27,7 +27,7 @@ like "$answer" "太频繁" "too many requests of one person are turned away, wit
 is "$(steps C1)" $((2 + seen - 400)) "a request that was turned away changes nothing"
 like "$(page C2 /c/100 act=acknowledged)" "status=200" "others are not affected"
 can_read() { [[ $(page C1 /my) == *"status=200" ]]; }
-wait_for 40 can_read
+wait_for can_read
 ok $? "the allowance comes back"
 
 for i in $(seq 500); do
