@@ -220,7 +220,8 @@ test_prog := $(unit_prog) $(scenario) $(B)/tests/e2e/sink $(B)/tests/e2e/listen 
              $(B)/tests/crash/moody $(B)/tests/e2e/kannel $(B)/tests/e2e/clock.so $(other)/shouwangd \
              $(B)/tests/crash/shouwangd $(B)/tests/crash/kill $(fuzz_prog)
 
-slow := tests/e2e/worth.t $(wildcard tests/crash/*.t) tests/e2e/upgrade.t tests/e2e/feeds.t # begun first
+slow := tests/e2e/worth.t $(addprefix $(B)/tests/unit/,store_faults year record) \
+        $(wildcard tests/crash/*.t) tests/e2e/upgrade.t tests/e2e/feeds.t # begun first
 
 test:
 	@.ci/packages test
@@ -229,7 +230,7 @@ test:
 # Two tests per core, because many of them wait for a peer or the disk much of the time.
 prove:
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --failures -j$$((2 * $$(nproc))) --exec tests/tap \
-	    $(slow) $(filter-out $(slow),$(scripts)) $(B)/tests/e2e/kannel $(unit_prog) $(scenarios)
+	    $(slow) $(filter-out $(slow),$(scripts) $(B)/tests/e2e/kannel $(unit_prog) $(scenarios))
 
 # The checks that .ci/run has no time for, the quickest first. STEPS="asan fuzz" runs only those.
 STEPS = clang lto arm64 peers boot bench fuzz asan
