@@ -29,6 +29,6 @@ ok $? "verify is content"
 stop_daemon KILL
 rm -f "$work/data/shouwang.snapshot"
 change_db "insert into subject_before (id, level) values ('household/H999', 'yellow')"
-like "$(timeout 60 "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>&1)" "restore a backup" \
+like "$(timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>&1)" "restore a backup" \
     "a row of somebody who was never erased is still reported as damage"
 done_testing
