@@ -72,6 +72,8 @@ measures:
 kinds: {out: unstable, none: edge}
 
 # by 只有谁能做  reason 必须有原因  other 不能是提出的那个人  calm 还有等级就不行  last 回头看做完了去哪里
+# 不论这里怎么写，系统另外把关（README.md“个案怎么走”）：信息员的话只算一票；红色的说不属实，先到自带的状态 confirming，
+# 由另一个人复核；还是橙色、红色的户，乡镇或县里同意才能解除
 moves:
   # 先问：够数的人说扛不住才入户；说扛得住就办结；三个工作日没有答复就问下一个人
   - {state: asking, event: needs_help, next: open}

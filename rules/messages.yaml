@@ -49,6 +49,8 @@ team_over: "{{place}}编号{{case}}的预警已解除,不用再管。"
 many: "{{level}}预警{{count}}户:{{place}}{{cause}},请{{deadline}}入户:{{cases}}。回编号加数字"
 digest: "待办汇总{{count}}件,最急的{{until}}办:{{cases}}。请核实,回编号加数字"
 storm_alert: "预警激增:{{rule}}今日{{count}}户,平常{{usual}}户,已暂扣未发。请核对后放行或作废,激增号{{number}}"
+# 个案办结或解除了，告诉收到过预警的每个人（办结的人自己除外）：每天早上并成一条；红色的和正要入户的人当时就告诉，夜里不发
+ended: "预警了结{{count}}件,{{cases}}。有异议请找乡镇。"
 # 部门的数据：一个部门不对（feed 部门，trouble 怎么不对），几个部门同时不对（count 几个，feed 前三个）
 feed_alert: "数据报警:{{feed}}{{trouble}}。请联系核实,恢复后自动解除。"
 feeds_alert: "数据报警:{{count}}个部门数据异常:{{feed}}。请登录查看,恢复后自动解除。"

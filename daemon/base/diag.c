@@ -6,7 +6,7 @@
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
-enum { KEPT_MAX = 100, LINE_SHOWN = 160, CHOICES_SHOWN = 16 };
+enum { KEPT_MAX = 100, LINE_SHOWN = 160, CHOICES_SHOWN = 20 };
 
 static struct sw_str line_of(struct sw_str text, uint32_t line)
 {

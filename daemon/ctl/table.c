@@ -386,6 +386,7 @@ static const struct {
     {"rise", N_("rise")},
     {"cause", N_("new cause")},
     {"withdrawn", N_("withdrawn")},
+    {"ended", N_("end notice")},
     {"remind", N_("reminder")},
     {"escalate", N_("escalation")},
     {"clarify", N_("question back")},

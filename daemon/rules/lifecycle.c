@@ -8,6 +8,8 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/rules/steps.h>
 
+#define CONFIRMING "confirming"
+
 static const char *const shipped[] = {
 /* its lines */
 #include "cases.inc"
@@ -126,10 +128,13 @@ static void load_states(struct sw_ruleset *rs, const struct sw_yaml *map, struct
         const struct sw_yaml *deadline = sw_yaml_get(y, "deadline");
         struct sw_life_state *s = &rs->life->state[rs->life->n_states];
 
-        if (rs->life->n_states == LIFE_STATES) {
-            sw_diag_add(diag, SW_ERROR, y->key_at, _("more than %d states"), LIFE_STATES);
+        if (rs->life->n_states == LIFE_FILED_STATES) {
+            sw_diag_add(diag, SW_ERROR, y->key_at, _("more than %d states"), LIFE_FILED_STATES);
             return;
         }
+        if (sw_str_is(y->key, CONFIRMING))
+            sw_diag_add(diag, SW_ERROR, y->key_at,
+                        _("the state %s is built in: give this state another name"), CONFIRMING);
         *s = (struct sw_life_state){.name = y->key};
         rs->life->n_states++;
         sw_keys_read(&sw_life_state_keys, y, s, diag);
@@ -463,6 +468,54 @@ static void add_withdrawn(struct sw_life *l)
     }
 }
 
+/* Returns the first move by which a visitor's "not true" ends a case, or NULL. */
+static const struct sw_life_move *find_denial(const struct sw_life *l)
+{
+    for (size_t i = 0; i < l->n_states; i++) {
+        size_t s = (l->start + i) % l->n_states;
+        const struct sw_life_move *m = &l->move[s][ON_NOT_TRUE];
+
+        if (s != l->asking && m->next != LIFE_REFUSED &&
+            (l->state[m->next].end || l->state[m->next].settled))
+            return m;
+    }
+    return NULL;
+}
+
+/* Adds the state in which a "not true" waits for a second person. It is built in, so that it also
+ * protects a county that keeps an older cases.yaml. Findings lead where they do from `start`. */
+static void add_confirming(struct sw_ruleset *rs)
+{
+    static const enum sw_case_event as_at_start[] = {
+        ON_NEEDS_HELP, ON_HELPED, ON_GREEN, ON_APPLIED, ON_MERGED, ON_WITHDRAWN, ON_PAST, ON_OVER};
+    struct sw_life *l = rs->life;
+    const struct sw_life_move *denial = find_denial(l);
+    const uint8_t s = (uint8_t)l->n_states;
+    const struct sw_life_move stay = {.next = s, .last = LIFE_REFUSED, .outcome = LIFE_OUTCOMES};
+
+    if (denial == NULL)
+        return;
+    l->confirming = s;
+    l->state[l->n_states++] = (struct sw_life_state){
+        .name = SW_STR(CONFIRMING),
+        .label = SW_STR("不属实待复核"),
+        .reply = sw_arena_printf(&rs->arena, "属实回%u,不实回%u加原因",
+                                 sw_life_digit(l, ON_NEEDS_HELP), sw_life_digit(l, ON_NOT_TRUE)),
+        .clock = CLOCK_COUNTED,
+        .role = ROLE_OTHER,
+        .waits = true,
+        .asks = true};
+    for (size_t level = 0; level <= LEVELS_MAX; level++)
+        l->state[s].time[level] =
+            level == rs->n_levels ? (struct sw_term){.hours = 24} : (struct sw_term){.days = 5};
+    for (size_t i = 0; i < SW_COUNTOF(as_at_start); i++)
+        l->move[s][as_at_start[i]] = l->move[l->start][as_at_start[i]];
+    l->move[s][ON_ACKNOWLEDGED] = l->move[s][ON_UNREACHED] = l->move[s][ON_PASSED_UP] = stay;
+    l->move[s][ON_PASSED_UP].action = DO_HAND_UP;
+    l->move[s][ON_NOT_TRUE] = *denial;
+    l->move[s][ON_NOT_TRUE].other = true;
+}
+
 /* ---- who is registered --------------------------------------------------------------------- */
 
 static void load_kinds(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
@@ -516,7 +569,7 @@ static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_di
     load_kinds(rs, sw_yaml_get(root, "kinds"), diag);
     load_moves(rs, sw_yaml_get(root, "moves"), diag);
     l->start = state_named(rs, start, diag);
-    l->asking = LIFE_REFUSED;
+    l->asking = l->confirming = LIFE_REFUSED;
     find_asking(rs, sw_yaml_get(root, "states"), diag);
     if (diag->errors > errors)
         return;
@@ -532,8 +585,11 @@ static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_di
 void sw_load_life(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
     struct sw_diag silent = {0}; /* a county's levels and categories may have other names */
+    size_t errors = diag->errors;
 
     rs->life = SW_ARENA_NEW(&rs->arena, struct sw_life);
     load(rs, root == NULL ? parse_shipped(rs, diag) : root, root == NULL ? &silent : diag);
     sw_diag_free(&silent);
+    if (diag->errors == errors)
+        add_confirming(rs);
 }

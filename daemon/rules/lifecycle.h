@@ -7,7 +7,8 @@
 #include "rules/rules.h"
 
 enum {
-    LIFE_STATES = 32,
+    LIFE_FILED_STATES = 32,              /* in cases.yaml */
+    LIFE_STATES = LIFE_FILED_STATES + 1, /* with the built-in state `confirming` */
     LIFE_OUTCOMES = 16,
     LIFE_REASONS = 10, /* by digit; [0]: none */
     LIFE_CHECKS = 8,
@@ -71,6 +72,8 @@ enum sw_life_role {
 
 /* What a person is to a case: a set of these. */
 #define SW_IS(role) (UINT8_C(1) << (role))
+/* The bit of a role that only gives opinions on the case. No `by:` list can name it. */
+#define SW_IS_INFORMANT SW_IS(ROLE_KEEP)
 
 /* The clock on entering a state. */
 enum sw_life_clock {
@@ -149,6 +152,9 @@ struct sw_life {
     size_t n_states, n_outcomes, n_measures, n_checks, n_words, n_kinds;
     uint8_t start;
     uint8_t asking; /* the state with voices; LIFE_REFUSED: nobody is asked before a visit */
+    /* The built-in state in which a "not true" waits for a second person; LIFE_REFUSED if no
+     * "not true" ends a case in this table. */
+    uint8_t confirming;
 };
 
 /* lifecycle_keys.c: what is inside cases.yaml, and its words. */

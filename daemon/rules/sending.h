@@ -72,6 +72,7 @@ enum sw_template {
     TEXT_TEAM_OVER,
     TEXT_MANY,
     TEXT_DIGEST,
+    TEXT_ENDED,
     TEXT_HANDOVER_MANY,
     TEXT_CLARIFY,
     TEXT_CLARIFY_MANY,

@@ -105,6 +105,7 @@ static struct sw_str some_cases(enum sw_template text)
     switch ((int)text) {
     case TEXT_OWNERS_MISSING: return SW_STR("3");
     case TEXT_MANY: return SW_STR("阿*12345、吐*12346");
+    case TEXT_ENDED: return SW_STR("不属实:" VILLAGE "阿*12345、吐*12346");
     case TEXT_QUESTIONS: return SW_STR("阿*因病12345、吐*因学12346、买*因灾12347、艾*务工12348");
     case TEXT_RECEIPT_ASKED: return SW_STR("阿*12345扛不住、吐*12346扛得住");
     case TEXT_RECEIPT_MANY: return SW_STR("阿*12345属实待帮扶、吐*12346未遇到人");

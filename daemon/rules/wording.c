@@ -108,6 +108,8 @@ static const struct sw_key messages_file[] = {
          "{{level}}预警{{count}}户:{{place}}{{cause}},请{{deadline}}入户:{{cases}}。回编号加数字")},
     {"digest", N_("a morning's digest of what was too much; {{count}}, {{cases}}"),
      TEXT(DIGEST, "待办汇总{{count}}件,最急的{{until}}办:{{cases}}。请核实,回编号加数字")},
+    {"ended", N_("to everybody who was alerted: these cases have ended; {{count}}, {{cases}}"),
+     TEXT(ENDED, "预警了结{{count}}件,{{cases}}。有异议请找乡镇。")},
     {"storm_alert",
      N_("a rule gives far more alerts than usual; {{rule}}, {{count}}, {{usual}}, {{number}}"),
      TEXT(STORM_ALERT, "预警激增:{{rule}}今日{{count}}户,平常{{usual}}户,"

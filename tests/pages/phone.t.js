@@ -97,7 +97,7 @@ await test('without network it is kept, offered as a text, and counts once', asy
   }, { times: 1 });
   await page.goto('/my');
   await sees(page, '现在没有网络');
-  assert.equal(county.stateOf(number), 'closed');
+  assert.equal(county.stateOf(number), 'confirming');
   await county.stop('SIGKILL');
   await tap(page, '再试');
   await sees(page, '系统忙');

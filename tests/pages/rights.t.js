@@ -116,13 +116,30 @@ await test('an answer that is sent again is told its own fate, not that of a lat
 
 await test('a word for the household is heard though it comes late', async () => {
   const [doubted, asked] = [await county.collapse('H1003'), await county.publish(county.bill(1004, 7000)).then(() => county.caseOf('H1004'))];
-  await county.ask(as.team, `/c/${doubted}`, { act: 'not_true', reason: '重复' });
+  for (const who of [as.cadre, as.team]) await county.ask(who, `/c/${doubted}`, { act: 'not_true', reason: '重复' });
   assert.equal(await status(as.cadre, `/c/${doubted}`, { act: 'needs_help', if_state: 'open' }), 200);
   assert.equal(county.stateOf(doubted), 'disputed');
   for (const who of [as.team, as.neighbour]) await county.ask(who, `/c/${asked}`, { act: 'not_true' });
   assert.equal(county.stateOf(asked), 'closed');
   assert.equal(await status(as.neighbour, `/c/${asked}`, { act: 'needs_help', if_state: 'asking' }), 200);
   assert.notEqual(county.stateOf(asked), 'closed');
+});
+
+await test('an informant only votes, and nobody is offered what would be refused', async () => {
+  await county.publish(county.bill(1030, 30000));
+  const voted = county.caseOf('H1030'), red = await county.collapse('H1031');
+  const offered = async (who, number) => [...(await county.ask(who, `/c/${number}`)).text.matchAll(/name="act" value="(\w+)"/g)].map(m => m[1]);
+  await county.ask(as.neighbour, `/c/${voted}`, { act: 'not_true' });
+  for (const who of [as.team, as.cadre]) await county.ask(who, `/c/${voted}`, { act: 'needs_help' });
+  assert.deepEqual([county.stateOf(voted), await offered(as.neighbour, voted)], ['open', []]);
+  await county.ask(as.neighbour, `/c/${voted}`, { act: 'not_true', reason: '家里能应付' });
+  assert.equal(county.stateOf(voted), 'open');
+
+  await county.ask(as.cadre, `/c/${red}`, { act: 'not_true', reason: '重复' });
+  assert.ok(!(await offered(as.cadre, red)).includes('not_true') && (await offered(as.team, red)).includes('not_true'));
+  for (const act of ['helped', 'proposed']) await county.ask(as.cadre, `/c/${red}`, { act, reason: '好了' });
+  assert.ok(!(await offered(as.team, red)).includes('agreed') && (await offered(as.town, red)).includes('agreed'));
+  assert.equal(await status(as.team, `/c/${red}`, { act: 'agreed' }), 409);
 });
 
 await test('who has handed over a household, or a duty phone, has it no more', async () => {
@@ -217,7 +234,7 @@ await test('a household is erased, and the service stopped, while pages are aske
   const number = await county.collapse('H1020');
   let asks = true, n = 0;
   await county.ask(...act(as.county, 'registry.assignment', { subject: `case/${number}`, cadre: '程敬堂' }));
-  await county.ask(as.county, `/c/${number}`, { act: 'not_true', reason: '重复' });
+  for (const who of [as.town, as.county]) await county.ask(who, `/c/${number}`, { act: 'not_true', reason: '重复' });
   const askers = [...Array(16).keys()].map(async i => {
     const request = () => i > 2 ? [`/c/${N}`, { act: 'papers', seen: ++n }] : [i ? '/api/v1/map' : `/c/${number}`];
     while (asks) await county.ask(as.county, ...request()).catch(() => 'it is down');

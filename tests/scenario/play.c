@@ -774,6 +774,8 @@ static bool is_receipt(const struct sent *s)
  * whoever answered gets. */
 static bool is_counted(const struct sent *s, int kind)
 {
+    if (strcmp(s->kind, "ended") == 0 || kind == 3)
+        return strcmp(s->kind, "ended") == 0 && kind == 3;
     return kind == 0   ? !is_reminder(s) && !is_receipt(s)
            : kind == 1 ? is_reminder(s)
                        : is_receipt(s);
@@ -782,7 +784,10 @@ static bool is_counted(const struct sent *s, int kind)
 /* expect messages N: so many since the last such line; expect reminders N; expect receipts N */
 static bool expect_messages(struct play *p, struct sw_str *word, size_t n)
 {
-    int kind = sw_str_is(word[1], "reminders") ? 1 : sw_str_is(word[1], "receipts") ? 2 : 0;
+    int kind = sw_str_is(word[1], "reminders")  ? 1
+               : sw_str_is(word[1], "receipts") ? 2
+               : sw_str_is(word[1], "endings")  ? 3
+                                                : 0;
     int64_t want;
     int64_t got = 0;
 
@@ -1249,7 +1254,7 @@ static bool expect_figures(struct play *p, struct sw_str *word, size_t n)
 /* What lists several cases may take two messages. */
 static size_t room_of(const struct sent *s)
 {
-    static const char *const lists[] = {"many", "digest", "handover", "clarify"};
+    static const char *const lists[] = {"many", "digest", "handover", "clarify", "ended"};
 
     for (size_t i = 0; i < SW_COUNTOF(lists); i++) {
         if (strcmp(s->kind, lists[i]) == 0)
@@ -1474,6 +1479,7 @@ static const struct {
     {"ahead", expect_preview},       {"clock", expect_clock},       {"later", expect_ack},
     {"gone", expect_gone},           {"there", expect_gone},        {"erased", expect_erased},
     {"receipts", expect_messages},   {"warnings", expect_warnings}, {"work", expect_work},
+    {"endings", expect_messages},
 };
 
 static void do_expect(struct play *p, struct sw_str *word, size_t n)

@@ -30,7 +30,7 @@ struct play {
     const struct sw_zone *zone;
     sw_time now;
     struct sent *sent;                /* every message that reached the disk */
-    size_t n_sent, cap_sent, seen[3]; /* by an expect line: messages, reminders, receipts */
+    size_t n_sent, cap_sent, seen[4]; /* by expect lines: messages, reminders, receipts, endings */
     struct sw_ack ack;                /* of the last offer */
     char ack_text[400];
     size_t rows[SW_ACK_LATER + 1]; /* of the last table, by what became of them */

@@ -75,6 +75,11 @@ static const struct {
      {ENDS, [ON_NEEDS_HELP] = "visited", [ON_AGREED] = "cleared", [ON_DISAGREED] = "visited",
       [ON_RELAPSED] = "open"}},
     {"closed", {[ON_CONTRADICTED] = "disputed"}},
+    {"confirming", /* built in */
+     {ENDS, [ON_NEEDS_HELP] = "visited", [ON_HELPED] = "helped", [ON_NOT_TRUE] = "closed",
+      [ON_GREEN] = "green", [ON_APPLIED] = "review", [ON_OVER] = "closed",
+      [ON_WITHDRAWN] = "closed", [ON_ACKNOWLEDGED] = "confirming", [ON_UNREACHED] = "confirming",
+      [ON_PASSED_UP] = "confirming"}},
 };
 
 /* ---- a county ------------------------------------------------------------------------------- */

@@ -291,6 +291,9 @@ static void decide(struct sw_engine *e, uint32_t index)
         send_there(e, index);
     } else if (is_checked(e, index)) {
         send_there(e, index);
+    } else if (c->level == e->rules->n_levels && copes < COPES_ENOUGH) {
+        sw_step(e, index, STEP_QUESTION, "说扛得住的不到两个人，请入户");
+        send_there(e, index);
     } else if (copes > 0) {
         sw_step(e, index, STEP_QUESTION, "%d人说扛得住，不入户", copes);
         sw_case_by_engine(e, index, ON_NOT_TRUE);
@@ -383,6 +386,19 @@ void sw_case_named(struct sw_engine *e, uint32_t index, uint32_t by, uint32_t n)
     hear(e, index, by, VOICE_NEEDY, sw_arena_printf(&e->arena, "指出%u户，逐户入户", n));
 }
 
+/* Lets the vote of an informant who was not asked count too, if there is room for it. */
+static void admit_voter(struct sw_engine *e, uint32_t index, uint32_t cadre)
+{
+    struct sw_case *c = sw_touch_case(e, index);
+    size_t i = 0;
+
+    while (i < ASKED_MAX && c->voice[i].cadre != SW_NONE)
+        i++;
+    if (i < ASKED_MAX && !was_asked(e, c, cadre) &&
+        (sw_case_is_asking(e, c) || sw_case_ended_asking(e, c)))
+        c->voice[i] = (struct sw_asked){.cadre = cadre};
+}
+
 bool sw_case_hear(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
     static const enum sw_voice says[CASE_EVENTS] = {[ON_NEEDS_HELP] = VOICE_NEEDY,
@@ -393,6 +409,7 @@ bool sw_case_hear(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 
     if (said == VOICE_NONE || (said == VOICE_NEEDY && sw_is_area(e->cases.at[index].subject)))
         return false; /* of a place names are asked for */
+    admit_voter(e, index, a->by);
     hear(e, index, a->by, said, a->text);
     return true;
 }

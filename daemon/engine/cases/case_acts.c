@@ -21,11 +21,6 @@ static bool grants(const struct sw_life_state *st, enum sw_case_event event)
     return event == ON_AGREED && st->role >= ROLE_TEAM && st->role <= ROLE_COUNTY;
 }
 
-static bool is_above_village(uint8_t roles)
-{
-    return (roles & (SW_IS(ROLE_TOWNSHIP) | SW_IS(ROLE_COUNTY))) != 0;
-}
-
 /* ---- moving ------------------------------------------------------------------------------- */
 
 /* Whose it is in the new state: owner.c finds them, and who stands in. */
@@ -47,7 +42,7 @@ static void hand_over(struct sw_engine *e, uint32_t index)
         c->notified = c->acting; /* it is theirs again, with nothing to do */
     if (!st->asks || c->acting == SW_NONE)
         return;
-    if (st->role == ROLE_OTHER && c->acting == c->proposer) {
+    if (st->role == ROLE_OTHER && sw_is_same_person(e, c->acting, c->proposer)) {
         sw_step(e, index, STEP_NO_OWNER, "除了提出的人没有别人可以同意，待县里指定");
         return;
     }
@@ -103,8 +98,9 @@ static uint8_t next_state(const struct sw_engine *e, struct sw_case *c,
     return m->last;
 }
 
-/* What was withdrawn was no matter to be settled. */
-static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event, uint8_t next)
+/* What was withdrawn was no matter to be settled. `who` is the cadre who acted, or SW_NONE. */
+static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event, uint8_t next,
+                  uint32_t who)
 {
     const struct sw_life_state *states = e->rules->life->state;
     struct sw_case *c = sw_touch_case(e, index);
@@ -120,6 +116,8 @@ static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event,
     if (was->end && !now->end)
         sw_case_reopen(e, index);
     sw_case_task_end(e, index);
+    if (now->end || (now->settled && !was->settled))
+        sw_case_tells(e, index, NOTICE_ENDED, TELL_ALERTED, who);
     if (now->end) {
         sw_case_close(e, index);
         return;
@@ -148,7 +146,7 @@ static void move(struct sw_engine *e, uint32_t index, enum sw_case_event event, 
         c->verdict = VERDICT_NONE;
     }
     if (next != c->state)
-        enter(e, index, event, next);
+        enter(e, index, event, next, who);
     else if (event == ON_MEASURE || verdict_of(event) == VERDICT_TRUE)
         sw_clock_met(e, index, event);
     if (m->action == DO_MONITOR)
@@ -175,7 +173,7 @@ void sw_case_to_last(struct sw_engine *e, uint32_t index, enum sw_case_event eve
 
     c->outcome = m->outcome;
     c->reason = OWN_WORDS;
-    enter(e, index, event, m->last);
+    enter(e, index, event, m->last, SW_NONE);
 }
 
 bool sw_case_due(struct sw_engine *e, uint32_t index)
@@ -238,7 +236,7 @@ static enum sw_case_event heard(const struct sw_engine *e, const struct sw_case 
     enum sw_verdict_said said = verdict_of(a->event);
 
     if (said == VERDICT_NONE || c->verdict == VERDICT_NONE || c->verdict == said ||
-        c->verdict_by == a->by || is_above_village(roles) ||
+        c->verdict_by == a->by || sw_is_above_village(roles) ||
         l->move[c->state][ON_CONTRADICTED].next == LIFE_REFUSED)
         return a->event;
     if (l->state[c->state].end && (c->verdict != VERDICT_FALSE || !is_newest(e, c)))
@@ -294,26 +292,25 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
     const struct sw_case *c = &e->cases.at[index];
     const struct sw_life_move *m = &e->rules->life->move[c->state][event];
     const struct sw_subject *st = sw_subject_of(e, c->subject);
-    struct sw_str changed = has_changed(e, c, a);
 
-    if (changed.n > 0)
-        return changed;
-    if (a->is_voice)
-        return sw_str(sw_is_area(c->subject) ? "请回户主姓名" : "请答扛得住还是扛不住");
     if (m->next == LIFE_REFUSED)
         return not_in_this_state(e, c);
     if (m->by != 0 && (m->by & roles) == 0)
         return sw_arena_printf(&e->arena, "要由%.*s来办", SW_STR_ARG(persons_text(e, m->by)));
-    if (m->other && a->by == c->proposer)
-        return SW_STR("不能由提出的人自己同意");
+    if (m->other && sw_is_same_person(e, a->by, c->proposer))
+        return sw_str(event == ON_NOT_TRUE ? "您已答过不属实，要由另一个人复核"
+                                           : "不能由提出的人自己同意");
     if (m->calm && st->level > 0)
         return sw_arena_printf(&e->arena, "风险还没有消除（%.*s）",
+                               SW_STR_ARG(e->rules->level[st->level].label));
+    if (sw_needs_township(e, c, event) && !sw_is_above_village(roles))
+        return sw_arena_printf(&e->arena, "这户还是%.*s，要由乡镇或县里同意",
                                SW_STR_ARG(e->rules->level[st->level].label));
     if ((m->reason || a->event == ON_NOT_TRUE) && a->reason.n == 0 && a->reason_digit == 0)
         return SW_STR("要写明原因");
     if (verdict_of(a->event) != VERDICT_NONE && c->verdict != VERDICT_NONE &&
         c->verdict != verdict_of(a->event) && c->verdict_by != SW_NONE &&
-        !is_above_village(roles) && is_above_village(sw_case_roles(e, index, c->verdict_by)))
+        !sw_is_above_village(roles) && sw_is_above_village(sw_case_roles(e, index, c->verdict_by)))
         return SW_STR("上级已经裁定");
     if (e->rules->life->state[c->state].end && sw_open_case(e, c->subject) != SW_NONE)
         return sw_arena_printf(&e->arena, "已办结，这户另有个案%u",
@@ -348,7 +345,7 @@ bool sw_case_offers(struct sw_engine *e, uint32_t index, uint32_t cadre, enum sw
     const struct sw_act a = {.event = event, .by = cadre, .reason_digit = 1};
     uint8_t roles = sw_case_roles(e, index, cadre);
 
-    return roles != 0 && (m->next != c->state || m->action != DO_NOTHING) &&
+    return (roles & ~SW_IS_INFORMANT) != 0 && (m->next != c->state || m->action != DO_NOTHING) &&
            why_not(e, index, &a, event, roles).n == 0;
 }
 
@@ -397,7 +394,7 @@ static void take_back(struct sw_engine *e, uint32_t index, const struct sw_act *
 
     if (!sw_case_is_fresh(e, c) || c->verdict_by != a->by ||
         (verdict_of(a->event) != VERDICT_TRUE && a->event != ON_UNREACHED) ||
-        sw_open_case(e, c->subject) != SW_NONE || has_changed(e, c, a).n > 0)
+        sw_open_case(e, c->subject) != SW_NONE)
         return;
     sw_case_revive(e, index);
     c->cleared = SW_DAY_NEVER;
@@ -405,23 +402,54 @@ static void take_back(struct sw_engine *e, uint32_t index, const struct sw_act *
     sw_clock_anew(e, index);
 }
 
+/* Records why the act was not accepted, and returns that reason. */
+static struct sw_str refuse(struct sw_engine *e, uint32_t index, const struct sw_act *a,
+                            struct sw_str why)
+{
+    sw_step_by(e, index, STEP_ANSWER_REFUSED, sw_intern_text(&e->registry.cadre_id, a->by),
+               sw_arena_printf(&e->arena, "“%s”未受理：%.*s", sw_case_event_label(a->event),
+                               SW_STR_ARG(why)));
+    return why;
+}
+
+static struct sw_str vote(struct sw_engine *e, uint32_t index, const struct sw_act *a)
+{
+    if (!sw_case_hear(e, index, a))
+        return refuse(e, index, a,
+                      sw_str(sw_is_area(e->cases.at[index].subject) ? "请回户主姓名"
+                                                                    : "请答扛得住还是扛不住"));
+    sw_case_changed(e, index);
+    return SW_STR("");
+}
+
+/* Records a "not true" that does not count yet, and asks a second person. */
+static void ask_to_confirm(struct sw_engine *e, uint32_t index, const struct sw_act *a)
+{
+    sw_step_by(e, index, STEP_NOT_TRUE, sw_intern_text(&e->registry.cadre_id, a->by),
+               words_of(e, a));
+    sw_touch_case(e, index)->proposer = a->by;
+    enter(e, index, ON_NOT_TRUE, e->rules->life->confirming, a->by);
+}
+
 struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
     struct sw_case *c = sw_touch_case(e, index);
     uint8_t roles = sw_case_roles(e, index, a->by);
-    struct sw_act unsent = *a;
+    bool was_voted_closed = sw_case_ended_asking(e, c); /* others have said the same already */
+    struct sw_str why = has_changed(e, c, a);
     enum sw_case_event event;
-    struct sw_str why;
 
-    if (has_changed(e, c, a).n == 0 && a->is_voice && sw_case_hear(e, index, a)) {
-        sw_case_changed(e, index);
-        return SW_STR("");
-    }
-    if (has_changed(e, c, a).n == 0 && is_unsent(e, c, a)) {
+    if (why.n > 0)
+        return refuse(e, index, a, why);
+    if (a->is_voice || roles == SW_IS_INFORMANT)
+        return vote(e, index, a);
+    if (sw_is_bulk_denial(e, index, a))
+        return refuse(e, index, a,
+                      sw_arena_printf(&e->arena, "%.*s预警不能成批答不属实，请一户一户回",
+                                      SW_STR_ARG(e->rules->level[e->rules->n_levels].label)));
+    if (is_unsent(e, c, a)) {
         sw_case_resume(e, index, e->rules->life->start);
         sw_clock_anew(e, index);
-        unsent.if_state = SW_STR(""); /* it was as they saw it */
-        a = &unsent;
     }
     if (sw_case_is_withdrawn(c) && verdict_of(a->event) == VERDICT_TRUE &&
         sw_open_case(e, c->subject) == SW_NONE)
@@ -429,20 +457,21 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
     take_back(e, index, a);
     event = heard(e, c, a, roles);
     why = why_not(e, index, a, event, roles);
-    if (why.n > 0) {
-        sw_step_by(e, index, STEP_ANSWER_REFUSED, sw_intern_text(&e->registry.cadre_id, a->by),
-                   sw_arena_printf(&e->arena, "“%s”未受理：%.*s", sw_case_event_label(a->event),
-                                   SW_STR_ARG(why)));
-        return why;
+    if (why.n > 0)
+        return refuse(e, index, a, why);
+    c->asked_of = SW_NONE;
+    sw_case_changed(e, index);
+    if (event == ON_NOT_TRUE && !was_voted_closed && sw_needs_confirmation(e, c, roles)) {
+        ask_to_confirm(e, index, a);
+        sw_keep_visit(e, index);
+        return SW_STR("");
     }
     note(e, index, a, event);
-    c->asked_of = SW_NONE;
     if (verdict_of(a->event) != VERDICT_NONE)
         sw_keep_visit(e, index);
     if (e->rules->life->move[c->state][event].action == DO_MEASURE)
         log_measure(e, index, a->measure);
     move(e, index, event, a->by);
-    sw_case_changed(e, index);
     return SW_STR("");
 }
 
@@ -517,7 +546,8 @@ static enum sw_refusal name_household(struct sw_engine *e, uint32_t index, const
 }
 
 /* An answer may be hours on its way. As from a phone, a voice is heard though the asking is over,
- * and who found need at the house is heard though the alert has ended as not true or withdrawn. */
+ * and who found need at the house is heard though the alert has ended as not true or withdrawn.
+ * A finding also counts while somebody else's "not true" waits for confirmation. */
 static void read_if_state(const struct sw_engine *e, uint32_t index, struct sw_str if_state,
                           struct sw_act *a)
 {
@@ -527,9 +557,11 @@ static void read_if_state(const struct sw_engine *e, uint32_t index, struct sw_s
     bool ended_amiss =
         l->state[c->state].end && verdict_of(a->event) == VERDICT_TRUE &&
         (sw_case_is_withdrawn(c) || (c->verdict == VERDICT_FALSE && c->verdict_by != a->by));
+    bool confirms = c->state == l->confirming && verdict_of(a->event) != VERDICT_NONE;
 
-    a->is_voice = sw_voice_of(c, a->by) != NULL && (was_asking || sw_case_is_asking(e, c));
-    a->if_state = (a->is_voice ? was_asking : ended_amiss) ? SW_STR("") : if_state;
+    a->is_voice = sw_case_roles(e, index, a->by) == SW_IS_INFORMANT ||
+                  (sw_voice_of(c, a->by) != NULL && (was_asking || sw_case_is_asking(e, c)));
+    a->if_state = (a->is_voice ? was_asking : ended_amiss || confirms) ? SW_STR("") : if_state;
 }
 
 enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope *env)

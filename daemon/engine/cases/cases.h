@@ -81,8 +81,9 @@ struct sw_change {
 
 /* Whom a case tells: everybody whom its route names, a person (`to`), a person and the others of
  * the owner's role, the teams of an area, whoever was told of it and what they were told; or
- * nobody: it is open again, and who was told may answer as before. */
-enum sw_whom { TELL_ALL, TELL_CADRE, TELL_ROLE, TELL_AREA, TELL_TOLD, TELL_NOBODY };
+ * nobody: it is open again, and who was told may answer as before. TELL_ALERTED is everybody who
+ * was alerted except the person `to`. */
+enum sw_whom { TELL_ALL, TELL_CADRE, TELL_ROLE, TELL_AREA, TELL_TOLD, TELL_NOBODY, TELL_ALERTED };
 
 /* Somebody is to be told of a case. Cases lay them down, notify takes them up: tell.c. */
 struct sw_telling {
@@ -104,6 +105,7 @@ struct sw_act {
     uint8_t reason_digit;     /* or one of the list; 0: none */
     struct sw_str measure;    /* its name or label */
     bool is_voice;            /* the opinion of who was asked; else what they found or did */
+    bool is_bulk;             /* said of a range of cases, or of "all" */
     /* compare and set: only if the case still stands so */
     struct sw_str if_state; /* empty: whatever it is */
     int64_t if_step;        /* number of its steps, 0: whatever it is */
@@ -122,6 +124,7 @@ enum sw_notice_kind {
     NOTICE_HANDOVER,
     NOTICE_ASK,      /* whoever acts next */
     NOTICE_QUESTION, /* whether the household copes */
+    NOTICE_ENDED,    /* the case was closed, or its household released: notify/endings.c */
     /* about no case */
     NOTICE_STORM,
     NOTICE_OWNERS,
@@ -179,6 +182,21 @@ void sw_case_to_last(struct sw_engine *e, uint32_t index, enum sw_case_event eve
 bool sw_case_due(struct sw_engine *e, uint32_t index);
 /* "case.act" about case/NUMBER. */
 enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope *env);
+
+/* ---- safeguards.c --------------------------------------------------------------------------- */
+
+/* Returns true for orange and red: the highest level, and the next unless it is the lowest. */
+bool sw_level_is_serious(const struct sw_engine *e, uint8_t level);
+/* Returns true if the act is a "not true" for a range or "all" and the case is red. */
+bool sw_is_bulk_denial(const struct sw_engine *e, uint32_t index, const struct sw_act *a);
+/* Returns true if a "not true" from a person with these roles would end the case but must be
+ * confirmed by a second person first. */
+bool sw_needs_confirmation(const struct sw_engine *e, const struct sw_case *c, uint8_t roles);
+/* Returns true if the event would release a household that is still orange or red. */
+bool sw_needs_township(const struct sw_engine *e, const struct sw_case *c,
+                       enum sw_case_event event);
+/* Returns true if the case waits for a decision that only the township or county may take. */
+bool sw_waits_for_township(const struct sw_engine *e, const struct sw_case *c);
 
 /* ---- asking.c ------------------------------------------------------------------------------- */
 

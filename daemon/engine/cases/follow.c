@@ -29,6 +29,8 @@ static struct sw_str vacancy(struct sw_engine *e, const struct sw_case *c, uint8
 {
     const struct sw_role_list *roles = &e->rules->routing.route[c->route].owner;
 
+    if (sw_waits_for_township(e, c) && sw_role_at(e, role)->of >= OF_TOWNSHIP)
+        return SW_STR("这户还有较高的风险，要由乡镇或县里同意");
     if (e->rules->life->state[c->state].role == ROLE_OTHER)
         return SW_STR("要由提出的人以外的人同意");
     for (uint8_t i = 0; i < roles->n; i++) {

@@ -99,6 +99,11 @@ uint32_t sw_stands_in(const struct sw_engine *e, uint32_t cadre)
     return SW_NONE;
 }
 
+bool sw_is_same_person(const struct sw_engine *e, uint32_t a, uint32_t b)
+{
+    return a != SW_NONE && b != SW_NONE && e->registry.cadre[a].phone == e->registry.cadre[b].phone;
+}
+
 /* Who looks after the case, anybody but one cadre (SW_NONE: anybody). */
 static struct sw_case charge_but(const struct sw_engine *e, const struct sw_case *c, uint32_t but)
 {
@@ -113,7 +118,8 @@ static struct sw_case charge_but(const struct sw_engine *e, const struct sw_case
         if (s.role->of < c->nearest)
             continue; /* passed up beyond it */
         while (charge.acting == SW_NONE && sw_search_next(e, &s)) {
-            if (s.cadre != SW_NONE && s.cadre == but)
+            if (sw_is_same_person(e, s.cadre, but) ||
+                sw_is_same_person(e, sw_stands_in(e, s.cadre), but))
                 continue;
             if (charge.owner == SW_NONE && s.cadre != SW_NONE) {
                 charge.owner = s.cadre;
@@ -132,8 +138,16 @@ static struct sw_case charge_but(const struct sw_engine *e, const struct sw_case
 struct sw_case sw_charge_of(const struct sw_engine *e, const struct sw_case *c)
 {
     bool is_others = e->rules->life->state[c->state].role == ROLE_OTHER;
-    struct sw_case charge = charge_but(e, c, is_others ? c->proposer : SW_NONE);
+    uint32_t but = is_others ? c->proposer : SW_NONE;
+    struct sw_case charge = *c;
 
+    if (c->nearest < OF_TOWNSHIP && sw_waits_for_township(e, c)) {
+        charge.nearest = OF_TOWNSHIP;
+        charge = charge_but(e, &charge, but);
+        if (charge.owner != SW_NONE)
+            return charge;
+    }
+    charge = charge_but(e, c, but);
     return is_others && charge.owner == SW_NONE ? charge_but(e, c, SW_NONE) : charge;
 }
 
@@ -148,14 +162,38 @@ bool sw_works_as(const struct sw_engine *e, uint32_t subject, uint8_t role, uint
     return false;
 }
 
+static bool is_listed(const struct sw_role_list *list, uint8_t role)
+{
+    return memchr(list->role, role, list->n) != NULL;
+}
+
+/* Returns true if the role only gives opinions on the case: it is not the responsible role of its
+ * level, has no rights at the workbench, and the case's route neither alerts it nor lets it own. */
+static bool is_informant_role(const struct sw_engine *e, const struct sw_case *c, uint8_t role)
+{
+    const struct sw_role *r = sw_role_at(e, role);
+    const struct sw_route *route = sw_route_of(e, c);
+
+    return !sw_role_is_usual(&e->rules->routing, r) && r->can == 0 &&
+           !is_listed(&route->owner, role) && !is_listed(&route->tell, role);
+}
+
+bool sw_is_above_village(uint8_t roles)
+{
+    return (roles & (SW_IS(ROLE_TOWNSHIP) | SW_IS(ROLE_COUNTY))) != 0;
+}
+
 uint8_t sw_case_roles(const struct sw_engine *e, uint32_t index, uint32_t cadre)
 {
     const struct sw_case *c = &e->cases.at[index];
     uint8_t roles = 0;
 
-    for (size_t role = 0; role < e->rules->routing.n_roles; role++) {
-        if (sw_works_as(e, c->subject, (uint8_t)role, cadre))
-            roles |= (uint8_t)SW_IS(ROLE_CADRE + sw_role_at(e, (uint8_t)role)->of - OF_HOUSEHOLD);
+    for (uint8_t role = 0; role < e->rules->routing.n_roles; role++) {
+        if (!sw_works_as(e, c->subject, role, cadre))
+            continue;
+        roles |= (uint8_t)(is_informant_role(e, c, role)
+                               ? SW_IS_INFORMANT
+                               : SW_IS(ROLE_CADRE + sw_role_at(e, role)->of - OF_HOUSEHOLD));
     }
     return roles;
 }

@@ -18,8 +18,13 @@ struct sw_search {
 
 /* ---- owner.c -------------------------------------------------------------------------------- */
 
-/* What a person is to a case, a set of SW_IS(role); 0: a stranger. */
+/* What a person is to a case, a set of SW_IS(role) and SW_IS_INFORMANT; 0: a stranger. */
 uint8_t sw_case_roles(const struct sw_engine *e, uint32_t index, uint32_t cadre);
+/* Returns true if a set of roles includes the township's or the county's. */
+bool sw_is_above_village(uint8_t roles);
+/* Returns true if two registered cadres have one phone, and so count as one person. Returns false
+ * if either is SW_NONE. */
+bool sw_is_same_person(const struct sw_engine *e, uint32_t a, uint32_t b);
 /* The case with its owner, their role and who acts by its route and today's registry. */
 struct sw_case sw_charge_of(const struct sw_engine *e, const struct sw_case *c);
 struct sw_search sw_search_for(const struct sw_engine *e, uint32_t subject, uint8_t role);

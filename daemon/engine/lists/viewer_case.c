@@ -141,6 +141,9 @@ static const char *asked_in(const struct page *p, const struct sw_life_state *st
         return sw_case_is_withdrawn(p->c) ? "原因已撤回，不用去了" : "这件事办完了";
     if (st->voices)
         return "正在问熟悉情况的人，先不用去";
+    if (p->c->state == p->e->rules->life->confirming)
+        return sw_is_same_person(p->e, p->cadre, p->c->proposer) ? "你说了不属实，等另一个人复核"
+                                                                 : "有人说不属实，请再核实一次";
     if (st->waits)
         return sw_is_area(p->c->subject) ? "请去看一次" : "请上门看一次";
     if (st->settled)

@@ -94,6 +94,10 @@ static void decide(struct sw_engine *e, struct sw_notice *n)
                                       : sw_level_is_urgent(e, sw_notice_level(e, n));
     sw_time until;
 
+    if (n->kind == NOTICE_ENDED) {
+        sw_ending_decide(e, n);
+        return;
+    }
     if (sw_notice_is_obsolete(e, n) || is_hushed(e, n))
         return;
     if (n->kind == NOTICE_QUESTION) {

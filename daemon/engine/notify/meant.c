@@ -17,13 +17,18 @@ uint32_t sw_answerable_at(const struct sw_answerable *a, uint32_t i)
 uint32_t sw_told_by_phone(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
 {
     const struct sw_notice *at = e->notices.at;
+    uint32_t first = SW_NONE;
 
     for (uint32_t i = c->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].answers && e->registry.cadre[at[i].to].phone == phone &&
-            sw_has_charge(e, c, at[i].to))
+        if (!at[i].answers || e->registry.cadre[at[i].to].phone != phone ||
+            !sw_has_charge(e, c, at[i].to))
+            continue;
+        /* An informant who is also the cadre speaks as the cadre once the visit is ordered. */
+        if (sw_case_is_asking(e, c) || (at[i].knows && !at[i].only_asked))
             return at[i].to;
+        first = first == SW_NONE ? at[i].to : first;
     }
-    return SW_NONE;
+    return first;
 }
 
 /* Something about the case was sent to this phone: what a told history left open may be nobody's
@@ -47,7 +52,7 @@ static bool is_waiting(const struct sw_engine *e, const struct sw_case *c, uint3
 
     if (sw_voice_by_phone(e, index, phone) != NULL)
         return sw_owes_voice(e, index, phone);
-    return st->waits ||
+    return (st->waits && c->state != e->rules->life->confirming) ||
            (st->asks && c->acting != SW_NONE && e->registry.cadre[c->acting].phone == phone);
 }
 

@@ -236,8 +236,11 @@ void sw_notice_end(struct sw_engine *e, struct sw_notice *n, enum sw_step step, 
         n->text = NULL;
         return;
     }
-    if (step == STEP_SENT)
-        n->knows = n->kind != NOTICE_WITHDRAWN;
+    if (step == STEP_SENT) {
+        n->only_asked = n->kind == NOTICE_QUESTION && (n->only_asked || !n->knows);
+        n->knows = n->kind != NOTICE_WITHDRAWN &&
+                   !(n->kind == NOTICE_ENDED && sw_case_is_withdrawn(&e->cases.at[n->index]));
+    }
     if (step == STEP_SENT && !n->knows && sw_case_is_withdrawn(&e->cases.at[n->index]))
         sw_case_forget_told(e, n->index);
     else if (step == STEP_SENT && n->knows)
@@ -248,6 +251,10 @@ void sw_notice_end(struct sw_engine *e, struct sw_notice *n, enum sw_step step, 
         sw_step_by(e, n->index, step, SW_STR("engine"), why);
     if (sw_clock_told(e, n->index, n->kind, step == STEP_SENT))
         sw_case_changed(e, n->index);
+    /* A withdrawal that is discarded with its storm must not leave the end unreported. */
+    if (step != STEP_SENT && n->kind == NOTICE_WITHDRAWN &&
+        e->cases.at[n->index].closed != SW_DAY_NEVER)
+        sw_ending_queue(e, n);
 }
 
 /* ---- new ones ------------------------------------------------------------------------------- */
@@ -422,6 +429,8 @@ void sw_notice_ask(struct sw_engine *e, uint32_t to, const struct sw_telling *t)
 
     if (e->history || (sw_is_prompt(t->kind) && is_untold(e, to, t->index)))
         return;
+    if (n->kind == NOTICE_ENDED && n->waits != SETTLED) /* the case goes on after all */
+        sw_notice_end(e, n, STEP_NOT_SENT, SW_STR(""));
     if (n->waits != SETTLED ? join(e, n, t)
                             : (t->kind == NOTICE_CORRECTED && !is_wrong(e, n, t)) ||
                                   (t->kind == NOTICE_WITHDRAWN && !n->knows))

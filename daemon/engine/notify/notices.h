@@ -81,6 +81,7 @@ struct sw_notice {
     bool missed;      /* in an outage: all of a person's go in one text */
     bool replied;     /* and a receipt is owed for it */
     bool knows;       /* they were told of the case, and it was not taken back */
+    bool only_asked;  /* all they were sent of it were questions */
 };
 
 /* Somebody who is told: a cadre, or a team's group. */
@@ -174,6 +175,15 @@ bool sw_level_is_urgent(const struct sw_engine *e, uint8_t level);
 
 /* True when there is nothing to say any more: it is settled. */
 bool sw_notice_is_obsolete(struct sw_engine *e, struct sw_notice *n);
+
+/* ---- endings.c ------------------------------------------------------------------------------ */
+
+/* Queues an end notice for everybody who was alerted about the case, except the person `t->to`. */
+void sw_endings_queue(struct sw_engine *e, const struct sw_telling *t);
+/* Turns a settled notice into an end notice, if its receiver was alerted. */
+void sw_ending_queue(struct sw_engine *e, struct sw_notice *n);
+/* Sends an end notice together with the receiver's others, or lets it wait. */
+void sw_ending_decide(struct sw_engine *e, struct sw_notice *n);
 
 /* ---- budget.c ------------------------------------------------------------------------------- */
 

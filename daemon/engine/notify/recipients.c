@@ -254,6 +254,11 @@ static void tell_told(struct telling *t)
     }
 }
 
+static void tell_alerted(struct telling *t)
+{
+    sw_endings_queue(t->e, &t->is);
+}
+
 static void tell_nobody(struct telling *t)
 {
     sw_notices_recall(t->e, t->is.index);
@@ -271,8 +276,9 @@ static bool asks_again(const struct sw_engine *e, uint32_t i)
 void sw_tell_all(struct sw_engine *e)
 {
     static void (*const tell[])(struct telling * t) = {
-        [TELL_ALL] = tell_all,   [TELL_CADRE] = tell_one, [TELL_ROLE] = tell_owner_role,
-        [TELL_AREA] = tell_area, [TELL_TOLD] = tell_told, [TELL_NOBODY] = tell_nobody,
+        [TELL_ALL] = tell_all,         [TELL_CADRE] = tell_one, [TELL_ROLE] = tell_owner_role,
+        [TELL_AREA] = tell_area,       [TELL_TOLD] = tell_told, [TELL_NOBODY] = tell_nobody,
+        [TELL_ALERTED] = tell_alerted,
     };
 
     for (uint32_t i = 0; i < e->tellings.n; i++) {

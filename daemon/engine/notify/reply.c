@@ -251,6 +251,43 @@ static void act(const struct talk *t, uint32_t index, const struct sw_said *said
                                                  : TALK_PASSED_ON);
 }
 
+/* Applies an answer to the n cases it is about. A "not true" for a range or "all" is refused for
+ * the red ones among them, in one text. */
+static void act_on_all(const struct talk *t, const uint32_t *index, uint32_t n,
+                       const struct sw_said *said)
+{
+    struct sw_engine *e = t->e;
+    struct sw_str why = SW_STR("");
+    uint32_t first = SW_NONE;
+    uint32_t refused = 0;
+
+    for (uint32_t i = 0; i < n; i++) {
+        const struct sw_act a = {.event = (enum sw_case_event)said->means,
+                                 .by = sw_told_by_phone(e, &e->cases.at[index[i]], t->phone),
+                                 .is_voice = sw_is_voice(e, index[i], t->phone, said->text),
+                                 .is_bulk = n > 1 || said->to > said->from};
+
+        if (!sw_is_bulk_denial(e, index[i], &a)) {
+            act(t, index[i], said);
+            continue;
+        }
+        why = sw_case_act(e, index[i], &a);
+        first = refused++ == 0 ? index[i] : first;
+    }
+    if (why.n == 0)
+        return;
+    if (stage_of(t) < TALK_PASSED_ON)
+        say(t, SW_NONE,
+            sw_case_text(e, first, e->rules->wording.text[TEXT_REFUSED],
+                         (const struct sw_pair[]){
+                             {"why", why},
+                             {"case", sw_arena_printf(&e->arena, refused > 1 ? "%u等%u件" : "%u",
+                                                      sw_case_number(e, first), refused)}},
+                         2));
+    sw_letter_add(e, sw_registry_text(&e->registry, t->phone), t->text, LETTER_REFUSED);
+    note_stage(t, stage_of(t) < TALK_PASSED_ON ? (uint8_t)(stage_of(t) + 1) : TALK_PASSED_ON);
+}
+
 static void answer(const struct talk *t, struct sw_said *said)
 {
     struct sw_engine *e = t->e;
@@ -281,8 +318,7 @@ static void answer(const struct talk *t, struct sw_said *said)
                            index[i], "", SW_STR(""));
         }
     } else if (n > 0 && said->sure && said->means < CASE_EVENTS) {
-        for (uint32_t i = 0; i < n; i++)
-            act(t, index[i], said);
+        act_on_all(t, index, n, said);
     } else if (n != 1 || !offer(t, index[0], said)) {
         for (uint32_t i = 0; i < n; i++)
             sw_step_by(e, index[i], STEP_UNCLEAR, sw_intern_text(&e->registry.cadre_id, t->cadre),

@@ -3,10 +3,10 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-const char *const sw_notice_kinds[] = {"alert",    "rise",     "cause",  "withdrawn", "corrected",
-                                       "remind",   "escalate", "copy",   "handover",  "ask",
-                                       "question", "storm",    "owners", "phones",    "feed",
-                                       "warning",  "receipt",  NULL};
+const char *const sw_notice_kinds[] = {"alert",    "rise",     "cause",   "withdrawn", "corrected",
+                                       "remind",   "escalate", "copy",    "handover",  "ask",
+                                       "question", "ended",    "storm",   "owners",    "phones",
+                                       "feed",     "warning",  "receipt", NULL};
 static const char *const waits[] = {"nothing", "quiet",   "group", "budget",  "morning",
                                     "storm",   "silence", "turn",  "settled", NULL};
 
@@ -35,6 +35,7 @@ static const struct sw_member notice_columns[] = {
     NOTICE("missed", missed, IS_INT),
     NOTICE("knows", knows, IS_INT),
     NOTICE("replied", replied, IS_INT),
+    NOTICE("only_asked", only_asked, IS_INT),
 };
 
 static void keep_notice(struct sw_engine *e, uint64_t i)

@@ -22,6 +22,7 @@ static const struct {
     [NOTICE_HANDOVER] = {TEXT_HANDOVER, TEXT_AREA_HANDOVER},
     [NOTICE_ASK] = {TEXT_ASK, TEXT_AREA_ASK},
     [NOTICE_QUESTION] = {TEXT_QUESTION, TEXT_AREA_QUESTION},
+    [NOTICE_ENDED] = {TEXT_ENDED, TEXT_ENDED},
 };
 
 struct sw_str sw_fill(struct sw_engine *e, struct sw_str wording, const struct sw_pair *pairs,
@@ -270,10 +271,10 @@ struct sw_str sw_team_text(struct sw_engine *e, const struct sw_notice *n, size_
         {"case",
          sw_arena_printf(&e->arena, "%u%s", sw_case_number(e, n->index), cases > 1 ? "等" : "")},
     };
+    bool is_over = n->kind == NOTICE_WITHDRAWN || n->kind == NOTICE_ENDED;
 
-    return sw_fill(e,
-                   e->rules->wording.text[n->kind == NOTICE_WITHDRAWN ? TEXT_TEAM_OVER : TEXT_TEAM],
-                   pairs, SW_COUNTOF(pairs));
+    return sw_fill(e, e->rules->wording.text[is_over ? TEXT_TEAM_OVER : TEXT_TEAM], pairs,
+                   SW_COUNTOF(pairs));
 }
 
 static struct sw_str event_text(struct sw_engine *e, const struct sw_notice *n)
@@ -305,8 +306,8 @@ static struct sw_str event_text(struct sw_engine *e, const struct sw_notice *n)
 /* A reminder of what is red is one. */
 static enum sw_rank rank_of(const struct sw_engine *e, uint32_t index, struct sw_str kind)
 {
-    static const char *const later[] = {"remind", "escalate", "copy",   "handover",
-                                        "digest", "owners",   "phones", "feed"};
+    static const char *const later[] = {"remind", "escalate", "copy", "handover", "digest",
+                                        "owners", "phones",   "feed", "ended"};
 
     for (size_t i = 0; i < SW_COUNTOF(later); i++) {
         if (sw_str_is(kind, later[i]))

@@ -1,0 +1,87 @@
+/* safeguards.c - which endings of an orange or red case one person may not bring about alone.
+ *
+ * These checks apply on top of cases.yaml, so they also protect a county that keeps an older table:
+ *
+ *     "not true" on a red case       needs a second person, and is never taken for a range
+ *     releasing an orange or red     needs the township or the county; so does a "not true" after
+ *     household                      help has begun, which is a release by another name
+ */
+#include "engine/rooms.h"
+
+bool sw_level_is_serious(const struct sw_engine *e, uint8_t level)
+{
+    return level == e->rules->n_levels || (level > 1 && level + 1U == e->rules->n_levels);
+}
+
+static bool is_red(const struct sw_engine *e, const struct sw_case *c)
+{
+    return sw_subject_of(e, c->subject)->level == e->rules->n_levels;
+}
+
+static bool is_serious_household(const struct sw_engine *e, const struct sw_case *c)
+{
+    return !sw_is_area(c->subject) && sw_level_is_serious(e, sw_subject_of(e, c->subject)->level);
+}
+
+/* Returns true if the event takes a case that is still being worked on to a settled or end state.
+ */
+static bool would_end(const struct sw_life *l, uint8_t state, enum sw_case_event event)
+{
+    uint8_t next = l->move[state][event].next;
+
+    return next != LIFE_REFUSED && !l->state[state].settled && !l->state[state].end &&
+           (l->state[next].settled || l->state[next].end);
+}
+
+/* Returns true if the state is where contradictions go. A ruling of "not true" there already agrees
+ * with one of the two who disagreed. */
+static bool is_disputed(const struct sw_life *l, uint8_t state)
+{
+    for (size_t from = 0; from < l->n_states; from++) {
+        if (from != state && l->move[from][ON_CONTRADICTED].next == state)
+            return state != l->start;
+    }
+    return false;
+}
+
+bool sw_is_bulk_denial(const struct sw_engine *e, uint32_t index, const struct sw_act *a)
+{
+    const struct sw_case *c = &e->cases.at[index];
+
+    return a->is_bulk && !a->is_voice && a->event == ON_NOT_TRUE && c->closed == SW_DAY_NEVER &&
+           is_red(e, c);
+}
+
+bool sw_needs_confirmation(const struct sw_engine *e, const struct sw_case *c, uint8_t roles)
+{
+    const struct sw_life *l = e->rules->life;
+    /* A first answer of "helped already" may be a slip, which its author can correct. */
+    bool is_being_helped = c->verdict == VERDICT_TRUE &&
+                           l->move[c->state][ON_PROPOSED].next != LIFE_REFUSED &&
+                           c->state != l->move[l->start][ON_HELPED].next;
+
+    if (l->confirming == LIFE_REFUSED || c->state == l->confirming ||
+        !would_end(l, c->state, ON_NOT_TRUE) || is_disputed(l, c->state))
+        return false;
+    return is_red(e, c) ||
+           (is_being_helped && is_serious_household(e, c) && !sw_is_above_village(roles));
+}
+
+bool sw_needs_township(const struct sw_engine *e, const struct sw_case *c, enum sw_case_event event)
+{
+    const struct sw_life *l = e->rules->life;
+
+    if (!is_serious_household(e, c) || !would_end(l, c->state, event))
+        return false;
+    if (event == ON_NOT_TRUE)
+        return c->state == l->confirming && c->verdict == VERDICT_TRUE;
+    return event == ON_AGREED || event == ON_PROPOSED ||
+           l->state[l->move[c->state][event].next].settled;
+}
+
+bool sw_waits_for_township(const struct sw_engine *e, const struct sw_case *c)
+{
+    /* With `calm` not even the township may agree while there is a level. */
+    return sw_needs_township(e, c, ON_NOT_TRUE) ||
+           (sw_needs_township(e, c, ON_AGREED) && !e->rules->life->move[c->state][ON_AGREED].calm);
+}

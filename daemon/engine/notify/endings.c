@@ -1,0 +1,255 @@
+/* endings.c - everybody who was alerted about a case is notified when it ends.
+ *
+ * An end notice asks for nothing, so it waits for the next morning, when all of a person's go in
+ * one text that does not count against the month's budget. It leaves at once only where it may save
+ * a visit: the case was red, or the receiver was the one to go. Quiet hours always apply. No
+ * silence or storm holds it, and it is dropped only if the case has opened again. */
+#include "engine/rooms.h"
+#include <shouwang/base/utf8.h>
+#include <stdlib.h>
+
+/* The morning's text leaves just before the questions, so that a bare digit answers those. */
+#define BEFORE_QUESTIONS (60 * SW_SECOND)
+
+/* ---- who is notified ------------------------------------------------------------------------ */
+
+/* Returns true if the cadre holds any post today, or stands in for somebody who does. */
+static bool is_on_duty(const struct sw_engine *e, uint32_t cadre)
+{
+    const struct sw_registry *r = &e->registry;
+
+    for (const struct sw_assignment *a = r->assignment; a < r->assignment + r->assignments; a++) {
+        uint32_t who;
+
+        if (a->ended || a->from > e->today || a->until < e->today)
+            continue;
+        who = a->of_area ? r->team[a->who].leader : a->who;
+        if (who == cadre || sw_stands_in(e, who) == cadre)
+            return true;
+    }
+    return false;
+}
+
+/* Returns true if the receiver was sent more than a question about the case and can be written to.
+ */
+static bool was_alerted(const struct sw_engine *e, const struct sw_notice *n)
+{
+    uint8_t roles;
+
+    if (!n->knows || n->only_asked)
+        return false;
+    if ((n->to & TEAM_BIT) != 0)
+        return e->registry.team[n->to & ~TEAM_BIT].gateway != SW_NONE;
+    roles = sw_case_roles(e, n->index, n->to);
+    if (roles == SW_IS_INFORMANT && n->kind == NOTICE_QUESTION)
+        return false; /* rows written before version 0.3 lack `only_asked` */
+    return roles != 0 || is_on_duty(e, n->to);
+}
+
+void sw_ending_queue(struct sw_engine *e, struct sw_notice *n)
+{
+    if (!was_alerted(e, n))
+        return;
+    if (n->waits != SETTLED)
+        sw_notice_end(e, n, STEP_NOT_SENT, SW_STR(""));
+    sw_notice_news(e, n);
+    n->kind = NOTICE_ENDED;
+    n->since = e->now;
+    n->by_time = e->by_time;
+    n->waited = n->missed = false;
+    sw_notices_recall(e, n->index);
+}
+
+static bool reports_end(const struct sw_notice *n)
+{
+    return n->waits != SETTLED && (n->kind == NOTICE_WITHDRAWN || n->kind == NOTICE_ENDED);
+}
+
+/* Returns true if the cadre's phone is about to hear of the end under any registration. */
+static bool will_hear(const struct sw_engine *e, uint32_t index, uint32_t cadre)
+{
+    const struct sw_notice *at = e->notices.at;
+
+    for (uint32_t i = e->cases.at[index].notices; i != SW_NONE; i = at[i].next) {
+        if (reports_end(&at[i]) && (at[i].to & TEAM_BIT) == 0 &&
+            sw_is_same_person(e, at[i].to, cadre))
+            return true;
+    }
+    return false;
+}
+
+void sw_endings_queue(struct sw_engine *e, const struct sw_telling *t)
+{
+    struct sw_notice *at = e->notices.at;
+
+    for (uint32_t i = e->cases.at[t->index].notices; i != SW_NONE; i = at[i].next) {
+        uint32_t to = at[i].to;
+
+        if ((to & TEAM_BIT) != 0 ? !reports_end(&at[i])
+                                 : !sw_is_same_person(e, to, t->to) && !will_hear(e, t->index, to))
+            sw_ending_queue(e, &at[i]);
+    }
+}
+
+/* ---- the text ------------------------------------------------------------------------------- */
+
+/* One receiver's end notices, sorted by outcome and then by case; `who` is the notice. */
+struct bundle {
+    struct sw_due *at;
+    size_t n;
+};
+
+static struct sw_notice *member(const struct sw_engine *e, const struct bundle *b, size_t i)
+{
+    return &e->notices.at[(uint32_t)b->at[i].who];
+}
+
+static const struct sw_case *case_at(const struct sw_engine *e, const struct bundle *b, size_t i)
+{
+    return &e->cases.at[member(e, b, i)->index];
+}
+
+static bool has_ended(const struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_life_state *st = &e->rules->life->state[e->cases.at[n->index].state];
+
+    return st->end || st->settled;
+}
+
+static bool is_pending(const struct sw_engine *e, const struct sw_notice *n)
+{
+    return n->kind == NOTICE_ENDED && n->waits != SETTLED && has_ended(e, n);
+}
+
+static struct bundle gather(struct sw_engine *e, uint32_t to)
+{
+    const struct sw_notice *at = e->notices.at;
+    const uint32_t first = sw_notices_to(e, to);
+    struct bundle b = {0};
+    size_t n = 0;
+
+    for (uint32_t i = first; i != SW_NONE; i = at[i].next_to)
+        n += is_pending(e, &at[i]);
+    b.at = SW_ARENA_ARRAY(&e->arena, struct sw_due, n);
+    for (uint32_t i = first; i != SW_NONE; i = at[i].next_to) {
+        if (is_pending(e, &at[i]))
+            b.at[b.n++] =
+                (struct sw_due){(int64_t)e->cases.at[at[i].index].outcome << 32 | at[i].index, i};
+    }
+    qsort(b.at, b.n, sizeof(*b.at), sw_due_order);
+    return b;
+}
+
+/* Appends one case to a list like "不属实:石桥村张*100、李*101;并户:王*103". */
+static void put_case(struct sw_engine *e, const struct bundle *b, size_t i, bool with_name,
+                     struct sw_buf *out)
+{
+    const struct sw_case *c = case_at(e, b, i);
+    const struct sw_case *before = i == 0 ? NULL : case_at(e, b, i - 1);
+    const struct sw_life *l = e->rules->life;
+
+    if (before != NULL && before->outcome == c->outcome)
+        sw_buf_cstr(out, "、");
+    else
+        sw_buf_printf(
+            out, "%s%.*s:", i == 0 ? "" : ";",
+            SW_STR_ARG(c->outcome == 0 ? l->state[c->state].label : l->outcome[c->outcome].label));
+    if (with_name) {
+        struct sw_str name = sw_masked_name(e, c->subject);
+
+        if (before == NULL || sw_place_of(e, before->subject) != sw_place_of(e, c->subject))
+            sw_buf_str(out, sw_place_name(e, c->subject, false));
+        sw_buf_str(out, name.n > 0 ? name : SW_STR("编号"));
+    }
+    sw_buf_printf(out, "%u", c->number);
+}
+
+static struct sw_str fill(struct sw_engine *e, size_t count, struct sw_str cases)
+{
+    const struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%zu", count)},
+                                    {"cases", cases}};
+
+    return sw_fill(e, e->rules->wording.text[TEXT_ENDED], pairs, SW_COUNTOF(pairs));
+}
+
+/* Returns the text for as many cases as fit, at least one, and stores their number in *listed. */
+static struct sw_str text_of(struct sw_engine *e, const struct bundle *b, bool with_names,
+                             size_t *listed)
+{
+    size_t frame = sw_utf8_length(fill(e, b->n, SW_STR("")));
+    struct sw_buf cases = {0};
+
+    for (*listed = 0; *listed < b->n; ++*listed) {
+        size_t before = cases.n;
+
+        put_case(e, b, *listed, with_names, &cases);
+        if (*listed > 0 && frame + sw_utf8_length(sw_buf_view(&cases)) > SMS_TWO) {
+            cases.n = before;
+            break;
+        }
+    }
+    return fill(e, *listed, sw_buf_move(&cases, &e->arena));
+}
+
+/* Sends all of a cadre's end notices: in one text with names, or else by number in as few as hold
+ * them. */
+static void send_bundle(struct sw_engine *e, uint32_t cadre, bool is_digest)
+{
+    struct bundle b = gather(e, cadre);
+
+    sw_budget_spend(e, cadre, is_digest);
+    while (b.n > 0) {
+        size_t listed;
+        struct sw_str text = text_of(e, &b, true, &listed);
+
+        if (listed < b.n)
+            text = text_of(e, &b, false, &listed);
+        sw_send_text(e, cadre, member(e, &b, 0)->index, sw_notice_kinds[NOTICE_ENDED], text);
+        for (size_t i = 0; i < listed; i++) {
+            if (i > 0)
+                sw_record_also(e, member(e, &b, i)->index);
+            sw_notice_end(e, member(e, &b, i), STEP_SENT, SW_STR(""));
+        }
+        b.at += listed;
+        b.n -= listed;
+    }
+}
+
+/* ---- when it leaves ------------------------------------------------------------------------- */
+
+static bool may_save_visit(struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_case *c = &e->cases.at[n->index];
+
+    return c->verdict != VERDICT_TRUE &&
+           (sw_level_is_urgent(e, sw_case_level(c)) ||
+            (sw_is_same_person(e, n->to, c->acting) && sw_budget_allows(e, n->to)));
+}
+
+static sw_time next_morning(const struct sw_engine *e)
+{
+    sw_time at = sw_digest_at(e);
+
+    return at - BEFORE_QUESTIONS > e->now ? at - BEFORE_QUESTIONS : at;
+}
+
+void sw_ending_decide(struct sw_engine *e, struct sw_notice *n)
+{
+    /* Quiet hours apply as to a text about no case, whatever the level was. */
+    const struct sw_notice plain = {.to = n->to, .index = SW_NONE, .place = n->place};
+    const sw_time quiet = sw_quiet_until(e, &plain);
+    const bool to_group = (n->to & TEAM_BIT) != 0;
+
+    if (!has_ended(e, n)) {
+        sw_notice_end(e, n, STEP_NOT_SENT, SW_STR(""));
+    } else if (e->history || (!to_group && !n->waited && !may_save_visit(e, n))) {
+        sw_notice_wait(e, n, WAIT_GROUP, next_morning(e), SW_STR(""));
+    } else if (quiet != 0) {
+        sw_notice_wait(e, n, WAIT_QUIET, quiet, SW_STR(""));
+    } else if (to_group) {
+        sw_send_notice(e, n);
+        sw_notice_end(e, n, STEP_SENT, SW_STR(""));
+    } else {
+        send_bundle(e, n->to, n->waited);
+    }
+}
