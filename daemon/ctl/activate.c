@@ -2,6 +2,9 @@
  *
  *   asked ──► loaded, tested ──► tried by a child on a copy of the county ──► active, or held
  *
+ * Rules that would close orange or red cases are held until somebody passes the code of that list,
+ * which is only ever shown with the list. Every way of changing rules comes through here.
+ *
  * The loop goes on meanwhile. What is asked for while one is tried waits for its end, so that two
  * saves in a row become active in their order. */
 #include "activate.h"
@@ -26,6 +29,7 @@
 enum {
     CALENDAR_SECONDS = 3600,
     PREVIEW_SECONDS = 600, /* a child that takes longer stands still */
+    PREVIEW_TRIES = 3,     /* while orange and red cases keep changing */
     PIECE = 65536
 };
 
@@ -47,6 +51,9 @@ struct sw_activator {
     int64_t after;     /* not 0: only that changes, and only while this activation is the newest */
     int64_t concerned; /* households, when two agreed on it; < 0: any number */
     bool releases;     /* whatever the preview says */
+    struct sw_str ending;  /* code of the list of cases that the asker agreed to close */
+    uint64_t serious;      /* sw_engine_serious_cases() when the preview began */
+    int tries;             /* previews made for this request */
     struct sw_arena arena; /* texts of the two */
     struct sw_buf text;    /* what askers will be told */
     struct sw_buf held;    /* why the newest files wait; api has a view of it */
@@ -130,7 +137,8 @@ static void answer(struct sw_activator *a, int status)
         ev_timer_start(a->api->loop, &a->turn);
 }
 
-static void end(struct sw_activator *a, bool good)
+/* `families` is appended to the answer but kept out of the log and the status. */
+static void end_with(struct sw_activator *a, bool good, struct sw_str families)
 {
     sw_ruleset_free(a->rs);
     a->rs = NULL;
@@ -147,7 +155,13 @@ static void end(struct sw_activator *a, bool good)
     /* At a start the doors are not open yet: main says when it is ready. */
     sw_notify_manager("%sSTATUS=%s", sw_str_is(a->why.origin, "start") ? "" : "READY=1\n",
                       good ? "running" : "new rules refused, the old ones stay");
+    sw_buf_str(&a->text, families);
     answer(a, good ? 200 : 422);
+}
+
+static void end(struct sw_activator *a, bool good)
+{
+    end_with(a, good, SW_STR(""));
 }
 
 /* A case names them years later. */
@@ -203,6 +217,7 @@ static const struct {
     {"out", {"households", "out"}, N_("on none any more")},
     {"cases", {"cases", "opened"}, N_("cases opened")},
     {"cases_closed", {"cases", "closed"}, N_("cases closed")},
+    {"ending", {"ending", "n"}, N_("of these orange or red")},
     {"cases_reopened", {"cases", "reopened"}, N_("cases open again")},
     {"tasks", {"tasks", "opened"}, N_("tasks")},
     {"tasks_closed", {"tasks", "closed"}, N_("tasks closed")},
@@ -271,23 +286,110 @@ static void compare(struct sw_activator *a, const struct sw_json *preview)
     }
 }
 
-/* Two have seen whom it concerns: it holds unless that has become otherwise by a tenth. */
-static void decide_tuned(struct sw_activator *a)
+void sw_ending_put(const struct sw_json *preview, struct sw_buf *out)
 {
-    struct sw_json *preview = NULL;
-    struct sw_err err;
-    bool is_known = sw_json_parse(&a->arena, sw_buf_view(&a->preview), &preview, &err) == SW_OK;
-    int64_t n = is_known ? sw_json_int(sw_json_get(preview, "households"), "changed") : 0;
+    const struct sw_json *ending = sw_json_get(preview, "ending");
 
-    if (is_known)
-        a->why.preview = keep_totals(a, preview);
-    if (a->concerned < 0 || (is_known && llabs(n - a->concerned) <= a->concerned / 10)) {
+    if (sw_json_int(ending, "n") == 0)
+        return;
+    sw_buf_printf(out, _("\nThese %lld orange or red cases would be closed without a visit:\n"),
+                  (long long)sw_json_int(ending, "n"));
+    for (const struct sw_json *c = sw_json_first(ending, "list"); c != NULL; c = c->next)
+        sw_buf_printf(out, "  %lld  %.*s  %.*s%.*s  %.*s  %.*s\n",
+                      (long long)sw_json_int(c, "case"), SW_STR_ARG(sw_json_text(c, "level")),
+                      SW_STR_ARG(sw_json_text(c, "place")), SW_STR_ARG(sw_json_text(c, "name")),
+                      SW_STR_ARG(sw_json_text(c, "household")),
+                      SW_STR_ARG(sw_json_text(c, "cause")));
+    sw_buf_printf(out,
+                  _("If that is right for every one of them, give reload or rules rollback: "
+                    "--end-cases %.*s --by WHO --reason WHY\n"),
+                  SW_STR_ARG(sw_json_text(ending, "code")));
+}
+
+static bool is_outdated(const struct sw_activator *a)
+{
+    return sw_engine_serious_cases(sw_part_engine(a->api->part)) != a->serious;
+}
+
+/* Returns true if the change takes a level or a cause away from anybody today. */
+static bool lowers_anybody(const struct sw_json *preview)
+{
+    for (const struct sw_json *r = sw_json_first(preview, "by_rule"); r != NULL; r = r->next) {
+        if (sw_json_int(r, "ends") > 0)
+            return true;
+    }
+    return sw_json_int(sw_json_get(preview, "households"), "out") > 0;
+}
+
+/* Returns true if the change closes no orange or red case, or exactly those that the asker has
+ * seen. Otherwise appends the reason to `why`. `preview` is NULL if it could not be made. */
+static bool check_ending(struct sw_activator *a, const struct sw_json *preview, struct sw_buf *why)
+{
+    const struct sw_json *ending = sw_json_get(preview, "ending");
+    long long n = sw_json_int(ending, "n");
+    size_t before = why->n;
+
+    if (preview == NULL ? a->serious != 0 : is_outdated(a) && lowers_anybody(preview))
+        sw_buf_cstr(why, _("it could not be established which orange or red cases would be closed: "
+                           "try again when the service is less busy\n"));
+    else if (n > 0 && a->ending.n == 0)
+        sw_buf_printf(why,
+                      _("%lld orange or red cases would be closed; that takes effect only after "
+                        "their list has been seen\n"),
+                      n);
+    else if (n > 0 && !sw_str_eq(a->ending, sw_json_text(ending, "code")))
+        sw_buf_printf(why,
+                      _("%lld orange or red cases would be closed, and they are not the list that "
+                        "was seen: preview the change and approve it again\n"),
+                      n);
+    return why->n == before;
+}
+
+/* Two have seen whom it concerns: it holds unless that has become otherwise by a tenth. */
+static void decide_tuned(struct sw_activator *a, const struct sw_json *preview)
+{
+    int64_t n = sw_json_int(sw_json_get(preview, "households"), "changed");
+
+    if (a->concerned >= 0 && (preview == NULL || llabs(n - a->concerned) > a->concerned / 10)) {
+        sw_buf_printf(&a->text,
+                      _("it concerned %lld households then, and %lld now: propose it anew\n"),
+                      (long long)a->concerned, (long long)n);
+        end(a, false);
+    } else if (check_ending(a, preview, &a->text)) {
+        activate(a, true);
+    } else {
+        end(a, false);
+    }
+}
+
+static void decide_files(struct sw_activator *a, const struct sw_json *preview)
+{
+    struct sw_buf families = {0};
+    bool needs_release;
+
+    if (preview != NULL)
+        compare(a, preview);
+    else
+        sw_buf_cstr(&a->held, _("what they would bring about cannot be found out: the preview "
+                                "ended early, perhaps for want of memory\n"));
+    if (a->releases)
+        sw_buf_clear(&a->held);
+    needs_release = a->held.n > 0;
+    if (check_ending(a, preview, &a->held) && !needs_release) {
+        sw_activation_tell(a->why.preview, &a->text);
+        sw_buf_cstr(&a->text, a->why.preview.n > 0 ? "\n" : "");
         activate(a, true);
         return;
     }
-    sw_buf_printf(&a->text, _("it concerned %lld households then, and %lld now: propose it anew\n"),
-                  (long long)a->concerned, (long long)n);
-    end(a, false);
+    sw_buf_str(&a->text, sw_buf_view(&a->held));
+    sw_buf_cstr(&a->text,
+                needs_release
+                    ? _("The old rules go on. `shouwang rules preview` shows whom it concerns; if "
+                        "it is right: shouwang reload --release --by WHO --reason WHY\n")
+                    : _("The old rules go on. `shouwang rules preview` lists the families.\n"));
+    sw_ending_put(preview, &families);
+    end_with(a, false, sw_buf_view(&families));
+    sw_buf_free(&families);
 }
 
 static void decide(struct sw_activator *a)
@@ -296,34 +398,20 @@ static void decide(struct sw_activator *a)
     struct sw_json *preview;
     struct sw_err err;
 
-    if (a->after != 0) {
-        decide_tuned(a);
-        return;
-    }
-    if (sw_json_parse(&arena, sw_buf_view(&a->preview), &preview, &err) == SW_OK) {
+    if (sw_json_parse(&arena, sw_buf_view(&a->preview), &preview, &err) == SW_OK)
         a->why.preview = keep_totals(a, preview);
-        compare(a, preview);
-    } else {
-        sw_buf_cstr(&a->held, _("what they would bring about cannot be found out: the preview "
-                                "ended early, perhaps for want of memory\n"));
-    }
+    else
+        preview = NULL;
+    if (a->after != 0)
+        decide_tuned(a, preview);
+    else
+        decide_files(a, preview);
     sw_arena_free(&arena);
-    if (a->releases)
-        sw_buf_clear(&a->held);
-    if (a->held.n == 0) {
-        sw_activation_tell(a->why.preview, &a->text);
-        sw_buf_cstr(&a->text, a->why.preview.n > 0 ? "\n" : "");
-        activate(a, true);
-        return;
-    }
-    sw_buf_str(&a->text, sw_buf_view(&a->held));
-    sw_buf_cstr(&a->text,
-                _("The old rules go on. `shouwang rules preview` shows whom it concerns; if it is "
-                  "right: shouwang reload --release --by WHO --reason WHY\n"));
-    end(a, false);
 }
 
 /* ---- the child ---------------------------------------------------------------------------- */
+
+static void try_rules(struct sw_activator *a);
 
 static void on_readable(struct ev_loop *loop, ev_io *w, int revents)
 {
@@ -338,7 +426,10 @@ static void on_readable(struct ev_loop *loop, ev_io *w, int revents)
         return;
     ev_io_stop(loop, w); /* whoever ended it, libev reaps the child */
     close(w->fd);
-    decide(a);
+    if (is_outdated(a) && a->tries < PREVIEW_TRIES)
+        try_rules(a);
+    else
+        decide(a);
 }
 
 /* In the child: nothing here may wait for a thread that it does not have. */
@@ -364,6 +455,8 @@ static void try_rules(struct sw_activator *a)
     int ends[2];
 
     sw_buf_clear(&a->preview);
+    a->serious = sw_engine_serious_cases(sw_part_engine(a->api->part));
+    a->tries++;
     if (pipe2(ends, O_CLOEXEC) != 0) {
         decide(a);
         return;
@@ -471,6 +564,8 @@ static void on_turn(struct ev_loop *loop, ev_timer *w, int revents)
     if (a->why.origin.n == 0)
         a->why.origin = SW_STR("reload");
     a->releases = read_word(a, query, "release").n > 0;
+    a->ending = read_word(a, query, "ending");
+    a->tries = 0;
     a->after = 0;
     a->concerned = -1;
     sw_str_int(read_word(a, query, "after"), &a->after);

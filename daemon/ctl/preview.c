@@ -2,6 +2,7 @@
  *
  * The county is read from the database and the snapshot beside it, as every list is: the service
  * need not run, and is not asked. The rules become active in this process's memory only. */
+#include "activate.h"
 #include "ctl.h"
 #include "rulecheck.h"
 #include <shouwang/base/date.h>
@@ -214,6 +215,15 @@ static void put_list(const struct sw_json *root)
                (long long)all);
 }
 
+static void put_ending(const struct sw_json *root)
+{
+    struct sw_buf text = {0};
+
+    sw_ending_put(root, &text);
+    printf("%.*s", SW_STR_ARG(sw_buf_view(&text)));
+    sw_buf_free(&text);
+}
+
 static bool has_effect(const struct sw_json *root)
 {
     static const char *const counts[][2] = {
@@ -221,6 +231,7 @@ static bool has_effect(const struct sw_json *root)
         {"messages", "fewer"},     {"messages", "put_off"}, {"messages", "held"},
         {"messages", "hushed"},    {"cases", "opened"},     {"cases", "closed"},
         {"cases", "reopened"},     {"tasks", "opened"},     {"tasks", "closed"},
+        {"ending", "n"},
     };
     bool any = false;
 
@@ -266,6 +277,8 @@ static void show(const struct sw_json *root, const char *folder, bool on_a_day)
         put_levels(areas, N_("PLACES"));
         put_rules(root);
         put_list(root);
+        if (!on_a_day) /* the code is for what the change closes now */
+            put_ending(root);
     }
     if (can_show(day, ahead))
         printf(_("\nNumbers or rules change on %.*s, too: --on %.*s shows that day\n"),

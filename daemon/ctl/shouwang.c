@@ -181,7 +181,7 @@ static const struct ctl_verb own_verbs[] = {
      N_("what changed between two activations or folders, on one page to sign; without names: from "
         "the active rules to the folder"),
      ctl_rules_diff},
-    {"rules rollback", "[NUMBER] --by WHO --reason WHY [--release] [--force]",
+    {"rules rollback", "[NUMBER] --by WHO --reason WHY [--release] [--end-cases CODE] [--force]",
      N_("the rule files as they were at an activation, and active again; without a number: at the "
         "one before the present. --force: also over files that were never active"),
      ctl_rules_rollback},
@@ -191,9 +191,10 @@ static const struct ctl_verb own_verbs[] = {
      "rules|params|areas|messages|people|cases|calendar|schema|feed|gateway|tests|config|events "
      "[FOLDER]",
      N_("the JSON Schema of a kind of file, for editors and publishers"), ctl_schema},
-    {"reload", "[--by WHO --reason WHY] [--release]",
+    {"reload", "[--by WHO --reason WHY] [--release] [--end-cases CODE]",
      N_("let the daemon take rule files, gateways and their passwords anew; --release: whatever "
-        "the rules bring about"),
+        "the rules bring about; --end-cases: also close the orange and red cases listed with this "
+        "code"),
      ctl_reload},
     {"backup", "[--keep N] FOLDER",
      N_("a checked copy of database and settings, without the key; the service goes on. --keep: "

@@ -18,6 +18,7 @@ struct ctl_word ctl_word(int *argc, char **argv)
 {
     return (struct ctl_word){.by = ctl_option(argc, argv, "--by"),
                              .reason = ctl_option(argc, argv, "--reason"),
+                             .ending = ctl_option(argc, argv, "--end-cases"),
                              .releases = ctl_flag(argc, argv, "--release")};
 }
 
@@ -25,7 +26,8 @@ bool ctl_word_is_whole(const struct ctl_word *w, bool wanted)
 {
     bool has_both = w->by != NULL && w->reason != NULL && w->by[0] != '\0' && w->reason[0] != '\0';
 
-    if (has_both || (w->by == NULL && w->reason == NULL && !w->releases && !wanted))
+    if (has_both ||
+        (w->by == NULL && w->reason == NULL && !w->releases && w->ending == NULL && !wanted))
         return true;
     ctl_fail(_("--by and --reason are wanted: who does this, and why, is kept"));
     return false;
@@ -48,6 +50,7 @@ int ctl_activate(struct ctl *c, const char *origin, const struct ctl_word *w)
     put_member(&path, "by", w->by);
     put_member(&path, "reason", w->reason);
     put_member(&path, "tuned", w->tuned);
+    put_member(&path, "ending", w->ending);
     sw_buf_cstr(&path, w->releases ? "&release=1" : "");
     status = ctl_tell(c, path.p);
     sw_buf_free(&path);

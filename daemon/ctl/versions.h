@@ -11,7 +11,8 @@
 struct ctl_word {
     const char *by, *reason;
     bool releases;
-    const char *tuned; /* of a rollback: what was, then */
+    const char *ending; /* code of the list of orange and red cases that may be closed */
+    const char *tuned;  /* of a rollback: what was, then */
 };
 struct ctl_word ctl_word(int *argc, char **argv);
 /* Both are said or none; both where they are `wanted`, and for what is held. Else it was told. */

@@ -256,6 +256,7 @@ enum sw_code sw_engine_preview(const struct sw_engine *e, const struct sw_previe
     if (rc == SW_OK) {
         sw_jw_object(&w);
         sw_preview_put(&c, &w);
+        sw_preview_put_ending(&c, &w);
         put_ahead(e->rules, asked->rules, c.e[AS_IT_WOULD_BE]->today, &w);
         sw_jw_end(&w);
     }

@@ -27,5 +27,7 @@ struct sw_courses {
 
 /* preview_put.c: the difference, as members of a JSON object. */
 void sw_preview_put(const struct sw_courses *courses, struct sw_jw *w);
+/* preview_ending.c: the member `ending`, the orange and red cases that the change would close. */
+void sw_preview_put_ending(const struct sw_courses *courses, struct sw_jw *w);
 
 #endif

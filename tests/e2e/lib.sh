@@ -130,6 +130,8 @@ stop_daemon() { # stop_daemon [SIGNAL]; its exit status
 }
 
 shouwang() { (run "$build/shouwang" "$@"); }
+# ending_code [ACTIVATION]: prints the code for --end-cases, empty if no orange or red case would close.
+ending_code() { shouwang rules preview --json "$@" 2>/dev/null | jq -r .ending.code; }
 status_of() { curl -fs "http://127.0.0.1:$http_port/api/v1/status" | jq -r "$1"; } # status_of .path
 control() { curl -s --unix-socket "$work/data/control" "$@"; }
 in_url() { # in_url dlr|mo: where the gateway sms tells of receipts, of replies

@@ -46,7 +46,7 @@ is "$(status_of .county.notices)" 0 "nothing waits any more"
 write_line() { sed -i "s/^\(med_line_other.*value: \)[0-9]*, min/\1$1, min/" "$work/rules/params.yaml"; }
 for line in 20000 2000 20000; do
     write_line $line
-    shouwang reload >/dev/null
+    shouwang reload --end-cases "$(ending_code)" --by 李主任 --reason 改正 >/dev/null
 done
 is_calm() { [ "$(status_of .county.judging)" = false ] && [ "$(status_of .county.open_cases)" = 0 ]; }
 wait_for is_calm

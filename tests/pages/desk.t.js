@@ -48,6 +48,8 @@ await test('many at once: reminded once a day, handed over, exported', async () 
 });
 
 await test("one case: its story, an answer, every rule's verdict, the paper", async () => {
+  await county.reply('cadre', `${numbers[0]} 31`); // it is red, so this page is the second person
+  await until('the first word', () => county.stateOf(numbers[0]) === 'confirming');
   await tap(page, numbers[0]);
   await tap(page, '去过了：情况不属实');
   await inspect(page, 'case');
@@ -138,6 +140,28 @@ await test('the noisiest rule: changed, tried, agreed by another, taken back', a
   await say(deputy, '撤回最近这一次', '问得太多');
   await sees(deputy, '已经撤回');
   await until('as many as before', () => openCases() === before);
+  await deputy.context().close();
+});
+
+await test('switching a rule off is approved below the list of the red cases that it closes', async () => {
+  await county.publish(['accident.fire', 'household/H1050', {}]);
+  const number = county.caseOf('H1050');
+  await open('tune?rule=house_fire');
+  await page.getByLabel('使用这条规则').uncheck();
+  await tap(page, '试算：影响哪些户');
+  await sees(page, '这1个橙色、红色个案会被撤销');
+  await say(page, '提交审批', '消防另有办法');
+  await sees(page, '不提了');
+  const deputy = await visit(county, 'deputy', '/desk#tune', { width: 1440 });
+  await sees(deputy, '看过名单才能同意');
+  assert.equal(await deputy.getByText('同意，马上生效').count(), 0);
+  await tap(deputy, '看影响哪些户');
+  await sees(deputy.getByLabel('会被撤销的个案'), 'H1050');
+  await tap(deputy, '名单看过了，同意生效');
+  await until('it is closed', () => county.stateOf(number) === 'closed');
+  await sees(deputy, '消防另有办法；');
+  await say(deputy, '撤回最近这一次', '还是要');
+  await until('it is open again', () => county.stateOf(number) === 'open');
   await deputy.context().close();
 });
 

@@ -76,6 +76,35 @@ await test("the tool's rollback brings back what was tuned then, and what was no
   }
 });
 
+await test('red cases are closed only when both have seen the very list, and taken back likewise', async () => {
+  const changes = JSON.stringify({ rules: { house_fire: false } });
+  const fire = async home => county.publish(['accident.fire', `household/${home}`, {}]).then(() => county.caseOf(home));
+  const look = async (who, form = { changes }) => (await post(who, 'preview', form)).json;
+  const offer = async ({ seal, seen, preview }) => (await post(first, 'propose',
+    { changes, seal, seen, ending: preview.ending.code, concerned: preview.households.changed, reason: '试' })).status;
+  const newest = async () => ({ proposal: (await all()).proposals[0].seq });
+  const answered = await fire('H1010'), number = await fire('H1011');
+  const mine = await look(first);
+  assert.deepEqual(mine.preview.ending.list.map(c => c.household), ['H1010', 'H1011']);
+  assert.deepEqual([await offer({ ...mine, seen: '' }), await offer(mine)], [409, 200]);
+  for (const seen of ['', mine.seen]) assert.equal(await agree({ ...await newest(), seen }), 422);
+  const theirs = await look(second);
+  await county.tool('case', 'act', answered, 'needs_help', '--by', 'cadre');
+  assert.match((await post(second, 'agree', { ...await newest(), seen: theirs.seen })).text, /和看过的名单不一样/);
+  assert.equal(county.stateOf(number), 'open');
+  await offer(await look(first));
+  assert.equal(await agree({ ...await newest(), seen: (await look(second)).seen }), 200);
+  await until('it is closed', () => county.stateOf(number) === 'closed');
+
+  assert.equal(await agree(await propose({ rules: { house_fire: true } })), 200);
+  await until('it is open again', () => county.stateOf(number) === 'open');
+  const back = { reason: '试', active: (await all()).active };
+  assert.equal((await post(first, 'back', back)).status, 422);
+  const { seen, preview } = await look(first, { ...back, back: 1 });
+  assert.equal((await post(first, 'back', { ...back, seen, ending: preview.ending.code })).status, 200);
+  await until('it is closed again', () => county.stateOf(number) === 'closed');
+});
+
 await test("a municipality's screen has another county's numbers, and keeps them when that is gone", async () => {
   const passOf = async c => (await c.ask(await c.login('county'), '/api/v1/passes', { area: COUNTY })).json.link.split('#')[1];
   const other = await new County().open();

@@ -41,6 +41,7 @@ struct sw_request {
     struct sw_str path, rest; /* rest: behind a route's last slash */
     struct sw_str form;       /* the query, or what was posted */
     struct sw_str etags;
+    struct sw_str looked_up; /* by the handler for its child, which cannot read the store */
     struct sw_viewer viewer; /* id empty: nobody */
     sw_time now, age;        /* the county's; of the login */
     bool wants_json;

@@ -3,7 +3,10 @@
  *   preview ─► proposal ─► another agrees ─► ctl/activate.c: tried again, active ─► taken back
  *
  * A preview runs the rules' tests and signs what it found; only that can be proposed. A proposal is
- * a trace about the activation that it would follow, so any other activation ends it. */
+ * a trace about the activation that it would follow, so any other activation ends it.
+ *
+ * A change that closes orange or red cases takes effect only if each person involved was sent their
+ * list by a preview of their own, and the list is still the same. */
 #include "request.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/url.h>
@@ -37,45 +40,79 @@ static struct sw_str tuned_by(struct sw_request *r, struct sw_str changes, struc
     return sw_buf_move(&text, &r->arena);
 }
 
-static struct sw_str seal_of(struct sw_request *r, int64_t concerned)
+static struct sw_str seal_of(struct sw_request *r, int64_t concerned, struct sw_str ending)
 {
-    return sw_sign(r, "preview %s %lld %s", now_active(r).p, (long long)concerned,
-                   sw_field(r, "changes").p);
+    return sw_sign(r, "preview %s %lld %.*s/%s", now_active(r).p, (long long)concerned,
+                   SW_STR_ARG(ending), sw_field(r, "changes").p);
 }
 
-/* In the child, which frees nothing. */
-static int put_preview(struct sw_request *r)
+/* Returns the proof that this viewer was sent the list of cases with the code `ending`. */
+static struct sw_str proof_of(struct sw_request *r, struct sw_str ending)
 {
-    const struct sw_bundle *active = sw_ruleset_bundle(rules_of(r));
-    struct sw_preview asked = {.now = r->now, .listed = LISTED};
-    struct sw_diag diag = {0};
-    struct sw_buf text = {0};
-    struct sw_err err;
-    struct sw_str tuned = tuned_by(r, sw_field(r, "changes"), &diag);
-    int64_t concerned;
+    return sw_sign(r, "ending %s %.*s %.*s", now_active(r).p, SW_STR_ARG(ending),
+                   SW_STR_ARG(r->viewer.id));
+}
 
-    if (diag.errors == 0)
-        asked.rules = sw_ruleset_tune(active, tuned, "", &diag);
-    for (const struct sw_finding *f = diag.first; f != NULL; f = f->next) {
-        if (f->severity == SW_ERROR)
-            return sw_say(r, 422, "%.*s", SW_STR_ARG(f->message));
-    }
-    if (asked.rules == NULL || sw_str_eq(tuned, sw_bundle_tuned(active)))
-        return sw_say(r, 422, "和现在的一样，没有改动。");
-    if (r->pages->conf.fails(r->pages->conf.rules, asked.rules, &text) > 0)
-        return sw_say(r, 422, "这样改，规则自带的测试通不过，请找技术人员：\n%s", text.p);
-    sw_buf_clear(&text);
+/* Returns `ending` if the field `seen` proves that the viewer was sent that list, else nothing. */
+static struct sw_str seen_ending(struct sw_request *r, struct sw_str ending)
+{
+    return sw_is_same_secret(sw_field(r, "seen"), proof_of(r, ending)) ? ending : SW_STR("");
+}
+
+/* Runs in the child, which frees nothing. */
+static int put_outcome(struct sw_request *r, struct sw_ruleset *rules)
+{
+    const struct sw_preview asked = {.rules = rules, .now = r->now, .listed = LISTED};
+    const struct sw_json *preview;
+    struct sw_buf text = {0};
+    struct sw_str ending;
+    struct sw_err err;
+
     if (sw_engine_preview(sw_engine_of(r), &asked, &text, NULL, &err) != SW_OK)
         return sw_say(r, 422, "%s", err.text);
-    concerned = sw_json_int(sw_json_get(sw_parsed(r, sw_buf_view(&text)), "households"), "changed");
-    sw_jw_member(&r->w, "seal", seal_of(r, concerned));
+    preview = sw_parsed(r, sw_buf_view(&text));
+    ending = sw_json_text(sw_json_get(preview, "ending"), "code");
+    sw_jw_member(&r->w, "seen", proof_of(r, ending));
+    if (sw_field(r, "back").n == 0) /* only that has passed the rules' tests */
+        sw_jw_member(
+            &r->w, "seal",
+            seal_of(r, sw_json_int(sw_json_get(preview, "households"), "changed"), ending));
     sw_jw_key(&r->w, "preview");
     sw_jw_raw(&r->w, sw_buf_view(&text));
     return 200;
 }
 
+static int put_preview(struct sw_request *r)
+{
+    const struct sw_bundle *active = sw_ruleset_bundle(rules_of(r));
+    struct sw_ruleset *rules = NULL;
+    struct sw_diag diag = {0};
+    struct sw_buf text = {0};
+    bool goes_back = sw_field(r, "back").n > 0;
+    struct sw_str tuned = goes_back ? r->looked_up : tuned_by(r, sw_field(r, "changes"), &diag);
+
+    if (diag.errors == 0)
+        rules = sw_ruleset_tune(active, tuned, "", &diag);
+    for (const struct sw_finding *f = diag.first; f != NULL; f = f->next) {
+        if (f->severity == SW_ERROR)
+            return sw_say(r, 422, "%.*s", SW_STR_ARG(f->message));
+    }
+    if (rules == NULL || sw_str_eq(tuned, sw_bundle_tuned(active)))
+        return sw_say(r, 422, "和现在的一样，没有改动。");
+    if (!goes_back && r->pages->conf.fails(r->pages->conf.rules, rules, &text) > 0)
+        return sw_say(r, 422, "这样改，规则自带的测试通不过，请找技术人员：\n%s", text.p);
+    return put_outcome(r, rules);
+}
+
+static int find_tuned_before(struct sw_request *r, struct sw_str *tuned);
+
+/* Previews `changes`, or with `back` and `active` the taking back of the newest change. */
 int sw_post_preview(struct sw_request *r)
 {
+    int status = sw_field(r, "back").n > 0 ? find_tuned_before(r, &r->looked_up) : 200;
+
+    if (status != 200)
+        return status;
     sw_trace_look(r, SW_STR("list/preview"));
     return sw_in_child(r, put_preview);
 }
@@ -91,13 +128,15 @@ static struct sw_str reason_of(struct sw_request *r)
 int sw_post_proposal(struct sw_request *r)
 {
     int64_t concerned = sw_number(sw_field(r, "concerned"));
+    struct sw_str ending = seen_ending(r, sw_field(r, "ending"));
 
-    if (!sw_is_same_secret(sw_field(r, "seal"), seal_of(r, concerned)))
+    if (!sw_is_same_secret(sw_field(r, "seal"), seal_of(r, concerned, ending)))
         return sw_say(r, 409, "试算以后规则变过了，请再试算一次。");
     if (reason_of(r).n == 0)
         return sw_say(r, 422, "请写明为什么改。");
     sw_trace(r, "proposed", now_active(r),
              SW_OBJECT(r, {"changes", sw_field(r, "changes")}, {"reason", reason_of(r)},
+                       {"ending", ending},
                        {"concerned", sw_arena_printf(&r->arena, "%lld", (long long)concerned)}));
     return 200;
 }
@@ -192,7 +231,8 @@ int sw_post_agree(struct sw_request *r)
         r, SW_OBJECT(
                r, {"origin", SW_STR("pages")}, {"tuned", tuned},
                {"by", sw_arena_printf(&r->arena, "%s提出，%s同意", first.name.p, r->viewer.name.p)},
-               {"reason", with_changes(r, data)}, {"concerned", sw_json_text(data, "concerned")}));
+               {"reason", with_changes(r, data)}, {"concerned", sw_json_text(data, "concerned")},
+               {"ending", seen_ending(r, sw_json_text(data, "ending"))}));
 }
 
 /* ---- what was ---------------------------------------------------------------------------------
@@ -244,21 +284,32 @@ int sw_get_params(struct sw_request *r)
     return 200;
 }
 
-/* A mistake is not to wait for a second person. After a week it is a change like any other. */
-int sw_post_take_back(struct sw_request *r)
+/* Finds what was tuned before the newest change. Returns 200, or the status of a refusal. */
+static int find_tuned_before(struct sw_request *r, struct sw_str *tuned)
 {
     struct past p = put_past(r);
     struct sw_buf packed = {0};
     struct sw_err err;
-    struct sw_str tuned;
 
     if (!p.can_go_back || !sw_str_eq(sw_field(r, "active"), now_active(r)))
         return sw_say(r, 409, "只能撤回最近一次、7天以内的改动。");
-    if (reason_of(r).n == 0)
-        return sw_say(r, 422, "请写明为什么撤回。");
     if (sw_query_bundle(r->pages->query, p.before, &packed, &err) != SW_OK)
         return sw_say_busy(r);
-    tuned = sw_json_text(sw_parsed(r, sw_buf_move(&packed, &r->arena)), SW_TUNED);
+    *tuned = sw_json_text(sw_parsed(r, sw_buf_move(&packed, &r->arena)), SW_TUNED);
+    return 200;
+}
+
+/* A mistake is not to wait for a second person. After a week it is a change like any other. */
+int sw_post_take_back(struct sw_request *r)
+{
+    struct sw_str tuned = SW_STR("");
+    int status = find_tuned_before(r, &tuned);
+
+    if (status != 200)
+        return status;
+    if (reason_of(r).n == 0)
+        return sw_say(r, 422, "请写明为什么撤回。");
     return activate(r, SW_OBJECT(r, {"origin", SW_STR("rollback")}, {"tuned", tuned},
-                                 {"by", r->viewer.name}, {"reason", reason_of(r)}));
+                                 {"by", r->viewer.name}, {"reason", reason_of(r)},
+                                 {"ending", seen_ending(r, sw_field(r, "ending"))}));
 }

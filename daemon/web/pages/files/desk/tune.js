@@ -36,6 +36,14 @@ function Cost({ preview: { ways_now: now, ways_then: then, households, messages 
     <p class="dim">${isKnown ? '入户按近三个月的比例估，约' : '入户记录还少，说不准问过以后要去几户；最多'}${visits.some(n => n > 0) ? '增加' : '省下'}${days}个工作日（一天${VISITS_A_DAY}户）。</p>`;
 }
 
+// The orange and red cases that a change closes: all of them, above the button that approves it.
+const Ending = ({ ending }) => ending.n > 0 && html`
+  <p class="bad">这${ending.n}个橙色、红色个案会被撤销，不再有人入户。请逐户看过：</p>
+  <${Table} label="会被撤销的个案" rows=${ending.list} id="case" columns=${{
+    '编号': 'case', '等级': 'level', '地点、户主…': c => `${c.place} ${c.name} ${c.household}`, '原因…': 'cause',
+  }} />`;
+const seenIn = ({ seen, preview }) => ({ seen, ending: preview.ending.code });
+
 function Preview({ preview, record }) {
   const [skip, go] = useState(0);
   const levels = preview.households.levels.slice(0, -1);
@@ -97,12 +105,36 @@ function Record({ all, figures, chosen }) {
   <//>`;
 }
 
+const agree = (p, seen = '') => post('params/agree', { proposal: p.seq, seen }).then(() => '已经生效。');
+
+function AgreeToEnding({ tried: { proposal: p, seen, preview: { ending } } }) {
+  if (ending.n > 0 && ending.code !== p.data.ending) return html`<p class="bad">名单和提出时不一样了，请重新提。</p>`;
+  return !p.is_own && p.data.ending && html`<div class="row"><${Deed} main label="名单看过了，同意生效" run=${() => agree(p, seen)} /></div>`;
+}
+
+function TakeBack({ active }) {
+  const [tried, setTried] = useState();
+  const takeBack = (reason, shown) =>
+    post('params/back', { reason, active, ...seenIn(shown) }).then(() => '已经撤回，因它而起的预警也一并撤销。');
+  async function begin(reason) {
+    const found = await post('params/preview', { back: 1, active });
+    if (found.preview.ending.n === 0) return takeBack(reason, found);
+    setTried({ ...found, reason });
+    return '还没有撤回：请先看名单。';
+  }
+  return tried ? html`<${Ending} ending=${tried.preview.ending} />
+    <div class="row"><${Deed} main label="名单看过了，撤回" run=${() => takeBack(tried.reason, tried).finally(() => setTried())} />
+      <button onClick=${() => setTried()}>算了</button></div>`
+    : html`<div class="row"><${Deed} label="撤回最近这一次" asks="为什么" run=${begin} /></div>`;
+}
+
 const Proposal = ({ p, all, setTried }) => html`<${Card} title="等另一位同意" note="${p.who} ${p.at} 提出，7天内有效">
   <p><b>${inWords(p.data.changes, all)}</b></p>
   <p>因为：${p.data.reason}。提出时影响${p.data.concerned}户。</p>
+  ${p.data.ending && html`<p class="bad">会撤销橙色、红色个案，看过名单才能同意。</p>`}
   <div class="row">
-    <${Deed} label="看影响哪些户" run=${() => tryOut(p.data.changes).then(tried => setTried({ ...tried, isProposed: true }))} />
-    ${!p.is_own && html`<${Deed} main label="同意，马上生效" run=${() => post('params/agree', { proposal: p.seq }).then(() => '已经生效。')} />`}
+    <${Deed} label="看影响哪些户" run=${() => tryOut(p.data.changes).then(tried => setTried({ ...tried, proposal: p }))} />
+    ${!p.is_own && !p.data.ending && html`<${Deed} main label="同意，马上生效" run=${() => agree(p)} />`}
     <${Deed} label=${p.is_own ? '不提了' : '不同意'} run=${() => post('params/decline', { proposal: p.seq }).then(() => '这个提议作罢了。')} />
   </div>
 <//>`;
@@ -111,8 +143,7 @@ const Past = ({ all }) => html`<${Card} title="改过什么">
   <${Table} label="改过什么" rows=${all.past} columns=${{
     '时间': 'at', '怎么改的': a => ({ pages: '工作台', rollback: '撤回' })[a.origin] || '规则文件', '谁…': 'by', '为什么…': 'reason',
   }} />
-  ${all.can_go_back && html`<div class="row"><${Deed} label="撤回最近这一次" asks="为什么"
-    run=${reason => post('params/back', { reason, active: all.active }).then(() => '已经撤回，因它而起的预警也一并撤销。')} /></div>`}
+  ${all.can_go_back && html`<${TakeBack} active=${all.active} />`}
 <//>`;
 
 function Tuning({ all, name, byRule, record }) {
@@ -121,7 +152,7 @@ function Tuning({ all, name, byRule, record }) {
   const [tried, setTried] = useState({});
   const rule = all.rules.find(r => r.name === name), text = JSON.stringify(changes);
   async function propose(reason) {
-    await post('params/propose', { changes: text, reason, seal: tried.seal, concerned: tried.preview.households.changed });
+    await post('params/propose', { changes: text, reason, seal: tried.seal, ...seenIn(tried), concerned: tried.preview.households.changed });
     setChanges(nothing);
     return '已提交。请另一位有权限的人打开“调数字”，同意后生效。';
   }
@@ -133,9 +164,10 @@ function Tuning({ all, name, byRule, record }) {
         <span class="dim">${inWords(text, all) || '先改一个数字；试算不会改动任何东西'}</span>
       <//>
       <div>
-        ${(tried.changes === text || tried.isProposed) && html`<div key=${tried.seal} ref=${reveal}>
+        ${(tried.changes === text || tried.proposal) && html`<div key=${tried.seal} ref=${reveal}>
           <${Card} title="如果现在生效" note=${inWords(tried.changes, all)}>
-            ${!tried.isProposed && html`<div class="row"><${Deed} main label="提交审批" asks="为什么改" run=${propose} />
+            <${Ending} ending=${tried.preview.ending} />
+            ${tried.proposal ? html`<${AgreeToEnding} tried=${tried} />` : html`<div class="row"><${Deed} main label="提交审批" asks="为什么改" run=${propose} />
               <span class="dim">另一位有权限的人同意后生效</span></div>`}
             <${Preview} preview=${tried.preview} record=${record} />
           <//></div>`}

@@ -1,0 +1,74 @@
+/* preview_ending.c - the orange and red cases that a change of rules would close. The list is never
+ * shortened: the change takes effect only with the code of this very list (ctl/activate.c). */
+#include "preview.h"
+#include <shouwang/base/crypt.h>
+#include <shouwang/base/hash.h>
+
+enum { CODE_DIGITS = 8 };
+
+uint64_t sw_engine_serious_cases(const struct sw_engine *e)
+{
+    uint64_t hash = 0;
+
+    for (uint32_t i = 0; i < e->open.n; i++) {
+        const struct sw_case *c = &e->cases.at[e->open.at[i]];
+        const double seen[] = {c->number, c->level, c->score};
+
+        if (sw_level_is_serious(e, c->level))
+            hash = sw_siphash((struct sw_hash_key){hash, 0}, seen, sizeof(seen)) | 1;
+    }
+    return hash;
+}
+
+static void put_case(struct sw_engine *e, uint32_t index, struct sw_jw *w)
+{
+    const struct sw_case *c = &e->cases.at[index];
+    uint32_t rule = sw_leading_cause(e, index);
+    struct sw_case_row row;
+
+    sw_engine_case(e, c->number, &row);
+    sw_jw_object(w);
+    sw_jw_member_int(w, "case", c->number);
+    sw_jw_member(w, "household", row.household);
+    sw_jw_member(w, "place", row.area.n == 0 ? SW_STR("") : sw_place_name(e, c->subject, true));
+    sw_jw_member(w, "name", sw_masked_name(e, c->subject));
+    sw_jw_member(w, "level", e->rules->level[c->level].label);
+    sw_jw_member(w, "cause", rule == SW_NONE ? SW_STR("") : e->rules->rule[rule].label);
+    sw_jw_end(w);
+    sw_arena_reset(&e->arena);
+}
+
+void sw_preview_put_ending(const struct sw_courses *courses, struct sw_jw *w)
+{
+    struct sw_engine *from = courses->e[AS_IT_IS];
+    const struct sw_engine *to = courses->e[AS_IT_WOULD_BE];
+    struct sw_buf listed = {0};
+    char code[65];
+    int64_t n = 0;
+
+    sw_jw_key(w, "ending");
+    sw_jw_object(w);
+    sw_jw_list(w, "list");
+    for (uint8_t level = (uint8_t)from->rules->n_levels;
+         level > 0 && sw_level_is_serious(from, level); level--) {
+        for (uint32_t i = 0; i < from->open.n; i++) {
+            const struct sw_case *c = &from->cases.at[from->open.at[i]];
+            uint32_t then = sw_case_find(to, c->number);
+
+            /* A preview of a later day may give new cases other numbers in the two copies. */
+            if (c->level != level || then == SW_NONE || to->cases.at[then].subject != c->subject ||
+                to->cases.at[then].closed == SW_DAY_NEVER)
+                continue;
+            put_case(from, from->open.at[i], w);
+            sw_buf_printf(&listed, "%u %u\n", c->number, level);
+            n++;
+        }
+    }
+    sw_jw_end(w);
+    sw_jw_member_int(w, "n", n);
+    sw_jw_member(w, "code",
+                 n == 0 ? SW_STR("")
+                        : sw_str_sub(sw_sha256_hex(sw_buf_view(&listed), code), 0, CODE_DIGITS));
+    sw_jw_end(w);
+    sw_buf_free(&listed);
+}
