@@ -27,7 +27,8 @@ call_in dlr "id=$first&type=1"
 wait_for sh -c "$build/shouwang cases show 100 | grep -q delivered"
 call_in mo "from=13800138001&text=1&id=m1"
 answered() { [ "$(db "select count(*) from step where kind = 'needs_help'")" -eq 1 ]; }
-wait_for answered
+settled() { [ "$(db "select count(*) from message where state <> 2")" = 0 ]; }
+wait_for answered && wait_for settled # the confirmation adds a step when the gateway accepts it
 ok $? "a receipt and an answer"
 
 # ---- the record ----------------------------------------------------------------------------------
