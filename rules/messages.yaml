@@ -22,6 +22,8 @@ area_over: "{{place}}{{cause}}已过去,不用再管。编号{{case}}"
 # 没有按时办理：remind 提醒责任人，escalate 报上一级（什么时候发，见下面的 clocks）
 remind: "催办({{level}}):{{place}}{{name}}(户号{{tail}}){{cause}},{{left}}。编号{{case}},{{reply}}"
 escalate: "督办:请督促{{owner}},{{place}}{{name}}{{cause}}({{level}}){{left}}。编号{{case}},{{reply}}"
+# 乡镇、县的人一天只收一条督办，红色也在里面（时刻同 budget 的 digest）。不止一件的这样写：levels 各级几件，cases 最急的几件
+overdue: "督办汇总:{{count}}件超时未办({{levels}})。最急:{{cases}}。请督促办理"
 # 村、乡镇的预警：count 是名单上要看的户数
 area_alert: "{{level}}预警:{{place}}{{cause}},涉及{{count}}户,请{{deadline}}核实处置。编号{{case}},{{reply}}"
 area_rise: "升为{{level}}:{{place}}{{cause}},涉及{{count}}户,请{{deadline}}核实处置。编号{{case}},{{reply}}"

@@ -389,6 +389,7 @@ static const struct {
     {"ended", N_("end notice")},
     {"remind", N_("reminder")},
     {"escalate", N_("escalation")},
+    {"overdue", N_("overdue digest")},
     {"clarify", N_("question back")},
     {"corrected", N_("correction")},
     {"copy", N_("copy")},

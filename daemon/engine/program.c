@@ -42,6 +42,7 @@ void sw_program_judges(struct sw_engine *e)
 {
     e->rules_since = e->program_since = e->today;
     e->notices.recheck = true;
+    sw_clocks_bound(e);
     sw_all_due(e);
 }
 

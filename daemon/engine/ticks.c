@@ -13,13 +13,18 @@ enum { AREA_WEIGHS = 25 /* households */ };
 
 /* ---- timers ------------------------------------------------------------------------------- */
 
+static void fire_case(struct sw_engine *e, uint32_t index)
+{
+    sw_clock_fire(e, index, sw_is_withheld(e, index));
+}
+
 /* Owners of timers keep their instant themselves: an entry counts only while the owner still wants
  * to be woken then, so a timer is moved or stopped by changing the owner's mind. */
 static const struct {
     sw_time (*wanted)(const struct sw_engine *e, uint32_t index); /* SW_TIME_NEVER: not at all */
     void (*fire)(struct sw_engine *e, uint32_t index);
 } timers[SW_WAKES] = {
-    [SW_WAKE_CASE] = {sw_clock_wanted, sw_clock_fire},
+    [SW_WAKE_CASE] = {sw_clock_wanted, fire_case},
     [SW_WAKE_PEOPLE] = {sw_people_wanted, sw_people_fire},
     [SW_WAKE_NOTICE] = {sw_notice_wanted, sw_notice_fire},
     [SW_WAKE_PHONES] = {sw_phones_wanted, sw_phones_fire},
@@ -290,6 +295,42 @@ sw_time sw_engine_next_moment(const struct sw_engine *e)
         return e->now > midnight ? e->now : midnight;
     midnight = sw_zone_midnight(zone, e->today + 1);
     return top != NULL && top->when < midnight ? top->when : midnight;
+}
+
+/* Returns when an entry of the timer queue leads to a message about the case, or SW_TIME_NEVER. */
+static sw_time notice_by(const struct sw_engine *e, const struct sw_due *timer, uint32_t index)
+{
+    uint32_t which = (uint32_t)timer->who;
+    const struct sw_notice *n;
+
+    if (timers[timer->who >> 32].wanted(e, which) != timer->when)
+        return SW_TIME_NEVER;
+    if (timer->who >> 32 == SW_WAKE_CASE && which == index && !sw_is_withheld(e, index))
+        return sw_clock_next_notice(e, index);
+    n = timer->who >> 32 == SW_WAKE_NOTICE ? &e->notices.at[which] : NULL;
+    if (n == NULL || n->index != index ||
+        (n->waits == WAIT_MORNING && !sw_question_is_pressing(e, n)))
+        return SW_TIME_NEVER;
+    return timer->when;
+}
+
+sw_time sw_engine_case_next_notice(const struct sw_engine *e, int64_t number)
+{
+    uint32_t index = sw_case_find(e, number);
+    sw_time first = SW_TIME_NEVER;
+
+    if (index == SW_NONE || e->cases.at[index].closed != SW_DAY_NEVER)
+        return SW_TIME_NEVER;
+    for (uint32_t i = e->cases.at[index].notices; i != SW_NONE; i = e->notices.at[i].next) {
+        if (e->notices.at[i].waits == WAIT_NOTHING || e->notices.at[i].waits == WAIT_TURN)
+            return e->now;
+    }
+    for (size_t i = 0; i < e->wakes.n; i++) {
+        sw_time at = notice_by(e, &e->wakes.at[i], index);
+
+        first = at < first ? at : first;
+    }
+    return first;
 }
 
 struct sw_str sw_engine_tick(const struct sw_engine *e, sw_time at, char text[SW_RFC3339_SIZE])

@@ -73,6 +73,7 @@ enum sw_template {
     TEXT_MANY,
     TEXT_DIGEST,
     TEXT_ENDED,
+    TEXT_OVERDUE,
     TEXT_HANDOVER_MANY,
     TEXT_CLARIFY,
     TEXT_CLARIFY_MANY,

@@ -104,6 +104,7 @@ static struct sw_str some_cases(enum sw_template text)
 {
     switch ((int)text) {
     case TEXT_OWNERS_MISSING: return SW_STR("3");
+    case TEXT_OVERDUE: return SW_STR("红色" VILLAGE "阿*因病12345(阿卜杜热合曼,已超时限26小时)等");
     case TEXT_MANY: return SW_STR("阿*12345、吐*12346");
     case TEXT_ENDED: return SW_STR("不属实:" VILLAGE "阿*12345、吐*12346");
     case TEXT_QUESTIONS: return SW_STR("阿*因病12345、吐*因学12346、买*因灾12347、艾*务工12348");
@@ -153,6 +154,7 @@ static void put_tried(const struct sw_ruleset *rs, enum sw_template text, struct
             {"measure", l.measure},
             {"how", l.how},
             {"cases", some_cases(text)},
+            {"levels", SW_STR("红色1件、橙色1件")},
             {"names", SW_STR("阿卜杜热合曼、买买提")},
             {"rule", l.rule},
             {"usual", SW_STR("12")},

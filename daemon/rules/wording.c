@@ -110,6 +110,9 @@ static const struct sw_key messages_file[] = {
      TEXT(DIGEST, "待办汇总{{count}}件,最急的{{until}}办:{{cases}}。请核实,回编号加数字")},
     {"ended", N_("to everybody who was alerted: these cases have ended; {{count}}, {{cases}}"),
      TEXT(ENDED, "预警了结{{count}}件,{{cases}}。有异议请找乡镇。")},
+    {"overdue",
+     N_("a supervisor's daily digest of overdue cases; {{count}}, {{levels}}, {{cases}}"),
+     TEXT(OVERDUE, "督办汇总:{{count}}件超时未办({{levels}})。最急:{{cases}}。请督促办理")},
     {"storm_alert",
      N_("a rule gives far more alerts than usual; {{rule}}, {{count}}, {{usual}}, {{number}}"),
      TEXT(STORM_ALERT, "预警激增:{{rule}}今日{{count}}户,平常{{usual}}户,"

@@ -759,10 +759,28 @@ static bool expect_case(struct play *p, struct sw_str *word, size_t n)
     return f.found && good;
 }
 
+/* expect next H1 2026-03-09T08:30: when somebody is next due to hear about the newest case. */
+static bool expect_next(struct play *p, struct sw_str *word, size_t n)
+{
+    struct found_case f = find_case(p, word[2]);
+    sw_time at = sw_engine_case_next_notice(sw_part_engine(p->part), f.number);
+    const struct sw_zone *zone = sw_ruleset_schema(p->ruleset)->zone;
+    char text[SW_RFC3339_SIZE] = "never";
+
+    if (n < 4)
+        bail(p, "which case, and when?");
+    if (at != SW_TIME_NEVER)
+        sw_rfc3339_format(at, sw_zone_offset(zone, at), text);
+    if (!sw_str_starts(sw_str(text), word[3]))
+        note("is %s", text);
+    return sw_str_starts(sw_str(text), word[3]);
+}
+
 /* What a clock sends when nobody answers. */
 static bool is_reminder(const struct sent *s)
 {
-    return strcmp(s->kind, "remind") == 0 || strcmp(s->kind, "escalate") == 0;
+    return strcmp(s->kind, "remind") == 0 || strcmp(s->kind, "escalate") == 0 ||
+           strcmp(s->kind, "overdue") == 0;
 }
 
 static bool is_receipt(const struct sent *s)
@@ -1254,7 +1272,8 @@ static bool expect_figures(struct play *p, struct sw_str *word, size_t n)
 /* What lists several cases may take two messages. */
 static size_t room_of(const struct sent *s)
 {
-    static const char *const lists[] = {"many", "digest", "handover", "clarify", "ended"};
+    static const char *const lists[] = {"many",    "digest", "handover",
+                                        "clarify", "ended",  "overdue"};
 
     for (size_t i = 0; i < SW_COUNTOF(lists); i++) {
         if (strcmp(s->kind, lists[i]) == 0)
@@ -1479,7 +1498,7 @@ static const struct {
     {"ahead", expect_preview},       {"clock", expect_clock},       {"later", expect_ack},
     {"gone", expect_gone},           {"there", expect_gone},        {"erased", expect_erased},
     {"receipts", expect_messages},   {"warnings", expect_warnings}, {"work", expect_work},
-    {"endings", expect_messages},
+    {"endings", expect_messages},    {"next", expect_next},
 };
 
 static void do_expect(struct play *p, struct sw_str *word, size_t n)

@@ -53,6 +53,8 @@ static const char *const params_text[] = {
     "line: {label: 线, unit: 元, value: 10, min: 1, max: 10000, source: 试}\n"};
 
 static const char messages_text[] = "withdrawn: \"更正({{level}}):编号{{case}}\"\n"
+                                    "ask: \"待办({{level}}):编号{{case}}\"\n"
+                                    "area_ask: \"待办({{level}}):编号{{case}}\"\n"
                                     "quiet: {from: \"21:00\", until: \"07:00\"}\n"
                                     "budget: {day: 2, month: 12, digest: \"08:00\"}\n"
                                     "group: {minutes: 30, first: now}\n"
@@ -69,6 +71,7 @@ struct seen {
     struct tap_random random;
     struct outside by_case[CASES_MAX][CADRES];
     uint16_t in_day[CADRES][DAYS + 400], in_month[CADRES][40], digests[CADRES][DAYS + 400];
+    uint16_t overdue[CADRES][DAYS + 400];
     sw_day first;
     char reversible[EVENTS_KEPT][2][32]; /* household, id */
     size_t n_reversible;
@@ -114,7 +117,7 @@ static void read_numbers(struct county *c, struct sw_str body, uint32_t cadre)
 static bool is_list(const struct sw_message_row *m)
 {
     return sw_str_is(m->kind, "many") || sw_str_is(m->kind, "digest") ||
-           sw_str_is(m->kind, "handover");
+           sw_str_is(m->kind, "handover") || sw_str_is(m->kind, "overdue");
 }
 
 static void look_at_message(struct county *c, const struct sw_message_row *m)
@@ -131,6 +134,11 @@ static void look_at_message(struct county *c, const struct sw_message_row *m)
         return;
     read_numbers(c, m->body, cadre);
     c->seen.grouped += sw_str_is(m->kind, "many");
+    if (sw_str_is(m->kind, "overdue")) { /* beside the budget, red included */
+        c->seen.in_quiet += minute >= 21 * 60 || minute < 7 * 60;
+        c->seen.over_digests += ++c->seen.overdue[cadre][day - c->seen.first] > 1;
+        return;
+    }
     if (is_red(m) && !sw_str_is(m->kind, "digest"))
         return;
     c->seen.in_quiet += minute >= 21 * 60 || minute < 7 * 60;

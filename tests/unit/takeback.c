@@ -96,7 +96,8 @@ static void hear(struct county *c, const struct sw_message_row *m)
 {
     uint32_t h = (uint32_t)(m->to.p[9] - '0') * 10 + (uint32_t)(m->to.p[10] - '0');
 
-    if (h >= HOUSEHOLDS || sw_str_is(m->kind, "remind") || sw_str_is(m->kind, "escalate"))
+    if (h >= HOUSEHOLDS || sw_str_is(m->kind, "remind") || sw_str_is(m->kind, "escalate") ||
+        sw_str_is(m->kind, "overdue"))
         return;
     if (sw_str_is(m->kind, "withdrawn")) {
         c->seen.untold += !c->seen.believes[h];

@@ -312,6 +312,11 @@ static struct visit *visit_of(const struct life *l, int64_t number)
     return NULL;
 }
 
+static bool is_escalation(const struct sw_message_row *m)
+{
+    return sw_str_is(m->kind, "escalate") || sw_str_is(m->kind, "overdue");
+}
+
 /* Whoever has the case goes there, most of them soon, some only when they are reminded, all when
  * somebody above urges them. What is being helped already gets a word, unless a text says to go. */
 static void see_to(struct life *l, const struct sw_message_row *m, const struct matter *c,
@@ -332,7 +337,7 @@ static void see_to(struct life *l, const struct sw_message_row *m, const struct 
         *v = (struct visit){
             .home = h, .number = p.number, .ordered = today(l), .made = SW_DAY_NEVER};
     }
-    if (v->planned || (u < 0.15 && !sw_str_is(m->kind, "escalate")))
+    if (v->planned || (u < 0.15 && !is_escalation(m)))
         return;
     v->planned = true;
     plan(l, later(l, (sw_time)(u * days * (double)DAY)), p);
@@ -353,7 +358,7 @@ static void read_alert(struct life *l, const struct sw_message_row *m, uint64_t 
         owner = phone_of((enum post)(c.owner[0] - '0'), (uint32_t)strtoul(c.owner + 1, NULL, 10));
         if (is(c.state, "closed") && v != NULL)
             v->called_off = true;
-        if (!is(c.state, "closed") && (owner == phone || sw_str_is(m->kind, "escalate")))
+        if (!is(c.state, "closed") && (owner == phone || is_escalation(m)))
             see_to(l, m, &c, (struct plan){.phone = owner, .number = number[i], .deed = VISIT});
     }
 }

@@ -191,6 +191,7 @@ void sw_case_reopen(struct sw_engine *e, uint32_t index)
 {
     sw_touch_case(e, index)->closed = SW_DAY_NEVER;
     sw_case_list(e, index);
+    sw_clock_bound(e, index);
     sw_case_tells(e, index, NOTICE_RECEIPT, TELL_NOBODY, SW_NONE);
 }
 

@@ -260,13 +260,23 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index, const struct s
 /* Until when somebody has to act; 0: nobody has to, or the clock stands. */
 sw_time sw_clock_due(const struct sw_case *c);
 bool sw_clock_is_late(const struct sw_case *c);
-/* The same of a clock that stands, were it to go on now; 0: there is no deadline. */
+/* Checks whether the clock is paused until a message leaves, rather than until a date. */
+bool sw_clock_is_held(const struct sw_case *c);
+/* Gives an open case that has no timer its next last day. */
+void sw_clock_bound(struct sw_engine *e, uint32_t index);
+/* Calls sw_clock_bound() for every open case, since backfill and version 0.2.0 set no last days. */
+void sw_clocks_bound(struct sw_engine *e);
+/* The deadline of a clock that stands, were it to go on now; 0: there is no deadline. */
 sw_time sw_clock_end(const struct sw_engine *e, const struct sw_case *c);
 /* "还剩3个工作日", "已超时限2小时" */
 struct sw_str sw_clock_left(struct sw_engine *e, uint32_t index);
 /* What ticks.c asks. */
 sw_time sw_clock_wanted(const struct sw_engine *e, uint32_t index);
-void sw_clock_fire(struct sw_engine *e, uint32_t index);
+/* `is_withheld`: a storm or silence holds the case's first message, so no reminder may reveal it.
+ */
+void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld);
+/* Returns when the case's clock next notifies somebody; SW_TIME_NEVER if there is nobody. */
+sw_time sw_clock_next_notice(const struct sw_engine *e, uint32_t index);
 
 /* ---- deadline.c ----------------------------------------------------------------------------- */
 

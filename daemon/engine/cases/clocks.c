@@ -10,11 +10,20 @@
  *
  * Escalating tells the team of the next area upwards; whose the case is stays as it was. `done` is
  * all that is kept of the stages, so other stages can be put in force at any time. In a told
- * history no clock goes; those of the cases that are open at its end begin then. */
+ * history no clock goes; those of the cases that are open at its end begin then.
+ *
+ * No wait is unbounded. Where the stages set no timer (the clock is held until a message leaves,
+ * the state has no deadline, or the last stage is over), the case has a *last day* instead.
+ * Somebody is notified on that day, and again at the same interval for as long as the wait lasts.
+ */
 #include "engine/rooms.h"
 #include <shouwang/base/i18n.h>
 
 enum { MINUTES = 60, HOURS = 60 * MINUTES, PAUSE_MAX = 180 };
+
+/* Working days from the start of a wait to its last day. The lowest level's are enough for a
+ * question to wait for next month's budget. */
+enum { WAIT_DAYS_LOWEST = 20, WAIT_DAYS = 10, WAIT_DAYS_HIGHEST = 2 };
 
 #define NEAR (45 * 86400 * SW_SECOND) /* to a deadline: nobody is urged who has months left */
 
@@ -74,6 +83,42 @@ static bool passes_by_itself(const struct sw_engine *e, const struct sw_case *c)
     return e->rules->life->move[c->state][ON_DUE].next != LIFE_REFUSED;
 }
 
+/* Returns the first last day after `after`, as the instant at which work begins on it. */
+static sw_time last_day(const struct sw_engine *e, const struct sw_case *c, sw_time after)
+{
+    const struct sw_zone *zone = e->rules->schema->zone;
+    const struct sw_clock *k = &c->clock;
+    uint8_t level = sw_case_level(c);
+    int32_t days = level == 1                   ? WAIT_DAYS_LOWEST
+                   : level < e->rules->n_levels ? WAIT_DAYS
+                                                : WAIT_DAYS_HIGHEST;
+    sw_time since = k->paused > 0 ? k->paused : k->runs ? c->due : k->began;
+    sw_day day = sw_zone_day(zone, since > c->opened ? since : c->opened);
+    sw_time at;
+
+    do {
+        day = sw_calendar_add(e->rules->calendar, day, days);
+        at = sw_work_add(e->rules->calendar, zone, sw_zone_midnight(zone, day), 0);
+    } while (at <= after);
+    return at;
+}
+
+void sw_clock_bound(struct sw_engine *e, uint32_t index)
+{
+    const struct sw_case *c = &e->cases.at[index];
+
+    if (c->wake != SW_TIME_NEVER || c->closed != SW_DAY_NEVER || e->history)
+        return;
+    sw_touch_case(e, index)->wake = last_day(e, c, e->now);
+    sw_wake_at(e, c->wake, SW_WAKE_CASE, index);
+}
+
+void sw_clocks_bound(struct sw_engine *e)
+{
+    for (uint32_t i = 0; i < e->open.n; i++)
+        sw_clock_bound(e, e->open.at[i]);
+}
+
 static void arm(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_touch_case(e, index);
@@ -86,6 +131,7 @@ static void arm(struct sw_engine *e, uint32_t index)
         c->wake = at < c->wake ? at : c->wake;
     }
     sw_wake_at(e, c->wake, SW_WAKE_CASE, index);
+    sw_clock_bound(e, index);
 }
 
 void sw_clock_start(struct sw_engine *e, uint32_t index, struct sw_until due)
@@ -98,6 +144,7 @@ void sw_clock_start(struct sw_engine *e, uint32_t index, struct sw_until due)
         .began = e->now, .escalated_to = SW_NONE, .runs = c->due > 0, .pace = due.pace};
     if (c->clock.runs && !e->history)
         arm(e, index);
+    sw_clock_bound(e, index);
 }
 
 void sw_clock_stop(struct sw_engine *e, uint32_t index)
@@ -130,6 +177,8 @@ void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before)
         c->due = due.at;
     if (s->end || (!s->waits && s->clock < CLOCK_CHECKS)) {
         sw_clock_stop(e, index);
+        c->clock.began = e->now;
+        sw_clock_bound(e, index);
         return;
     }
     if (s->clock != CLOCK_KEEP && c->state != state_before)
@@ -239,6 +288,11 @@ bool sw_clock_is_late(const struct sw_case *c)
     return c->clock.runs && c->clock.paused == 0 && c->clock.late;
 }
 
+bool sw_clock_is_held(const struct sw_case *c)
+{
+    return c->clock.runs && c->clock.paused > 0 && c->clock.until == SW_TIME_NEVER;
+}
+
 /* ---- pausing ------------------------------------------------------------------------------ */
 
 static void stand(struct sw_engine *e, uint32_t index, sw_time until)
@@ -252,6 +306,7 @@ static void stand(struct sw_engine *e, uint32_t index, sw_time until)
     }
     c->wake = k->until = until;
     sw_wake_at(e, c->wake, SW_WAKE_CASE, index);
+    sw_clock_bound(e, index);
 }
 
 void sw_clocks_live(struct sw_engine *e)
@@ -275,6 +330,7 @@ void sw_clocks_live(struct sw_engine *e)
         }
         sw_case_changed(e, e->open.at[i]);
     }
+    sw_clocks_bound(e);
 }
 
 bool sw_clock_pause(struct sw_engine *e, uint32_t index, sw_time until)
@@ -358,7 +414,7 @@ static void go_back(struct sw_engine *e, uint32_t index)
 bool sw_clock_told(struct sw_engine *e, uint32_t index, uint8_t notice, bool sent)
 {
     const struct sw_case *c = &e->cases.at[index];
-    bool is_held = c->clock.runs && c->clock.paused > 0 && c->clock.until == SW_TIME_NEVER;
+    bool is_held = sw_clock_is_held(c);
 
     if (notice == NOTICE_ALERT      ? !sent || c->clock.paused == 0
         : notice == NOTICE_HANDOVER ? !sent || !is_held
@@ -459,7 +515,8 @@ static bool has_other_team(const struct sw_engine *e, const struct sw_case *c, u
     return sw_other_team(e, c, area, &at) != SW_NONE;
 }
 
-static void escalate(struct sw_engine *e, uint32_t index, const struct sw_stage *s)
+/* Returns false if there was nobody to escalate to. */
+static bool escalate(struct sw_engine *e, uint32_t index, const struct sw_stage *s)
 {
     struct sw_case *c = sw_touch_case(e, index);
     const struct sw_registry *r = &e->registry;
@@ -479,35 +536,111 @@ static void escalate(struct sw_engine *e, uint32_t index, const struct sw_stage 
     } else {
         sw_step(e, index, STEP_NOBODY_ABOVE, "上级没有可接手的工作队");
     }
+    return area != SW_NONE;
 }
 
+/* Carries out the stages of one percentage. If an escalation finds nobody, the owner is reminded
+ * instead. */
 static void strike(struct sw_engine *e, uint32_t index, int32_t percent)
 {
+    bool notified = false;
+
     for (const struct sw_stage *s = stages_of(e, &e->cases.at[index]); s->at > 0; s++) {
         if (s->at != percent && !(s[1].at == 0 && percent > s->at))
             continue;
         if (s->does == STAGE_REMINDS)
             remind(e, index, percent);
-        else
-            escalate(e, index, s);
+        notified |= s->does == STAGE_REMINDS || escalate(e, index, s);
     }
+    if (!notified && e->cases.at[index].acting != SW_NONE)
+        remind(e, index, percent);
     sw_touch_case(e, index)->clock.done = percent;
 }
 
-static void go_on(struct sw_engine *e, uint32_t index)
+/* Returns the nearest area, of the given kind or larger, that has a team which the case's owner
+ * does not lead; SW_NONE if there is none. */
+static uint32_t area_with_team(const struct sw_engine *e, const struct sw_case *c,
+                               enum sw_subject_kind least)
 {
-    sw_clock_resume(e, index);
-    sw_step_by(e, index, STEP_RESUMED, SW_STR("engine"), SW_STR("暂停期满，继续计时"));
+    for (uint32_t a = sw_place_of(e, c->subject); a != SW_NONE; a = e->registry.area[a].parent) {
+        enum sw_subject_kind kind = sw_subject_kind(e, AREA_BIT | a);
+
+        if ((kind == SUBJECT_KINDS ? OF_VILLAGE : kind) >= least && has_other_team(e, c, a))
+            return a;
+    }
+    return SW_NONE;
+}
+
+/* Checks whether the case's timer is a last day rather than a stage or the end of a pause. */
+static bool waits_for_last_day(const struct sw_engine *e, const struct sw_case *c)
+{
+    if (c->clock.paused > 0)
+        return sw_clock_is_held(c);
+    return !c->clock.runs ||
+           (c->clock.late &&
+            (passes_by_itself(e, c) || sw_stages_next(stages_of(e, c), c->clock.done) == 0));
+}
+
+/* Notifies a supervisor of a case that is held or overdue, and otherwise the owner. If the one does
+ * not exist, the other is notified. */
+static void report_wait(struct sw_engine *e, uint32_t index)
+{
+    const struct sw_case *c = &e->cases.at[index];
+    uint32_t area = area_with_team(e, c, c->acting == SW_NONE ? OF_VILLAGE : OF_TOWNSHIP);
+
+    if (area != SW_NONE && (c->clock.runs || c->acting == SW_NONE)) {
+        sw_case_tells(e, index, c->clock.runs ? NOTICE_ESCALATE : NOTICE_ASK, TELL_AREA, area);
+        sw_step(e, index, STEP_ESCALATED, "久等没有进展，报%.*s",
+                SW_STR_ARG(sw_area_name(&e->registry, area)));
+    } else if (c->acting != SW_NONE) {
+        sw_case_tells(e, index, sw_clock_is_late(c) ? NOTICE_REMIND : NOTICE_ASK, TELL_CADRE,
+                      c->acting);
+        sw_step(e, index, STEP_REMINDED, "久等没有进展，提醒责任人");
+    } else {
+        sw_step(e, index, STEP_NOBODY_TO_REMIND, "久等没有进展，没有责任人可提醒");
+    }
     sw_case_changed(e, index);
 }
 
-void sw_clock_fire(struct sw_engine *e, uint32_t index)
+static void end_pause(struct sw_engine *e, uint32_t index, bool is_withheld)
+{
+    const struct sw_case *c = &e->cases.at[index];
+
+    sw_clock_resume(e, index);
+    sw_step_by(e, index, STEP_RESUMED, SW_STR("engine"), SW_STR("暂停期满，继续计时"));
+    if (!is_withheld && c->acting != SW_NONE && !sw_case_is_asking(e, c))
+        sw_case_tells(e, index, NOTICE_ASK, TELL_CADRE, c->acting);
+    sw_case_changed(e, index);
+}
+
+sw_time sw_clock_next_notice(const struct sw_engine *e, uint32_t index)
+{
+    const struct sw_case *c = &e->cases.at[index];
+    int32_t percent = sw_stages_next(stages_of(e, c), c->clock.done);
+
+    if (c->acting == SW_NONE && area_with_team(e, c, OF_VILLAGE) == SW_NONE)
+        return SW_TIME_NEVER;
+    if (c->clock.paused > 0 || waits_for_last_day(e, c) || passes_by_itself(e, c) ||
+        c->wake < c->due)
+        return c->wake;
+    return percent > 0 ? moment_of(e, c, percent)
+                       : last_day(e, c, c->due); /* not the deadline itself */
+}
+
+void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld)
 {
     struct sw_case *c = sw_touch_case(e, index);
     int32_t percent;
 
+    if (waits_for_last_day(e, c)) {
+        if (!is_withheld)
+            report_wait(e, index);
+        c->wake = SW_TIME_NEVER;
+        sw_clock_bound(e, index);
+        return;
+    }
     if (c->clock.paused > 0) {
-        go_on(e, index);
+        end_pause(e, index, is_withheld);
         return;
     }
     if (c->due <= e->now && sw_case_due(e, index))
@@ -541,6 +674,11 @@ struct sw_str sw_clock_left(struct sw_engine *e, uint32_t index)
     bool late = c->due <= e->now;
     const sw_time hour = HOURS * SW_SECOND;
 
+    if (sw_clock_is_held(c))
+        return sw_arena_printf(
+            &e->arena, "已等%d个工作日",
+            sw_calendar_between(calendar, sw_zone_day(e->rules->schema->zone, c->clock.paused),
+                                e->today));
     if (c->clock.pace == PACE_WORK)
         return left_words(
             e, late,

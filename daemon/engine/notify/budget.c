@@ -61,8 +61,27 @@ sw_time sw_digest_at(const struct sw_engine *e)
     return at > e->now ? at : at_minute(e, today + 1, e->rules->sending.digest_at);
 }
 
-/* What they were sent, with today's and this month's beginning behind it. */
-static struct sw_receiver *receiver_today(struct sw_engine *e, uint32_t cadre)
+sw_time sw_daily_text_at(struct sw_engine *e, struct sw_notice *n)
+{
+    const struct sw_notice any_level = {.to = n->to, .index = SW_NONE, .place = n->place};
+    sw_time quiet;
+
+    if (!n->missed)
+        return sw_digest_at(e);
+    sw_touch_notice(e, n);
+    n->missed = false;
+    quiet = sw_quiet_until(e, &any_level);
+    return quiet != 0 ? quiet : e->now;
+}
+
+bool sw_waits_for_today(const struct sw_engine *e, const struct sw_notice *n, enum sw_wait waits)
+{
+    const struct sw_zone *zone = e->rules->schema->zone;
+
+    return n->waits == waits && sw_zone_day(zone, n->until) <= sw_zone_day(zone, e->now);
+}
+
+struct sw_receiver *sw_receiver_today(struct sw_engine *e, uint32_t cadre)
 {
     struct sw_receiver *r = sw_receiver_of(e, cadre);
     sw_day day = sw_zone_day(e->rules->schema->zone, e->now);
@@ -73,8 +92,10 @@ static struct sw_receiver *receiver_today(struct sw_engine *e, uint32_t cadre)
         sw_touch(e, KEPT_RECEIVER, cadre);
     if (r->month != month)
         r->in_month = 0;
-    if (r->day != day)
+    if (r->day != day) {
         r->in_day = r->digests = 0;
+        r->had_questions = r->had_overdue = false;
+    }
     r->month = month;
     r->day = day;
     return r;
@@ -83,7 +104,7 @@ static struct sw_receiver *receiver_today(struct sw_engine *e, uint32_t cadre)
 bool sw_budget_allows(struct sw_engine *e, uint32_t cadre)
 {
     const struct sw_sending *m = &e->rules->sending;
-    const struct sw_receiver *r = receiver_today(e, cadre);
+    const struct sw_receiver *r = sw_receiver_today(e, cadre);
 
     return m->per_day == 0 || (r->in_day < m->per_day && r->in_month < m->per_month);
 }
@@ -95,7 +116,7 @@ bool sw_budget_has_questions(struct sw_engine *e, uint32_t cadre, bool is_old)
 {
     int32_t most = e->rules->sending.questions;
     int32_t day = sw_civil_of(sw_zone_day(e->rules->schema->zone, e->now)).day;
-    int32_t sent = receiver_today(e, cadre)->in_month;
+    int32_t sent = sw_receiver_today(e, cadre)->in_month;
 
     return most == 0 || sent < most * (is_old ? 1 : 5.0 / 8 * day / 31);
 }
@@ -103,7 +124,7 @@ bool sw_budget_has_questions(struct sw_engine *e, uint32_t cadre, bool is_old)
 const char *sw_budget_text(struct sw_engine *e, uint32_t cadre)
 {
     const struct sw_sending *m = &e->rules->sending;
-    const struct sw_receiver *r = receiver_today(e, cadre);
+    const struct sw_receiver *r = sw_receiver_today(e, cadre);
     bool day = r->in_day >= m->per_day;
 
     return sw_arena_printf(&e->arena, "%s已发%d条（上限%d条），列入早间汇总", day ? "今日" : "本月",
@@ -113,7 +134,7 @@ const char *sw_budget_text(struct sw_engine *e, uint32_t cadre)
 
 void sw_budget_spend(struct sw_engine *e, uint32_t cadre, bool digest)
 {
-    struct sw_receiver *r = receiver_today(e, cadre);
+    struct sw_receiver *r = sw_receiver_today(e, cadre);
 
     sw_touch(e, KEPT_RECEIVER, cadre);
     r->in_day++;

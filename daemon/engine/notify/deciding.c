@@ -104,7 +104,9 @@ static void decide(struct sw_engine *e, struct sw_notice *n)
         sw_question_wait(e, n);
         return;
     }
-    if (!urgent && (until = sw_quiet_until(e, n)) != 0)
+    if (sw_is_for_overdue_digest(e, n))
+        put_off(e, n, WAIT_OVERDUE, sw_daily_text_at(e, n), "督办每天汇总一次");
+    else if (!urgent && (until = sw_quiet_until(e, n)) != 0)
         put_off(e, n, WAIT_QUIET, until, "免打扰时段");
     else if (n->missed)
         sw_notice_wait(e, n, WAIT_BUDGET, e->now, SW_STR(""));
@@ -278,6 +280,10 @@ void sw_notice_fire(struct sw_engine *e, uint32_t i)
         sw_questions_send(e, n->to);
         return;
     }
+    if (n->waits == WAIT_OVERDUE && !e->outage) {
+        sw_overdue_send(e, n->to);
+        return;
+    }
     n->missed = n->missed || n->waits == WAIT_BUDGET;
     sw_notice_news(e, n);
 }
@@ -287,8 +293,8 @@ void sw_notices_after_outage(struct sw_engine *e)
     for (uint32_t i = 0; i < e->notices.news.n; i++) {
         struct sw_notice *n = &e->notices.at[e->notices.news.at[i]];
 
-        if (n->waits != WAIT_NOTHING || n->index == SW_NONE || !sw_is_prompt(n->kind) ||
-            (n->to & TEAM_BIT) != 0)
+        if (n->waits != WAIT_NOTHING || n->index == SW_NONE || (n->to & TEAM_BIT) != 0 ||
+            (!sw_is_prompt(n->kind) && n->kind != NOTICE_QUESTION))
             continue;
         sw_touch_notice(e, n);
         n->missed = true;

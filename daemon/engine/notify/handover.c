@@ -16,13 +16,6 @@ static uint32_t cadre_of(const struct sw_due *t)
     return (uint32_t)(t->when >> 8);
 }
 
-static bool is_unheard_of(const struct sw_engine *e, uint32_t index)
-{
-    const struct sw_clock *k = &e->cases.at[index].clock;
-
-    return k->runs && k->paused > 0 && k->until == SW_TIME_NEVER;
-}
-
 /* All but those that are new to everybody and have their turn another day; they stand in front. */
 static size_t choose(struct sw_engine *e, struct sw_due *t, size_t n)
 {
@@ -30,7 +23,7 @@ static size_t choose(struct sw_engine *e, struct sw_due *t, size_t n)
     size_t new = 0;
 
     for (size_t i = 0; i < n; i++) {
-        if (is_unheard_of(e, (uint32_t)t[i].who) && ++new > NEW_A_DAY)
+        if (sw_clock_is_held(&e->cases.at[t[i].who]) && ++new > NEW_A_DAY)
             continue;
         t[kept++] = t[i];
     }

@@ -147,6 +147,11 @@ bool sw_is_held(const struct sw_engine *e, uint32_t index)
     return alert_waits(e, index, WAIT_STORM);
 }
 
+bool sw_is_withheld(const struct sw_engine *e, uint32_t index)
+{
+    return sw_is_held(e, index) || alert_waits(e, index, WAIT_SILENCE);
+}
+
 bool sw_notice_is_one_of(const struct sw_engine *e, const struct sw_notice *n, enum sw_wait waits)
 {
     const struct sw_notice *at = e->notices.at;
@@ -400,6 +405,8 @@ static bool join(struct sw_engine *e, struct sw_notice *n, const struct sw_telli
         meet(e, n, "原因又成立了");
         return true;
     }
+    if (n->waits == WAIT_OVERDUE) /* the digest covers further prompts, but no other news */
+        return sw_is_prompt(t->kind) || t->kind == NOTICE_COPY;
     say(e, n, t);
     n->kind = (uint8_t)(says_newer(old, t->kind) ? t->kind : old);
     n->place = place;
@@ -416,7 +423,7 @@ static bool join(struct sw_engine *e, struct sw_notice *n, const struct sw_telli
 /* Nobody is reminded of an alert that was held back or hushed. */
 static bool is_untold(struct sw_engine *e, uint32_t to, uint32_t index)
 {
-    if (!sw_is_held(e, index) && !alert_waits(e, index, WAIT_SILENCE))
+    if (!sw_is_withheld(e, index))
         return false;
     sw_step(e, index, STEP_NOT_SENT, "预警本身还扣着没有发，不催%.*s",
             SW_STR_ARG(sw_receiver_name(e, to)));

@@ -45,6 +45,7 @@ enum sw_wait {
     WAIT_GROUP,   /* the like was sent a moment ago: with whatever else comes of it */
     WAIT_BUDGET,  /* a morning's digest */
     WAIT_MORNING, /* questions are asked */
+    WAIT_OVERDUE, /* a supervisor's daily digest of overdue cases */
     WAIT_STORM,   /* a supervisor's release */
     WAIT_SILENCE, /* a silence ends */
     WAIT_TURN,    /* more is to be sent than one input can */
@@ -90,6 +91,8 @@ struct sw_receiver {
     int32_t month;
     uint16_t in_day, in_month; /* texts */
     uint16_t digests;          /* of the day */
+    bool had_questions;        /* today */
+    bool had_overdue;          /* today: the digest of overdue cases */
     uint8_t asked_back;        /* how often in a row they were not understood: reply.c */
     uint32_t first;            /* of their notices that matter, SW_NONE: none */
 };
@@ -144,6 +147,8 @@ void sw_notices_recall(struct sw_engine *e, uint32_t index);
 struct sw_receiver *sw_receiver_of(struct sw_engine *e, uint32_t to);
 /* The alert of a case waits for a supervisor's release: nobody knows of the case. */
 bool sw_is_held(const struct sw_engine *e, uint32_t index);
+/* Checks whether a storm or a silence holds the first message about a case. */
+bool sw_is_withheld(const struct sw_engine *e, uint32_t index);
 /* Notices and counts follow their rules by name: now[number before], SW_NONE: gone. */
 void sw_notices_carry(struct sw_engine *e, const uint32_t *now);
 /* How many have not gone. */
@@ -173,6 +178,8 @@ bool sw_level_is_urgent(const struct sw_engine *e, uint8_t level);
 
 /* ---- obsolete.c ----------------------------------------------------------------------------- */
 
+/* Checks whether the notice's case is past its deadline, or past the last day of a wait. */
+bool sw_notice_is_overdue(const struct sw_engine *e, const struct sw_notice *n);
 /* True when there is nothing to say any more: it is settled. */
 bool sw_notice_is_obsolete(struct sw_engine *e, struct sw_notice *n);
 
@@ -191,6 +198,13 @@ void sw_ending_decide(struct sw_engine *e, struct sw_notice *n);
 sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n);
 /* The next morning's digest. */
 sw_time sw_digest_at(const struct sw_engine *e);
+/* Returns when a notice for one of the daily texts is next due: at the digest hour or, if an outage
+ * delayed it, as soon as quiet hours allow. Clears the notice's `missed` mark. */
+sw_time sw_daily_text_at(struct sw_engine *e, struct sw_notice *n);
+/* Checks whether a notice waits for the given daily text, and for today's at the latest. */
+bool sw_waits_for_today(const struct sw_engine *e, const struct sw_notice *n, enum sw_wait waits);
+/* Returns a cadre's counters, reset if a new day or month has begun. */
+struct sw_receiver *sw_receiver_today(struct sw_engine *e, uint32_t cadre);
 /* False: the person has had enough for today or this month. */
 bool sw_budget_allows(struct sw_engine *e, uint32_t cadre);
 /* "今日已发4条（每日上限4条）" */
@@ -204,8 +218,17 @@ void sw_budget_spend(struct sw_engine *e, uint32_t cadre, bool digest);
 /* It goes with the others in the morning; then they do. */
 void sw_question_wait(struct sw_engine *e, struct sw_notice *n);
 void sw_questions_send(struct sw_engine *e, uint32_t cadre);
+/* Checks whether a question is sent whatever is left of the month's budget. */
+bool sw_question_is_pressing(const struct sw_engine *e, const struct sw_notice *n);
 /* About one case, or several of one place. */
 struct sw_str sw_question_text(struct sw_engine *e, const uint32_t *index, size_t n);
+
+/* ---- overdue.c ------------------------------------------------------------------------------ */
+
+/* Checks whether a notice prompts a township or county supervisor about an overdue case. */
+bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n);
+/* Sends a supervisor the digest of overdue cases, unless today's has been sent already. */
+void sw_overdue_send(struct sw_engine *e, uint32_t cadre);
 
 /* ---- groups.c ------------------------------------------------------------------------------- */
 

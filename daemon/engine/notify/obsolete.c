@@ -14,6 +14,14 @@ static bool is_answered(const struct sw_case *c)
     return sw_clock_due(c) == 0 || (c->clock.done == 0 && !c->clock.late);
 }
 
+bool sw_notice_is_overdue(const struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_case *c = &e->cases.at[n->index];
+
+    return sw_clock_is_late(c) ||
+           (n->kind == NOTICE_ESCALATE && sw_clock_is_held(c) && n->since > c->clock.paused);
+}
+
 /* Empty while there is still something to say. */
 static struct sw_str why_unwanted(const struct sw_engine *e, const struct sw_notice *n)
 {
@@ -34,7 +42,7 @@ static struct sw_str why_unwanted(const struct sw_engine *e, const struct sw_not
     if (n->kind == NOTICE_ASK)
         return n->to == e->cases.at[n->index].acting ? SW_STR("")
                                                      : SW_STR("发送前已换人负责，不再发给原来的人");
-    if (sw_is_prompt(n->kind) && is_answered(&e->cases.at[n->index]))
+    if (sw_is_prompt(n->kind) && is_answered(&e->cases.at[n->index]) && !sw_notice_is_overdue(e, n))
         return SW_STR("发送前已有人办理，不再催");
     if (tells_causes(n->kind) && !sw_has_causes(e, subject))
         return SW_STR("发送前原因已消失，不再发送");
@@ -49,7 +57,7 @@ bool sw_notice_is_obsolete(struct sw_engine *e, struct sw_notice *n)
 
     if (why.n == 0)
         return false;
-    if (e->cases.at[n->index].notified == n->to)
+    if (e->cases.at[n->index].notified == n->to && n->waits != WAIT_OVERDUE)
         sw_touch_case(e, n->index)->notified = SW_NONE; /* was not told after all */
     sw_notice_end(e, n, STEP_NOT_SENT, why);
     sw_case_pass_over(e, n->index, n->to);

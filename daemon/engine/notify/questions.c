@@ -28,7 +28,7 @@ static bool may_send(const struct sw_engine *e, const struct sw_notice *n)
 
 /* It waits for no budget: it is above the lowest level, and nobody has said that they cope. Once
  * somebody has, or where this voice may send somebody, it waits some days for others to go with. */
-static bool is_pressing(const struct sw_engine *e, const struct sw_notice *n)
+bool sw_question_is_pressing(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = &e->cases.at[n->index];
 
@@ -44,7 +44,7 @@ static int64_t weight(const struct sw_engine *e, const struct sw_notice *n)
                : may_send(e, n)       ? 1
                                       : 2;
 
-    return (int64_t)(is_pressing(e, n) ? rank : 3 + rank) * (INT64_C(1) << 40) -
+    return (int64_t)(sw_question_is_pressing(e, n) ? rank : 3 + rank) * (INT64_C(1) << 40) -
            (int64_t)fmin(sw_score(e, c->subject) * 100, 1e9);
 }
 
@@ -58,8 +58,7 @@ static struct questions gather(struct sw_engine *e, uint32_t cadre)
         n++;
     q.at = SW_ARENA_ARRAY(&e->arena, struct sw_due, n);
     for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = at[i].next_to) {
-        if (at[i].waits == WAIT_MORNING && at[i].until <= e->now &&
-            !sw_notice_is_obsolete(e, &at[i]))
+        if (sw_waits_for_today(e, &at[i], WAIT_MORNING) && !sw_notice_is_obsolete(e, &at[i]))
             q.at[q.n++] = (struct sw_due){weight(e, &at[i]), i};
     }
     qsort(q.at, q.n, sizeof(*q.at), sw_due_order);
@@ -138,6 +137,7 @@ static void ask(struct sw_engine *e, uint32_t cadre, struct questions *q)
     size_t n = choose(e, q, index, chosen);
 
     sw_budget_spend(e, cadre, false);
+    sw_receiver_today(e, cadre)->had_questions = true;
     sw_send_text(e, cadre, index[0], sw_notice_kinds[NOTICE_QUESTION],
                  sw_question_text(e, index, n));
     for (size_t i = 0; i < n; i++) {
@@ -161,8 +161,8 @@ void sw_questions_send(struct sw_engine *e, uint32_t cadre)
 {
     struct questions q = gather(e, cadre);
 
-    if (q.n > 0 &&
-        (is_pressing(e, notice(e, &q, 0)) ||
+    if (q.n > 0 && !sw_receiver_today(e, cadre)->had_questions &&
+        (sw_question_is_pressing(e, notice(e, &q, 0)) ||
          sw_budget_has_questions(e, cadre, e->now - notice(e, &q, 0)->since >= 2 * PATIENCE)))
         ask(e, cadre, &q);
     for (size_t i = 0; i < q.n; i++)

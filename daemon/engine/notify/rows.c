@@ -7,7 +7,7 @@ const char *const sw_notice_kinds[] = {"alert",    "rise",     "cause",   "withd
                                        "remind",   "escalate", "copy",    "handover",  "ask",
                                        "question", "ended",    "storm",   "owners",    "phones",
                                        "feed",     "warning",  "receipt", NULL};
-static const char *const waits[] = {"nothing", "quiet",   "group", "budget",  "morning",
+static const char *const waits[] = {"nothing", "quiet",   "group", "budget",  "morning", "overdue",
                                     "storm",   "silence", "turn",  "settled", NULL};
 
 #define NOTICE(name, m, is_) COLUMN(name, struct sw_notice, m, is_)
@@ -103,6 +103,8 @@ static const struct sw_member receiver_columns[] = {
     RECEIVER("in_day", in_day, IS_INT),
     RECEIVER("in_month", in_month, IS_INT),
     RECEIVER("digests", digests, IS_INT),
+    RECEIVER("had_questions", had_questions, IS_INT),
+    RECEIVER("had_overdue", had_overdue, IS_INT),
     RECEIVER("asked_back", asked_back, IS_INT),
 };
 

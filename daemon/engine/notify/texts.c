@@ -205,7 +205,7 @@ struct sw_str sw_case_text(struct sw_engine *e, uint32_t index, struct sw_str wo
     return fitting(e, index, &a, wording, more, n);
 }
 
-static struct sw_str sms_text(struct sw_engine *e, const struct sw_notice *n)
+struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = &e->cases.at[n->index];
     /* what is to be done by now was asked for on the level that was told */
@@ -307,7 +307,7 @@ static struct sw_str event_text(struct sw_engine *e, const struct sw_notice *n)
 static enum sw_rank rank_of(const struct sw_engine *e, uint32_t index, struct sw_str kind)
 {
     static const char *const later[] = {"remind", "escalate", "copy", "handover", "digest",
-                                        "owners", "phones",   "feed", "ended"};
+                                        "owners", "phones",   "feed", "ended",    "overdue"};
 
     for (size_t i = 0; i < SW_COUNTOF(later); i++) {
         if (sw_str_is(kind, later[i]))
@@ -380,7 +380,7 @@ void sw_send_notice(struct sw_engine *e, const struct sw_notice *n)
         send_to(e, n->to, 0, kind, sw_str(n->text));
     else
         send_to(e, n->to, sw_case_number(e, n->index), kind,
-                (n->to & TEAM_BIT) != 0 ? event_text(e, n) : sms_text(e, n));
+                (n->to & TEAM_BIT) != 0 ? event_text(e, n) : sw_notice_sms(e, n));
 }
 
 void sw_send_text(struct sw_engine *e, uint32_t to, uint32_t index, const char *kind,

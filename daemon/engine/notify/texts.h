@@ -68,6 +68,8 @@ void sw_tell_team(struct sw_engine *e, uint32_t team, enum sw_notice_kind kind, 
 struct sw_str sw_team_text(struct sw_engine *e, const struct sw_notice *n, size_t cases,
                            uint8_t level);
 void sw_send_notice(struct sw_engine *e, const struct sw_notice *n);
+/* Returns the text message for a notice about one case. */
+struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n);
 void sw_send_text(struct sw_engine *e, uint32_t to, uint32_t index, const char *kind,
                   struct sw_str text);
 /* The rule that set the level, or else has the most points; when nothing counts any more, what did;

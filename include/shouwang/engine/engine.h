@@ -90,6 +90,13 @@ bool sw_engine_ends_with(const struct sw_engine *e, const struct sw_input *in);
 sw_time sw_engine_next(const struct sw_engine *e);
 /* The same but for who is due: the next midnight or timer. What lies behind `now` was missed. */
 sw_time sw_engine_next_moment(const struct sw_engine *e);
+/* Returns when somebody is next due to hear about an open case, according to the timers that are
+ * queued: a waiting message, a reminder, an escalation, the end of a pause or the last day of a
+ * wait. Quiet hours, a digest or a silence may then defer the message, which gives a new date. The
+ * result is the engine's present time while a message is ready to leave. It is SW_TIME_NEVER if the
+ * case is unknown or closed, during backfill, and if nobody is registered who could be notified.
+ * Scans the whole timer queue. */
+sw_time sw_engine_case_next_notice(const struct sw_engine *e, int64_t number);
 /* The body of the tick for a moment: its day at midnight, else the instant. */
 struct sw_str sw_engine_tick(const struct sw_engine *e, sw_time at, char text[SW_RFC3339_SIZE]);
 /* The next day on which a household or area is due; not later than today: ticks are wanted. */

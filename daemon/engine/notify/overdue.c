@@ -1,0 +1,155 @@
+/* overdue.c - the daily digest of overdue cases for township and county supervisors.
+ *
+ * A supervisor looks after thousands of households, so reminders and escalations of overdue cases
+ * wait for the digest hour, red ones too. A digest is sent on each day on which at least one of
+ * them waits. It counts every case that was reported to this supervisor and is still overdue, and
+ * names the most urgent ones. */
+#include "engine/rooms.h"
+#include <shouwang/base/utf8.h>
+#include <stdlib.h>
+
+/* A supervisor's notices, the most urgent first. */
+struct digest {
+    struct sw_due *at; /* `who`: the notice */
+    size_t n;
+    size_t waiting; /* how many of them have not been sent yet */
+};
+
+static struct sw_notice *entry(const struct sw_engine *e, const struct digest *d, size_t i)
+{
+    return &e->notices.at[(uint32_t)d->at[i].who];
+}
+
+bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n)
+{
+    return sw_is_prompt(n->kind) && (n->to & TEAM_BIT) == 0 && sw_notice_is_overdue(e, n) &&
+           (sw_case_roles(e, n->index, n->to) & (SW_IS(ROLE_TOWNSHIP) | SW_IS(ROLE_COUNTY))) != 0;
+}
+
+/* Returns a sort key: the highest level first, then the earliest deadline. */
+static int64_t urgency(const struct sw_case *c)
+{
+    return (int64_t)(LEVELS_MAX - sw_case_level(c)) << 56 | c->due;
+}
+
+static struct digest gather(struct sw_engine *e, uint32_t cadre)
+{
+    struct sw_notice *at = e->notices.at;
+    struct digest d = {0};
+    size_t n = 0;
+
+    for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = at[i].next_to)
+        n++;
+    d.at = SW_ARENA_ARRAY(&e->arena, struct sw_due, n);
+    for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = at[i].next_to) {
+        if (at[i].waits == WAIT_OVERDUE || sw_is_for_overdue_digest(e, &at[i]))
+            d.at[d.n++] = (struct sw_due){urgency(&e->cases.at[at[i].index]), i};
+    }
+    qsort(d.at, d.n, sizeof(*d.at), sw_due_order);
+    n = d.n;
+    d.n = 0;
+    for (size_t i = 0; i < n; i++) { /* in this order, which a restart does not change */
+        struct sw_notice *m = entry(e, &d, i);
+
+        if (m->waits == WAIT_OVERDUE && sw_notice_is_obsolete(e, m))
+            continue;
+        d.waiting += m->waits == WAIT_OVERDUE;
+        d.at[d.n++] = d.at[i];
+    }
+    return d;
+}
+
+/* Returns the counts by level: "红色5件、橙色1件". */
+static struct sw_str levels_text(struct sw_engine *e, const struct digest *d)
+{
+    size_t count[LEVELS_MAX + 1] = {0};
+    struct sw_buf out = {0};
+
+    for (size_t i = 0; i < d->n; i++)
+        count[sw_case_level(&e->cases.at[entry(e, d, i)->index])]++;
+    for (size_t level = e->rules->n_levels; level > 0; level--) {
+        if (count[level] > 0)
+            sw_buf_printf(&out, "%s%.*s%zu件", out.n > 0 ? "、" : "",
+                          SW_STR_ARG(e->rules->level[level].label), count[level]);
+    }
+    return sw_buf_move(&out, &e->arena);
+}
+
+/* Appends one case: "红色石桥村张*因灾101(王干部,已超时限24小时)". */
+static void put_case(struct sw_engine *e, struct sw_buf *out, uint32_t index)
+{
+    const struct sw_case *c = &e->cases.at[index];
+    size_t one = 1;
+
+    sw_buf_str(out, e->rules->level[sw_case_level(c)].label);
+    sw_buf_str(out, sw_list_cases(e, &index, &one, SMS_TWO));
+    sw_buf_char(out, '(');
+    sw_buf_str(out, c->acting == SW_NONE ? SW_STR("无人负责") : sw_receiver_name(e, c->acting));
+    sw_buf_char(out, ',');
+    sw_buf_str(out, sw_clock_left(e, index));
+    sw_buf_char(out, ')');
+}
+
+/* Returns the text, naming as many cases as two SMS segments hold but at least one. */
+static struct sw_str digest_text(struct sw_engine *e, const struct digest *d, size_t *named)
+{
+    struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%zu", d->n)},
+                              {"levels", levels_text(e, d)},
+                              {"cases", SW_STR("")}};
+    struct sw_buf cases = {0};
+    struct sw_str text = SW_STR("");
+
+    for (*named = 0; *named < d->n; ++*named) {
+        struct sw_str longer;
+
+        sw_buf_cstr(&cases, *named > 0 ? "、" : "");
+        put_case(e, &cases, entry(e, d, *named)->index);
+        pairs[2].value = sw_arena_printf(&e->arena, "%.*s%s", SW_STR_ARG(sw_buf_view(&cases)),
+                                         *named + 1 < d->n ? "等" : "");
+        longer = sw_fill(e, e->rules->wording.text[TEXT_OVERDUE], pairs, SW_COUNTOF(pairs));
+        if (*named > 0 && sw_utf8_length(longer) > SMS_TWO)
+            break;
+        text = longer;
+    }
+    sw_buf_free(&cases);
+    return text;
+}
+
+static void send_digest(struct sw_engine *e, uint32_t cadre, const struct digest *d)
+{
+    size_t named = 1;
+
+    sw_send_text(e, cadre, entry(e, d, 0)->index, "overdue",
+                 d->n == 1 ? sw_notice_sms(e, entry(e, d, 0)) : digest_text(e, d, &named));
+    for (size_t i = 0; i < d->n; i++) {
+        struct sw_notice *n = entry(e, d, i);
+        bool knew = n->knows;
+
+        if (i > 0 && (i < named || n->waits == WAIT_OVERDUE))
+            sw_record_also(e, n->index);
+        if (n->waits == WAIT_OVERDUE)
+            sw_notice_end(e, n, STEP_SENT, SW_STR(""));
+        if (knew != n->knows || i < named) { /* a case that was only counted needs no correction */
+            sw_touch_notice(e, n);
+            n->knows = i < named;
+        }
+    }
+}
+
+void sw_overdue_send(struct sw_engine *e, uint32_t cadre)
+{
+    struct digest d = gather(e, cadre);
+
+    if (d.waiting == 0)
+        return;
+    if (!sw_receiver_today(e, cadre)->had_overdue) {
+        sw_budget_spend(e, cadre, true);
+        sw_receiver_today(e, cadre)->had_overdue = true;
+        send_digest(e, cadre, &d);
+        return;
+    }
+    for (size_t i = 0; i < d.n; i++) {
+        if (entry(e, &d, i)->waits == WAIT_OVERDUE)
+            sw_notice_wait(e, entry(e, &d, i), WAIT_OVERDUE, sw_digest_at(e), SW_STR(""));
+    }
+}
