@@ -152,7 +152,7 @@ static void ask(struct sw_engine *e, uint32_t cadre, struct questions *q)
 /* Nobody is passed over for what they were not asked. */
 void sw_question_wait(struct sw_engine *e, struct sw_notice *n)
 {
-    sw_notice_wait(e, n, WAIT_MORNING, sw_digest_at(e), SW_STR(""));
+    sw_notice_wait(e, n, WAIT_MORNING, sw_daily_text_at(e, n), SW_STR(""));
     if (sw_case_is_asking(e, &e->cases.at[n->index]) && sw_clock_pause(e, n->index, SW_TIME_NEVER))
         sw_case_changed(e, n->index);
 }
