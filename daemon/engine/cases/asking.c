@@ -315,6 +315,8 @@ static bool ask_one(struct sw_engine *e, uint32_t index)
     c->voice[i] = (struct sw_asked){.cadre = who};
     if (sw_case_is_asking(e, c))
         sw_clock_start(e, index, sw_life_deadline(e->rules, c->state, sw_case_level(c), e->now));
+    if (sw_case_is_asking(e, c) && e->outage) /* the question cannot be sent before it ends */
+        sw_clock_pause(e, index, SW_TIME_NEVER);
     sw_step(e, index, STEP_QUESTION, "问%.*s",
             SW_STR_ARG(sw_registry_text(&e->registry, e->registry.cadre[who].name)));
     sw_case_tells(e, index, NOTICE_QUESTION, TELL_CADRE, who);

@@ -8,8 +8,10 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-#define DRILL_AT   (10 * 3600 * SW_SECOND)
-#define DRILL_LIFE (8 * 3600 * SW_SECOND)   /* none is to come at night */
+#define HOUR       (3600 * SW_SECOND)
+#define DRILL_AT   (10 * HOUR)
+#define DRILL_ENDS (18 * HOUR)              /* none is to come at night */
+#define RETRY      (60 * SW_SECOND)         /* after an outage */
 #define LATELY     (27 * 86400 * SW_SECOND) /* less than any month: the last drill does not count */
 
 void sw_drill_pass_day(struct sw_engine *e)
@@ -26,6 +28,27 @@ sw_time sw_drill_wanted(const struct sw_engine *e, uint32_t index)
     return e->drill_at;
 }
 
+/* Returns how long a test message may stay in the outbox. */
+static sw_time life(const struct sw_engine *e)
+{
+    sw_time left = sw_zone_midnight(e->rules->schema->zone, e->today) + DRILL_ENDS - e->now;
+
+    return left > HOUR ? left : HOUR;
+}
+
+/* Returns until when the drill has to wait, 0 if it can run now. One that an outage prevented is
+ * made up for afterwards, outside quiet hours. */
+static sw_time postponed_until(const struct sw_engine *e)
+{
+    const struct sw_notice any = {.index = SW_NONE, .place = SW_NONE};
+
+    if (e->outage)
+        return e->came + RETRY;
+    return e->now == sw_zone_midnight(e->rules->schema->zone, e->today) + DRILL_AT
+               ? 0
+               : sw_quiet_until(e, &any);
+}
+
 static void try_channel(struct sw_engine *e, uint32_t phone, const struct sw_channel *c)
 {
     sw_send(e,
@@ -34,7 +57,7 @@ static void try_channel(struct sw_engine *e, uint32_t phone, const struct sw_cha
                                     .to = sw_registry_text(&e->registry, phone),
                                     .body = sw_fill(e, e->rules->wording.text[TEXT_DRILL], NULL, 0),
                                     .rank = SW_RANK_REMINDER},
-            DRILL_LIFE);
+            life(e));
 }
 
 /* `tried`: by text number of the phone. */
@@ -59,8 +82,13 @@ void sw_drill_fire(struct sw_engine *e, uint32_t index)
 
     (void)index;
     e->drill_at = SW_TIME_NEVER;
-    if (e->history || e->outage || e->rules->routing.drill_day == 0)
+    if (e->history || e->rules->routing.drill_day == 0)
         return;
+    if (postponed_until(e) != 0) {
+        e->drill_at = postponed_until(e);
+        sw_wake_at(e, e->drill_at, SW_WAKE_DRILL, 0);
+        return;
+    }
     tried = sw_calloc((size_t)r->phones + 1, sizeof(*tried));
     for (size_t i = 0; owner != SW_NONE && i < e->rules->routing.n_channels; i++) {
         tried[r->cadre[owner].phone] = true;
