@@ -89,4 +89,4 @@ groups:
         expr: shouwang_calendar_missing == 1
         for: 1d
         labels: {severity: ticket}
-        annotations: {summary: "calendar.yaml 缺下一年的节假日，期限按周一至周五算"}
+        annotations: {summary: "calendar.yaml 缺下一年的节假日，期限暂按法定节假日算"}

@@ -98,10 +98,10 @@ static void warn_of_calendar(struct sw_activator *a, const struct sw_ruleset *ru
     sw_time now = (sw_time)time(NULL) * SW_SECOND;
     int32_t year = sw_ruleset_missing_year(rules, sw_zone_day(sw_ruleset_schema(rules)->zone, now));
 
-    if (year != 0)
-        sw_buf_printf(text,
-                      _("calendar.yaml lacks the holidays of %d: Monday to Friday are counted\n"),
-                      (int)year);
+    if (year != 0) {
+        sw_provisional_put(year, text);
+        sw_buf_char(text, '\n');
+    }
     if (year != 0 && year != a->year_missed)
         sw_log(SW_LOG_WARN, "rules", "calendar.yaml lacks a year's holidays", "year=%d", (int)year);
     a->year_missed = year;

@@ -6,6 +6,7 @@
 #include <shouwang/intake/doors.h>
 #include <shouwang/intake/layout.h>
 #include <shouwang/model/rights.h>
+#include <time.h>
 
 const char *ctl_rules_folder(struct ctl *c, int argc, char **argv)
 {
@@ -41,14 +42,23 @@ int ctl_print_rules(struct ctl *c, int argc, char **argv,
     return status;
 }
 
-/* The years whose holidays are known. */
-static void put_years(const struct sw_calendar *c)
+/* Prints the years that have a notice, and the first year from this one on that is provisional. */
+static void put_years(const struct sw_ruleset *rs)
 {
+    const struct sw_calendar *c = sw_ruleset_calendar(rs);
+    sw_day today = sw_zone_day(sw_ruleset_schema(rs)->zone, (sw_time)time(NULL) * SW_SECOND);
+    int32_t provisional = sw_civil_of(today).year;
+    struct sw_buf text = {0};
     const int32_t *years;
     size_t n = sw_calendar_years(c, &years);
 
     for (size_t i = 0; i < n; i++)
         printf("%s %d%s", i == 0 ? _("  calendar:") : "", (int)years[i], i + 1 == n ? "\n" : "");
+    while (sw_calendar_has(c, provisional))
+        provisional++;
+    sw_provisional_put(provisional, &text);
+    printf("  %s\n", text.p);
+    sw_buf_free(&text);
 }
 
 /* The tables of departments that stand in the rule folder; the number of them. */
@@ -95,7 +105,7 @@ int ctl_check_rules(struct ctl *c, int argc, char **argv)
         printf(_("  FAILED: %zu errors\n"), diag.errors);
         status = CTL_FAILED;
     } else {
-        put_years(sw_ruleset_calendar(rs));
+        put_years(rs);
         if (feeds > 0)
             printf(_("  tables of departments: %zu\n"), feeds);
         printf(_("  SUCCESS: %zu rules found\n"), sw_ruleset_rules(rs));

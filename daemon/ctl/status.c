@@ -7,6 +7,7 @@
 #include <shouwang/base/json.h>
 #include <shouwang/base/url.h>
 #include <shouwang/delivery/http.h>
+#include <shouwang/model/calendar.h>
 #include <shouwang/store/query.h>
 #include <sys/socket.h>
 #include <sys/un.h>
@@ -310,12 +311,14 @@ static void put_rules(struct ctl *c, const struct sw_json *rules)
 
 static void put_calendar(const struct sw_json *calendar)
 {
-    struct sw_str missing = number(calendar, "missing");
+    struct sw_buf text = {0};
+    int64_t year;
 
-    if (calendar != NULL && !sw_str_is(missing, "0"))
-        printf(_("calendar    lacks the holidays of %.*s: Monday to Friday are counted; add the "
-                 "year to calendar.yaml\n"),
-               SW_STR_ARG(missing));
+    if (calendar == NULL || !sw_str_int(number(calendar, "missing"), &year) || year == 0)
+        return;
+    sw_provisional_put((int32_t)year, &text);
+    printf(_("calendar    %s\n"), text.p);
+    sw_buf_free(&text);
 }
 
 /* What is wrong with departments' data, and how much waits for them. */

@@ -3,7 +3,8 @@
  * A year's entries stand in the file as the notice of the State Council words them: holidays from
  * day to day, and the weekend days that are worked for them. A notice may reach back into the last
  * days of the year before (2022-12-31 belonged to New Year 2023), never further. Kept is one sorted
- * list of those spans of days; every other day is what its weekday says. */
+ * list of those spans of days; every other day is what its weekday says. A year that the file lacks
+ * is provisional and has the statutory holidays (statutory.c). */
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/calendar.h>
 #include <stdlib.h>
@@ -77,13 +78,6 @@ struct reading {
     int32_t year;
 };
 
-static bool is_weekend(sw_day day)
-{
-    int weekday = sw_weekday(day);
-
-    return weekday == 0 || weekday == 6;
-}
-
 /* False: told that the day is of another year. */
 static bool check_year(const struct reading *r, sw_day day, struct sw_place at)
 {
@@ -131,7 +125,7 @@ static void read_workday(struct reading *r, const struct sw_yaml *y)
 
     if (!sw_date_parse(y->text, &day) || !check_year(r, day, y->at))
         return;
-    if (is_weekend(day))
+    if (sw_is_weekend(day))
         keep(r, day, day, true, y->at);
     else
         sw_diag_add(r->diag, SW_ERROR, y->at,
@@ -262,6 +256,11 @@ bool sw_calendar_has(const struct sw_calendar *c, int32_t number)
     return false;
 }
 
+bool sw_calendar_is_provisional(const struct sw_calendar *c, sw_day day)
+{
+    return !sw_calendar_has(c, sw_civil_of(day).year);
+}
+
 int32_t sw_calendar_missing(const struct sw_calendar *c, sw_day today)
 {
     struct sw_civil now = sw_civil_of(today);
@@ -284,7 +283,9 @@ bool sw_calendar_is_working(const struct sw_calendar *c, sw_day day)
         else
             high = middle;
     }
-    return low > 0 && day <= c->span[low - 1].to ? c->span[low - 1].works : !is_weekend(day);
+    if (low > 0 && day <= c->span[low - 1].to)
+        return c->span[low - 1].works;
+    return !sw_is_weekend(day) && !(sw_calendar_is_provisional(c, day) && sw_statutory_is_off(day));
 }
 
 sw_day sw_calendar_add(const struct sw_calendar *c, sw_day from, int32_t n)

@@ -117,6 +117,7 @@ static void put_calendar(struct sw_jw *w, const struct sw_api *api)
         sw_jw_int(w, years[i]);
     sw_jw_end(w);
     sw_jw_member_int(w, "missing", sw_ruleset_missing_year(rs, sw_engine_day(e)));
+    sw_jw_flag(w, "provisional", sw_ruleset_missing_year(rs, sw_engine_day(e)) != 0);
     sw_jw_end(w);
 }
 

@@ -21,6 +21,10 @@ const say = async (within, button, word) => {
 const row = text => page.getByRole('row').filter({ hasText: text }).first();
 const saved = async button => fs.readFileSync(await (await Promise.all([page.waitForEvent('download'), tap(page, button)]))[0].path(), 'utf8');
 
+await test('a year without a holiday notice is marked provisional', async () => {
+  await sees(page, '2027年的放假安排还没有录入');
+});
+
 await test('the map counts what the database has, and a tile is the door to its rows', async () => {
   await sees(page, `共${county.sql("select count(*) from cases where state <> 'closed'")}个`);
   await inspect(page, 'overview');

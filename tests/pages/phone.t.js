@@ -53,6 +53,7 @@ await test('in large type: what comes next, the story, the own list, an opinion'
   assert.equal(county.stateOf(county.caseOf('H1000')), 'helping');
   await tap(page, '小字');
   await page.reload();
+  await sees(page, '这个日子是暂定的'); // 120 working days reach into 2027
   await tap(page, '这件事的经过，谁看过');
   await sees(page, '落实措施');
   await inspect(page, 'story');

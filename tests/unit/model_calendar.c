@@ -52,9 +52,9 @@ static const struct {
     {"2024-02-29T08:00:00+08:00", 1, "2024-03-01T23:59:59+08:00", "from 29 February"},
     {"2028-02-28T08:00:00+08:00", 2, "2028-03-01T23:59:59+08:00",
      "29 February of a year without data"},
-    {"2026-12-31T08:00:00+08:00", 1, "2027-01-01T23:59:59+08:00",
-     "a year without data is Monday to Friday, holidays too"},
-    {"2027-10-01T08:00:00+08:00", 5, "2027-10-08T23:59:59+08:00", "National Day without data"},
+    {"2026-12-31T08:00:00+08:00", 1, "2027-01-04T23:59:59+08:00",
+     "a year without a notice has the statutory holidays"},
+    {"2027-10-01T08:00:00+08:00", 5, "2027-10-12T23:59:59+08:00", "National Day without a notice"},
     {"2025-12-31T08:00:00+08:00", 1, "2026-01-04T23:59:59+08:00", "New Year 2026"},
 };
 
@@ -87,7 +87,7 @@ static void test_deadlines(const struct shipped *s)
     is_int_named(sw_calendar_between(s->c, sw_day_of(2025, 12, 31), sw_day_of(2026, 12, 31)), 248,
                  "2026 has 248");
     is_int_named(sw_calendar_add(NULL, sw_day_of(2024, 9, 30), 1), sw_day_of(2024, 10, 1),
-                 "without a calendar: Monday to Friday");
+                 "without a calendar, before 2025: Monday to Friday");
 }
 
 /* ---- working time ------------------------------------------------------------------------- */
@@ -110,8 +110,8 @@ static const struct {
     {"2024-09-27T10:00:00+08:00", 2430, "2024-10-09T14:30:00+08:00",
      "National Day 2024: Fri 450, worked Sun 29 and Mon 30 540 each, then 8 and 9 October"},
     {"2026-10-07T12:00:00+08:00", 1, "2026-10-08T08:31:00+08:00", "the last day of a holiday"},
-    {"2027-10-01T08:00:00+08:00", 540, "2027-10-01T17:30:00+08:00",
-     "a year without data: a holiday is a Friday like any other"},
+    {"2027-10-01T08:00:00+08:00", 540, "2027-10-06T17:30:00+08:00",
+     "a year without a notice: three holidays and two days in lieu"},
 };
 
 static void test_work(const struct shipped *s)
@@ -159,8 +159,52 @@ static void test_next_year(void)
     is_int_named(sw_calendar_missing(c, sw_day_of(2026, 11, 1)), 2027, "now it is");
     is_int_named(sw_calendar_missing(c, sw_day_of(2026, 12, 31)), 2027, "and still");
     is_int_named(sw_calendar_missing(c, sw_day_of(2027, 1, 1)), 2027, "and then it is this year");
+    ok_named(!sw_calendar_is_working(c, sw_day_of(2025, 10, 6)), "any year that the file lacks");
+    ok_named(sw_calendar_is_working(c, sw_day_of(2026, 10, 1)), "a notice replaces the statute");
     sw_diag_free(&diag);
     sw_arena_free(&arena);
+}
+
+/* ---- years without a notice --------------------------------------------------------------- */
+
+/* Lists the weekdays of a year that are off, and the weekend days that are worked. */
+static void put_exceptions(const struct sw_calendar *c, int32_t year, struct sw_buf *out)
+{
+    for (sw_day d = sw_day_of(year, 1, 1); d <= sw_day_of(year, 12, 31); d++) {
+        if (sw_calendar_is_working(c, d) == sw_is_weekend(d))
+            sw_buf_printf(out, " %d/%d", sw_civil_of(d).month, sw_civil_of(d).day);
+    }
+}
+
+static void test_provisional_years(const struct shipped *s)
+{
+    static const struct {
+        int32_t year;
+        const char *off, *what;
+    } years[] = {
+        {2027, " 1/1 2/5 2/8 2/9 2/10 4/5 5/3 5/4 6/9 9/15 10/1 10/4 10/5", "2027"},
+        {2028, " 1/3 1/25 1/26 1/27 1/28 4/4 5/1 5/2 5/29 10/2 10/3 10/4",
+         "2028: Mid-Autumn is 3 October, which is off once"},
+        {2030, " 1/1 2/4 2/5 2/6 2/7 4/5 5/1 5/2 6/5 9/12 10/1 10/2 10/3",
+         "2030: the lunar year begins on Sunday 3 February"},
+        {2065, " 1/1 5/1 5/4 10/1 10/2 10/5", "beyond the table only the fixed dates are known"},
+    };
+    struct sw_buf text = {0};
+
+    for (size_t i = 0; i < SW_COUNTOF(years); i++) {
+        put_exceptions(NULL, years[i].year, &text);
+        is_str_named(sw_buf_view(&text), years[i].off, years[i].what);
+        sw_buf_clear(&text);
+    }
+    put_exceptions(s->c, 2027, &text);
+    is_str_named(sw_buf_view(&text), years[0].off, "the shipped calendar gives the same for 2027");
+    ok(sw_calendar_is_provisional(s->c, sw_day_of(2027, 1, 1)));
+    ok(!sw_calendar_is_provisional(s->c, sw_day_of(2026, 12, 31)));
+    sw_provisional_put(2064, &text);
+    ok(strstr(text.p, "2064 is provisional:") != NULL);
+    sw_provisional_put(2065, &text);
+    ok(strstr(text.p, "2065 is provisional and incomplete") != NULL);
+    sw_buf_free(&text);
 }
 
 /* ---- findings ----------------------------------------------------------------------------- */
@@ -244,6 +288,7 @@ int main(void)
     test_deadlines(&s);
     test_work(&s);
     test_years(&s);
+    test_provisional_years(&s);
     test_next_year();
     test_mistakes();
     sw_zone_free(s.zone);

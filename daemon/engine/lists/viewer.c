@@ -205,6 +205,7 @@ void sw_viewer_put(const struct sw_engine *e, const struct sw_viewer *v, struct 
 {
     const struct sw_ruleset *rs = e->rules;
 
+    sw_jw_member_int(w, "provisional_year", sw_ruleset_missing_year(rs, e->today));
     sw_jw_list(w, "can");
     for (size_t i = 0; sw_can_words[i] != NULL; i++) {
         if ((v->can >> i & 1) != 0)

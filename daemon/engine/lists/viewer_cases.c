@@ -36,6 +36,8 @@ static void put_due(struct sw_engine *e, uint32_t index, struct sw_jw *w)
                  sw_str_sub(SW_STR("日一二三四五六"), 3 * (size_t)sw_weekday(day), 3));
     sw_jw_member(w, "left", sw_clock_left(e, index));
     sw_jw_flag(w, "late", sw_clock_is_late(c));
+    sw_jw_flag(w, "provisional",
+               c->clock.pace != PACE_WALL && sw_calendar_is_provisional(e->rules->calendar, day));
 }
 
 void sw_viewer_row(struct sw_engine *view, uint32_t index, struct sw_jw *w)

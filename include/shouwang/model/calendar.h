@@ -5,6 +5,7 @@
 #ifndef SHOUWANG_MODEL_CALENDAR_H
 #define SHOUWANG_MODEL_CALENDAR_H
 
+#include <shouwang/base/buf.h>
 #include <shouwang/base/yaml_keys.h>
 #include <shouwang/base/zone.h>
 
@@ -19,9 +20,11 @@ extern const struct sw_keys sw_calendar_keys;
 const struct sw_calendar *sw_calendar_read(struct sw_arena *arena, const struct sw_yaml *root,
                                            struct sw_diag *diag);
 
-/* The years it knows, ascending; how many. In any other year Monday to Friday are worked. */
+/* The years it knows, ascending; how many. Any other year is provisional. */
 size_t sw_calendar_years(const struct sw_calendar *c, const int32_t **years);
 bool sw_calendar_has(const struct sw_calendar *c, int32_t year);
+/* Checks whether the day's year has no notice, so that the statutory holidays apply. */
+bool sw_calendar_is_provisional(const struct sw_calendar *c, sw_day day);
 /* The year that is wanted on a day and is not there: that day's own or, from November on, when its
  * holidays are announced, the next. 0: none is missing. */
 int32_t sw_calendar_missing(const struct sw_calendar *c, sw_day today);
@@ -43,5 +46,15 @@ sw_time sw_work_add(const struct sw_calendar *c, const struct sw_zone *zone, sw_
                     sw_time work);
 /* The last second of a local day: who is done by then is in time. */
 sw_time sw_day_end(const struct sw_zone *zone, sw_day day);
+
+/* ---- statutory.c ---------------------------------------------------------------------------- */
+
+bool sw_is_weekend(sw_day day);
+/* Checks whether the day is a statutory holiday or a day in lieu of one. There are none before
+ * 2025, and only those with fixed dates after 2064. */
+bool sw_statutory_is_off(sw_day day);
+/* Appends one translated sentence, without a newline, that says how a provisional year is counted.
+ */
+void sw_provisional_put(int32_t year, struct sw_buf *out);
 
 #endif

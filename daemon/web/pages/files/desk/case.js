@@ -19,7 +19,7 @@ const Head = ({ c }) => html`
   <${Card} title=${html`<${Level} ...${c} /> ${c.place} ${c.head || c.name}`}
     note="编号${c.number}${c.tail ? ` · 户尾号${c.tail}` : ''}">
     <p><b>${c.stands}${c.outcome && `：${c.outcome}`}</b> · 责任人：${c.owner || '没有'}${c.is_held && ' · 激增，消息扣着没有发'}</p>
-    <p>${c.asks}${c.due && html` · 最晚${c.due} 周${c.weekday}<b class=${c.late && 'bad'}>（${c.left}）</b>`}</p>
+    <p>${c.asks}${c.due && html` · 最晚${c.due} 周${c.weekday}<b class=${c.late && 'bad'}>（${c.left}）</b>${c.provisional && '暂定，放假安排还没定'}`}</p>
     <${Table} label="原因" rows=${c.why ? [c.why, ...c.others] : []} none="现在没有原因了。"
       columns=${{ '为什么…': w => w.text || w.label, '分数': w => Math.round(w.points) }} />
     <div class="row">

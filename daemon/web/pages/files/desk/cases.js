@@ -23,7 +23,7 @@ export function CaseRows({ filter, go, ticks }) {
     '为什么…': 'cause',
     '责任人': c => c.owner || html`<b class="bad">没有</b>`,
     '状态': c => c.outcome || c.stands,
-    '最晚': c => c.late ? html`<b class="bad">${c.left}</b>` : c.due,
+    '最晚': c => c.late ? html`<b class="bad">${c.left}</b>` : c.provisional ? `${c.due}（暂定）` : c.due,
   };
   return html`<${Loaded} from=${useData(`cases?${query(filter)}`)} show=${({ of, cases }) => {
     const chosen = cases.filter(c => ticked[c.number]);

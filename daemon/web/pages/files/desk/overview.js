@@ -30,6 +30,7 @@ export function Overview({ at, go, map, places }) {
   const filter = { area: at.area, level: by === 'highest' && me.levels[0].name, only: by === 'late' && by, skip: at.skip };
   return html`
     <${Loaded} from=${map} show=${data => html`<${Waiting} data=${data} />`} />
+    ${me.provisional_year > 0 && html`<p class="card">${me.provisional_year}年的放假安排还没有录入，时限暂定按法定节假日算。国务院的通知出来以后，请技术员加上。</p>`}
     <div class="beside">
       <${Card} title="哪里多" note="点一下只看那里">
         <${Chips} labels=${{ open: '未结', highest: me.levels[0].label, late: '逾期', share: '每百户未结' }}
