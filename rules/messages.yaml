@@ -11,8 +11,9 @@ withdrawn: "更正:编号{{case}},{{place}}{{name}}(户号{{tail}})的预警原�
 corrected: "更正:编号{{case}},{{place}}{{name}}(户号{{tail}})应为{{level}}:{{cause}},请{{until}}办理。"
 # 先问：question 问一户，questions 问几户，area_question 问全村（question 是规则里写的），names 名字对不上时再问，
 # receipt_asked 回执，visit 问过以后请人入户（count 几个人说扛不住），over 还没有人去就过去了
+# questions 里写了“算扛得住”，答话里没有点到的户才记成扛得住；不写，那几户就还等着答复
 question: "{{place}}{{name}}(户号{{tail}})近来{{cause}},家里扛得住吗?回1扛不住,3扛得住,0说不准。编号{{case}}"
-questions: "{{place}}哪户扛不住?{{cases}}。回编号,都扛得住回3"
+questions: "{{place}}哪户扛不住?{{cases}}。回编号,其余算扛得住,没有回3"
 area_question: "{{place}}{{cause}}。{{question}}请回户主姓名,没有回3。编号{{case}}"
 names: "已记{{count}}户。有的名字重名或没查到,请回他家另一个人的姓名,或户号加后四位。编号{{case}}"
 receipt_asked: "已记:{{cases}}。错了回编号加数字"
@@ -79,6 +80,14 @@ offer: "您是说编号{{case}}{{place}}{{name}}({{cause}}){{answer}}"
 who: "{{case}}:{{place}}{{name}}(户号{{tail}}){{cause}},{{until}}。{{reply}}"
 area_who: "{{case}}:{{place}}{{cause}},涉及{{count}}户,{{until}}。{{reply}}"
 passed_on: "抱歉,还是没有看懂,您的话已转给县里的工作人员。"
+# 回复说的是（或可能是）别的户：set_aside 转给县里，listed 同上但名下没有在办的，namesakes 重名，
+# lead_offer 请他确认（必须写请回“上报”），lead_done 已记成线索，list_full 县里的单子满了
+set_aside: "拿不准说的是哪户,没有记入预警,已转给县里。答在办的请回编号加数字:{{cases}}"
+listed: "您反映的情况已转给县里的工作人员,还没有记入预警。"
+namesakes: "有{{count}}户同名,已转给县里。要上报请回“户号”加后四位。答在办的请回编号加数字"
+lead_offer: "要上报{{place}}{{name}}(户号{{tail}})有困难吗?是请回“上报”。答在办的请回编号加数字"
+lead_done: "已记为干部排查线索:{{place}}{{name}}(户号{{tail}}),编号{{case}}。"
+list_full: "抱歉,县里待看的短信已满,这条没有记下,请打电话反映。答在办的请回编号加数字"
 clarify: "抱歉,没有看懂。编号{{case}}{{place}}{{name}}{{cause}}:{{reply}}"
 clarify_many: "您有{{count}}件在办,请回编号加数字,如{{case}} 1。在办的:{{cases}}"
 nothing_open: "您名下现在没有待核的预警,或编号有误。"

@@ -178,16 +178,16 @@ rules:
         expect: {2024-02-29: off, 2024-03-01: {truth: true, level: orange, alert: orange}, 2024-03-31: on, 2024-04-01: off}
 
   - rule: named
-    label: 村里指出有困难
-    source: 自拟：哪户应付不了，只有邻居知道
+    label: 干部排查或村里指出
+    source: 干部排查是发现困难的渠道之一；哪户应付不了，只有身边的人知道
     category: report
     sms: 村里说有困难
-    # 停水、受灾时问全村（village.yaml），邻居已经说了这户应付不了，不再问第二遍
+    # 停水、受灾时问全村（village.yaml），邻居已经说了这户应付不了，不再问第二遍。干部短信上报的户也记在这里
     when: family.named.within(days(30)).count() >= 1
     score: 0
     hard: orange
     unknown: "false"
-    message: "问村里时，有人指出这户自己应付不了"
+    message: "干部排查上报，或问村里时有人指出这户应付不了"
     tests:
       - name: 指出当天橙色，不再问，直接入户；满30天移出
         household: {kind: none, members_n: 3}

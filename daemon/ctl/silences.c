@@ -49,24 +49,21 @@ int ctl_replies_done(struct ctl *c, int argc, char **argv)
     return act_on(c, argc, argv, "reply.done", "reply");
 }
 
-/* First the report, which the household's history keeps; then the text needs nobody any more. */
 int ctl_replies_place(struct ctl *c, int argc, char **argv)
 {
-    const char *kind = ctl_option(&argc, argv, "--kind");
-    const struct act_word words[] = {{"kind", kind == NULL ? "other" : kind}, {"channel", "other"}};
+    struct act_word words[] = {{"kind", ctl_option(&argc, argv, "--kind")}, {"household", NULL}};
     struct act a;
-    char subject[2][200];
-    int status;
+    char subject[64];
 
     act_options(&a, &argc, argv);
     if (ctl_unknown_options(argc, argv) || argc != 3)
         return CTL_USAGE;
-    snprintf(subject[0], sizeof(subject[0]), "household/%s", ctl_id(c, "household", argv[2]));
-    snprintf(subject[1], sizeof(subject[1]), "reply/%s", ctl_id(c, "reply", argv[1]));
-    status = act_send(c, &(struct act){.endpoint = a.endpoint}, "self.report", subject[0], words,
-                      SW_COUNTOF(words));
-    a.reason = a.reason == NULL ? subject[0] : a.reason;
-    return status != CTL_GOOD ? status : act_send(c, &a, "reply.done", subject[1], NULL, 0);
+    if (a.by == a.login)
+        return ctl_fail(_("--by is required: the name of the person who does this is recorded"));
+    snprintf(subject, sizeof(subject), "reply/%s", ctl_id(c, "reply", argv[1]));
+    words[1].value = ctl_id(c, "household", argv[2]);
+    a.reason = a.reason == NULL ? "查明是哪户" : a.reason;
+    return act_send(c, &a, "reply.place", subject, words, SW_COUNTOF(words));
 }
 
 /* ---- a new silence ------------------------------------------------------------------------ */

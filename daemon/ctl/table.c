@@ -373,6 +373,8 @@ static const struct {
     {"expired", N_("expired")},
     {"unclear", N_("not understood")},
     {"refused", N_("not accepted")},
+    {"other_family", N_("may be about another family")},
+    {"lead", N_("lead, not confirmed")},
     {"stranger", N_("unknown number")},
     {"help", N_("asks for help")},
     {"read", N_("was read")},

@@ -474,6 +474,14 @@ static bool may_be_theirs(const struct sw_erasure *x, struct sw_str body, bool t
     return false;
 }
 
+/* Checks whether a reply names the head of a household that is erased as a whole. */
+static bool names_head(const struct sw_erasure *x, struct sw_str reply)
+{
+    struct sw_str head = x->person == SW_NONE ? sw_head_name(x->e, x->household) : SW_STR("");
+
+    return sw_utf8_length(head) > 1 && memmem(reply.p, reply.n, head.p, head.n) != NULL;
+}
+
 bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool told,
                       struct sw_buf *out)
 {
@@ -483,6 +491,7 @@ bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool told
     struct sw_err err;
     enum whose is;
 
+    told = told || (in->kind == SW_IN_REPLY && in->body.n > 0 && names_head(x, in->body));
     if (in->body.n == 0 || !may_be_theirs(x, in->body, told))
         return false;
     sw_arena_reset(&x->text);

@@ -52,6 +52,7 @@ struct sw_engine {
     SW_ROWS(struct sw_phone) phones;       /* numbers, ascending */
     SW_ROWS(struct sw_letter) letters;     /* texts that the county has to read, the oldest first */
     uint32_t last_letter;                  /* number of the newest there ever was */
+    uint64_t letters_dropped;              /* since the start, for lack of capacity; not stored */
     sw_time phones_at;   /* tell the county of bad ones; SW_TIME_NEVER: there is nothing to tell */
     sw_time drill_at;    /* today's; SW_TIME_NEVER: there is none */
     sw_time handover_at; /* tell newcomers of their cases */

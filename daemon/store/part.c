@@ -10,6 +10,7 @@
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/engine/fates.h>
 #include <shouwang/rules/steps.h>
 #include <stdlib.h>
 
@@ -392,6 +393,7 @@ static bool take(struct sw_part *p, const struct sw_offer *o)
 {
     struct sw_refused refused = {.why = SW_ACCEPTED};
     enum sw_verdict verdict;
+    uint64_t dropped;
     sw_time now;
 
     if (!sw_part_time_of(p, o, &now))
@@ -405,7 +407,11 @@ static bool take(struct sw_part *p, const struct sw_offer *o)
         sw_part_more_to_do(p);
         return false;
     }
+    dropped = sw_engine_replies(p->engine).dropped;
     verdict = sw_part_apply(p, o->kind, now, o->body, &refused);
+    if (dropped % 100 == 0 && sw_engine_replies(p->engine).dropped > dropped)
+        sw_log(SW_LOG_WARN, "store", "the list of replies to read is full, one was dropped",
+               "dropped=%llu", (unsigned long long)dropped + 1);
     if (verdict == SW_VERDICT_ACCEPTED) {
         p->counts.accepted++;
         sw_part_feed(p, o->feed)->accepted++;

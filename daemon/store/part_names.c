@@ -1,6 +1,7 @@
 /* part_names.c - whoever was asked for names answers with names. Before anything is kept the end of
  * the household's code stands in the place of each: "张三、李四家" becomes "户号0421、户号0533".
- * Of a household that they were asked about it is the number of its case. */
+ * Of a household that they were asked about it is the number of its case. In other replies a
+ * member is called after the head of the household: "刘翠花" becomes "李四家人". */
 #include "part_parts.h"
 #include <shouwang/base/utf8.h>
 
@@ -38,13 +39,13 @@ static size_t put_name(const struct naming *n, struct sw_str rest, struct sw_buf
     rest = sw_utf8_prefix(sw_str_sub(rest, 0, end), NAME_MAX);
     for (size_t length = sw_utf8_length(rest); length >= NAME_MIN; length--) {
         struct sw_str name = sw_utf8_prefix(rest, length);
-        uint32_t homes =
-            sw_engine_put_called(sw_part_engine(n->part), &n->asked, token_of(n, name), out);
+        size_t before = out->n;
 
-        if (homes == 0)
+        if (sw_engine_put_called(sw_part_engine(n->part), &n->asked, name, token_of(n, name),
+                                 out) == 0)
             continue;
-        if (homes > 1)
-            sw_buf_printf(out, "%.*s*", SW_STR_ARG(sw_utf8_prefix(name, 1)));
+        if (sw_str_eq(sw_str_sub(sw_buf_view(out), before, out->n), name))
+            return name.n; /* a head's name stays as it is */
         return name.n + (sw_str_starts(sw_str_sub(rest, name.n, 3), SW_STR("家")) ? 3 : 0);
     }
     return 0;

@@ -296,6 +296,11 @@ static void put_delivery_metrics(struct sheet *s, const struct sw_api *api)
     put_numbers(s, sw_part_engine(api->part), lane, n);
     one(s, "shouwang_dead_letters", GAUGE, "Messages that no channel brought: shouwang queue dead.",
         (int64_t)sw_engine_dead_letters(sw_part_engine(api->part)));
+    one(s, "shouwang_replies_listed", GAUGE, "Replies for a person to read: shouwang replies list.",
+        (int64_t)sw_engine_replies(sw_part_engine(api->part)).listed);
+    one(s, "shouwang_replies_dropped", COUNTER,
+        "Replies dropped from that list because it was full.",
+        (int64_t)sw_engine_replies(sw_part_engine(api->part)).dropped);
     family(s, "shouwang_message_seconds", SUMMARY, "From an event's arrival to acceptance.");
     for (size_t i = 0; i < n; i++)
         put_summary(s, "shouwang_message_seconds", lane[i].gateway, lane[i].taken);

@@ -50,9 +50,13 @@ asked() { listed | grep -q help; }
 wait_for asked
 is "$(shouwang replies list --json | jq -r 'select(.why == "help") | .phone + " " + .text')" \
     "****0001 家里没钱看病，求助" "the county reads who asks for help"
+inputs=$(db "select count(*) from event where body like '%H100421%'")
+shouwang replies place 999 H100421 --by 李主任 2>/dev/null
+is "$? $(db "select count(*) from event where body like '%H100421%'")" "1 $inputs" "placing a reply that is not listed changes nothing"
 shouwang replies place "$(shouwang replies list --json | jq -r 'select(.why == "help") | .reply')" H100421 \
     --by 李主任 --kind ill
 is $? 0 "and makes it the household's own report"
+is "$(db "select actor from step where kind = 'reported'")" 李主任 "whose case records who did that"
 is "$(shouwang replies list --json | jq -r .why)" stranger "which needs nobody any more"
 becomes 0 "no message is left over" \
     db "select count(*) from message where gateway = 'sms' and (fate is null or fate not in ('delivered','accepted'))"

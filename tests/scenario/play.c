@@ -1121,6 +1121,23 @@ static bool expect_dead(struct play *p, struct sw_str *word, size_t n)
     return good;
 }
 
+/* expect listed N [PART]: so many replies wait for a person to read them; their list says this */
+static bool expect_listed(struct play *p, struct sw_str *word, size_t n)
+{
+    struct sw_buf text = {0};
+    int64_t want;
+    bool good;
+
+    put_list(p, &sw_list_replies, &text);
+    good = sw_str_int(word[2], &want) &&
+           sw_engine_replies(sw_part_engine(p->part)).listed == (uint64_t)want &&
+           (n < 4 || memmem(text.p, text.n, word[3].p, word[3].n) != NULL);
+    if (!good)
+        note("%.2000s", text.p);
+    sw_buf_free(&text);
+    return good;
+}
+
 /* expect phones C1 C2 | expect phones none: exactly these cadres are not reached by phone */
 static bool expect_phones(struct play *p, struct sw_str *word, size_t n)
 {
@@ -1498,7 +1515,7 @@ static const struct {
     {"ahead", expect_preview},       {"clock", expect_clock},       {"later", expect_ack},
     {"gone", expect_gone},           {"there", expect_gone},        {"erased", expect_erased},
     {"receipts", expect_messages},   {"warnings", expect_warnings}, {"work", expect_work},
-    {"endings", expect_messages},    {"next", expect_next},
+    {"endings", expect_messages},    {"next", expect_next},         {"listed", expect_listed},
 };
 
 static void do_expect(struct play *p, struct sw_str *word, size_t n)

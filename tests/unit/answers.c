@@ -3,11 +3,13 @@
  * compared with what a person would have understood. answers-later.tsv was written afterwards,
  * without looking at the table or the code.
  *
- * Whatever is not understood may be asked back; no answer may move a case that it does not mean. */
+ * Whatever is not understood may be asked back; no answer may move a case that it does not mean.
+ * No line of other-families.txt may touch the sender's case, whatever state that is in. */
 #include "../tap.h"
 #include "engine/rooms.h"
 #include "snapshot_help.h"
 #include <shouwang/base/file.h>
+#include <shouwang/engine/fates.h>
 
 enum { FIRST = 5155, HOUSEHOLDS = 3, WRITTEN_MAX = 4000 };
 
@@ -321,6 +323,127 @@ static struct tally try_file(struct sw_ruleset *rules, const char *path)
     return t;
 }
 
+/* ---- replies about other families, on the shipped rules ------------------------------------- */
+
+/* Registers a village of six households, whose only informant and cadre is the sender. */
+static void begin_village(struct county *c, struct sw_ruleset *rules)
+{
+    static const char *const heads[][2] = {{"H1", "张建国"},    {"H2", "刘大山"},
+                                           {"H0207", "王秀英"}, {"H0315", "张建军"},
+                                           {"H5", "李德福"},    {"H6", "李德福"}};
+    char text[SW_RFC3339_SIZE];
+
+    *c = (struct county){.rules = rules};
+    c->e = sw_engine_new((struct sw_hash_key){1, 2}, sw_ruleset_ref(rules));
+    SW_ASSERT(sw_rfc3339_parse(SW_STR("2026-03-16T09:00:00+08:00"), &c->now));
+    feed(c, SW_IN_TICK, sw_engine_tick(c->e, c->now, text));
+    tell(c, "registry.area", "area/610999000000", "{\"name\":\"平川县\"}");
+    tell(c, "registry.area", "area/610999101000", "{\"name\":\"大溪镇\"}");
+    tell(c, "registry.area", "area/610999101201", "{\"name\":\"石桥村\"}");
+    tell(c, "registry.cadre", "cadre/C1", "{\"name\":\"周明\",\"phone\":\"13800138001\"}");
+    tell(c, "registry.team", "team/T1", "{\"name\":\"工作队\",\"leader\":\"C1\"}");
+    tell(c, "registry.assignment", "assignment/T1", "{\"area\":\"610999101201\",\"team\":\"T1\"}");
+    for (size_t i = 0; i < SW_COUNTOF(heads); i++) {
+        char subject[32];
+        char data[160];
+
+        snprintf(subject, sizeof(subject), "household/%s", heads[i][0]);
+        snprintf(data, sizeof(data),
+                 "{\"area\":\"610999101201\",\"name\":\"%s\",\"kind\":\"none\","
+                 "\"income_12m\":40000,\"cushion\":1}",
+                 heads[i][1]);
+        tell(c, "registry.household", subject, data);
+    }
+    tell(c, "registry.person", "person/P1", "{\"household\":\"H1\"}");
+}
+
+/* Counts the steps that the last input added to case 100, other than messages. */
+static size_t steps_on_case(const struct county *c)
+{
+    size_t n = 0;
+
+    for (uint32_t i = 0; i < c->fx.steps.n; i++)
+        n += c->fx.steps.at[i].number == 100 && !sw_str_is(c->fx.steps.at[i].kind, "message");
+    return n;
+}
+
+/* Sends the text, then what might continue it. Checks that it is listed and case 100 untouched. */
+static bool is_kept_from_case(const struct kept_snapshot *from, struct county *c,
+                              struct sw_str text)
+{
+    static const char *const then[] = {"32", "1", "是的"};
+    struct kept_snapshot kept = {.text = from->text};
+    struct sw_err err = {.code = SW_OK};
+    uint64_t listed;
+    int64_t seq;
+    bool good;
+
+    c->e = sw_engine_load((struct sw_hash_key){1, 2}, sw_ruleset_ref(c->rules), &seq, get_snapshot,
+                          &kept, &err);
+    SW_ASSERT(c->e != NULL);
+    listed = sw_engine_replies(c->e).listed;
+    reply(c, text);
+    good = steps_on_case(c) == 0 && sw_engine_replies(c->e).listed == listed + 1;
+    for (size_t i = 0; i < SW_COUNTOF(then); i++) {
+        reply(c, sw_str(then[i]));
+        good = good && steps_on_case(c) == 0;
+    }
+    if (!good)
+        note("reached the case: %.*s", SW_STR_ARG(text));
+    sw_engine_free(c->e);
+    return good;
+}
+
+/* `first`: what the sender has already answered to a red alert; NULL: they were asked to vote. */
+static void try_other_families(struct sw_ruleset *rules, const char *path, const char *first)
+{
+    struct kept_snapshot kept = {{0}, 0};
+    struct sw_err err = {.code = SW_OK};
+    struct sw_buf file = {0};
+    size_t n = 0, reached = 0;
+    struct sw_str rest, line;
+    struct county c;
+
+    begin_village(&c, rules);
+    if (first == NULL)
+        tell(&c, "medical.bill", "household/H1",
+             "{\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":16000}");
+    else
+        tell(&c, "house.lost", "household/H1", "{\"cause\":\"flood\",\"damage\":\"collapsed\"}");
+    pass(&c, (first == NULL ? 86400 : 60) * SW_SECOND);
+    if (first != NULL && first[0] != '\0')
+        reply(&c, sw_str(first));
+    SW_ASSERT(sw_engine_save(c.e, c.seq, put_snapshot, &kept));
+    reply(&c, SW_STR("张建国家扛不住"));
+    ok(steps_on_case(&c) > 0); /* the sender can answer on this case */
+    sw_engine_free(c.e);
+    SW_ASSERT(sw_file_read(path, 1 << 20, &file, &err) == SW_OK);
+    for (rest = sw_buf_view(&file); sw_str_split(&rest, '\n', &line);) {
+        if (line.n == 0 || line.p[0] == '#')
+            continue;
+        n++;
+        reached += !is_kept_from_case(&kept, &c, line);
+    }
+    ok(n >= 70);
+    is_int(reached, 0);
+    sw_buf_free(&kept.text);
+    sw_effects_free(&c.fx);
+    sw_buf_free(&file);
+}
+
+static void test_other_families(struct sw_bundle *shipped, const char *path)
+{
+    static const char *const first[] = {"", "3", "去过了", "1", NULL};
+    struct sw_diag diag = {0};
+    struct sw_ruleset *rules = sw_ruleset_build(shipped, "", &diag);
+
+    SW_ASSERT(rules != NULL);
+    for (size_t i = 0; i < SW_COUNTOF(first); i++)
+        try_other_families(rules, path, first[i]);
+    sw_ruleset_free(rules);
+    sw_diag_free(&diag);
+}
+
 /* Alerts that come at once, and the words that counties get. */
 static void take_words(struct sw_bundle *files, const struct sw_bundle *shipped)
 {
@@ -349,20 +472,28 @@ int main(int argc, char **argv)
     take_words(files, shipped);
     rules = sw_ruleset_build(files, "", &diag);
     SW_ASSERT(rules != NULL);
+    if (argc > 2) { /* "answers other FILE": more replies about other families */
+        test_other_families(shipped, argv[2]);
+        return done_testing();
+    }
     if (argc > 1) { /* another file, to look at */
         try_file(rules, argv[1]);
         return 0;
     }
     t = try_file(rules, "tests/data/answers.tsv");
     ok(t.n >= 400);
-    ok(t.right * 100 >= t.n * 97);
+    ok(t.n - t.right <= 12);
     is_int(t.moved, 0);
     t = try_file(rules, "tests/data/answers-later.tsv");
     ok(t.n >= 100);
-    ok(t.right * 100 >= t.n * 90);
+    ok(t.n - t.right <= 7);
+    is_int(t.moved, 0);
+    t = try_file(rules, "tests/data/answers-in-own-words.tsv");
+    ok(t.n >= 60 && t.n - t.right <= 5);
     is_int(t.moved, 0);
     sw_ruleset_free(rules);
     sw_bundle_free(shipped);
+    test_other_families(sw_bundle_load("rules", &err), "tests/data/other-families.txt");
     sw_diag_free(&diag);
     return done_testing();
 }

@@ -197,6 +197,15 @@ void sw_keep_measure(struct sw_engine *e, uint32_t index, struct sw_str measure)
     keep_told(e, c, e->rules->measure, measure, (int32_t)c->steps);
 }
 
+void sw_keep_report(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
+                    struct sw_str kind)
+{
+    struct kept_event row = {.word = kind};
+
+    row.id = sw_arena_printf(&e->arena, "%lld", (long long)e->seq);
+    keep(e, household, st, &row);
+}
+
 /* One a day: who corrects an answer did not go again. */
 void sw_keep_visit(struct sw_engine *e, uint32_t index)
 {

@@ -145,6 +145,9 @@ void sw_decide(struct sw_engine *e, uint32_t subject, enum sw_decision what, uin
 void sw_decide_back(struct sw_engine *e, uint32_t subject, uint8_t level);
 /* A measure was logged on a case; its name in cases.yaml, empty: it is not listed there. */
 void sw_keep_measure(struct sw_engine *e, uint32_t index, struct sw_str measure);
+/* Records a self-report of this kind, which a clerk made of a listed reply, as an event. */
+void sw_keep_report(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
+                    struct sw_str kind);
 /* Somebody was there, and answered on a case what they found. */
 void sw_keep_visit(struct sw_engine *e, uint32_t index);
 /* By the county's word the household is monitored from today on, or not any more: facts that the

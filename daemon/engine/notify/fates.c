@@ -191,14 +191,18 @@ enum sw_verdict sw_fate_apply(struct sw_engine *e, const struct sw_input *in)
 
 /* ---- what need not be kept ------------------------------------------------------------------ */
 
-static enum sw_verdict expects_reply(const struct sw_engine *e, struct sw_str from,
-                                     enum sw_refusal *why, struct sw_err *err)
+static enum sw_verdict expects_reply(const struct sw_engine *e, struct sw_arena *arena,
+                                     const struct sw_json *reply, enum sw_refusal *why,
+                                     struct sw_err *err)
 {
+    struct sw_str from = sw_json_text(reply, "from");
     char phone[SW_PHONE_SIZE];
 
     if (sw_phone_read(from, phone) && sw_registry_phone(&e->registry, sw_str(phone)) != SW_NONE)
         return SW_VERDICT_ACCEPTED;
-    if (sw_veil_is_token(from) && sw_letters_have_room(e, from))
+    if (sw_veil_is_token(from) &&
+        sw_letters_have_room(e, from,
+                             sw_stranger_why(arena, e->rules, sw_json_text(reply, "text"))))
         return SW_VERDICT_ACCEPTED;
     *why = SW_REFUSED_UNKNOWN_SUBJECT;
     sw_fail(err, SW_ENOTFOUND, _("%.*s is no phone of a cadre, or the county has enough to read"),
@@ -229,7 +233,7 @@ enum sw_verdict sw_engine_expects(const struct sw_engine *e, enum sw_input_kind 
     else if (sw_json_get(v, "unread") != NULL)
         verdict = refuse_unread(v, why, err);
     else if (kind == SW_IN_REPLY)
-        verdict = expects_reply(e, sw_json_text(v, "from"), why, err);
+        verdict = expects_reply(e, &arena, v, why, err);
     else if (kind == SW_IN_FATE && read_word(e, v, &w) && !is_news(e, &w))
         verdict = SW_VERDICT_DUPLICATE;
     sw_arena_free(&arena);

@@ -2,32 +2,74 @@
  * and what people write whom nobody registered. The county sees them as a list (lists/replies.c)
  * and says when one is done; an answer that is understood afterwards does it by itself.
  *
- * Anybody can write to a gateway, so a number has only so many on the list, and the list an end. */
+ * Anybody can write to a gateway, so each kind of text has a capacity of its own and cannot push
+ * out another kind. Reports and calls for help stay until a person has dealt with them. */
 #include "engine/rooms.h"
+#include "reading.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 
-enum { LETTER_MAX = 2000, OF_STRANGERS_MAX = 500, OF_A_PHONE_MAX = 5, LETTER_DAYS = 30 };
+enum { LETTER_DAYS = 30 };
 
-const char *const sw_letter_words[] = {"unclear", "refused", "stranger", "help", NULL};
+const char *const sw_letter_words[] = {"unclear", "refused", "other_family", "lead", "stranger",
+                                       "help",    NULL};
 
-static void drop(struct sw_engine *e, uint32_t i)
+/* What happens at a limit: the oldest text gives way, or the new one is refused. */
+static const struct quota {
+    uint32_t most, most_of_phone;
+    bool replaces, replaces_of_phone;
+    bool expires; /* after LETTER_DAYS */
+} answers = {1000, 5, true, true, true}, reports = {2000, 50, false, false, false},
+  strangers = {500, 5, true, false, true}, calls = {1000, 5, true, false, false};
+
+static const struct quota *const quota_of[] = {
+    [LETTER_UNCLEAR] = &answers, [LETTER_REFUSED] = &answers,    [LETTER_OTHER] = &reports,
+    [LETTER_LEAD] = &reports,    [LETTER_STRANGER] = &strangers, [LETTER_HELP] = &calls};
+
+void sw_letter_drop(struct sw_engine *e, uint32_t position)
 {
-    sw_put_row(e, &sw_letter_table, &e->letters.at[i], 0, true);
-    memmove(e->letters.at + i, e->letters.at + i + 1,
-            (--e->letters.n - i) * sizeof(*e->letters.at));
+    struct sw_letter *u = &e->letters.at[position];
+
+    sw_put_row(e, &sw_letter_table, u, 0, true);
+    memmove(u, u + 1, (--e->letters.n - position) * sizeof(*u));
 }
 
-bool sw_letters_have_room(const struct sw_engine *e, struct sw_str phone)
+enum sw_letter_why sw_stranger_why(struct sw_arena *arena, const struct sw_ruleset *rs,
+                                   struct sw_str text)
 {
-    uint32_t strangers = 0;
-    uint32_t theirs = 0;
+    struct sw_said *said = SW_ARENA_ARRAY(arena, struct sw_said, SAID_MAX);
 
-    for (uint32_t i = 0; i < e->letters.n; i++) {
-        strangers += e->letters.at[i].why >= LETTER_STRANGER;
-        theirs += sw_str_is(phone, e->letters.at[i].phone);
+    sw_reply_read(arena, rs, text, sw_is_nobodys, NULL, said);
+    return said[0].digit == NO_DIGIT && said[0].means == ON_NEEDS_HELP ? LETTER_HELP
+                                                                       : LETTER_STRANGER;
+}
+
+/* Checks whether another text fits. Sets *replaced to the one that must go for it, or SW_NONE. */
+static bool find_room(const struct sw_engine *e, struct sw_str phone, const struct quota *q,
+                      uint32_t *replaced)
+{
+    uint32_t all = 0, oldest = SW_NONE;
+    uint32_t theirs = 0, their_oldest = SW_NONE;
+
+    for (uint32_t i = e->letters.n; i-- > 0;) {
+        if (quota_of[e->letters.at[i].why] != q)
+            continue;
+        all++;
+        oldest = i;
+        if (sw_str_is(phone, e->letters.at[i].phone)) {
+            theirs++;
+            their_oldest = i;
+        }
     }
-    return theirs < OF_A_PHONE_MAX && strangers < OF_STRANGERS_MAX;
+    *replaced = theirs >= q->most_of_phone ? their_oldest : all >= q->most ? oldest : SW_NONE;
+    return theirs >= q->most_of_phone ? q->replaces_of_phone : all < q->most || q->replaces;
+}
+
+bool sw_letters_have_room(const struct sw_engine *e, struct sw_str phone, enum sw_letter_why why)
+{
+    uint32_t replaced;
+
+    return find_room(e, phone, quota_of[why], &replaced);
 }
 
 bool sw_letter_add(struct sw_engine *e, struct sw_str phone, struct sw_str text,
@@ -35,11 +77,14 @@ bool sw_letter_add(struct sw_engine *e, struct sw_str phone, struct sw_str text,
 {
     struct sw_letter u = {.at = e->now, .why = (uint8_t)why};
     struct sw_str begin = sw_utf8_prefix(text, LETTER_CHARACTERS);
+    uint32_t replaced;
+    bool fits = find_room(e, phone, quota_of[why], &replaced);
 
-    if (!sw_letters_have_room(e, phone))
+    e->letters_dropped += replaced != SW_NONE;
+    if (!fits)
         return false;
-    if (e->letters.n == LETTER_MAX)
-        drop(e, 0);
+    if (replaced != SW_NONE)
+        sw_letter_drop(e, replaced);
     u.number = ++e->last_letter;
     sw_utf8_copy(u.phone, sizeof(u.phone), phone);
     snprintf(u.text, sizeof(u.text), "%.*s", SW_STR_ARG(begin));
@@ -48,22 +93,34 @@ bool sw_letter_add(struct sw_engine *e, struct sw_str phone, struct sw_str text,
     return true;
 }
 
+bool sw_letter_is_listed(const struct sw_engine *e, struct sw_str phone, struct sw_str text)
+{
+    for (uint32_t i = 0; i < e->letters.n; i++) {
+        if (sw_str_is(phone, e->letters.at[i].phone) &&
+            sw_str_is(sw_utf8_prefix(text, LETTER_CHARACTERS), e->letters.at[i].text))
+            return true;
+    }
+    return false;
+}
+
 void sw_letters_settle(struct sw_engine *e, struct sw_str phone)
 {
     for (uint32_t i = e->letters.n; i-- > 0;) {
-        if (sw_str_is(phone, e->letters.at[i].phone))
-            drop(e, i);
+        if (quota_of[e->letters.at[i].why] == &answers && sw_str_is(phone, e->letters.at[i].phone))
+            sw_letter_drop(e, i);
     }
 }
 
 void sw_letters_pass_day(struct sw_engine *e)
 {
-    while (e->letters.n > 0 &&
-           sw_zone_day(e->rules->schema->zone, e->letters.at[0].at) < e->today - LETTER_DAYS)
-        drop(e, 0);
+    for (uint32_t i = e->letters.n; i-- > 0;) {
+        if (quota_of[e->letters.at[i].why]->expires &&
+            sw_zone_day(e->rules->schema->zone, e->letters.at[i].at) < e->today - LETTER_DAYS)
+            sw_letter_drop(e, i);
+    }
 }
 
-enum sw_verdict sw_letter_apply(struct sw_engine *e, const struct sw_envelope *env)
+uint32_t sw_letter_of(struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_str by;
     struct sw_str reason;
@@ -71,14 +128,28 @@ enum sw_verdict sw_letter_apply(struct sw_engine *e, const struct sw_envelope *e
 
     e->why = sw_act_read(env, "reply", UINT32_MAX, &number, &by, &reason, e->err);
     if (e->why != SW_ACCEPTED)
-        return SW_VERDICT_REJECTED;
+        return SW_NONE;
     for (uint32_t i = 0; i < e->letters.n; i++) {
-        if (e->letters.at[i].number == number + 1) {
-            drop(e, i);
-            return SW_VERDICT_ACCEPTED;
-        }
+        if (e->letters.at[i].number == number + 1)
+            return i;
     }
-    return sw_refuse(e, SW_REFUSED_CONFLICT, _("nobody waits for an answer to it any more"));
+    (void)sw_refuse(e, SW_REFUSED_CONFLICT, _("nobody waits for an answer to it any more"));
+    return SW_NONE;
+}
+
+enum sw_verdict sw_letter_apply(struct sw_engine *e, const struct sw_envelope *env)
+{
+    uint32_t i = sw_letter_of(e, env);
+
+    if (i == SW_NONE)
+        return SW_VERDICT_REJECTED;
+    sw_letter_drop(e, i);
+    return SW_VERDICT_ACCEPTED;
+}
+
+struct sw_reply_counts sw_engine_replies(const struct sw_engine *e)
+{
+    return (struct sw_reply_counts){e->letters.n, e->letters_dropped};
 }
 
 /* ---- rows ---------------------------------------------------------------------------------- */

@@ -92,9 +92,11 @@ bool sw_engine_asks_for_names(const struct sw_engine *e, struct sw_str phone, st
     out->phone = e->registry.cadre[cadre].phone;
     index[0] = question_to(e, out->phone, text);
     out->is_open = index[0] != SW_NONE;
-    if (!out->is_open && (sw_sent_last(e, out->phone, CASE_EVENTS, index) == 0 ||
-                          sw_voice_by_phone(e, index[0], out->phone) == NULL))
+    if (!out->is_open && sw_sent_last(e, out->phone, CASE_EVENTS, index) == 0)
         return false;
+    out->is_question = out->is_open || sw_voice_by_phone(e, index[0], out->phone) != NULL;
+    if (!out->is_question && sw_is_area(e->cases.at[index[0]].subject))
+        return false; /* the place may be a whole county: too many people to search */
     number = sw_number_at(text, 0, sw_digits_at(text, 0));
     out->is_numbered = out->is_open && number == sw_case_number(e, index[0]);
     out->area = sw_place_of(e, e->cases.at[index[0]].subject);
@@ -130,34 +132,62 @@ static uint32_t household_of(const struct sw_registry *r, uint32_t area, struct 
     return n == 1 ? found : SW_NONE;
 }
 
-uint32_t sw_engine_put_called(const struct sw_engine *e, const struct sw_names_asked *asked,
-                              struct sw_str name, struct sw_buf *out)
+/* Returns how many households of the place have a member of that name, and sets *household to one.
+ * Outside an open question, a household that the sender was told of comes before its namesakes. */
+static uint32_t count_called(const struct sw_engine *e, const struct sw_names_asked *asked,
+                             uint64_t hash, uint32_t *household)
 {
     const struct sw_registry *r = &e->registry;
-    uint64_t hash = sw_name_hash(r, name);
-    uint32_t household = SW_NONE, index, n = 0;
-    struct sw_str id;
-    struct sw_str tail = SW_STR("");
+    uint32_t n = 0, told = 0;
 
     for (uint32_t h = sw_area_next(r, asked->area, SW_NONE); h != SW_NONE && hash != 0;
          h = sw_area_next(r, asked->area, h)) {
-        if (is_called(r, h, hash) && n++ == 0)
-            household = h;
+        bool is_told;
+
+        if (!is_called(r, h, hash))
+            continue;
+        is_told = !asked->is_open && case_of(e, asked->phone, h) != SW_NONE;
+        if (n++ == 0 || is_told)
+            *household = h;
+        told += is_told;
     }
-    if (n != 1)
+    return told > 0 ? told : n;
+}
+
+uint32_t sw_engine_put_called(const struct sw_engine *e, const struct sw_names_asked *asked,
+                              struct sw_str name, struct sw_str token, struct sw_buf *out)
+{
+    const struct sw_registry *r = &e->registry;
+    uint32_t household = SW_NONE, index;
+    uint32_t n = count_called(e, asked, sw_name_hash(r, token), &household);
+    struct sw_str id, head;
+    struct sw_str tail = SW_STR("");
+
+    if (n == 0)
+        return 0;
+    if (!asked->is_open &&
+        sw_str_eq(name, sw_registry_text(r, r->cadre[sw_number_cadre(e, asked->phone)].name))) {
+        sw_buf_str(out, name); /* a signature */
         return n;
-    index = asked->is_numbered ? SW_NONE : case_of(e, asked->phone, household);
+    }
+    head = sw_head_name(e, household);
+    index =
+        asked->is_numbered || !asked->is_question ? SW_NONE : case_of(e, asked->phone, household);
     id = sw_intern_text(&r->household_id, household);
     for (size_t length = CODE_DIGITS;
          tail.n < id.n && household_of(r, asked->area, tail) != household; length++)
         tail = sw_utf8_suffix(id, length);
-    if (index != SW_NONE)
+    if (!asked->is_open && sw_str_eq(head, name) && (n > 1 || index == SW_NONE))
+        sw_buf_str(out, name); /* the register has it in the clear, and mentions.c finds it */
+    else if (n > 1)
+        sw_buf_printf(out, "同名的%.*s*", SW_STR_ARG(sw_utf8_prefix(name, 1)));
+    else if (index != SW_NONE)
         sw_buf_printf(out, " %u ", sw_case_number(e, index));
-    else if (asked->is_open)
+    else if (asked->is_open || head.n == 0)
         sw_buf_printf(out, CODE "%.*s", SW_STR_ARG(tail));
     else
-        sw_buf_cstr(out, "别的人");
-    return 1;
+        sw_buf_printf(out, "%.*s家人", SW_STR_ARG(head));
+    return n;
 }
 
 /* Each household of the area that the text names is a matter of its own, unless the words behind

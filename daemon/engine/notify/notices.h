@@ -81,6 +81,7 @@ struct sw_notice {
     bool waited;      /* the world may have moved on since */
     bool missed;      /* in an outage: all of a person's go in one text */
     bool replied;     /* and a receipt is owed for it */
+    bool rest_copes;  /* the bundled question said that families left out count as coping */
     bool knows;       /* they were told of the case, and it was not taken back */
     bool only_asked;  /* all they were sent of it were questions */
 };

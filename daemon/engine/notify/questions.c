@@ -143,6 +143,9 @@ static void ask(struct sw_engine *e, uint32_t cadre, struct questions *q)
     for (size_t i = 0; i < n; i++) {
         if (i > 0)
             sw_record_also(e, index[i]);
+        sw_touch_notice(e, chosen[i]);
+        chosen[i]->rest_copes =
+            n > 1 && sw_has_word(e->rules->wording.text[TEXT_QUESTIONS], "算扛得住");
         sw_notice_end(e, chosen[i], STEP_SENT, SW_STR(""));
         if (sw_case_is_asking(e, &e->cases.at[index[i]]) && sw_clock_resume(e, index[i]))
             sw_case_changed(e, index[i]);

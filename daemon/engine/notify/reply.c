@@ -5,8 +5,12 @@
  * asked about, with the likeliest reading as the offer; who leaves out the words that a digit needs
  * is asked for them once. A second text in a row that cannot be understood is passed on to the
  * county, and its writer is told so; more of them get silence and stay on the list. So does what a
- * number writes that belongs to no cadre. */
+ * number writes that belongs to no cadre.
+ *
+ * A reply that may be about another family (mentions.c) reaches no case. Nor does what the sender
+ * writes next without naming one of their cases, since it may continue that reply. */
 #include "engine/rooms.h"
+#include "mentions.h"
 #include "reading.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
@@ -17,7 +21,13 @@
 enum { WHO_MAX = 3, LIST_CHARACTERS = 80 };
 
 /* How far a talk with somebody has come who was not understood: struct sw_receiver. */
-enum { TALK_CLEAR, TALK_OFFERED, TALK_ASKED, TALK_PASSED_ON };
+enum {
+    TALK_CLEAR,
+    TALK_OFFERED,
+    TALK_ASKED,
+    TALK_PASSED_ON,
+    TALK_SET_ASIDE /* the last reply may have been about another family */
+};
 
 /* A text in hand, and who wrote it. */
 struct talk {
@@ -349,8 +359,18 @@ static struct sw_str unsigned_text(const struct talk *t)
                                         SW_STR_ARG(rest));
 }
 
+static bool has_number_of(const struct sw_engine *e, struct sw_str text, uint32_t index)
+{
+    for (size_t at = 0, n; at < text.n; at += n + 1) {
+        n = sw_digits_at(text, at);
+        if (n > 0 && sw_number_at(text, at, n) == sw_case_number(e, index))
+            return true;
+    }
+    return false;
+}
+
 /* In plain characters, with the numbers of cases for families that are called otherwise. */
-static struct sw_str with_numbers(const struct talk *t, bool *unsure)
+static struct sw_str with_numbers(const struct talk *t, const struct sw_mentions *m, bool *unsure)
 {
     struct sw_engine *e = t->e;
     struct sw_str text = sw_plain(&e->arena, unsigned_text(t));
@@ -368,43 +388,112 @@ static struct sw_str with_numbers(const struct talk *t, bool *unsure)
     }
     text = sw_families_called(e, text, &(struct sw_families){index, found.waiting, n}, unsure);
     free(found.at);
+    if (m->n_own == 1 && !m->has_case_number && !sw_has_word(text, "哪 谁") &&
+        !has_number_of(e, text, m->own[0])) /* "李四需帮扶" */
+        text =
+            sw_arena_printf(&e->arena, "%u %.*s", sw_case_number(e, m->own[0]), SW_STR_ARG(text));
     return text;
+}
+
+/* Returns whether the previous reply was set aside, today or yesterday. */
+static enum sw_aside aside_of(const struct talk *t)
+{
+    const struct sw_engine *e = t->e;
+
+    for (uint32_t i = e->sent.n;
+         stage_of(t) == TALK_SET_ASIDE && i-- > 0 && e->today - e->sent.at[i].day <= 1;) {
+        if (e->sent.at[i].phone == t->phone)
+            return e->sent.at[i].index == SW_NONE ? ASIDE_LAST : ASIDE_CROSSED;
+    }
+    return ASIDE_NONE;
+}
+
+/* Checks whether every one of the sender's families that the reply names gets one of its answers.
+ * "100 李家不属实" does not, if 100 is the case of 张. Among families picked out of a bundled
+ * question, voices.c asks back about such a one instead. */
+static bool answers_all_named(const struct talk *t, const struct sw_mentions *m,
+                              const struct sw_said *said, size_t n)
+{
+    for (uint32_t k = 0; k < m->n_own; k++) {
+        int64_t number = sw_case_number(t->e, m->own[k]);
+        size_t i = 0;
+
+        while (i < n && (number < said[i].from || number > said[i].to))
+            i++;
+        if (i == n && !(sw_picks_families(said, n) && sw_owes_voice(t->e, m->own[k], t->phone) &&
+                        said[0].from > 0))
+            return false;
+    }
+    return true;
+}
+
+/* A text that comes again gets no answer, unless there is a household to offer: an automatic reply
+ * would otherwise keep the exchange going for ever. */
+static void set_aside(const struct talk *t, const struct sw_mentions *m, enum sw_aside aside)
+{
+    if (aside != ASIDE_LAST || m->households > 0 ||
+        !sw_letter_is_listed(t->e, sw_registry_text(&t->e->registry, t->phone), t->text))
+        sw_reply_set_aside(t->e, t->cadre, t->text, m);
+    note_stage(t, TALK_SET_ASIDE);
+}
+
+/* Keeps a reply away from the cases unless it is certainly about them. Returns true if it did. */
+static bool keep_from_cases(const struct talk *t, const struct sw_mentions *m, enum sw_aside aside,
+                            const struct sw_said *said, size_t n)
+{
+    bool only_asks = true;
+
+    for (size_t i = 0; i < n; i++)
+        only_asks = only_asks && said[i].means == WORDS_WHO && said[i].sure;
+    if (only_asks && m->households == 0) { /* which family a case is: that changes nothing */
+        if (m->has_other)
+            sw_letter_add(t->e, sw_registry_text(&t->e->registry, t->phone), t->text, LETTER_OTHER);
+        return false;
+    }
+    if (m->has_other || !answers_all_named(t, m, said, n)) {
+        set_aside(t, m, aside);
+        return true;
+    }
+    if (aside != ASIDE_LAST || m->has_case_number || m->n_own > 0)
+        return false;
+    if (said[0].means != ON_ACKNOWLEDGED || said[0].digit != NO_DIGIT) /* thanks need no reader */
+        set_aside(t, m, aside);
+    return true;
 }
 
 static void handle(const struct talk *t)
 {
     struct sw_said *said = SW_ARENA_ARRAY(&t->e->arena, struct sw_said, SAID_MAX);
-    bool unsure = false;
+    enum sw_aside aside = aside_of(t);
+    bool unsure = false, rest_copes = false;
+    struct sw_mentions m;
     struct sw_str text;
     size_t n;
 
+    if (sw_lead_confirm(t->e, t->cadre, t->text, aside)) {
+        note_stage(t, TALK_SET_ASIDE);
+        return;
+    }
     if (sw_reply_names(t->e, t->phone, t->text)) {
         note_stage(t, TALK_CLEAR);
         return;
     }
-    text = sw_voice_in_digits(t->e, t->phone, with_numbers(t, &unsure));
+    m = sw_mentions_find(t->e, t->phone, unsigned_text(t));
+    text = sw_voice_in_digits(t->e, t->phone, with_numbers(t, &m, &unsure), &rest_copes);
     n = sw_reply_read(&t->e->arena, t->e->rules, text, is_told, t, said);
+    if (keep_from_cases(t, &m, aside, said, n))
+        return;
+    if (stage_of(t) == TALK_SET_ASIDE)
+        note_stage(t, TALK_CLEAR);
     if (n == 1)
         said[0].text = t->text;
-    n = sw_complete_voices(t->e, t->phone, text, said, n);
+    n = sw_complete_voices(t->e, t->phone, text, rest_copes, said, n);
     for (size_t i = 0; i < n; i++) {
         said[i].sure = said[i].sure && !(unsure && said[i].from == 0);
         answer(t, &said[i]);
     }
     for (uint32_t i = t->cadre; i != SW_NONE; i = t->e->registry.cadre[i].next_same_phone)
         sw_receipts_ask(t->e, i);
-}
-
-/* Of whom nobody registered: the county reads it. A household's number is never kept, so nobody can
- * be written back to. */
-static void take_stranger(struct sw_engine *e, struct sw_str phone, struct sw_str text)
-{
-    struct sw_said *said = SW_ARENA_ARRAY(&e->arena, struct sw_said, SAID_MAX);
-
-    sw_reply_read(&e->arena, e->rules, text, sw_is_nobodys, NULL, said);
-    sw_letter_add(e, phone, text,
-                  said[0].digit == NO_DIGIT && said[0].means == ON_NEEDS_HELP ? LETTER_HELP
-                                                                              : LETTER_STRANGER);
 }
 
 /* One without an id never is. */
@@ -442,8 +531,10 @@ enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in)
     if (e->learns) /* that it came, so that a repeat is one; what it said is in the cases */
         return SW_VERDICT_ACCEPTED;
     cadre = sw_phone_read(from, phone) ? sw_registry_phone(&e->registry, sw_str(phone)) : SW_NONE;
-    if (cadre == SW_NONE) {
-        take_stranger(e, from, sw_json_text(body, "text"));
+    if (cadre == SW_NONE) { /* a stranger's number is never stored, so there can be no answer */
+        struct sw_str text = sw_json_text(body, "text");
+
+        sw_letter_add(e, from, text, sw_stranger_why(&e->arena, e->rules, text));
         return SW_VERDICT_ACCEPTED;
     }
     sw_phone_answered(e, e->registry.cadre[cadre].phone);

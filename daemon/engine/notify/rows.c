@@ -34,6 +34,7 @@ static const struct sw_member notice_columns[] = {
     NOTICE("waited", waited, IS_INT),
     NOTICE("missed", missed, IS_INT),
     NOTICE("knows", knows, IS_INT),
+    NOTICE("rest_copes", rest_copes, IS_INT),
     NOTICE("replied", replied, IS_INT),
     NOTICE("only_asked", only_asked, IS_INT),
 };

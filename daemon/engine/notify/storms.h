@@ -47,6 +47,7 @@ struct sw_silence {
 #define SW_SILENCE_ADD   "silence.add"
 #define SW_SILENCE_END   "silence.end"
 #define SW_REPLY_DONE    "reply.done"
+#define SW_REPLY_PLACE   "reply.place"
 
 /* ---- alerts.c ------------------------------------------------------------------------------- */
 

@@ -110,7 +110,14 @@ struct sw_str sw_families_called(struct sw_engine *e, struct sw_str text,
 
 /* ---- letters.c ------------------------------------------------------------------------------- */
 
-enum sw_letter_why { LETTER_UNCLEAR, LETTER_REFUSED, LETTER_STRANGER, LETTER_HELP };
+enum sw_letter_why {
+    LETTER_UNCLEAR,
+    LETTER_REFUSED,
+    LETTER_OTHER, /* may be about another family than the sender's cases */
+    LETTER_LEAD,  /* names one other household; the sender was asked to confirm a lead */
+    LETTER_STRANGER,
+    LETTER_HELP
+};
 
 enum { LETTER_CHARACTERS = 100 };
 
@@ -124,11 +131,26 @@ struct sw_letter {
 };
 
 extern const char *const sw_letter_words[]; /* by enum sw_letter_why */
-/* False: there are so many of this phone, or of strangers, that nobody reads another. */
-bool sw_letters_have_room(const struct sw_engine *e, struct sw_str phone);
+
+static inline bool sw_letter_is_report(const struct sw_letter *u)
+{
+    return u->why == LETTER_OTHER || u->why == LETTER_LEAD;
+}
+
+/* Returns whether a text from an unknown number is a call for help or anything else. */
+enum sw_letter_why sw_stranger_why(struct sw_arena *arena, const struct sw_ruleset *rs,
+                                   struct sw_str text);
+/* Checks whether sw_letter_add() would list another text of this phone and kind. */
+bool sw_letters_have_room(const struct sw_engine *e, struct sw_str phone, enum sw_letter_why why);
+/* Lists a text, dropping an older one of its kind if need be. Returns false if it is not listed. */
 bool sw_letter_add(struct sw_engine *e, struct sw_str phone, struct sw_str text,
                    enum sw_letter_why why);
-/* Whoever has this phone made themselves clear. */
+bool sw_letter_is_listed(const struct sw_engine *e, struct sw_str phone, struct sw_str text);
+void sw_letter_drop(struct sw_engine *e, uint32_t position);
+/* Returns the position of the reply/NUMBER that a command is about; SW_NONE, with the refusal set,
+ * if it is not listed. */
+uint32_t sw_letter_of(struct sw_engine *e, const struct sw_envelope *env);
+/* Drops the phone's unclear and refused texts after a clear answer. Reports stay. */
 void sw_letters_settle(struct sw_engine *e, struct sw_str phone);
 void sw_letters_pass_day(struct sw_engine *e);
 /* "reply.done". */
@@ -217,10 +239,16 @@ bool sw_is_voice(const struct sw_engine *e, uint32_t index, uint32_t phone, stru
 bool sw_has_word(struct sw_str text, const char *words); /* one of them; blanks between */
 /* The cases of the last question that it left open, up to MEANT_MAX; how many. */
 uint32_t sw_question_owed(const struct sw_engine *e, uint32_t phone, uint32_t *index);
-/* A plain text with a digit for "没有" or "说不准", if the phone was last sent a question. */
-struct sw_str sw_voice_in_digits(struct sw_engine *e, uint32_t phone, struct sw_str text);
-/* Adds to n answers (room for SAID_MAX) what goes without saying; how many there are now. */
-size_t sw_complete_voices(struct sw_engine *e, uint32_t phone, struct sw_str text,
+/* Returns a plain text with a digit for "没有" or "说不准", if the phone was last sent a question.
+ * A closing "其他没事" is removed and sets *rest_copes. */
+struct sw_str sw_voice_in_digits(struct sw_engine *e, uint32_t phone, struct sw_str text,
+                                 bool *rest_copes);
+/* Checks whether the answers only name cases, or say that they need help. */
+bool sw_picks_families(const struct sw_said *said, size_t n);
+/* Completes n answers (room for SAID_MAX) that pick families out of a bundled question. The other
+ * families count as coping only if the question said so, or the reply does (`rest_copes`). Returns
+ * the new number of answers. */
+size_t sw_complete_voices(struct sw_engine *e, uint32_t phone, struct sw_str text, bool rest_copes,
                           struct sw_said *said, size_t n);
 
 /* ---- named.c -------------------------------------------------------------------------------- */

@@ -1,7 +1,8 @@
 /* voices.c - what somebody writes back to a question. It is their opinion, where the same digit of
  * a visitor is a finding; and of several households in one text much goes without saying:
  *
- *     asked about 142 143 145:  "143", "李家"   143 does not cope, the others do
+ *     asked about 142 143 145:  "143", "李家"   143 does not cope; the others do, if the question
+ *                                               said that they would be counted so
  *                               "3", "没有"     all of them cope
  *
  * People answer days later, when others have decided some of it and newer questions have come. */
@@ -117,16 +118,32 @@ static struct sw_said unnamed(struct sw_engine *e, uint32_t index, struct sw_str
                             .sure = true};
 }
 
-size_t sw_complete_voices(struct sw_engine *e, uint32_t phone, struct sw_str text,
+/* Checks whether the question that was sent said that families left out count as coping. */
+static bool was_warned(const struct sw_engine *e, uint32_t index, uint32_t phone)
+{
+    const struct sw_notice *n =
+        sw_notice_of(e, sw_told_by_phone(e, &e->cases.at[index], phone), index);
+
+    return n != NULL && n->rest_copes;
+}
+
+bool sw_picks_families(const struct sw_said *said, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (!said[i].bare && !(said[i].sure && said[i].means == ON_NEEDS_HELP))
+            return false;
+    }
+    return true;
+}
+
+size_t sw_complete_voices(struct sw_engine *e, uint32_t phone, struct sw_str text, bool rest_copes,
                           struct sw_said *said, size_t n)
 {
     uint32_t index[MEANT_MAX];
     size_t all = n;
 
-    for (size_t i = 0; i < n; i++) {
-        if (!said[i].bare && !(said[i].sure && said[i].means == ON_NEEDS_HELP))
-            return n;
-    }
+    if (!sw_picks_families(said, n))
+        return n;
     for (size_t i = 0; i < n; i++) {
         uint32_t asked = asked_with(e, phone, said[i].from, index);
 
@@ -137,8 +154,10 @@ size_t sw_complete_voices(struct sw_engine *e, uint32_t phone, struct sw_str tex
         for (uint32_t k = 0; k < asked && all < SAID_MAX; k++) {
             int64_t number = sw_case_number(e, index[k]);
 
-            if (sw_owes_voice(e, index[k], phone) && !is_named(said, all, number))
-                said[all++] = unnamed(e, index[k], text);
+            if (!sw_owes_voice(e, index[k], phone) || is_named(said, all, number))
+                continue;
+            said[all] = unnamed(e, index[k], text);
+            all += said[all].means == WORDS_WHO || rest_copes || was_warned(e, index[k], phone);
         }
     }
     return all;
@@ -173,7 +192,8 @@ static bool is_address(const struct sw_engine *e, uint32_t phone, struct sw_str 
            (sw_str_int(sw_str_trim(text), &number) && asked_with(e, phone, number, index) > 0);
 }
 
-struct sw_str sw_voice_in_digits(struct sw_engine *e, uint32_t phone, struct sw_str text)
+struct sw_str sw_voice_in_digits(struct sw_engine *e, uint32_t phone, struct sw_str text,
+                                 bool *rest_copes)
 {
     uint32_t index[MEANT_MAX];
     uint32_t n = sw_sent_last(e, phone, CASE_EVENTS, index);
@@ -192,8 +212,10 @@ struct sw_str sw_voice_in_digits(struct sw_engine *e, uint32_t phone, struct sw_
                take_end(&rest, "没有 没得 没有人 没人 无")))
         return text;
     take_end(&rest, "都 全都 全部");
-    if (take_end(&rest, "其他 其它 其余 别的 其他的 其余的 剩下的"))
-        return event == ON_NOT_TRUE && rest.n > 0 ? rest : text;
+    if (take_end(&rest, "其他 其它 其余 别的 其他的 其余的 剩下的")) {
+        *rest_copes = event == ON_NOT_TRUE && rest.n > 0;
+        return *rest_copes ? rest : text;
+    }
     return is_address(e, phone, rest) ? sw_arena_printf(&e->arena, "%.*s %u", SW_STR_ARG(rest),
                                                         sw_life_digit(e->rules->life, event))
                                       : text;

@@ -21,6 +21,8 @@ enum forgetting {
     TASK_SET,
     REFUSED,
     REFUSED_DROP,
+    LETTERS,
+    LETTER_SET,
     NOTICES,
     SALTS,
     FORGETTING_TEXTS
@@ -51,6 +53,8 @@ static const char *const forgetting[FORGETTING_TEXTS] = {
                  " WHERE id = ?1",
     [REFUSED] = "SELECT id, text, body FROM rejected",
     [REFUSED_DROP] = "DELETE FROM rejected WHERE id = ?1",
+    [LETTERS] = "SELECT number, json_object('text', text) FROM letter",
+    [LETTER_SET] = "UPDATE letter SET text = ?2 WHERE number = ?1",
     [NOTICES] = "UPDATE notice SET text = '' WHERE number IN " THEIR_CASES,
     /* without it nobody can try what a step may have said */
     [SALTS] = "UPDATE cases SET salt = x'' WHERE household IN " THEIR_IDS,
@@ -171,13 +175,25 @@ static enum sw_code forget_refused(struct forgetter *g, struct sw_use *u)
                : SW_OK;
 }
 
+/* A listed reply loses its text exactly when the same reply in the log does. */
+static enum sw_code forget_letter(struct forgetter *g, struct sw_use *u)
+{
+    int64_t number = sw_get_int(u);
+    const struct sw_input in = {.kind = SW_IN_REPLY, .body = sw_get_str(u)};
+
+    sw_buf_clear(&g->rest);
+    return g->f->input(g->f->ctx, &in, false, &g->rest) ? set(g, LETTER_SET, number, g->f->mark)
+                                                        : SW_OK;
+}
+
 /* Rows of cases come last: by them it is known which are theirs. */
 static const struct {
     enum forgetting rows;
     enum sw_code (*forget)(struct forgetter *g, struct sw_use *u);
 } tables[] = {
     {LOG, forget_input},  {STEPS, forget_step},      {MESSAGES, forget_message},
-    {TASKS, forget_task}, {REFUSED, forget_refused}, {CASES, forget_case},
+    {TASKS, forget_task}, {REFUSED, forget_refused}, {LETTERS, forget_letter},
+    {CASES, forget_case},
 };
 
 static enum sw_code go_through(struct forgetter *g, size_t table)
@@ -186,7 +202,8 @@ static enum sw_code go_through(struct forgetter *g, size_t table)
     enum sw_code rc = SW_OK;
     enum sw_code end;
 
-    if (tables[table].rows != TASKS && tables[table].rows != REFUSED)
+    if (tables[table].rows != TASKS && tables[table].rows != REFUSED &&
+        tables[table].rows != LETTERS)
         sw_put_str(&u, g->f->households);
     while (rc == SW_OK && sw_use_row(&u))
         rc = tables[table].forget(g, &u);

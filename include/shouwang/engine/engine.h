@@ -143,18 +143,20 @@ bool sw_engine_in_outage(const struct sw_engine *e);
  * false: there is none. */
 bool sw_engine_case(const struct sw_engine *e, int64_t number, struct sw_case_row *out);
 
-/* A text from a phone (11 digits) answers a question, and may call people by name. */
+/* A reply from a phone (11 digits) that was sent a text about a case may call people by name. */
 struct sw_names_asked {
     uint32_t phone, area;
+    bool is_question; /* that text was a question */
     bool is_open;     /* it was about the whole place … */
     bool is_numbered; /* … and the text begins with its number */
 };
 bool sw_engine_asks_for_names(const struct sw_engine *e, struct sw_str phone, struct sw_str text,
                               struct sw_names_asked *out);
-/* How many households there have somebody of that name (its token). Of exactly one, what stands for
- * the name is appended: the number of its case, or the end of its code. O(people of the place). */
+/* Returns how many households there have a member of that name (`token`: its pseudonym). If there
+ * are any, appends what stands for the name: the number of the case, the end of the household's
+ * number, the head's name, or a masked name for namesakes. O(people of the place). */
 uint32_t sw_engine_put_called(const struct sw_engine *e, const struct sw_names_asked *asked,
-                              struct sw_str name, struct sw_buf *out);
+                              struct sw_str name, struct sw_str token, struct sw_buf *out);
 
 /* True for the phone (11 digits) of somebody who looks after households. */
 bool sw_engine_is_cadre(const struct sw_engine *e, struct sw_str phone);

@@ -55,4 +55,11 @@ sw_time sw_engine_paused(const struct sw_engine *e, struct sw_str gateway);
  * Looks at all that are on their way. */
 size_t sw_engine_dead_letters(const struct sw_engine *e);
 
+/* The list of replies that a person has to read. */
+struct sw_reply_counts {
+    uint64_t listed;
+    uint64_t dropped; /* since the start: pushed out or not listed, for lack of capacity */
+};
+struct sw_reply_counts sw_engine_replies(const struct sw_engine *e);
+
 #endif

@@ -79,6 +79,7 @@ enum sw_step_says {
     STEP(SAID_COPES, "said_copes", "说扛得住", "said to cope", SAYS_NOTHING)                       \
     STEP(SAID_UNSURE, "said_unsure", "说不准", "could not say", SAYS_NOTHING)                      \
     STEP(CHECK, "check", "核对", "visited to check", SAYS_NOTHING)                                 \
+    STEP(REPORTED, "reported", "短信反映", "reported by text message", SAYS_NOTHING)               \
     STEP(UNCLEAR, "unclear", "答复不明", "unclear answer", SAYS_NOTHING)                           \
     STEP(WORDS_MISSING, "words_missing", "缺少原因", "words asked for", SAYS_NOTHING)              \
     STEP(ANSWER_REFUSED, "answer_refused", "答复未受理", "answer refused", SAYS_NOTHING)           \

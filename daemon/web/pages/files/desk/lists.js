@@ -129,7 +129,7 @@ export const Feeds = () => html`
     <div class="row"><${Deed} label="导出全部没收下的" run=${saveRefused('')} /></div>
   <//>`;
 
-const whys = { unclear: '没看懂', refused: '没有受理', stranger: '陌生号码', help: '求助' };
+const whys = { unclear: '没看懂', refused: '没有受理', other_family: '可能说的是别的户', lead: '上报别的户，未确认', stranger: '陌生号码', help: '求助' };
 
 export const Letters = () => html`
   <${List} name="dead" id="id" title="没送到的消息" note="哪个渠道都试过了；急事请先打电话" columns=${{

@@ -1,0 +1,214 @@
+/* leads.c - replies about a family that is not one of the sender's cases.
+ *
+ *     "刘大山家扛不住了" ─► listed for a person ─► "是请回“上报”" ─► "上报" ─► family.named ─► a
+ * case
+ *
+ * The reply is listed before anything is asked and leaves the list only when the household has an
+ * open case, so a confirmation that never comes loses nothing. The listed reply is the only state:
+ * its household is looked up again on confirmation, after any merger, erasure or change of staff.
+ * A digit never confirms, because digits are answers on cases. */
+#include "engine/rooms.h"
+#include "mentions.h"
+#include "reading.h"
+#include <shouwang/base/i18n.h>
+#include <shouwang/base/json.h>
+#include <shouwang/base/utf8.h>
+#include <stdlib.h>
+
+#define CONFIRM_WITHIN (86400 * SW_SECOND)
+
+enum { LIST_CHARACTERS = 60, TAIL_DIGITS = 4 };
+
+static struct sw_str phone_of(const struct sw_engine *e, uint32_t cadre)
+{
+    return sw_registry_text(&e->registry, e->registry.cadre[cadre].phone);
+}
+
+/* Sends a text that belongs to no case, so that a bare digit is not taken as an answer to it. */
+static void say(struct sw_engine *e, uint32_t cadre, enum sw_template wording,
+                const struct sw_pair *pairs, size_t n)
+{
+    sw_text_phone(e, phone_of(e, cadre), SW_NONE, "clarify",
+                  sw_fill(e, e->rules->wording.text[wording], pairs, n));
+}
+
+static void say_about(struct sw_engine *e, uint32_t cadre, enum sw_template wording,
+                      uint32_t household)
+{
+    struct sw_str id = sw_intern_text(&e->registry.household_id, household);
+    uint32_t index = sw_open_case(e, household);
+    const struct sw_pair pairs[] = {
+        {"place", sw_place_name(e, household, false)},
+        {"name", sw_masked_name(e, household)},
+        {"tail", sw_utf8_suffix(id, TAIL_DIGITS)},
+        {"case", index == SW_NONE ? SW_STR("")
+                                  : sw_arena_printf(&e->arena, "%u", sw_case_number(e, index))}};
+
+    say(e, cadre, wording, pairs, SW_COUNTOF(pairs));
+}
+
+/* Tells the sender that a person will read the reply, and how to answer on their own cases. */
+static void say_listed(struct sw_engine *e, uint32_t cadre)
+{
+    struct sw_answerable open = sw_find_answerable(e, e->registry.cadre[cadre].phone);
+    size_t n = open.waiting > 0 ? open.waiting : open.others;
+    uint32_t *index = SW_ARENA_ARRAY(&e->arena, uint32_t, n + 1);
+    struct sw_pair cases = {"cases", SW_STR("")};
+
+    for (uint32_t i = 0; i < n; i++)
+        index[i] = sw_answerable_at(&open, i);
+    if (n > 0)
+        cases.value = sw_list_cases(e, index, &n, LIST_CHARACTERS);
+    say(e, cadre, cases.value.n > 0 ? TEXT_SET_ASIDE : TEXT_LISTED, &cases, 1);
+    free(open.at);
+}
+
+void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,
+                        const struct sw_mentions *m)
+{
+    bool offers = m->households == 1 && e->rules->decision[FAMILY_NAMED] != 0;
+    bool listed = sw_letter_add(e, phone_of(e, cadre), text,
+                                offers         ? LETTER_LEAD
+                                : m->has_other ? LETTER_OTHER
+                                               : LETTER_UNCLEAR);
+    const struct sw_pair count = {"count", sw_arena_printf(&e->arena, "%u", m->households)};
+
+    if (!listed)
+        say(e, cadre, TEXT_LIST_FULL, NULL, 0);
+    else if (offers)
+        say_about(e, cadre, TEXT_LEAD_OFFER, m->household);
+    else if (m->households > 1 && m->are_namesakes)
+        say(e, cadre, TEXT_NAMESAKES, &count, 1);
+    else
+        say_listed(e, cadre);
+}
+
+/* Evaluates a household after a report about it, and records the report on its open case. Returns
+ * false if the rules leave it without one. */
+static bool follow_report(struct sw_engine *e, uint32_t household, struct sw_str by,
+                          struct sw_str text)
+{
+    uint32_t index;
+
+    sw_review(e, household, &(struct sw_occasion){.gone = NOT_GONE});
+    index = sw_open_case(e, household);
+    if (index != SW_NONE)
+        sw_step_by(e, index, STEP_REPORTED, by, text);
+    return index != SW_NONE;
+}
+
+/* Checks whether the text has nothing but signs, words that agree or are polite, and "上报".
+ * Returns how often "上报" occurs, or -1 if there is anything else or no agreement at all. */
+static int count_confirmations(struct sw_engine *e, struct sw_str text)
+{
+    static const char *const words[] = {"上报", "确认", "确定", "没错", "谢谢", "是", "的",
+                                        "对",   "嗯",   "要",   "好",   "请",   "回", "啊"};
+    struct sw_str rest = sw_plain(&e->arena, text);
+    bool agrees = sw_has_word(rest, "上报 确 没错 是 对 嗯 要 好") && !sw_has_word(rest, "?");
+    int count = 0;
+
+    while (agrees && rest.n > 0) {
+        struct sw_str next = sw_utf8_prefix(rest, 1);
+        size_t i = 0;
+
+        while (i < SW_COUNTOF(words) && !sw_str_starts(rest, sw_str(words[i])))
+            i++;
+        agrees = i < SW_COUNTOF(words) || (next.n > 0 && !sw_says_something(next));
+        count += i == 0;
+        rest = sw_str_sub(rest, i < SW_COUNTOF(words) ? strlen(words[i]) : next.n, rest.n);
+    }
+    return agrees ? count : -1;
+}
+
+/* Returns the position of the phone's newest listed reply about another family, or SW_NONE. */
+static uint32_t newest_report(const struct sw_engine *e, struct sw_str phone)
+{
+    for (uint32_t i = e->letters.n; i-- > 0;) {
+        if (sw_letter_is_report(&e->letters.at[i]) && sw_str_is(phone, e->letters.at[i].phone))
+            return i;
+    }
+    return SW_NONE;
+}
+
+bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text, enum sw_aside aside)
+{
+    int explicit = count_confirmations(e, text);
+    uint32_t i = explicit < 0 ? SW_NONE : newest_report(e, phone_of(e, cadre));
+    const struct sw_letter *u = i == SW_NONE ? NULL : &e->letters.at[i];
+    struct sw_mentions m = {.households = 0};
+    struct sw_str report;
+
+    if (u == NULL || (explicit == 0 && (aside == ASIDE_NONE || u->why != LETTER_LEAD)))
+        return false;
+    report = sw_arena_str(&e->arena, sw_str(u->text));
+    if (u->why == LETTER_LEAD && e->now - u->at <= CONFIRM_WITHIN)
+        m = sw_mentions_find(e, e->registry.cadre[cadre].phone, report);
+    if (m.households == 1 && explicit == 0 &&
+        (aside == ASIDE_CROSSED || !sw_has_word(text, "是 对 确 没错 要"))) {
+        say_about(e, cadre, TEXT_LEAD_OFFER, m.household);
+        return true;
+    }
+    if (m.households == 1)
+        sw_decide(e, m.household, FAMILY_NAMED, 0, SW_STR(""));
+    if (m.households == 1 &&
+        follow_report(e, m.household, sw_intern_text(&e->registry.cadre_id, cadre), report)) {
+        sw_letter_drop(e, i);
+        say_about(e, cadre, TEXT_LEAD_DONE, m.household);
+    } else {
+        say(e, cadre, TEXT_LISTED, NULL, 0);
+    }
+    return true;
+}
+
+/* ---- a clerk places a listed reply ---------------------------------------------------------- */
+
+/* Checks that the schema has the event type of a self-report, and this kind of it. */
+static enum sw_refusal check_kind(struct sw_engine *e, const struct sw_stream *st,
+                                  struct sw_str kind)
+{
+    const struct sw_field *f = st == NULL ? NULL : sw_stream_field(st, SW_STR("kind"), NULL);
+    struct sw_buf kinds = {0};
+
+    if (st == NULL || st->scope != SW_HOUSEHOLD) {
+        sw_fail(e->err, SW_EINVALID, _("schema.yaml has no household event self.report"));
+        return SW_REFUSED_CONFLICT;
+    }
+    if (f == NULL || f->type != SW_FENUM || sw_enum_find(f->of, kind) >= 0)
+        return SW_ACCEPTED;
+    for (size_t i = 0; i < f->of->n; i++)
+        sw_buf_printf(&kinds, " %.*s", SW_STR_ARG(f->of->items[i].name));
+    sw_fail(e->err, SW_EINVALID, _("kind: %.*s is not one of:%.*s"), SW_STR_ARG(kind),
+            SW_STR_ARG(sw_buf_view(&kinds)));
+    sw_buf_free(&kinds);
+    return SW_REFUSED_BAD_FIELD;
+}
+
+enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const struct sw_stream *st = sw_schema_stream(e->rules->schema, SW_STR("self.report"));
+    struct sw_str id = sw_json_text(env->data, "household");
+    struct sw_str kind = sw_json_text(env->data, "kind");
+    uint32_t household = sw_registry_household(&e->registry, id);
+    uint32_t i = sw_letter_of(e, env);
+    const struct sw_letter *u;
+
+    if (i == SW_NONE)
+        return SW_VERDICT_REJECTED;
+    u = &e->letters.at[i];
+    if (household == SW_NONE) {
+        sw_fail(e->err, SW_EINVALID, _("no household %.*s"), SW_STR_ARG(id));
+        e->why = SW_REFUSED_UNKNOWN_SUBJECT;
+        return SW_VERDICT_REJECTED;
+    }
+    kind = kind.n > 0 ? kind : SW_STR("other");
+    if ((e->why = check_kind(e, st, kind)) != SW_ACCEPTED)
+        return SW_VERDICT_REJECTED;
+    if (sw_letter_is_report(u) && e->rules->decision[FAMILY_NAMED] != 0)
+        sw_decide(e, household, FAMILY_NAMED, 0, SW_STR(""));
+    else
+        sw_keep_report(e, household, st, kind);
+    follow_report(e, household, sw_json_text(env->data, "by"),
+                  sw_arena_str(&e->arena, sw_str(u->text)));
+    sw_letter_drop(e, i);
+    return SW_VERDICT_ACCEPTED;
+}
