@@ -150,10 +150,11 @@ await test('the noisiest rule: changed, tried, agreed by another, taken back', a
 await test('switching a rule off is approved below the list of the red cases that it closes', async () => {
   await county.publish(['accident.fire', 'household/H1050', {}]);
   const number = county.caseOf('H1050');
+  await open('cases'); // leaves the form of the rules that were active before
   await open('tune?rule=house_fire');
   await page.getByLabel('使用这条规则').uncheck();
   await tap(page, '试算：影响哪些户');
-  await sees(page, '这1个橙色、红色个案会被撤销');
+  await sees(page.getByLabel('会被撤销的个案'), 'H1050');
   await say(page, '提交审批', '消防另有办法');
   await sees(page, '不提了');
   const deputy = await visit(county, 'deputy', '/desk#tune', { width: 1440 });

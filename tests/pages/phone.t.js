@@ -129,7 +129,7 @@ await test("what a visit found is not lost to somebody's mere 'received'", async
 
 await test('the texts that pages offer in their place are understood', async () => {
   const number = await county.collapse('H1009');
-  for (const [text, state] of [['1', 'visited'], ['5 住房改造', 'helping'], ['3 已有保障', 'closed']]) {
+  for (const [text, state] of [['1', 'visited'], ['5 住房改造', 'helping'], ['3 已有保障', 'confirming']]) {
     await county.reply('cadre', `${number} ${text}`);
     assert.equal(county.stateOf(number), state);
   }

@@ -324,10 +324,11 @@ static void see_to(struct life *l, const struct sw_message_row *m, const struct 
 {
     const struct home *h = home_of(l, p.number);
     struct visit *v = visit_of(l, p.number);
+    bool wants_visit = is(c->state, "open") || is(c->state, "confirming"); /* a second one */
     double days = is(c->level, "red") ? 0.7 : 3.5;
     double u = lot(l, p.phone, (uint64_t)p.number, (uint64_t)today(l));
 
-    if (h == NULL || (v == NULL && !is(c->state, "open") && !has(m->body, "入户"))) {
+    if (h == NULL || (v == NULL && !wants_visit && !has(m->body, "入户"))) {
         p.deed = FOLLOW_UP;
         plan(l, later(l, 5 * HOUR), p);
         return;
