@@ -81,10 +81,14 @@ static bool will_hear(const struct sw_engine *e, uint32_t index, uint32_t cadre)
 void sw_endings_queue(struct sw_engine *e, const struct sw_telling *t)
 {
     struct sw_notice *at = e->notices.at;
+    const bool is_closed = e->cases.at[t->index].closed != SW_DAY_NEVER;
 
     for (uint32_t i = e->cases.at[t->index].notices; i != SW_NONE; i = at[i].next) {
         uint32_t to = at[i].to;
 
+        /* A notice that has not waited leaves unchecked, and would be an alert after the end. */
+        if (is_closed && at[i].waits != SETTLED && !at[i].waited && !reports_end(&at[i]))
+            sw_notice_end(e, &at[i], STEP_NOT_SENT, SW_STR("发送前个案已结束，不再发送"));
         if ((to & TEAM_BIT) != 0 ? !reports_end(&at[i])
                                  : !sw_is_same_person(e, to, t->to) && !will_hear(e, t->index, to))
             sw_ending_queue(e, &at[i]);

@@ -459,7 +459,13 @@ void sw_send_digest(struct sw_engine *e, uint32_t cadre)
          sw_arena_printf(&e->arena, "列入发给%.*s的早间汇总",
                          SW_STR_ARG(sw_receiver_name(e, cadre))));
     sw_buf_free(&cases);
-    for (size_t i = listed; i < g.n; i++)
-        sw_notice_wait(e, member(e, &g, i), WAIT_BUDGET, sw_digest_at(e),
+    for (size_t i = listed; i < g.n; i++) {
+        struct sw_notice *n = member(e, &g, i);
+
+        sw_notice_wait(e, n, WAIT_BUDGET, sw_digest_at(e),
                        SW_STR("今天的汇总写不下，列入明早的汇总"));
+        /* Withdrawals come last in a digest, so a full one could keep them out for ever. */
+        if (n->kind == NOTICE_WITHDRAWN)
+            sw_ending_queue(e, n);
+    }
 }

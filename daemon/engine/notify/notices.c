@@ -260,6 +260,8 @@ void sw_notice_end(struct sw_engine *e, struct sw_notice *n, enum sw_step step, 
     if (step != STEP_SENT && n->kind == NOTICE_WITHDRAWN &&
         e->cases.at[n->index].closed != SW_DAY_NEVER)
         sw_ending_queue(e, n);
+    if (n->waits == WAIT_NOTHING) /* new notices were lined up already for this input */
+        sw_notice_turn(e, n);
 }
 
 /* ---- new ones ------------------------------------------------------------------------------- */

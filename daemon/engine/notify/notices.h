@@ -188,7 +188,7 @@ bool sw_notice_is_obsolete(struct sw_engine *e, struct sw_notice *n);
 
 /* Queues an end notice for everybody who was alerted about the case, except the person `t->to`. */
 void sw_endings_queue(struct sw_engine *e, const struct sw_telling *t);
-/* Turns a settled notice into an end notice, if its receiver was alerted. */
+/* Turns a notice into an end notice, if its receiver was alerted. */
 void sw_ending_queue(struct sw_engine *e, struct sw_notice *n);
 /* Sends an end notice together with the receiver's others, or lets it wait. */
 void sw_ending_decide(struct sw_engine *e, struct sw_notice *n);
