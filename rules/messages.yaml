@@ -54,6 +54,8 @@ digest: "待办汇总{{count}}件,最急的{{until}}办:{{cases}}。请核实,�
 storm_alert: "预警激增:{{rule}}今日{{count}}户,平常{{usual}}户,已暂扣未发。请核对后放行或作废,激增号{{number}}"
 # 个案办结或解除了，告诉收到过预警的每个人（办结的人自己除外）：每天早上并成一条；红色的和正要入户的人当时就告诉，夜里不发
 ended: "预警了结{{count}}件,{{cases}}。有异议请找乡镇。"
+# 激增扣满一个工作日以后，每个工作日提醒县里一次：count 还扣着几户，red 其中最高级的几户，number 最早的激增号
+storm_reminder: "预警激增仍有{{count}}户扣着未发,其中{{level}}{{red}}户。请核对处理,激增号{{number}}"
 # 部门的数据：一个部门不对（feed 部门，trouble 怎么不对），几个部门同时不对（count 几个，feed 前三个）
 feed_alert: "数据报警:{{feed}}{{trouble}}。请联系核实,恢复后自动解除。"
 feeds_alert: "数据报警:{{count}}个部门数据异常:{{feed}}。请登录查看,恢复后自动解除。"
@@ -127,9 +129,12 @@ budget: {day: 5, month: 30, digest: "08:00", questions: 8, bundle: 4}
 # 同一个村、同一个原因的新个案，这么多分钟之内合成一条；first: now 头一个马上发，waits 头一个也等；红色不等
 group: {minutes: 30, first: now}
 # 预警激增：一条规则一天的预警超过平常（近 days 天里有预警的日子，十天有九天不超过的数）的 factor 倍，又超过 least 户，
-# 就先扣住不发，只告诉县里一次，等人放行或作废（shouwang storm）。全县合计按 least 的五倍算。
+# 就先扣住不发，告诉县里，等人放行或作废（shouwang storm）。全县合计按 least 的五倍算。
 # 灾情报到村里的不扣；不是改数字、改规则引起，又有 local 这么大一份集中在一个村、一个镇的，也不扣
 storm: {factor: 10, least: 30, days: 28, local: 0.8}
+# 入户名额：扣住的红色满一个工作日还没有人处理，就分批放出，最急的在前，时限从放出时算起。
+# per_township 是一个乡镇一期放几户；period 写 day（每个工作日）或 week（每周，从周一算）
+visit_budget: {per_township: 10, period: day}
 # 静默（shouwang silence）：一次最多静默多大一份农户，最长多少天
 silence: {share: 0.1, longest: 90d}
 # 改规则：生效前先试算。新增预警和升级的户、新开的个案、新列的任务，有一样超过这里的数，就先不生效，旧规则照用，

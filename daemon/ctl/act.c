@@ -21,6 +21,14 @@ void act_options(struct act *a, int *argc, char **argv)
         a->by = a->login;
 }
 
+bool act_is_signed(const struct act *a)
+{
+    if (a->by != a->login && a->reason != NULL)
+        return true;
+    ctl_fail(_("--by and --reason are wanted: who does this, and why, is kept"));
+    return false;
+}
+
 static void on_refused(void *ctx, uint64_t mark, struct sw_str reason, struct sw_str text)
 {
     (void)mark;

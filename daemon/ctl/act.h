@@ -10,6 +10,8 @@ struct act {
     char login[64]; /* who is logged in, when --by is not given */
 };
 void act_options(struct act *a, int *argc, char **argv);
+/* Checks that --by and --reason were given; prints an error if not. */
+bool act_is_signed(const struct act *a);
 
 /* A word of an act's data; value NULL: not given, left out. */
 struct act_word {
@@ -19,5 +21,7 @@ struct act_word {
  * told. */
 int act_send(struct ctl *c, const struct act *a, const char *type, const char *subject,
              const struct act_word *data, size_t n);
+/* Runs a command of the form NUMBER --by WHO --reason WHY about the subject KIND/NUMBER. */
+int act_on(struct ctl *c, int argc, char **argv, const char *type, const char *kind);
 
 #endif

@@ -75,6 +75,8 @@ int ctl_show_asked(struct ctl *c, int argc, char **argv, const struct ctl_asked 
     COLUMN("name", sw_cell_text(r->name), "户主", "NAME", .behind = 2)                             \
     COLUMN("state", sw_cell_text(r->state), "状态", "STATE", SW_LOOK_WORD, .behind = 1)            \
     COLUMN("level", sw_cell_text(r->level), "等级", "LEVEL", SW_LOOK_WORD)                         \
+    COLUMN("storm", SW_CELL_IF(r->is_held, sw_cell_text(SW_STR("held"))), "激增", "STORM",         \
+           SW_LOOK_WORD, .behind = 1, .is_rare = true)                                             \
     COLUMN("outcome", sw_cell_text(r->outcome), "结果", "OUTCOME", SW_LOOK_WORD, .behind = 1)      \
     COLUMN("owner", sw_cell_text(r->owner), "责任人", "OWNER", .behind = 2, .tell = tell_owner)    \
     COLUMN("owner_name", SW_CELL_IF(r->owner_name.n > 0, sw_cell_text(r->owner_name)), NULL)       \

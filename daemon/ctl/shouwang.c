@@ -107,8 +107,11 @@ static const struct ctl_verb own_verbs[] = {
      ctl_person_erase},
     {"storm release", "NUMBER --by WHO --reason WHY [--endpoint ADDRESS]",
      N_("what is held is right: send it"), ctl_storm_release},
-    {"storm discard", "NUMBER --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("what is held is wrong: never send it"), ctl_storm_discard},
+    {"storm discard", "NUMBER --preview | NUMBER --by WHO --reason WHY [--endpoint ADDRESS]",
+     N_("close the held cases of the lowest level; --preview: only count them by level"),
+     ctl_storm_discard},
+    {"storm undo", "NUMBER --by WHO --reason WHY [--endpoint ADDRESS]",
+     N_("undo a discard: its cases are open and held again"), ctl_storm_undo},
     {"silence add",
      "[--rule R] [--area A] [--household H] [--level L] --until DATE --reason WHY --by WHO "
      "[--preview] [--endpoint ADDRESS]",

@@ -1,4 +1,4 @@
-/* silences.c - storms and silences: what is done about them goes in by the ordinary door, as an
+/* silences.c - silences and replies: what is done about them goes in by the ordinary door, as an
  * event that says who and why. */
 #include "act.h"
 #include <shouwang/base/i18n.h>
@@ -7,8 +7,7 @@
 
 /* ---- doing -------------------------------------------------------------------------------- */
 
-/* NUMBER --by WHO --reason WHY: of a storm or a silence. */
-static int act_on(struct ctl *c, int argc, char **argv, const char *type, const char *kind)
+int act_on(struct ctl *c, int argc, char **argv, const char *type, const char *kind)
 {
     struct act a;
     char subject[64];
@@ -16,20 +15,10 @@ static int act_on(struct ctl *c, int argc, char **argv, const char *type, const 
     act_options(&a, &argc, argv);
     if (ctl_unknown_options(argc, argv) || argc != 2)
         return CTL_USAGE;
-    if (a.by == a.login || a.reason == NULL)
-        return ctl_fail(_("--by and --reason are wanted: who does this, and why, is kept"));
+    if (!act_is_signed(&a))
+        return CTL_FAILED;
     snprintf(subject, sizeof(subject), "%s/%s", kind, ctl_id(c, kind, argv[1]));
     return act_send(c, &a, type, subject, NULL, 0);
-}
-
-int ctl_storm_release(struct ctl *c, int argc, char **argv)
-{
-    return act_on(c, argc, argv, "storm.release", "storm");
-}
-
-int ctl_storm_discard(struct ctl *c, int argc, char **argv)
-{
-    return act_on(c, argc, argv, "storm.discard", "storm");
 }
 
 int ctl_warnings_done(struct ctl *c, int argc, char **argv)

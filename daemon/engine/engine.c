@@ -18,7 +18,7 @@ struct sw_engine *sw_engine_new(struct sw_hash_key key, struct sw_ruleset *rules
     sw_use_ruleset(e, rules);
     sw_seen_begin(e);
     sw_feeds_carry(e, NULL, rules->schema);
-    e->phones_at = e->drill_at = SW_TIME_NEVER;
+    e->phones_at = e->drill_at = e->notices.review_at = SW_TIME_NEVER;
     return e;
 }
 

@@ -188,7 +188,7 @@ extern const struct sw_table sw_event_table, sw_subject_table, sw_hit_table,
     sw_subject_before_table, sw_hit_before_table, sw_case_table, sw_notice_table, sw_sent_table,
     sw_unsettled_table, sw_ref_table, sw_pause_table, sw_receiver_table, sw_alerts_table,
     sw_storm_table, sw_silence_table, sw_phone_table, sw_letter_table, sw_feed_table,
-    sw_parked_table;
+    sw_parked_table, sw_visit_count_table;
 
 /* ---- take.c --------------------------------------------------------------------------------- */
 

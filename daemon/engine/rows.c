@@ -28,6 +28,8 @@ static const struct sw_member county_columns[] = {
     COUNTY("spread_is_statement", spread_is_statement, IS_INT),
     COUNTY("alerts_counted", notices.day, IS_DAY),
     COUNTY("rules_changed", notices.recheck, IS_INT),
+    COUNTY("storm_review", notices.review_at, IS_TIME),
+    COUNTY("storms_reviewed", notices.reviewed, IS_DAY),
     COUNTY("newcomers_told", handover_at, IS_TIME),
     COUNTY("owners_counted", count_at, IS_TIME),
     COUNTY("owners_missing", ownerless, IS_INT),
@@ -71,6 +73,7 @@ static const struct sw_table *const tables[KEPT_TABLES] = {
     [KEPT_PHONE] = &sw_phone_table,
     [KEPT_LETTER] = &sw_letter_table,
     [KEPT_FEED] = &sw_feed_table,
+    [KEPT_VISITS] = &sw_visit_count_table,
 };
 
 /* Equal rows, equal prints; what says only what came before what is left out. */
@@ -161,6 +164,7 @@ void sw_engine_keep_all(struct sw_engine *e, struct sw_effects *fx)
         [KEPT_PAUSE] = e->out.pause.n,
         [KEPT_RECEIVER] = e->registry.cadre_id.count,
         [KEPT_STORM] = e->notices.storm.n,
+        [KEPT_VISITS] = e->notices.visits.n,
         [KEPT_SILENCE] = e->notices.silence.n,
         [KEPT_FEED] = (uint32_t)e->rules->schema->n_feeds,
     };
@@ -264,7 +268,7 @@ void sw_engine_forget(struct sw_engine *e)
     sw_before_end(e);
     sw_messages_free(&e->out);
     sw_notices_free(&e->notices);
-    e->notices = (struct sw_notices){.n = 0};
+    e->notices = (struct sw_notices){.review_at = SW_TIME_NEVER};
     e->cases.n = e->open.n = e->sent.n = e->phones.n = e->letters.n = 0;
     e->due.n = e->wakes.n = 0;
 }
@@ -313,6 +317,7 @@ void sw_engine_recalled(struct sw_engine *e)
     sw_wake_at(e, sw_unsettled_wanted(e, 0), SW_WAKE_CHANNEL, 0);
     sw_wake_at(e, e->drill_at, SW_WAKE_DRILL, 0);
     sw_expiries_plan(e);
+    sw_wake_at(e, e->notices.review_at, SW_WAKE_STORMS, 0);
     sw_storms_back(e);
     look_at_all(e);
     sw_program_rests(e);

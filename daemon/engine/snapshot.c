@@ -160,6 +160,9 @@ static void walk_notices(struct walk *w, struct sw_notices *m)
     ROWS(w, m->alerts);
     ROWS(w, m->storm);
     ROWS(w, m->silence);
+    ROWS(w, m->visits);
+    FIELD(w, m->review_at);
+    FIELD(w, m->reviewed);
     FIELD(w, m->day);
     FIELD(w, m->recheck);
     FIELD(w, m->is_left);

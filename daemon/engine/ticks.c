@@ -28,6 +28,7 @@ static const struct {
     [SW_WAKE_PEOPLE] = {sw_people_wanted, sw_people_fire},
     [SW_WAKE_NOTICE] = {sw_notice_wanted, sw_notice_fire},
     [SW_WAKE_PHONES] = {sw_phones_wanted, sw_phones_fire},
+    [SW_WAKE_STORMS] = {sw_storm_review_wanted, sw_storm_review_fire},
     [SW_WAKE_CHANNEL] = {sw_unsettled_wanted, sw_channel_fire},
     [SW_WAKE_DRILL] = {sw_drill_wanted, sw_drill_fire},
     [SW_WAKE_EXPIRY] = {sw_expiry_wanted, sw_expiry_fire},
@@ -130,6 +131,7 @@ static bool begin_day(struct sw_engine *e, sw_day day)
     sw_people_pass_day(e);
     sw_keep_now(e); /* rows of alerts are of their day */
     sw_alerts_pass_day(e);
+    sw_storm_review_plan(e);
     sw_feeds_pass_day(e);
     sw_feeds_tell(e);
     sw_record_pass_day(e);

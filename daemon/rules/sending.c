@@ -7,6 +7,8 @@ enum {
     GROUP_MINUTES_MAX = 1440,
     BUDGET_MAX = 1000,
     STORM_LEAST_MAX = 100000,
+    VISITS_MAX = 100000,
+    VISITS_DEFAULT = 10, /* a township and day, where messages.yaml has no visit_budget */
     LIMIT_MAX = 10000000
 };
 
@@ -73,6 +75,16 @@ static const struct sw_key storm[] = {
      SW_NUMBER(0.5, 1), SW_INTO(sw_ruleset, sending.storm_local), .usual = "0.8"},
 };
 const struct sw_keys sw_storm_keys = {SW_TABLE("storm", storm)};
+
+static const char *const periods[] = {"day", "week", NULL};
+
+static const struct sw_key visit_budget[] = {
+    {"per_township", N_("how many held cases are released to one township in a period"),
+     SW_INT(1, VISITS_MAX), SW_INTO(sw_ruleset, sending.visits_per_township), SW_MUST},
+    {"period", N_("a working day, or a week from Monday"), SW_WORD(periods),
+     SW_INTO(sw_ruleset, sending.visit_period), .usual = "day"},
+};
+const struct sw_keys sw_visit_budget_keys = {SW_TABLE("visit_budget", visit_budget)};
 
 static const struct sw_key silence[] = {
     {"share", N_("the largest share of all households that one silence may hush"),
@@ -153,6 +165,8 @@ void sw_load_sending(struct sw_ruleset *rs, const struct sw_yaml *root, struct s
     const struct sw_yaml *y = sw_yaml_get(root, "quiet");
 
     rs->sending.quiet = &none;
+    if (rs->sending.visits_per_township == 0)
+        rs->sending.visits_per_township = VISITS_DEFAULT;
     if (y != NULL && y->kind == SW_YMAP)
         load_quiet(rs, y, diag);
     y = sw_yaml_get(root, "budget");

@@ -13,6 +13,8 @@ struct sw_quiet_hours {
 /* Whose answers get a receipt: all, all but "received", none. */
 enum sw_receipts { RECEIPTS_ALL, RECEIPTS_ANSWERS, RECEIPTS_NONE };
 
+enum sw_visit_period { VISITS_PER_DAY, VISITS_PER_WEEK };
+
 struct sw_sending {
     struct sw_limits limits;
     const struct sw_quiet_hours *quiet; /* of some counties; at the end, of all others */
@@ -27,14 +29,16 @@ struct sw_sending {
     uint8_t receipts;    /* enum sw_receipts */
     double storm_factor; /* 0: no guard */
     int32_t storm_least, storm_days;
-    double storm_local; /* the share of a storm that makes a place its place */
+    double storm_local;          /* the share of a storm that makes a place its place */
+    int32_t visits_per_township; /* from held work, per period; never 0 */
+    uint8_t visit_period;        /* enum sw_visit_period */
     double silence_share;
     int32_t silence_longest;
 };
 
 struct sw_ruleset;
 extern const struct sw_keys sw_quiet_keys, sw_budget_keys, sw_group_keys, sw_storm_keys,
-    sw_silence_keys, sw_limits_keys;
+    sw_visit_budget_keys, sw_silence_keys, sw_limits_keys;
 void sw_load_sending(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
 
 /* Texts of messages.yaml. Those about a case come twice, the second about a place's. */
@@ -100,6 +104,7 @@ enum sw_template {
     TEXT_RECEIPT_ASKED,
     TEXT_LOGIN,
     TEXT_STORM_ALERT,
+    TEXT_STORM_REMINDER,
     TEXT_OWNERS_MISSING,
     TEXT_PHONES_BAD,
     TEXT_DEAD,

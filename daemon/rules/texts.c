@@ -158,6 +158,7 @@ static void put_tried(const struct sw_ruleset *rs, enum sw_template text, struct
             {"names", SW_STR("阿卜杜热合曼、买买提")},
             {"rule", l.rule},
             {"usual", SW_STR("12")},
+            {"red", SW_STR("12")},
             {"number", SW_STR("12")},
             {"feed", SW_STR("县医疗保障局")},
             {"trouble", SW_STR("应有的医疗费结算已晚3天")},

@@ -144,6 +144,7 @@ enum sw_code sw_query_cases(struct sw_query *q, const struct sw_case_filter *f,
         struct sw_case_row c = sw_query_get_case(&u);
 
         c.owner_name = sw_get_str(&u);
+        c.is_held = sw_get_int(&u) != 0;
         row(ctx, &c);
     }
     return sw_use_end(&u, err);

@@ -11,6 +11,8 @@ cat >>"$work/rules/messages.yaml" <<END
 storm: {factor: 10, least: 1, days: 28}
 silence: {share: 0.5, longest: 90d}
 END
+# Only yellow cases can be discarded: the rule becomes yellow, and loses its tests, which expect orange.
+sed -i '/rule: med_ytd_other/,/^$/{s/hard: orange/hard: yellow/; /^    tests:/,/^$/d}' "$work/rules/health.yaml"
 start_daemon
 shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 {
@@ -36,7 +38,14 @@ like "$out" "--by and --reason are wanted" "and it is said why"
 out=$(shouwang storm discard 7 --by 李主任 --reason 少写一个零 2>&1)
 is $? 1 "a storm that is none"
 like "$out" "there is no storm/7" "is said to be none"
-shouwang storm discard 1 --by 李主任 --reason 少写一个零 2>/dev/null
+is "$(shouwang cases list --json | jq -r .storm | uniq)" held "the list of cases says that they are held"
+like "$(shouwang storm discard 1 --preview | tr -s ' ')" "yellow 2 2 0" "a discard is previewed by level"
+like "$(shouwang storm discard 1 --preview)" "shouwang retract FILE" "the preview names the remedy for a wrong file"
+is "$(status_of .county.open_cases)" 2 "and changes nothing"
+shouwang storm discard 1 --by 李主任 --reason 点错了 >/dev/null 2>&1
+shouwang storm undo 1 --by 李主任 --reason 点错了 2>/dev/null
+is "$(shouwang storm list --json | jq -r '"\(.state) \(.held)"')" "held 2" "a discard can be undone"
+shouwang storm discard 1 --by 李主任 --reason 少写一个零 >/dev/null 2>&1
 is $? 0 "discarded"
 is "$(shouwang storm list --json | jq -r '.state + " " + .by + " " + .reason')" \
     "discarded 李主任 少写一个零" "with name and reason"

@@ -329,7 +329,8 @@ static void settle_storms(struct county *c, bool all)
     for (uint32_t i = 0; i < c->e->notices.storm.n; i++) {
         if (c->e->notices.storm.at[i].state == STORM_HELD &&
             (all || tap_below(&c->seen.random, 3) == 0))
-            settle(c, i, tap_below(&c->seen.random, 3) > 0 ? "storm.release" : "storm.discard");
+            settle(c, i,
+                   all || tap_below(&c->seen.random, 3) > 0 ? "storm.release" : "storm.discard");
     }
 }
 

@@ -302,11 +302,12 @@ static void hush(struct life *l)
 
 static void free_storm(struct life *l)
 {
+    static const char *const acts[] = {"storm.discard", "storm.undo", "storm.release",
+                                       "storm.release"};
     char id[40];
 
     if (l->e->notices.storm.n > 0)
-        say(l, below(l, 3) == 0 ? "storm.discard" : "storm.release",
-            named(id, "storm/", l->e->notices.storm.n),
+        say(l, acts[below(l, SW_COUNTOF(acts))], named(id, "storm/", l->e->notices.storm.n),
             "\"data\":{\"by\":\"李\",\"reason\":\"是\"}");
 }
 

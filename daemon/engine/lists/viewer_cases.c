@@ -180,8 +180,9 @@ void sw_viewer_cases(const struct sw_engine *e, const struct sw_viewer *v,
 /* ---- by the place -----------------------------------------------------------------------------
  */
 
-enum { HOUSEHOLDS, OWNERLESS, OPEN, HIGHEST, LATE, SUMS };
-static const char *const sum_keys[SUMS] = {"households", "ownerless", "open", "highest", "late"};
+enum { HOUSEHOLDS, OWNERLESS, OPEN, HIGHEST, HIGHEST_HELD, LATE, SUMS };
+static const char *const sum_keys[SUMS] = {"households", "ownerless",    "open",
+                                           "highest",    "highest_held", "late"};
 
 static void add(const struct sw_engine *e, int64_t (*sum)[SUMS], uint32_t subject, int which,
                 bool counts)
@@ -203,6 +204,8 @@ static void count(struct sw_engine *e, int64_t (*sum)[SUMS])
 
         add(e, sum, c->subject, OPEN, true);
         add(e, sum, c->subject, HIGHEST, sw_case_level(c) == e->rules->n_levels);
+        add(e, sum, c->subject, HIGHEST_HELD,
+            sw_level_is_urgent(e, c->level) && waits_for(e, c, WAIT_STORM, 0));
         add(e, sum, c->subject, LATE, sw_clock_is_late(c));
     }
 }

@@ -122,6 +122,7 @@ static const struct act {
 } acts[] = {
     {SW_STORM_RELEASE, sw_storm_apply},
     {SW_STORM_DISCARD, sw_storm_apply},
+    {SW_STORM_UNDO, sw_storm_apply},
     {SW_SILENCE_ADD, sw_silence_apply},
     {SW_SILENCE_END, sw_silence_apply},
     {"message.retry", sw_message_apply},

@@ -290,6 +290,7 @@ void sw_notice_fire(struct sw_engine *e, uint32_t i)
 
 void sw_notices_after_outage(struct sw_engine *e)
 {
+    sw_wake_at(e, e->notices.review_at, SW_WAKE_STORMS, 0);
     for (uint32_t i = 0; i < e->notices.news.n; i++) {
         struct sw_notice *n = &e->notices.at[e->notices.news.at[i]];
 

@@ -20,6 +20,7 @@ void sw_notices_free(struct sw_notices *m)
     free(m->alerts.at);
     free(m->storm.at);
     free(m->silence.at);
+    free(m->visits.at);
 }
 
 void sw_touch_notice(struct sw_engine *e, const struct sw_notice *n)
@@ -172,6 +173,7 @@ void sw_notice_news(struct sw_engine *e, struct sw_notice *n)
     sw_storm_leave(e, n);
     n->waits = WAIT_NOTHING;
     n->holder = SW_NONE;
+    n->discarded = false;
     *SW_ADD(m->news) = (uint32_t)(n - m->at);
 }
 

@@ -82,6 +82,7 @@ struct sw_notice {
     bool missed;      /* in an outage: all of a person's go in one text */
     bool replied;     /* and a receipt is owed for it */
     bool rest_copes;  /* the bundled question said that families left out count as coping */
+    bool discarded;   /* it was dropped with the storm `holder`; an undo brings it back */
     bool knows;       /* they were told of the case, and it was not taken back */
     bool only_asked;  /* all they were sent of it were questions */
 };
@@ -108,9 +109,12 @@ struct sw_notices {
     SW_ROWS(struct sw_alerts) alerts;     /* ascending by day, rule and place */
     SW_ROWS(struct sw_storm) storm;
     SW_ROWS(struct sw_silence) silence;
-    sw_day day;   /* on which alerts are counted; 0: before the first */
-    bool recheck; /* rules changed: what is held may have lost its cause */
-    bool is_left; /* by the input in hand: a storm has let go of a case */
+    SW_ROWS(struct sw_visit_count) visits; /* by area; only townships have any */
+    sw_time review_at;                     /* the next review of held storms; SW_TIME_NEVER: none */
+    sw_day reviewed;                       /* the day of the last one */
+    sw_day day;                            /* on which alerts are counted; 0: before the first */
+    bool recheck;                          /* rules changed: what is held may have lost its cause */
+    bool is_left;                          /* by the input in hand: a storm has let go of a case */
 };
 
 /* By enum sw_notice_kind, by enum sw_storm_state: in rows, messages and lists. */

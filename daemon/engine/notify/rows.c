@@ -33,6 +33,7 @@ static const struct sw_member notice_columns[] = {
     NOTICE("as_team", as_team, IS_INT),
     NOTICE("waited", waited, IS_INT),
     NOTICE("missed", missed, IS_INT),
+    NOTICE("discarded", discarded, IS_INT),
     NOTICE("knows", knows, IS_INT),
     NOTICE("rest_copes", rest_copes, IS_INT),
     NOTICE("replied", replied, IS_INT),
@@ -177,6 +178,7 @@ static const struct sw_member storm_columns[] = {
     STORM("bound", bound, IS_INT),
     STORM("held", held, IS_INT),
     STORM("red", red, IS_INT),
+    STORM("discarded", discarded, IS_INT),
     WORDS("state", struct sw_storm, state, sw_storm_states),
 };
 

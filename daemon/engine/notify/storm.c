@@ -2,8 +2,9 @@
  *
  * Usual is what nine of ten days with any alerts stayed within. More than `factor` times that (and
  * more than `least`) is held: cases without messages, until a supervisor releases or discards them.
- * The county is told once. What an event brought is held from there on; what rules, numbers or a
- * day brought is counted before anything of it is sent, and held as a whole.
+ * The county is notified at once, and reminded by storm_review.c. What an event brought is held
+ * from there on; what rules, numbers or a day brought is counted before anything of it is sent, and
+ * held as a whole.
  *
  * Not a storm is what befell a place: an event over it, or alerts that nearly all lie in one
  * village or township and came of events. There every household has one case, so many alerts are
@@ -160,7 +161,7 @@ static void count_corrections(struct sw_engine *e)
     }
 }
 
-static struct sw_str county_event(struct sw_engine *e, uint32_t number)
+struct sw_str sw_storm_event(struct sw_engine *e, uint32_t number)
 {
     const struct sw_storm *s = &e->notices.storm.at[number];
     struct sw_webhook hook;
@@ -186,11 +187,13 @@ static void tell_county(struct sw_engine *e, uint32_t number)
 
     sw_notify_county(e, NOTICE_STORM,
                      sw_fill(e, e->rules->wording.text[TEXT_STORM_ALERT], pairs, SW_COUNTOF(pairs)),
-                     county_event(e, number));
+                     sw_storm_event(e, number));
 }
 
 void sw_storms_tell(struct sw_engine *e, uint32_t from)
 {
+    if (from < e->notices.storm.n)
+        sw_storm_review_plan(e);
     for (; from < e->notices.storm.n; from++)
         tell_county(e, from);
 }
@@ -291,15 +294,27 @@ void sw_storm_leave(struct sw_engine *e, const struct sw_notice *n)
     }
 }
 
+static void hold_again(struct sw_engine *e, uint32_t number)
+{
+    sw_touch(e, KEPT_STORM, number);
+    e->notices.storm.at[number].state = STORM_HELD;
+    e->notices.storm.at[number].ended = 0;
+    sw_storm_review_plan(e);
+}
+
 void sw_storms_end(struct sw_engine *e)
 {
     struct sw_notices *m = &e->notices;
 
-    for (uint32_t i = 0; i < m->storm.n && m->is_left; i++) {
-        if (m->storm.at[i].state != STORM_HELD || m->storm.at[i].left > 0)
+    for (uint32_t i = 0; i < m->storm.n; i++) {
+        struct sw_storm *s = &m->storm.at[i];
+
+        if (s->state == STORM_DISCARDED && s->left > 0 && m->turns.n == 0)
+            hold_again(e, i); /* the cases that the discard spared */
+        if (!m->is_left || s->state != STORM_HELD || s->left > 0)
             continue;
-        m->storm.at[i].state = STORM_OVER;
-        m->storm.at[i].ended = e->now;
+        s->state = STORM_OVER;
+        s->ended = e->now;
         sw_touch(e, KEPT_STORM, i);
     }
     m->is_left = false;
@@ -319,40 +334,82 @@ static void look_again(struct sw_engine *e, uint32_t index)
         end_case(e, index, true);
 }
 
-/* The storm is over: what it held of a case has its turn, or is not sent at all. */
-static void let_go(struct sw_engine *e, uint32_t index, uint32_t number)
+void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number)
 {
-    const struct sw_storm *s = &e->notices.storm.at[number];
-    bool release = s->state == STORM_RELEASED;
     struct sw_notice *at = e->notices.at;
     bool is_unknown = false; /* nobody knows of the case */
 
-    sw_step_by(e, index, release ? STEP_RELEASED : STEP_DISCARDED,
-               sw_registry_text(&e->registry, s->by),
-               sw_arena_printf(&e->arena, "预警激增%u%s：%.*s", number + 1,
-                               release ? "放行" : "作废，不再发送",
-                               SW_STR_ARG(sw_registry_text(&e->registry, s->reason))));
     for (uint32_t i = e->cases.at[index].notices; i != SW_NONE; i = at[i].next) {
         if (at[i].waits != WAIT_STORM || at[i].holder != number)
             continue;
         is_unknown = is_unknown || sw_is_first(at[i].kind);
-        if (release)
-            sw_notice_turn(e, &at[i]);
-        else
-            sw_notice_end(e, &at[i], STEP_NOT_SENT, SW_STR(""));
+        sw_notice_turn(e, &at[i]);
     }
-    if (!release)
+    if (is_unknown)
+        end_case(e, index, false);
+}
+
+/* Checks whether a discard must leave the case alone: it is above the lowest level (orange or red),
+ * a cause still holds, and the storm holds an alert about it. */
+static bool is_spared(const struct sw_engine *e, uint32_t index, uint32_t number)
+{
+    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_notice *at = e->notices.at;
+    uint8_t level = sw_subject_of(e, c->subject)->level;
+    uint32_t i = c->notices;
+
+    while (i != SW_NONE &&
+           (at[i].waits != WAIT_STORM || at[i].holder != number || !sw_is_alert(at[i].kind)))
+        i = at[i].next;
+    return i != SW_NONE && c->closed == SW_DAY_NEVER &&
+           (level > 1 || sw_level_is_urgent(e, level)) && sw_has_causes(e, c->subject);
+}
+
+/* Adds the step that says what a supervisor decided about the storm, and why. */
+static void note_decision(struct sw_engine *e, uint32_t index, uint32_t number, enum sw_step step,
+                          const char *what)
+{
+    const struct sw_storm *s = &e->notices.storm.at[number];
+
+    sw_step_by(e, index, step, sw_registry_text(&e->registry, s->by),
+               sw_arena_printf(&e->arena, "预警激增%u%s：%.*s", number + 1, what,
+                               SW_STR_ARG(sw_registry_text(&e->registry, s->reason))));
+}
+
+/* Drops what the storm holds of the case, and closes the case if nobody has heard of it. */
+static void discard_case(struct sw_engine *e, uint32_t index, uint32_t number)
+{
+    struct sw_notice *at = e->notices.at;
+    bool is_unknown = false;
+
+    note_decision(e, index, number, STEP_DISCARDED, "作废，不再发送");
+    for (uint32_t i = e->cases.at[index].notices; i != SW_NONE; i = at[i].next) {
+        if (at[i].waits != WAIT_STORM || at[i].holder != number)
+            continue;
+        is_unknown = is_unknown || sw_is_first(at[i].kind);
+        sw_notice_end(e, &at[i], STEP_NOT_SENT, SW_STR(""));
+        at[i].discarded = true;
+    }
+    sw_touch(e, KEPT_STORM, number);
+    e->notices.storm.at[number].discarded++;
+    if (e->cases.at[index].closed == SW_DAY_NEVER)
         dismiss(e, index);
     if (is_unknown)
-        end_case(e, index, !release);
+        end_case(e, index, true);
 }
 
 void sw_storm_look(struct sw_engine *e, const struct sw_notice *n)
 {
-    if (e->notices.storm.at[n->holder].state == STORM_HELD)
+    uint8_t state = e->notices.storm.at[n->holder].state;
+
+    if (state == STORM_HELD) {
         look_again(e, n->index);
-    else
-        let_go(e, n->index, n->holder);
+    } else if (state == STORM_RELEASED) {
+        note_decision(e, n->index, n->holder, STEP_RELEASED, "放行");
+        sw_storm_release_case(e, n->index, n->holder);
+    } else {
+        discard_case(e, n->index, n->holder);
+    }
 }
 
 /* Of the case's notices that the storm holds. */
@@ -364,6 +421,22 @@ static bool is_first(const struct sw_engine *e, const struct sw_notice *n)
     while (at[i].waits != WAIT_STORM || at[i].holder != n->holder)
         i = at[i].next;
     return &at[i] == n;
+}
+
+struct sw_storm_counts sw_storm_count(const struct sw_engine *e, uint32_t number)
+{
+    const struct sw_notices *m = &e->notices;
+    struct sw_storm_counts counts = {.held = {0}};
+
+    for (uint32_t i = 0; i < m->n; i++) {
+        const struct sw_notice *n = &m->at[i];
+
+        if (n->waits != WAIT_STORM || n->holder != number || !is_first(e, n))
+            continue;
+        counts.held[sw_notice_level(e, n)]++;
+        counts.spared[sw_notice_level(e, n)] += is_spared(e, n->index, number);
+    }
+    return counts;
 }
 
 void sw_storms_back(struct sw_engine *e)
@@ -379,8 +452,7 @@ void sw_storms_back(struct sw_engine *e)
     sw_tasks_back(e);
 }
 
-static void end_storm(struct sw_engine *e, uint32_t number, bool release, struct sw_str by,
-                      struct sw_str reason)
+static void end_storm(struct sw_engine *e, uint32_t number, bool release)
 {
     struct sw_storm *s = &e->notices.storm.at[number];
     uint32_t rule = sw_rule_called(e, s->rule);
@@ -388,8 +460,6 @@ static void end_storm(struct sw_engine *e, uint32_t number, bool release, struct
     sw_touch(e, KEPT_STORM, number);
     s->state = release ? STORM_RELEASED : STORM_DISCARDED;
     s->ended = e->now;
-    s->by = sw_intern_add(&e->registry.texts, by);
-    s->reason = sw_intern_add(&e->registry.texts, reason);
     if (release && (rule != SW_NONE || s->rule == SW_NONE) &&
         sw_zone_day(e->rules->schema->zone, s->at) == e->notices.day)
         sw_touch_alerts(e, rule)->released = true;
@@ -397,20 +467,99 @@ static void end_storm(struct sw_engine *e, uint32_t number, bool release, struct
     line_up(e, number);
 }
 
-enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *env)
+/* ---- undoing a discard -------------------------------------------------------------------- */
+
+static bool was_discarded(const struct sw_notice *n, uint32_t number)
+{
+    return n->discarded && n->holder == number;
+}
+
+/* Reopens a case that a discard closed, under its old number. Returns false if it has no cause any
+ * more, or if the subject has had another case since. */
+static bool reopen(struct sw_engine *e, const struct sw_notice *first)
+{
+    const struct sw_life *l = e->rules->life;
+    const struct sw_case *c = &e->cases.at[first->index];
+    const struct sw_subject *st = sw_subject_of(e, c->subject);
+    bool asks = first->kind == NOTICE_QUESTION && l->asking != LIFE_REFUSED;
+    uint8_t state = asks ? l->asking : l->start;
+
+    if (!sw_is_first(first->kind) || c->outcome != l->move[state][ON_DISCARDED].outcome ||
+        st->newest_case != first->index || st->level == 0 || !sw_has_causes(e, c->subject))
+        return false;
+    sw_case_resume(e, first->index, state);
+    sw_clock_start(e, first->index, sw_case_deadline(e, c->subject, state, c->level, e->now, NULL));
+    return true;
+}
+
+/* Puts the discarded notices of one case back into the storm, where they still have a purpose. */
+static void restore_case(struct sw_engine *e, const struct sw_notice *first, uint32_t number)
+{
+    struct sw_notice *at = e->notices.at;
+    uint32_t index = first->index;
+    bool is_back = e->cases.at[index].closed == SW_DAY_NEVER || first->kind == NOTICE_WITHDRAWN ||
+                   reopen(e, first);
+
+    for (uint32_t i = e->cases.at[index].notices; i != SW_NONE; i = at[i].next) {
+        if (!was_discarded(&at[i], number))
+            continue;
+        sw_touch_notice(e, &at[i]);
+        at[i].discarded = false;
+        if (!is_back)
+            continue;
+        e->notices.storm.at[number].left += !sw_notice_is_one_of(e, &at[i], WAIT_STORM);
+        sw_notice_wait(e, &at[i], WAIT_STORM, SW_TIME_NEVER, SW_STR(""));
+        if (sw_is_first(at[i].kind) || at[i].kind == NOTICE_RISE)
+            sw_clock_pause(e, index, SW_TIME_NEVER);
+    }
+    if (!is_back)
+        return;
+    sw_notices_recall(e, index);
+    if (sw_is_alert(first->kind))
+        sw_case_mark_told(e, index, first->kind == NOTICE_ALERT || first->kind == NOTICE_RISE);
+    note_decision(e, index, number, STEP_HELD, "撤回作废，重新扣住");
+    sw_case_changed(e, index);
+}
+
+static void undo_discard(struct sw_engine *e, uint32_t number)
 {
     struct sw_notices *m = &e->notices;
-    bool release = sw_str_is(env->type, SW_STORM_RELEASE);
+
+    m->storm.at[number].discarded = 0;
+    m->is_left = true; /* it is over if nothing comes back */
+    hold_again(e, number);
+    sw_tasks_undo(e, &m->storm.at[number]);
+    for (uint32_t i = 0; i < m->n; i++) {
+        if (was_discarded(&m->at[i], number))
+            restore_case(e, &m->at[i], number);
+    }
+}
+
+/* ---- commands ----------------------------------------------------------------------------- */
+
+enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *env)
+{
+    bool undo = sw_str_is(env->type, SW_STORM_UNDO);
+    struct sw_storm *s;
     struct sw_str by;
     struct sw_str reason;
     uint32_t number;
 
-    e->why = sw_act_read(env, "storm", m->storm.n, &number, &by, &reason, e->err);
+    e->why = sw_act_read(env, "storm", e->notices.storm.n, &number, &by, &reason, e->err);
     if (e->why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    if (m->storm.at[number].state != STORM_HELD)
+    s = &e->notices.storm.at[number];
+    if (undo && s->discarded == 0)
+        return sw_refuse(e, SW_REFUSED_CONFLICT, _("storm %u has no discarded cases to bring back"),
+                         number + 1);
+    if (!undo && s->state != STORM_HELD)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("storm %u is %s already"), number + 1,
-                         sw_storm_states[m->storm.at[number].state]);
-    end_storm(e, number, release, by, reason);
+                         sw_storm_states[s->state]);
+    s->by = sw_intern_add(&e->registry.texts, by);
+    s->reason = sw_intern_add(&e->registry.texts, reason);
+    if (undo)
+        undo_discard(e, number);
+    else
+        end_storm(e, number, sw_str_is(env->type, SW_STORM_RELEASE));
     return SW_VERDICT_ACCEPTED;
 }

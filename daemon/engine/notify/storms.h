@@ -28,7 +28,19 @@ struct sw_storm {
     uint32_t usual, bound; /* alerts of a usual day; how many would have gone unasked */
     uint32_t held, red;    /* cases, and those on the highest level among them */
     uint32_t left;         /* of them: still held */
-    uint8_t state;
+    uint32_t discarded;    /* of them: dropped by a discard that was not undone */
+    uint8_t state;         /* a discard that spares some cases leaves the storm STORM_HELD */
+};
+
+/* The cases that a storm holds now, by level; and those of them that a discard would spare. */
+struct sw_storm_counts {
+    uint32_t held[LEVELS_MAX + 1], spared[LEVELS_MAX + 1];
+};
+
+/* The visits that a township was given in the budget period that contains `day`. */
+struct sw_visit_count {
+    sw_day day;
+    uint32_t n;
 };
 
 struct sw_silence {
@@ -44,6 +56,7 @@ struct sw_silence {
 /* What supervisors do about them, and about texts that they read. */
 #define SW_STORM_RELEASE "storm.release"
 #define SW_STORM_DISCARD "storm.discard"
+#define SW_STORM_UNDO    "storm.undo"
 #define SW_SILENCE_ADD   "silence.add"
 #define SW_SILENCE_END   "silence.end"
 #define SW_REPLY_DONE    "reply.done"
@@ -85,6 +98,12 @@ void sw_storm_leave(struct sw_engine *e, const struct sw_notice *n);
 void sw_storms_end(struct sw_engine *e);
 /* The turn of a notice that a storm holds: the storm is over, or rules are new. */
 void sw_storm_look(struct sw_engine *e, const struct sw_notice *n);
+/* Lets the notices go that storm `number` holds of one case. The case's deadline starts now. */
+void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number);
+/* Counts what a storm holds; O(notices). Storms of tasks hold no cases. */
+struct sw_storm_counts sw_storm_count(const struct sw_engine *e, uint32_t number);
+/* Returns the "storm.held" webhook body for the county's groups. */
+struct sw_str sw_storm_event(struct sw_engine *e, uint32_t number);
 /* Notices and storms were read back: some were to have their turn. */
 void sw_storms_back(struct sw_engine *e);
 /* How people call its rule, or the county. */
@@ -93,8 +112,26 @@ struct sw_str sw_storm_label(struct sw_engine *e, const struct sw_storm *s);
 bool sw_rules_share(const struct sw_ruleset *rs, uint32_t a, uint32_t b);
 /* An event over a place that the rule reads lies over the place, or an area around it. */
 bool sw_is_disaster(const struct sw_engine *e, uint32_t place, uint32_t rule);
-/* "storm.release", "storm.discard", "silence.add", "silence.end". */
+/* Applies "storm.release", "storm.discard" or "storm.undo". */
 enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *env);
+
+/* ---- storm_review.c ------------------------------------------------------------------------- */
+
+/* Returns the instant one working day after the storm began, from which its red cases leave. */
+sw_time sw_storm_grace_end(const struct sw_engine *e, const struct sw_storm *s);
+/* Returns when a storm that is held is reviewed next. */
+sw_time sw_storm_next_review(const struct sw_engine *e, const struct sw_storm *s);
+/* Sets the timer for the next review. Call it whenever a storm begins to hold, and once a day. */
+void sw_storm_review_plan(struct sw_engine *e);
+/* The timer, for ticks.c. */
+sw_time sw_storm_review_wanted(const struct sw_engine *e, uint32_t index);
+void sw_storm_review_fire(struct sw_engine *e, uint32_t index);
+
+/* ---- visit_budget.c ------------------------------------------------------------------------- */
+
+/* Takes one visit from the budget of the subject's township. Returns false, and changes nothing, if
+ * the budget of this day or week is used up. */
+bool sw_visit_budget_take(struct sw_engine *e, uint32_t subject);
 
 /* ---- tasks.c -------------------------------------------------------------------------------- */
 
@@ -103,7 +140,10 @@ void sw_tasks_guard(struct sw_engine *e);
 /* They were read back. */
 void sw_tasks_back(struct sw_engine *e);
 /* Of a storm that holds tasks: they are asked after all, or not. */
-void sw_tasks_end(struct sw_engine *e, const struct sw_storm *s, bool release);
+void sw_tasks_end(struct sw_engine *e, struct sw_storm *s, bool release);
+/* Has the tasks that a storm discarded raised again; if they are still too many, a new storm holds
+ * them. Does nothing for a storm of notices. */
+void sw_tasks_undo(struct sw_engine *e, const struct sw_storm *s);
 /* Whose tasks a storm holds, SW_NONE: it holds notices; what such a storm is called. */
 uint32_t sw_tasks_rule(const struct sw_engine *e, const struct sw_storm *s);
 struct sw_str sw_tasks_name(struct sw_engine *e, uint32_t rule);

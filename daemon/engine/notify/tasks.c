@@ -141,7 +141,7 @@ static void end(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uint3
     hit->task = (uint8_t)to[1];
 }
 
-void sw_tasks_end(struct sw_engine *e, const struct sw_storm *s, bool release)
+void sw_tasks_end(struct sw_engine *e, struct sw_storm *s, bool release)
 {
     uint32_t to[] = {sw_tasks_rule(e, s), release ? TASK_OPEN : TASK_NONE};
 
@@ -149,4 +149,25 @@ void sw_tasks_end(struct sw_engine *e, const struct sw_storm *s, bool release)
         return;
     let_go(e, to[0], s->at, s->left, release ? 0 : e->now);
     each_hit(e, end, to);
+    s->discarded += release ? 0 : s->left;
+    s->left = 0;
+}
+
+/* Makes a task of the rule of[0] that was dropped since the day of[1] due again. */
+static void ask_again(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uint32_t *of)
+{
+    if (hit->rule != of[0] || hit->task != TASK_NONE || hit->asked < (sw_day)of[1])
+        return;
+    sw_touch_subject(e, subject);
+    hit->asked = 0;
+}
+
+void sw_tasks_undo(struct sw_engine *e, const struct sw_storm *s)
+{
+    uint32_t of[] = {sw_tasks_rule(e, s), (uint32_t)sw_zone_day(e->rules->schema->zone, s->at)};
+
+    if (of[0] == SW_NONE)
+        return;
+    each_hit(e, ask_again, of);
+    sw_all_due(e);
 }

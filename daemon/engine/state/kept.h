@@ -31,6 +31,7 @@ enum sw_kept {
     KEPT_PHONE,
     KEPT_LETTER,
     KEPT_FEED,
+    KEPT_VISITS,
     KEPT_TABLES
 };
 

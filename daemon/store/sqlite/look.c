@@ -31,6 +31,7 @@ struct reader {
     " AND data <> '' ORDER BY id DESC LIMIT 1), '')"
 #define CASES(which)                                                                               \
     CASE_MEMBERS OWNER_NAME                                                                        \
+        ", number IN (SELECT number FROM notice WHERE waits = 'storm')"                            \
         " FROM cases WHERE " which                                                                 \
         " AND number < ?1 AND (?2 = '' OR state = ?2) AND (?3 = '' OR level = ?3)"                 \
         " AND (substr(area, 1, length(?4)) = ?4 OR area IN (SELECT value FROM"                     \

@@ -254,6 +254,7 @@ static const struct kind {
     {"silence.end", SW_CAN_STEER, false, {"reason"}},
     {"storm.release", SW_CAN_SETTLE, false, {"reason"}},
     {"storm.discard", SW_CAN_SETTLE, true, {"reason"}},
+    {"storm.undo", SW_CAN_SETTLE, false, {"reason"}},
     {"registry.match", SW_CAN_SETTLE, false, {"reason", "person", "idno"}},
     {SW_PARKED_DROP, SW_CAN_SETTLE, false, {"reason"}},
     {SW_WARNING_DONE, SW_CAN_SETTLE, false, {"reason"}},

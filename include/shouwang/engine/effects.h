@@ -18,7 +18,8 @@ struct sw_case_row {
     struct sw_str rules;      /* digest of the ruleset that judged it last */
     double score;
     sw_time opened, updated;
-    sw_time due; /* until when somebody has to have looked, 0: not said */
+    sw_time due;  /* until when somebody has to have looked, 0: not said */
+    bool is_held; /* a storm holds a message about it; in lists of the store alone */
 };
 
 /* One change of a case, never altered afterwards. */

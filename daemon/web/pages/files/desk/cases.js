@@ -22,7 +22,7 @@ export function CaseRows({ filter, go, ticks }) {
     '地点、户主…': c => `${c.place || ''} ${c.name || ''}`,
     '为什么…': 'cause',
     '责任人': c => c.owner || html`<b class="bad">没有</b>`,
-    '状态': c => c.outcome || c.stands,
+    '状态': c => c.is_held ? html`<b class=${c.tone === 0 && 'bad'}>激增扣住</b>` : c.outcome || c.stands,
     '最晚': c => c.late ? html`<b class="bad">${c.left}</b>` : c.provisional ? `${c.due}（暂定）` : c.due,
   };
   return html`<${Loaded} from=${useData(`cases?${query(filter)}`)} show=${({ of, cases }) => {

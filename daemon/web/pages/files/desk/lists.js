@@ -59,14 +59,43 @@ function NewSilence({ places }) {
 const states = { held: '扣住', released: '已放行', discarded: '已作废', over: '已过去', active: '静默中', ended: '已结束', expired: '已到期' };
 const endsSoon = s => s.state === 'active' && Date.parse(s.until) - Date.parse(me.today) <= 86400e3;
 
-export const Quiet = ({ places }) => html`
-  ${can('settle') && html`<${List} name="storms" id="storm" title="激增" note="一下子比平常多得多，先扣住，等你核对" columns=${{
-    '始于': s => minute(s.at), '规则…': 'label', '状态': s => states[s.state],
+// Shows what a discard would do before it offers the button.
+function DiscardPreview({ storm, close }) {
+  const total = key => storm.levels.reduce((n, l) => n + l[key], 0);
+  const discards = storm.held - total('stay');
+  const discard = reason => act('storm.discard', [{ subject: `storm/${storm.storm}`, reason }]).finally(close);
+  return html`<div role="group" aria-label="作废前先看看">
+    <h3>作废“${storm.label}”会怎样</h3>
+    <${Table} label="按等级" rows=${storm.levels} none="扣住的是待办，不是个案。" columns=${{
+      '等级': l => level(l.level) || '已无等级', '扣住': 'held', '作废': 'discard', '不作废，继续扣住': 'stay',
+    }} />
+    ${total('stay') > 0 && html`<p>等级高、原因还在的${total('stay')}户不能作废。情况属实，请放行。</p>`}
+    <p>是导错了文件？到<a href="#feeds">部门</a>页撤回那份文件，由它引起的预警全部撤销。是写错了数字？改回来就行。</p>
+    <div class="row"><${Deed} main label="作废这${discards}户" disabled=${discards === 0} asks="为什么" run=${discard} />
+      <button onClick=${close}>不作废了</button><span class="dim">作废以后可以撤回。</span></div>
+  </div>`;
+}
+
+function Storms({ rows }) {
+  const [chosen, choose] = useState(0);
+  const previewed = rows.find(s => s.storm === chosen && s.state === 'held');
+  const highest = me.levels[0];
+  return html`<${Table} label="激增" id="storm" rows=${rows} columns=${{
+    '始于': s => minute(s.at), '规则…': 'label', '状态…': s => `${states[s.state]}${s.discarded > 0 ? `，作废了${s.discarded}户` : ''}`,
     '扣住': s => s.state === 'held' ? html`<a href=${link('cases', { storm: s.storm })}>${s.held}户，看是谁</a>` : `${s.held}户`,
+    [`其中${highest.label}…`]: s => s.state !== 'held' || s.red === 0 ? `${s.red}户` : html`
+      <a href=${link('cases', { storm: s.storm, level: highest.name })}><b class="bad">${s.red}户</b></a>，${minute(s.review).slice(5)}起分批放出`,
     '平常一天': s => `${s.usual}户`,
-    '办理…': s => s.state !== 'held' ? `${s.by} ${s.reason}`
-      : [withReason('放行', 'storm.release', `storm/${s.storm}`), withReason('作废', 'storm.discard', `storm/${s.storm}`)],
-  }} />`}
+    '办理…': s => html`${s.by} ${s.reason} ${s.state === 'held' && html`
+      ${withReason('放行', 'storm.release', `storm/${s.storm}`)}<button onClick=${() => choose(s.storm)}>作废</button>`}
+      ${' '}${s.discarded > 0 && withReason('撤回作废', 'storm.undo', `storm/${s.storm}`)}`,
+  }} />
+  ${previewed && html`<${DiscardPreview} storm=${previewed} close=${() => choose(0)} />`}`;
+}
+
+export const Quiet = ({ places }) => html`
+  ${can('settle') && html`<${List} name="storms" title="激增" note="一下子比平常多得多，先扣住，等你核对"
+    show=${rows => html`<${Storms} rows=${rows} />`} />`}
   <${List} name="silences" id="silence" title="静默" columns=${{
     '地点': s => s.place || (s.household ? `户尾号${s.household.slice(-4)}` : '全县'), '规则': s => labelOf(me.rules, s.rule) || '全部',
     '到哪天': s => html`${s.until} ${endsSoon(s) && html`<b class="bad">快到期了</b>`}`,

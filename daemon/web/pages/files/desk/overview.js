@@ -10,6 +10,7 @@ function Waiting({ data }) {
   const figures = [
     [sum(own, 'late'), '逾期没人答复', link('cases', { only: 'late', sort: 'due' })],
     [sum(own, 'ownerless'), '没有责任人的户', '#nobodys'],
+    [sum(own, 'highest_held') || undefined, `${me.levels[0].label}被扣住，还没发`, link('cases', { only: 'held', level: me.levels[0].name })],
     [data.storms, '激增扣住，等放行', '#quiet'],
     [data.proposals || undefined, '改数字等你同意', '#tune'],
     [data.mismatches, '对不上是谁', '#mismatches'],

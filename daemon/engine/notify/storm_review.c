@@ -1,0 +1,177 @@
+/* storm_review.c - what happens to a storm that nobody decides about.
+ *
+ * One working day after a storm began, and then on each working morning, its red cases leave as far
+ * as the townships' visit budgets allow, and the county is reminded of whatever is still held. */
+#include "engine/rooms.h"
+#include <stdlib.h>
+
+sw_time sw_storm_grace_end(const struct sw_engine *e, const struct sw_storm *s)
+{
+    sw_time from;
+    sw_time to;
+
+    sw_calendar_hours(e->rules->calendar, &from, &to);
+    return sw_work_add(e->rules->calendar, e->rules->schema->zone, s->at, to - from);
+}
+
+sw_time sw_storm_next_review(const struct sw_engine *e, const struct sw_storm *s)
+{
+    const struct sw_zone *zone = e->rules->schema->zone;
+    sw_time end = sw_storm_grace_end(e, s);
+
+    if (end > e->now)
+        return end;
+    return sw_work_add(
+        e->rules->calendar, zone,
+        e->notices.reviewed == e->today ? sw_zone_midnight(zone, e->today + 1) : e->now, 0);
+}
+
+void sw_storm_review_plan(struct sw_engine *e)
+{
+    struct sw_notices *m = &e->notices;
+    sw_time at = m->review_at <= e->now ? m->review_at : SW_TIME_NEVER; /* missed in an outage */
+
+    for (uint32_t i = 0; i < m->storm.n; i++) {
+        sw_time next = m->storm.at[i].state == STORM_HELD ? sw_storm_next_review(e, &m->storm.at[i])
+                                                          : SW_TIME_NEVER;
+
+        at = next < at ? next : at;
+    }
+    m->review_at = at;
+    sw_wake_at(e, at, SW_WAKE_STORMS, 0);
+}
+
+sw_time sw_storm_review_wanted(const struct sw_engine *e, uint32_t index)
+{
+    (void)index;
+    return e->notices.review_at;
+}
+
+/* ---- red cases leave ---------------------------------------------------------------------- */
+
+struct candidate {
+    sw_time due; /* its deadline if it left now */
+    double score;
+    uint32_t index, storm;
+};
+
+static int by_urgency(const void *a, const void *b)
+{
+    const struct candidate *x = a;
+    const struct candidate *y = b;
+
+    if (x->due != y->due)
+        return x->due < y->due ? -1 : 1;
+    if (x->score != y->score)
+        return x->score > y->score ? -1 : 1;
+    return x->index < y->index ? -1 : x->index > y->index;
+}
+
+/* Returns a storm that is `overdue` and holds an alert of the case, or SW_NONE. */
+static uint32_t overdue_holder(const struct sw_engine *e, uint32_t index, const bool *overdue)
+{
+    const struct sw_notice *at = e->notices.at;
+
+    for (uint32_t i = e->cases.at[index].notices; i != SW_NONE; i = at[i].next) {
+        if (at[i].waits == WAIT_STORM && overdue[at[i].holder] && sw_is_alert(at[i].kind))
+            return at[i].holder;
+    }
+    return SW_NONE;
+}
+
+static void release_red(struct sw_engine *e, const bool *overdue)
+{
+    struct candidate *all = SW_ARENA_ARRAY(&e->arena, struct candidate, e->open.n + 1);
+    size_t n = 0;
+
+    for (uint32_t i = 0; i < e->open.n; i++) {
+        uint32_t index = e->open.at[i];
+        const struct sw_case *c = &e->cases.at[index];
+        uint32_t storm =
+            sw_level_is_urgent(e, c->level) ? overdue_holder(e, index, overdue) : SW_NONE;
+        sw_time due;
+
+        if (storm == SW_NONE)
+            continue;
+        due = sw_case_deadline(e, c->subject, e->rules->life->start, c->level, e->now, NULL).at;
+        all[n++] = (struct candidate){due == 0 ? SW_TIME_NEVER : due, sw_score(e, c->subject),
+                                      index, storm};
+    }
+    qsort(all, n, sizeof(*all), by_urgency);
+    for (const struct candidate *c = all; c < all + n; c++) {
+        if (!sw_visit_budget_take(e, e->cases.at[c->index].subject))
+            continue;
+        for (uint32_t storm = c->storm; storm != SW_NONE;
+             storm = overdue_holder(e, c->index, overdue)) {
+            sw_step(e, c->index, STEP_RELEASED, "预警激增%u扣满一个工作日，按本乡镇的入户名额放出",
+                    storm + 1);
+            sw_storm_release_case(e, c->index, storm);
+        }
+    }
+}
+
+/* ---- the review --------------------------------------------------------------------------- */
+
+/* Drops held notices that events have overtaken, so that they use no visit and count in no
+ * reminder: their case was closed, or went past the stage of asking. */
+static void drop_overtaken(struct sw_engine *e)
+{
+    for (uint32_t i = 0; i < e->notices.n; i++) {
+        struct sw_notice *n = &e->notices.at[i];
+        const struct sw_case *c = n->waits == WAIT_STORM ? &e->cases.at[n->index] : NULL;
+
+        if (c != NULL &&
+            (c->closed != SW_DAY_NEVER || (n->kind == NOTICE_QUESTION && !sw_case_is_asking(e, c))))
+            sw_notice_is_obsolete(e, n);
+    }
+}
+
+/* Sends the county one text about all overdue storms; it names the oldest. */
+static void remind_county(struct sw_engine *e, const bool *overdue)
+{
+    uint32_t oldest = SW_NONE;
+    uint32_t held = 0;
+    uint32_t red = 0;
+
+    for (uint32_t i = e->notices.storm.n; i-- > 0;) {
+        if (!overdue[i] || e->notices.storm.at[i].left == 0)
+            continue;
+        oldest = i;
+        held += e->notices.storm.at[i].left;
+        red += sw_storm_count(e, i).held[e->rules->n_levels];
+    }
+    if (oldest == SW_NONE)
+        return;
+    const struct sw_pair pairs[] = {
+        {"count", sw_arena_printf(&e->arena, "%u", held)},
+        {"level", e->rules->level[e->rules->n_levels].label},
+        {"red", sw_arena_printf(&e->arena, "%u", red)},
+        {"number", sw_arena_printf(&e->arena, "%u", oldest + 1)},
+    };
+    sw_notify_county(
+        e, NOTICE_STORM,
+        sw_fill(e, e->rules->wording.text[TEXT_STORM_REMINDER], pairs, SW_COUNTOF(pairs)),
+        sw_storm_event(e, oldest));
+}
+
+void sw_storm_review_fire(struct sw_engine *e, uint32_t index)
+{
+    struct sw_notices *m = &e->notices;
+    bool *overdue;
+
+    (void)index;
+    if (e->outage)
+        return; /* it stays due: sw_notices_after_outage() */
+    overdue = SW_ARENA_ARRAY(&e->arena, bool, m->storm.n + 1);
+    for (uint32_t i = 0; i < m->storm.n; i++)
+        overdue[i] =
+            m->storm.at[i].state == STORM_HELD && sw_storm_grace_end(e, &m->storm.at[i]) <= e->now;
+    drop_overtaken(e);
+    release_red(e, overdue);
+    if (m->reviewed != e->today)
+        remind_county(e, overdue);
+    if (memchr(overdue, true, m->storm.n) != NULL)
+        m->reviewed = e->today;
+    m->review_at = SW_TIME_NEVER;
+    sw_storm_review_plan(e);
+}

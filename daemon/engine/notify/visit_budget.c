@@ -1,0 +1,84 @@
+/* visit_budget.c - counts the visits that each township was given from work that had been held back
+ * (`visit_budget:` in messages.yaml).
+ *
+ * A caller ranks its waiting cases and offers them here, most urgent first. The account is shared:
+ * whatever one caller takes is no longer there for the others in that day or week. */
+#include "engine/rooms.h"
+
+/* Returns the subject's township. Subjects outside any township share the county's account. */
+static uint32_t township_of(const struct sw_engine *e, uint32_t subject)
+{
+    const struct sw_area *area = e->registry.area;
+    uint32_t a = sw_place_of(e, subject);
+
+    if (a == SW_NONE)
+        return e->places.n > 0 ? 0 : SW_NONE;
+    while (area[a].parent != SW_NONE && area[area[a].parent].parent != SW_NONE)
+        a = area[a].parent;
+    return a;
+}
+
+/* Returns the first day of the budget period that contains `day`. Weeks begin on Monday. */
+static sw_day period_of(const struct sw_engine *e, sw_day day)
+{
+    return e->rules->sending.visit_period == VISITS_PER_WEEK ? day - (sw_weekday(day) + 6) % 7
+                                                             : day;
+}
+
+static struct sw_visit_count *count_of(struct sw_engine *e, uint32_t township)
+{
+    struct sw_notices *m = &e->notices;
+
+    while (m->visits.n <= township)
+        *SW_ADD(m->visits) = (struct sw_visit_count){.n = 0};
+    return &m->visits.at[township];
+}
+
+bool sw_visit_budget_take(struct sw_engine *e, uint32_t subject)
+{
+    uint32_t township = township_of(e, subject);
+    struct sw_visit_count *count;
+    uint32_t used;
+
+    if (township == SW_NONE)
+        return true;
+    count = count_of(e, township);
+    used = count->day >= period_of(e, e->today) ? count->n : 0;
+    if (used >= (uint32_t)e->rules->sending.visits_per_township)
+        return false;
+    *count = (struct sw_visit_count){.day = e->today, .n = used + 1};
+    sw_touch(e, KEPT_VISITS, township);
+    return true;
+}
+
+/* ---- as rows ------------------------------------------------------------------------------ */
+
+static const struct sw_member columns[] = {
+    WHICH("township", IS_AREA),
+    COLUMN("day", struct sw_visit_count, day, IS_DAY),
+    COLUMN("n", struct sw_visit_count, n, IS_INT),
+};
+
+static void keep(struct sw_engine *e, uint64_t township)
+{
+    if (e->notices.visits.at[township].n > 0)
+        sw_put_row(e, &sw_visit_count_table, &e->notices.visits.at[township], township, false);
+}
+
+/* Loads one row. A township that was given a new code has a row under each; the later one counts.
+ */
+static bool take(struct sw_engine *e, void *object, uint64_t township)
+{
+    const struct sw_visit_count *row = object;
+    struct sw_visit_count *count;
+
+    if ((uint32_t)township == SW_NONE)
+        return false;
+    count = count_of(e, (uint32_t)township);
+    if (row->day > count->day || (row->day == count->day && row->n > count->n))
+        *count = *row;
+    return true;
+}
+
+const struct sw_table sw_visit_count_table = {
+    TABLE("visit_count", KEPT_VISITS, columns, 1, sizeof(struct sw_visit_count)), keep, take};
