@@ -70,6 +70,7 @@ int ctl_replies_done(struct ctl *c, int argc, char **argv);
 int ctl_replies_place(struct ctl *c, int argc, char **argv);
 int ctl_storm_discard(struct ctl *c, int argc, char **argv);
 int ctl_storm_undo(struct ctl *c, int argc, char **argv);
+int ctl_retract(struct ctl *c, int argc, char **argv);
 int ctl_silence_add(struct ctl *c, int argc, char **argv);
 int ctl_silence_end(struct ctl *c, int argc, char **argv);
 int ctl_explain(struct ctl *c, int argc, char **argv);

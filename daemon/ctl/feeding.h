@@ -5,6 +5,7 @@
 
 #include "ctl.h"
 #include <shouwang/intake/publisher.h>
+#include <shouwang/model/registry.h>
 
 enum { FEEDING_SHOWN = 20 }; /* refusals told one by one; the daemon keeps all of them */
 
@@ -12,6 +13,7 @@ struct feeding {
     struct sw_publisher *publisher;
     struct ctl_progress progress;
     const char *file;                  /* in refusals */
+    char import[SW_MATCH_SIZE];        /* the id that events are marked with; empty: none */
     uint64_t stored, refused, before;  /* before: answered ahead of this file */
     uint64_t own_stored, own_repeated; /* events that were no rows */
     uint64_t untold;                   /* refusals beyond FEEDING_SHOWN */

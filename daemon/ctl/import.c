@@ -139,6 +139,7 @@ static int import_file(struct import *im, const char *path)
         .table = table, .cells = {.schema = im->schema}, .time = im->time, .history = im->history};
     if (sw_file_read(path, TABLE_MAX, &bytes, &err) != SW_OK)
         return ctl_fail("%s", err.text);
+    registry_mark(table, sw_buf_view(&bytes), &im->feed);
     if (sw_table_text(sw_buf_view(&bytes), &text, &err) == NULL)
         status = ctl_fail("%s: %s", path, err.text);
     sw_buf_free(&bytes);

@@ -90,9 +90,15 @@ int feeding_open(struct feeding *f, struct ctl *c, struct sw_publisher_conf conf
 
 int feeding_event(struct feeding *f, struct sw_str event, uint64_t line)
 {
+    struct sw_buf marked = {0};
     struct sw_err err;
+    enum sw_code rc;
 
-    if (sw_publish(f->publisher, event, line, &err) != SW_OK)
+    if (f->import[0] != '\0')
+        event = sw_import_mark(event, f->import, &marked);
+    rc = sw_publish(f->publisher, event, line, &err);
+    sw_buf_free(&marked);
+    if (rc != SW_OK)
         return ctl_fail("%s", err.text);
     ctl_progress_step(&f->progress, f->stored + f->refused - f->before, f->refused);
     return CTL_GOOD;
@@ -142,13 +148,15 @@ int feeding_end(struct feeding *f)
 
 /* ---- the verb ----------------------------------------------------------------------------- */
 
-static uint64_t count_lines(const char *path)
+/* Returns the number of lines of a file, and has its events marked with its import id. */
+static uint64_t begin_file(struct feeding *f, const char *path)
 {
     struct sw_buf text = {0};
     struct sw_err err;
     uint64_t n = 0;
 
     if (sw_file_read(path, SIZE_MAX, &text, &err) == SW_OK) {
+        sw_import_id(sw_buf_view(&text), f->import);
         for (size_t i = 0; i < text.n; i++)
             n += text.p[i] == '\n';
         n += text.n > 0 && text.p[text.n - 1] != '\n';
@@ -207,7 +215,7 @@ static int publish_lines(struct feeding *f, struct lines *in, bool history)
     struct sw_err err;
 
     ctl_progress_begin(&f->progress, history ? _("history") : _("events"),
-                       is_pipe ? 0 : count_lines(in->name));
+                       is_pipe ? 0 : begin_file(f, in->name));
     while (status == CTL_GOOD && !in->has_ended) {
         if (lines_read(in, &err) != SW_OK)
             status = ctl_fail("%s", err.text);

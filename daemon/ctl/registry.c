@@ -56,6 +56,13 @@ int registry_rank(const struct registry_table *t)
     return t == NULL ? REGISTRY_RANKS : (int)(t - tables);
 }
 
+void registry_mark(const struct registry_table *t, struct sw_str file, struct feeding *f)
+{
+    f->import[0] = '\0';
+    if (t->entity == SW_ENTITIES)
+        sw_import_id(file, f->import);
+}
+
 /* ---- rows --------------------------------------------------------------------------------- */
 
 /* A cell as departments' tables may have it, too: dates, truths and numbers as Excel rewrites them.
@@ -416,6 +423,7 @@ enum table_end registry_run(const struct registry_table *t, const struct sw_sche
         .rows = {.table = t, .cells = {.schema = schema}, .time = now, .history = job->history},
         .job = job,
         .f = f};
+    registry_mark(t, job->bytes, f);
     r->text = csv.rest = sw_buf_view(&text);
     if (encoding == NULL) {
         sw_buf_printf(&job->report, "%s: %s\n", job->path, err.text);

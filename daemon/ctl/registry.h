@@ -34,5 +34,8 @@ void registry_event(struct registry_rows *rows, const struct sw_csv_row *row, st
 /* A whole table, with its report and refused rows. */
 enum table_end registry_run(const struct registry_table *t, const struct sw_schema *schema,
                             struct feeding *f, struct table_job *job);
+/* Has the rows of an events table marked with its import id. Register tables get none: they are
+ * corrected by importing the right table. */
+void registry_mark(const struct registry_table *t, struct sw_str file, struct feeding *f);
 
 #endif

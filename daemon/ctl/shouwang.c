@@ -149,6 +149,10 @@ static const struct ctl_verb own_verbs[] = {
      "--watch [FOLDER]",
      N_("load registry and event tables, and departments' lists; or watch an inbox for them"),
      ctl_import},
+    {"retract", "FILE|IMPORT --by WHO --reason WHY [--endpoint ADDRESS]",
+     N_("retract a file of events that was imported by mistake, and the alerts that depended on "
+        "it"),
+     ctl_retract},
     {"publish",
      "[--history] [--quiet] [--wait SECONDS] [--endpoint ADDRESS [--key FILE --server-key KEY]] "
      "[--spool FOLDER [--pub ADDRESS]] FILE|-",

@@ -313,6 +313,7 @@ enum table_end tables_run(const struct tables *ts, struct feeding *f, struct tab
     struct sw_err err;
     enum table_end end = TABLE_REFUSED;
 
+    sw_import_id(job->bytes, f->import);
     if (open_table(ts, job, &r.table, &err) == SW_OK) {
         if (job->as_of != 0)
             sw_table_state(r.table, job->as_of);

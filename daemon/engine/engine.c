@@ -32,6 +32,7 @@ void sw_engine_free(struct sw_engine *e)
     sw_reads_free(e->area_reads);
     sw_registry_free(&e->registry);
     sw_parked_free(e);
+    sw_imports_free(&e->imports);
     sw_notices_free(&e->notices);
     sw_arena_free(&e->keeping.arena);
     free(e->keeping.was.at);

@@ -431,6 +431,8 @@ static void put_left(struct sw_erasure *x, const struct sw_envelope *env, int64_
         sw_jw_member(&w, "recordedtime", sw_str(sw_rfc3339_format(env->known, 0, text)));
     if (env->data == NULL && env->reverses.n > 0)
         sw_jw_member(&w, "reverses", sw_str(id));
+    if (sw_json_text(env->whole, SW_IMPORT_ID).n > 0)
+        sw_jw_member(&w, SW_IMPORT_ID, sw_json_text(env->whole, SW_IMPORT_ID));
     sw_jw_end(&w);
 }
 

@@ -39,6 +39,7 @@ struct sw_engine {
     uint64_t parked_bytes;            /* of all their bodies */
     uint32_t parked_red;       /* could have made somebody red at once, and nobody looked yet */
     struct sw_history dropped; /* keys of those that were dropped: they do not come again */
+    struct sw_imports imports; /* which file each recent event came in */
     SW_ROWS(struct sw_subject) households; /* by household */
     SW_ROWS(struct sw_subject) places;     /* by area */
     struct sw_feed_watch *feed;            /* by number of the feed */

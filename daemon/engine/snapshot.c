@@ -226,6 +226,9 @@ static void walk_engine(struct walk *w, struct sw_engine *e)
     walk_parked(w, e);
     ROWS(w, e->warnings.recent);
     FIELD(w, e->warnings.last_number);
+    ROWS(w, e->imports.file);
+    ROWS(w, e->imports.row);
+    ROWS(w, e->imports.list);
     walk_notices(w, &e->notices);
     walk_messages(w, &e->out);
     FIELD(w, e->n_reply);
@@ -458,6 +461,21 @@ static void fold_parked(uint64_t *digest, const struct sw_engine *e)
     }
 }
 
+static void fold_imports(uint64_t *digest, const struct sw_engine *e)
+{
+    const struct sw_imports *m = &e->imports;
+
+    for (const struct sw_import *f = m->file.at; f != NULL && f < m->file.at + m->file.n; f++) {
+        fold(digest, f, offsetof(struct sw_import, type));
+        fold_text(digest, &e->registry, f->by);
+        fold_text(digest, &e->registry, f->reason);
+    }
+    if (m->row.n > 0)
+        FOLD(digest, m->row.at, m->row.n);
+    for (uint32_t i = 0; i < m->list.n; i++)
+        FOLD(digest, &m->list.at[i].before, 1);
+}
+
 uint64_t sw_engine_facts(const struct sw_engine *e)
 {
     const struct sw_registry *r = &e->registry;
@@ -476,6 +494,7 @@ uint64_t sw_engine_facts(const struct sw_engine *e)
     fold_parked(&digest, e);
     if (e->warnings.recent.n > 0)
         FOLD(&digest, e->warnings.recent.at, e->warnings.recent.n);
+    fold_imports(&digest, e);
     FOLD(&digest, e->feed, e->rules->schema->n_feeds);
     FOLD(&digest, e->amounts, e->rules->schema->n_streams);
     fold(&digest, e->reply, sizeof(e->reply));

@@ -259,6 +259,8 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
                          SW_STR_ARG(env->subject));
     case SW_RECORDED: break;
     }
+    sw_import_count(e, env);
+    sw_import_record(e, env, &ev);
     also = sw_also_taken(e, &ev, history);
     gone = ev.reverses != 0 ? GONE_TAKEN_BACK : NOT_GONE;
     credit_feed(e, env, &ev);
@@ -307,12 +309,15 @@ static enum sw_verdict apply_heartbeat(struct sw_engine *e, const struct sw_enve
 static enum sw_verdict apply_batch(struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_batch_told told;
+    struct sw_full_list before;
 
     e->why = sw_batch_read(&e->arena, e->rules->schema, &e->registry, env, e->now, &told, e->err);
     if (e->why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
+    before = sw_full_list_in_force(&e->registry, e->rules->schema, &told);
     if (!sw_batch_close(e, &told))
         return SW_VERDICT_DUPLICATE;
+    sw_import_record_batch(e, env, &told, &before);
     sw_feed_heard(e, told.feed);
     sw_feed_tells_again(e, told.feed, env);
     sw_feeds_tell(e);
@@ -402,6 +407,8 @@ enum sw_verdict sw_text_apply(struct sw_engine *e, const struct sw_input *in)
         return sw_parked_drop(e, &env);
     if (sw_str_is(env.type, SW_WARNING_UNMATCHED) || sw_str_is(env.type, SW_WARNING_DONE))
         return sw_warning_apply(e, &env);
+    if (sw_str_is(env.type, SW_IMPORT_RETRACT))
+        return sw_import_retract(e, &env);
     if (sw_str_is(env.type, SW_SETTLE))
         return sw_difference_settle(e, &env);
     if (sw_str_starts(env.type, SW_STR(SW_PAGE)))

@@ -401,6 +401,28 @@ static bool take_back(struct sw_history *h, uint64_t key)
     return sw_history_insert(h, waiting, HEADER, false);
 }
 
+void sw_history_retract(struct sw_history *h, uint64_t key)
+{
+    unsigned char *record = sw_history_find(h, key);
+    bool was_reversed = record != NULL && (record[AT_LENGTH] & FLAGS) == DEAD;
+
+    if (record == NULL || sw_is_waiting(record))
+        return;
+    sw_history_remove(h, record);
+    if (was_reversed)
+        take_back(h, key);
+}
+
+void sw_history_unreverse(struct sw_history *h, uint64_t key)
+{
+    unsigned char *record = sw_history_find(h, key);
+
+    if (record != NULL && sw_is_waiting(record))
+        sw_history_remove(h, record);
+    else if (record != NULL && !sw_is_trace(record))
+        record[AT_LENGTH] &= (unsigned char)~DEAD;
+}
+
 enum sw_recorded sw_history_add(struct sw_history *h, const struct sw_event *e)
 {
     unsigned char record[RECORD_MAX];

@@ -323,6 +323,33 @@ uint32_t sw_full_list_rows(const struct sw_registry *r, const struct sw_schema *
     return i == SW_NONE ? SW_NONE : r->full_list[i].arrived;
 }
 
+struct sw_full_list sw_full_list_in_force(const struct sw_registry *r, const struct sw_schema *s,
+                                          const struct sw_batch_told *told)
+{
+    const struct sw_stream *st = told->full_list;
+    sw_day period = st == NULL ? 0 : sw_period_start(s, st, told->day);
+
+    if (st == NULL || listed_since(r, st->id, period) == 0)
+        return (struct sw_full_list){.whole = false};
+    return r->full_list[place_of(r, st->id, period, 0)];
+}
+
+bool sw_full_list_retract(struct sw_registry *r, const struct sw_stream *st, sw_day period,
+                          uint32_t stated, const struct sw_full_list *before)
+{
+    uint32_t i = find_roll(r, st->id, period, stated);
+
+    if (i == SW_NONE)
+        return false;
+    if (r->full_list[i].whole && before->whole) {
+        r->full_list[i] = *before;
+        r->full_list[i].stream = (uint16_t)st->id; /* the schema may have been renumbered */
+    } else {
+        remove_rolls(r, i, 1);
+    }
+    return true;
+}
+
 bool sw_full_list_sweep(const struct sw_schema *s, const struct sw_full_list *full_list,
                         struct sw_history *h)
 {
@@ -380,6 +407,22 @@ struct sw_settled sw_settle(const struct sw_registry *r, const struct sw_schema 
             out.silent = false;
     }
     return out;
+}
+
+bool sw_settle_stream(const struct sw_registry *r, const struct sw_schema *s,
+                      const struct sw_stream *st, struct sw_history *h)
+{
+    struct statement one;
+    bool changed = false;
+    bool others = false;
+
+    if (st->replaces == SW_REPLACES_NONE)
+        return false;
+    for (unsigned char *p = next_record(h, st, NULL); p != NULL; p = next_record(h, st, p)) {
+        read_statement(s, st, p, &one);
+        changed |= settle(s, st, h, &one, listed_since(r, st->id, one.period), &others);
+    }
+    return changed;
 }
 
 /* ---- another schema ----------------------------------------------------------------------- */

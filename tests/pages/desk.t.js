@@ -103,6 +103,33 @@ await test('a storm is looked into and released; a silence is ended', async () =
   await sees(page, '已结束');
 });
 
+await test('a discard is previewed, spares red and is undone; the wrong file is retracted', async () => {
+  const homes = county.read('county/households.csv').split('\n').slice(1, -61).filter((_, i) => i % 30 === 7);
+  await county.publish(...homes.map((h, i) => ['disaster.loss', `household/${h.split(',')[0]}`, { kind: 'flood', loss: i % 4 ? 9000 : 900000 }]));
+  const held = (level, storms = "rule = 'harm_cost'") => Number(county.sql(`select count(*) from cases where level = '${level}' and number in
+    (select number from notice where waits = 'storm' and holder + 1 in (select number from storm where ${storms}))`));
+  const [red, yellow, allRed] = [held('red'), held('yellow'), held('red', 'true')];
+  assert.ok(red > 0 && yellow > 0);
+  await open('overview');
+  await page.getByRole('link', { name: RegExp(`^${allRed} ?红色被扣住`) }).click();
+  await sees(page, `共${allRed}个`);
+  await row('激增扣住').waitFor();
+  await open('quiet');
+  await tap(row('受灾损失'), '作废');
+  await sees(page, '不能作废');
+  await inspect(page, 'discard');
+  await say(page, `作废这${yellow}户`, '看着不对');
+  await sees(page, `作废了${yellow}户`);
+  assert.deepEqual([held('red'), held('yellow')], [red, 0]);
+  await say(page, '撤回作废', '点错了');
+  await sees(page, '周正 点错了');
+  assert.equal(held('yellow'), yellow);
+  await open('feeds');
+  await say(row('撤回这份文件'), '撤回这份文件', '金额不对');
+  await sees(page, '已撤回：周正 金额不对');
+  await until('the held cases to be withdrawn', () => held('red') < red);
+});
+
 await test('who it is, by a key', async () => {
   await county.publish(['registry.person', 'person/P1030', { household: 'H1030', name: '张三丰', idno: '11010519491231002X' }],
     ['medical.bill', 'person-idno/11010519491231002X', { kind: 'inpatient', self_paid: 30000 }, { personname: '章三丰' }]);

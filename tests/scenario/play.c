@@ -162,8 +162,8 @@ static void count_told(struct play *p, const char *type)
 static void send_event(struct play *p, const char *type, const char *subject, struct sw_str *word,
                        size_t n)
 {
-    static const char *const envelope[] = {"on",     "at",         "id",          "reverses",
-                                           "stated", "personname", "personbirth", "personarea"};
+    static const char *const envelope[] = {
+        "on", "at", "id", "reverses", "stated", "personname", "personbirth", "personarea", "file"};
     const struct sw_stream *st = stream_named(p, sw_str(type));
     struct sw_str given[SW_COUNTOF(envelope)] = {{NULL, 0}};
     struct sw_buf data = {0};
@@ -212,9 +212,13 @@ static void send_event(struct play *p, const char *type, const char *subject, st
     }
     if (given[3].n > 0)
         sw_jw_member(&w, "reverses", given[3]);
-    for (size_t k = 5; k < SW_COUNTOF(envelope); k++) {
+    for (size_t k = 5; k < 8; k++) {
         if (given[k].n > 0)
             sw_jw_member(&w, envelope[k], given[k]);
+    }
+    if (given[8].n > 0) {
+        sw_import_id(given[8], id);
+        sw_jw_member(&w, SW_IMPORT_ID, sw_str(id));
     }
     if (given[3].n == 0 || data.n > 2) {
         sw_jw_key(&w, "data");
@@ -433,15 +437,19 @@ static void refuse_row(struct play *p, uint32_t line, struct sw_str why)
     sw_buf_printf(&p->bad_rows, "%u: %.*s\n", line, SW_STR_ARG(why));
 }
 
-static void take_rows(struct play *p, struct sw_table *t)
+/* In a scenario the import id is that of the file's name, so `file=` needs no file on disk. */
+static void take_rows(struct play *p, struct sw_table *t, struct sw_str name)
 {
     struct sw_buf text = {0};
+    struct sw_buf marked = {0};
+    char id[SW_MATCH_SIZE];
     enum sw_row row;
     uint32_t line;
 
+    sw_import_id(name, id);
     while ((row = sw_table_next(t, &line, &text)) != SW_ROW_END) {
         if (row == SW_ROW_EVENT) {
-            offer(p, SW_IN_EVENT, sw_buf_view(&text));
+            offer(p, SW_IN_EVENT, sw_import_mark(sw_buf_view(&text), id, &marked));
             sw_part_flush(p->part);
         }
         if (row == SW_ROW_REFUSED)
@@ -451,7 +459,18 @@ static void take_rows(struct play *p, struct sw_table *t)
         else
             p->rows[p->ack.kind]++;
     }
+    sw_buf_free(&marked);
     sw_buf_free(&text);
+}
+
+/* retract FILE by=… reason=…: a file of an `import` line, or of events with `file=FILE` */
+static void do_retract(struct play *p, struct sw_str *word, size_t n)
+{
+    char id[SW_MATCH_SIZE];
+    char subject[256];
+
+    sw_import_id(word[1], id);
+    send_event(p, SW_IMPORT_RETRACT, joined(subject, "import/", sw_str(id)), word + 2, n - 2);
 }
 
 /* import FILE [FOLDER]: a department's table beside the scenario, by the layout that is for it: of
@@ -482,7 +501,7 @@ static void do_import(struct play *p, struct sw_str *word, size_t n)
     }
     if (t == NULL)
         bail(p, "no layout is for such a file");
-    take_rows(p, t);
+    take_rows(p, t, word[1]);
     sw_table_close(t);
     sw_layouts_free(&all);
     sw_diag_free(&diag);
@@ -1085,6 +1104,38 @@ static bool expect_row(struct play *p, struct sw_str *word, size_t n)
     return found;
 }
 
+/* expect storm NUMBER state=… held=… orange.stay=…: by the keys of `storm list --json`; LEVEL.KEY
+ * looks into its preview by level. What is not there is 0. */
+static bool expect_storm(struct play *p, struct sw_str *word, size_t n)
+{
+    struct sw_arena arena = {0};
+    const struct sw_json *row =
+        sw_list_read(sw_part_engine(p->part), &sw_list_storms, &arena)->first;
+    bool good;
+
+    while (row != NULL && !sw_str_eq(sw_json_word(row, "storm"), word[2]))
+        row = row->next;
+    good = row != NULL;
+    for (size_t i = 3; i < n && good; i++) {
+        const struct sw_json *in = row;
+        struct sw_str value = word[i];
+        struct sw_str key, level, is;
+
+        sw_str_split(&value, '=', &key);
+        if (memchr(key.p, '.', key.n) != NULL && sw_str_split(&key, '.', &level)) {
+            in = sw_json_first(row, "levels");
+            while (in != NULL && !sw_str_eq(sw_json_text(in, "level"), level))
+                in = in->next;
+        }
+        is = sw_json_word(in, sw_arena_printf(&arena, "%.*s", SW_STR_ARG(key)).p);
+        good = sw_str_eq(is.n > 0 ? is : SW_STR("0"), value);
+        if (!good)
+            note("%.*s is %.*s", SW_STR_ARG(key), SW_STR_ARG(is));
+    }
+    sw_arena_free(&arena);
+    return good;
+}
+
 /* expect dead N [PART]: so many dead letters; their list says this */
 /* expect warnings N "part": so many warnings wait for review; their list says it */
 static bool expect_warnings(struct play *p, struct sw_str *word, size_t n)
@@ -1516,6 +1567,7 @@ static const struct {
     {"gone", expect_gone},           {"there", expect_gone},        {"erased", expect_erased},
     {"receipts", expect_messages},   {"warnings", expect_warnings}, {"work", expect_work},
     {"endings", expect_messages},    {"next", expect_next},         {"listed", expect_listed},
+    {"storm", expect_storm},
 };
 
 static void do_expect(struct play *p, struct sw_str *word, size_t n)
@@ -1550,7 +1602,7 @@ static const struct {
     {"amend", 4, do_amend},         {"absence", 3, do_register}, {"act", 4, do_act},
     {"accept", 3, do_decide},       {"decline", 2, do_decide},   {"drop", 2, do_drop},
     {"fate", 3, do_fate},           {"import", 2, do_import},    {"confirm", 1, do_confirm},
-    {"warning", 3, do_warning},
+    {"warning", 3, do_warning},     {"retract", 2, do_retract},
 };
 
 /* ---- lines -------------------------------------------------------------------------------- */

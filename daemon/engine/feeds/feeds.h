@@ -60,6 +60,57 @@ struct sw_parked {
     uint8_t pad[1];
 };
 
+enum { IMPORT_DAYS = 90 }; /* a file can be retracted for this long */
+
+/* A file of events that was imported. */
+struct sw_import {
+    uint64_t id;           /* sw_import_id() as a number */
+    sw_time at, retracted; /* retracted: 0 if it was not */
+    uint32_t events;       /* that were new, including those that wait for a registration */
+    uint32_t type;         /* of its first event; a text number, as are the next two */
+    uint32_t by, reason;   /* of the retraction; SW_NONE */
+};
+
+/* In the order in which a retraction undoes them. */
+enum sw_import_effect { IMPORT_ADDED, IMPORT_REVERSED, IMPORT_CLOSED_BATCH };
+
+/* What a file did to the record with one key. */
+struct sw_import_row {
+    uint64_t key;
+    uint32_t subject;
+    uint16_t file;   /* index */
+    uint16_t effect; /* enum sw_import_effect */
+};
+
+/* A whole list that a file closed, and the list that was in force before it. */
+struct sw_import_list {
+    uint32_t file, type; /* index; text number of the stream's name */
+    sw_day period;
+    uint32_t stated;
+    struct sw_full_list before;
+};
+
+struct sw_imports {
+    SW_ROWS(struct sw_import) file; /* the oldest first */
+    SW_ROWS(struct sw_import_row) row;
+    SW_ROWS(struct sw_import_list) list;
+};
+
+/* ---- imports.c ------------------------------------------------------------------------------ */
+
+void sw_imports_free(struct sw_imports *m);
+/* Counts a new event, stored or parked, for the file it came in. Like the next two, it does nothing
+ * for an event without an import id. */
+void sw_import_count(struct sw_engine *e, const struct sw_envelope *env);
+/* Records that a counted event went into a history. */
+void sw_import_record(struct sw_engine *e, const struct sw_envelope *env,
+                      const struct sw_event *ev);
+/* Records that a file closed a batch. `before`: sw_full_list_in_force() before it did. */
+void sw_import_record_batch(struct sw_engine *e, const struct sw_envelope *env,
+                            const struct sw_batch_told *told, const struct sw_full_list *before);
+/* Applies "import.retract" about import/ID. The subjects are evaluated by the ticks that follow. */
+enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope *env);
+
 /* ---- batches.c ------------------------------------------------------------------------------ */
 
 /* An event of a feed was kept: it counts for the batch in hand. */
@@ -110,6 +161,8 @@ void sw_unpark(struct sw_engine *e, const struct sw_envelope *env, uint32_t befo
 void sw_unpark_match(struct sw_engine *e, const struct sw_changed *changed);
 /* "parked.drop": an event that waits, or all that say the same of a person, wait no longer. */
 enum sw_verdict sw_parked_drop(struct sw_engine *e, const struct sw_envelope *env);
+/* Removes the waiting events that came in the file with this import id. */
+void sw_parked_retract(struct sw_engine *e, struct sw_str import);
 /* The event's text again; valid as long as the arena. False: it is none, which is a bug. */
 bool sw_parked_read(struct sw_engine *e, const struct sw_parked *p, struct sw_envelope *env);
 /* The number by which lists and parked.drop call an event. */

@@ -208,6 +208,7 @@ enum sw_verdict sw_park(struct sw_engine *e, struct sw_str body, const struct sw
     };
     note_missing(e, p, ev);
     e->parked_bytes += body.n;
+    sw_import_count(e, env);
     feed = sw_feed_behind(e->rules->schema, ev->stream, env->source);
     sw_feed_heard(e, feed);
     sw_feed_tells_again(e, feed, env);
@@ -271,6 +272,7 @@ static bool take_effect(struct sw_engine *e, struct unparking *u, struct sw_park
     case SW_RECORDED_FULL: p->refused = SW_REFUSED_TOO_MANY; return false;
     case SW_RECORDED: break;
     }
+    sw_import_record(e, &env, &ev);
     sw_seen_add(e, ev.stream->id, ev.subject);
     if (ev.reverses != 0)
         u->gone = GONE_TAKEN_BACK;
@@ -402,6 +404,18 @@ void sw_unpark_match(struct sw_engine *e, const struct sw_changed *changed)
             settle(e, &e->parked.at[i]); /* somebody has looked */
     }
     judge_late(e, &u);
+}
+
+void sw_parked_retract(struct sw_engine *e, struct sw_str import)
+{
+    for (uint32_t i = 0; i < e->parked.n; i++) {
+        struct sw_envelope env;
+
+        if (sw_parked_read(e, &e->parked.at[i], &env) &&
+            sw_str_eq(sw_json_text(env.whole, SW_IMPORT_ID), import))
+            discard(e, &e->parked.at[i]);
+    }
+    close_gaps(e);
 }
 
 enum sw_verdict sw_parked_drop(struct sw_engine *e, const struct sw_envelope *env)

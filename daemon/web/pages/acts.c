@@ -258,6 +258,7 @@ static const struct kind {
     {"registry.match", SW_CAN_SETTLE, false, {"reason", "person", "idno"}},
     {SW_PARKED_DROP, SW_CAN_SETTLE, false, {"reason"}},
     {SW_WARNING_DONE, SW_CAN_SETTLE, false, {"reason"}},
+    {SW_IMPORT_RETRACT, SW_CAN_SETTLE, true, {"reason"}},
     {"message.retry", SW_CAN_SETTLE, false, {"reason"}},
     {"message.drop", SW_CAN_SETTLE, false, {"reason"}},
     {"reply.done", SW_CAN_SETTLE, false, {"reason"}},

@@ -92,6 +92,7 @@ struct sw_county_list {
     LIST(reach)                                                                                    \
     LIST(feeds)                                                                                    \
     LIST(warnings)                                                                                 \
+    LIST(imports)                                                                                  \
     LIST(mismatches)                                                                               \
     LIST(owners) LIST(parked) LIST(phones) LIST(replies) LIST(silences) LIST(storms)
 #define LIST(name) extern const struct sw_county_list sw_list_##name;

@@ -16,6 +16,8 @@ struct sw_registry;
 #define SW_CASE_ACT        "case.act"          /* and: somebody acts on a case */
 #define SW_PAGE            "page."             /* how the types of traces begin: engine/effects.h */
 #define SW_PARKED_DROP     "parked.drop"       /* what waits is to wait no longer */
+#define SW_IMPORT_ID       "importid"       /* the attribute that names the file an event came in */
+#define SW_IMPORT_RETRACT  "import.retract" /* removes the events of that file */
 #define SW_SETTLE          "difference.settle" /* a list and the register may differ in this */
 
 #define SW_WARNING_UNMATCHED "warning.unmatched" /* an update or cancellation of no one warning */

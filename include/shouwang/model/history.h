@@ -41,6 +41,11 @@ enum sw_recorded sw_history_ask(const struct sw_history *h, uint64_t key, uint32
 bool sw_history_has(const struct sw_history *h, uint64_t key);
 /* As if the record with this key had never come. */
 void sw_history_forget(struct sw_history *h, uint64_t key);
+/* Removes an event so that its key can come again. If another event had reversed it, that reversal
+ * goes back to waiting for it. */
+void sw_history_retract(struct sw_history *h, uint64_t key);
+/* Cancels the reversal of the event with this key, whether or not the event has come yet. */
+void sw_history_unreverse(struct sw_history *h, uint64_t key);
 /* True when of this key nothing but the key is known: it took something back, or changed who is
  * who.
  */

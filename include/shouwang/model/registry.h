@@ -221,6 +221,11 @@ uint64_t sw_told_of(const struct sw_registry *r, struct sw_str subject, const st
 /* Such a hash as people write it: 12 letters. */
 #define SW_MATCH_SIZE 13
 void sw_match_letters(uint64_t hash, char out[SW_MATCH_SIZE]);
+/* Computes the import id of a file from its bytes, in the same 12 letters. */
+void sw_import_id(struct sw_str file, char id[SW_MATCH_SIZE]);
+/* Returns the event's JSON text with the attribute SW_IMPORT_ID added, built in `out`. Returns it
+ * unchanged if it is no object, has the attribute already, or would become too large. */
+struct sw_str sw_import_mark(struct sw_str event, const char *id, struct sw_buf *out);
 bool sw_match_number(struct sw_str letters, uint64_t *hash);
 /* The decision about what was told, or about a number; NULL: none. */
 const struct sw_match *sw_match_find(const struct sw_registry *r, uint64_t told);

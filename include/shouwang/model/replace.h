@@ -35,6 +35,11 @@ static inline bool sw_may_replace(const struct sw_schema *s, const struct sw_eve
 struct sw_settled sw_settle(const struct sw_registry *r, const struct sw_schema *s,
                             struct sw_history *h, const struct sw_event *e);
 
+/* Decides again which of a stream's statements stand, after records or lists were removed. Returns
+ * true if any changed. Does nothing for a stream that does not replace. */
+bool sw_settle_stream(const struct sw_registry *r, const struct sw_schema *s,
+                      const struct sw_stream *st, struct sw_history *h);
+
 /* ---- whole lists -------------------------------------------------------------------------- */
 
 /* A list was closed, or a row arrived (recorded or parked) that may be of one: the number of the
@@ -47,6 +52,14 @@ uint32_t sw_full_list_arrived(struct sw_registry *r, const struct sw_schema *s,
 /* How many rows of a list that was closed have arrived; SW_NONE: a newer one is whole. */
 uint32_t sw_full_list_rows(const struct sw_registry *r, const struct sw_schema *s,
                            const struct sw_batch_told *told);
+/* Returns a copy of the whole list that is in force for the period of a batch; all zero if there is
+ * none, or if the batch is no list. */
+struct sw_full_list sw_full_list_in_force(const struct sw_registry *r, const struct sw_schema *s,
+                                          const struct sw_batch_told *told);
+/* Forgets a list. If it was whole, `before` (from sw_full_list_in_force) takes its place. Returns
+ * false if the list is not known. The caller settles the stream in every history. */
+bool sw_full_list_retract(struct sw_registry *r, const struct sw_stream *st, sw_day period,
+                          uint32_t stated, const struct sw_full_list *before);
 /* Take from a history what the list has not any more; true: something was. */
 bool sw_full_list_sweep(const struct sw_schema *s, const struct sw_full_list *full_list,
                         struct sw_history *h);

@@ -156,7 +156,11 @@ export const Feeds = () => html`
     '没收下的和原因': f => html`<${Deed} label="导出" run=${saveRefused(f.name)} />`,
   }}>
     <div class="row"><${Deed} label="导出全部没收下的" run=${saveRefused('')} /></div>
-  <//>`;
+  <//>
+  <${List} name="imports" title="导入的文件" note="导错了就撤回：只撤销由它引起的预警。撤回后请导入改好的文件；后来的文件里有相同行的，也请再导一次" columns=${{
+    '导入时间': f => minute(f.at), '内容…': 'label', '新增条数': 'events',
+    '办理…': f => f.retracted ? `${minute(f.retracted)} 已撤回：${f.by} ${f.reason}` : withReason('撤回这份文件', 'import.retract', `import/${f.import}`),
+  }} />`;
 
 const whys = { unclear: '没看懂', refused: '没有受理', other_family: '可能说的是别的户', lead: '上报别的户，未确认', stranger: '陌生号码', help: '求助' };
 
@@ -182,7 +186,7 @@ function TraceList({ kind, of, title, note, columns, children }) {
 
 const lists = {
   cases: '个案', owners: '没有责任人的户', phones: '送不到的人', storms: '激增', silences: '静默', mismatches: '对不上的人',
-  parked: '等登记的事件', feeds: '部门', warnings: '预警信号', replies: '短信', dead: '没送到的消息', preview: '试算', rejected: '没收下的数据',
+  parked: '等登记的事件', feeds: '部门', warnings: '预警信号', imports: '导入的文件', replies: '短信', dead: '没送到的消息', preview: '试算', rejected: '没收下的数据',
 };
 
 function lookedAt({ subject }) {

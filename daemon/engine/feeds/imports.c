@@ -1,0 +1,289 @@
+/* imports.c - remembers which file each event came in, so that a wrong file can be retracted.
+ *
+ * `shouwang import` and `shouwang publish` mark the events of a file with its import id
+ * (SW_IMPORT_ID). Only events that were new are recorded here: a row that an earlier file had
+ * already brought belongs to that file. A retraction removes the records from the histories instead
+ * of marking them as reversed, so the same ids can be imported again.
+ *
+ * All of this is derived from the log. The retraction is an event of the log as well. */
+#include "engine/rooms.h"
+#include <shouwang/base/i18n.h>
+#include <shouwang/base/json.h>
+#include <stdlib.h>
+
+enum { IMPORTS_MAX = 4096 };
+
+void sw_imports_free(struct sw_imports *m)
+{
+    free(m->file.at);
+    free(m->row.at);
+    free(m->list.at);
+}
+
+/* ---- recording ---------------------------------------------------------------------------- */
+
+/* Returns the import id of an event, or 0 if it has none. */
+static uint64_t import_id(const struct sw_envelope *env)
+{
+    uint64_t id;
+
+    return sw_match_number(sw_json_text(env->whole, SW_IMPORT_ID), &id) ? id : 0;
+}
+
+/* Returns the index of the newest import with this id, retracted or not, or SW_NONE. */
+static uint32_t find(const struct sw_imports *m, uint64_t id)
+{
+    for (uint32_t i = m->file.n; id != 0 && i-- > 0;) {
+        if (m->file.at[i].id == id)
+            return i;
+    }
+    return SW_NONE;
+}
+
+/* Deletes the rows and lists of the files `from` up to `to`, and lowers later file indexes by
+ * `shift`. */
+static void delete_details(struct sw_imports *m, uint32_t from, uint32_t to, uint32_t shift)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < m->row.n; i++) {
+        if (m->row.at[i].file >= from && m->row.at[i].file < to)
+            continue;
+        m->row.at[n] = m->row.at[i];
+        m->row.at[n++].file -= (uint16_t)shift;
+    }
+    m->row.n = n;
+    n = 0;
+    for (uint32_t i = 0; i < m->list.n; i++) {
+        if (m->list.at[i].file >= from && m->list.at[i].file < to)
+            continue;
+        m->list.at[n] = m->list.at[i];
+        m->list.at[n++].file -= shift;
+    }
+    m->list.n = n;
+}
+
+/* Forgets the files that are too old to be retracted, and makes room for one more. */
+static void expire(struct sw_engine *e)
+{
+    struct sw_imports *m = &e->imports;
+    sw_time oldest = e->came - (sw_time)IMPORT_DAYS * 86400 * SW_SECOND;
+    uint32_t n = m->file.n == IMPORTS_MAX ? IMPORTS_MAX / 8 : 0;
+
+    while (n < m->file.n && m->file.at[n].at < oldest)
+        n++;
+    if (n == 0)
+        return;
+    delete_details(m, 0, n, n);
+    m->file.n -= n;
+    memmove(m->file.at, m->file.at + n, m->file.n * sizeof(*m->file.at));
+}
+
+/* Returns the index of the event's import, which is added if it is new. SW_NONE: it has none. */
+static uint32_t file_of(struct sw_engine *e, const struct sw_envelope *env)
+{
+    struct sw_imports *m = &e->imports;
+    uint64_t id = import_id(env);
+    uint32_t i = find(m, id);
+
+    if (id == 0 || (i != SW_NONE && m->file.at[i].retracted == 0))
+        return i;
+    expire(e);
+    *SW_ADD(m->file) = (struct sw_import){.id = id,
+                                          .at = e->came,
+                                          .type = sw_intern_add(&e->registry.texts, env->type),
+                                          .by = SW_NONE,
+                                          .reason = SW_NONE};
+    return m->file.n - 1;
+}
+
+static void add_row(struct sw_imports *m, uint32_t file, enum sw_import_effect effect,
+                    uint32_t subject, uint64_t key)
+{
+    *SW_ADD(m->row) = (struct sw_import_row){key, subject, (uint16_t)file, (uint16_t)effect};
+}
+
+void sw_import_count(struct sw_engine *e, const struct sw_envelope *env)
+{
+    uint32_t file = file_of(e, env);
+
+    if (file != SW_NONE)
+        e->imports.file.at[file].events++;
+}
+
+void sw_import_record(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev)
+{
+    uint32_t file = find(&e->imports, import_id(env));
+    uint32_t subject = ev->subject | (ev->is_area ? AREA_BIT : 0);
+
+    if (file == SW_NONE)
+        return;
+    add_row(&e->imports, file, IMPORT_ADDED, subject, ev->key);
+    if (ev->reverses != 0 && ev->reverses != ev->key)
+        add_row(&e->imports, file, IMPORT_REVERSED, subject, ev->reverses);
+}
+
+void sw_import_record_batch(struct sw_engine *e, const struct sw_envelope *env,
+                            const struct sw_batch_told *told, const struct sw_full_list *before)
+{
+    struct sw_imports *m = &e->imports;
+    const struct sw_stream *st = told->full_list;
+    uint32_t file = find(m, import_id(env));
+
+    if (file == SW_NONE || m->file.at[file].retracted != 0)
+        return;
+    add_row(m, file, IMPORT_CLOSED_BATCH, SW_NONE, told->key);
+    if (st == NULL)
+        return;
+    *SW_ADD(m->list) = (struct sw_import_list){
+        .file = file,
+        .type = sw_intern_add(&e->registry.texts, st->name),
+        .period = sw_period_start(e->rules->schema, st, told->day),
+        .stated = told->stated,
+        .before = *before,
+    };
+}
+
+/* ---- retracting --------------------------------------------------------------------------- */
+
+/* Marks a subject, and the areas whose rules read the stream, for evaluation by the next ticks. */
+static void mark_changed(struct sw_engine *e, uint32_t subject, const struct sw_stream *st)
+{
+    if (sw_is_area(subject)) {
+        sw_area_due(e, sw_area_of(subject), st->id, GONE_TAKEN_BACK);
+        return;
+    }
+    sw_follow_taken(e, subject, st);
+    sw_due_today(e, subject, GONE_TAKEN_BACK);
+    sw_around_due(e, sw_place_of(e, subject), &e->rules->area_by_stream[st->id], GONE_TAKEN_BACK);
+}
+
+static struct sw_history *history_of(struct sw_engine *e, uint32_t subject)
+{
+    return sw_is_area(subject) ? &e->registry.area[sw_area_of(subject)].history
+                               : &e->registry.household[subject].history;
+}
+
+/* Returns the subject that has the row's record now, after merges and moves of persons. */
+static uint32_t holder_of(struct sw_engine *e, const struct sw_import_row *row)
+{
+    const struct sw_registry *r = &e->registry;
+    uint32_t household;
+    uint32_t person;
+
+    if (sw_is_area(row->subject))
+        return row->subject;
+    household = sw_registry_household(r, sw_intern_text(&r->household_id, row->subject));
+    person = sw_history_went(history_of(e, household), row->key);
+    if (person == SW_NONE)
+        return household;
+    if (row->effect == IMPORT_ADDED) /* its forwarding note would make the row a repeat */
+        sw_history_forget(history_of(e, household), row->key);
+    return r->person[person].household;
+}
+
+static void undo_row(struct sw_engine *e, const struct sw_import_row *row)
+{
+    const struct sw_schema *s = e->rules->schema;
+    uint32_t subject = holder_of(e, row);
+    struct sw_history *h = history_of(e, subject);
+    uint32_t stream = sw_history_stream_of(h, row->key);
+
+    if (row->effect == IMPORT_ADDED)
+        sw_history_retract(h, row->key);
+    else
+        sw_history_unreverse(h, row->key);
+    if (stream == SW_NONE)
+        return;
+    sw_settle_stream(&e->registry, s, &s->streams[stream], h);
+    mark_changed(e, subject, &s->streams[stream]);
+}
+
+/* Puts the whole list before this one in force again, and with it the rows this one had removed. */
+static void undo_list(struct sw_engine *e, const struct sw_import_list *list)
+{
+    const struct sw_schema *s = e->rules->schema;
+    const struct sw_stream *st = sw_schema_stream(s, sw_registry_text(&e->registry, list->type));
+    uint32_t kind = st != NULL && st->scope == SW_AREA ? AREA_BIT : 0;
+
+    for (uint32_t i = 0; i < e->imports.list.n; i++) { /* a later list must not fall back on it */
+        struct sw_import_list *later = &e->imports.list.at[i];
+
+        if (later->type == list->type && later->period == list->period &&
+            later->before.stated == list->stated)
+            later->before = list->before;
+    }
+    if (st == NULL ||
+        !sw_full_list_retract(&e->registry, st, list->period, list->stated, &list->before))
+        return;
+    for (uint32_t i = 0; i < (kind == 0 ? e->households.n : e->places.n); i++) {
+        if (sw_settle_stream(&e->registry, s, st, history_of(e, kind | i)))
+            mark_changed(e, kind | i, st);
+    }
+    if (!e->history)
+        sw_judge_short(e, st->feed_number);
+}
+
+static void retract(struct sw_engine *e, uint32_t file)
+{
+    struct sw_imports *m = &e->imports;
+
+    /* Records first: a row that the same file reversed must not leave a pending reversal behind. */
+    for (int effect = IMPORT_ADDED; effect <= IMPORT_CLOSED_BATCH; effect++) {
+        for (uint32_t i = 0; i < m->row.n; i++) {
+            const struct sw_import_row *row = &m->row.at[i];
+
+            if (row->file != file || row->effect != effect)
+                continue;
+            if (effect == IMPORT_CLOSED_BATCH)
+                sw_history_forget(&e->registry.keys, row->key);
+            else
+                undo_row(e, row);
+        }
+    }
+    for (uint32_t i = m->list.n; i-- > 0;) {
+        if (m->list.at[i].file == file)
+            undo_list(e, &m->list.at[i]);
+    }
+    delete_details(m, file, file + 1, 0);
+    if (!e->learns)
+        sw_expiries_plan(e); /* a warning that the file had cancelled is in force again */
+}
+
+enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope *env)
+{
+    struct sw_str letters = env->subject;
+    struct sw_str kind, by, reason;
+    enum sw_verdict verdict;
+    struct sw_import *file;
+    uint32_t i = SW_NONE;
+    uint64_t id;
+
+    if (sw_came_before(e, &e->registry.keys, env, &verdict))
+        return verdict;
+    e->why = sw_act_who(env, &by, &reason, e->err);
+    if (e->why != SW_ACCEPTED)
+        return SW_VERDICT_REJECTED;
+    if (sw_str_split(&letters, '/', &kind) && sw_str_is(kind, "import") &&
+        sw_match_number(letters, &id))
+        i = find(&e->imports, id);
+    file = i == SW_NONE ? NULL : &e->imports.file.at[i];
+    if (file == NULL && !e->learns)
+        return sw_refuse(
+            e, SW_REFUSED_UNKNOWN_SUBJECT,
+            _("no events are on record for this file: it was changed after the import, "
+              "brought nothing new, or is older than %d days; see shouwang imports list"),
+            IMPORT_DAYS);
+    if (file != NULL && file->retracted != 0 && !e->learns)
+        return sw_refuse(e, SW_REFUSED_CONFLICT, _("this file is retracted already"));
+    sw_history_note(&e->registry.keys, sw_event_key(&e->registry, env->source, env->id),
+                    sw_event_content(&e->registry, env));
+    if (file == NULL)
+        return SW_VERDICT_ACCEPTED; /* in a replay: retention has purged its events */
+    file->retracted = e->came;
+    file->by = sw_intern_add(&e->registry.texts, by);
+    file->reason = sw_intern_add(&e->registry.texts, reason);
+    sw_parked_retract(e, letters);
+    retract(e, i);
+    return SW_VERDICT_ACCEPTED;
+}

@@ -1,0 +1,46 @@
+/* imports.c - the files of events that were imported lately, the newest first. */
+#include "engine/lists/cells.h"
+
+static struct sw_cell id_of(struct sw_engine *e, const struct sw_import *f)
+{
+    char letters[SW_MATCH_SIZE];
+
+    sw_match_letters(f->id, letters);
+    return sw_cell_text(sw_arena_str(&e->arena, sw_str(letters)));
+}
+
+static struct sw_str label_of(const struct sw_engine *e, const struct sw_import *f)
+{
+    struct sw_str type = sw_registry_text(&e->registry, f->type);
+    const struct sw_stream *st = sw_schema_stream(e->rules->schema, type);
+
+    return st != NULL && st->label.n > 0 ? st->label : type;
+}
+
+#define ROW(COLUMN)                                                                                \
+    COLUMN("import", id_of(e, f), "导入编号", "IMPORT")                                            \
+    COLUMN("at", sw_cell_time(e, f->at), "导入时间", "IMPORTED", SW_LOOK_MINUTE)                   \
+    COLUMN("type", sw_cell_name(texts, f->type), NULL)                                             \
+    COLUMN("label", sw_cell_text(label_of(e, f)), "内容", "CONTENT")                               \
+    COLUMN("events", sw_cell_int(f->events), "新增条数", "EVENTS", SW_LOOK_NUMBER)                 \
+    COLUMN("retracted", SW_CELL_IF(f->retracted != 0, sw_cell_time(e, f->retracted)), "撤回时间",  \
+           "RETRACTED", SW_LOOK_MINUTE)                                                            \
+    COLUMN("by", sw_cell_name(texts, f->by), "操作人", "BY")                                       \
+    COLUMN("reason", sw_cell_name(texts, f->reason), "原因", "REASON")
+
+static const struct sw_column columns[] = {ROW(SW_COLUMN)};
+
+static void put(struct sw_engine *e, struct sw_jw *w)
+{
+    const struct sw_intern *texts = &e->registry.texts;
+
+    for (uint32_t i = e->imports.file.n; i-- > 0;) {
+        const struct sw_import *f = &e->imports.file.at[i];
+
+        SW_PUT_ROW(w, columns, ROW);
+    }
+}
+
+SW_COUNTY_LIST(imports, .path = "/api/v1/imports", .verb = "imports list",
+               .chinese = "近来导入的事件文件，导错了可以撤回",
+               .english = "files of events that were imported lately and can be retracted");

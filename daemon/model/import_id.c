@@ -1,0 +1,25 @@
+/* import_id.c - the mark by which the events of one file can be retracted together. */
+#include <shouwang/base/hash.h>
+#include <shouwang/model/history.h>
+#include <shouwang/model/registry.h>
+
+void sw_import_id(struct sw_str file, char id[SW_MATCH_SIZE])
+{
+    sw_match_letters((sw_siphash((struct sw_hash_key){1, 2}, file.p, file.n) & SW_KEY_MASK) | 1,
+                     id);
+}
+
+struct sw_str sw_import_mark(struct sw_str event, const char *id, struct sw_buf *out)
+{
+    static const char key[] = "\"" SW_IMPORT_ID "\"";
+    struct sw_str open = sw_str_trim(sw_str_sub(event, 0, event.n > 0 ? event.n - 1 : 0));
+
+    if (open.n < 2 || event.p[event.n - 1] != '}' ||
+        event.n + sizeof(key) + SW_MATCH_SIZE + 2 > SW_EVENT_BYTES_MAX ||
+        memmem(event.p, event.n, key, sizeof(key) - 1) != NULL)
+        return event;
+    sw_buf_clear(out);
+    sw_buf_str(out, open);
+    sw_buf_printf(out, ",%s:\"%s\"}", key, id);
+    return sw_buf_view(out);
+}

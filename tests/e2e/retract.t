@@ -1,0 +1,48 @@
+#!/bin/bash
+# A wrong file of events is retracted from the command line, by its name or by its import id.
+. "$(dirname "$0")/lib.sh"
+
+write_config
+small_county
+start_daemon
+shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county" >/dev/null 2>&1
+has_open() { [ "$(status_of '.county | if .judging then -1 else .open_cases end')" = "$1" ]; }
+bills=$work/医保局结算.csv
+write_bills() {
+    printf '身份证号,结算日期,结算单号,医疗类别,医疗费总额,个人负担\n%s\n' \
+        "11010519491231002X,$(county_date +%F),JS1,普通住院,$1,$1" >"$bills"
+}
+event p2 registry.person person/P2 '{"household":"H100422","idno":"11010519491231002X"}' |
+    shouwang publish - >/dev/null 2>&1
+is "$(shouwang imports list --json | wc -l)" 0 "register tables and pipes are not listed as imports"
+
+write_bills 90000
+shouwang import "$bills" >/dev/null 2>&1
+wait_for 30 has_open 1
+ok $? "a department's table opens a case"
+out=$(shouwang retract "$bills" --by 李主任 2>&1)
+like "$out" "--by and --reason are wanted" "a retraction needs a reason"
+out=$(shouwang retract "$bills" --by 李主任 --reason 多了两个零 2>&1)
+like "$out" "is retracted: 1 events" "the table is retracted, and the command says what it did"
+wait_for 30 has_open 0
+ok $? "its case is withdrawn"
+stop_daemon
+start_daemon
+is "$(shouwang imports list --json | jq -r '.by + " " + .reason')" "李主任 多了两个零" \
+    "who retracted it, and why, survives a restart"
+write_bills 900
+like "$(shouwang import "$bills" 2>&1)" "1 stored" "the corrected table has the same key and is accepted"
+
+event b1 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":90000}' >"$work/more.jsonl"
+shouwang publish "$work/more.jsonl" >/dev/null 2>&1
+wait_for 30 has_open 1
+ok $? "a published file opens a case"
+echo >>"$work/more.jsonl"
+out=$(shouwang retract "$work/more.jsonl" --by 李主任 --reason 报错了 2>&1)
+is $? 1 "a file that was edited since is not found"
+like "$out" "shouwang imports list" "and the error says where its id is"
+shouwang retract "$(shouwang imports list --json | jq -rs '.[0].import')" --by 李主任 --reason 报错了 >/dev/null
+wait_for 30 has_open 0
+ok $? "it is retracted by its id"
+
+done_testing
