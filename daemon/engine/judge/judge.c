@@ -355,6 +355,8 @@ static bool is_news(struct judging *j, const struct sw_subject *st, const struct
         return true;
     if (is_borne && r->again_after > 0)
         return is_more(j, st, r);
+    if (h->told == SW_DAY_NEVER) /* discarded, which up to 0.2.0 also closed orange and red cases */
+        return st->level > 1 && sw_open_case(j->e, j->subject) == SW_NONE;
     if (h->told == 0 || h->since <= h->told)
         return h->told == 0;
     if (j->e->today - h->told < cooldown)

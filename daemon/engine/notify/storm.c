@@ -407,7 +407,7 @@ void sw_storm_look(struct sw_engine *e, const struct sw_notice *n)
     } else if (state == STORM_RELEASED) {
         note_decision(e, n->index, n->holder, STEP_RELEASED, "放行");
         sw_storm_release_case(e, n->index, n->holder);
-    } else {
+    } else if (!is_spared(e, n->index, n->holder)) {
         discard_case(e, n->index, n->holder);
     }
 }
