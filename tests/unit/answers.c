@@ -7,54 +7,30 @@
  * No line of other-families.txt may touch the sender's case, whatever state that is in. */
 #include "../tap.h"
 #include "engine/rooms.h"
-#include "snapshot_help.h"
 #include <shouwang/base/file.h>
 #include <shouwang/engine/fates.h>
 
 enum { FIRST = 5155, HOUSEHOLDS = 3, WRITTEN_MAX = 4000 };
 
-struct county {
-    struct sw_engine *e;
-    struct sw_ruleset *rules;
-    struct sw_effects fx;
-    sw_time now;
-    int64_t seq;
+struct seen {
+    size_t refused;
 };
+#include "county_fixture.h"
 
-static void feed(struct county *c, enum sw_input_kind kind, struct sw_str body)
+static void observe(struct county *c)
 {
-    struct sw_input in = {++c->seq, c->now, kind, body};
-    struct sw_err err = {.code = SW_OK};
-    enum sw_refusal why;
-
-    sw_effects_reset(&c->fx);
-    if (sw_engine_apply(c->e, &in, &c->fx, &why, &err) == SW_VERDICT_REJECTED)
-        note("refused: %s %.*s", err.text, SW_STR_ARG(body));
+    if (c->verdict == SW_VERDICT_REJECTED)
+        note("refusal %zu: %s", ++c->seen.refused, c->err.text);
 }
 
 static void tell(struct county *c, const char *type, const char *subject, const char *data)
 {
-    struct sw_buf text = {0};
-    char at[SW_RFC3339_SIZE];
-
-    sw_buf_printf(&text,
-                  "{\"specversion\":\"1.0\",\"source\":\"t\",\"id\":\"e%lld\",\"type\":\"%s\","
-                  "\"subject\":\"%s\",\"time\":\"%s\",\"data\":%s}",
-                  (long long)c->seq, type, subject, sw_rfc3339_format(c->now, 0, at), data);
-    feed(c, SW_IN_EVENT, sw_buf_view(&text));
-    sw_buf_free(&text);
+    feed_event_now(c, type, subject, data, "");
 }
 
 static void pass(struct county *c, sw_time time)
 {
-    sw_time until = c->now + time;
-    char text[SW_RFC3339_SIZE];
-
-    while (sw_engine_next(c->e) <= until) {
-        c->now = sw_engine_next(c->e) > c->now ? sw_engine_next(c->e) : c->now;
-        feed(c, SW_IN_TICK, sw_engine_tick(c->e, sw_engine_next(c->e), text));
-    }
-    c->now = until;
+    pass_to(c, c->now + time);
 }
 
 static void reply(struct county *c, struct sw_str text)
@@ -76,14 +52,13 @@ static void begin(struct county *c, struct sw_ruleset *rules)
     char text[SW_RFC3339_SIZE];
     char from[64];
 
-    *c = (struct county){.rules = rules};
-    c->e = sw_engine_new((struct sw_hash_key){1, 2}, sw_ruleset_ref(rules));
+    county_open(c, sw_ruleset_ref(rules));
     SW_ASSERT(sw_rfc3339_parse(SW_STR("2026-03-02T09:00:00+08:00"), &c->now));
     feed(c, SW_IN_TICK, sw_engine_tick(c->e, c->now, text));
-    tell(c, "registry.area", "area/610999000000", "{\"name\":\"平川县\"}");
-    tell(c, "registry.area", "area/610999101000", "{\"name\":\"大溪镇\"}");
-    tell(c, "registry.area", "area/610999101201", "{\"name\":\"石桥村\"}");
-    tell(c, "registry.cadre", "cadre/C1", "{\"name\":\"王干部\",\"phone\":\"13800138001\"}");
+    tell(c, "registry.area", "area/610999000000", "\"name\":\"平川县\"");
+    tell(c, "registry.area", "area/610999101000", "\"name\":\"大溪镇\"");
+    tell(c, "registry.area", "area/610999101201", "\"name\":\"石桥村\"");
+    tell(c, "registry.cadre", "cadre/C1", "\"name\":\"王干部\",\"phone\":\"13800138001\"");
     for (int i = 0; i < HOUSEHOLDS; i++) {
         static const char *const names[HOUSEHOLDS] = {"张三", "李四", "王五"};
         char subject[3][32];
@@ -93,11 +68,11 @@ static void begin(struct county *c, struct sw_ruleset *rules)
         snprintf(subject[1], 32, "person/P%d", i);
         snprintf(subject[2], 32, "assignment/A%d", i);
         snprintf(data[0], 160,
-                 "{\"area\":\"610999101201\",\"name\":\"%s\",\"kind\":\"unstable\","
-                 "\"members_n\":4,\"income_12m\":60000}",
+                 "\"area\":\"610999101201\",\"name\":\"%s\",\"kind\":\"unstable\","
+                 "\"members_n\":4,\"income_12m\":60000",
                  names[i]);
-        snprintf(data[1], 160, "{\"household\":\"H10042%d\"}", i + 1);
-        snprintf(data[2], 160, "{\"household\":\"H10042%d\",\"cadre\":\"C1\"}", i + 1);
+        snprintf(data[1], 160, "\"household\":\"H10042%d\"", i + 1);
+        snprintf(data[2], 160, "\"household\":\"H10042%d\",\"cadre\":\"C1\"", i + 1);
         tell(c, "registry.household", subject[0], data[0]);
         tell(c, "registry.person", subject[1], data[1]);
         tell(c, "registry.assignment", subject[2], data[2]);
@@ -113,7 +88,7 @@ static void bill(struct county *c, int household)
     char data[96];
 
     snprintf(subject, sizeof(subject), "household/H10042%d", household + 1);
-    snprintf(data, sizeof(data), "{\"person\":\"P%d\",\"kind\":\"inpatient\",\"self_paid\":6000}",
+    snprintf(data, sizeof(data), "\"person\":\"P%d\",\"kind\":\"inpatient\",\"self_paid\":6000",
              household);
     tell(c, "medical.bill", subject, data);
 }
@@ -333,28 +308,27 @@ static void begin_village(struct county *c, struct sw_ruleset *rules)
                                            {"H5", "李德福"},    {"H6", "李德福"}};
     char text[SW_RFC3339_SIZE];
 
-    *c = (struct county){.rules = rules};
-    c->e = sw_engine_new((struct sw_hash_key){1, 2}, sw_ruleset_ref(rules));
+    county_open(c, sw_ruleset_ref(rules));
     SW_ASSERT(sw_rfc3339_parse(SW_STR("2026-03-16T09:00:00+08:00"), &c->now));
     feed(c, SW_IN_TICK, sw_engine_tick(c->e, c->now, text));
-    tell(c, "registry.area", "area/610999000000", "{\"name\":\"平川县\"}");
-    tell(c, "registry.area", "area/610999101000", "{\"name\":\"大溪镇\"}");
-    tell(c, "registry.area", "area/610999101201", "{\"name\":\"石桥村\"}");
-    tell(c, "registry.cadre", "cadre/C1", "{\"name\":\"周明\",\"phone\":\"13800138001\"}");
-    tell(c, "registry.team", "team/T1", "{\"name\":\"工作队\",\"leader\":\"C1\"}");
-    tell(c, "registry.assignment", "assignment/T1", "{\"area\":\"610999101201\",\"team\":\"T1\"}");
+    tell(c, "registry.area", "area/610999000000", "\"name\":\"平川县\"");
+    tell(c, "registry.area", "area/610999101000", "\"name\":\"大溪镇\"");
+    tell(c, "registry.area", "area/610999101201", "\"name\":\"石桥村\"");
+    tell(c, "registry.cadre", "cadre/C1", "\"name\":\"周明\",\"phone\":\"13800138001\"");
+    tell(c, "registry.team", "team/T1", "\"name\":\"工作队\",\"leader\":\"C1\"");
+    tell(c, "registry.assignment", "assignment/T1", "\"area\":\"610999101201\",\"team\":\"T1\"");
     for (size_t i = 0; i < SW_COUNTOF(heads); i++) {
         char subject[32];
         char data[160];
 
         snprintf(subject, sizeof(subject), "household/%s", heads[i][0]);
         snprintf(data, sizeof(data),
-                 "{\"area\":\"610999101201\",\"name\":\"%s\",\"kind\":\"none\","
-                 "\"income_12m\":40000,\"cushion\":1}",
+                 "\"area\":\"610999101201\",\"name\":\"%s\",\"kind\":\"none\","
+                 "\"income_12m\":40000,\"cushion\":1",
                  heads[i][1]);
         tell(c, "registry.household", subject, data);
     }
-    tell(c, "registry.person", "person/P1", "{\"household\":\"H1\"}");
+    tell(c, "registry.person", "person/P1", "\"household\":\"H1\"");
 }
 
 /* Counts the steps that the last input added to case 100, other than messages. */
@@ -407,9 +381,9 @@ static void try_other_families(struct sw_ruleset *rules, const char *path, const
     begin_village(&c, rules);
     if (first == NULL)
         tell(&c, "medical.bill", "household/H1",
-             "{\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":16000}");
+             "\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":16000");
     else
-        tell(&c, "house.lost", "household/H1", "{\"cause\":\"flood\",\"damage\":\"collapsed\"}");
+        tell(&c, "house.lost", "household/H1", "\"cause\":\"flood\",\"damage\":\"collapsed\"");
     pass(&c, (first == NULL ? 86400 : 60) * SW_SECOND);
     if (first != NULL && first[0] != '\0')
         reply(&c, sw_str(first));
