@@ -43,7 +43,7 @@ like "$(traces)" "shouwang.db" "they are in the database"
 figures=$(shouwang figures --by village --csv)
 
 # A row that no start could load stands for any fault that an erasure might leave behind.
-change_db() { sqlite3 -cmd '.timeout 10000' "$work/data/shouwang.db" "$1"; }
+change_db() { sqlite3 "$work/data/shouwang.db" "$1"; }
 change_db "insert into receiver (cadre) values ('nobody')"
 like "$(erase household/H100421 2>&1)" "nothing was erased" "an erasure after which the county cannot be loaded is refused"
 is "$(db "select household from cases where number = 100")" H100421 "it changes nothing"

@@ -56,6 +56,10 @@ like() { # like TEXT PART NAME
     esac
 }
 
+# Tests compare dates with today's, so one that starts in the county's last two minutes of a day waits
+# for the next day.
+while [ $((($(date +%s) + 8 * 3600 + 120) % 86400)) -lt 120 ]; do sleep 1; done
+
 # Days as the county counts them: the machine's day is another one for some hours.
 county_date() { TZ=Asia/Shanghai date "$@"; }
 
@@ -66,7 +70,6 @@ free_ports() { "$top/tests/e2e/free-ports" "$1"; } # one a line
 
 # wait_for COMMAND…: repeats the command until it succeeds. A timeout fails the test.
 wait_for() {
-    case $1 in [0-9]*) shift ;; esac
     eventually "$@" || { failed=1; return 1; }
 }
 
