@@ -18,13 +18,13 @@ is "$(shouwang imports list --json | wc -l)" 0 "register tables and pipes are no
 
 write_bills 90000
 shouwang import "$bills" >/dev/null 2>&1
-wait_for 30 has_open 1
+wait_for has_open 1
 ok $? "a department's table opens a case"
 out=$(shouwang retract "$bills" --by 李主任 2>&1)
 like "$out" "--by and --reason are wanted" "a retraction needs a reason"
 out=$(shouwang retract "$bills" --by 李主任 --reason 多了两个零 2>&1)
 like "$out" "is retracted: 1 events" "the table is retracted, and the command says what it did"
-wait_for 30 has_open 0
+wait_for has_open 0
 ok $? "its case is withdrawn"
 stop_daemon
 start_daemon
@@ -35,14 +35,14 @@ like "$(shouwang import "$bills" 2>&1)" "1 stored" "the corrected table has the 
 
 event b1 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":90000}' >"$work/more.jsonl"
 shouwang publish "$work/more.jsonl" >/dev/null 2>&1
-wait_for 30 has_open 1
+wait_for has_open 1
 ok $? "a published file opens a case"
 echo >>"$work/more.jsonl"
 out=$(shouwang retract "$work/more.jsonl" --by 李主任 --reason 报错了 2>&1)
 is $? 1 "a file that was edited since is not found"
 like "$out" "shouwang imports list" "and the error says where its id is"
 shouwang retract "$(shouwang imports list --json | jq -rs '.[0].import')" --by 李主任 --reason 报错了 >/dev/null
-wait_for 30 has_open 0
+wait_for has_open 0
 ok $? "it is retracted by its id"
 
 done_testing
