@@ -309,6 +309,8 @@ static sw_time notice_by(const struct sw_engine *e, const struct sw_due *timer, 
         return SW_TIME_NEVER;
     if (timer->who >> 32 == SW_WAKE_CASE && which == index && !sw_is_withheld(e, index))
         return sw_clock_next_notice(e, index);
+    if (timer->who >> 32 == SW_WAKE_STORMS && sw_is_held(e, index))
+        return timer->when; /* the county is reminded of what storms hold */
     n = timer->who >> 32 == SW_WAKE_NOTICE ? &e->notices.at[which] : NULL;
     if (n == NULL || n->index != index ||
         (n->waits == WAIT_MORNING && !sw_question_is_pressing(e, n)))
