@@ -114,6 +114,7 @@ struct sw_engine {
     uint64_t judged, rule_errors;
     uint64_t unread; /* learnt inputs and rows that say nothing any more */
     bool learns;     /* facts alone: nobody is judged, told or asked */
+    bool is_legacy;  /* the input was decided before 0.3.0: see sw_engine_set_legacy() */
     bool asks_more;  /* time has brought tasks that nobody has looked at together: tasks.c */
     bool is_unseen;  /* judges by the rules before: nobody is told or asked */
 };

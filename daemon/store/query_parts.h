@@ -47,6 +47,7 @@ struct sw_replay {
     void *ctx;
     struct sw_err *err;
     bool learns;          /* facts alone; with what the engine itself told rules */
+    bool is_legacy;       /* the log is from before decisions were stored */
     int64_t from;         /* the snapshot's position, 0: none was used */
     struct sw_effects fx; /* of the input in hand */
     struct sw_use events;

@@ -117,7 +117,9 @@ static enum sw_code apply(struct sw_replay *r, const struct sw_input *in, bool *
         accepted = sw_engine_learn(r->engine, in);
         recall_events(r, in->seq);
     } else {
+        sw_engine_set_legacy(r->engine, r->is_legacy);
         accepted = sw_engine_apply(r->engine, in, &r->fx, &why, &refused) == SW_VERDICT_ACCEPTED;
+        sw_engine_set_legacy(r->engine, false);
     }
     r->pos = in->seq;
     *more = r->each == NULL || r->each(r->ctx, accepted, &r->fx);
@@ -319,6 +321,7 @@ static enum sw_code read_on(struct sw_replay *r)
         return rc; /* a snapshot of this very moment has everything */
     if (r->engine != NULL && r->learns)
         sw_engine_forget(r->engine);
+    r->is_legacy = !r->learns;
     rc = sw_replay_run(r);
     return rc == SW_OK && r->learns && r->engine != NULL ? recall(r) : rc;
 }

@@ -174,7 +174,7 @@ static bool is_informant_role(const struct sw_engine *e, const struct sw_case *c
     const struct sw_role *r = sw_role_at(e, role);
     const struct sw_route *route = sw_route_of(e, c);
 
-    return !sw_role_is_usual(&e->rules->routing, r) && r->can == 0 &&
+    return !e->is_legacy && !sw_role_is_usual(&e->rules->routing, r) && r->can == 0 &&
            !is_listed(&route->owner, role) && !is_listed(&route->tell, role);
 }
 

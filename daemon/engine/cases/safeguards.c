@@ -13,14 +13,20 @@ bool sw_level_is_serious(const struct sw_engine *e, uint8_t level)
     return level == e->rules->n_levels || (level > 1 && level + 1U == e->rules->n_levels);
 }
 
+void sw_engine_set_legacy(struct sw_engine *e, bool is_legacy)
+{
+    e->is_legacy = is_legacy;
+}
+
 static bool is_red(const struct sw_engine *e, const struct sw_case *c)
 {
-    return sw_subject_of(e, c->subject)->level == e->rules->n_levels;
+    return !e->is_legacy && sw_subject_of(e, c->subject)->level == e->rules->n_levels;
 }
 
 static bool is_serious_household(const struct sw_engine *e, const struct sw_case *c)
 {
-    return !sw_is_area(c->subject) && sw_level_is_serious(e, sw_subject_of(e, c->subject)->level);
+    return !e->is_legacy && !sw_is_area(c->subject) &&
+           sw_level_is_serious(e, sw_subject_of(e, c->subject)->level);
 }
 
 /* Returns true if the event takes a case that is still being worked on to a settled or end state.

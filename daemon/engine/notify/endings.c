@@ -48,7 +48,7 @@ static bool was_alerted(const struct sw_engine *e, const struct sw_notice *n)
 
 void sw_ending_queue(struct sw_engine *e, struct sw_notice *n)
 {
-    if (!was_alerted(e, n))
+    if (e->is_legacy || !was_alerted(e, n))
         return;
     if (n->waits != SETTLED)
         sw_notice_end(e, n, STEP_NOT_SENT, SW_STR(""));

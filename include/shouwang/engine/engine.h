@@ -69,6 +69,9 @@ enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
  * SW_IN_RULES is set before, as for applying. False: it cannot be read any more, and changes
  * nothing. Cost: some microseconds. */
 bool sw_engine_learn(struct sw_engine *e, const struct sw_input *in);
+/* Switches the safeguards on ending a case, and end notices, off or on again. They are off while
+ * the log of a database that stored no decisions is replayed: its cases ended without them. */
+void sw_engine_set_legacy(struct sw_engine *e, bool is_legacy);
 
 /* Of a word from a gateway that is to be applied: can it change anything? SW_VERDICT_DUPLICATE: of
  * the message nothing more is to be learnt, or we have not sent it in two months.
