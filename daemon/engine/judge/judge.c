@@ -376,7 +376,7 @@ static void find_news(struct judging *j, bool by_time)
     if (st->level == 0)
         return;
     for (size_t i = 0; i < n; i++) {
-        if (!is_news(j, st, &hits[i], is_borne))
+        if ((e->is_legacy && hits[i].told == SW_DAY_NEVER) || !is_news(j, st, &hits[i], is_borne))
             continue;
         j->found.new_cause = true;
         real = real || !sw_by_standard(e, j->subject, hits[i].rule);

@@ -31,7 +31,7 @@ void sw_storm_review_plan(struct sw_engine *e)
     struct sw_notices *m = &e->notices;
     sw_time at = m->review_at <= e->now ? m->review_at : SW_TIME_NEVER; /* missed in an outage */
 
-    for (uint32_t i = 0; i < m->storm.n; i++) {
+    for (uint32_t i = 0; i < m->storm.n && !e->is_legacy; i++) {
         sw_time next = m->storm.at[i].state == STORM_HELD ? sw_storm_next_review(e, &m->storm.at[i])
                                                           : SW_TIME_NEVER;
 
