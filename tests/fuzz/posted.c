@@ -43,8 +43,8 @@ static void check_as_batch(struct sw_post in)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const struct sw_str request = {(const char *)data, size};
-    struct sw_post in = {request,         header, &request, SW_STR("医保局"),
-                         SW_STR("yibao"), NULL,   &registry};
+    struct sw_post in = {request,          header,          &request,
+                         SW_STR("医保局"), SW_STR("yibao"), .registry = &registry};
     struct sw_posted out = {.n = 0};
     struct sw_err err = {.code = SW_OK};
     struct sw_str line;

@@ -664,13 +664,15 @@ static void test_routes_gone(void)
     for (int i = 0; i < 2; i++)
         tell(&c, "\"act\":\"not_true\",\"by\":\"C5\",\"reason\":\"误报\"", "case.act", "case/",
              FIRST_CASE + i);
+    tell(&c, "\"act\":\"not_true\",\"by\":\"C0\",\"reason\":\"误报\"", "case.act", "case/",
+         FIRST_CASE + 1); /* the red one needs a second person */
     is_int_named(c.e->open.n, 0, "both are over");
     change_rules(&c, build_rules((struct rule_file[]){{"rules.yaml", sw_str(rules_text)},
                                                       {"schema.yaml", sw_str(schema_text)}},
                                  2, &diag));
     is_int_named((int64_t)c.rules->routing.n_routes, 1, "the new rules have one route");
-    for (int i = 0; i < 2; i++)
-        tell(&c, "\"act\":\"needs_help\",\"by\":\"C0\"", "case.act", "case/", FIRST_CASE + i);
+    tell(&c, "\"act\":\"needs_help\",\"by\":\"C0\"", "case.act", "case/", FIRST_CASE);
+    tell(&c, "\"act\":\"needs_help\",\"by\":\"C5\"", "case.act", "case/", FIRST_CASE + 1);
     is_int_named(c.e->open.n, 2, "contradicted: open again");
     is_int_named(number_of(c.e->cases.at[0].owner), 1, "the cadre's is the township's now");
     is_int_named(number_of(c.e->cases.at[1].owner), 2, "the township's the county's");

@@ -52,17 +52,27 @@ static inline void remove_database(void)
     }
 }
 
-/* The engine's tables where there is no engine: one, in which each batch has a row and drops that
- * of the batch before. */
+/* Stands in for the engine's tables. In the first, each batch has a row and drops that of the batch
+ * before. The second stays empty; the query for cases reads it. */
 __attribute__((weak)) size_t sw_kept_shape(size_t table, struct sw_kept_shape *out)
 {
-    *out = (struct sw_kept_shape){"thing",
-                                  3,
-                                  1,
-                                  {{"id", SW_CELL_INT, false, NULL},
-                                   {"word", SW_CELL_TEXT, false, NULL},
-                                   {"share", SW_CELL_REAL, false, NULL}}};
-    return table == 0 ? out->n : 0;
+    static const struct sw_kept_shape shapes[] = {{"thing",
+                                                   3,
+                                                   1,
+                                                   {{"id", SW_CELL_INT, false, NULL},
+                                                    {"word", SW_CELL_TEXT, false, NULL},
+                                                    {"share", SW_CELL_REAL, false, NULL}}},
+                                                  {"notice",
+                                                   3,
+                                                   1,
+                                                   {{"id", SW_CELL_INT, false, NULL},
+                                                    {"number", SW_CELL_INT, false, NULL},
+                                                    {"waits", SW_CELL_TEXT, false, NULL}}}};
+
+    if (table >= SW_COUNTOF(shapes))
+        return 0;
+    *out = shapes[table];
+    return out->n;
 }
 
 /* ---- batches -------------------------------------------------------------------------------- */
