@@ -434,13 +434,17 @@ static int help(struct ctl *c, int argc, char **argv)
     (void)c;
     if (argc < 2)
         return usage(stdout, CTL_GOOD);
-    for (size_t i = 0; i < n_verbs; i++) {
-        bool whole;
+    for (int wants_whole = 1; wants_whole >= 0;
+         wants_whole--) { /* "import" before "imports list" */
+        for (size_t i = 0; i < n_verbs; i++) {
+            bool whole;
+            int words = match(&verbs[i], argc - 1, argv + 1, &whole);
 
-        if (match(&verbs[i], argc - 1, argv + 1, &whole) < argc - 1 && !whole)
-            continue;
-        print_verb(stdout, &verbs[i]);
-        any = true;
+            if (whole != wants_whole || (words < argc - 1 && !whole))
+                continue;
+            print_verb(stdout, &verbs[i]);
+            any = true;
+        }
     }
     return any ? CTL_GOOD : unknown_verb(argc - 1, argv + 1);
 }
