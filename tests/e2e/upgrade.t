@@ -25,7 +25,13 @@ take() { # take NAME: its database, and the clock a minute after its last input
     : >"$work/sink.jsonl"
     clock $(($(db "select max(now) / 1000000 from event") + 60 - $(date +%s)))
 }
-cases() { db "select number, household, area, state, level, outcome, owner, due, opened from cases where ${1:-1}"; }
+# Earlier programs had no holidays for 2027. A deadline on 1 January moves to the next working day.
+new_year=$(date -d '2027-01-01 23:59:59 +0800' +%s)000000
+next_working_day=$(date -d '2027-01-04 23:59:59 +0800' +%s)000000
+cases() {
+    db "select number, household, area, state, level, outcome, owner, iif(due = $new_year, $next_working_day, due), opened
+        from cases where ${1:-1}"
+}
 messages() { db "select id, number, kind, gateway, receiver, fate, fate_at from message where ${1:-1}"; }
 same() { is "$(diff <(echo "$1") <(echo "$2"))" "" "$3"; } # as is, for many lines
 settled() { [ "$(db "select count(*) from message where state <> 2")" = 0 ]; }
@@ -68,6 +74,15 @@ moves() { # moves NAME NUMBER: the case that is answered, and no other
     is "$(db "select state || ' ' || outcome from cases where number = $2")" "helped helped" "$1: an answer moves the case of that number"
     same "$(cases "number <> $2")" "$others" "$1: and no other"
 }
+
+take 0.2.0
+number=$(db "select min(number) from cases where state = 'open' and level = 'orange'")
+sqlite3 "$work/data/shouwang.db" "update cases set due = $new_year, deadline = $new_year where number = $number"
+start_daemon
+has_moved() { [ "$(db "select due from cases where number = $number")" != "$new_year" ]; }
+wait_for has_moved
+is "$(db "select due from cases where number = $number")" "$next_working_day" "a deadline on a holiday moves later, not earlier"
+stop_daemon
 
 for name in 0.2.0 65e5d55 tables 3f42a21; do
     take "$name"

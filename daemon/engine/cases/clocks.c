@@ -234,7 +234,9 @@ static sw_time recounted(const struct sw_engine *e, const struct sw_case *c,
     const struct sw_zone *zone = e->rules->schema->zone;
     sw_time from = c->clock.paused > 0 ? c->clock.paused : c->clock.began;
     sw_day day = sw_zone_day(zone, from);
-    int32_t days = sw_calendar_between(was, day, sw_zone_day(zone, c->due));
+    sw_day last = sw_zone_day(zone, c->due);
+    /* A deadline that an earlier version set on a holiday moves later, never earlier. */
+    int32_t days = sw_calendar_between(was, day, last) + !sw_calendar_is_working(was, last);
 
     if (c->clock.pace == PACE_WALL || c->due <= from)
         return c->due;
