@@ -247,11 +247,22 @@ static bool follows(const struct scan *c, size_t at, const char *words)
     return at >= 2 * HAN && match(c, at - 2 * HAN, words) > 0;
 }
 
+/* Checks whether the figures at `at` are the first after a word for a household number, as in
+ * "户号0421" or "户号后四位是0421". */
+static bool is_called_code(const struct scan *c, size_t at)
+{
+    size_t from = at;
+
+    while (from > 0 && at - from < 7 * HAN && !isalnum((unsigned char)c->s.p[from - 1]))
+        from--;
+    return sw_has_word(sw_str_sub(c->s, from, at - from), "户号 户编 尾号 尾数");
+}
+
 /* Checks whether the letters and figures at `at` could be a household number: they are called one,
  * or stand at the start of a clause and are no case number, amount or date. */
 static bool may_be_code(const struct scan *c, size_t at, size_t n)
 {
-    if (follows(c, at, "户号 尾号"))
+    if (is_called_code(c, at))
         return true;
     if (sw_digits_at(c->s, at) < n)
         return true;
@@ -265,7 +276,7 @@ static bool is_other_number(const struct scan *c, size_t at, size_t digits)
 {
     size_t end = at + digits;
 
-    if (follows(c, at, "户号 尾号"))
+    if (is_called_code(c, at))
         return true;
     if (match(c, end, "号") > 0 && digits < 3) /* unless it is a date */
         return (at < HAN || match(c, at - HAN, "月") == 0) &&
@@ -502,7 +513,7 @@ static struct sw_str naming(const struct scan *c, uint32_t household)
 {
     struct sw_str name = sw_head_name(c->e, household);
 
-    for (size_t at = 0, n; at<c->s.n; at += n> 0 ? n : 1) {
+    for (size_t at = 0, n; at < c->s.n; at += n + (n == 0)) {
         struct sw_str code = sw_str_sub(c->s, at, n = code_length(c, at));
 
         if (n > 0 && is_code_of(c, code, household) && may_be_code(c, at, n))
@@ -562,7 +573,7 @@ static void find_registered(struct scan *c)
 /* Checks whether the text is only answer digits and the sender's case numbers, as most are. */
 static bool is_only_figures(const struct scan *c)
 {
-    for (size_t at = 0, n; at<c->s.n; at += n> 0 ? n : 1) {
+    for (size_t at = 0, n; at < c->s.n; at += n + (n == 0)) {
         n = sw_digits_at(c->s, at);
         if (n == 0 ? !sw_is_separator(c->s.p[at]) : may_be_code(c, at, n))
             return false;
