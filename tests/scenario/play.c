@@ -42,15 +42,22 @@ static void on_message(void *ctx, const struct sw_outbox_row *m, bool claimed)
             return; /* told again after a restart: the same message */
     }
     p->sent = sw_grow(p->sent, &p->cap_sent, p->n_sent + 1, sizeof(*p->sent));
-    p->sent[p->n_sent++] = (struct sent){
-        sw_str_dup(m->message.id),   sw_str_dup(m->message.to),   sw_str_dup(m->message.gateway),
-        sw_str_dup(m->message.body), sw_str_dup(m->message.kind), m->message.number};
+    p->sent[p->n_sent++] = (struct sent){sw_str_dup(m->message.id),
+                                         sw_str_dup(m->message.to),
+                                         sw_str_dup(m->message.gateway),
+                                         sw_str_dup(m->message.body),
+                                         sw_str_dup(m->message.kind),
+                                         m->message.number,
+                                         m->message.created,
+                                         false};
 }
 
 static void on_fatal(void *ctx, const char *why)
 {
     struct play *p = ctx;
 
+    if (p->is_on_faulty_disk)
+        end_by_power_cut(p);
     printf("Bail out! %s:%u: the store failed: %s\n", p->file, p->line, why);
     exit(1);
 }
@@ -78,6 +85,7 @@ void open_part(struct play *p)
     struct sw_part_conf conf = {
         .backend = &sw_backend_sqlite,
         .where = p->database,
+        .marks = play_path(p, "s.marks", p->marks),
         .snapshot = is_cached ? p->snapshot : NULL,
         .hooks = {p, on_now, claim_none, on_message, keep_change, NULL, on_fatal},
         .rules = sw_ruleset_ref(p->ruleset),
@@ -368,6 +376,7 @@ static void run_until(struct play *p, sw_time end)
 
         p->now = next > p->now && next < end ? next : end;
         while (sw_part_pass_time(p->part)) {}
+        report_deliveries(p);
     }
 }
 
@@ -487,7 +496,11 @@ static void do_import(struct play *p, struct sw_str *word, size_t n)
 
     memset(p->rows, 0, sizeof(p->rows));
     sw_buf_clear(&p->bad_rows);
-    sw_file_beside(p->file, word[1], &path);
+    sw_buf_printf(&path, "%s/%.*s", p->folder, SW_STR_ARG(word[1])); /* from a `table` line */
+    if (access(path.p, F_OK) != 0) {
+        sw_buf_clear(&path);
+        sw_file_beside(p->file, word[1], &path);
+    }
     if (sw_file_read(path.p, ROOM, &bytes, &err) != SW_OK)
         bail(p, err.text);
     if (n > 2)
@@ -508,6 +521,23 @@ static void do_import(struct play *p, struct sw_str *word, size_t n)
     sw_buf_free(&path);
     sw_buf_free(&dir);
     sw_buf_free(&bytes);
+}
+
+/* table FILE ROW …: writes the rows to a file in the temporary folder and imports it. */
+static void do_table(struct play *p, struct sw_str *word, size_t n)
+{
+    struct sw_buf path = {0};
+    struct sw_buf text = {0};
+    struct sw_err err;
+
+    sw_buf_printf(&path, "%s/%.*s", p->folder, SW_STR_ARG(word[1]));
+    for (size_t i = 2; i < n; i++)
+        sw_buf_printf(&text, "%.*s\n", SW_STR_ARG(word[i]));
+    if (sw_file_replace(path.p, sw_buf_view(&text), &err) != SW_OK)
+        bail(p, err.text);
+    do_import(p, word, 2);
+    sw_buf_free(&path);
+    sw_buf_free(&text);
 }
 
 /* fate PHONE|GATEWAY STATE [DETAIL] [key=value …]: the gateway's word on the newest message there;
@@ -570,6 +600,8 @@ void activate(struct play *p)
     struct sw_err err;
     bool seen;
 
+    sw_ruleset_free(p->previous);
+    p->previous = sw_ruleset_ref((struct sw_ruleset *)(uintptr_t)sw_engine_rules(e));
     sw_buf_clear(&p->preview);
     seen = sw_engine_preview(e, &asked, &p->preview, &foretold, &err) == SW_OK;
     sw_buf_clear(&p->ahead);
@@ -578,7 +610,7 @@ void activate(struct play *p)
         seen = sw_engine_preview(e, &asked, &p->ahead, NULL, &err) == SW_OK;
     sw_arena_free(&arena);
     p->is_surprised |= sw_engine_digest(e) != before;
-    sw_part_activate(p->part, sw_ruleset_ref(p->ruleset), NULL, NULL);
+    seen &= sw_part_activate(p->part, sw_ruleset_ref(p->ruleset), NULL, NULL);
     while (sw_part_pass_time(p->part)) {}
     if (seen && sw_engine_digest(sw_part_engine(p->part)) != foretold) {
         note("%s:%u: the preview was another state", p->file, p->line);
@@ -1594,14 +1626,22 @@ static const struct {
     size_t least;
     void (*run)(struct play *p, struct sw_str *word, size_t n);
 } commands[] = {
-    {"event", 3, do_event},         {"area", 3, do_register},    {"household", 2, do_register},
-    {"person", 3, do_register},     {"cadre", 3, do_register},   {"team", 3, do_register},
-    {"assignment", 3, do_register}, {"pass", 2, do_pass},        {"until", 2, do_pass},
-    {"reply", 3, do_reply},         {"crash", 1, do_crash},      {"rules", 2, do_reload},
-    {"expect", 2, do_expect},       {"down", 2, do_down},        {"back", 2, do_back},
-    {"amend", 4, do_amend},         {"absence", 3, do_register}, {"act", 4, do_act},
-    {"accept", 3, do_decide},       {"decline", 2, do_decide},   {"drop", 2, do_drop},
-    {"fate", 3, do_fate},           {"import", 2, do_import},    {"confirm", 1, do_confirm},
+    {"gateway", 2, do_gateway},     {"backup", 1, do_backup},
+    {"restore", 1, do_restore},     {"release", 1, do_release},
+    {"upgrade", 1, do_upgrade},     {"rollback", 1, do_rollback},
+    {"fault", 5, do_fault},         {"table", 3, do_table},
+    {"event", 3, do_event},         {"area", 3, do_register},
+    {"household", 2, do_register},  {"person", 3, do_register},
+    {"cadre", 3, do_register},      {"team", 3, do_register},
+    {"assignment", 3, do_register}, {"pass", 2, do_pass},
+    {"until", 2, do_pass},          {"reply", 3, do_reply},
+    {"crash", 1, do_crash},         {"rules", 2, do_reload},
+    {"expect", 2, do_expect},       {"down", 2, do_down},
+    {"back", 2, do_back},           {"amend", 4, do_amend},
+    {"absence", 3, do_register},    {"act", 4, do_act},
+    {"accept", 3, do_decide},       {"decline", 2, do_decide},
+    {"drop", 2, do_drop},           {"fate", 3, do_fate},
+    {"import", 2, do_import},       {"confirm", 1, do_confirm},
     {"warning", 3, do_warning},     {"retract", 2, do_retract},
 };
 
@@ -1724,6 +1764,7 @@ void run_line(struct play *p, char *line)
         run_batch(p, word, n);
     else
         run_command(p, word, n);
+    report_deliveries(p);
 }
 
 static void on_wrong(void *ctx, const struct sw_wrong *w)
@@ -1770,7 +1811,7 @@ bool has_proof(struct play *p)
     good = sw_query_verify(q, NULL, on_wrong, &n, &err) == SW_OK &&
            sw_query_check(q, on_finding, &n, &err) == SW_OK &&
            sw_query_recompute(q, on_wrong, &n, &err) ==
-               (has_forgotten(q, &err) ? SW_ENOTFOUND : SW_OK);
+               (p->is_upgraded || has_forgotten(q, &err) ? SW_ENOTFOUND : SW_OK);
     if (!good)
         note("%s", err.text);
     sw_query_close(q);
@@ -1824,6 +1865,7 @@ void play_end(struct play *p)
 {
     sw_part_close(p->part);
     sw_ruleset_free(p->ruleset);
+    sw_ruleset_free(p->previous);
     for (size_t i = 0; i < p->n_sent; i++) {
         free(p->sent[i].id);
         free(p->sent[i].to);

@@ -6,12 +6,17 @@
 
 #include <shouwang/store/part.h>
 
-enum { WORDS_MAX = 40, ROOM = 256 << 20 /* bytes free where a story is played */ };
+enum { WORDS_MAX = 40, PATH_SIZE = 96, ROOM = 256 << 20 /* bytes free where a story is played */ };
 
 struct sent {
     char *id, *to, *gateway, *body, *kind;
     int64_t number;
+    sw_time at;
+    bool is_forgotten; /* it was sent after the backup that has been restored since */
 };
+
+/* What the fake gateway reports about each message; a lossy one fails every third. */
+enum gateway_mode { GATEWAY_SILENT, GATEWAY_DELIVERS, GATEWAY_LOSSY, GATEWAY_FAILS };
 
 /* How many events of a type were stored; those that take one back are none. */
 struct told {
@@ -21,11 +26,16 @@ struct told {
 
 struct play {
     const char *file, *rules;
-    char folder[64], database[80];
+    char folder[64], database[80], marks[PATH_SIZE];
     char *snapshot;  /* path; NULL: no snapshot is kept, as after kill -9 */
     unsigned starts; /* each third is without a snapshot, the next has an older one */
     bool is_cached;  /* the county was opened with the snapshot */
     struct sw_ruleset *ruleset;
+    struct sw_ruleset *previous; /* the rules before the last change; NULL: there was none */
+    enum gateway_mode gateway;
+    size_t n_reported, n_backed_up; /* of `sent`: reported by the gateway; in the newest backup */
+    bool is_upgraded;               /* another program has taken over the database */
+    bool is_on_faulty_disk;         /* this is the child process of a `fault` line */
     struct sw_part *part;
     const struct sw_zone *zone;
     sw_time now;
@@ -71,5 +81,27 @@ void activate(struct play *p);
 bool has_proof(struct play *p);
 /* Removes a folder and everything in it. */
 void remove_folder(const char *path);
+
+/* ---- operations.c ---- */
+
+/* Play the scenario lines of the same names. */
+void do_gateway(struct play *p, struct sw_str *word, size_t n);
+void do_backup(struct play *p, struct sw_str *word, size_t n);
+void do_restore(struct play *p, struct sw_str *word, size_t n);
+void do_release(struct play *p, struct sw_str *word, size_t n);
+void do_upgrade(struct play *p, struct sw_str *word, size_t n);
+void do_rollback(struct play *p, struct sw_str *word, size_t n);
+void do_fault(struct play *p, struct sw_str *word, size_t n);
+/* Lets the fake gateway report the delivery status of all new messages. */
+void report_deliveries(struct play *p);
+/* Ends the child process of a `fault` line, dropping whatever the disk has not synced. */
+_Noreturn void end_by_power_cut(struct play *p);
+/* Writes the path of a file in the temporary folder to `out`, and returns it. */
+const char *play_path(const struct play *p, const char *name, char out[PATH_SIZE]);
+
+/* ---- program.c ---- */
+
+/* Changes the version and the program fingerprint, as installing a newer package does. */
+void play_next_program(void);
 
 #endif
