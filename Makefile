@@ -95,9 +95,16 @@ $(B)/tests/unit/schema_files $(addprefix $(B)/tests/unit/,doors keep mutants par
     $(shared_ctl) $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
+# The scenario runner and the simulation share one player, which has a version of its own.
 scenario := $(B)/tests/scenario/run
-$(scenario): ALL_LDFLAGS += -Wl,--wrap=sw_stored_rules
-$(scenario): $(call obj,$(wildcard tests/scenario/*.c)) $(shared_ctl) $(B)/libedge.a $(B)/libshouwang.a
+simulation := $(B)/tests/simulation/simulate
+player := $(call obj,$(addprefix tests/scenario/,play.c operations.c program.c compiled.c) tests/crash/fault_vfs.c) \
+          $(shared_ctl) $(B)/libedge.a $(B)/libshouwang.a
+$(scenario) $(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_ruleset_build,--wrap=sw_rules_print,--wrap=nanosleep
+$(scenario): $(call obj,tests/scenario/main.c tests/scenario/golden.c) $(player)
+	$(link) $(LIBS)
+$(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_random
+$(simulation): $(call obj,$(wildcard tests/simulation/*.c)) $(player)
 	$(link) $(LIBS)
 
 $(B)/tests/e2e/%: $(B)/tests/e2e/%.o $(B)/libedge.a $(B)/libshouwang.a
@@ -193,6 +200,7 @@ help:
 	@echo 'make test-boot    the package in a bare Debian that boots, by systemd/README.md (root)'
 	@echo 'make worth        years of four invented counties: whom alerts reach in time, and what visits they cost'
 	@echo 'make soak         what takes longer: millions of events, hundreds of kills, thousands of counties'
+	@echo 'make simulate     SEEDS=300 random runs of a small county, with the invariants checked after each step'
 	@echo 'make unit         the unit tests alone'
 	@echo 'make lint         layers, rooms, purity, sizes, texts, format, clang-tidy, cppcheck'
 	@echo 'make golden       keep what scenarios come to now, after a change that is to change it'
@@ -216,11 +224,11 @@ demo:
 scenarios := $(wildcard tests/scenario/*.scn)
 scripts := $(wildcard tests/e2e/*.t tests/crash/*.t tests/fuzz/*.t)
 fuzz_prog := $(patsubst %.c,$(B)/%,$(wildcard tests/fuzz/*.c))
-test_prog := $(unit_prog) $(scenario) $(B)/tests/e2e/sink $(B)/tests/e2e/listen $(B)/tests/e2e/rogue \
+test_prog := $(unit_prog) $(scenario) $(simulation) $(B)/tests/e2e/sink $(B)/tests/e2e/listen $(B)/tests/e2e/rogue \
              $(B)/tests/crash/moody $(B)/tests/e2e/kannel $(B)/tests/e2e/clock.so $(other)/shouwangd \
              $(B)/tests/crash/shouwangd $(B)/tests/crash/kill $(fuzz_prog)
 
-slow := tests/e2e/worth.t $(addprefix $(B)/tests/unit/,store_faults year record) \
+slow := tests/e2e/worth.t $(simulation) $(addprefix $(B)/tests/unit/,store_faults year record) \
         $(wildcard tests/crash/*.t) tests/e2e/upgrade.t tests/e2e/feeds.t # begun first
 
 test:
@@ -230,10 +238,11 @@ test:
 # Two tests per core, because many of them wait for a peer or the disk much of the time.
 prove:
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --failures -j$$((2 * $$(nproc))) --exec tests/tap \
-	    $(slow) $(filter-out $(slow),$(scripts) $(B)/tests/e2e/kannel $(unit_prog) $(scenarios))
+	    $(slow) $(filter-out $(slow),$(scripts) $(B)/tests/e2e/kannel $(unit_prog) $(scenarios)) \
+	    $(wildcard tests/simulation/found/*.sim)
 
 # The checks that .ci/run has no time for, the quickest first. STEPS="asan fuzz" runs only those.
-STEPS = clang lto arm64 peers boot bench fuzz asan
+STEPS = clang lto arm64 peers simulation boot bench fuzz asan
 check-all:
 	@.ci/run $(STEPS)
 .PHONY: check-all
@@ -286,6 +295,15 @@ soak: all county $(addprefix $(B)/tests/,unit/takeback unit/mutants crash/kill c
 	KILLS=40 EVENTS=8000 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/disk.t
 	@.ci/packages lint
 	tests/lint/tidy $(B) 225000
+
+# Seeds 1 to SEEDS of tests/simulation, the first half on one core and the second on another.
+SEEDS = 300
+simulate: $(simulation)
+	@printf '%s\n' "1 $$(($(SEEDS) / 2))" "$$(($(SEEDS) / 2 + 1)) $(SEEDS)" | \
+	    xargs -P 2 -L 1 sh -c 'prove --timer --exec tests/tap $$0 :: "$$@"' $(simulation)
+soak: SEEDS = 5000
+soak: simulate
+.PHONY: simulate
 
 soak: soak-doors
 soak-doors: all

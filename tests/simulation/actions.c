@@ -1,0 +1,667 @@
+/* actions.c - chooses what happens next in the simulated county, as scenario lines.
+ *
+ * To add an input or a command to the simulation, write a function that emits its line and add a
+ * row to `actions` at the end of this file. */
+#include "simulation.h"
+#include <shouwang/base/date.h>
+
+#define PICK(g, array) ((array)[below(g, SW_COUNTOF(array))])
+
+enum { HOUSEHOLDS = 18, VILLAGES = 3, CADRES = 4, LAST_STEPS = 10 };
+
+static const char *const villages[VILLAGES] = {"610999101201", "610999101202", "610999102201"};
+
+/* Household n has the head names[n - 1] and lives in village n % VILLAGES. Some share a surname. */
+static const char *const names[HOUSEHOLDS] = {
+    "张德福", "李有才", "王长贵", "张桂英", "孙立民", "周玉兰", "吴建国", "郑秀珍", "王春生",
+    "冯志强", "陈凤霞", "杨金宝", "朱海涛", "秦爱华", "许永年", "何翠花", "吕文斌", "施小平"};
+
+/* Nothing ever happens to these households, one in each village, except that people report them. */
+static const char *const neighbours[VILLAGES] = {"刘大山", "马翠莲", "高满仓"};
+
+/* Field cadres first, then team leaders, informants, township officers and county supervisors. */
+static const char *const staff[] = {"C1", "C2", "C3", "C4", "L1", "L2", "L3",
+                                    "I1", "I2", "I3", "Z1", "Z2", "X1", "X2"};
+
+static unsigned below(struct generator *g, size_t n)
+{
+    return tap_below(&g->random, (uint32_t)n);
+}
+
+static bool one_in(struct generator *g, unsigned n)
+{
+    return below(g, n) == 0;
+}
+
+SW_PRINTF(2, 3) static void emit(struct generator *g, const char *format, ...)
+{
+    va_list ap;
+
+    va_start(ap, format);
+    sw_buf_vprintf(&g->lines, format, ap);
+    va_end(ap);
+}
+
+static const struct sw_engine *engine(const struct generator *g)
+{
+    return sw_part_engine(g->play->part);
+}
+
+static unsigned any_household(struct generator *g)
+{
+    return 1 + below(g, HOUSEHOLDS);
+}
+
+/* Emits " key=DATE" for the day that is `days` from today. */
+static void emit_date(struct generator *g, const char *key, int days)
+{
+    char text[SW_DATE_SIZE];
+
+    emit(g, " %s=%s", key, sw_date_format(engine(g)->today + days, text));
+}
+
+/* Emits an invented identity number with a valid check digit. */
+static void emit_identity_number(struct generator *g, unsigned person)
+{
+    static const int weights[] = {7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2};
+    char digits[24];
+    int sum = 0;
+
+    snprintf(digits, sizeof(digits), "61099919700101%03u", person);
+    for (size_t i = 0; i < SW_COUNTOF(weights); i++)
+        sum += (digits[i] - '0') * weights[i];
+    emit(g, "%s%c", digits, "10X98765432"[sum % 11]);
+}
+
+/* ---- the register --------------------------------------------------------------------------- */
+
+static void emit_team(struct generator *g, const char *leader, const char *area, const char *role)
+{
+    emit(g, "team T%s name=工作队%s leader=%s%s\n", leader, leader, leader, role);
+    emit(g, "assignment T%s area=%s team=T%s\n", leader, area, leader);
+}
+
+static void emit_household(struct generator *g, unsigned h)
+{
+    static const char *const kinds[] = {"none", "none", "out", "unstable"};
+
+    emit(g, "event registry.household H%u area=%s name=%s kind=%s income_12m=40000 cushion=1%s\n",
+         h, villages[h % VILLAGES], names[h - 1], kinds[h % 4],
+         h % 5 == 0 ? " hazard_site=true" : "");
+    emit(g, "event registry.person person/P%u household=H%u name=%s idno=", h, h, names[h - 1]);
+    emit_identity_number(g, h);
+    emit(g, "\n");
+}
+
+void generate_county(struct generator *g, uint64_t seed)
+{
+    static const char *const first_days[] = {"2026-03-16", "2026-09-24", "2026-12-21",
+                                             "2027-01-29"};
+
+    g->random.state = seed * UINT64_C(0x9e3779b97f4a7c15) + 1;
+    /* Leaving out a quarter of the actions lets the others combine more often. */
+    g->disabled = tap_next(&g->random);
+    g->disabled &= tap_next(&g->random);
+    emit(g, "clock %s\n", PICK(g, first_days));
+    emit(g, "area 610999000000 name=平川县\n");
+    emit(g, "area 610999101000 name=大溪镇\narea 610999102000 name=青山镇\n");
+    emit(g, "area %s name=石桥村\narea %s name=白坝村\narea %s name=牛泉村\n", villages[0],
+         villages[1], villages[2]);
+    for (size_t i = 0; i < SW_COUNTOF(staff); i++)
+        emit(g, "cadre %s name=干部%s phone=138001380%02zu\n", staff[i], staff[i], i + 1);
+    for (unsigned v = 0; v < VILLAGES; v++) {
+        emit_team(g, staff[CADRES + v], villages[v], "");
+        emit_team(g, staff[CADRES + VILLAGES + v], villages[v], " role=village");
+        emit(g, "household N%u area=%s name=%s kind=none\n", v, villages[v], neighbours[v]);
+    }
+    emit_team(g, "Z1", "610999101000", "");
+    emit_team(g, "Z2", "610999102000", "");
+    emit_team(g, "X1", "610999000000", "");
+    emit_team(g, "X2", "610999000000", "");
+    for (unsigned h = 1; h <= HOUSEHOLDS; h++) {
+        emit_household(g, h);
+        if (h % 6 != 0) /* the others have no cadre */
+            emit(g, "assignment A%u household=H%u cadre=C%u\n", h, h, 1 + h % CADRES);
+    }
+    /* The shipped threshold is for a real county; this one has too few households to reach it. */
+    emit(g, "amend messages.yaml \"factor: 10, least: 30\" \"factor: 2, least: 4\"\n");
+    emit(g, "gateway delivers\n");
+}
+
+static void change_register(struct generator *g)
+{
+    unsigned h = any_household(g);
+
+    switch (below(g, 6)) {
+    case 0: emit(g, "event registry.household H%u area=%s\n", h, PICK(g, villages)); break;
+    case 1: emit(g, "event registry.household H%u income_12m=%u\n", h, below(g, 90) * 1000); break;
+    case 2: emit(g, "event registry.person person/P%u household=H%u\n", h, any_household(g)); break;
+    case 3: emit(g, "event registry.household H%u monitored=true kind=edge\n", h); break;
+    case 4: /* events about it may be waiting */
+        emit(g, "event registry.household H99 area=%s name=钱新来\n", PICK(g, villages));
+        break;
+    default: emit_household(g, h); /* again, perhaps after an erasure or a merge */
+    }
+}
+
+static void merge_households(struct generator *g)
+{
+    unsigned h = any_household(g);
+
+    emit(g, "event registry.household H%u into=H%u\n", h, any_household(g));
+}
+
+static void change_staff(struct generator *g)
+{
+    unsigned h = any_household(g);
+    unsigned who = below(g, SW_COUNTOF(staff) - 2); /* the county always has supervisors */
+    unsigned id = ++g->additions;
+
+    switch (below(g, 5)) {
+    case 0:
+        emit(g, "event registry.assignment assignment/A%u household=H%u cadre=C%u", h, h,
+             1 + below(g, CADRES));
+        break;
+    case 1:
+        emit(g, "event registry.assignment assignment/A%u household=H%u cadre=C%u", h, h,
+             1 + h % CADRES);
+        emit_date(g, "until", (int)below(g, 3));
+        break;
+    case 2: emit(g, "event registry.cadre cadre/%s phone=137001370%02u", staff[who], id); break;
+    case 3:
+        emit(g, "event registry.team team/TL%u leader=%s", 1 + h % VILLAGES, staff[below(g, 7)]);
+        break;
+    default:
+        emit(g, "event registry.absence absence/B%u cadre=%s", id, staff[who]);
+        emit_date(g, "from", 0);
+        emit_date(g, "until", (int)below(g, 20));
+        if (one_in(g, 2))
+            emit(g, " stand_in=%s", staff[below(g, CADRES)]);
+    }
+    emit(g, "\n");
+}
+
+static void erase(struct generator *g)
+{
+    const char *what = one_in(g, 3) ? "person/P" : "household/H";
+
+    emit(g, "event person.erase %s%u by=X1 reason=本人书面申请\n", what, any_household(g));
+}
+
+/* ---- events --------------------------------------------------------------------------------- */
+
+/* With means of 20 000 yuan, 2 400 in costs is yellow, 14 000 orange and 40 000 red. */
+static unsigned any_amount(struct generator *g)
+{
+    static const unsigned amounts[] = {500, 3000, 5000, 9000, 16000, 22000, 45000};
+
+    return PICK(g, amounts);
+}
+
+static const struct event_kind {
+    const char *type, *fields, *amount; /* amount: name of the field, or NULL */
+    bool has_person;
+} event_kinds[] = {
+    {"medical.bill", "kind=inpatient", "self_paid", true},
+    {"medical.bill", "kind=chronic", "self_paid", true},
+    {"disaster.loss", "kind=flood", "loss", false},
+    {"house.lost", "cause=flood damage=collapsed", NULL, false},
+    /* Only the kinds above come in storms. */
+    {"medical.refund", "payer=relief", "amount", true},
+    {"insurance.paid", "", "amount", false},
+    {"house.inspect", "grade=D", NULL, false},
+    {"house.repaired", "", NULL, false},
+    {"work.lost", "reason=cut", NULL, true},
+    {"work.hired", "", NULL, true},
+    {"edu.dropout", "", NULL, true},
+    {"care.lost", "", NULL, true},
+    {"person.death", "main_earner=true", NULL, true},
+    {"self.report", "kind=ill", NULL, false},
+    {"aid.stopped", "kind=dibao", NULL, false},
+};
+
+/* Emits an event without the final newline, and remembers it for a retraction. */
+static void emit_event(struct generator *g, const struct event_kind *kind, unsigned h)
+{
+    unsigned id = g->events++;
+
+    g->event[id % SW_COUNTOF(g->event)].type = kind->type;
+    g->event[id % SW_COUNTOF(g->event)].household = h;
+    emit(g, "event %s H%u id=e%u %s", kind->type, h, id, kind->fields);
+    if (kind->has_person)
+        emit(g, " person=P%u", h);
+    if (kind->amount != NULL)
+        emit(g, " %s=%u", kind->amount, any_amount(g));
+}
+
+static void send_event(struct generator *g)
+{
+    const struct event_kind *kind =
+        &event_kinds[below(g, one_in(g, 2) ? 4 : SW_COUNTOF(event_kinds))];
+
+    emit_event(g, kind, one_in(g, 25) ? 99 : any_household(g));
+    if (one_in(g, 5))
+        emit_date(g, "on", -(int)below(g, 370));
+    emit(g, "\n");
+}
+
+static void send_batch(struct generator *g)
+{
+    unsigned h = any_household(g);
+
+    emit(g, "batch 40 event medical.bill H%u person=P%u kind=chronic self_paid=%u\n", h, h,
+         any_amount(g) / 40);
+}
+
+static void retract_event(struct generator *g)
+{
+    unsigned id = g->events == 0 ? 0 : g->events - 1 - below(g, g->events < 12 ? g->events : 12);
+
+    if (g->events > 0)
+        emit(g, "event %s H%u reverses=e%u\n", g->event[id % SW_COUNTOF(g->event)].type,
+             g->event[id % SW_COUNTOF(g->event)].household, id);
+}
+
+static void strike_village(struct generator *g)
+{
+    static const char *const events[][2] = {{"disaster.hail", "severity=4"},
+                                            {"water.outage", ""},
+                                            {"water.restored", ""},
+                                            {"infra.fault", "kind=road"},
+                                            {"infra.restored", "kind=road"}};
+    const char *const *event = PICK(g, events);
+
+    emit(g, "event %s area/%s %s\n", event[0], PICK(g, villages), event[1]);
+}
+
+static void warn_of_weather(struct generator *g)
+{
+    static const char *const hazards[] = {"暴雨", "大雾", "山洪", "不明现象"};
+    unsigned id = ++g->additions;
+    const char *hazard = PICK(g, hazards);
+
+    if (one_in(g, 3))
+        emit(g, "warning qixiang Cancel identifier=W%u references=W%u\n", id, id - 1 - below(g, 2));
+    else
+        emit(g, "warning qixiang Alert identifier=W%u event=%s severity=Severe geocode=%s\n", id,
+             hazard, PICK(g, villages));
+}
+
+/* A settlement list with good, repeated, unknown and malformed rows; often long enough to storm. */
+static void import_table(struct generator *g)
+{
+    char today[SW_DATE_SIZE];
+    unsigned table = ++g->tables;
+
+    sw_date_format(engine(g)->today, today);
+    emit(g, "table 医保局%u.csv 身份证号,医疗类别,结算日期,个人负担,结算单号", table);
+    for (unsigned rows = 2 + below(g, 14); rows > 0; rows--) {
+        emit(g, " ");
+        emit_identity_number(g, 1 + below(g, HOUSEHOLDS + 1));
+        emit(g, ",%s,%s,", one_in(g, 15) ? "不详" : "普通住院", today);
+        emit(g, one_in(g, 15) ? "约%u" : "%u", any_amount(g));
+        emit(g, ",JS%u-%u", table, rows + one_in(g, 15));
+    }
+    emit(g, "\n");
+}
+
+static void retract_table(struct generator *g)
+{
+    if (g->tables > 0)
+        emit(g, "retract 医保局%u.csv by=X1 reason=报错了\n",
+             g->tables - below(g, g->tables > 1 ? 2 : 1));
+}
+
+/* ---- storms and silences -------------------------------------------------------------------- */
+
+static void raise_storm(struct generator *g)
+{
+    const struct event_kind *kind = &event_kinds[below(g, 4)];
+    unsigned first = below(g, HOUSEHOLDS);
+
+    for (unsigned i = 0; i < 8; i++) {
+        emit_event(g, kind, 1 + (first + i) % HOUSEHOLDS);
+        emit(g, "\n");
+    }
+}
+
+static void decide_storm(struct generator *g)
+{
+    static const char *const decisions[] = {"discard", "discard", "release", "undo"};
+    const char *decision = PICK(g, decisions);
+    size_t storms = engine(g)->notices.storm.n;
+
+    if (storms > 0)
+        emit(g, "event storm.%s storm/%zu by=X1 reason=已核对\n", decision,
+             storms - below(g, storms > 1 ? 2 : 1));
+}
+
+static void silence(struct generator *g)
+{
+    size_t silences = engine(g)->notices.silence.n;
+
+    if (silences > 0 && one_in(g, 3)) {
+        emit(g, "event silence.end silence/%zu by=X1 reason=情况有变\n", silences);
+        return;
+    }
+    emit(g, "event silence.add silence/new household=H%u by=X1 reason=昨天去过", any_household(g));
+    emit_date(g, "until", 1 + (int)below(g, 30));
+    emit(g, "\n");
+}
+
+/* ---- people's answers ----------------------------------------------------------------------- */
+
+/* Returns one of the latest messages to a phone, or NULL. */
+static const struct sent *recent_message(struct generator *g)
+{
+    const struct play *p = g->play;
+    const struct sent *s =
+        p->n_sent == 0 ? NULL : &p->sent[p->n_sent - 1 - below(g, p->n_sent < 8 ? p->n_sent : 8)];
+
+    return s != NULL && s->to[0] != '\0' ? s : NULL;
+}
+
+static void reply(struct generator *g)
+{
+    static const char *const answers[] = {
+        "1", "1", "1", "2",  "3",    "3",          "32",         "31",       "4", "0",
+        "9", "7", "7", "是", "收到", "5 临时救助", "6 已经好转", "8 不同意", "呃"};
+    const struct sent *s = recent_message(g);
+    const char *answer = PICK(g, answers);
+
+    if (s == NULL)
+        return;
+    if (s->number == 0 || one_in(g, 3))
+        emit(g, "reply %s \"%s\"\n", s->to, answer);
+    else if (one_in(g, 8))
+        emit(g, "reply %s \"100-199 %s\"\n", s->to, answer);
+    else
+        emit(g, "reply %s \"%lld %s\"\n", s->to, (long long)s->number, answer);
+}
+
+static void report_other_family(struct generator *g)
+{
+    static const char *const texts[][2] = {{"", "家我去过了，没有困难，不属实"},
+                                           {"", "家扛不住了"},
+                                           {"报告：三组", "家儿子出车祸了，家里很困难"},
+                                           {"新增一户 ", " 因病 需帮扶"},
+                                           {"3 ", "家不属实"},
+                                           {"1 还有", "家也困难"},
+                                           {"隔壁", "已经帮了"},
+                                           {"", "想申请低保"}};
+    const struct sent *s = recent_message(g);
+    const char *const *text = PICK(g, texts);
+
+    if (s == NULL)
+        return;
+    emit(g, "reply %s \"%s%s%s\" " OTHER_FAMILY "\n", s->to, text[0],
+         one_in(g, 4) ? "田老四" : PICK(g, neighbours), text[1]);
+    if (one_in(g, 2))
+        emit(g, "reply %s \"是\"\n", s->to);
+}
+
+static void text_from_stranger(struct generator *g)
+{
+    const char *text = one_in(g, 2) ? "老伴住院了，想申请救助" : "100 32";
+
+    emit(g, "reply 1590000000%u \"%s\" " OTHER_FAMILY "\n", below(g, 10), text);
+}
+
+static void handle_listed_reply(struct generator *g)
+{
+    uint32_t newest = engine(g)->last_letter;
+
+    if (newest > 0 && one_in(g, 2))
+        emit(g, "event reply.done reply/%u by=X1 reason=已回电\n", newest);
+    else if (newest > 0)
+        emit(g, "event reply.place reply/%u household=H%u by=X1 reason=已核对\n", newest,
+             any_household(g));
+}
+
+/* What a page or the CLI sends. Mostly the case's owner acts, and mostly a move that is allowed. */
+static void act_on_case(struct generator *g)
+{
+    const struct sw_engine *e = engine(g);
+    const struct sw_case *c = e->open.n == 0 ? NULL : &e->cases.at[e->open.at[below(g, e->open.n)]];
+    static const struct {
+        enum sw_case_event event;
+        const char *words;
+    } acts[] = {{ON_NEEDS_HELP, "needs_help"},
+                {ON_HELPED, "helped"},
+                {ON_NOT_TRUE, "not_true reason=信息有误"},
+                {ON_ACKNOWLEDGED, "acknowledged"},
+                {ON_UNREACHED, "unreached"},
+                {ON_PASSED_UP, "passed_up"},
+                {ON_MEASURE, "measure measure=relief"},
+                {ON_GREEN, "green"},
+                {ON_APPLIED, "applied"},
+                {ON_PROPOSED, "proposed reason=已经好转"},
+                {ON_AGREED, "agreed"},
+                {ON_DISAGREED, "disagreed reason=还不稳定"}};
+    size_t act = below(g, SW_COUNTOF(acts));
+
+    if (c == NULL)
+        return;
+    for (int tries = 0;
+         tries < 4 && e->rules->life->move[c->state][acts[act].event].next == LIFE_REFUSED; tries++)
+        act = below(g, SW_COUNTOF(acts));
+    if (one_in(g, 10)) {
+        emit(g, "act %u %s reason=外出务工", c->number, one_in(g, 3) ? "resume" : "pause");
+        emit_date(g, "until", 1 + (int)below(g, 60));
+    } else {
+        emit(g, "act %u %s", c->number, acts[act].words);
+    }
+    if (c->acting == SW_NONE || one_in(g, 3))
+        emit(g, " by=%s\n", PICK(g, staff));
+    else
+        emit(g, " by=%.*s\n", SW_STR_ARG(sw_intern_text(&e->registry.cadre_id, c->acting)));
+}
+
+/* ---- rules ---------------------------------------------------------------------------------- */
+
+/* Returns the active text of a rule file from `passage` to the end of that line. */
+static struct sw_str active_line(const struct generator *g, const char *file, const char *passage)
+{
+    const struct sw_bundle *bundle = sw_ruleset_bundle(g->play->ruleset);
+
+    for (size_t i = 0; i < bundle->n; i++) {
+        struct sw_str text = bundle->file[i].text;
+        const char *at = memmem(text.p, text.n, passage, strlen(passage));
+        struct sw_str line;
+
+        if (at == NULL || !sw_str_is(bundle->file[i].name, file))
+            continue;
+        text = sw_str_sub(text, (size_t)(at - text.p), text.n);
+        sw_str_split(&text, '\n', &line);
+        return line;
+    }
+    return SW_STR("");
+}
+
+static void tune(struct generator *g)
+{
+    static const struct {
+        const char *passage;
+        unsigned values[3];
+    } lines[] = {{"先问的线, unit: '%', value: ", {8, 12, 30}},
+                 {"一人说了算的线, unit: '%', value: ", {40, 70, 100}},
+                 {"直接入户的线, unit: '%', value: ", {110, 200, 400}}};
+    size_t i = below(g, SW_COUNTOF(lines));
+    struct sw_str line = active_line(g, "params.yaml", lines[i].passage);
+
+    SW_ASSERT(line.n > 0);
+    emit(g, "amend params.yaml \"%s%ld,\" \"%s%u,\"\n", lines[i].passage,
+         strtol(line.p + strlen(lines[i].passage), NULL, 10), lines[i].passage,
+         PICK(g, lines[i].values));
+}
+
+static void switch_rule_off(struct generator *g)
+{
+    static const char *const rules[][2] = {
+        {"serious.yaml", "house_lost"}, {"serious.yaml", "care_lost"}, {"cost.yaml", "burden_go"}};
+    const char *const *rule = PICK(g, rules);
+    const struct sw_ruleset *active = g->play->ruleset;
+
+    if (active->rule[sw_rule_find(active, sw_str(rule[1]))].enabled)
+        emit(g, "amend %s \"- rule: %s\" \"- enabled: false\\n    rule: %s\"\n", rule[0], rule[1],
+             rule[1]);
+}
+
+static void roll_back(struct generator *g)
+{
+    emit(g, "rollback\n");
+}
+
+/* ---- time ----------------------------------------------------------------------------------- */
+
+static void pass_time(struct generator *g)
+{
+    static const char *const lengths[] = {"20m", "3h", "11h", "1d", "1d", "1d", "2d", "5d"};
+
+    emit(g, "pass %s\n", one_in(g, 25) ? "20d" : PICK(g, lengths));
+}
+
+static void suffer_outage(struct generator *g)
+{
+    static const char *const lengths[] = {"30m", "5h", "15h", "3d", "12d"};
+
+    emit(g, "down %s\nconfirm\n", PICK(g, lengths));
+}
+
+/* The server is switched off at 17:30 and on again at 08:30, for some days. */
+static void keep_office_hours(struct generator *g)
+{
+    sw_time midnight = sw_zone_midnight(g->play->zone, engine(g)->today);
+    sw_time minute = (g->play->now - midnight) / (60 * SW_SECOND);
+
+    emit(g, "pass %dm\ndown 15h\n", 1 + (int)((17 * 60 + 29 - minute + 24 * 60) % (24 * 60)));
+    for (unsigned days = 1 + below(g, 5); days > 0; days--)
+        emit(g, "pass 9h\ndown 15h\n");
+}
+
+static void put_clock_back(struct generator *g)
+{
+    emit(g, "back 3h\n");
+    send_event(g);
+    emit(g, "pass 3h\n");
+}
+
+/* Years pass, and the first night of a month purges what retention no longer keeps. */
+static void pass_years(struct generator *g)
+{
+    if (active_line(g, "cases.yaml", "keep: 10y").n > 0)
+        emit(g, "amend cases.yaml \"keep: 10y\" \"keep: 3y\"\n");
+    emit(g, "down %ud\nconfirm\npass 32d\n", one_in(g, 2) ? 370 : 1110);
+}
+
+/* ---- the machine and its gateway ------------------------------------------------------------ */
+
+static void crash(struct generator *g)
+{
+    emit(g, "crash\n");
+}
+
+static void upgrade(struct generator *g)
+{
+    emit(g, "upgrade\n");
+}
+
+static void back_up_or_restore(struct generator *g)
+{
+    if (g->has_backup && one_in(g, 2))
+        emit(g, "restore\nconfirm\nrelease\n");
+    else
+        emit(g, "backup\n");
+    g->has_backup = true;
+}
+
+static void fail_disk(struct generator *g)
+{
+    static const char *const faults[] = {"write", "sync", "full", "cut"};
+    unsigned fault = below(g, SW_COUNTOF(faults));
+
+    emit(g, "fault %s %u ", faults[fault], 1 + below(g, fault == 1 ? 2 : fault == 2 ? 40000 : 30));
+    if (one_in(g, 5))
+        erase(g);
+    else
+        send_event(g);
+}
+
+static void change_gateway(struct generator *g)
+{
+    static const char *const modes[] = {"delivers", "delivers", "delivers",
+                                        "lossy",    "fails",    "silent"};
+
+    emit(g, "gateway %s\n", PICK(g, modes));
+}
+
+static void handle_dead_letters(struct generator *g)
+{
+    if (sw_engine_dead_letters(engine(g)) > 0)
+        emit(g, "event message.%s message/dead by=X1 reason=已处理\n",
+             one_in(g, 2) ? "retry" : "drop");
+}
+
+/* ---- the mix -------------------------------------------------------------------------------- */
+
+/* An action may emit nothing when it does not apply; another is chosen then. */
+static const struct {
+    void (*emit)(struct generator *g);
+    unsigned weight;
+} actions[] = {
+    /* These two are in every run. */
+    {send_event, 16},
+    {pass_time, 16},
+
+    {reply, 16},
+    {act_on_case, 16},
+    {report_other_family, 4},
+    {text_from_stranger, 1},
+    {handle_listed_reply, 1},
+    {retract_event, 4},
+    {send_batch, 1},
+    {import_table, 2},
+    {retract_table, 2},
+    {strike_village, 2},
+    {warn_of_weather, 2},
+    {change_register, 4},
+    {merge_households, 2},
+    {change_staff, 3},
+    {erase, 2},
+    {raise_storm, 1},
+    {decide_storm, 6},
+    {silence, 2},
+    {tune, 3},
+    {switch_rule_off, 1},
+    {roll_back, 2},
+    {suffer_outage, 2},
+    {keep_office_hours, 1},
+    {put_clock_back, 1},
+    {crash, 2},
+    {upgrade, 1},
+    {back_up_or_restore, 3},
+    {fail_disk, 2},
+    {change_gateway, 2},
+    {handle_dead_letters, 2},
+};
+
+void generate_step(struct generator *g, unsigned steps_left)
+{
+    unsigned total = 0;
+
+    sw_buf_clear(&g->lines);
+    /* Only near the end, since a restart after each later step has to replay those years. */
+    if (steps_left == LAST_STEPS && one_in(g, 6))
+        pass_years(g);
+    for (size_t i = 0; i < SW_COUNTOF(actions); i++)
+        total += actions[i].weight;
+    while (g->lines.n == 0) {
+        unsigned chosen = below(g, total);
+        size_t i = 0;
+
+        for (; chosen >= actions[i].weight; i++)
+            chosen -= actions[i].weight;
+        if (i < 2 || (g->disabled >> i & 1) == 0)
+            actions[i].emit(g);
+    }
+}

@@ -1,0 +1,529 @@
+/* invariants.c - what must hold after every step: no family is lost silently, and a restart gives
+ * the same state. The checks depend only on the lines played, not on how they were chosen, so a
+ * shortened sequence is judged in the same way as the original. */
+#include "../unit/part_help.h"
+#include "simulation.h"
+#include <ctype.h>
+#include <shouwang/base/file.h>
+#include <sqlite3.h>
+#include <sys/stat.h>
+
+#define HOUR (3600 * SW_SECOND)
+#define DAY  (24 * HOUR)
+
+enum { ORANGE = 2, LONGEST_WAIT_DAYS = 200 /* the last recheck is after 180 days */ };
+
+/* One step's view of the county. */
+struct view {
+    struct checker *checker;
+    struct play *play;
+    const struct sw_engine *engine;
+    const char *line;
+};
+
+/* Records the first violation. */
+SW_PRINTF(3, 4)
+static void violated(struct checker *c, const char *invariant, const char *format, ...)
+{
+    va_list ap;
+
+    if (c->invariant != NULL)
+        return;
+    c->invariant = invariant;
+    va_start(ap, format);
+    vsnprintf(c->detail, sizeof(c->detail), format, ap);
+    va_end(ap);
+}
+
+static bool starts(const char *text, const char *prefix)
+{
+    return sw_str_starts(sw_str(text), sw_str(prefix));
+}
+
+static struct sw_str phone_of(const struct sw_engine *e, uint32_t cadre)
+{
+    uint32_t phone = e->registry.cadre[cadre].phone;
+
+    return phone == SW_NONE ? SW_STR("") : sw_registry_text(&e->registry, phone);
+}
+
+/* Returns true if the text holds the number, alone or within a range such as "142-155". */
+static bool has_number(const char *text, uint32_t number)
+{
+    while (*(text += strcspn(text, "0123456789")) != '\0') {
+        char *end;
+        uint64_t first = strtoull(text, &end, 10);
+        uint64_t last =
+            *end == '-' && isdigit((unsigned char)end[1]) ? strtoull(end + 1, &end, 10) : first;
+
+        if (*text != '0' && first <= number && number <= last)
+            return true;
+        text = end;
+    }
+    return false;
+}
+
+static bool is_about(const struct sent *s, uint32_t number)
+{
+    return s->number == number || has_number(s->body, number);
+}
+
+/* ---- 1. A household at orange or red has an open case or a newer human finding -------------- */
+
+static bool has_human_finding(const struct sw_case *c)
+{
+    return c->verdict_by != SW_NONE || sw_voices(c, VOICE_COPES) > 0;
+}
+
+/* Returns the day of the household's latest cause. A line on the sum of costs is no new cause while
+ * the informants' answer covers the sum; the rules say how much more it takes to ask again. */
+static sw_day latest_cause(const struct sw_engine *e, uint32_t household)
+{
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, household, &n);
+    sw_day latest = 0;
+
+    for (size_t i = 0; i < n; i++) {
+        bool is_sum =
+            e->rules->rule[hits[i].rule].again != NULL || sw_is_part(e->rules, hits[i].rule);
+
+        if (sw_is_cause(e, &hits[i]) && hits[i].since > latest &&
+            !(is_sum && sw_answer_holds(e, household)))
+            latest = hits[i].since;
+    }
+    return latest;
+}
+
+static void check_households(const struct view *v)
+{
+    const struct sw_engine *e = v->engine;
+
+    for (uint32_t h = 0; h < e->households.n; h++) {
+        const struct sw_subject *s = &e->households.at[h];
+        uint32_t index = s->newest_case;
+
+        if (s->level < ORANGE || sw_open_case(e, h) != SW_NONE)
+            continue;
+        while (index != SW_NONE && !has_human_finding(&e->cases.at[index]))
+            index = e->cases.at[index].earlier;
+        if (index == SW_NONE || e->cases.at[index].closed < latest_cause(e, h))
+            violated(v->checker, "a household at orange or red has a case or a finding",
+                     "%.*s is %.*s without an open case, and %s",
+                     SW_STR_ARG(sw_intern_text(&e->registry.household_id, h)),
+                     SW_STR_ARG(e->rules->level[s->level].name),
+                     index == SW_NONE ? "nobody has looked" : "the finding is older than a cause");
+    }
+}
+
+/* A rule that is already true does not begin again, so its day misses a second blow of the same
+ * kind. Hence a heavy event of today, which is newer than any finding, must leave an open case. */
+static void check_heavy_event(const struct view *v)
+{
+    const struct sw_engine *e = v->engine;
+    const char *bill = strstr(v->line, "self_paid=");
+    char type[32];
+    char id[16];
+    uint32_t h;
+
+    if (sscanf(v->line, "event %31s %15s", type, id) != 2 || v->play->ack.kind != SW_ACK_STORED ||
+        v->play->ack.reason[0] != '\0' || strstr(v->line, " on=") != NULL ||
+        strstr(v->line, " reverses=") != NULL)
+        return;
+    h = sw_intern_find(&e->registry.household_id, sw_str(id));
+    for (size_t i = 0; h != SW_NONE && i < e->households.at[h].n_hits; i++) {
+        const struct sw_hit *hit = &e->households.at[h].hits[i];
+        struct sw_str rule = e->rules->rule[hit->rule].name;
+        bool is_heavy = (strcmp(type, "house.lost") == 0 && sw_str_is(rule, "house_lost")) ||
+                        (strcmp(type, "care.lost") == 0 && sw_str_is(rule, "care_lost")) ||
+                        (bill != NULL && atoi(strchr(bill, '=') + 1) >= 45000 &&
+                         sw_str_is(rule, "health_cost") && hit->score >= 100);
+
+        if (is_heavy && sw_hit_counts(hit) && sw_open_case(e, h) == SW_NONE)
+            violated(v->checker, "a heavy event leaves an open case", "%s has none", id);
+    }
+}
+
+/* ---- 2. Every open case has an owner and a date; no wait is unbounded ----------------------- */
+
+static void check_open_cases(const struct view *v)
+{
+    const struct sw_engine *e = v->engine;
+
+    for (uint32_t i = 0; i < e->open.n; i++) {
+        const struct sw_case *c = &e->cases.at[e->open.at[i]];
+        sw_time next = sw_engine_case_next_notice(e, c->number);
+
+        if (c->owner == SW_NONE)
+            violated(v->checker, "an open case has an owner", "case %u has none", c->number);
+        if (next > v->play->now + LONGEST_WAIT_DAYS * DAY || next < e->now)
+            violated(v->checker, "an open case has a date", "case %u (%.*s): %s", c->number,
+                     SW_STR_ARG(e->rules->life->state[c->state].name),
+                     next == SW_TIME_NEVER ? "nobody will hear of it"
+                     : next < e->now       ? "its date has passed"
+                                           : "its date is too far away");
+    }
+}
+
+static bool was_asked_since(const struct play *p, struct sw_str phone, sw_time since)
+{
+    for (size_t i = p->n_sent; i > 0 && p->sent[i - 1].at >= since; i--) {
+        if (strcmp(p->sent[i - 1].kind, "question") == 0 && sw_str_is(phone, p->sent[i - 1].to))
+            return true;
+    }
+    return false;
+}
+
+/* Returns the waiting question about a case that nobody has said copes and that is at least orange,
+ * or NULL. The month's budget does not hold such a question back. */
+static const struct sw_notice *urgent_question(const struct sw_engine *e, const struct sw_case *c)
+{
+    if (c->level < ORANGE || !sw_case_is_asking(e, c) || sw_voices(c, VOICE_COPES) > 0)
+        return NULL;
+    for (uint32_t i = c->notices; i != SW_NONE; i = e->notices.at[i].next) {
+        if (e->notices.at[i].waits == WAIT_MORNING)
+            return &e->notices.at[i];
+    }
+    return NULL;
+}
+
+/* A date alone is not enough, since it could be put off every day. So while the service runs in the
+ * daytime, an informant with an urgent question left from yesterday must have been sent a question
+ * today. */
+static void check_question(const struct view *v, struct case_memory *m, const struct sw_case *c)
+{
+    const struct sw_engine *e = v->engine;
+    const struct sw_notice *n = urgent_question(e, c);
+    sw_time midnight = sw_zone_midnight(v->play->zone, e->today);
+    bool is_daytime = v->play->now >= midnight + 8 * HOUR && v->play->now < midnight + 21 * HOUR;
+
+    if (n == NULL || n->id != m->question || starts(v->line, "restore")) {
+        m->question = n == NULL ? 0 : n->id;
+        m->question_day = e->today;
+    } else if (m->question_day < e->today && is_daytime && !e->outage &&
+               !was_asked_since(v->play, phone_of(e, n->to), midnight)) {
+        violated(v->checker, "no question waits without bound",
+                 "%.*s has still not been asked about case %u", SW_STR_ARG(phone_of(e, n->to)),
+                 c->number);
+    }
+}
+
+/* ---- 3. Everybody who was alerted about a case is notified when it ends --------------------- */
+
+static bool is_alert(const struct sent *s)
+{
+    static const char *const kinds[] = {"alert",    "rise",   "cause",    "many", "copy",
+                                        "handover", "remind", "escalate", "ask",  "overdue"};
+
+    for (size_t i = 0; i < SW_COUNTOF(kinds); i++) {
+        if (strcmp(s->kind, kinds[i]) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* Returns true if the alert at `at` was followed by the notice of an earlier end of the case. */
+static bool was_called_off(const struct play *p, size_t at, uint32_t number)
+{
+    for (const struct sent *s = p->sent + at; s < p->sent + p->n_sent; s++) {
+        if ((strcmp(s->kind, "withdrawn") == 0 || strcmp(s->kind, "ended") == 0) &&
+            strcmp(s->to, p->sent[at].to) == 0 && is_about(s, number))
+            return true;
+    }
+    return false;
+}
+
+static bool got_message_since(const struct play *p, size_t from, const char *phone, uint32_t number)
+{
+    for (size_t i = from; i < p->n_sent; i++) {
+        if (strcmp(p->sent[i].to, phone) == 0 && is_about(&p->sent[i], number))
+            return true;
+    }
+    return false;
+}
+
+static bool has_post(const struct sw_engine *e, uint32_t cadre)
+{
+    const struct sw_registry *r = &e->registry;
+
+    for (const struct sw_assignment *a = r->assignment; a < r->assignment + r->assignments; a++) {
+        if (!a->ended && a->from <= e->today && e->today <= a->until &&
+            (a->of_area ? r->team[a->who].leader : a->who) == cadre)
+            return true;
+    }
+    return false;
+}
+
+/* Returns true if the phone's owner has left or changed number, or a notice to them is waiting. */
+static bool is_excused(const struct sw_engine *e, uint32_t index, const char *phone)
+{
+    for (uint32_t cadre = 0; cadre < e->registry.cadre_id.count; cadre++) {
+        const struct sw_notice *n = sw_notice_of(e, cadre, index);
+
+        if (sw_str_is(phone_of(e, cadre), phone) && has_post(e, cadre))
+            return n != NULL && n->waits != SETTLED &&
+                   (n->waits == WAIT_STORM ? e->notices.review_at : n->until) != SW_TIME_NEVER;
+    }
+    return true;
+}
+
+static void check_ending(const struct view *v, uint32_t index, const struct case_memory *m)
+{
+    const struct play *p = v->play;
+
+    for (size_t i = 0; i < m->closed_at; i++) {
+        const struct sent *s = &p->sent[i];
+
+        if (s->to[0] != '\0' && !s->is_forgotten && is_alert(s) && is_about(s, m->number) &&
+            strcmp(s->to, m->closed_by) != 0 && !was_called_off(p, i, m->number) &&
+            !got_message_since(p, m->closed_at, s->to, m->number) &&
+            !is_excused(v->engine, index, s->to))
+            violated(v->checker, "everybody alerted hears of the end",
+                     "%s was alerted about case %u, but not notified that it ended (%.*s)", s->to,
+                     m->number, SW_STR_ARG(v->engine->rules->life->outcome[m->outcome].name));
+    }
+}
+
+/* ---- 4. A reply changes only a case that it refers to --------------------------------------- */
+
+static bool has_changed(const struct case_memory *m, const struct sw_case *c)
+{
+    return m->state != c->state || m->outcome != c->outcome || m->verdict != c->verdict ||
+           memcmp(m->voice, c->voice, sizeof(m->voice)) != 0;
+}
+
+/* Copies the sender of a `reply` line, or the phone behind the by= of an `act` line. */
+static void find_actor(const struct view *v, char phone[16])
+{
+    const struct sw_registry *r = &v->engine->registry;
+    const char *reply = strstr(v->line, "reply ");
+    const char *by = strstr(v->line, " by=");
+    uint32_t cadre =
+        by == NULL ? SW_NONE
+                   : sw_intern_find(&r->cadre_id, (struct sw_str){by + 4, strcspn(by + 4, " ")});
+
+    phone[0] = '\0';
+    if (reply != NULL)
+        sscanf(reply, "reply %15s", phone);
+    else if (cadre != SW_NONE)
+        snprintf(phone, 16, "%.*s", SW_STR_ARG(phone_of(v->engine, cadre)));
+}
+
+static void check_reply(const struct view *v, const struct case_memory *m, const struct sw_case *c)
+{
+    const char *text = strchr(v->line, '"');
+    struct sw_str head = sw_is_area(c->subject) ? SW_STR("") : sw_head_name(v->engine, c->subject);
+    char phone[16];
+
+    if (!starts(v->line, "reply ") || text == NULL || !has_changed(m, c))
+        return;
+    if (head.n > 0 && memmem(text, strlen(text), head.p, head.n) != NULL)
+        return; /* the other family is this one: an earlier report gave it a case */
+    find_actor(v, phone);
+    if (strstr(v->line, OTHER_FAMILY) != NULL && !sw_is_area(c->subject))
+        violated(v->checker, "a reply about another family changes no case", "case %u changed",
+                 c->number);
+    else if (!has_number(text, c->number) && !got_message_since(v->play, 0, phone, c->number) &&
+             strstr(text, "是") == NULL) /* the confirmation of a lead */
+        violated(v->checker, "a reply changes only a case it refers to",
+                 "case %u changed, of which %s never heard", c->number, phone);
+}
+
+/* ---- 5. Every row of a file is stored, a repeat, or listed with a reason -------------------- */
+
+static void check_rows(const struct view *v)
+{
+    const struct play *p = v->play;
+    size_t counted = p->rows[SW_ACK_STORED] + p->rows[SW_ACK_REPEATED];
+    size_t rows = 0;
+
+    if (!starts(v->line, "table "))
+        return;
+    for (const char *at = v->line; *at != '\0'; at++)
+        rows += *at == ' ';
+    for (size_t i = 0; i < p->bad_rows.n; i++)
+        counted += p->bad_rows.p[i] == '\n';
+    if (counted != rows - 2) /* the file's name and the headings */
+        violated(v->checker, "every row is accounted for", "%zu of %zu are", counted, rows - 2);
+}
+
+/* ---- a restart gives the same state --------------------------------------------------------- */
+
+static sw_time on_now(void *ctx)
+{
+    return ((struct play *)ctx)->now;
+}
+
+/* Writes the fingerprint of the facts and every persisted row, one to a line. */
+static void describe_state(const struct sw_engine *e, struct sw_buf *out)
+{
+    struct sw_engine copy = *e;
+    struct sw_effects fx = {0};
+
+    copy.keeping = (struct sw_keeping){.county = 0};
+    sw_engine_keep_all(&copy, &fx);
+    sw_buf_printf(out, "\nfacts %" PRIx64 "\n", sw_engine_facts(e));
+    for (const struct sw_kept_row *row = fx.kept.at; row < fx.kept.at + fx.kept.n; row++) {
+        struct sw_kept_shape shape;
+
+        if (row->gone)
+            continue;
+        sw_kept_shape(row->table, &shape);
+        sw_buf_cstr(out, shape.name);
+        for (size_t i = 0; i < row->n; i++) {
+            const struct sw_cell *cell = &row->cell[i];
+
+            if (cell->kind == SW_CELL_INT)
+                sw_buf_printf(out, " %s=%" PRId64, shape.column[i].name, cell->i);
+            else if (cell->kind == SW_CELL_TEXT)
+                sw_buf_printf(out, " %s=%.*s", shape.column[i].name, SW_STR_ARG(cell->s));
+        }
+        sw_buf_cstr(out, "\n");
+    }
+    sw_arena_free(&copy.keeping.arena);
+    sw_effects_free(&fx);
+}
+
+/* Prints the rows that `a` has and `b` has not. */
+static void note_rows_only_in(const char *label, const struct sw_engine *a,
+                              const struct sw_engine *b)
+{
+    struct sw_buf text[2] = {{0}};
+    struct sw_str rest;
+    struct sw_str row;
+
+    describe_state(a, &text[0]);
+    describe_state(b, &text[1]);
+    rest = sw_buf_view(&text[0]);
+    while (sw_str_split(&rest, '\n', &row)) {
+        if (row.n > 0 && memmem(text[1].p, text[1].n, row.p - 1, row.n + 2) == NULL)
+            note("%s: %.*s", label, SW_STR_ARG(row));
+    }
+    sw_buf_free(&text[0]);
+    sw_buf_free(&text[1]);
+}
+
+/* Empties the write-ahead log, as the daemon does when it is idle. Copying and recovering a long
+ * one after every step would take most of the run's time. */
+static void checkpoint(const struct play *p)
+{
+    sqlite3 *db;
+
+    if (sqlite3_open(p->database, &db) == SQLITE_OK)
+        sqlite3_exec(db, "PRAGMA user_version; PRAGMA wal_checkpoint(TRUNCATE)", NULL, NULL, NULL);
+    sqlite3_close(db);
+}
+
+/* Starts a second service on a copy of the files, which is what kill -9 would leave. The first one
+ * runs on undisturbed, so faults that a restart would hide still show. */
+static void check_restart(const struct view *v)
+{
+    static const char *const files[] = {"s.db", "s.db-wal", "s.marks", "s.snap"};
+    struct play *p = v->play;
+    char folder[PATH_SIZE];
+    char copy[SW_COUNTOF(files)][2 * PATH_SIZE];
+    struct sw_part_conf conf = {
+        .backend = &sw_backend_sqlite,
+        .where = copy[0],
+        .marks = copy[2],
+        .snapshot = p->line % 2 == 0 ? copy[3] : NULL,
+        .hooks = {p, on_now, claim_none, keep_message, keep_change, NULL, bail_out},
+        .rules = sw_ruleset_ref(p->ruleset)};
+    struct sw_buf bytes = {0};
+    struct sw_part *part;
+    struct sw_err err;
+
+    mkdir(play_path(p, "copy", folder), 0700);
+    for (size_t i = 0; i < SW_COUNTOF(files); i++) {
+        char path[PATH_SIZE];
+
+        snprintf(copy[i], sizeof(copy[i]), "%s/%s", folder, files[i]);
+        sw_buf_clear(&bytes);
+        if (sw_file_read(play_path(p, files[i], path), ROOM, &bytes, &err) == SW_OK &&
+            sw_file_replace(copy[i], sw_buf_view(&bytes), &err) != SW_OK)
+            bail(p, err.text);
+    }
+    sw_buf_free(&bytes);
+    if (sw_part_open(&part, &conf, &err) == SW_OK) {
+        while (sw_part_pass_time(part)) {}
+        if (sw_engine_digest(sw_part_engine(part)) != sw_engine_digest(v->engine)) {
+            note_rows_only_in("before", v->engine, sw_part_engine(part));
+            note_rows_only_in("after", sw_part_engine(part), v->engine);
+            violated(v->checker, "a restart gives the same state", "it differs");
+        }
+        sw_part_close(part);
+    } else {
+        violated(v->checker, "a restart succeeds", "%s", err.text);
+    }
+    remove_folder(folder);
+    checkpoint(p);
+}
+
+/* ---- all together --------------------------------------------------------------------------- */
+
+static struct case_memory *memory_of(struct checker *c, uint32_t number)
+{
+    for (size_t i = 0; i < c->cases.n; i++) {
+        if (c->cases.at[i].number == number)
+            return &c->cases.at[i];
+    }
+    return NULL;
+}
+
+/* Compares each case with how it stood before the step, then remembers it. */
+static void check_cases(const struct view *v)
+{
+    for (uint32_t i = 0; i < v->engine->cases.n; i++) {
+        const struct sw_case *c = &v->engine->cases.at[i];
+        struct case_memory *m = memory_of(v->checker, c->number);
+
+        if (m == NULL) {
+            m = SW_ADD(v->checker->cases);
+            *m = (struct case_memory){.number = c->number, .is_open = true};
+        } else if (m->is_open) {
+            check_reply(v, m, c);
+        }
+        check_question(v, m, c);
+        if (m->is_open && c->closed != SW_DAY_NEVER && !starts(v->line, "restore")) {
+            m->closed_at = v->checker->n_sent;
+            find_actor(v, m->closed_by);
+        }
+        m->is_open = c->closed == SW_DAY_NEVER;
+        m->state = c->state;
+        m->outcome = c->outcome;
+        m->verdict = c->verdict;
+        memcpy(m->voice, c->voice, sizeof(m->voice));
+        if (!m->is_open && !v->engine->outage)
+            check_ending(v, i, m);
+    }
+}
+
+bool check_step(struct checker *c, struct play *p, const char *line)
+{
+    struct view v = {c, p, sw_part_engine(p->part), line};
+
+    if (p->is_another)
+        violated(c, "a restart gives the same state", "it differs");
+    if (p->is_surprised)
+        violated(c, "a change of rules comes out as its preview", "it differs");
+    if (p->ack.kind == SW_ACK_REFUSED && strcmp(p->ack.reason, "unloadable") == 0)
+        violated(c, "an erasure leaves a county that loads", "%s", p->ack_text);
+    check_cases(&v);
+    check_rows(&v);
+    if (!v.engine->outage) { /* while the clock is in doubt, time stands still */
+        check_households(&v);
+        check_heavy_event(&v);
+        check_open_cases(&v);
+    }
+    if (!c->skips_restarts && v.engine->seq != c->restarted_at) /* else nothing was stored */
+        check_restart(&v);
+    c->restarted_at = v.engine->seq;
+    c->n_sent = p->n_sent;
+    return c->invariant == NULL;
+}
+
+bool check_end(struct checker *c, struct play *p)
+{
+    if (!has_proof(p))
+        violated(c, "the record verifies", "see the lines above");
+    return c->invariant == NULL;
+}

@@ -1,0 +1,289 @@
+/* main.c - runs seeds, each in a process of its own, and shortens the sequence of one that fails.
+ *
+ *     simulate [FIRST LAST]    the seeds from FIRST to LAST; by default 1 to 30
+ *     simulate --print SEED    the lines of one seed
+ *     simulate FILE            replays a sequence, such as a shortened one, with all checks */
+#include "simulation.h"
+#include <shouwang/base/file.h>
+#include <shouwang/base/i18n.h>
+#include <shouwang/base/utf8.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum { STEPS = 70, SCRIPT_MAX = 1 << 17, HANG_SECONDS = 300, TRIALS_MAX = 400 };
+
+/* Separates the register, which is built without checks and never shortened, from the steps. */
+#define FIRST_STEP "# steps"
+
+/* What a run leaves behind, in memory shared with its process, which may crash. */
+struct result {
+    char folder[64];
+    char invariant[100]; /* that failed; empty: none did */
+    char detail[400];
+    uint64_t digest;         /* of the final state */
+    char script[SCRIPT_MAX]; /* the lines played so far */
+};
+
+struct run {
+    struct play play;
+    struct checker checker;
+    struct result *result;
+    bool is_checked;
+};
+
+/* Set while shortening a failure that is not about a restart. */
+static bool skips_restarts;
+
+void __wrap_sw_random(void *out, size_t n);
+
+/* Replaces the system's random bytes, so that keys and salts are the same in every run. */
+void __wrap_sw_random(void *out, size_t n)
+{
+    static struct tap_random random = {1};
+
+    for (size_t i = 0; i < n; i++)
+        ((unsigned char *)out)[i] = (unsigned char)tap_below(&random, 256);
+}
+
+/* Plays lines until one breaks an invariant, and returns false if one did. */
+static bool play_lines(struct run *r, struct sw_str lines)
+{
+    char *script = r->result->script;
+    struct sw_str text;
+    bool holds = true;
+
+    while (holds && lines.n > 0 && sw_str_split(&lines, '\n', &text)) {
+        char *line = sw_str_dup(text);
+        size_t used = strlen(script);
+
+        snprintf(script + used, SCRIPT_MAX - used, "%s\n", line);
+        r->play.line++;
+        r->is_checked |= strcmp(line, FIRST_STEP) == 0;
+        run_line(&r->play, line);
+        if (r->is_checked && line[0] != '#')
+            holds = check_step(&r->checker, &r->play, line);
+        free(line);
+    }
+    return holds;
+}
+
+static bool play_seed(struct run *r, uint64_t seed)
+{
+    struct generator g = {.play = &r->play};
+    bool holds;
+
+    generate_county(&g, seed);
+    sw_buf_cstr(&g.lines, FIRST_STEP "\n");
+    holds = play_lines(r, sw_buf_view(&g.lines));
+    for (unsigned left = STEPS; holds && left > 0; left--) {
+        generate_step(&g, left);
+        holds = play_lines(r, sw_buf_view(&g.lines));
+    }
+    sw_buf_free(&g.lines);
+    return holds;
+}
+
+/* Plays `script` or, if it is NULL, the seed. Runs in the child process. */
+static void play(uint64_t seed, const char *script, struct result *result)
+{
+    struct run r = {.play = {.file = "simulation", .rules = "rules"}, .result = result};
+
+    r.checker.skips_restarts = skips_restarts;
+    alarm(HANG_SECONDS);
+    play_begin(&r.play, true);
+    memcpy(result->folder, r.play.folder, sizeof(result->folder));
+    if ((script == NULL ? play_seed(&r, seed) : play_lines(&r, sw_str(script))) &&
+        check_end(&r.checker, &r.play)) {
+        result->digest = sw_engine_digest(sw_part_engine(r.play.part));
+    } else {
+        snprintf(result->invariant, sizeof(result->invariant), "%s", r.checker.invariant);
+        memcpy(result->detail, r.checker.detail, sizeof(result->detail));
+    }
+    for (size_t i = 0; i < r.play.n_sent && getenv("MESSAGES") != NULL; i++)
+        note("%s to %s: %s", r.play.sent[i].kind, r.play.sent[i].to, r.play.sent[i].body);
+    play_end(&r.play);
+    free(r.checker.cases.at);
+}
+
+/* Records why a child process ended early: its "Bail out!" line without the position, if any. */
+static void explain_death(struct result *result, const char *output, int status)
+{
+    const char *why = strstr(output, "Bail out! ");
+
+    snprintf(result->invariant, sizeof(result->invariant), "the service stays up (status %d)",
+             status);
+    if (why != NULL && strstr(why, ": ") != NULL)
+        snprintf(result->invariant, sizeof(result->invariant), "%.*s",
+                 (int)sw_utf8_prefix(sw_str(strstr(why, ": ") + 2), 40).n, strstr(why, ": ") + 2);
+    result->invariant[strcspn(result->invariant, "\n")] = '\0';
+    snprintf(result->detail, sizeof(result->detail), "the run ended here");
+}
+
+/* Runs a script or a seed in a child process. Appends what it printed to `output`, and returns true
+ * if every invariant held. */
+static bool run(uint64_t seed, const char *script, struct result *result, struct sw_buf *output)
+{
+    char bytes[4096];
+    int ends[2];
+    int status = 0;
+    ssize_t n;
+
+    memset(result, 0, sizeof(*result));
+    sw_buf_clear(output);
+    sw_buf_cstr(output, "");
+    fflush(stdout);
+    SW_ASSERT(pipe(ends) == 0);
+    if (fork() == 0) {
+        dup2(ends[1], STDOUT_FILENO);
+        dup2(ends[1], STDERR_FILENO);
+        play(seed, script, result);
+        exit(0);
+    }
+    close(ends[1]);
+    while ((n = read(ends[0], bytes, sizeof(bytes))) > 0)
+        sw_buf_str(output, (struct sw_str){bytes, (size_t)n});
+    close(ends[0]);
+    SW_ASSERT(wait(&status) > 0);
+    if (status != 0 && result->invariant[0] == '\0')
+        explain_death(result, output->n > 0 ? output->p : "", status);
+    if (result->folder[0] != '\0')
+        remove_folder(result->folder);
+    return result->invariant[0] == '\0';
+}
+
+/* Returns the start of the line that is `n` lines after `at`, or the end of the text. */
+static const char *skip_lines(const char *at, size_t n)
+{
+    for (; n > 0 && *at != '\0'; n--)
+        at += strcspn(at, "\n") + 1;
+    return at;
+}
+
+/* Removes ever smaller runs of lines from the failed script for as long as the same invariant still
+ * fails. `trial` is shared memory for the attempts. */
+static void shorten(struct result *failed, struct result *trial)
+{
+    size_t first = (size_t)(skip_lines(strstr(failed->script, FIRST_STEP), 1) - failed->script);
+    struct sw_buf script = {0};
+    struct sw_buf output = {0};
+    unsigned trials = 0;
+
+    skips_restarts = strstr(failed->invariant, "restart") == NULL &&
+                     strstr(failed->invariant, "stays up") == NULL;
+    for (size_t length = 32; length > 0; length /= 2) {
+        for (size_t at = first; failed->script[at] != '\0' && trials++ < TRIALS_MAX;) {
+            const char *rest = skip_lines(failed->script + at, length);
+
+            sw_buf_clear(&script);
+            sw_buf_printf(&script, "%.*s%s", (int)at, failed->script, rest);
+            if (!run(0, script.p, trial, &output) &&
+                strcmp(trial->invariant, failed->invariant) == 0 && strlen(trial->script) >= at)
+                *failed = *trial;
+            else
+                at = (size_t)(rest - failed->script);
+        }
+    }
+    skips_restarts = false;
+    sw_buf_free(&script);
+    sw_buf_free(&output);
+}
+
+static void print_as_notes(const char *text)
+{
+    for (; *text != '\0'; text = skip_lines(text, 1))
+        note("  %.*s", (int)strcspn(text, "\n"), text);
+}
+
+/* Prints the shortened steps, and writes the whole shortened script to a file. */
+static void report(uint64_t seed, struct result *shared, const char *program)
+{
+    struct result *failed = sw_calloc(1, sizeof(*failed));
+    struct sw_buf output = {0};
+    struct sw_buf path = {0};
+    struct sw_err err;
+
+    *failed = *shared;
+    if (strstr(failed->script, FIRST_STEP) != NULL)
+        shorten(failed, shared);
+    run(0, failed->script, shared, &output);
+    print_as_notes(output.n > 0 ? output.p : "");
+    note("seed %" PRIu64 " breaks \"%s\": %s", seed, failed->invariant, failed->detail);
+    if (strstr(failed->script, FIRST_STEP) != NULL)
+        print_as_notes(strstr(failed->script, FIRST_STEP));
+    sw_buf_printf(&path, "%s-%" PRIu64 ".sim", program, seed);
+    if (sw_file_replace(path.p, sw_str(failed->script), &err) == SW_OK)
+        note("replay it with: %s %s", program, path.p);
+    sw_buf_free(&path);
+    sw_buf_free(&output);
+    free(failed);
+}
+
+static void run_seeds(uint64_t first, uint64_t last, struct result *shared, const char *program)
+{
+    struct sw_buf output = {0};
+    bool is_reported = getenv("SHORTEN") != NULL && strcmp(getenv("SHORTEN"), "0") == 0;
+
+    for (uint64_t seed = first; seed <= last; seed++) {
+        bool holds = run(seed, NULL, shared, &output);
+        uint64_t digest = shared->digest;
+        char name[600];
+
+        snprintf(name, sizeof(name), "seed %" PRIu64 " %s %s", seed, shared->invariant,
+                 shared->detail);
+        if (!holds)
+            note("%s", name);
+        if (!ok_named(holds, name) && !is_reported) {
+            report(seed, shared, program);
+            is_reported = true; /* shortening is slow, and later failures are often the same */
+        } else if (holds && seed == first) {
+            char *script = sw_strdup(shared->script);
+
+            ok_named(run(0, script, shared, &output) && shared->digest == digest,
+                     "replaying its lines gives the same state");
+            free(script);
+        }
+    }
+    sw_buf_free(&output);
+}
+
+static void replay(const char *path, struct result *shared)
+{
+    struct sw_buf script = {0};
+    struct sw_buf output = {0};
+    struct sw_err err;
+
+    if (!ok_named(sw_file_read(path, SCRIPT_MAX, &script, &err) == SW_OK &&
+                      strstr(script.p, FIRST_STEP "\n") != NULL,
+                  "the file has steps"))
+        return;
+    if (!ok_named(run(0, script.p, shared, &output), path))
+        note("%s: %s", shared->invariant, shared->detail);
+    print_as_notes(output.n > 0 ? output.p : "");
+    sw_buf_free(&script);
+    sw_buf_free(&output);
+}
+
+int main(int argc, char **argv)
+{
+    struct result *shared =
+        mmap(NULL, sizeof(*shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+
+    SW_ASSERT(shared != MAP_FAILED);
+    sw_i18n_init();
+    if (argc == 3 && strcmp(argv[1], "--print") == 0) {
+        struct sw_buf output = {0};
+
+        run(strtoull(argv[2], NULL, 10), NULL, shared, &output);
+        fputs(shared->script, stdout);
+        sw_buf_free(&output);
+        return 0;
+    }
+    if (argc == 2)
+        replay(argv[1], shared);
+    else if (argc == 3)
+        run_seeds(strtoull(argv[1], NULL, 10), strtoull(argv[2], NULL, 10), shared, argv[0]);
+    else
+        run_seeds(1, 30, shared, argv[0]);
+    return done_testing();
+}

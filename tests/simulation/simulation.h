@@ -1,0 +1,62 @@
+/* simulation.h - a county driven by one seed, checked after every step. See README.md. */
+#ifndef TESTS_SIMULATION_H
+#define TESTS_SIMULATION_H
+
+#include "../scenario/play.h"
+#include "../tap.h"
+#include "engine/rooms.h"
+
+/* Ends a reply line whose text is about a family that has no open case with the sender. */
+#define OTHER_FAMILY "# another family"
+
+/* ---- actions.c ---- */
+
+/* Chooses the lines of one run. It looks at the service's state, so that most lines make sense. */
+struct generator {
+    struct play *play;
+    struct tap_random random;
+    struct sw_buf lines;                /* of the step being chosen, each ended by a newline */
+    uint64_t disabled;                  /* one bit for each action that this seed leaves out */
+    unsigned events, tables, additions; /* counters for ids */
+    struct {
+        const char *type;
+        unsigned household;
+    } event[256]; /* by number, for retractions */
+    bool has_backup;
+};
+
+/* Sets `g->lines` to the clock and the register with which every run begins. */
+void generate_county(struct generator *g, uint64_t seed);
+/* Sets `g->lines` to the next step. `steps_left` includes this one. */
+void generate_step(struct generator *g, unsigned steps_left);
+
+/* ---- invariants.c ---- */
+
+/* What the checks remember about a case between steps. */
+struct case_memory {
+    uint32_t number;
+    uint8_t state, outcome, verdict;
+    struct sw_asked voice[ASKED_MAX];
+    bool is_open;
+    uint32_t question;   /* id of the notice of an urgent question that waits; 0: none */
+    sw_day question_day; /* when it was first seen waiting */
+    size_t closed_at;    /* how many messages had been sent before the step that closed it */
+    char closed_by[16];  /* phone of the person who closed it; empty: nobody did */
+};
+
+struct checker {
+    SW_ROWS(struct case_memory) cases;
+    size_t n_sent;         /* before the current step */
+    const char *invariant; /* name of the first that failed; NULL: all hold */
+    char detail[400];
+    int64_t restarted_at; /* the last input before the newest restart check */
+    bool skips_restarts;  /* leave out the slowest check */
+};
+
+/* Checks every invariant after `line` was played. Returns false and fills in `c->invariant` and
+ * `c->detail` if one fails. */
+bool check_step(struct checker *c, struct play *p, const char *line);
+/* Checks the stored record at the end of a run. Returns false as check_step() does. */
+bool check_end(struct checker *c, struct play *p);
+
+#endif
