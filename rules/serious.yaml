@@ -18,6 +18,7 @@ rules:
     score: 0
     hard: red
     ask: 0 # 今晚住哪里，等不得
+    each_time: true # 上次办结了，又报来一次，就再去看
     unknown: "false"
     message: "房屋因灾倒塌，还没有重建"
     tests:
@@ -39,6 +40,7 @@ rules:
     score: 0
     hard: red
     ask: 0
+    each_time: true
     unknown: "false"
     message: "住房失火，损失满{{p.fire_big}}元或还没有查清，没有修好"
     tests:
@@ -94,6 +96,7 @@ rules:
     score: 0
     hard: orange
     ask: 1
+    each_time: true
     unknown: "false"
     message: "房屋因灾严重损坏，还没有修好"
     tests:
@@ -166,6 +169,7 @@ rules:
     score: 0
     hard: orange
     ask: 1
+    each_time: true
     unknown: "false"
     message: "有人失去自理能力，还没有落实照护"
     tests:

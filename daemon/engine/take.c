@@ -114,7 +114,9 @@ static bool may_wait(const struct sw_engine *e, const struct sw_event *ev)
 static bool evaluate(struct sw_engine *e, const struct sw_unevaluated *u)
 {
     struct sw_rule_set rules = {{0}};
-    const struct sw_occasion why = {.rules = u->all_rules ? NULL : &rules, .gone = u->gone};
+    const struct sw_occasion why = {.rules = u->all_rules ? NULL : &rules,
+                                    .read_new = u->gone == NOT_GONE ? &rules : NULL,
+                                    .gone = u->gone};
     bool is_read;
 
     for (size_t i = 0; i < u->n_streams; i++) {

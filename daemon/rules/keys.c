@@ -87,8 +87,9 @@ static const struct sw_key rule[] = {
     {"cooldown", N_("days without another message because of this rule"), SW_DAYS,
      SW_INTO(sw_rule, cooldown)},
     {"each_time",
-     N_("true: alert each time the rule begins to hold, even within the level's cooldown"), SW_BOOL,
-     SW_INTO(sw_rule, each_time)},
+     N_("true: alert each time the rule begins to hold, even within the level's cooldown, and when "
+        "a new event arrives after its case was closed"),
+     SW_BOOL, SW_INTO(sw_rule, each_time)},
     {"storm", N_("false: of a task; however many come in a day, they stand on the list at once"),
      SW_BOOL, SW_INTO(sw_rule, storm)},
     {"deadline",

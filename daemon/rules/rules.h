@@ -112,8 +112,9 @@ struct sw_rule {
     bool enabled, storm;
     bool is_tuned;    /* switched off on the pages */
     bool owner_alone; /* tell: owner - the team has it from a rule about the village */
-    bool each_time;   /* alerts whenever it begins to hold, regardless of the cooldown */
-    int32_t ask;      /* so many must say that it is so before anybody visits; 0: nobody is asked */
+    bool each_time; /* alerts whenever it begins to hold, or gets a new event after its case closed
+                     */
+    int32_t ask;    /* so many must say that it is so before anybody visits; 0: nobody is asked */
     int32_t again_after;   /* days after which an answer is too old; 0: a cause of its own */
     struct sw_prog *again; /* points that are more than it was about; NULL: days alone count */
     bool daily;            /* of an area: judged the day after its events, not with each of them */

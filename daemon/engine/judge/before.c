@@ -231,7 +231,8 @@ void sw_judge_before(struct sw_engine *e, uint32_t subject, const struct sw_occa
     take_over(e, v, b->there, subject);
     if (!sw_is_area(subject) || why->rules == NULL)
         sw_subject_of(v, subject)->due = SW_DAY_NEVER;
-    sw_judge(v, subject, &(struct sw_occasion){&rules, why->gone, why->by_time, now->lost_alike},
+    sw_judge(v, subject,
+             &(struct sw_occasion){&rules, why->gone, why->by_time, now->lost_alike, NULL},
              &unseen);
     note_correction(sw_subject_of(v, subject), &unseen, now);
     leave_own(b, subject);

@@ -15,9 +15,10 @@ struct judging {
     uint32_t subject;
     struct sw_frame frame;
     struct sw_judged found;
-    struct sw_rule_set begun; /* what counts since now */
-    enum sw_gone gone;        /* how, of rules that are as they were */
-    bool by_time;             /* and nothing befell the place */
+    const struct sw_rule_set *read_new; /* as in struct sw_occasion */
+    struct sw_rule_set begun;           /* what counts since now */
+    enum sw_gone gone;                  /* how, of rules that are as they were */
+    bool by_time;                       /* and nothing befell the place */
     sw_day due;
 };
 
@@ -183,6 +184,14 @@ static void set_score(struct judging *j, uint32_t rule)
         sw_hit_of(j->e, j->subject, rule)->score = (double)v.i;
 }
 
+/* Checks whether a new event makes a rule that already holds begin again. Otherwise a second house
+ * collapse would go unnoticed once the case about the first report had been closed. */
+static bool begins_again(const struct judging *j, uint32_t rule)
+{
+    return j->e->rules->rule[rule].each_time && !j->e->is_unseen && j->read_new != NULL &&
+           sw_rules_has(j->read_new, rule) && sw_open_case(j->e, j->subject) == SW_NONE;
+}
+
 static void turn_on(struct judging *j, uint32_t rule)
 {
     struct sw_hit *hit = sw_hit_of(j->e, j->subject, rule);
@@ -204,7 +213,7 @@ static void turn_on(struct judging *j, uint32_t rule)
         return;
     }
     hit->state = HIT_ON;
-    if (!was_counting) {
+    if (!was_counting || begins_again(j, rule)) {
         hit->since = j->e->today;
         sw_rules_add(&j->begun, rule);
     }
@@ -499,7 +508,7 @@ static struct sw_rule_set rules_to_ask(const struct sw_engine *e, enum sw_subjec
 bool sw_judge(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
               struct sw_judged *now)
 {
-    struct judging j = {.e = e, .subject = subject, .due = SW_DAY_NEVER};
+    struct judging j = {.e = e, .subject = subject, .read_new = why->read_new, .due = SW_DAY_NEVER};
     enum sw_subject_kind kind = sw_subject_kind(e, subject);
     struct sw_subject *st = sw_subject_of(e, subject);
     int32_t before = st->borne_on == SW_DAY_NEVER ? 0 : hundredths(e, subject);

@@ -35,8 +35,9 @@ static inline bool sw_never_was(const struct sw_judged *f)
 struct sw_occasion {
     const struct sw_rule_set *rules; /* NULL: all; of a place: of an event of one household there */
     enum sw_gone gone;
-    bool by_time; /* nothing came: a day passed, or rules changed */
-    bool lost;    /* a cause went that way, by a rule that is not asked */
+    bool by_time;                       /* nothing came: a day passed, or rules changed */
+    bool lost;                          /* a cause went that way, by a rule that is not asked */
+    const struct sw_rule_set *read_new; /* those that read an event just received; may be NULL */
 };
 
 /* One page in the making. */
