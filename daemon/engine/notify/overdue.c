@@ -125,7 +125,7 @@ static void send_digest(struct sw_engine *e, uint32_t cadre, const struct digest
         struct sw_notice *n = entry(e, d, i);
         bool knew = n->knows;
 
-        if (i > 0 && (i < named || n->waits == WAIT_OVERDUE))
+        if (i > 0 && i < named) /* a bare answer must not reach a case that was only counted */
             sw_record_also(e, n->index);
         if (n->waits == WAIT_OVERDUE)
             sw_notice_end(e, n, STEP_SENT, SW_STR(""));
