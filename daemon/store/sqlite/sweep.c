@@ -181,6 +181,7 @@ static enum sw_code drop_others(struct sw_db *db, struct sw_sweep *w, struct sw_
         sw_put_str(&u, w->types.at[i].type);
         sw_put_int(&u, w->types.at[i].before);
         rc = sw_use_run(&u, err);
+        w->gone += sqlite3_changes(db->handle); /* memory and the snapshot hold these too */
     }
     if (rc != SW_OK)
         return rc;
@@ -193,6 +194,7 @@ enum sw_code sw_store_sweep(struct sw_db *db, struct sw_sweep *w, struct sw_err 
 {
     sqlite3_stmt *stmt[SWEEPING_TEXTS] = {NULL};
     struct sw_db own = *db;
+    int64_t from_log;
     enum sw_code rc;
 
     own.text = sweeping;
@@ -200,16 +202,17 @@ enum sw_code sw_store_sweep(struct sw_db *db, struct sw_sweep *w, struct sw_err 
     own.n = SWEEPING_TEXTS;
     w->gone = 0;
     rc = bite(&own, w, err);
+    from_log = w->gone;
+    if (rc == SW_OK && w->done)
+        rc = drop_others(&own, w, err);
     if (rc == SW_OK && w->gone > 0) {
         struct sw_use u = sw_use(&own, COUNT);
 
         sw_put_str(&u, w->month);
         sw_put_int(&u, w->after);
-        sw_put_int(&u, w->gone);
+        sw_put_int(&u, from_log);
         rc = sw_use_run(&u, err);
     }
-    if (rc == SW_OK && w->done)
-        rc = drop_others(&own, w, err);
     if (rc == SW_OK && w->done && w->cases != 0)
         rc = bite_cases(&own, w, err);
     for (size_t i = 0; i < SWEEPING_TEXTS; i++)
