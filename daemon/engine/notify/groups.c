@@ -338,7 +338,8 @@ static struct sw_str soonest(struct sw_engine *e, const struct group *g)
     for (size_t i = 0; i < g->n; i++) {
         sw_time due = sw_clock_end(e, &e->cases.at[member(e, g, i)->index]);
 
-        first = due > 0 && (first == 0 || due < first) ? due : first;
+        if (member(e, g, i)->kind != NOTICE_WITHDRAWN && due > 0 && (first == 0 || due < first))
+            first = due;
     }
     return sw_until_words(e, first);
 }
@@ -440,13 +441,16 @@ void sw_send_digest(struct sw_engine *e, uint32_t cadre)
     struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%zu", g.n)},
                               {"until", soonest(e, &g)},
                               {"cases", SW_STR("")}};
+    enum sw_template wording;
     size_t listed;
 
     if (g.n == 1 && member(e, &g, 0)->missed) /* no list */
         sw_send_group(e, member(e, &g, 0));
     if (g.n == 0 || (g.n == 1 && member(e, &g, 0)->missed))
         return;
-    how.room = room_beside(e, TEXT_DIGEST, pairs, SW_COUNTOF(pairs));
+    /* Withdrawals come last. If there is nothing else, the text must not ask for a visit. */
+    wording = member(e, &g, 0)->kind == NOTICE_WITHDRAWN ? TEXT_ENDED : TEXT_DIGEST;
+    how.room = room_beside(e, wording, pairs, SW_COUNTOF(pairs));
     how.named = first_named(g.n);
     while ((listed = put_parts(e, &cases, &g, index, how)) < g.n && how.named > 0) {
         how.named = fewer_named(how.named);
@@ -455,7 +459,7 @@ void sw_send_digest(struct sw_engine *e, uint32_t cadre)
     pairs[2].value = sw_buf_view(&cases);
     sw_budget_spend(e, cadre, true);
     send(e, &g, listed, "digest",
-         sw_fill(e, e->rules->wording.text[TEXT_DIGEST], pairs, SW_COUNTOF(pairs)),
+         sw_fill(e, e->rules->wording.text[wording], pairs, SW_COUNTOF(pairs)),
          sw_arena_printf(&e->arena, "列入发给%.*s的早间汇总",
                          SW_STR_ARG(sw_receiver_name(e, cadre))));
     sw_buf_free(&cases);
