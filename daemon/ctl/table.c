@@ -405,6 +405,7 @@ static const struct {
     {"question", N_("question")},
     {"visited", N_("true, to be helped")},
     {"disputed", N_("disputed")},
+    {"confirming", N_("not true, to be confirmed")},
     {"green", N_("green channel")},
     {"review", N_("village review")},
     {"audit", N_("township audit")},

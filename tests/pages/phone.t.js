@@ -99,6 +99,7 @@ await test('without network it is kept, offered as a text, and counts once', asy
   await page.goto('/my');
   await sees(page, '现在没有网络');
   assert.equal(county.stateOf(number), 'confirming');
+  assert.match(await county.tool('cases', 'show', number), /等级：.*；不属实待复核/);
   await county.stop('SIGKILL');
   await tap(page, '再试');
   await sees(page, '系统忙');
