@@ -238,6 +238,30 @@ await test('departments, letters, the report, who looked', async () => {
   await inspect(page, 'report');
 });
 
+await test('a listed reply is assigned to one of two namesakes', async () => {
+  await county.reply('cadre', '隔壁陈秀英家老伴住院了');
+  await open('letters');
+  await tap(row('老伴住院了'), '记到一户');
+  const form = page.getByRole('group', { name: '记到一户' });
+  const search = async text => {
+    await form.getByLabel('户主全名').fill(text);
+    await tap(form, '查找');
+  };
+  await search('陈秀');
+  await sees(form, '名册里没有找到');
+  await search('1003');
+  await sees(form, '1003');
+  await search(' 陈秀英 ');
+  await sees(form, '1045');
+  await sees(form, '1003');
+  await inspect(page, 'place', [360, 1440]);
+  await say(form.getByRole('row').filter({ hasText: '1045' }), '就是这户', '打电话问过');
+  await sees(page, '办好了1件');
+  await form.waitFor({ state: 'detached' });
+  assert.match(await county.tool('cases', 'show', county.caseOf('H1045')), /干部排查[^]*周正 +隔壁陈秀英家老伴住院了/);
+  assert.doesNotMatch(await county.tool('replies', 'list'), /老伴住院了/);
+});
+
 await test('an export takes a fresh code, and then the page is where it was', async () => {
   county.pass(16 * 60);
   await open(`cases?area=${TOWN}`);

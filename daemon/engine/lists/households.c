@@ -3,7 +3,7 @@
 #include <shouwang/base/date.h>
 #include <shouwang/engine/lists.h>
 
-enum { TEXTS_MAX = 16 + SW_FIELDS_MAX };
+enum { TEXTS_MAX = 16 + SW_FIELDS_MAX, TAIL_MIN = 4, FOUND_MAX = 50 };
 
 struct saying {
     struct sw_engine *view;
@@ -129,5 +129,43 @@ void sw_engine_households(const struct sw_engine *e,
         each(ctx, s.text, s.n);
         sw_arena_reset(&s.view->arena);
     }
+    sw_view_close(s.view);
+}
+
+/* ---- search ------------------------------------------------------------------------------- */
+
+static bool matches(const struct sw_engine *e, uint32_t household, struct sw_str text)
+{
+    struct sw_str id = sw_intern_text(&e->registry.household_id, household);
+
+    return sw_str_eq(id, text) ||
+           (text.n >= TAIL_MIN && id.n > text.n &&
+            sw_str_eq(sw_str_sub(id, id.n - text.n, id.n), text)) ||
+           sw_str_eq(sw_head_name(e, household), text);
+}
+
+void sw_engine_find_households(const struct sw_engine *e, struct sw_str text, struct sw_jw *w)
+{
+    struct saying s = {.view = sw_view_open(e, e->rules, e->today)};
+    const struct sw_registry *r = &e->registry;
+    int64_t found = 0;
+
+    sw_jw_list(w, "rows");
+    for (uint32_t h = 0; h < e->households.n && text.n > 0; h++) {
+        if (r->household[h].merged_into != SW_NONE || !matches(e, h, text) || ++found > FOUND_MAX)
+            continue;
+        s.n = 0;
+        say(&s, SW_STR("household"), sw_intern_text(&r->household_id, h));
+        say(&s, SW_STR("place"), sw_place_name(s.view, h, true));
+        say(&s, SW_STR("name"), sw_masked_name(s.view, h));
+        say(&s, SW_STR("persons"), count_persons(s.view, h));
+        say_case(&s, h);
+        sw_jw_object(w);
+        for (size_t i = 0; i < s.n; i++)
+            sw_jw_member(w, s.text[i].name.p, s.text[i].value);
+        sw_jw_end(w);
+    }
+    sw_jw_end(w);
+    sw_jw_member_int(w, "of", found);
     sw_view_close(s.view);
 }

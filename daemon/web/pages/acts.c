@@ -262,6 +262,7 @@ static const struct kind {
     {"message.retry", SW_CAN_SETTLE, false, {"reason"}},
     {"message.drop", SW_CAN_SETTLE, false, {"reason"}},
     {"reply.done", SW_CAN_SETTLE, false, {"reason"}},
+    {"reply.place", SW_CAN_SETTLE, false, {"reason", "household"}},
 };
 
 static void act_at_desk(struct sw_request *r, const struct kind *k, const struct sw_json *act)

@@ -143,6 +143,19 @@ int sw_get_list(struct sw_request *r)
     return sw_in_child(r, put_list);
 }
 
+static int put_households(struct sw_request *r)
+{
+    sw_engine_find_households(sw_engine_of(r), sw_str_trim(sw_field(r, "search")), &r->w);
+    return 200;
+}
+
+/* Searches the whole county for the household that a listed reply is about. */
+int sw_get_households(struct sw_request *r)
+{
+    sw_trace_look(r, SW_STR("list/households"));
+    return sw_in_child(r, put_households);
+}
+
 /* ---- whom a silence would hush ----------------------------------------------------------------
  */
 

@@ -198,7 +198,7 @@ const struct sw_step_row *sw_steps(struct sw_request *r, int64_t number, uint32_
 /* acts.c */
 sw_handler sw_post_case, sw_post_my, sw_post_acts;
 /* desk.c */
-sw_handler sw_get_me, sw_get_map, sw_get_list, sw_get_hushed;
+sw_handler sw_get_me, sw_get_map, sw_get_list, sw_get_households, sw_get_hushed;
 /* papers.c */
 sw_handler sw_get_figures, sw_get_report, sw_get_proof, sw_get_why, sw_get_rejected;
 /* traces.c */

@@ -56,6 +56,7 @@ static const struct route {
     {"GET", "/api/v1/cases", DESK, SW_CAN_DESK, sw_get_cases},
     {"GET", "/api/v1/cases/*", DESK, SW_CAN_DESK, sw_get_story},
     {"GET", "/api/v1/lists/*", DESK, SW_CAN_DESK, sw_get_list},
+    {"GET", "/api/v1/households", DESK, SW_CAN_SETTLE, sw_get_households},
     {"POST", "/api/v1/acts", DESK, SW_CAN_DESK, sw_post_acts},
     {"GET", "/api/v1/why", DESK, SW_CAN_DESK, sw_get_why},
     {"GET", "/api/v1/proof/*", DESK, SW_CAN_DESK, sw_get_proof},

@@ -132,6 +132,9 @@ const struct sw_named_text *sw_text_named(const struct sw_named_text *text, size
 void sw_engine_households(const struct sw_engine *e,
                           void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
                           void *ctx);
+/* Finds households by the head's full name, by id, or by the last four or more characters of the
+ * id. Writes the members "rows" (the first 50, names masked) and "of" (how many match). */
+void sw_engine_find_households(const struct sw_engine *e, struct sw_str text, struct sw_jw *w);
 
 /* Where the newest whole lists of a feed (its number) and the register contradict each other, but
  * for what was settled: rows of these columns, into the array that is open. Returns how many lists

@@ -1,7 +1,7 @@
 // lists.js - the county's lists (daemon/engine/lists), each with what can be done about a row.
 import { html, useState } from '../vendor/standalone.module.js';
 import { act, ask, can, labelOf, link, me, query, readCsv, saveCsv, useData } from './data.js';
-import { Card, Choice, Deed, Loaded, Pager, ROWS, Table } from './parts.js';
+import { Card, Choice, Deed, Loaded, Pager, ROWS, Table, tell } from './parts.js';
 
 const minute = time => time.slice(0, 16).replace('T', ' ');
 const toCase = n => n && html`<a href="#case/${n}">${n}</a>${' '}`;
@@ -164,15 +164,46 @@ export const Feeds = () => html`
 
 const whys = { unclear: '没看懂', refused: '没有受理', other_family: '可能说的是别的户', lead: '上报别的户，未确认', stranger: '陌生号码', help: '求助' };
 
+// The clerk picks from search results, because namesakes are common and nobody knows ids by heart.
+function PlaceReply({ reply, close }) {
+  const [found, setFound] = useState();
+  const search = e => {
+    e.preventDefault();
+    ask(`households?${query({ search: e.target.search.value })}`).then(setFound, error => tell(error.message, error));
+  };
+  const place = household => reason => act('reply.place', [{ subject: `reply/${reply.reply}`, household, reason }]);
+  return html`<div role="group" aria-label="记到一户">
+    <h3>“${reply.text}”说的是哪一户</h3>
+    <form class="row" onSubmit=${search}>
+      <label>户主全名或户号后四位 <input name="search" required maxlength="60" /></label>
+      <button class="main">查找</button><button type="button" onClick=${close}>不记了</button>
+    </form>
+    ${found && html`<${Table} label="找到的户" id="household" rows=${found.rows} none="名册里没有找到。请写户主的全名，或户号的后四位。" columns=${{
+      '地点': 'place', '户主': 'name', '户尾号': h => h.household.slice(-4), '人口': 'persons', '责任人': 'owner', '在办的个案': h => toCase(h.case),
+      '办理…': h => html`<${Deed} label="就是这户" asks="怎么查明的" run=${place(h.household)} />`,
+    }} />`}
+    ${found && found.of > found.rows.length && html`<p>共${found.of}户，只列出前${found.rows.length}户。请写完整的户号。</p>`}
+    <p class="dim">干部反映别的户的，记成干部排查线索；其余记成这户的自主申报。记上以后照规则立案，或并入在办的个案。</p>
+  </div>`;
+}
+
+function Replies({ rows }) {
+  const [chosen, choose] = useState(0);
+  const placing = rows.find(r => r.reply === chosen);
+  return placing ? html`<${PlaceReply} reply=${placing} close=${() => choose(0)} />` : html`
+    <${Table} label="等人看的短信" id="reply" rows=${rows} columns=${{
+      '时间': r => minute(r.at), '谁': r => `${r.name} ${r.phone}`, '为什么': r => whys[r.why], '写了什么…': 'text',
+      '办理…': r => html`<button onClick=${() => choose(r.reply)}>记到一户</button> ${withReason('办完了', 'reply.done', `reply/${r.reply}`)}`,
+    }} />`;
+}
+
 export const Letters = () => html`
   <${List} name="dead" id="id" title="没送到的消息" note="哪个渠道都试过了；急事请先打电话" columns=${{
     '时间': m => minute(m.made), '给谁': m => m.phone ? `${m.name} ${m.phone}` : '工作群', '个案…': m => m.cases.map(toCase), '由谁处理': 'owner_name',
     '办理…': m => [withReason('重发', 'message.retry', `message/${m.id}`), withReason('不发了', 'message.drop', `message/${m.id}`)],
   }} />
-  <${List} name="replies" id="reply" title="等人看的短信" columns=${{
-    '时间': r => minute(r.at), '谁': r => `${r.name} ${r.phone}`, '为什么': r => whys[r.why], '写了什么…': 'text',
-    '办理…': r => withReason('办完了', 'reply.done', `reply/${r.reply}`),
-  }} />`;
+  <${List} name="replies" title="等人看的短信" note="说某一户有困难的，点“记到一户”；“办完了”只是从单子上去掉，不会立案"
+    show=${rows => html`<${Replies} rows=${rows} />`} />`;
 
 function TraceList({ kind, of, title, note, columns, children }) {
   const [before, setBefore] = useState(0);
@@ -186,7 +217,7 @@ function TraceList({ kind, of, title, note, columns, children }) {
 
 const lists = {
   cases: '个案', owners: '没有责任人的户', phones: '送不到的人', storms: '激增', silences: '静默', mismatches: '对不上的人',
-  parked: '等登记的事件', feeds: '部门', warnings: '预警信号', imports: '导入的文件', replies: '短信', dead: '没送到的消息', preview: '试算', rejected: '没收下的数据',
+  parked: '等登记的事件', feeds: '部门', warnings: '预警信号', imports: '导入的文件', replies: '短信', households: '查找农户', dead: '没送到的消息', preview: '试算', rejected: '没收下的数据',
 };
 
 function lookedAt({ subject }) {
