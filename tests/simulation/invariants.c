@@ -47,7 +47,8 @@ static struct sw_str phone_of(const struct sw_engine *e, uint32_t cadre)
     return phone == SW_NONE ? SW_STR("") : sw_registry_text(&e->registry, phone);
 }
 
-/* Returns true if the text holds the number, alone or within a range such as "142-155". */
+/* Returns true if the text holds the case number, alone or within a range such as "142-155".
+ * Household numbers and durations do not count. */
 static bool has_number(const char *text, uint32_t number)
 {
     while (*(text += strcspn(text, "0123456789")) != '\0') {
@@ -56,7 +57,8 @@ static bool has_number(const char *text, uint32_t number)
         uint64_t last =
             *end == '-' && isdigit((unsigned char)end[1]) ? strtoull(end + 1, &end, 10) : first;
 
-        if (*text != '0' && first <= number && number <= last)
+        if (*text != '0' && first <= number && number <= last && !starts(end, "小时") &&
+            !starts(end, "个") && !starts(end, "天"))
             return true;
         text = end;
     }
