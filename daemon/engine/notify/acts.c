@@ -120,18 +120,12 @@ static const struct act {
     const char *type;
     enum sw_verdict (*apply)(struct sw_engine *e, const struct sw_envelope *env);
 } acts[] = {
-    {SW_STORM_RELEASE, sw_storm_apply},
-    {SW_STORM_DISCARD, sw_storm_apply},
-    {SW_STORM_UNDO, sw_storm_apply},
-    {SW_SILENCE_ADD, sw_silence_apply},
-    {SW_SILENCE_END, sw_silence_apply},
-    {"message.retry", sw_message_apply},
-    {"message.drop", sw_message_apply},
-    {"gateway.pause", sw_pause_apply},
-    {"gateway.resume", sw_pause_apply},
-    {SW_REPLY_DONE, sw_letter_apply},
-    {SW_REPLY_PLACE, sw_reply_place},
-    {NULL, NULL},
+    {SW_STORM_RELEASE, sw_storm_apply}, {SW_STORM_DISCARD, sw_storm_apply},
+    {SW_STORM_UNDO, sw_storm_apply},    {SW_SILENCE_ADD, sw_silence_apply},
+    {SW_SILENCE_END, sw_silence_apply}, {"message.retry", sw_message_apply},
+    {"message.drop", sw_message_apply}, {"gateway.pause", sw_pause_apply},
+    {"gateway.resume", sw_pause_apply}, {SW_REPLY_DONE, sw_letter_apply},
+    {SW_REPLY_PLACE, sw_reply_place},   {NULL, NULL},
 };
 
 static const struct act *act_of(struct sw_str type)

@@ -9,7 +9,8 @@ struct sw_engine;
 
 /* Extension attributes of the events that are made from an alert. The first three are digests of
  * SW_WARNING_LETTERS letters. */
-#define SW_WARNING_NAME "capname"   /* of its sender and identifier; the events' ids begin with it \
+#define SW_WARNING_NAME                                                                            \
+    "capname"                       /* of its sender and identifier; the events' ids begin with it \
                                      */
 #define SW_WARNING_FULL  "capfull"  /* of the same without punctuation */
 #define SW_WARNING_SHORT "capshort" /* of the identifier alone, without punctuation */
