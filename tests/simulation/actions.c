@@ -167,9 +167,12 @@ static void change_staff(struct generator *g)
              1 + h % CADRES);
         emit_date(g, "until", (int)below(g, 3));
         break;
-    case 2: emit(g, "event registry.cadre cadre/%s phone=137001370%02u", staff[who], id); break;
+    case 2:
+        emit(g, "event registry.cadre cadre/%s name=干部 phone=137001370%02u", staff[who], id);
+        break;
     case 3:
-        emit(g, "event registry.team team/TL%u leader=%s", 1 + h % VILLAGES, staff[below(g, 7)]);
+        emit(g, "event registry.team team/TL%u name=工作队 leader=%s", 1 + h % VILLAGES,
+             staff[below(g, 7)]);
         break;
     default:
         emit(g, "event registry.absence absence/B%u cadre=%s", id, staff[who]);
@@ -181,11 +184,43 @@ static void change_staff(struct generator *g)
     emit(g, "\n");
 }
 
+/* Returns one of the households H1, H2 … that has had a case, or any if the choice falls on none.
+ */
+static unsigned household_with_case(struct generator *g)
+{
+    const struct sw_engine *e = engine(g);
+    uint32_t subject = e->cases.n == 0 ? AREA_BIT : e->cases.at[below(g, e->cases.n)].subject;
+    struct sw_str id =
+        sw_is_area(subject) ? SW_STR("") : sw_intern_text(&e->registry.household_id, subject);
+    int64_t number;
+
+    return sw_str_starts(id, SW_STR("H")) && sw_str_int(sw_str_sub(id, 1, id.n), &number)
+               ? (unsigned)number
+               : any_household(g);
+}
+
+/* An erasure is refused while a case is open, so the supervisors usually end that first. `prefix`
+ * goes before the line of the erasure. */
+static void emit_erasure(struct generator *g, const char *prefix)
+{
+    const struct sw_engine *e = engine(g);
+    unsigned h = household_with_case(g);
+    char id[16];
+    uint32_t household;
+    uint32_t index;
+
+    snprintf(id, sizeof(id), "H%u", h);
+    household = sw_intern_find(&e->registry.household_id, sw_str(id));
+    index = household == SW_NONE || one_in(g, 5) ? SW_NONE : sw_open_case(e, household);
+    for (int who = 1; who <= 2 && index != SW_NONE; who++)
+        emit(g, "act %u not_true reason=人已不在本地 by=X%d\n", sw_case_number(e, index), who);
+    emit(g, "%sevent person.erase %s%u by=X1 reason=本人书面申请\n", prefix,
+         one_in(g, 4) ? "person/P" : "household/H", h);
+}
+
 static void erase(struct generator *g)
 {
-    const char *what = one_in(g, 3) ? "person/P" : "household/H";
-
-    emit(g, "event person.erase %s%u by=X1 reason=本人书面申请\n", what, any_household(g));
+    emit_erasure(g, "");
 }
 
 /* ---- events --------------------------------------------------------------------------------- */
@@ -328,12 +363,17 @@ static void raise_storm(struct generator *g)
 static void decide_storm(struct generator *g)
 {
     static const char *const decisions[] = {"discard", "discard", "release", "undo"};
+    const struct sw_notices *m = &engine(g)->notices;
     const char *decision = PICK(g, decisions);
-    size_t storms = engine(g)->notices.storm.n;
+    unsigned storm = m->storm.n == 0 ? 0 : below(g, m->storm.n);
 
-    if (storms > 0)
-        emit(g, "event storm.%s storm/%zu by=X1 reason=已核对\n", decision,
-             storms - below(g, storms > 1 ? 2 : 1));
+    if (m->storm.n == 0 || (m->storm.at[storm].state != STORM_HELD && !one_in(g, 4)))
+        return;
+    emit(g, "event storm.%s storm/%u by=X1 reason=已核对\n", decision, storm + 1);
+    if (strcmp(decision, "discard") == 0 && one_in(g, 3)) {
+        send_event(g);
+        emit(g, "event storm.undo storm/%u by=X1 reason=点错了\n", storm + 1);
+    }
 }
 
 static void silence(struct generator *g)
@@ -418,11 +458,23 @@ static void handle_listed_reply(struct generator *g)
              any_household(g));
 }
 
-/* What a page or the CLI sends. Mostly the case's owner acts, and mostly a move that is allowed. */
-static void act_on_case(struct generator *g)
+/* Returns an open case, or NULL. It is usually the one chosen last, so that cases get far. */
+static const struct sw_case *case_to_work_on(struct generator *g)
 {
     const struct sw_engine *e = engine(g);
-    const struct sw_case *c = e->open.n == 0 ? NULL : &e->cases.at[e->open.at[below(g, e->open.n)]];
+    uint32_t index = sw_case_find(e, g->last_case);
+
+    if (index == SW_NONE || e->cases.at[index].closed != SW_DAY_NEVER || one_in(g, 4))
+        index = e->open.n == 0 ? SW_NONE : e->open.at[below(g, e->open.n)];
+    if (index == SW_NONE)
+        return NULL;
+    g->last_case = sw_case_number(e, index);
+    return &e->cases.at[index];
+}
+
+/* Emits what a page or the CLI sends: mostly a move that the state allows, by the case's owner. */
+static void act_on_case(struct generator *g)
+{
     static const struct {
         enum sw_case_event event;
         const char *words;
@@ -436,25 +488,31 @@ static void act_on_case(struct generator *g)
                 {ON_GREEN, "green"},
                 {ON_APPLIED, "applied"},
                 {ON_PROPOSED, "proposed reason=已经好转"},
+                {ON_PROPOSED, "proposed reason=已经好转"},
+                {ON_AGREED, "agreed"},
                 {ON_AGREED, "agreed"},
                 {ON_DISAGREED, "disagreed reason=还不稳定"}};
+    const struct sw_engine *e = engine(g);
+    const struct sw_case *c = case_to_work_on(g);
     size_t act = below(g, SW_COUNTOF(acts));
 
     if (c == NULL)
         return;
-    for (int tries = 0;
-         tries < 4 && e->rules->life->move[c->state][acts[act].event].next == LIFE_REFUSED; tries++)
-        act = below(g, SW_COUNTOF(acts));
-    if (one_in(g, 10)) {
-        emit(g, "act %u %s reason=外出务工", c->number, one_in(g, 3) ? "resume" : "pause");
-        emit_date(g, "until", 1 + (int)below(g, 60));
-    } else {
-        emit(g, "act %u %s", c->number, acts[act].words);
+    if (one_in(g, 12)) {
+        emit(g, "act %u %s by=X1 reason=外出务工", c->number,
+             c->clock.paused > 0 ? "resume" : "pause");
+        if (c->clock.paused == 0)
+            emit_date(g, "until", 1 + (int)below(g, 60));
+        emit(g, "\n");
+        return;
     }
-    if (c->acting == SW_NONE || one_in(g, 3))
-        emit(g, " by=%s\n", PICK(g, staff));
+    while (e->rules->life->move[c->state][acts[act].event].next == LIFE_REFUSED && !one_in(g, 12))
+        act = below(g, SW_COUNTOF(acts));
+    if (c->acting == SW_NONE || one_in(g, 4))
+        emit(g, "act %u %s by=%s\n", c->number, acts[act].words, PICK(g, staff));
     else
-        emit(g, " by=%.*s\n", SW_STR_ARG(sw_intern_text(&e->registry.cadre_id, c->acting)));
+        emit(g, "act %u %s by=%.*s\n", c->number, acts[act].words,
+             SW_STR_ARG(sw_intern_text(&e->registry.cadre_id, c->acting)));
 }
 
 /* ---- rules ---------------------------------------------------------------------------------- */
@@ -579,12 +637,18 @@ static void fail_disk(struct generator *g)
 {
     static const char *const faults[] = {"write", "sync", "full", "cut"};
     unsigned fault = below(g, SW_COUNTOF(faults));
+    char prefix[32];
 
-    emit(g, "fault %s %u ", faults[fault], 1 + below(g, fault == 1 ? 2 : fault == 2 ? 40000 : 30));
-    if (one_in(g, 5))
-        erase(g);
-    else
+    snprintf(prefix, sizeof(prefix), "fault %s %u ", faults[fault],
+             1 + below(g, fault == 1   ? 2
+                          : fault == 2 ? 40000
+                                       : 30));
+    if (one_in(g, 5)) {
+        emit_erasure(g, prefix);
+    } else {
+        emit(g, "%s", prefix);
         send_event(g);
+    }
 }
 
 static void change_gateway(struct generator *g)

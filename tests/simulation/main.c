@@ -90,6 +90,7 @@ static void play(uint64_t seed, const char *script, struct result *result)
     struct run r = {.play = {.file = "simulation", .rules = "rules"}, .result = result};
 
     r.checker.skips_restarts = skips_restarts;
+    tap_failures = 0;
     alarm(HANG_SECONDS);
     play_begin(&r.play, true);
     memcpy(result->folder, r.play.folder, sizeof(result->folder));
@@ -138,7 +139,7 @@ static bool run(uint64_t seed, const char *script, struct result *result, struct
         dup2(ends[1], STDOUT_FILENO);
         dup2(ends[1], STDERR_FILENO);
         play(seed, script, result);
-        exit(0);
+        exit(tap_failures > 0); /* from `expect` lines in a replayed file */
     }
     close(ends[1]);
     while ((n = read(ends[0], bytes, sizeof(bytes))) > 0)

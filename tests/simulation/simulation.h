@@ -21,7 +21,8 @@ struct generator {
     struct {
         const char *type;
         unsigned household;
-    } event[256]; /* by number, for retractions */
+    } event[256];       /* by number, for retractions */
+    uint32_t last_case; /* number of the case that was acted on last */
     bool has_backup;
 };
 
