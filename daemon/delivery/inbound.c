@@ -216,6 +216,7 @@ struct sw_str sw_unread_input(const struct sw_gateway *gw, struct sw_str text,
 
 static void add_unread(struct call *c, struct sw_str text)
 {
+    SW_ASSERT(c->out->input != NULL);
     c->out->input[c->out->n++] = sw_unread_input(c->gw, text, c->arena);
     c->n_unread_inputs++;
 }
@@ -287,11 +288,12 @@ static void read_entries(struct call *c)
  * are inside `depth` brackets. The result is empty if no entry is complete. */
 static struct sw_str complete_entries(struct sw_str s, size_t depth, struct sw_arena *arena)
 {
-    char open[PATH_MAX_PARTS + 1];
+    char open[PATH_MAX_PARTS + 1] = "";
     char closing[PATH_MAX_PARTS + 2] = "";
     size_t level = 0;
     size_t end = 0;
 
+    SW_ASSERT(depth > 0 && depth <= sizeof(open));
     for (size_t at = 0; at < s.n; at++) {
         char c = s.p[at];
 

@@ -144,12 +144,13 @@ static enum sw_refusal put_time(struct reading *r, const struct xml *info, const
     enum sw_refusal why = text.n == 0 ? SW_ACCEPTED : read_time(r, element, text, &at);
     sw_day day = sw_zone_day(zone, at - is_end); /* what ends at midnight has none of the new day */
     int64_t minutes = ((at - sw_zone_midnight(zone, day)) / SW_SECOND + 59) / 60;
+    int64_t hundredths = ((minutes < 1440 ? minutes : 1440) * 100 + 30) / 60; /* of an hour */
     char date[SW_DATE_SIZE];
 
     if (f->type == SW_FDATE)
         sw_jw_cstr(w, sw_date_format(day, date));
     else /* two decimals tell every minute apart */
-        sw_jw_double(w, (double)(((minutes < 1440 ? minutes : 1440) * 100 + 30) / 60) / 100);
+        sw_jw_double(w, (double)hundredths / 100);
     return why;
 }
 

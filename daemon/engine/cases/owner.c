@@ -188,7 +188,7 @@ uint8_t sw_case_roles(const struct sw_engine *e, uint32_t index, uint32_t cadre)
     const struct sw_case *c = &e->cases.at[index];
     uint8_t roles = 0;
 
-    for (uint8_t role = 0; role < e->rules->routing.n_roles; role++) {
+    for (uint8_t role = 0; role < (uint8_t)e->rules->routing.n_roles; role++) {
         if (!sw_works_as(e, c->subject, role, cadre))
             continue;
         roles |= (uint8_t)(is_informant_role(e, c, role)

@@ -149,10 +149,10 @@ static void put_case(struct sw_engine *e, const struct bundle *b, size_t i, bool
                      struct sw_buf *out)
 {
     const struct sw_case *c = case_at(e, b, i);
-    const struct sw_case *before = i == 0 ? NULL : case_at(e, b, i - 1);
+    const struct sw_case *before = case_at(e, b, i == 0 ? 0 : i - 1);
     const struct sw_life *l = e->rules->life;
 
-    if (before != NULL && before->outcome == c->outcome)
+    if (i > 0 && before->outcome == c->outcome)
         sw_buf_cstr(out, "、");
     else
         sw_buf_printf(
@@ -161,7 +161,7 @@ static void put_case(struct sw_engine *e, const struct bundle *b, size_t i, bool
     if (with_name) {
         struct sw_str name = sw_masked_name(e, c->subject);
 
-        if (before == NULL || sw_place_of(e, before->subject) != sw_place_of(e, c->subject))
+        if (i == 0 || sw_place_of(e, before->subject) != sw_place_of(e, c->subject))
             sw_buf_str(out, sw_place_name(e, c->subject, false));
         sw_buf_str(out, name.n > 0 ? name : SW_STR("编号"));
     }

@@ -463,6 +463,15 @@ static bool is_accounted_for(struct scan *c)
 
 /* ---- registered households ------------------------------------------------------------------ */
 
+/* Marks an area in `works`; for a village group, its village. */
+static void mark_area(const struct sw_engine *e, uint32_t area, bool *works)
+{
+    while (area != SW_NONE && sw_subject_kind(e, AREA_BIT | area) == SUBJECT_KINDS)
+        area = e->registry.area[area].parent;
+    if (area != SW_NONE)
+        works[area] = true;
+}
+
 /* Marks the areas whose households the sender may report on: those of the teams they lead, and the
  * villages of the households assigned to them and of their cases. */
 static bool *find_areas(const struct scan *c)
@@ -471,26 +480,16 @@ static bool *find_areas(const struct scan *c)
     const struct sw_registry *r = &e->registry;
     bool *works = SW_ARENA_ARRAY(&c->e->arena, bool, r->area_code.count + 1);
 
-    for (uint32_t i = 0; i < r->assignments + c->cases.n; i++) {
-        const struct sw_assignment *a = i < r->assignments ? &r->assignment[i] : NULL;
-        uint32_t area;
+    for (uint32_t i = 0; i < r->assignments; i++) {
+        const struct sw_assignment *a = &r->assignment[i];
+        uint32_t cadre = a->of_area ? r->team[a->who].leader : a->who;
 
-        if (a != NULL) {
-            uint32_t cadre = a->of_area ? r->team[a->who].leader : a->who;
-
-            if (a->ended || cadre == SW_NONE || r->cadre[cadre].phone != c->phone ||
-                (a->from != SW_DAY_NEVER && a->from > e->today) ||
-                (a->until != SW_DAY_NEVER && a->until < e->today))
-                continue;
-        }
-        area = a == NULL    ? sw_place_of(e, subject_of(c, i - r->assignments))
-               : a->of_area ? a->subject
-                            : r->household[a->subject].area;
-        while (area != SW_NONE && sw_subject_kind(e, AREA_BIT | area) == SUBJECT_KINDS)
-            area = r->area[area].parent; /* from a village group to its village */
-        if (area != SW_NONE)
-            works[area] = true;
+        if (!a->ended && cadre != SW_NONE && r->cadre[cadre].phone == c->phone &&
+            (a->from == SW_DAY_NEVER || a->from <= e->today) && e->today <= a->until)
+            mark_area(e, a->of_area ? a->subject : r->household[a->subject].area, works);
     }
+    for (uint32_t i = 0; i < c->cases.n; i++)
+        mark_area(e, sw_place_of(e, subject_of(c, i)), works);
     return works;
 }
 

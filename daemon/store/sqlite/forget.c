@@ -219,8 +219,10 @@ static enum sw_code run_on_households(struct forgetter *g, const char *sql, cons
     const struct sw_str value[] = {g->f->households, g->f->renamed, sw_str(prefix)};
     sqlite3_stmt *stmt = NULL;
     int rc = sqlite3_prepare_v2(g->db.handle, sql, -1, &stmt, NULL);
+    int n = sqlite3_bind_parameter_count(stmt);
 
-    for (int i = 0; rc == SQLITE_OK && i < sqlite3_bind_parameter_count(stmt); i++)
+    SW_ASSERT(n <= (int)SW_COUNTOF(value));
+    for (int i = 0; rc == SQLITE_OK && i < n; i++)
         rc = sqlite3_bind_text64(stmt, i + 1, value[i].p, value[i].n, SQLITE_STATIC, SQLITE_UTF8);
     if (rc == SQLITE_OK)
         rc = sqlite3_step(stmt);
