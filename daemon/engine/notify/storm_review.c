@@ -170,8 +170,10 @@ void sw_storm_review_fire(struct sw_engine *e, uint32_t index)
     release_red(e, overdue);
     if (m->reviewed != e->today)
         remind_county(e, overdue);
-    if (memchr(overdue, true, m->storm.n) != NULL)
-        m->reviewed = e->today;
+    for (uint32_t i = 0; i < m->storm.n; i++) {
+        if (overdue[i])
+            m->reviewed = e->today;
+    }
     m->review_at = SW_TIME_NEVER;
     sw_storm_review_plan(e);
 }
