@@ -461,7 +461,7 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
         return refuse(e, index, a, why);
     c->asked_of = SW_NONE;
     sw_case_changed(e, index);
-    if (event == ON_NOT_TRUE && !was_voted_closed && sw_needs_confirmation(e, c, roles)) {
+    if (event == ON_NOT_TRUE && !was_voted_closed && sw_needs_confirmation(e, c, a->by, roles)) {
         ask_to_confirm(e, index, a);
         sw_keep_visit(e, index);
         return SW_STR("");

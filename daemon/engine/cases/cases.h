@@ -189,9 +189,10 @@ enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope 
 bool sw_level_is_serious(const struct sw_engine *e, uint8_t level);
 /* Returns true if the act is a "not true" for a range or "all" and the case is red. */
 bool sw_is_bulk_denial(const struct sw_engine *e, uint32_t index, const struct sw_act *a);
-/* Returns true if a "not true" from a person with these roles would end the case but must be
- * confirmed by a second person first. */
-bool sw_needs_confirmation(const struct sw_engine *e, const struct sw_case *c, uint8_t roles);
+/* Returns true if a "not true" from the cadre `by`, who has these roles, would end the case but
+ * must be confirmed by a second person first. */
+bool sw_needs_confirmation(const struct sw_engine *e, const struct sw_case *c, uint32_t by,
+                           uint8_t roles);
 /* Returns true if the event would release a household that is still orange or red. */
 bool sw_needs_township(const struct sw_engine *e, const struct sw_case *c,
                        enum sw_case_event event);

@@ -58,19 +58,49 @@ bool sw_is_bulk_denial(const struct sw_engine *e, uint32_t index, const struct s
            is_red(e, c);
 }
 
-bool sw_needs_confirmation(const struct sw_engine *e, const struct sw_case *c, uint8_t roles)
+/* Checks whether a measure was logged for the household since the day its case opened. */
+static bool has_measure(const struct sw_engine *e, const struct sw_case *c)
+{
+    const struct sw_schema *s = e->rules->schema;
+    struct sw_value field[SW_FIELDS_MAX];
+    struct sw_cursor at = {.stream = e->rules->measure, .room = field};
+
+    if (e->rules->measure == 0)
+        return false;
+    sw_history_open(&e->registry.household[c->subject].history, &at);
+    while (sw_history_next(&s->streams[e->rules->measure], &at)) {
+        if (at.day >= sw_zone_day(s->zone, c->opened))
+            return true;
+    }
+    return false;
+}
+
+/* Checks whether help has begun. The state alone does not say so, because other answers lead back
+ * to earlier states. A first answer of "helped already" may be a slip, which its author can
+ * correct.
+ */
+static bool has_help_begun(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_life *l = e->rules->life;
-    /* A first answer of "helped already" may be a slip, which its author can correct. */
-    bool is_being_helped = c->verdict == VERDICT_TRUE &&
-                           l->move[c->state][ON_PROPOSED].next != LIFE_REFUSED &&
-                           c->state != l->move[l->start][ON_HELPED].next;
+
+    return c->verdict == VERDICT_TRUE && (c->proposer != SW_NONE || has_measure(e, c) ||
+                                          (l->move[c->state][ON_PROPOSED].next != LIFE_REFUSED &&
+                                           c->state != l->move[l->start][ON_HELPED].next));
+}
+
+bool sw_needs_confirmation(const struct sw_engine *e, const struct sw_case *c, uint32_t by,
+                           uint8_t roles)
+{
+    const struct sw_life *l = e->rules->life;
 
     if (l->confirming == LIFE_REFUSED || c->state == l->confirming ||
-        !would_end(l, c->state, ON_NOT_TRUE) || is_disputed(l, c->state))
+        !would_end(l, c->state, ON_NOT_TRUE))
         return false;
+    if (is_disputed(l, c->state)) /* unless the ruling comes from the one who said "not true" */
+        return is_red(e, c) && c->verdict == VERDICT_FALSE &&
+               sw_is_same_person(e, by, c->verdict_by);
     return is_red(e, c) ||
-           (is_being_helped && is_serious_household(e, c) && !sw_is_above_village(roles));
+           (is_serious_household(e, c) && !sw_is_above_village(roles) && has_help_begun(e, c));
 }
 
 bool sw_needs_township(const struct sw_engine *e, const struct sw_case *c, enum sw_case_event event)
