@@ -11,7 +11,7 @@
 #include <shouwang/engine/erase.h>
 #include <stdlib.h>
 
-enum { LONG_ID = 6, NAME_MAX = 24 };
+enum { LONG_ID = 6, NAME_MAX = 24, TAIL_DIGITS = 4, NAME_CHARACTERS = 16 };
 
 /* One of the ways in which they are named. */
 struct called {
@@ -29,6 +29,13 @@ struct sw_erasure {
     int64_t seq;
     struct sw_str body;
     struct sw_str households; /* see sw_erasure_households() */
+    SW_ROWS(uint32_t) persons;
+    /* How texts call a household that is erased as a whole; empty otherwise. */
+    struct sw_str head;   /* "刘大山" */
+    struct sw_str masked; /* "石桥村刘*" */
+    struct sw_str code;   /* "户号0102" */
+    sw_name_token *token_of;
+    void *token_ctx;
 };
 
 /* ---- who ---------------------------------------------------------------------------------- */
@@ -55,6 +62,7 @@ static void call_person(struct sw_erasure *x, uint32_t person)
     uint32_t idno = r->person[person].idno;
 
     call(x, SW_STR("person"), id);
+    *SW_ADD(x->persons) = person;
     if (idno != SW_NONE && r->person_of_idno[idno] == person &&
         r->person[person].next_same_idno == SW_NONE)
         call(x, SW_STR(SW_IDNO_SUBJECT), sw_intern_text(&r->idno, idno));
@@ -93,6 +101,18 @@ static void call_members(struct sw_erasure *x)
     for (uint32_t p = r->household[x->household].first_person; p != SW_NONE;
          p = r->person[p].next_in_household)
         call_person(x, p);
+}
+
+static void describe_household(struct sw_erasure *x)
+{
+    const struct sw_registry *r = &x->e->registry;
+    struct sw_str id = sw_intern_text(&r->household_id, x->household);
+
+    x->head = sw_arena_str(&x->arena, sw_head_name(x->e, x->household));
+    x->masked = sw_arena_printf(&x->arena, "%.*s%.*s%s",
+                                SW_STR_ARG(sw_area_name(r, sw_place_of(x->e, x->household))),
+                                SW_STR_ARG(sw_utf8_prefix(x->head, 1)), x->head.n > 0 ? "*" : "");
+    x->code = sw_arena_printf(&x->arena, "户号%.*s", SW_STR_ARG(sw_utf8_suffix(id, TAIL_DIGITS)));
 }
 
 /* ---- the order ---------------------------------------------------------------------------- */
@@ -156,6 +176,7 @@ void sw_erasure_free(struct sw_erasure *x)
     sw_arena_free(&x->text);
     free(x->called.at);
     free(x->told.at);
+    free(x->persons.at);
     free(x);
 }
 
@@ -176,10 +197,12 @@ static bool find(struct sw_erasure *x, struct sw_str subject)
     if (x->household == SW_NONE || r->household[x->household].merged_into != SW_NONE)
         return false;
     list_households(x);
-    if (x->person != SW_NONE)
+    if (x->person != SW_NONE) {
         call_person(x, x->person);
-    else
+    } else {
         call_members(x);
+        describe_household(x);
+    }
     return true;
 }
 
@@ -308,6 +331,12 @@ struct sw_erasure *sw_erasure_of_leftovers(const struct sw_engine *e, int64_t se
         return x;
     sw_erasure_free(x);
     return NULL;
+}
+
+void sw_erasure_set_tokens(struct sw_erasure *x, sw_name_token *token_of, void *ctx)
+{
+    x->token_of = token_of;
+    x->token_ctx = ctx;
 }
 
 struct sw_str sw_erasure_body(const struct sw_erasure *x)
@@ -476,12 +505,48 @@ static bool may_be_theirs(const struct sw_erasure *x, struct sw_str body, bool t
     return false;
 }
 
-/* Checks whether a reply names the head of a household that is erased as a whole. */
-static bool names_head(const struct sw_erasure *x, struct sw_str reply)
+static bool contains(struct sw_str text, struct sw_str part)
 {
-    struct sw_str head = x->person == SW_NONE ? sw_head_name(x->e, x->household) : SW_STR("");
+    return part.n > 0 && text.n > 0 && memmem(text.p, text.n, part.p, part.n) != NULL;
+}
 
-    return sw_utf8_length(head) > 1 && memmem(reply.p, reply.n, head.p, head.n) != NULL;
+/* Checks whether the text begins with the person's name, of which only the token is registered. */
+static bool begins_with_name(struct sw_erasure *x, const struct sw_person *p, struct sw_str text)
+{
+    for (size_t length = 2; length <= NAME_CHARACTERS; length++) {
+        struct sw_str name = sw_utf8_prefix(text, length);
+
+        if (sw_utf8_length(name) < length || (unsigned char)name.p[name.n - 1] < 0x80)
+            return false;
+        if (sw_name_hash(&x->e->registry, x->token_of(x->token_ctx, name, &x->text)) == p->name)
+            return true;
+    }
+    return false;
+}
+
+static bool names_person(struct sw_erasure *x, const struct sw_person *p, struct sw_str text)
+{
+    struct sw_str surname = sw_utf8_prefix(sw_registry_text(&x->e->registry, p->shown), 1);
+
+    for (size_t at = 0; x->token_of != NULL && p->name != 0 && surname.n > 1 && at < text.n; at++) {
+        struct sw_str rest = sw_str_sub(text, at, text.n);
+
+        if (sw_str_starts(rest, surname) && begins_with_name(x, p, rest))
+            return true;
+    }
+    return false;
+}
+
+/* Checks whether the text of a reply has one of their names or ids. A text that is nothing but a
+ * short id is taken for an answer digit or a case number. */
+static bool reply_names_them(struct sw_erasure *x, struct sw_str text)
+{
+    for (uint32_t i = 0; i < x->persons.n; i++) {
+        if (names_person(x, &x->e->registry.person[x->persons.at[i]], text))
+            return true;
+    }
+    return (sw_utf8_length(x->head) > 1 && contains(text, x->head)) || contains(text, x->code) ||
+           (text.n >= LONG_ID && sw_erasure_names(x, text));
 }
 
 bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool told,
@@ -493,12 +558,12 @@ bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool told
     struct sw_err err;
     enum whose is;
 
-    told = told || (in->kind == SW_IN_REPLY && in->body.n > 0 && names_head(x, in->body));
-    if (in->body.n == 0 || !may_be_theirs(x, in->body, told))
+    if (in->body.n == 0 || !may_be_theirs(x, in->body, told || in->kind == SW_IN_REPLY))
         return false;
     sw_arena_reset(&x->text);
     if (sw_json_parse(&x->text, in->body, &body, &err) != SW_OK)
         return false;
+    told = told || (in->kind == SW_IN_REPLY && reply_names_them(x, sw_json_text(body, "text")));
     if (in->kind == SW_IN_REPLY && told)
         put_renamed(x, NULL, body, &w);
     if (in->kind != SW_IN_EVENT || sw_envelope_read(&x->text, in->body, &env, &err) != SW_ACCEPTED)
@@ -540,7 +605,7 @@ bool sw_erasure_names(const struct sw_erasure *x, struct sw_str text)
             at++;
         }
     }
-    return false;
+    return contains(text, x->code) && contains(text, x->masked); /* the offer of a lead */
 }
 
 static void put_rest(const struct sw_json *v, struct sw_jw *w)

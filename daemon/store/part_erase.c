@@ -120,8 +120,10 @@ static enum sw_code commit(struct sw_part *p, struct sw_erasure *x, const struct
                                 .new_pos = p->pos + (in != NULL),
                                 .inputs = {in, in != NULL},
                                 .forgotten = f.households.n > 0 ? &f : NULL};
-    enum sw_code rc = commit_and_withdraw(p, &c, err);
+    enum sw_code rc;
 
+    sw_erasure_set_tokens(x, sw_part_name_token, p);
+    rc = commit_and_withdraw(p, &c, err);
     if (rc != SW_OK || g.loaded == NULL) {
         sw_engine_free(g.loaded);
         return rc;

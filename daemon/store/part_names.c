@@ -13,17 +13,16 @@ struct naming {
     struct sw_names_asked asked;
 };
 
-/* Of a name as the registry would have it. */
-static struct sw_str token_of(const struct naming *n, struct sw_str name)
+struct sw_str sw_part_name_token(void *part, struct sw_str name, struct sw_arena *arena)
 {
     struct sw_str event =
-        sw_arena_printf(n->arena, "{\"" SW_NAME_KEY "\":\"%.*s\"}", SW_STR_ARG(name));
+        sw_arena_printf(arena, "{\"" SW_NAME_KEY "\":\"%.*s\"}", SW_STR_ARG(name));
     struct sw_json *root;
     struct sw_err err;
 
-    event = sw_part_veiled(n->part, SW_VEIL_WHOLLY, event, n->arena);
-    return sw_json_parse(n->arena, event, &root, &err) == SW_OK ? sw_json_text(root, SW_NAME_KEY)
-                                                                : SW_STR("");
+    event = sw_part_veiled(part, SW_VEIL_WHOLLY, event, arena);
+    return sw_json_parse(arena, event, &root, &err) == SW_OK ? sw_json_text(root, SW_NAME_KEY)
+                                                             : SW_STR("");
 }
 
 /* The longest name that begins here; its length, 0: nobody there is called so. Who shares it with
@@ -41,8 +40,8 @@ static size_t put_name(const struct naming *n, struct sw_str rest, struct sw_buf
         struct sw_str name = sw_utf8_prefix(rest, length);
         size_t before = out->n;
 
-        if (sw_engine_put_called(sw_part_engine(n->part), &n->asked, name, token_of(n, name),
-                                 out) == 0)
+        if (sw_engine_put_called(sw_part_engine(n->part), &n->asked, name,
+                                 sw_part_name_token(n->part, name, n->arena), out) == 0)
             continue;
         if (sw_str_eq(sw_str_sub(sw_buf_view(out), before, out->n), name))
             return name.n; /* a head's name stays as it is */

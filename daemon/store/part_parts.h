@@ -235,6 +235,8 @@ enum sw_veil_for {
  */
 struct sw_str sw_part_veiled(struct sw_part *p, enum sw_veil_for what, struct sw_str text,
                              struct sw_arena *arena);
+/* Returns the token under which the registry would hold a person's name. */
+struct sw_str sw_part_name_token(void *part, struct sw_str name, struct sw_arena *arena);
 /* A veiled reply in which codes of households stand for the names that were asked for. */
 struct sw_str sw_part_unnamed(struct sw_part *p, struct sw_str reply, struct sw_arena *arena);
 struct sw_writer_events sw_part_writer_events(struct sw_part *p);

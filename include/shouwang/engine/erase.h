@@ -32,6 +32,11 @@ struct sw_erasure *sw_erasure_of_leftovers(const struct sw_engine *e, int64_t se
                                            const struct sw_intern *ids);
 void sw_erasure_free(struct sw_erasure *x);
 
+/* Returns the token under which the registry would hold a person's name. */
+typedef struct sw_str sw_name_token(void *ctx, struct sw_str name, struct sw_arena *arena);
+/* Lets the erasure find the names of persons in replies; the engine has no key to make tokens. */
+void sw_erasure_set_tokens(struct sw_erasure *x, sw_name_token *token_of, void *ctx);
+
 /* The order as it goes into the log, without whom it was about. */
 struct sw_str sw_erasure_body(const struct sw_erasure *x);
 /* Returns a JSON array with the ids of the household and of all households that were merged into
