@@ -16,6 +16,7 @@
 #include <stdlib.h>
 
 #define CONFIRM_WITHIN (86400 * SW_SECOND)
+#define RECENT         (3 * CONFIRM_WITHIN) /* later, "上报" is about one of the sender's cases again */
 
 enum { LIST_CHARACTERS = 60, TAIL_DIGITS = 4 };
 
@@ -84,7 +85,8 @@ void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,
 }
 
 /* Evaluates a household after a report about it, and records the report on its open case. Returns
- * false if the rules leave it without one. */
+ * false if the rules leave it without one, or with one that is released and so asks for no visit.
+ */
 static bool follow_report(struct sw_engine *e, uint32_t household, struct sw_str by,
                           struct sw_str text)
 {
@@ -94,7 +96,7 @@ static bool follow_report(struct sw_engine *e, uint32_t household, struct sw_str
     index = sw_open_case(e, household);
     if (index != SW_NONE)
         sw_step_by(e, index, STEP_REPORTED, by, text);
-    return index != SW_NONE;
+    return index != SW_NONE && !e->rules->life->state[e->cases.at[index].state].settled;
 }
 
 /* Checks whether the text has nothing but signs, words that agree or are polite, and "上报".
@@ -120,10 +122,10 @@ static int count_confirmations(struct sw_engine *e, struct sw_str text)
     return agrees ? count : -1;
 }
 
-/* Returns the position of the phone's newest listed reply about another family, or SW_NONE. */
+/* Returns the position of the phone's newest recent report about another family, or SW_NONE. */
 static uint32_t newest_report(const struct sw_engine *e, struct sw_str phone)
 {
-    for (uint32_t i = e->letters.n; i-- > 0;) {
+    for (uint32_t i = e->letters.n; i-- > 0 && e->now - e->letters.at[i].at <= RECENT;) {
         if (sw_letter_is_report(&e->letters.at[i]) && sw_str_is(phone, e->letters.at[i].phone))
             return i;
     }
