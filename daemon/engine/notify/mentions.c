@@ -556,8 +556,9 @@ static void find_registered(struct scan *c)
 
         while (area != SW_NONE && !works[area])
             area = r->area[area].parent;
-        name = area == SW_NONE || is_own(c, h) ? SW_STR("") : naming(c, h);
-        if (name.n == 0 || is_own_code(c, name) || (name.p == first.p && name.n < first.n))
+        name = area == SW_NONE ? SW_STR("") : naming(c, h);
+        if (name.n == 0 || is_own(c, h) || is_own_code(c, name) ||
+            (name.p == first.p && name.n < first.n))
             continue;
         if (name.p == first.p && name.n > first.n && m->are_namesakes)
             m->households = 0; /* "李德福" is not "李德" */
