@@ -416,6 +416,15 @@ bool sw_has_causes(const struct sw_engine *e, uint32_t subject)
     return false;
 }
 
+/* Checks whether an orange or red household lost its level through a dated change of the rules.
+ * Nobody has approved the end of its case, so a person still has to look. */
+static bool awaits_person(const struct sw_engine *e, const struct sw_case *c,
+                          const struct sw_judged *f)
+{
+    return !e->is_legacy && !sw_is_area(c->subject) && sw_level_is_serious(e, f->level_before) &&
+           sw_lost_cause_by_date(e, c->subject, sw_zone_day(e->rules->schema->zone, c->opened));
+}
+
 /* Something came that ended the risk, and nobody has looked into it yet. A question needs no
  * answer any more when time alone did. A correction ends no risk that was true. */
 static bool is_over(const struct sw_engine *e, const struct sw_case *c, const struct sw_judged *f)
@@ -427,7 +436,7 @@ static bool is_over(const struct sw_engine *e, const struct sw_case *c, const st
                        : c->level == 0 && came;
 
     return !e->history && is_gone && sw_case_waits(e, c) && c->verdict_by == SW_NONE &&
-           e->rules->life->move[c->state][ON_OVER].next != LIFE_REFUSED;
+           e->rules->life->move[c->state][ON_OVER].next != LIFE_REFUSED && !awaits_person(e, c, f);
 }
 
 /* The risk grew smaller: the case says so and stays open. */

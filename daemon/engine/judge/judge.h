@@ -134,6 +134,9 @@ void sw_expiry_fire(struct sw_engine *e, uint32_t minute);
 /* The rule may be on, today for the first time, because a number or the rules changed.
  */
 bool sw_by_standard(const struct sw_engine *e, uint32_t subject, uint32_t rule);
+/* Checks whether, on the day `since` or later, a cause ended on the very day on which its rule
+ * expired or one of its parameters took a new dated value. */
+bool sw_lost_cause_by_date(const struct sw_engine *e, uint32_t subject, sw_day since);
 
 /* ---- decide.c ------------------------------------------------------------------------------- */
 

@@ -23,17 +23,42 @@ static bool param_changes(const struct sw_engine *e, uint32_t area, uint32_t par
     return false;
 }
 
-static bool rule_changes(const struct sw_engine *e, uint32_t area, const struct sw_rule *r,
-                         sw_day day)
+/* Checks whether the rule, or a value of one of its parameters, is dated to begin on that day. */
+static bool is_dated(const struct sw_engine *e, uint32_t area, const struct sw_rule *r, sw_day day)
 {
     const uint32_t *param = NULL;
     size_t n = sw_prog_vars(r->when, BANK_PARAMS, &param);
 
-    if (e->rules_since == day || r->from == day)
+    if (r->from == day)
         return true;
     for (size_t i = 0; i < n; i++) {
         if (param_changes(e, area, param[i], day))
             return true;
+    }
+    return false;
+}
+
+static bool rule_changes(const struct sw_engine *e, uint32_t area, const struct sw_rule *r,
+                         sw_day day)
+{
+    return e->rules_since == day || is_dated(e, area, r, day);
+}
+
+bool sw_lost_cause_by_date(const struct sw_engine *e, uint32_t subject, sw_day since)
+{
+    const struct sw_ruleset *rs = e->rules;
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, subject, &n);
+
+    for (const struct sw_hit *h = hits; n-- > 0; h++) {
+        sw_day day = h->gone - rs->rule[h->rule].keep;
+
+        for (uint32_t k = 0; h->state == HIT_OFF && h->gone >= since && k < rs->n_rules; k++) {
+            if (sw_rules_has(&rs->needs[h->rule], k) &&
+                (rs->rule[k].until == day - 1 ||
+                 is_dated(e, sw_place_of(e, subject), &rs->rule[k], day)))
+                return true;
+        }
     }
     return false;
 }
