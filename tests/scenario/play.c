@@ -261,6 +261,9 @@ static void do_event(struct play *p, struct sw_str *word, size_t n)
     char subject[256];
     bool bare = memchr(word[2].p, '/', word[2].n) == NULL;
 
+    /* The service always knows its snapshot, and deletes it here; a start without it cannot. */
+    if (sw_str_is(word[1], "person.erase") && p->snapshot != NULL && !p->is_cached)
+        unlink(p->snapshot);
     send_event(p, joined(type, "", word[1]), joined(subject, bare ? "household/" : "", word[2]),
                word + 3, n - 3);
 }
