@@ -489,6 +489,8 @@ static void check_cases(const struct view *v)
             m->closed_at = v->checker->n_sent;
             find_actor(v, m->closed_by);
         }
+        if (starts(v->line, "restore") && c->outcome == 0)
+            m->closed_at = 0; /* a repeated erasure closed it without notice: see README.md */
         m->is_open = c->closed == SW_DAY_NEVER;
         m->state = c->state;
         m->outcome = c->outcome;
