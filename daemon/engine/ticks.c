@@ -256,6 +256,7 @@ enum sw_verdict sw_bound_apply(struct sw_engine *e, const struct sw_input *in)
 
     if (in->kind == SW_IN_OUTAGE && sw_str_is(in->body, "restart")) {
         sw_households_due(e);
+        sw_program_rests(e); /* after an upgrade, nobody is evaluated until the outage has ended */
         return SW_VERDICT_ACCEPTED;
     }
     if (!begins && !sw_str_is(in->body, "end"))
