@@ -58,7 +58,7 @@ uint64_t sw_event_key(const struct sw_registry *r, struct sw_str source, struct 
     SW_ASSERT(source.n + id.n + 1 <= sizeof(text));
     memcpy(text, source.p, source.n);
     text[source.n] = '\0'; /* so that ("a", "bc") and ("ab", "c") differ */
-    if (id.n > 0) /* an absent id has no bytes to point to */
+    if (id.n > 0)          /* an absent id has no bytes to point to */
         memcpy(text + source.n + 1, id.p, id.n);
     key = sw_siphash(r->key, text, source.n + 1 + id.n) & SW_KEY_MASK;
     return key == 0 ? 1 : key;
