@@ -19,9 +19,9 @@ ALL_CFLAGS = -std=c11 -D_GNU_SOURCE -Iinclude -Idaemon -fdebug-prefix-map=$(CURD
 ALL_LDFLAGS = -pie -Wl,-z,relro,-z,now $(LDFLAGS)
 
 # Which folder links what. libshouwang.a is the part without I/O of its own.
-rooms = state judge cases notify feeds lists
-pure = base lang model rules $(rooms:%=engine/%) engine explain
-edge = store store/sqlite intake delivery web web/pages
+stages = state evaluate cases notify replies feeds lists
+pure = base lang model rules $(stages:%=engine/%) engine explain
+edge = store store/sqlite intake import delivery service report api web web/pages
 LIBS_pure = -lyaml -lyajl -lcrypto -lm
 LIBS_sqlite = -lsqlite3
 LIBS = -lev -lzmq $(LIBS_sqlite) -lcurl -lmicrohttpd -lexpat -lz $(LIBS_pure) -lpthread -ldl
@@ -34,8 +34,7 @@ pure_obj := $(call obj,$(call src,$(pure)))
 # What reads facts and judges by them: version.h's sw_program is a print of it.
 judging := $(sort $(foreach d,$(pure),$(wildcard daemon/$(d)/*.[ch] include/shouwang/$(d)/*.h)))
 edge_obj := $(call obj,$(call src,$(edge)))
-ctl_obj := $(call obj,$(call src,ctl))
-shared_ctl := $(call obj,daemon/ctl/activate.c daemon/ctl/config.c daemon/ctl/rulecheck.c)
+cli_obj := $(call obj,$(call src,cli))
 wipe := $(B)/daemon/wipe.o # replaces free(), so it is in no library
 unit_prog := $(patsubst %.c,$(B)/%,$(wildcard tests/unit/*.c))
 programs := $(B)/shouwangd $(B)/shouwang
@@ -76,13 +75,13 @@ $(B)/libshouwang.a: $(pure_obj) | $(B)/version.o
 $(B)/libedge.a: $(edge_obj)
 	$(call q,AR,$@) rm -f $@ && ar rcs $@ $^
 
-$(B)/shouwangd: $(B)/version.o $(wipe) $(B)/daemon/main.o $(shared_ctl) $(B)/libedge.a $(B)/libshouwang.a
+$(B)/shouwangd: $(B)/version.o $(wipe) $(B)/daemon/main.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
-$(B)/shouwang: $(B)/version.o $(wipe) $(ctl_obj) $(B)/libedge.a $(B)/libshouwang.a
+$(B)/shouwang: $(B)/version.o $(wipe) $(cli_obj) $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
-$(B)/locale/%/LC_MESSAGES/shouwang.mo: daemon/ctl/po/%.po
+$(B)/locale/%/LC_MESSAGES/shouwang.mo: daemon/po/%.po
 	@mkdir -p $(@D)
 	$(call q,PO,$@) msgfmt --check-format -o $@ $<
 
@@ -91,15 +90,11 @@ $(B)/tests/unit/%: $(B)/tests/unit/%.o $(B)/libedge.a $(B)/libshouwang.a
 
 $(B)/tests/unit/base_memory: $(wipe)
 
-$(B)/tests/unit/schema_files $(addprefix $(B)/tests/unit/,doors keep mutants part read_only_county record restart_from_store verify_time_limit year): $(B)/tests/unit/%: $(B)/tests/unit/%.o \
-    $(shared_ctl) $(B)/libedge.a $(B)/libshouwang.a
-	$(link) $(LIBS)
-
 # The scenario runner and the simulation share one player, which has a version of its own.
 scenario := $(B)/tests/scenario/run
 simulation := $(B)/tests/simulation/simulate
 player := $(call obj,$(addprefix tests/scenario/,play.c operations.c program.c compiled.c) tests/crash/fault_vfs.c) \
-          $(shared_ctl) $(B)/libedge.a $(B)/libshouwang.a
+          $(B)/libedge.a $(B)/libshouwang.a
 $(scenario) $(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_ruleset_build,--wrap=sw_rules_print,--wrap=nanosleep
 $(scenario): $(call obj,tests/scenario/main.c tests/scenario/golden.c) $(player)
 	$(link) $(LIBS)
@@ -118,7 +113,7 @@ $(B)/tests/e2e/clock.so: tests/e2e/clock.c
 # Another program, which comes after this one: points weigh twice as much in it, and it judges fewer
 # households at a time. On a disk that can cut it off, as the one below.
 other := $(B)/tests/e2e/other
-$(other)/level.c: daemon/engine/judge/level.c
+$(other)/level.c: daemon/engine/evaluate/level.c
 $(other)/ticks.c: daemon/engine/ticks.c
 $(other)/level.c $(other)/ticks.c:
 	@mkdir -p $(@D)
@@ -129,7 +124,7 @@ $(other)/version.c: $(B)/version.c
 	$(call q,GEN,$@) sed 's/sw_version.* = "/&9./; s/\(sw_program.* = "\)...../\1other/' $< >$@
 $(other)/%.o: $(other)/%.c
 	$(call q,CC,$<) $(CC) $(ALL_CFLAGS) -Idaemon/engine -MMD -MP -c -o $@ $<
-$(other)/shouwangd: $(addprefix $(other)/,version.o level.o ticks.o) $(B)/daemon/main.o $(shared_ctl) \
+$(other)/shouwangd: $(addprefix $(other)/,version.o level.o ticks.o) $(B)/daemon/main.o \
                     $(B)/tests/crash/fault_vfs.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
@@ -140,7 +135,7 @@ $(B)/tests/bench/webhooks: $(B)/tests/bench/webhooks.o $(B)/libedge.a $(B)/libsh
 	$(link) $(LIBS)
 
 # The daemon on a disk that fails on demand (SW_FAULT), and the test that kills it.
-$(B)/tests/crash/shouwangd: $(B)/daemon/main.o $(shared_ctl) $(B)/tests/crash/fault_vfs.o \
+$(B)/tests/crash/shouwangd: $(B)/daemon/main.o $(B)/tests/crash/fault_vfs.o \
                             $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
@@ -177,7 +172,7 @@ $(B)/daemon/web/pages/answer.o: $(B)/daemon/web/pages/files.inc
 $(B)/daemon/web/pages/answer.o: ALL_CFLAGS += -I$(B)/daemon/web/pages
 
 # The store is tested with stubs for the engine and under a failing disk.
-$(B)/libstore.a: $(call obj,$(call src,base store store/sqlite))
+$(B)/libstore.a: $(call obj,$(call src,base store store/sqlite report))
 	$(call q,AR,$@) rm -f $@ && ar rcs $@ $^
 
 $(B)/tests/unit/store_% $(B)/tests/bench/store%: LIBS := -lev $(LIBS_sqlite) $(LIBS_pure) -lpthread

@@ -6,9 +6,9 @@
  *         answered, a snapshot is written. kill -9 at any point is correct too, only slower to
  *         start from.
  */
-#include "ctl/activate.h"
-#include "ctl/config.h"
-#include "ctl/rulecheck.h"
+#include "service/activate.h"
+#include "service/config.h"
+#include "service/rulecheck.h"
 #include <ev.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>

@@ -1,7 +1,7 @@
 /* flight.c - a request leaves, and what its answer does to each of its messages.
  *
  * Retry times are computed from (id, attempt), not stored. */
-#include "outbox_parts.h"
+#include "outbox_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/log.h>

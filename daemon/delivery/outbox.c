@@ -6,7 +6,7 @@
  *
  * Waits pass by the steady clock; a message is made and expires by the log's. The timer never
  * sleeps longer than TICK, to notice what the sink says of clocks and pauses. */
-#include "outbox_parts.h"
+#include "outbox_internal.h"
 #include <stdlib.h>
 #include <time.h>
 

@@ -10,7 +10,7 @@
 
 enum { SW_PROGRAM_MAX = 96 };
 
-/* What the rules before say; judge/before.c. */
+/* What the rules before say; evaluate/before.c. */
 struct sw_before {
     struct sw_engine *judge;   /* with hits and levels of its own; NULL: nobody */
     char rules[65];            /* digest of its rules, or empty */

@@ -1,7 +1,7 @@
 /* sub.c - the door without answers: whatever a department publishes, as far as it arrives.
  *
  * PUB/SUB loses messages by design: before the subscription is up, over a full queue, while nobody
- * listens. Where events are numbered that is seen (store/part_gaps.c), and their publisher brings
+ * listens. Where events are numbered that is seen (store/gaps.c), and their publisher brings
  * the missing ones to the router. */
 #include "connections.h"
 #include "curve.h"

@@ -10,7 +10,7 @@
 #include <ev.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/ranges.h>
-#include <shouwang/store/part.h>
+#include <shouwang/service/service.h>
 
 enum { EXPLAINED = 200 }; /* refusals of one letter with their texts: as many as our tool sends */
 

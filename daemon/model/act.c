@@ -1,5 +1,5 @@
 /* act.c - "case.act" about case/NUMBER: somebody who was told of a case acts on it. */
-#include "event_parts.h"
+#include "event_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/registry.h>
 

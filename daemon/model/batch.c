@@ -1,6 +1,6 @@
 /* batch.c - "feed.batch.closed" about feed/NAME: a department has told all rows of a batch, and
  * says how many there were. */
-#include "event_parts.h"
+#include "event_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/registry.h>
 

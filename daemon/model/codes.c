@@ -12,8 +12,8 @@
  *
  * A code that was replaced is not replaced again by another one: which households went there is
  * said by registering them anew. */
-#include "event_parts.h"
-#include "registry_parts.h"
+#include "event_internal.h"
+#include "registry_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 

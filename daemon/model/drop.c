@@ -1,7 +1,7 @@
 /* drop.c - "parked.drop" about parked/ID: somebody has looked at an event that waits, or at all
  * that are about one person, and says that it is to wait no longer. "difference.settle" about
  * difference/ID has the same shape. */
-#include "event_parts.h"
+#include "event_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/registry.h>
 

@@ -4,8 +4,8 @@
  * very id. What was decided about a household stays, and needs somebody to be about: a household
  * that is called after the input that erased it, lives nowhere, and is part of itself, so that no
  * rule looks at it. */
-#include "history_parts.h"
-#include "registry_parts.h"
+#include "history_internal.h"
+#include "registry_internal.h"
 
 sw_time sw_registry_erased(const struct sw_registry *r, uint64_t key)
 {

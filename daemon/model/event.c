@@ -1,6 +1,6 @@
 /* event.c - from a CloudEvents 1.0 JSON text to a typed event: the envelope first, without looking
  * anything up, then the data against schema and registry. The first fault found is reported. */
-#include "event_parts.h"
+#include "event_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>

@@ -2,7 +2,7 @@
  * and the registry's changes. Each type of event is a definition that holds when `type` names it,
  * so that a validator tells what is wrong with this event and not that it is none of forty.
  * Whatever depends on who is registered is left to the daemon. */
-#include "event_parts.h"
+#include "event_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/veil.h>
 #include <shouwang/base/yaml_keys.h>

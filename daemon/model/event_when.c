@@ -1,5 +1,5 @@
 /* event_when.c - when something happened, and when it was said. */
-#include "event_parts.h"
+#include "event_internal.h"
 #include <shouwang/base/i18n.h>
 
 sw_day sw_kept_since(sw_day today, int32_t keep)

@@ -1,6 +1,6 @@
 /* history.c - everything known about one subject, packed. The layout is drawn in history.h. */
-#include "history_parts.h"
-#include "replace_parts.h"
+#include "history_internal.h"
+#include "replace_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

@@ -5,7 +5,7 @@
  * find what they mean in the new place. Who still names the old household finds the way by the
  * trace that each record leaves there. Reversals that came before what they take back do not say
  * whose it is: they wait in both places. */
-#include "history_parts.h"
+#include "history_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

@@ -5,7 +5,7 @@
  * it was told; what is known of them goes along, so their bills count where they live. A household
  * that became part of another stands for it from then on: what is still sent to the old number
  * reaches the new one. */
-#include "registry_parts.h"
+#include "registry_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/model/replace.h>

@@ -2,7 +2,7 @@
  *
  * Persons with one number stand in a list of it, in order of arrival: that there are several is for
  * the county to settle, not for us. */
-#include "registry_parts.h"
+#include "registry_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/veil.h>

@@ -6,8 +6,8 @@
  * stands for the person from then on, unless somebody is registered with it: so it is all one
  * whether registration, decision or event comes first. Whose name or birth is not what is
  * registered under the number is for the county to look at, and nobody's until it has. */
-#include "event_parts.h"
-#include "registry_parts.h"
+#include "event_internal.h"
+#include "registry_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/veil.h>

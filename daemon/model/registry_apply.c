@@ -3,8 +3,8 @@
  * Each entity is a row of `entities`: the fields its events may carry and the function that applies
  * them. A function checks everything before it changes anything. The key of an applied event is
  * remembered in the history of the subject it concerns, so that a repeat is recognised. */
-#include "event_parts.h"
-#include "registry_parts.h"
+#include "event_internal.h"
+#include "registry_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/model/registry.h>

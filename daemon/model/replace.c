@@ -3,8 +3,8 @@
  *
  * A history is walked once for each statement that comes: tens of records, and only in streams that
  * replace. */
-#include "history_parts.h"
-#include "replace_parts.h"
+#include "history_internal.h"
+#include "replace_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

@@ -1,7 +1,7 @@
 /* rights.c - what a feed may say: checked when the schema is loaded, and of each event at a door.
  */
-#include "event_parts.h"
-#include "schema_parts.h"
+#include "event_internal.h"
+#include "schema_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/registry.h>
 #include <shouwang/model/rights.h>

@@ -2,7 +2,7 @@
  *
  * Whatever a name may be is checked here once; the rest of the program never meets an unknown type
  * word, a field twice or a stream without a number. */
-#include "schema_parts.h"
+#include "schema_internal.h"
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>

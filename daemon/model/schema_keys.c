@@ -1,5 +1,5 @@
 /* schema_keys.c - what schema.yaml may hold. */
-#include "schema_parts.h"
+#include "schema_internal.h"
 #include <shouwang/base/i18n.h>
 
 /* ---- fields ------------------------------------------------------------------------------- */

@@ -1,7 +1,7 @@
 /* schema_links.c - how a stream is tied to what lies outside it: CAP alerts that become its events
  * (`cap:`), and the fact of the register that its lists speak of (`compare:`). Shapes were checked
  * by schema_keys.c; here names and values are. */
-#include "schema_parts.h"
+#include "schema_internal.h"
 #include <shouwang/base/i18n.h>
 
 enum { VALUES = 64 }; /* bits of sw_compare.all */

@@ -1,6 +1,6 @@
 /* schema_replaces.c - `replaces:` and `key:` of the streams in schema.yaml: what a row of a
  * department's list takes the place of (replace.h). */
-#include "schema_parts.h"
+#include "schema_internal.h"
 #include <shouwang/base/i18n.h>
 
 static const char *const words[] = {"all", "year", "month", "day"}; /* enum sw_replaces, from 1 */

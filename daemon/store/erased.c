@@ -1,5 +1,5 @@
 /* erased.c - who was erased on request, as the log has it: nobody is named. */
-#include "query_parts.h"
+#include "query_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/engine/erase.h>
 #include <shouwang/store/record.h>

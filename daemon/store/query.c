@@ -2,7 +2,7 @@
  *
  * Each list is one consistent view that never holds up the writer, but a backend keeps what the
  * writer replaces while a view is open: therefore every list is limited in rows and in time. */
-#include "query_parts.h"
+#include "query_internal.h"
 #include <shouwang/base/buf.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>

@@ -1,6 +1,6 @@
 /* recompute.c - the log once more, from its first input, through this program's engine: does it
  * bring about the steps that are stored? Reads only; nothing is sent and nothing written. */
-#include "query_parts.h"
+#include "query_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/version.h>
 #include <shouwang/store/record.h>

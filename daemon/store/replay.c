@@ -4,7 +4,7 @@
  * Facts are learnt from the log; the snapshot is a cache of them. What was decided is read back
  * from its tables, whatever this program would say of it today. Only a database from before there
  * were such tables is lived through once more. */
-#include "query_parts.h"
+#include "query_internal.h"
 #include "stored.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>

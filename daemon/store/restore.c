@@ -2,7 +2,7 @@
  *
  * Everything that can be wrong is found before anything is changed; what was in use is only
  * renamed. */
-#include "query_parts.h"
+#include "query_internal.h"
 #include <errno.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>

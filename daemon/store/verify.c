@@ -1,7 +1,7 @@
 /* verify.c - is the record as it was written? What the file itself can tell: both chains, their
  * end, the messages and the rules that steps tell of, the rows of cases. One read transaction, so
  * that a running daemon's commits do not come between. */
-#include "query_parts.h"
+#include "query_internal.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/intern.h>

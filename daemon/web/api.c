@@ -5,7 +5,7 @@
  *
  * A receipt or reply is answered only after it is committed: a gateway that gets no 2xx tells us
  * again. */
-#include "api_parts.h"
+#include "api_internal.h"
 #include <ev.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>

@@ -1,5 +1,5 @@
 /* doors.c - what is told of the ZeroMQ doors, and of the gaps in what came through them. */
-#include "api_parts.h"
+#include "api_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/ranges.h>
 #include <shouwang/base/url.h>

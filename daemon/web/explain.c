@@ -2,7 +2,7 @@
  *
  * The rules that judge know nothing of their parts. The first question after a start or reload
  * builds them once more from the same texts, with parts; the next ones use that again. */
-#include "api_parts.h"
+#include "api_internal.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/url.h>

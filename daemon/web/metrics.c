@@ -1,6 +1,6 @@
 /* metrics.c - the daemon's figures for Prometheus, in either of its text formats. They differ in
  * the name that a family has: OpenMetrics leaves out what its type adds to each sample's. */
-#include "api_parts.h"
+#include "api_internal.h"
 #include <shouwang/base/version.h>
 #include <shouwang/engine/lists.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* rejected.c - refused inputs are offered again, or dropped. Whoever asks names rows and nothing
  * else: what is offered, and as which feed, is what the row says. So a retry gives nobody a right
  * that they have not got. */
-#include "api_parts.h"
+#include "api_internal.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>

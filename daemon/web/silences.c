@@ -1,5 +1,5 @@
 /* silences.c - whom a silence would hush. */
-#include "api_parts.h"
+#include "api_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/url.h>
 

@@ -1,6 +1,6 @@
 /* status.c - the daemon's figures as a JSON document. Aggregates only; nothing about a household or
  * a person. */
-#include "api_parts.h"
+#include "api_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/version.h>
 #include <shouwang/engine/lists.h>

@@ -2,7 +2,7 @@
  * event in JSON or has a reason, and those that have can be written out to be corrected. */
 #include "county.h"
 #include "replay.h"
-#include <shouwang/intake/table.h>
+#include <shouwang/import/table.h>
 
 static void read_rows(struct sw_table *t)
 {

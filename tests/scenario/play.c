@@ -1,6 +1,6 @@
 /* play.c - the commands and expectations of the scenario language: see play.h. */
 #include "play.h"
-#include "../../daemon/store/query_parts.h"
+#include "../../daemon/store/query_internal.h"
 #include "../tap.h"
 #include "../unit/part_help.h"
 #include "warning.h"
@@ -16,8 +16,8 @@
 #include <shouwang/engine/lists.h>
 #include <shouwang/explain/preview.h>
 #include <shouwang/intake/posted.h>
-#include <shouwang/intake/table.h>
-#include <shouwang/store/figures.h>
+#include <shouwang/import/table.h>
+#include <shouwang/report/figures.h>
 #include <shouwang/store/query.h>
 #include <shouwang/store/record.h>
 #include <sys/statvfs.h>

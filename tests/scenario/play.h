@@ -4,7 +4,7 @@
 #ifndef TESTS_SCENARIO_PLAY_H
 #define TESTS_SCENARIO_PLAY_H
 
-#include <shouwang/store/part.h>
+#include <shouwang/service/service.h>
 
 enum { WORDS_MAX = 40, PATH_SIZE = 96, ROOM = 256 << 20 /* bytes free where a story is played */ };
 

@@ -2,7 +2,7 @@
  * takes it for one. */
 #include "../tap.h"
 #include "arrays.h"
-#include <shouwang/store/figures.h>
+#include <shouwang/report/figures.h>
 #include <shouwang/store/record.h>
 
 #define CASE(number, area, state, at)                                                              \

@@ -1,7 +1,7 @@
 /* The conformance suite of the Common Expression Language, if it lies beside the checkout: every
  * case passes or uses an extension that is left out by name. $SW_CEL_DATA names another folder.
  * Includes the tool's verb, which does the same by hand: shouwang eval --cases FILE. */
-#include "../../daemon/ctl/eval.c"
+#include "../../daemon/cli/eval.c"
 #include "../tap.h"
 #include "lang_data.h"
 #include <unistd.h>

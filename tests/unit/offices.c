@@ -1,5 +1,5 @@
 /* What offices really send: each table here is read as it was meant, or refused with the reason. */
-#include "intake/table_parts.h"
+#include "intake/table_internal.h"
 #include "model_help.h"
 #include <iconv.h>
 #include <shouwang/base/charset.h>

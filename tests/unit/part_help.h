@@ -3,8 +3,8 @@
 #ifndef TESTS_PART_HELP_H
 #define TESTS_PART_HELP_H
 
-#include "ctl/rulecheck.h"
-#include <shouwang/store/part.h>
+#include "service/rulecheck.h"
+#include <shouwang/service/service.h>
 #include <stdio.h>
 #include <stdlib.h>
 

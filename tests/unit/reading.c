@@ -1,6 +1,6 @@
 /* What a text says by the words of cases.yaml alone, without a county: cases, answer, reason,
  * certainty. Hundreds of real-looking ones go through the engine in answers.c. */
-#include "engine/notify/reading.h"
+#include "engine/replies/reading.h"
 #include "../tap.h"
 #include <shouwang/base/mem.h>
 

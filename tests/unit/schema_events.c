@@ -1,7 +1,7 @@
 /* The JSON Schema of events and the daemon agree: what one refuses for its form, so does the
  * other. Random events of every type, from values that fit and values that do not. */
 #include "json_schema.h"
-#include "model/event_parts.h"
+#include "model/event_internal.h"
 #include "model_help.h"
 
 enum { EVENTS = 20000 };

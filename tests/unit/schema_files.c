@@ -2,12 +2,12 @@
  * files, for a list of mistakes, and key by key. */
 #include "json_schema.h"
 #include "ruleset_help.h"
-#include <ctl/config.h>
+#include <service/config.h>
 #include <dirent.h>
 #include <shouwang/base/file.h>
 #include <shouwang/delivery/gateway.h>
 #include <shouwang/explain/ruletest.h>
-#include <shouwang/intake/layout.h>
+#include <shouwang/import/layout.h>
 #include <unistd.h>
 
 static const char small_params[] = "params: 1\n"

@@ -2,8 +2,8 @@
  * send somebody to. */
 #include "../tap.h"
 #include "arrays.h"
-#include <shouwang/store/figures.h>
-#include <shouwang/store/sample.h>
+#include <shouwang/report/figures.h>
+#include <shouwang/report/sample.h>
 
 #define VILLAGE "522635101201"
 

@@ -1,6 +1,6 @@
 /* Tables as departments send them: what is found in a file, what each cell becomes, what is told of
  * rows that are wrong; and mutants of a table: nothing crashes, no row is lost in silence. */
-#include "intake/table_parts.h"
+#include "intake/table_internal.h"
 #include "model_help.h"
 #include <iconv.h>
 #include <shouwang/base/cell.h>

@@ -1,7 +1,7 @@
 /* Lists stop at a time limit; checking, backing up and loading a county do not. A limit that has
  * already run out stands for a county that is too large for it. */
 #include "part_help.h"
-#include "store/query_parts.h"
+#include "store/query_internal.h"
 #include "store_fixture.h"
 #include <shouwang/store/record.h>
 

@@ -2,7 +2,7 @@
  * hostile one is refused. */
 #include "../tap.h"
 #include <shouwang/base/mem.h>
-#include <shouwang/intake/workbook.h>
+#include <shouwang/import/workbook.h>
 
 /* ---- archives that hold their files as they are ------------------------------------------------
  */

@@ -8,7 +8,7 @@
 #include "part_help.h"
 #include "store_fixture.h"
 #include <shouwang/base/mem.h>
-#include <shouwang/store/figures.h>
+#include <shouwang/report/figures.h>
 #include <shouwang/store/record.h>
 
 enum { BOOK_FIGURES = 6 };

@@ -5,7 +5,7 @@
 #define ENGINE_CASES_H
 
 #include "engine/cases/owner.h"
-#include "engine/judge/judge.h"
+#include "engine/evaluate/evaluate.h"
 #include "rules/lifecycle.h"
 #include <shouwang/rules/steps.h>
 

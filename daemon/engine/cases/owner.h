@@ -3,7 +3,7 @@
 #ifndef ENGINE_OWNER_H
 #define ENGINE_OWNER_H
 
-#include "engine/judge/judge.h"
+#include "engine/evaluate/evaluate.h"
 
 struct sw_case;
 

@@ -1,7 +1,7 @@
 /* replace.c - another database in the place of one.
  *
  * What was in use is only renamed. Killed between two renames, there is no database: no start takes
- * that for an empty county (part_open.c), and restoring once more puts it there. */
+ * that for an empty county (open.c), and restoring once more puts it there. */
 #include "sqlite.h"
 #include <errno.h>
 #include <shouwang/base/buf.h>

@@ -2,7 +2,7 @@
  * prints, for it is the tool that makes them (child.c). What a page says is checked here, and
  * reaches it as the value of an option or behind its kind, never as an option. */
 #include "request.h"
-#include <shouwang/store/figures.h>
+#include <shouwang/report/figures.h>
 
 #define TOOL(r, ...) sw_ask_tool(r, (const char *const[]){__VA_ARGS__, NULL})
 

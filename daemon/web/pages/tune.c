@@ -1,6 +1,6 @@
 /* tune.c - a number is changed by two people, and taken back by one.
  *
- *   preview ─► proposal ─► another agrees ─► ctl/activate.c: tried again, active ─► taken back
+ *   preview ─► proposal ─► another agrees ─► service/activate.c: tried again, active ─► taken back
  *
  * A preview runs the rules' tests and signs what it found; only that can be proposed. A proposal is
  * a trace about the activation that it would follow, so any other activation ends it.

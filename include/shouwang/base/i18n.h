@@ -1,5 +1,5 @@
 /* i18n.h - texts for people, in the language of LANG (Chinese or English).
- * Layer: base. Message ids are the English texts; translations are in daemon/ctl/po. */
+ * Layer: base. Message ids are the English texts; translations are in daemon/po. */
 #ifndef SHOUWANG_BASE_I18N_H
 #define SHOUWANG_BASE_I18N_H
 

@@ -4,7 +4,7 @@
 #ifndef SHOUWANG_INTAKE_CREDENTIALS_H
 #define SHOUWANG_INTAKE_CREDENTIALS_H
 
-#include <shouwang/store/part.h>
+#include <shouwang/service/service.h>
 
 enum sw_credential_kind {
     SW_CURVE_KEY,   /* public, in Z85 */

@@ -11,8 +11,8 @@
  * Macros and lets are looked into; loops and where() are not, each is a fact or an operand as a
  * whole. Every part and every operand is a program of its own, evaluated in the same frames as the
  * condition and sharing its stream reads. Only sessions that were asked for it have parts. */
-#ifndef SHOUWANG_LANG_PARTS_H
-#define SHOUWANG_LANG_PARTS_H
+#ifndef SHOUWANG_LANG_INTERNAL_H
+#define SHOUWANG_LANG_INTERNAL_H
 
 #include <shouwang/lang/lang.h>
 

@@ -6,7 +6,7 @@
 
 #include <shouwang/delivery/outbox.h>
 #include <shouwang/intake/doors.h>
-#include <shouwang/store/part.h>
+#include <shouwang/service/service.h>
 #include <shouwang/web/httpd.h>
 
 /* Everything is the caller's and must outlive the server; router, sub may be NULL. */

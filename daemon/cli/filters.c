@@ -1,0 +1,181 @@
+/* filters.c - words that choose rows of a list: one that nothing can ever match is an error that
+ * names the words there are, not an empty list somebody believes. */
+#include "cli.h"
+#include "service/rulecheck.h"
+#include <shouwang/base/i18n.h>
+#include <shouwang/engine/fates.h>
+#include <shouwang/model/rights.h>
+#include <shouwang/rules/describe.h>
+#include <shouwang/rules/steps.h>
+
+enum { AREA_DIGITS = 12, WORDS_MAX = 80 };
+
+const struct sw_ruleset *ctl_rules(struct ctl *c)
+{
+    struct sw_diag diag = {0};
+
+    if (!c->has_looked_for_rules && ctl_config(c) != NULL)
+        c->rules = sw_rules_compile(c->config->rules, &diag);
+    c->has_looked_for_rules = true;
+    sw_diag_free(&diag);
+    return c->rules;
+}
+
+/* *word becomes the name where the label stands, as lists show it. Empty: not asked for. */
+static bool is_one_of(const char *option, struct sw_str *word, const struct sw_str *names,
+                      const struct sw_str *labels, size_t n)
+{
+    struct sw_buf there = {0};
+
+    if (word->n == 0 || n == 0) /* the rules cannot be read: nothing is known */
+        return true;
+    for (size_t i = 0; i < n; i++) {
+        if (!sw_str_eq(names[i], *word) && !sw_str_eq(labels[i], *word))
+            continue;
+        *word = names[i];
+        return true;
+    }
+    sw_put_choices(&there, *word, names, labels, n);
+    ctl_fail(_("%s: there is no %.*s%s"), option, SW_STR_ARG(*word), there.p);
+    sw_buf_free(&there);
+    return false;
+}
+
+static bool is_of_rules(struct ctl *c, const char *option, struct sw_str *word,
+                        size_t (*count)(const struct sw_ruleset *rs),
+                        struct sw_str (*at)(const struct sw_ruleset *, size_t, struct sw_str *))
+{
+    const struct sw_ruleset *rs = word->n == 0 ? NULL : ctl_rules(c);
+    struct sw_str names[WORDS_MAX];
+    struct sw_str labels[WORDS_MAX];
+    size_t n = 0;
+
+    while (rs != NULL && n < WORDS_MAX && n < count(rs)) {
+        names[n] = at(rs, n, &labels[n]);
+        n++;
+    }
+    return is_one_of(option, word, names, labels, n);
+}
+
+bool ctl_is_state(struct ctl *c, struct sw_str *word)
+{
+    return is_of_rules(c, "--state", word, sw_ruleset_states, sw_ruleset_state);
+}
+
+bool ctl_is_outcome(struct ctl *c, struct sw_str *word)
+{
+    return is_of_rules(c, "--outcome", word, sw_ruleset_outcomes, sw_ruleset_outcome);
+}
+
+bool ctl_is_level(struct ctl *c, struct sw_str *word)
+{
+    const struct sw_ruleset *rs = word->n == 0 ? NULL : ctl_rules(c);
+    struct sw_str names[WORDS_MAX];
+    struct sw_str labels[WORDS_MAX];
+    size_t n = 0;
+
+    while (rs != NULL && n < WORDS_MAX && n <= sw_ruleset_levels(rs)) {
+        names[n] = sw_ruleset_level(rs, n);
+        labels[n] = sw_str(ctl_label(names[n]));
+        if (sw_str_eq(labels[n], names[n])) /* in English */
+            labels[n].n = 0;
+        n++;
+    }
+    return is_one_of("--level", word, names, labels, n);
+}
+
+bool ctl_is_fate(struct sw_str *word)
+{
+    struct sw_str names[SW_FATE_OTHER];
+    struct sw_str labels[SW_FATE_OTHER];
+
+    for (size_t i = 0; i < SW_FATE_OTHER; i++) {
+        names[i] = sw_str(sw_fate_words[i]);
+        labels[i] = sw_str(ctl_label(names[i]));
+    }
+    return is_one_of("--fate", word, names, labels, SW_FATE_OTHER);
+}
+
+bool ctl_is_area(struct sw_str code)
+{
+    bool good = code.n <= AREA_DIGITS && code.n != 1;
+
+    for (size_t i = 0; i < code.n; i++)
+        good = good && code.p[i] >= '0' && code.p[i] <= '9';
+    if (!good)
+        ctl_fail(_("--area: \"%.*s\" is no area's code: 12 digits, or how it begins"),
+                 SW_STR_ARG(code));
+    return good;
+}
+
+const char *ctl_case_event(const char *typed)
+{
+    struct sw_buf like = {0};
+    const char *found = typed;
+    size_t n = 0;
+
+    for (enum sw_step s = 0; s <= STEP_PROPOSED; s++) { /* what people do */
+        const struct sw_step_kind *k = &sw_step_kinds[s];
+
+        if (strcmp(typed, k->word) == 0 || strcmp(typed, k->chinese) == 0 ||
+            strcmp(typed, k->english) == 0) {
+            sw_buf_free(&like);
+            return k->word;
+        }
+        if (strstr(k->chinese, typed) == NULL)
+            continue;
+        sw_buf_printf(&like, "%s%s", n++ == 0 ? "" : "、", k->chinese);
+        found = k->word;
+    }
+    if (n > 1)
+        ctl_fail(_("%s may be any of %s"), typed, like.p);
+    sw_buf_free(&like);
+    return n > 1 ? NULL : found;
+}
+
+bool ctl_causes(struct ctl *c, const char *typed, struct sw_buf *out)
+{
+    const struct sw_ruleset *rs = ctl_rules(c);
+    struct sw_jw w = {.out = out};
+    size_t found = 0;
+
+    sw_jw_array(&w);
+    for (size_t i = 0; rs != NULL && i < sw_ruleset_rules(rs); i++) {
+        struct sw_rule_line line;
+
+        sw_rule_line(rs, i, &line);
+        if (!sw_str_is(line.name, typed) && !sw_str_is(line.label, typed) &&
+            !sw_str_is(sw_ruleset_category(rs, line.name), typed))
+            continue;
+        sw_jw_str(&w, line.name);
+        found++;
+    }
+    sw_jw_end(&w);
+    return found > 0 ||
+           ctl_fail(_("--cause: no rule and no kind of cause is called %s"), typed) == CTL_GOOD;
+}
+
+bool ctl_is_refusal(struct sw_str *word)
+{
+    struct sw_str names[SW_REFUSALS - 1];
+    struct sw_str labels[SW_COUNTOF(names)] = {{NULL, 0}};
+
+    for (size_t i = 0; i < SW_COUNTOF(names); i++)
+        names[i] = sw_str(sw_refusal_name((enum sw_refusal)(i + 1)));
+    return is_one_of("--for", word, names, labels, SW_COUNTOF(names));
+}
+
+uint32_t ctl_feed(const struct sw_ruleset *rs, const char *name)
+{
+    const struct sw_schema *s = sw_ruleset_schema(rs);
+    const struct sw_feed *f = sw_schema_feed(s, sw_str(name));
+    struct sw_buf there = {0};
+
+    if (f != NULL)
+        return (uint32_t)(f - s->feeds);
+    for (size_t i = 0; i < s->n_feeds; i++)
+        sw_buf_printf(&there, " %.*s", SW_STR_ARG(s->feeds[i].name));
+    ctl_fail(_("schema.yaml has no feed %s; there is:%.*s"), name, SW_STR_ARG(sw_buf_view(&there)));
+    sw_buf_free(&there);
+    return SW_NONE;
+}

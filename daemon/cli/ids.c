@@ -1,0 +1,271 @@
+/* ids.c - what a list, a page, a message or an error prints as an id is understood when it is
+ * pasted back: with the word in front that it was printed with, with the brackets, quotes and stops
+ * around it, and typed on a Chinese keyboard. */
+#include "cli.h"
+#include <shouwang/base/i18n.h>
+#include <shouwang/base/json.h>
+#include <shouwang/base/number.h>
+#include <shouwang/base/url.h>
+#include <shouwang/base/utf8.h>
+#include <shouwang/rules/describe.h>
+#include <shouwang/store/query.h>
+
+/* Words in front of ids: in subjects of events ("household/H1"), and in what people read. */
+static const struct {
+    const char *kind, *word;
+} words[] = {
+    {"case", "case"},      {"case", "个案"},           {"case", "编号"},     {"message", "message"},
+    {"message", "消息"},   {"household", "household"}, {"area", "area"},     {"person", "person"},
+    {"cadre", "cadre"},    {"cadre", "owner"},         {"cadre", "责任人"},  {"team", "team"},
+    {"storm", "storm"},    {"silence", "silence"},     {"rule", "rule"},     {"rule", "规则"},
+    {"feed", "feed"},      {"gateway", "gateway"},     {"parked", "parked"}, {"match", "match"},
+    {"match", "mismatch"},
+};
+
+/* ---- what stands around it ---------------------------------------------------------------- */
+
+static bool drop_front(struct sw_str *s, const char *sign)
+{
+    bool there = sw_str_starts(*s, sw_str(sign));
+
+    if (there)
+        *s = sw_str_sub(*s, strlen(sign), s->n);
+    return there;
+}
+
+static bool drop_end(struct sw_str *s, const char *sign)
+{
+    size_t n = strlen(sign);
+    bool there = s->n >= n && memcmp(s->p + s->n - n, sign, n) == 0;
+
+    if (there)
+        s->n -= n;
+    return there;
+}
+
+static bool has(struct sw_str s, const char *sign)
+{
+    return s.n > 0 && memmem(s.p, s.n, sign, strlen(sign)) != NULL;
+}
+
+/* Brackets around all of it, or the half of a pair that was copied with it. "Li(2)" stays. */
+static bool drop_brackets(struct sw_str *s)
+{
+    static const char *const pairs[][2] = {
+        {"(", ")"},   {"[", "]"},   {"{", "}"},   {"<", ">"},   {"（", "）"}, {"［", "］"},
+        {"【", "】"}, {"《", "》"}, {"〈", "〉"}, {"〔", "〕"}, {"「", "」"}, {"“", "”"},
+        {"‘", "’"},   {"\"", "\""}, {"'", "'"},   {"`", "`"},
+    };
+
+    for (size_t i = 0; i < SW_COUNTOF(pairs); i++) {
+        const char *open = pairs[i][0];
+        const char *close = pairs[i][1];
+        struct sw_str inner = *s;
+
+        if (drop_front(&inner, open) && (!has(inner, close) || drop_end(&inner, close))) {
+            *s = inner;
+            return true;
+        }
+        inner = *s;
+        if (drop_end(&inner, close) && !has(inner, open)) {
+            *s = inner;
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool drop_stops(struct sw_str *s)
+{
+    static const char *const signs[] = {",",  ";",  ":", ".",  "，", "；", "：",
+                                        "。", "、", "#", "　", "→",  "←"};
+    bool any = false;
+
+    for (size_t i = 0; i < SW_COUNTOF(signs); i++)
+        any |= drop_front(s, signs[i]) || drop_end(s, signs[i]);
+    return any;
+}
+
+static struct sw_str bare(struct sw_str s)
+{
+    do
+        s = sw_str_trim(s);
+    while (drop_brackets(&s) || drop_stops(&s));
+    return s;
+}
+
+/* "household/H1", "case 107", "个案107": *s becomes what stands behind the word. */
+static const char *drop_word(struct sw_str *s)
+{
+    for (size_t i = 0; i < SW_COUNTOF(words); i++) {
+        struct sw_str rest = *s;
+        bool is_chinese = (unsigned char)words[i].word[0] >= 0x80;
+
+        if (drop_front(&rest, words[i].word) && rest.n > 0 &&
+            (rest.p[0] == '/' || rest.p[0] == ' ' || (is_chinese && (rest.p[0] & 0x80) == 0) ||
+             sw_str_starts(rest, SW_STR("\xef")))) {
+            *s = bare(rest.p[0] == '/' ? sw_str_sub(rest, 1, rest.n) : rest);
+            return words[i].kind;
+        }
+    }
+    return NULL;
+}
+
+static struct ctl_named without_words(struct ctl *c, const char *typed)
+{
+    struct ctl_named out = {.kind = ""};
+    char room[SW_NUMBER_SIZE];
+    struct sw_str id = sw_number_plain(bare(sw_str(typed)), room);
+    const char *kind = drop_word(&id);
+    char other[SW_NUMBER_SIZE];
+
+    if (kind != NULL)
+        out.kind = kind;
+    id = sw_number_plain(id, other);
+    out.id = sw_arena_str(&c->arena, id.n > 0 ? id : sw_str(typed)).p;
+    return out;
+}
+
+/* ---- names -------------------------------------------------------------------------------- */
+
+/* The ids behind a name that lists show, as far as the daemon is there to tell; of one kind, or
+ * kind
+ * "": of any. The id unless several are called so, which is told. */
+static struct ctl_named called(struct ctl *c, struct ctl_named as)
+{
+    struct sw_buf path = {0};
+    struct sw_buf body = {0};
+    struct sw_buf all = {0};
+    struct sw_json *list = NULL;
+    struct ctl_named found = as;
+    struct sw_err err;
+    size_t n = 0;
+
+    sw_buf_cstr(&path, "/api/v1/called?name=");
+    sw_url_encode(&path, sw_str(as.id));
+    if (ctl_config(c) != NULL && ctl_request(c, "GET", path.p, &body, &err) == 200 &&
+        sw_json_parse(&c->arena, sw_arena_str(&c->arena, sw_buf_view(&body)), &list, &err) != SW_OK)
+        list = NULL;
+    for (const struct sw_json *v = list == NULL ? NULL : list->first; v != NULL; v = v->next) {
+        struct sw_str kind = sw_json_text(v, "kind");
+
+        if (as.kind[0] != '\0' && !sw_str_is(kind, as.kind))
+            continue;
+        found.kind = sw_arena_str(&c->arena, kind).p;
+        found.id = sw_arena_str(&c->arena, sw_json_text(v, "id")).p;
+        sw_buf_printf(&all, "%s%s", n++ == 0 ? "" : ", ", found.id);
+    }
+    if (n > 1)
+        ctl_fail(_("%s may be any of %s; name one by its id"), as.id, all.p);
+    sw_buf_free(&path);
+    sw_buf_free(&body);
+    sw_buf_free(&all);
+    return n == 1 ? found : as;
+}
+
+/* Ids are of letters, digits and signs; names are Chinese, or phones. */
+static bool is_name(const char *kind, const char *id)
+{
+    static const char *const kinds[] = {"", "area", "cadre", "team"};
+    bool may_have = false;
+
+    for (size_t i = 0; i < SW_COUNTOF(kinds); i++)
+        may_have |= strcmp(kind, kinds[i]) == 0;
+    if (strcmp(kind, "cadre") == 0 && strlen(id) == 11 && strspn(id, "0123456789") == 11)
+        return true;
+    for (const char *p = id; may_have && *p != '\0'; p++) {
+        if ((*p & 0x80) != 0)
+            return true;
+    }
+    return false;
+}
+
+struct ctl_named ctl_named(struct ctl *c, const char *typed)
+{
+    struct ctl_named named = without_words(c, typed);
+
+    return is_name(named.kind, named.id) ? called(c, named) : named;
+}
+
+/* An id as typed, where no name can stand; of another kind it keeps its word. */
+static const char *id_of(struct ctl *c, const char *kind, struct ctl_named named)
+{
+    if (named.kind[0] == '\0' || strcmp(named.kind, kind) == 0)
+        return named.id;
+    return sw_arena_printf(&c->arena, "%s/%s", named.kind, named.id).p;
+}
+
+const char *ctl_id(struct ctl *c, const char *kind, const char *typed)
+{
+    struct ctl_named named;
+
+    if (typed == NULL)
+        return NULL;
+    named = without_words(c, typed);
+    if (named.kind[0] == '\0' && is_name(kind, named.id))
+        named.kind = kind;
+    return id_of(c, kind, is_name(named.kind, named.id) ? called(c, named) : named);
+}
+
+bool ctl_number(struct ctl *c, const char *kind, const char *typed, int64_t *out)
+{
+    return sw_str_int(sw_str(ctl_id(c, kind, typed)), out) && *out >= 1;
+}
+
+/* "+86 138-0013-8001" is the phone 13800138001; anything else stays. */
+const char *ctl_phone(struct ctl *c, const char *typed)
+{
+    enum { DIGITS = 11 };
+    const char *id = typed == NULL ? NULL : id_of(c, "cadre", without_words(c, typed));
+    char digits[32];
+    size_t n = 0;
+
+    for (const char *p = id == NULL ? "" : id; *p != '\0'; p++) {
+        if (strchr(" -+", *p) != NULL)
+            continue;
+        if (strchr("0123456789*", *p) == NULL || n == sizeof(digits) - 1)
+            return id;
+        digits[n++] = *p;
+    }
+    digits[n] = '\0';
+    return n < DIGITS ? id : sw_arena_str(&c->arena, sw_str(digits + n - DIGITS)).p;
+}
+
+/* Lists, cases and messages call a rule by its label. */
+const char *ctl_rule(struct ctl *c, const struct sw_ruleset *rs, const char *typed)
+{
+    const char *name = ctl_id(c, "rule", typed);
+
+    if (name == NULL || rs == NULL || sw_rule_find(rs, sw_str(name)) != SW_NONE)
+        return name;
+    for (size_t i = 0; i < sw_ruleset_rules(rs); i++) {
+        struct sw_rule_line line;
+
+        sw_rule_line(rs, i, &line);
+        if (sw_str_is(line.label, name))
+            return sw_arena_str(&c->arena, line.name).p;
+    }
+    return name;
+}
+
+static void keep_subject(void *ctx, const struct sw_case_row *r)
+{
+    struct sw_buf *subject = ctx;
+
+    sw_buf_clear(subject);
+    sw_buf_str(subject, r->household.n > 0 ? r->household : r->area);
+}
+
+bool ctl_subject_of_case(struct ctl *c, const char *typed, struct sw_buf *subject)
+{
+    struct sw_query *q;
+    struct sw_err err;
+    int64_t number;
+    bool found;
+
+    if (!ctl_number(c, "case", typed, &number) || ctl_open_store(c, &q) != CTL_GOOD)
+        return false;
+    found = sw_query_case(q, number, keep_subject, subject, &err) == SW_OK;
+    sw_query_close(q);
+    return found;
+}

@@ -1,0 +1,456 @@
+/* table.c - tables whose columns line up, Chinese or not; and the progress bar. */
+#include "cli.h"
+#include <shouwang/base/arena.h>
+#include <shouwang/base/csv.h>
+#include <shouwang/base/i18n.h>
+#include <shouwang/base/json.h>
+#include <shouwang/base/log.h>
+#include <shouwang/base/mem.h>
+#include <shouwang/base/number.h>
+#include <shouwang/base/utf8.h>
+#include <shouwang/base/zone.h>
+#include <shouwang/rules/steps.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <time.h>
+#include <unistd.h>
+
+enum { COLUMNS_MAX = 64, BAR_WIDTH = 24 };
+
+struct ctl_table {
+    struct sw_arena arena;
+    size_t columns;
+    enum ctl_align align[COLUMNS_MAX];
+    size_t width[COLUMNS_MAX];
+    struct sw_str *cell; /* titles first */
+    size_t n, cap;
+};
+
+/* A copy without the escape by which a stranger's text would command the terminal. */
+static struct sw_str harmless(struct sw_arena *arena, struct sw_str text)
+{
+    char *copy = sw_arena_zalloc(arena, text.n + 1);
+
+    for (size_t i = 0; i < text.n; i++)
+        copy[i] = (char)(text.p[i] == '\033' ? '?' : text.p[i]);
+    return (struct sw_str){copy, text.n};
+}
+
+void ctl_table_cell(struct ctl_table *t, struct sw_str text)
+{
+    size_t width = sw_utf8_width(text);
+    size_t column = t->n % t->columns;
+
+    t->cell = sw_grow(t->cell, &t->cap, t->n + 1, sizeof(*t->cell));
+    t->cell[t->n++] = harmless(&t->arena, text);
+    if (width > t->width[column])
+        t->width[column] = width;
+}
+
+struct ctl_table *ctl_table_new(const struct ctl_column *columns, size_t n)
+{
+    struct ctl_table *t = sw_calloc(1, sizeof(*t));
+
+    SW_ASSERT(n <= COLUMNS_MAX);
+    t->columns = n;
+    for (size_t i = 0; i < n; i++) {
+        t->align[i] = columns[i].align;
+        ctl_table_cell(t, sw_str(columns[i].title[0] == '\0' ? "" : _(columns[i].title)));
+    }
+    return t;
+}
+
+/* The lines of a row's last cell, one below the other. */
+static void print_lines(const struct ctl_table *t, struct sw_str text, FILE *to)
+{
+    struct sw_str line;
+    size_t before = 0;
+
+    for (size_t i = 0; i + 1 < t->columns; i++)
+        before += t->width[i] + 2;
+    sw_str_split(&text, '\n', &line);
+    fprintf(to, "%.*s\n", SW_STR_ARG(line));
+    while (sw_str_split(&text, '\n', &line))
+        fprintf(to, "%*s%.*s\n", (int)before, "", SW_STR_ARG(line));
+}
+
+static void print_cell(const struct ctl_table *t, size_t i, FILE *to)
+{
+    size_t column = i % t->columns;
+    bool is_last = column + 1 == t->columns;
+    int pad = (int)(t->width[column] - sw_utf8_width(t->cell[i]));
+
+    if (t->align[column] == CTL_RIGHT)
+        fprintf(to, "%*s", pad, "");
+    if (is_last)
+        print_lines(t, t->cell[i], to);
+    else
+        fprintf(to, "%.*s%*s  ", SW_STR_ARG(t->cell[i]), t->align[column] == CTL_RIGHT ? 0 : pad,
+                "");
+}
+
+/* Cells quote what others sent, and a spreadsheet would run it. */
+static bool is_formula(struct sw_str cell)
+{
+    return cell.n > 1 && strchr("=@+-", cell.p[0]) != NULL && strpbrk(cell.p, "=(|!") != NULL;
+}
+
+void ctl_table_csv(struct ctl_table *t)
+{
+    struct sw_buf out = {0};
+
+    sw_buf_cstr(&out, "\xef\xbb\xbf"); /* for Excel */
+    for (size_t i = 0; i < t->n; i++) {
+        if (is_formula(t->cell[i]))
+            t->cell[i] = sw_arena_printf(&t->arena, "'%s", t->cell[i].p);
+        sw_csv_put(&out, t->cell[i], i % t->columns == 0);
+        if ((i + 1) % t->columns == 0)
+            sw_buf_cstr(&out, "\r\n");
+    }
+    fwrite(out.p, 1, out.n, stdout);
+    sw_buf_free(&out);
+    ctl_table_print(t, NULL);
+}
+
+void ctl_table_print(struct ctl_table *t, FILE *to)
+{
+    for (size_t i = 0; i < t->n && to != NULL; i++)
+        print_cell(t, i, to);
+    free(t->cell);
+    sw_arena_free(&t->arena);
+    free(t);
+}
+
+/* ---- rows of JSON ------------------------------------------------------------------------- */
+
+static bool is_number(enum sw_look look)
+{
+    return look == SW_LOOK_NUMBER || look == SW_LOOK_COUNT || look == SW_LOOK_MS;
+}
+
+static void put_word(enum sw_look look, struct sw_str word, struct sw_buf *out)
+{
+    char when[32];
+    int64_t n;
+    bool is_nothing = !sw_str_int(word, &n) || n == 0;
+
+    switch (look) {
+    case SW_LOOK_WORD: sw_buf_cstr(out, ctl_label(word)); break;
+    case SW_LOOK_DAY: sw_buf_str(out, sw_str_sub(word, 0, 10)); break;
+    case SW_LOOK_MINUTE: sw_buf_str(out, sw_str_sub(word, 0, 16)); break;
+    case SW_LOOK_COUNT: sw_buf_str(out, is_nothing ? SW_STR("") : word); break;
+    case SW_LOOK_CLOCK: sw_buf_cstr(out, is_nothing ? "" : ctl_when(n, when)); break;
+    case SW_LOOK_MS:
+        if (!is_nothing)
+            sw_buf_printf(out, "%.1f", (double)n / 1000);
+        break;
+    case SW_LOOK_TEXT:
+    case SW_LOOK_NUMBER: sw_buf_str(out, word); break;
+    }
+}
+
+/* What people see of a row. */
+static void put_value(const struct sw_column *c, const struct sw_json *row, struct sw_buf *out)
+{
+    const struct sw_json *v = sw_json_first(row, c->key);
+
+    if (c->tell != NULL)
+        c->tell(row, out);
+    else if (v == NULL)
+        put_word(c->look, sw_json_word(row, c->key), out);
+    for (; v != NULL && c->tell == NULL; v = v->next)
+        sw_buf_printf(out, "%s%.*s", out->n > 0 ? " " : "", SW_STR_ARG(v->text));
+    if (out->n == 0 && c->none != NULL)
+        sw_buf_cstr(out, _(c->none));
+}
+
+static bool is_shown(const struct sw_column *c, const struct sw_json *rows)
+{
+    bool any = !c->is_rare;
+
+    for (const struct sw_json *row = rows->first; row != NULL && !any; row = row->next)
+        any = sw_json_get(row, c->key) != NULL;
+    return any && c->english != NULL;
+}
+
+struct ctl_table *ctl_table_of(const struct sw_column *column, size_t n, const struct sw_json *rows)
+{
+    const struct sw_column *shown[COLUMNS_MAX];
+    struct ctl_column title[COLUMNS_MAX];
+    struct ctl_table *t;
+    size_t k = 0;
+
+    for (unsigned int behind = 0; behind < COLUMNS_MAX; behind++) {
+        for (size_t i = 0; i < n && k < COLUMNS_MAX; i++) {
+            const struct sw_column *c = &column[i];
+
+            if (c->behind != behind || !is_shown(c, rows))
+                continue;
+            title[k] = (struct ctl_column){sw_speaks_chinese() ? c->chinese : c->english,
+                                           is_number(c->look) ? CTL_RIGHT : CTL_LEFT};
+            shown[k++] = c;
+        }
+    }
+    t = ctl_table_new(title, k);
+    for (const struct sw_json *row = rows->first; row != NULL; row = row->next) {
+        for (size_t i = 0; i < k; i++) {
+            struct sw_buf text = {0};
+
+            put_value(shown[i], row, &text);
+            ctl_table_cell(t, sw_buf_view(&text));
+            sw_buf_free(&text);
+        }
+    }
+    return t;
+}
+
+void ctl_show_rows(const struct sw_column *column, size_t n, const struct sw_json *rows)
+{
+    ctl_table_print(ctl_table_of(column, n, rows), stdout);
+}
+
+/* ---- rows that are no JSON yet ------------------------------------------------------------- */
+
+void ctl_put_line(struct sw_buf *line)
+{
+    sw_buf_char(line, '\n');
+    fwrite(line->p, 1, line->n, stdout);
+    sw_buf_free(line);
+}
+
+/* A value as if it had been read. What should be JSON and is none is left out. */
+static struct sw_json *value_of(struct sw_arena *arena, const struct sw_cell *cell)
+{
+    struct sw_json *v = SW_ARENA_ARRAY(arena, struct sw_json, 1);
+    char number[SW_DOUBLE_SIZE];
+
+    if (cell->kind == SW_CELL_BYTES)
+        return sw_json_parse(arena, sw_arena_str(arena, cell->s), &v, NULL) == SW_OK ? v : NULL;
+    v->kind = cell->kind == SW_CELL_TEXT ? SW_JSTRING : SW_JNUMBER;
+    if (cell->kind == SW_CELL_TEXT)
+        v->text = sw_arena_str(arena, cell->s);
+    else if (cell->kind == SW_CELL_INT)
+        v->text = sw_arena_printf(arena, "%lld", (long long)cell->i);
+    else
+        v->text = sw_arena_str(arena, sw_str(sw_double_format(cell->d, number)));
+    return v;
+}
+
+static void append(struct sw_json *to, struct sw_json **last, struct sw_json *v)
+{
+    if (*last == NULL)
+        to->first = v;
+    else
+        (*last)->next = v;
+    *last = v;
+    to->count++;
+}
+
+void ctl_put_row(struct ctl_rows *l, const struct sw_column *column, const struct sw_cell *cell,
+                 size_t n)
+{
+    struct sw_buf line = {0};
+    struct sw_jw w = {.out = &line};
+    struct sw_json *row;
+    struct sw_json *last = NULL;
+
+    l->n++;
+    if (l->into != NULL || l->lines) {
+        sw_row_put(l->into != NULL ? l->into : &w, column, cell, n);
+        if (l->lines)
+            ctl_put_line(&line);
+        return;
+    }
+    row = SW_ARENA_ARRAY(&l->arena, struct sw_json, 1);
+    row->kind = SW_JOBJECT;
+    for (size_t i = 0; i < n; i++) {
+        struct sw_json *v = cell[i].kind == SW_CELL_NULL ? NULL : value_of(&l->arena, &cell[i]);
+
+        if (v != NULL) {
+            v->key = sw_str(column[i].key);
+            append(row, &last, v);
+        }
+    }
+    append(&l->rows, &l->last, row);
+}
+
+/* ---- progress ----------------------------------------------------------------------------- */
+
+static sw_time monotonic(void)
+{
+    struct timespec ts;
+
+    clock_gettime(CLOCK_MONOTONIC, &ts);
+    return (sw_time)ts.tv_sec * SW_SECOND + ts.tv_nsec / 1000;
+}
+
+void ctl_progress_begin(struct ctl_progress *p, const char *what, uint64_t total)
+{
+    *p = (struct ctl_progress){.what = what, .total = total, .begun = monotonic()};
+    p->on_terminal = isatty(STDERR_FILENO) != 0 || getenv("SHOUWANG_PROGRESS") != NULL;
+}
+
+static void draw(const struct ctl_progress *p)
+{
+    sw_time spent = monotonic() - p->begun;
+    double share = p->total == 0 ? 1 : (double)p->done / (double)p->total;
+    int full = (int)(share * BAR_WIDTH);
+    uint64_t rate = spent == 0 ? 0 : p->done * (uint64_t)SW_SECOND / (uint64_t)spent;
+
+    fprintf(stderr, "%s%-18s ", p->on_terminal ? "\r" : "", p->what);
+    for (int i = 0; i < BAR_WIDTH; i++)
+        fputs(i < full ? "█" : "░", stderr);
+    fprintf(stderr, " %3d%%  %llu/%llu  %llu/s", (int)(share * 100), (unsigned long long)p->done,
+            (unsigned long long)p->total, (unsigned long long)rate);
+    if (p->refused > 0)
+        fprintf(stderr, _("  refused %llu"), (unsigned long long)p->refused);
+}
+
+void ctl_progress_step(struct ctl_progress *p, uint64_t done, uint64_t refused)
+{
+    sw_time t = monotonic();
+
+    p->done = done;
+    p->refused = refused;
+    if (!p->on_terminal || t - p->shown < SW_SECOND / 20)
+        return;
+    p->shown = t;
+    draw(p);
+    fflush(stderr);
+}
+
+void ctl_progress_end(struct ctl_progress *p)
+{
+    draw(p);
+    fputc('\n', stderr);
+}
+
+void ctl_progress_say(const struct ctl_progress *p, const char *fmt, ...)
+{
+    va_list ap;
+
+    if (p->on_terminal)
+        fputs("\r\033[K", stderr);
+    fputs(sw_log_priority(SW_LOG_WARN), stderr);
+    va_start(ap, fmt);
+    vfprintf(stderr, fmt, ap);
+    va_end(ap);
+    fputc('\n', stderr);
+}
+
+/* ---- texts -------------------------------------------------------------------------------- */
+
+/* The words that stand in the database and in --json, as people read them. */
+static const struct {
+    const char *word, *label;
+} labels[] = {
+    /* states of cases, levels, outcomes */
+    {"open", N_("open")},
+    {"acknowledged", N_("acknowledged")},
+    {"helping", N_("helping")},
+    {"helped", N_("helped")},
+    {"passed_up", N_("passed up")},
+    {"closed", N_("closed")},
+    {"none", N_("none")},
+    {"yellow", N_("yellow")},
+    {"orange", N_("orange")},
+    {"red", N_("red")},
+    {"not_true", N_("not true")},
+    {"needs_help", N_("needs help")},
+    {"unreached", N_("nobody met")},
+    {"merged", N_("households merged")},
+    {"eased", N_("over before going live")},
+    {"copes", N_("the family copes")},
+    {"unanswered", N_("nobody answered")},
+    {"named", N_("families were named")},
+    /* states and kinds of messages */
+    {"pending", N_("waiting")},
+    {"sending", N_("sending")},
+    {"accepted", N_("accepted")},
+    {"delivered", N_("delivered")},
+    {"failed", N_("failed")},
+    {"rejected", N_("rejected")},
+    {"expired", N_("expired")},
+    {"unclear", N_("not understood")},
+    {"refused", N_("not accepted")},
+    {"other_family", N_("may be about another family")},
+    {"lead", N_("lead, not confirmed")},
+    {"stranger", N_("unknown number")},
+    {"help", N_("asks for help")},
+    {"read", N_("was read")},
+    {"unknown", N_("unknown")},
+    {"unfit", N_("not for this gateway")},
+    {"superseded", N_("superseded")},
+    {"dropped", N_("given up")},
+    {"drill", N_("drill")},
+    {"buffered", N_("buffered")},
+    {"alert", N_("alert")},
+    {"rise", N_("rise")},
+    {"cause", N_("new cause")},
+    {"withdrawn", N_("withdrawn")},
+    {"ended", N_("end notice")},
+    {"remind", N_("reminder")},
+    {"escalate", N_("escalation")},
+    {"overdue", N_("overdue digest")},
+    {"clarify", N_("question back")},
+    {"corrected", N_("correction")},
+    {"copy", N_("copy")},
+    {"handover", N_("handed over")},
+    {"receipt", N_("receipt")},
+    {"owners", N_("without owner")},
+    {"phones", N_("dead numbers")},
+    {"feed", N_("data of departments")},
+    {"warning", N_("hazard warning to review")},
+    {"asking", N_("asked first")},
+    {"question", N_("question")},
+    {"visited", N_("true, to be helped")},
+    {"disputed", N_("disputed")},
+    {"confirming", N_("not true, to be confirmed")},
+    {"green", N_("green channel")},
+    {"review", N_("village review")},
+    {"audit", N_("township audit")},
+    {"decision", N_("county decision")},
+    {"clearance", N_("clearance proposed")},
+    {"cleared", N_("cleared")},
+    {"recheck", N_("re-check")},
+    {"ask", N_("asked to act")},
+    {"message", N_("message")},
+    {"case", N_("case")},
+    {"held", N_("held back")},
+    {"released", N_("released")},
+    {"discarded", N_("discarded")},
+    {"over", N_("over by itself")},
+    {"active", N_("active")},
+    {"ended", N_("ended")},
+    {"many", N_("several cases")},
+    {"digest", N_("digest")},
+    {"storm", N_("storm")},
+    {"engine", N_("engine")},
+    {"gateway", N_("gateway")},
+    /* what is to be done with a sample */
+    {"visit", N_("visit")},
+    {"call", N_("telephone")},
+    /* what rules are about */
+    {"household", N_("household")},
+    {"village", N_("village")},
+    {"township", N_("township")},
+    {"county", N_("county")},
+};
+
+const char *ctl_step(struct sw_str word)
+{
+    enum sw_step step = sw_step_called(word);
+
+    return step == SW_STEP_KINDS ? ctl_label(word)
+           : sw_speaks_chinese() ? sw_step_kinds[step].chinese
+                                 : sw_step_kinds[step].english;
+}
+
+const char *ctl_label(struct sw_str word)
+{
+    for (size_t i = 0; i < SW_COUNTOF(labels); i++) {
+        if (sw_str_is(word, labels[i].word))
+            return _(labels[i].label);
+    }
+    return word.p == NULL ? "" : word.p;
+}

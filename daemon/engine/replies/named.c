@@ -1,0 +1,267 @@
+/* named.c - an open question to a village: which households cannot help themselves?
+ *
+ *     哪些户自己挑不了水…？ ─► "张三、李四家" ─► family.named in their histories ─► a visit each
+ *
+ * The door has put the end of a household's code in place of each name (store/names.c): names
+ * of people are kept nowhere. */
+#include "engine/rooms.h"
+#include "reading.h"
+#include <ctype.h>
+#include <shouwang/base/utf8.h>
+
+#define CODE "户号"
+
+enum { CODE_DIGITS = 4, NAME_CHARACTERS = 3 };
+
+static struct sw_str code_at(struct sw_str text, size_t at)
+{
+    size_t end = at;
+
+    while (end < text.n &&
+           (isalnum((unsigned char)text.p[end]) || text.p[end] == '-' || text.p[end] == '_'))
+        end++;
+    return sw_str_sub(text, at, end - at);
+}
+
+static bool is_open_question(const struct sw_engine *e, uint32_t index)
+{
+    return index != SW_NONE && sw_is_area(e->cases.at[index].subject) &&
+           e->cases.at[index].voice[0].cadre != SW_NONE;
+}
+
+/* The last one that the phone was sent, if that was lately; SW_NONE. */
+static uint32_t asked_lately(const struct sw_engine *e, uint32_t phone)
+{
+    for (uint32_t i = e->sent.n; i-- > 0 && e->today - e->sent.at[i].day <= VOICE_DAYS;) {
+        if (e->sent.at[i].phone == phone && is_open_question(e, e->sent.at[i].index))
+            return e->sent.at[i].index;
+    }
+    return SW_NONE;
+}
+
+/* The open question that names in this text would answer; SW_NONE. It is named by its number, or
+ * was the last text; or others came since, and there is no figure as an answer to those has. */
+static uint32_t question_to(const struct sw_engine *e, uint32_t phone, struct sw_str text)
+{
+    uint32_t index[MEANT_MAX];
+    bool has_figure = false;
+
+    for (size_t at = 0, n; at < text.n; at += n == 0 ? 1 : n) {
+        if (sw_str_starts(sw_str_sub(text, at, text.n), SW_STR(CODE))) {
+            n = strlen(CODE) + code_at(text, at + strlen(CODE)).n;
+            continue;
+        }
+        n = sw_digits_at(text, at);
+        index[0] = n == 0 ? SW_NONE : sw_case_of_phone(e, sw_number_at(text, at, n), phone);
+        if (index[0] != SW_NONE)
+            return is_open_question(e, index[0]) ? index[0] : SW_NONE;
+        has_figure |= n > 0;
+    }
+    if (sw_sent_last(e, phone, CASE_EVENTS, index) == 1 && is_open_question(e, index[0]))
+        return index[0];
+    return has_figure ? SW_NONE : asked_lately(e, phone);
+}
+
+/* The case of a household that the phone has to answer for, while its last text was no open
+ * question; SW_NONE. */
+static uint32_t case_of(const struct sw_engine *e, uint32_t phone, uint32_t household)
+{
+    uint32_t last[MEANT_MAX];
+    uint32_t index = e->households.at[household].newest_case;
+    const struct sw_case *c = index == SW_NONE ? NULL : &e->cases.at[index];
+    uint32_t n = sw_sent_last(e, phone, CASE_EVENTS, last);
+
+    if (c == NULL || (n == 1 && is_open_question(e, last[0])))
+        return SW_NONE;
+    while (n > 0 && last[n - 1] != index)
+        n--;
+    return n > 0 || (c->closed == SW_DAY_NEVER && sw_told_by_phone(e, c, phone) != SW_NONE)
+               ? index
+               : SW_NONE;
+}
+
+bool sw_engine_asks_for_names(const struct sw_engine *e, struct sw_str phone, struct sw_str text,
+                              struct sw_names_asked *out)
+{
+    uint32_t cadre = sw_registry_phone(&e->registry, phone);
+    uint32_t index[MEANT_MAX];
+    int64_t number;
+
+    if (cadre == SW_NONE)
+        return false;
+    out->phone = e->registry.cadre[cadre].phone;
+    index[0] = question_to(e, out->phone, text);
+    out->is_open = index[0] != SW_NONE;
+    if (!out->is_open && sw_sent_last(e, out->phone, CASE_EVENTS, index) == 0)
+        return false;
+    out->is_question = out->is_open || sw_voice_by_phone(e, index[0], out->phone) != NULL;
+    if (!out->is_question && sw_is_area(e->cases.at[index[0]].subject))
+        return false; /* the place may be a whole county: too many people to search */
+    number = sw_number_at(text, 0, sw_digits_at(text, 0));
+    out->is_numbered = out->is_open && number == sw_case_number(e, index[0]);
+    out->area = sw_place_of(e, e->cases.at[index[0]].subject);
+    return out->area != SW_NONE;
+}
+
+static bool is_called(const struct sw_registry *r, uint32_t household, uint64_t name)
+{
+    uint32_t p = r->household[household].first_person;
+
+    while (p != SW_NONE && r->person[p].name != name)
+        p = r->person[p].next_in_household;
+    return p != SW_NONE;
+}
+
+/* The only one of the area whose code ends so; SW_NONE. */
+static uint32_t household_of(const struct sw_registry *r, uint32_t area, struct sw_str end)
+{
+    uint32_t found = SW_NONE;
+    uint32_t n = 0;
+
+    for (uint32_t h = sw_area_next(r, area, SW_NONE); h != SW_NONE; h = sw_area_next(r, area, h)) {
+        struct sw_str id = sw_intern_text(&r->household_id, h);
+
+        if (sw_str_eq(id, end))
+            return h;
+        if (end.n >= CODE_DIGITS && id.n > end.n &&
+            memcmp(id.p + id.n - end.n, end.p, end.n) == 0) {
+            found = h;
+            n++;
+        }
+    }
+    return n == 1 ? found : SW_NONE;
+}
+
+/* Returns how many households of the place have a member of that name, and sets *household to one.
+ * Outside an open question, a household that the sender was told of comes before its namesakes. */
+static uint32_t count_called(const struct sw_engine *e, const struct sw_names_asked *asked,
+                             uint64_t hash, uint32_t *household)
+{
+    const struct sw_registry *r = &e->registry;
+    uint32_t n = 0, told = 0;
+
+    for (uint32_t h = sw_area_next(r, asked->area, SW_NONE); h != SW_NONE && hash != 0;
+         h = sw_area_next(r, asked->area, h)) {
+        bool is_told;
+
+        if (!is_called(r, h, hash))
+            continue;
+        is_told = !asked->is_open && case_of(e, asked->phone, h) != SW_NONE;
+        if (n++ == 0 || is_told)
+            *household = h;
+        told += is_told;
+    }
+    return told > 0 ? told : n;
+}
+
+uint32_t sw_engine_put_called(const struct sw_engine *e, const struct sw_names_asked *asked,
+                              struct sw_str name, struct sw_str token, struct sw_buf *out)
+{
+    const struct sw_registry *r = &e->registry;
+    uint32_t household = SW_NONE, index;
+    uint32_t n = count_called(e, asked, sw_name_hash(r, token), &household);
+    struct sw_str id, head;
+    struct sw_str tail = SW_STR("");
+
+    if (n == 0)
+        return 0;
+    if (!asked->is_open &&
+        sw_str_eq(name, sw_registry_text(r, r->cadre[sw_number_cadre(e, asked->phone)].name))) {
+        sw_buf_str(out, name); /* a signature */
+        return n;
+    }
+    head = sw_head_name(e, household);
+    index =
+        asked->is_numbered || !asked->is_question ? SW_NONE : case_of(e, asked->phone, household);
+    id = sw_intern_text(&r->household_id, household);
+    for (size_t length = CODE_DIGITS;
+         tail.n < id.n && household_of(r, asked->area, tail) != household; length++)
+        tail = sw_utf8_suffix(id, length);
+    if (!asked->is_open && sw_str_eq(head, name) && (n > 1 || index == SW_NONE))
+        sw_buf_str(out, name); /* the register has it in the clear, and mentions.c finds it */
+    else if (n > 1)
+        sw_buf_printf(out, "同名的%.*s*", SW_STR_ARG(sw_utf8_prefix(name, 1)));
+    else if (index != SW_NONE)
+        sw_buf_printf(out, " %u ", sw_case_number(e, index));
+    else if (asked->is_open || head.n == 0)
+        sw_buf_printf(out, CODE "%.*s", SW_STR_ARG(tail));
+    else
+        sw_buf_printf(out, "%.*s家人", SW_STR_ARG(head));
+    return n;
+}
+
+/* Each household of the area that the text names is a matter of its own, unless the words behind
+ * it say that it is well; how many. */
+static uint32_t look_into(struct sw_engine *e, uint32_t area, struct sw_str text, bool *is_unclear)
+{
+    const char *next = memmem(text.p, text.n, CODE, strlen(CODE));
+    uint32_t n = 0;
+
+    while (next != NULL) {
+        struct sw_str rest = sw_str_sub(text, (size_t)(next - text.p) + strlen(CODE), text.n);
+        uint32_t household = household_of(&e->registry, area, code_at(rest, 0));
+
+        next = memmem(rest.p, rest.n, CODE, strlen(CODE));
+        rest = sw_utf8_prefix(sw_str_sub(rest, code_at(rest, 0).n, rest.n), 4);
+        if (sw_has_word(rest, "没事 没问题 扛得住 不用") && !sw_has_word(rest, "其 别"))
+            continue;
+        if (household != SW_NONE)
+            sw_decide(e, household, FAMILY_NAMED, 0, SW_STR(""));
+        n += household != SW_NONE;
+        *is_unclear |= household == SW_NONE;
+    }
+    return n;
+}
+
+/* Two or three characters that stand alone and are no word that we know: a name, misspelt. */
+static bool has_stranger(struct sw_engine *e, struct sw_str text)
+{
+    struct sw_written w = {
+        .life = e->rules->life, .is_told = sw_is_nobodys, .s = sw_plain(&e->arena, text)};
+
+    sw_parts_read(&e->arena, &w);
+    for (const struct sw_part *p = w.part; p < w.part + w.n; p++) {
+        struct sw_str word = sw_str_sub(w.s, p->at, p->end - p->at);
+        size_t n = sw_utf8_length(word);
+
+        if (p->kind == OTHER && word.n == 3 * n && n >= 2 && n <= NAME_CHARACTERS + 1 &&
+            !sw_str_starts(word, SW_STR(CODE)) &&
+            (p == w.part || p[-1].kind == SEPARATOR || p[-1].kind == WORD) &&
+            (n <= NAME_CHARACTERS || sw_str_is(sw_str_sub(word, word.n - 3, 3), "家")))
+            return true;
+    }
+    return false;
+}
+
+bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
+{
+    uint32_t index = text.n == 0 ? SW_NONE : question_to(e, phone, text);
+    uint32_t by = index == SW_NONE ? SW_NONE : sw_told_by_phone(e, &e->cases.at[index], phone);
+    struct sw_str number = sw_registry_text(&e->registry, phone);
+    struct sw_pair count = {.name = "count"};
+    uint32_t last[MEANT_MAX];
+    bool is_unclear;
+    uint32_t n;
+
+    if (by == SW_NONE)
+        return false;
+    is_unclear = memchr(text.p, '*', text.n) != NULL; /* what the door leaves of a shared name */
+    n = look_into(e, sw_area_of(e->cases.at[index].subject), text, &is_unclear);
+    if (n == 0 &&
+        (!is_unclear || (sw_digits_at(text, 0) == 0 &&
+                         sw_sent_last(e, phone, CASE_EVENTS, last) > 0 && last[0] != index)))
+        return false; /* "张*" may be how a later text called somebody */
+    if (n > 0) {
+        sw_case_named(e, index, by, n);
+        sw_case_changed(e, index);
+    }
+    if (!is_unclear && !has_stranger(e, text)) {
+        sw_receipt_owe(e, by, index);
+        sw_receipts_ask(e, by);
+    } else if (sw_letter_add(e, number, text, LETTER_UNCLEAR) || n > 0) {
+        count.value = sw_arena_printf(&e->arena, "%u", n);
+        sw_text_phone(e, number, index, "clarify",
+                      sw_case_text(e, index, e->rules->wording.text[TEXT_NAMES], &count, 1));
+    }
+    return true;
+}

@@ -1,0 +1,454 @@
+/* table_cell.c - cells as people and spreadsheets write them, exactly: nothing is guessed, and no
+ * amount goes through a double. */
+#include "table_internal.h"
+#include <shouwang/base/cell.h>
+#include <shouwang/base/i18n.h>
+#include <shouwang/base/idno.h>
+#include <shouwang/base/number.h>
+#include <shouwang/base/utf8.h>
+#include <shouwang/model/event.h>
+
+static bool ends(struct sw_str s, struct sw_str tail)
+{
+    return s.n >= tail.n && memcmp(s.p + s.n - tail.n, tail.p, tail.n) == 0;
+}
+
+static bool is_digit(char c)
+{
+    return c >= '0' && c <= '9';
+}
+
+static bool fail(struct sw_err *why, const char *wanted, struct sw_str got)
+{
+    struct sw_str shown = sw_utf8_prefix(got, 30);
+
+    sw_fail(why, SW_EINVALID, _("%s, not \"%.*s\""), wanted, SW_STR_ARG(shown));
+    return false;
+}
+
+/* ---- any cell ----------------------------------------------------------------------------- */
+
+bool table_is_blank(const struct sw_layout *l, struct sw_arena *arena, struct sw_str cell)
+{
+    static const char *const words[] = {"-",  "--", "—",    "——",   "/",   "\\",
+                                        "无", "空", "null", "#n/a", "n/a", "暂无"};
+    struct sw_str plain;
+
+    if (cell.n == 0)
+        return true;
+    if (cell.n > 40)
+        return false;
+    plain = sw_layout_plain(arena, cell);
+    for (size_t i = 0; i < SW_COUNTOF(words); i++) {
+        if (sw_str_is(plain, words[i]))
+            return true;
+    }
+    for (size_t i = 0; i < l->n_blank; i++) {
+        if (sw_str_eq(plain, l->blank[i]))
+            return true;
+    }
+    return plain.n == 0;
+}
+
+static bool tell_spoilt(struct sw_err *why, struct sw_str cell)
+{
+    sw_fail(why, SW_EINVALID,
+            _("Excel has turned a long number into %.*s and its digits are lost; set the column "
+              "to text (文本) in the original and export it again"),
+            SW_STR_ARG(sw_utf8_prefix(cell, 30)));
+    return false;
+}
+
+/* ASCII for full-width digits and signs; other characters stay. */
+static struct sw_str narrow(struct sw_str s, char *room, size_t size)
+{
+    enum { FULL_WIDTH = 0xff01 - '!' };
+    size_t n = 0;
+
+    for (size_t at = 0; at < s.n && n + 4 <= size;) {
+        int32_t c = sw_utf8_next(s, &at);
+
+        if (c >= FULL_WIDTH + '!' && c <= FULL_WIDTH + '~')
+            c -= FULL_WIDTH;
+        n += c < 0 ? 0 : sw_utf8_put(room + n, (uint32_t)c);
+    }
+    return (struct sw_str){room, n};
+}
+
+/* ---- codes -------------------------------------------------------------------------------- */
+
+/* Eighteen digits that a spreadsheet kept fifteen of: the rest became 0. */
+static bool is_rounded_id(struct sw_str s)
+{
+    if (s.n != 18 || memcmp(s.p + 15, "000", 3) != 0)
+        return false;
+    for (size_t i = 0; i < s.n; i++) {
+        if (!is_digit(s.p[i]))
+            return false;
+    }
+    return s.p[17] != sw_idno_check(s.p);
+}
+
+static bool is_decimal(struct sw_str s)
+{
+    bool good = s.n > 2 && ends(s, SW_STR(".0"));
+
+    for (size_t i = 0; good && i + 2 < s.n; i++)
+        good = is_digit(s.p[i]);
+    return good;
+}
+
+/* #REF!, #VALUE!, ######## where the column is too narrow; =? of workbook.c. */
+static bool is_error(struct sw_str s)
+{
+    size_t marks = 0;
+
+    while (marks < s.n && s.p[marks] == '#')
+        marks++;
+    return sw_str_is(s, "=?") || (marks > 2 && marks == s.n) ||
+           (marks == 1 && s.n > 2 && (s.p[s.n - 1] == '!' || s.p[s.n - 1] == '?'));
+}
+
+static bool tell_error(struct sw_err *why, struct sw_str cell)
+{
+    sw_fail(why, SW_EINVALID, _("the spreadsheet has an error here: %.*s"),
+            SW_STR_ARG(sw_utf8_prefix(cell, 30)));
+    return false;
+}
+
+/* An identity number in groups, 610999 19500101 0014, and with a capital X. */
+static struct sw_str joined(struct sw_str s, char *room)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < s.n; i++) {
+        if (s.p[i] != ' ')
+            room[n++] = s.p[i];
+    }
+    if (n == 18 && room[17] == 'x')
+        room[17] = 'X';
+    return (struct sw_str){room, n};
+}
+
+bool table_code(struct sw_arena *arena, enum sw_field_type type, struct sw_str cell,
+                struct sw_str *out, struct sw_err *why)
+{
+    char *room = sw_arena_alloc(arena, cell.n + 4);
+    struct sw_str s = narrow(cell, room, cell.n + 4);
+
+    if (is_error(s))
+        return tell_error(why, s);
+    if (is_decimal(s)) /* 610999101201.0, as programs print a number */
+        s.n -= 2;
+    if (sw_cell_is_spoilt(s) || (type == SW_FPERSON && is_rounded_id(s)))
+        return tell_spoilt(why, s);
+    if (s.n > 200)
+        return fail(why, _("a number or code is expected"), cell);
+    if (type == SW_FPERSON)
+        s = joined(s, room);
+    *out = s;
+    return true;
+}
+
+/* ---- numbers ------------------------------------------------------------------------------ */
+
+struct amount {
+    char text[SW_NUMBER_SIZE + 16];
+    size_t n;
+    int64_t shift;
+};
+
+static bool is_share(struct sw_str s)
+{
+    return ends(s, SW_STR("%")) || ends(s, SW_STR("\xef\xbc\x85"));
+}
+
+static bool take_front(struct sw_str *s, const char *what)
+{
+    bool there = sw_str_starts(*s, sw_str(what));
+
+    if (there)
+        *s = sw_cell_trim(sw_str_sub(*s, strlen(what), s->n));
+    return there;
+}
+
+static bool take_end(struct sw_str *s, const char *what)
+{
+    bool there = ends(*s, sw_str(what));
+
+    if (there)
+        *s = sw_cell_trim(sw_str_sub(*s, 0, s->n - strlen(what)));
+    return there;
+}
+
+static bool take_mark(struct sw_str *s)
+{
+    return take_front(s, "¥") || take_front(s, "￥") || take_front(s, "人民币") ||
+           take_front(s, "RMB") || take_front(s, "CNY");
+}
+
+/* A unit behind the number counts, whatever the column's. */
+static bool take_unit(struct sw_str *s, int64_t *shift)
+{
+    static const struct {
+        const char *word;
+        int64_t shift;
+    } units[] = {{"亿元", 8}, {"万元", 4}, {"千元", 3}, {"百元", 2}, {"亿", 8},
+                 {"万", 4},   {"元整", 0}, {"元", 0},   {"圆", 0},   {"%", -2}};
+
+    for (size_t i = 0; i < SW_COUNTOF(units); i++) {
+        if (take_end(s, units[i].word)) {
+            *shift = units[i].shift;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The digits of ¥-500, -¥500, (¥500), 500-, 500元: sign, mark, brackets and unit once each. */
+static struct sw_str bare_digits(struct sw_str s, struct amount *a)
+{
+    bool is_signed = take_front(&s, "-");
+    bool is_open = !is_signed && take_front(&s, "(");
+    bool is_plus;
+    bool has_unit;
+
+    take_mark(&s);
+    is_signed = is_signed || take_front(&s, "-");
+    is_open = is_open || (!is_signed && take_front(&s, "("));
+    is_plus = !is_signed && !is_open && take_front(&s, "+");
+    has_unit = take_unit(&s, &a->shift);
+    if (is_open) {
+        is_signed = true;
+        is_open = !take_end(&s, ")");
+        if (!has_unit)
+            take_unit(&s, &a->shift);
+    }
+    is_signed = is_signed || (!is_plus && take_end(&s, "-"));
+    if (is_signed)
+        a->text[a->n++] = '-';
+    return is_open ? (struct sw_str){NULL, 0} : s;
+}
+
+/* Excel's accounting format has a dash for zero, with blanks on both sides or behind the mark; one
+ * that somebody typed may well mean "unknown". */
+static bool is_accounting_zero(struct sw_str cell)
+{
+    struct sw_str s = sw_cell_trim(cell);
+    bool is_padded = s.p > cell.p && s.p + s.n < cell.p + cell.n;
+
+    return (take_mark(&s) || take_front(&s, "$") || is_padded) && sw_str_is(s, "-");
+}
+
+/* Thousands separators are in their places or it is no number: 1,23 may be 1.23 or 123. */
+static bool put_digits(struct sw_str s, struct amount *a)
+{
+    size_t run = 0;
+    bool commas = false;
+    size_t i = 0;
+
+    for (; i < s.n && s.p[i] != '.'; i++) {
+        if (s.p[i] == ',') {
+            if (run == 0 || run > 3 || (commas && run != 3))
+                return false;
+            commas = true;
+            run = 0;
+        } else if (is_digit(s.p[i])) {
+            run++;
+            a->text[a->n++] = s.p[i];
+        } else {
+            return false;
+        }
+    }
+    if (commas && run != 3)
+        return false;
+    for (; i < s.n; i++) {
+        if (s.p[i] == ',')
+            return false;
+        a->text[a->n++] = s.p[i];
+    }
+    return true;
+}
+
+/* The number a cell means, in JSON's grammar: "¥1,234.50", "(500)", "３万元", "12.5%". */
+static bool read_amount(struct sw_str cell, int64_t shift, struct amount *a)
+{
+    char room[SW_NUMBER_SIZE];
+    struct sw_str s;
+
+    *a = (struct amount){.shift = shift};
+    if (cell.n > SW_NUMBER_SIZE - 4)
+        return false;
+    s = bare_digits(narrow(cell, room, sizeof(room)), a);
+    if (s.n == 0)
+        return false;
+    if (s.p[0] == '.')
+        a->text[a->n++] = '0';
+    if (!put_digits(s, a))
+        return false;
+    if (a->shift != 0)
+        a->n += (size_t)snprintf(a->text + a->n, sizeof(a->text) - a->n, "e%d", (int)a->shift);
+    return true;
+}
+
+static bool read_money(struct sw_arena *arena, const struct sw_layout_column *c, struct sw_str cell,
+                       struct sw_json *out, struct sw_err *why)
+{
+    struct amount a;
+    char text[SW_FEN_SIZE];
+    int64_t fen;
+
+    if (sw_cell_is_spoilt(cell))
+        return tell_spoilt(why, cell);
+    if (is_share(cell) || !read_amount(cell, c->shift, &a) ||
+        !sw_fen_parse((struct sw_str){a.text, a.n}, &fen))
+        return fail(why, _("an amount is expected, fen the smallest"), cell);
+    out->kind = SW_JNUMBER;
+    out->text = sw_arena_str(arena, sw_str(sw_fen_format(fen, text)));
+    return true;
+}
+
+static bool read_number(struct sw_arena *arena, const struct sw_layout_column *c,
+                        struct sw_str cell, struct sw_json *out, struct sw_err *why)
+{
+    struct amount a;
+    double d;
+
+    if (!read_amount(cell, c->shift, &a) || !sw_double_parse((struct sw_str){a.text, a.n}, &d))
+        return fail(why, _("a number is expected"), cell);
+    out->kind = SW_JNUMBER;
+    out->text = sw_arena_str(arena, (struct sw_str){a.text, a.n});
+    return true;
+}
+
+/* ---- words -------------------------------------------------------------------------------- */
+
+static const struct sw_layout_word truths[] = {
+    {{"是", 3}, {"true", 4}},     {{"否", 3}, {"false", 5}}, {{"true", 4}, {"true", 4}},
+    {{"false", 5}, {"false", 5}}, {{"1", 1}, {"true", 4}},   {{"0", 1}, {"false", 5}},
+    {{"y", 1}, {"true", 4}},      {{"n", 1}, {"false", 5}},  {{"√", 3}, {"true", 4}},
+    {{"×", 2}, {"false", 5}},     {{"有", 3}, {"true", 4}},  {{"不是", 6}, {"false", 5}},
+    {{"没有", 6}, {"false", 5}}};
+
+static struct sw_str find_word(const struct sw_layout_word *w, size_t n, struct sw_str plain)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (sw_str_eq(w[i].word, plain))
+            return w[i].item;
+    }
+    return (struct sw_str){NULL, 0};
+}
+
+/* An enum's item by its name or label. */
+static struct sw_str find_item(struct sw_arena *arena, const struct sw_enum *e, struct sw_str plain)
+{
+    for (size_t i = 0; i < e->n; i++) {
+        if (sw_str_eq(sw_layout_plain(arena, e->items[i].name), plain) ||
+            sw_str_eq(sw_layout_plain(arena, e->items[i].label), plain))
+            return e->items[i].name;
+    }
+    return (struct sw_str){NULL, 0};
+}
+
+static struct sw_str word_of(struct sw_arena *arena, const struct sw_layout_column *c,
+                             struct sw_str cell)
+{
+    struct sw_str plain = sw_layout_plain(arena, cell);
+    struct sw_str item = find_word(c->word, c->n_words, plain);
+
+    if (item.n == 0 && c->field->type == SW_FENUM)
+        item = find_item(arena, c->field->of, plain);
+    if (item.n == 0 && c->field->type == SW_FBOOL)
+        item = find_word(truths, SW_COUNTOF(truths), plain);
+    return item;
+}
+
+static bool tell_words(struct sw_arena *arena, const struct sw_layout_column *c, struct sw_str cell,
+                       struct sw_err *why)
+{
+    struct sw_buf text = {0};
+
+    sw_buf_cstr(&text, _("one of these is expected: "));
+    for (size_t i = 0; c->field->type == SW_FENUM && i < c->field->of->n && i < 12; i++)
+        sw_buf_printf(&text, "%s%.*s", i == 0 ? "" : "、",
+                      SW_STR_ARG(c->field->of->items[i].label));
+    for (size_t i = 0; i < c->n_words && i < 12; i++)
+        sw_buf_printf(&text, "%s%.*s", i == 0 && c->field->type != SW_FENUM ? "" : "、",
+                      SW_STR_ARG(c->word[i].word));
+    if (c->field->type == SW_FBOOL)
+        sw_buf_cstr(&text, c->n_words == 0 ? "是、否" : "、是、否");
+    fail(why, sw_arena_str(arena, sw_buf_view(&text)).p, cell);
+    sw_buf_free(&text);
+    return false;
+}
+
+static bool read_date(struct sw_arena *arena, const struct sw_zone *zone, struct sw_str cell,
+                      struct sw_json *out, struct sw_err *why)
+{
+    char text[SW_DATE_SIZE];
+    sw_day day;
+    sw_time of_day;
+
+    if (!sw_cell_date(cell, zone, &day, &of_day))
+        return fail(why, _("a date such as 2024-03-01 is expected"), cell);
+    out->text = sw_arena_str(arena, sw_str(sw_date_format(day, text)));
+    return true;
+}
+
+/* ---- a field ------------------------------------------------------------------------------ */
+
+static bool convert(struct sw_arena *arena, const struct sw_layout *l,
+                    const struct sw_layout_column *c, struct sw_str cell, struct sw_json *out,
+                    struct sw_err *why)
+{
+    switch (c->field->type) {
+    case SW_FMONEY: return read_money(arena, c, cell, out, why);
+    case SW_FINT:
+    case SW_FNUMBER: return read_number(arena, c, cell, out, why);
+    case SW_FDATE: return read_date(arena, l->schema->zone, cell, out, why);
+    case SW_FPERSON:
+    case SW_FAREA: return table_code(arena, c->field->type, cell, &out->text, why);
+    case SW_FENUM:
+        out->text = word_of(arena, c, cell);
+        return out->text.n > 0 || tell_words(arena, c, cell, why);
+    case SW_FBOOL:
+        out->text = word_of(arena, c, cell);
+        out->kind = sw_str_is(out->text, "true") ? SW_JTRUE : SW_JFALSE;
+        return out->text.n > 0 || tell_words(arena, c, cell, why);
+    case SW_FSTRING: break;
+    }
+    if (is_error(cell))
+        return tell_error(why, cell);
+    out->text = cell;
+    return !sw_cell_is_spoilt(cell) || tell_spoilt(why, cell);
+}
+
+bool table_value(struct sw_arena *arena, const struct sw_layout *l,
+                 const struct sw_layout_column *c, struct sw_str cell, struct sw_json *out,
+                 struct sw_err *why)
+{
+    bool is_amount =
+        c->field->type == SW_FMONEY || c->field->type == SW_FINT || c->field->type == SW_FNUMBER;
+    struct sw_value typed;
+    bool worded = (c->field->type == SW_FENUM || c->field->type == SW_FBOOL) && cell.n > 0 &&
+                  word_of(arena, c, cell).n > 0; /* 无 may be a word */
+
+    *out = (struct sw_json){.kind = SW_JSTRING};
+    cell = is_amount && is_accounting_zero(cell) ? SW_STR("0") : sw_cell_clean(cell);
+    if (!worded && table_is_blank(l, arena, cell)) {
+        out->kind = SW_JNULL;
+        if (!c->field->optional)
+            sw_fail(why, SW_EINVALID, _("nothing stands here"));
+        return c->field->optional;
+    }
+    if (!convert(arena, l, c, cell, out, why))
+        return false;
+    return c->field->type == SW_FPERSON || c->field->type == SW_FAREA ||
+           sw_field_read(arena, c->field, NULL, out, &typed, why) == SW_ACCEPTED;
+}
+
+bool sw_table_value(struct sw_arena *arena, const struct sw_layout *l, const struct sw_field *f,
+                    struct sw_str cell, struct sw_json *out, struct sw_err *why)
+{
+    return table_value(arena, l, &(struct sw_layout_column){.field = f}, cell, out, why);
+}

@@ -1,0 +1,91 @@
+/* table_cut.c - long numbers of which a spreadsheet kept fifteen digits. One alone may really end
+ * in zeros; a column in which all do was cut, and rows that had numbers of their own now share one.
+ */
+#include "table_internal.h"
+#include <shouwang/base/i18n.h>
+
+enum { KEPT = 15, LOOKED_THROUGH = 500, SURE = 6 /* zeros: by chance once in a million tables */ };
+
+struct column {
+    bool is_whole; /* a long number ends otherwise */
+    size_t rows, zeros;
+};
+
+static void look_at(struct column *c, struct sw_str cell)
+{
+    size_t digits = 0;
+    size_t zeros = 0;
+
+    while (digits < cell.n && cell.p[digits] >= '0' && cell.p[digits] <= '9')
+        digits++;
+    if (digits <= KEPT)
+        return;
+    while (zeros < digits && cell.p[digits - 1 - zeros] == '0')
+        zeros++;
+    c->is_whole |= digits < cell.n || zeros < digits - KEPT;
+    c->zeros += digits - KEPT;
+    c->rows++;
+}
+
+static void find_cut(const struct sw_csv *rest, bool cut[SW_CSV_FIELDS])
+{
+    struct column column[SW_CSV_FIELDS] = {{.is_whole = false}};
+    struct sw_arena arena = {0};
+    struct sw_csv csv = *rest;
+    struct sw_csv_row row;
+
+    for (size_t n = 0; n < LOOKED_THROUGH && sw_csv_next(&csv, &arena, &row); n++) {
+        for (size_t i = 0; i < row.n; i++)
+            look_at(&column[i], sw_cell_clean(row.field[i]));
+        sw_arena_reset(&arena);
+    }
+    sw_arena_free(&arena);
+    for (size_t i = 0; i < SW_CSV_FIELDS; i++)
+        cut[i] = column[i].zeros >= SURE && column[i].rows > 1 && !column[i].is_whole;
+}
+
+static enum sw_code tell(struct sw_str title, struct sw_err *err)
+{
+    return sw_fail(err, SW_EINVALID,
+                   _("column %.*s: all long numbers end in 0 from the 16th digit on: Excel has cut "
+                     "them; set the column to text (文本) in the original and export it again"),
+                   SW_STR_ARG(title));
+}
+
+enum sw_code sw_table_check_cut(const struct sw_csv *rest, const struct sw_csv_row *head,
+                                struct sw_err *err)
+{
+    bool cut[SW_CSV_FIELDS];
+
+    find_cut(rest, cut);
+    for (size_t i = 0; i < head->n; i++) {
+        if (cut[i])
+            return tell(head->field[i], err);
+    }
+    return SW_OK;
+}
+
+/* Whoever's number is spoilt may be known by name: rows tell that, one by one. */
+static bool is_code(const struct sw_layout *l, size_t column)
+{
+    bool found = column == l->takes_back_column;
+
+    if (column == l->subject_column)
+        return l->who_column[SW_WHO_NAME] == SIZE_MAX;
+    for (size_t i = 0; i < l->n_keys; i++)
+        found |= column == l->key_column[i];
+    return found;
+}
+
+enum sw_code table_check_codes(struct sw_table *t, struct sw_err *err)
+{
+    const struct sw_layout *l = t->facts.layout;
+    bool cut[SW_CSV_FIELDS];
+
+    find_cut(&t->rest, cut);
+    for (size_t i = 0; i < l->n_columns; i++) {
+        if (is_code(l, i) && t->cell[i] < SW_CSV_FIELDS && cut[t->cell[i]])
+            return tell(l->column[i].label, err);
+    }
+    return SW_OK;
+}

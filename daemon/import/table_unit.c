@@ -1,0 +1,267 @@
+/* table_unit.c - what a table's amounts count, where the table tells it: in a column's title, in a
+ * line of units below the titles, or in a note above or below it all ("单位：万元"). What stands
+ * nearest to a number counts, and the layout's `unit:` only where the table tells nothing. */
+#include "table_internal.h"
+#include <shouwang/base/i18n.h>
+
+static const struct unit {
+    const char *word, *bare; /* 万: only behind a word such as 单位 */
+    int64_t shift;           /* decimal places to the yuan */
+} units[] = {{"元", "圆", 0},        {"十元", "十", 1},     {"百元", "百", 2},
+             {"千元", "千", 3},      {"万元", "万", 4},     {"十万元", "十万", 5},
+             {"百万元", "百万", 6},  {"千万元", "千万", 7}, {"亿元", "亿", 8},
+             {"角", "人民币角", -1}, {"分", "人民币分", -2}};
+
+/* ---- words -------------------------------------------------------------------------------- */
+
+static bool drop_front(struct sw_str *s, const char *word)
+{
+    bool there = sw_str_starts(*s, sw_str(word));
+
+    if (there)
+        *s = sw_str_sub(*s, strlen(word), s->n);
+    return there;
+}
+
+static bool drop_end(struct sw_str *s, const char *word)
+{
+    size_t n = strlen(word);
+    bool there = s->n >= n && memcmp(s->p + s->n - n, word, n) == 0;
+
+    if (there)
+        s->n -= n;
+    return there;
+}
+
+/* All up to the last `word`; false: it is not there. */
+static bool drop_to(struct sw_str *s, const char *word)
+{
+    bool there = false;
+    const char *at;
+
+    while (s->n > 0 && (at = memmem(s->p, s->n, word, strlen(word))) != NULL) {
+        *s = sw_str_sub(*s, (size_t)(at - s->p) + strlen(word), s->n);
+        there = true;
+    }
+    return there;
+}
+
+/* The text up to the next sign that parts words; *rest is what follows it. */
+static struct sw_str next_word(struct sw_str *rest)
+{
+    static const char *const signs[] = {"(", ")", "[", "]",  ":",  ",",  ";",  "/",
+                                        "|", "_", "-", "、", "。", "【", "】", "和"};
+    struct sw_str all = *rest;
+
+    for (size_t i = 0; i < all.n; i++) {
+        *rest = sw_str_sub(all, i, all.n);
+        for (size_t k = 0; k < SW_COUNTOF(signs); k++) {
+            if (drop_front(rest, signs[k]))
+                return sw_str_sub(all, 0, i);
+        }
+    }
+    *rest = (struct sw_str){NULL, 0};
+    return all;
+}
+
+/* "单位万元", "金额均以万元为单位": off with the words around the unit. True: there were some. */
+static bool strip_words(struct sw_str *s)
+{
+    static const char *const ends[] = {"为单位", "计", "计算", "计量", "填列", "填报", "列示"};
+    static const char *const fronts[] = {"均为", "为", "是", "人民币", "rmb", "cny", "￥", "¥"};
+    bool any = false;
+
+    for (size_t i = 0; i < SW_COUNTOF(ends) && !any; i++) {
+        struct sw_str inner = *s;
+
+        any = drop_end(&inner, ends[i]) && drop_to(&inner, "以");
+        if (any)
+            *s = inner;
+    }
+    any |= drop_to(s, "单位");
+    for (size_t i = 0; i < SW_COUNTOF(fronts); i++)
+        drop_front(s, fronts[i]);
+    drop_end(s, "人民币");
+    return any;
+}
+
+static const struct unit *unit_of(struct sw_str word, bool is_said)
+{
+    is_said |= strip_words(&word);
+    for (size_t i = 0; i < SW_COUNTOF(units); i++) {
+        if (sw_str_is(word, units[i].word) || (is_said && sw_str_is(word, units[i].bare)))
+            return &units[i];
+    }
+    return NULL;
+}
+
+static bool is_foreign(struct sw_str word)
+{
+    static const char *const currency[] = {"美元", "港元", "港币", "欧元", "日元", "英镑"};
+
+    strip_words(&word);
+    for (size_t i = 0; i < SW_COUNTOF(currency); i++) {
+        if (drop_end(&word, currency[i]))
+            return word.n == 0 || unit_of(word, true) != NULL;
+    }
+    return false;
+}
+
+/* ---- titles ------------------------------------------------------------------------------- */
+
+/* The unit that a title ends with, which is taken off: 金额(万元), 金额(单位:万元), 金额/万元. */
+static const struct unit *take_unit(struct sw_str *title)
+{
+    struct sw_str rest = *title;
+    struct sw_str last = {NULL, 0};
+    const struct unit *unit;
+
+    while (rest.n > 0) {
+        struct sw_str word = next_word(&rest);
+
+        last = word.n > 0 ? word : last;
+    }
+    unit = last.n == 0 ? NULL : unit_of(last, false);
+    if (unit == NULL)
+        return NULL;
+    title->n = (size_t)(last.p - title->p);
+    while (drop_end(title, ":") || drop_end(title, "单位") || drop_end(title, "(") ||
+           drop_end(title, "[") || drop_end(title, "/") || drop_end(title, ",") ||
+           drop_end(title, "-") || drop_end(title, "_"))
+        continue;
+    return unit;
+}
+
+struct sw_str table_without_unit(struct sw_str title)
+{
+    take_unit(&title);
+    return title;
+}
+
+/* ---- lines -------------------------------------------------------------------------------- */
+
+static enum sw_code read_note(struct sw_table *t, const struct sw_csv_row *row, struct sw_err *err)
+{
+    bool is_said = false; /* "单位：" may be a cell of its own */
+
+    for (size_t i = 0; i < row->n; i++) {
+        struct sw_str rest = sw_layout_plain(&t->head_arena, row->field[i]);
+
+        while (rest.n > 0) {
+            struct sw_str word = next_word(&rest);
+            const struct unit *unit = unit_of(word, is_said);
+
+            if (is_foreign(word))
+                return sw_fail(err, SW_EINVALID,
+                               _("line %u says that amounts are in %.*s; they are taken in yuan "
+                                 "(元, 万元 …) only"),
+                               row->line, SW_STR_ARG(word));
+            if (unit != NULL && t->unit != NULL && strcmp(unit->word, t->unit) != 0)
+                return sw_fail(err, SW_EINVALID,
+                               _("beside the table stand two units, %s and %s; write the unit of "
+                                 "each column into its title, such as 金额(万元)"),
+                               t->unit, unit->word);
+            if (unit != NULL)
+                t->unit = unit->word;
+            if (word.n > 0)
+                is_said = strip_words(&word) && word.n == 0;
+        }
+    }
+    return SW_OK;
+}
+
+/* What stands below the data: "注：金额单位为万元". Rows of data tell when, notes do not. */
+static enum sw_code read_notes_below(struct sw_table *t, struct sw_err *err)
+{
+    enum { LINES = 12 };
+    struct sw_str text = t->rest.rest;
+    struct sw_csv csv = {.separator = t->facts.separator, .guarded = true};
+    size_t when = t->cell[t->facts.layout->time_column];
+    size_t lines = 0;
+    size_t at = text.n;
+
+    while (at > 0 && lines < LINES)
+        lines += text.p[--at] == '\n';
+    csv.rest = sw_str_sub(text, at, text.n);
+    while (sw_csv_next(&csv, &t->head_arena, &t->row)) {
+        if ((when >= t->row.n || sw_cell_clean(t->row.field[when]).n == 0) &&
+            read_note(t, &t->row, err) != SW_OK)
+            return SW_EINVALID;
+    }
+    return SW_OK;
+}
+
+/* Below the titles: nothing but units, and one of them is of money. */
+static bool is_line_of_units(struct sw_table *t, const struct sw_csv_row *row)
+{
+    size_t subject = t->cell[t->facts.layout->subject_column];
+    bool any = false;
+
+    for (size_t i = 0; i < row->n; i++) {
+        struct sw_str plain = sw_layout_plain(&t->head_arena, row->field[i]);
+
+        any |= plain.n > 0 && take_unit(&plain) != NULL && plain.n == 0;
+        for (size_t k = 0; k < plain.n; k++) {
+            if (plain.p[k] >= '0' && plain.p[k] <= '9')
+                return false;
+        }
+    }
+    return any && (subject >= row->n || sw_cell_clean(row->field[subject]).n == 0);
+}
+
+static const struct unit *unit_in(struct sw_table *t, const struct sw_csv_row *row, size_t i)
+{
+    struct sw_str plain =
+        i < row->n ? sw_layout_plain(&t->head_arena, row->field[i]) : (struct sw_str){NULL, 0};
+
+    return take_unit(&plain);
+}
+
+static int64_t shift_of(struct sw_table *t, size_t column)
+{
+    const struct sw_csv_row *const lines[] = {&t->units, &t->head, &t->upper};
+    size_t cell = t->cell[column];
+
+    for (size_t i = 0; i < SW_COUNTOF(lines); i++) {
+        const struct unit *unit = unit_in(t, lines[i], cell);
+
+        if (unit != NULL)
+            return unit->shift;
+    }
+    for (size_t i = 0; t->unit != NULL && i < SW_COUNTOF(units); i++) {
+        if (strcmp(units[i].word, t->unit) == 0)
+            return units[i].shift;
+    }
+    return t->facts.layout->column[column].shift;
+}
+
+enum sw_code table_find_units(struct sw_table *t, struct sw_err *err)
+{
+    struct sw_csv csv = {
+        .rest = sw_buf_view(&t->text), .separator = t->facts.separator, .guarded = true};
+    const struct sw_layout *l = t->facts.layout;
+    struct sw_csv_row *row = &t->row;
+    uint32_t first = t->upper.n > 0 ? t->upper.line : t->head.line;
+
+    while (sw_csv_next(&csv, &t->head_arena, row) && row->line < first) {
+        if (read_note(t, row, err) != SW_OK)
+            return SW_EINVALID;
+    }
+    csv = t->rest;
+    if (sw_csv_next(&csv, &t->head_arena, row) && is_line_of_units(t, row)) {
+        t->units = *row;
+        t->rest = csv;
+    }
+    if (read_notes_below(t, err) != SW_OK)
+        return SW_EINVALID;
+    for (size_t i = 0; i < l->n_columns; i++) {
+        const struct sw_field *f = l->column[i].field;
+
+        t->shift[i] = l->column[i].shift;
+        if (f == NULL || f->type != SW_FMONEY || l->column[i].n_headers == 0)
+            continue;
+        t->shift[i] = shift_of(t, i);
+        t->facts.is_other_unit |= t->cell[i] != SIZE_MAX && t->shift[i] != l->column[i].shift;
+    }
+    return SW_OK;
+}

@@ -1,0 +1,372 @@
+/* workbook.c - an Excel workbook as tables in CSV; the only file that knows expat.
+ *
+ * A workbook is a ZIP archive of XML: workbook.xml names the sheets, sharedStrings.xml holds all
+ * texts once, styles.xml how numbers look. A date is a number that looks like one. */
+#include "cell_format.h"
+#include "unzip.h"
+#include <expat.h>
+#include <shouwang/base/arena.h>
+#include <shouwang/base/csv.h>
+#include <shouwang/base/i18n.h>
+#include <shouwang/base/mem.h>
+#include <shouwang/import/workbook.h>
+#include <stdlib.h>
+
+enum { ROWS_MAX = 1048576, COLUMNS_MAX = 16384 }; /* Excel's own */
+
+struct part { /* a sheet, or a relation from an id to a file */
+    struct sw_str name, id, file;
+};
+
+struct sw_workbook {
+    struct sw_str zip;
+    struct sw_arena arena;
+    bool since_1904;
+    SW_ROWS(struct part) relations;
+    SW_ROWS(struct part) sheets;
+    SW_ROWS(struct sw_str) texts;
+    SW_ROWS(struct cell_format) formats; /* by number of a cell's style */
+    SW_ROWS(struct numbered) codes;      /* formats of the workbook's own */
+};
+
+/* ---- XML ---------------------------------------------------------------------------------- */
+
+/* One file of the archive while it is read. */
+struct reading {
+    struct sw_workbook *w;
+    XML_Parser parser;
+    struct sw_buf text; /* of the element in hand, where it is kept */
+    bool keeps, skips;  /* skips: how a text is spoken */
+    bool in_cells;      /* styles.xml: the list that cells name */
+    /* of a sheet */
+    struct sw_buf *out;
+    int64_t row, column; /* written so far, from 1 */
+    int64_t at;          /* the cell in hand */
+    enum { NUMBER, SHARED, TEXT, TRUTH } kind;
+    size_t style;
+    bool has_formula;
+    struct sw_buf value;
+};
+
+/* Without the prefix that some programs write: x:row. */
+static const char *plain(const char *name)
+{
+    const char *colon = strrchr(name, ':');
+
+    return colon == NULL ? name : colon + 1;
+}
+
+static bool is(const char *name, const char *wanted)
+{
+    return strcmp(plain(name), wanted) == 0;
+}
+
+static struct sw_str attribute(const XML_Char **attributes, const char *name)
+{
+    for (size_t i = 0; attributes[i] != NULL; i += 2) {
+        if (is(attributes[i], name))
+            return sw_str(attributes[i + 1]);
+    }
+    return (struct sw_str){NULL, 0};
+}
+
+static int64_t attribute_int(const XML_Char **attributes, const char *name, int64_t otherwise)
+{
+    int64_t v;
+
+    return sw_str_int(attribute(attributes, name), &v) && v >= 0 ? v : otherwise;
+}
+
+static void XMLCALL on_text(void *ctx, const XML_Char *text, int n)
+{
+    struct reading *r = ctx;
+
+    if (r->keeps && !r->skips)
+        sw_buf_put(&r->text, text, (size_t)n);
+}
+
+/* No office program writes one; they are there to make little text much. */
+static void XMLCALL on_doctype(void *ctx, const XML_Char *name, const XML_Char *system,
+                               const XML_Char *public, int has_subset)
+{
+    struct reading *r = ctx;
+
+    (void)name;
+    (void)system;
+    (void)public;
+    (void)has_subset;
+    XML_StopParser(r->parser, XML_FALSE);
+}
+
+static enum sw_code read_part(struct reading *r, struct sw_str file, XML_StartElementHandler start,
+                              XML_EndElementHandler end, struct sw_err *err)
+{
+    enum { PIECE = 1 << 20 };
+    struct sw_buf bytes = {0};
+    enum sw_code rc = unzip_file(r->w->zip, file, &bytes, err);
+    enum XML_Status status = XML_STATUS_OK;
+
+    if (rc == SW_OK) {
+        r->parser = XML_ParserCreate(NULL);
+        XML_SetUserData(r->parser, r);
+        XML_SetElementHandler(r->parser, start, end);
+        XML_SetCharacterDataHandler(r->parser, on_text);
+        XML_SetStartDoctypeDeclHandler(r->parser, on_doctype);
+        for (size_t at = 0; status == XML_STATUS_OK && at <= bytes.n; at += PIECE) {
+            struct sw_str piece = sw_str_sub(sw_buf_view(&bytes), at, PIECE);
+
+            status = XML_Parse(r->parser, piece.p, (int)piece.n, at + PIECE > bytes.n);
+        }
+        XML_ParserFree(r->parser);
+        if (status != XML_STATUS_OK)
+            rc = sw_fail(err, SW_EBAD, _("the workbook is damaged: %.*s"), SW_STR_ARG(file));
+    }
+    sw_buf_free(&bytes);
+    sw_buf_free(&r->text);
+    sw_buf_free(&r->value);
+    return rc;
+}
+
+/* ---- what is in it ------------------------------------------------------------------------ */
+
+static void XMLCALL on_relation(void *ctx, const XML_Char *name, const XML_Char **attributes)
+{
+    struct reading *r = ctx;
+    struct sw_str target = attribute(attributes, "Target");
+
+    if (!is(name, "Relationship"))
+        return;
+    *SW_ADD(r->w->relations) = (struct part){
+        .id = sw_arena_str(&r->w->arena, attribute(attributes, "Id")),
+        .file = target.n > 0 && target.p[0] == '/'
+                    ? sw_arena_str(&r->w->arena, sw_str_sub(target, 1, target.n))
+                    : sw_arena_printf(&r->w->arena, "xl/%.*s", SW_STR_ARG(target)),
+    };
+}
+
+static void XMLCALL on_workbook(void *ctx, const XML_Char *name, const XML_Char **attributes)
+{
+    struct reading *r = ctx;
+    struct sw_str state = attribute(attributes, "state");
+    struct sw_str since = attribute(attributes, "date1904");
+    struct part *sheet;
+
+    if (is(name, "workbookPr"))
+        r->w->since_1904 = sw_str_is(since, "1") || sw_str_is(since, "true");
+    if (!is(name, "sheet") || (state.n > 0 && !sw_str_is(state, "visible")))
+        return;
+    sheet = SW_ADD(r->w->sheets);
+    *sheet = (struct part){.name = sw_arena_str(&r->w->arena, attribute(attributes, "name"))};
+    for (size_t i = 0; attributes[i] != NULL; i += 2) {
+        if (is(attributes[i], "id")) /* r:id, whatever the prefix */
+            sheet->id = sw_arena_str(&r->w->arena, sw_str(attributes[i + 1]));
+    }
+    for (size_t i = 0; i < r->w->relations.n; i++) {
+        if (sw_str_eq(r->w->relations.at[i].id, sheet->id))
+            sheet->file = r->w->relations.at[i].file;
+    }
+}
+
+static void XMLCALL on_style(void *ctx, const XML_Char *name, const XML_Char **attributes)
+{
+    struct reading *r = ctx;
+    int64_t id = attribute_int(attributes, "numFmtId", 0);
+
+    if (is(name, "numFmt"))
+        *SW_ADD(r->w->codes) =
+            (struct numbered){id, sw_arena_str(&r->w->arena, attribute(attributes, "formatCode"))};
+    r->in_cells |= is(name, "cellXfs");
+    if (r->in_cells && is(name, "xf"))
+        *SW_ADD(r->w->formats) = cell_format_of(id, r->w->codes.at, r->w->codes.n);
+}
+
+static void XMLCALL on_style_end(void *ctx, const XML_Char *name)
+{
+    struct reading *r = ctx;
+
+    r->in_cells &= !is(name, "cellXfs");
+}
+
+static void XMLCALL on_string(void *ctx, const XML_Char *name, const XML_Char **attributes)
+{
+    struct reading *r = ctx;
+
+    (void)attributes;
+    if (is(name, "si"))
+        sw_buf_clear(&r->text);
+    r->keeps |= is(name, "t");
+    r->skips |= is(name, "rPh");
+}
+
+static void XMLCALL on_string_end(void *ctx, const XML_Char *name)
+{
+    struct reading *r = ctx;
+
+    r->keeps &= !is(name, "t");
+    r->skips &= !is(name, "rPh");
+    if (is(name, "si"))
+        *SW_ADD(r->w->texts) = sw_arena_str(&r->w->arena, sw_buf_view(&r->text));
+}
+
+/* ---- a sheet ------------------------------------------------------------------------------ */
+
+/* "AB12": 28; 0: it is none. */
+static int64_t column_of(struct sw_str cell)
+{
+    int64_t column = 0;
+
+    for (size_t i = 0; i < cell.n && cell.p[i] >= 'A' && cell.p[i] <= 'Z' && i < 4; i++)
+        column = column * 26 + (cell.p[i] - 'A' + 1);
+    return column;
+}
+
+static void begin_cell(struct reading *r, const XML_Char **attributes)
+{
+    struct sw_str type = attribute(attributes, "t");
+    int64_t column = column_of(attribute(attributes, "r"));
+
+    r->at = column > 0 ? column : r->at + 1;
+    r->style = (size_t)attribute_int(attributes, "s", 0);
+    r->kind = sw_str_is(type, "s")                  ? SHARED
+              : sw_str_is(type, "b")                ? TRUTH
+              : type.n == 0 || sw_str_is(type, "n") ? NUMBER
+                                                    : TEXT;
+    r->has_formula = false;
+    sw_buf_clear(&r->text);
+    sw_buf_clear(&r->value);
+}
+
+static void XMLCALL on_cell(void *ctx, const XML_Char *name, const XML_Char **attributes)
+{
+    struct reading *r = ctx;
+
+    if (is(name, "row")) {
+        int64_t row = attribute_int(attributes, "r", r->row + 1);
+
+        for (; r->row < row && r->row < ROWS_MAX; r->row++)
+            sw_buf_cstr(r->out, r->row == 0 ? "" : "\n");
+        r->column = 1;
+        r->at = 0;
+    } else if (is(name, "c")) {
+        begin_cell(r, attributes);
+    }
+    r->has_formula |= is(name, "f");
+    r->skips |= is(name, "rPh");
+    r->keeps = is(name, "v") || is(name, "t");
+}
+
+/* What people see there. */
+static struct sw_str seen(struct reading *r)
+{
+    static const struct cell_format general = {.kind = CELL_NUMBER};
+    const struct sw_workbook *w = r->w;
+    struct sw_str text = sw_buf_view(&r->text);
+    int64_t i;
+
+    if (text.n == 0 && r->has_formula)
+        return SW_STR("=?"); /* written by a program that does not reckon */
+    if (r->kind == SHARED)
+        return sw_str_int(text, &i) && i >= 0 && (size_t)i < w->texts.n ? w->texts.at[i]
+                                                                        : SW_STR("?");
+    if (r->kind == TRUTH)
+        return sw_str_is(text, "1") ? SW_STR("TRUE") : SW_STR("FALSE");
+    if (r->kind == TEXT || text.n == 0)
+        return text;
+    cell_format_put(r->style < w->formats.n ? &w->formats.at[r->style] : &general, text,
+                    w->since_1904, &r->value);
+    return sw_buf_view(&r->value);
+}
+
+static void end_cell(struct reading *r)
+{
+    struct sw_str text = seen(r);
+    struct sw_buf line = {0};
+
+    if (text.n == 0 || r->at < r->column || r->at > COLUMNS_MAX)
+        return;
+    for (; r->column < r->at; r->column++)
+        sw_buf_char(r->out, ',');
+    for (size_t i = 0; i < text.n; i++) /* a row stays a line */
+        sw_buf_char(&line, text.p[i] == '\n' || text.p[i] == '\r' ? ' ' : text.p[i]);
+    sw_csv_put(r->out, sw_buf_view(&line), true);
+    sw_buf_free(&line);
+}
+
+static void XMLCALL on_cell_end(void *ctx, const XML_Char *name)
+{
+    struct reading *r = ctx;
+
+    r->keeps = false;
+    r->skips &= !is(name, "rPh");
+    if (is(name, "c"))
+        end_cell(r);
+}
+
+/* ---- the workbook ------------------------------------------------------------------------- */
+
+bool sw_workbook_is(struct sw_str bytes)
+{
+    return sw_str_starts(bytes, SW_STR("PK\x03\x04")) &&
+           memmem(bytes.p, bytes.n, "xl/workbook.xml", 15) != NULL;
+}
+
+/* A workbook of numbers alone has neither texts nor styles. */
+static bool is_there(enum sw_code rc)
+{
+    return rc == SW_OK || rc == SW_ENOTFOUND;
+}
+
+enum sw_code sw_workbook_open(struct sw_workbook **out, struct sw_str bytes, struct sw_err *err)
+{
+    struct sw_workbook *w = sw_calloc(1, sizeof(*w));
+    struct reading r = {.w = w};
+    enum sw_code rc;
+
+    *out = NULL;
+    w->zip = bytes;
+    rc = read_part(&r, SW_STR("xl/_rels/workbook.xml.rels"), on_relation, NULL, err);
+    if (rc == SW_OK)
+        rc = read_part(&r, SW_STR("xl/workbook.xml"), on_workbook, NULL, err);
+    if (rc == SW_OK)
+        rc = read_part(&r, SW_STR("xl/styles.xml"), on_style, on_style_end, err);
+    if (is_there(rc))
+        rc = read_part(&r, SW_STR("xl/sharedStrings.xml"), on_string, on_string_end, err);
+    if (is_there(rc))
+        *out = w;
+    else
+        sw_workbook_close(w);
+    return *out == NULL ? rc : SW_OK;
+}
+
+void sw_workbook_close(struct sw_workbook *w)
+{
+    if (w == NULL)
+        return;
+    free(w->relations.at);
+    free(w->sheets.at);
+    free(w->texts.at);
+    free(w->formats.at);
+    free(w->codes.at);
+    sw_arena_free(&w->arena);
+    free(w);
+}
+
+size_t sw_workbook_sheets(const struct sw_workbook *w)
+{
+    return w->sheets.n;
+}
+
+struct sw_str sw_workbook_sheet_name(const struct sw_workbook *w, size_t i)
+{
+    return w->sheets.at[i].name;
+}
+
+enum sw_code sw_workbook_csv(struct sw_workbook *w, size_t i, struct sw_buf *out,
+                             struct sw_err *err)
+{
+    struct reading r = {.w = w, .out = out};
+    enum sw_code rc = read_part(&r, w->sheets.at[i].file, on_cell, on_cell_end, err);
+
+    sw_buf_char(out, '\n');
+    return rc;
+}

@@ -1,0 +1,253 @@
+/* clock.c - the county's time: which of the machine's clocks' words it believes, and how it
+ * gets from the log's last moment to now.
+ *
+ * Days cannot be taken back once they are in the log, and a machine may come up in any year. So one
+ * rule holds for a start and for a clock that is set while we run:
+ *
+ *     ──────── log's time ─── AHEAD (a week) ───────────►
+ *      behind     │  near          │  far ahead
+ *      it stands, │  the clock is  │  it stands, and nothing is sent until an event of that time or
+ *      alerts go  │  believed      │  a person says that the clock is right
+ *
+ * Where more than GAP of it was missed, the engine is told of an outage first: what fell due in it
+ * is told when it is over. */
+#include "service_internal.h"
+#include <shouwang/base/i18n.h>
+#include <shouwang/base/log.h>
+#include <shouwang/base/mem.h>
+
+#define HOUR     (3600 * SW_SECOND)
+#define DAY      (24 * HOUR)
+#define YEAR     (365 * DAY)
+#define AHEAD    (7 * DAY)   /* from the log's last moment */
+#define AT_FIRST (10 * YEAR) /* of an empty log: from the earliest moment there can be */
+#define BEHIND   HOUR        /* less is a clock being trimmed */
+#define GAP      HOUR
+
+/* Seconds of ticks between two looks at the sockets. Their number would not do: one may judge
+ * hundreds of households that are well, or alert as many villages. */
+#define TURN 0.02
+
+/* ---- the clock ---------------------------------------------------------------------------- */
+
+sw_time sw_part_clock(const struct sw_part *p, sw_time *off)
+{
+    sw_time wall = p->conf.hooks.now(p->conf.hooks.ctx);
+    bool is_new = p->now == 0;
+    sw_time log = is_new ? p->conf.earliest : p->now;
+
+    *off = 0;
+    if (sw_engine_in_history(p->engine) || log == 0)
+        return wall > log ? wall : log;
+    if (wall < log - (is_new ? 0 : BEHIND) || wall > log + (is_new ? AT_FIRST : AHEAD))
+        *off = wall - log;
+    return *off > 0 || wall < log ? log : wall;
+}
+
+void sw_part_confirm_clock(struct sw_part *p)
+{
+    sw_time wall = p->conf.hooks.now(p->conf.hooks.ctx);
+
+    if (wall > p->now)
+        p->now = wall;
+    sw_part_more_to_do(p);
+}
+
+sw_time sw_part_now(const struct sw_part *p)
+{
+    sw_time off;
+
+    return sw_part_clock(p, &off);
+}
+
+/* An event tells the time, too: its department's clock is another one than ours. */
+static bool is_witness(const struct sw_part *p, const struct sw_envelope *env)
+{
+    sw_time off;
+    sw_time wall = sw_part_clock(p, &off) + off;
+
+    return off > 0 && env->has_time && env->time > wall - 2 * DAY && env->time < wall + DAY &&
+           sw_schema_stream(sw_ruleset_schema(sw_engine_rules(p->engine)), env->type) != NULL;
+}
+
+/* The clock is not believed, and this event's time could be the true one. */
+static bool may_be_now(const struct sw_part *p, const struct sw_envelope *env)
+{
+    sw_time off;
+    sw_time log = sw_part_clock(p, &off);
+    sw_time said = env->has_known && env->known > env->time ? env->known : env->time;
+
+    return off != 0 && said < log + (off > 0 ? off + DAY : YEAR);
+}
+
+/* Said once, when it changes. */
+static void tell_clock(struct sw_part *p, sw_time off)
+{
+    static const char *const words[] = {
+        "the clock is behind the log's time, which waits for it",
+        "the clock is right again",
+        "the clock is more than a week ahead of the log; nothing is sent until an event or "
+        "`shouwang "
+        "clock confirm` confirms it",
+    };
+    int is = (off > 0) - (off < 0);
+
+    if (is == p->clock_is)
+        return;
+    p->clock_is = is;
+    sw_log(is == 0 ? SW_LOG_INFO : SW_LOG_ERROR, "store", words[is + 1], "seconds=%lld",
+           (long long)(off / SW_SECOND));
+}
+
+/* ---- catching up -------------------------------------------------------------------------- */
+
+static void tick(struct sw_part *p, sw_time at, sw_time now)
+{
+    char text[SW_RFC3339_SIZE];
+
+    sw_part_tell(p, SW_IN_TICK, now, sw_engine_tick(p->engine, at, text));
+    sw_part_flush(p);
+}
+
+/* Nobody can be told anything; or again. True: that is news. */
+static bool follow_outage(struct sw_part *p, sw_time now, bool is_out)
+{
+    if (is_out == sw_engine_in_outage(p->engine) || sw_engine_in_history(p->engine) ||
+        sw_engine_day(p->engine) == SW_DAY_NEVER)
+        return false;
+    sw_part_tell(p, SW_IN_OUTAGE, now, is_out ? SW_STR("begin") : SW_STR("end"));
+    return true;
+}
+
+bool sw_part_catch_up(struct sw_part *p, sw_time now)
+{
+    const struct sw_zone *zone = sw_ruleset_schema(sw_engine_rules(p->engine))->zone;
+    double until = 0;
+    sw_time off;
+
+    sw_part_clock(p, &off);
+    if (off > 0 || sw_engine_next_moment(p->engine) < now - GAP)
+        follow_outage(p, now, true);
+    for (;;) {
+        bool first = sw_engine_day(p->engine) == SW_DAY_NEVER;
+        sw_time next =
+            first ? sw_zone_midnight(zone, sw_zone_day(zone, now)) : sw_engine_next(p->engine);
+
+        if (next <= now) {
+            if (until == 0)
+                until = ev_time() + TURN;
+            else if (p->conf.loop != NULL && ev_time() > until)
+                return false;
+            tick(p, next, now);
+            continue;
+        }
+        if (follow_outage(p, now, off > 0))
+            continue; /* what waited for its end is told */
+        if (p->next_rules == NULL)
+            return true;
+        sw_part_activate_waiting(p, now);
+    }
+}
+
+bool sw_part_pass_time(struct sw_part *p)
+{
+    sw_time off;
+    sw_time now;
+
+    if (p->conf.loop == NULL)
+        sw_part_when_still(p);
+    if (p->closing || p->dead || p->order != NULL || p->reads_anew ||
+        sw_engine_in_history(p->engine))
+        return false;
+    now = sw_part_clock(p, &off);
+    tell_clock(p, off);
+    if (sw_engine_day(p->engine) == SW_DAY_NEVER || p->with_writer >= PIPELINE)
+        return false;
+    if (!sw_part_catch_up(p, now))
+        return true;
+    sw_part_tell_refusals(p, now);
+    sw_part_flush(p);
+    sw_part_resume_sources(p);
+    return sw_part_forget_old(p);
+}
+
+void sw_part_end_history(struct sw_part *p)
+{
+    if (!sw_engine_in_history(p->engine))
+        return;
+    sw_part_tell(p, SW_IN_HISTORY, sw_part_now(p), SW_STR("end"));
+    while (sw_part_pass_time(p)) {}
+    sw_part_touch(p);
+}
+
+/* ---- of an offer -------------------------------------------------------------------------- */
+
+/* The county's time, once the input was heard as a witness of it; false: a county does not begin on
+ * a day that cannot be. */
+static bool ask_clock(struct sw_part *p, const struct sw_offer *o, sw_time *now)
+{
+    struct sw_envelope env;
+    struct sw_err err;
+    sw_time off;
+
+    *now = sw_part_clock(p, &off);
+    if (off != 0 && p->now == 0) {
+        sw_part_later(p, o,
+                      _("this machine's clock is wrong; the county can begin when it is set"));
+        return false;
+    }
+    if (off > 0 && o->kind == SW_IN_EVENT &&
+        sw_envelope_read(&p->open->arena, o->body, &env, &err) == SW_ACCEPTED &&
+        is_witness(p, &env)) {
+        sw_part_confirm_clock(p);
+        *now = sw_part_now(p);
+    }
+    return true;
+}
+
+bool sw_part_is_ahead(struct sw_part *p, const struct sw_offer *o, enum sw_refusal why)
+{
+    struct sw_envelope env;
+    struct sw_err err;
+
+    return why == SW_REFUSED_NOT_YET &&
+           sw_envelope_read(&p->open->arena, o->body, &env, &err) == SW_ACCEPTED &&
+           may_be_now(p, &env);
+}
+
+bool sw_part_time_of(struct sw_part *p, const struct sw_offer *o, sw_time *now)
+{
+    struct sw_refused refused;
+    struct sw_arena *arena = &p->open->arena;
+    struct sw_envelope env;
+
+    if (!o->history && sw_engine_in_history(p->engine)) {
+        sw_part_later(
+            p, o, _("the county's history is being told; live inputs are taken when it has ended"));
+        return false;
+    }
+    if (!ask_clock(p, o, now))
+        return false;
+    if (!o->history)
+        return true;
+    if (!sw_engine_in_history(p->engine) && sw_engine_day(p->engine) != SW_DAY_NEVER) {
+        sw_part_later(p, o, _("history can only be told to a county that has not gone live"));
+        return false;
+    }
+    if (sw_envelope_read(arena, o->body, &env, &refused.err) != SW_ACCEPTED) {
+        *now = p->now; /* it will be refused; that needs no time of its own */
+        return true;
+    }
+    *now = env.has_known ? env.known : env.has_time ? env.time : p->now;
+    if (*now > p->conf.hooks.now(p->conf.hooks.ctx)) {
+        /* The county's clock would stand in that future for good. */
+        refused.why = SW_REFUSED_BAD_DATE;
+        sw_fail(&refused.err, SW_EINVALID,
+                _("a history is told of the past: recordedtime lies ahead"));
+        sw_part_reject(p, o, &refused);
+        return false;
+    }
+    if (*now < p->now)
+        *now = p->now;
+    return true;
+}

@@ -1,0 +1,339 @@
+/* erase.c - somebody is erased on request.
+ *
+ * The order waits until everything before it is on disk, and nothing is taken meanwhile. Then one
+ * transaction has the order and takes the words out of every row (sqlite/forget.c),. Before it
+ * is committed, the county is loaded from it, as at a start without a snapshot: memory knows what
+ * the database says and nothing else, so there is nothing in it to be searched. That takes as long
+ * as such a start. If loading fails, the transaction is rolled back and the order is refused.
+ * Killed before the commit, nothing has happened and the order is sent again; after it, the next
+ * start reads what is left.
+ *
+ * The snapshot goes first, for it has them, too. Copies of the database as earlier versions of the
+ * program left it go as well. */
+#include "service_internal.h"
+#include "query_internal.h"
+#include <shouwang/base/file.h>
+#include <shouwang/base/i18n.h>
+#include <shouwang/base/log.h>
+#include <shouwang/engine/erase.h>
+#include <shouwang/store/record.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+/* ---- the engine's answers, as the store asks ------------------------------------------------ */
+
+struct erasing {
+    struct sw_part *part;
+    struct sw_erasure *erasure;
+    struct sw_engine *loaded; /* the county after the erasure */
+};
+
+static bool left_of_input(void *ctx, const struct sw_input *in, bool told, struct sw_buf *out)
+{
+    const struct erasing *g = ctx;
+
+    return sw_erasure_input(g->erasure, in, told, out);
+}
+
+static bool names_them(void *ctx, struct sw_str text)
+{
+    const struct erasing *g = ctx;
+
+    return sw_erasure_names(g->erasure, text);
+}
+
+static void rest_of(void *ctx, struct sw_str json, struct sw_buf *out)
+{
+    const struct erasing *g = ctx;
+
+    sw_erased_rest(sw_erasure_seq(g->erasure), json, out);
+}
+
+static enum sw_code load_result(void *ctx, void *reader, struct sw_err *err)
+{
+    struct erasing *g = ctx;
+    struct sw_err why;
+
+    if (sw_part_load(g->part, reader, &g->loaded, &why) == SW_OK)
+        return SW_OK;
+    sw_log(SW_LOG_ERROR, "store", "an erasure was rolled back", "error=\"%s\"", why.text);
+    return sw_fail(err, SW_EINVALID,
+                   _("nothing was erased, because the county could not be loaded afterwards; the "
+                     "service goes on as before; please report this with the service's log"));
+}
+
+/* ---- texts that have not gone ---------------------------------------------------------------- */
+
+void sw_part_withdraw(struct sw_part *p, struct sw_str message)
+{
+    const struct sw_outbox_row row = {.message.id = message, .state = SW_OUT_FINAL};
+
+    p->conf.hooks.message(p->conf.hooks.ctx, &row, false);
+}
+
+static bool note_waiting(void *ctx, const struct sw_outbox_row *m)
+{
+    sw_intern_add(ctx, m->message.id);
+    return true;
+}
+
+/* Delivery has copies of what waits: it is told of those that the commit ends. */
+static enum sw_code commit_and_withdraw(struct sw_part *p, const struct sw_commit *c,
+                                        struct sw_err *err)
+{
+    const struct sw_backend *b = p->conf.backend;
+    struct sw_intern before = {.count = 0};
+    struct sw_intern after = {.count = 0};
+    enum sw_code rc = b->read_outbox(p->handle, note_waiting, &before, err);
+
+    if (rc == SW_OK)
+        rc = b->commit(p->handle, c, err);
+    if (rc == SW_OK && b->read_outbox(p->handle, note_waiting, &after, err) != SW_OK)
+        rc = SW_EIO; /* it is done, and cannot be ordered again: the next start goes on */
+    for (uint32_t i = 0; rc == SW_OK && i < before.count; i++) {
+        if (sw_intern_find(&after, sw_intern_text(&before, i)) == SW_NONE)
+            sw_part_withdraw(p, sw_intern_text(&before, i));
+    }
+    sw_intern_free(&before);
+    sw_intern_free(&after);
+    return rc;
+}
+
+/* ---- carried out ---------------------------------------------------------------------------- */
+
+/* Commits the erasure and switches to the engine loaded from it. The writer must be stopped.
+ * `in` is the order, or NULL if the log has it already. */
+static enum sw_code commit(struct sw_part *p, struct sw_erasure *x, const struct sw_input *in,
+                           struct sw_err *err)
+{
+    struct erasing g = {p, x, NULL};
+    const struct sw_forgotten f = {.ctx = &g,
+                                   .households = sw_erasure_households(x),
+                                   .renamed = sw_erasure_renamed(x),
+                                   .mark = sw_erasure_mark(x),
+                                   .input = left_of_input,
+                                   .names = names_them,
+                                   .rest = rest_of,
+                                   .check = load_result};
+    const struct sw_commit c = {.epoch = p->lease.epoch,
+                                .old_pos = p->pos,
+                                .new_pos = p->pos + (in != NULL),
+                                .inputs = {in, in != NULL},
+                                .forgotten = f.households.n > 0 ? &f : NULL};
+    enum sw_code rc;
+
+    sw_erasure_set_tokens(x, sw_part_name_token, p);
+    rc = commit_and_withdraw(p, &c, err);
+    if (rc != SW_OK || g.loaded == NULL) {
+        sw_engine_free(g.loaded);
+        return rc;
+    }
+    sw_engine_free(p->engine);
+    p->engine = g.loaded;
+    p->now = sw_engine_now(p->engine);
+    return SW_OK;
+}
+
+/* The county is read without the snapshot, which has what the log does not have any more. */
+static enum sw_code read_anew(struct sw_part *p, struct sw_err *err)
+{
+    struct sw_engine *before = p->engine;
+    bool lived;
+    enum sw_code rc = sw_part_snapshot_drop(p, err);
+
+    if (rc != SW_OK)
+        return rc;
+    rc = sw_part_read_county(p, &lived, err);
+    sw_engine_free(before);
+    return rc;
+}
+
+/* The order is in the log, and memory as the log has it. */
+static enum sw_code forget(struct sw_part *p, struct sw_erasure *x, struct sw_err *err)
+{
+    const struct sw_input in = {p->pos + 1, sw_part_now(p), SW_IN_EVENT, sw_erasure_body(x)};
+    bool is_there = sw_erasure_households(x).n > 0;
+    enum sw_code rc = is_there ? sw_part_snapshot_drop(p, err) : SW_OK;
+
+    if (rc == SW_OK)
+        rc = commit(p, x, &in, err);
+    if (rc != SW_OK)
+        return rc;
+    if (!is_there)
+        SW_ASSERT(sw_engine_learn(p->engine, &in));
+    p->pos = p->handed_pos = p->applied_pos = in.seq;
+    sw_log(SW_LOG_INFO, "store", "somebody was erased", "input=%lld", (long long)in.seq);
+    return rc;
+}
+
+static void answer(struct sw_part *p, enum sw_ack_kind kind, const char *reason, const char *text)
+{
+    const struct sw_offer *o = &p->ordered;
+
+    if (o->source != NULL && o->source->ack != NULL)
+        o->source->ack(o->source->ctx, o->token, &(struct sw_ack){kind, reason, sw_str(text)});
+}
+
+/* The writer has nothing to do, and is stopped meanwhile. `x` NULL: nobody is erased. */
+static enum sw_code stand_still(struct sw_part *p, struct sw_erasure *x, struct sw_err *err)
+{
+    enum sw_code rc;
+
+    sw_writer_stop(p->writer);
+    if (x != NULL)
+        sw_part_end_reading(p); /* it knows them */
+    rc = x != NULL            ? forget(p, x, err)
+         : p->reading != NULL ? sw_part_take_reading(p, err)
+                              : read_anew(p, err);
+    p->writer = sw_writer_start(p->conf.loop, p->conf.backend, p->handle, sw_part_writer_events(p));
+    if (rc == SW_OK && x == NULL)
+        sw_log(SW_LOG_INFO, "store", "what is kept no more is forgotten", "rows=%lld",
+               (long long)p->gone);
+    if (rc == SW_OK) {
+        p->gone = 0;
+        sw_part_end_marks(p);
+        sw_part_tell(p, SW_IN_OUTAGE, p->now, SW_STR("restart")); /* who is due is not known */
+        p->snapshot_at = 1; /* long ago: with the next commit */
+        sw_part_touch(p);
+    }
+    return rc;
+}
+
+static enum sw_code carry_out_order(struct sw_part *p, struct sw_err *err)
+{
+    char *order = p->order;
+    struct sw_input in = {p->pos + 1, sw_part_now(p), SW_IN_EVENT, sw_str(order)};
+    enum sw_refusal why;
+    struct sw_erasure *x = sw_erasure_new(p->engine, &in, &why, err);
+    enum sw_code rc = x == NULL ? SW_OK : stand_still(p, x, err);
+
+    p->order = NULL;
+    if (x == NULL)
+        answer(p, SW_ACK_REFUSED, sw_refusal_name(why), err->text);
+    else if (rc == SW_OK)
+        answer(p, SW_ACK_STORED, "", "");
+    else if (rc == SW_EINVALID)
+        answer(p, SW_ACK_REFUSED, "unloadable", err->text);
+    else if (rc == SW_EFULL || rc == SW_EBUSY)
+        answer(p, SW_ACK_LATER, "", err->text);
+    sw_erasure_free(x);
+    free(order);
+    return rc == SW_EINVALID ? SW_OK : rc;
+}
+
+void sw_part_when_still(struct sw_part *p)
+{
+    struct sw_err err = {.code = SW_OK};
+    enum sw_code rc;
+
+    if ((p->order == NULL && !p->reads_anew) || p->with_writer > 0 || sw_part_has_open(p) ||
+        p->closing || p->dead)
+        return;
+    rc = p->order != NULL ? carry_out_order(p, &err) : stand_still(p, NULL, &err);
+    p->reads_anew = false;
+    if (rc != SW_OK && rc != SW_EFULL && rc != SW_EBUSY) {
+        p->dead = true;
+        p->conf.hooks.fatal(p->conf.hooks.ctx, err.text);
+        return;
+    }
+    sw_part_resume_sources(p);
+}
+
+void sw_part_erase_soon(struct sw_part *p, const struct sw_offer *o)
+{
+    p->ordered = *o;
+    p->order = sw_str_dup(o->body);
+}
+
+/* ---- an older database ---------------------------------------------------------------------- */
+
+/* Adds the id of every household that a row of a persisted table names. */
+static enum sw_code collect_households(struct sw_query *q, struct sw_intern *ids,
+                                       struct sw_err *err)
+{
+    struct sw_kept_shape s;
+    enum sw_code rc = SW_OK;
+
+    for (size_t t = 0; rc == SW_OK && sw_kept_shape(t, &s) > 0; t++) {
+        struct sw_use u = sw_query_scan(q, (enum sw_question)(QUERY_KEPT + t));
+
+        while (sw_use_row(&u)) {
+            for (size_t i = 0; i < s.n; i++) {
+                const char *prefix = s.column[i].household_prefix;
+                struct sw_str text = sw_get_str(&u);
+
+                if (prefix != NULL && text.n > 0 && sw_str_starts(text, sw_str(prefix)))
+                    sw_intern_add(ids, sw_str_sub(text, strlen(prefix), text.n));
+            }
+        }
+        rc = sw_use_end(&u, err);
+    }
+    return rc;
+}
+
+static void note_newest(void *ctx, const struct sw_erased_row *r)
+{
+    if (r->household)
+        *(int64_t *)ctx = r->seq;
+}
+
+enum sw_code sw_part_finish_erasure(struct sw_part *p, struct sw_err *err)
+{
+    struct sw_intern ids = {.count = 0};
+    struct sw_erasure *x = NULL;
+    struct sw_query *q = NULL;
+    enum sw_code rc = SW_EBAD;
+    struct sw_err why;
+    int64_t seq = 0;
+
+    if (sw_query_open(&q, p->conf.where, &why) == SW_OK &&
+        sw_query_erased(q, 0, note_newest, &seq, &why) == SW_OK && seq > 0 &&
+        collect_households(q, &ids, &why) == SW_OK)
+        x = sw_erasure_of_leftovers(p->engine, seq, &ids);
+    sw_query_close(q);
+    p->pos = p->applied_pos;
+    if (x != NULL)
+        rc = commit(p, x, NULL, &why);
+    if (rc == SW_OK)
+        sw_log(SW_LOG_WARN, "store", "an unfinished erasure was completed", "input=%lld",
+               (long long)seq);
+    else if (x != NULL && rc != SW_EINVALID)
+        *err = why;
+    sw_erasure_free(x);
+    sw_intern_free(&ids);
+    return rc == SW_EINVALID ? SW_EBAD : rc;
+}
+
+static bool is_known(const struct sw_part *p, uint64_t key, sw_time at)
+{
+    uint32_t next = 0;
+    uint64_t found;
+    sw_time when;
+
+    while (sw_engine_erased(p->engine, &next, &found, &when)) {
+        if (found == key && when >= at)
+            return true;
+    }
+    return false;
+}
+
+enum sw_code sw_part_erase_again(struct sw_part *p, struct sw_str marked, struct sw_err *err)
+{
+    enum sw_code rc = SW_OK;
+    struct sw_str line;
+    struct sw_str letters;
+    uint64_t key;
+    int64_t at;
+
+    while (rc == SW_OK && sw_str_split(&marked, '\n', &line)) {
+        struct sw_erasure *x;
+
+        if (!sw_str_split(&line, ' ', &letters) || !sw_match_number(letters, &key) ||
+            !sw_str_int(line, &at) || is_known(p, key, at * SW_SECOND))
+            continue;
+        x = sw_erasure_again(p->engine, p->pos + 1, key, at * SW_SECOND);
+        rc = forget(p, x, err);
+        sw_erasure_free(x);
+    }
+    return rc;
+}

@@ -1,0 +1,86 @@
+/* feeds.c - the feed behind an offer: whether it may say this, its share of a batch, and what
+ * became of its events. Every door passes here, so none has rules of its own. */
+#include "service_internal.h"
+#include <shouwang/base/i18n.h>
+#include <shouwang/base/log.h>
+#include <shouwang/base/mem.h>
+#include <shouwang/model/rights.h>
+
+/* Inputs of one feed that a batch takes however full others have made it. */
+enum { SHARE = 32 };
+
+struct sw_feed_counts *sw_part_feed(struct sw_part *p, struct sw_str name)
+{
+    for (size_t i = 0; i < p->feeds.n; i++) {
+        if (sw_str_eq(p->feeds.at[i].name, name))
+            return &p->feeds.at[i];
+    }
+    *SW_ADD(p->feeds) = (struct sw_feed_counts){.name = sw_arena_str(&p->names, name)};
+    return &p->feeds.at[p->feeds.n - 1];
+}
+
+const struct sw_feed_counts *sw_part_feeds(const struct sw_part *p, size_t *n)
+{
+    *n = p->feeds.n;
+    return p->feeds.at;
+}
+
+void sw_part_put_off(struct sw_part *p, struct sw_str feed)
+{
+    sw_part_feed(p, feed)->waits++;
+}
+
+bool sw_part_has_share(const struct sw_feed_counts *f)
+{
+    return f->in_batch < SHARE;
+}
+
+void sw_part_share_anew(struct sw_part *p)
+{
+    for (size_t i = 0; i < p->feeds.n; i++)
+        p->feeds.at[i].in_batch = 0;
+}
+
+/* The county's mistake and not the sender's, who keeps its events until it is mended. */
+static void put_off_undeclared(struct sw_part *p, const struct sw_offer *o)
+{
+    struct sw_err err;
+
+    sw_fail(&err, SW_ENOTFOUND,
+            _("the county has to give %.*s a source: under feeds: in schema.yaml"),
+            SW_STR_ARG(o->feed));
+    sw_log(SW_LOG_ERROR, "intake", "a feed is not declared", "error=\"%s\"", err.text);
+    sw_part_later(p, o, err.text);
+}
+
+bool sw_part_admits(struct sw_part *p, struct sw_offer *o, struct sw_envelope *env,
+                    struct sw_arena *arena)
+{
+    const struct sw_schema *schema = sw_ruleset_schema(sw_engine_rules(p->engine));
+    const struct sw_feed *feed = sw_schema_feed(schema, o->feed);
+    const struct sw_str numbered = SW_STR("\"sequence\"");
+    enum sw_refusal why;
+    struct sw_err err;
+
+    if (o->kind != SW_IN_EVENT ||
+        (o->feed.n == 0 &&
+         (o->body.n == 0 || memmem(o->body.p, o->body.n, numbered.p, numbered.n) == NULL)))
+        return true;
+    why = sw_envelope_read(arena, o->body, env, &err);
+    if (o->feed.n == 0)
+        return true;
+    if (feed == NULL || feed->source.n == 0) {
+        put_off_undeclared(p, o);
+        return false;
+    }
+    if (why == SW_ACCEPTED)
+        why = sw_feed_may(schema, sw_engine_registry(p->engine), feed, env, &err);
+    if (why == SW_ACCEPTED) {
+        o->body = sw_feed_signs(arena, feed, env, o->body);
+        return true;
+    }
+    sw_log(SW_LOG_WARN, "intake", "an event is not admitted", "feed=%.*s reason=%s",
+           SW_STR_ARG(o->feed), sw_refusal_name(why));
+    sw_part_reject(p, o, &(struct sw_refused){why, err});
+    return false;
+}

@@ -1,0 +1,187 @@
+/* gaps.c - publishers that number their events (CloudEvents' `sequence`), and which numbers
+ * have not come. Repeats and refusals have numbers too and are not in the log, so this is no fold
+ * of it: a row for each publisher, committed with the events that changed it. */
+#include "service_internal.h"
+#include <shouwang/base/log.h>
+#include <shouwang/base/mem.h>
+#include <shouwang/base/utf8.h>
+#include <stdlib.h>
+
+enum {
+    PUBLISHERS_MAX = 1000, /* of one feed; of further ones everything counts as missing */
+    NAME_MAX_BYTES = 256,
+    GAPS_MAX = 4096 /* of one feed; a number that would make one more stays missing */
+};
+
+/* One of eleven digits could be a phone, and none is kept (base/veil.h). */
+#define NUMBER_MAX INT64_C(9999999999)
+
+static struct gaps *find(const struct sw_part *p, struct sw_str feed, struct sw_str publisher)
+{
+    for (size_t i = p->gaps.n; i-- > 0;) {
+        struct gaps *g = &p->gaps.at[i];
+
+        if (sw_str_eq(g->row.publisher, publisher) && sw_str_eq(g->row.feed, feed))
+            return g;
+    }
+    return NULL;
+}
+
+static void note_kept(struct gaps *g, const struct sw_gaps_row *row)
+{
+    sw_buf_clear(&g->text);
+    sw_buf_str(&g->text, row->missing);
+    g->row.missing = sw_buf_view(&g->text);
+    g->row.open = row->open;
+    g->row.lost = row->lost;
+}
+
+void sw_part_gaps_recall(void *part, const struct sw_gaps_row *row)
+{
+    struct sw_part *p = part;
+    struct gaps *g = SW_ADD(p->gaps);
+
+    *g = (struct gaps){.row = {.feed = sw_part_feed(p, row->feed)->name,
+                               .publisher = sw_arena_str(&p->names, row->publisher)},
+                       .lost = row->lost};
+    note_kept(g, row);
+    sw_ranges_read(&g->missing, row->missing);
+}
+
+/* It will stand in lists and in the log. */
+static bool is_name(struct sw_str s)
+{
+    bool good = s.n > 0 && s.n <= NAME_MAX_BYTES && sw_utf8_check(s) == s.n;
+
+    for (size_t i = 0; good && i < s.n; i++)
+        good = (unsigned char)s.p[i] >= ' ';
+    return good;
+}
+
+/* NULL: no more can be followed. */
+static struct gaps *follow(struct sw_part *p, struct sw_str feed, struct sw_str publisher)
+{
+    struct gaps *g = find(p, feed, publisher);
+    size_t n = 0;
+
+    if (g != NULL || !is_name(publisher))
+        return g;
+    for (size_t i = 0; i < p->gaps.n; i++)
+        n += sw_str_eq(p->gaps.at[i].row.feed, feed);
+    if (n >= PUBLISHERS_MAX) {
+        sw_log(SW_LOG_WARN, "intake", "too many publishers to see their gaps", "feed=%.*s",
+               SW_STR_ARG(feed));
+        return NULL;
+    }
+    sw_part_gaps_recall(p, &(struct sw_gaps_row){feed, publisher, SW_STR("1-"), 0, 0});
+    return &p->gaps.at[p->gaps.n - 1];
+}
+
+static size_t gaps_of(const struct sw_part *p, struct sw_str feed)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < p->gaps.n; i++)
+        n += sw_str_eq(p->gaps.at[i].row.feed, feed) ? p->gaps.at[i].missing.n - 1 : 0;
+    return n;
+}
+
+/* 0: it has none. With many zeros in front it looked like somebody's number and was veiled. */
+static int64_t number_of(const struct sw_json *veiled, struct sw_str came)
+{
+    struct sw_arena arena = {0};
+    struct sw_str text = sw_json_word(veiled, "sequence");
+    struct sw_json *event;
+    struct sw_err err;
+    int64_t n = 0;
+
+    if (text.n > 0 && !sw_str_int(text, &n) && sw_json_parse(&arena, came, &event, &err) == SW_OK)
+        sw_str_int(sw_json_word(event, "sequence"), &n);
+    sw_arena_free(&arena);
+    return n > 0 && n <= NUMBER_MAX ? n : 0;
+}
+
+void sw_part_gaps_note(struct sw_part *p, const struct sw_offer *o, const struct sw_json *event)
+{
+    const struct sw_str feed = o->feed;
+    int64_t n = number_of(event, o->body);
+    const struct sw_range *r;
+    struct sw_str name;
+    struct gaps *g;
+
+    if (n == 0)
+        return;
+    name = sw_json_text(event, "publisher");
+    g = follow(p, feed, name.n > 0 ? name : sw_json_text(event, "source"));
+    r = g == NULL ? NULL : sw_ranges_find(&g->missing, n);
+    if (r == NULL || (r->first < n && n < r->last && gaps_of(p, feed) >= GAPS_MAX))
+        return;
+    if (r->last == SW_RANGE_OPEN && r->first < n) {
+        sw_part_feed(p, feed)->skipped += (uint64_t)(n - r->first);
+        sw_log(SW_LOG_WARN, "intake", "a gap", "feed=%.*s first=%lld last=%lld publisher=\"%s\"",
+               SW_STR_ARG(feed), (long long)r->first, (long long)n - 1, g->row.publisher.p);
+    }
+    sw_ranges_remove(&g->missing, n, n);
+    g->is_changed = p->open->has_gaps = true;
+}
+
+void sw_part_give_up(struct sw_part *p, struct sw_str feed, struct sw_str publisher, int64_t before)
+{
+    struct gaps *g = before > 1 && before <= NUMBER_MAX + 1 ? follow(p, feed, publisher) : NULL;
+    int64_t n = g == NULL ? 0 : sw_ranges_remove(&g->missing, 1, before - 1);
+
+    if (n == 0)
+        return;
+    sw_log(SW_LOG_ERROR, "intake", "events are lost", "feed=%.*s events=%lld publisher=\"%s\"",
+           SW_STR_ARG(feed), (long long)n, g->row.publisher.p);
+    g->lost += n;
+    g->is_changed = p->open->has_gaps = true;
+    sw_part_touch(p);
+}
+
+void sw_part_gaps_put(struct sw_part *p, struct batch *b)
+{
+    for (size_t i = 0; i < p->gaps.n && b->has_gaps; i++) {
+        struct gaps *g = &p->gaps.at[i];
+        struct sw_buf text = {0};
+
+        if (!g->is_changed)
+            continue;
+        g->is_changed = false;
+        sw_ranges_put(&g->missing, &text);
+        *SW_ADD(b->gaps) =
+            (struct sw_gaps_row){g->row.feed, g->row.publisher, sw_buf_move(&text, &b->arena),
+                                 sw_ranges_count(&g->missing), g->lost};
+    }
+}
+
+void sw_part_gaps_committed(struct sw_part *p, const struct batch *b)
+{
+    for (size_t i = 0; i < b->gaps.n; i++) {
+        struct gaps *g = find(p, b->gaps.at[i].feed, b->gaps.at[i].publisher);
+
+        SW_ASSERT(g != NULL);
+        note_kept(g, &b->gaps.at[i]);
+    }
+}
+
+struct sw_str sw_part_missing(const struct sw_part *p, struct sw_str feed, struct sw_str publisher)
+{
+    const struct gaps *g = find(p, feed, publisher);
+
+    return g == NULL ? SW_STR("1-") : g->row.missing;
+}
+
+const struct sw_gaps_row *sw_part_gaps(const struct sw_part *p, size_t i)
+{
+    return i < p->gaps.n ? &p->gaps.at[i].row : NULL;
+}
+
+void sw_part_gaps_free(struct sw_part *p)
+{
+    for (size_t i = 0; i < p->gaps.n; i++) {
+        free(p->gaps.at[i].missing.at);
+        sw_buf_free(&p->gaps.at[i].text);
+    }
+    free(p->gaps.at);
+}

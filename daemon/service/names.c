@@ -1,0 +1,92 @@
+/* names.c - whoever was asked for names answers with names. Before anything is kept the end of
+ * the household's code stands in the place of each: "张三、李四家" becomes "户号0421、户号0533".
+ * Of a household that they were asked about it is the number of its case. In other replies a
+ * member is called after the head of the household: "刘翠花" becomes "李四家人". */
+#include "service_internal.h"
+#include <shouwang/base/utf8.h>
+
+enum { NAME_MIN = 2, NAME_MAX = 16, TEXT_MAX = 500 }; /* characters */
+
+struct naming {
+    struct sw_part *part;
+    struct sw_arena *arena;
+    struct sw_names_asked asked;
+};
+
+struct sw_str sw_part_name_token(void *part, struct sw_str name, struct sw_arena *arena)
+{
+    struct sw_str event =
+        sw_arena_printf(arena, "{\"" SW_NAME_KEY "\":\"%.*s\"}", SW_STR_ARG(name));
+    struct sw_json *root;
+    struct sw_err err;
+
+    event = sw_part_veiled(part, SW_VEIL_WHOLLY, event, arena);
+    return sw_json_parse(arena, event, &root, &err) == SW_OK ? sw_json_text(root, SW_NAME_KEY)
+                                                             : SW_STR("");
+}
+
+/* The longest name that begins here; its length, 0: nobody there is called so. Who shares it with
+ * others is asked for: only the first letter stays. */
+static size_t put_name(const struct naming *n, struct sw_str rest, struct sw_buf *out)
+{
+    size_t end = 0;
+
+    while (end < rest.n && (unsigned char)rest.p[end] >= 0x80 &&
+           !sw_str_starts(sw_str_sub(rest, end, 3), SW_STR("、")) &&
+           !sw_str_starts(sw_str_sub(rest, end, 3), SW_STR("，")))
+        end++;
+    rest = sw_utf8_prefix(sw_str_sub(rest, 0, end), NAME_MAX);
+    for (size_t length = sw_utf8_length(rest); length >= NAME_MIN; length--) {
+        struct sw_str name = sw_utf8_prefix(rest, length);
+        size_t before = out->n;
+
+        if (sw_engine_put_called(sw_part_engine(n->part), &n->asked, name,
+                                 sw_part_name_token(n->part, name, n->arena), out) == 0)
+            continue;
+        if (sw_str_eq(sw_str_sub(sw_buf_view(out), before, out->n), name))
+            return name.n; /* a head's name stays as it is */
+        return name.n + (sw_str_starts(sw_str_sub(rest, name.n, 3), SW_STR("家")) ? 3 : 0);
+    }
+    return 0;
+}
+
+static struct sw_str without_names(const struct naming *n, struct sw_str text)
+{
+    struct sw_buf out = {0};
+
+    for (size_t at = 0; at < text.n;) {
+        struct sw_str rest = sw_str_sub(text, at, text.n);
+        size_t name = (unsigned char)rest.p[0] < 0x80 ? 0 : put_name(n, rest, &out);
+        struct sw_str first = sw_utf8_prefix(rest, 1);
+
+        if (name == 0)
+            sw_buf_str(&out, first);
+        at += name == 0 ? first.n : name;
+    }
+    return sw_buf_move(&out, n->arena);
+}
+
+struct sw_str sw_part_unnamed(struct sw_part *p, struct sw_str reply, struct sw_arena *arena)
+{
+    struct naming n = {.part = p, .arena = arena};
+    struct sw_buf out = {0};
+    struct sw_jw w = {.out = &out};
+    struct sw_json *root;
+    struct sw_err err;
+
+    if (sw_json_parse(arena, reply, &root, &err) != SW_OK)
+        return reply;
+    if (!sw_engine_asks_for_names(sw_part_engine(p), sw_json_text(root, "from"),
+                                  sw_json_text(root, "text"), &n.asked))
+        return reply;
+    sw_jw_object(&w);
+    for (const struct sw_json *m = root->first; m != NULL; m = m->next) {
+        sw_jw_key_str(&w, m->key);
+        if (sw_str_is(m->key, "text"))
+            sw_jw_str(&w, without_names(&n, sw_utf8_prefix(sw_json_text(root, "text"), TEXT_MAX)));
+        else
+            sw_jw_value(&w, m);
+    }
+    sw_jw_end(&w);
+    return sw_buf_move(&out, arena);
+}

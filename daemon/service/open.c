@@ -1,0 +1,367 @@
+/* open.c - taking over a database, and the way back down. */
+#include "service_internal.h"
+#include "query_internal.h"
+#include <shouwang/base/i18n.h>
+#include <shouwang/base/log.h>
+#include <shouwang/base/mem.h>
+#include <shouwang/base/number.h>
+#include <shouwang/base/version.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum { PROGRESS_EVERY = 10000 };
+
+struct opening {
+    struct sw_part *p;
+    int64_t done;
+    uint64_t refused;
+};
+
+/* ---- the county as it is ------------------------------------------------------------------- */
+
+static bool on_input(void *ctx, bool accepted, const struct sw_effects *fx)
+{
+    struct opening *o = ctx;
+
+    (void)fx;
+    o->refused += !accepted;
+    o->done++;
+    if (o->p->conf.progress != NULL && o->done % PROGRESS_EVERY == 0)
+        o->p->conf.progress(o->p->conf.hooks.ctx, o->done, o->p->lease.pos);
+    return true;
+}
+
+enum sw_code sw_part_read_county(struct sw_part *p, bool *lived, struct sw_err *err)
+{
+    struct opening o = {.p = p};
+    struct sw_replay r = {.err = err, .each = on_input, .ctx = &o};
+    enum sw_code rc = sw_query_open(&r.q, p->conf.where, err);
+
+    if (rc != SW_OK)
+        return rc;
+    r.q->key_file = p->conf.key_file;
+    rc = sw_replay_county(&r, p->conf.snapshot);
+    sw_query_close(r.q);
+    p->engine = r.engine;
+    p->applied_pos = r.pos;
+    p->snapshot_pos = r.from;
+    *lived = !r.learns;
+    if (p->engine != NULL)
+        p->now = sw_engine_now(p->engine); /* a clock that was put back meanwhile waits for it */
+    if (o.refused > 0)
+        sw_log(SW_LOG_ERROR, "store", "inputs of the log are no longer accepted", "count=%llu",
+               (unsigned long long)o.refused);
+    return rc;
+}
+
+enum sw_code sw_part_load(struct sw_part *p, void *reader, struct sw_engine **out,
+                          struct sw_err *err)
+{
+    struct sw_query q = {.backend = p->conf.backend,
+                         .reader = reader,
+                         .path = sw_strdup(p->conf.where),
+                         .key_file = p->conf.key_file};
+    struct opening o = {.p = p};
+    struct sw_replay r = {.q = &q, .err = err, .each = on_input, .ctx = &o};
+    enum sw_code rc = sw_replay_county(&r, NULL);
+
+    free(q.path);
+    if (rc != SW_OK)
+        sw_engine_free(r.engine);
+    *out = rc == SW_OK ? r.engine : NULL;
+    return rc;
+}
+
+static void tell_program(struct sw_part *p)
+{
+    struct sw_buf body = {0};
+    const char *last;
+
+    if (sw_engine_is_own(p->engine, &last) || p->pos == 0)
+        return;
+    sw_buf_printf(&body, "%s %s", sw_program, sw_version);
+    sw_log(SW_LOG_INFO, "store", "another program goes on", "before=%s now=%s", last, sw_version);
+    sw_part_tell(p, SW_IN_PROGRAM, sw_part_now(p), sw_buf_view(&body));
+    sw_buf_free(&body);
+}
+
+/* ---- what was decided ----------------------------------------------------------------------- */
+
+/* The log was read by this program, the cases were decided by one before it perhaps. */
+struct comparison {
+    const struct sw_engine *engine;
+    int64_t cases, other;
+    struct sw_buf first; /* that is not the same */
+};
+
+static bool is_same_case(void *ctx, const struct sw_case_row *was)
+{
+    struct comparison *c = ctx;
+    struct sw_case_row is = {0};
+    bool found = sw_engine_case(c->engine, was->number, &is);
+
+    c->cases++;
+    if (found && sw_str_eq(was->household, is.household) && sw_str_eq(was->state, is.state) &&
+        sw_str_eq(was->area, is.area))
+        return true;
+    if (c->other++ == 0)
+        sw_buf_printf(&c->first, "%lld: %.*s%.*s (%.*s) / %.*s%.*s (%.*s)", (long long)was->number,
+                      SW_STR_ARG(was->household),
+                      SW_STR_ARG(was->household.n > 0 ? SW_STR("") : was->area),
+                      SW_STR_ARG(was->state), SW_STR_ARG(is.household),
+                      SW_STR_ARG(is.household.n > 0 ? SW_STR("") : is.area), SW_STR_ARG(is.state));
+    return true;
+}
+
+/* A cadre's answer names a case by its number: a program that would number them otherwise must not
+ * go on with them. */
+static enum sw_code compare_cases(struct sw_part *p, struct sw_err *err)
+{
+    struct comparison c = {.engine = p->engine};
+    struct sw_engine_counts counts = {0};
+    enum sw_code rc = p->conf.backend->read_cases(p->handle, is_same_case, &c, err);
+
+    if (p->engine != NULL)
+        sw_engine_count(p->engine, &counts);
+    if (rc == SW_OK && (c.other > 0 || (uint64_t)c.cases != counts.cases))
+        rc = sw_fail(
+            err, SW_EBAD,
+            _("this version of the program would decide the past otherwise: %lld of %lld "
+              "cases differ (%s); go on with the version before it, and the database as it "
+              "left it (%s.v*)"),
+            (long long)c.other, (long long)c.cases, c.first.n > 0 ? c.first.p : "-", p->conf.where);
+    sw_buf_free(&c.first);
+    return rc;
+}
+
+/* An engine for an empty log, whose first input makes the rules active. */
+static enum sw_code settle_rules(struct sw_part *p, struct sw_err *err)
+{
+    struct sw_ruleset *files = p->conf.rules;
+
+    p->conf.rules = NULL;
+    if (p->engine == NULL && files == NULL)
+        return sw_fail(err, SW_EINVALID, _("a new database needs rules"));
+    if (p->engine != NULL) {
+        sw_ruleset_free(files);
+        return SW_OK;
+    }
+    p->engine = sw_engine_new(p->lease.key, sw_ruleset_ref(files));
+    p->next_rules = files;
+    p->next.origin = SW_STR("start");
+    return SW_OK;
+}
+
+static bool hand_over(void *ctx, const struct sw_outbox_row *m)
+{
+    struct sw_part *p = ctx;
+
+    p->conf.hooks.message(p->conf.hooks.ctx, m, false);
+    return true;
+}
+
+/* ---- watchers ----------------------------------------------------------------------------- */
+
+static void on_prepare(struct ev_loop *loop, ev_prepare *w, int revents)
+{
+    (void)loop;
+    (void)revents;
+    sw_part_flush_in_turn(w->data);
+    sw_part_when_still(w->data);
+}
+
+static void pass(struct sw_part *p)
+{
+    if (sw_part_pass_time(p))
+        ev_idle_start(p->conf.loop, &p->busy);
+    else
+        ev_idle_stop(p->conf.loop, &p->busy);
+}
+
+static void on_second(struct ev_loop *loop, ev_timer *w, int revents)
+{
+    (void)loop;
+    (void)revents;
+    pass(w->data);
+}
+
+static void on_idle(struct ev_loop *loop, ev_idle *w, int revents)
+{
+    (void)loop;
+    (void)revents;
+    pass(w->data);
+}
+
+void sw_part_more_to_do(struct sw_part *p)
+{
+    if (p->conf.loop != NULL)
+        ev_idle_start(p->conf.loop, &p->busy);
+    else
+        sw_part_pass_time(p);
+}
+
+static void start_watchers(struct sw_part *p)
+{
+    ev_prepare_init(&p->prepare, on_prepare);
+    ev_set_priority(&p->prepare, EV_MAXPRI);
+    ev_timer_init(&p->second, on_second, 0., 1.);
+    ev_idle_init(&p->busy, on_idle);
+    p->prepare.data = p->second.data = p->busy.data = p;
+    ev_prepare_start(p->conf.loop, &p->prepare);
+    ev_timer_start(p->conf.loop, &p->second);
+}
+
+static void stop_watchers(struct sw_part *p)
+{
+    ev_prepare_stop(p->conf.loop, &p->prepare);
+    ev_timer_stop(p->conf.loop, &p->second);
+    ev_idle_stop(p->conf.loop, &p->busy);
+}
+
+/* ---- open and close ----------------------------------------------------------------------- */
+
+static void free_part(struct sw_part *p)
+{
+    sw_engine_free(p->engine);
+    sw_ruleset_free(p->next_rules);
+    sw_arena_free(&p->next_texts);
+    sw_ruleset_free(p->conf.rules);
+    if (p->handle != NULL)
+        p->conf.backend->close(p->handle);
+    sw_batch_free(p->open);
+    while (p->spare != NULL) {
+        struct batch *b = p->spare;
+
+        p->spare = b->next;
+        sw_batch_free(b);
+    }
+    sw_part_gaps_free(p);
+    free(p->feeds.at);
+    sw_arena_free(&p->names);
+    sw_arena_free(&p->offer);
+    free(p->turned_away.at);
+    free(p->lately.at);
+    free(p->order);
+    free(p);
+}
+
+static enum sw_code take_key(struct sw_part *p, struct sw_err *err)
+{
+    if (p->conf.key_file == NULL && p->lease.has_key)
+        return SW_OK;
+    return p->conf.backend->move_key(p->handle, p->conf.key_file, &p->lease, err);
+}
+
+/* A key is made with its database. Where it is alone, somebody took the database away: a new one
+ * would begin an empty county, and SQLite would throw away what is left of the old one's log. */
+static enum sw_code miss_database(const struct sw_part_conf *conf, struct sw_err *err)
+{
+    struct stat st;
+
+    if (conf->key_file == NULL || access(conf->key_file, F_OK) != 0 ||
+        (stat(conf->where, &st) == 0 && st.st_size > 0))
+        return SW_OK;
+    return sw_fail(err, SW_ENOTFOUND,
+                   _("database %s is missing, and its key %s is there: put back the database or a "
+                     "backup of it; to begin an empty county, remove the key as well"),
+                   conf->where, conf->key_file);
+}
+
+/* Two programs that judge otherwise must not have the county by turns. Asked before anything is
+ * written: an earlier one may not know what it would touch. */
+static enum sw_code check_program(const struct sw_part_conf *conf, struct sw_err *err)
+{
+    struct sw_buf last = {0};
+    struct sw_query *q = NULL;
+    const char *version = NULL;
+    enum sw_code rc = SW_OK;
+
+    if (sw_query_open(&q, conf->where, err) == SW_OK && sw_query_program(q, &last, err) == SW_OK)
+        version = last.n == 0 ? NULL : strchr(last.p, ' ');
+    sw_query_close(q); /* what is wrong with it is told by who opens it */
+    if (version != NULL && sw_version_is_later(version + 1, sw_version))
+        rc = sw_fail(err, SW_EBAD,
+                     _("version %s of the program had this county last, and this is %s: go on with "
+                       "that or a later one, or restore a backup from before it"),
+                     version + 1, sw_version);
+    sw_buf_free(&last);
+    return rc;
+}
+
+enum sw_code sw_part_open(struct sw_part **out, const struct sw_part_conf *conf, struct sw_err *err)
+{
+    struct sw_part *p = sw_calloc(1, sizeof(*p));
+    bool lived = false;
+    enum sw_code rc;
+
+    *out = NULL;
+    p->conf = *conf;
+    rc = miss_database(conf, err);
+    if (rc == SW_OK)
+        rc = check_program(conf, err);
+    if (rc == SW_OK)
+        rc = conf->backend->open(&p->handle, conf->where, &p->lease, err);
+    if (rc == SW_OK)
+        rc = take_key(p, err);
+    if (rc == SW_OK && p->lease.pos > 0)
+        rc = sw_part_read_county(p, &lived, err);
+    if (rc == SW_EBAD && p->engine != NULL && !lived && p->applied_pos == p->lease.pos)
+        rc = sw_part_finish_erasure(p, err);
+    if (rc == SW_OK && lived)
+        rc = compare_cases(p, err);
+    if (rc == SW_OK)
+        rc = settle_rules(p, err);
+    p->pos = p->handed_pos = p->applied_pos;
+    if (rc == SW_OK)
+        rc = sw_part_check_erased(p, err);
+    if (rc == SW_OK)
+        rc = conf->backend->read_gaps(p->handle, sw_part_gaps_recall, p, err);
+    *out = p; /* messages that are handed over ask for the time */
+    if (rc == SW_OK)
+        rc = conf->backend->read_outbox(p->handle, hand_over, p, err);
+    if (rc != SW_OK) {
+        *out = NULL;
+        free_part(p);
+        return rc;
+    }
+    p->open = sw_part_first_batch(p);
+    p->writer = sw_writer_start(conf->loop, conf->backend, p->handle, sw_part_writer_events(p));
+    if (lived)
+        sw_engine_keep_all(p->engine, &p->open->fx);
+    else if (p->snapshot_pos < p->applied_pos) /* the snapshot alone knew whom the day had left */
+        sw_part_tell(p, SW_IN_OUTAGE, p->now, SW_STR("restart"));
+    sw_part_check_marks(p);
+    tell_program(p);
+    if (conf->loop != NULL)
+        start_watchers(p);
+    return SW_OK;
+}
+
+/* Everything offered goes to disk and is answered. A store that cannot write keeps nobody waiting:
+ * what is not acknowledged will be offered again. */
+static void finish(struct sw_part *p)
+{
+    for (;;) {
+        sw_part_flush(p);
+        if (p->dead || p->counts.store_full || (p->with_writer == 0 && !sw_part_has_open(p)))
+            return;
+        if (p->conf.loop != NULL && p->with_writer > 0)
+            ev_run(p->conf.loop, EVRUN_ONCE);
+    }
+}
+
+void sw_part_close(struct sw_part *p)
+{
+    if (p == NULL)
+        return;
+    p->closing = true;
+    sw_part_end_reading(p);
+    if (p->conf.loop != NULL)
+        stop_watchers(p);
+    finish(p);
+    sw_writer_stop(p->writer);
+    sw_part_end_marks(p);
+    sw_part_snapshot_end(p);
+    free_part(p);
+}

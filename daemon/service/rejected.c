@@ -1,0 +1,137 @@
+/* rejected.c - what was refused: kept as a row until it is taken after all or dropped, and
+ * watched feed by feed.
+ *
+ * Refusals are not in the log, so the engine cannot count them. That a feed's share of them has
+ * jumped, and that it is well again, is: once each, by SW_IN_REFUSALS. */
+#include "service_internal.h"
+#include <shouwang/base/mem.h>
+#include <shouwang/base/utf8.h>
+#include <shouwang/model/rights.h>
+#include <stdio.h>
+
+enum {
+    REFUSED_BYTES = 4096, /* of a refused input that are kept */
+    NOTE_BYTES = 40,
+    /* Of a feed's last 64 events. With three bad rows in a hundred, 16 meet once in 10^10. */
+    MANY = 16,
+    FEW = 2,
+    ENOUGH = 32 /* events since the start, to say that it is well */
+};
+
+static const struct sw_schema *schema_of(const struct sw_part *p)
+{
+    return sw_ruleset_schema(sw_engine_rules(p->engine));
+}
+
+/* At the county's own door by its type, which is looked for without parsing: this is asked of every
+ * event, broken ones too. */
+static struct sw_str feed_of(const struct sw_part *p, const struct sw_offer *o)
+{
+    const struct sw_str key = SW_STR("\"type\"");
+    const struct sw_stream *st;
+    struct sw_str rest;
+    struct sw_str type;
+    const char *at;
+
+    if (o->feed.n > 0 || o->kind != SW_IN_EVENT || o->body.n == 0)
+        return o->feed;
+    at = memmem(o->body.p, o->body.n, key.p, key.n);
+    if (at == NULL)
+        return o->feed;
+    rest = sw_str_sub(o->body, (size_t)(at - o->body.p) + key.n, o->body.n);
+    sw_str_split(&rest, '"', &type);
+    st = sw_str_split(&rest, '"', &type) ? sw_schema_stream(schema_of(p), type) : NULL;
+    return st == NULL || st->of_engine ? o->feed : st->feed;
+}
+
+/* ---- rows --------------------------------------------------------------------------------- */
+
+/* The beginning of a long text, not up to the middle of a character, and how long it was. */
+static struct sw_str shorten(struct sw_arena *arena, struct sw_str text)
+{
+    struct sw_str head = sw_utf8_cut(text, REFUSED_BYTES);
+    char *p;
+
+    if (text.n <= REFUSED_BYTES)
+        return sw_arena_str(arena, text);
+    p = sw_arena_alloc(arena, head.n + NOTE_BYTES);
+    memcpy(p, head.p, head.n);
+    head.n += (size_t)snprintf(p + head.n, NOTE_BYTES, " … (%zu bytes)", text.n);
+    return (struct sw_str){p, head.n};
+}
+
+struct sw_str sw_part_keep_refused(struct sw_part *p, const struct sw_offer *o,
+                                   const struct sw_refused *refused)
+{
+    struct sw_arena *arena = &p->open->arena;
+    struct sw_rejected_row *row = SW_ADD(p->open->rejected);
+
+    *row = (struct sw_rejected_row){
+        .id = o->rejected,
+        .reason = sw_str(sw_refusal_name(refused->why)),
+        .text = sw_arena_str(arena,
+                             sw_part_veiled(p, SW_VEIL_WHOLLY, sw_str(refused->err.text), arena)),
+    };
+    if (o->rejected != 0) /* it has its row, and was counted */
+        return row->text;
+    row->at = sw_part_now(p);
+    row->door = sw_str(o->source == NULL ? "" : o->source->name);
+    row->sender = sw_arena_str(arena, o->feed);
+    row->feed = sw_arena_str(arena, feed_of(p, o));
+    row->body = refused->why == SW_REFUSED_ERASED /* it names them */
+                    ? SW_STR("")
+                    : shorten(arena, sw_part_veiled(p, SW_VEIL_WHOLLY, o->body, arena));
+    /* Bytes that were no text may have become a token, which is one. */
+    row->is_whole = o->kind == SW_IN_EVENT && refused->why != SW_REFUSED_NOT_JSON &&
+                    sw_str_eq(row->body, o->body);
+    p->counts.rejected++;
+    sw_part_feed(p, o->feed)->rejected++;
+    p->counts.by_reason[refused->why]++;
+    return row->text;
+}
+
+/* ---- how many ----------------------------------------------------------------------------- */
+
+static struct lately *lately_of(struct sw_part *p, struct sw_str feed)
+{
+    for (size_t i = 0; i < p->lately.n; i++) {
+        if (sw_str_eq(p->lately.at[i].feed, feed))
+            return &p->lately.at[i];
+    }
+    *SW_ADD(p->lately) = (struct lately){.feed = sw_arena_str(&p->names, feed)};
+    return &p->lately.at[p->lately.n - 1];
+}
+
+void sw_part_note_verdict(struct sw_part *p, const struct sw_offer *o, enum sw_ack_kind kind)
+{
+    bool is_refused = kind == SW_ACK_REFUSED;
+    struct lately *l;
+
+    if (o->rejected != 0 && !is_refused)
+        *SW_ADD(p->open->rejected) =
+            (struct sw_rejected_row){.id = o->rejected, .ended = sw_part_now(p)};
+    if (o->rejected != 0 || o->history)
+        return;
+    l = lately_of(p, feed_of(p, o));
+    l->events++;
+    l->refused = l->refused << 1 | is_refused;
+    l->has_jumped |= is_refused && __builtin_popcountll(l->refused) >= MANY;
+}
+
+/* It is well again on a later day at the earliest: so the county hears of it once a day at most. */
+void sw_part_tell_refusals(struct sw_part *p, sw_time now)
+{
+    for (size_t i = 0; i < p->lately.n; i++) {
+        struct lately *l = &p->lately.at[i];
+        const struct sw_feed *f = sw_schema_feed(schema_of(p), l->feed);
+        sw_day since = f == NULL ? 0 : sw_engine_trouble(p->engine, f, SW_FEED_REFUSED);
+        bool is_well =
+            !l->has_jumped && l->events >= ENOUGH && __builtin_popcountll(l->refused) <= FEW;
+
+        if (f != NULL && (since == 0 ? l->has_jumped : is_well && since < sw_engine_day(p->engine)))
+            sw_part_tell(
+                p, SW_IN_REFUSALS, now,
+                sw_arena_printf(&p->open->arena, "%s %s", since == 0 ? "many" : "few", l->feed.p));
+        l->has_jumped = false;
+    }
+}

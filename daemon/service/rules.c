@@ -1,0 +1,76 @@
+/* rules.c - other rules become active: with the next input, and who wanted them is kept. */
+#include "service_internal.h"
+#include <shouwang/base/mem.h>
+
+bool sw_part_activate(struct sw_part *p, struct sw_ruleset *rules, const struct sw_activation *why,
+                      const struct sw_source *told)
+{
+    static const struct sw_activation nobody = {0};
+    const char *active = sw_ruleset_digest(sw_engine_rules(p->engine));
+    struct sw_arena *a = &p->next_texts;
+
+    sw_ruleset_free(p->next_rules); /* they were wanted before, and others are now */
+    p->next_rules = NULL;
+    if (p->applied_pos > 0 && strcmp(sw_ruleset_digest(rules), active) == 0) {
+        sw_ruleset_free(rules);
+        return false;
+    }
+    p->next_rules = rules;
+    p->next_told = told;
+    sw_arena_reset(a);
+    p->next = why == NULL ? nobody : *why;
+    p->next.origin = sw_arena_str(a, p->next.origin);
+    p->next.by = sw_arena_str(a, sw_part_veiled(p, SW_VEIL_WHOLLY, p->next.by, a));
+    p->next.reason = sw_arena_str(a, sw_part_veiled(p, SW_VEIL_WHOLLY, p->next.reason, a));
+    p->next.preview = sw_arena_str(a, p->next.preview);
+    /* A county nobody has told anything yet takes them with its first input. */
+    sw_part_more_to_do(p);
+    return true;
+}
+
+/* Why the ruleset that waits became active, with the next input. */
+static void keep_activation(struct sw_part *p, struct sw_str digest, sw_time now)
+{
+    struct batch *b = p->open;
+    struct sw_activation *a = SW_ADD(b->activations);
+    struct sw_buf version = {0};
+
+    *a = p->next;
+    a->number = sw_ruleset_activation(sw_engine_rules(p->engine)) + 1;
+    a->seq = p->applied_pos + 1;
+    a->at = now;
+    a->digest = digest;
+    sw_ruleset_number(p->next_rules, a->number);
+    sw_ruleset_version_put(p->next_rules, &version);
+    a->version = sw_buf_move(&version, &b->arena);
+    a->origin = sw_arena_str(&b->arena, a->origin);
+    a->by = sw_arena_str(&b->arena, a->by);
+    a->reason = sw_arena_str(&b->arena, a->reason);
+    a->preview = sw_arena_str(&b->arena, a->preview);
+    if (p->next_told != NULL)
+        *SW_ADD(b->waiters) = (struct waiter){p->next_told, 0, {SW_ACK_STORED, "", SW_STR("")}};
+}
+
+/* A ruleset that waits becomes active before the next input, at that input's time: when the days
+ * are gone through that were missed, for nobody is judged by it on them. */
+void sw_part_activate_waiting(struct sw_part *p, sw_time now)
+{
+    struct sw_buf packed = {0};
+    struct batch *b = p->open;
+    struct sw_bundle_row row;
+
+    if (p->next_rules == NULL)
+        return;
+    sw_part_evaluate_deferred(p); /* first, because it takes a position in the log */
+    sw_bundle_pack(sw_ruleset_bundle(p->next_rules), &packed);
+    row = (struct sw_bundle_row){
+        .digest = sw_arena_str(&b->arena, sw_str(sw_ruleset_digest(p->next_rules))),
+        .packed = sw_arena_str(&b->arena, sw_buf_view(&packed)),
+    };
+    *SW_ADD(b->bundles) = row;
+    sw_buf_free(&packed);
+    keep_activation(p, row.digest, now);
+    sw_engine_set_rules(p->engine, p->next_rules);
+    p->next_rules = NULL;
+    sw_part_tell(p, SW_IN_RULES, now, row.digest);
+}

@@ -1,0 +1,584 @@
+/* service.c - inputs in, batches out, acknowledgements after the commit.
+ *
+ * One batch is open at any time; at most PIPELINE more are with the writer, so that it never waits
+ * for us and we never run far ahead of the disk. When the store refuses to write (disk full), the
+ * writer keeps its batches and tries again; the open batch fills up and pushes are turned away:
+ * nothing is lost and nothing is acknowledged. Memory is then ahead of the disk by those batches,
+ * which is harmless: whoever is told anything is told after the commit. */
+#include "service_internal.h"
+#include <shouwang/base/i18n.h>
+#include <shouwang/base/log.h>
+#include <shouwang/base/mem.h>
+#include <shouwang/base/utf8.h>
+#include <shouwang/engine/fates.h>
+#include <shouwang/rules/steps.h>
+#include <stdlib.h>
+
+/* ---- batches ------------------------------------------------------------------------------ */
+
+static struct batch *take_batch(struct sw_part *p)
+{
+    struct batch *b = p->spare;
+
+    sw_part_share_anew(p);
+    if (b == NULL) {
+        b = sw_calloc(1, sizeof(*b));
+        b->part = p;
+        return b;
+    }
+    p->spare = b->next;
+    b->next = NULL;
+    return b;
+}
+
+void sw_batch_free(struct batch *b)
+{
+    if (b == NULL)
+        return;
+    sw_arena_free(&b->arena);
+    sw_effects_free(&b->fx);
+    free(b->inputs.at);
+    free(b->outbox.at);
+    free(b->rejected.at);
+    free(b->waiters.at);
+    free(b->tokens.at);
+    free(b->evaluated.at);
+    free(b->claimed.at);
+    free(b->bundles.at);
+    free(b->activations.at);
+    free(b->gaps.at);
+    free(b);
+}
+
+#define ADD(rows)                                                                                  \
+    ((rows).at = sw_grow((rows).at, &(rows).cap, (rows).n + 1, sizeof(*(rows).at)),                \
+     &(rows).at[(rows).n++])
+
+static bool has_rows(const struct batch *b)
+{
+    return b->inputs.n + b->outbox.n + b->rejected.n > 0 || b->sweeps || b->has_gaps;
+}
+
+/* Nobody may be waiting for what was refused: those rows fill a batch, too. */
+static bool is_full(const struct batch *b)
+{
+    return b->inputs.n + b->waiters.n + b->rejected.n >= SW_BATCH_INPUTS;
+}
+
+bool sw_part_has_open(const struct sw_part *p)
+{
+    return has_rows(p->open) || p->open->waiters.n > 0;
+}
+
+/* Without a loop nobody else hands batches over. */
+void sw_part_touch(struct sw_part *p)
+{
+    if (p->conf.loop == NULL)
+        sw_part_flush(p);
+}
+
+static void give_back(struct sw_part *p, struct batch *b)
+{
+    sw_arena_reset(&b->arena);
+    sw_effects_reset(&b->fx);
+    b->inputs.n = b->outbox.n = b->rejected.n = b->waiters.n = b->tokens.n = b->claimed.n = 0;
+    b->bundles.n = b->activations.n = b->gaps.n = b->evaluated.n = 0;
+    b->reserves = 0;
+    b->sweeps = b->has_gaps = false;
+    b->next = p->spare;
+    p->spare = b;
+}
+
+static void acknowledge(struct batch *b)
+{
+    for (size_t i = 0; i < b->waiters.n; i++) {
+        const struct waiter *w = &b->waiters.at[i];
+
+        w->source->ack(w->source->ctx, w->token, &w->ack);
+    }
+}
+
+/* Repeats only: there is nothing to write; what they repeat is on disk once no batch is under way.
+ */
+static void answer_repeats(struct sw_part *p)
+{
+    struct batch *b = p->open;
+
+    if (b->waiters.n == 0 || p->with_writer > 0)
+        return;
+    p->open = take_batch(p);
+    acknowledge(b);
+    give_back(p, b);
+}
+
+void sw_part_flush(struct sw_part *p)
+{
+    struct batch *b = p->open;
+
+    if (p->with_writer >= PIPELINE || p->dead)
+        return;
+    if (!has_rows(b)) {
+        answer_repeats(p);
+        return;
+    }
+    sw_part_evaluate_deferred(p);
+    sw_part_reserve(p, b);
+    sw_part_gaps_put(p, b);
+    b->commit = (struct sw_commit){
+        .epoch = p->lease.epoch,
+        .old_pos = p->handed_pos,
+        .new_pos = p->handed_pos + (int64_t)b->inputs.n,
+        .inputs = {b->inputs.at, b->inputs.n},
+        .fx = &b->fx,
+        .outbox = {b->outbox.at, b->outbox.n},
+        .rejected = {b->rejected.at, b->rejected.n},
+        .bundles = {b->bundles.at, b->bundles.n},
+        .sweep = b->sweeps ? &b->sweep : NULL,
+        .activations = {b->activations.at, b->activations.n},
+        .gaps = {b->gaps.at, b->gaps.n},
+    };
+    p->handed_pos = b->commit.new_pos;
+    p->with_writer++;
+    p->open = take_batch(p);
+    sw_writer_submit(p->writer, &b->commit, b);
+}
+
+/* A batch that waited in the writer's queue would be one more commit ahead of whoever comes next.
+ */
+void sw_part_flush_in_turn(struct sw_part *p)
+{
+    if (p->with_writer == 0 || is_full(p->open))
+        sw_part_flush(p);
+}
+
+/* ---- after the commit --------------------------------------------------------------------- */
+
+static void hand_over_messages(struct sw_part *p, struct batch *b)
+{
+    for (size_t i = 0; i < b->fx.messages.n; i++) {
+        struct sw_outbox_row row = {.message = b->fx.messages.at[i],
+                                    .state = SW_OUT_PENDING,
+                                    .next_at = b->fx.messages.at[i].created};
+
+        p->conf.hooks.message(p->conf.hooks.ctx, &row, b->claimed.at[i]);
+    }
+    for (size_t i = 0; i < b->fx.fates.n; i++)
+        sw_part_withdraw(p, b->fx.fates.at[i].message);
+    for (size_t i = 0; i < b->tokens.n; i++)
+        p->conf.hooks.changed(p->conf.hooks.ctx, b->tokens.at[i]);
+    for (size_t i = 0; i < b->fx.published.n && p->conf.hooks.said != NULL; i++)
+        p->conf.hooks.said(p->conf.hooks.ctx, &b->fx.published.at[i]);
+}
+
+/* A source that is resumed may be turned away again at once: the list is taken first. */
+void sw_part_resume_sources(struct sw_part *p)
+{
+    size_t n = p->turned_away.n;
+    const struct sw_source **list = p->turned_away.at;
+
+    p->turned_away.at = NULL;
+    p->turned_away.n = p->turned_away.cap = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (list[i]->resume != NULL)
+            list[i]->resume(list[i]->ctx);
+    }
+    free(list);
+}
+
+static void on_committed(void *ctx, void *job, sw_time took)
+{
+    struct sw_part *p = ctx;
+    struct batch *b = job;
+
+    p->with_writer--;
+    p->pos = b->commit.new_pos;
+    p->counts.commits++;
+    p->counts.inputs += b->inputs.n;
+    p->counts.commit_last = took;
+    if (took > p->counts.commit_max)
+        p->counts.commit_max = took;
+    sw_part_gaps_committed(p, b);
+    acknowledge(b);
+    hand_over_messages(p, b);
+    if (b->sweeps)
+        sw_part_swept(p, &b->sweep);
+    give_back(p, b);
+    sw_part_snapshot_step(p);
+    sw_part_flush_in_turn(p);
+    sw_part_resume_sources(p);
+    if (p->conf.loop != NULL && !p->closing)
+        sw_part_more_to_do(p); /* it may have waited for the writer */
+}
+
+static void on_trouble(void *ctx, enum sw_code code, const char *text)
+{
+    struct sw_part *p = ctx;
+    bool was_full = p->counts.store_full;
+
+    p->counts.store_full = code == SW_EFULL || code == SW_EBUSY;
+    if (was_full && code == SW_OK)
+        sw_log(SW_LOG_INFO, "store", "writing again", NULL);
+    if (code == SW_EUNKNOWN) {
+        p->counts.store_damaged = true;
+        sw_log(SW_LOG_ERROR, "store", "old data are damaged, work goes on", "error=\"%s\"", text);
+    } else if (p->counts.store_full) {
+        sw_log(SW_LOG_ERROR, "store", "cannot write, nothing is acknowledged meanwhile",
+               "error=\"%s\"", text);
+    } else if (code != SW_OK) {
+        p->dead = true;
+        p->conf.hooks.fatal(p->conf.hooks.ctx, text);
+    }
+}
+
+/* ---- applying ----------------------------------------------------------------------------- */
+
+/* Leases for the messages the last input made; they go into the same commit. */
+static void claim_messages(struct sw_part *p, size_t from)
+{
+    struct batch *b = p->open;
+
+    for (size_t i = from; i < b->fx.messages.n; i++) {
+        struct sw_outbox_change lease;
+        bool *claimed = ADD(b->claimed);
+
+        *claimed = p->conf.hooks.claim(p->conf.hooks.ctx, &b->fx.messages.at[i], &lease);
+        if (*claimed)
+            *ADD(b->outbox) = lease;
+    }
+}
+
+enum sw_verdict sw_part_apply(struct sw_part *p, enum sw_input_kind kind, sw_time now,
+                              struct sw_str body, struct sw_refused *refused)
+{
+    struct batch *b = p->open;
+    struct sw_input in = {.now = now, .kind = kind, .body = body};
+    enum sw_verdict verdict;
+    size_t messages;
+
+    if (kind != SW_IN_EVENT && kind != SW_IN_BATCH)
+        sw_part_evaluate_deferred(p); /* time, rules and replies meet evaluated households */
+    in.seq = p->applied_pos + 1;
+    messages = b->fx.messages.n;
+    verdict = sw_engine_apply(p->engine, &in, &b->fx, &refused->why, &refused->err);
+    p->now = now;
+    if (verdict != SW_VERDICT_ACCEPTED)
+        return verdict;
+    p->applied_pos++;
+    in.body = sw_arena_str(&b->arena, body);
+    *ADD(b->inputs) = in;
+    claim_messages(p, messages);
+    return verdict;
+}
+
+void sw_part_tell(struct sw_part *p, enum sw_input_kind kind, sw_time now, struct sw_str body)
+{
+    struct sw_refused refused;
+
+    SW_ASSERT(sw_part_apply(p, kind, now, body, &refused) == SW_VERDICT_ACCEPTED);
+}
+
+/* ---- many events of one household ---------------------------------------------------------- */
+
+/* Defers a household when it has been evaluated for the second time in the open batch. Waiting for
+ * the second time keeps ordinary traffic free of extra log rows. A backfill is never deferred,
+ * because each of its events has a time of its own. */
+static void defer_if_repeated(struct sw_part *p)
+{
+    struct batch *b = p->open;
+    uint32_t household = sw_engine_evaluated(p->engine);
+
+    if (household == SW_NONE || sw_engine_in_history(p->engine))
+        return;
+    for (size_t i = 0; i < b->evaluated.n; i++) {
+        if (b->evaluated.at[i] == household) {
+            sw_part_tell(p, SW_IN_BATCH, p->now, SW_STR("defer"));
+            b->defers = true;
+            return;
+        }
+    }
+    *ADD(b->evaluated) = household;
+}
+
+void sw_part_evaluate_deferred(struct sw_part *p)
+{
+    if (!p->open->defers)
+        return;
+    p->open->defers = false;
+    sw_part_tell(p, SW_IN_BATCH, p->now, SW_STR("evaluate"));
+}
+
+/* ---- offers ------------------------------------------------------------------------------- */
+
+static void wait_for_commit(struct sw_part *p, const struct sw_offer *o, enum sw_ack_kind kind,
+                            const char *reason, struct sw_str text)
+{
+    sw_part_note_verdict(p, o, kind);
+    if (o->source == NULL || o->source->ack == NULL)
+        return;
+    *ADD(p->open->waiters) =
+        (struct waiter){o->source, o->token, {kind, reason, sw_arena_str(&p->open->arena, text)}};
+}
+
+void sw_part_reject(struct sw_part *p, const struct sw_offer *o, const struct sw_refused *refused)
+{
+    struct sw_str text = sw_part_keep_refused(p, o, refused);
+
+    wait_for_commit(p, o, SW_ACK_REFUSED, sw_refusal_name(refused->why), text);
+}
+
+/* What a gateway tells goes into the log only where it can change something: a log is kept for
+ * good, and anybody may know the way of receipts and replies. Whoever told it is content all the
+ * same. True: it is answered. */
+static bool is_idle(struct sw_part *p, const struct sw_offer *o)
+{
+    struct sw_refused refused = {.why = SW_ACCEPTED};
+
+    if (o->kind == SW_IN_EVENT)
+        return false;
+    switch (sw_engine_expects(p->engine, o->kind, o->body, &refused.why, &refused.err)) {
+    case SW_VERDICT_ERASES:
+    case SW_VERDICT_ACCEPTED: return false;
+    case SW_VERDICT_DUPLICATE: p->counts.duplicates++; break;
+    case SW_VERDICT_REJECTED: sw_part_keep_refused(p, o, &refused); break;
+    }
+    wait_for_commit(p, o, SW_ACK_REPEATED, "", SW_STR(""));
+    return true;
+}
+
+static void turn_away(struct sw_part *p, const struct sw_source *s)
+{
+    for (size_t i = 0; i < p->turned_away.n; i++) {
+        if (p->turned_away.at[i] == s)
+            return;
+    }
+    if (s != NULL)
+        *ADD(p->turned_away) = s;
+}
+
+/* Its sender hears nothing of what became of it. */
+static bool is_unanswered(const struct sw_offer *o)
+{
+    return o->kind == SW_IN_EVENT && o->source != NULL && o->source->ack == NULL;
+}
+
+void sw_part_later(struct sw_part *p, const struct sw_offer *o, const char *why)
+{
+    if (is_unanswered(o)) { /* nobody would send it again: kept, to be retried */
+        struct sw_refused refused = {.why = SW_REFUSED_NOT_YET};
+
+        sw_fail(&refused.err, SW_EINVALID, "%s", why);
+        sw_part_reject(p, o, &refused);
+        return;
+    }
+    p->counts.later++;
+    sw_part_feed(p, o->feed)->later++;
+    if (o->source != NULL && o->source->ack != NULL)
+        o->source->ack(o->source->ctx, o->token, &(struct sw_ack){SW_ACK_LATER, "", sw_str(why)});
+}
+
+/* Returns why a case did not accept the action just applied, or an empty text. */
+static struct sw_str action_refusal(const struct sw_part *p)
+{
+    const struct sw_effects *fx = &p->open->fx;
+
+    for (size_t i = fx->steps.n; i > 0 && fx->steps.at[i - 1].seq == p->applied_pos; i--) {
+        if (sw_step_called(fx->steps.at[i - 1].kind) == STEP_ANSWER_REFUSED)
+            return fx->steps.at[i - 1].text;
+    }
+    return SW_STR("");
+}
+
+/* An offer without identity numbers, at its time. */
+static bool take(struct sw_part *p, const struct sw_offer *o)
+{
+    struct sw_refused refused = {.why = SW_ACCEPTED};
+    enum sw_verdict verdict;
+    uint64_t dropped;
+    sw_time now;
+
+    if (!sw_part_time_of(p, o, &now))
+        return true;
+    if (sw_engine_day(p->engine) == SW_DAY_NEVER)
+        sw_part_activate_waiting(p, now); /* with which the log begins */
+    if (o->history && !sw_engine_in_history(p->engine))
+        sw_part_tell(p, SW_IN_HISTORY, now, SW_STR("begin"));
+    if (!sw_part_catch_up(p, now)) {
+        turn_away(p, o->source);
+        sw_part_more_to_do(p);
+        return false;
+    }
+    dropped = sw_engine_replies(p->engine).dropped;
+    verdict = sw_part_apply(p, o->kind, now, o->body, &refused);
+    if (dropped % 100 == 0 && sw_engine_replies(p->engine).dropped > dropped)
+        sw_log(SW_LOG_WARN, "store", "the list of replies to read is full, one was dropped",
+               "dropped=%llu", (unsigned long long)dropped + 1);
+    if (verdict == SW_VERDICT_ACCEPTED) {
+        p->counts.accepted++;
+        sw_part_feed(p, o->feed)->accepted++;
+        wait_for_commit(p, o, SW_ACK_STORED,
+                        refused.why == SW_ACCEPTED ? "" : sw_refusal_name(refused.why),
+                        action_refusal(p));
+        defer_if_repeated(p);
+    } else if (verdict == SW_VERDICT_DUPLICATE) {
+        p->counts.duplicates++;
+        sw_part_feed(p, o->feed)->duplicates++;
+        wait_for_commit(p, o, SW_ACK_REPEATED, "", SW_STR(""));
+    } else if (verdict == SW_VERDICT_ERASES) {
+        sw_part_erase_soon(p, o);
+    } else if (sw_part_is_ahead(p, o, refused.why)) {
+        sw_part_later(p, o, _("this lies ahead of the county's time, and the clock is in doubt"));
+    } else {
+        sw_part_reject(p, o, &refused);
+    }
+    return true;
+}
+
+/* A name that is no text became a token, which is one: the bytes that came decide. */
+static bool is_text(const struct sw_offer *came, const struct sw_offer *veiled)
+{
+    return veiled->body.p == came->body.p || sw_utf8_check(came->body) == came->body.n;
+}
+
+/* From the bytes that came to the open batch; false: it was turned away. */
+static bool look_at(struct sw_part *p, const struct sw_offer *o, struct sw_arena *arena)
+{
+    struct sw_envelope env = {.whole = NULL};
+    struct sw_offer veiled = *o;
+    /* Its number stays missing until it is taken, or its sender has heard why it never will be. */
+    const uint64_t *unsettled = is_unanswered(o) ? &p->counts.rejected : &p->counts.later;
+    uint64_t before = *unsettled;
+
+    veiled.body =
+        sw_part_veiled(p, o->kind == SW_IN_REPLY ? SW_VEIL_REPLY : SW_VEIL_EVENT, o->body, arena);
+    if (!is_text(o, &veiled)) {
+        struct sw_refused refused = {.why = SW_REFUSED_NOT_JSON};
+
+        sw_fail(&refused.err, SW_EINVALID, _("this is not UTF-8 text"));
+        sw_part_reject(p, &veiled, &refused);
+        return true;
+    }
+    if (o->kind == SW_IN_REPLY)
+        veiled.body = sw_part_unnamed(p, veiled.body, arena);
+    if (sw_part_admits(p, &veiled, &env, arena) && !is_idle(p, &veiled) && !take(p, &veiled))
+        return false;
+    if (env.whole != NULL && *unsettled == before)
+        sw_part_gaps_note(p, o, env.whole);
+    return true;
+}
+
+static bool has_room(struct sw_part *p, const struct sw_offer *o)
+{
+    struct sw_feed_counts *feed = sw_part_feed(p, o->feed);
+
+    if (p->closing || p->dead || p->order != NULL || p->reads_anew ||
+        (is_full(p->open) && p->with_writer >= PIPELINE && !sw_part_has_share(feed))) {
+        feed->waits++;
+        turn_away(p, o->source);
+        return false;
+    }
+    feed->in_batch++;
+    return true;
+}
+
+static void end_offer(struct sw_part *p, const struct sw_offer *o)
+{
+    if (is_full(p->open))
+        sw_part_flush(p);
+    if (o->more)
+        return;
+    sw_part_touch(p);
+    if (p->conf.loop == NULL)
+        sw_part_when_still(p);
+}
+
+bool sw_part_push(struct sw_part *p, const struct sw_offer *o)
+{
+    struct sw_arena arena = p->offer; /* taken out: whoever is answered meanwhile may push, too */
+    bool taken;
+
+    if (!has_room(p, o))
+        return false;
+    p->offer = (struct sw_arena){0};
+    taken = look_at(p, o, &arena);
+    sw_arena_reset(&arena);
+    sw_arena_free(&p->offer);
+    p->offer = arena;
+    end_offer(p, o);
+    return taken;
+}
+
+bool sw_part_refuse(struct sw_part *p, const struct sw_offer *o, enum sw_refusal why,
+                    const char *text)
+{
+    struct sw_refused refused = {.why = why};
+
+    if (!has_room(p, o))
+        return false;
+    sw_fail(&refused.err, SW_EINVALID, "%s", text);
+    sw_part_reject(p, o, &refused);
+    end_offer(p, o);
+    return true;
+}
+
+bool sw_part_drop(struct sw_part *p, const struct sw_offer *o)
+{
+    struct sw_arena *arena = &p->open->arena;
+
+    if (!has_room(p, o))
+        return false;
+    *ADD(p->open->rejected) = (struct sw_rejected_row){
+        .id = o->rejected,
+        .ended = sw_part_now(p),
+        .note = sw_arena_str(arena, sw_part_veiled(p, SW_VEIL_WHOLLY, o->body, arena))};
+    *ADD(p->open->waiters) = (struct waiter){o->source, o->token, {SW_ACK_STORED, "", SW_STR("")}};
+    end_offer(p, o);
+    return true;
+}
+
+void sw_part_outbox(struct sw_part *p, const struct sw_outbox_change *c, uint64_t token,
+                    struct sw_str fate)
+{
+    struct batch *b = p->open;
+    struct sw_outbox_change *row;
+    struct sw_refused refused;
+
+    if (fate.n > 0 && !p->dead) {
+        sw_part_apply(p, SW_IN_FATE, sw_part_now(p),
+                      sw_part_veiled(p, SW_VEIL_WHOLLY, fate, &p->open->arena), &refused);
+        b = p->open;
+    }
+    row = ADD(b->outbox);
+    *row = *c;
+    row->message = sw_arena_str(&b->arena, c->message);
+    row->detail = sw_arena_str(&b->arena, sw_part_veiled(p, SW_VEIL_WHOLLY, c->detail, &b->arena));
+    if (token != 0)
+        *ADD(b->tokens) = token;
+    sw_part_touch(p);
+}
+
+/* ---- life --------------------------------------------------------------------------------- */
+
+struct sw_writer_events sw_part_writer_events(struct sw_part *p)
+{
+    return (struct sw_writer_events){p, on_committed, on_trouble, sw_part_before_commit};
+}
+
+struct batch *sw_part_first_batch(struct sw_part *p)
+{
+    return take_batch(p);
+}
+
+const struct sw_engine *sw_part_engine(const struct sw_part *p)
+{
+    return p->engine;
+}
+
+void sw_part_count(const struct sw_part *p, struct sw_part_counts *out)
+{
+    *out = p->counts;
+    out->pos = p->pos;
+    out->waiting = p->with_writer;
+    out->snapshot_pos = p->snapshot_pos;
+    out->oldest_batch = sw_writer_busy_since(p->writer);
+    sw_part_clock(p, &out->clock_off);
+}

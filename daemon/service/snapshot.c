@@ -1,0 +1,128 @@
+/* snapshot.c - when to write a snapshot. A child process writes it; it is published once the
+ * log on disk has reached its position, so that a snapshot never knows more than the log. */
+#include "service_internal.h"
+#include <errno.h>
+#include <shouwang/base/file.h>
+#include <shouwang/base/log.h>
+#include <signal.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+/* Ten seconds of learning after a crash (3.5 us an input); each costs the loop copies of the pages
+ * it writes. */
+enum { EVERY_INPUTS = 3000000 };
+
+#define EVERY_TIME (15 * 60 * SW_SECOND)
+
+/* While a past is told, or missed days are caught up with, quarters of an hour pass in no time. */
+enum { APART_SECONDS = 10 };
+
+static int64_t steady_seconds(void)
+{
+    struct timespec ts;
+
+    clock_gettime(CLOCK_MONOTONIC, &ts);
+    return ts.tv_sec;
+}
+
+static void publish(struct sw_part *p)
+{
+    struct sw_err err;
+
+    p->child_done = false;
+    if (sw_snapshot_publish(p->conf.snapshot, &err) == SW_OK)
+        p->snapshot_pos = p->child_pos;
+    else
+        sw_log(SW_LOG_WARN, "store", "snapshot not kept", "error=\"%s\"", err.text);
+}
+
+static void on_child(struct ev_loop *loop, ev_child *w, int revents)
+{
+    struct sw_part *p = w->data;
+
+    (void)revents;
+    ev_child_stop(loop, w);
+    p->child = 0;
+    p->child_done = WIFEXITED(w->rstatus) && WEXITSTATUS(w->rstatus) == 0;
+    if (!p->child_done)
+        sw_log(SW_LOG_WARN, "store", "snapshot not written", "status=%d", w->rstatus);
+    sw_part_snapshot_step(p);
+}
+
+static void start(struct sw_part *p)
+{
+    struct sw_err err;
+
+    p->snapshot_at = p->now;
+    p->snapshot_began = steady_seconds();
+    p->child_pos = p->applied_pos;
+    p->child = sw_snapshot_fork(p->conf.snapshot, p->engine, p->applied_pos, &p->lease, &err);
+    if (p->child < 0) {
+        p->child = 0;
+        sw_log(SW_LOG_WARN, "store", "snapshot not started", "error=\"%s\"", err.text);
+        return;
+    }
+    ev_child_init(&p->reaper, on_child, p->child, 0);
+    p->reaper.data = p;
+    ev_child_start(p->conf.loop, &p->reaper);
+}
+
+void sw_part_snapshot_step(struct sw_part *p)
+{
+    int64_t behind = p->applied_pos - p->snapshot_pos;
+
+    if (p->conf.snapshot == NULL || p->conf.loop == NULL || p->gone > 0)
+        return;
+    if (p->child_done && p->pos >= p->child_pos)
+        publish(p);
+    if (p->child != 0 || p->child_done || p->closing)
+        return;
+    if (p->snapshot_at == 0)
+        p->snapshot_at = p->now;
+    if (behind >= EVERY_INPUTS || (behind > 0 && p->now - p->snapshot_at >= EVERY_TIME &&
+                                   steady_seconds() - p->snapshot_began >= APART_SECONDS))
+        start(p);
+}
+
+static void end_child(struct sw_part *p)
+{
+    if (p->child == 0)
+        return;
+    ev_child_stop(p->conf.loop, &p->reaper);
+    kill(p->child, SIGKILL);
+    waitpid(p->child, NULL, 0);
+    p->child = 0;
+}
+
+enum sw_code sw_part_snapshot_drop(struct sw_part *p, struct sw_err *err)
+{
+    struct sw_buf unfinished = {0};
+    bool gone;
+
+    if (p->conf.snapshot == NULL)
+        return SW_OK;
+    end_child(p);
+    p->child_done = false;
+    p->snapshot_pos = 0;
+    sw_buf_printf(&unfinished, "%s.tmp", p->conf.snapshot);
+    gone = (unlink(p->conf.snapshot) == 0 || errno == ENOENT) &&
+           (unlink(unfinished.p) == 0 || errno == ENOENT);
+    sw_buf_free(&unfinished);
+    return gone ? sw_file_sync_folder(p->conf.snapshot, err)
+                : sw_fail(err, SW_EIO, "%s: %s", p->conf.snapshot, strerror(errno));
+}
+
+void sw_part_snapshot_end(struct sw_part *p)
+{
+    struct sw_err err;
+
+    if (p->conf.snapshot == NULL)
+        return;
+    end_child(p);
+    if (p->dead || p->gone > 0 || p->pos != p->applied_pos || p->pos == p->snapshot_pos)
+        return;
+    if (sw_snapshot_write(p->conf.snapshot, p->engine, p->pos, &p->lease, &err) != SW_OK ||
+        sw_snapshot_publish(p->conf.snapshot, &err) != SW_OK)
+        sw_log(SW_LOG_WARN, "store", "snapshot not written", "error=\"%s\"", err.text);
+}
