@@ -41,7 +41,7 @@ struct daemon {
     struct sw_gateways *gateways;
     struct sw_http *http;
     struct sw_outbox *outbox;
-    struct sw_part *part;
+    struct sw_service *part;
     struct sw_httpd *control, *httpd, *pages_httpd;
     struct sw_pages *pages;
     struct sw_api api;
@@ -82,8 +82,8 @@ static bool county_clock(void *ctx, sw_time *at)
     const struct daemon *d = ctx;
     sw_time off = 0;
 
-    *at = d->part == NULL ? read_clock(CLOCK_REALTIME) : sw_part_clock(d->part, &off);
-    return off <= 0 && (d->part == NULL || !sw_engine_restored(sw_part_engine(d->part)).holds);
+    *at = d->part == NULL ? read_clock(CLOCK_REALTIME) : sw_service_clock(d->part, &off);
+    return off <= 0 && (d->part == NULL || !sw_engine_restored(sw_service_engine(d->part)).holds);
 }
 
 /* ---- what the part and the outbox ask of each other --------------------------------------- */
@@ -131,7 +131,7 @@ static void on_outbox_change(void *ctx, const struct sw_outbox_change *c, uint64
     struct daemon *d = ctx;
 
     if (d->part != NULL) /* else we are going down: the lease runs out by itself */
-        sw_part_outbox(d->part, c, token, (struct sw_str){NULL, 0});
+        sw_service_outbox(d->part, c, token, (struct sw_str){NULL, 0});
 }
 
 static void on_outbox_fate(void *ctx, struct sw_str body, const struct sw_outbox_change *c)
@@ -139,14 +139,14 @@ static void on_outbox_fate(void *ctx, struct sw_str body, const struct sw_outbox
     struct daemon *d = ctx;
 
     if (d->part != NULL)
-        sw_part_outbox(d->part, c, 0, body);
+        sw_service_outbox(d->part, c, 0, body);
 }
 
 static bool is_paused(void *ctx, struct sw_str gateway)
 {
     const struct daemon *d = ctx;
 
-    return d->part == NULL || sw_engine_paused(sw_part_engine(d->part), gateway) > 0;
+    return d->part == NULL || sw_engine_paused(sw_service_engine(d->part), gateway) > 0;
 }
 
 static bool on_heard(void *ctx, enum sw_input_kind kind, struct sw_str body)
@@ -155,7 +155,8 @@ static bool on_heard(void *ctx, enum sw_input_kind kind, struct sw_str body)
     struct daemon *d = ctx;
 
     return d->part != NULL &&
-           sw_part_push(d->part, &(struct sw_offer){.source = &source, .kind = kind, .body = body});
+           sw_service_push(d->part,
+                           &(struct sw_offer){.source = &source, .kind = kind, .body = body});
 }
 
 static void on_progress(void *ctx, int64_t done, int64_t total)
@@ -175,7 +176,7 @@ static void use_gateways(struct daemon *d)
 {
     char secret[65];
 
-    sw_part_secret(d->part, "gateways", secret);
+    sw_service_secret(d->part, "gateways", secret);
     sw_gateways_seal(d->gateways, sw_str(secret));
     sw_gateways_link(d->gateways, d->config->pages.address);
     d->api.gateways = d->gateways;
@@ -295,13 +296,13 @@ static void on_hangup(struct ev_loop *loop, ev_signal *w, int revents)
 static void on_watchdog(struct ev_loop *loop, ev_timer *w, int revents)
 {
     struct daemon *d = w->data;
-    struct sw_part_counts counts;
+    struct sw_service_counts counts;
     sw_time t = read_clock(CLOCK_MONOTONIC);
     sw_time ran = sw_outbox_last_run(d->outbox);
 
     (void)loop;
     (void)revents;
-    sw_part_count(d->part, &counts);
+    sw_service_count(d->part, &counts);
     if (counts.store_full != d->said_full && !d->stopping)
         sw_notify_manager("STATUS=%s",
                           counts.store_full ? "cannot write; is the disk full?" : "running");
@@ -360,7 +361,7 @@ static bool load_config(struct daemon *d, const char *path)
 static enum sw_code try_open_part(struct daemon *d, struct sw_err *err)
 {
     struct sw_buf findings = {0}; /* of rules for an empty county; of others the activator tells */
-    struct sw_part_conf conf = {
+    struct sw_service_conf conf = {
         .loop = d->loop,
         .backend = SW_BACKEND,
         .where = d->config->database,
@@ -372,7 +373,7 @@ static enum sw_code try_open_part(struct daemon *d, struct sw_err *err)
         .rules = sw_rules_load(d->config->rules, &findings),
         .progress = on_progress,
     };
-    enum sw_code rc = sw_part_open(&d->part, &conf, err);
+    enum sw_code rc = sw_service_open(&d->part, &conf, err);
 
     if (rc != SW_OK && rc != SW_EFULL) {
         sw_log_text(SW_LOG_ERROR, sw_buf_view(&findings));
@@ -561,7 +562,7 @@ static void shut_down(struct daemon *d)
     sw_router_drain(d->secure);
     sw_pages_stop(d->pages);
     sw_activator_stop(d->activator);
-    sw_part_close(d->part); /* answers go out through the doors, so these close later */
+    sw_service_close(d->part); /* answers go out through the doors, so these close later */
     d->part = NULL;
     sw_activator_free(d->activator);
     sw_httpd_stop(d->pages_httpd);

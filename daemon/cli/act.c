@@ -13,9 +13,9 @@ void act_options(struct act *a, int *argc, char **argv)
 {
     const struct passwd *user = getpwuid(getuid());
 
-    a->by = ctl_option(argc, argv, "--by");
-    a->reason = ctl_option(argc, argv, "--reason");
-    a->endpoint = ctl_option(argc, argv, "--endpoint");
+    a->by = cli_option(argc, argv, "--by");
+    a->reason = cli_option(argc, argv, "--reason");
+    a->endpoint = cli_option(argc, argv, "--endpoint");
     snprintf(a->login, sizeof(a->login), "%s", user == NULL ? "?" : user->pw_name);
     if (a->by == NULL)
         a->by = a->login;
@@ -25,14 +25,14 @@ bool act_is_signed(const struct act *a)
 {
     if (a->by != a->login && a->reason != NULL)
         return true;
-    ctl_fail(_("--by and --reason are wanted: who does this, and why, is kept"));
+    cli_fail(_("--by and --reason are wanted: who does this, and why, is kept"));
     return false;
 }
 
 static void on_refused(void *ctx, uint64_t mark, struct sw_str reason, struct sw_str text)
 {
     (void)mark;
-    ctl_fail("%s: %.*s (%.*s)", (const char *)ctx, SW_STR_ARG(text), SW_STR_ARG(reason));
+    cli_fail("%s: %.*s (%.*s)", (const char *)ctx, SW_STR_ARG(text), SW_STR_ARG(reason));
 }
 
 static void put_word(struct sw_jw *w, const char *name, const char *value)
@@ -66,7 +66,7 @@ static void put_act(const struct act *a, const char *type, const char *subject,
     sw_jw_end(&w);
 }
 
-int act_send(struct ctl *c, const struct act *a, const char *type, const char *subject,
+int act_send(struct cli *c, const struct act *a, const char *type, const char *subject,
              const struct act_word *data, size_t n)
 {
     struct feeding f;
@@ -74,17 +74,17 @@ int act_send(struct ctl *c, const struct act *a, const char *type, const char *s
     char what[300];
     int status = feeding_begin(&f, c, a->endpoint, false);
 
-    if (status != CTL_GOOD)
+    if (status != CLI_GOOD)
         return status;
     sw_utf8_copy(what, sizeof(what), sw_str(subject));
     f.refuse = on_refused;
     f.refuse_ctx = what;
     put_act(a, type, subject, data, n, &event);
     status = feeding_event(&f, sw_buf_view(&event), 1);
-    if (status == CTL_GOOD)
+    if (status == CLI_GOOD)
         status = feeding_flush(&f);
-    if (status == CTL_GOOD && f.refused > 0)
-        status = CTL_FAILED;
+    if (status == CLI_GOOD && f.refused > 0)
+        status = CLI_FAILED;
     sw_publisher_close(f.publisher);
     sw_buf_free(&event);
     return status;

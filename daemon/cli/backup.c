@@ -37,7 +37,7 @@ static const char *name_of(const char *path)
 /* "2026-12-18T201507", in the county's time. */
 static void stamp(sw_time at, char out[STAMP])
 {
-    time_t seconds = (time_t)(at / SW_SECOND) + ctl_utc_offset(at);
+    time_t seconds = (time_t)(at / SW_SECOND) + cli_utc_offset(at);
     struct tm tm;
 
     gmtime_r(&seconds, &tm);
@@ -45,7 +45,7 @@ static void stamp(sw_time at, char out[STAMP])
 }
 
 /* A folder as the shell completes it has a slash at its end. */
-static const char *without_slash(struct ctl *c, const char *path)
+static const char *without_slash(struct cli *c, const char *path)
 {
     struct sw_str name = sw_str(path);
 
@@ -57,7 +57,7 @@ static const char *without_slash(struct ctl *c, const char *path)
 /* The time of a newest input; "-": there is none. */
 static const char *tell_until(sw_time until, char out[STAMP])
 {
-    return until == 0 ? "-" : ctl_when(until, out);
+    return until == 0 ? "-" : cli_when(until, out);
 }
 
 static sw_time now(void)
@@ -143,7 +143,7 @@ static enum sw_code remove_backup(const char *path, struct sw_err *err)
 
 /* ---- settings ------------------------------------------------------------------------------- */
 
-static bool is_secret(const struct ctl *c, const char *path, const struct stat *st)
+static bool is_secret(const struct cli *c, const char *path, const struct stat *st)
 {
     struct stat key;
 
@@ -152,10 +152,10 @@ static bool is_secret(const struct ctl *c, const char *path, const struct stat *
             key.st_ino == st->st_ino);
 }
 
-static enum sw_code copy_into(struct ctl *c, const char *from, const char *folder,
+static enum sw_code copy_into(struct cli *c, const char *from, const char *folder,
                               struct sw_err *err);
 
-static enum sw_code copy_folder(struct ctl *c, const char *from, const char *to, struct sw_err *err)
+static enum sw_code copy_folder(struct cli *c, const char *from, const char *to, struct sw_err *err)
 {
     struct backups in = {0};
     enum sw_code rc;
@@ -181,7 +181,7 @@ static enum sw_code copy_file(const char *from, const char *to, struct sw_err *e
 }
 
 /* A file or folder under its own name; nothing of a secret. */
-static enum sw_code copy_into(struct ctl *c, const char *from, const char *folder,
+static enum sw_code copy_into(struct cli *c, const char *from, const char *folder,
                               struct sw_err *err)
 {
     struct sw_buf to = {0};
@@ -209,7 +209,7 @@ static bool is_below(const char *path, const char *folder)
 }
 
 /* What the configuration names; gateways' profiles are below the rules unless it says otherwise. */
-static enum sw_code copy_settings(struct ctl *c, const char *folder, struct sw_err *err)
+static enum sw_code copy_settings(struct cli *c, const char *folder, struct sw_err *err)
 {
     const struct sw_config *config = c->config;
     const char *rules = without_slash(c, config->rules);
@@ -227,7 +227,7 @@ static enum sw_code copy_settings(struct ctl *c, const char *folder, struct sw_e
 /* ---- backup --------------------------------------------------------------------------------- */
 
 struct backup {
-    struct ctl *c;
+    struct cli *c;
     const char *folder;
     int lock;
     struct sw_buf path, unfinished;
@@ -336,27 +336,27 @@ static int run_backup(struct backup *b, struct sw_query *q, int64_t keep)
         rc = write_backup(b, q, &err);
     }
     if (rc != SW_OK)
-        return ctl_fail(_("no backup was made: %s"), err.text);
+        return cli_fail(_("no backup was made: %s"), err.text);
     tell_backup(b);
     if (keep > 0 && drop_older(b, keep, &err) != SW_OK)
-        return ctl_fail(_("the backup is good, but older ones could not be removed: %s"), err.text);
-    return CTL_GOOD;
+        return cli_fail(_("the backup is good, but older ones could not be removed: %s"), err.text);
+    return CLI_GOOD;
 }
 
-int ctl_backup(struct ctl *c, int argc, char **argv)
+int cli_backup(struct cli *c, int argc, char **argv)
 {
-    const char *keep = ctl_option(&argc, argv, "--keep");
+    const char *keep = cli_option(&argc, argv, "--keep");
     struct backup b = {.c = c, .lock = -1};
     struct sw_query *q;
     int64_t n = 0;
     int result;
 
-    if (ctl_unknown_options(argc, argv) || argc != 2)
-        return CTL_USAGE;
+    if (cli_unknown_options(argc, argv) || argc != 2)
+        return CLI_USAGE;
     if (keep != NULL && (!sw_str_int(sw_str(keep), &n) || n < 1))
-        return ctl_fail(_("--keep: expected a number from 1"));
-    if (ctl_open_store(c, &q) != CTL_GOOD)
-        return CTL_FAILED;
+        return cli_fail(_("--keep: expected a number from 1"));
+    if (cli_open_store(c, &q) != CLI_GOOD)
+        return CLI_FAILED;
     umask(077);
     b.folder = without_slash(c, argv[1]);
     result = run_backup(&b, q, n);
@@ -439,35 +439,35 @@ static void name_kept(const struct sw_restore *r, char suffix[STAMP])
              is_taken(r->key_file, suffix, ""));
 }
 
-int ctl_restore(struct ctl *c, int argc, char **argv)
+int cli_restore(struct cli *c, int argc, char **argv)
 {
-    const char *key = ctl_option(&argc, argv, "--key");
+    const char *key = cli_option(&argc, argv, "--key");
     const struct sw_config *config;
     struct sw_restore_done done;
     struct sw_restore r = {.key = key, .now = now()};
     struct sw_buf backup = {0};
     struct sw_err err;
     char suffix[STAMP];
-    int result = CTL_GOOD;
+    int result = CLI_GOOD;
 
-    if (ctl_unknown_options(argc, argv) || argc != 2)
-        return CTL_USAGE;
-    config = ctl_config(c);
+    if (cli_unknown_options(argc, argv) || argc != 2)
+        return CLI_USAGE;
+    config = cli_config(c);
     if (config == NULL)
-        return CTL_FAILED;
+        return CLI_FAILED;
     r.database = config->database;
     r.snapshot = config->snapshot;
     r.key_file = config->key_file;
     name_kept(&r, suffix);
     r.suffix = suffix;
     if (!find_backup(without_slash(c, argv[1]), &backup)) {
-        result = ctl_fail(_("there is no backup in %s"), argv[1]);
+        result = cli_fail(_("there is no backup in %s"), argv[1]);
     } else {
         r.backup = backup.p;
         if (sw_restore(&r, &done, &err) == SW_OK)
             tell_restored(&r, &done);
         else
-            result = ctl_fail(_("nothing was restored: %s"), err.text);
+            result = cli_fail(_("nothing was restored: %s"), err.text);
     }
     sw_buf_free(&backup);
     return result;

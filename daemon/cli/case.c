@@ -28,11 +28,11 @@ static void on_step(void *ctx, const struct sw_step_row *s)
 static void on_case(void *ctx, const struct sw_case_row *r)
 {
     (void)ctx;
-    printf(_("case %lld: %s\n"), (long long)r->number, ctl_label(r->state));
+    printf(_("case %lld: %s\n"), (long long)r->number, cli_label(r->state));
 }
 
 /* The daemon stored the act: whether the case took it is in a step, and where it led in its row. */
-static int tell_result(struct ctl *c, int64_t number, const char *by)
+static int tell_result(struct cli *c, int64_t number, const char *by)
 {
     struct newest newest = {.by = by};
     struct sw_query *q;
@@ -40,8 +40,8 @@ static int tell_result(struct ctl *c, int64_t number, const char *by)
     enum sw_code rc;
     bool refused = false;
 
-    if (ctl_open_store(c, &q) != CTL_GOOD)
-        return CTL_FAILED;
+    if (cli_open_store(c, &q) != CLI_GOOD)
+        return CLI_FAILED;
     rc = sw_query_steps(q, number, on_step, &newest, &err);
     if (rc == SW_OK) {
         refused = strcmp(newest.kind, "answer_refused") == 0;
@@ -50,17 +50,17 @@ static int tell_result(struct ctl *c, int64_t number, const char *by)
     }
     sw_query_close(q);
     if (rc != SW_OK)
-        return ctl_fail("%s", err.text);
-    return refused ? ctl_fail("%s", newest.text) : CTL_GOOD;
+        return cli_fail("%s", err.text);
+    return refused ? cli_fail("%s", newest.text) : CLI_GOOD;
 }
 
-int ctl_case_act(struct ctl *c, int argc, char **argv)
+int cli_case_act(struct cli *c, int argc, char **argv)
 {
     struct act_word data[] = {
         {"act", NULL},
-        {"measure", ctl_option(&argc, argv, "--measure")},
-        {"until", ctl_option(&argc, argv, "--until")},
-        {"if_state", ctl_option(&argc, argv, "--if-state")},
+        {"measure", cli_option(&argc, argv, "--measure")},
+        {"until", cli_option(&argc, argv, "--until")},
+        {"if_state", cli_option(&argc, argv, "--if-state")},
     };
     struct sw_str if_state = sw_str(data[3].value);
     char subject[64];
@@ -69,30 +69,30 @@ int ctl_case_act(struct ctl *c, int argc, char **argv)
     int status;
 
     act_options(&a, &argc, argv);
-    if (ctl_unknown_options(argc, argv) || argc != 3 || a.by == a.login ||
-        !ctl_number(c, "case", argv[1], &number))
-        return CTL_USAGE;
-    a.by = ctl_id(c, "cadre", a.by);
-    data[0].value = ctl_case_event(argv[2]);
-    if (data[0].value == NULL || !ctl_is_state(c, &if_state))
-        return CTL_FAILED;
+    if (cli_unknown_options(argc, argv) || argc != 3 || a.by == a.login ||
+        !cli_number(c, "case", argv[1], &number))
+        return CLI_USAGE;
+    a.by = cli_id(c, "cadre", a.by);
+    data[0].value = cli_case_event(argv[2]);
+    if (data[0].value == NULL || !cli_is_state(c, &if_state))
+        return CLI_FAILED;
     data[3].value = if_state.p;
     snprintf(subject, sizeof(subject), "case/%lld", (long long)number);
     status = act_send(c, &a, SW_CASE_ACT, subject, data, SW_COUNTOF(data));
-    return status == CTL_GOOD ? tell_result(c, number, a.by) : status;
+    return status == CLI_GOOD ? tell_result(c, number, a.by) : status;
 }
 
-int ctl_case_states(struct ctl *c, int argc, char **argv)
+int cli_case_states(struct cli *c, int argc, char **argv)
 {
-    return ctl_print_rules(c, argc, argv, sw_ruleset_cases_put);
+    return cli_print_rules(c, argc, argv, sw_ruleset_cases_put);
 }
 
-int ctl_texts(struct ctl *c, int argc, char **argv)
+int cli_texts(struct cli *c, int argc, char **argv)
 {
-    return ctl_print_rules(c, argc, argv, sw_ruleset_texts_put);
+    return cli_print_rules(c, argc, argv, sw_ruleset_texts_put);
 }
 
-int ctl_measures(struct ctl *c, int argc, char **argv)
+int cli_measures(struct cli *c, int argc, char **argv)
 {
-    return ctl_print_rules(c, argc, argv, sw_ruleset_measures_put);
+    return cli_print_rules(c, argc, argv, sw_ruleset_measures_put);
 }

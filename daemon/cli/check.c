@@ -3,19 +3,19 @@
 #include "service/rulecheck.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/delivery/gateway.h>
-#include <shouwang/intake/doors.h>
 #include <shouwang/import/layout.h>
+#include <shouwang/intake/doors.h>
 #include <shouwang/model/rights.h>
 #include <time.h>
 
-const char *ctl_rules_folder(struct ctl *c, int argc, char **argv)
+const char *cli_rules_folder(struct cli *c, int argc, char **argv)
 {
     if (argc > 1)
         return argv[1];
-    return ctl_config(c) == NULL ? NULL : c->config->rules;
+    return cli_config(c) == NULL ? NULL : c->config->rules;
 }
 
-int ctl_print_rules(struct ctl *c, int argc, char **argv,
+int cli_print_rules(struct cli *c, int argc, char **argv,
                     void (*put)(const struct sw_ruleset *rs, struct sw_buf *out))
 {
     struct sw_diag diag = {0};
@@ -24,13 +24,13 @@ int ctl_print_rules(struct ctl *c, int argc, char **argv,
     const char *dir;
     int status;
 
-    if (ctl_unknown_options(argc, argv) || argc > 2)
-        return CTL_USAGE;
-    dir = ctl_rules_folder(c, argc, argv);
+    if (cli_unknown_options(argc, argv) || argc > 2)
+        return CLI_USAGE;
+    dir = cli_rules_folder(c, argc, argv);
     if (dir == NULL)
-        return CTL_FAILED;
-    rs = sw_rules_tuned(dir, ctl_tuned(c), &diag);
-    status = rs == NULL ? CTL_FAILED : CTL_GOOD;
+        return CLI_FAILED;
+    rs = sw_rules_tuned(dir, cli_tuned(c), &diag);
+    status = rs == NULL ? CLI_FAILED : CLI_GOOD;
     if (rs == NULL)
         sw_diag_print(&diag, stderr);
     else
@@ -83,34 +83,34 @@ static size_t check_feeds(const char *dir, struct sw_diag *diag)
     return n;
 }
 
-int ctl_check_rules(struct ctl *c, int argc, char **argv)
+int cli_check_rules(struct cli *c, int argc, char **argv)
 {
-    bool fatal = ctl_flag(&argc, argv, "--lint-fatal");
+    bool fatal = cli_flag(&argc, argv, "--lint-fatal");
     struct sw_diag diag = {0};
     const char *dir;
     struct sw_ruleset *rs;
     size_t feeds;
-    int status = CTL_GOOD;
+    int status = CLI_GOOD;
 
-    if (ctl_unknown_options(argc, argv) || argc > 2)
-        return CTL_USAGE;
-    dir = ctl_rules_folder(c, argc, argv);
+    if (cli_unknown_options(argc, argv) || argc > 2)
+        return CLI_USAGE;
+    dir = cli_rules_folder(c, argc, argv);
     if (dir == NULL)
-        return CTL_FAILED;
+        return CLI_FAILED;
     printf(_("Checking %s\n"), dir);
     rs = sw_rules_compile(dir, &diag);
     feeds = check_feeds(dir, &diag);
     sw_diag_print(&diag, stdout);
     if (rs == NULL || diag.errors > 0) {
         printf(_("  FAILED: %zu errors\n"), diag.errors);
-        status = CTL_FAILED;
+        status = CLI_FAILED;
     } else {
         put_years(rs);
         if (feeds > 0)
             printf(_("  tables of departments: %zu\n"), feeds);
         printf(_("  SUCCESS: %zu rules found\n"), sw_ruleset_rules(rs));
         if (fatal && diag.warnings > 0)
-            status = CTL_LINT;
+            status = CLI_LINT;
     }
     sw_diag_free(&diag);
     sw_ruleset_free(rs);
@@ -185,7 +185,7 @@ static void check_channels(const char *rules, const struct sw_gateways *g, struc
     sw_ruleset_free(rs);
 }
 
-int ctl_check_config(struct ctl *c, int argc, char **argv)
+int cli_check_config(struct cli *c, int argc, char **argv)
 {
     const char *path = argc > 1 ? argv[1] : c->config_path;
     struct sw_diag diag = {0};
@@ -193,8 +193,8 @@ int ctl_check_config(struct ctl *c, int argc, char **argv)
     struct sw_gateways *gateways = NULL;
     int status;
 
-    if (ctl_unknown_options(argc, argv) || argc > 2)
-        return CTL_USAGE;
+    if (cli_unknown_options(argc, argv) || argc > 2)
+        return CLI_USAGE;
     printf(_("Checking %s\n"), path);
     config = sw_config_load(path, &diag);
     if (config != NULL)
@@ -204,8 +204,8 @@ int ctl_check_config(struct ctl *c, int argc, char **argv)
     if (gateways != NULL)
         check_channels(config->rules, gateways, &diag);
     sw_diag_print(&diag, stdout);
-    status = diag.errors > 0 ? CTL_FAILED : CTL_GOOD;
-    if (status == CTL_FAILED)
+    status = diag.errors > 0 ? CLI_FAILED : CLI_GOOD;
+    if (status == CLI_FAILED)
         printf(_("  FAILED: %zu errors\n"), diag.errors);
     else
         printf(_("  SUCCESS: %zu gateways\n"), sw_gateways_count(gateways));

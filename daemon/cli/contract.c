@@ -101,20 +101,20 @@ static void on_refused(void *ctx, const struct sw_rejected_row *r)
     }
 }
 
-static int count(struct ctl *c, struct contract *k)
+static int count(struct cli *c, struct contract *k)
 {
     struct sw_rejected_filter f = {.feed = k->feed->name, .since = k->since, .limit = INT32_MAX};
     struct sw_query *q;
     struct sw_err err;
     enum sw_code rc;
 
-    if (ctl_open_store(c, &q) != CTL_GOOD)
-        return CTL_FAILED;
+    if (cli_open_store(c, &q) != CLI_GOOD)
+        return CLI_FAILED;
     rc = sw_query_log(q, 0, on_input, k, &err);
     if (rc == SW_OK)
         rc = sw_query_rejected(q, &f, on_refused, k, &err);
     sw_query_close(q);
-    return rc == SW_OK ? CTL_GOOD : ctl_fail("%s", err.text);
+    return rc == SW_OK ? CLI_GOOD : cli_fail("%s", err.text);
 }
 
 /* Hours within which so many in a hundred came. */
@@ -132,8 +132,8 @@ static int64_t lateness(const struct contract *k, int64_t percent)
 #define TYPE(COLUMN)                                                                               \
     COLUMN("type", sw_cell_text(st->name), "事件", "EVENT")                                        \
     COLUMN("label", sw_cell_text(st->label), "名称", "LABEL")                                      \
-    COLUMN("events", sw_cell_int(k->type[st->id].events), "条数", "CAME", SW_LOOK_NUMBER)          \
-    COLUMN("rules", sw_cell_int(rules), "几条规则读", "RULES", SW_LOOK_NUMBER)                     \
+    COLUMN("events", sw_cell_int(k->type[st->id].events), "条数", "CAME", SW_FORMAT_NUMBER)        \
+    COLUMN("rules", sw_cell_int(rules), "几条规则读", "RULES", SW_FORMAT_NUMBER)                   \
     COLUMN("never_sent", names_of(k, st, read & ~sent), "规则要读却从未报", "READ, NEVER SENT")    \
     COLUMN("never_read", names_of(k, st, sent & ~read), "报了却没有规则读", "SENT, NEVER READ")
 static const struct sw_column type_columns[] = {TYPE(SW_COLUMN)};
@@ -187,10 +187,10 @@ static void put_refused(const struct contract *k, struct sw_jw *w)
 }
 
 /* Left out when the daemon does not answer, which is told. */
-static void put_live(struct ctl *c, const struct contract *k, struct sw_jw *w)
+static void put_live(struct cli *c, const struct contract *k, struct sw_jw *w)
 {
-    const struct sw_json *feeds = ctl_ask(c, &c->arena, "/api/v1/feeds", NULL);
-    const struct sw_json *gaps = feeds == NULL ? NULL : ctl_ask(c, &c->arena, "/api/v1/gaps", NULL);
+    const struct sw_json *feeds = cli_ask(c, &c->arena, "/api/v1/feeds", NULL);
+    const struct sw_json *gaps = feeds == NULL ? NULL : cli_ask(c, &c->arena, "/api/v1/gaps", NULL);
 
     if (gaps == NULL)
         return;
@@ -209,7 +209,7 @@ static void put_live(struct ctl *c, const struct contract *k, struct sw_jw *w)
     sw_jw_end(w);
 }
 
-static void put_contract(struct ctl *c, struct contract *k, struct sw_jw *w)
+static void put_contract(struct cli *c, struct contract *k, struct sw_jw *w)
 {
     int64_t days = (k->now - (k->begun > k->since ? k->begun : k->since) + DAY - 1) / DAY;
 
@@ -253,7 +253,7 @@ static void show(const struct sw_json *doc)
            SW_STR_ARG(sw_json_text(doc, "feed")), days, events, (double)events / (double)days);
     if (events > 0)
         printf(_("the newest came %s; the longest silence before it was %.1f days\n"),
-               ctl_when(sw_json_int(doc, "last_us"), when), days_of(doc, "longest_silence_hours"));
+               cli_when(sw_json_int(doc, "last_us"), when), days_of(doc, "longest_silence_hours"));
     if (events > undated)
         printf(_("half came within %.1f days of happening, nine in ten within %.1f, all within "
                  "%.1f\n"),
@@ -273,10 +273,10 @@ static void show(const struct sw_json *doc)
         printf("%.*s: %.*s\n", SW_STR_ARG(sw_json_text(t, "since")),
                SW_STR_ARG(sw_json_text(t, "text")));
     putchar('\n');
-    ctl_show_rows(type_columns, SW_COUNTOF(type_columns), sw_json_get(doc, "types"));
+    cli_show_rows(type_columns, SW_COUNTOF(type_columns), sw_json_get(doc, "types"));
 }
 
-static int check(struct ctl *c, const struct sw_ruleset *rules, uint32_t feed, int64_t days)
+static int check(struct cli *c, const struct sw_ruleset *rules, uint32_t feed, int64_t days)
 {
     struct contract *k = sw_calloc(1, sizeof(*k));
     struct sw_buf text = {0};
@@ -289,10 +289,10 @@ static int check(struct ctl *c, const struct sw_ruleset *rules, uint32_t feed, i
     k->now = (sw_time)time(NULL) * SW_SECOND;
     k->since = k->now - days * DAY;
     status = count(c, k);
-    if (status == CTL_GOOD) {
+    if (status == CLI_GOOD) {
         put_contract(c, k, &(struct sw_jw){.out = &text});
         if (c->json)
-            ctl_put_line(&text);
+            cli_put_line(&text);
         else if (sw_json_parse(&k->arena, sw_buf_move(&text, &k->arena), &doc, NULL) == SW_OK)
             show(doc);
     }
@@ -301,21 +301,21 @@ static int check(struct ctl *c, const struct sw_ruleset *rules, uint32_t feed, i
     return status;
 }
 
-int ctl_feeds_show(struct ctl *c, int argc, char **argv)
+int cli_feeds_show(struct cli *c, int argc, char **argv)
 {
-    const char *typed = ctl_option(&argc, argv, "--days");
+    const char *typed = cli_option(&argc, argv, "--days");
     struct sw_buf called = {0};
     struct sw_ruleset *rules;
     int64_t days = DAYS;
     uint32_t feed;
     int status;
 
-    if (ctl_unknown_options(argc, argv) || argc != 2 ||
+    if (cli_unknown_options(argc, argv) || argc != 2 ||
         (typed != NULL && (!sw_str_int(sw_str(typed), &days) || days < 1 || days > 36500)))
-        return CTL_USAGE;
-    rules = ctl_rules_of(c, NULL, true, &called);
-    feed = rules == NULL ? SW_NONE : ctl_feed(rules, argv[1]);
-    status = feed == SW_NONE ? CTL_FAILED : check(c, rules, feed, days);
+        return CLI_USAGE;
+    rules = cli_rules_of(c, NULL, true, &called);
+    feed = rules == NULL ? SW_NONE : cli_feed(rules, argv[1]);
+    status = feed == SW_NONE ? CLI_FAILED : check(c, rules, feed, days);
     sw_ruleset_free(rules);
     sw_buf_free(&called);
     return status;

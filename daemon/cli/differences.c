@@ -5,7 +5,7 @@
 #include <shouwang/engine/engine.h>
 
 /* Rows of sw_difference_columns; NULL: told why. */
-static const struct sw_json *differences(struct ctl *c, const char *name)
+static const struct sw_json *differences(struct cli *c, const char *name)
 {
     struct sw_json *rows = NULL;
     struct sw_buf text = {0};
@@ -15,67 +15,67 @@ static const struct sw_json *differences(struct ctl *c, const char *name)
     uint32_t feed;
     size_t lists;
 
-    if (ctl_open_engine(c, &e) != CTL_GOOD)
+    if (cli_open_engine(c, &e) != CLI_GOOD)
         return NULL;
-    feed = ctl_feed(sw_engine_rules(e), name);
+    feed = cli_feed(sw_engine_rules(e), name);
     sw_jw_array(&w);
     lists = sw_engine_differences(e, feed, &w);
     sw_jw_end(&w);
     sw_engine_free(e);
     if (sw_json_parse(&c->arena, sw_buf_move(&text, &c->arena), &rows, &err) != SW_OK)
-        ctl_fail("%s", err.text);
+        cli_fail("%s", err.text);
     if (feed != SW_NONE && lists == 0)
-        ctl_fail(_("no whole list of %s has arrived, of a type that has compare: in schema.yaml"),
+        cli_fail(_("no whole list of %s has arrived, of a type that has compare: in schema.yaml"),
                  name);
     return lists == 0 ? NULL : rows;
 }
 
-int ctl_feeds_compare(struct ctl *c, int argc, char **argv)
+int cli_feeds_compare(struct cli *c, int argc, char **argv)
 {
-    bool csv = ctl_flag(&argc, argv, "--csv");
+    bool csv = cli_flag(&argc, argv, "--csv");
     const struct sw_json *rows;
 
-    if (ctl_unknown_options(argc, argv) || argc != 2 || (csv && c->json))
-        return CTL_USAGE;
+    if (cli_unknown_options(argc, argv) || argc != 2 || (csv && c->json))
+        return CLI_USAGE;
     rows = differences(c, argv[1]);
     if (rows == NULL)
-        return CTL_FAILED;
+        return CLI_FAILED;
     if (csv)
-        ctl_table_csv(ctl_table_of(sw_difference_columns, SW_DIFFERENCE_COLUMNS, rows));
+        cli_table_csv(cli_table_of(sw_difference_columns, SW_DIFFERENCE_COLUMNS, rows));
     else if (!c->json)
-        ctl_show_rows(sw_difference_columns, SW_DIFFERENCE_COLUMNS, rows);
+        cli_show_rows(sw_difference_columns, SW_DIFFERENCE_COLUMNS, rows);
     for (const struct sw_json *row = rows->first; c->json && row != NULL; row = row->next) {
         struct sw_buf line = {0};
 
         sw_jw_value(&(struct sw_jw){.out = &line}, row);
-        ctl_put_line(&line);
+        cli_put_line(&line);
     }
-    return CTL_GOOD;
+    return CLI_GOOD;
 }
 
-int ctl_feeds_settle(struct ctl *c, int argc, char **argv)
+int cli_feeds_settle(struct cli *c, int argc, char **argv)
 {
     const struct sw_json *rows;
     struct act a;
-    int status = CTL_GOOD;
+    int status = CLI_GOOD;
 
     act_options(&a, &argc, argv);
-    if (ctl_unknown_options(argc, argv) || argc < 3 || a.reason == NULL)
-        return CTL_USAGE;
+    if (cli_unknown_options(argc, argv) || argc < 3 || a.reason == NULL)
+        return CLI_USAGE;
     rows = differences(c, argv[1]);
     if (rows == NULL)
-        return CTL_FAILED;
+        return CLI_FAILED;
     for (int i = 2; i < argc; i++) {
         const struct sw_json *row = rows->first;
 
         while (row != NULL && !sw_str_is(sw_json_text(row, "id"), argv[i]))
             row = row->next;
         if (row == NULL)
-            status = ctl_fail(_("no difference %s is open; see shouwang feeds compare %s"), argv[i],
+            status = cli_fail(_("no difference %s is open; see shouwang feeds compare %s"), argv[i],
                               argv[1]);
         else if (act_send(c, &a, SW_SETTLE, sw_arena_printf(&c->arena, "difference/%s", argv[i]).p,
-                          NULL, 0) != CTL_GOOD)
-            return CTL_FAILED;
+                          NULL, 0) != CLI_GOOD)
+            return CLI_FAILED;
         else
             fprintf(stderr, _("%s is settled\n"), argv[i]);
     }

@@ -455,7 +455,7 @@ static int run_cases(const char *path)
     if (sw_file_read(path, CASES_FILE_MAX, &file, &err) != SW_OK) {
         fprintf(stderr, "%s\n", err.text);
         sw_buf_free(&file);
-        return CTL_USAGE;
+        return CLI_USAGE;
     }
     rest = sw_buf_view(&file);
     for (size_t number = 1; sw_str_split(&rest, '\n', &line); number++) {
@@ -467,7 +467,7 @@ static int run_cases(const char *path)
     printf(_("%zu passed, %zu failed, %zu skipped\n"), t.passed, t.failed, t.skipped);
     sw_arena_free(&t.arena);
     sw_buf_free(&file);
-    return t.failed == 0 ? CTL_GOOD : CTL_FAILED;
+    return t.failed == 0 ? CLI_GOOD : CLI_FAILED;
 }
 
 /* ---- one expression -------------------------------------------------------------------------- */
@@ -480,7 +480,7 @@ static int run_expression(const char *expression, bool show_code)
     struct sw_prog *p;
     struct sw_value v;
     struct sw_buf out = {0};
-    int status = CTL_GOOD;
+    int status = CLI_GOOD;
 
     begin(&r);
     v = run_text(&r, text, &how, &p);
@@ -500,15 +500,15 @@ static int run_expression(const char *expression, bool show_code)
         sw_buf_char(&out, '\n');
     }
     if (p == NULL || v.kind == SW_KERROR)
-        status = CTL_FAILED;
+        status = CLI_FAILED;
     if (out.n > 0)
-        fwrite(out.p, 1, out.n, status == CTL_GOOD ? stdout : stderr);
+        fwrite(out.p, 1, out.n, status == CLI_GOOD ? stdout : stderr);
     sw_buf_free(&out);
     end(&r);
     return status;
 }
 
-int ctl_eval(struct ctl *c, int argc, char **argv)
+int cli_eval(struct cli *c, int argc, char **argv)
 {
     (void)c;
     if (argc == 3 && strcmp(argv[1], "--cases") == 0)
@@ -517,5 +517,5 @@ int ctl_eval(struct ctl *c, int argc, char **argv)
         return run_expression(argv[2], true);
     if (argc == 2 && argv[1][0] != '\0' && strcmp(argv[1], "--cases") != 0)
         return run_expression(argv[1], false);
-    return CTL_USAGE;
+    return CLI_USAGE;
 }

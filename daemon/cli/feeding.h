@@ -1,7 +1,7 @@
 /* feeding.h - sending many events with a progress bar and line-numbered refusals; publish and
  * import are two ways to get the lines. Private to ctl. */
-#ifndef CTL_FEEDING_H
-#define CTL_FEEDING_H
+#ifndef CLI_FEEDING_H
+#define CLI_FEEDING_H
 
 #include "cli.h"
 #include <shouwang/intake/publisher.h>
@@ -11,7 +11,7 @@ enum { FEEDING_SHOWN = 20 }; /* refusals told one by one; the daemon keeps all o
 
 struct feeding {
     struct sw_publisher *publisher;
-    struct ctl_progress progress;
+    struct cli_progress progress;
     const char *file;                  /* in refusals */
     char import[SW_MATCH_SIZE];        /* the id that events are marked with; empty: none */
     uint64_t stored, refused, before;  /* before: answered ahead of this file */
@@ -27,9 +27,9 @@ struct feeding {
 };
 
 /* `endpoint` NULL: the configuration's first router. Each returns an exit code. */
-int feeding_begin(struct feeding *f, struct ctl *c, const char *endpoint, bool history);
+int feeding_begin(struct feeding *f, struct cli *c, const char *endpoint, bool history);
 /* The same with keys or a spool; the callbacks of `conf` are not looked at. */
-int feeding_open(struct feeding *f, struct ctl *c, struct sw_publisher_conf conf);
+int feeding_open(struct feeding *f, struct cli *c, struct sw_publisher_conf conf);
 int feeding_event(struct feeding *f, struct sw_str event, uint64_t line);
 int feeding_flush(struct feeding *f);
 int feeding_end(struct feeding *f);

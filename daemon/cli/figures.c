@@ -45,7 +45,7 @@ struct towns {
 
 struct printing {
     struct towns towns;
-    struct ctl_table *table; /* NULL: CSV or JSON lines */
+    struct cli_table *table; /* NULL: CSV or JSON lines */
     bool csv, in_all, worth, places;
     uint64_t few[SW_FIGURES]; /* places where too few were visited, together … */
     unsigned int n_few;       /* … and how many they are */
@@ -77,23 +77,23 @@ static void put_each(struct sw_buf *out, const uint64_t n[SW_FIGURES], bool csv)
 
 /* ---- a table ------------------------------------------------------------------------------- */
 
-static const struct ctl_column columns[] = {
-    {N_("OF"), CTL_LEFT},
-    {N_("LABEL"), CTL_LEFT},
-    {N_("CASES"), CTL_RIGHT},
-    {N_("OPEN"), CTL_RIGHT},
-    {N_("ANSWERED"), CTL_RIGHT},
-    {N_("IN TIME %"), CTL_RIGHT},
-    {N_("OVERDUE"), CTL_RIGHT},
-    {N_("VISITS"), CTL_RIGHT},
-    {N_("TRUE"), CTL_RIGHT},
-    {N_("NOT TRUE"), CTL_RIGHT},
-    {N_("VISITS EACH (90 %)"), CTL_RIGHT},
-    {N_("PASSED UP"), CTL_RIGHT},
-    {N_("UNOWNED"), CTL_RIGHT},
-    {N_("TEXTS"), CTL_RIGHT},
-    {N_("UNDELIVERED"), CTL_RIGHT},
-    {N_("MISSED"), CTL_RIGHT},
+static const struct cli_column columns[] = {
+    {N_("OF"), CLI_LEFT},
+    {N_("LABEL"), CLI_LEFT},
+    {N_("CASES"), CLI_RIGHT},
+    {N_("OPEN"), CLI_RIGHT},
+    {N_("ANSWERED"), CLI_RIGHT},
+    {N_("IN TIME %"), CLI_RIGHT},
+    {N_("OVERDUE"), CLI_RIGHT},
+    {N_("VISITS"), CLI_RIGHT},
+    {N_("TRUE"), CLI_RIGHT},
+    {N_("NOT TRUE"), CLI_RIGHT},
+    {N_("VISITS EACH (90 %)"), CLI_RIGHT},
+    {N_("PASSED UP"), CLI_RIGHT},
+    {N_("UNOWNED"), CLI_RIGHT},
+    {N_("TEXTS"), CLI_RIGHT},
+    {N_("UNDELIVERED"), CLI_RIGHT},
+    {N_("MISSED"), CLI_RIGHT},
 };
 
 /* What stands in the columns behind the name. */
@@ -125,24 +125,24 @@ static void put_cells(struct printing *p, const int *cell, size_t n_cells,
             put_each(&p->line, n, false);
         else
             put_share(&p->line, n, cell[i] - SW_FIGURES);
-        ctl_table_cell(p->table, sw_buf_view(&p->line));
+        cli_table_cell(p->table, sw_buf_view(&p->line));
     }
 }
 
 static void put_row(struct printing *p, const struct sw_figures_row *r)
 {
-    ctl_table_cell(p->table, r->key.n > 0 ? r->key : sw_str(p->in_all ? _("all") : "-"));
-    ctl_table_cell(p->table, r->label);
+    cli_table_cell(p->table, r->key.n > 0 ? r->key : sw_str(p->in_all ? _("all") : "-"));
+    cli_table_cell(p->table, r->label);
     put_cells(p, cells, SW_COUNTOF(cells), r->n);
 }
 
 /* ---- what visits were worth ---------------------------------------------------------------- */
 
-static const struct ctl_column worth_columns[] = {
-    {N_("LABEL"), CTL_LEFT},      {N_("VISITED"), CTL_RIGHT},
-    {N_("TRUE"), CTL_RIGHT},      {N_("VISITS EACH (90 %)"), CTL_RIGHT},
-    {N_("QUESTIONS"), CTL_RIGHT}, {N_("ANSWERED"), CTL_RIGHT},
-    {N_("AGREED %"), CTL_RIGHT},
+static const struct cli_column worth_columns[] = {
+    {N_("LABEL"), CLI_LEFT},      {N_("VISITED"), CLI_RIGHT},
+    {N_("TRUE"), CLI_RIGHT},      {N_("VISITS EACH (90 %)"), CLI_RIGHT},
+    {N_("QUESTIONS"), CLI_RIGHT}, {N_("ANSWERED"), CLI_RIGHT},
+    {N_("AGREED %"), CLI_RIGHT},
 };
 
 static const int worth_cells[] = {SW_FIGURE_VERIFIED, SW_FIGURE_TRUE, EACH,
@@ -150,7 +150,7 @@ static const int worth_cells[] = {SW_FIGURE_VERIFIED, SW_FIGURE_TRUE, EACH,
 
 static void put_worth(struct printing *p, struct sw_str name, const uint64_t n[SW_FIGURES])
 {
-    ctl_table_cell(p->table, name);
+    cli_table_cell(p->table, name);
     put_cells(p, worth_cells, SW_COUNTOF(worth_cells), n);
 }
 
@@ -186,7 +186,7 @@ static void end_worth(struct printing *p, const uint64_t all[SW_FIGURES])
         sw_buf_free(&name);
     }
     put_worth(p, sw_str(_("all")), all);
-    ctl_table_print(p->table, stdout);
+    cli_table_print(p->table, stdout);
     if (all[SW_FIGURE_ASKED] == 0)
         return;
     printf(_("\nHow well people judge, where somebody went whatever they had said:\n"));
@@ -282,18 +282,18 @@ static bool read_by(const char *text, enum sw_figures_by *by)
         if (strcmp(text, sw_figures_by_name(*by)) == 0)
             return true;
     }
-    ctl_fail(_("figures are counted by all, month, level, rule, role, town or village, not by %s"),
+    cli_fail(_("figures are counted by all, month, level, rule, role, town or village, not by %s"),
              text);
     return false;
 }
 
-static struct ctl_table *table_of(const struct printing *p)
+static struct cli_table *table_of(const struct printing *p)
 {
-    return p->worth ? ctl_table_new(worth_columns, SW_COUNTOF(worth_columns))
-                    : ctl_table_new(columns, SW_COUNTOF(columns));
+    return p->worth ? cli_table_new(worth_columns, SW_COUNTOF(worth_columns))
+                    : cli_table_new(columns, SW_COUNTOF(columns));
 }
 
-static int print_figures(struct ctl *c, const struct sw_figures_filter *f, bool csv)
+static int print_figures(struct cli *c, const struct sw_figures_filter *f, bool csv)
 {
     struct printing p = {
         .csv = csv,
@@ -307,13 +307,13 @@ static int print_figures(struct ctl *c, const struct sw_figures_filter *f, bool 
     enum sw_code rc;
 
     sw_intern_init(&p.towns.code, (struct sw_hash_key){0, 0});
-    if (f->by == SW_FIGURES_BY_TOWN && ctl_open_engine(c, &e) != CTL_GOOD)
-        return CTL_FAILED;
+    if (f->by == SW_FIGURES_BY_TOWN && cli_open_engine(c, &e) != CLI_GOOD)
+        return CLI_FAILED;
     if (f->by == SW_FIGURES_BY_TOWN)
         sw_engine_households(e, take_town, &p.towns);
     sw_engine_free(e);
     if (sw_query_open(&q, c->config->database, &err) != SW_OK)
-        return ctl_fail("%s", err.text);
+        return cli_fail("%s", err.text);
     if (csv) {
         put_names(&p.line, sw_figures_by_name(f->by));
         fwrite(p.line.p, 1, p.line.n, stdout);
@@ -324,49 +324,49 @@ static int print_figures(struct ctl *c, const struct sw_figures_filter *f, bool 
     if (p.worth && rc == SW_OK)
         end_worth(&p, f->all);
     else if (p.table != NULL)
-        ctl_table_print(p.table, rc == SW_OK ? stdout : NULL);
+        cli_table_print(p.table, rc == SW_OK ? stdout : NULL);
     sw_buf_free(&p.line);
     free(p.towns.name);
     sw_arena_free(&p.towns.arena);
     sw_intern_free(&p.towns.code);
     sw_query_close(q);
-    return rc == SW_OK ? CTL_GOOD : ctl_fail("%s", err.text);
+    return rc == SW_OK ? CLI_GOOD : cli_fail("%s", err.text);
 }
 
-int ctl_figures(struct ctl *c, int argc, char **argv)
+int cli_figures(struct cli *c, int argc, char **argv)
 {
-    const char *by = ctl_option(&argc, argv, "--by");
-    const char *from = ctl_option(&argc, argv, "--from");
-    const char *until = ctl_option(&argc, argv, "--until");
-    const char *area = ctl_id(c, "area", ctl_option(&argc, argv, "--area"));
-    bool csv = ctl_flag(&argc, argv, "--csv");
-    bool worth = ctl_flag(&argc, argv, "--worth");
+    const char *by = cli_option(&argc, argv, "--by");
+    const char *from = cli_option(&argc, argv, "--from");
+    const char *until = cli_option(&argc, argv, "--until");
+    const char *area = cli_id(c, "area", cli_option(&argc, argv, "--area"));
+    bool csv = cli_flag(&argc, argv, "--csv");
+    bool worth = cli_flag(&argc, argv, "--worth");
     uint64_t all[SW_FIGURES];
     struct sw_figures_filter f = {.from = 0, .until = INT64_MAX, .area = sw_str(area)};
     const struct sw_config *config;
     struct sw_diag diag = {0};
     struct sw_buf codes = {0};
     struct sw_ruleset *rs;
-    int rc = CTL_USAGE;
+    int rc = CLI_USAGE;
 
-    if (ctl_unknown_options(argc, argv) || argc > 1 || (csv && c->json))
-        return CTL_USAGE;
-    config = ctl_config(c);
+    if (cli_unknown_options(argc, argv) || argc > 1 || (csv && c->json))
+        return CLI_USAGE;
+    config = cli_config(c);
     if (config == NULL)
-        return CTL_FAILED;
+        return CLI_FAILED;
     rs = sw_rules_compile(config->rules, &diag); /* the county's time zone is in its schema */
     if (rs == NULL)
         sw_diag_print(&diag, stderr);
     sw_diag_free(&diag);
     if (rs == NULL)
-        return CTL_FAILED;
+        return CLI_FAILED;
     f.zone = sw_ruleset_schema(rs)->zone;
     f.now = (sw_time)time(NULL) * SW_SECOND;
-    if (!ctl_is_area(f.area)) {
+    if (!cli_is_area(f.area)) {
         sw_ruleset_free(rs);
-        return CTL_FAILED;
+        return CLI_FAILED;
     }
-    ctl_area_codes(c, f.area, &codes);
+    cli_area_codes(c, f.area, &codes);
     f.codes = sw_buf_view(&codes);
     if (worth && !csv && !c->json) /* programs get every figure anyway */
         f.all = all;
@@ -374,9 +374,9 @@ int ctl_figures(struct ctl *c, int argc, char **argv)
                 : worth    ? "rule"
                            : "month",
                 &f.by) &&
-        (from == NULL || ctl_month(from, false, &f.from)) &&
-        (until == NULL || ctl_month(until, true, &f.until)) &&
-        (f.from < f.until || !ctl_fail(_("--from %s lies behind --until %s"), from, until)))
+        (from == NULL || cli_month(from, false, &f.from)) &&
+        (until == NULL || cli_month(until, true, &f.until)) &&
+        (f.from < f.until || !cli_fail(_("--from %s lies behind --until %s"), from, until)))
         rc = print_figures(c, &f, csv);
     sw_ruleset_free(rs);
     sw_buf_free(&codes);

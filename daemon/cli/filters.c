@@ -10,11 +10,11 @@
 
 enum { AREA_DIGITS = 12, WORDS_MAX = 80 };
 
-const struct sw_ruleset *ctl_rules(struct ctl *c)
+const struct sw_ruleset *cli_rules(struct cli *c)
 {
     struct sw_diag diag = {0};
 
-    if (!c->has_looked_for_rules && ctl_config(c) != NULL)
+    if (!c->has_looked_for_rules && cli_config(c) != NULL)
         c->rules = sw_rules_compile(c->config->rules, &diag);
     c->has_looked_for_rules = true;
     sw_diag_free(&diag);
@@ -36,16 +36,16 @@ static bool is_one_of(const char *option, struct sw_str *word, const struct sw_s
         return true;
     }
     sw_put_choices(&there, *word, names, labels, n);
-    ctl_fail(_("%s: there is no %.*s%s"), option, SW_STR_ARG(*word), there.p);
+    cli_fail(_("%s: there is no %.*s%s"), option, SW_STR_ARG(*word), there.p);
     sw_buf_free(&there);
     return false;
 }
 
-static bool is_of_rules(struct ctl *c, const char *option, struct sw_str *word,
+static bool is_of_rules(struct cli *c, const char *option, struct sw_str *word,
                         size_t (*count)(const struct sw_ruleset *rs),
                         struct sw_str (*at)(const struct sw_ruleset *, size_t, struct sw_str *))
 {
-    const struct sw_ruleset *rs = word->n == 0 ? NULL : ctl_rules(c);
+    const struct sw_ruleset *rs = word->n == 0 ? NULL : cli_rules(c);
     struct sw_str names[WORDS_MAX];
     struct sw_str labels[WORDS_MAX];
     size_t n = 0;
@@ -57,26 +57,26 @@ static bool is_of_rules(struct ctl *c, const char *option, struct sw_str *word,
     return is_one_of(option, word, names, labels, n);
 }
 
-bool ctl_is_state(struct ctl *c, struct sw_str *word)
+bool cli_is_state(struct cli *c, struct sw_str *word)
 {
     return is_of_rules(c, "--state", word, sw_ruleset_states, sw_ruleset_state);
 }
 
-bool ctl_is_outcome(struct ctl *c, struct sw_str *word)
+bool cli_is_outcome(struct cli *c, struct sw_str *word)
 {
     return is_of_rules(c, "--outcome", word, sw_ruleset_outcomes, sw_ruleset_outcome);
 }
 
-bool ctl_is_level(struct ctl *c, struct sw_str *word)
+bool cli_is_level(struct cli *c, struct sw_str *word)
 {
-    const struct sw_ruleset *rs = word->n == 0 ? NULL : ctl_rules(c);
+    const struct sw_ruleset *rs = word->n == 0 ? NULL : cli_rules(c);
     struct sw_str names[WORDS_MAX];
     struct sw_str labels[WORDS_MAX];
     size_t n = 0;
 
     while (rs != NULL && n < WORDS_MAX && n <= sw_ruleset_levels(rs)) {
         names[n] = sw_ruleset_level(rs, n);
-        labels[n] = sw_str(ctl_label(names[n]));
+        labels[n] = sw_str(cli_label(names[n]));
         if (sw_str_eq(labels[n], names[n])) /* in English */
             labels[n].n = 0;
         n++;
@@ -84,31 +84,31 @@ bool ctl_is_level(struct ctl *c, struct sw_str *word)
     return is_one_of("--level", word, names, labels, n);
 }
 
-bool ctl_is_fate(struct sw_str *word)
+bool cli_is_fate(struct sw_str *word)
 {
     struct sw_str names[SW_FATE_OTHER];
     struct sw_str labels[SW_FATE_OTHER];
 
     for (size_t i = 0; i < SW_FATE_OTHER; i++) {
         names[i] = sw_str(sw_fate_words[i]);
-        labels[i] = sw_str(ctl_label(names[i]));
+        labels[i] = sw_str(cli_label(names[i]));
     }
     return is_one_of("--fate", word, names, labels, SW_FATE_OTHER);
 }
 
-bool ctl_is_area(struct sw_str code)
+bool cli_is_area(struct sw_str code)
 {
     bool good = code.n <= AREA_DIGITS && code.n != 1;
 
     for (size_t i = 0; i < code.n; i++)
         good = good && code.p[i] >= '0' && code.p[i] <= '9';
     if (!good)
-        ctl_fail(_("--area: \"%.*s\" is no area's code: 12 digits, or how it begins"),
+        cli_fail(_("--area: \"%.*s\" is no area's code: 12 digits, or how it begins"),
                  SW_STR_ARG(code));
     return good;
 }
 
-const char *ctl_case_event(const char *typed)
+const char *cli_case_event(const char *typed)
 {
     struct sw_buf like = {0};
     const char *found = typed;
@@ -128,14 +128,14 @@ const char *ctl_case_event(const char *typed)
         found = k->word;
     }
     if (n > 1)
-        ctl_fail(_("%s may be any of %s"), typed, like.p);
+        cli_fail(_("%s may be any of %s"), typed, like.p);
     sw_buf_free(&like);
     return n > 1 ? NULL : found;
 }
 
-bool ctl_causes(struct ctl *c, const char *typed, struct sw_buf *out)
+bool cli_causes(struct cli *c, const char *typed, struct sw_buf *out)
 {
-    const struct sw_ruleset *rs = ctl_rules(c);
+    const struct sw_ruleset *rs = cli_rules(c);
     struct sw_jw w = {.out = out};
     size_t found = 0;
 
@@ -152,10 +152,10 @@ bool ctl_causes(struct ctl *c, const char *typed, struct sw_buf *out)
     }
     sw_jw_end(&w);
     return found > 0 ||
-           ctl_fail(_("--cause: no rule and no kind of cause is called %s"), typed) == CTL_GOOD;
+           cli_fail(_("--cause: no rule and no kind of cause is called %s"), typed) == CLI_GOOD;
 }
 
-bool ctl_is_refusal(struct sw_str *word)
+bool cli_is_refusal(struct sw_str *word)
 {
     struct sw_str names[SW_REFUSALS - 1];
     struct sw_str labels[SW_COUNTOF(names)] = {{NULL, 0}};
@@ -165,7 +165,7 @@ bool ctl_is_refusal(struct sw_str *word)
     return is_one_of("--for", word, names, labels, SW_COUNTOF(names));
 }
 
-uint32_t ctl_feed(const struct sw_ruleset *rs, const char *name)
+uint32_t cli_feed(const struct sw_ruleset *rs, const char *name)
 {
     const struct sw_schema *s = sw_ruleset_schema(rs);
     const struct sw_feed *f = sw_schema_feed(s, sw_str(name));
@@ -175,7 +175,7 @@ uint32_t ctl_feed(const struct sw_ruleset *rs, const char *name)
         return (uint32_t)(f - s->feeds);
     for (size_t i = 0; i < s->n_feeds; i++)
         sw_buf_printf(&there, " %.*s", SW_STR_ARG(s->feeds[i].name));
-    ctl_fail(_("schema.yaml has no feed %s; there is:%.*s"), name, SW_STR_ARG(sw_buf_view(&there)));
+    cli_fail(_("schema.yaml has no feed %s; there is:%.*s"), name, SW_STR_ARG(sw_buf_view(&there)));
     sw_buf_free(&there);
     return SW_NONE;
 }

@@ -8,28 +8,28 @@ static void show_gaps(const struct sw_json *list)
     static const struct sw_column columns[] = {
         {.key = "feed", "部门", "FEED", .none = "-"},
         {.key = "publisher", "发布方", "PUBLISHER"},
-        {.key = "open", "未到", "OPEN", SW_LOOK_NUMBER},
-        {.key = "lost", "已丢失", "LOST", SW_LOOK_NUMBER},
+        {.key = "open", "未到", "OPEN", SW_FORMAT_NUMBER},
+        {.key = "lost", "已丢失", "LOST", SW_FORMAT_NUMBER},
         {.key = "missing", "未到的序号", "MISSING"},
     };
 
-    ctl_show_rows(columns, SW_COUNTOF(columns), list);
+    cli_show_rows(columns, SW_COUNTOF(columns), list);
 }
 
-int ctl_gaps_list(struct ctl *c, int argc, char **argv)
+int cli_gaps_list(struct cli *c, int argc, char **argv)
 {
-    return ctl_show_member(c, argc, argv, "/api/v1/gaps", NULL, show_gaps);
+    return cli_show_member(c, argc, argv, "/api/v1/gaps", NULL, show_gaps);
 }
 
-int ctl_gaps_drop(struct ctl *c, int argc, char **argv)
+int cli_gaps_drop(struct cli *c, int argc, char **argv)
 {
     struct sw_buf path = {0};
 
-    if (ctl_unknown_options(argc, argv) || argc != 2)
-        return CTL_USAGE;
-    if (ctl_config(c) == NULL)
-        return CTL_FAILED;
+    if (cli_unknown_options(argc, argv) || argc != 2)
+        return CLI_USAGE;
+    if (cli_config(c) == NULL)
+        return CLI_FAILED;
     sw_buf_cstr(&path, "/-/gaps?publisher=");
     sw_url_encode(&path, sw_str(argv[1]));
-    return ctl_tell(c, sw_buf_move(&path, &c->arena).p);
+    return cli_tell(c, sw_buf_move(&path, &c->arena).p);
 }

@@ -19,20 +19,20 @@ struct trial {
 /* ---- the message -------------------------------------------------------------------------- */
 
 /* People who get it should know what it is, and when it was sent. */
-static struct sw_str text_of(struct ctl *c, sw_time now)
+static struct sw_str text_of(struct cli *c, sw_time now)
 {
     char when[32];
 
-    return sw_arena_printf(&c->arena, "这是守望的测试短信，收到请忽略。%s", ctl_when(now, when));
+    return sw_arena_printf(&c->arena, "这是守望的测试短信，收到请忽略。%s", cli_when(now, when));
 }
 
-static struct sw_str event_of(struct ctl *c, sw_time now, struct sw_str text)
+static struct sw_str event_of(struct cli *c, sw_time now, struct sw_str text)
 {
     char at[SW_RFC3339_SIZE];
     struct sw_buf body = {0};
     struct sw_jw w = {.out = &body};
 
-    sw_rfc3339_format(now, ctl_utc_offset(now), at);
+    sw_rfc3339_format(now, cli_utc_offset(now), at);
     sw_jw_object(&w);
     sw_jw_member(&w, "type", SW_STR("test"));
     sw_jw_member(&w, "timestamp", sw_str(at));
@@ -74,7 +74,7 @@ static void on_done(void *ctx, const struct sw_outcome *o)
     sw_arena_free(&arena);
 }
 
-static int send(struct ctl *c, const struct sw_gateways *all, const struct sw_message_row *m)
+static int send(struct cli *c, const struct sw_gateways *all, const struct sw_message_row *m)
 {
     struct trial t = {.gw = sw_gateway_find(all, m->gateway)};
     struct ev_loop *loop = ev_loop_new(EVFLAG_AUTO);
@@ -88,17 +88,17 @@ static int send(struct ctl *c, const struct sw_gateways *all, const struct sw_me
     sw_courier_free(courier);
     sw_http_free(http);
     ev_loop_destroy(loop);
-    return t.answer == SW_ANSWER_ACCEPTED ? CTL_GOOD : CTL_FAILED;
+    return t.answer == SW_ANSWER_ACCEPTED ? CLI_GOOD : CLI_FAILED;
 }
 
 /* ---- the verb ----------------------------------------------------------------------------- */
 
-struct sw_gateways *ctl_gateways(struct ctl *c)
+struct sw_gateways *cli_gateways(struct cli *c)
 {
     struct sw_diag diag = {0};
     struct sw_gateways *all;
 
-    if (ctl_config(c) == NULL)
+    if (cli_config(c) == NULL)
         return NULL;
     all = sw_gateways_load(c->config->gateways, c->config->profiles, &diag);
     sw_diag_print(&diag, stderr);
@@ -118,7 +118,7 @@ static bool is_sendable(const struct sw_gateways *all, const struct sw_gateway *
         sw_buf_printf(&there, "%s%.*s", i == 0 ? "" : _(", "),
                       SW_STR_ARG(sw_gateway_name(sw_gateway_at(all, i))));
     if (gw == NULL)
-        ctl_fail(_("no gateway %s is configured; there is: %s"), name,
+        cli_fail(_("no gateway %s is configured; there is: %s"), name,
                  there.n > 0 ? there.p : _("none"));
     sw_buf_free(&there);
     if (gw == NULL || !sw_gateway_is_sms(gw))
@@ -126,25 +126,25 @@ static bool is_sendable(const struct sw_gateways *all, const struct sw_gateway *
     if (phone != NULL && strlen(phone) == PHONE_DIGITS &&
         strspn(phone, "0123456789") == PHONE_DIGITS)
         return true;
-    ctl_fail(_("to which phone? name one of 11 digits behind the gateway"));
+    cli_fail(_("to which phone? name one of 11 digits behind the gateway"));
     return false;
 }
 
-int ctl_gateways_test(struct ctl *c, int argc, char **argv)
+int cli_gateways_test(struct cli *c, int argc, char **argv)
 {
-    const char *phone = argc > 2 ? ctl_phone(c, argv[2]) : NULL;
+    const char *phone = argc > 2 ? cli_phone(c, argv[2]) : NULL;
     sw_time now = (sw_time)time(NULL) * SW_SECOND;
     struct sw_message_row m = {.kind = SW_STR("test"), .created = now, .expires = now + SW_SECOND};
     struct sw_gateways *all;
     const struct sw_gateway *gw;
-    int status = CTL_FAILED;
+    int status = CLI_FAILED;
 
-    if (ctl_unknown_options(argc, argv) || argc < 2 || argc > 3)
-        return CTL_USAGE;
-    all = ctl_gateways(c);
+    if (cli_unknown_options(argc, argv) || argc < 2 || argc > 3)
+        return CLI_USAGE;
+    all = cli_gateways(c);
     if (all == NULL)
-        return CTL_FAILED;
-    m.gateway = sw_str(ctl_id(c, "gateway", argv[1]));
+        return CLI_FAILED;
+    m.gateway = sw_str(cli_id(c, "gateway", argv[1]));
     gw = sw_gateway_find(all, m.gateway);
     if (is_sendable(all, gw, m.gateway.p, phone)) {
         struct sw_str text = sw_gateway_sample(gw, text_of(c, now), &c->arena);

@@ -17,7 +17,7 @@ struct listing {
     bool monitored, json;
     struct sw_arena arena;
     struct sw_csv_row title, cell;
-    struct ctl_table *table;
+    struct cli_table *table;
     struct sw_str unknown; /* a name of roll.csv that stands for nothing; NULL: none */
 };
 
@@ -56,7 +56,7 @@ static void put_json(const struct sw_named_text *text, size_t n)
         sw_jw_str(&w, text[i].value);
     }
     sw_jw_end(&w);
-    ctl_put_line(&line);
+    cli_put_line(&line);
 }
 
 static void on_household(void *ctx, const struct sw_named_text *text, size_t n)
@@ -68,31 +68,31 @@ static void on_household(void *ctx, const struct sw_named_text *text, size_t n)
     if (l->json)
         put_json(text, n);
     for (size_t i = 0; !l->json && i < l->cell.n; i++)
-        ctl_table_cell(l->table, filled(l, l->cell.field[i], text, n));
+        cli_table_cell(l->table, filled(l, l->cell.field[i], text, n));
 }
 
 /* ---- its columns --------------------------------------------------------------------------- */
 
-static int read_columns(struct ctl *c, struct listing *l)
+static int read_columns(struct cli *c, struct listing *l)
 {
     struct sw_buf path = {0};
     struct sw_buf raw = {0};
     struct sw_buf text = {0};
     struct sw_csv csv = {.line = 0};
     struct sw_err err;
-    int status = CTL_GOOD;
+    int status = CLI_GOOD;
 
     sw_buf_printf(&path, "%s/roll.csv", c->config->rules);
     if (sw_file_read(path.p, FILE_MAX, &raw, &err) != SW_OK ||
         sw_charset_utf8(sw_buf_view(&raw), &text, &err) != SW_OK)
-        status = ctl_fail("%s", err.text);
+        status = cli_fail("%s", err.text);
     csv.rest = sw_arena_str(&l->arena, sw_buf_view(&text));
-    if (status == CTL_GOOD &&
+    if (status == CLI_GOOD &&
         (!sw_csv_next(&csv, &l->arena, &l->title) || !sw_csv_next(&csv, &l->arena, &l->cell) ||
          l->title.fault != NULL || l->cell.fault != NULL || l->title.n != l->cell.n ||
          l->cell.n > COLUMNS_MAX))
         status =
-            ctl_fail(_("%s: one line of titles, and one that says what stands below each, such "
+            cli_fail(_("%s: one line of titles, and one that says what stands below each, such "
                        "as {{town}}"),
                      path.p);
     sw_buf_free(&path);
@@ -103,49 +103,49 @@ static int read_columns(struct ctl *c, struct listing *l)
 
 static void put_titles(struct listing *l)
 {
-    struct ctl_column column[COLUMNS_MAX];
+    struct cli_column column[COLUMNS_MAX];
 
     for (size_t i = 0; i < l->title.n; i++)
-        column[i] = (struct ctl_column){sw_arena_str(&l->arena, l->title.field[i]).p, CTL_LEFT};
-    l->table = ctl_table_new(column, l->title.n);
+        column[i] = (struct cli_column){sw_arena_str(&l->arena, l->title.field[i]).p, CLI_LEFT};
+    l->table = cli_table_new(column, l->title.n);
 }
 
 /* ---- the verb ------------------------------------------------------------------------------ */
 
-static int list_all(struct ctl *c, struct listing *l, bool csv)
+static int list_all(struct cli *c, struct listing *l, bool csv)
 {
     struct sw_engine *e;
 
-    if ((!l->json && read_columns(c, l) != CTL_GOOD) || ctl_open_engine(c, &e) != CTL_GOOD)
-        return CTL_FAILED;
+    if ((!l->json && read_columns(c, l) != CLI_GOOD) || cli_open_engine(c, &e) != CLI_GOOD)
+        return CLI_FAILED;
     if (!l->json)
         put_titles(l);
     sw_engine_households(e, on_household, l);
     sw_engine_free(e);
     if (csv && l->unknown.p == NULL)
-        ctl_table_csv(l->table);
+        cli_table_csv(l->table);
     else if (!l->json)
-        ctl_table_print(l->table, l->unknown.p == NULL ? stdout : NULL);
+        cli_table_print(l->table, l->unknown.p == NULL ? stdout : NULL);
     if (l->unknown.p == NULL)
-        return CTL_GOOD;
-    return ctl_fail(_("roll.csv: nothing is called %.*s; `shouwang households list --json` shows "
+        return CLI_GOOD;
+    return cli_fail(_("roll.csv: nothing is called %.*s; `shouwang households list --json` shows "
                       "what there is"),
                     SW_STR_ARG(l->unknown));
 }
 
-int ctl_households_list(struct ctl *c, int argc, char **argv)
+int cli_households_list(struct cli *c, int argc, char **argv)
 {
     struct listing l = {.json = c->json};
     bool csv;
     int status;
 
-    l.area = sw_str(ctl_id(c, "area", ctl_option(&argc, argv, "--area")));
-    l.monitored = ctl_flag(&argc, argv, "--monitored");
-    csv = ctl_flag(&argc, argv, "--csv");
-    if (ctl_unknown_options(argc, argv) || argc > 1 || (csv && l.json))
-        return CTL_USAGE;
-    if (ctl_config(c) == NULL || !ctl_is_area(l.area))
-        return CTL_FAILED;
+    l.area = sw_str(cli_id(c, "area", cli_option(&argc, argv, "--area")));
+    l.monitored = cli_flag(&argc, argv, "--monitored");
+    csv = cli_flag(&argc, argv, "--csv");
+    if (cli_unknown_options(argc, argv) || argc > 1 || (csv && l.json))
+        return CLI_USAGE;
+    if (cli_config(c) == NULL || !cli_is_area(l.area))
+        return CLI_FAILED;
     status = list_all(c, &l, csv);
     sw_arena_free(&l.arena);
     return status;
@@ -158,40 +158,40 @@ static void on_silent(void *ctx, const struct sw_silent_area *s)
     struct sw_buf number = {0};
     char day[SW_DATE_SIZE];
 
-    ctl_table_cell(ctx, s->town);
-    ctl_table_cell(ctx, s->village);
+    cli_table_cell(ctx, s->town);
+    cli_table_cell(ctx, s->village);
     sw_buf_printf(&number, "%u", s->households);
-    ctl_table_cell(ctx, sw_buf_view(&number));
-    ctl_table_cell(ctx, s->feed);
-    ctl_table_cell(ctx, s->last == SW_DAY_NEVER ? sw_str(_("never"))
+    cli_table_cell(ctx, sw_buf_view(&number));
+    cli_table_cell(ctx, s->feed);
+    cli_table_cell(ctx, s->last == SW_DAY_NEVER ? sw_str(_("never"))
                                                 : sw_str(sw_date_format(s->last, day)));
     sw_buf_free(&number);
 }
 
-int ctl_feeds_areas(struct ctl *c, int argc, char **argv)
+int cli_feeds_areas(struct cli *c, int argc, char **argv)
 {
-    static const struct ctl_column columns[] = {{N_("TOWN"), CTL_LEFT},
-                                                {N_("VILLAGE"), CTL_LEFT},
-                                                {N_("HOUSEHOLDS"), CTL_RIGHT},
-                                                {N_("DEPARTMENT"), CTL_LEFT},
-                                                {N_("LAST HEARD"), CTL_LEFT}};
-    const char *typed = ctl_option(&argc, argv, "--days");
-    bool csv = ctl_flag(&argc, argv, "--csv");
-    struct ctl_table *table;
+    static const struct cli_column columns[] = {{N_("TOWN"), CLI_LEFT},
+                                                {N_("VILLAGE"), CLI_LEFT},
+                                                {N_("HOUSEHOLDS"), CLI_RIGHT},
+                                                {N_("DEPARTMENT"), CLI_LEFT},
+                                                {N_("LAST HEARD"), CLI_LEFT}};
+    const char *typed = cli_option(&argc, argv, "--days");
+    bool csv = cli_flag(&argc, argv, "--csv");
+    struct cli_table *table;
     struct sw_engine *e;
     int64_t days = SILENT_DAYS;
 
-    if (ctl_unknown_options(argc, argv) || argc > 1 || c->json ||
+    if (cli_unknown_options(argc, argv) || argc > 1 || c->json ||
         (typed != NULL && (!sw_str_int(sw_str(typed), &days) || days < 1 || days > 36500)))
-        return CTL_USAGE;
-    if (ctl_open_engine(c, &e) != CTL_GOOD)
-        return CTL_FAILED;
-    table = ctl_table_new(columns, SW_COUNTOF(columns));
+        return CLI_USAGE;
+    if (cli_open_engine(c, &e) != CLI_GOOD)
+        return CLI_FAILED;
+    table = cli_table_new(columns, SW_COUNTOF(columns));
     sw_engine_silent_areas(e, (int32_t)days, on_silent, table);
     sw_engine_free(e);
     if (csv)
-        ctl_table_csv(table);
+        cli_table_csv(table);
     else
-        ctl_table_print(table, stdout);
-    return CTL_GOOD;
+        cli_table_print(table, stdout);
+    return CLI_GOOD;
 }

@@ -111,9 +111,9 @@ static const char *drop_word(struct sw_str *s)
     return NULL;
 }
 
-static struct ctl_named without_words(struct ctl *c, const char *typed)
+static struct cli_named without_words(struct cli *c, const char *typed)
 {
-    struct ctl_named out = {.kind = ""};
+    struct cli_named out = {.kind = ""};
     char room[SW_NUMBER_SIZE];
     struct sw_str id = sw_number_plain(bare(sw_str(typed)), room);
     const char *kind = drop_word(&id);
@@ -131,19 +131,19 @@ static struct ctl_named without_words(struct ctl *c, const char *typed)
 /* The ids behind a name that lists show, as far as the daemon is there to tell; of one kind, or
  * kind
  * "": of any. The id unless several are called so, which is told. */
-static struct ctl_named called(struct ctl *c, struct ctl_named as)
+static struct cli_named called(struct cli *c, struct cli_named as)
 {
     struct sw_buf path = {0};
     struct sw_buf body = {0};
     struct sw_buf all = {0};
     struct sw_json *list = NULL;
-    struct ctl_named found = as;
+    struct cli_named found = as;
     struct sw_err err;
     size_t n = 0;
 
     sw_buf_cstr(&path, "/api/v1/called?name=");
     sw_url_encode(&path, sw_str(as.id));
-    if (ctl_config(c) != NULL && ctl_request(c, "GET", path.p, &body, &err) == 200 &&
+    if (cli_config(c) != NULL && cli_request(c, "GET", path.p, &body, &err) == 200 &&
         sw_json_parse(&c->arena, sw_arena_str(&c->arena, sw_buf_view(&body)), &list, &err) != SW_OK)
         list = NULL;
     for (const struct sw_json *v = list == NULL ? NULL : list->first; v != NULL; v = v->next) {
@@ -156,7 +156,7 @@ static struct ctl_named called(struct ctl *c, struct ctl_named as)
         sw_buf_printf(&all, "%s%s", n++ == 0 ? "" : ", ", found.id);
     }
     if (n > 1)
-        ctl_fail(_("%s may be any of %s; name one by its id"), as.id, all.p);
+        cli_fail(_("%s may be any of %s; name one by its id"), as.id, all.p);
     sw_buf_free(&path);
     sw_buf_free(&body);
     sw_buf_free(&all);
@@ -180,24 +180,24 @@ static bool is_name(const char *kind, const char *id)
     return false;
 }
 
-struct ctl_named ctl_named(struct ctl *c, const char *typed)
+struct cli_named cli_named(struct cli *c, const char *typed)
 {
-    struct ctl_named named = without_words(c, typed);
+    struct cli_named named = without_words(c, typed);
 
     return is_name(named.kind, named.id) ? called(c, named) : named;
 }
 
 /* An id as typed, where no name can stand; of another kind it keeps its word. */
-static const char *id_of(struct ctl *c, const char *kind, struct ctl_named named)
+static const char *id_of(struct cli *c, const char *kind, struct cli_named named)
 {
     if (named.kind[0] == '\0' || strcmp(named.kind, kind) == 0)
         return named.id;
     return sw_arena_printf(&c->arena, "%s/%s", named.kind, named.id).p;
 }
 
-const char *ctl_id(struct ctl *c, const char *kind, const char *typed)
+const char *cli_id(struct cli *c, const char *kind, const char *typed)
 {
-    struct ctl_named named;
+    struct cli_named named;
 
     if (typed == NULL)
         return NULL;
@@ -207,13 +207,13 @@ const char *ctl_id(struct ctl *c, const char *kind, const char *typed)
     return id_of(c, kind, is_name(named.kind, named.id) ? called(c, named) : named);
 }
 
-bool ctl_number(struct ctl *c, const char *kind, const char *typed, int64_t *out)
+bool cli_number(struct cli *c, const char *kind, const char *typed, int64_t *out)
 {
-    return sw_str_int(sw_str(ctl_id(c, kind, typed)), out) && *out >= 1;
+    return sw_str_int(sw_str(cli_id(c, kind, typed)), out) && *out >= 1;
 }
 
 /* "+86 138-0013-8001" is the phone 13800138001; anything else stays. */
-const char *ctl_phone(struct ctl *c, const char *typed)
+const char *cli_phone(struct cli *c, const char *typed)
 {
     enum { DIGITS = 11 };
     const char *id = typed == NULL ? NULL : id_of(c, "cadre", without_words(c, typed));
@@ -232,9 +232,9 @@ const char *ctl_phone(struct ctl *c, const char *typed)
 }
 
 /* Lists, cases and messages call a rule by its label. */
-const char *ctl_rule(struct ctl *c, const struct sw_ruleset *rs, const char *typed)
+const char *cli_rule(struct cli *c, const struct sw_ruleset *rs, const char *typed)
 {
-    const char *name = ctl_id(c, "rule", typed);
+    const char *name = cli_id(c, "rule", typed);
 
     if (name == NULL || rs == NULL || sw_rule_find(rs, sw_str(name)) != SW_NONE)
         return name;
@@ -256,14 +256,14 @@ static void keep_subject(void *ctx, const struct sw_case_row *r)
     sw_buf_str(subject, r->household.n > 0 ? r->household : r->area);
 }
 
-bool ctl_subject_of_case(struct ctl *c, const char *typed, struct sw_buf *subject)
+bool cli_subject_of_case(struct cli *c, const char *typed, struct sw_buf *subject)
 {
     struct sw_query *q;
     struct sw_err err;
     int64_t number;
     bool found;
 
-    if (!ctl_number(c, "case", typed, &number) || ctl_open_store(c, &q) != CTL_GOOD)
+    if (!cli_number(c, "case", typed, &number) || cli_open_store(c, &q) != CLI_GOOD)
         return false;
     found = sw_query_case(q, number, keep_subject, subject, &err) == SW_OK;
     sw_query_close(q);

@@ -31,7 +31,7 @@ struct import {
 static void refuse_row(struct import *im, const struct sw_csv_row *row, const char *why)
 {
     im->feed.refused++;
-    ctl_progress_say(&im->feed.progress, "%s:%u: %s", im->feed.file, row->line, why);
+    cli_progress_say(&im->feed.progress, "%s:%u: %s", im->feed.file, row->line, why);
 }
 
 static int import_rows(struct import *im, struct sw_csv *csv)
@@ -39,9 +39,9 @@ static int import_rows(struct import *im, struct sw_csv *csv)
     struct sw_arena arena = {0};
     struct sw_csv_row row;
     struct sw_buf event = {0};
-    int status = CTL_GOOD;
+    int status = CLI_GOOD;
 
-    while (status == CTL_GOOD && sw_csv_next(csv, &arena, &row)) {
+    while (status == CLI_GOOD && sw_csv_next(csv, &arena, &row)) {
         const char *fault = registry_row_fault(&row);
 
         if (fault != NULL) {
@@ -53,7 +53,7 @@ static int import_rows(struct import *im, struct sw_csv *csv)
         }
         sw_arena_reset(&arena);
     }
-    if (status == CTL_GOOD)
+    if (status == CLI_GOOD)
         status = feeding_flush(&im->feed);
     sw_buf_free(&event);
     sw_arena_free(&arena);
@@ -98,28 +98,28 @@ static int import_department(struct import *im, const char *path)
     enum table_end end;
 
     if (im->rules == NULL)
-        return ctl_fail(_("%s: a department's table needs the configuration, which names the rule "
+        return cli_fail(_("%s: a department's table needs the configuration, which names the rule "
                           "folder"),
                         path);
     if (im->tables.schema == NULL && !tables_load(&im->tables, im->rules))
-        return CTL_FAILED;
+        return CLI_FAILED;
     if (sw_file_read(path, TABLE_MAX, &bytes, &err) != SW_OK)
-        return ctl_fail("%s", err.text);
+        return cli_fail("%s", err.text);
     sw_buf_printf(&rejected, "%s.rejected.csv", path);
     job.bytes = sw_buf_view(&bytes);
     job.rejected = job.told = rejected.p;
     im->feed.file = path;
-    ctl_progress_begin(&im->feed.progress, job.name, lines_of(job.bytes));
+    cli_progress_begin(&im->feed.progress, job.name, lines_of(job.bytes));
     end = tables_run(&im->tables, &im->feed, &job);
     im->feed.progress.total = im->feed.progress.done; /* lines of title and footers are no rows */
-    ctl_progress_end(&im->feed.progress);
+    cli_progress_end(&im->feed.progress);
     if (!im->feed.quiet)
         fwrite(job.report.p, 1, job.report.n, stderr);
     sw_buf_free(&job.report);
     sw_buf_free(&rejected);
     sw_buf_free(&bytes);
     im->unused |= end == TABLE_REFUSED;
-    return end == TABLE_UNDONE ? CTL_FAILED : CTL_GOOD;
+    return end == TABLE_UNDONE ? CLI_FAILED : CLI_GOOD;
 }
 
 static int import_file(struct import *im, const char *path)
@@ -131,29 +131,29 @@ static int import_file(struct import *im, const char *path)
     struct sw_csv csv = {0};
     struct sw_err err;
     const struct registry_table *table = registry_table_of(path);
-    int status = CTL_GOOD;
+    int status = CLI_GOOD;
 
     if (table == NULL || im->feed_name != NULL)
         return import_department(im, path);
     im->rows = (struct registry_rows){
         .table = table, .cells = {.schema = im->schema}, .time = im->time, .history = im->history};
     if (sw_file_read(path, TABLE_MAX, &bytes, &err) != SW_OK)
-        return ctl_fail("%s", err.text);
+        return cli_fail("%s", err.text);
     registry_mark(table, sw_buf_view(&bytes), &im->feed);
     if (sw_table_text(sw_buf_view(&bytes), &text, &err) == NULL)
-        status = ctl_fail("%s: %s", path, err.text);
+        status = cli_fail("%s: %s", path, err.text);
     sw_buf_free(&bytes);
-    if (status != CTL_GOOD)
+    if (status != CLI_GOOD)
         return status;
     csv = (struct sw_csv){.rest = sw_buf_view(&text), .guarded = true};
     im->feed.file = path;
     im->feed.before = im->feed.stored + im->feed.refused;
-    ctl_progress_begin(&im->feed.progress, registry_table_name(table), count_rows(csv.rest));
+    cli_progress_begin(&im->feed.progress, registry_table_name(table), count_rows(csv.rest));
     if (registry_head(&im->rows, &csv, &head_arena, path, &why))
         status = import_rows(im, &csv);
     else
-        status = ctl_fail("%s", why.p);
-    ctl_progress_end(&im->feed.progress);
+        status = cli_fail("%s", why.p);
+    cli_progress_end(&im->feed.progress);
     sw_arena_free(&head_arena);
     sw_arena_free(&im->rows.arena);
     sw_buf_free(&why);
@@ -173,13 +173,13 @@ static int import_folder(struct import *im, const char *dir)
     char **paths;
     size_t n;
     struct sw_err err;
-    int status = CTL_GOOD;
+    int status = CLI_GOOD;
     bool any = false;
 
     if (sw_file_list(dir, "", &paths, &n, &err) != SW_OK)
-        return ctl_fail("%s", err.text);
-    for (int rank = 0; rank < REGISTRY_RANKS && status == CTL_GOOD; rank++) {
-        for (size_t i = 0; i < n && status == CTL_GOOD; i++) {
+        return cli_fail("%s", err.text);
+    for (int rank = 0; rank < REGISTRY_RANKS && status == CLI_GOOD; rank++) {
+        for (size_t i = 0; i < n && status == CLI_GOOD; i++) {
             if (registry_rank(registry_table_of(paths[i])) == rank && is_table(paths[i])) {
                 any = true;
                 status = import_file(im, paths[i]);
@@ -189,20 +189,20 @@ static int import_folder(struct import *im, const char *dir)
     for (size_t i = 0; i < n; i++)
         free(paths[i]);
     free(paths);
-    if (!any && status == CTL_GOOD)
-        status = ctl_fail(_("%s: no tables here"), dir);
+    if (!any && status == CLI_GOOD)
+        status = cli_fail(_("%s: no tables here"), dir);
     return status;
 }
 
 /* ---- the verb ----------------------------------------------------------------------------- */
 
 /* Types of columns; without a schema everything goes in as text and the daemon decides. */
-static void load_schema(struct import *im, struct ctl *c)
+static void load_schema(struct import *im, struct cli *c)
 {
     struct sw_diag diag = {0};
     struct sw_buf path = {0};
 
-    if (ctl_config(c) == NULL)
+    if (cli_config(c) == NULL)
         return;
     im->rules = c->config->rules;
     sw_buf_printf(&path, "%s/schema.yaml", c->config->rules);
@@ -238,47 +238,47 @@ static bool is_folder(const char *path)
 
 static int import_all(struct import *im, int argc, char **argv)
 {
-    int status = CTL_GOOD;
+    int status = CLI_GOOD;
 
-    for (int i = 1; i < argc && status == CTL_GOOD; i++) {
+    for (int i = 1; i < argc && status == CLI_GOOD; i++) {
         status = im->feed_name == NULL && is_folder(argv[i]) ? import_folder(im, argv[i])
                                                              : import_file(im, argv[i]);
     }
-    return im->unused ? CTL_FAILED : status;
+    return im->unused ? CLI_FAILED : status;
 }
 
-int ctl_import(struct ctl *c, int argc, char **argv)
+int cli_import(struct cli *c, int argc, char **argv)
 {
-    const char *endpoint = ctl_option(&argc, argv, "--endpoint");
-    const char *as_of = ctl_option(&argc, argv, "--as-of");
-    const char *feed_name = ctl_id(c, "feed", ctl_option(&argc, argv, "--feed"));
-    const char *settle = ctl_option(&argc, argv, "--settle");
-    bool history = ctl_flag(&argc, argv, "--history");
-    bool quiet = ctl_flag(&argc, argv, "--quiet");
-    bool watch = ctl_flag(&argc, argv, "--watch");
+    const char *endpoint = cli_option(&argc, argv, "--endpoint");
+    const char *as_of = cli_option(&argc, argv, "--as-of");
+    const char *feed_name = cli_id(c, "feed", cli_option(&argc, argv, "--feed"));
+    const char *settle = cli_option(&argc, argv, "--settle");
+    bool history = cli_flag(&argc, argv, "--history");
+    bool quiet = cli_flag(&argc, argv, "--quiet");
+    bool watch = cli_flag(&argc, argv, "--watch");
     struct import *im;
     int status;
 
-    if (ctl_unknown_options(argc, argv) || argc < (watch ? 1 : 2) || (watch && argc > 2))
-        return CTL_USAGE;
+    if (cli_unknown_options(argc, argv) || argc < (watch ? 1 : 2) || (watch && argc > 2))
+        return CLI_USAGE;
     if (watch)
         return inbox_watch(c, argc > 1 ? argv[1] : NULL, endpoint, settle);
     im = sw_calloc(1, sizeof(*im));
     status = feeding_begin(&im->feed, c, endpoint, history);
-    if (status == CTL_GOOD) {
+    if (status == CLI_GOOD) {
         im->history = history;
         im->feed_name = feed_name;
         im->feed.quiet = quiet;
         load_schema(im, c);
         if (!set_time(im, as_of))
-            status = ctl_fail(
+            status = cli_fail(
                 _("--as-of takes a date such as 2024-03-14, or 2024-03-14T15:00:00+08:00"));
-        else if (as_of == NULL && !ctl_clock_is_right(c)) /* each row would be of another day */
-            status = CTL_FAILED;
-        if (status == CTL_GOOD)
+        else if (as_of == NULL && !cli_clock_is_right(c)) /* each row would be of another day */
+            status = CLI_FAILED;
+        if (status == CLI_GOOD)
             status = import_all(im, argc, argv);
-        if (feeding_end(&im->feed) != CTL_GOOD)
-            status = CTL_FAILED;
+        if (feeding_end(&im->feed) != CLI_GOOD)
+            status = CLI_FAILED;
     }
     tables_free(&im->tables);
     sw_schema_free(im->schema);

@@ -38,7 +38,7 @@ struct waiting {
 };
 
 struct inbox {
-    struct ctl *c;
+    struct cli *c;
     const char *dir, *endpoint, *rules;
     int64_t settle;
     int lock;
@@ -146,7 +146,7 @@ static bool look(struct inbox *in)
     struct sw_buf path = {0};
 
     if (d == NULL) {
-        ctl_fail("%s: %s", in->dir, strerror(errno));
+        cli_fail("%s: %s", in->dir, strerror(errno));
         return false;
     }
     for (size_t i = 0; i < in->n; i++)
@@ -227,7 +227,7 @@ static bool put_away(const struct inbox *in, const char *folder, const char *fro
     if (good)
         good = sw_file_sync_folder(to.p, &err) == SW_OK && sw_file_sync_folder(from, &err) == SW_OK;
     if (!good)
-        ctl_fail("%s", err.text);
+        cli_fail("%s", err.text);
     sw_buf_free(&to);
     sw_buf_free(&beside);
     return good;
@@ -240,9 +240,9 @@ static enum table_end feed(struct inbox *in, struct table_job *job)
     struct feeding f;
     enum table_end end = TABLE_UNDONE;
 
-    if (own != NULL && !ctl_clock_is_right(in->c))
+    if (own != NULL && !cli_clock_is_right(in->c))
         return TABLE_UNDONE;
-    if (tables_load(&ts, in->rules) && feeding_begin(&f, in->c, in->endpoint, false) == CTL_GOOD) {
+    if (tables_load(&ts, in->rules) && feeding_begin(&f, in->c, in->endpoint, false) == CLI_GOOD) {
         f.file = job->path;
         f.sends_again = true;
         end = own == NULL ? tables_run(&ts, &f, job) : registry_run(own, ts.schema, &f, job);
@@ -335,7 +335,7 @@ static bool list_lost(const struct inbox *in, struct lost **out, size_t *n)
     good = sw_file_list(done.p, REPORT, &report, &reports, &err) == SW_OK;
     sw_buf_free(&done);
     if (!good) {
-        ctl_fail("%s", err.text);
+        cli_fail("%s", err.text);
         return false;
     }
     *out = sw_calloc(reports + 1, sizeof(**out));
@@ -383,7 +383,7 @@ static bool take_again(struct inbox *in, const struct lost *lost)
     struct sw_err err;
 
     if (lstat(lost->path, &w.st) != 0) {
-        ctl_fail(_("%s: %s; a restore lost it, and it has to be put into the folder again"),
+        cli_fail(_("%s: %s; a restore lost it, and it has to be put into the folder again"),
                  lost->path, strerror(errno));
         return true;
     }
@@ -395,7 +395,7 @@ static bool take_again(struct inbox *in, const struct lost *lost)
     job.told = _("the file beside this report that ends in .rejected.csv");
     end = take_in(in, &w, lost->path, &job);
     if (end != TABLE_UNDONE && sw_file_replace(report.p, sw_buf_view(&job.report), &err) != SW_OK) {
-        ctl_fail("%s", err.text);
+        cli_fail("%s", err.text);
         end = TABLE_UNDONE;
     }
     sw_buf_free(&job.report);
@@ -418,7 +418,7 @@ static bool take_lost(struct inbox *in)
         fprintf(stderr,
                 _("a backup of %s was restored on %s: %zu files that came between are taken "
                   "again\n"),
-                ctl_when(in->from, room[0]), ctl_when(in->restored, room[1]), n);
+                cli_when(in->from, room[0]), cli_when(in->restored, room[1]), n);
     }
     while (good && done < n && stopped == 0 && take_again(in, &lost[done]))
         done++;
@@ -449,7 +449,7 @@ static bool ask(struct inbox *in)
 
     sw_publisher_close(p);
     if (!good && !in->told_silence)
-        ctl_fail("%s", err.text);
+        cli_fail("%s", err.text);
     in->told_silence = !good;
     if (good)
         in->asked = monotonic();
@@ -478,7 +478,7 @@ static bool make_folder(const struct inbox *in, const char *name)
     path_in(in, "", name, &path);
     good = mkdir(path.p, 0770) == 0 || errno == EEXIST;
     if (!good)
-        ctl_fail("%s: %s", path.p, strerror(errno));
+        cli_fail("%s: %s", path.p, strerror(errno));
     sw_buf_free(&path);
     return good;
 }
@@ -490,12 +490,12 @@ static bool take_lock(struct inbox *in)
     path_in(in, "", ".lock", &path);
     in->lock = open(path.p, O_RDWR | O_CREAT | O_CLOEXEC, 0640);
     if (in->lock < 0)
-        ctl_fail("%s: %s", path.p, strerror(errno));
+        cli_fail("%s: %s", path.p, strerror(errno));
     sw_buf_free(&path);
     if (in->lock >= 0 && flock(in->lock, LOCK_EX | LOCK_NB) == 0)
         return true;
     if (in->lock >= 0)
-        ctl_fail(_("%s: another process works through this folder"), in->dir);
+        cli_fail(_("%s: another process works through this folder"), in->dir);
     return false;
 }
 
@@ -529,7 +529,7 @@ static int run(struct inbox *in)
 
     if (!make_folder(in, "") || !make_folder(in, "done") || !make_folder(in, "failed") ||
         !take_lock(in))
-        return CTL_FAILED;
+        return CLI_FAILED;
     catch_signals();
     fprintf(stderr, _("watching %s\n"), in->dir);
     /* Time since the look does not count: nobody knows whether a file has grown in it. */
@@ -538,28 +538,28 @@ static int run(struct inbox *in)
             work_round(in, now);
         nanosleep(&pause, NULL);
     }
-    return stopped != 0 ? CTL_GOOD : CTL_FAILED;
+    return stopped != 0 ? CLI_GOOD : CLI_FAILED;
 }
 
-int inbox_watch(struct ctl *c, const char *dir, const char *endpoint, const char *settle)
+int inbox_watch(struct cli *c, const char *dir, const char *endpoint, const char *settle)
 {
     struct inbox in = {
         .c = c, .dir = dir, .endpoint = endpoint, .settle = SETTLE_SECONDS, .lock = -1};
     int status;
 
-    if (ctl_config(c) == NULL)
-        return CTL_FAILED;
+    if (cli_config(c) == NULL)
+        return CLI_FAILED;
     in.rules = c->config->rules;
     if (dir == NULL)
         in.dir = c->config->inbox;
     if (endpoint == NULL && c->config->n_routers > 0)
         in.endpoint = c->config->router[0];
     if (in.endpoint == NULL)
-        return ctl_fail(_("the configuration has no intake: router:; name an --endpoint"));
+        return cli_fail(_("the configuration has no intake: router:; name an --endpoint"));
     if (in.dir == NULL)
-        return ctl_fail(_("which folder? name one, or set inbox: in the configuration"));
+        return cli_fail(_("which folder? name one, or set inbox: in the configuration"));
     if (settle != NULL && (!sw_str_int(sw_str(settle), &in.settle) || in.settle < 0))
-        return ctl_fail(_("--settle takes a number of seconds"));
+        return cli_fail(_("--settle takes a number of seconds"));
     status = run(&in);
     for (size_t i = 0; i < in.n; i++)
         free(in.file[i].name);

@@ -20,7 +20,7 @@ struct suite {
     struct sw_buf cases;
 };
 
-struct ctl_junit {
+struct cli_junit {
     struct sw_arena arena;
     struct suite *first, *last;
 };
@@ -86,12 +86,12 @@ static void put_problem(struct sw_buf *out, const char *element, struct sw_str t
 
 /* ---- suites ------------------------------------------------------------------------------- */
 
-struct ctl_junit *ctl_junit_new(void)
+struct cli_junit *cli_junit_new(void)
 {
-    return sw_calloc(1, sizeof(struct ctl_junit));
+    return sw_calloc(1, sizeof(struct cli_junit));
 }
 
-void ctl_junit_free(struct ctl_junit *j)
+void cli_junit_free(struct cli_junit *j)
 {
     if (j == NULL)
         return;
@@ -101,7 +101,7 @@ void ctl_junit_free(struct ctl_junit *j)
     free(j);
 }
 
-static struct suite *suite_of(struct ctl_junit *j, struct sw_str file)
+static struct suite *suite_of(struct cli_junit *j, struct sw_str file)
 {
     struct suite *s;
 
@@ -146,7 +146,7 @@ static struct sw_buf *begin_case(struct suite *s, struct sw_str class, struct sw
     return out;
 }
 
-void ctl_junit_test(struct ctl_junit *j, struct sw_str file, struct sw_str rule, struct sw_str name,
+void cli_junit_test(struct cli_junit *j, struct sw_str file, struct sw_str rule, struct sw_str name,
                     sw_time took, struct sw_str failures)
 {
     struct suite *s = suite_of(j, file);
@@ -162,7 +162,7 @@ void ctl_junit_test(struct ctl_junit *j, struct sw_str file, struct sw_str rule,
     sw_buf_cstr(out, "    </testcase>\n");
 }
 
-void ctl_junit_error(struct ctl_junit *j, struct sw_str file, struct sw_str findings)
+void cli_junit_error(struct cli_junit *j, struct sw_str file, struct sw_str findings)
 {
     struct suite *s = suite_of(j, file);
     struct sw_buf *out = begin_case(s, stem(file), SW_STR("load"), 0);
@@ -182,7 +182,7 @@ static void put_counts(struct sw_buf *out, const struct suite *s)
     put_seconds(out, s->took);
 }
 
-static void put_suites(const struct ctl_junit *j, sw_time began, struct sw_buf *out)
+static void put_suites(const struct cli_junit *j, sw_time began, struct sw_buf *out)
 {
     struct suite all = {0};
     char at[SW_RFC3339_SIZE];
@@ -209,7 +209,7 @@ static void put_suites(const struct ctl_junit *j, sw_time began, struct sw_buf *
     sw_buf_cstr(out, "</testsuites>\n");
 }
 
-enum sw_code ctl_junit_write(const struct ctl_junit *j, const char *path, sw_time began,
+enum sw_code cli_junit_write(const struct cli_junit *j, const char *path, sw_time began,
                              struct sw_err *err)
 {
     bool to_stdout = strcmp(path, "-") == 0;

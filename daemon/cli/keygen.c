@@ -54,23 +54,23 @@ static enum sw_code show_token(const char *path, bool is_new, struct sw_err *err
     return rc;
 }
 
-int ctl_keygen(struct ctl *c, int argc, char **argv)
+int cli_keygen(struct cli *c, int argc, char **argv)
 {
-    bool is_token = ctl_flag(&argc, argv, "--token");
+    bool is_token = cli_flag(&argc, argv, "--token");
     struct sw_err err = {.code = SW_OK};
     bool is_new;
 
     (void)c;
-    if (ctl_unknown_options(argc, argv) || argc != 2)
-        return CTL_USAGE;
+    if (cli_unknown_options(argc, argv) || argc != 2)
+        return CLI_USAGE;
     is_new = access(argv[1], F_OK) != 0;
     if ((is_token ? show_token : show_key)(argv[1], is_new, &err) != SW_OK)
-        return ctl_fail("%s", err.text);
+        return cli_fail("%s", err.text);
     fflush(stdout);
     fprintf(stderr,
             is_new
                 ? _("the secret is in %s; the line above is public, for the other side (%s)\n")
                 : _("%s was there and stays; the line above is public, for the other side (%s)\n"),
             argv[1], is_token ? "token_sha256:" : "key:, --server-key");
-    return CTL_GOOD;
+    return CLI_GOOD;
 }

@@ -9,82 +9,83 @@
 #include <stdlib.h>
 #include <time.h>
 
-int ctl_open_store(struct ctl *c, struct sw_query **q)
+int cli_open_store(struct cli *c, struct sw_query **q)
 {
-    const struct sw_config *config = ctl_config(c);
+    const struct sw_config *config = cli_config(c);
     struct sw_err err;
 
     if (config == NULL)
-        return CTL_FAILED;
+        return CLI_FAILED;
     if (sw_query_open(q, config->database, &err) != SW_OK)
-        return ctl_fail("%s", err.text);
+        return cli_fail("%s", err.text);
     sw_query_key_file(*q, config->key_file);
-    return CTL_GOOD;
+    return CLI_GOOD;
 }
 
-int ctl_open_engine(struct ctl *c, struct sw_engine **e)
+int cli_open_engine(struct cli *c, struct sw_engine **e)
 {
     int64_t pos;
     struct sw_query *q;
     struct sw_err err;
     enum sw_code rc;
 
-    if (ctl_open_store(c, &q) != CTL_GOOD)
-        return CTL_FAILED;
+    if (cli_open_store(c, &q) != CLI_GOOD)
+        return CLI_FAILED;
     rc = sw_query_engine(q, c->config->snapshot, e, &pos, &err);
     sw_query_close(q);
-    return rc == SW_OK ? CTL_GOOD : ctl_fail("%s", err.text);
+    return rc == SW_OK ? CLI_GOOD : cli_fail("%s", err.text);
 }
 
 /* ---- a list ------------------------------------------------------------------------------- */
 
-int ctl_show_asked(struct ctl *c, int argc, char **argv, const struct ctl_asked *what, void *filter)
+int cli_show_asked(struct cli *c, int argc, char **argv, const struct cli_asked *what, void *filter)
 {
-    struct ctl_rows l = {.lines = c->json};
+    struct cli_rows l = {.lines = c->json};
     struct sw_query *q;
     struct sw_err err;
-    const char *limit = ctl_option(&argc, argv, "--limit");
-    bool csv = ctl_flag(&argc, argv, "--csv");
+    const char *limit = cli_option(&argc, argv, "--limit");
+    bool csv = cli_flag(&argc, argv, "--csv");
     int64_t n = csv ? INT32_MAX : 50;
     enum sw_code rc;
 
-    if (ctl_unknown_options(argc, argv) || argc > 1 || (csv && c->json) ||
+    if (cli_unknown_options(argc, argv) || argc > 1 || (csv && c->json) ||
         (limit != NULL && (!sw_str_int(sw_str(limit), &n) || n < 1)))
-        return CTL_USAGE;
-    if (ctl_open_store(c, &q) != CTL_GOOD)
-        return CTL_FAILED;
+        return CLI_USAGE;
+    if (cli_open_store(c, &q) != CLI_GOOD)
+        return CLI_FAILED;
     rc = what->ask(q, filter, (uint32_t)n, &l, &err);
     if (csv)
-        ctl_table_csv(ctl_table_of(what->columns, what->n, &l.rows));
+        cli_table_csv(cli_table_of(what->columns, what->n, &l.rows));
     else if (!c->json)
-        ctl_show_rows(what->columns, what->n, &l.rows);
+        cli_show_rows(what->columns, what->n, &l.rows);
     if (limit == NULL && (int64_t)l.n == n && fflush(stdout) == 0)
         fprintf(stderr, _("these are the first %lld; --limit N shows more\n"), (long long)n);
     sw_arena_free(&l.arena);
     sw_query_close(q);
-    return rc == SW_OK ? CTL_GOOD : ctl_fail("%s", err.text);
+    return rc == SW_OK ? CLI_GOOD : cli_fail("%s", err.text);
 }
 
 /* ---- cases -------------------------------------------------------------------------------- */
 
 #define CASE(COLUMN)                                                                               \
-    COLUMN("case", sw_cell_int(r->number), "个案", "CASE", SW_LOOK_NUMBER)                         \
+    COLUMN("case", sw_cell_int(r->number), "个案", "CASE", SW_FORMAT_NUMBER)                       \
     COLUMN("household", sw_cell_text(r->household), NULL)                                          \
     COLUMN("area", sw_cell_text(r->area), NULL)                                                    \
     COLUMN("place", sw_cell_text(r->place), "地点", "PLACE", .behind = 2)                          \
     COLUMN("name", sw_cell_text(r->name), "户主", "NAME", .behind = 2)                             \
-    COLUMN("state", sw_cell_text(r->state), "状态", "STATE", SW_LOOK_WORD, .behind = 1)            \
-    COLUMN("level", sw_cell_text(r->level), "等级", "LEVEL", SW_LOOK_WORD)                         \
+    COLUMN("state", sw_cell_text(r->state), "状态", "STATE", SW_FORMAT_WORD, .behind = 1)          \
+    COLUMN("level", sw_cell_text(r->level), "等级", "LEVEL", SW_FORMAT_WORD)                       \
     COLUMN("storm", SW_CELL_IF(r->is_held, sw_cell_text(SW_STR("held"))), "激增", "STORM",         \
-           SW_LOOK_WORD, .behind = 1, .is_rare = true)                                             \
-    COLUMN("outcome", sw_cell_text(r->outcome), "结果", "OUTCOME", SW_LOOK_WORD, .behind = 1)      \
+           SW_FORMAT_WORD, .behind = 1, .is_rare = true)                                           \
+    COLUMN("outcome", sw_cell_text(r->outcome), "结果", "OUTCOME", SW_FORMAT_WORD, .behind = 1)    \
     COLUMN("owner", sw_cell_text(r->owner), "责任人", "OWNER", .behind = 2, .tell = tell_owner)    \
     COLUMN("owner_name", SW_CELL_IF(r->owner_name.n > 0, sw_cell_text(r->owner_name)), NULL)       \
-    COLUMN("score", sw_cell_real(r->score), "分数", "SCORE", SW_LOOK_NUMBER, .tell = tell_score)   \
+    COLUMN("score", sw_cell_real(r->score), "分数", "SCORE", SW_FORMAT_NUMBER, .tell = tell_score) \
     COLUMN("rules", sw_cell_text(r->rules), NULL)                                                  \
-    COLUMN("opened_us", sw_cell_int(r->opened), "建立时间", "OPENED", SW_LOOK_CLOCK, .behind = 2)  \
+    COLUMN("opened_us", sw_cell_int(r->opened), "建立时间", "OPENED", SW_FORMAT_CLOCK,             \
+           .behind = 2)                                                                            \
     COLUMN("updated_us", sw_cell_int(r->updated), NULL)                                            \
-    COLUMN("due_us", sw_cell_int(r->due), "应于", "DUE", SW_LOOK_CLOCK, .behind = 2)               \
+    COLUMN("due_us", sw_cell_int(r->due), "应于", "DUE", SW_FORMAT_CLOCK, .behind = 2)             \
     COLUMN("causes", sw_cell_json(r->causes), NULL)
 
 static void tell_owner(const struct sw_json *row, struct sw_buf *out)
@@ -101,7 +102,7 @@ static void tell_score(const struct sw_json *row, struct sw_buf *out)
 
 static const struct sw_column case_columns[] = {CASE(SW_COLUMN)};
 
-void ctl_put_case(struct sw_jw *w, const struct sw_case_row *r)
+void cli_put_case(struct sw_jw *w, const struct sw_case_row *r)
 {
     const struct sw_cell cells[] = {CASE(SW_VALUE)};
 
@@ -110,10 +111,10 @@ void ctl_put_case(struct sw_jw *w, const struct sw_case_row *r)
 
 static void on_case(void *ctx, const struct sw_case_row *r)
 {
-    CTL_PUT_ROW(ctx, case_columns, CASE);
+    CLI_PUT_ROW(ctx, case_columns, CASE);
 }
 
-static enum sw_code ask_cases(struct sw_query *q, void *filter, uint32_t limit, struct ctl_rows *l,
+static enum sw_code ask_cases(struct sw_query *q, void *filter, uint32_t limit, struct cli_rows *l,
                               struct sw_err *err)
 {
     struct sw_case_filter *f = filter;
@@ -130,48 +131,48 @@ static enum sw_code ask_cases(struct sw_query *q, void *filter, uint32_t limit, 
 }
 
 /* --month, --name, --cause; false: told. */
-static bool choose_cases(struct ctl *c, int *argc, char **argv, struct sw_case_filter *f,
+static bool choose_cases(struct cli *c, int *argc, char **argv, struct sw_case_filter *f,
                          struct sw_buf *rules)
 {
-    const char *month = ctl_option(argc, argv, "--month");
-    const char *cause = ctl_option(argc, argv, "--cause");
-    struct sw_str name = sw_str(ctl_option(argc, argv, "--name"));
+    const char *month = cli_option(argc, argv, "--month");
+    const char *cause = cli_option(argc, argv, "--cause");
+    struct sw_str name = sw_str(cli_option(argc, argv, "--name"));
 
     f->name = sw_utf8_prefix(name, 1);
     if (f->name.n < name.n)
         fprintf(stderr, _("lists mask names: these are all who are called %.*s*\n"),
                 SW_STR_ARG(f->name));
     if ((month != NULL &&
-         (!ctl_month(month, false, &f->from) || !ctl_month(month, true, &f->until))) ||
-        (cause != NULL && !ctl_causes(c, cause, rules)))
+         (!cli_month(month, false, &f->from) || !cli_month(month, true, &f->until))) ||
+        (cause != NULL && !cli_causes(c, cause, rules)))
         return false;
     f->rules = sw_buf_view(rules);
     f->open_only = month == NULL;
     return true;
 }
 
-int ctl_cases_list(struct ctl *c, int argc, char **argv)
+int cli_cases_list(struct cli *c, int argc, char **argv)
 {
-    static const struct ctl_asked cases = {case_columns, SW_COUNTOF(case_columns), ask_cases};
+    static const struct cli_asked cases = {case_columns, SW_COUNTOF(case_columns), ask_cases};
     struct sw_case_filter f = {.limit = 0};
     struct sw_buf codes = {0};
     struct sw_buf rules = {0};
-    int status = CTL_FAILED;
+    int status = CLI_FAILED;
 
-    f.state = sw_str(ctl_option(&argc, argv, "--state"));
-    f.outcome = sw_str(ctl_option(&argc, argv, "--outcome"));
-    f.level = sw_str(ctl_option(&argc, argv, "--level"));
-    f.area = sw_str(ctl_id(c, "area", ctl_option(&argc, argv, "--area")));
-    f.owner = sw_str(ctl_id(c, "cadre", ctl_option(&argc, argv, "--owner")));
-    if (ctl_flag(&argc, argv, "--overdue"))
+    f.state = sw_str(cli_option(&argc, argv, "--state"));
+    f.outcome = sw_str(cli_option(&argc, argv, "--outcome"));
+    f.level = sw_str(cli_option(&argc, argv, "--level"));
+    f.area = sw_str(cli_id(c, "area", cli_option(&argc, argv, "--area")));
+    f.owner = sw_str(cli_id(c, "cadre", cli_option(&argc, argv, "--owner")));
+    if (cli_flag(&argc, argv, "--overdue"))
         f.due_before = (sw_time)time(NULL) * SW_SECOND;
-    if (choose_cases(c, &argc, argv, &f, &rules) && ctl_is_area(f.area) &&
-        ctl_is_state(c, &f.state) && ctl_is_outcome(c, &f.outcome) && ctl_is_level(c, &f.level)) {
+    if (choose_cases(c, &argc, argv, &f, &rules) && cli_is_area(f.area) &&
+        cli_is_state(c, &f.state) && cli_is_outcome(c, &f.outcome) && cli_is_level(c, &f.level)) {
         f.open_only =
-            !ctl_flag(&argc, argv, "--all") && f.open_only && f.state.n + f.outcome.n == 0;
-        ctl_area_codes(c, f.area, &codes);
+            !cli_flag(&argc, argv, "--all") && f.open_only && f.state.n + f.outcome.n == 0;
+        cli_area_codes(c, f.area, &codes);
         f.codes = sw_buf_view(&codes);
-        status = ctl_show_asked(c, argc, argv, &cases, &f);
+        status = cli_show_asked(c, argc, argv, &cases, &f);
     }
     sw_buf_free(&codes);
     sw_buf_free(&rules);
@@ -182,21 +183,21 @@ int ctl_cases_list(struct ctl *c, int argc, char **argv)
 
 #define MESSAGE(COLUMN)                                                                            \
     COLUMN("id", sw_cell_text(r->id), "消息", "MESSAGE")                                           \
-    COLUMN("case", sw_cell_int(r->number), "个案", "CASE", SW_LOOK_NUMBER)                         \
-    COLUMN("kind", sw_cell_text(r->kind), "类型", "KIND", SW_LOOK_WORD)                            \
+    COLUMN("case", sw_cell_int(r->number), "个案", "CASE", SW_FORMAT_NUMBER)                       \
+    COLUMN("kind", sw_cell_text(r->kind), "类型", "KIND", SW_FORMAT_WORD)                          \
     COLUMN("gateway", sw_cell_text(r->gateway), "网关", "GATEWAY")                                 \
     COLUMN("to", sw_cell_text(r->to), "收件人", "TO", .tell = tell_phone)                          \
     COLUMN("body", sw_cell_text(r->body), NULL)                                                    \
     COLUMN("state", sw_cell_text(sw_str(states[m->out.state])), "状态", "STATE",                   \
            .tell = tell_fate)                                                                      \
-    COLUMN("attempts", sw_cell_int(m->out.attempts), "次数", "TRIES", SW_LOOK_NUMBER)              \
-    COLUMN("created_us", sw_cell_int(r->created), "生成时间", "MADE", SW_LOOK_CLOCK)               \
+    COLUMN("attempts", sw_cell_int(m->out.attempts), "次数", "TRIES", SW_FORMAT_NUMBER)            \
+    COLUMN("created_us", sw_cell_int(r->created), "生成时间", "MADE", SW_FORMAT_CLOCK)             \
     COLUMN("expires_us", sw_cell_int(r->expires), NULL)                                            \
     COLUMN("fate", sw_cell_text(m->fate), NULL)                                                    \
     COLUMN("detail", sw_cell_text(m->detail), "说明", "DETAIL")                                    \
     COLUMN("fate_at_us", sw_cell_int(m->fate_at), NULL)
 
-void ctl_mask_phone(struct sw_str to, char out[16])
+void cli_mask_phone(struct sw_str to, char out[16])
 {
     if (to.n == 11)
         snprintf(out, 16, "%.3s****%.4s", to.p, to.p + 7);
@@ -208,7 +209,7 @@ static void tell_phone(const struct sw_json *row, struct sw_buf *out)
 {
     char phone[16];
 
-    ctl_mask_phone(sw_json_text(row, "to"), phone);
+    cli_mask_phone(sw_json_text(row, "to"), phone);
     sw_buf_cstr(out, phone);
 }
 
@@ -218,7 +219,7 @@ static void tell_fate(const struct sw_json *row, struct sw_buf *out)
     struct sw_str fate = sw_json_text(row, "fate");
     bool is_sending = sw_str_is(sw_json_text(row, "state"), "sending");
 
-    sw_buf_cstr(out, ctl_label(fate.n > 0   ? fate
+    sw_buf_cstr(out, cli_label(fate.n > 0   ? fate
                                : is_sending ? SW_STR("sending")
                                             : SW_STR("pending")));
 }
@@ -230,10 +231,10 @@ static void on_message(void *ctx, const struct sw_queue_row *m)
     static const char *const states[] = {"pending", "sending", "final"};
     const struct sw_message_row *r = &m->out.message;
 
-    CTL_PUT_ROW(ctx, message_columns, MESSAGE);
+    CLI_PUT_ROW(ctx, message_columns, MESSAGE);
 }
 
-static enum sw_code ask_queue(struct sw_query *q, void *filter, uint32_t limit, struct ctl_rows *l,
+static enum sw_code ask_queue(struct sw_query *q, void *filter, uint32_t limit, struct cli_rows *l,
                               struct sw_err *err)
 {
     struct sw_queue_filter *f = filter;
@@ -246,28 +247,28 @@ static enum sw_code ask_queue(struct sw_query *q, void *filter, uint32_t limit, 
     return rc;
 }
 
-int ctl_queue_show(struct ctl *c, int argc, char **argv)
+int cli_queue_show(struct cli *c, int argc, char **argv)
 {
-    static const struct ctl_asked queue = {message_columns, SW_COUNTOF(message_columns), ask_queue};
+    static const struct cli_asked queue = {message_columns, SW_COUNTOF(message_columns), ask_queue};
     struct sw_queue_filter f = {.number = 0};
-    const char *number = ctl_option(&argc, argv, "--case");
+    const char *number = cli_option(&argc, argv, "--case");
 
-    f.gateway = sw_str(ctl_id(c, "gateway", ctl_option(&argc, argv, "--gateway")));
-    f.to = sw_str(ctl_phone(c, ctl_option(&argc, argv, "--to")));
-    f.fate = sw_str(ctl_option(&argc, argv, "--fate"));
-    f.waiting_only = ctl_flag(&argc, argv, "--waiting");
-    if (!ctl_is_fate(&f.fate))
-        return CTL_FAILED;
-    if (number != NULL && !ctl_number(c, "case", number, &f.number))
-        return CTL_USAGE;
-    return ctl_show_asked(c, argc, argv, &queue, &f);
+    f.gateway = sw_str(cli_id(c, "gateway", cli_option(&argc, argv, "--gateway")));
+    f.to = sw_str(cli_phone(c, cli_option(&argc, argv, "--to")));
+    f.fate = sw_str(cli_option(&argc, argv, "--fate"));
+    f.waiting_only = cli_flag(&argc, argv, "--waiting");
+    if (!cli_is_fate(&f.fate))
+        return CLI_FAILED;
+    if (number != NULL && !cli_number(c, "case", number, &f.number))
+        return CLI_USAGE;
+    return cli_show_asked(c, argc, argv, &queue, &f);
 }
 
 /* ---- one case ----------------------------------------------------------------------------- */
 
 /* `data` has names beside the ids, for people. */
 #define STEP(COLUMN)                                                                               \
-    COLUMN("at_us", sw_cell_int(s->at), "时间", "TIME", SW_LOOK_CLOCK)                             \
+    COLUMN("at_us", sw_cell_int(s->at), "时间", "TIME", SW_FORMAT_CLOCK)                           \
     COLUMN("kind", sw_cell_text(s->kind), "步骤", "STEP", .tell = tell_step)                       \
     COLUMN("actor", sw_cell_text(s->actor), "操作人", "BY", .tell = tell_actor)                    \
     COLUMN("text", sw_cell_text(s->text), "内容", "TEXT")                                          \
@@ -275,14 +276,14 @@ int ctl_queue_show(struct ctl *c, int argc, char **argv)
 
 static void tell_step(const struct sw_json *row, struct sw_buf *out)
 {
-    sw_buf_cstr(out, ctl_step(sw_json_text(row, "kind")));
+    sw_buf_cstr(out, cli_step(sw_json_text(row, "kind")));
 }
 
 static void tell_actor(const struct sw_json *row, struct sw_buf *out)
 {
     struct sw_str name = sw_json_text(sw_json_get(row, "data"), "actor_name");
 
-    sw_buf_printf(out, "%s%s%.*s", ctl_label(sw_json_text(row, "actor")), name.n > 0 ? " " : "",
+    sw_buf_printf(out, "%s%s%.*s", cli_label(sw_json_text(row, "actor")), name.n > 0 ? " " : "",
                   SW_STR_ARG(name));
 }
 
@@ -290,9 +291,9 @@ static const struct sw_column step_columns[] = {STEP(SW_COLUMN)};
 
 static void on_step(void *ctx, const struct sw_step_row *s)
 {
-    struct ctl_rows *l = ctx;
+    struct cli_rows *l = ctx;
 
-    CTL_PUT_ROW(l, step_columns, STEP);
+    CLI_PUT_ROW(l, step_columns, STEP);
 }
 
 static void print_causes(struct sw_str causes)
@@ -313,7 +314,7 @@ static void print_causes(struct sw_str causes)
 }
 
 /* Whose the newest step that tells it says the case is: id and name. */
-static void put_owner(const struct ctl_rows *steps, const struct sw_case_row *r, struct sw_buf *out)
+static void put_owner(const struct cli_rows *steps, const struct sw_case_row *r, struct sw_buf *out)
 {
     sw_buf_str(out, r->owner);
     for (const struct sw_json *s = steps->rows.first; s != NULL && r->owner.n > 0; s = s->next) {
@@ -337,13 +338,13 @@ static void show_case(void *ctx, const struct sw_case_row *r)
     put_owner(ctx, r, &owner);
     printf(_("case %lld   %.*s %.*s (%.*s)\n"), (long long)r->number, SW_STR_ARG(r->place),
            SW_STR_ARG(r->name), SW_STR_ARG(r->household));
-    printf(_("level %s, %.4g points; %s"), ctl_label(r->level), r->score, ctl_label(r->state));
+    printf(_("level %s, %.4g points; %s"), cli_label(r->level), r->score, cli_label(r->state));
     if (r->outcome.n > 0)
-        printf(_(", outcome %s"), ctl_label(r->outcome));
+        printf(_(", outcome %s"), cli_label(r->outcome));
     printf(_("\nowner %.*s; opened %s; rules %.12s\n"), SW_STR_ARG(sw_buf_view(&owner)),
-           ctl_when(r->opened, when), r->rules.p);
+           cli_when(r->opened, when), r->rules.p);
     if (r->due > 0)
-        printf(_("due %s\n"), ctl_when(r->due, when));
+        printf(_("due %s\n"), cli_when(r->due, when));
     print_causes(r->causes);
     sw_buf_free(&owner);
 }
@@ -360,7 +361,7 @@ static enum sw_code show_json(struct sw_query *q, int64_t number, struct sw_err 
     struct sw_queue_filter f = {.number = number, .limit = 1000};
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
-    struct ctl_rows rows = {.into = &w};
+    struct cli_rows rows = {.into = &w};
     enum sw_code rc;
 
     sw_jw_object(&w);
@@ -377,7 +378,7 @@ static enum sw_code show_json(struct sw_query *q, int64_t number, struct sw_err 
     sw_jw_end(&w);
     sw_jw_end(&w);
     if (rc == SW_OK)
-        ctl_put_line(&out);
+        cli_put_line(&out);
     else
         sw_buf_free(&out);
     return rc;
@@ -386,8 +387,8 @@ static enum sw_code show_json(struct sw_query *q, int64_t number, struct sw_err 
 static enum sw_code show_text(struct sw_query *q, int64_t number, struct sw_err *err)
 {
     struct sw_queue_filter f = {.number = number, .limit = 1000};
-    struct ctl_rows steps = {.n = 0};
-    struct ctl_rows messages = {.n = 0};
+    struct cli_rows steps = {.n = 0};
+    struct cli_rows messages = {.n = 0};
     enum sw_code rc = sw_query_steps(q, number, on_step, &steps, err);
 
     if (rc == SW_OK)
@@ -396,27 +397,27 @@ static enum sw_code show_text(struct sw_query *q, int64_t number, struct sw_err 
         rc = sw_query_queue(q, &f, on_message, &messages, err);
     if (rc == SW_OK) {
         putchar('\n');
-        ctl_show_rows(step_columns, SW_COUNTOF(step_columns), &steps.rows);
+        cli_show_rows(step_columns, SW_COUNTOF(step_columns), &steps.rows);
         putchar('\n');
-        ctl_show_rows(message_columns, SW_COUNTOF(message_columns), &messages.rows);
+        cli_show_rows(message_columns, SW_COUNTOF(message_columns), &messages.rows);
     }
     sw_arena_free(&steps.arena);
     sw_arena_free(&messages.arena);
     return rc;
 }
 
-int ctl_cases_show(struct ctl *c, int argc, char **argv)
+int cli_cases_show(struct cli *c, int argc, char **argv)
 {
     struct sw_query *q;
     struct sw_err err;
     int64_t number;
     enum sw_code rc;
 
-    if (ctl_unknown_options(argc, argv) || argc != 2 || !ctl_number(c, "case", argv[1], &number))
-        return CTL_USAGE;
-    if (ctl_open_store(c, &q) != CTL_GOOD)
-        return CTL_FAILED;
+    if (cli_unknown_options(argc, argv) || argc != 2 || !cli_number(c, "case", argv[1], &number))
+        return CLI_USAGE;
+    if (cli_open_store(c, &q) != CLI_GOOD)
+        return CLI_FAILED;
     rc = c->json ? show_json(q, number, &err) : show_text(q, number, &err);
     sw_query_close(q);
-    return rc == SW_OK ? CTL_GOOD : ctl_fail("%s", err.text);
+    return rc == SW_OK ? CLI_GOOD : cli_fail("%s", err.text);
 }

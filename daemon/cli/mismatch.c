@@ -5,21 +5,21 @@
 #include <shouwang/model/event.h>
 
 /* The entry of the list with this id; NULL: there is none, which was told. */
-static const struct sw_json *find(struct ctl *c, struct sw_arena *arena, const char *id)
+static const struct sw_json *find(struct cli *c, struct sw_arena *arena, const char *id)
 {
-    const struct sw_json *list = ctl_ask(c, arena, "/api/v1/mismatches", NULL);
+    const struct sw_json *list = cli_ask(c, arena, "/api/v1/mismatches", NULL);
 
     for (const struct sw_json *m = list == NULL ? NULL : list->first; m != NULL; m = m->next) {
         if (sw_str_is(sw_json_text(m, "id"), id))
             return m;
     }
     if (list != NULL)
-        ctl_fail(_("no mismatch %s; see shouwang mismatch list"), id);
+        cli_fail(_("no mismatch %s; see shouwang mismatch list"), id);
     return NULL;
 }
 
 /* True when the person is registered; shows who that is. */
-static bool show_person(struct ctl *c, struct sw_arena *arena, const char *person)
+static bool show_person(struct cli *c, struct sw_arena *arena, const char *person)
 {
     struct sw_buf path = {0};
     struct sw_buf who = {0};
@@ -28,11 +28,11 @@ static bool show_person(struct ctl *c, struct sw_arena *arena, const char *perso
 
     sw_buf_cstr(&path, "/api/v1/mismatches?person=");
     sw_url_encode(&path, sw_str(person));
-    answer = ctl_ask(c, arena, path.p, &is_there);
+    answer = cli_ask(c, arena, path.p, &is_there);
     if (!is_there)
-        ctl_fail(_("no person %s is registered"), person);
+        cli_fail(_("no person %s is registered"), person);
     if (answer != NULL) {
-        sw_person_tell(answer, &who);
+        sw_person_format(answer, &who);
         fprintf(stderr, _("%s: %.*s, household %.*s\n"), person, SW_STR_ARG(sw_buf_view(&who)),
                 SW_STR_ARG(sw_json_text(answer, "household")));
     }
@@ -42,7 +42,7 @@ static bool show_person(struct ctl *c, struct sw_arena *arena, const char *perso
 }
 
 /* `person` NULL: it is nobody of these; `idno` NULL: the person keeps the number registered. */
-static int decide(struct ctl *c, const struct act *a, const char *id, const char *person,
+static int decide(struct cli *c, const struct act *a, const char *id, const char *person,
                   const char *idno)
 {
     const struct act_word data[] = {{"person", person}, {"idno", idno}};
@@ -51,24 +51,24 @@ static int decide(struct ctl *c, const struct act *a, const char *id, const char
 
     snprintf(subject, sizeof(subject), "match/%s", id);
     status = act_send(c, a, "registry.match", subject, data, SW_COUNTOF(data));
-    if (status == CTL_GOOD)
+    if (status == CLI_GOOD)
         fprintf(stderr, person != NULL ? _("%s is accepted\n") : _("%s is declined\n"), id);
     return status;
 }
 
-int ctl_mismatch_accept(struct ctl *c, int argc, char **argv)
+int cli_mismatch_accept(struct cli *c, int argc, char **argv)
 {
-    const char *person = ctl_id(c, "person", ctl_option(&argc, argv, "--as"));
+    const char *person = cli_id(c, "person", cli_option(&argc, argv, "--as"));
     struct sw_arena arena = {0};
     const struct sw_json *m;
     const char *id;
     struct act a;
-    int status = CTL_FAILED;
+    int status = CLI_FAILED;
 
     act_options(&a, &argc, argv);
-    if (ctl_unknown_options(argc, argv) || argc != 2 || person == NULL)
-        return CTL_USAGE;
-    id = ctl_id(c, "match", argv[1]);
+    if (cli_unknown_options(argc, argv) || argc != 2 || person == NULL)
+        return CLI_USAGE;
+    id = cli_id(c, "match", argv[1]);
     m = find(c, &arena, id);
     if (m != NULL && show_person(c, &arena, person)) {
         /* A number that somebody is registered with stays theirs. */
@@ -84,38 +84,38 @@ int ctl_mismatch_accept(struct ctl *c, int argc, char **argv)
     return status;
 }
 
-int ctl_mismatch_decline(struct ctl *c, int argc, char **argv)
+int cli_mismatch_decline(struct cli *c, int argc, char **argv)
 {
     struct sw_arena arena = {0};
     const char *id;
     struct act a;
-    int status = CTL_FAILED;
+    int status = CLI_FAILED;
 
     act_options(&a, &argc, argv);
-    if (ctl_unknown_options(argc, argv) || argc != 2 || a.reason == NULL)
-        return CTL_USAGE;
-    id = ctl_id(c, "match", argv[1]);
+    if (cli_unknown_options(argc, argv) || argc != 2 || a.reason == NULL)
+        return CLI_USAGE;
+    id = cli_id(c, "match", argv[1]);
     if (find(c, &arena, id) != NULL)
         status = decide(c, &a, id, NULL, NULL);
     sw_arena_free(&arena);
     return status;
 }
 
-int ctl_parked_drop(struct ctl *c, int argc, char **argv)
+int cli_parked_drop(struct cli *c, int argc, char **argv)
 {
     struct act a;
-    int status = CTL_GOOD;
+    int status = CLI_GOOD;
 
     act_options(&a, &argc, argv);
-    if (ctl_unknown_options(argc, argv) || argc < 2 || a.reason == NULL)
-        return CTL_USAGE;
+    if (cli_unknown_options(argc, argv) || argc < 2 || a.reason == NULL)
+        return CLI_USAGE;
     for (int i = 1; i < argc; i++) {
-        const char *id = ctl_id(c, "parked", argv[i]);
+        const char *id = cli_id(c, "parked", argv[i]);
         char subject[300];
 
         snprintf(subject, sizeof(subject), "parked/%s", id);
-        if (act_send(c, &a, SW_PARKED_DROP, subject, NULL, 0) != CTL_GOOD)
-            status = CTL_FAILED;
+        if (act_send(c, &a, SW_PARKED_DROP, subject, NULL, 0) != CLI_GOOD)
+            status = CLI_FAILED;
         else
             fprintf(stderr, _("%s is dropped\n"), id);
     }

@@ -43,7 +43,7 @@ static void on_erased(void *ctx, const struct sw_erased_row *r)
 }
 
 /* The order is the newest of all: nobody is erased twice in the time that asking takes. */
-static int print_letter(struct ctl *c, bool household, const char *by)
+static int print_letter(struct cli *c, bool household, const char *by)
 {
     struct newest done = {.seq = 0};
     struct sw_query *q;
@@ -53,23 +53,23 @@ static int print_letter(struct ctl *c, bool household, const char *by)
     time_t at;
     char text[40];
 
-    if (ctl_open_store(c, &q) != CTL_GOOD)
-        return CTL_FAILED;
+    if (cli_open_store(c, &q) != CLI_GOOD)
+        return CLI_FAILED;
     rc = sw_query_erased(q, 0, on_erased, &done, &err);
     sw_query_close(q);
     if (rc != SW_OK)
-        return ctl_fail("%s", err.text);
-    ctl_when_begin(c);
-    at = (time_t)(done.at / SW_SECOND + ctl_utc_offset(done.at));
-    ctl_when_end();
+        return cli_fail("%s", err.text);
+    cli_when_begin(c);
+    at = (time_t)(done.at / SW_SECOND + cli_utc_offset(done.at));
+    cli_when_end();
     gmtime_r(&at, &day);
     snprintf(text, sizeof(text), "%d年%d月%d日", day.tm_year + 1900, day.tm_mon + 1, day.tm_mday);
     printf(letter, household ? "全家" : "本人", text, (long long)done.seq, by);
-    return CTL_GOOD;
+    return CLI_GOOD;
 }
 
 /* What a restore put aside is nobody's but the operator's. */
-static void warn_of_copies(struct ctl *c)
+static void warn_of_copies(struct cli *c)
 {
     struct sw_buf pattern = {0};
     bool told = false;
@@ -94,22 +94,22 @@ static void warn_of_copies(struct ctl *c)
     sw_buf_free(&pattern);
 }
 
-int ctl_person_erase(struct ctl *c, int argc, char **argv)
+int cli_person_erase(struct cli *c, int argc, char **argv)
 {
-    struct ctl_named who;
+    struct cli_named who;
     char subject[300];
     bool household;
     struct act a;
     int status;
 
     act_options(&a, &argc, argv);
-    if (ctl_unknown_options(argc, argv) || argc != 2 || a.by == a.login || a.reason == NULL)
-        return CTL_USAGE;
-    who = ctl_named(c, argv[1]);
+    if (cli_unknown_options(argc, argv) || argc != 2 || a.by == a.login || a.reason == NULL)
+        return CLI_USAGE;
+    who = cli_named(c, argv[1]);
     household = strcmp(who.kind, "household") == 0;
     snprintf(subject, sizeof(subject), "%s/%s", who.kind[0] == '\0' ? "person" : who.kind, who.id);
     status = act_send(c, &a, SW_PERSON_ERASE, subject, NULL, 0);
-    if (status != CTL_GOOD)
+    if (status != CLI_GOOD)
         return status;
     status = print_letter(c, household, a.by);
     warn_of_copies(c);

@@ -2,8 +2,8 @@
  *
  * The county is read from the database and the snapshot beside it, as every list is: the service
  * need not run, and is not asked. The rules become active in this process's memory only. */
-#include "service/activate.h"
 #include "cli.h"
+#include "service/activate.h"
 #include "service/rulecheck.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
@@ -51,11 +51,11 @@ static void put_towns(const struct sw_json *root)
 static void put_levels(const struct sw_json *total, const char *title)
 {
     const struct sw_column columns[] = {
-        {.key = "level", _(title), _(title), SW_LOOK_WORD},
-        {.key = "before", "现在", "NOW", SW_LOOK_NUMBER},
-        {.key = "after", "改后", "THEN", SW_LOOK_NUMBER},
-        {.key = "came", "新到", "CAME", SW_LOOK_COUNT},
-        {.key = "left", "离开", "LEFT", SW_LOOK_COUNT},
+        {.key = "level", _(title), _(title), SW_FORMAT_WORD},
+        {.key = "before", "现在", "NOW", SW_FORMAT_NUMBER},
+        {.key = "after", "改后", "THEN", SW_FORMAT_NUMBER},
+        {.key = "came", "新到", "CAME", SW_FORMAT_COUNT},
+        {.key = "left", "离开", "LEFT", SW_FORMAT_COUNT},
     };
     int64_t moved = 0;
 
@@ -64,7 +64,7 @@ static void put_levels(const struct sw_json *total, const char *title)
     if (moved == 0)
         return;
     printf("\n");
-    ctl_show_rows(columns, SW_COUNTOF(columns), sw_json_get(total, "levels"));
+    cli_show_rows(columns, SW_COUNTOF(columns), sw_json_get(total, "levels"));
 }
 
 static void put_rules(const struct sw_json *root)
@@ -72,18 +72,18 @@ static void put_rules(const struct sw_json *root)
     static const struct sw_column columns[] = {
         {.key = "rule", "规则", "RULE"},
         {.key = "label", "名称", "LABEL"},
-        {.key = "subject", "对象", "ABOUT", SW_LOOK_WORD},
-        {.key = "before", "现在", "NOW", SW_LOOK_NUMBER},
-        {.key = "after", "改后", "THEN", SW_LOOK_NUMBER},
-        {.key = "begins", "新成立", "BEGINS", SW_LOOK_COUNT},
-        {.key = "ends", "不再成立", "ENDS", SW_LOOK_COUNT},
-        {.key = "waits", "待满天数", "NOT YET", SW_LOOK_COUNT},
+        {.key = "subject", "对象", "ABOUT", SW_FORMAT_WORD},
+        {.key = "before", "现在", "NOW", SW_FORMAT_NUMBER},
+        {.key = "after", "改后", "THEN", SW_FORMAT_NUMBER},
+        {.key = "begins", "新成立", "BEGINS", SW_FORMAT_COUNT},
+        {.key = "ends", "不再成立", "ENDS", SW_FORMAT_COUNT},
+        {.key = "waits", "待满天数", "NOT YET", SW_FORMAT_COUNT},
     };
 
     if (sw_json_first(root, "by_rule") == NULL)
         return;
     printf("\n");
-    ctl_show_rows(columns, SW_COUNTOF(columns), sw_json_get(root, "by_rule"));
+    cli_show_rows(columns, SW_COUNTOF(columns), sw_json_get(root, "by_rule"));
 }
 
 static void put_work(const struct sw_json *root)
@@ -175,8 +175,8 @@ static void tell_level(const struct sw_json *row, struct sw_buf *out)
 {
     struct sw_str falls = sw_json_text(row, "falls");
 
-    put_pair(out, sw_str(ctl_label(sw_json_text(row, "before"))),
-             sw_str(ctl_label(sw_json_text(row, "after"))));
+    put_pair(out, sw_str(cli_label(sw_json_text(row, "before"))),
+             sw_str(cli_label(sw_json_text(row, "after"))));
     if (falls.n > 0)
         sw_buf_printf(out, _(", falls on %.*s"), SW_STR_ARG(falls));
 }
@@ -209,7 +209,7 @@ static void put_list(const struct sw_json *root)
     if (list == NULL || list->first == NULL)
         return;
     printf("\n");
-    ctl_show_rows(columns, SW_COUNTOF(columns), list);
+    cli_show_rows(columns, SW_COUNTOF(columns), list);
     if (all > list->count)
         printf(_("… and %lld more; --limit %lld names all\n"), (long long)(all - list->count),
                (long long)all);
@@ -290,12 +290,12 @@ static int show_text(const struct sw_buf *text, const char *folder, bool on_a_da
     struct sw_arena arena = {0};
     struct sw_json *root;
     struct sw_err err;
-    int status = CTL_GOOD;
+    int status = CLI_GOOD;
 
     if (sw_json_parse(&arena, sw_buf_view(text), &root, &err) == SW_OK)
         show(root, folder, on_a_day);
     else
-        status = ctl_fail("%s", err.text);
+        status = cli_fail("%s", err.text);
     sw_arena_free(&arena);
     return status;
 }
@@ -321,38 +321,38 @@ static int run_tests(struct sw_ruleset *rules, const char *folder)
     if (failed > 0)
         fprintf(stderr, "%.*s", SW_STR_ARG(sw_buf_view(&text)));
     sw_buf_free(&text);
-    return failed == 0 ? CTL_GOOD
-                       : ctl_fail(_("%zu tests of %s fail: the service does not take these rules "
+    return failed == 0 ? CLI_GOOD
+                       : cli_fail(_("%zu tests of %s fail: the service does not take these rules "
                                     "before they pass"),
                                   failed, folder);
 }
 
 static void on_day(void *ctx, uint64_t days, uint64_t all)
 {
-    struct ctl_progress *p = ctx;
+    struct cli_progress *p = ctx;
 
     if (p->total == 0)
-        ctl_progress_begin(p, _("days"), all);
-    ctl_progress_step(p, days, 0);
+        cli_progress_begin(p, _("days"), all);
+    cli_progress_step(p, days, 0);
 }
 
-static int preview(struct ctl *c, struct sw_preview *asked, const char *folder)
+static int preview(struct cli *c, struct sw_preview *asked, const char *folder)
 {
-    struct ctl_progress *progress = asked->ctx;
+    struct cli_progress *progress = asked->ctx;
     struct sw_engine *e = NULL;
     struct sw_buf text = {0};
     struct sw_err err;
     enum sw_code rc;
-    int status = CTL_GOOD;
+    int status = CLI_GOOD;
 
-    if (ctl_open_engine(c, &e) != CTL_GOOD)
-        return CTL_FAILED;
+    if (cli_open_engine(c, &e) != CLI_GOOD)
+        return CLI_FAILED;
     warn_of_areas(e, asked->rules);
     rc = sw_engine_preview(e, asked, &text, NULL, &err);
     if (progress->total > 0)
-        ctl_progress_end(progress);
+        cli_progress_end(progress);
     if (rc != SW_OK)
-        status = ctl_fail("%s", err.text);
+        status = cli_fail("%s", err.text);
     else if (c->json)
         printf("%.*s\n", SW_STR_ARG(sw_buf_view(&text)));
     else
@@ -364,20 +364,20 @@ static int preview(struct ctl *c, struct sw_preview *asked, const char *folder)
 
 static bool read_options(int *argc, char **argv, struct sw_preview *asked, const char **on)
 {
-    const char *limit = ctl_option(argc, argv, "--limit");
+    const char *limit = cli_option(argc, argv, "--limit");
     int64_t n = LISTED;
 
-    *on = ctl_option(argc, argv, "--on");
-    if (ctl_unknown_options(*argc, argv) || *argc > 2 ||
+    *on = cli_option(argc, argv, "--on");
+    if (cli_unknown_options(*argc, argv) || *argc > 2 ||
         (limit != NULL && (!sw_str_int(sw_str(limit), &n) || n < 0 || n > UINT32_MAX)))
         return false;
     asked->listed = (uint32_t)n;
     return true;
 }
 
-int ctl_rules_preview(struct ctl *c, int argc, char **argv)
+int cli_rules_preview(struct cli *c, int argc, char **argv)
 {
-    struct ctl_progress progress = {.total = 0};
+    struct cli_progress progress = {.total = 0};
     struct sw_preview asked = {
         .now = (sw_time)time(NULL) * SW_SECOND, .passed = on_day, .ctx = &progress};
     struct sw_buf called = {0};
@@ -387,13 +387,13 @@ int ctl_rules_preview(struct ctl *c, int argc, char **argv)
     int status;
 
     if (!read_options(&argc, argv, &asked, &on))
-        return CTL_USAGE;
+        return CLI_USAGE;
     typed = argc == 2 ? argv[1] : NULL;
-    if (ctl_config(c) != NULL)
-        asked.rules = ctl_rules_of(c, typed, false, &called);
+    if (cli_config(c) != NULL)
+        asked.rules = cli_rules_of(c, typed, false, &called);
     if (asked.rules == NULL) {
         sw_buf_free(&called);
-        return CTL_FAILED;
+        return CLI_FAILED;
     }
     if (on != NULL) {
         sw_day today = sw_zone_day(sw_ruleset_schema(asked.rules)->zone, asked.now);
@@ -402,11 +402,11 @@ int ctl_rules_preview(struct ctl *c, int argc, char **argv)
             asked.until - today > AHEAD_DAYS) {
             sw_ruleset_free(asked.rules);
             sw_buf_free(&called);
-            return ctl_fail(_("--on: expected a day like 2026-08-01, within a year from today"));
+            return cli_fail(_("--on: expected a day like 2026-08-01, within a year from today"));
         }
     }
     status = preview(c, &asked, called.p);
-    if (status == CTL_GOOD && (typed == NULL || !ctl_is_activation(typed, &number)))
+    if (status == CLI_GOOD && (typed == NULL || !cli_is_activation(typed, &number)))
         status = run_tests(asked.rules, called.p); /* those of then have passed theirs */
     sw_ruleset_free(asked.rules);
     sw_buf_free(&called);

@@ -33,7 +33,7 @@ static void on_case(void *ctx, const struct sw_case_row *r)
     sw_jw_key(w, "case");
     sw_jw_object(w);
     sw_jw_member_int(w, "number", r->number);
-    ctl_put_case(w, r);
+    cli_put_case(w, r);
     sw_jw_member(w, "causes", r->causes); /* as bytes: the row's digest goes over them */
     sw_jw_end(w);
 }
@@ -116,7 +116,7 @@ static void on_message(void *ctx, const struct sw_queue_row *r)
     const struct sw_message_row *m = &r->out.message;
     char to[16];
 
-    ctl_mask_phone(m->to, to);
+    cli_mask_phone(m->to, to);
     sw_jw_object(w);
     sw_jw_member(w, "id", m->id);
     sw_jw_member(w, "kind", m->kind);
@@ -265,7 +265,7 @@ enum sw_code sw_proof_make(struct sw_query *q, int64_t number, struct sw_buf *ou
     sw_jw_member(&m.w, "format", SW_STR(PROOF_FORMAT));
     sw_jw_member(&m.w, "program", sw_str(sw_version));
     sw_jw_member_int(&m.w, "printed_us", (int64_t)time(NULL) * SW_SECOND);
-    sw_jw_member_int(&m.w, "utc_offset_s", ctl_utc_offset((sw_time)time(NULL) * SW_SECOND));
+    sw_jw_member_int(&m.w, "utc_offset_s", cli_utc_offset((sw_time)time(NULL) * SW_SECOND));
     rc = sw_query_case(q, number, on_case, &m, err);
     if (rc == SW_OK)
         rc = put_lists(&m, number, err);
@@ -287,10 +287,10 @@ static int print(const struct sw_buf *json, bool json_only)
     struct sw_json *proof;
     struct sw_buf page = {0};
     struct sw_err err;
-    int result = CTL_GOOD;
+    int result = CLI_GOOD;
 
     if (sw_json_parse(&arena, sw_buf_view(json), &proof, &err) != SW_OK) {
-        result = ctl_fail("%s", err.text);
+        result = cli_fail("%s", err.text);
     } else {
         if (!json_only) {
             sw_proof_page(proof, &page);
@@ -305,7 +305,7 @@ static int print(const struct sw_buf *json, bool json_only)
     return result;
 }
 
-int ctl_case_proof(struct ctl *c, int argc, char **argv)
+int cli_case_proof(struct cli *c, int argc, char **argv)
 {
     struct sw_query *q;
     struct sw_buf json = {0};
@@ -313,14 +313,14 @@ int ctl_case_proof(struct ctl *c, int argc, char **argv)
     int64_t number;
     int result;
 
-    if (ctl_unknown_options(argc, argv) || argc != 2 || !ctl_number(c, "case", argv[1], &number))
-        return CTL_USAGE;
-    if (ctl_open_store(c, &q) != CTL_GOOD)
-        return CTL_FAILED;
+    if (cli_unknown_options(argc, argv) || argc != 2 || !cli_number(c, "case", argv[1], &number))
+        return CLI_USAGE;
+    if (cli_open_store(c, &q) != CLI_GOOD)
+        return CLI_FAILED;
     if (sw_proof_make(q, number, &json, &err) == SW_OK)
         result = print(&json, c->json);
     else
-        result = ctl_fail("%s", err.text);
+        result = cli_fail("%s", err.text);
     sw_query_close(q);
     sw_buf_free(&json);
     return result;

@@ -3,8 +3,8 @@
  * The document is JSON; what people read on paper is made from it by sw_proof_page() and nothing
  * else, so that `shouwang verify FILE` can make it once more and compare. Steps' `data` and the
  * case's `causes` are JSON texts inside strings: a hash is over their bytes. */
-#ifndef CTL_PROOF_H
-#define CTL_PROOF_H
+#ifndef CLI_PROOF_H
+#define CLI_PROOF_H
 
 #include "cli.h"
 #include <shouwang/base/json.h>

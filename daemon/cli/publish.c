@@ -24,7 +24,7 @@ static void on_refused(void *ctx, uint64_t mark, struct sw_str reason, struct sw
     else if (f->quiet || f->refused > FEEDING_SHOWN)
         f->untold++;
     else
-        ctl_progress_say(&f->progress, "%s:%llu: %.*s (%.*s)", f->file, (unsigned long long)mark,
+        cli_progress_say(&f->progress, "%s:%llu: %.*s (%.*s)", f->file, (unsigned long long)mark,
                          SW_STR_ARG(text), SW_STR_ARG(reason));
 }
 
@@ -34,7 +34,7 @@ static void on_put_off(void *ctx, struct sw_str why)
     struct feeding *f = ctx;
 
     if (!f->told_waiting)
-        ctl_progress_say(&f->progress, _("waiting: %.*s"), SW_STR_ARG(why));
+        cli_progress_say(&f->progress, _("waiting: %.*s"), SW_STR_ARG(why));
     f->told_waiting = true;
 }
 
@@ -53,18 +53,18 @@ static void on_restored(void *ctx, sw_time at, sw_time from)
     char room[2][32];
 
     if (!f->sends_again && (sw_time)time(NULL) * SW_SECOND - at < SW_REMINDED)
-        ctl_progress_say(&f->progress,
+        cli_progress_say(&f->progress,
                          _("a backup was restored there on %s: what was sent after %s has to be "
                            "sent again; what is known already counts once"),
-                         ctl_when(at, room[0]), ctl_when(from, room[1]));
+                         cli_when(at, room[0]), cli_when(from, room[1]));
 }
 
-int feeding_begin(struct feeding *f, struct ctl *c, const char *endpoint, bool history)
+int feeding_begin(struct feeding *f, struct cli *c, const char *endpoint, bool history)
 {
     return feeding_open(f, c, (struct sw_publisher_conf){.endpoint = endpoint, .history = history});
 }
 
-int feeding_open(struct feeding *f, struct ctl *c, struct sw_publisher_conf conf)
+int feeding_open(struct feeding *f, struct cli *c, struct sw_publisher_conf conf)
 {
     struct sw_err err;
 
@@ -74,18 +74,18 @@ int feeding_open(struct feeding *f, struct ctl *c, struct sw_publisher_conf conf
     conf.stored = on_stored;
     conf.restored = on_restored;
     if (conf.endpoint == NULL) {
-        const struct sw_config *config = ctl_config(c);
+        const struct sw_config *config = cli_config(c);
 
         if (config == NULL)
-            return CTL_FAILED;
+            return CLI_FAILED;
         if (config->n_routers == 0)
-            return ctl_fail(_("the configuration has no intake: router:; name an --endpoint"));
+            return cli_fail(_("the configuration has no intake: router:; name an --endpoint"));
         conf.endpoint = config->router[0];
     }
     *f = (struct feeding){.file = ""};
     if (sw_publisher_open(&f->publisher, &conf, &err) != SW_OK)
-        return ctl_fail("%s", err.text);
-    return CTL_GOOD;
+        return cli_fail("%s", err.text);
+    return CLI_GOOD;
 }
 
 int feeding_event(struct feeding *f, struct sw_str event, uint64_t line)
@@ -99,9 +99,9 @@ int feeding_event(struct feeding *f, struct sw_str event, uint64_t line)
     rc = sw_publish(f->publisher, event, line, &err);
     sw_buf_free(&marked);
     if (rc != SW_OK)
-        return ctl_fail("%s", err.text);
-    ctl_progress_step(&f->progress, f->stored + f->refused - f->before, f->refused);
-    return CTL_GOOD;
+        return cli_fail("%s", err.text);
+    cli_progress_step(&f->progress, f->stored + f->refused - f->before, f->refused);
+    return CLI_GOOD;
 }
 
 int feeding_flush(struct feeding *f)
@@ -109,10 +109,10 @@ int feeding_flush(struct feeding *f)
     struct sw_err err;
 
     if (sw_publisher_flush(f->publisher, &err) != SW_OK)
-        return ctl_fail("%s", err.text);
+        return cli_fail("%s", err.text);
     f->progress.done = f->stored + f->refused - f->before;
     f->progress.refused = f->refused;
-    return CTL_GOOD;
+    return CLI_GOOD;
 }
 
 void feeding_waiting(uint64_t n, char out[FEEDING_WAITING])
@@ -143,7 +143,7 @@ int feeding_end(struct feeding *f)
             (unsigned long long)f->refused);
     if (counts.waiting > 0)
         fprintf(stderr, _("`shouwang parked list` tells which wait for whom\n"));
-    return f->refused > 0 ? CTL_FAILED : CTL_GOOD;
+    return f->refused > 0 ? CLI_FAILED : CLI_GOOD;
 }
 
 /* ---- the verb ----------------------------------------------------------------------------- */
@@ -210,22 +210,22 @@ bool lines_next(struct lines *in, struct sw_str *line)
 static int publish_lines(struct feeding *f, struct lines *in, bool history)
 {
     bool is_pipe = in->fd == STDIN_FILENO || !sw_file_is_regular(in->name);
-    int status = CTL_GOOD;
+    int status = CLI_GOOD;
     struct sw_str line;
     struct sw_err err;
 
-    ctl_progress_begin(&f->progress, history ? _("history") : _("events"),
+    cli_progress_begin(&f->progress, history ? _("history") : _("events"),
                        is_pipe ? 0 : begin_file(f, in->name));
-    while (status == CTL_GOOD && !in->has_ended) {
+    while (status == CLI_GOOD && !in->has_ended) {
         if (lines_read(in, &err) != SW_OK)
-            status = ctl_fail("%s", err.text);
-        while (status == CTL_GOOD && lines_next(in, &line))
+            status = cli_fail("%s", err.text);
+        while (status == CLI_GOOD && lines_next(in, &line))
             status = feeding_event(f, line, in->number);
-        if (status == CTL_GOOD && (in->has_ended || !lines_are_there(in)))
+        if (status == CLI_GOOD && (in->has_ended || !lines_are_there(in)))
             status = feeding_flush(f);
     }
     if (!is_pipe)
-        ctl_progress_end(&f->progress);
+        cli_progress_end(&f->progress);
     return status;
 }
 
@@ -241,17 +241,17 @@ struct publishing {
 /* False: wrong usage. */
 static bool read_options(struct publishing *p, int argc, char **argv)
 {
-    const char *wait = ctl_option(&argc, argv, "--wait");
+    const char *wait = cli_option(&argc, argv, "--wait");
 
-    p->conf.endpoint = ctl_option(&argc, argv, "--endpoint");
-    p->conf.server_key = ctl_option(&argc, argv, "--server-key");
-    p->key_file = ctl_option(&argc, argv, "--key");
-    p->spool = ctl_option(&argc, argv, "--spool");
-    p->pub = ctl_option(&argc, argv, "--pub");
-    p->conf.history = ctl_flag(&argc, argv, "--history");
-    p->quiet = ctl_flag(&argc, argv, "--quiet");
+    p->conf.endpoint = cli_option(&argc, argv, "--endpoint");
+    p->conf.server_key = cli_option(&argc, argv, "--server-key");
+    p->key_file = cli_option(&argc, argv, "--key");
+    p->spool = cli_option(&argc, argv, "--spool");
+    p->pub = cli_option(&argc, argv, "--pub");
+    p->conf.history = cli_flag(&argc, argv, "--history");
+    p->quiet = cli_flag(&argc, argv, "--quiet");
     p->in.name = argc == 2 ? argv[1] : "/dev/null";
-    if (ctl_unknown_options(argc, argv) || (wait != NULL && (!sw_str_int(sw_str(wait), &p->wait) ||
+    if (cli_unknown_options(argc, argv) || (wait != NULL && (!sw_str_int(sw_str(wait), &p->wait) ||
                                                              p->wait < 1 || p->wait > INT32_MAX)))
         return false;
     if (p->key_file == NULL ? p->conf.server_key != NULL
@@ -278,7 +278,7 @@ static enum sw_code open_files(struct publishing *p, struct sw_err *err)
     return p->spool == NULL ? SW_OK : sw_spool_open(&p->conf.spool, p->spool, err);
 }
 
-int ctl_publish(struct ctl *c, int argc, char **argv)
+int cli_publish(struct cli *c, int argc, char **argv)
 {
     struct publishing p = {.in.fd = STDIN_FILENO, .wait = 60};
     struct feeding f = {.publisher = NULL};
@@ -286,16 +286,16 @@ int ctl_publish(struct ctl *c, int argc, char **argv)
     int status;
 
     if (!read_options(&p, argc, argv))
-        return CTL_USAGE;
+        return CLI_USAGE;
     p.conf.patience = p.spool != NULL ? SW_TIME_NEVER : p.wait * SW_SECOND;
-    status = open_files(&p, &err) == SW_OK ? feeding_open(&f, c, p.conf) : ctl_fail("%s", err.text);
-    if (status == CTL_GOOD) {
+    status = open_files(&p, &err) == SW_OK ? feeding_open(&f, c, p.conf) : cli_fail("%s", err.text);
+    if (status == CLI_GOOD) {
         f.file = p.in.name;
         f.quiet = p.quiet;
         status = p.spool != NULL ? feeding_spooled(&f, &p.conf, &p.in, p.pub, p.wait * SW_SECOND)
                                  : publish_lines(&f, &p.in, p.conf.history);
-        if (feeding_end(&f) != CTL_GOOD)
-            status = CTL_FAILED;
+        if (feeding_end(&f) != CLI_GOOD)
+            status = CLI_FAILED;
     }
     if (p.in.fd > STDIN_FILENO)
         close(p.in.fd);
@@ -304,20 +304,20 @@ int ctl_publish(struct ctl *c, int argc, char **argv)
     return status;
 }
 
-int ctl_history_end(struct ctl *c, int argc, char **argv)
+int cli_history_end(struct cli *c, int argc, char **argv)
 {
-    const char *endpoint = ctl_option(&argc, argv, "--endpoint");
+    const char *endpoint = cli_option(&argc, argv, "--endpoint");
     struct sw_err err;
     struct feeding f = {.publisher = NULL};
     int status;
 
-    if (ctl_unknown_options(argc, argv) || argc > 1)
-        return CTL_USAGE;
+    if (cli_unknown_options(argc, argv) || argc > 1)
+        return CLI_USAGE;
     status = feeding_begin(&f, c, endpoint, false);
-    if (status != CTL_GOOD)
+    if (status != CLI_GOOD)
         return status;
     if (sw_publisher_end_history(f.publisher, &err) != SW_OK)
-        status = ctl_fail("%s", err.text);
+        status = cli_fail("%s", err.text);
     sw_publisher_close(f.publisher);
     return status;
 }

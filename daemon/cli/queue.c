@@ -8,83 +8,83 @@ static void show_shape(const struct sw_json *gateways)
 {
     static const struct sw_column columns[] = {
         {.key = "name", "网关", "GATEWAY"},
-        {.key = "waiting", "待发送", "WAITING", SW_LOOK_NUMBER},
-        {.key = "under_1m", "<1分", "<1m", SW_LOOK_COUNT},
-        {.key = "under_5m", "<5分", "<5m", SW_LOOK_COUNT},
-        {.key = "under_20m", "<20分", "<20m", SW_LOOK_COUNT},
-        {.key = "under_60m", "<1时", "<1h", SW_LOOK_COUNT},
-        {.key = "under_360m", "<6时", "<6h", SW_LOOK_COUNT},
-        {.key = "under_1440m", "<1天", "<1d", SW_LOOK_COUNT},
-        {.key = "older", "更久", "OLDER", SW_LOOK_COUNT},
-        {.key = "down_since", "状态", "STATE", .tell = ctl_tell_gateway},
+        {.key = "waiting", "待发送", "WAITING", SW_FORMAT_NUMBER},
+        {.key = "under_1m", "<1分", "<1m", SW_FORMAT_COUNT},
+        {.key = "under_5m", "<5分", "<5m", SW_FORMAT_COUNT},
+        {.key = "under_20m", "<20分", "<20m", SW_FORMAT_COUNT},
+        {.key = "under_60m", "<1时", "<1h", SW_FORMAT_COUNT},
+        {.key = "under_360m", "<6时", "<6h", SW_FORMAT_COUNT},
+        {.key = "under_1440m", "<1天", "<1d", SW_FORMAT_COUNT},
+        {.key = "older", "更久", "OLDER", SW_FORMAT_COUNT},
+        {.key = "down_since", "状态", "STATE", .tell = cli_tell_gateway},
     };
 
-    ctl_show_rows(columns, SW_COUNTOF(columns), gateways);
+    cli_show_rows(columns, SW_COUNTOF(columns), gateways);
 }
 
-int ctl_queue_shape(struct ctl *c, int argc, char **argv)
+int cli_queue_shape(struct cli *c, int argc, char **argv)
 {
-    return ctl_show_member(c, argc, argv, "/api/v1/status", "gateways", show_shape);
+    return cli_show_member(c, argc, argv, "/api/v1/status", "gateways", show_shape);
 }
 
 /* The engine does not know the configuration, and a slip would pause nothing. False: told. */
-static bool is_gateway(struct ctl *c, const char *name)
+static bool is_gateway(struct cli *c, const char *name)
 {
-    const struct sw_config *config = ctl_config(c);
+    const struct sw_config *config = cli_config(c);
 
     if (config != NULL && sw_yaml_get(config->gateways, name) != NULL)
         return true;
-    ctl_fail(_("no gateway is called %s; `shouwang gateways list` names them"), name);
+    cli_fail(_("no gateway is called %s; `shouwang gateways list` names them"), name);
     return false;
 }
 
 /* WHICH --reason WHY, of a gateway or a message. */
-static int decide(struct ctl *c, int argc, char **argv, const char *kind, const char *type)
+static int decide(struct cli *c, int argc, char **argv, const char *kind, const char *type)
 {
-    const struct act_word gateway = {"gateway", ctl_option(&argc, argv, "--gateway")};
+    const struct act_word gateway = {"gateway", cli_option(&argc, argv, "--gateway")};
     char subject[200];
     struct act a;
 
     act_options(&a, &argc, argv);
-    if (ctl_unknown_options(argc, argv) || argc != 2 ||
+    if (cli_unknown_options(argc, argv) || argc != 2 ||
         (gateway.value != NULL && strcmp(argv[1], "dead") != 0))
-        return CTL_USAGE;
+        return CLI_USAGE;
     if (a.by == a.login || a.reason == NULL)
-        return ctl_fail(_("--by and --reason are wanted: who does this, and why, is kept"));
-    if (strcmp(type, "gateway.pause") == 0 && !is_gateway(c, ctl_id(c, kind, argv[1])))
-        return CTL_FAILED;
-    snprintf(subject, sizeof(subject), "%s/%s", kind, ctl_id(c, kind, argv[1]));
+        return cli_fail(_("--by and --reason are wanted: who does this, and why, is kept"));
+    if (strcmp(type, "gateway.pause") == 0 && !is_gateway(c, cli_id(c, kind, argv[1])))
+        return CLI_FAILED;
+    snprintf(subject, sizeof(subject), "%s/%s", kind, cli_id(c, kind, argv[1]));
     return act_send(c, &a, type, subject, &gateway, 1);
 }
 
-int ctl_queue_pause(struct ctl *c, int argc, char **argv)
+int cli_queue_pause(struct cli *c, int argc, char **argv)
 {
     return decide(c, argc, argv, "gateway", "gateway.pause");
 }
 
-int ctl_queue_resume(struct ctl *c, int argc, char **argv)
+int cli_queue_resume(struct cli *c, int argc, char **argv)
 {
     return decide(c, argc, argv, "gateway", "gateway.resume");
 }
 
-int ctl_queue_retry(struct ctl *c, int argc, char **argv)
+int cli_queue_retry(struct cli *c, int argc, char **argv)
 {
     return decide(c, argc, argv, "message", "message.retry");
 }
 
-int ctl_queue_drop(struct ctl *c, int argc, char **argv)
+int cli_queue_drop(struct cli *c, int argc, char **argv)
 {
-    const char *until = ctl_option(&argc, argv, "--until");
+    const char *until = cli_option(&argc, argv, "--until");
     struct sw_buf path = {0};
     int status;
 
     if (until == NULL)
         return decide(c, argc, argv, "message", "message.drop");
-    if (ctl_unknown_options(argc, argv) || argc > 1)
-        return CTL_USAGE;
+    if (cli_unknown_options(argc, argv) || argc > 1)
+        return CLI_USAGE;
     sw_buf_cstr(&path, "/-/release?until=");
     sw_url_encode(&path, sw_str(until));
-    status = ctl_tell(c, path.p);
+    status = cli_tell(c, path.p);
     sw_buf_free(&path);
     return status;
 }

@@ -325,7 +325,7 @@ static bool send_rows(struct run *r, struct sw_csv *csv)
         } else {
             sw_buf_clear(&event);
             registry_event(&r->rows, row, &event);
-            good = feeding_event(r->f, sw_buf_view(&event), row->line) == CTL_GOOD;
+            good = feeding_event(r->f, sw_buf_view(&event), row->line) == CLI_GOOD;
         }
         good = good && (r->job->stop == NULL || *r->job->stop == 0);
         sw_arena_reset(&arena);
@@ -333,7 +333,7 @@ static bool send_rows(struct run *r, struct sw_csv *csv)
     sw_buf_free(&event);
     free(row);
     sw_arena_free(&arena);
-    return good && feeding_flush(r->f) == CTL_GOOD;
+    return good && feeding_flush(r->f) == CLI_GOOD;
 }
 
 static int by_line(const void *a, const void *b)

@@ -1,7 +1,7 @@
 /* registry.h - tables of our own registry, which are told by their names: areas.csv,
  * households-2026.csv … Private to ctl. */
-#ifndef CTL_REGISTRY_H
-#define CTL_REGISTRY_H
+#ifndef CLI_REGISTRY_H
+#define CLI_REGISTRY_H
 
 #include "tables.h"
 #include <shouwang/base/csv.h>

@@ -14,8 +14,8 @@ enum { AT_ONCE = 200, PAUSE_US = 100000, PAUSES = 300 /* while the daemon has no
 
 /* By the event's own id the department finds the row in its system. */
 #define REJECTED(COLUMN)                                                                           \
-    COLUMN("number", sw_cell_int(r->id), "序号", "NUMBER", SW_LOOK_NUMBER)                         \
-    COLUMN("at_us", sw_cell_int(r->at), "时间", "TIME", SW_LOOK_CLOCK)                             \
+    COLUMN("number", sw_cell_int(r->id), "序号", "NUMBER", SW_FORMAT_NUMBER)                       \
+    COLUMN("at_us", sw_cell_int(r->at), "时间", "TIME", SW_FORMAT_CLOCK)                           \
     COLUMN("feed", sw_cell_text(r->feed), "部门", "FEED")                                          \
     COLUMN("door", sw_cell_text(r->door), "入口", "DOOR")                                          \
     COLUMN("type", sw_cell_text(sw_json_text(event, "type")), "事件", "EVENT")                     \
@@ -34,7 +34,7 @@ static void tell_end(const struct sw_json *row, struct sw_buf *out)
 
     if (sw_json_get(row, "ended_us") == NULL)
         return;
-    sw_buf_printf(out, "%s ", ctl_when(sw_json_int(row, "ended_us"), when));
+    sw_buf_printf(out, "%s ", cli_when(sw_json_int(row, "ended_us"), when));
     sw_buf_str(out, dropped.n > 0 ? dropped : sw_str(_("taken after all")));
 }
 
@@ -47,20 +47,20 @@ static void on_row(void *ctx, const struct sw_rejected_row *r)
 
     if (sw_json_parse(&arena, r->body, &event, NULL) != SW_OK)
         event = NULL;
-    CTL_PUT_ROW(ctx, columns, REJECTED);
+    CLI_PUT_ROW(ctx, columns, REJECTED);
     sw_arena_free(&arena);
 }
 
 /* --feed and --for; false: told. */
-static bool choose(struct ctl *c, int *argc, char **argv, struct sw_rejected_filter *f)
+static bool choose(struct cli *c, int *argc, char **argv, struct sw_rejected_filter *f)
 {
-    f->feed = sw_str(ctl_option(argc, argv, "--feed"));
-    f->reason = sw_str(ctl_option(argc, argv, "--for"));
-    return ctl_is_refusal(&f->reason) &&
-           (f->feed.n == 0 || ctl_rules(c) == NULL || ctl_feed(ctl_rules(c), f->feed.p) != SW_NONE);
+    f->feed = sw_str(cli_option(argc, argv, "--feed"));
+    f->reason = sw_str(cli_option(argc, argv, "--for"));
+    return cli_is_refusal(&f->reason) &&
+           (f->feed.n == 0 || cli_rules(c) == NULL || cli_feed(cli_rules(c), f->feed.p) != SW_NONE);
 }
 
-static enum sw_code ask(struct sw_query *q, void *filter, uint32_t limit, struct ctl_rows *l,
+static enum sw_code ask(struct sw_query *q, void *filter, uint32_t limit, struct cli_rows *l,
                         struct sw_err *err)
 {
     struct sw_rejected_filter *f = filter;
@@ -69,12 +69,12 @@ static enum sw_code ask(struct sw_query *q, void *filter, uint32_t limit, struct
     return sw_query_rejected(q, f, on_row, l, err);
 }
 
-int ctl_rejected_list(struct ctl *c, int argc, char **argv)
+int cli_rejected_list(struct cli *c, int argc, char **argv)
 {
-    static const struct ctl_asked rejected = {columns, SW_COUNTOF(columns), ask};
-    struct sw_rejected_filter f = {.open_only = !ctl_flag(&argc, argv, "--all")};
+    static const struct cli_asked rejected = {columns, SW_COUNTOF(columns), ask};
+    struct sw_rejected_filter f = {.open_only = !cli_flag(&argc, argv, "--all")};
 
-    return choose(c, &argc, argv, &f) ? ctl_show_asked(c, argc, argv, &rejected, &f) : CTL_FAILED;
+    return choose(c, &argc, argv, &f) ? cli_show_asked(c, argc, argv, &rejected, &f) : CLI_FAILED;
 }
 
 /* ---- one of them -------------------------------------------------------------------------- */
@@ -82,12 +82,12 @@ int ctl_rejected_list(struct ctl *c, int argc, char **argv)
 /* A stranger's bytes are not for a terminal to obey. */
 static void show_row(void *ctx, const struct sw_rejected_row *r)
 {
-    struct ctl_rows *l = ctx;
+    struct cli_rows *l = ctx;
 
     on_row(l, r);
     if (l->lines)
         return;
-    ctl_show_rows(columns, SW_COUNTOF(columns), &l->rows);
+    cli_show_rows(columns, SW_COUNTOF(columns), &l->rows);
     putchar('\n');
     for (size_t at = 0, from = 0; at < r->body.n; from = at) {
         int32_t c = sw_utf8_next(r->body, &at);
@@ -100,37 +100,37 @@ static void show_row(void *ctx, const struct sw_rejected_row *r)
     putchar('\n');
 }
 
-static int read_rows(struct ctl *c, const struct sw_rejected_filter *f,
+static int read_rows(struct cli *c, const struct sw_rejected_filter *f,
                      void (*row)(void *ctx, const struct sw_rejected_row *r), void *ctx)
 {
     struct sw_query *q;
     struct sw_err err;
     enum sw_code rc;
 
-    if (ctl_open_store(c, &q) != CTL_GOOD)
-        return CTL_FAILED;
+    if (cli_open_store(c, &q) != CLI_GOOD)
+        return CLI_FAILED;
     rc = sw_query_rejected(q, f, row, ctx, &err);
     sw_query_close(q);
-    return rc == SW_OK ? CTL_GOOD : ctl_fail("%s", err.text);
+    return rc == SW_OK ? CLI_GOOD : cli_fail("%s", err.text);
 }
 
 static int no_such(const char *typed)
 {
-    return ctl_fail(_("`shouwang rejected list` has no number %s"), typed);
+    return cli_fail(_("`shouwang rejected list` has no number %s"), typed);
 }
 
-int ctl_rejected_show(struct ctl *c, int argc, char **argv)
+int cli_rejected_show(struct cli *c, int argc, char **argv)
 {
     struct sw_rejected_filter f = {.limit = 1};
-    struct ctl_rows l = {.lines = c->json};
+    struct cli_rows l = {.lines = c->json};
     int status;
 
-    if (ctl_unknown_options(argc, argv) || argc != 2 || !sw_str_int(sw_str(argv[1]), &f.id) ||
+    if (cli_unknown_options(argc, argv) || argc != 2 || !sw_str_int(sw_str(argv[1]), &f.id) ||
         f.id < 1)
-        return CTL_USAGE;
+        return CLI_USAGE;
     status = read_rows(c, &f, show_row, &l);
     sw_arena_free(&l.arena);
-    return status == CTL_GOOD && l.n == 0 ? no_such(argv[1]) : status;
+    return status == CLI_GOOD && l.n == 0 ? no_such(argv[1]) : status;
 }
 
 /* ---- retry and drop ----------------------------------------------------------------------- */
@@ -190,15 +190,15 @@ static void on_input(void *ctx, const struct sw_input *in)
 }
 
 /* What its sender has corrected since would count twice, or undo the correction. */
-static int leave_out_corrected(struct ctl *c, struct work *w)
+static int leave_out_corrected(struct cli *c, struct work *w)
 {
     struct sw_query *q;
     struct sw_err err;
     enum sw_code rc;
     size_t kept = 0;
 
-    if (ctl_open_store(c, &q) != CTL_GOOD)
-        return CTL_FAILED;
+    if (cli_open_store(c, &q) != CLI_GOOD)
+        return CLI_FAILED;
     w->taken = SW_ARENA_ARRAY(&c->arena, sw_time, w->matters.count + 1);
     rc = sw_query_log(q, 0, on_input, w, &err);
     sw_query_close(q);
@@ -211,33 +211,33 @@ static int leave_out_corrected(struct ctl *c, struct work *w)
                    (long long)w->row[i].number);
     }
     w->n = kept;
-    return rc == SW_OK ? CTL_GOOD : ctl_fail("%s", err.text);
+    return rc == SW_OK ? CLI_GOOD : cli_fail("%s", err.text);
 }
 
 /* Never all of them by leaving something out. */
-static int gather(struct ctl *c, int argc, char **argv, bool retries, struct work *w)
+static int gather(struct cli *c, int argc, char **argv, bool retries, struct work *w)
 {
     struct sw_rejected_filter f = {.open_only = true, .limit = INT32_MAX};
-    bool all = ctl_flag(&argc, argv, "--all");
+    bool all = cli_flag(&argc, argv, "--all");
 
     if (!choose(c, &argc, argv, &f))
-        return CTL_FAILED;
-    if (ctl_unknown_options(argc, argv) || (argc > 1) == (all || f.feed.n + f.reason.n > 0))
-        return CTL_USAGE;
+        return CLI_FAILED;
+    if (cli_unknown_options(argc, argv) || (argc > 1) == (all || f.feed.n + f.reason.n > 0))
+        return CLI_USAGE;
     for (int i = argc - 1; i > 0; i--) {
         if (!sw_str_int(sw_str(argv[i]), &f.id) || f.id < 1)
-            return CTL_USAGE;
-        if (read_rows(c, &f, add_number, w) != CTL_GOOD)
-            return CTL_FAILED;
+            return CLI_USAGE;
+        if (read_rows(c, &f, add_number, w) != CLI_GOOD)
+            return CLI_FAILED;
         if (w->n < (size_t)(argc - i))
             return no_such(argv[i]);
     }
-    if (argc == 1 && read_rows(c, &f, add_number, w) != CTL_GOOD)
-        return CTL_FAILED;
-    return argc == 1 && retries && w->n > 0 ? leave_out_corrected(c, w) : CTL_GOOD;
+    if (argc == 1 && read_rows(c, &f, add_number, w) != CLI_GOOD)
+        return CLI_FAILED;
+    return argc == 1 && retries && w->n > 0 ? leave_out_corrected(c, w) : CLI_GOOD;
 }
 
-static int hand_in_some(struct ctl *c, const char *note, struct work *w)
+static int hand_in_some(struct cli *c, const char *note, struct work *w)
 {
     struct sw_err err = {.code = SW_OK};
     struct sw_buf path = {0};
@@ -251,20 +251,20 @@ static int hand_in_some(struct ctl *c, const char *note, struct work *w)
     for (size_t i = 0; i < w->n && i < AT_ONCE; i++)
         sw_buf_printf(&path, "%s%lld", i == 0 ? "&numbers=" : ",",
                       (long long)w->row[w->n - 1 - i].number);
-    status = ctl_request(c, "POST", path.p, &body, &err);
+    status = cli_request(c, "POST", path.p, &body, &err);
     said = sw_buf_move(&body, &c->arena);
     sw_buf_free(&path);
     if (status != 200 || sw_json_parse(&c->arena, said, &answer, &err) != SW_OK)
-        return ctl_fail(_("the daemon does not answer: %s"), status == 0 ? err.text : said.p);
+        return cli_fail(_("the daemon does not answer: %s"), status == 0 ? err.text : said.p);
     w->n -= (size_t)sw_json_int(answer, "done");
     w->ended += sw_json_int(answer, "ended");
     w->refused += sw_json_int(answer, "refused");
     w->unfit += sw_json_int(answer, "unfit");
-    return CTL_GOOD;
+    return CLI_GOOD;
 }
 
 /* `note`: who drops them and why; empty: they are offered again. */
-static int work_through(struct ctl *c, int argc, char **argv, const char *note, struct work *w)
+static int work_through(struct cli *c, int argc, char **argv, const char *note, struct work *w)
 {
     struct sw_hash_key key;
     int status;
@@ -272,14 +272,14 @@ static int work_through(struct ctl *c, int argc, char **argv, const char *note, 
     sw_random(&key, sizeof(key));
     sw_intern_init(&w->matters, key);
     status = gather(c, argc, argv, note[0] == '\0', w);
-    for (int pauses = 0; status == CTL_GOOD && w->n > 0;) {
+    for (int pauses = 0; status == CLI_GOOD && w->n > 0;) {
         size_t before = w->n;
 
         if (pauses > 0)
             usleep(PAUSE_US);
         status = pauses < PAUSES
                      ? hand_in_some(c, note, w)
-                     : ctl_fail(_("the daemon takes nothing now; `shouwang status` tells why"));
+                     : cli_fail(_("the daemon takes nothing now; `shouwang status` tells why"));
         pauses = w->n == before ? pauses + 1 : 0;
     }
     free(w->row);
@@ -287,19 +287,19 @@ static int work_through(struct ctl *c, int argc, char **argv, const char *note, 
     return status;
 }
 
-int ctl_rejected_retry(struct ctl *c, int argc, char **argv)
+int cli_rejected_retry(struct cli *c, int argc, char **argv)
 {
     struct work w = {.n = 0};
     int status = work_through(c, argc, argv, "", &w);
 
-    if (status != CTL_GOOD)
+    if (status != CLI_GOOD)
         return status;
     printf(_("%lld taken, %lld refused again, %lld that only their sender can send again\n"),
            (long long)w.ended, (long long)w.refused, (long long)w.unfit);
-    return w.refused + w.unfit == 0 ? CTL_GOOD : CTL_FAILED;
+    return w.refused + w.unfit == 0 ? CLI_GOOD : CLI_FAILED;
 }
 
-int ctl_rejected_drop(struct ctl *c, int argc, char **argv)
+int cli_rejected_drop(struct cli *c, int argc, char **argv)
 {
     struct work w = {.n = 0};
     struct act a;
@@ -307,10 +307,10 @@ int ctl_rejected_drop(struct ctl *c, int argc, char **argv)
 
     act_options(&a, &argc, argv);
     if (sw_str_trim(sw_str(a.reason)).n == 0)
-        return CTL_USAGE;
+        return CLI_USAGE;
     status =
         work_through(c, argc, argv, sw_arena_printf(&c->arena, "%s: %s", a.by, a.reason).p, &w);
-    if (status == CTL_GOOD)
+    if (status == CLI_GOOD)
         printf(_("%lld dropped\n"), (long long)w.ended);
     return status;
 }

@@ -8,11 +8,11 @@
 #include <stdlib.h>
 
 struct rendering {
-    struct ctl *c;
+    struct cli *c;
     struct sw_gateways *gateways;
     const struct sw_gateway *instead; /* for all messages of its kind; NULL: each by its own */
     SW_ROWS(struct sw_str) ids;
-    struct ctl_rows rows;
+    struct cli_rows rows;
     size_t segments, unfit;
     double yuan;
 };
@@ -42,10 +42,10 @@ static void tell_text(const struct sw_json *row, struct sw_buf *out)
            "GATEWAY")                                                                              \
     COLUMN("to", SOME(sw_str(phone)), "收件人", "TO", .is_rare = true)                             \
     COLUMN("template", SOME(shown.template_id), "模板", "TEMPLATE", .is_rare = true)               \
-    COLUMN("segments", sw_cell_int((int64_t)shown.segments), "条数", "SEGMENTS", SW_LOOK_COUNT)    \
+    COLUMN("segments", sw_cell_int((int64_t)shown.segments), "条数", "SEGMENTS", SW_FORMAT_COUNT)  \
     COLUMN("yuan",                                                                                 \
            SW_CELL_IF(shown.yuan > 0, sw_cell_json(sw_arena_printf(arena, "%.3f", shown.yuan))),   \
-           "元", "YUAN", SW_LOOK_NUMBER, .is_rare = true)                                          \
+           "元", "YUAN", SW_FORMAT_NUMBER, .is_rare = true)                                        \
     COLUMN("link", SOME(shown.link), NULL)                                                         \
     COLUMN("shortened", sw_cell_bool(shown.is_shortened), NULL)                                    \
     COLUMN("link_dropped", sw_cell_bool(shown.is_link_dropped), NULL)                              \
@@ -70,11 +70,11 @@ static void render(struct rendering *r, const struct sw_message_row *m)
     else
         sw_gateway_request(gw, &(struct sw_attempt){&m, .n = 1}, arena, &request, &shown, &err);
     if (m->number > 0)
-        ctl_mask_phone(m->to, phone);
+        cli_mask_phone(m->to, phone);
     r->unfit += err.code != SW_OK || shown.is_link_dropped;
     r->segments += shown.segments;
     r->yuan += shown.yuan;
-    CTL_PUT_ROW(&r->rows, columns, ROW);
+    CLI_PUT_ROW(&r->rows, columns, ROW);
 }
 
 /* By its steps: a text about several cases has the number of only one. */
@@ -99,19 +99,19 @@ static int render_case(struct rendering *r, int64_t number)
     struct sw_err err;
     enum sw_code rc;
 
-    if (ctl_open_store(r->c, &q) != CTL_GOOD)
-        return CTL_FAILED;
+    if (cli_open_store(r->c, &q) != CLI_GOOD)
+        return CLI_FAILED;
     rc = sw_query_steps(q, number, on_step, r, &err);
     for (uint32_t i = 0; i < r->ids.n && (rc == SW_OK || rc == SW_ENOTFOUND); i++)
         rc = sw_query_message(q, r->ids.at[i], on_message, r, &err);
     sw_query_close(q);
     free(r->ids.at);
     if (rc != SW_OK && rc != SW_ENOTFOUND) /* old ones are forgotten */
-        return ctl_fail("%s", err.text);
+        return cli_fail("%s", err.text);
     if (r->rows.n == 0)
-        return ctl_fail(_("there is no message of case %lld; `shouwang why` tells why not"),
+        return cli_fail(_("there is no message of case %lld; `shouwang why` tells why not"),
                         (long long)number);
-    return CTL_GOOD;
+    return CLI_GOOD;
 }
 
 /* Lines that begin with a signature, as `shouwang texts` prints them. */
@@ -128,30 +128,30 @@ static int render_lines(struct rendering *r)
             render(r, &m);
     }
     free(line);
-    return r->rows.n > 0 ? CTL_GOOD
-                         : ctl_fail(_("expected a text a line, each with its signature in front"));
+    return r->rows.n > 0 ? CLI_GOOD
+                         : cli_fail(_("expected a text a line, each with its signature in front"));
 }
 
-int ctl_render(struct ctl *c, int argc, char **argv)
+int cli_render(struct cli *c, int argc, char **argv)
 {
-    struct sw_str instead = sw_str(ctl_id(c, "gateway", ctl_option(&argc, argv, "--gateway")));
+    struct sw_str instead = sw_str(cli_id(c, "gateway", cli_option(&argc, argv, "--gateway")));
     struct rendering r = {.c = c, .rows.lines = c->json};
     int64_t number = 0;
     int status;
 
-    if (ctl_unknown_options(argc, argv) || argc != 2 ||
-        (strcmp(argv[1], "-") != 0 && !ctl_number(c, "case", argv[1], &number)))
-        return CTL_USAGE;
-    r.gateways = ctl_gateways(c);
+    if (cli_unknown_options(argc, argv) || argc != 2 ||
+        (strcmp(argv[1], "-") != 0 && !cli_number(c, "case", argv[1], &number)))
+        return CLI_USAGE;
+    r.gateways = cli_gateways(c);
     if (r.gateways == NULL)
-        return CTL_FAILED;
+        return CLI_FAILED;
     r.instead = sw_gateway_find(r.gateways, instead);
     if (instead.n > 0 && r.instead == NULL)
-        status = ctl_fail(_("no gateway %.*s is configured"), SW_STR_ARG(instead));
+        status = cli_fail(_("no gateway %.*s is configured"), SW_STR_ARG(instead));
     else
         status = number == 0 ? render_lines(&r) : render_case(&r, number);
-    if (status == CTL_GOOD && !c->json) {
-        ctl_show_rows(columns, SW_COUNTOF(columns), &r.rows.rows);
+    if (status == CLI_GOOD && !c->json) {
+        cli_show_rows(columns, SW_COUNTOF(columns), &r.rows.rows);
         if (r.yuan > 0)
             printf(_("in all %zu short messages, %.3f yuan\n"), r.segments, r.yuan);
         else
@@ -160,5 +160,5 @@ int ctl_render(struct ctl *c, int argc, char **argv)
     }
     sw_arena_free(&r.rows.arena);
     sw_gateways_free(r.gateways);
-    return r.unfit > 0 ? CTL_FAILED : status;
+    return r.unfit > 0 ? CLI_FAILED : status;
 }

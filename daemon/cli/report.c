@@ -37,7 +37,7 @@ struct fact {
 };
 
 struct report {
-    struct ctl *c;
+    struct cli *c;
     const struct sw_ruleset *rules;
     struct sw_str area;
     struct sw_intern homes, names;
@@ -49,7 +49,7 @@ struct report {
     int32_t month;
     bool csv;
     struct sw_buf line;
-    struct ctl_table *table;
+    struct cli_table *table;
 };
 
 /* ---- what there is -------------------------------------------------------------------------- */
@@ -159,7 +159,7 @@ static void put_cell(struct report *r, struct sw_str text, bool first)
     if (r->csv)
         sw_csv_put(&r->line, text, first);
     else if (!first)
-        ctl_table_cell(r->table, text);
+        cli_table_cell(r->table, text);
 }
 
 static void put_sum(struct report *r, struct sum s)
@@ -172,7 +172,7 @@ static void put_sum(struct report *r, struct sum s)
     }
     if (s.homes > 0)
         snprintf(text, sizeof(text), "%u户%u人", s.homes, s.persons);
-    ctl_table_cell(r->table, sw_str(text));
+    cli_table_cell(r->table, sw_str(text));
 }
 
 static void put_line(struct report *r, const char *section, struct sw_str name,
@@ -197,19 +197,19 @@ static bool has_any(struct report *r, const struct choice *c)
 
 static void begin(struct report *r, const char *section)
 {
-    struct ctl_column column[SW_HAPPENINGS + 1] = {{section, CTL_LEFT}};
+    struct cli_column column[SW_HAPPENINGS + 1] = {{section, CLI_LEFT}};
 
     for (int i = 0; i < SW_HAPPENINGS; i++)
-        column[i + 1] = (struct ctl_column){titles[i], CTL_RIGHT};
+        column[i + 1] = (struct cli_column){titles[i], CLI_RIGHT};
     if (!r->csv)
-        r->table = ctl_table_new(column, SW_COUNTOF(column));
+        r->table = cli_table_new(column, SW_COUNTOF(column));
 }
 
 static void end(struct report *r)
 {
     if (r->csv)
         return;
-    ctl_table_print(r->table, stdout);
+    cli_table_print(r->table, stdout);
     putchar('\n');
 }
 
@@ -299,8 +299,8 @@ static void put_missing(struct report *r)
 
 static void put_shares(struct report *r)
 {
-    static const struct ctl_column columns[] = {
-        {"指标（今年以来）", CTL_LEFT}, {"数值", CTL_LEFT}, {"怎么算的", CTL_LEFT}};
+    static const struct cli_column columns[] = {
+        {"指标（今年以来）", CLI_LEFT}, {"数值", CLI_LEFT}, {"怎么算的", CLI_LEFT}};
     const struct choice year = {r->month - r->month % YEAR, r->month, ANY, ANY, ANY};
     uint32_t is_true = count(r, &year, SW_HAPPENED_TRUE, SW_HAPPENED_TRUE).homes;
     uint32_t not_true = count(r, &year, SW_HAPPENED_NOT_TRUE, SW_HAPPENED_NOT_TRUE).homes;
@@ -317,7 +317,7 @@ static void put_shares(struct report *r)
         owned += r->home[i].monitored && r->home[i].owned;
     }
     if (!r->csv)
-        r->table = ctl_table_new(columns, SW_COUNTOF(columns));
+        r->table = cli_table_new(columns, SW_COUNTOF(columns));
     put_share(r, "监测精准度", is_true, is_true + not_true, "核实过的户里属实的");
     put_share(r, "预警覆盖", is_true, is_true + missed, "有困难的户里先有预警的，其余是漏报");
     put_share(r, "政策到位率", helped, is_true, "属实的户里落实了帮扶的");
@@ -341,18 +341,18 @@ static int gather(struct report *r, const struct sw_schema *schema)
     struct sw_err err;
     enum sw_code rc;
 
-    if (ctl_open_engine(r->c, &e) != CTL_GOOD)
-        return CTL_FAILED;
+    if (cli_open_engine(r->c, &e) != CLI_GOOD)
+        return CLI_FAILED;
     add_home(r, SW_STR(""), &(struct home){.town = name_of(r, SW_STR("")), .kind = 0});
     sw_engine_households(e, take_home, r);
     r->bad_phones = (uint32_t)sw_list_read(e, &sw_list_phones, &arena)->count;
     sw_arena_free(&arena);
     sw_engine_free(e);
-    if (ctl_open_store(r->c, &q) != CTL_GOOD)
-        return CTL_FAILED;
+    if (cli_open_store(r->c, &q) != CLI_GOOD)
+        return CLI_FAILED;
     rc = sw_query_happened(q, schema->zone, take_fact, r, &err);
     sw_query_close(q);
-    return rc == SW_OK ? CTL_GOOD : ctl_fail("%s", err.text);
+    return rc == SW_OK ? CLI_GOOD : cli_fail("%s", err.text);
 }
 
 static void put_head(struct report *r, const struct sw_schema *schema)
@@ -393,36 +393,36 @@ static void put_all(struct report *r, const struct sw_schema *schema)
 static bool read_month(const char *typed, int32_t *month)
 {
     sw_time at = (sw_time)time(NULL) * SW_SECOND;
-    bool good = typed == NULL || ctl_month(typed, false, &at);
+    bool good = typed == NULL || cli_month(typed, false, &at);
     struct sw_civil c =
-        sw_civil_of((sw_day)sw_floor_div(at + ctl_utc_offset(at) * SW_SECOND, 86400 * SW_SECOND));
+        sw_civil_of((sw_day)sw_floor_div(at + cli_utc_offset(at) * SW_SECOND, 86400 * SW_SECOND));
 
     *month = c.year * YEAR + c.month - 1 - (typed == NULL);
     return good;
 }
 
-int ctl_report(struct ctl *c, int argc, char **argv)
+int cli_report(struct cli *c, int argc, char **argv)
 {
     struct report r = {.c = c};
     const struct sw_schema *schema;
-    int status = CTL_USAGE;
+    int status = CLI_USAGE;
 
-    r.area = sw_str(ctl_id(c, "area", ctl_option(&argc, argv, "--area")));
-    r.csv = ctl_flag(&argc, argv, "--csv");
-    if (ctl_unknown_options(argc, argv) || argc > 2 || c->json)
-        return CTL_USAGE;
-    if (ctl_config(c) == NULL || !ctl_is_area(r.area))
-        return CTL_FAILED;
-    r.rules = ctl_rules(c);
+    r.area = sw_str(cli_id(c, "area", cli_option(&argc, argv, "--area")));
+    r.csv = cli_flag(&argc, argv, "--csv");
+    if (cli_unknown_options(argc, argv) || argc > 2 || c->json)
+        return CLI_USAGE;
+    if (cli_config(c) == NULL || !cli_is_area(r.area))
+        return CLI_FAILED;
+    r.rules = cli_rules(c);
     if (r.rules == NULL)
-        return ctl_fail(_("%s: these rules cannot be used; `shouwang check rules` says why"),
+        return cli_fail(_("%s: these rules cannot be used; `shouwang check rules` says why"),
                         c->config->rules);
     schema = sw_ruleset_schema(r.rules);
     sw_intern_init(&r.homes, (struct sw_hash_key){0, 0});
     sw_intern_init(&r.names, (struct sw_hash_key){0, 0});
     if (read_month(argc > 1 ? argv[1] : NULL, &r.month))
         status = gather(&r, schema);
-    if (status == CTL_GOOD)
+    if (status == CLI_GOOD)
         put_all(&r, schema);
     sw_intern_free(&r.homes);
     sw_intern_free(&r.names);

@@ -20,16 +20,16 @@ static bool read_id(const char *argument, char id[SW_MATCH_SIZE])
     else
         good = false;
     if (!good)
-        ctl_fail(_("%s; name the file as it was imported, or its id in shouwang imports list"),
+        cli_fail(_("%s; name the file as it was imported, or its id in shouwang imports list"),
                  err.text);
     sw_buf_free(&bytes);
     return good;
 }
 
 /* Prints what was retracted, and the later files that may have repeated some of its rows. */
-static void report(struct ctl *c, const char *id)
+static void report(struct cli *c, const char *id)
 {
-    const struct sw_json *rows = ctl_ask(c, &c->arena, sw_list_imports.path, NULL);
+    const struct sw_json *rows = cli_ask(c, &c->arena, sw_list_imports.path, NULL);
     const struct sw_json *file = rows == NULL ? NULL : rows->first;
 
     while (file != NULL && !sw_str_is(sw_json_text(file, "import"), id))
@@ -49,20 +49,20 @@ static void report(struct ctl *c, const char *id)
     }
 }
 
-int ctl_retract(struct ctl *c, int argc, char **argv)
+int cli_retract(struct cli *c, int argc, char **argv)
 {
     char id[SW_MATCH_SIZE];
     struct act a;
     int status;
 
     act_options(&a, &argc, argv);
-    if (ctl_unknown_options(argc, argv) || argc != 2)
-        return CTL_USAGE;
+    if (cli_unknown_options(argc, argv) || argc != 2)
+        return CLI_USAGE;
     if (!act_is_signed(&a) || !read_id(argv[1], id))
-        return CTL_FAILED;
+        return CLI_FAILED;
     status =
         act_send(c, &a, SW_IMPORT_RETRACT, sw_arena_printf(&c->arena, "import/%s", id).p, NULL, 0);
-    if (status == CTL_GOOD)
+    if (status == CLI_GOOD)
         report(c, id);
     return status;
 }

@@ -180,7 +180,7 @@ static bool may_replace(struct rollback *r, struct sw_query *q, struct sw_str tu
     if (is_kept)
         remove_folder(r->beside.p); /* of one that was killed: what is in it was active */
     if (!is_kept && !force)
-        ctl_fail(_("%s has changes that were never active (shouwang rules diff shows them): "
+        cli_fail(_("%s has changes that were never active (shouwang rules diff shows them): "
                    "`shouwang reload` first, or --force, which puts them aside"),
                  r->folder);
     return is_kept || force;
@@ -202,7 +202,7 @@ static enum sw_code lock(struct rollback *r, struct sw_err *err)
 
 /* ---- the verb ----------------------------------------------------------------------------- */
 
-static int put_back(struct ctl *c, struct rollback *r, const struct ctl_word *w)
+static int put_back(struct cli *c, struct rollback *r, const struct cli_word *w)
 {
     struct sw_err err;
     enum sw_code rc = link_folder(r, r->folder, r->beside.p, &err);
@@ -214,37 +214,37 @@ static int put_back(struct ctl *c, struct rollback *r, const struct ctl_word *w)
         rc = sync_folder(r->beside.p, &err);
     if (rc != SW_OK) {
         remove_folder(r->beside.p);
-        return ctl_fail("%s", err.text);
+        return cli_fail("%s", err.text);
     }
     if (swap(r, &err) != SW_OK) /* what was put together stays: it can be copied */
-        return ctl_fail("%s", err.text);
-    status = ctl_activate(c, "rollback", w);
-    if (status == CTL_FAILED && swap(r, &err) != SW_OK)
-        return ctl_fail("%s", err.text);
-    if (status == CTL_FAILED || strstr(r->beside.p, ".rollback") != NULL)
+        return cli_fail("%s", err.text);
+    status = cli_activate(c, "rollback", w);
+    if (status == CLI_FAILED && swap(r, &err) != SW_OK)
+        return cli_fail("%s", err.text);
+    if (status == CLI_FAILED || strstr(r->beside.p, ".rollback") != NULL)
         remove_folder(r->beside.p);
     else
         fprintf(stderr, _("The files that were replaced are in %s\n"), r->beside.p);
     return status;
 }
 
-static int run(struct ctl *c, struct sw_query *q, int64_t number, struct ctl_word *w, bool force)
+static int run(struct cli *c, struct sw_query *q, int64_t number, struct cli_word *w, bool force)
 {
     struct rollback r = {.folder = realpath(c->config->rules, NULL), .lock = -1};
     struct sw_buf called = {0};
     struct sw_err err;
-    int status = CTL_FAILED;
+    int status = CLI_FAILED;
 
     if (r.folder == NULL)
-        return ctl_fail("%s: %s", c->config->rules, strerror(errno));
-    r.then = ctl_stored_bundle(q, number, &called, &err);
+        return cli_fail("%s: %s", c->config->rules, strerror(errno));
+    r.then = cli_stored_bundle(q, number, &called, &err);
     r.now = r.then == NULL ? NULL : sw_bundle_load(r.folder, &(struct sw_err){0});
     if (r.then == NULL || lock(&r, &err) != SW_OK) {
-        ctl_fail("%s", err.text);
-    } else if (may_replace(&r, q, ctl_tuned(c), force)) {
+        cli_fail("%s", err.text);
+    } else if (may_replace(&r, q, cli_tuned(c), force)) {
         w->tuned = sw_bundle_tuned(r.then).p;
         status = put_back(c, &r, w);
-        if (status == CTL_GOOD)
+        if (status == CLI_GOOD)
             printf(_("the rule files are as in: %s\n"), called.p);
     }
     if (r.lock >= 0)
@@ -257,19 +257,19 @@ static int run(struct ctl *c, struct sw_query *q, int64_t number, struct ctl_wor
     return status;
 }
 
-int ctl_rules_rollback(struct ctl *c, int argc, char **argv)
+int cli_rules_rollback(struct cli *c, int argc, char **argv)
 {
-    struct ctl_word w = ctl_word(&argc, argv);
-    bool force = ctl_flag(&argc, argv, "--force");
+    struct cli_word w = cli_word(&argc, argv);
+    bool force = cli_flag(&argc, argv, "--force");
     struct sw_query *q;
     int64_t number = -1;
     int status;
 
-    if (ctl_unknown_options(argc, argv) || argc > 2 ||
+    if (cli_unknown_options(argc, argv) || argc > 2 ||
         (argc == 2 && (!sw_str_int(sw_str(argv[1]), &number) || number < 1)))
-        return CTL_USAGE;
-    if (!ctl_word_is_whole(&w, true) || ctl_open_store(c, &q) != CTL_GOOD)
-        return CTL_FAILED;
+        return CLI_USAGE;
+    if (!cli_word_is_whole(&w, true) || cli_open_store(c, &q) != CLI_GOOD)
+        return CLI_FAILED;
     status = run(c, q, number, &w, force);
     sw_query_close(q);
     return status;

@@ -27,7 +27,7 @@ static bool is_folder(const char *path)
 static bool read_arguments(int argc, char **argv, struct asked *out)
 {
     *out = (struct asked){.rule = NULL};
-    if (ctl_unknown_options(argc, argv) || argc > 3)
+    if (cli_unknown_options(argc, argv) || argc > 3)
         return false;
     if (argc == 3) {
         out->rule = argv[1];
@@ -40,15 +40,15 @@ static bool read_arguments(int argc, char **argv, struct asked *out)
     return true;
 }
 
-static struct sw_ruleset *load(struct ctl *c, const char *folder)
+static struct sw_ruleset *load(struct cli *c, const char *folder)
 {
     struct sw_diag diag = {0};
     struct sw_ruleset *rs;
 
-    if (folder == NULL && ctl_config(c) == NULL)
+    if (folder == NULL && cli_config(c) == NULL)
         return NULL;
     rs = folder != NULL ? sw_rules_compile(folder, &diag)
-                        : sw_rules_tuned(c->config->rules, ctl_tuned(c), &diag);
+                        : sw_rules_tuned(c->config->rules, cli_tuned(c), &diag);
     if (rs == NULL)
         sw_diag_print(&diag, stderr);
     sw_diag_free(&diag);
@@ -62,11 +62,11 @@ static struct sw_ruleset *load(struct ctl *c, const char *folder)
     COLUMN("label", sw_cell_text(line.label), "名称", "LABEL")                                     \
     COLUMN("kind", sw_cell_text(line.task ? SW_STR("task") : SW_STR("risk")), NULL)                \
     COLUMN("category", sw_cell_text(line.category), "类别", "CATEGORY", .tell = tell_category)     \
-    COLUMN("subject", sw_cell_text(line.subject), "对象", "ABOUT", SW_LOOK_WORD)                   \
+    COLUMN("subject", sw_cell_text(line.subject), "对象", "ABOUT", SW_FORMAT_WORD)                 \
     COLUMN("enabled", sw_cell_bool(line.enabled), "状态", "STATE", .tell = tell_state)             \
     COLUMN("from", date_or(line.from, INT32_MIN, from), "自", "FROM")                              \
     COLUMN("until", date_or(line.until, SW_DAY_NEVER, until), "至", "UNTIL")                       \
-    COLUMN("tests", sw_cell_int((int64_t)line.tests), "测试", "TESTS", SW_LOOK_NUMBER)             \
+    COLUMN("tests", sw_cell_int((int64_t)line.tests), "测试", "TESTS", SW_FORMAT_NUMBER)           \
     COLUMN("streams", sw_cell_json(sw_buf_view(&streams)), "读取的事件", "EVENTS READ")            \
     COLUMN("file", sw_cell_text(line.at.file), NULL)                                               \
     COLUMN("line", sw_cell_int(line.at.line), NULL)
@@ -91,7 +91,7 @@ static struct sw_cell date_or(sw_day day, sw_day none, char out[SW_DATE_SIZE])
     return sw_cell_text(sw_str(day == none ? "" : sw_date_format(day, out)));
 }
 
-static void put_line(struct ctl_rows *rows, const struct sw_ruleset *rs, size_t i)
+static void put_line(struct cli_rows *rows, const struct sw_ruleset *rs, size_t i)
 {
     struct sw_buf streams = {0};
     struct sw_jw w = {.out = &streams};
@@ -104,35 +104,35 @@ static void put_line(struct ctl_rows *rows, const struct sw_ruleset *rs, size_t 
     for (size_t k = 0; k < line.n_streams; k++)
         sw_jw_str(&w, line.stream[k]);
     sw_jw_end(&w);
-    CTL_PUT_ROW(rows, columns, LINE);
+    CLI_PUT_ROW(rows, columns, LINE);
     sw_buf_free(&streams);
 }
 
-int ctl_rules_list(struct ctl *c, int argc, char **argv)
+int cli_rules_list(struct cli *c, int argc, char **argv)
 {
-    struct ctl_rows rows = {.lines = c->json};
+    struct cli_rows rows = {.lines = c->json};
     struct sw_ruleset *rs;
 
-    if (ctl_unknown_options(argc, argv) || argc > 2)
-        return CTL_USAGE;
+    if (cli_unknown_options(argc, argv) || argc > 2)
+        return CLI_USAGE;
     rs = load(c, argc == 2 ? argv[1] : NULL);
     if (rs == NULL)
-        return CTL_FAILED;
+        return CLI_FAILED;
     for (size_t i = 0; i < sw_ruleset_rules(rs); i++)
         put_line(&rows, rs, i);
     if (!c->json)
-        ctl_show_rows(columns, SW_COUNTOF(columns), &rows.rows);
+        cli_show_rows(columns, SW_COUNTOF(columns), &rows.rows);
     sw_arena_free(&rows.arena);
     sw_ruleset_free(rs);
-    return CTL_GOOD;
+    return CLI_GOOD;
 }
 
 /* ---- one rule, or all --------------------------------------------------------------------- */
 
 /* The rule asked for; SW_NONE after saying that there is none. */
-static uint32_t find(struct ctl *c, const struct sw_ruleset *rs, const char *typed)
+static uint32_t find(struct cli *c, const struct sw_ruleset *rs, const char *typed)
 {
-    const char *name = ctl_rule(c, rs, typed);
+    const char *name = cli_rule(c, rs, typed);
     uint32_t rule = sw_rule_find(rs, sw_str(name));
     struct sw_str near;
 
@@ -140,9 +140,9 @@ static uint32_t find(struct ctl *c, const struct sw_ruleset *rs, const char *typ
         return rule;
     near = sw_rule_nearest(rs, sw_str(name));
     if (near.n > 0)
-        ctl_fail(_("no rule %s; did you mean %.*s?"), name, SW_STR_ARG(near));
+        cli_fail(_("no rule %s; did you mean %.*s?"), name, SW_STR_ARG(near));
     else
-        ctl_fail(_("no rule %s; `shouwang rules list` tells which there are"), name);
+        cli_fail(_("no rule %s; `shouwang rules list` tells which there are"), name);
     return SW_NONE;
 }
 
@@ -152,7 +152,7 @@ static void print(struct sw_buf *text)
     sw_buf_free(text);
 }
 
-int ctl_rules_read(struct ctl *c, int argc, char **argv)
+int cli_rules_read(struct cli *c, int argc, char **argv)
 {
     struct sw_buf text = {0};
     bool complete = true;
@@ -161,10 +161,10 @@ int ctl_rules_read(struct ctl *c, int argc, char **argv)
     uint32_t only;
 
     if (!read_arguments(argc, argv, &asked))
-        return CTL_USAGE;
+        return CLI_USAGE;
     rs = load(c, asked.folder);
     if (rs == NULL)
-        return CTL_FAILED;
+        return CLI_FAILED;
     only = asked.rule == NULL ? 0 : find(c, rs, asked.rule);
     for (size_t i = 0; only != SW_NONE && i < sw_ruleset_rules(rs); i++) {
         if (asked.rule == NULL || i == only)
@@ -175,10 +175,10 @@ int ctl_rules_read(struct ctl *c, int argc, char **argv)
         fprintf(stderr, _("What stands in backquotes has no words, or no label in schema.yaml or "
                           "params.yaml.\n"));
     sw_ruleset_free(rs);
-    return only == SW_NONE ? CTL_FAILED : CTL_GOOD;
+    return only == SW_NONE ? CLI_FAILED : CLI_GOOD;
 }
 
-int ctl_rules_explain(struct ctl *c, int argc, char **argv)
+int cli_rules_explain(struct cli *c, int argc, char **argv)
 {
     struct sw_buf text = {0};
     struct asked asked;
@@ -186,10 +186,10 @@ int ctl_rules_explain(struct ctl *c, int argc, char **argv)
     uint32_t rule;
 
     if (!read_arguments(argc, argv, &asked) || asked.rule == NULL)
-        return CTL_USAGE;
+        return CLI_USAGE;
     rs = load(c, asked.folder);
     if (rs == NULL)
-        return CTL_FAILED;
+        return CLI_FAILED;
     rule = find(c, rs, asked.rule);
     if (rule != SW_NONE) {
         const struct sw_zone *zone = sw_ruleset_schema(rs)->zone;
@@ -198,5 +198,5 @@ int ctl_rules_explain(struct ctl *c, int argc, char **argv)
         print(&text);
     }
     sw_ruleset_free(rs);
-    return rule == SW_NONE ? CTL_FAILED : CTL_GOOD;
+    return rule == SW_NONE ? CLI_FAILED : CLI_GOOD;
 }

@@ -8,12 +8,12 @@
 #include <time.h>
 
 #define SAMPLE(COLUMN)                                                                             \
-    COLUMN("do", sw_cell_text(sw_str(deeds[what])), "做什么", "TO DO", SW_LOOK_WORD)               \
+    COLUMN("do", sw_cell_text(sw_str(deeds[what])), "做什么", "TO DO", SW_FORMAT_WORD)             \
     COLUMN("area", sw_cell_text(r->area), NULL)                                                    \
     COLUMN("place", sw_cell_text(r->place), "地点", "PLACE")                                       \
     COLUMN("name", sw_cell_text(r->name), "户主", "NAME")                                          \
     COLUMN("household", sw_cell_text(r->household), "户", "HOUSEHOLD")                             \
-    COLUMN("case", sw_cell_int(r->number), "个案", "CASE", SW_LOOK_NUMBER)                         \
+    COLUMN("case", sw_cell_int(r->number), "个案", "CASE", SW_FORMAT_NUMBER)                       \
     COLUMN("causes", sw_cell_json(r->causes), "原因", "CAUSE", .tell = tell_cause)
 
 static const char *const deeds[SW_SAMPLES] = {
@@ -32,40 +32,40 @@ static const struct sw_column sample_columns[] = {SAMPLE(SW_COLUMN)};
 
 static void on_sample(void *ctx, enum sw_sample what, const struct sw_case_row *r)
 {
-    CTL_PUT_ROW(ctx, sample_columns, SAMPLE);
+    CLI_PUT_ROW(ctx, sample_columns, SAMPLE);
 }
 
-static void show(const struct ctl_rows *l)
+static void show(const struct cli_rows *l)
 {
-    ctl_show_rows(sample_columns, SW_COUNTOF(sample_columns), &l->rows);
+    cli_show_rows(sample_columns, SW_COUNTOF(sample_columns), &l->rows);
     printf(_("\nVisit: people said that these cope; do they?\n"
              "Telephone: did somebody come, did it help, are you content?\n"));
     printf(_("What a visit found: shouwang case act NUMBER needs_help|not_true --by CADRE --reason "
              "WHY\n"));
 }
 
-int ctl_cases_sample(struct ctl *c, int argc, char **argv)
+int cli_cases_sample(struct cli *c, int argc, char **argv)
 {
-    struct ctl_rows l = {.lines = c->json};
-    bool csv = ctl_flag(&argc, argv, "--csv");
+    struct cli_rows l = {.lines = c->json};
+    bool csv = cli_flag(&argc, argv, "--csv");
     struct sw_query *q;
     struct sw_err err;
     enum sw_code rc;
     sw_time from, until;
 
-    if (ctl_unknown_options(argc, argv) || argc != 2 || (csv && c->json) ||
-        !ctl_month(argv[1], false, &from) || !ctl_month(argv[1], true, &until))
-        return CTL_USAGE;
-    if (ctl_open_store(c, &q) != CTL_GOOD)
-        return CTL_FAILED;
+    if (cli_unknown_options(argc, argv) || argc != 2 || (csv && c->json) ||
+        !cli_month(argv[1], false, &from) || !cli_month(argv[1], true, &until))
+        return CLI_USAGE;
+    if (cli_open_store(c, &q) != CLI_GOOD)
+        return CLI_FAILED;
     if (until > (sw_time)time(NULL) * SW_SECOND)
         fprintf(stderr, _("%s is not over: when it is, others may be drawn\n"), argv[1]);
     rc = sw_query_sample(q, from, until, on_sample, &l, &err);
     if (csv)
-        ctl_table_csv(ctl_table_of(sample_columns, SW_COUNTOF(sample_columns), &l.rows));
+        cli_table_csv(cli_table_of(sample_columns, SW_COUNTOF(sample_columns), &l.rows));
     else if (!c->json && rc == SW_OK)
         show(&l);
     sw_arena_free(&l.arena);
     sw_query_close(q);
-    return rc == SW_OK ? CTL_GOOD : ctl_fail("%s", err.text);
+    return rc == SW_OK ? CLI_GOOD : cli_fail("%s", err.text);
 }

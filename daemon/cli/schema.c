@@ -31,37 +31,37 @@ static int print(struct sw_buf *text)
     sw_buf_char(text, '\n');
     fwrite(text->p, 1, text->n, stdout);
     sw_buf_free(text);
-    return CTL_GOOD;
+    return CLI_GOOD;
 }
 
 /* Events follow from a county's own schema.yaml. */
-static int print_events(struct ctl *c, const char *folder)
+static int print_events(struct cli *c, const char *folder)
 {
     struct sw_diag diag = {0};
     struct sw_buf path = {0};
     struct sw_buf text = {0};
     struct sw_schema *s;
 
-    if (folder == NULL && ctl_config(c) == NULL)
-        return CTL_FAILED;
+    if (folder == NULL && cli_config(c) == NULL)
+        return CLI_FAILED;
     sw_buf_printf(&path, "%s/schema.yaml", folder == NULL ? c->config->rules : folder);
     s = sw_schema_load(path.p, &diag);
     sw_diag_print(&diag, stderr);
     sw_diag_free(&diag);
     sw_buf_free(&path);
     if (s == NULL)
-        return CTL_FAILED;
+        return CLI_FAILED;
     sw_events_schema(s, &text);
     sw_schema_free(s);
     return print(&text);
 }
 
-int ctl_schema(struct ctl *c, int argc, char **argv)
+int cli_schema(struct cli *c, int argc, char **argv)
 {
     struct sw_buf text = {0};
 
-    if (ctl_unknown_options(argc, argv) || argc < 2 || argc > 3)
-        return CTL_USAGE;
+    if (cli_unknown_options(argc, argv) || argc < 2 || argc > 3)
+        return CLI_USAGE;
     if (strcmp(argv[1], "events") == 0)
         return print_events(c, argv[2]);
     for (size_t i = 0; i < SW_COUNTOF(files) && argc == 2; i++) {
@@ -70,5 +70,5 @@ int ctl_schema(struct ctl *c, int argc, char **argv)
             return print(&text);
         }
     }
-    return CTL_USAGE;
+    return CLI_USAGE;
 }

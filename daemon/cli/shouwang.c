@@ -8,216 +8,216 @@
 #include <stdarg.h>
 #include <stdlib.h>
 
-static int help(struct ctl *c, int argc, char **argv);
+static int help(struct cli *c, int argc, char **argv);
 
 /* All but the lists of lists.h, which tell their own. */
-static const struct ctl_verb own_verbs[] = {
-    {"status", "[--json]", N_("how the daemon and the county are"), ctl_status},
+static const struct cli_verb own_verbs[] = {
+    {"status", "[--json]", N_("how the daemon and the county are"), cli_status},
     {"cases list",
      "[--state S] [--outcome O] [--level L] [--area CODE] [--owner CADRE] [--month 2026-11] "
      "[--name N] [--cause C] [--overdue] [--all] [--limit N] [--csv|--json]",
-     N_("cases, the newest first"), ctl_cases_list},
-    {"cases show", "NUMBER [--json]", N_("one case with every step and message"), ctl_cases_show},
+     N_("cases, the newest first"), cli_cases_list},
+    {"cases show", "NUMBER [--json]", N_("one case with every step and message"), cli_cases_show},
     {"cases sample", "2026-11 [--csv|--json]",
      N_("of a month's cases some drawn by lot: ten to visit, of whom people said that they cope, "
         "and ten to telephone"),
-     ctl_cases_sample},
+     cli_cases_sample},
     {"case act",
      "NUMBER ACT --by CADRE [--reason TEXT] [--measure NAME] [--until DATE] [--if-state STATE] "
      "[--endpoint "
      "ADDRESS]",
-     N_("act on a case for somebody who was told of it"), ctl_case_act},
-    {"login", "CADRE|PHONE", N_("a code for the pages, when no text message arrives"), ctl_login},
+     N_("act on a case for somebody who was told of it"), cli_case_act},
+    {"login", "CADRE|PHONE", N_("a code for the pages, when no text message arrives"), cli_login},
     {"logout", "CADRE|PHONE", N_("end all sessions of somebody on the pages: a phone is lost"),
-     ctl_logout},
+     cli_logout},
     {"case states", "[FOLDER]", N_("the table of a case's life (cases.yaml), in words"),
-     ctl_case_states},
+     cli_case_states},
     {"texts", "[FOLDER]",
      N_("every text message of messages.yaml as it arrives, tried on the longest names"),
-     ctl_texts},
+     cli_texts},
     {"measures", "[FOLDER]", N_("what can be done for a household, and how to get it: a booklet"),
-     ctl_measures},
+     cli_measures},
     {"explain", "HOUSEHOLD|PERSON|CASE|AREA [--at DATE] [--rule RULE] [--json]",
-     N_("why a household or area stands where it stands, rule by rule"), ctl_explain},
+     N_("why a household or area stands where it stands, rule by rule"), cli_explain},
     {"why", "CASE|MESSAGE|HOUSEHOLD|PERSON|AREA [--json]",
-     N_("every decision about it and its cause, also why nothing was sent"), ctl_why},
+     N_("every decision about it and its cause, also why nothing was sent"), cli_why},
     {"case proof", "NUMBER [--json]",
      N_("a case as a page for the paper file that proves itself; --json: the record alone"),
-     ctl_case_proof},
+     cli_case_proof},
     {"verify", "[--log [--key-file FILE]] [--head STEPS:LINK] [DATABASE|PROOF] [--json]",
      N_("is the record of cases, or a printed proof, as it was written? --log: also by the log"),
-     ctl_verify},
+     cli_verify},
     {"queue show",
      "[--to PHONE|NAME|CADRE] [--gateway G] [--case NUMBER] [--fate F] [--waiting] [--limit N] "
      "[--json]",
-     N_("messages and what became of them"), ctl_queue_show},
-    {"queue shape", "[--json]", N_("what waits, by gateway and age"), ctl_queue_shape},
+     N_("messages and what became of them"), cli_queue_show},
+    {"queue shape", "[--json]", N_("what waits, by gateway and age"), cli_queue_shape},
     {"queue pause", "GATEWAY --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("send nothing by a gateway for now; its messages wait"), ctl_queue_pause},
+     N_("send nothing by a gateway for now; its messages wait"), cli_queue_pause},
     {"queue resume", "GATEWAY --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("send by a paused gateway again"), ctl_queue_resume},
+     N_("send by a paused gateway again"), cli_queue_resume},
     {"queue retry", "MESSAGE|dead [--gateway G] --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("send a message, or all dead letters, anew from the first channel"), ctl_queue_retry},
-    {"queue release", "", N_("after a restore: what waits may be sent"), ctl_queue_release},
+     N_("send a message, or all dead letters, anew from the first channel"), cli_queue_retry},
+    {"queue release", "", N_("after a restore: what waits may be sent"), cli_queue_release},
     {"queue drop",
      "MESSAGE|dead [--gateway G] --by WHO --reason WHY [--endpoint ADDRESS] | --until TIME",
      N_("give up a message, or all dead letters. --until, after a restore: what was made until "
         "then is not sent again, the rest is"),
-     ctl_queue_drop},
+     cli_queue_drop},
     {"figures",
      "[--worth] [--by all|month|level|rule|role|town|village] [--from 2026-01] [--until 2026-12] "
      "[--area CODE] [--csv|--json]",
      N_("what became of alerts, by month, rule or place; --worth: how many visits find a household "
         "in need, and how well people judge"),
-     ctl_figures},
+     cli_figures},
     {"report", "[2026-11] [--area CODE] [--csv]",
      N_("the month on one page: families by cause, town and month, and the shares offices ask for"),
-     ctl_report},
+     cli_report},
     {"households list", "[--monitored] [--area CODE] [--csv|--json]",
      N_("households in the columns of roll.csv; --monitored --csv: the county's roll"),
-     ctl_households_list},
+     cli_households_list},
     {"feeds show", "NAME [--days 90] [--json]",
      N_("what a department sends, how late and how well, beside what the rules read"),
-     ctl_feeds_show},
+     cli_feeds_show},
     {"feeds tap", "[NAME] [--seconds 60]",
      N_("record what comes in, with stand-ins for people and places, to be published to an empty "
         "county"),
-     ctl_feeds_tap},
+     cli_feeds_tap},
     {"feeds compare", "NAME [--csv|--json]",
      N_("where a department's newest whole list and the register contradict each other"),
-     ctl_feeds_compare},
+     cli_feeds_compare},
     {"feeds settle", "NAME ID… --reason WHY [--by WHO] [--endpoint ADDRESS]",
-     N_("these differences were looked into, and are listed no more"), ctl_feeds_settle},
+     N_("these differences were looked into, and are listed no more"), cli_feeds_settle},
     {"feeds areas", "[--days 90] [--csv]",
      N_("villages of which a department has told nothing for so long, while it told of others"),
-     ctl_feeds_areas},
+     cli_feeds_areas},
     {"tasks list", "[--area CODE] [--rule RULE] [--all] [--limit N] [--csv|--json]",
-     N_("what is to be found out or done; --all: settled ones too"), ctl_tasks_list},
+     N_("what is to be found out or done; --all: settled ones too"), cli_tasks_list},
     {"tasks areas", "[--area CODE] [--rule RULE] [--csv|--json]",
-     N_("the same, counted by village: where families wait for a visit"), ctl_tasks_areas},
+     N_("the same, counted by village: where families wait for a visit"), cli_tasks_areas},
     {"parked drop", "ID… --reason TEXT [--by NAME] [--endpoint ADDRESS]",
-     N_("let events that wait for nobody wait no longer"), ctl_parked_drop},
+     N_("let events that wait for nobody wait no longer"), cli_parked_drop},
     {"mismatch accept", "ID --as PERSON [--reason TEXT] [--by NAME] [--endpoint ADDRESS]",
      N_("decide who it is: what waited takes effect, and the number is theirs"),
-     ctl_mismatch_accept},
+     cli_mismatch_accept},
     {"mismatch decline", "ID --reason TEXT [--by NAME] [--endpoint ADDRESS]",
-     N_("decide that it is nobody who is registered"), ctl_mismatch_decline},
+     N_("decide that it is nobody who is registered"), cli_mismatch_decline},
     {"person erase", "PERSON|household/ID --by WHO --reason WHY [--endpoint ADDRESS]",
      N_("erase a person, or a whole household, on request; prints the answer to hand over"),
-     ctl_person_erase},
+     cli_person_erase},
     {"storm release", "NUMBER --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("what is held is right: send it"), ctl_storm_release},
+     N_("what is held is right: send it"), cli_storm_release},
     {"storm discard", "NUMBER --preview | NUMBER --by WHO --reason WHY [--endpoint ADDRESS]",
      N_("close the held cases of the lowest level; --preview: only count them by level"),
-     ctl_storm_discard},
+     cli_storm_discard},
     {"storm undo", "NUMBER --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("undo a discard: its cases are open and held again"), ctl_storm_undo},
+     N_("undo a discard: its cases are open and held again"), cli_storm_undo},
     {"silence add",
      "[--rule R] [--area A] [--household H] [--level L] --until DATE --reason WHY --by WHO "
      "[--preview] [--endpoint ADDRESS]",
-     N_("hush messages for a while; --preview: only show whom"), ctl_silence_add},
+     N_("hush messages for a while; --preview: only show whom"), cli_silence_add},
     {"replies done", "NUMBER --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("somebody has answered a text of the list `replies list`"), ctl_replies_done},
+     N_("somebody has answered a text of the list `replies list`"), cli_replies_done},
     {"replies place", "NUMBER HOUSEHOLD --by WHO [--kind KIND] [--endpoint ADDRESS]",
      N_("assign a listed reply to a household, as a cadre's lead or as its own report"),
-     ctl_replies_place},
+     cli_replies_place},
     {"warnings done", "NUMBER --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("a warning of `warnings list` has been reviewed"), ctl_warnings_done},
+     N_("a warning of `warnings list` has been reviewed"), cli_warnings_done},
     {"silence end", "NUMBER --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("end a silence before its time"), ctl_silence_end},
+     N_("end a silence before its time"), cli_silence_end},
     {"gateways list", "[--json]", N_("the ways out: what waits, what was accepted, what is wrong"),
-     ctl_gateways_list},
+     cli_gateways_list},
     {"gateways test", "GATEWAY [PHONE]",
      N_("send a test message now, past the queue, and tell what the gateway answers"),
-     ctl_gateways_test},
+     cli_gateways_test},
     {"gateways setup", "[--json]",
      N_("what to write into the gateways' own configuration, so that replies reach us"),
-     ctl_gateways_setup},
+     cli_gateways_setup},
     {"render", "CASE|- [--gateway G] [--json]",
      N_("a case's messages (-: texts that are piped in) as each reader sees them: template, "
         "segments, cost"),
-     ctl_render},
+     cli_render},
     {"rejected list", "[--feed NAME] [--for REASON] [--all] [--limit N] [--csv|--json]",
-     N_("inputs that were refused, and why"), ctl_rejected_list},
-    {"rejected show", "NUMBER [--json]", N_("one of them, with what was sent"), ctl_rejected_show},
+     N_("inputs that were refused, and why"), cli_rejected_list},
+    {"rejected show", "NUMBER [--json]", N_("one of them, with what was sent"), cli_rejected_show},
     {"rejected retry", "NUMBER… | [--feed NAME] [--for REASON] | --all",
-     N_("offer them again, after schema or registry were mended"), ctl_rejected_retry},
+     N_("offer them again, after schema or registry were mended"), cli_rejected_retry},
     {"rejected drop",
      "NUMBER… | [--feed NAME] [--for REASON] | --all, with --reason WHY [--by WHO]",
-     N_("nothing more is to be done about them"), ctl_rejected_drop},
+     N_("nothing more is to be done about them"), cli_rejected_drop},
     {"import",
      "[--feed NAME] [--history] [--quiet] [--as-of DATE] [--endpoint ADDRESS] FOLDER|FILE… | "
      "--watch [FOLDER]",
      N_("load registry and event tables, and departments' lists; or watch an inbox for them"),
-     ctl_import},
+     cli_import},
     {"retract", "FILE|IMPORT --by WHO --reason WHY [--endpoint ADDRESS]",
      N_("retract a file of events that was imported by mistake, and the alerts that depended on "
         "it"),
-     ctl_retract},
+     cli_retract},
     {"publish",
      "[--history] [--quiet] [--wait SECONDS] [--endpoint ADDRESS [--key FILE --server-key KEY]] "
      "[--spool FOLDER [--pub ADDRESS]] FILE|-",
-     N_("send events, one JSON text a line"), ctl_publish},
+     N_("send events, one JSON text a line"), cli_publish},
     {"gaps list", "[--json]", N_("publishers that number their events, and which have not come"),
-     ctl_gaps_list},
+     cli_gaps_list},
     {"gaps drop", "PUBLISHER", N_("what is missing of it will not come: count it as lost"),
-     ctl_gaps_drop},
+     cli_gaps_drop},
     {"keygen", "[--token] FILE",
      N_("make a key for the secured door, or a token for HTTP, and print what is public of it"),
-     ctl_keygen},
+     cli_keygen},
     {"history end", "[--endpoint ADDRESS]", N_("the county's past is told: go live"),
-     ctl_history_end},
-    {"check rules", "[--lint-fatal] [FOLDER]", N_("do the rule files compile?"), ctl_check_rules},
+     cli_history_end},
+    {"check rules", "[--lint-fatal] [FOLDER]", N_("do the rule files compile?"), cli_check_rules},
     {"check config", "[FILE]", N_("can the daemon start with this configuration?"),
-     ctl_check_config},
+     cli_check_config},
     {"test rules", "[-v] [--run TEXT] [--junit FILE|-] [FOLDER] [FILE.yaml…]",
-     N_("run the tests in the rule files, and those in files of their own"), ctl_test_rules},
+     N_("run the tests in the rule files, and those in files of their own"), cli_test_rules},
     {"params csv", "[FOLDER]", N_("the parameters as a table for WPS or Excel (params.csv)"),
-     ctl_params_csv},
-    {"params yaml", "[FOLDER]", N_("the parameters as params.yaml"), ctl_params_yaml},
-    {"rules list", "[FOLDER] [--json]", N_("the rules, and what each looks at"), ctl_rules_list},
-    {"rules read", "[RULE] [FOLDER]", N_("rules in Chinese words, for signature"), ctl_rules_read},
+     cli_params_csv},
+    {"params yaml", "[FOLDER]", N_("the parameters as params.yaml"), cli_params_yaml},
+    {"rules list", "[FOLDER] [--json]", N_("the rules, and what each looks at"), cli_rules_list},
+    {"rules read", "[RULE] [FOLDER]", N_("rules in Chinese words, for signature"), cli_rules_read},
     {"rules explain", "RULE [FOLDER]",
-     N_("one rule for technicians: code, reads, parameters, what changes it"), ctl_rules_explain},
+     N_("one rule for technicians: code, reads, parameters, what changes it"), cli_rules_explain},
     {"rules preview", "[FOLDER|NUMBER] [--on DATE] [--limit N] [--json]",
      N_("whom rules would concern if they became active now; nothing is changed or sent"),
-     ctl_rules_preview},
+     cli_rules_preview},
     {"rules history", "[--limit N] [--json]",
      N_("which rules became active when, who wanted it and why, and what was to come of it"),
-     ctl_rules_history},
+     cli_rules_history},
     {"rules diff", "[OLD [NEW]]",
      N_("what changed between two activations or folders, on one page to sign; without names: from "
         "the active rules to the folder"),
-     ctl_rules_diff},
+     cli_rules_diff},
     {"rules rollback", "[NUMBER] --by WHO --reason WHY [--release] [--end-cases CODE] [--force]",
      N_("the rule files as they were at an activation, and active again; without a number: at the "
         "one before the present. --force: also over files that were never active"),
-     ctl_rules_rollback},
+     cli_rules_rollback},
     {"eval", "[--code] 'EXPRESSION' | --cases FILE.jsonl",
-     N_("what an expression gives, and the byte code of it"), ctl_eval},
+     N_("what an expression gives, and the byte code of it"), cli_eval},
     {"schema",
      "rules|params|areas|messages|people|cases|calendar|schema|feed|gateway|tests|config|events "
      "[FOLDER]",
-     N_("the JSON Schema of a kind of file, for editors and publishers"), ctl_schema},
+     N_("the JSON Schema of a kind of file, for editors and publishers"), cli_schema},
     {"reload", "[--by WHO --reason WHY] [--release] [--end-cases CODE]",
      N_("let the daemon take rule files, gateways and their passwords anew; --release: whatever "
         "the rules bring about; --end-cases: also close the orange and red cases listed with this "
         "code"),
-     ctl_reload},
+     cli_reload},
     {"backup", "[--keep N] FOLDER",
      N_("a checked copy of database and settings, without the key; the service goes on. --keep: "
         "the newest N"),
-     ctl_backup},
+     cli_backup},
     {"restore", "[--key FILE] BACKUP",
-     N_("put a backup in the database's place, while the service is stopped"), ctl_restore},
+     N_("put a backup in the database's place, while the service is stopped"), cli_restore},
     {"clock confirm", "", N_("the machine's clock is right: go on from where the county stood"),
-     ctl_clock_confirm},
-    {"version", "", N_("which version this is"), ctl_version},
+     cli_clock_confirm},
+    {"version", "", N_("which version this is"), cli_version},
     {"help", "[VERB]", N_("all verbs, or those that begin so"), help},
 };
 
 /* All there is: help, suggestions and dispatch read these. */
-static struct ctl_verb verbs[100];
+static struct cli_verb verbs[100];
 static size_t n_verbs;
 
 /* How the daemon is and what it lists come first. */
@@ -228,7 +228,7 @@ static void gather_verbs(void)
     verbs[n_verbs++] = own_verbs[0];
     for (size_t i = 0; (l = sw_list_at(i)) != NULL; i++)
         verbs[n_verbs++] =
-            (struct ctl_verb){.name = l->verb,
+            (struct cli_verb){.name = l->verb,
                               .usage = l->settled != NULL ? "[--all] [--json]" : "[--json]",
                               .help = sw_speaks_chinese() ? l->chinese : l->english};
     SW_ASSERT(n_verbs + SW_COUNTOF(own_verbs) <= SW_COUNTOF(verbs));
@@ -238,7 +238,7 @@ static void gather_verbs(void)
 
 /* ---- shared ------------------------------------------------------------------------------- */
 
-int ctl_fail(const char *fmt, ...)
+int cli_fail(const char *fmt, ...)
 {
     struct sw_buf text = {0};
     va_list ap;
@@ -249,7 +249,7 @@ int ctl_fail(const char *fmt, ...)
     va_end(ap);
     sw_log_text(SW_LOG_ERROR, sw_buf_view(&text));
     sw_buf_free(&text);
-    return CTL_FAILED;
+    return CLI_FAILED;
 }
 
 static void take_out(int *argc, char **argv, int at, int n)
@@ -259,7 +259,7 @@ static void take_out(int *argc, char **argv, int at, int n)
     *argc -= n;
 }
 
-const char *ctl_option(int *argc, char **argv, const char *name)
+const char *cli_option(int *argc, char **argv, const char *name)
 {
     size_t n = strlen(name);
 
@@ -279,7 +279,7 @@ const char *ctl_option(int *argc, char **argv, const char *name)
     return NULL;
 }
 
-bool ctl_flag(int *argc, char **argv, const char *name)
+bool cli_flag(int *argc, char **argv, const char *name)
 {
     for (int i = 1; i < *argc; i++) {
         if (strcmp(argv[i], name) == 0) {
@@ -290,11 +290,11 @@ bool ctl_flag(int *argc, char **argv, const char *name)
     return false;
 }
 
-bool ctl_unknown_options(int argc, char **argv)
+bool cli_unknown_options(int argc, char **argv)
 {
     for (int i = 1; i < argc; i++) {
         if (argv[i][0] == '-' && argv[i][1] != '\0') {
-            ctl_fail(i + 1 == argc ? _("unknown option %s, or a value is missing behind it")
+            cli_fail(i + 1 == argc ? _("unknown option %s, or a value is missing behind it")
                                    : _("unknown option %s"),
                      argv[i]);
             return true;
@@ -303,7 +303,7 @@ bool ctl_unknown_options(int argc, char **argv)
     return false;
 }
 
-const struct sw_config *ctl_config(struct ctl *c)
+const struct sw_config *cli_config(struct cli *c)
 {
     struct sw_diag diag = {0};
 
@@ -316,19 +316,19 @@ const struct sw_config *ctl_config(struct ctl *c)
     return c->config;
 }
 
-int ctl_version(struct ctl *c, int argc, char **argv)
+int cli_version(struct cli *c, int argc, char **argv)
 {
     (void)c;
     (void)argc;
     (void)argv;
     printf("shouwang %s\n", sw_version);
-    return CTL_GOOD;
+    return CLI_GOOD;
 }
 
 /* ---- dispatch ----------------------------------------------------------------------------- */
 
 /* Manual and completion are made from these lines: two spaces end the name. */
-static void print_verb(FILE *to, const struct ctl_verb *v)
+static void print_verb(FILE *to, const struct cli_verb *v)
 {
     fprintf(to, "  %-16s  %s\n", v->name, _(v->help));
     if (v->usage[0] != '\0')
@@ -357,7 +357,7 @@ static bool is_same_word(struct sw_str a, struct sw_str b)
 }
 
 /* How many words the verb's name and argv have in common; *whole: the name has no more. */
-static int match(const struct ctl_verb *v, int argc, char **argv, bool *whole)
+static int match(const struct cli_verb *v, int argc, char **argv, bool *whole)
 {
     struct sw_str rest = sw_str(v->name);
     struct sw_str word;
@@ -373,7 +373,7 @@ static int match(const struct ctl_verb *v, int argc, char **argv, bool *whole)
     return n;
 }
 
-static const struct ctl_verb *find_verb(int argc, char **argv, int *words)
+static const struct cli_verb *find_verb(int argc, char **argv, int *words)
 {
     for (size_t i = 0; i < n_verbs; i++) {
         bool whole;
@@ -390,7 +390,7 @@ static const struct ctl_verb *find_verb(int argc, char **argv, int *words)
 static size_t choices(int argc, char **argv, struct sw_str names[])
 {
     char *turned[] = {argc > 1 ? argv[1] : NULL, argv[0]};
-    const struct ctl_verb *v;
+    const struct cli_verb *v;
     size_t n = 0;
     bool whole;
     int words;
@@ -421,20 +421,20 @@ static int unknown_verb(int argc, char **argv)
         sw_buf_printf(&typed, " %s", argv[1]);
     if (there.n == 0)
         sw_put_choices(&there, sw_buf_view(&typed), names, NULL, n);
-    ctl_fail(_("there is no verb %s%s (see shouwang help)"), typed.p, there.p);
+    cli_fail(_("there is no verb %s%s (see shouwang help)"), typed.p, there.p);
     sw_buf_free(&typed);
     sw_buf_free(&there);
-    return CTL_USAGE;
+    return CLI_USAGE;
 }
 
 /* argv[1] … are the beginning of a verb, or a whole one and more. */
-static int help(struct ctl *c, int argc, char **argv)
+static int help(struct cli *c, int argc, char **argv)
 {
     bool any = false;
 
     (void)c;
     if (argc < 2)
-        return usage(stdout, CTL_GOOD);
+        return usage(stdout, CLI_GOOD);
     for (int wants_whole = 1; wants_whole >= 0;
          wants_whole--) { /* "import" before "imports list" */
         for (size_t i = 0; i < n_verbs; i++) {
@@ -447,61 +447,61 @@ static int help(struct ctl *c, int argc, char **argv)
             any = true;
         }
     }
-    return any ? CTL_GOOD : unknown_verb(argc - 1, argv + 1);
+    return any ? CLI_GOOD : unknown_verb(argc - 1, argv + 1);
 }
 
 static bool take_help(int *argc, char **argv)
 {
-    return ctl_flag(argc, argv, "--help") || ctl_flag(argc, argv, "-h");
+    return cli_flag(argc, argv, "--help") || cli_flag(argc, argv, "-h");
 }
 
-static int run_verb(struct ctl *c, const struct ctl_verb *v, int argc, char **argv)
+static int run_verb(struct cli *c, const struct cli_verb *v, int argc, char **argv)
 {
     int status;
 
     if (take_help(&argc, argv)) {
         printf(_("usage: shouwang %s %s\n"), v->name, v->usage);
         printf("  %s\n", _(v->help));
-        return CTL_GOOD;
+        return CLI_GOOD;
     }
     status = v->run != NULL ? v->run(c, argc, argv)
-                            : ctl_show_list(c, argc, argv, sw_list_at((size_t)(v - verbs - 1)));
-    if (status == CTL_USAGE)
+                            : cli_show_list(c, argc, argv, sw_list_at((size_t)(v - verbs - 1)));
+    if (status == CLI_USAGE)
         fprintf(stderr, _("usage: shouwang %s %s\n"), v->name, v->usage);
     return status;
 }
 
-static int dispatch(struct ctl *c, int argc, char **argv)
+static int dispatch(struct cli *c, int argc, char **argv)
 {
     int words = 0;
-    const struct ctl_verb *v = find_verb(argc - 1, argv + 1, &words);
+    const struct cli_verb *v = find_verb(argc - 1, argv + 1, &words);
 
     if (v != NULL)
         return run_verb(c, v, argc - words, argv + words);
-    if (ctl_flag(&argc, argv, "--version") || ctl_flag(&argc, argv, "-V"))
-        return ctl_version(c, argc, argv);
+    if (cli_flag(&argc, argv, "--version") || cli_flag(&argc, argv, "-V"))
+        return cli_version(c, argc, argv);
     if (take_help(&argc, argv))
         return help(c, argc, argv);
-    return argc > 1 ? unknown_verb(argc - 1, argv + 1) : usage(stderr, CTL_USAGE);
+    return argc > 1 ? unknown_verb(argc - 1, argv + 1) : usage(stderr, CLI_USAGE);
 }
 
 int main(int argc, char **argv)
 {
-    struct ctl c = {.config_path = getenv("SHOUWANG_CONFIG")};
+    struct cli c = {.config_path = getenv("SHOUWANG_CONFIG")};
     const char *path;
     int status;
 
     sw_i18n_init();
     gather_verbs();
-    path = ctl_option(&argc, argv, "--config");
+    path = cli_option(&argc, argv, "--config");
     if (path != NULL)
         c.config_path = path;
     if (c.config_path == NULL)
         c.config_path = SW_CONFIG_PATH;
-    c.json = ctl_flag(&argc, argv, "--json");
-    ctl_when_begin(&c);
+    c.json = cli_flag(&argc, argv, "--json");
+    cli_when_begin(&c);
     status = dispatch(&c, argc, argv);
-    ctl_when_end();
+    cli_when_end();
     sw_ruleset_free(c.rules);
     sw_arena_free(&c.arena);
     sw_config_free(c.config);

@@ -7,57 +7,57 @@
 
 /* ---- doing -------------------------------------------------------------------------------- */
 
-int act_on(struct ctl *c, int argc, char **argv, const char *type, const char *kind)
+int act_on(struct cli *c, int argc, char **argv, const char *type, const char *kind)
 {
     struct act a;
     char subject[64];
 
     act_options(&a, &argc, argv);
-    if (ctl_unknown_options(argc, argv) || argc != 2)
-        return CTL_USAGE;
+    if (cli_unknown_options(argc, argv) || argc != 2)
+        return CLI_USAGE;
     if (!act_is_signed(&a))
-        return CTL_FAILED;
-    snprintf(subject, sizeof(subject), "%s/%s", kind, ctl_id(c, kind, argv[1]));
+        return CLI_FAILED;
+    snprintf(subject, sizeof(subject), "%s/%s", kind, cli_id(c, kind, argv[1]));
     return act_send(c, &a, type, subject, NULL, 0);
 }
 
-int ctl_warnings_done(struct ctl *c, int argc, char **argv)
+int cli_warnings_done(struct cli *c, int argc, char **argv)
 {
     return act_on(c, argc, argv, SW_WARNING_DONE, "warning");
 }
 
-int ctl_silence_end(struct ctl *c, int argc, char **argv)
+int cli_silence_end(struct cli *c, int argc, char **argv)
 {
     return act_on(c, argc, argv, "silence.end", "silence");
 }
 
 /* ---- texts that people read --------------------------------------------------------------- */
 
-int ctl_replies_done(struct ctl *c, int argc, char **argv)
+int cli_replies_done(struct cli *c, int argc, char **argv)
 {
     return act_on(c, argc, argv, "reply.done", "reply");
 }
 
-int ctl_replies_place(struct ctl *c, int argc, char **argv)
+int cli_replies_place(struct cli *c, int argc, char **argv)
 {
-    struct act_word words[] = {{"kind", ctl_option(&argc, argv, "--kind")}, {"household", NULL}};
+    struct act_word words[] = {{"kind", cli_option(&argc, argv, "--kind")}, {"household", NULL}};
     struct act a;
     char subject[64];
 
     act_options(&a, &argc, argv);
-    if (ctl_unknown_options(argc, argv) || argc != 3)
-        return CTL_USAGE;
+    if (cli_unknown_options(argc, argv) || argc != 3)
+        return CLI_USAGE;
     if (a.by == a.login)
-        return ctl_fail(_("--by is required: the name of the person who does this is recorded"));
-    snprintf(subject, sizeof(subject), "reply/%s", ctl_id(c, "reply", argv[1]));
-    words[1].value = ctl_id(c, "household", argv[2]);
+        return cli_fail(_("--by is required: the name of the person who does this is recorded"));
+    snprintf(subject, sizeof(subject), "reply/%s", cli_id(c, "reply", argv[1]));
+    words[1].value = cli_id(c, "household", argv[2]);
     a.reason = a.reason == NULL ? "查明是哪户" : a.reason;
     return act_send(c, &a, "reply.place", subject, words, SW_COUNTOF(words));
 }
 
 /* ---- a new silence ------------------------------------------------------------------------ */
 
-static int show_preview(struct ctl *c, const struct sw_buf *body)
+static int show_preview(struct cli *c, const struct sw_buf *body)
 {
     struct sw_arena arena = {0};
     struct sw_json *root;
@@ -66,21 +66,21 @@ static int show_preview(struct ctl *c, const struct sw_buf *body)
 
     if (c->json) {
         printf("%.*s\n", SW_STR_ARG(sw_buf_view(body)));
-        return CTL_GOOD;
+        return CLI_GOOD;
     }
     if (sw_json_parse(&arena, sw_buf_view(body), &root, &err) != SW_OK)
-        return ctl_fail("%s", err.text);
+        return cli_fail("%s", err.text);
     if (sw_json_get(root, "list") != NULL) {
-        ctl_show_rows(sw_hushed_columns, SW_HUSHED_COLUMNS, sw_json_get(root, "list"));
+        cli_show_rows(sw_hushed_columns, SW_HUSHED_COLUMNS, sw_json_get(root, "list"));
         printf(_("%.*s households of %.*s; hushed up to %s\n"),
                SW_STR_ARG(sw_json_get(root, "households")->text),
-               SW_STR_ARG(sw_json_get(root, "of")->text), ctl_label(sw_json_text(root, "level")));
+               SW_STR_ARG(sw_json_get(root, "of")->text), cli_label(sw_json_text(root, "level")));
     }
     refused = sw_json_text(root, "refused");
     if (refused.n > 0)
-        ctl_fail("%.*s", SW_STR_ARG(refused));
+        cli_fail("%.*s", SW_STR_ARG(refused));
     sw_arena_free(&arena);
-    return refused.n > 0 ? CTL_FAILED : CTL_GOOD;
+    return refused.n > 0 ? CLI_FAILED : CLI_GOOD;
 }
 
 static void put_query(struct sw_buf *path, const char *name, const char *value)
@@ -91,7 +91,7 @@ static void put_query(struct sw_buf *path, const char *name, const char *value)
     sw_url_encode(path, sw_str(value));
 }
 
-static int preview(struct ctl *c, const struct act *a, const struct act_word *data, size_t n)
+static int preview(struct cli *c, const struct act *a, const struct act_word *data, size_t n)
 {
     struct sw_buf path = {0};
     struct sw_buf body = {0};
@@ -99,26 +99,26 @@ static int preview(struct ctl *c, const struct act *a, const struct act_word *da
     int status;
     int result;
 
-    if (ctl_config(c) == NULL)
-        return CTL_FAILED;
+    if (cli_config(c) == NULL)
+        return CLI_FAILED;
     sw_buf_cstr(&path, "/api/v1/silences/preview");
     put_query(&path, "by", a->by);
     put_query(&path, "reason", a->reason);
     for (size_t i = 0; i < n; i++)
         put_query(&path, data[i].name, data[i].value);
-    status = ctl_request(c, "GET", path.p, &body, &err);
+    status = cli_request(c, "GET", path.p, &body, &err);
     result = status == 200 ? show_preview(c, &body)
-             : status == 0 ? ctl_fail(_("the daemon does not answer (%s)"), err.text)
-                           : ctl_fail("%.*s", SW_STR_ARG(sw_str_trim(sw_buf_view(&body))));
+             : status == 0 ? cli_fail(_("the daemon does not answer (%s)"), err.text)
+                           : cli_fail("%.*s", SW_STR_ARG(sw_str_trim(sw_buf_view(&body))));
     sw_buf_free(&path);
     sw_buf_free(&body);
     return result;
 }
 
-int ctl_silence_add(struct ctl *c, int argc, char **argv)
+int cli_silence_add(struct cli *c, int argc, char **argv)
 {
     static const char *const names[] = {"rule", "area", "household", "level", "until"};
-    bool only_show = ctl_flag(&argc, argv, "--preview");
+    bool only_show = cli_flag(&argc, argv, "--preview");
     struct act_word data[SW_COUNTOF(names)];
     struct act a;
 
@@ -129,14 +129,14 @@ int ctl_silence_add(struct ctl *c, int argc, char **argv)
         char option[24];
 
         snprintf(option, sizeof(option), "--%s", names[i]);
-        data[i] = (struct act_word){names[i], ctl_option(&argc, argv, option)};
+        data[i] = (struct act_word){names[i], cli_option(&argc, argv, option)};
     }
-    if (ctl_unknown_options(argc, argv) || argc != 1)
-        return CTL_USAGE;
+    if (cli_unknown_options(argc, argv) || argc != 1)
+        return CLI_USAGE;
     if (data[0].value != NULL)
-        data[0].value = ctl_rule(c, ctl_rules(c), data[0].value);
-    data[1].value = ctl_id(c, "area", data[1].value);
-    data[2].value = ctl_id(c, "household", data[2].value);
+        data[0].value = cli_rule(c, cli_rules(c), data[0].value);
+    data[1].value = cli_id(c, "area", data[1].value);
+    data[2].value = cli_id(c, "household", data[2].value);
     return only_show ? preview(c, &a, data, SW_COUNTOF(data))
                      : act_send(c, &a, "silence.add", "silence/new", data, SW_COUNTOF(data));
 }

@@ -214,12 +214,12 @@ int feeding_spooled(struct feeding *f, const struct sw_publisher_conf *conf, str
     if (rc == SW_OK)
         rc = run(&s, in, wait, &err);
     if (rc != SW_OK)
-        ctl_fail("%s", err.text);
+        cli_fail("%s", err.text);
     if (!in->has_ended)
-        ctl_fail(_("%s was not read to its end: publish it again"), in->name);
+        cli_fail(_("%s was not read to its end: publish it again"), in->name);
     left = sw_spool_last(s.spool) - done(&s);
     if (left > 0)
-        ctl_fail(_("%lld events stay in the spool and go with its next publish"), (long long)left);
+        cli_fail(_("%lld events stay in the spool and go with its next publish"), (long long)left);
     sw_pub_close(s.pub);
     if (s.zmq != NULL)
         sw_doors_context_free(s.zmq);
@@ -228,5 +228,5 @@ int feeding_spooled(struct feeding *f, const struct sw_publisher_conf *conf, str
     sw_buf_free(&s.namer.text);
     f->refuse = NULL;
     f->refuse_ctx = NULL;
-    return rc != SW_OK ? CTL_FAILED : left > 0 ? FEEDING_LATER : CTL_GOOD;
+    return rc != SW_OK ? CLI_FAILED : left > 0 ? FEEDING_LATER : CLI_GOOD;
 }

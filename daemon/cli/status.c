@@ -57,10 +57,10 @@ static bool may_ask(const char *path, struct sw_err *err)
     return why == 0;
 }
 
-int ctl_request(struct ctl *c, const char *method, const char *path, struct sw_buf *body,
+int cli_request(struct cli *c, const char *method, const char *path, struct sw_buf *body,
                 struct sw_err *err)
 {
-    const struct sw_config *config = ctl_config(c);
+    const struct sw_config *config = cli_config(c);
     struct request r = {.body = body, .err = err};
     struct sw_http_request request = {
         .method = sw_str(method), .timeout = 60 * SW_SECOND, .answer_max = ANSWER_MAX};
@@ -82,7 +82,7 @@ int ctl_request(struct ctl *c, const char *method, const char *path, struct sw_b
     return r.status;
 }
 
-void ctl_area_codes(struct ctl *c, struct sw_str area, struct sw_buf *out)
+void cli_area_codes(struct cli *c, struct sw_str area, struct sw_buf *out)
 {
     struct sw_buf path = {0};
     struct sw_err err = {.code = SW_OK};
@@ -91,9 +91,9 @@ void ctl_area_codes(struct ctl *c, struct sw_str area, struct sw_buf *out)
         return;
     sw_buf_cstr(&path, "/api/v1/areas?code=");
     sw_url_encode(&path, area);
-    if (ctl_request(c, "GET", path.p, out, &err) != 200) {
+    if (cli_request(c, "GET", path.p, out, &err) != 200) {
         sw_buf_clear(out);
-        ctl_fail(_("the daemon does not answer: what stands under other codes of %.*s is left out"),
+        cli_fail(_("the daemon does not answer: what stands under other codes of %.*s is left out"),
                  SW_STR_ARG(area));
     }
     sw_buf_free(&path);
@@ -112,12 +112,12 @@ static void show_lines(const struct sw_json *list)
     }
 }
 
-struct sw_json *ctl_ask(struct ctl *c, struct sw_arena *arena, const char *path, bool *is_there)
+struct sw_json *cli_ask(struct cli *c, struct sw_arena *arena, const char *path, bool *is_there)
 {
     struct sw_buf body = {0};
     struct sw_err err = {.code = SW_OK};
     struct sw_json *answer = NULL;
-    int status = ctl_request(c, "GET", path, &body, &err);
+    int status = cli_request(c, "GET", path, &body, &err);
 
     if (status != 0 && status != 200)
         sw_fail(&err, SW_EIO, "%s: %d", path, status);
@@ -126,7 +126,7 @@ struct sw_json *ctl_ask(struct ctl *c, struct sw_arena *arena, const char *path,
     if ((status != 404 || is_there == NULL) &&
         (status != 200 ||
          sw_json_parse(arena, sw_arena_str(arena, sw_buf_view(&body)), &answer, &err) != SW_OK))
-        ctl_fail(_("the daemon does not answer: %s"), err.text);
+        cli_fail(_("the daemon does not answer: %s"), err.text);
     sw_buf_free(&body);
     return answer;
 }
@@ -141,72 +141,72 @@ static void leave_out(struct sw_json *list, const char *state)
     }
 }
 
-int ctl_show_list(struct ctl *c, int argc, char **argv, const struct sw_county_list *l)
+int cli_show_list(struct cli *c, int argc, char **argv, const struct sw_county_list *l)
 {
-    bool all = l->settled == NULL || ctl_flag(&argc, argv, "--all");
+    bool all = l->settled == NULL || cli_flag(&argc, argv, "--all");
     struct sw_arena arena = {0};
     struct sw_json *list;
 
-    if (ctl_unknown_options(argc, argv) || argc > 1)
-        return CTL_USAGE;
-    list = ctl_config(c) == NULL ? NULL : ctl_ask(c, &arena, l->path, NULL);
+    if (cli_unknown_options(argc, argv) || argc > 1)
+        return CLI_USAGE;
+    list = cli_config(c) == NULL ? NULL : cli_ask(c, &arena, l->path, NULL);
     if (list != NULL && !c->json && !all)
         leave_out(list, l->settled);
     if (list != NULL && c->json)
         show_lines(list);
     else if (list != NULL)
-        ctl_show_rows(l->column, l->n, list);
+        cli_show_rows(l->column, l->n, list);
     sw_arena_free(&arena);
-    return list == NULL ? CTL_FAILED : CTL_GOOD;
+    return list == NULL ? CLI_FAILED : CLI_GOOD;
 }
 
-int ctl_show_member(struct ctl *c, int argc, char **argv, const char *path, const char *member,
+int cli_show_member(struct cli *c, int argc, char **argv, const char *path, const char *member,
                     void (*show)(const struct sw_json *list))
 {
     static const struct sw_json nothing = {0};
     struct sw_arena arena = {0};
     const struct sw_json *answer;
 
-    if (ctl_unknown_options(argc, argv) || argc > 1)
-        return CTL_USAGE;
-    answer = ctl_config(c) == NULL ? NULL : ctl_ask(c, &arena, path, NULL);
+    if (cli_unknown_options(argc, argv) || argc > 1)
+        return CLI_USAGE;
+    answer = cli_config(c) == NULL ? NULL : cli_ask(c, &arena, path, NULL);
     if (answer != NULL) {
         const struct sw_json *list = member == NULL ? answer : sw_json_get(answer, member);
 
         (c->json ? show_lines : show)(list == NULL ? &nothing : list);
     }
     sw_arena_free(&arena);
-    return answer == NULL ? CTL_FAILED : CTL_GOOD;
+    return answer == NULL ? CLI_FAILED : CLI_GOOD;
 }
 
-int ctl_tell(struct ctl *c, const char *path)
+int cli_tell(struct cli *c, const char *path)
 {
     struct sw_buf body = {0};
     struct sw_err err = {.code = SW_OK};
-    int status = ctl_request(c, "POST", path, &body, &err);
+    int status = cli_request(c, "POST", path, &body, &err);
     if (body.n > 0)
         fwrite(body.p, 1, body.n, status == 200 ? stdout : stderr);
     sw_buf_free(&body);
     if (status == 0)
-        return ctl_fail(_("the daemon does not answer: %s"), err.text);
+        return cli_fail(_("the daemon does not answer: %s"), err.text);
     if (status == 504) /* of a reload: anything else is decided at once */
         fprintf(stderr,
                 _("The daemon is still trying the rules; `shouwang rules history` will name "
                   "them, or `shouwang status` why they wait\n"));
-    return status == 200 || status == 504 ? CTL_GOOD : CTL_FAILED;
+    return status == 200 || status == 504 ? CLI_GOOD : CLI_FAILED;
 }
 
-static int ask_to(struct ctl *c, int argc, char **argv, const char *path)
+static int ask_to(struct cli *c, int argc, char **argv, const char *path)
 {
-    return ctl_unknown_options(argc, argv) || argc > 1 ? CTL_USAGE : ctl_tell(c, path);
+    return cli_unknown_options(argc, argv) || argc > 1 ? CLI_USAGE : cli_tell(c, path);
 }
 
-int ctl_queue_release(struct ctl *c, int argc, char **argv)
+int cli_queue_release(struct cli *c, int argc, char **argv)
 {
     return ask_to(c, argc, argv, "/-/release");
 }
 
-int ctl_clock_confirm(struct ctl *c, int argc, char **argv)
+int cli_clock_confirm(struct cli *c, int argc, char **argv)
 {
     return ask_to(c, argc, argv, "/-/clock");
 }
@@ -221,9 +221,9 @@ static void show_setup(const struct sw_json *gateways)
     }
 }
 
-int ctl_gateways_setup(struct ctl *c, int argc, char **argv)
+int cli_gateways_setup(struct cli *c, int argc, char **argv)
 {
-    return ctl_show_member(c, argc, argv, "/api/v1/gateways", NULL, show_setup);
+    return cli_show_member(c, argc, argv, "/api/v1/gateways", NULL, show_setup);
 }
 
 /* ---- showing ------------------------------------------------------------------------------ */
@@ -238,11 +238,11 @@ static struct sw_str number(const struct sw_json *object, const char *key)
 static void put_levels(const struct sw_json *levels)
 {
     for (const struct sw_json *l = levels == NULL ? NULL : levels->first; l != NULL; l = l->next)
-        printf("  %s %.*s", ctl_label(l->key), SW_STR_ARG(l->text));
+        printf("  %s %.*s", cli_label(l->key), SW_STR_ARG(l->text));
     putchar('\n');
 }
 
-void ctl_tell_gateway(const struct sw_json *g, struct sw_buf *out)
+void cli_tell_gateway(const struct sw_json *g, struct sw_buf *out)
 {
     char since[32];
     sw_time at;
@@ -250,9 +250,9 @@ void ctl_tell_gateway(const struct sw_json *g, struct sw_buf *out)
     if (!sw_json_is_true(g, "configured"))
         sw_buf_cstr(out, _("(not configured)"));
     else if (sw_rfc3339_parse(sw_json_text(g, "paused_since"), &at))
-        sw_buf_printf(out, _("PAUSED since %s: shouwang queue resume"), ctl_when(at, since));
+        sw_buf_printf(out, _("PAUSED since %s: shouwang queue resume"), cli_when(at, since));
     else if (sw_rfc3339_parse(sw_json_text(g, "down_since"), &at))
-        sw_buf_printf(out, _("TAKES NO MESSAGES since %s: %.*s"), ctl_when(at, since),
+        sw_buf_printf(out, _("TAKES NO MESSAGES since %s: %.*s"), cli_when(at, since),
                       SW_STR_ARG(sw_json_text(g, "why")));
     else
         sw_buf_cstr(out, _("works"));
@@ -263,27 +263,27 @@ static void put_gateways(const struct sw_json *list)
     /* P50, P99: from an event's arrival to acceptance. */
     static const struct sw_column columns[] = {
         {.key = "name", "网关", "GATEWAY"},
-        {.key = "waiting", "待发送", "WAITING", SW_LOOK_NUMBER, .none = "-"},
-        {.key = "accepted", "已接受", "ACCEPTED", SW_LOOK_NUMBER, .none = "-"},
-        {.key = "retried", "重试", "RETRIED", SW_LOOK_NUMBER, .none = "-"},
-        {.key = "rejected", "被拒绝", "REJECTED", SW_LOOK_NUMBER, .none = "-"},
-        {.key = "expired", "已过期", "EXPIRED", SW_LOOK_NUMBER, .none = "-"},
-        {.key = "taken_p50_us", "P50 毫秒", "P50 MS", SW_LOOK_MS, .none = "-"},
-        {.key = "taken_p99_us", "P99 毫秒", "P99 MS", SW_LOOK_MS, .none = "-"},
-        {.key = "down_since", "状态", "STATE", .tell = ctl_tell_gateway},
+        {.key = "waiting", "待发送", "WAITING", SW_FORMAT_NUMBER, .none = "-"},
+        {.key = "accepted", "已接受", "ACCEPTED", SW_FORMAT_NUMBER, .none = "-"},
+        {.key = "retried", "重试", "RETRIED", SW_FORMAT_NUMBER, .none = "-"},
+        {.key = "rejected", "被拒绝", "REJECTED", SW_FORMAT_NUMBER, .none = "-"},
+        {.key = "expired", "已过期", "EXPIRED", SW_FORMAT_NUMBER, .none = "-"},
+        {.key = "taken_p50_us", "P50 毫秒", "P50 MS", SW_FORMAT_MS, .none = "-"},
+        {.key = "taken_p99_us", "P99 毫秒", "P99 MS", SW_FORMAT_MS, .none = "-"},
+        {.key = "down_since", "状态", "STATE", .tell = cli_tell_gateway},
     };
 
     if (list != NULL && list->count > 0)
-        ctl_show_rows(columns, SW_COUNTOF(columns), list);
+        cli_show_rows(columns, SW_COUNTOF(columns), list);
 }
 
-int ctl_gateways_list(struct ctl *c, int argc, char **argv)
+int cli_gateways_list(struct cli *c, int argc, char **argv)
 {
-    return ctl_show_member(c, argc, argv, "/api/v1/status", "gateways", put_gateways);
+    return cli_show_member(c, argc, argv, "/api/v1/status", "gateways", put_gateways);
 }
 
 /* "rules  59 active (digest)", which edition of them, and what is odd about the numbers. */
-static void put_rules(struct ctl *c, const struct sw_json *rules)
+static void put_rules(struct cli *c, const struct sw_json *rules)
 {
     const struct sw_json *good = sw_json_get(rules, "last_reload_good");
     const struct sw_json *sets = sw_json_get(rules, "rulesets");
@@ -298,7 +298,7 @@ static void put_rules(struct ctl *c, const struct sw_json *rules)
                                                      : "");
     while (held.n > 0 && sw_str_split(&held, '\n', &line))
         printf("            %.*s\n", SW_STR_ARG(line));
-    ctl_show_activation(c);
+    cli_show_activation(c);
     for (const struct sw_json *v = sets == NULL ? NULL : sets->first; v != NULL; v = v->next)
         printf(_("            %.*s %.*s (%.*s)\n"), SW_STR_ARG(sw_json_text(v, "name")),
                SW_STR_ARG(sw_json_text(v, "version")), SW_STR_ARG(sw_json_text(v, "file")));
@@ -409,7 +409,7 @@ static void put_restored(const struct sw_json *store)
     printf(
         _("restored    a backup of %s: NOTHING IS SENT until shouwang queue release. Departments "
           "send again what came after it\n"),
-        ctl_when(from, when));
+        cli_when(from, when));
 }
 
 static void put_quiet(const struct sw_json *county)
@@ -427,7 +427,7 @@ static void put_quiet(const struct sw_json *county)
         printf(_("messages    %.*s REACHED NOBODY: shouwang queue dead\n"), SW_STR_ARG(dead));
 }
 
-static void show(struct ctl *c, const struct sw_json *status)
+static void show(struct cli *c, const struct sw_json *status)
 {
     const struct sw_json *county = sw_json_get(status, "county");
     const struct sw_json *inputs = sw_json_get(status, "inputs");
@@ -476,36 +476,36 @@ static void on_count(void *ctx, struct sw_str name, int64_t count)
 }
 
 /* Without a daemon the database still has something to say. */
-static int show_store(struct ctl *c, const struct sw_err *why)
+static int show_store(struct cli *c, const struct sw_err *why)
 {
     struct sw_query *q;
     struct sw_err err;
 
     printf(_("shouwangd does not answer (%s)\n"), why->text);
-    if (ctl_config(c) == NULL || sw_query_open(&q, c->config->database, &err) != SW_OK)
-        return CTL_FAILED;
+    if (cli_config(c) == NULL || sw_query_open(&q, c->config->database, &err) != SW_OK)
+        return CLI_FAILED;
     printf(_("in the database:\n"));
     sw_query_counts(q, on_count, NULL, &err);
     sw_query_close(q);
-    return CTL_FAILED;
+    return CLI_FAILED;
 }
 
-int ctl_status(struct ctl *c, int argc, char **argv)
+int cli_status(struct cli *c, int argc, char **argv)
 {
     struct sw_arena arena = {0};
     struct sw_buf body = {0};
     struct sw_err err = {.code = SW_OK};
     struct sw_json *status = NULL;
-    int result = CTL_GOOD;
+    int result = CLI_GOOD;
     int code;
 
-    if (ctl_unknown_options(argc, argv) || argc > 1)
-        return CTL_USAGE;
-    if (ctl_config(c) == NULL)
-        return CTL_FAILED;
-    code = ctl_request(c, "GET", "/api/v1/status", &body, &err);
+    if (cli_unknown_options(argc, argv) || argc > 1)
+        return CLI_USAGE;
+    if (cli_config(c) == NULL)
+        return CLI_FAILED;
+    code = cli_request(c, "GET", "/api/v1/status", &body, &err);
     if (code == 503) /* it is starting or stopping, and says why */
-        result = ctl_fail("%.*s", SW_STR_ARG(sw_str_trim(sw_buf_view(&body))));
+        result = cli_fail("%.*s", SW_STR_ARG(sw_str_trim(sw_buf_view(&body))));
     else if (code != 200)
         result = show_store(c, &err);
     else if (c->json)

@@ -17,10 +17,10 @@
 
 enum { COLUMNS_MAX = 64, BAR_WIDTH = 24 };
 
-struct ctl_table {
+struct cli_table {
     struct sw_arena arena;
     size_t columns;
-    enum ctl_align align[COLUMNS_MAX];
+    enum cli_align align[COLUMNS_MAX];
     size_t width[COLUMNS_MAX];
     struct sw_str *cell; /* titles first */
     size_t n, cap;
@@ -36,7 +36,7 @@ static struct sw_str harmless(struct sw_arena *arena, struct sw_str text)
     return (struct sw_str){copy, text.n};
 }
 
-void ctl_table_cell(struct ctl_table *t, struct sw_str text)
+void cli_table_cell(struct cli_table *t, struct sw_str text)
 {
     size_t width = sw_utf8_width(text);
     size_t column = t->n % t->columns;
@@ -47,21 +47,21 @@ void ctl_table_cell(struct ctl_table *t, struct sw_str text)
         t->width[column] = width;
 }
 
-struct ctl_table *ctl_table_new(const struct ctl_column *columns, size_t n)
+struct cli_table *cli_table_new(const struct cli_column *columns, size_t n)
 {
-    struct ctl_table *t = sw_calloc(1, sizeof(*t));
+    struct cli_table *t = sw_calloc(1, sizeof(*t));
 
     SW_ASSERT(n <= COLUMNS_MAX);
     t->columns = n;
     for (size_t i = 0; i < n; i++) {
         t->align[i] = columns[i].align;
-        ctl_table_cell(t, sw_str(columns[i].title[0] == '\0' ? "" : _(columns[i].title)));
+        cli_table_cell(t, sw_str(columns[i].title[0] == '\0' ? "" : _(columns[i].title)));
     }
     return t;
 }
 
 /* The lines of a row's last cell, one below the other. */
-static void print_lines(const struct ctl_table *t, struct sw_str text, FILE *to)
+static void print_lines(const struct cli_table *t, struct sw_str text, FILE *to)
 {
     struct sw_str line;
     size_t before = 0;
@@ -74,18 +74,18 @@ static void print_lines(const struct ctl_table *t, struct sw_str text, FILE *to)
         fprintf(to, "%*s%.*s\n", (int)before, "", SW_STR_ARG(line));
 }
 
-static void print_cell(const struct ctl_table *t, size_t i, FILE *to)
+static void print_cell(const struct cli_table *t, size_t i, FILE *to)
 {
     size_t column = i % t->columns;
     bool is_last = column + 1 == t->columns;
     int pad = (int)(t->width[column] - sw_utf8_width(t->cell[i]));
 
-    if (t->align[column] == CTL_RIGHT)
+    if (t->align[column] == CLI_RIGHT)
         fprintf(to, "%*s", pad, "");
     if (is_last)
         print_lines(t, t->cell[i], to);
     else
-        fprintf(to, "%.*s%*s  ", SW_STR_ARG(t->cell[i]), t->align[column] == CTL_RIGHT ? 0 : pad,
+        fprintf(to, "%.*s%*s  ", SW_STR_ARG(t->cell[i]), t->align[column] == CLI_RIGHT ? 0 : pad,
                 "");
 }
 
@@ -95,7 +95,7 @@ static bool is_formula(struct sw_str cell)
     return cell.n > 1 && strchr("=@+-", cell.p[0]) != NULL && strpbrk(cell.p, "=(|!") != NULL;
 }
 
-void ctl_table_csv(struct ctl_table *t)
+void cli_table_csv(struct cli_table *t)
 {
     struct sw_buf out = {0};
 
@@ -109,10 +109,10 @@ void ctl_table_csv(struct ctl_table *t)
     }
     fwrite(out.p, 1, out.n, stdout);
     sw_buf_free(&out);
-    ctl_table_print(t, NULL);
+    cli_table_print(t, NULL);
 }
 
-void ctl_table_print(struct ctl_table *t, FILE *to)
+void cli_table_print(struct cli_table *t, FILE *to)
 {
     for (size_t i = 0; i < t->n && to != NULL; i++)
         print_cell(t, i, to);
@@ -123,29 +123,29 @@ void ctl_table_print(struct ctl_table *t, FILE *to)
 
 /* ---- rows of JSON ------------------------------------------------------------------------- */
 
-static bool is_number(enum sw_look look)
+static bool is_number(enum sw_column_format look)
 {
-    return look == SW_LOOK_NUMBER || look == SW_LOOK_COUNT || look == SW_LOOK_MS;
+    return look == SW_FORMAT_NUMBER || look == SW_FORMAT_COUNT || look == SW_FORMAT_MS;
 }
 
-static void put_word(enum sw_look look, struct sw_str word, struct sw_buf *out)
+static void put_word(enum sw_column_format look, struct sw_str word, struct sw_buf *out)
 {
     char when[32];
     int64_t n;
     bool is_nothing = !sw_str_int(word, &n) || n == 0;
 
     switch (look) {
-    case SW_LOOK_WORD: sw_buf_cstr(out, ctl_label(word)); break;
-    case SW_LOOK_DAY: sw_buf_str(out, sw_str_sub(word, 0, 10)); break;
-    case SW_LOOK_MINUTE: sw_buf_str(out, sw_str_sub(word, 0, 16)); break;
-    case SW_LOOK_COUNT: sw_buf_str(out, is_nothing ? SW_STR("") : word); break;
-    case SW_LOOK_CLOCK: sw_buf_cstr(out, is_nothing ? "" : ctl_when(n, when)); break;
-    case SW_LOOK_MS:
+    case SW_FORMAT_WORD: sw_buf_cstr(out, cli_label(word)); break;
+    case SW_FORMAT_DAY: sw_buf_str(out, sw_str_sub(word, 0, 10)); break;
+    case SW_FORMAT_MINUTE: sw_buf_str(out, sw_str_sub(word, 0, 16)); break;
+    case SW_FORMAT_COUNT: sw_buf_str(out, is_nothing ? SW_STR("") : word); break;
+    case SW_FORMAT_CLOCK: sw_buf_cstr(out, is_nothing ? "" : cli_when(n, when)); break;
+    case SW_FORMAT_MS:
         if (!is_nothing)
             sw_buf_printf(out, "%.1f", (double)n / 1000);
         break;
-    case SW_LOOK_TEXT:
-    case SW_LOOK_NUMBER: sw_buf_str(out, word); break;
+    case SW_FORMAT_TEXT:
+    case SW_FORMAT_NUMBER: sw_buf_str(out, word); break;
     }
 }
 
@@ -173,11 +173,11 @@ static bool is_shown(const struct sw_column *c, const struct sw_json *rows)
     return any && c->english != NULL;
 }
 
-struct ctl_table *ctl_table_of(const struct sw_column *column, size_t n, const struct sw_json *rows)
+struct cli_table *cli_table_of(const struct sw_column *column, size_t n, const struct sw_json *rows)
 {
     const struct sw_column *shown[COLUMNS_MAX];
-    struct ctl_column title[COLUMNS_MAX];
-    struct ctl_table *t;
+    struct cli_column title[COLUMNS_MAX];
+    struct cli_table *t;
     size_t k = 0;
 
     for (unsigned int behind = 0; behind < COLUMNS_MAX; behind++) {
@@ -186,32 +186,32 @@ struct ctl_table *ctl_table_of(const struct sw_column *column, size_t n, const s
 
             if (c->behind != behind || !is_shown(c, rows))
                 continue;
-            title[k] = (struct ctl_column){sw_speaks_chinese() ? c->chinese : c->english,
-                                           is_number(c->look) ? CTL_RIGHT : CTL_LEFT};
+            title[k] = (struct cli_column){sw_speaks_chinese() ? c->chinese : c->english,
+                                           is_number(c->look) ? CLI_RIGHT : CLI_LEFT};
             shown[k++] = c;
         }
     }
-    t = ctl_table_new(title, k);
+    t = cli_table_new(title, k);
     for (const struct sw_json *row = rows->first; row != NULL; row = row->next) {
         for (size_t i = 0; i < k; i++) {
             struct sw_buf text = {0};
 
             put_value(shown[i], row, &text);
-            ctl_table_cell(t, sw_buf_view(&text));
+            cli_table_cell(t, sw_buf_view(&text));
             sw_buf_free(&text);
         }
     }
     return t;
 }
 
-void ctl_show_rows(const struct sw_column *column, size_t n, const struct sw_json *rows)
+void cli_show_rows(const struct sw_column *column, size_t n, const struct sw_json *rows)
 {
-    ctl_table_print(ctl_table_of(column, n, rows), stdout);
+    cli_table_print(cli_table_of(column, n, rows), stdout);
 }
 
 /* ---- rows that are no JSON yet ------------------------------------------------------------- */
 
-void ctl_put_line(struct sw_buf *line)
+void cli_put_line(struct sw_buf *line)
 {
     sw_buf_char(line, '\n');
     fwrite(line->p, 1, line->n, stdout);
@@ -246,7 +246,7 @@ static void append(struct sw_json *to, struct sw_json **last, struct sw_json *v)
     to->count++;
 }
 
-void ctl_put_row(struct ctl_rows *l, const struct sw_column *column, const struct sw_cell *cell,
+void cli_put_row(struct cli_rows *l, const struct sw_column *column, const struct sw_cell *cell,
                  size_t n)
 {
     struct sw_buf line = {0};
@@ -258,7 +258,7 @@ void ctl_put_row(struct ctl_rows *l, const struct sw_column *column, const struc
     if (l->into != NULL || l->lines) {
         sw_row_put(l->into != NULL ? l->into : &w, column, cell, n);
         if (l->lines)
-            ctl_put_line(&line);
+            cli_put_line(&line);
         return;
     }
     row = SW_ARENA_ARRAY(&l->arena, struct sw_json, 1);
@@ -284,13 +284,13 @@ static sw_time monotonic(void)
     return (sw_time)ts.tv_sec * SW_SECOND + ts.tv_nsec / 1000;
 }
 
-void ctl_progress_begin(struct ctl_progress *p, const char *what, uint64_t total)
+void cli_progress_begin(struct cli_progress *p, const char *what, uint64_t total)
 {
-    *p = (struct ctl_progress){.what = what, .total = total, .begun = monotonic()};
+    *p = (struct cli_progress){.what = what, .total = total, .begun = monotonic()};
     p->on_terminal = isatty(STDERR_FILENO) != 0 || getenv("SHOUWANG_PROGRESS") != NULL;
 }
 
-static void draw(const struct ctl_progress *p)
+static void draw(const struct cli_progress *p)
 {
     sw_time spent = monotonic() - p->begun;
     double share = p->total == 0 ? 1 : (double)p->done / (double)p->total;
@@ -306,7 +306,7 @@ static void draw(const struct ctl_progress *p)
         fprintf(stderr, _("  refused %llu"), (unsigned long long)p->refused);
 }
 
-void ctl_progress_step(struct ctl_progress *p, uint64_t done, uint64_t refused)
+void cli_progress_step(struct cli_progress *p, uint64_t done, uint64_t refused)
 {
     sw_time t = monotonic();
 
@@ -319,13 +319,13 @@ void ctl_progress_step(struct ctl_progress *p, uint64_t done, uint64_t refused)
     fflush(stderr);
 }
 
-void ctl_progress_end(struct ctl_progress *p)
+void cli_progress_end(struct cli_progress *p)
 {
     draw(p);
     fputc('\n', stderr);
 }
 
-void ctl_progress_say(const struct ctl_progress *p, const char *fmt, ...)
+void cli_progress_say(const struct cli_progress *p, const char *fmt, ...)
 {
     va_list ap;
 
@@ -437,16 +437,16 @@ static const struct {
     {"county", N_("county")},
 };
 
-const char *ctl_step(struct sw_str word)
+const char *cli_step(struct sw_str word)
 {
     enum sw_step step = sw_step_called(word);
 
-    return step == SW_STEP_KINDS ? ctl_label(word)
+    return step == SW_STEP_KINDS ? cli_label(word)
            : sw_speaks_chinese() ? sw_step_kinds[step].chinese
                                  : sw_step_kinds[step].english;
 }
 
-const char *ctl_label(struct sw_str word)
+const char *cli_label(struct sw_str word)
 {
     for (size_t i = 0; i < SW_COUNTOF(labels); i++) {
         if (sw_str_is(word, labels[i].word))

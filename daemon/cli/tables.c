@@ -145,7 +145,7 @@ static bool send_rows(struct run *r)
 
     while (good && (row = sw_table_next(r->table, &line, &text)) != SW_ROW_END) {
         if (row == SW_ROW_EVENT) {
-            good = feeding_event(r->f, sw_buf_view(&text), line) == CTL_GOOD;
+            good = feeding_event(r->f, sw_buf_view(&text), line) == CLI_GOOD;
         } else {
             r->f->refused++;
             refusals_keep(&r->refusals, line, sw_buf_view(&text));
@@ -153,7 +153,7 @@ static bool send_rows(struct run *r)
         good = good && (r->job->stop == NULL || *r->job->stop == 0);
     }
     sw_buf_free(&text);
-    return good && feeding_flush(r->f) == CTL_GOOD;
+    return good && feeding_flush(r->f) == CLI_GOOD;
 }
 
 static bool is_list(const struct sw_table_facts *facts)
@@ -227,7 +227,7 @@ static bool send_own(struct run *r, const struct sw_buf *event)
 
     sw_publisher_count(r->f->publisher, &before);
     good =
-        feeding_event(r->f, sw_buf_view(event), 0) == CTL_GOOD && feeding_flush(r->f) == CTL_GOOD;
+        feeding_event(r->f, sw_buf_view(event), 0) == CLI_GOOD && feeding_flush(r->f) == CLI_GOOD;
     sw_publisher_count(r->f->publisher, &now);
     r->f->own_stored += now.stored - before.stored;
     r->f->own_repeated += now.repeated - before.repeated;

@@ -1,7 +1,7 @@
 /* tables.h - departments' tables to events: import uses it for files, the inbox for a folder.
  * Private to ctl. */
-#ifndef CTL_TABLES_H
-#define CTL_TABLES_H
+#ifndef CLI_TABLES_H
+#define CLI_TABLES_H
 
 #include "feeding.h"
 #include <shouwang/import/table.h>
@@ -65,6 +65,6 @@ enum table_end refusals_end(struct refusals *r, bool sent, struct sw_str rejecte
                             uint64_t skipped);
 
 /* Works through the folder until a signal ends it; an exit code. */
-int inbox_watch(struct ctl *c, const char *dir, const char *endpoint, const char *settle);
+int inbox_watch(struct cli *c, const char *dir, const char *endpoint, const char *settle);
 
 #endif

@@ -149,7 +149,7 @@ static void put_event(struct tap *t, const struct sw_envelope *env, const struct
     if (ev->has_data)
         put_data(t, env, ev, &w);
     sw_jw_end(&w);
-    ctl_put_line(&line);
+    cli_put_line(&line);
     t->written++;
 }
 
@@ -175,25 +175,25 @@ static void on_input(void *ctx, const struct sw_input *in)
 /* ---- the verb ----------------------------------------------------------------------------- */
 
 /* The log is the recording: the daemon does nothing for a tap. */
-static int put_since(struct ctl *c, struct sw_query *q, int64_t after, const char *name)
+static int put_since(struct cli *c, struct sw_query *q, int64_t after, const char *name)
 {
     struct tap t = {.feed = SW_NONE};
     struct sw_engine *e;
     struct sw_err err;
-    int status = CTL_GOOD;
+    int status = CLI_GOOD;
 
-    if (ctl_open_engine(c, &e) != CTL_GOOD)
-        return CTL_FAILED;
+    if (cli_open_engine(c, &e) != CLI_GOOD)
+        return CLI_FAILED;
     t.schema = sw_ruleset_schema(sw_engine_rules(e));
     t.registry = sw_engine_registry(e);
     for (size_t i = 0; i < KINDS; i++)
         sw_intern_init(&t.seen[i], t.registry->key);
     if (name != NULL)
-        t.feed = ctl_feed(sw_engine_rules(e), name);
+        t.feed = cli_feed(sw_engine_rules(e), name);
     if (name != NULL && t.feed == SW_NONE)
-        status = CTL_FAILED;
+        status = CLI_FAILED;
     else if (sw_query_log(q, after, on_input, &t, &err) != SW_OK)
-        status = ctl_fail("%s", err.text);
+        status = cli_fail("%s", err.text);
     else
         fprintf(stderr, _("%zu events; left out: %zu that are parked, and what was refused\n"),
                 t.written, t.left_out);
@@ -209,21 +209,21 @@ static void on_interrupt(int number)
     (void)number; /* the sleep ends */
 }
 
-int ctl_feeds_tap(struct ctl *c, int argc, char **argv)
+int cli_feeds_tap(struct cli *c, int argc, char **argv)
 {
-    const char *typed = ctl_option(&argc, argv, "--seconds");
+    const char *typed = cli_option(&argc, argv, "--seconds");
     int64_t seconds = SECONDS;
     struct sw_query *q;
     struct sw_err err;
     int64_t after;
     int status;
 
-    if (ctl_unknown_options(argc, argv) || argc > 2 ||
+    if (cli_unknown_options(argc, argv) || argc > 2 ||
         (typed != NULL && (!sw_str_int(sw_str(typed), &seconds) || seconds < 1 || seconds > 86400)))
-        return CTL_USAGE;
-    if ((argc == 2 && ctl_rules(c) != NULL && ctl_feed(ctl_rules(c), argv[1]) == SW_NONE) ||
-        ctl_open_store(c, &q) != CTL_GOOD)
-        return CTL_FAILED;
+        return CLI_USAGE;
+    if ((argc == 2 && cli_rules(c) != NULL && cli_feed(cli_rules(c), argv[1]) == SW_NONE) ||
+        cli_open_store(c, &q) != CLI_GOOD)
+        return CLI_FAILED;
     if (sw_query_pos(q, &after, &err) == SW_OK) {
         signal(SIGINT, on_interrupt);
         fprintf(stderr, _("recording for %lld seconds, or until Ctrl-C\n"), (long long)seconds);
@@ -231,7 +231,7 @@ int ctl_feeds_tap(struct ctl *c, int argc, char **argv)
         signal(SIGINT, SIG_DFL);
         status = put_since(c, q, after, argv[1]);
     } else {
-        status = ctl_fail("%s", err.text);
+        status = cli_fail("%s", err.text);
     }
     sw_query_close(q);
     return status;

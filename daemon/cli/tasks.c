@@ -27,7 +27,7 @@ struct choice {
     struct sw_intern ids; /* of households */
     struct family *family;
     size_t cap;
-    struct ctl_rows *rows;
+    struct cli_rows *rows;
     uint32_t left; /* rows to be shown */
     SW_ROWS(struct open_task) open;
 };
@@ -62,9 +62,9 @@ static const struct family *family_of(const struct choice *c, const struct sw_ta
 /* ---- one by one ----------------------------------------------------------------------------- */
 
 #define TASK(COLUMN)                                                                               \
-    COLUMN("at_us", sw_cell_int(t->opened), "时间", "TIME", SW_LOOK_CLOCK)                         \
+    COLUMN("at_us", sw_cell_int(t->opened), "时间", "TIME", SW_FORMAT_CLOCK)                       \
     COLUMN("closed_us", SW_CELL_IF(t->closed != 0, sw_cell_int(t->closed)), "办结", "SETTLED",     \
-           SW_LOOK_CLOCK, .is_rare = true)                                                         \
+           SW_FORMAT_CLOCK, .is_rare = true)                                                       \
     COLUMN("town", sw_cell_text(f->town), "乡镇", "TOWN")                                          \
     COLUMN("village", sw_cell_text(f->village), "村", "VILLAGE")                                   \
     COLUMN("name", sw_cell_text(f->name), "户主", "NAME")                                          \
@@ -84,10 +84,10 @@ static void on_task(void *ctx, const struct sw_task_row *t)
     if (f == NULL)
         return;
     c->left--;
-    CTL_PUT_ROW(c->rows, task_columns, TASK);
+    CLI_PUT_ROW(c->rows, task_columns, TASK);
 }
 
-static enum sw_code ask_tasks(struct sw_query *q, void *filter, uint32_t limit, struct ctl_rows *l,
+static enum sw_code ask_tasks(struct sw_query *q, void *filter, uint32_t limit, struct cli_rows *l,
                               struct sw_err *err)
 {
     struct choice *c = filter;
@@ -104,8 +104,8 @@ static enum sw_code ask_tasks(struct sw_query *q, void *filter, uint32_t limit, 
     COLUMN("town", sw_cell_text(t->of->town), "乡镇", "TOWN")                                      \
     COLUMN("village", sw_cell_text(t->of->village), "村", "VILLAGE")                               \
     COLUMN("rule", sw_cell_text(t->rule), NULL)                                                    \
-    COLUMN("label", sw_cell_text(label), "待办", "TASK", SW_LOOK_WORD)                             \
-    COLUMN("households", sw_cell_int((int64_t)n), "户数", "HOUSEHOLDS", SW_LOOK_NUMBER)
+    COLUMN("label", sw_cell_text(label), "待办", "TASK", SW_FORMAT_WORD)                           \
+    COLUMN("households", sw_cell_int((int64_t)n), "户数", "HOUSEHOLDS", SW_FORMAT_NUMBER)
 
 static const struct sw_column area_columns[] = {AREA(SW_COLUMN)};
 
@@ -127,7 +127,7 @@ static int by_village(const void *a, const void *b)
     return order != 0 ? order : sw_str_cmp(x->rule, y->rule);
 }
 
-static void put_areas(const struct choice *c, struct ctl_rows *l)
+static void put_areas(const struct choice *c, struct cli_rows *l)
 {
     size_t n;
 
@@ -143,11 +143,11 @@ static void put_areas(const struct choice *c, struct ctl_rows *l)
         n = 1;
         while (i + n < c->open.n && by_village(t, t + n) == 0)
             n++;
-        CTL_PUT_ROW(l, area_columns, AREA);
+        CLI_PUT_ROW(l, area_columns, AREA);
     }
 }
 
-static enum sw_code ask_areas(struct sw_query *q, void *filter, uint32_t limit, struct ctl_rows *l,
+static enum sw_code ask_areas(struct sw_query *q, void *filter, uint32_t limit, struct cli_rows *l,
                               struct sw_err *err)
 {
     struct choice *c = filter;
@@ -162,21 +162,21 @@ static enum sw_code ask_areas(struct sw_query *q, void *filter, uint32_t limit, 
 
 /* ---- the verbs ------------------------------------------------------------------------------ */
 
-static int show(struct ctl *c, int argc, char **argv, const struct ctl_asked *what, bool all)
+static int show(struct cli *c, int argc, char **argv, const struct cli_asked *what, bool all)
 {
     struct choice x = {.all = all};
     struct sw_engine *e;
     int status;
 
-    x.area = sw_str(ctl_id(c, "area", ctl_option(&argc, argv, "--area")));
-    x.rules = ctl_rules(c);
-    x.rule = sw_str(ctl_rule(c, x.rules, ctl_option(&argc, argv, "--rule")));
-    if (!ctl_is_area(x.area) || ctl_open_engine(c, &e) != CTL_GOOD)
-        return CTL_FAILED;
+    x.area = sw_str(cli_id(c, "area", cli_option(&argc, argv, "--area")));
+    x.rules = cli_rules(c);
+    x.rule = sw_str(cli_rule(c, x.rules, cli_option(&argc, argv, "--rule")));
+    if (!cli_is_area(x.area) || cli_open_engine(c, &e) != CLI_GOOD)
+        return CLI_FAILED;
     sw_intern_init(&x.ids, (struct sw_hash_key){0, 0});
     sw_engine_households(e, take_family, &x);
     sw_engine_free(e);
-    status = ctl_show_asked(c, argc, argv, what, &x);
+    status = cli_show_asked(c, argc, argv, what, &x);
     sw_intern_free(&x.ids);
     sw_arena_free(&x.arena);
     free(x.family);
@@ -184,17 +184,17 @@ static int show(struct ctl *c, int argc, char **argv, const struct ctl_asked *wh
     return status;
 }
 
-int ctl_tasks_list(struct ctl *c, int argc, char **argv)
+int cli_tasks_list(struct cli *c, int argc, char **argv)
 {
-    static const struct ctl_asked tasks = {task_columns, SW_COUNTOF(task_columns), ask_tasks};
-    bool all = ctl_flag(&argc, argv, "--all");
+    static const struct cli_asked tasks = {task_columns, SW_COUNTOF(task_columns), ask_tasks};
+    bool all = cli_flag(&argc, argv, "--all");
 
     return show(c, argc, argv, &tasks, all);
 }
 
-int ctl_tasks_areas(struct ctl *c, int argc, char **argv)
+int cli_tasks_areas(struct cli *c, int argc, char **argv)
 {
-    static const struct ctl_asked areas = {area_columns, SW_COUNTOF(area_columns), ask_areas};
+    static const struct cli_asked areas = {area_columns, SW_COUNTOF(area_columns), ask_areas};
 
     return show(c, argc, argv, &areas, false);
 }

@@ -12,12 +12,12 @@
 #include <time.h>
 
 struct session {
-    struct ctl *c;
+    struct cli *c;
     bool verbose;
     const char *run; /* part of a rule's name or label or a test's name; NULL: all tests */
     const char *xml; /* path of the JUnit file; NULL: none */
     FILE *out;       /* for people; stderr when the XML goes to stdout */
-    struct ctl_junit *junit;
+    struct cli_junit *junit;
     struct sw_test_report report;
     sw_time mark;    /* when the test under way began */
     size_t unusable; /* folders and files with findings */
@@ -58,7 +58,7 @@ static void on_done(void *ctx, const struct sw_test_case *test, struct sw_str fa
     else if (s->verbose)
         fprintf(s->out, _("  passed: %.*s%s%.*s\n"), SW_STR_ARG(test->rule), space,
                 SW_STR_ARG(test->name));
-    ctl_junit_test(s->junit, test->file, test->rule, test->name, now - s->mark, failures);
+    cli_junit_test(s->junit, test->file, test->rule, test->name, now - s->mark, failures);
     s->mark = clock_now(CLOCK_MONOTONIC);
 }
 
@@ -79,7 +79,7 @@ static bool settle(struct session *s, const char *path, struct sw_diag *diag)
     if (!good) {
         sw_diag_format(diag, &text);
         fprintf(s->out, _("%s  FAILED: %zu errors\n"), text.p, diag->errors);
-        ctl_junit_error(s->junit, sw_str(path), sw_buf_view(&text));
+        cli_junit_error(s->junit, sw_str(path), sw_buf_view(&text));
         s->unusable++;
     }
     sw_buf_free(&text);
@@ -100,7 +100,7 @@ static void test_file(struct session *s, const char *path, struct sw_ruleset *rs
     if (f != NULL && rs == NULL && sw_test_file_rules(f, 0) != NULL) {
         own = sw_rules_compile_for(f, &diag);
     } else if (f != NULL && rs == NULL) {
-        dir = ctl_rules_folder(s->c, 1, NULL);
+        dir = cli_rules_folder(s->c, 1, NULL);
         own = dir == NULL ? NULL : sw_rules_compile(dir, &diag);
         if (dir == NULL)
             sw_diag_add(&diag, SW_ERROR, (struct sw_place){.file = sw_str(path)},
@@ -191,43 +191,43 @@ static int tell_counts(const struct session *s)
     if (r->left_out > 0)
         fprintf(s->out, _("  %zu tests left out by --run\n"), r->left_out);
     if (!good || s->run == NULL || r->passed > 0)
-        return good ? CTL_GOOD : CTL_FAILED;
-    return ctl_fail(_("no rule and no test has \"%s\" in its name"), s->run);
+        return good ? CLI_GOOD : CLI_FAILED;
+    return cli_fail(_("no rule and no test has \"%s\" in its name"), s->run);
 }
 
 static int write_xml(const struct session *s, sw_time began, int status)
 {
     struct sw_err err;
 
-    if (s->xml == NULL || ctl_junit_write(s->junit, s->xml, began, &err) == SW_OK)
+    if (s->xml == NULL || cli_junit_write(s->junit, s->xml, began, &err) == SW_OK)
         return status;
-    return ctl_fail("%s", err.text);
+    return cli_fail("%s", err.text);
 }
 
-int ctl_test_rules(struct ctl *c, int argc, char **argv)
+int cli_test_rules(struct cli *c, int argc, char **argv)
 {
     struct session s = {
         .c = c,
-        .verbose = ctl_flag(&argc, argv, "-v"),
-        .run = ctl_option(&argc, argv, "--run"),
-        .xml = ctl_option(&argc, argv, "--junit"),
+        .verbose = cli_flag(&argc, argv, "-v"),
+        .run = cli_option(&argc, argv, "--run"),
+        .xml = cli_option(&argc, argv, "--junit"),
     };
     sw_time began = clock_now(CLOCK_REALTIME);
     const char *dir;
     int status;
 
-    if (ctl_unknown_options(argc, argv) || !take_folder(&argc, argv, &dir))
-        return CTL_USAGE;
-    if (dir == NULL && argc == 1 && (dir = ctl_rules_folder(c, argc, argv)) == NULL)
-        return CTL_FAILED;
+    if (cli_unknown_options(argc, argv) || !take_folder(&argc, argv, &dir))
+        return CLI_USAGE;
+    if (dir == NULL && argc == 1 && (dir = cli_rules_folder(c, argc, argv)) == NULL)
+        return CLI_FAILED;
     s.out = s.xml != NULL && strcmp(s.xml, "-") == 0 ? stderr : stdout;
-    s.junit = ctl_junit_new();
+    s.junit = cli_junit_new();
     s.report = (struct sw_test_report){.ctx = &s, .wanted = on_wanted, .done = on_done};
     if (dir != NULL)
         test_folder(&s, dir, argv + 1, argc - 1);
     for (int i = 1; dir == NULL && i < argc; i++)
         test_file(&s, argv[i], NULL);
     status = write_xml(&s, began, tell_counts(&s));
-    ctl_junit_free(s.junit);
+    cli_junit_free(s.junit);
     return status;
 }

@@ -262,15 +262,15 @@ static int tell_unread(struct sw_str text, struct sw_str json, bool has_mark,
         (text.n > 0 && memmem(text.p, text.n, PROOF_TITLE, strlen(PROOF_TITLE)) != NULL);
 
     if (!is_proof)
-        return ctl_fail(_("this is neither a database nor a proof"));
+        return cli_fail(_("this is neither a database nor a proof"));
     if (json.n == 0 || json.p[json.n - 1] != '}' || !sw_str_starts(json, SW_STR("{")))
-        return ctl_fail(_("the proof is not complete: its end is missing, so nothing of it can be "
+        return cli_fail(_("the proof is not complete: its end is missing, so nothing of it can be "
                           "checked; print it once more"));
-    return ctl_fail(_("the record in the proof was changed and cannot be read any more (%s)"),
+    return cli_fail(_("the record in the proof was changed and cannot be read any more (%s)"),
                     err->text);
 }
 
-static int check_proof(struct ctl *c, struct sw_str text, struct findings *f)
+static int check_proof(struct cli *c, struct sw_str text, struct findings *f)
 {
     struct sw_arena arena = {0};
     struct sw_json *proof = NULL;
@@ -278,14 +278,14 @@ static int check_proof(struct ctl *c, struct sw_str text, struct findings *f)
     struct sw_str json = json_of(text, &page);
     char row[65] = "";
     struct sw_err err;
-    int result = CTL_GOOD;
+    int result = CLI_GOOD;
 
     (void)c;
     if (sw_json_parse(&arena, json, &proof, &err) != SW_OK) {
         result = tell_unread(text, json, page.p != NULL, &err);
     } else if (!sw_str_is(sw_json_text(proof, "format"), PROOF_FORMAT) &&
                !sw_str_is(sw_json_text(proof, "format"), PROOF_FORMAT_1)) {
-        result = ctl_fail(_("this is no proof, or one of a newer program"));
+        result = cli_fail(_("this is no proof, or one of a newer program"));
     } else {
         check_steps(f, proof, row);
         check_row(f, proof, row);
@@ -317,7 +317,7 @@ static void put_erased(void *ctx, const struct sw_erased_row *r)
     if (!f->json) {
         printf(r->household ? _("erased on request: a household, now %.*s, on %s by %.*s: %.*s\n")
                             : _("erased on request: a person, %.*s, on %s by %.*s: %.*s\n"),
-               SW_STR_ARG(r->name), ctl_when(r->at, at), SW_STR_ARG(r->by), SW_STR_ARG(r->reason));
+               SW_STR_ARG(r->name), cli_when(r->at, at), SW_STR_ARG(r->by), SW_STR_ARG(r->reason));
         return;
     }
     if (f->erased.n > 0)
@@ -359,7 +359,7 @@ static int check_database(const char *path, const struct options *o, struct find
     enum sw_code rc = sw_query_open(&q, path, &err);
 
     if (rc != SW_OK)
-        return ctl_fail("%s", err.text);
+        return cli_fail("%s", err.text);
     rc = sw_query_verify(q, o->noted, put_wrong, f, &err);
     if (rc == SW_OK)
         rc = sw_query_erased(q, 0, put_erased, f, &err);
@@ -378,17 +378,17 @@ static int check_database(const char *path, const struct options *o, struct find
         rc = sw_query_record_head(q, &head, &err);
     sw_query_close(q);
     if (rc != SW_OK)
-        return ctl_fail("%s", err.text);
+        return cli_fail("%s", err.text);
     sw_seal_hex(&head.link, link);
     if (f->n == 0 && !f->json)
         printf(_("the record is as it was written: %lld steps\nits end: %lld:%s\n"),
                (long long)head.steps, (long long)head.steps, link);
-    return CTL_GOOD;
+    return CLI_GOOD;
 }
 
 /* ---- the verb ----------------------------------------------------------------------------- */
 
-static int check_file(struct ctl *c, const char *path, const struct options *o, struct findings *f)
+static int check_file(struct cli *c, const char *path, const struct options *o, struct findings *f)
 {
     static const char magic[] = "SQLite format 3";
     struct sw_buf text = {0};
@@ -405,9 +405,9 @@ static int check_file(struct ctl *c, const char *path, const struct options *o, 
             return check_database(path, o, f);
     }
     if (o->noted != NULL || o->with_log)
-        return ctl_fail(_("--head and --log are about a database, and %s is none"), path);
+        return cli_fail(_("--head and --log are about a database, and %s is none"), path);
     if (sw_file_read(path, DOCUMENT_MAX, &text, &err) != SW_OK)
-        result = ctl_fail("%s: %s", path, err.text);
+        result = cli_fail("%s: %s", path, err.text);
     else
         result = check_proof(c, sw_buf_view(&text), f);
     sw_buf_free(&text);
@@ -425,33 +425,33 @@ static int finish(struct findings *f, int result)
             sw_jw_end(f->w);
         }
         sw_jw_key(f->w, "good");
-        sw_jw_bool(f->w, result == CTL_GOOD && f->n == 0);
+        sw_jw_bool(f->w, result == CLI_GOOD && f->n == 0);
         sw_jw_end(f->w);
         sw_buf_char(f->w->out, '\n');
         fwrite(f->w->out->p, 1, f->w->out->n, stdout);
     } else if (f->n > SHOWN_MAX) {
         printf(_("… and %zu more\n"), f->n - SHOWN_MAX);
     }
-    return result == CTL_GOOD && f->n > 0 ? CTL_FAILED : result;
+    return result == CLI_GOOD && f->n > 0 ? CLI_FAILED : result;
 }
 
-int ctl_verify(struct ctl *c, int argc, char **argv)
+int cli_verify(struct cli *c, int argc, char **argv)
 {
-    const char *head = ctl_option(&argc, argv, "--head");
-    const char *key_file = ctl_option(&argc, argv, "--key-file");
-    bool with_log = ctl_flag(&argc, argv, "--log");
+    const char *head = cli_option(&argc, argv, "--head");
+    const char *key_file = cli_option(&argc, argv, "--key-file");
+    bool with_log = cli_flag(&argc, argv, "--log");
     struct sw_record_head noted;
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
     struct findings f = {.json = c->json, .w = &w};
     int result;
 
-    if (ctl_unknown_options(argc, argv) || argc > 2)
-        return CTL_USAGE;
+    if (cli_unknown_options(argc, argv) || argc > 2)
+        return CLI_USAGE;
     if (head != NULL && !sw_record_head_read(sw_str(head), &noted))
-        return ctl_fail(_("--head: expected STEPS:LINK as a proof prints it"));
-    if ((argc == 1 || (with_log && key_file == NULL)) && ctl_config(c) == NULL)
-        return CTL_FAILED;
+        return cli_fail(_("--head: expected STEPS:LINK as a proof prints it"));
+    if ((argc == 1 || (with_log && key_file == NULL)) && cli_config(c) == NULL)
+        return CLI_FAILED;
     if (key_file == NULL && (argc == 1 || with_log))
         key_file = c->config->key_file;
     if (f.json) {

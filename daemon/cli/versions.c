@@ -14,22 +14,22 @@
 
 /* ---- becoming active ---------------------------------------------------------------------- */
 
-struct ctl_word ctl_word(int *argc, char **argv)
+struct cli_word cli_word(int *argc, char **argv)
 {
-    return (struct ctl_word){.by = ctl_option(argc, argv, "--by"),
-                             .reason = ctl_option(argc, argv, "--reason"),
-                             .ending = ctl_option(argc, argv, "--end-cases"),
-                             .releases = ctl_flag(argc, argv, "--release")};
+    return (struct cli_word){.by = cli_option(argc, argv, "--by"),
+                             .reason = cli_option(argc, argv, "--reason"),
+                             .ending = cli_option(argc, argv, "--end-cases"),
+                             .releases = cli_flag(argc, argv, "--release")};
 }
 
-bool ctl_word_is_whole(const struct ctl_word *w, bool wanted)
+bool cli_word_is_whole(const struct cli_word *w, bool wanted)
 {
     bool has_both = w->by != NULL && w->reason != NULL && w->by[0] != '\0' && w->reason[0] != '\0';
 
     if (has_both ||
         (w->by == NULL && w->reason == NULL && !w->releases && w->ending == NULL && !wanted))
         return true;
-    ctl_fail(_("--by and --reason are wanted: who does this, and why, is kept"));
+    cli_fail(_("--by and --reason are wanted: who does this, and why, is kept"));
     return false;
 }
 
@@ -41,7 +41,7 @@ static void put_member(struct sw_buf *path, const char *name, const char *value)
     sw_url_encode(path, sw_str(value));
 }
 
-int ctl_activate(struct ctl *c, const char *origin, const struct ctl_word *w)
+int cli_activate(struct cli *c, const char *origin, const struct cli_word *w)
 {
     struct sw_buf path = {0};
     int status;
@@ -52,23 +52,23 @@ int ctl_activate(struct ctl *c, const char *origin, const struct ctl_word *w)
     put_member(&path, "tuned", w->tuned);
     put_member(&path, "ending", w->ending);
     sw_buf_cstr(&path, w->releases ? "&release=1" : "");
-    status = ctl_tell(c, path.p);
+    status = cli_tell(c, path.p);
     sw_buf_free(&path);
     return status;
 }
 
-int ctl_reload(struct ctl *c, int argc, char **argv)
+int cli_reload(struct cli *c, int argc, char **argv)
 {
-    struct ctl_word w = ctl_word(&argc, argv);
+    struct cli_word w = cli_word(&argc, argv);
 
-    if (ctl_unknown_options(argc, argv) || argc > 1)
-        return CTL_USAGE;
-    return ctl_word_is_whole(&w, false) ? ctl_activate(c, "reload", &w) : CTL_FAILED;
+    if (cli_unknown_options(argc, argv) || argc > 1)
+        return CLI_USAGE;
+    return cli_word_is_whole(&w, false) ? cli_activate(c, "reload", &w) : CLI_FAILED;
 }
 
 /* ---- rules of then ------------------------------------------------------------------------ */
 
-bool ctl_is_activation(const char *typed, int64_t *number)
+bool cli_is_activation(const char *typed, int64_t *number)
 {
     struct stat st;
 
@@ -130,13 +130,13 @@ static void put_called(const struct sw_activation *a, struct sw_buf *out)
 {
     char when[32];
 
-    sw_buf_printf(out, "第%lld次启用（%s", (long long)a->number, ctl_when(a->at, when));
+    sw_buf_printf(out, "第%lld次启用（%s", (long long)a->number, cli_when(a->at, when));
     if (a->by.n > 0)
         sw_buf_printf(out, "，%.*s：%.*s", SW_STR_ARG(a->by), SW_STR_ARG(a->reason));
     sw_buf_cstr(out, "）");
 }
 
-void ctl_show_activation(struct ctl *c)
+void cli_show_activation(struct cli *c)
 {
     struct found f = {.a = {.number = 0}};
     struct sw_query *q;
@@ -146,14 +146,14 @@ void ctl_show_activation(struct ctl *c)
     if (sw_query_open(&q, c->config->database, &err) != SW_OK)
         return; /* whoever may ask the daemon may not read everything */
     if (find(q, 0, &f, &err) == SW_OK)
-        printf(_("            since %s, activation %lld%s%.*s%s%.*s\n"), ctl_when(f.a.at, when),
+        printf(_("            since %s, activation %lld%s%.*s%s%.*s\n"), cli_when(f.a.at, when),
                (long long)f.a.number, f.a.by.n > 0 ? _(", by ") : "", SW_STR_ARG(f.a.by),
                f.a.reason.n > 0 ? _(": ") : "", SW_STR_ARG(f.a.reason));
     sw_query_close(q);
     sw_arena_free(&f.arena);
 }
 
-struct sw_bundle *ctl_stored_bundle(struct sw_query *q, int64_t number, struct sw_buf *called,
+struct sw_bundle *cli_stored_bundle(struct sw_query *q, int64_t number, struct sw_buf *called,
                                     struct sw_err *err)
 {
     struct found f = {.a = {.number = 0}};
@@ -167,7 +167,7 @@ struct sw_bundle *ctl_stored_bundle(struct sw_query *q, int64_t number, struct s
     return b;
 }
 
-struct sw_str ctl_tuned(struct ctl *c)
+struct sw_str cli_tuned(struct cli *c)
 {
     struct sw_str tuned = SW_STR("");
     struct sw_buf called = {0};
@@ -177,7 +177,7 @@ struct sw_str ctl_tuned(struct ctl *c)
 
     if (c->config == NULL || sw_query_open(&q, c->config->database, &err) != SW_OK)
         return tuned;
-    b = ctl_stored_bundle(q, 0, &called, &err);
+    b = cli_stored_bundle(q, 0, &called, &err);
     if (b != NULL)
         tuned = sw_arena_str(&c->arena, sw_bundle_tuned(b));
     sw_bundle_free(b);
@@ -186,7 +186,7 @@ struct sw_str ctl_tuned(struct ctl *c)
     return tuned;
 }
 
-static struct sw_ruleset *stored_rules(struct ctl *c, int64_t number, struct sw_buf *called)
+static struct sw_ruleset *stored_rules(struct cli *c, int64_t number, struct sw_buf *called)
 {
     struct sw_diag diag = {0};
     struct sw_ruleset *rs = NULL;
@@ -194,11 +194,11 @@ static struct sw_ruleset *stored_rules(struct ctl *c, int64_t number, struct sw_
     struct sw_query *q;
     struct sw_err err;
 
-    if (ctl_open_store(c, &q) != CTL_GOOD)
+    if (cli_open_store(c, &q) != CLI_GOOD)
         return NULL;
-    b = ctl_stored_bundle(q, number, called, &err);
+    b = cli_stored_bundle(q, number, called, &err);
     if (b == NULL)
-        ctl_fail("%s", err.text);
+        cli_fail("%s", err.text);
     else
         rs = sw_ruleset_build(b, "", &diag);
     if (rs == NULL)
@@ -208,17 +208,17 @@ static struct sw_ruleset *stored_rules(struct ctl *c, int64_t number, struct sw_
     return rs;
 }
 
-struct sw_ruleset *ctl_rules_of(struct ctl *c, const char *typed, bool newest,
+struct sw_ruleset *cli_rules_of(struct cli *c, const char *typed, bool newest,
                                 struct sw_buf *called)
 {
     struct sw_diag diag = {0};
     struct sw_ruleset *rs;
     int64_t number = 0;
 
-    if ((typed == NULL && newest) || (typed != NULL && ctl_is_activation(typed, &number)))
+    if ((typed == NULL && newest) || (typed != NULL && cli_is_activation(typed, &number)))
         return stored_rules(c, number, called);
     typed = typed == NULL ? c->config->rules : typed;
-    rs = sw_rules_tuned(typed, ctl_tuned(c), &diag);
+    rs = sw_rules_tuned(typed, cli_tuned(c), &diag);
     sw_diag_print(&diag, stderr);
     sw_diag_free(&diag);
     sw_buf_cstr(called, typed);
@@ -228,8 +228,8 @@ struct sw_ruleset *ctl_rules_of(struct ctl *c, const char *typed, bool newest,
 /* ---- history ------------------------------------------------------------------------------ */
 
 #define ROW(COLUMN)                                                                                \
-    COLUMN("number", sw_cell_int(a->number), "次", "NO.", SW_LOOK_NUMBER)                          \
-    COLUMN("at", sw_cell_text(sw_str(ctl_when(a->at, when))), "时间", "WHEN")                      \
+    COLUMN("number", sw_cell_int(a->number), "次", "NO.", SW_FORMAT_NUMBER)                        \
+    COLUMN("at", sw_cell_text(sw_str(cli_when(a->at, when))), "时间", "WHEN")                      \
     COLUMN("by", sw_cell_text(a->by), "谁", "WHO", .none = "-")                                    \
     COLUMN("origin", sw_cell_text(a->origin), "方式", "HOW", .tell = tell_origin)                  \
     COLUMN("reason", sw_cell_text(a->reason), "原因", "WHY", .none = "-")                          \
@@ -268,7 +268,7 @@ static void tell_preview(const struct sw_json *row, struct sw_buf *out)
 static const struct sw_column columns[] = {ROW(SW_COLUMN)};
 
 struct listing {
-    struct ctl_rows rows;
+    struct cli_rows rows;
     struct sw_query *q;
 };
 
@@ -302,27 +302,27 @@ static void put_row(void *ctx, const struct sw_activation *activation)
         tell_version(l->q, a, &version);
         copy.version = sw_buf_view(&version);
     }
-    CTL_PUT_ROW(&l->rows, columns, ROW);
+    CLI_PUT_ROW(&l->rows, columns, ROW);
     sw_buf_free(&version);
 }
 
-int ctl_rules_history(struct ctl *c, int argc, char **argv)
+int cli_rules_history(struct cli *c, int argc, char **argv)
 {
     struct listing l = {.rows = {.lines = c->json}};
-    const char *limit = ctl_option(&argc, argv, "--limit");
+    const char *limit = cli_option(&argc, argv, "--limit");
     struct sw_err err;
     int64_t n = 0;
-    int status = CTL_GOOD;
+    int status = CLI_GOOD;
 
-    if (ctl_unknown_options(argc, argv) || argc > 1 ||
+    if (cli_unknown_options(argc, argv) || argc > 1 ||
         (limit != NULL && (!sw_str_int(sw_str(limit), &n) || n < 1 || n > UINT32_MAX)))
-        return CTL_USAGE;
-    if (ctl_open_store(c, &l.q) != CTL_GOOD)
-        return CTL_FAILED;
+        return CLI_USAGE;
+    if (cli_open_store(c, &l.q) != CLI_GOOD)
+        return CLI_FAILED;
     if (sw_query_activations(l.q, 0, (uint32_t)n, put_row, &l, &err) != SW_OK)
-        status = ctl_fail("%s", err.text);
+        status = cli_fail("%s", err.text);
     else if (!c->json)
-        ctl_show_rows(columns, SW_COUNTOF(columns), &l.rows.rows);
+        cli_show_rows(columns, SW_COUNTOF(columns), &l.rows.rows);
     sw_query_close(l.q);
     sw_arena_free(&l.rows.arena);
     return status;
@@ -361,23 +361,23 @@ static void put_page(const struct sw_ruleset *rs[2], const struct sw_buf called[
     sw_buf_free(&stale);
 }
 
-int ctl_rules_diff(struct ctl *c, int argc, char **argv)
+int cli_rules_diff(struct cli *c, int argc, char **argv)
 {
     struct sw_ruleset *rs[2] = {NULL, NULL};
     struct sw_buf called[2] = {{0}};
     struct sw_buf page = {0};
-    int status = CTL_FAILED;
+    int status = CLI_FAILED;
 
-    if (ctl_unknown_options(argc, argv) || argc > 3)
-        return CTL_USAGE;
-    if (ctl_config(c) == NULL)
-        return CTL_FAILED;
+    if (cli_unknown_options(argc, argv) || argc > 3)
+        return CLI_USAGE;
+    if (cli_config(c) == NULL)
+        return CLI_FAILED;
     for (int i = 0; i < 2 && (i == 0 || rs[0] != NULL); i++)
-        rs[i] = ctl_rules_of(c, i + 1 < argc ? argv[i + 1] : NULL, i == 0, &called[i]);
+        rs[i] = cli_rules_of(c, i + 1 < argc ? argv[i + 1] : NULL, i == 0, &called[i]);
     if (rs[1] != NULL) {
         put_page((const struct sw_ruleset *[]){rs[0], rs[1]}, called, &page);
         printf("%.*s", SW_STR_ARG(sw_buf_view(&page)));
-        status = CTL_GOOD;
+        status = CLI_GOOD;
     }
     for (int i = 0; i < 2; i++) {
         sw_ruleset_free(rs[i]);

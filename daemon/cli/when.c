@@ -8,17 +8,17 @@
 #include <time.h>
 
 static struct {
-    struct ctl *c;
+    struct cli *c;
     struct sw_zone *zone;
     bool has_looked;
 } here;
 
-void ctl_when_begin(struct ctl *c)
+void cli_when_begin(struct cli *c)
 {
     here.c = c;
 }
 
-void ctl_when_end(void)
+void cli_when_end(void)
 {
     sw_zone_free(here.zone);
     here.zone = NULL;
@@ -45,7 +45,7 @@ static void look(void)
     sw_diag_free(&diag);
 }
 
-int32_t ctl_utc_offset(sw_time at)
+int32_t cli_utc_offset(sw_time at)
 {
     time_t seconds = (time_t)sw_floor_div(at, SW_SECOND);
     struct tm tm;
@@ -59,9 +59,9 @@ int32_t ctl_utc_offset(sw_time at)
     return (int32_t)tm.tm_gmtoff;
 }
 
-const char *ctl_when(sw_time at, char out[32])
+const char *cli_when(sw_time at, char out[32])
 {
-    time_t seconds = (time_t)sw_floor_div(at, SW_SECOND) + ctl_utc_offset(at);
+    time_t seconds = (time_t)sw_floor_div(at, SW_SECOND) + cli_utc_offset(at);
     struct tm tm;
 
     gmtime_r(&seconds, &tm);
@@ -69,7 +69,7 @@ const char *ctl_when(sw_time at, char out[32])
     return out;
 }
 
-bool ctl_clock_is_right(struct ctl *c)
+bool cli_clock_is_right(struct cli *c)
 {
     struct sw_arena arena = {0};
     struct sw_buf body = {0};
@@ -78,19 +78,19 @@ bool ctl_clock_is_right(struct ctl *c)
     int64_t off = 0;
     char when[32];
 
-    if (c->config != NULL && ctl_request(c, "GET", "/api/v1/status", &body, &err) == 200 &&
+    if (c->config != NULL && cli_request(c, "GET", "/api/v1/status", &body, &err) == 200 &&
         sw_json_parse(&arena, sw_buf_view(&body), &status, &err) == SW_OK)
         sw_str_int(sw_json_word(sw_json_get(status, "store"), "clock_off_s"), &off);
     sw_buf_free(&body);
     sw_arena_free(&arena);
     if (off != 0)
-        ctl_fail(_("this machine's clock says %s, which the daemon does not believe; set the clock "
+        cli_fail(_("this machine's clock says %s, which the daemon does not believe; set the clock "
                    "and try again, or, if it is right, `shouwang clock confirm`"),
-                 ctl_when((sw_time)time(NULL) * SW_SECOND, when));
+                 cli_when((sw_time)time(NULL) * SW_SECOND, when));
     return off == 0;
 }
 
-bool ctl_month(const char *text, bool after, sw_time *out)
+bool cli_month(const char *text, bool after, sw_time *out)
 {
     struct sw_buf day = {0};
     sw_day first;
@@ -100,13 +100,13 @@ bool ctl_month(const char *text, bool after, sw_time *out)
     good = sw_date_parse(sw_buf_view(&day), &first);
     sw_buf_free(&day);
     if (!good)
-        return ctl_fail(_("%s is no month; written like 2026-11"), text) == CTL_GOOD;
+        return cli_fail(_("%s is no month; written like 2026-11"), text) == CLI_GOOD;
     if (after) {
         struct sw_civil c = sw_civil_of(first + 31);
 
         first = sw_day_of(c.year, c.month, 1);
     }
     *out = (sw_time)first * 86400 * SW_SECOND;
-    *out -= ctl_utc_offset(*out) * SW_SECOND;
+    *out -= cli_utc_offset(*out) * SW_SECOND;
     return true;
 }

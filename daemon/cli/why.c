@@ -14,7 +14,7 @@
 enum { CASES_MAX = 50, REFUSED_MAX = 100000, REFUSED_SHOWN = 20 };
 
 struct why {
-    struct ctl *c;
+    struct cli *c;
     struct sw_query *q;
     struct sw_jw *w;    /* --json; NULL: a page */
     struct sw_buf *out; /* the page */
@@ -227,7 +227,7 @@ static struct sw_json *ask_daemon(struct why *y, const char *path, struct sw_buf
     struct sw_err err;
 
     sw_arena_reset(&y->arena);
-    if (ctl_request(y->c, "GET", path, body, &err) == 200 &&
+    if (cli_request(y->c, "GET", path, body, &err) == 200 &&
         sw_json_parse(&y->arena, sw_buf_view(body), &answer, &err) == SW_OK)
         return answer;
     return NULL;
@@ -295,7 +295,7 @@ static void on_rejected(void *ctx, const struct sw_rejected_row *r)
     }
     if (f->n == 1)
         sw_buf_cstr(y->out, "\n== 没有受理的输入\n");
-    sw_buf_printf(y->out, "%s  %.*s：%.*s\n", ctl_when(r->at, when), SW_STR_ARG(r->reason),
+    sw_buf_printf(y->out, "%s  %.*s：%.*s\n", cli_when(r->at, when), SW_STR_ARG(r->reason),
                   SW_STR_ARG(r->text));
 }
 
@@ -346,17 +346,17 @@ static void keep_message(void *ctx, const struct sw_queue_row *r)
 
     if (m->number != 0)
         y->number[y->n_numbers++] = m->number;
-    ctl_mask_phone(m->to, to);
+    cli_mask_phone(m->to, to);
     if (y->w != NULL) {
         sw_jw_member(y->w, "message", m->id);
         sw_jw_member(y->w, "fate", r->fate);
         return;
     }
     sw_buf_printf(y->out, "消息 %.*s（%s，%.*s %s，%s）\n   %.*s\n", SW_STR_ARG(m->id),
-                  ctl_label(m->kind), SW_STR_ARG(m->gateway), to, ctl_when(m->created, when),
+                  cli_label(m->kind), SW_STR_ARG(m->gateway), to, cli_when(m->created, when),
                   SW_STR_ARG(m->body));
     sw_buf_printf(y->out, "   %s %.*s（试发%u次）\n",
-                  r->fate.n > 0 ? ctl_label(r->fate) : "尚无回执", SW_STR_ARG(r->detail),
+                  r->fate.n > 0 ? cli_label(r->fate) : "尚无回执", SW_STR_ARG(r->detail),
                   r->out.attempts);
 }
 
@@ -406,11 +406,11 @@ static void count_case(void *ctx, const struct sw_case_row *r)
 /* What kind of id it is that no case, household or area has; "": it cannot be told. */
 static const char *kind_of(struct why *y, const char *id)
 {
-    const struct sw_ruleset *rs = ctl_rules(y->c);
+    const struct sw_ruleset *rs = cli_rules(y->c);
     struct sw_case_filter f = {.owner = sw_str(id), .limit = 1};
     size_t owned = 0;
 
-    if (rs != NULL && sw_rule_find(rs, sw_str(ctl_rule(y->c, rs, id))) != SW_NONE)
+    if (rs != NULL && sw_rule_find(rs, sw_str(cli_rule(y->c, rs, id))) != SW_NONE)
         return "rule";
     if (strspn(id, "abcdefghijklmnop") == 12 && id[12] == '\0')
         return "parked";
@@ -477,7 +477,7 @@ static void tell_other(struct why *y, const char *kind, const char *id)
 {
     if (registered(y, id).n > 0)
         fprintf(stderr, _("%s is taken as a %s; for the household: shouwang why household/%s\n"),
-                id, ctl_label(sw_str(kind)), id);
+                id, cli_label(sw_str(kind)), id);
 }
 
 /* True when a message or a case has this id, or should. */
@@ -504,7 +504,7 @@ static bool find_one(struct why *y, const char *kind, const char *id)
 
 /* ---- the verb ----------------------------------------------------------------------------- */
 
-static void put_all(struct why *y, struct ctl_named what)
+static void put_all(struct why *y, struct cli_named what)
 {
     if (y->w != NULL)
         sw_jw_object(y->w);
@@ -523,7 +523,7 @@ static void put_all(struct why *y, struct ctl_named what)
     }
 }
 
-int ctl_why(struct ctl *c, int argc, char **argv)
+int cli_why(struct cli *c, int argc, char **argv)
 {
     struct sw_buf out = {0};
     struct sw_buf page = {0};
@@ -531,19 +531,19 @@ int ctl_why(struct ctl *c, int argc, char **argv)
     struct why y = {.c = c,
                     .w = c->json ? &w : NULL,
                     .out = &page,
-                    .offset = ctl_utc_offset((sw_time)time(NULL) * SW_SECOND)};
-    int result = CTL_GOOD;
+                    .offset = cli_utc_offset((sw_time)time(NULL) * SW_SECOND)};
+    int result = CLI_GOOD;
 
-    if (ctl_unknown_options(argc, argv) || argc != 2)
-        return CTL_USAGE;
-    if (ctl_open_store(c, &y.q) != CTL_GOOD)
-        return CTL_FAILED;
-    put_all(&y, ctl_named(c, argv[1]));
+    if (cli_unknown_options(argc, argv) || argc != 2)
+        return CLI_USAGE;
+    if (cli_open_store(c, &y.q) != CLI_GOOD)
+        return CLI_FAILED;
+    put_all(&y, cli_named(c, argv[1]));
     sw_query_close(y.q);
     if (y.rc == SW_OK)
         fwrite(c->json ? out.p : page.p, 1, c->json ? out.n : page.n, stdout);
     else
-        result = ctl_fail("%s", y.err.text);
+        result = cli_fail("%s", y.err.text);
     sw_arena_free(&y.arena);
     sw_buf_free(&out);
     sw_buf_free(&page);

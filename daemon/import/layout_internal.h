@@ -1,4 +1,5 @@
-/* layout_internal.h - a file of rules/feeds as it is read, before it is checked. Private to intake. */
+/* layout_internal.h - a file of rules/feeds as it is read, before it is checked. Private to intake.
+ */
 #ifndef INTAKE_LAYOUT_INTERNAL_H
 #define INTAKE_LAYOUT_INTERNAL_H
 

@@ -66,15 +66,15 @@ void sw_credentials_read(struct sw_credentials *out, const struct sw_yaml *feeds
     }
 }
 
-static sw_day today(const struct sw_part *part)
+static sw_day today(const struct sw_service *part)
 {
     sw_time off;
 
-    return sw_zone_day(sw_ruleset_schema(sw_engine_rules(sw_part_engine(part)))->zone,
-                       sw_part_clock(part, &off));
+    return sw_zone_day(sw_ruleset_schema(sw_engine_rules(sw_service_engine(part)))->zone,
+                       sw_service_clock(part, &off));
 }
 
-struct sw_str sw_credentials_feed(struct sw_credentials *all, const struct sw_part *part,
+struct sw_str sw_credentials_feed(struct sw_credentials *all, const struct sw_service *part,
                                   enum sw_credential_kind kind, struct sw_str shown,
                                   struct sw_str from, struct sw_err *err)
 {

@@ -1,5 +1,5 @@
-/* schema_internal.h - tables of what is inside schema.yaml (that of the whole: schema.h). Private to
- * model. */
+/* schema_internal.h - tables of what is inside schema.yaml (that of the whole: schema.h). Private
+ * to model. */
 #ifndef MODEL_SCHEMA_INTERNAL_H
 #define MODEL_SCHEMA_INTERNAL_H
 

@@ -6,8 +6,8 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/fates.h>
-#include <shouwang/rules/steps.h>
 #include <shouwang/report/figures.h>
+#include <shouwang/rules/steps.h>
 #include <shouwang/store/record.h>
 #include <stdlib.h>
 

@@ -2,8 +2,8 @@
 #include "store/query_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
-#include <shouwang/rules/steps.h>
 #include <shouwang/report/happened.h>
+#include <shouwang/rules/steps.h>
 #include <shouwang/store/record.h>
 #include <stdlib.h>
 

@@ -6,9 +6,9 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/number.h>
 #include <shouwang/model/registry.h>
+#include <shouwang/report/sample.h>
 #include <shouwang/rules/steps.h>
 #include <shouwang/store/record.h>
-#include <shouwang/report/sample.h>
 #include <stdlib.h>
 
 /* What costs nothing, as a household's own report, is drawn as if it took so much of its means. */

@@ -1,8 +1,8 @@
 /* activate.h - how the daemon's rule files become active: loaded, tried on a copy of the county,
  * and held when they would bring about more than messages.yaml allows without somebody's word.
  * Private to ctl and main. */
-#ifndef CTL_ACTIVATE_H
-#define CTL_ACTIVATE_H
+#ifndef CLI_ACTIVATE_H
+#define CLI_ACTIVATE_H
 
 #include <shouwang/base/json.h>
 #include <shouwang/web/api.h>

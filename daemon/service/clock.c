@@ -30,7 +30,7 @@
 
 /* ---- the clock ---------------------------------------------------------------------------- */
 
-sw_time sw_part_clock(const struct sw_part *p, sw_time *off)
+sw_time sw_service_clock(const struct sw_service *p, sw_time *off)
 {
     sw_time wall = p->conf.hooks.now(p->conf.hooks.ctx);
     bool is_new = p->now == 0;
@@ -44,44 +44,44 @@ sw_time sw_part_clock(const struct sw_part *p, sw_time *off)
     return *off > 0 || wall < log ? log : wall;
 }
 
-void sw_part_confirm_clock(struct sw_part *p)
+void sw_service_confirm_clock(struct sw_service *p)
 {
     sw_time wall = p->conf.hooks.now(p->conf.hooks.ctx);
 
     if (wall > p->now)
         p->now = wall;
-    sw_part_more_to_do(p);
+    sw_service_more_to_do(p);
 }
 
-sw_time sw_part_now(const struct sw_part *p)
+sw_time sw_service_now(const struct sw_service *p)
 {
     sw_time off;
 
-    return sw_part_clock(p, &off);
+    return sw_service_clock(p, &off);
 }
 
 /* An event tells the time, too: its department's clock is another one than ours. */
-static bool is_witness(const struct sw_part *p, const struct sw_envelope *env)
+static bool is_witness(const struct sw_service *p, const struct sw_envelope *env)
 {
     sw_time off;
-    sw_time wall = sw_part_clock(p, &off) + off;
+    sw_time wall = sw_service_clock(p, &off) + off;
 
     return off > 0 && env->has_time && env->time > wall - 2 * DAY && env->time < wall + DAY &&
            sw_schema_stream(sw_ruleset_schema(sw_engine_rules(p->engine)), env->type) != NULL;
 }
 
 /* The clock is not believed, and this event's time could be the true one. */
-static bool may_be_now(const struct sw_part *p, const struct sw_envelope *env)
+static bool may_be_now(const struct sw_service *p, const struct sw_envelope *env)
 {
     sw_time off;
-    sw_time log = sw_part_clock(p, &off);
+    sw_time log = sw_service_clock(p, &off);
     sw_time said = env->has_known && env->known > env->time ? env->known : env->time;
 
     return off != 0 && said < log + (off > 0 ? off + DAY : YEAR);
 }
 
 /* Said once, when it changes. */
-static void tell_clock(struct sw_part *p, sw_time off)
+static void tell_clock(struct sw_service *p, sw_time off)
 {
     static const char *const words[] = {
         "the clock is behind the log's time, which waits for it",
@@ -101,31 +101,31 @@ static void tell_clock(struct sw_part *p, sw_time off)
 
 /* ---- catching up -------------------------------------------------------------------------- */
 
-static void tick(struct sw_part *p, sw_time at, sw_time now)
+static void tick(struct sw_service *p, sw_time at, sw_time now)
 {
     char text[SW_RFC3339_SIZE];
 
-    sw_part_tell(p, SW_IN_TICK, now, sw_engine_tick(p->engine, at, text));
-    sw_part_flush(p);
+    sw_service_tell(p, SW_IN_TICK, now, sw_engine_tick(p->engine, at, text));
+    sw_service_flush(p);
 }
 
 /* Nobody can be told anything; or again. True: that is news. */
-static bool follow_outage(struct sw_part *p, sw_time now, bool is_out)
+static bool follow_outage(struct sw_service *p, sw_time now, bool is_out)
 {
     if (is_out == sw_engine_in_outage(p->engine) || sw_engine_in_history(p->engine) ||
         sw_engine_day(p->engine) == SW_DAY_NEVER)
         return false;
-    sw_part_tell(p, SW_IN_OUTAGE, now, is_out ? SW_STR("begin") : SW_STR("end"));
+    sw_service_tell(p, SW_IN_OUTAGE, now, is_out ? SW_STR("begin") : SW_STR("end"));
     return true;
 }
 
-bool sw_part_catch_up(struct sw_part *p, sw_time now)
+bool sw_service_catch_up(struct sw_service *p, sw_time now)
 {
     const struct sw_zone *zone = sw_ruleset_schema(sw_engine_rules(p->engine))->zone;
     double until = 0;
     sw_time off;
 
-    sw_part_clock(p, &off);
+    sw_service_clock(p, &off);
     if (off > 0 || sw_engine_next_moment(p->engine) < now - GAP)
         follow_outage(p, now, true);
     for (;;) {
@@ -145,67 +145,67 @@ bool sw_part_catch_up(struct sw_part *p, sw_time now)
             continue; /* what waited for its end is told */
         if (p->next_rules == NULL)
             return true;
-        sw_part_activate_waiting(p, now);
+        sw_service_activate_waiting(p, now);
     }
 }
 
-bool sw_part_pass_time(struct sw_part *p)
+bool sw_service_pass_time(struct sw_service *p)
 {
     sw_time off;
     sw_time now;
 
     if (p->conf.loop == NULL)
-        sw_part_when_still(p);
+        sw_service_when_still(p);
     if (p->closing || p->dead || p->order != NULL || p->reads_anew ||
         sw_engine_in_history(p->engine))
         return false;
-    now = sw_part_clock(p, &off);
+    now = sw_service_clock(p, &off);
     tell_clock(p, off);
     if (sw_engine_day(p->engine) == SW_DAY_NEVER || p->with_writer >= PIPELINE)
         return false;
-    if (!sw_part_catch_up(p, now))
+    if (!sw_service_catch_up(p, now))
         return true;
-    sw_part_tell_refusals(p, now);
-    sw_part_flush(p);
-    sw_part_resume_sources(p);
-    return sw_part_forget_old(p);
+    sw_service_tell_refusals(p, now);
+    sw_service_flush(p);
+    sw_service_resume_sources(p);
+    return sw_service_forget_old(p);
 }
 
-void sw_part_end_history(struct sw_part *p)
+void sw_service_end_history(struct sw_service *p)
 {
     if (!sw_engine_in_history(p->engine))
         return;
-    sw_part_tell(p, SW_IN_HISTORY, sw_part_now(p), SW_STR("end"));
-    while (sw_part_pass_time(p)) {}
-    sw_part_touch(p);
+    sw_service_tell(p, SW_IN_HISTORY, sw_service_now(p), SW_STR("end"));
+    while (sw_service_pass_time(p)) {}
+    sw_service_touch(p);
 }
 
 /* ---- of an offer -------------------------------------------------------------------------- */
 
 /* The county's time, once the input was heard as a witness of it; false: a county does not begin on
  * a day that cannot be. */
-static bool ask_clock(struct sw_part *p, const struct sw_offer *o, sw_time *now)
+static bool ask_clock(struct sw_service *p, const struct sw_offer *o, sw_time *now)
 {
     struct sw_envelope env;
     struct sw_err err;
     sw_time off;
 
-    *now = sw_part_clock(p, &off);
+    *now = sw_service_clock(p, &off);
     if (off != 0 && p->now == 0) {
-        sw_part_later(p, o,
-                      _("this machine's clock is wrong; the county can begin when it is set"));
+        sw_service_later(p, o,
+                         _("this machine's clock is wrong; the county can begin when it is set"));
         return false;
     }
     if (off > 0 && o->kind == SW_IN_EVENT &&
         sw_envelope_read(&p->open->arena, o->body, &env, &err) == SW_ACCEPTED &&
         is_witness(p, &env)) {
-        sw_part_confirm_clock(p);
-        *now = sw_part_now(p);
+        sw_service_confirm_clock(p);
+        *now = sw_service_now(p);
     }
     return true;
 }
 
-bool sw_part_is_ahead(struct sw_part *p, const struct sw_offer *o, enum sw_refusal why)
+bool sw_service_is_ahead(struct sw_service *p, const struct sw_offer *o, enum sw_refusal why)
 {
     struct sw_envelope env;
     struct sw_err err;
@@ -215,14 +215,14 @@ bool sw_part_is_ahead(struct sw_part *p, const struct sw_offer *o, enum sw_refus
            may_be_now(p, &env);
 }
 
-bool sw_part_time_of(struct sw_part *p, const struct sw_offer *o, sw_time *now)
+bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time *now)
 {
     struct sw_refused refused;
     struct sw_arena *arena = &p->open->arena;
     struct sw_envelope env;
 
     if (!o->history && sw_engine_in_history(p->engine)) {
-        sw_part_later(
+        sw_service_later(
             p, o, _("the county's history is being told; live inputs are taken when it has ended"));
         return false;
     }
@@ -231,7 +231,7 @@ bool sw_part_time_of(struct sw_part *p, const struct sw_offer *o, sw_time *now)
     if (!o->history)
         return true;
     if (!sw_engine_in_history(p->engine) && sw_engine_day(p->engine) != SW_DAY_NEVER) {
-        sw_part_later(p, o, _("history can only be told to a county that has not gone live"));
+        sw_service_later(p, o, _("history can only be told to a county that has not gone live"));
         return false;
     }
     if (sw_envelope_read(arena, o->body, &env, &refused.err) != SW_ACCEPTED) {
@@ -244,7 +244,7 @@ bool sw_part_time_of(struct sw_part *p, const struct sw_offer *o, sw_time *now)
         refused.why = SW_REFUSED_BAD_DATE;
         sw_fail(&refused.err, SW_EINVALID,
                 _("a history is told of the past: recordedtime lies ahead"));
-        sw_part_reject(p, o, &refused);
+        sw_service_reject(p, o, &refused);
         return false;
     }
     if (*now < p->now)

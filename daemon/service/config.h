@@ -1,8 +1,8 @@
 /* config.h - the configuration file, for the daemon and the tool. Private to ctl and main.
  * Every key is checked; unknown ones are errors. An example with all keys: systemd/shouwang.yaml.
  */
-#ifndef CTL_CONFIG_H
-#define CTL_CONFIG_H
+#ifndef CLI_CONFIG_H
+#define CLI_CONFIG_H
 
 #include <shouwang/base/log.h>
 #include <shouwang/base/yaml_keys.h>

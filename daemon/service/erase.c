@@ -11,7 +11,7 @@
  * The snapshot goes first, for it has them, too. Copies of the database as earlier versions of the
  * program left it go as well. */
 #include "service_internal.h"
-#include "query_internal.h"
+#include "store/query_internal.h"
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
@@ -23,7 +23,7 @@
 /* ---- the engine's answers, as the store asks ------------------------------------------------ */
 
 struct erasing {
-    struct sw_part *part;
+    struct sw_service *part;
     struct sw_erasure *erasure;
     struct sw_engine *loaded; /* the county after the erasure */
 };
@@ -54,7 +54,7 @@ static enum sw_code load_result(void *ctx, void *reader, struct sw_err *err)
     struct erasing *g = ctx;
     struct sw_err why;
 
-    if (sw_part_load(g->part, reader, &g->loaded, &why) == SW_OK)
+    if (sw_service_load(g->part, reader, &g->loaded, &why) == SW_OK)
         return SW_OK;
     sw_log(SW_LOG_ERROR, "store", "an erasure was rolled back", "error=\"%s\"", why.text);
     return sw_fail(err, SW_EINVALID,
@@ -64,7 +64,7 @@ static enum sw_code load_result(void *ctx, void *reader, struct sw_err *err)
 
 /* ---- texts that have not gone ---------------------------------------------------------------- */
 
-void sw_part_withdraw(struct sw_part *p, struct sw_str message)
+void sw_service_withdraw(struct sw_service *p, struct sw_str message)
 {
     const struct sw_outbox_row row = {.message.id = message, .state = SW_OUT_FINAL};
 
@@ -78,7 +78,7 @@ static bool note_waiting(void *ctx, const struct sw_outbox_row *m)
 }
 
 /* Delivery has copies of what waits: it is told of those that the commit ends. */
-static enum sw_code commit_and_withdraw(struct sw_part *p, const struct sw_commit *c,
+static enum sw_code commit_and_withdraw(struct sw_service *p, const struct sw_commit *c,
                                         struct sw_err *err)
 {
     const struct sw_backend *b = p->conf.backend;
@@ -92,7 +92,7 @@ static enum sw_code commit_and_withdraw(struct sw_part *p, const struct sw_commi
         rc = SW_EIO; /* it is done, and cannot be ordered again: the next start goes on */
     for (uint32_t i = 0; rc == SW_OK && i < before.count; i++) {
         if (sw_intern_find(&after, sw_intern_text(&before, i)) == SW_NONE)
-            sw_part_withdraw(p, sw_intern_text(&before, i));
+            sw_service_withdraw(p, sw_intern_text(&before, i));
     }
     sw_intern_free(&before);
     sw_intern_free(&after);
@@ -103,7 +103,7 @@ static enum sw_code commit_and_withdraw(struct sw_part *p, const struct sw_commi
 
 /* Commits the erasure and switches to the engine loaded from it. The writer must be stopped.
  * `in` is the order, or NULL if the log has it already. */
-static enum sw_code commit(struct sw_part *p, struct sw_erasure *x, const struct sw_input *in,
+static enum sw_code commit(struct sw_service *p, struct sw_erasure *x, const struct sw_input *in,
                            struct sw_err *err)
 {
     struct erasing g = {p, x, NULL};
@@ -122,7 +122,7 @@ static enum sw_code commit(struct sw_part *p, struct sw_erasure *x, const struct
                                 .forgotten = f.households.n > 0 ? &f : NULL};
     enum sw_code rc;
 
-    sw_erasure_set_tokens(x, sw_part_name_token, p);
+    sw_erasure_set_tokens(x, sw_service_name_token, p);
     rc = commit_and_withdraw(p, &c, err);
     if (rc != SW_OK || g.loaded == NULL) {
         sw_engine_free(g.loaded);
@@ -135,25 +135,25 @@ static enum sw_code commit(struct sw_part *p, struct sw_erasure *x, const struct
 }
 
 /* The county is read without the snapshot, which has what the log does not have any more. */
-static enum sw_code read_anew(struct sw_part *p, struct sw_err *err)
+static enum sw_code read_anew(struct sw_service *p, struct sw_err *err)
 {
     struct sw_engine *before = p->engine;
     bool lived;
-    enum sw_code rc = sw_part_snapshot_drop(p, err);
+    enum sw_code rc = sw_service_snapshot_drop(p, err);
 
     if (rc != SW_OK)
         return rc;
-    rc = sw_part_read_county(p, &lived, err);
+    rc = sw_service_read_county(p, &lived, err);
     sw_engine_free(before);
     return rc;
 }
 
 /* The order is in the log, and memory as the log has it. */
-static enum sw_code forget(struct sw_part *p, struct sw_erasure *x, struct sw_err *err)
+static enum sw_code forget(struct sw_service *p, struct sw_erasure *x, struct sw_err *err)
 {
-    const struct sw_input in = {p->pos + 1, sw_part_now(p), SW_IN_EVENT, sw_erasure_body(x)};
+    const struct sw_input in = {p->pos + 1, sw_service_now(p), SW_IN_EVENT, sw_erasure_body(x)};
     bool is_there = sw_erasure_households(x).n > 0;
-    enum sw_code rc = is_there ? sw_part_snapshot_drop(p, err) : SW_OK;
+    enum sw_code rc = is_there ? sw_service_snapshot_drop(p, err) : SW_OK;
 
     if (rc == SW_OK)
         rc = commit(p, x, &in, err);
@@ -166,7 +166,8 @@ static enum sw_code forget(struct sw_part *p, struct sw_erasure *x, struct sw_er
     return rc;
 }
 
-static void answer(struct sw_part *p, enum sw_ack_kind kind, const char *reason, const char *text)
+static void answer(struct sw_service *p, enum sw_ack_kind kind, const char *reason,
+                   const char *text)
 {
     const struct sw_offer *o = &p->ordered;
 
@@ -175,34 +176,35 @@ static void answer(struct sw_part *p, enum sw_ack_kind kind, const char *reason,
 }
 
 /* The writer has nothing to do, and is stopped meanwhile. `x` NULL: nobody is erased. */
-static enum sw_code stand_still(struct sw_part *p, struct sw_erasure *x, struct sw_err *err)
+static enum sw_code stand_still(struct sw_service *p, struct sw_erasure *x, struct sw_err *err)
 {
     enum sw_code rc;
 
     sw_writer_stop(p->writer);
     if (x != NULL)
-        sw_part_end_reading(p); /* it knows them */
+        sw_service_end_reading(p); /* it knows them */
     rc = x != NULL            ? forget(p, x, err)
-         : p->reading != NULL ? sw_part_take_reading(p, err)
+         : p->reading != NULL ? sw_service_take_reading(p, err)
                               : read_anew(p, err);
-    p->writer = sw_writer_start(p->conf.loop, p->conf.backend, p->handle, sw_part_writer_events(p));
+    p->writer =
+        sw_writer_start(p->conf.loop, p->conf.backend, p->handle, sw_service_writer_events(p));
     if (rc == SW_OK && x == NULL)
         sw_log(SW_LOG_INFO, "store", "what is kept no more is forgotten", "rows=%lld",
                (long long)p->gone);
     if (rc == SW_OK) {
         p->gone = 0;
-        sw_part_end_marks(p);
-        sw_part_tell(p, SW_IN_OUTAGE, p->now, SW_STR("restart")); /* who is due is not known */
+        sw_service_end_marks(p);
+        sw_service_tell(p, SW_IN_OUTAGE, p->now, SW_STR("restart")); /* who is due is not known */
         p->snapshot_at = 1; /* long ago: with the next commit */
-        sw_part_touch(p);
+        sw_service_touch(p);
     }
     return rc;
 }
 
-static enum sw_code carry_out_order(struct sw_part *p, struct sw_err *err)
+static enum sw_code carry_out_order(struct sw_service *p, struct sw_err *err)
 {
     char *order = p->order;
-    struct sw_input in = {p->pos + 1, sw_part_now(p), SW_IN_EVENT, sw_str(order)};
+    struct sw_input in = {p->pos + 1, sw_service_now(p), SW_IN_EVENT, sw_str(order)};
     enum sw_refusal why;
     struct sw_erasure *x = sw_erasure_new(p->engine, &in, &why, err);
     enum sw_code rc = x == NULL ? SW_OK : stand_still(p, x, err);
@@ -221,12 +223,12 @@ static enum sw_code carry_out_order(struct sw_part *p, struct sw_err *err)
     return rc == SW_EINVALID ? SW_OK : rc;
 }
 
-void sw_part_when_still(struct sw_part *p)
+void sw_service_when_still(struct sw_service *p)
 {
     struct sw_err err = {.code = SW_OK};
     enum sw_code rc;
 
-    if ((p->order == NULL && !p->reads_anew) || p->with_writer > 0 || sw_part_has_open(p) ||
+    if ((p->order == NULL && !p->reads_anew) || p->with_writer > 0 || sw_service_has_open(p) ||
         p->closing || p->dead)
         return;
     rc = p->order != NULL ? carry_out_order(p, &err) : stand_still(p, NULL, &err);
@@ -236,10 +238,10 @@ void sw_part_when_still(struct sw_part *p)
         p->conf.hooks.fatal(p->conf.hooks.ctx, err.text);
         return;
     }
-    sw_part_resume_sources(p);
+    sw_service_resume_sources(p);
 }
 
-void sw_part_erase_soon(struct sw_part *p, const struct sw_offer *o)
+void sw_service_erase_soon(struct sw_service *p, const struct sw_offer *o)
 {
     p->ordered = *o;
     p->order = sw_str_dup(o->body);
@@ -277,7 +279,7 @@ static void note_newest(void *ctx, const struct sw_erased_row *r)
         *(int64_t *)ctx = r->seq;
 }
 
-enum sw_code sw_part_finish_erasure(struct sw_part *p, struct sw_err *err)
+enum sw_code sw_service_finish_erasure(struct sw_service *p, struct sw_err *err)
 {
     struct sw_intern ids = {.count = 0};
     struct sw_erasure *x = NULL;
@@ -304,7 +306,7 @@ enum sw_code sw_part_finish_erasure(struct sw_part *p, struct sw_err *err)
     return rc == SW_EINVALID ? SW_EBAD : rc;
 }
 
-static bool is_known(const struct sw_part *p, uint64_t key, sw_time at)
+static bool is_known(const struct sw_service *p, uint64_t key, sw_time at)
 {
     uint32_t next = 0;
     uint64_t found;
@@ -317,7 +319,7 @@ static bool is_known(const struct sw_part *p, uint64_t key, sw_time at)
     return false;
 }
 
-enum sw_code sw_part_erase_again(struct sw_part *p, struct sw_str marked, struct sw_err *err)
+enum sw_code sw_service_erase_again(struct sw_service *p, struct sw_str marked, struct sw_err *err)
 {
     enum sw_code rc = SW_OK;
     struct sw_str line;

@@ -9,7 +9,7 @@
 /* Inputs of one feed that a batch takes however full others have made it. */
 enum { SHARE = 32 };
 
-struct sw_feed_counts *sw_part_feed(struct sw_part *p, struct sw_str name)
+struct sw_feed_counts *sw_service_feed(struct sw_service *p, struct sw_str name)
 {
     for (size_t i = 0; i < p->feeds.n; i++) {
         if (sw_str_eq(p->feeds.at[i].name, name))
@@ -19,30 +19,30 @@ struct sw_feed_counts *sw_part_feed(struct sw_part *p, struct sw_str name)
     return &p->feeds.at[p->feeds.n - 1];
 }
 
-const struct sw_feed_counts *sw_part_feeds(const struct sw_part *p, size_t *n)
+const struct sw_feed_counts *sw_service_feeds(const struct sw_service *p, size_t *n)
 {
     *n = p->feeds.n;
     return p->feeds.at;
 }
 
-void sw_part_put_off(struct sw_part *p, struct sw_str feed)
+void sw_service_put_off(struct sw_service *p, struct sw_str feed)
 {
-    sw_part_feed(p, feed)->waits++;
+    sw_service_feed(p, feed)->waits++;
 }
 
-bool sw_part_has_share(const struct sw_feed_counts *f)
+bool sw_service_has_share(const struct sw_feed_counts *f)
 {
     return f->in_batch < SHARE;
 }
 
-void sw_part_share_anew(struct sw_part *p)
+void sw_service_share_anew(struct sw_service *p)
 {
     for (size_t i = 0; i < p->feeds.n; i++)
         p->feeds.at[i].in_batch = 0;
 }
 
 /* The county's mistake and not the sender's, who keeps its events until it is mended. */
-static void put_off_undeclared(struct sw_part *p, const struct sw_offer *o)
+static void put_off_undeclared(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_err err;
 
@@ -50,11 +50,11 @@ static void put_off_undeclared(struct sw_part *p, const struct sw_offer *o)
             _("the county has to give %.*s a source: under feeds: in schema.yaml"),
             SW_STR_ARG(o->feed));
     sw_log(SW_LOG_ERROR, "intake", "a feed is not declared", "error=\"%s\"", err.text);
-    sw_part_later(p, o, err.text);
+    sw_service_later(p, o, err.text);
 }
 
-bool sw_part_admits(struct sw_part *p, struct sw_offer *o, struct sw_envelope *env,
-                    struct sw_arena *arena)
+bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_envelope *env,
+                       struct sw_arena *arena)
 {
     const struct sw_schema *schema = sw_ruleset_schema(sw_engine_rules(p->engine));
     const struct sw_feed *feed = sw_schema_feed(schema, o->feed);
@@ -81,6 +81,6 @@ bool sw_part_admits(struct sw_part *p, struct sw_offer *o, struct sw_envelope *e
     }
     sw_log(SW_LOG_WARN, "intake", "an event is not admitted", "feed=%.*s reason=%s",
            SW_STR_ARG(o->feed), sw_refusal_name(why));
-    sw_part_reject(p, o, &(struct sw_refused){why, err});
+    sw_service_reject(p, o, &(struct sw_refused){why, err});
     return false;
 }

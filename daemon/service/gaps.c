@@ -16,7 +16,7 @@ enum {
 /* One of eleven digits could be a phone, and none is kept (base/veil.h). */
 #define NUMBER_MAX INT64_C(9999999999)
 
-static struct gaps *find(const struct sw_part *p, struct sw_str feed, struct sw_str publisher)
+static struct gaps *find(const struct sw_service *p, struct sw_str feed, struct sw_str publisher)
 {
     for (size_t i = p->gaps.n; i-- > 0;) {
         struct gaps *g = &p->gaps.at[i];
@@ -36,12 +36,12 @@ static void note_kept(struct gaps *g, const struct sw_gaps_row *row)
     g->row.lost = row->lost;
 }
 
-void sw_part_gaps_recall(void *part, const struct sw_gaps_row *row)
+void sw_service_gaps_recall(void *part, const struct sw_gaps_row *row)
 {
-    struct sw_part *p = part;
+    struct sw_service *p = part;
     struct gaps *g = SW_ADD(p->gaps);
 
-    *g = (struct gaps){.row = {.feed = sw_part_feed(p, row->feed)->name,
+    *g = (struct gaps){.row = {.feed = sw_service_feed(p, row->feed)->name,
                                .publisher = sw_arena_str(&p->names, row->publisher)},
                        .lost = row->lost};
     note_kept(g, row);
@@ -59,7 +59,7 @@ static bool is_name(struct sw_str s)
 }
 
 /* NULL: no more can be followed. */
-static struct gaps *follow(struct sw_part *p, struct sw_str feed, struct sw_str publisher)
+static struct gaps *follow(struct sw_service *p, struct sw_str feed, struct sw_str publisher)
 {
     struct gaps *g = find(p, feed, publisher);
     size_t n = 0;
@@ -73,11 +73,11 @@ static struct gaps *follow(struct sw_part *p, struct sw_str feed, struct sw_str 
                SW_STR_ARG(feed));
         return NULL;
     }
-    sw_part_gaps_recall(p, &(struct sw_gaps_row){feed, publisher, SW_STR("1-"), 0, 0});
+    sw_service_gaps_recall(p, &(struct sw_gaps_row){feed, publisher, SW_STR("1-"), 0, 0});
     return &p->gaps.at[p->gaps.n - 1];
 }
 
-static size_t gaps_of(const struct sw_part *p, struct sw_str feed)
+static size_t gaps_of(const struct sw_service *p, struct sw_str feed)
 {
     size_t n = 0;
 
@@ -101,7 +101,8 @@ static int64_t number_of(const struct sw_json *veiled, struct sw_str came)
     return n > 0 && n <= NUMBER_MAX ? n : 0;
 }
 
-void sw_part_gaps_note(struct sw_part *p, const struct sw_offer *o, const struct sw_json *event)
+void sw_service_gaps_note(struct sw_service *p, const struct sw_offer *o,
+                          const struct sw_json *event)
 {
     const struct sw_str feed = o->feed;
     int64_t n = number_of(event, o->body);
@@ -117,7 +118,7 @@ void sw_part_gaps_note(struct sw_part *p, const struct sw_offer *o, const struct
     if (r == NULL || (r->first < n && n < r->last && gaps_of(p, feed) >= GAPS_MAX))
         return;
     if (r->last == SW_RANGE_OPEN && r->first < n) {
-        sw_part_feed(p, feed)->skipped += (uint64_t)(n - r->first);
+        sw_service_feed(p, feed)->skipped += (uint64_t)(n - r->first);
         sw_log(SW_LOG_WARN, "intake", "a gap", "feed=%.*s first=%lld last=%lld publisher=\"%s\"",
                SW_STR_ARG(feed), (long long)r->first, (long long)n - 1, g->row.publisher.p);
     }
@@ -125,7 +126,8 @@ void sw_part_gaps_note(struct sw_part *p, const struct sw_offer *o, const struct
     g->is_changed = p->open->has_gaps = true;
 }
 
-void sw_part_give_up(struct sw_part *p, struct sw_str feed, struct sw_str publisher, int64_t before)
+void sw_service_give_up(struct sw_service *p, struct sw_str feed, struct sw_str publisher,
+                        int64_t before)
 {
     struct gaps *g = before > 1 && before <= NUMBER_MAX + 1 ? follow(p, feed, publisher) : NULL;
     int64_t n = g == NULL ? 0 : sw_ranges_remove(&g->missing, 1, before - 1);
@@ -136,10 +138,10 @@ void sw_part_give_up(struct sw_part *p, struct sw_str feed, struct sw_str publis
            SW_STR_ARG(feed), (long long)n, g->row.publisher.p);
     g->lost += n;
     g->is_changed = p->open->has_gaps = true;
-    sw_part_touch(p);
+    sw_service_touch(p);
 }
 
-void sw_part_gaps_put(struct sw_part *p, struct batch *b)
+void sw_service_gaps_put(struct sw_service *p, struct batch *b)
 {
     for (size_t i = 0; i < p->gaps.n && b->has_gaps; i++) {
         struct gaps *g = &p->gaps.at[i];
@@ -155,7 +157,7 @@ void sw_part_gaps_put(struct sw_part *p, struct batch *b)
     }
 }
 
-void sw_part_gaps_committed(struct sw_part *p, const struct batch *b)
+void sw_service_gaps_committed(struct sw_service *p, const struct batch *b)
 {
     for (size_t i = 0; i < b->gaps.n; i++) {
         struct gaps *g = find(p, b->gaps.at[i].feed, b->gaps.at[i].publisher);
@@ -165,19 +167,20 @@ void sw_part_gaps_committed(struct sw_part *p, const struct batch *b)
     }
 }
 
-struct sw_str sw_part_missing(const struct sw_part *p, struct sw_str feed, struct sw_str publisher)
+struct sw_str sw_service_missing(const struct sw_service *p, struct sw_str feed,
+                                 struct sw_str publisher)
 {
     const struct gaps *g = find(p, feed, publisher);
 
     return g == NULL ? SW_STR("1-") : g->row.missing;
 }
 
-const struct sw_gaps_row *sw_part_gaps(const struct sw_part *p, size_t i)
+const struct sw_gaps_row *sw_service_gaps(const struct sw_service *p, size_t i)
 {
     return i < p->gaps.n ? &p->gaps.at[i].row : NULL;
 }
 
-void sw_part_gaps_free(struct sw_part *p)
+void sw_service_gaps_free(struct sw_service *p)
 {
     for (size_t i = 0; i < p->gaps.n; i++) {
         free(p->gaps.at[i].missing.at);

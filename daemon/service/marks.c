@@ -24,7 +24,7 @@ struct marks {
 };
 
 /* False: there is none, or that of another county. `text`: all of it. */
-static bool read_marks(const struct sw_part *p, struct marks *m, struct sw_buf *text)
+static bool read_marks(const struct sw_service *p, struct marks *m, struct sw_buf *text)
 {
     struct sw_err err;
 
@@ -34,7 +34,7 @@ static bool read_marks(const struct sw_part *p, struct marks *m, struct sw_buf *
 }
 
 /* Who was erased, as nobody can read it: a backup from before that knows them. */
-static void put_erased(const struct sw_part *p, struct sw_buf *text)
+static void put_erased(const struct sw_service *p, struct sw_buf *text)
 {
     char letters[SW_MATCH_SIZE];
     uint32_t at = 0;
@@ -47,20 +47,20 @@ static void put_erased(const struct sw_part *p, struct sw_buf *text)
     }
 }
 
-enum sw_code sw_part_check_erased(struct sw_part *p, struct sw_err *err)
+enum sw_code sw_service_check_erased(struct sw_service *p, struct sw_err *err)
 {
     struct sw_buf text = {0};
     struct marks m;
     enum sw_code rc = SW_OK;
 
     if (p->pos > 0 && read_marks(p, &m, &text))
-        rc = sw_part_erase_again(p, sw_buf_view(&text), err);
+        rc = sw_service_erase_again(p, sw_buf_view(&text), err);
     sw_buf_free(&text);
     return rc;
 }
 
 /* What is read of the part stays as it is while the writer is at work. */
-static void put_marks(const struct sw_part *p, int64_t cases)
+static void put_marks(const struct sw_service *p, int64_t cases)
 {
     struct sw_buf text = {0};
     struct sw_err err;
@@ -75,13 +75,13 @@ static void put_marks(const struct sw_part *p, int64_t cases)
     sw_buf_free(&text);
 }
 
-static void write_marks(struct sw_part *p, int64_t cases)
+static void write_marks(struct sw_service *p, int64_t cases)
 {
     p->reserved = cases;
     put_marks(p, cases);
 }
 
-void sw_part_reserve(struct sw_part *p, struct batch *b)
+void sw_service_reserve(struct sw_service *p, struct batch *b)
 {
     int64_t next = sw_engine_next_case(p->engine);
 
@@ -89,7 +89,7 @@ void sw_part_reserve(struct sw_part *p, struct batch *b)
         b->reserves = p->reserved = next + RESERVED;
 }
 
-void sw_part_before_commit(void *ctx, void *job)
+void sw_service_before_commit(void *ctx, void *job)
 {
     const struct batch *b = job;
 
@@ -97,19 +97,19 @@ void sw_part_before_commit(void *ctx, void *job)
         put_marks(ctx, b->reserves);
 }
 
-static void tell_engine(struct sw_part *p, sw_time at, int64_t first)
+static void tell_engine(struct sw_service *p, sw_time at, int64_t first)
 {
     char body[80];
 
     snprintf(body, sizeof(body), "%lld %lld %lld", (long long)at, (long long)p->now,
              (long long)first);
-    sw_part_tell(p, SW_IN_RESTORED, sw_part_now(p), sw_str(body));
+    sw_service_tell(p, SW_IN_RESTORED, sw_service_now(p), sw_str(body));
     sw_log(SW_LOG_WARN, "store",
            "a backup was restored; nothing is sent until `shouwang queue release`",
            "next_case=%lld", (long long)first);
 }
 
-void sw_part_check_marks(struct sw_part *p)
+void sw_service_check_marks(struct sw_service *p)
 {
     int64_t next = sw_engine_next_case(p->engine);
     struct marks m = {.epoch = 0};
@@ -131,16 +131,16 @@ void sw_part_check_marks(struct sw_part *p)
     write_marks(p, (has_marks && m.cases > next ? m.cases : next) + (has_marks ? 0 : RESERVED));
 }
 
-void sw_part_end_marks(struct sw_part *p)
+void sw_service_end_marks(struct sw_service *p)
 {
     p->marked_pos = p->pos;
     write_marks(p, p->reserved);
 }
 
-void sw_part_release(struct sw_part *p)
+void sw_service_release(struct sw_service *p)
 {
     if (!sw_engine_restored(p->engine).holds)
         return;
-    sw_part_tell(p, SW_IN_RESTORED, sw_part_now(p), SW_STR("release"));
-    sw_part_touch(p);
+    sw_service_tell(p, SW_IN_RESTORED, sw_service_now(p), SW_STR("release"));
+    sw_service_touch(p);
 }

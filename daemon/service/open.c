@@ -1,6 +1,6 @@
 /* open.c - taking over a database, and the way back down. */
 #include "service_internal.h"
-#include "query_internal.h"
+#include "store/query_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
@@ -13,7 +13,7 @@
 enum { PROGRESS_EVERY = 10000 };
 
 struct opening {
-    struct sw_part *p;
+    struct sw_service *p;
     int64_t done;
     uint64_t refused;
 };
@@ -32,7 +32,7 @@ static bool on_input(void *ctx, bool accepted, const struct sw_effects *fx)
     return true;
 }
 
-enum sw_code sw_part_read_county(struct sw_part *p, bool *lived, struct sw_err *err)
+enum sw_code sw_service_read_county(struct sw_service *p, bool *lived, struct sw_err *err)
 {
     struct opening o = {.p = p};
     struct sw_replay r = {.err = err, .each = on_input, .ctx = &o};
@@ -55,8 +55,8 @@ enum sw_code sw_part_read_county(struct sw_part *p, bool *lived, struct sw_err *
     return rc;
 }
 
-enum sw_code sw_part_load(struct sw_part *p, void *reader, struct sw_engine **out,
-                          struct sw_err *err)
+enum sw_code sw_service_load(struct sw_service *p, void *reader, struct sw_engine **out,
+                             struct sw_err *err)
 {
     struct sw_query q = {.backend = p->conf.backend,
                          .reader = reader,
@@ -73,7 +73,7 @@ enum sw_code sw_part_load(struct sw_part *p, void *reader, struct sw_engine **ou
     return rc;
 }
 
-static void tell_program(struct sw_part *p)
+static void tell_program(struct sw_service *p)
 {
     struct sw_buf body = {0};
     const char *last;
@@ -82,7 +82,7 @@ static void tell_program(struct sw_part *p)
         return;
     sw_buf_printf(&body, "%s %s", sw_program, sw_version);
     sw_log(SW_LOG_INFO, "store", "another program goes on", "before=%s now=%s", last, sw_version);
-    sw_part_tell(p, SW_IN_PROGRAM, sw_part_now(p), sw_buf_view(&body));
+    sw_service_tell(p, SW_IN_PROGRAM, sw_service_now(p), sw_buf_view(&body));
     sw_buf_free(&body);
 }
 
@@ -116,7 +116,7 @@ static bool is_same_case(void *ctx, const struct sw_case_row *was)
 
 /* A cadre's answer names a case by its number: a program that would number them otherwise must not
  * go on with them. */
-static enum sw_code compare_cases(struct sw_part *p, struct sw_err *err)
+static enum sw_code compare_cases(struct sw_service *p, struct sw_err *err)
 {
     struct comparison c = {.engine = p->engine};
     struct sw_engine_counts counts = {0};
@@ -136,7 +136,7 @@ static enum sw_code compare_cases(struct sw_part *p, struct sw_err *err)
 }
 
 /* An engine for an empty log, whose first input makes the rules active. */
-static enum sw_code settle_rules(struct sw_part *p, struct sw_err *err)
+static enum sw_code settle_rules(struct sw_service *p, struct sw_err *err)
 {
     struct sw_ruleset *files = p->conf.rules;
 
@@ -155,7 +155,7 @@ static enum sw_code settle_rules(struct sw_part *p, struct sw_err *err)
 
 static bool hand_over(void *ctx, const struct sw_outbox_row *m)
 {
-    struct sw_part *p = ctx;
+    struct sw_service *p = ctx;
 
     p->conf.hooks.message(p->conf.hooks.ctx, m, false);
     return true;
@@ -167,13 +167,13 @@ static void on_prepare(struct ev_loop *loop, ev_prepare *w, int revents)
 {
     (void)loop;
     (void)revents;
-    sw_part_flush_in_turn(w->data);
-    sw_part_when_still(w->data);
+    sw_service_flush_in_turn(w->data);
+    sw_service_when_still(w->data);
 }
 
-static void pass(struct sw_part *p)
+static void pass(struct sw_service *p)
 {
-    if (sw_part_pass_time(p))
+    if (sw_service_pass_time(p))
         ev_idle_start(p->conf.loop, &p->busy);
     else
         ev_idle_stop(p->conf.loop, &p->busy);
@@ -193,15 +193,15 @@ static void on_idle(struct ev_loop *loop, ev_idle *w, int revents)
     pass(w->data);
 }
 
-void sw_part_more_to_do(struct sw_part *p)
+void sw_service_more_to_do(struct sw_service *p)
 {
     if (p->conf.loop != NULL)
         ev_idle_start(p->conf.loop, &p->busy);
     else
-        sw_part_pass_time(p);
+        sw_service_pass_time(p);
 }
 
-static void start_watchers(struct sw_part *p)
+static void start_watchers(struct sw_service *p)
 {
     ev_prepare_init(&p->prepare, on_prepare);
     ev_set_priority(&p->prepare, EV_MAXPRI);
@@ -212,7 +212,7 @@ static void start_watchers(struct sw_part *p)
     ev_timer_start(p->conf.loop, &p->second);
 }
 
-static void stop_watchers(struct sw_part *p)
+static void stop_watchers(struct sw_service *p)
 {
     ev_prepare_stop(p->conf.loop, &p->prepare);
     ev_timer_stop(p->conf.loop, &p->second);
@@ -221,7 +221,7 @@ static void stop_watchers(struct sw_part *p)
 
 /* ---- open and close ----------------------------------------------------------------------- */
 
-static void free_part(struct sw_part *p)
+static void free_part(struct sw_service *p)
 {
     sw_engine_free(p->engine);
     sw_ruleset_free(p->next_rules);
@@ -236,7 +236,7 @@ static void free_part(struct sw_part *p)
         p->spare = b->next;
         sw_batch_free(b);
     }
-    sw_part_gaps_free(p);
+    sw_service_gaps_free(p);
     free(p->feeds.at);
     sw_arena_free(&p->names);
     sw_arena_free(&p->offer);
@@ -246,7 +246,7 @@ static void free_part(struct sw_part *p)
     free(p);
 }
 
-static enum sw_code take_key(struct sw_part *p, struct sw_err *err)
+static enum sw_code take_key(struct sw_service *p, struct sw_err *err)
 {
     if (p->conf.key_file == NULL && p->lease.has_key)
         return SW_OK;
@@ -255,7 +255,7 @@ static enum sw_code take_key(struct sw_part *p, struct sw_err *err)
 
 /* A key is made with its database. Where it is alone, somebody took the database away: a new one
  * would begin an empty county, and SQLite would throw away what is left of the old one's log. */
-static enum sw_code miss_database(const struct sw_part_conf *conf, struct sw_err *err)
+static enum sw_code miss_database(const struct sw_service_conf *conf, struct sw_err *err)
 {
     struct stat st;
 
@@ -270,7 +270,7 @@ static enum sw_code miss_database(const struct sw_part_conf *conf, struct sw_err
 
 /* Two programs that judge otherwise must not have the county by turns. Asked before anything is
  * written: an earlier one may not know what it would touch. */
-static enum sw_code check_program(const struct sw_part_conf *conf, struct sw_err *err)
+static enum sw_code check_program(const struct sw_service_conf *conf, struct sw_err *err)
 {
     struct sw_buf last = {0};
     struct sw_query *q = NULL;
@@ -289,9 +289,10 @@ static enum sw_code check_program(const struct sw_part_conf *conf, struct sw_err
     return rc;
 }
 
-enum sw_code sw_part_open(struct sw_part **out, const struct sw_part_conf *conf, struct sw_err *err)
+enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_conf *conf,
+                             struct sw_err *err)
 {
-    struct sw_part *p = sw_calloc(1, sizeof(*p));
+    struct sw_service *p = sw_calloc(1, sizeof(*p));
     bool lived = false;
     enum sw_code rc;
 
@@ -305,18 +306,18 @@ enum sw_code sw_part_open(struct sw_part **out, const struct sw_part_conf *conf,
     if (rc == SW_OK)
         rc = take_key(p, err);
     if (rc == SW_OK && p->lease.pos > 0)
-        rc = sw_part_read_county(p, &lived, err);
+        rc = sw_service_read_county(p, &lived, err);
     if (rc == SW_EBAD && p->engine != NULL && !lived && p->applied_pos == p->lease.pos)
-        rc = sw_part_finish_erasure(p, err);
+        rc = sw_service_finish_erasure(p, err);
     if (rc == SW_OK && lived)
         rc = compare_cases(p, err);
     if (rc == SW_OK)
         rc = settle_rules(p, err);
     p->pos = p->handed_pos = p->applied_pos;
     if (rc == SW_OK)
-        rc = sw_part_check_erased(p, err);
+        rc = sw_service_check_erased(p, err);
     if (rc == SW_OK)
-        rc = conf->backend->read_gaps(p->handle, sw_part_gaps_recall, p, err);
+        rc = conf->backend->read_gaps(p->handle, sw_service_gaps_recall, p, err);
     *out = p; /* messages that are handed over ask for the time */
     if (rc == SW_OK)
         rc = conf->backend->read_outbox(p->handle, hand_over, p, err);
@@ -325,13 +326,13 @@ enum sw_code sw_part_open(struct sw_part **out, const struct sw_part_conf *conf,
         free_part(p);
         return rc;
     }
-    p->open = sw_part_first_batch(p);
-    p->writer = sw_writer_start(conf->loop, conf->backend, p->handle, sw_part_writer_events(p));
+    p->open = sw_service_first_batch(p);
+    p->writer = sw_writer_start(conf->loop, conf->backend, p->handle, sw_service_writer_events(p));
     if (lived)
         sw_engine_keep_all(p->engine, &p->open->fx);
     else if (p->snapshot_pos < p->applied_pos) /* the snapshot alone knew whom the day had left */
-        sw_part_tell(p, SW_IN_OUTAGE, p->now, SW_STR("restart"));
-    sw_part_check_marks(p);
+        sw_service_tell(p, SW_IN_OUTAGE, p->now, SW_STR("restart"));
+    sw_service_check_marks(p);
     tell_program(p);
     if (conf->loop != NULL)
         start_watchers(p);
@@ -340,28 +341,28 @@ enum sw_code sw_part_open(struct sw_part **out, const struct sw_part_conf *conf,
 
 /* Everything offered goes to disk and is answered. A store that cannot write keeps nobody waiting:
  * what is not acknowledged will be offered again. */
-static void finish(struct sw_part *p)
+static void finish(struct sw_service *p)
 {
     for (;;) {
-        sw_part_flush(p);
-        if (p->dead || p->counts.store_full || (p->with_writer == 0 && !sw_part_has_open(p)))
+        sw_service_flush(p);
+        if (p->dead || p->counts.store_full || (p->with_writer == 0 && !sw_service_has_open(p)))
             return;
         if (p->conf.loop != NULL && p->with_writer > 0)
             ev_run(p->conf.loop, EVRUN_ONCE);
     }
 }
 
-void sw_part_close(struct sw_part *p)
+void sw_service_close(struct sw_service *p)
 {
     if (p == NULL)
         return;
     p->closing = true;
-    sw_part_end_reading(p);
+    sw_service_end_reading(p);
     if (p->conf.loop != NULL)
         stop_watchers(p);
     finish(p);
     sw_writer_stop(p->writer);
-    sw_part_end_marks(p);
-    sw_part_snapshot_end(p);
+    sw_service_end_marks(p);
+    sw_service_snapshot_end(p);
     free_part(p);
 }

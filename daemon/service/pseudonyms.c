@@ -7,7 +7,7 @@
 #include <shouwang/base/crypt.h>
 
 struct sparing {
-    const struct sw_part *part;
+    const struct sw_service *part;
     enum sw_veil_for what;
     struct sw_str text;
 };
@@ -56,8 +56,8 @@ static bool is_of_person(void *ctx)
     return s->what == SW_VEIL_EVENT && registers(s->text, "\"registry.person\"");
 }
 
-struct sw_str sw_part_veiled(struct sw_part *p, enum sw_veil_for what, struct sw_str text,
-                             struct sw_arena *arena)
+struct sw_str sw_service_veiled(struct sw_service *p, enum sw_veil_for what, struct sw_str text,
+                                struct sw_arena *arena)
 {
     struct sparing sparing = {p, what, text};
     sw_time now = p->conf.hooks.now(p->conf.hooks.ctx);
@@ -73,17 +73,18 @@ struct sw_str sw_part_veiled(struct sw_part *p, enum sw_veil_for what, struct sw
     return text;
 }
 
-struct sw_str sw_part_veil(struct sw_part *p, struct sw_str text, struct sw_arena *arena)
+struct sw_str sw_service_veil(struct sw_service *p, struct sw_str text, struct sw_arena *arena)
 {
-    return sw_part_veiled(p, SW_VEIL_WHOLLY, text, arena);
+    return sw_service_veiled(p, SW_VEIL_WHOLLY, text, arena);
 }
 
-struct sw_str sw_part_veil_household(struct sw_part *p, struct sw_str id, struct sw_arena *arena)
+struct sw_str sw_service_veil_household(struct sw_service *p, struct sw_str id,
+                                        struct sw_arena *arena)
 {
-    return sw_part_veiled(p, SW_VEIL_ID, id, arena);
+    return sw_service_veiled(p, SW_VEIL_ID, id, arena);
 }
 
-void sw_part_secret(const struct sw_part *p, const char *purpose, char out[65])
+void sw_service_secret(const struct sw_service *p, const char *purpose, char out[65])
 {
     unsigned char mac[SW_DIGEST_MAX];
     struct sw_str key = {(const char *)&p->lease.key, sizeof(p->lease.key)};

@@ -18,14 +18,14 @@ enum {
     ENOUGH = 32 /* events since the start, to say that it is well */
 };
 
-static const struct sw_schema *schema_of(const struct sw_part *p)
+static const struct sw_schema *schema_of(const struct sw_service *p)
 {
     return sw_ruleset_schema(sw_engine_rules(p->engine));
 }
 
 /* At the county's own door by its type, which is looked for without parsing: this is asked of every
  * event, broken ones too. */
-static struct sw_str feed_of(const struct sw_part *p, const struct sw_offer *o)
+static struct sw_str feed_of(const struct sw_service *p, const struct sw_offer *o)
 {
     const struct sw_str key = SW_STR("\"type\"");
     const struct sw_stream *st;
@@ -60,8 +60,8 @@ static struct sw_str shorten(struct sw_arena *arena, struct sw_str text)
     return (struct sw_str){p, head.n};
 }
 
-struct sw_str sw_part_keep_refused(struct sw_part *p, const struct sw_offer *o,
-                                   const struct sw_refused *refused)
+struct sw_str sw_service_keep_refused(struct sw_service *p, const struct sw_offer *o,
+                                      const struct sw_refused *refused)
 {
     struct sw_arena *arena = &p->open->arena;
     struct sw_rejected_row *row = SW_ADD(p->open->rejected);
@@ -69,30 +69,30 @@ struct sw_str sw_part_keep_refused(struct sw_part *p, const struct sw_offer *o,
     *row = (struct sw_rejected_row){
         .id = o->rejected,
         .reason = sw_str(sw_refusal_name(refused->why)),
-        .text = sw_arena_str(arena,
-                             sw_part_veiled(p, SW_VEIL_WHOLLY, sw_str(refused->err.text), arena)),
+        .text = sw_arena_str(
+            arena, sw_service_veiled(p, SW_VEIL_WHOLLY, sw_str(refused->err.text), arena)),
     };
     if (o->rejected != 0) /* it has its row, and was counted */
         return row->text;
-    row->at = sw_part_now(p);
+    row->at = sw_service_now(p);
     row->door = sw_str(o->source == NULL ? "" : o->source->name);
     row->sender = sw_arena_str(arena, o->feed);
     row->feed = sw_arena_str(arena, feed_of(p, o));
     row->body = refused->why == SW_REFUSED_ERASED /* it names them */
                     ? SW_STR("")
-                    : shorten(arena, sw_part_veiled(p, SW_VEIL_WHOLLY, o->body, arena));
+                    : shorten(arena, sw_service_veiled(p, SW_VEIL_WHOLLY, o->body, arena));
     /* Bytes that were no text may have become a token, which is one. */
     row->is_whole = o->kind == SW_IN_EVENT && refused->why != SW_REFUSED_NOT_JSON &&
                     sw_str_eq(row->body, o->body);
     p->counts.rejected++;
-    sw_part_feed(p, o->feed)->rejected++;
+    sw_service_feed(p, o->feed)->rejected++;
     p->counts.by_reason[refused->why]++;
     return row->text;
 }
 
 /* ---- how many ----------------------------------------------------------------------------- */
 
-static struct lately *lately_of(struct sw_part *p, struct sw_str feed)
+static struct lately *lately_of(struct sw_service *p, struct sw_str feed)
 {
     for (size_t i = 0; i < p->lately.n; i++) {
         if (sw_str_eq(p->lately.at[i].feed, feed))
@@ -102,14 +102,14 @@ static struct lately *lately_of(struct sw_part *p, struct sw_str feed)
     return &p->lately.at[p->lately.n - 1];
 }
 
-void sw_part_note_verdict(struct sw_part *p, const struct sw_offer *o, enum sw_ack_kind kind)
+void sw_service_note_verdict(struct sw_service *p, const struct sw_offer *o, enum sw_ack_kind kind)
 {
     bool is_refused = kind == SW_ACK_REFUSED;
     struct lately *l;
 
     if (o->rejected != 0 && !is_refused)
         *SW_ADD(p->open->rejected) =
-            (struct sw_rejected_row){.id = o->rejected, .ended = sw_part_now(p)};
+            (struct sw_rejected_row){.id = o->rejected, .ended = sw_service_now(p)};
     if (o->rejected != 0 || o->history)
         return;
     l = lately_of(p, feed_of(p, o));
@@ -119,7 +119,7 @@ void sw_part_note_verdict(struct sw_part *p, const struct sw_offer *o, enum sw_a
 }
 
 /* It is well again on a later day at the earliest: so the county hears of it once a day at most. */
-void sw_part_tell_refusals(struct sw_part *p, sw_time now)
+void sw_service_tell_refusals(struct sw_service *p, sw_time now)
 {
     for (size_t i = 0; i < p->lately.n; i++) {
         struct lately *l = &p->lately.at[i];
@@ -129,7 +129,7 @@ void sw_part_tell_refusals(struct sw_part *p, sw_time now)
             !l->has_jumped && l->events >= ENOUGH && __builtin_popcountll(l->refused) <= FEW;
 
         if (f != NULL && (since == 0 ? l->has_jumped : is_well && since < sw_engine_day(p->engine)))
-            sw_part_tell(
+            sw_service_tell(
                 p, SW_IN_REFUSALS, now,
                 sw_arena_printf(&p->open->arena, "%s %s", since == 0 ? "many" : "few", l->feed.p));
         l->has_jumped = false;

@@ -6,7 +6,7 @@
  * read anew, so that memory has what the log has. Nobody can see the difference: rules that look
  * further back than events are kept are refused, and so are events that are older. */
 #include "service_internal.h"
-#include "query_internal.h"
+#include "store/query_internal.h"
 #include <pthread.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
@@ -54,7 +54,7 @@ static void free_reading(struct sw_reading *r)
     free(r);
 }
 
-static void begin_reading(struct sw_part *p)
+static void begin_reading(struct sw_service *p)
 {
     struct sw_reading *r = sw_calloc(1, sizeof(*r));
     sigset_t all;
@@ -78,7 +78,7 @@ static void begin_reading(struct sw_part *p)
     p->reading = r;
 }
 
-void sw_part_end_reading(struct sw_part *p)
+void sw_service_end_reading(struct sw_service *p)
 {
     if (p->reading == NULL)
         return;
@@ -88,7 +88,7 @@ void sw_part_end_reading(struct sw_part *p)
     p->reading = NULL;
 }
 
-enum sw_code sw_part_take_reading(struct sw_part *p, struct sw_err *err)
+enum sw_code sw_service_take_reading(struct sw_service *p, struct sw_err *err)
 {
     struct sw_reading *r = p->reading;
     enum sw_code rc;
@@ -125,7 +125,7 @@ static void rest_of(struct sw_str json, struct sw_buf *out)
 }
 
 /* What people did about cases, and what became of messages, goes with the cases. */
-static void put_sweep(struct sw_part *p, struct batch *b)
+static void put_sweep(struct sw_service *p, struct batch *b)
 {
     static const char *const of_cases[] = {"reply", "fate",      "tick",        "outage",
                                            "batch", SW_CASE_ACT, "page.viewed", SW_HEARTBEAT};
@@ -154,7 +154,7 @@ static void put_sweep(struct sw_part *p, struct batch *b)
     b->sweeps = n > 0;
 }
 
-bool sw_part_forget_old(struct sw_part *p)
+bool sw_service_forget_old(struct sw_service *p)
 {
     sw_day today = sw_engine_day(p->engine);
 
@@ -168,11 +168,11 @@ bool sw_part_forget_old(struct sw_part *p)
         p->swept = sw_kept_since(today, 0);
         return false;
     }
-    sw_part_flush(p);
+    sw_service_flush(p);
     return p->conf.loop == NULL;
 }
 
-void sw_part_swept(struct sw_part *p, const struct sw_sweep *w)
+void sw_service_swept(struct sw_service *p, const struct sw_sweep *w)
 {
     p->swept_to = w->after;
     p->gone += w->gone;

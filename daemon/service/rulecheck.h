@@ -1,8 +1,8 @@
 /* rulecheck.h - rule files as the daemon takes them: they compile and every test of them passes,
  * those in the files and those in the folder's own folder tests/.
  * Private to ctl and main. */
-#ifndef CTL_RULECHECK_H
-#define CTL_RULECHECK_H
+#ifndef CLI_RULECHECK_H
+#define CLI_RULECHECK_H
 
 #include <shouwang/explain/ruletest.h>
 

@@ -2,8 +2,8 @@
 #include "service_internal.h"
 #include <shouwang/base/mem.h>
 
-bool sw_part_activate(struct sw_part *p, struct sw_ruleset *rules, const struct sw_activation *why,
-                      const struct sw_source *told)
+bool sw_service_activate(struct sw_service *p, struct sw_ruleset *rules,
+                         const struct sw_activation *why, const struct sw_source *told)
 {
     static const struct sw_activation nobody = {0};
     const char *active = sw_ruleset_digest(sw_engine_rules(p->engine));
@@ -20,16 +20,16 @@ bool sw_part_activate(struct sw_part *p, struct sw_ruleset *rules, const struct 
     sw_arena_reset(a);
     p->next = why == NULL ? nobody : *why;
     p->next.origin = sw_arena_str(a, p->next.origin);
-    p->next.by = sw_arena_str(a, sw_part_veiled(p, SW_VEIL_WHOLLY, p->next.by, a));
-    p->next.reason = sw_arena_str(a, sw_part_veiled(p, SW_VEIL_WHOLLY, p->next.reason, a));
+    p->next.by = sw_arena_str(a, sw_service_veiled(p, SW_VEIL_WHOLLY, p->next.by, a));
+    p->next.reason = sw_arena_str(a, sw_service_veiled(p, SW_VEIL_WHOLLY, p->next.reason, a));
     p->next.preview = sw_arena_str(a, p->next.preview);
     /* A county nobody has told anything yet takes them with its first input. */
-    sw_part_more_to_do(p);
+    sw_service_more_to_do(p);
     return true;
 }
 
 /* Why the ruleset that waits became active, with the next input. */
-static void keep_activation(struct sw_part *p, struct sw_str digest, sw_time now)
+static void keep_activation(struct sw_service *p, struct sw_str digest, sw_time now)
 {
     struct batch *b = p->open;
     struct sw_activation *a = SW_ADD(b->activations);
@@ -53,7 +53,7 @@ static void keep_activation(struct sw_part *p, struct sw_str digest, sw_time now
 
 /* A ruleset that waits becomes active before the next input, at that input's time: when the days
  * are gone through that were missed, for nobody is judged by it on them. */
-void sw_part_activate_waiting(struct sw_part *p, sw_time now)
+void sw_service_activate_waiting(struct sw_service *p, sw_time now)
 {
     struct sw_buf packed = {0};
     struct batch *b = p->open;
@@ -61,7 +61,7 @@ void sw_part_activate_waiting(struct sw_part *p, sw_time now)
 
     if (p->next_rules == NULL)
         return;
-    sw_part_evaluate_deferred(p); /* first, because it takes a position in the log */
+    sw_service_evaluate_deferred(p); /* first, because it takes a position in the log */
     sw_bundle_pack(sw_ruleset_bundle(p->next_rules), &packed);
     row = (struct sw_bundle_row){
         .digest = sw_arena_str(&b->arena, sw_str(sw_ruleset_digest(p->next_rules))),
@@ -72,5 +72,5 @@ void sw_part_activate_waiting(struct sw_part *p, sw_time now)
     keep_activation(p, row.digest, now);
     sw_engine_set_rules(p->engine, p->next_rules);
     p->next_rules = NULL;
-    sw_part_tell(p, SW_IN_RULES, now, row.digest);
+    sw_service_tell(p, SW_IN_RULES, now, row.digest);
 }

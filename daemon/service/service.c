@@ -16,11 +16,11 @@
 
 /* ---- batches ------------------------------------------------------------------------------ */
 
-static struct batch *take_batch(struct sw_part *p)
+static struct batch *take_batch(struct sw_service *p)
 {
     struct batch *b = p->spare;
 
-    sw_part_share_anew(p);
+    sw_service_share_anew(p);
     if (b == NULL) {
         b = sw_calloc(1, sizeof(*b));
         b->part = p;
@@ -65,19 +65,19 @@ static bool is_full(const struct batch *b)
     return b->inputs.n + b->waiters.n + b->rejected.n >= SW_BATCH_INPUTS;
 }
 
-bool sw_part_has_open(const struct sw_part *p)
+bool sw_service_has_open(const struct sw_service *p)
 {
     return has_rows(p->open) || p->open->waiters.n > 0;
 }
 
 /* Without a loop nobody else hands batches over. */
-void sw_part_touch(struct sw_part *p)
+void sw_service_touch(struct sw_service *p)
 {
     if (p->conf.loop == NULL)
-        sw_part_flush(p);
+        sw_service_flush(p);
 }
 
-static void give_back(struct sw_part *p, struct batch *b)
+static void give_back(struct sw_service *p, struct batch *b)
 {
     sw_arena_reset(&b->arena);
     sw_effects_reset(&b->fx);
@@ -100,7 +100,7 @@ static void acknowledge(struct batch *b)
 
 /* Repeats only: there is nothing to write; what they repeat is on disk once no batch is under way.
  */
-static void answer_repeats(struct sw_part *p)
+static void answer_repeats(struct sw_service *p)
 {
     struct batch *b = p->open;
 
@@ -111,7 +111,7 @@ static void answer_repeats(struct sw_part *p)
     give_back(p, b);
 }
 
-void sw_part_flush(struct sw_part *p)
+void sw_service_flush(struct sw_service *p)
 {
     struct batch *b = p->open;
 
@@ -121,9 +121,9 @@ void sw_part_flush(struct sw_part *p)
         answer_repeats(p);
         return;
     }
-    sw_part_evaluate_deferred(p);
-    sw_part_reserve(p, b);
-    sw_part_gaps_put(p, b);
+    sw_service_evaluate_deferred(p);
+    sw_service_reserve(p, b);
+    sw_service_gaps_put(p, b);
     b->commit = (struct sw_commit){
         .epoch = p->lease.epoch,
         .old_pos = p->handed_pos,
@@ -145,15 +145,15 @@ void sw_part_flush(struct sw_part *p)
 
 /* A batch that waited in the writer's queue would be one more commit ahead of whoever comes next.
  */
-void sw_part_flush_in_turn(struct sw_part *p)
+void sw_service_flush_in_turn(struct sw_service *p)
 {
     if (p->with_writer == 0 || is_full(p->open))
-        sw_part_flush(p);
+        sw_service_flush(p);
 }
 
 /* ---- after the commit --------------------------------------------------------------------- */
 
-static void hand_over_messages(struct sw_part *p, struct batch *b)
+static void hand_over_messages(struct sw_service *p, struct batch *b)
 {
     for (size_t i = 0; i < b->fx.messages.n; i++) {
         struct sw_outbox_row row = {.message = b->fx.messages.at[i],
@@ -163,7 +163,7 @@ static void hand_over_messages(struct sw_part *p, struct batch *b)
         p->conf.hooks.message(p->conf.hooks.ctx, &row, b->claimed.at[i]);
     }
     for (size_t i = 0; i < b->fx.fates.n; i++)
-        sw_part_withdraw(p, b->fx.fates.at[i].message);
+        sw_service_withdraw(p, b->fx.fates.at[i].message);
     for (size_t i = 0; i < b->tokens.n; i++)
         p->conf.hooks.changed(p->conf.hooks.ctx, b->tokens.at[i]);
     for (size_t i = 0; i < b->fx.published.n && p->conf.hooks.said != NULL; i++)
@@ -171,7 +171,7 @@ static void hand_over_messages(struct sw_part *p, struct batch *b)
 }
 
 /* A source that is resumed may be turned away again at once: the list is taken first. */
-void sw_part_resume_sources(struct sw_part *p)
+void sw_service_resume_sources(struct sw_service *p)
 {
     size_t n = p->turned_away.n;
     const struct sw_source **list = p->turned_away.at;
@@ -187,7 +187,7 @@ void sw_part_resume_sources(struct sw_part *p)
 
 static void on_committed(void *ctx, void *job, sw_time took)
 {
-    struct sw_part *p = ctx;
+    struct sw_service *p = ctx;
     struct batch *b = job;
 
     p->with_writer--;
@@ -197,22 +197,22 @@ static void on_committed(void *ctx, void *job, sw_time took)
     p->counts.commit_last = took;
     if (took > p->counts.commit_max)
         p->counts.commit_max = took;
-    sw_part_gaps_committed(p, b);
+    sw_service_gaps_committed(p, b);
     acknowledge(b);
     hand_over_messages(p, b);
     if (b->sweeps)
-        sw_part_swept(p, &b->sweep);
+        sw_service_swept(p, &b->sweep);
     give_back(p, b);
-    sw_part_snapshot_step(p);
-    sw_part_flush_in_turn(p);
-    sw_part_resume_sources(p);
+    sw_service_snapshot_step(p);
+    sw_service_flush_in_turn(p);
+    sw_service_resume_sources(p);
     if (p->conf.loop != NULL && !p->closing)
-        sw_part_more_to_do(p); /* it may have waited for the writer */
+        sw_service_more_to_do(p); /* it may have waited for the writer */
 }
 
 static void on_trouble(void *ctx, enum sw_code code, const char *text)
 {
-    struct sw_part *p = ctx;
+    struct sw_service *p = ctx;
     bool was_full = p->counts.store_full;
 
     p->counts.store_full = code == SW_EFULL || code == SW_EBUSY;
@@ -233,7 +233,7 @@ static void on_trouble(void *ctx, enum sw_code code, const char *text)
 /* ---- applying ----------------------------------------------------------------------------- */
 
 /* Leases for the messages the last input made; they go into the same commit. */
-static void claim_messages(struct sw_part *p, size_t from)
+static void claim_messages(struct sw_service *p, size_t from)
 {
     struct batch *b = p->open;
 
@@ -247,8 +247,8 @@ static void claim_messages(struct sw_part *p, size_t from)
     }
 }
 
-enum sw_verdict sw_part_apply(struct sw_part *p, enum sw_input_kind kind, sw_time now,
-                              struct sw_str body, struct sw_refused *refused)
+enum sw_verdict sw_service_apply(struct sw_service *p, enum sw_input_kind kind, sw_time now,
+                                 struct sw_str body, struct sw_refused *refused)
 {
     struct batch *b = p->open;
     struct sw_input in = {.now = now, .kind = kind, .body = body};
@@ -256,7 +256,7 @@ enum sw_verdict sw_part_apply(struct sw_part *p, enum sw_input_kind kind, sw_tim
     size_t messages;
 
     if (kind != SW_IN_EVENT && kind != SW_IN_BATCH)
-        sw_part_evaluate_deferred(p); /* time, rules and replies meet evaluated households */
+        sw_service_evaluate_deferred(p); /* time, rules and replies meet evaluated households */
     in.seq = p->applied_pos + 1;
     messages = b->fx.messages.n;
     verdict = sw_engine_apply(p->engine, &in, &b->fx, &refused->why, &refused->err);
@@ -270,11 +270,11 @@ enum sw_verdict sw_part_apply(struct sw_part *p, enum sw_input_kind kind, sw_tim
     return verdict;
 }
 
-void sw_part_tell(struct sw_part *p, enum sw_input_kind kind, sw_time now, struct sw_str body)
+void sw_service_tell(struct sw_service *p, enum sw_input_kind kind, sw_time now, struct sw_str body)
 {
     struct sw_refused refused;
 
-    SW_ASSERT(sw_part_apply(p, kind, now, body, &refused) == SW_VERDICT_ACCEPTED);
+    SW_ASSERT(sw_service_apply(p, kind, now, body, &refused) == SW_VERDICT_ACCEPTED);
 }
 
 /* ---- many events of one household ---------------------------------------------------------- */
@@ -282,7 +282,7 @@ void sw_part_tell(struct sw_part *p, enum sw_input_kind kind, sw_time now, struc
 /* Defers a household when it has been evaluated for the second time in the open batch. Waiting for
  * the second time keeps ordinary traffic free of extra log rows. A backfill is never deferred,
  * because each of its events has a time of its own. */
-static void defer_if_repeated(struct sw_part *p)
+static void defer_if_repeated(struct sw_service *p)
 {
     struct batch *b = p->open;
     uint32_t household = sw_engine_evaluated(p->engine);
@@ -291,7 +291,7 @@ static void defer_if_repeated(struct sw_part *p)
         return;
     for (size_t i = 0; i < b->evaluated.n; i++) {
         if (b->evaluated.at[i] == household) {
-            sw_part_tell(p, SW_IN_BATCH, p->now, SW_STR("defer"));
+            sw_service_tell(p, SW_IN_BATCH, p->now, SW_STR("defer"));
             b->defers = true;
             return;
         }
@@ -299,29 +299,30 @@ static void defer_if_repeated(struct sw_part *p)
     *ADD(b->evaluated) = household;
 }
 
-void sw_part_evaluate_deferred(struct sw_part *p)
+void sw_service_evaluate_deferred(struct sw_service *p)
 {
     if (!p->open->defers)
         return;
     p->open->defers = false;
-    sw_part_tell(p, SW_IN_BATCH, p->now, SW_STR("evaluate"));
+    sw_service_tell(p, SW_IN_BATCH, p->now, SW_STR("evaluate"));
 }
 
 /* ---- offers ------------------------------------------------------------------------------- */
 
-static void wait_for_commit(struct sw_part *p, const struct sw_offer *o, enum sw_ack_kind kind,
+static void wait_for_commit(struct sw_service *p, const struct sw_offer *o, enum sw_ack_kind kind,
                             const char *reason, struct sw_str text)
 {
-    sw_part_note_verdict(p, o, kind);
+    sw_service_note_verdict(p, o, kind);
     if (o->source == NULL || o->source->ack == NULL)
         return;
     *ADD(p->open->waiters) =
         (struct waiter){o->source, o->token, {kind, reason, sw_arena_str(&p->open->arena, text)}};
 }
 
-void sw_part_reject(struct sw_part *p, const struct sw_offer *o, const struct sw_refused *refused)
+void sw_service_reject(struct sw_service *p, const struct sw_offer *o,
+                       const struct sw_refused *refused)
 {
-    struct sw_str text = sw_part_keep_refused(p, o, refused);
+    struct sw_str text = sw_service_keep_refused(p, o, refused);
 
     wait_for_commit(p, o, SW_ACK_REFUSED, sw_refusal_name(refused->why), text);
 }
@@ -329,7 +330,7 @@ void sw_part_reject(struct sw_part *p, const struct sw_offer *o, const struct sw
 /* What a gateway tells goes into the log only where it can change something: a log is kept for
  * good, and anybody may know the way of receipts and replies. Whoever told it is content all the
  * same. True: it is answered. */
-static bool is_idle(struct sw_part *p, const struct sw_offer *o)
+static bool is_idle(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_refused refused = {.why = SW_ACCEPTED};
 
@@ -339,13 +340,13 @@ static bool is_idle(struct sw_part *p, const struct sw_offer *o)
     case SW_VERDICT_ERASES:
     case SW_VERDICT_ACCEPTED: return false;
     case SW_VERDICT_DUPLICATE: p->counts.duplicates++; break;
-    case SW_VERDICT_REJECTED: sw_part_keep_refused(p, o, &refused); break;
+    case SW_VERDICT_REJECTED: sw_service_keep_refused(p, o, &refused); break;
     }
     wait_for_commit(p, o, SW_ACK_REPEATED, "", SW_STR(""));
     return true;
 }
 
-static void turn_away(struct sw_part *p, const struct sw_source *s)
+static void turn_away(struct sw_service *p, const struct sw_source *s)
 {
     for (size_t i = 0; i < p->turned_away.n; i++) {
         if (p->turned_away.at[i] == s)
@@ -361,23 +362,23 @@ static bool is_unanswered(const struct sw_offer *o)
     return o->kind == SW_IN_EVENT && o->source != NULL && o->source->ack == NULL;
 }
 
-void sw_part_later(struct sw_part *p, const struct sw_offer *o, const char *why)
+void sw_service_later(struct sw_service *p, const struct sw_offer *o, const char *why)
 {
     if (is_unanswered(o)) { /* nobody would send it again: kept, to be retried */
         struct sw_refused refused = {.why = SW_REFUSED_NOT_YET};
 
         sw_fail(&refused.err, SW_EINVALID, "%s", why);
-        sw_part_reject(p, o, &refused);
+        sw_service_reject(p, o, &refused);
         return;
     }
     p->counts.later++;
-    sw_part_feed(p, o->feed)->later++;
+    sw_service_feed(p, o->feed)->later++;
     if (o->source != NULL && o->source->ack != NULL)
         o->source->ack(o->source->ctx, o->token, &(struct sw_ack){SW_ACK_LATER, "", sw_str(why)});
 }
 
 /* Returns why a case did not accept the action just applied, or an empty text. */
-static struct sw_str action_refusal(const struct sw_part *p)
+static struct sw_str action_refusal(const struct sw_service *p)
 {
     const struct sw_effects *fx = &p->open->fx;
 
@@ -389,46 +390,47 @@ static struct sw_str action_refusal(const struct sw_part *p)
 }
 
 /* An offer without identity numbers, at its time. */
-static bool take(struct sw_part *p, const struct sw_offer *o)
+static bool take(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_refused refused = {.why = SW_ACCEPTED};
     enum sw_verdict verdict;
     uint64_t dropped;
     sw_time now;
 
-    if (!sw_part_time_of(p, o, &now))
+    if (!sw_service_time_of(p, o, &now))
         return true;
     if (sw_engine_day(p->engine) == SW_DAY_NEVER)
-        sw_part_activate_waiting(p, now); /* with which the log begins */
+        sw_service_activate_waiting(p, now); /* with which the log begins */
     if (o->history && !sw_engine_in_history(p->engine))
-        sw_part_tell(p, SW_IN_HISTORY, now, SW_STR("begin"));
-    if (!sw_part_catch_up(p, now)) {
+        sw_service_tell(p, SW_IN_HISTORY, now, SW_STR("begin"));
+    if (!sw_service_catch_up(p, now)) {
         turn_away(p, o->source);
-        sw_part_more_to_do(p);
+        sw_service_more_to_do(p);
         return false;
     }
     dropped = sw_engine_replies(p->engine).dropped;
-    verdict = sw_part_apply(p, o->kind, now, o->body, &refused);
+    verdict = sw_service_apply(p, o->kind, now, o->body, &refused);
     if (dropped % 100 == 0 && sw_engine_replies(p->engine).dropped > dropped)
         sw_log(SW_LOG_WARN, "store", "the list of replies to read is full, one was dropped",
                "dropped=%llu", (unsigned long long)dropped + 1);
     if (verdict == SW_VERDICT_ACCEPTED) {
         p->counts.accepted++;
-        sw_part_feed(p, o->feed)->accepted++;
+        sw_service_feed(p, o->feed)->accepted++;
         wait_for_commit(p, o, SW_ACK_STORED,
                         refused.why == SW_ACCEPTED ? "" : sw_refusal_name(refused.why),
                         action_refusal(p));
         defer_if_repeated(p);
     } else if (verdict == SW_VERDICT_DUPLICATE) {
         p->counts.duplicates++;
-        sw_part_feed(p, o->feed)->duplicates++;
+        sw_service_feed(p, o->feed)->duplicates++;
         wait_for_commit(p, o, SW_ACK_REPEATED, "", SW_STR(""));
     } else if (verdict == SW_VERDICT_ERASES) {
-        sw_part_erase_soon(p, o);
-    } else if (sw_part_is_ahead(p, o, refused.why)) {
-        sw_part_later(p, o, _("this lies ahead of the county's time, and the clock is in doubt"));
+        sw_service_erase_soon(p, o);
+    } else if (sw_service_is_ahead(p, o, refused.why)) {
+        sw_service_later(p, o,
+                         _("this lies ahead of the county's time, and the clock is in doubt"));
     } else {
-        sw_part_reject(p, o, &refused);
+        sw_service_reject(p, o, &refused);
     }
     return true;
 }
@@ -440,7 +442,7 @@ static bool is_text(const struct sw_offer *came, const struct sw_offer *veiled)
 }
 
 /* From the bytes that came to the open batch; false: it was turned away. */
-static bool look_at(struct sw_part *p, const struct sw_offer *o, struct sw_arena *arena)
+static bool look_at(struct sw_service *p, const struct sw_offer *o, struct sw_arena *arena)
 {
     struct sw_envelope env = {.whole = NULL};
     struct sw_offer veiled = *o;
@@ -448,30 +450,30 @@ static bool look_at(struct sw_part *p, const struct sw_offer *o, struct sw_arena
     const uint64_t *unsettled = is_unanswered(o) ? &p->counts.rejected : &p->counts.later;
     uint64_t before = *unsettled;
 
-    veiled.body =
-        sw_part_veiled(p, o->kind == SW_IN_REPLY ? SW_VEIL_REPLY : SW_VEIL_EVENT, o->body, arena);
+    veiled.body = sw_service_veiled(p, o->kind == SW_IN_REPLY ? SW_VEIL_REPLY : SW_VEIL_EVENT,
+                                    o->body, arena);
     if (!is_text(o, &veiled)) {
         struct sw_refused refused = {.why = SW_REFUSED_NOT_JSON};
 
         sw_fail(&refused.err, SW_EINVALID, _("this is not UTF-8 text"));
-        sw_part_reject(p, &veiled, &refused);
+        sw_service_reject(p, &veiled, &refused);
         return true;
     }
     if (o->kind == SW_IN_REPLY)
-        veiled.body = sw_part_unnamed(p, veiled.body, arena);
-    if (sw_part_admits(p, &veiled, &env, arena) && !is_idle(p, &veiled) && !take(p, &veiled))
+        veiled.body = sw_service_unnamed(p, veiled.body, arena);
+    if (sw_service_admits(p, &veiled, &env, arena) && !is_idle(p, &veiled) && !take(p, &veiled))
         return false;
     if (env.whole != NULL && *unsettled == before)
-        sw_part_gaps_note(p, o, env.whole);
+        sw_service_gaps_note(p, o, env.whole);
     return true;
 }
 
-static bool has_room(struct sw_part *p, const struct sw_offer *o)
+static bool has_room(struct sw_service *p, const struct sw_offer *o)
 {
-    struct sw_feed_counts *feed = sw_part_feed(p, o->feed);
+    struct sw_feed_counts *feed = sw_service_feed(p, o->feed);
 
     if (p->closing || p->dead || p->order != NULL || p->reads_anew ||
-        (is_full(p->open) && p->with_writer >= PIPELINE && !sw_part_has_share(feed))) {
+        (is_full(p->open) && p->with_writer >= PIPELINE && !sw_service_has_share(feed))) {
         feed->waits++;
         turn_away(p, o->source);
         return false;
@@ -480,18 +482,18 @@ static bool has_room(struct sw_part *p, const struct sw_offer *o)
     return true;
 }
 
-static void end_offer(struct sw_part *p, const struct sw_offer *o)
+static void end_offer(struct sw_service *p, const struct sw_offer *o)
 {
     if (is_full(p->open))
-        sw_part_flush(p);
+        sw_service_flush(p);
     if (o->more)
         return;
-    sw_part_touch(p);
+    sw_service_touch(p);
     if (p->conf.loop == NULL)
-        sw_part_when_still(p);
+        sw_service_when_still(p);
 }
 
-bool sw_part_push(struct sw_part *p, const struct sw_offer *o)
+bool sw_service_push(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_arena arena = p->offer; /* taken out: whoever is answered meanwhile may push, too */
     bool taken;
@@ -507,20 +509,20 @@ bool sw_part_push(struct sw_part *p, const struct sw_offer *o)
     return taken;
 }
 
-bool sw_part_refuse(struct sw_part *p, const struct sw_offer *o, enum sw_refusal why,
-                    const char *text)
+bool sw_service_refuse(struct sw_service *p, const struct sw_offer *o, enum sw_refusal why,
+                       const char *text)
 {
     struct sw_refused refused = {.why = why};
 
     if (!has_room(p, o))
         return false;
     sw_fail(&refused.err, SW_EINVALID, "%s", text);
-    sw_part_reject(p, o, &refused);
+    sw_service_reject(p, o, &refused);
     end_offer(p, o);
     return true;
 }
 
-bool sw_part_drop(struct sw_part *p, const struct sw_offer *o)
+bool sw_service_drop(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_arena *arena = &p->open->arena;
 
@@ -528,57 +530,58 @@ bool sw_part_drop(struct sw_part *p, const struct sw_offer *o)
         return false;
     *ADD(p->open->rejected) = (struct sw_rejected_row){
         .id = o->rejected,
-        .ended = sw_part_now(p),
-        .note = sw_arena_str(arena, sw_part_veiled(p, SW_VEIL_WHOLLY, o->body, arena))};
+        .ended = sw_service_now(p),
+        .note = sw_arena_str(arena, sw_service_veiled(p, SW_VEIL_WHOLLY, o->body, arena))};
     *ADD(p->open->waiters) = (struct waiter){o->source, o->token, {SW_ACK_STORED, "", SW_STR("")}};
     end_offer(p, o);
     return true;
 }
 
-void sw_part_outbox(struct sw_part *p, const struct sw_outbox_change *c, uint64_t token,
-                    struct sw_str fate)
+void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, uint64_t token,
+                       struct sw_str fate)
 {
     struct batch *b = p->open;
     struct sw_outbox_change *row;
     struct sw_refused refused;
 
     if (fate.n > 0 && !p->dead) {
-        sw_part_apply(p, SW_IN_FATE, sw_part_now(p),
-                      sw_part_veiled(p, SW_VEIL_WHOLLY, fate, &p->open->arena), &refused);
+        sw_service_apply(p, SW_IN_FATE, sw_service_now(p),
+                         sw_service_veiled(p, SW_VEIL_WHOLLY, fate, &p->open->arena), &refused);
         b = p->open;
     }
     row = ADD(b->outbox);
     *row = *c;
     row->message = sw_arena_str(&b->arena, c->message);
-    row->detail = sw_arena_str(&b->arena, sw_part_veiled(p, SW_VEIL_WHOLLY, c->detail, &b->arena));
+    row->detail =
+        sw_arena_str(&b->arena, sw_service_veiled(p, SW_VEIL_WHOLLY, c->detail, &b->arena));
     if (token != 0)
         *ADD(b->tokens) = token;
-    sw_part_touch(p);
+    sw_service_touch(p);
 }
 
 /* ---- life --------------------------------------------------------------------------------- */
 
-struct sw_writer_events sw_part_writer_events(struct sw_part *p)
+struct sw_writer_events sw_service_writer_events(struct sw_service *p)
 {
-    return (struct sw_writer_events){p, on_committed, on_trouble, sw_part_before_commit};
+    return (struct sw_writer_events){p, on_committed, on_trouble, sw_service_before_commit};
 }
 
-struct batch *sw_part_first_batch(struct sw_part *p)
+struct batch *sw_service_first_batch(struct sw_service *p)
 {
     return take_batch(p);
 }
 
-const struct sw_engine *sw_part_engine(const struct sw_part *p)
+const struct sw_engine *sw_service_engine(const struct sw_service *p)
 {
     return p->engine;
 }
 
-void sw_part_count(const struct sw_part *p, struct sw_part_counts *out)
+void sw_service_count(const struct sw_service *p, struct sw_service_counts *out)
 {
     *out = p->counts;
     out->pos = p->pos;
     out->waiting = p->with_writer;
     out->snapshot_pos = p->snapshot_pos;
     out->oldest_batch = sw_writer_busy_since(p->writer);
-    sw_part_clock(p, &out->clock_off);
+    sw_service_clock(p, &out->clock_off);
 }

@@ -24,7 +24,7 @@ struct waiter {
 /* One transaction in the making, then with the writer, then spare. Owner: the loop's thread; the
  * writer's thread only reads `commit` and what it points to. */
 struct batch {
-    struct sw_part *part;
+    struct sw_service *part;
     struct batch *next; /* in the list of spare ones */
     struct sw_commit commit;
     struct sw_arena arena; /* bodies and texts below */
@@ -64,8 +64,8 @@ struct lately {
     bool has_jumped;  /* many were, since time passed last */
 };
 
-struct sw_part {
-    struct sw_part_conf conf;
+struct sw_service {
+    struct sw_service_conf conf;
     void *handle; /* of the backend */
     struct sw_lease lease;
     struct sw_writer *writer;
@@ -90,7 +90,7 @@ struct sw_part {
     char *order;                /* to erase somebody, NULL: none; who gave it: */
     struct sw_offer ordered;
     ROWS(const struct sw_source *) turned_away;
-    struct sw_part_counts counts;
+    struct sw_service_counts counts;
     ROWS(struct lately) lately;
     ROWS(struct sw_feed_counts) feeds;
     ROWS(struct gaps) gaps;
@@ -117,113 +117,117 @@ struct sw_refused {
 
 /* ---- clock.c -------------------------------------------------------------------------- */
 
-/* The county's time now: see sw_part_clock(). */
-sw_time sw_part_now(const struct sw_part *p);
+/* The county's time now: see sw_service_clock(). */
+sw_time sw_service_now(const struct sw_service *p);
 /* The time an input counts at; false: it cannot be taken now (and was answered). */
-bool sw_part_time_of(struct sw_part *p, const struct sw_offer *o, sw_time *now);
+bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time *now);
 /* It says a day that is still to come here, which may well be today. */
-bool sw_part_is_ahead(struct sw_part *p, const struct sw_offer *o, enum sw_refusal why);
+bool sw_service_is_ahead(struct sw_service *p, const struct sw_offer *o, enum sw_refusal why);
 /* Bring the engine to `now`: each midnight and each timer before it, in order, until nothing is due
  * any more. So an input always meets a county that has caught up, and what comes of it does not
  * depend on how fast the clock ticked. False: there is more to do, after a look at the sockets. */
-bool sw_part_catch_up(struct sw_part *p, sw_time now);
+bool sw_service_catch_up(struct sw_service *p, sw_time now);
 
 /* ---- feeds.c ------------------------------------------------------------------------- */
 
-struct sw_feed_counts *sw_part_feed(struct sw_part *p, struct sw_str name);
+struct sw_feed_counts *sw_service_feed(struct sw_service *p, struct sw_str name);
 /* The open batch takes another of its inputs, full or not; and another batch is opened. */
-bool sw_part_has_share(const struct sw_feed_counts *f);
-void sw_part_share_anew(struct sw_part *p);
+bool sw_service_has_share(const struct sw_feed_counts *f);
+void sw_service_share_anew(struct sw_service *p);
 /* False: its feed may not say this, and was answered. The body may become another, in `arena`; *env
  * is filled where there is a feed or a number. */
-bool sw_part_admits(struct sw_part *p, struct sw_offer *o, struct sw_envelope *env,
-                    struct sw_arena *arena);
+bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_envelope *env,
+                       struct sw_arena *arena);
 
 /* ---- gaps.c -------------------------------------------------------------------------- */
 
 /* The open batch has the last word on this offer, which may have a number; `event`: it, veiled. */
-void sw_part_gaps_note(struct sw_part *p, const struct sw_offer *o, const struct sw_json *event);
-void sw_part_gaps_put(struct sw_part *p, struct batch *b); /* before it is handed over */
-void sw_part_gaps_committed(struct sw_part *p, const struct batch *b);
-void sw_part_gaps_recall(void *part, const struct sw_gaps_row *row);
-void sw_part_gaps_free(struct sw_part *p);
+void sw_service_gaps_note(struct sw_service *p, const struct sw_offer *o,
+                          const struct sw_json *event);
+void sw_service_gaps_put(struct sw_service *p, struct batch *b); /* before it is handed over */
+void sw_service_gaps_committed(struct sw_service *p, const struct batch *b);
+void sw_service_gaps_recall(void *part, const struct sw_gaps_row *row);
+void sw_service_gaps_free(struct sw_service *p);
 
 /* ---- rejected.c ----------------------------------------------------------------------- */
 
 /* Counted, and a row of the open batch; returns its text for people. */
-struct sw_str sw_part_keep_refused(struct sw_part *p, const struct sw_offer *o,
-                                   const struct sw_refused *refused);
+struct sw_str sw_service_keep_refused(struct sw_service *p, const struct sw_offer *o,
+                                      const struct sw_refused *refused);
 /* The last word on an offer. */
-void sw_part_note_verdict(struct sw_part *p, const struct sw_offer *o, enum sw_ack_kind kind);
+void sw_service_note_verdict(struct sw_service *p, const struct sw_offer *o, enum sw_ack_kind kind);
 /* The engine has caught up with `now`: it hears of which feeds much is refused, or little again. */
-void sw_part_tell_refusals(struct sw_part *p, sw_time now);
+void sw_service_tell_refusals(struct sw_service *p, sw_time now);
 
 /* ---- marks.c ------------------------------------------------------------------------- */
 
 /* After the log was read: an older database may have been put back. */
-void sw_part_check_marks(struct sw_part *p);
-void sw_part_end_marks(struct sw_part *p); /* everything is on disk */
+void sw_service_check_marks(struct sw_service *p);
+void sw_service_end_marks(struct sw_service *p); /* everything is on disk */
 /* Numbers of new cases are marked as given before they are committed: by the writer, for it takes
  * until the file is on disk. */
-void sw_part_reserve(struct sw_part *p, struct batch *b);
-void sw_part_before_commit(void *ctx, void *job);
+void sw_service_reserve(struct sw_service *p, struct batch *b);
+void sw_service_before_commit(void *ctx, void *job);
 
 /* Whom an older database knows that was put back, though they were erased, is erased again. */
-enum sw_code sw_part_check_erased(struct sw_part *p, struct sw_err *err);
+enum sw_code sw_service_check_erased(struct sw_service *p, struct sw_err *err);
 
 /* ---- erase.c ------------------------------------------------------------------------- */
 
 /* An order that can be carried out, as soon as everything before it is on disk. */
-void sw_part_erase_soon(struct sw_part *p, const struct sw_offer *o);
+void sw_service_erase_soon(struct sw_service *p, const struct sw_offer *o);
 /* What waits for nothing to be under way, if nothing is: that order, or another engine. None that
  * was asked for before may be used afterwards. */
-void sw_part_when_still(struct sw_part *p);
+void sw_service_when_still(struct sw_service *p);
 /* Delivery is told that the message is final on disk. */
-void sw_part_withdraw(struct sw_part *p, struct sw_str message);
+void sw_service_withdraw(struct sw_service *p, struct sw_str message);
 /* Repairs a database in which version 0.2.0 left rows of an erased household, and loads the county.
  * p->engine holds the facts that a failed load has read. Returns SW_EBAD, with *err as it was, if
  * that is not the damage. */
-enum sw_code sw_part_finish_erasure(struct sw_part *p, struct sw_err *err);
+enum sw_code sw_service_finish_erasure(struct sw_service *p, struct sw_err *err);
 /* `marked`: a line each, hash and seconds since 1970. Before there is a writer. */
-enum sw_code sw_part_erase_again(struct sw_part *p, struct sw_str marked, struct sw_err *err);
+enum sw_code sw_service_erase_again(struct sw_service *p, struct sw_str marked, struct sw_err *err);
 
 /* ---- retention.c -------------------------------------------------------------------------- */
 
 /* Old rows of the log go, some at a time; true: call again. */
-bool sw_part_forget_old(struct sw_part *p);
-void sw_part_swept(struct sw_part *p, const struct sw_sweep *w);
+bool sw_service_forget_old(struct sw_service *p);
+void sw_service_swept(struct sw_service *p, const struct sw_sweep *w);
 /* The engine that was read meanwhile takes the place of the one there is. */
-enum sw_code sw_part_take_reading(struct sw_part *p, struct sw_err *err);
-void sw_part_end_reading(struct sw_part *p); /* nobody wants it any more */
+enum sw_code sw_service_take_reading(struct sw_service *p, struct sw_err *err);
+void sw_service_end_reading(struct sw_service *p); /* nobody wants it any more */
 
 /* ---- open.c -------------------------------------------------------------------------- */
 
 /* The engine, as the database has the county. *lived: decisions were not kept yet, and were made
  * once more. */
-enum sw_code sw_part_read_county(struct sw_part *p, bool *lived, struct sw_err *err);
+enum sw_code sw_service_read_county(struct sw_service *p, bool *lived, struct sw_err *err);
 /* Loads the county from the backend's `reader` into a new engine, without a snapshot. *out is NULL
  * on failure. */
-enum sw_code sw_part_load(struct sw_part *p, void *reader, struct sw_engine **out,
-                          struct sw_err *err);
+enum sw_code sw_service_load(struct sw_service *p, void *reader, struct sw_engine **out,
+                             struct sw_err *err);
 
 /* ---- service.c ------------------------------------------------------------------------------- */
 
 /* Without a loop nobody else hands batches over. */
-void sw_part_touch(struct sw_part *p);
-void sw_part_flush_in_turn(struct sw_part *p); /* once the writer is free, or the batch full */
+void sw_service_touch(struct sw_service *p);
+void sw_service_flush_in_turn(
+    struct sw_service *p); /* once the writer is free, or the batch full */
 /* A ruleset that waits becomes active before the next input, at that input's time. */
-void sw_part_activate_waiting(struct sw_part *p, sw_time now);
+void sw_service_activate_waiting(struct sw_service *p, sw_time now);
 /* Evaluates the households that wait for the end of the open batch, if there are any. */
-void sw_part_evaluate_deferred(struct sw_part *p);
+void sw_service_evaluate_deferred(struct sw_service *p);
 /* Answers to an offer: never, and not now. */
-void sw_part_reject(struct sw_part *p, const struct sw_offer *o, const struct sw_refused *refused);
-void sw_part_later(struct sw_part *p, const struct sw_offer *o, const char *why);
+void sw_service_reject(struct sw_service *p, const struct sw_offer *o,
+                       const struct sw_refused *refused);
+void sw_service_later(struct sw_service *p, const struct sw_offer *o, const char *why);
 /* Who was turned away may come again. */
-void sw_part_resume_sources(struct sw_part *p);
-enum sw_verdict sw_part_apply(struct sw_part *p, enum sw_input_kind kind, sw_time now,
-                              struct sw_str body, struct sw_refused *refused);
+void sw_service_resume_sources(struct sw_service *p);
+enum sw_verdict sw_service_apply(struct sw_service *p, enum sw_input_kind kind, sw_time now,
+                                 struct sw_str body, struct sw_refused *refused);
 /* The same of what we say ourselves, which is never refused. */
-void sw_part_tell(struct sw_part *p, enum sw_input_kind kind, sw_time now, struct sw_str body);
+void sw_service_tell(struct sw_service *p, enum sw_input_kind kind, sw_time now,
+                     struct sw_str body);
 /* What stays in a text beside what is no identity number and no phone. */
 enum sw_veil_for {
     SW_VEIL_WHOLLY,
@@ -233,21 +237,21 @@ enum sw_veil_for {
 };
 /* Without identity numbers, phones of households and names of persons; lives as `text` or `arena`.
  */
-struct sw_str sw_part_veiled(struct sw_part *p, enum sw_veil_for what, struct sw_str text,
-                             struct sw_arena *arena);
+struct sw_str sw_service_veiled(struct sw_service *p, enum sw_veil_for what, struct sw_str text,
+                                struct sw_arena *arena);
 /* Returns the token under which the registry would hold a person's name. */
-struct sw_str sw_part_name_token(void *part, struct sw_str name, struct sw_arena *arena);
+struct sw_str sw_service_name_token(void *part, struct sw_str name, struct sw_arena *arena);
 /* A veiled reply in which codes of households stand for the names that were asked for. */
-struct sw_str sw_part_unnamed(struct sw_part *p, struct sw_str reply, struct sw_arena *arena);
-struct sw_writer_events sw_part_writer_events(struct sw_part *p);
-struct batch *sw_part_first_batch(struct sw_part *p);
+struct sw_str sw_service_unnamed(struct sw_service *p, struct sw_str reply, struct sw_arena *arena);
+struct sw_writer_events sw_service_writer_events(struct sw_service *p);
+struct batch *sw_service_first_batch(struct sw_service *p);
 void sw_batch_free(struct batch *b);
-void sw_part_more_to_do(struct sw_part *p);     /* let time pass as soon as the loop turns */
-bool sw_part_has_open(const struct sw_part *p); /* something waits in the open batch */
+void sw_service_more_to_do(struct sw_service *p);     /* let time pass as soon as the loop turns */
+bool sw_service_has_open(const struct sw_service *p); /* something waits in the open batch */
 /* After a commit: start, publish or leave alone. */
-void sw_part_snapshot_step(struct sw_part *p);
-void sw_part_snapshot_end(struct sw_part *p);
+void sw_service_snapshot_step(struct sw_service *p);
+void sw_service_snapshot_end(struct sw_service *p);
 /* There is none any more, nor one under way, also after a power cut. */
-enum sw_code sw_part_snapshot_drop(struct sw_part *p, struct sw_err *err);
+enum sw_code sw_service_snapshot_drop(struct sw_service *p, struct sw_err *err);
 
 #endif

@@ -26,7 +26,7 @@ static int64_t steady_seconds(void)
     return ts.tv_sec;
 }
 
-static void publish(struct sw_part *p)
+static void publish(struct sw_service *p)
 {
     struct sw_err err;
 
@@ -39,7 +39,7 @@ static void publish(struct sw_part *p)
 
 static void on_child(struct ev_loop *loop, ev_child *w, int revents)
 {
-    struct sw_part *p = w->data;
+    struct sw_service *p = w->data;
 
     (void)revents;
     ev_child_stop(loop, w);
@@ -47,10 +47,10 @@ static void on_child(struct ev_loop *loop, ev_child *w, int revents)
     p->child_done = WIFEXITED(w->rstatus) && WEXITSTATUS(w->rstatus) == 0;
     if (!p->child_done)
         sw_log(SW_LOG_WARN, "store", "snapshot not written", "status=%d", w->rstatus);
-    sw_part_snapshot_step(p);
+    sw_service_snapshot_step(p);
 }
 
-static void start(struct sw_part *p)
+static void start(struct sw_service *p)
 {
     struct sw_err err;
 
@@ -68,7 +68,7 @@ static void start(struct sw_part *p)
     ev_child_start(p->conf.loop, &p->reaper);
 }
 
-void sw_part_snapshot_step(struct sw_part *p)
+void sw_service_snapshot_step(struct sw_service *p)
 {
     int64_t behind = p->applied_pos - p->snapshot_pos;
 
@@ -85,7 +85,7 @@ void sw_part_snapshot_step(struct sw_part *p)
         start(p);
 }
 
-static void end_child(struct sw_part *p)
+static void end_child(struct sw_service *p)
 {
     if (p->child == 0)
         return;
@@ -95,7 +95,7 @@ static void end_child(struct sw_part *p)
     p->child = 0;
 }
 
-enum sw_code sw_part_snapshot_drop(struct sw_part *p, struct sw_err *err)
+enum sw_code sw_service_snapshot_drop(struct sw_service *p, struct sw_err *err)
 {
     struct sw_buf unfinished = {0};
     bool gone;
@@ -113,7 +113,7 @@ enum sw_code sw_part_snapshot_drop(struct sw_part *p, struct sw_err *err)
                 : sw_fail(err, SW_EIO, "%s: %s", p->conf.snapshot, strerror(errno));
 }
 
-void sw_part_snapshot_end(struct sw_part *p)
+void sw_service_snapshot_end(struct sw_service *p)
 {
     struct sw_err err;
 

@@ -65,11 +65,11 @@ static void on_healthy(void *ctx, struct sw_exchange *x, const struct sw_http_in
 static void on_ready(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
     struct sw_api_state *s = ctx;
-    struct sw_part_counts counts;
+    struct sw_service_counts counts;
 
     if (!is_method(x, in, "GET"))
         return;
-    sw_part_count(s->api->part, &counts);
+    sw_service_count(s->api->part, &counts);
     if (counts.store_full)
         answer_text(x, 503, "the store cannot write\n");
     else if (counts.clock_off != 0)
@@ -92,7 +92,7 @@ static void on_clock(void *ctx, struct sw_exchange *x, const struct sw_http_inco
 {
     struct sw_api_state *s = ctx;
     const struct sw_zone *zone =
-        sw_ruleset_schema(sw_engine_rules(sw_part_engine(s->api->part)))->zone;
+        sw_ruleset_schema(sw_engine_rules(sw_service_engine(s->api->part)))->zone;
     char text[SW_RFC3339_SIZE];
     struct sw_buf out = {0};
     sw_time off;
@@ -100,8 +100,8 @@ static void on_clock(void *ctx, struct sw_exchange *x, const struct sw_http_inco
 
     if (!is_method(x, in, "POST"))
         return;
-    sw_part_confirm_clock(s->api->part);
-    at = sw_part_clock(s->api->part, &off);
+    sw_service_confirm_clock(s->api->part);
+    at = sw_service_clock(s->api->part, &off);
     sw_buf_printf(&out, _("the county's time is %s\n"),
                   sw_rfc3339_format(at, sw_zone_offset(zone, at), text));
     sw_exchange_answer(x, off == 0 ? 200 : 409, "text/plain; charset=utf-8", sw_buf_view(&out));
@@ -121,7 +121,7 @@ static void on_release(void *ctx, struct sw_exchange *x, const struct sw_http_in
         answer_text(x, 400, _("until: a time like 2026-12-18T20:15:00+08:00 is expected\n"));
     } else {
         sw_outbox_drop(s->api->outbox, at);
-        sw_part_release(s->api->part);
+        sw_service_release(s->api->part);
         answer_text(x, 200, _("messages go out again\n"));
     }
     sw_buf_free(&until);
@@ -234,7 +234,7 @@ static void offer(struct sw_api_state *s, struct pending *p)
     p->awaited++; /* nobody answers meanwhile */
     for (; p->offered < p->inputs.n; p->offered += o.body.n + 1) {
         o.body = sw_str(p->inputs.p + p->offered);
-        if (!sw_part_push(s->api->part, &o))
+        if (!sw_service_push(s->api->part, &o))
             break;
     }
     if (p->offered == 0 && p->inputs.n > 0) { /* only a call that is begun waits for room */
@@ -353,7 +353,7 @@ static void on_list(void *ctx, struct sw_exchange *x, const struct sw_http_incom
         return;
     while ((l = sw_list_at(i)) != NULL && !sw_str_is(in->path, l->path))
         i++;
-    sw_list_put(sw_part_engine(s->api->part), l, &w);
+    sw_list_put(sw_service_engine(s->api->part), l, &w);
     sw_exchange_answer(x, 200, "application/json", sw_buf_view(&out));
     sw_buf_free(&out);
 }
@@ -371,8 +371,8 @@ static void on_mismatches(void *ctx, struct sw_exchange *x, const struct sw_http
         return;
     }
     if (is_method(x, in, "GET")) {
-        if (sw_engine_person(sw_part_engine(s->api->part),
-                             sw_part_veil(s->api->part, sw_buf_view(&person), &arena), &out))
+        if (sw_engine_person(sw_service_engine(s->api->part),
+                             sw_service_veil(s->api->part, sw_buf_view(&person), &arena), &out))
             sw_exchange_answer(x, 200, "application/json", sw_buf_view(&out));
         else
             answer_text(x, 404, "no such person\n");
@@ -393,7 +393,7 @@ static void answer_about(struct sw_api_state *s, struct sw_exchange *x,
     if (!is_method(x, in, "GET"))
         return;
     sw_query_get(in->query, key, &value);
-    put(sw_part_engine(s->api->part), sw_buf_view(&value), &out);
+    put(sw_service_engine(s->api->part), sw_buf_view(&value), &out);
     sw_exchange_answer(x, 200, "application/json", sw_buf_view(&out));
     sw_buf_free(&value);
     sw_buf_free(&out);
@@ -432,7 +432,7 @@ static void on_silence_preview(void *ctx, struct sw_exchange *x, const struct sw
     struct sw_api_state *s = ctx;
 
     if (is_method(x, in, "GET"))
-        sw_api_silence_preview(sw_part_engine(s->api->part), x, in->query);
+        sw_api_silence_preview(sw_service_engine(s->api->part), x, in->query);
 }
 
 /* ---- installing --------------------------------------------------------------------------- */

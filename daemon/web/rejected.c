@@ -14,7 +14,7 @@ enum { AT_ONCE = 200 }; /* rows: some milliseconds of the loop */
 
 /* One request. Owner: itself, until nothing is awaited. */
 struct work {
-    struct sw_part *part;
+    struct sw_service *part;
     struct sw_exchange *x;
     struct sw_buf note; /* of a drop */
     struct sw_err err;
@@ -56,7 +56,7 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *a)
  * close a case) was meant for its moment, and the end of a batch for its place. */
 static bool is_report(const struct work *w, const struct sw_rejected_row *r, struct sw_str type)
 {
-    const struct sw_schema *s = sw_ruleset_schema(sw_engine_rules(sw_part_engine(w->part)));
+    const struct sw_schema *s = sw_ruleset_schema(sw_engine_rules(sw_service_engine(w->part)));
 
     if (sw_str_starts(type, SW_STR("registry.")))
         return !sw_str_is(type, "registry.match");
@@ -105,7 +105,7 @@ static void on_row(void *ctx, const struct sw_rejected_row *r)
         w->unfit++;
     } else {
         w->awaited++;
-        w->is_put_off = !(drops ? sw_part_drop : sw_part_push)(w->part, &offer);
+        w->is_put_off = !(drops ? sw_service_drop : sw_service_push)(w->part, &offer);
         w->awaited -= w->is_put_off;
     }
     sw_arena_free(&arena);

@@ -31,7 +31,7 @@ static void open_part(void)
     const struct rule_file files[] = {{"schema.yaml", sw_str(schema)},
                                       {"rules.yaml", sw_str(rules)}};
     struct sw_diag diag = {0};
-    struct sw_part_conf conf = {
+    struct sw_service_conf conf = {
         .loop = door.loop,
         .backend = SW_BACKEND,
         .where = ":memory:",
@@ -111,7 +111,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         open_door();
     for (size_t i = 0; i < SW_COUNTOF(dealer); i++)
         talk(dealer[i], (struct sw_str){(const char *)data, size});
-    sw_engine_count(sw_part_engine(door.part), &county);
+    sw_engine_count(sw_service_engine(door.part), &county);
     SW_ASSERT(county.areas == 1 && county.households == 1 && county.persons == 1 &&
               county.cadres == 0);
     return 0;

@@ -282,7 +282,7 @@ static void on_done(struct ev_loop *loop, ev_async *w, int revents)
 
 int main(void)
 {
-    struct sw_part_conf conf = {
+    struct sw_service_conf conf = {
         .loop = ev_default_loop(EVFLAG_AUTO),
         .backend = &sw_backend_sqlite,
         .where = ":memory:",
@@ -292,14 +292,14 @@ int main(void)
     const char *any = "ipc://*"; /* the system keeps less on the way than on a port */
     struct sw_router *router;
     struct sw_door_counts counts;
-    struct sw_part *part;
+    struct sw_service *part;
     struct sw_err err;
     ev_async done;
     pthread_t thread;
     void *deaf;
 
     context = sw_doors_context();
-    if (sw_part_open(&part, &conf, &err) != SW_OK)
+    if (sw_service_open(&part, &conf, &err) != SW_OK)
         bail_out(NULL, err.text);
     router =
         sw_router_open(&(struct sw_door_conf){conf.loop, context, part, 64 << 20, CREDIT, NULL});
@@ -349,7 +349,7 @@ int main(void)
     is_int_named(answered, 5, "a pause longer than our patience is no silence of the daemon");
     test_nobody_there();
     sw_router_drain(router);
-    sw_part_close(part);
+    sw_service_close(part);
     sw_router_close(router);
     sw_doors_context_free(context);
     return done_testing();

@@ -65,9 +65,9 @@ static void test_refused(void)
     sw_diag_free(&diag);
 }
 
-static struct sw_part *begin(struct sw_ruleset *rules)
+static struct sw_service *begin(struct sw_ruleset *rules)
 {
-    const struct sw_part_conf conf = {
+    const struct sw_service_conf conf = {
         .backend = &sw_backend_sqlite,
         .where = db_path,
         .hooks = {NULL, tell_clock, claim_none, keep_message, keep_change, NULL, bail_out},
@@ -77,7 +77,7 @@ static struct sw_part *begin(struct sw_ruleset *rules)
     return open_part_with(&conf);
 }
 
-static void register_all(struct sw_part *p)
+static void register_all(struct sw_service *p)
 {
     char text[500];
 
@@ -99,7 +99,7 @@ static void register_all(struct sw_part *p)
     }
 }
 
-static void live(struct sw_part *p, int days, uint32_t *serial)
+static void live(struct sw_service *p, int days, uint32_t *serial)
 {
     char text[500];
 
@@ -116,11 +116,11 @@ static void live(struct sw_part *p, int days, uint32_t *serial)
             push(p, SW_IN_EVENT, text);
         }
         clock_now += 86400 * SW_SECOND - A_DAY * SW_SECOND;
-        while (sw_part_pass_time(p)) {}
+        while (sw_service_pass_time(p)) {}
     }
 }
 
-static void trace(struct sw_part *p, const char *kind)
+static void trace(struct sw_service *p, const char *kind)
 {
     char text[200];
 
@@ -180,7 +180,7 @@ int main(void)
     int64_t bytes[YEARS];
     int64_t rows[YEARS];
     uint32_t serial = 0;
-    struct sw_part *p;
+    struct sw_service *p;
     bool same = true;
 
     sw_diag_print(&diag, stdout);
@@ -198,15 +198,15 @@ int main(void)
         uint64_t digest;
 
         live(p, 366, &serial);
-        digest = sw_engine_digest(sw_part_engine(p));
-        sw_part_close(p);
+        digest = sw_engine_digest(sw_service_engine(p));
+        sw_service_close(p);
         bytes[y] = ask("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size");
         rows[y] = ask("SELECT count(*) FROM event");
         note("year %d: %lld rows, %lld KiB", y + 1, (long long)rows[y], (long long)bytes[y] / 1024);
         p = begin(sw_ruleset_ref(rules));
-        same &= digest == sw_engine_digest(sw_part_engine(p));
+        same &= digest == sw_engine_digest(sw_service_engine(p));
     }
-    sw_part_close(p);
+    sw_service_close(p);
     sw_ruleset_free(rules);
     ok_named(rows[1] > A_DAY * 366 && rows[2] <= rows[1] + rows[1] / 50,
              "a start reads no more than a year before");

@@ -16,7 +16,7 @@ int main(void)
         printf("1..0 # SKIP no conformance suite here\n");
     } else {
         argv[2] = path.p;
-        is_int_named(ctl_eval(NULL, 3, argv), 0, "no case fails");
+        is_int_named(cli_eval(NULL, 3, argv), 0, "no case fails");
     }
     sw_buf_free(&path);
     return tap_count == 0 ? 0 : done_testing();

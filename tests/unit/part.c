@@ -27,10 +27,10 @@ static enum sw_code idle(void *handle, struct sw_err *err)
     return sw_backend_sqlite.idle(handle, err);
 }
 
-static void open_part(struct sw_part **p, struct sw_ruleset *rules, struct ev_loop *loop)
+static void open_part(struct sw_service **p, struct sw_ruleset *rules, struct ev_loop *loop)
 {
     static struct sw_backend backend;
-    struct sw_part_conf conf = {
+    struct sw_service_conf conf = {
         .loop = loop,
         .backend = &backend,
         .where = db_path,
@@ -43,35 +43,35 @@ static void open_part(struct sw_part **p, struct sw_ruleset *rules, struct ev_lo
     backend.commit = commit;
     backend.idle = idle;
     *p = NULL;
-    ok_named(sw_part_open(p, &conf, &err) == SW_OK, "opened");
+    ok_named(sw_service_open(p, &conf, &err) == SW_OK, "opened");
     if (*p == NULL)
         bail_out(NULL, err.text);
 }
 
 /* Both batches that may be under way are with the writer, which cannot write them. */
-static void fill_pipeline(struct sw_part *p)
+static void fill_pipeline(struct sw_service *p)
 {
-    struct sw_part_counts counts;
+    struct sw_service_counts counts;
 
     is_full = true;
     for (size_t i = 0; i < 2; i++) {
         tell(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
-        sw_part_flush(p);
+        sw_service_flush(p);
     }
-    sw_part_count(p, &counts);
+    sw_service_count(p, &counts);
     is_int_named(counts.waiting, 2, "two batches wait for the disk");
 }
 
-static void empty_pipeline(struct sw_part *p, struct ev_loop *loop)
+static void empty_pipeline(struct sw_service *p, struct ev_loop *loop)
 {
-    struct sw_part_counts counts;
+    struct sw_service_counts counts;
     double end = ev_time() + TAP_PATIENCE;
 
     is_full = false;
     do {
         ev_run(loop, EVRUN_ONCE);
-        sw_part_flush(p);
-        sw_part_count(p, &counts);
+        sw_service_flush(p);
+        sw_service_count(p, &counts);
     } while (counts.waiting > 0 && ev_time() < end);
     is_int_named(counts.waiting, 0, "the disk has taken all");
 }
@@ -129,7 +129,7 @@ static void check_activations(void)
 /* Whoever tunes numbers saves more than once while nothing can be written. */
 static void test_rules(struct ev_loop *loop)
 {
-    struct sw_part *p;
+    struct sw_service *p;
     uint64_t digest;
 
     open_part(&p, rules_with(1000), loop);
@@ -138,31 +138,31 @@ static void test_rules(struct ev_loop *loop)
         char reason[40];
 
         snprintf(reason, sizeof(reason), "%d元%s", line, line == 4000 ? "，电话13800138000" : "");
-        sw_part_activate(p, rules_with(9000), NULL, NULL); /* regretted at once */
-        ok(sw_part_activate(p, rules_with(line),
-                            &(struct sw_activation){.origin = SW_STR("reload"),
-                                                    .by = SW_STR("李主任"),
-                                                    .reason = sw_str(reason)},
-                            NULL));
+        sw_service_activate(p, rules_with(9000), NULL, NULL); /* regretted at once */
+        ok(sw_service_activate(p, rules_with(line),
+                               &(struct sw_activation){.origin = SW_STR("reload"),
+                                                       .by = SW_STR("李主任"),
+                                                       .reason = sw_str(reason)},
+                               NULL));
         tell(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
-        ok_named(!sw_part_activate(p, rules_with(line), NULL, NULL), "active already");
+        ok_named(!sw_service_activate(p, rules_with(line), NULL, NULL), "active already");
     }
     empty_pipeline(p, loop);
     check_activations();
-    digest = sw_engine_digest(sw_part_engine(p));
-    sw_part_close(p);
+    digest = sw_engine_digest(sw_service_engine(p));
+    sw_service_close(p);
     open_part(&p, NULL, NULL);
-    ok_named(sw_engine_digest(sw_part_engine(p)) == digest, "each of the rules is in the log");
-    is_int(sw_ruleset_activation(sw_engine_rules(sw_part_engine(p))), 4);
-    sw_part_close(p);
+    ok_named(sw_engine_digest(sw_service_engine(p)) == digest, "each of the rules is in the log");
+    is_int(sw_ruleset_activation(sw_engine_rules(sw_service_engine(p))), 4);
+    sw_service_close(p);
     remove_database();
 }
 
 /* What was written long ago cannot be read any more: somebody is told, and work goes on. */
 static void test_damaged(struct ev_loop *loop)
 {
-    struct sw_part *p;
-    struct sw_part_counts counts;
+    struct sw_service *p;
+    struct sw_service_counts counts;
     double end = ev_time() + TAP_PATIENCE;
 
     open_part(&p, rules_with(1000), loop);
@@ -170,15 +170,15 @@ static void test_damaged(struct ev_loop *loop)
     is_damaged = true;
     do {
         ev_run(loop, EVRUN_ONCE);
-        sw_part_count(p, &counts);
+        sw_service_count(p, &counts);
     } while (!counts.store_damaged && ev_time() < end);
     ok_named(counts.store_damaged, "damage is counted");
     is_damaged = false;
     tell(p, "registry.area", "area/6109", "{\"name\":\"平川县\"}");
     empty_pipeline(p, loop);
-    sw_part_count(p, &counts);
+    sw_service_count(p, &counts);
     ok_named(counts.store_damaged, "also after the next commit, which is none the worse for it");
-    sw_part_close(p);
+    sw_service_close(p);
     remove_database();
 }
 
@@ -231,26 +231,26 @@ static void test_first_day(void)
     };
 
     for (size_t i = 0; i < SW_COUNTOF(rows); i++) {
-        struct sw_part_conf conf = {
+        struct sw_service_conf conf = {
             .backend = &sw_backend_sqlite,
             .where = db_path,
             .hooks = {NULL, tell_machine, claim_none, keep_message, keep_change, NULL, bail_out},
             .earliest = INT64_C(1767225600) * SW_SECOND, /* 2026-01-01 */
             .rules = plain_rules(),
         };
-        struct sw_part_counts counts;
-        struct sw_part *p;
+        struct sw_service_counts counts;
+        struct sw_service *p;
 
         SW_ASSERT(sw_rfc3339_parse(sw_str(rows[i].clock), &machine));
         p = open_part_with(&conf);
-        ok(sw_part_push(p, &offer));
+        ok(sw_service_push(p, &offer));
         is_int_named(answer, rows[i].begins ? SW_ACK_STORED : SW_ACK_LATER, rows[i].what);
         SW_ASSERT(sw_rfc3339_parse(SW_STR("2027-06-01T08:00:00Z"), &machine));
-        ok(sw_part_push(p, &offer));
+        ok(sw_service_push(p, &offer));
         is_int_named(answer, rows[i].begins ? SW_ACK_REPEATED : SW_ACK_STORED, "when it is set");
-        sw_part_count(p, &counts);
+        sw_service_count(p, &counts);
         is_int(counts.rejected, 0);
-        sw_part_close(p);
+        sw_service_close(p);
         remove_database();
     }
 }
@@ -261,21 +261,21 @@ static void test_refused(struct ev_loop *loop)
     size_t taken = 0;
     struct sw_source source = {"zmq-sub", &resumed, NULL, on_resume};
     struct sw_offer rubbish = {.source = &source, .kind = SW_IN_EVENT, .body = SW_STR("{")};
-    struct sw_part_counts counts;
-    struct sw_part *p;
+    struct sw_service_counts counts;
+    struct sw_service *p;
 
     open_part(&p, rules_with(1000), loop);
     fill_pipeline(p);
-    while (taken < 4 * SW_BATCH_INPUTS && sw_part_push(p, &rubbish))
+    while (taken < 4 * SW_BATCH_INPUTS && sw_service_push(p, &rubbish))
         taken++;
     note("%zu taken", taken);
     ok_named(taken <= SW_BATCH_INPUTS, "so much is kept, and no more");
     is_int_named(resumed, 0, "the door waits");
     empty_pipeline(p, loop);
     ok_named(resumed > 0, "and is told when there is room again");
-    sw_part_count(p, &counts);
+    sw_service_count(p, &counts);
     is_int_named(counts.rejected, taken, "what was kept is counted");
-    sw_part_close(p);
+    sw_service_close(p);
     remove_database();
 }
 
@@ -291,21 +291,21 @@ static void note_message(void *ctx, const struct sw_outbox_row *m, bool claimed)
 }
 
 /* How much longer the log is for an input of this kind. */
-static int64_t grows_by(struct sw_part *p, enum sw_input_kind kind, const char *body)
+static int64_t grows_by(struct sw_service *p, enum sw_input_kind kind, const char *body)
 {
-    struct sw_part_counts before;
-    struct sw_part_counts after;
+    struct sw_service_counts before;
+    struct sw_service_counts after;
 
     clock_now += SW_SECOND;
-    while (sw_part_pass_time(p)) {}
+    while (sw_service_pass_time(p)) {}
     clock_now -= SW_SECOND;
-    sw_part_count(p, &before);
+    sw_service_count(p, &before);
     push(p, kind, body);
-    sw_part_count(p, &after);
+    sw_service_count(p, &after);
     return after.pos - before.pos;
 }
 
-static int64_t receipt(struct sw_part *p, const char *id, const char *state)
+static int64_t receipt(struct sw_service *p, const char *id, const char *state)
 {
     char body[200];
 
@@ -330,14 +330,14 @@ static void see_stranger(void *ctx, struct sw_str name, int64_t count)
 /* Anybody may reach the gateways' way back, and a log is kept for good. */
 static void test_strangers(void)
 {
-    const struct sw_part_conf conf = {
+    const struct sw_service_conf conf = {
         .backend = &sw_backend_sqlite,
         .where = db_path,
         .hooks = {NULL, tell_clock, claim_none, note_message, keep_change, NULL, bail_out},
         .rules = plain_rules(),
     };
     static char garbage[60001];
-    struct sw_part *p = open_part_with(&conf);
+    struct sw_service *p = open_part_with(&conf);
     struct sw_query *q = NULL;
     struct sw_err err;
     size_t longest = 0;
@@ -379,7 +379,7 @@ static void test_strangers(void)
     is_int_named(strangers, 4, "but only a few of one phone");
     memset(garbage, 'x', sizeof(garbage) - 1);
     is_int(grows_by(p, SW_IN_EVENT, garbage), 0);
-    sw_part_close(p);
+    sw_service_close(p);
     if (sw_query_open(&q, db_path, &err) != SW_OK)
         bail_out(NULL, err.text);
     is_int(sw_query_rejected(q, &(struct sw_rejected_filter){.limit = 10}, look_at_refused,

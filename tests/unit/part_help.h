@@ -44,16 +44,16 @@ static inline void keep_change(void *ctx, uint64_t token)
 }
 
 /* Without a loop: it has caught up with time. */
-static inline struct sw_part *open_part_with(const struct sw_part_conf *conf)
+static inline struct sw_service *open_part_with(const struct sw_service_conf *conf)
 {
-    struct sw_part *p = NULL;
+    struct sw_service *p = NULL;
     struct sw_err err;
 
-    if (sw_part_open(&p, conf, &err) != SW_OK) {
+    if (sw_service_open(&p, conf, &err) != SW_OK) {
         printf("Bail out! %s\n", err.text);
         exit(2);
     }
-    while (sw_part_pass_time(p)) {}
+    while (sw_service_pass_time(p)) {}
     return p;
 }
 
@@ -73,17 +73,18 @@ static inline sw_time tell_clock(void *ctx)
 }
 
 /* The test ends where it is turned away. */
-static inline void push(struct sw_part *p, enum sw_input_kind kind, const char *body)
+static inline void push(struct sw_service *p, enum sw_input_kind kind, const char *body)
 {
     struct sw_offer o = {.kind = kind, .body = sw_str(body)};
 
     clock_now += SW_SECOND;
-    if (!sw_part_push(p, &o))
+    if (!sw_service_push(p, &o))
         bail_out(NULL, body);
 }
 
 /* An event of its own id. */
-static inline void tell(struct sw_part *p, const char *type, const char *subject, const char *data)
+static inline void tell(struct sw_service *p, const char *type, const char *subject,
+                        const char *data)
 {
     static unsigned int serial;
     char body[600];

@@ -10,9 +10,9 @@ enum { HOUSEHOLDS = 3000 };
 
 static char snapshot[600];
 
-static struct sw_part *open_part(const char *keeps)
+static struct sw_service *open_part(const char *keeps)
 {
-    struct sw_part_conf conf = {
+    struct sw_service_conf conf = {
         .backend = &sw_backend_sqlite,
         .where = db_path,
         .snapshot = keeps,
@@ -23,13 +23,13 @@ static struct sw_part *open_part(const char *keeps)
     return open_part_with(&conf);
 }
 
-static void bill(struct sw_part *p)
+static void bill(struct sw_service *p)
 {
     tell(p, "medical.bill", "household/H1",
          "{\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":6000}");
 }
 
-static void make_county(struct sw_part *p)
+static void make_county(struct sw_service *p)
 {
     tell(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
     tell(p, "registry.household", "household/H1",
@@ -57,17 +57,17 @@ static uint64_t bytes_of(const char *path)
 }
 
 /* What a reader has is what the service has; where it stands in the log, too. */
-static void is_same(const struct sw_part *p, const char *what)
+static void is_same(const struct sw_service *p, const char *what)
 {
     struct sw_query *q;
     struct sw_engine *e = NULL;
-    struct sw_part_counts counts;
+    struct sw_service_counts counts;
     struct sw_err err = {.text = ""};
     int64_t pos = 0;
     uint64_t before = bytes_of(snapshot);
     enum sw_code rc = sw_query_open(&q, db_path, &err);
 
-    sw_part_count(p, &counts);
+    sw_service_count(p, &counts);
     if (rc == SW_OK) {
         rc = sw_query_engine(q, snapshot, &e, &pos, &err);
         sw_query_close(q);
@@ -75,7 +75,7 @@ static void is_same(const struct sw_part *p, const char *what)
     if (rc != SW_OK)
         note("%s", err.text);
     ok_named(rc == SW_OK && pos == counts.pos &&
-                 sw_engine_digest(e) == sw_engine_digest(sw_part_engine(p)),
+                 sw_engine_digest(e) == sw_engine_digest(sw_service_engine(p)),
              what);
     ok_named(bytes_of(snapshot) == before, "and the snapshot is as it was");
     sw_engine_free(e);
@@ -104,18 +104,18 @@ static void write_snapshot(const struct sw_buf *text, size_t flipped)
 
 static void test_reading(void)
 {
-    struct sw_part *p = open_part(snapshot);
+    struct sw_service *p = open_part(snapshot);
     struct sw_buf text = {0};
     struct sw_err err;
 
     make_county(p);
     is_same(p, "without a snapshot the log is read");
-    sw_part_close(p);
+    sw_service_close(p);
     p = open_part(NULL); /* the snapshot stays behind from here on */
     is_same(p, "a snapshot at the log's end");
     bill(p);
     clock_now += 40 * 86400 * SW_SECOND;
-    while (sw_part_pass_time(p)) {}
+    while (sw_service_pass_time(p)) {}
     is_same(p, "a snapshot, and what came after it");
     ok_named(sw_file_read(snapshot, 1 << 30, &text, &err) == SW_OK, "there is one");
     is_int_named(mode_of(snapshot), mode_of(db_path), "who may read the database may read it");
@@ -129,13 +129,13 @@ static void test_reading(void)
     write_snapshot(&text, SIZE_MAX);
     is_same(p, "the good one again");
     sw_buf_free(&text);
-    sw_part_close(p);
+    sw_service_close(p);
 }
 
 /* An older copy of the database beside a newer snapshot. */
 static void test_ahead(void)
 {
-    struct sw_part *p = open_part(snapshot);
+    struct sw_service *p = open_part(snapshot);
     struct sw_query *q;
     char older[700];
     struct sw_err err;
@@ -145,19 +145,19 @@ static void test_ahead(void)
         exit(2);
     sw_query_close(q);
     bill(p);
-    sw_part_close(p);
+    sw_service_close(p);
     remove_database();
     if (rename(older, db_path) != 0)
         exit(2);
     p = open_part(NULL);
     is_same(p, "a snapshot ahead of an older database is not used, and not removed");
-    sw_part_close(p);
+    sw_service_close(p);
     unlink(snapshot);
 }
 
 static void test_nothing_yet(void)
 {
-    struct sw_part *p;
+    struct sw_service *p;
     struct sw_query *q;
     struct sw_engine *e = NULL;
     struct sw_buf out = {0};
@@ -174,12 +174,12 @@ static void test_nothing_yet(void)
                  "an empty log has no county");
     ok_named(e == NULL && pos == 0, "so there is no engine");
     sw_query_close(q);
-    is_int_named(sw_engine_preview(sw_part_engine(p), &asked, &out, NULL, &err), SW_EINVALID,
+    is_int_named(sw_engine_preview(sw_service_engine(p), &asked, &out, NULL, &err), SW_EINVALID,
                  "and nothing can be said of rules");
     is_int_named((int64_t)out.n, 0, "nor is it");
     sw_buf_free(&out);
     sw_ruleset_free(rules);
-    sw_part_close(p);
+    sw_service_close(p);
 }
 
 int main(void)

@@ -14,9 +14,9 @@ static char copy_path[600];
 
 /* ---- a county with a case of every kind of step ------------------------------------------- */
 
-static struct sw_part *open_part_in(struct ev_loop *loop)
+static struct sw_service *open_part_in(struct ev_loop *loop)
 {
-    struct sw_part_conf conf = {
+    struct sw_service_conf conf = {
         .loop = loop,
         .backend = &sw_backend_sqlite,
         .where = db_path,
@@ -27,7 +27,7 @@ static struct sw_part *open_part_in(struct ev_loop *loop)
     return open_part_with(&conf);
 }
 
-static struct sw_part *open_part(void)
+static struct sw_service *open_part(void)
 {
     return open_part_in(NULL);
 }
@@ -48,7 +48,7 @@ static char *first_message(void)
     return id;
 }
 
-static void fate(struct sw_part *p, const char *state)
+static void fate(struct sw_service *p, const char *state)
 {
     char body[120];
 
@@ -59,7 +59,7 @@ static void fate(struct sw_part *p, const char *state)
 
 static void make_database(void)
 {
-    struct sw_part *p = open_part();
+    struct sw_service *p = open_part();
 
     tell(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
     tell(p, "registry.area", "area/610901", "{\"name\":\"镇\",\"parent\":\"6109\"}");
@@ -89,7 +89,7 @@ static void make_database(void)
          "{\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":500}");
     push(p, SW_IN_REPLY,
          "{\"gateway\":\"sms\",\"id\":\"r1\",\"from\":\"13800138001\",\"text\":\"2\"}");
-    sw_part_close(p);
+    sw_service_close(p);
 }
 
 /* ---- looking ------------------------------------------------------------------------------ */
@@ -735,7 +735,7 @@ static void test_forget(void)
 /* A case whose past was deleted goes on. */
 static void test_go_on(void)
 {
-    struct sw_part *p;
+    struct sw_service *p;
     struct found f;
     size_t steps;
 
@@ -746,7 +746,7 @@ static void test_go_on(void)
     p = open_part();
     tell(p, "medical.bill", "household/H1",
          "{\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":30000}");
-    sw_part_close(p);
+    sw_service_close(p);
     fresh_copy();
     ok((size_t)ask("SELECT count(*) FROM step WHERE number = 100") > steps);
     is_int(ask("SELECT length(salt) FROM cases WHERE number = 100"), SW_SALT_SIZE);
@@ -759,7 +759,7 @@ static void test_go_on(void)
 static void test_cut_off(void)
 {
     struct ev_loop *loop = ev_default_loop(EVFLAG_AUTO);
-    struct sw_part *p;
+    struct sw_service *p;
     char subject[40];
     char body[400];
 
@@ -775,16 +775,16 @@ static void test_cut_off(void)
         snprintf(subject, sizeof(subject), "household/%04d", h);
         tell(p, "registry.household", subject, body);
     }
-    sw_part_close(p);
+    sw_service_close(p);
     p = open_part_in(loop);
     snprintf(body, sizeof(body),
              "{\"specversion\":\"1.0\",\"id\":\"w\",\"source\":\"test\",\"type\":\"water.outage\","
              "\"subject\":\"area/610902\",\"time\":\"2023-11-01T08:00:00+08:00\"}");
     push(p, SW_IN_EVENT, body);
-    sw_part_close(p);
+    sw_service_close(p);
     fresh_copy();
     is_int_named(ask("SELECT count(*) FROM cases"), 0, "nobody was judged yet");
-    sw_part_close(open_part());
+    sw_service_close(open_part());
     fresh_copy();
     is_int(ask("SELECT count(*) FROM cases"), 3);
     is_int_named(look(NULL, true).n, 0, "the log brings about the steps that are stored");

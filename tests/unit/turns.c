@@ -54,7 +54,7 @@ static void open_county(void)
     const struct rule_file files[] = {{"schema.yaml", sw_str(schema)},
                                       {"rules.yaml", sw_str(rules)}};
     struct sw_diag diag = {0};
-    struct sw_part_conf conf = {
+    struct sw_service_conf conf = {
         .loop = ev_default_loop(0),
         .backend = SW_BACKEND,
         .where = ":memory:",
@@ -93,7 +93,7 @@ int main(void)
         ev_run(turns.loop, EVRUN_ONCE);
     is_int_named((int64_t)answered, (int64_t)sent, "in the end all is stored");
     turns_stop(&turns);
-    sw_part_close(turns.part);
+    sw_service_close(turns.part);
     turns_free(&turns);
     return done_testing();
 }

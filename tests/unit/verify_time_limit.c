@@ -11,13 +11,13 @@ enum { HOUSEHOLDS = 200 };
 static void make_county(void)
 {
     struct sw_diag diag = {0};
-    const struct sw_part_conf conf = {
+    const struct sw_service_conf conf = {
         .backend = &sw_backend_sqlite,
         .where = db_path,
         .hooks = {NULL, tell_clock, claim_none, keep_message, keep_change, NULL, bail_out},
         .rules = sw_rules_compile("rules", &diag),
     };
-    struct sw_part *p = open_part_with(&conf);
+    struct sw_service *p = open_part_with(&conf);
 
     tell(p, "registry.area", "area/610999", "{\"name\":\"平川县\"}");
     for (int h = 0; h < HOUSEHOLDS; h++) {
@@ -27,7 +27,7 @@ static void make_county(void)
         tell(p, "registry.household", subject, "{\"area\":\"610999\",\"kind\":\"none\"}");
         tell(p, "house.lost", subject, "{\"cause\":\"fire\",\"damage\":\"collapsed\"}");
     }
-    sw_part_close(p);
+    sw_service_close(p);
     sw_diag_free(&diag);
 }
 

@@ -2,7 +2,8 @@
  *
  *     a rule with `ask` ─► asking ─► as many as could decide it ◄─── silent, cannot say, disagree
  *                                      ├─► enough say that it does not: a visit
- *                                      └─► enough say that it does: remembered (evaluate/evaluate.c)
+ *                                      └─► enough say that it does: remembered
+ * (evaluate/evaluate.c)
  *
  *                     a visit takes                               "copes" takes
  *         ask: 2      two                                         two; three when one disagrees

@@ -19,12 +19,12 @@ static struct sw_str label_of(const struct sw_engine *e, const struct sw_import 
 
 #define ROW(COLUMN)                                                                                \
     COLUMN("import", id_of(e, f), "导入编号", "IMPORT")                                            \
-    COLUMN("at", sw_cell_time(e, f->at), "导入时间", "IMPORTED", SW_LOOK_MINUTE)                   \
+    COLUMN("at", sw_cell_time(e, f->at), "导入时间", "IMPORTED", SW_FORMAT_MINUTE)                 \
     COLUMN("type", sw_cell_name(texts, f->type), NULL)                                             \
     COLUMN("label", sw_cell_text(label_of(e, f)), "内容", "CONTENT")                               \
-    COLUMN("events", sw_cell_int(f->events), "新增条数", "EVENTS", SW_LOOK_NUMBER)                 \
+    COLUMN("events", sw_cell_int(f->events), "新增条数", "EVENTS", SW_FORMAT_NUMBER)               \
     COLUMN("retracted", SW_CELL_IF(f->retracted != 0, sw_cell_time(e, f->retracted)), "撤回时间",  \
-           "RETRACTED", SW_LOOK_MINUTE)                                                            \
+           "RETRACTED", SW_FORMAT_MINUTE)                                                          \
     COLUMN("by", sw_cell_name(texts, f->by), "操作人", "BY")                                       \
     COLUMN("reason", sw_cell_name(texts, f->reason), "原因", "REASON")
 

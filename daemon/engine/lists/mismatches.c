@@ -364,7 +364,7 @@ static void tell_matter(const struct sw_json *row, struct sw_buf *out)
 }
 
 /* "张* 1962 石桥村 …002X": what is known of somebody. */
-void sw_person_tell(const struct sw_json *person, struct sw_buf *out)
+void sw_person_format(const struct sw_json *person, struct sw_buf *out)
 {
     static const char *const keys[] = {"name", "birth_year", "area", "last_four"};
     const char *between = "";
@@ -384,7 +384,7 @@ static void tell_who(const struct sw_json *row, struct sw_buf *out)
 {
     const struct sw_json *told = sw_json_first(row, "told");
 
-    sw_person_tell(row, out);
+    sw_person_format(row, out);
     for (const struct sw_json *v = told; v != NULL; v = v->next)
         sw_buf_printf(out, "%s%.*s", v == told ? " ← " : "；", SW_STR_ARG(v->text));
     if (sw_json_word(row, "reason").n > 0)
@@ -392,7 +392,7 @@ static void tell_who(const struct sw_json *row, struct sw_buf *out)
                       SW_STR_ARG(sw_json_word(row, "reason")));
     for (const struct sw_json *p = sw_json_first(row, "candidates"); p != NULL; p = p->next) {
         sw_buf_printf(out, "\n→ %.*s  ", SW_STR_ARG(sw_json_word(p, "person")));
-        sw_person_tell(p, out);
+        sw_person_format(p, out);
     }
 }
 
@@ -416,11 +416,11 @@ static void tell_who(const struct sw_json *row, struct sw_buf *out)
     COLUMN("birth_year", SW_CELL_IF(birth != SW_DAY_NEVER, sw_cell_int(sw_civil_of(birth).year)),  \
            NULL)                                                                                   \
     COLUMN("area", sw_cell_text(t->who.area), NULL)                                                \
-    COLUMN("events", sw_cell_int(t->events), "事件", "EVENTS", SW_LOOK_NUMBER, .behind = 1)        \
+    COLUMN("events", sw_cell_int(t->events), "事件", "EVENTS", SW_FORMAT_NUMBER, .behind = 1)      \
     COLUMN("red", sw_cell_int(t->red), NULL)                                                       \
     COLUMN("since", SW_CELL_IF(t->events > 0, sw_cell_utc(e, since)), NULL)                        \
     COLUMN("days", SW_CELL_IF(t->events > 0, sw_cell_int(e->today - sw_zone_day(zone, since))),    \
-           "天数", "DAYS", SW_LOOK_NUMBER)                                                         \
+           "天数", "DAYS", SW_FORMAT_NUMBER)                                                       \
     COLUMN("told", sources(e, t), NULL)                                                            \
     COLUMN("candidates_n", sw_cell_int(t->candidates), NULL)                                       \
     COLUMN("candidates", candidates(l, t), NULL)

@@ -10,13 +10,15 @@ enum { ROWS_MAX = 10000 };
     COLUMN("area", sw_cell_text(place == SW_NONE ? SW_STR("") : sw_area_code(r, place)), NULL)     \
     COLUMN("place", sw_cell_text(sw_place_name(e, subject, true)), "地点", "PLACE")                \
     COLUMN("name", sw_cell_text(sw_masked_name(e, subject)), "户主", "NAME")                       \
-    COLUMN("level", sw_cell_text(e->rules->level[st->level].name), "等级", "LEVEL", SW_LOOK_WORD)  \
+    COLUMN("level", sw_cell_text(e->rules->level[st->level].name), "等级", "LEVEL",                \
+           SW_FORMAT_WORD)                                                                         \
     COLUMN("owner", sw_cell_name(&r->cadre_id, charge.owner), NULL)                                \
     COLUMN("acting", sw_cell_name(&r->cadre_id, charge.acting), NULL)                              \
     COLUMN("acting_name", sw_cell_text(acting), "眼下", "FOR NOW", .behind = 1,                    \
            .none = N_("NOBODY"))                                                                   \
     COLUMN("role", sw_cell_text(role), "角色", "ROLE", .behind = 1)                                \
-    COLUMN("case", SW_CELL_IF(c.number != 0, sw_cell_int(c.number)), "个案", "CASE", SW_LOOK_NUMBER)
+    COLUMN("case", SW_CELL_IF(c.number != 0, sw_cell_int(c.number)), "个案", "CASE",               \
+           SW_FORMAT_NUMBER)
 
 static const struct sw_column columns[] = {ROW(SW_COLUMN)};
 

@@ -7,7 +7,7 @@
     COLUMN("handle", sw_cell_text(sw_str(handle)), "编号", "ID")                                   \
     COLUMN("arrived", sw_cell_utc(e, p->arrived), NULL)                                            \
     COLUMN("days", sw_cell_int(e->today - sw_zone_day(s->zone, p->arrived)), "天数", "DAYS",       \
-           SW_LOOK_NUMBER)                                                                         \
+           SW_FORMAT_NUMBER)                                                                       \
     COLUMN("subject", sw_cell_text(env.subject), "对象", "SUBJECT", .behind = 1)                   \
     COLUMN("waits_for", sw_cell_text(missing), "等待", "WAITS FOR", .behind = 1)                   \
     COLUMN("type", sw_cell_text(env.type), NULL)                                                   \

@@ -6,10 +6,11 @@
     COLUMN("cadre", sw_cell_name(&r->cadre_id, i), "责任人", "CADRE")                              \
     COLUMN("name", sw_cell_name(&r->texts, r->cadre[i].name), "姓名", "NAME")                      \
     COLUMN("phone", sw_cell_text(sw_masked_phone(e, phone)), "手机号", "PHONE")                    \
-    COLUMN("delivered", WHEN(p->delivered), "最近送达", "LAST DELIVERED", SW_LOOK_MINUTE,          \
+    COLUMN("delivered", WHEN(p->delivered), "最近送达", "LAST DELIVERED", SW_FORMAT_MINUTE,        \
            .none = "-")                                                                            \
-    COLUMN("answered", WHEN(p->answered), "最近回复", "LAST REPLY", SW_LOOK_MINUTE, .none = "-")   \
-    COLUMN("failures", sw_cell_int(sw_phone_failures(e, i)), "失败次数", "FAILURES", SW_LOOK_COUNT)
+    COLUMN("answered", WHEN(p->answered), "最近回复", "LAST REPLY", SW_FORMAT_MINUTE, .none = "-") \
+    COLUMN("failures", sw_cell_int(sw_phone_failures(e, i)), "失败次数", "FAILURES",               \
+           SW_FORMAT_COUNT)
 
 static const struct sw_column columns[] = {ROW(SW_COLUMN)};
 

@@ -3,9 +3,9 @@
 #include <shouwang/base/utf8.h>
 
 #define ROW(COLUMN)                                                                                \
-    COLUMN("reply", sw_cell_int(u->number), "短信号", "REPLY", SW_LOOK_NUMBER)                     \
-    COLUMN("at", sw_cell_time(e, u->at), "时间", "AT", SW_LOOK_MINUTE)                             \
-    COLUMN("why", sw_cell_text(sw_str(sw_letter_words[u->why])), "为什么", "WHY", SW_LOOK_WORD)    \
+    COLUMN("reply", sw_cell_int(u->number), "短信号", "REPLY", SW_FORMAT_NUMBER)                   \
+    COLUMN("at", sw_cell_time(e, u->at), "时间", "AT", SW_FORMAT_MINUTE)                           \
+    COLUMN("why", sw_cell_text(sw_str(sw_letter_words[u->why])), "为什么", "WHY", SW_FORMAT_WORD)  \
     COLUMN("name", sw_cell_text(name), "姓名", "NAME")                                             \
     COLUMN("phone", sw_cell_text(masked), "手机号", "PHONE")                                       \
     COLUMN("text", sw_cell_text(sw_str(u->text)), "写了什么", "TEXT")

@@ -3,19 +3,20 @@
 #include <shouwang/base/i18n.h>
 
 #define ROW(COLUMN)                                                                                \
-    COLUMN("silence", sw_cell_int(i + 1), "静默号", "SILENCE", SW_LOOK_NUMBER)                     \
-    COLUMN("state", sw_cell_text(state), "状态", "STATE", SW_LOOK_WORD)                            \
+    COLUMN("silence", sw_cell_int(i + 1), "静默号", "SILENCE", SW_FORMAT_NUMBER)                   \
+    COLUMN("state", sw_cell_text(state), "状态", "STATE", SW_FORMAT_WORD)                          \
     COLUMN("rule", sw_cell_name(&r->texts, s->rule), "规则", "RULE")                               \
     COLUMN("area", sw_cell_text(s->area == SW_NONE ? SW_STR("") : sw_area_code(r, s->area)), NULL) \
     COLUMN("place", sw_cell_text(s->area == SW_NONE ? SW_STR("") : sw_area_name(r, s->area)),      \
            "地点", "PLACE")                                                                        \
     COLUMN("household", sw_cell_name(&r->household_id, s->household), "户", "HOUSEHOLD")           \
-    COLUMN("level", sw_cell_text(e->rules->level[s->level].name), "到哪级", "UP TO", SW_LOOK_WORD) \
+    COLUMN("level", sw_cell_text(e->rules->level[s->level].name), "到哪级", "UP TO",               \
+           SW_FORMAT_WORD)                                                                         \
     COLUMN("until", sw_cell_day(e, s->until), "至", "UNTIL")                                       \
     COLUMN("by", sw_cell_name(&r->texts, s->by), "操作人", "BY", .behind = 1)                      \
     COLUMN("reason", sw_cell_name(&r->texts, s->reason), "原因", "REASON", .behind = 1)            \
     COLUMN("ended_by", sw_cell_name(&r->texts, s->ended_by), NULL)                                 \
-    COLUMN("hushed", sw_cell_int(s->hushed), "静默了", "HUSHED", SW_LOOK_NUMBER)
+    COLUMN("hushed", sw_cell_int(s->hushed), "静默了", "HUSHED", SW_FORMAT_NUMBER)
 
 static const struct sw_column columns[] = {ROW(SW_COLUMN)};
 
@@ -42,8 +43,8 @@ SW_COUNTY_LIST(silences, .path = "/api/v1/silences", .verb = "silence list",
     COLUMN("household", sw_cell_name(&r->household_id, h), "户", "HOUSEHOLD")                      \
     COLUMN("place", sw_cell_text(place == SW_NONE ? SW_STR("") : sw_area_name(r, place)), "地点",  \
            "PLACE")                                                                                \
-    COLUMN("score", sw_cell_real(sw_score(e, h)), "分数", "SCORE", SW_LOOK_NUMBER)                 \
-    COLUMN("level", sw_cell_text(e->rules->level[level].name), "等级", "LEVEL", SW_LOOK_WORD)      \
+    COLUMN("score", sw_cell_real(sw_score(e, h)), "分数", "SCORE", SW_FORMAT_NUMBER)               \
+    COLUMN("level", sw_cell_text(e->rules->level[level].name), "等级", "LEVEL", SW_FORMAT_WORD)    \
     COLUMN("hushed", sw_cell_bool(level <= sw_silence_level(e, s, rule)), "静默了", "HUSHED",      \
            .tell = tell_hushed)
 

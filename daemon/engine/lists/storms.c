@@ -24,21 +24,21 @@ static struct sw_cell levels(struct sw_engine *e, const struct sw_storm_counts *
 }
 
 #define ROW(COLUMN)                                                                                \
-    COLUMN("storm", sw_cell_int(i + 1), "激增号", "STORM", SW_LOOK_NUMBER)                         \
+    COLUMN("storm", sw_cell_int(i + 1), "激增号", "STORM", SW_FORMAT_NUMBER)                       \
     COLUMN("state", sw_cell_text(sw_str(sw_storm_states[s->state])), "状态", "STATE",              \
-           SW_LOOK_WORD)                                                                           \
+           SW_FORMAT_WORD)                                                                         \
     COLUMN("rule", sw_cell_name(texts, s->rule), NULL)                                             \
     COLUMN("label", sw_cell_text(sw_storm_label(e, s)), "规则", "RULE")                            \
-    COLUMN("held", sw_cell_int(is_held ? s->left : s->held), "扣住", "HELD", SW_LOOK_NUMBER)       \
+    COLUMN("held", sw_cell_int(is_held ? s->left : s->held), "扣住", "HELD", SW_FORMAT_NUMBER)     \
     COLUMN("red", sw_cell_int(is_held ? counts.held[e->rules->n_levels] : s->red), "红色", "RED",  \
-           SW_LOOK_NUMBER)                                                                         \
-    COLUMN("discarded", sw_cell_int(s->discarded), "已作废", "DISCARDED", SW_LOOK_COUNT)           \
+           SW_FORMAT_NUMBER)                                                                       \
+    COLUMN("discarded", sw_cell_int(s->discarded), "已作废", "DISCARDED", SW_FORMAT_COUNT)         \
     COLUMN("levels", SW_CELL_IF(is_held, levels(e, &counts)), NULL)                                \
-    COLUMN("usual", sw_cell_int(s->usual), "平常", "USUAL", SW_LOOK_NUMBER)                        \
+    COLUMN("usual", sw_cell_int(s->usual), "平常", "USUAL", SW_FORMAT_NUMBER)                      \
     COLUMN("bound", sw_cell_int(s->bound), NULL)                                                   \
-    COLUMN("at", sw_cell_time(e, s->at), "始于", "SINCE", SW_LOOK_MINUTE)                          \
+    COLUMN("at", sw_cell_time(e, s->at), "始于", "SINCE", SW_FORMAT_MINUTE)                        \
     COLUMN("review", SW_CELL_IF(is_held, sw_cell_time(e, sw_storm_next_review(e, s))),             \
-           "下次提醒、放出红色", "NEXT REVIEW", SW_LOOK_MINUTE, .is_rare = true)                   \
+           "下次提醒、放出红色", "NEXT REVIEW", SW_FORMAT_MINUTE, .is_rare = true)                 \
     COLUMN("ended", SW_CELL_IF(s->ended != 0, sw_cell_time(e, s->ended)), NULL)                    \
     COLUMN("by", sw_cell_name(texts, s->by), "操作人", "BY")                                       \
     COLUMN("reason", sw_cell_name(texts, s->reason), "原因", "REASON")

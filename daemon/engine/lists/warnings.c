@@ -13,8 +13,8 @@ static const struct {
 };
 
 #define ROW(COLUMN)                                                                                \
-    COLUMN("warning", sw_cell_int(u->number), "序号", "WARNING", SW_LOOK_NUMBER)                   \
-    COLUMN("at", sw_cell_time(e, u->at), "时间", "AT", SW_LOOK_MINUTE)                             \
+    COLUMN("warning", sw_cell_int(u->number), "序号", "WARNING", SW_FORMAT_NUMBER)                 \
+    COLUMN("at", sw_cell_time(e, u->at), "时间", "AT", SW_FORMAT_MINUTE)                           \
     COLUMN("feed", sw_cell_text(sw_str(u->feed)), "部门", "FEED")                                  \
     COLUMN("place", sw_cell_text(places_of(e, u)), "地点", "PLACE", .none = "-")                   \
     COLUMN("text", sw_cell_text(sw_str(u->text)), "内容", "TEXT")                                  \

@@ -220,7 +220,7 @@ static bool has_stranger(struct sw_engine *e, struct sw_str text)
         .life = e->rules->life, .is_told = sw_is_nobodys, .s = sw_plain(&e->arena, text)};
 
     sw_parts_read(&e->arena, &w);
-    for (const struct sw_part *p = w.part; p < w.part + w.n; p++) {
+    for (const struct sw_reply_token *p = w.part; p < w.part + w.n; p++) {
         struct sw_str word = sw_str_sub(w.s, p->at, p->end - p->at);
         size_t n = sw_utf8_length(word);
 

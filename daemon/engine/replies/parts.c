@@ -31,9 +31,9 @@ int64_t sw_number_at(struct sw_str s, size_t at, size_t n)
     return value;
 }
 
-static void add(struct sw_written *r, struct sw_part p)
+static void add(struct sw_written *r, struct sw_reply_token p)
 {
-    struct sw_part *last = r->n == 0 ? NULL : &r->part[r->n - 1];
+    struct sw_reply_token *last = r->n == 0 ? NULL : &r->part[r->n - 1];
 
     SW_ASSERT(r->part != NULL);
     if (last != NULL && last->kind == p.kind && p.kind <= OTHER)
@@ -113,13 +113,13 @@ static bool is_denied(struct sw_str s, size_t at)
 
 static void add_word(struct sw_written *r, size_t at, const struct sw_life_word *w)
 {
-    struct sw_part p = {.kind = WORD,
-                        .means = w->means,
-                        .digit = NO_DIGIT,
-                        .reason = w->reason,
-                        .hint = w->hint,
-                        .at = at,
-                        .end = at + w->text.n};
+    struct sw_reply_token p = {.kind = WORD,
+                               .means = w->means,
+                               .digit = NO_DIGIT,
+                               .reason = w->reason,
+                               .hint = w->hint,
+                               .at = at,
+                               .end = at + w->text.n};
 
     if (w->means < CASE_EVENTS && w->means != ON_ACKNOWLEDGED && is_denied(r->s, at)) {
         p.means = w->means == ON_NEEDS_HELP && !w->hint ? ON_NOT_TRUE : WORDS_DOUBT;
@@ -165,7 +165,8 @@ static size_t figure_at(const struct sw_written *r, size_t at)
 }
 
 /* "1" or, with a reason of the list, "31". False: neither. */
-static bool read_answer(const struct sw_life *l, int64_t number, size_t digits, struct sw_part *p)
+static bool read_answer(const struct sw_life *l, int64_t number, size_t digits,
+                        struct sw_reply_token *p)
 {
     int64_t digit = digits == 2 ? number / 10 : number;
     uint8_t event = digits <= 2 ? l->answer[digit] : CASE_EVENTS;
@@ -182,17 +183,18 @@ static bool read_answer(const struct sw_life *l, int64_t number, size_t digits, 
 
 static void add_digit(struct sw_written *r, size_t at, size_t n)
 {
-    const struct sw_part *last = r->n == 0 ? NULL : &r->part[r->n - 1];
-    struct sw_part p = {.kind = OTHER,
-                        .at = at,
-                        .end = at + n,
-                        .glued = last != NULL && last->kind == OTHER && last->end == at};
+    const struct sw_reply_token *last = r->n == 0 ? NULL : &r->part[r->n - 1];
+    struct sw_reply_token p = {.kind = OTHER,
+                               .at = at,
+                               .end = at + n,
+                               .glued = last != NULL && last->kind == OTHER && last->end == at};
     size_t figure = figure_at(r, at);
 
     if (figure > 0)
         p.end = at + figure;
     else if (sw_number_at(r->s, at, n) > 1 && sw_is_one_of(sw_str_sub(r->s, at + n, 3), "户件"))
-        p = (struct sw_part){.kind = WORD, .means = WORDS_DOUBT, .at = at, .end = at + n + 3};
+        p = (struct sw_reply_token){
+            .kind = WORD, .means = WORDS_DOUBT, .at = at, .end = at + n + 3};
     else if (!is_counted(r, at + n) && !read_answer(r->life, sw_number_at(r->s, at, n), n, &p) &&
              n == 2 && (r->s.p[at] == r->s.p[at + 1] || r->s.p[at] == '0') &&
              read_answer(r->life, r->s.p[at + 1] - '0', 1, &p))
@@ -225,12 +227,12 @@ static bool add_stuck(struct sw_written *r, size_t at, size_t n)
 {
     for (size_t k = 1; k <= 2 && n - k >= 3; k++) {
         int64_t number = sw_number_at(r->s, at, n - k);
-        struct sw_part p = {.at = at + n - k, .end = at + n, .hint = true};
+        struct sw_reply_token p = {.at = at + n - k, .end = at + n, .hint = true};
 
         if (!is_told(r, number) || !read_answer(r->life, sw_number_at(r->s, at + n - k, k), k, &p))
             continue;
-        add(r,
-            (struct sw_part){.kind = CASES, .at = at, .end = p.at, .from = number, .to = number});
+        add(r, (struct sw_reply_token){
+                   .kind = CASES, .at = at, .end = p.at, .from = number, .to = number});
         add(r, p);
         return true;
     }
@@ -246,7 +248,7 @@ static bool is_glued(const struct sw_written *r, size_t part, size_t at)
 /* "李*因灾5156", as our texts list families, or "李四5156,王五5157": each behind its name. */
 static bool is_listed(const struct sw_written *r)
 {
-    const struct sw_part *before = r->n < 2 ? NULL : &r->part[r->n - 2];
+    const struct sw_reply_token *before = r->n < 2 ? NULL : &r->part[r->n - 2];
     size_t first = 0;
 
     while (first < r->n && r->part[first].kind != CASES)
@@ -259,7 +261,7 @@ static bool is_listed(const struct sw_written *r)
  * behind "编号". One of theirs is none where it is stuck to other words and a case was named. */
 static bool names_case(const struct sw_written *r, size_t at, bool told)
 {
-    const struct sw_part *last = r->n == 0 ? NULL : &r->part[r->n - 1];
+    const struct sw_reply_token *last = r->n == 0 ? NULL : &r->part[r->n - 1];
     bool first = true;
     bool any = false;
 
@@ -273,7 +275,8 @@ static bool names_case(const struct sw_written *r, size_t at, bool told)
 
 static size_t add_cases(struct sw_written *r, size_t at, size_t n)
 {
-    struct sw_part p = {.kind = CASES, .at = at, .end = at + n, .from = sw_number_at(r->s, at, n)};
+    struct sw_reply_token p = {
+        .kind = CASES, .at = at, .end = at + n, .from = sw_number_at(r->s, at, n)};
     size_t next = range_at(r->s, p.end);
     bool told;
 
@@ -298,9 +301,9 @@ static size_t add_cases(struct sw_written *r, size_t at, size_t n)
 /* "一", "回二": a digit written as a word, with nothing else around. */
 static bool add_numeral(struct sw_written *r, size_t at)
 {
-    const struct sw_part *last = r->n == 0 ? NULL : &r->part[r->n - 1];
+    const struct sw_reply_token *last = r->n == 0 ? NULL : &r->part[r->n - 1];
     int64_t digit = numeral_at(r->s, at);
-    struct sw_part p = {.at = at, .end = at + 3};
+    struct sw_reply_token p = {.at = at, .end = at + 3};
 
     if (digit == 10 ||
         !(stands_alone(r->s, at, p.end) ||
@@ -328,7 +331,7 @@ static size_t add_part(struct sw_written *r, size_t at)
         return at + 3;
     else {
         sw_utf8_next(r->s, &end);
-        add(r, (struct sw_part){
+        add(r, (struct sw_reply_token){
                    .kind = sw_is_separator(r->s.p[at]) ? SEPARATOR : OTHER, .at = at, .end = end});
         return end;
     }
@@ -337,7 +340,7 @@ static size_t add_part(struct sw_written *r, size_t at)
 
 void sw_parts_read(struct sw_arena *arena, struct sw_written *r)
 {
-    r->part = SW_ARENA_ARRAY(arena, struct sw_part, r->s.n + 1);
+    r->part = SW_ARENA_ARRAY(arena, struct sw_reply_token, r->s.n + 1);
     for (size_t at = 0; at < r->s.n;)
         at = add_part(r, at);
 }

@@ -14,10 +14,10 @@ enum { REASON_MIN = 4, BETWEEN_MAX = 2 };
 
 /* What stands with the same cases. */
 struct weighed {
-    const struct sw_part *digit; /* the first; NULL: there is none */
-    uint32_t words;              /* set of what words say */
-    uint8_t last;                /* of them */
-    uint8_t hint;                /* what other words may mean, LIFE_MEANINGS: nothing */
+    const struct sw_reply_token *digit; /* the first; NULL: there is none */
+    uint32_t words;                     /* set of what words say */
+    uint8_t last;                       /* of them */
+    uint8_t hint;                       /* what other words may mean, LIFE_MEANINGS: nothing */
     uint8_t reason;
     size_t rest;    /* characters that are in no table … */
     size_t between; /* … since the first digit */
@@ -32,7 +32,8 @@ struct weighed {
 
 #define BIT(event) (UINT32_C(1) << (event))
 
-static void weigh_digit(struct weighed *w, const struct sw_written *r, const struct sw_part *p)
+static void weigh_digit(struct weighed *w, const struct sw_written *r,
+                        const struct sw_reply_token *p)
 {
     if (w->digit == NULL) {
         w->digit = p;
@@ -55,7 +56,7 @@ static void weigh_digit(struct weighed *w, const struct sw_written *r, const str
     }
 }
 
-static void weigh_word(struct weighed *w, const struct sw_part *p)
+static void weigh_word(struct weighed *w, const struct sw_reply_token *p)
 {
     w->who = w->who || p->means == WORDS_WHO;
     w->all = w->all || (p->means == WORDS_ALL && w->digit == NULL && w->words == 0);
@@ -82,8 +83,8 @@ static void weigh_word(struct weighed *w, const struct sw_part *p)
 }
 
 /* Nothing but a case, a separator or polite words touch it. */
-static bool is_clause(const struct sw_part *p, const struct sw_part *from,
-                      const struct sw_part *end)
+static bool is_clause(const struct sw_reply_token *p, const struct sw_reply_token *from,
+                      const struct sw_reply_token *end)
 {
     bool begins = p == from || p[-1].kind != OTHER;
     bool ends =
@@ -93,7 +94,7 @@ static bool is_clause(const struct sw_part *p, const struct sw_part *from,
 }
 
 /* "王干部", "石桥村王书记": a name, as its title says, is no reason for anything. */
-static bool is_name(const struct sw_written *r, const struct sw_part *p)
+static bool is_name(const struct sw_written *r, const struct sw_reply_token *p)
 {
     static const char *const titles[] = {"干部", "书记", "主任", "队长",
                                          "会计", "专干", "组长", "村长"};
@@ -105,13 +106,13 @@ static bool is_name(const struct sw_written *r, const struct sw_part *p)
     return false;
 }
 
-static struct weighed weigh(const struct sw_written *r, const struct sw_part *from,
-                            const struct sw_part *end)
+static struct weighed weigh(const struct sw_written *r, const struct sw_reply_token *from,
+                            const struct sw_reply_token *end)
 {
     struct weighed w = {.last = LIFE_MEANINGS, .hint = LIFE_MEANINGS};
     bool below = false; /* the first line that answers: who signs there is no part of it */
 
-    for (const struct sw_part *p = from; p < end; p++) {
+    for (const struct sw_reply_token *p = from; p < end; p++) {
         if (p->kind == DIGIT)
             weigh_digit(&w, r, p);
         else if (p->kind == WORD)
@@ -209,7 +210,7 @@ bool sw_says_something(struct sw_str words)
     return false;
 }
 
-static bool is_answer(const struct sw_part *p)
+static bool is_answer(const struct sw_reply_token *p)
 {
     return p->kind == DIGIT ||
            (p->kind == WORD && p->means < CASE_EVENTS && p->means != ON_ACKNOWLEDGED);
@@ -242,7 +243,7 @@ static size_t answer_end(const struct sw_written *r, size_t i, bool answer_first
     bool named = false;
 
     for (; i < r->n; i++) {
-        const struct sw_part *p = &r->part[i];
+        const struct sw_reply_token *p = &r->part[i];
 
         if (answer_first ? named && is_answer(p) : named && answered && p->kind == CASES)
             return i;
@@ -253,21 +254,22 @@ static size_t answer_end(const struct sw_written *r, size_t i, bool answer_first
     return r->n;
 }
 
-static bool says_nothing(const struct sw_part *p)
+static bool says_nothing(const struct sw_reply_token *p)
 {
     return p->kind == SEPARATOR || (p->kind == WORD && p->means == WORDS_POLITE);
 }
 
 /* What was written, and what of it stands behind the digit. */
-static void take_texts(const struct sw_written *r, const struct sw_part *from,
-                       const struct sw_part *end, const struct weighed *w, struct sw_said *said)
+static void take_texts(const struct sw_written *r, const struct sw_reply_token *from,
+                       const struct sw_reply_token *end, const struct weighed *w,
+                       struct sw_said *said)
 {
     size_t at = w->digit == NULL ? from->at : w->digit->end;
 
     while (end - 1 > from && end < r->part + r->n && says_nothing(end - 1))
         end--;
     said->text = sw_str_trim(sw_str_sub(r->s, from->at, end[-1].end - from->at));
-    for (const struct sw_part *p = w->digit; p != NULL && p < end; p++) {
+    for (const struct sw_reply_token *p = w->digit; p != NULL && p < end; p++) {
         if (p->kind == DIGIT && p->at <= at + 2)
             at = p->end;
     }
@@ -280,8 +282,8 @@ static void take_texts(const struct sw_written *r, const struct sw_part *from,
         said->words = SW_STR("");
 }
 
-static struct sw_said read_answer_of(const struct sw_written *r, const struct sw_part *from,
-                                     const struct sw_part *end)
+static struct sw_said read_answer_of(const struct sw_written *r, const struct sw_reply_token *from,
+                                     const struct sw_reply_token *end)
 {
     struct sw_said said = {.means = LIFE_MEANINGS, .digit = NO_DIGIT};
     struct weighed w = weigh(r, from, end);

@@ -37,7 +37,7 @@ struct sw_str sw_measure_named(const struct sw_life *life, struct sw_str words);
 
 enum sw_part_kind { SEPARATOR, OTHER, CASES, DIGIT, WORD };
 
-struct sw_part {
+struct sw_reply_token {
     uint8_t kind;
     uint8_t means, digit, reason;
     bool hint;        /* not enough by itself */
@@ -51,7 +51,7 @@ struct sw_written {
     sw_is_told *is_told;
     const void *ctx;
     struct sw_str s;
-    struct sw_part *part;
+    struct sw_reply_token *part;
     size_t n;
 };
 

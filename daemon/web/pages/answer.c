@@ -82,10 +82,10 @@ int sw_say(struct sw_request *r, int status, const char *format, ...)
 
 bool sw_store_is_full(const struct sw_pages *p)
 {
-    struct sw_part_counts counts = {.store_full = false};
+    struct sw_service_counts counts = {.store_full = false};
 
     if (p->query != NULL) /* else the part is being closed */
-        sw_part_count(p->api->part, &counts);
+        sw_service_count(p->api->part, &counts);
     return counts.store_full;
 }
 

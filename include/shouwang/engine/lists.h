@@ -4,7 +4,7 @@
  * Layer: engine. A new list is a file in daemon/engine/lists/, and its name in SW_LISTS.
  *
  *     #define ROW(COLUMN)                                                                   \
- *         COLUMN("held", sw_cell_int(s->held), "扣住", "HELD", SW_LOOK_NUMBER)              \
+ *         COLUMN("held", sw_cell_int(s->held), "扣住", "HELD", SW_FORMAT_NUMBER)              \
  *         COLUMN("bound", sw_cell_int(s->bound), NULL)          for programs alone
  *     static const struct sw_column columns[] = {ROW(SW_COLUMN)};
  *     … SW_PUT_ROW(w, columns, ROW);
@@ -18,21 +18,21 @@
 struct sw_engine;
 
 /* How people read a value. */
-enum sw_look {
-    SW_LOOK_TEXT,   /* as it is; of a list all that it has */
-    SW_LOOK_NUMBER, /* on the right */
-    SW_LOOK_WORD,   /* of ours, by its name: "open" is 待核实 */
-    SW_LOOK_DAY,    /* of a time … */
-    SW_LOOK_MINUTE, /* … so much */
-    SW_LOOK_COUNT,  /* a number; 0: nothing, so that what changes is seen */
-    SW_LOOK_CLOCK,  /* microseconds, in the county's time; 0: nothing */
-    SW_LOOK_MS      /* microseconds that something takes; 0: nothing */
+enum sw_column_format {
+    SW_FORMAT_TEXT,   /* as it is; of a list all that it has */
+    SW_FORMAT_NUMBER, /* on the right */
+    SW_FORMAT_WORD,   /* of ours, by its name: "open" is 待核实 */
+    SW_FORMAT_DAY,    /* of a time … */
+    SW_FORMAT_MINUTE, /* … so much */
+    SW_FORMAT_COUNT,  /* a number; 0: nothing, so that what changes is seen */
+    SW_FORMAT_CLOCK,  /* microseconds, in the county's time; 0: nothing */
+    SW_FORMAT_MS      /* microseconds that something takes; 0: nothing */
 };
 
 struct sw_column {
     const char *key;
     const char *chinese, *english; /* titles; NULL: not for people */
-    enum sw_look look;
+    enum sw_column_format look;
     uint8_t behind;   /* people see columns in this order, equal ones as they stand */
     bool is_rare;     /* they see it only if some row has a value */
     const char *none; /* what they see where there is nothing */
@@ -103,7 +103,7 @@ SW_LISTS(LIST)
 enum { SW_HUSHED_COLUMNS = 5 };
 extern const struct sw_column sw_hushed_columns[SW_HUSHED_COLUMNS];
 /* "张* 1962 石桥村 …002X": what is known of a person, as a row or an answer tells it. */
-void sw_person_tell(const struct sw_json *person, struct sw_buf *out);
+void sw_person_format(const struct sw_json *person, struct sw_buf *out);
 
 /* One after the other; NULL: there are no more. */
 const struct sw_county_list *sw_list_at(size_t i);
