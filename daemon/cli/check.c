@@ -4,7 +4,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/delivery/gateway.h>
 #include <shouwang/import/layout.h>
-#include <shouwang/intake/doors.h>
+#include <shouwang/intake/endpoints.h>
 #include <shouwang/model/rights.h>
 #include <time.h>
 

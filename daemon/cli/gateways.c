@@ -5,7 +5,7 @@
 #include <ev.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
-#include <shouwang/delivery/courier.h>
+#include <shouwang/delivery/sender.h>
 #include <time.h>
 
 enum { PHONE_DIGITS = 11, ANSWER_SHOWN = 200 };

@@ -8,7 +8,7 @@
  */
 #include "feeding.h"
 #include <shouwang/base/i18n.h>
-#include <shouwang/intake/doors.h>
+#include <shouwang/intake/endpoints.h>
 #include <time.h>
 
 enum { SAID_AHEAD = 20000, SAID_AT_ONCE = 1000 }; /* events */

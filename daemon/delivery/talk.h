@@ -1,11 +1,11 @@
-/* talk.h - what courier.c and poll.c share: one request to a gateway, with the token that it needs.
+/* talk.h - what sender.c and poll.c share: one request to a gateway, with the token that it needs.
  * Private to delivery. */
 #ifndef DELIVERY_TALK_H
 #define DELIVERY_TALK_H
 
 #include "eval.h"
 #include <ev.h>
-#include <shouwang/delivery/courier.h>
+#include <shouwang/delivery/sender.h>
 #include <sys/queue.h>
 
 struct sw_courier {

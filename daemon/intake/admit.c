@@ -3,7 +3,7 @@
 #include <errno.h>
 #include <grp.h>
 #include <shouwang/base/i18n.h>
-#include <shouwang/intake/doors.h>
+#include <shouwang/intake/endpoints.h>
 #include <sys/stat.h>
 #include <unistd.h>
 

@@ -3,7 +3,7 @@
 #include "curve.h"
 #include "zframe.h"
 #include <shouwang/base/mem.h>
-#include <shouwang/intake/doors.h>
+#include <shouwang/intake/endpoints.h>
 #include <stdlib.h>
 
 enum { MESSAGES_KEPT = 10000 };

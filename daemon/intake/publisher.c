@@ -11,7 +11,7 @@
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
-#include <shouwang/intake/doors.h>
+#include <shouwang/intake/endpoints.h>
 #include <shouwang/intake/publisher.h>
 #include <stdio.h>
 #include <stdlib.h>

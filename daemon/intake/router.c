@@ -8,7 +8,7 @@
 #include "turns.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
-#include <shouwang/intake/doors.h>
+#include <shouwang/intake/endpoints.h>
 #include <stdlib.h>
 
 enum {

@@ -6,7 +6,7 @@
 #include "connections.h"
 #include "curve.h"
 #include "turns.h"
-#include <shouwang/intake/doors.h>
+#include <shouwang/intake/endpoints.h>
 #include <stdlib.h>
 
 enum { MESSAGES_PER_TURN = 500, MESSAGES_KEPT = 200, FRAMES_MAX = 8, AGAIN_SECONDS = 10 };

@@ -7,7 +7,7 @@
 #ifndef INTAKE_ZFRAME_H
 #define INTAKE_ZFRAME_H
 
-#include <shouwang/intake/doors.h>
+#include <shouwang/intake/endpoints.h>
 #include <zmq.h>
 
 /* False: there is nobody, or no room. */

@@ -6,7 +6,7 @@
 
 #include <shouwang/base/log.h>
 #include <shouwang/base/yaml_keys.h>
-#include <shouwang/intake/doors.h>
+#include <shouwang/intake/endpoints.h>
 #include <shouwang/web/pages.h>
 
 #define SW_CONFIG_PATH "/etc/shouwang/shouwang.yaml"

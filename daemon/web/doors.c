@@ -1,4 +1,4 @@
-/* doors.c - what is told of the ZeroMQ doors, and of the gaps in what came through them. */
+/* endpoints.c - what is told of the ZeroMQ doors, and of the gaps in what came through them. */
 #include "api_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/ranges.h>

@@ -7,7 +7,7 @@
 #include <shouwang/base/file.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/intake/doors.h>
+#include <shouwang/intake/endpoints.h>
 #include <shouwang/rules/describe.h>
 #include <unistd.h>
 #include <zmq.h>

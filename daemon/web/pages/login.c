@@ -7,7 +7,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/number.h>
-#include <shouwang/delivery/courier.h>
+#include <shouwang/delivery/sender.h>
 #include <shouwang/model/registry.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -3,7 +3,7 @@
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/log.h>
-#include <shouwang/delivery/courier.h>
+#include <shouwang/delivery/sender.h>
 #include <stdlib.h>
 
 static int get_desk(struct sw_request *r)

@@ -88,7 +88,7 @@ struct sw_rendered {
     double yuan;                     /* for one receiver; 0: the gateway has no price */
 };
 
-/* The request of an attempt; courier.h sends it. Strings are in `arena`, or the message's or
+/* The request of an attempt; sender.h sends it. Strings are in `arena`, or the message's or
  * gateway's. `shown` may be NULL. SW_EINVALID: the profile cannot carry this (no phone, no
  * template, too long). Secrets, numbers and texts never appear in *err. */
 enum sw_code sw_gateway_request(const struct sw_gateway *gw, const struct sw_attempt *attempt,

@@ -12,7 +12,7 @@
 #define SHOUWANG_DELIVERY_OUTBOX_H
 
 #include <shouwang/base/hist.h>
-#include <shouwang/delivery/courier.h>
+#include <shouwang/delivery/sender.h>
 #include <shouwang/engine/fates.h>
 
 struct sw_outbox;

@@ -5,7 +5,7 @@
 #define SHOUWANG_WEB_API_H
 
 #include <shouwang/delivery/outbox.h>
-#include <shouwang/intake/doors.h>
+#include <shouwang/intake/endpoints.h>
 #include <shouwang/service/service.h>
 #include <shouwang/web/httpd.h>
 

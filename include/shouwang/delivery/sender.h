@@ -1,12 +1,12 @@
-/* courier.h - one attempt to hand messages to a gateway, with all the talking that it takes.
+/* sender.h - one attempt to hand messages to a gateway, with all the talking that it takes.
  * Layer: delivery. Who is sent what and when is the outbox's business; what is said, the profile's.
  *
  * The courier fetches the access token where one is needed (once for all who wait, and once more
  * when the gateway calls it stale), sends, and asks gateways that do not call us for receipts and
  * replies. All it knows may be lost: tokens are fetched again, and a message that it was to ask
  * about stays without receipt. */
-#ifndef SHOUWANG_DELIVERY_COURIER_H
-#define SHOUWANG_DELIVERY_COURIER_H
+#ifndef SHOUWANG_DELIVERY_SENDER_H
+#define SHOUWANG_DELIVERY_SENDER_H
 
 #include <shouwang/delivery/gateway.h>
 

@@ -1,4 +1,4 @@
-/* courier.c - messages into one request, its answer into an outcome for each. */
+/* sender.c - messages into one request, its answer into an outcome for each. */
 #include "talk.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

@@ -2,7 +2,7 @@
  * stale or refused, polls that wait for room, and a reload or an end in the middle of it all. */
 #include "delivery_help.h"
 #include "virtual_time.h"
-#include <shouwang/delivery/courier.h>
+#include <shouwang/delivery/sender.h>
 
 static const char profile[] =
     "profile: p\nversion: 1\nkind: sms\nparams: {base: {required: true}}\n"

@@ -1,7 +1,7 @@
-/* doors.h - the ZeroMQ doors: how events come in, and where cases are told. The wire protocol is in
- * daemon/intake/protocol.md. Layer: intake. */
-#ifndef SHOUWANG_INTAKE_DOORS_H
-#define SHOUWANG_INTAKE_DOORS_H
+/* endpoints.h - the ZeroMQ doors: how events come in, and where cases are told. The wire protocol
+ * is in daemon/intake/protocol.md. Layer: intake. */
+#ifndef SHOUWANG_INTAKE_ENDPOINTS_H
+#define SHOUWANG_INTAKE_ENDPOINTS_H
 
 #include <shouwang/intake/credentials.h>
 #include <sys/types.h>

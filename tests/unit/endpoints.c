@@ -6,7 +6,7 @@
 #include <ev.h>
 #include <pthread.h>
 #include <shouwang/base/mem.h>
-#include <shouwang/intake/doors.h>
+#include <shouwang/intake/endpoints.h>
 #include <shouwang/intake/publisher.h>
 #include <signal.h>
 #include <sys/syscall.h>
