@@ -6,7 +6,7 @@
  * Without people.yaml: cadre, team, township, county; the cadre and the team are told. */
 #include "rules.h"
 #include <shouwang/base/i18n.h>
-#include <shouwang/rules/can.h>
+#include <shouwang/rules/permission.h>
 
 /* ---- what the file holds ------------------------------------------------------------------ */
 

@@ -9,7 +9,7 @@
 
 #include <shouwang/base/json.h>
 #include <shouwang/engine/engine.h>
-#include <shouwang/rules/can.h>
+#include <shouwang/rules/permission.h>
 
 enum { SW_VIEWER_PLACES = 1024 }; /* more than a county has */
 

@@ -1,7 +1,7 @@
-/* can.h - what a role may do on the pages beside answering for its cases: `can:` of people.yaml.
- * Layer: rules. */
-#ifndef SHOUWANG_RULES_CAN_H
-#define SHOUWANG_RULES_CAN_H
+/* permission.h - what a role may do on the pages beside answering for its cases: `can:` of
+ * people.yaml. Layer: rules. */
+#ifndef SHOUWANG_RULES_PERMISSION_H
+#define SHOUWANG_RULES_PERMISSION_H
 
 enum sw_can {
     /* within the role's place */
