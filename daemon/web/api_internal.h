@@ -15,7 +15,7 @@ void sw_api_silence_preview(const struct sw_engine *e, struct sw_exchange *x, st
 /* Offers refused inputs again or drops them, and answers after the commit. */
 void sw_api_rejected(const struct sw_api *api, struct sw_exchange *x, struct sw_str query);
 
-/* endpoints.c: those that are open, all subscriptions as one. */
+/* doors.c: those that are open, all subscriptions as one. */
 enum { DOORS_MAX = 3 };
 struct named_door {
     const char *name;

@@ -1,4 +1,4 @@
-/* endpoints.c - what is told of the ZeroMQ doors, and of the gaps in what came through them. */
+/* doors.c - what is told of the ZeroMQ doors, and of the gaps in what came through them. */
 #include "api_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/ranges.h>
