@@ -41,7 +41,7 @@ struct daemon {
     struct sw_gateways *gateways;
     struct sw_http *http;
     struct sw_outbox *outbox;
-    struct sw_service *part;
+    struct sw_service *service;
     struct sw_httpd *control, *httpd, *pages_httpd;
     struct sw_pages *pages;
     struct sw_api api;
@@ -82,8 +82,9 @@ static bool county_clock(void *ctx, sw_time *at)
     const struct daemon *d = ctx;
     sw_time off = 0;
 
-    *at = d->part == NULL ? read_clock(CLOCK_REALTIME) : sw_service_clock(d->part, &off);
-    return off <= 0 && (d->part == NULL || !sw_engine_restored(sw_service_engine(d->part)).holds);
+    *at = d->service == NULL ? read_clock(CLOCK_REALTIME) : sw_service_clock(d->service, &off);
+    return off <= 0 &&
+           (d->service == NULL || !sw_engine_restored(sw_service_engine(d->service)).holds);
 }
 
 /* ---- what the part and the outbox ask of each other --------------------------------------- */
@@ -130,23 +131,23 @@ static void on_outbox_change(void *ctx, const struct sw_outbox_change *c, uint64
 {
     struct daemon *d = ctx;
 
-    if (d->part != NULL) /* else we are going down: the lease runs out by itself */
-        sw_service_outbox(d->part, c, token, (struct sw_str){NULL, 0});
+    if (d->service != NULL) /* else we are going down: the lease runs out by itself */
+        sw_service_outbox(d->service, c, token, (struct sw_str){NULL, 0});
 }
 
 static void on_outbox_fate(void *ctx, struct sw_str body, const struct sw_outbox_change *c)
 {
     struct daemon *d = ctx;
 
-    if (d->part != NULL)
-        sw_service_outbox(d->part, c, 0, body);
+    if (d->service != NULL)
+        sw_service_outbox(d->service, c, 0, body);
 }
 
 static bool is_paused(void *ctx, struct sw_str gateway)
 {
     const struct daemon *d = ctx;
 
-    return d->part == NULL || sw_engine_paused(sw_service_engine(d->part), gateway) > 0;
+    return d->service == NULL || sw_engine_paused(sw_service_engine(d->service), gateway) > 0;
 }
 
 static bool on_heard(void *ctx, enum sw_input_kind kind, struct sw_str body)
@@ -154,8 +155,8 @@ static bool on_heard(void *ctx, enum sw_input_kind kind, struct sw_str body)
     static const struct sw_source source = {.name = "poll"};
     struct daemon *d = ctx;
 
-    return d->part != NULL &&
-           sw_service_push(d->part,
+    return d->service != NULL &&
+           sw_service_push(d->service,
                            &(struct sw_offer){.source = &source, .kind = kind, .body = body});
 }
 
@@ -163,7 +164,7 @@ static void on_progress(void *ctx, int64_t done, int64_t total)
 {
     const struct daemon *d = ctx;
 
-    if (d->part != NULL) /* somebody was erased: we are up, and busy */
+    if (d->service != NULL) /* somebody was erased: we are up, and busy */
         sw_notify_manager("WATCHDOG=1");
     else
         sw_notify_manager("EXTEND_TIMEOUT_USEC=60000000\nSTATUS=reading the log: %lld of %lld",
@@ -176,7 +177,7 @@ static void use_gateways(struct daemon *d)
 {
     char secret[65];
 
-    sw_service_secret(d->part, "gateways", secret);
+    sw_service_secret(d->service, "gateways", secret);
     sw_gateways_seal(d->gateways, sw_str(secret));
     sw_gateways_link(d->gateways, d->config->pages.address);
     d->api.gateways = d->gateways;
@@ -302,7 +303,7 @@ static void on_watchdog(struct ev_loop *loop, ev_timer *w, int revents)
 
     (void)loop;
     (void)revents;
-    sw_service_count(d->part, &counts);
+    sw_service_count(d->service, &counts);
     if (counts.store_full != d->said_full && !d->stopping)
         sw_notify_manager("STATUS=%s",
                           counts.store_full ? "cannot write; is the disk full?" : "running");
@@ -373,7 +374,7 @@ static enum sw_code try_open_part(struct daemon *d, struct sw_err *err)
         .rules = sw_rules_load(d->config->rules, &findings),
         .progress = on_progress,
     };
-    enum sw_code rc = sw_service_open(&d->part, &conf, err);
+    enum sw_code rc = sw_service_open(&d->service, &conf, err);
 
     if (rc != SW_OK && rc != SW_EFULL) {
         sw_log_text(SW_LOG_ERROR, sw_buf_view(&findings));
@@ -431,13 +432,13 @@ static bool open_part(struct daemon *d)
 
     if (try_open_part(d, &err) == SW_EFULL)
         wait_for_space(d, &err);
-    if (d->part == NULL)
+    if (d->service == NULL)
         return false;
     use_gateways(d);
     sw_log(SW_LOG_INFO, "store", "open", "seconds=%.3f",
            (double)(read_clock(CLOCK_MONOTONIC) - begun) / 1e6);
     d->api.loop = d->loop;
-    d->api.part = d->part;
+    d->api.service = d->service;
     d->activator = sw_activator_new(&d->api, d->config->rules);
     sw_activator_begin(d->activator);
     return true;
@@ -500,7 +501,7 @@ static bool open_web(struct daemon *d)
         return true;
     d->events = sw_events_open(d->httpd,
                                &(struct sw_events_conf){.loop = d->loop,
-                                                        .part = d->part,
+                                                        .service = d->service,
                                                         .credentials = &d->config->credentials,
                                                         .proxy_token = d->config->proxy_token,
                                                         .connections = most_connections(d->config),
@@ -530,7 +531,8 @@ static bool open_doors(struct daemon *d)
 {
     struct sw_config *c = d->config;
     struct sw_door_conf conf = {
-        d->loop, sw_doors_context(), d->part, (size_t)c->memory << 20, (uint32_t)c->credit, NULL};
+        d->loop, sw_doors_context(), d->service, (size_t)c->memory << 20, (uint32_t)c->credit,
+        NULL};
     char at[SW_ENDPOINT_SIZE];
     struct sw_err err;
     bool good = true;
@@ -562,8 +564,8 @@ static void shut_down(struct daemon *d)
     sw_router_drain(d->secure);
     sw_pages_stop(d->pages);
     sw_activator_stop(d->activator);
-    sw_service_close(d->part); /* answers go out through the doors, so these close later */
-    d->part = NULL;
+    sw_service_close(d->service); /* answers go out through the doors, so these close later */
+    d->service = NULL;
     sw_activator_free(d->activator);
     sw_httpd_stop(d->pages_httpd);
     sw_httpd_stop(d->httpd);

@@ -66,15 +66,15 @@ void sw_credentials_read(struct sw_credentials *out, const struct sw_yaml *feeds
     }
 }
 
-static sw_day today(const struct sw_service *part)
+static sw_day today(const struct sw_service *service)
 {
     sw_time off;
 
-    return sw_zone_day(sw_ruleset_schema(sw_engine_rules(sw_service_engine(part)))->zone,
-                       sw_service_clock(part, &off));
+    return sw_zone_day(sw_ruleset_schema(sw_engine_rules(sw_service_engine(service)))->zone,
+                       sw_service_clock(service, &off));
 }
 
-struct sw_str sw_credentials_feed(struct sw_credentials *all, const struct sw_service *part,
+struct sw_str sw_credentials_feed(struct sw_credentials *all, const struct sw_service *service,
                                   enum sw_credential_kind kind, struct sw_str shown,
                                   struct sw_str from, struct sw_err *err)
 {
@@ -90,7 +90,7 @@ struct sw_str sw_credentials_feed(struct sw_credentials *all, const struct sw_se
         sw_fail(err, SW_ENOTFOUND, _("no feed has this credential; ask the county for one"));
         return SW_STR("");
     }
-    if (c->until == SW_DAY_NEVER || today(part) <= c->until)
+    if (c->until == SW_DAY_NEVER || today(service) <= c->until)
         return c->feed;
     all->expired++;
     sw_date_format(c->until, day);

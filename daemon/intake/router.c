@@ -126,22 +126,22 @@ static void say_answer(struct sw_router *r, const struct letter *l)
 /* SW1 CREDIT n [restored from [missing]] */
 static void say_credit(struct sw_router *r, struct sw_str feed, const struct zframes *hello)
 {
-    const struct sw_engine *e = sw_service_engine(r->conf.part);
+    const struct sw_engine *e = sw_service_engine(r->conf.service);
     sw_time restored = sw_engine_restored(e).at;
     struct sw_str name;
     int64_t oldest;
 
     begin_reply(r, "CREDIT");
-    name = sw_service_veil(r->conf.part, zframes_at(hello, AT_PUBLISHER), &r->texts);
+    name = sw_service_veil(r->conf.service, zframes_at(hello, AT_PUBLISHER), &r->texts);
     put_number(r, r->conf.credit);
     if (restored != 0 || name.n > 0) {
         put_time(r, restored);
         put_time(r, restored == 0 ? 0 : sw_engine_send_again(e));
     }
     if (sw_str_int(zframes_at(hello, AT_OLDEST), &oldest))
-        sw_service_give_up(r->conf.part, feed, name, oldest);
+        sw_service_give_up(r->conf.service, feed, name, oldest);
     if (name.n > 0)
-        put(r, sw_service_missing(r->conf.part, feed, name));
+        put(r, sw_service_missing(r->conf.service, feed, name));
     send_reply(r, hello);
 }
 
@@ -160,7 +160,7 @@ static void on_answer(void *ctx, const struct letter *l)
 /* A past can be told only to a county that has not begun to live: it would come too late. */
 static bool is_live(const struct sw_router *r)
 {
-    const struct sw_engine *e = sw_service_engine(r->conf.part);
+    const struct sw_engine *e = sw_service_engine(r->conf.service);
 
     return sw_engine_day(e) != SW_DAY_NEVER && !sw_engine_in_history(e);
 }
@@ -204,7 +204,7 @@ static const char *on_end(struct sw_router *r, struct sw_str feed, const struct 
         return not_for_feeds();
     if (peer != NULL && peer->outstanding > 0)
         return "END before every batch was answered";
-    sw_service_end_history(r->conf.part);
+    sw_service_end_history(r->conf.service);
     begin_reply(r, "LIVE");
     send_reply(r, m);
     return NULL;
@@ -242,8 +242,8 @@ static const char *dispatch(struct sw_router *r, const struct zframes *m, struct
     struct sw_str feed = SW_STR("");
 
     if (r->zap != NULL) { /* each time: a connection may outlast its key */
-        feed = sw_credentials_feed(r->conf.credentials, r->conf.part, SW_CURVE_KEY, sw_str(m->key),
-                                   SW_STR("-"), err);
+        feed = sw_credentials_feed(r->conf.credentials, r->conf.service, SW_CURVE_KEY,
+                                   sw_str(m->key), SW_STR("-"), err);
         if (feed.n == 0)
             return err->text;
     }
@@ -282,8 +282,8 @@ static bool admits(void *ctx, struct sw_str key, struct sw_str from)
 {
     struct sw_router *r = ctx;
 
-    return sw_credentials_feed(r->conf.credentials, r->conf.part, SW_CURVE_KEY, key, from, NULL).n >
-           0;
+    return sw_credentials_feed(r->conf.credentials, r->conf.service, SW_CURVE_KEY, key, from, NULL)
+               .n > 0;
 }
 
 static void on_asked(void *ctx)
@@ -309,7 +309,7 @@ struct sw_router *sw_router_open(const struct sw_door_conf *conf)
     zframe_option(r->socket, ZMQ_BACKLOG, CONNECTIONS_WAITING);
     sw_random(&r->peers.key, sizeof(r->peers.key));
     r->turns = (struct turns){.loop = conf->loop,
-                              .part = conf->part,
+                              .service = conf->service,
                               .memory = conf->memory / 2,
                               .answer = on_answer,
                               .ctx = r};

@@ -95,7 +95,7 @@ enum sw_code sw_sub_open(struct sw_sub **out, const struct sw_door_conf *conf,
     zframe_option(s->socket, ZMQ_RCVHWM, MESSAGES_KEPT);
     /* One feed alone gets half of what the turns have. */
     s->turns = (struct turns){.loop = conf->loop,
-                              .part = conf->part,
+                              .service = conf->service,
                               .memory = conf->memory,
                               .answer = on_answer,
                               .ctx = s,

@@ -112,7 +112,7 @@ static bool offer(struct turns *t, struct letter *l, uint32_t n)
     uint32_t begun = 1;
 
     for (uint32_t i = 0; i < n; i++) {
-        const struct sw_engine *e = sw_service_engine(t->part);
+        const struct sw_engine *e = sw_service_engine(t->service);
 
         for (; begun < n && begun <= i + HINT_AHEAD; begun++)
             sw_hint_begin(e, &hint[begun], event_at(l, from + begun));
@@ -120,7 +120,7 @@ static bool offer(struct turns *t, struct letter *l, uint32_t n)
             sw_hint_step(e, &hint[k]);
         o.token = (uint64_t)l->number << INDEX_BITS | l->offered;
         o.body = event_at(l, l->offered);
-        if (!sw_service_push(t->part, &o))
+        if (!sw_service_push(t->service, &o))
             return false;
         l->offered++; /* only now: an answer from inside the push must not end the letter */
         t->events++;

@@ -44,7 +44,7 @@ struct line {
 /* The door fills in the first members and starts it. */
 struct turns {
     struct ev_loop *loop;
-    struct sw_service *part;
+    struct sw_service *service;
     size_t memory; /* bytes for all letters */
     /* Every event of it has had its last word; one without events has had its turn. */
     void (*answer)(void *ctx, const struct letter *l);

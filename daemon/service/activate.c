@@ -75,7 +75,7 @@ static void log_lines(const char *msg, struct sw_str text)
 
 static const struct sw_ruleset *active_rules(const struct sw_activator *a)
 {
-    return sw_engine_rules(sw_service_engine(a->api->part));
+    return sw_engine_rules(sw_service_engine(a->api->service));
 }
 
 /* What only the registry can tell about rules. */
@@ -83,7 +83,7 @@ static void warn_of_areas(struct sw_activator *a, const struct sw_ruleset *rules
 {
     struct sw_diag diag = {0};
 
-    sw_engine_check_areas(sw_service_engine(a->api->part), rules, &diag);
+    sw_engine_check_areas(sw_service_engine(a->api->service), rules, &diag);
     sw_diag_format(&diag, &a->text);
     for (const struct sw_finding *f = diag.first; f != NULL; f = f->next)
         sw_log(SW_LOG_WARN, "rules", "areas.yaml", "line=%u warning=\"%.*s\"", f->at.line,
@@ -201,7 +201,7 @@ static void activate(struct sw_activator *a, bool soon)
                   sw_ruleset_digest(rs));
     sw_log(SW_LOG_INFO, "rules", "active", "count=%zu digest=%.12s by=\"%.*s\"",
            sw_ruleset_rules(rs), sw_ruleset_digest(rs), SW_STR_ARG(a->why.by));
-    if (!sw_service_activate(a->api->part, rs, &a->why, soon ? &a->source : NULL) || !soon)
+    if (!sw_service_activate(a->api->service, rs, &a->why, soon ? &a->source : NULL) || !soon)
         end(a, true);
 }
 
@@ -308,7 +308,7 @@ void sw_ending_put(const struct sw_json *preview, struct sw_buf *out)
 
 static bool is_outdated(const struct sw_activator *a)
 {
-    return sw_engine_serious_cases(sw_service_engine(a->api->part)) != a->serious;
+    return sw_engine_serious_cases(sw_service_engine(a->api->service)) != a->serious;
 }
 
 /* Returns true if the change takes a level or a cause away from anybody today. */
@@ -440,7 +440,7 @@ static void write_preview(struct sw_activator *a, int fd, sw_time now)
     struct sw_err err;
 
     alarm(PREVIEW_SECONDS);
-    if (sw_engine_preview(sw_service_engine(a->api->part), &asked, &out, NULL, &err) != SW_OK ||
+    if (sw_engine_preview(sw_service_engine(a->api->service), &asked, &out, NULL, &err) != SW_OK ||
         sw_file_write_all(fd, out.p, out.n, &err) != SW_OK)
         _exit(1);
     _exit(0);
@@ -449,13 +449,13 @@ static void write_preview(struct sw_activator *a, int fd, sw_time now)
 static void try_rules(struct sw_activator *a)
 {
     sw_time off;
-    sw_time now = sw_service_clock(a->api->part, &off);
+    sw_time now = sw_service_clock(a->api->service, &off);
     pid_t parent = getpid();
     pid_t child;
     int ends[2];
 
     sw_buf_clear(&a->preview);
-    a->serious = sw_engine_serious_cases(sw_service_engine(a->api->part));
+    a->serious = sw_engine_serious_cases(sw_service_engine(a->api->service));
     a->tries++;
     if (pipe2(ends, O_CLOEXEC) != 0) {
         decide(a);
@@ -499,7 +499,7 @@ static struct sw_ruleset *load(struct sw_activator *a)
 
 static void take_files(struct sw_activator *a)
 {
-    const struct sw_engine *e = sw_service_engine(a->api->part);
+    const struct sw_engine *e = sw_service_engine(a->api->service);
 
     sw_notify_manager("EXTEND_TIMEOUT_USEC=%lld\nSTATUS=looking at new rules",
                       (long long)PREVIEW_SECONDS * SW_SECOND);

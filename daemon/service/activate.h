@@ -9,7 +9,7 @@
 
 struct sw_activator;
 
-/* `folder` and `api` are borrowed; api->part is open. How it went last stands in `api`. */
+/* `folder` and `api` are borrowed; api->service is open. How it went last stands in `api`. */
 struct sw_activator *sw_activator_new(struct sw_api *api, const char *folder);
 /* The folder as it is when the daemon starts; decided when this returns. Rules that are refused or
  * held are no reason not to start: those of the log go on. */

@@ -23,7 +23,7 @@
 /* ---- the engine's answers, as the store asks ------------------------------------------------ */
 
 struct erasing {
-    struct sw_service *part;
+    struct sw_service *service;
     struct sw_erasure *erasure;
     struct sw_engine *loaded; /* the county after the erasure */
 };
@@ -54,7 +54,7 @@ static enum sw_code load_result(void *ctx, void *reader, struct sw_err *err)
     struct erasing *g = ctx;
     struct sw_err why;
 
-    if (sw_service_load(g->part, reader, &g->loaded, &why) == SW_OK)
+    if (sw_service_load(g->service, reader, &g->loaded, &why) == SW_OK)
         return SW_OK;
     sw_log(SW_LOG_ERROR, "store", "an erasure was rolled back", "error=\"%s\"", why.text);
     return sw_fail(err, SW_EINVALID,

@@ -36,9 +36,9 @@ static void note_kept(struct gaps *g, const struct sw_gaps_row *row)
     g->row.lost = row->lost;
 }
 
-void sw_service_gaps_recall(void *part, const struct sw_gaps_row *row)
+void sw_service_gaps_recall(void *service, const struct sw_gaps_row *row)
 {
-    struct sw_service *p = part;
+    struct sw_service *p = service;
     struct gaps *g = SW_ADD(p->gaps);
 
     *g = (struct gaps){.row = {.feed = sw_service_feed(p, row->feed)->name,

@@ -8,19 +8,19 @@
 enum { NAME_MIN = 2, NAME_MAX = 16, TEXT_MAX = 500 }; /* characters */
 
 struct naming {
-    struct sw_service *part;
+    struct sw_service *service;
     struct sw_arena *arena;
     struct sw_names_asked asked;
 };
 
-struct sw_str sw_service_name_token(void *part, struct sw_str name, struct sw_arena *arena)
+struct sw_str sw_service_name_token(void *service, struct sw_str name, struct sw_arena *arena)
 {
     struct sw_str event =
         sw_arena_printf(arena, "{\"" SW_NAME_KEY "\":\"%.*s\"}", SW_STR_ARG(name));
     struct sw_json *root;
     struct sw_err err;
 
-    event = sw_service_veiled(part, SW_VEIL_WHOLLY, event, arena);
+    event = sw_service_veiled(service, SW_VEIL_WHOLLY, event, arena);
     return sw_json_parse(arena, event, &root, &err) == SW_OK ? sw_json_text(root, SW_NAME_KEY)
                                                              : SW_STR("");
 }
@@ -40,8 +40,8 @@ static size_t put_name(const struct naming *n, struct sw_str rest, struct sw_buf
         struct sw_str name = sw_utf8_prefix(rest, length);
         size_t before = out->n;
 
-        if (sw_engine_put_called(sw_service_engine(n->part), &n->asked, name,
-                                 sw_service_name_token(n->part, name, n->arena), out) == 0)
+        if (sw_engine_put_called(sw_service_engine(n->service), &n->asked, name,
+                                 sw_service_name_token(n->service, name, n->arena), out) == 0)
             continue;
         if (sw_str_eq(sw_str_sub(sw_buf_view(out), before, out->n), name))
             return name.n; /* a head's name stays as it is */
@@ -68,7 +68,7 @@ static struct sw_str without_names(const struct naming *n, struct sw_str text)
 
 struct sw_str sw_service_unnamed(struct sw_service *p, struct sw_str reply, struct sw_arena *arena)
 {
-    struct naming n = {.part = p, .arena = arena};
+    struct naming n = {.service = p, .arena = arena};
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
     struct sw_json *root;

@@ -7,7 +7,7 @@
 #include <shouwang/base/crypt.h>
 
 struct sparing {
-    const struct sw_service *part;
+    const struct sw_service *service;
     enum sw_veil_for what;
     struct sw_str text;
 };
@@ -30,7 +30,7 @@ static bool is_household_id(const struct sparing *s, const struct sw_veil_found 
     for (size_t i = 0; i < SW_COUNTOF(keys) && f->before.p != NULL && f->before.n == 0; i++)
         stands |= sw_str_is(f->key, keys[i]);
     return stands && f->is_bare && f->is_last &&
-           sw_engine_is_own_code(s->part->engine, sw_str_sub(f->phone, 0, 6));
+           sw_engine_is_own_code(s->service->engine, sw_str_sub(f->phone, 0, 6));
 }
 
 static bool may_stay(void *ctx, const struct sw_veil_found *f)
@@ -43,7 +43,7 @@ static bool may_stay(void *ctx, const struct sw_veil_found *f)
                is_household_id(s, f);
     case SW_VEIL_ID: return is_household_id(s, f);
     case SW_VEIL_REPLY:
-        return sw_str_is(f->key, "from") && sw_engine_is_cadre(s->part->engine, f->phone);
+        return sw_str_is(f->key, "from") && sw_engine_is_cadre(s->service->engine, f->phone);
     case SW_VEIL_WHOLLY: break;
     }
     return false;

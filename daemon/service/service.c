@@ -23,7 +23,7 @@ static struct batch *take_batch(struct sw_service *p)
     sw_service_share_anew(p);
     if (b == NULL) {
         b = sw_calloc(1, sizeof(*b));
-        b->part = p;
+        b->service = p;
         return b;
     }
     p->spare = b->next;

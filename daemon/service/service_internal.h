@@ -24,7 +24,7 @@ struct waiter {
 /* One transaction in the making, then with the writer, then spare. Owner: the loop's thread; the
  * writer's thread only reads `commit` and what it points to. */
 struct batch {
-    struct sw_service *part;
+    struct sw_service *service;
     struct batch *next; /* in the list of spare ones */
     struct sw_commit commit;
     struct sw_arena arena; /* bodies and texts below */
@@ -146,7 +146,7 @@ void sw_service_gaps_note(struct sw_service *p, const struct sw_offer *o,
                           const struct sw_json *event);
 void sw_service_gaps_put(struct sw_service *p, struct batch *b); /* before it is handed over */
 void sw_service_gaps_committed(struct sw_service *p, const struct batch *b);
-void sw_service_gaps_recall(void *part, const struct sw_gaps_row *row);
+void sw_service_gaps_recall(void *service, const struct sw_gaps_row *row);
 void sw_service_gaps_free(struct sw_service *p);
 
 /* ---- rejected.c ----------------------------------------------------------------------- */
@@ -240,7 +240,7 @@ enum sw_veil_for {
 struct sw_str sw_service_veiled(struct sw_service *p, enum sw_veil_for what, struct sw_str text,
                                 struct sw_arena *arena);
 /* Returns the token under which the registry would hold a person's name. */
-struct sw_str sw_service_name_token(void *part, struct sw_str name, struct sw_arena *arena);
+struct sw_str sw_service_name_token(void *service, struct sw_str name, struct sw_arena *arena);
 /* A veiled reply in which codes of households stand for the names that were asked for. */
 struct sw_str sw_service_unnamed(struct sw_service *p, struct sw_str reply, struct sw_arena *arena);
 struct sw_writer_events sw_service_writer_events(struct sw_service *p);

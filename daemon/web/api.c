@@ -69,7 +69,7 @@ static void on_ready(void *ctx, struct sw_exchange *x, const struct sw_http_inco
 
     if (!is_method(x, in, "GET"))
         return;
-    sw_service_count(s->api->part, &counts);
+    sw_service_count(s->api->service, &counts);
     if (counts.store_full)
         answer_text(x, 503, "the store cannot write\n");
     else if (counts.clock_off != 0)
@@ -92,7 +92,7 @@ static void on_clock(void *ctx, struct sw_exchange *x, const struct sw_http_inco
 {
     struct sw_api_state *s = ctx;
     const struct sw_zone *zone =
-        sw_ruleset_schema(sw_engine_rules(sw_service_engine(s->api->part)))->zone;
+        sw_ruleset_schema(sw_engine_rules(sw_service_engine(s->api->service)))->zone;
     char text[SW_RFC3339_SIZE];
     struct sw_buf out = {0};
     sw_time off;
@@ -100,8 +100,8 @@ static void on_clock(void *ctx, struct sw_exchange *x, const struct sw_http_inco
 
     if (!is_method(x, in, "POST"))
         return;
-    sw_service_confirm_clock(s->api->part);
-    at = sw_service_clock(s->api->part, &off);
+    sw_service_confirm_clock(s->api->service);
+    at = sw_service_clock(s->api->service, &off);
     sw_buf_printf(&out, _("the county's time is %s\n"),
                   sw_rfc3339_format(at, sw_zone_offset(zone, at), text));
     sw_exchange_answer(x, off == 0 ? 200 : 409, "text/plain; charset=utf-8", sw_buf_view(&out));
@@ -121,7 +121,7 @@ static void on_release(void *ctx, struct sw_exchange *x, const struct sw_http_in
         answer_text(x, 400, _("until: a time like 2026-12-18T20:15:00+08:00 is expected\n"));
     } else {
         sw_outbox_drop(s->api->outbox, at);
-        sw_service_release(s->api->part);
+        sw_service_release(s->api->service);
         answer_text(x, 200, _("messages go out again\n"));
     }
     sw_buf_free(&until);
@@ -234,7 +234,7 @@ static void offer(struct sw_api_state *s, struct pending *p)
     p->awaited++; /* nobody answers meanwhile */
     for (; p->offered < p->inputs.n; p->offered += o.body.n + 1) {
         o.body = sw_str(p->inputs.p + p->offered);
-        if (!sw_service_push(s->api->part, &o))
+        if (!sw_service_push(s->api->service, &o))
             break;
     }
     if (p->offered == 0 && p->inputs.n > 0) { /* only a call that is begun waits for room */
@@ -312,7 +312,7 @@ static void on_explain(void *ctx, struct sw_exchange *x, const struct sw_http_in
     struct sw_api_state *s = ctx;
 
     if (is_method(x, in, "GET"))
-        sw_api_explain(s->api->part, &s->explained, x, in->query);
+        sw_api_explain(s->api->service, &s->explained, x, in->query);
 }
 
 /* What is to be written into the gateways' own configuration: it holds secrets. */
@@ -353,7 +353,7 @@ static void on_list(void *ctx, struct sw_exchange *x, const struct sw_http_incom
         return;
     while ((l = sw_list_at(i)) != NULL && !sw_str_is(in->path, l->path))
         i++;
-    sw_list_put(sw_service_engine(s->api->part), l, &w);
+    sw_list_put(sw_service_engine(s->api->service), l, &w);
     sw_exchange_answer(x, 200, "application/json", sw_buf_view(&out));
     sw_buf_free(&out);
 }
@@ -371,8 +371,8 @@ static void on_mismatches(void *ctx, struct sw_exchange *x, const struct sw_http
         return;
     }
     if (is_method(x, in, "GET")) {
-        if (sw_engine_person(sw_service_engine(s->api->part),
-                             sw_service_veil(s->api->part, sw_buf_view(&person), &arena), &out))
+        if (sw_engine_person(sw_service_engine(s->api->service),
+                             sw_service_veil(s->api->service, sw_buf_view(&person), &arena), &out))
             sw_exchange_answer(x, 200, "application/json", sw_buf_view(&out));
         else
             answer_text(x, 404, "no such person\n");
@@ -393,7 +393,7 @@ static void answer_about(struct sw_api_state *s, struct sw_exchange *x,
     if (!is_method(x, in, "GET"))
         return;
     sw_query_get(in->query, key, &value);
-    put(sw_service_engine(s->api->part), sw_buf_view(&value), &out);
+    put(sw_service_engine(s->api->service), sw_buf_view(&value), &out);
     sw_exchange_answer(x, 200, "application/json", sw_buf_view(&out));
     sw_buf_free(&value);
     sw_buf_free(&out);
@@ -416,7 +416,7 @@ static void on_gaps(void *ctx, struct sw_exchange *x, const struct sw_http_incom
     struct sw_api_state *s = ctx;
 
     if (is_method(x, in, "GET"))
-        sw_api_gaps(s->api->part, x);
+        sw_api_gaps(s->api->service, x);
 }
 
 static void on_gaps_drop(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
@@ -424,7 +424,7 @@ static void on_gaps_drop(void *ctx, struct sw_exchange *x, const struct sw_http_
     struct sw_api_state *s = ctx;
 
     if (is_method(x, in, "POST"))
-        sw_api_gaps_drop(s->api->part, x, in->query);
+        sw_api_gaps_drop(s->api->service, x, in->query);
 }
 
 static void on_silence_preview(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
@@ -432,7 +432,7 @@ static void on_silence_preview(void *ctx, struct sw_exchange *x, const struct sw
     struct sw_api_state *s = ctx;
 
     if (is_method(x, in, "GET"))
-        sw_api_silence_preview(sw_service_engine(s->api->part), x, in->query);
+        sw_api_silence_preview(sw_service_engine(s->api->service), x, in->query);
 }
 
 /* ---- installing --------------------------------------------------------------------------- */

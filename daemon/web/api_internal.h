@@ -8,8 +8,8 @@
 void sw_api_metrics(const struct sw_api *api, bool open, struct sw_buf *out);
 /* Answers with a household's page. *explained: the ruleset it was made with last, replaced when
  * other rules have become active. */
-void sw_api_explain(struct sw_service *part, struct sw_ruleset **explained, struct sw_exchange *x,
-                    struct sw_str query);
+void sw_api_explain(struct sw_service *service, struct sw_ruleset **explained,
+                    struct sw_exchange *x, struct sw_str query);
 /* Answers with whom a silence would hush. */
 void sw_api_silence_preview(const struct sw_engine *e, struct sw_exchange *x, struct sw_str query);
 /* Offers refused inputs again or drops them, and answers after the commit. */
@@ -23,8 +23,8 @@ struct named_door {
 };
 size_t sw_api_doors(const struct sw_api *api, struct named_door out[DOORS_MAX]);
 /* `open` and `lost` of a feed's publishers together; NULL: of all. */
-struct sw_gaps_row sw_api_gaps_of(const struct sw_service *part, const struct sw_str *feed);
-void sw_api_gaps(const struct sw_service *part, struct sw_exchange *x);
-void sw_api_gaps_drop(struct sw_service *part, struct sw_exchange *x, struct sw_str query);
+struct sw_gaps_row sw_api_gaps_of(const struct sw_service *service, const struct sw_str *feed);
+void sw_api_gaps(const struct sw_service *service, struct sw_exchange *x);
+void sw_api_gaps_drop(struct sw_service *service, struct sw_exchange *x, struct sw_str query);
 
 #endif

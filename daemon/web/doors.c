@@ -23,12 +23,12 @@ size_t sw_api_doors(const struct sw_api *api, struct named_door out[DOORS_MAX])
     return n + (api->n_subs > 0);
 }
 
-struct sw_gaps_row sw_api_gaps_of(const struct sw_service *part, const struct sw_str *feed)
+struct sw_gaps_row sw_api_gaps_of(const struct sw_service *service, const struct sw_str *feed)
 {
     struct sw_gaps_row sum = {.open = 0};
     const struct sw_gaps_row *g;
 
-    for (size_t i = 0; (g = sw_service_gaps(part, i)) != NULL; i++) {
+    for (size_t i = 0; (g = sw_service_gaps(service, i)) != NULL; i++) {
         if (feed != NULL && !sw_str_eq(g->feed, *feed))
             continue;
         sum.open += g->open;
@@ -37,14 +37,14 @@ struct sw_gaps_row sw_api_gaps_of(const struct sw_service *part, const struct sw
     return sum;
 }
 
-void sw_api_gaps(const struct sw_service *part, struct sw_exchange *x)
+void sw_api_gaps(const struct sw_service *service, struct sw_exchange *x)
 {
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
     const struct sw_gaps_row *g;
 
     sw_jw_array(&w);
-    for (size_t i = 0; (g = sw_service_gaps(part, i)) != NULL; i++) {
+    for (size_t i = 0; (g = sw_service_gaps(service, i)) != NULL; i++) {
         sw_jw_object(&w);
         sw_jw_member(&w, "feed", g->feed);
         sw_jw_member(&w, "publisher", g->publisher);
@@ -58,7 +58,7 @@ void sw_api_gaps(const struct sw_service *part, struct sw_exchange *x)
     sw_buf_free(&out);
 }
 
-void sw_api_gaps_drop(struct sw_service *part, struct sw_exchange *x, struct sw_str query)
+void sw_api_gaps_drop(struct sw_service *service, struct sw_exchange *x, struct sw_str query)
 {
     struct sw_ranges missing = {0};
     struct sw_buf text = {0};
@@ -66,12 +66,12 @@ void sw_api_gaps_drop(struct sw_service *part, struct sw_exchange *x, struct sw_
     int64_t n = 0;
 
     sw_query_get(query, "publisher", &text);
-    for (size_t i = 0; (g = sw_service_gaps(part, i)) != NULL; i++) {
+    for (size_t i = 0; (g = sw_service_gaps(service, i)) != NULL; i++) {
         if (!sw_str_eq(g->publisher, sw_buf_view(&text)) || !sw_ranges_read(&missing, g->missing) ||
             missing.n == 0)
             continue;
         n += g->open;
-        sw_service_give_up(part, g->feed, g->publisher, missing.at[missing.n - 1].first);
+        sw_service_give_up(service, g->feed, g->publisher, missing.at[missing.n - 1].first);
     }
     sw_buf_clear(&text);
     if (n > 0)

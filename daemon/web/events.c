@@ -200,7 +200,7 @@ static bool has_turn(const struct sw_events *d, const struct request *r)
 
 static const struct sw_schema *schema_of(const struct sw_events *d)
 {
-    return sw_ruleset_schema(sw_engine_rules(sw_service_engine(d->conf.part)));
+    return sw_ruleset_schema(sw_engine_rules(sw_service_engine(d->conf.service)));
 }
 
 static void end_reading(struct request *r, enum sw_refusal why)
@@ -224,8 +224,8 @@ static void read_alert(const struct sw_events *d, struct request *r)
 {
     r->posted.is_alert = false;
     r->post.schema = schema_of(d);
-    r->post.registry = sw_engine_registry(sw_service_engine(d->conf.part));
-    r->post.engine = sw_service_engine(d->conf.part);
+    r->post.registry = sw_engine_registry(sw_service_engine(d->conf.service));
+    r->post.engine = sw_service_engine(d->conf.service);
     r->post.now = (sw_time)(ev_now(d->conf.loop) * SW_SECOND);
     end_reading(r, sw_cap_read(&r->post, &r->posted, &r->err));
 }
@@ -241,8 +241,8 @@ static void offer_some(struct sw_events *d, struct request *r)
                              .body = r->posted.event[r->offered],
                              .feed = r->post.feed};
 
-        if (r->why == SW_ACCEPTED ? !sw_service_push(d->conf.part, &o)
-                                  : !sw_service_refuse(d->conf.part, &o, r->why, r->err.text))
+        if (r->why == SW_ACCEPTED ? !sw_service_push(d->conf.service, &o)
+                                  : !sw_service_refuse(d->conf.service, &o, r->why, r->err.text))
             return; /* until we are resumed */
         r->offered++;
     }
@@ -355,7 +355,7 @@ static const struct sw_feed *admit(struct sw_events *d, struct sw_exchange *x, s
         send_problem(x, 405, "POST /events, GET /events/last");
         return NULL;
     }
-    name = sw_credentials_feed(d->conf.credentials, d->conf.part,
+    name = sw_credentials_feed(d->conf.credentials, d->conf.service,
                                token.n > 0 ? SW_TOKEN : SW_CERTIFICATE, shown,
                                sw_exchange_from(x, from), &err);
     if (name.n == 0) {
@@ -404,7 +404,7 @@ static void on_events(void *ctx, struct sw_exchange *x, const struct sw_http_inc
     if (feed == NULL)
         return;
     if (!has_room(d, feed->name, in->body.n)) {
-        sw_service_put_off(d->conf.part, feed->name);
+        sw_service_put_off(d->conf.service, feed->name);
         send_problem(x, 429, _(no_room));
         return;
     }
@@ -437,7 +437,7 @@ static void on_last(void *ctx, struct sw_exchange *x, const struct sw_http_incom
 {
     struct sw_events *d = ctx;
     const struct sw_feed *feed = admit(d, x, in->method, "GET");
-    const struct sw_engine *e = sw_service_engine(d->conf.part);
+    const struct sw_engine *e = sw_service_engine(d->conf.service);
     sw_time restored = sw_engine_restored(e).at;
     struct sw_buf source = {0};
     struct sw_buf out = {0};
@@ -454,7 +454,7 @@ static void on_last(void *ctx, struct sw_exchange *x, const struct sw_http_incom
         put_time(&w, "restored", restored, restored != 0);
         put_time(&w, "send_again_from", sw_engine_send_again(e), restored != 0);
         sw_jw_member(&w, "missing",
-                     sw_service_missing(d->conf.part, feed->name, sw_buf_view(&source)));
+                     sw_service_missing(d->conf.service, feed->name, sw_buf_view(&source)));
         send_object(x, 200, &w);
     } else {
         send_problem(x, 403, _("this source is not yours; ask without one to learn which is"));

@@ -47,10 +47,10 @@ static enum sw_code read_question(struct sw_str query, struct sw_buf room[3],
     return SW_OK;
 }
 
-void sw_api_explain(struct sw_service *part, struct sw_ruleset **explained, struct sw_exchange *x,
-                    struct sw_str query)
+void sw_api_explain(struct sw_service *service, struct sw_ruleset **explained,
+                    struct sw_exchange *x, struct sw_str query)
 {
-    const struct sw_engine *e = sw_service_engine(part);
+    const struct sw_engine *e = sw_service_engine(service);
     struct sw_arena arena = {0};
     struct sw_buf room[3] = {{NULL, 0, 0}};
     struct sw_buf page = {0};
@@ -58,7 +58,7 @@ void sw_api_explain(struct sw_service *part, struct sw_ruleset **explained, stru
     struct sw_err err = {.code = SW_OK};
     enum sw_code rc = read_question(query, room, &ask, &err);
 
-    ask.household = sw_service_veil_household(part, ask.household, &arena);
+    ask.household = sw_service_veil_household(service, ask.household, &arena);
     if (rc == SW_OK && !make_ready(sw_engine_rules(e), explained))
         rc = sw_fail(&err, SW_EBAD, _("the active rules do not build a second time"));
     if (rc == SW_OK)

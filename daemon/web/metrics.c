@@ -111,7 +111,7 @@ static void put_door_metrics(struct sheet *s, const struct sw_api *api)
     struct named_door door[DOORS_MAX];
     size_t doors = sw_api_doors(api, door);
     size_t feeds;
-    const struct sw_feed_counts *feed = sw_service_feeds(api->part, &feeds);
+    const struct sw_feed_counts *feed = sw_service_feeds(api->service, &feeds);
 
     for (const struct member *m = of_doors; m < of_doors + SW_COUNTOF(of_doors); m++) {
         family(s, m->name, m->type, m->help);
@@ -126,7 +126,7 @@ static void put_door_metrics(struct sheet *s, const struct sw_api *api)
     for (const struct member *m = of_gaps; m < of_gaps + SW_COUNTOF(of_gaps); m++) {
         family(s, m->name, m->type, m->help);
         for (size_t i = 0; i < feeds; i++) {
-            const struct sw_gaps_row sum = sw_api_gaps_of(api->part, &feed[i].name);
+            const struct sw_gaps_row sum = sw_api_gaps_of(api->service, &feed[i].name);
 
             put_member(s, m, "feed", feed[i].name, &sum);
         }
@@ -139,7 +139,7 @@ static void put_door_metrics(struct sheet *s, const struct sw_api *api)
 
 static void put_county_metrics(struct sheet *s, const struct sw_api *api)
 {
-    const struct sw_engine *e = sw_service_engine(api->part);
+    const struct sw_engine *e = sw_service_engine(api->service);
     const struct sw_ruleset *rs = sw_engine_rules(e);
     struct sw_engine_counts c;
 
@@ -188,7 +188,7 @@ static void put_feed_metrics(struct sheet *s, const struct sw_api *api)
 {
     struct sw_arena arena = {0};
     const struct sw_json *feeds =
-        sw_list_read(sw_service_engine(api->part), &sw_list_feeds, &arena)->first;
+        sw_list_read(sw_service_engine(api->service), &sw_list_feeds, &arena)->first;
 
     family(s, "shouwang_feed_stale", GAUGE, "1 while a feed is silent beyond its period.");
     for (const struct sw_json *f = feeds; f != NULL; f = f->next)
@@ -293,14 +293,14 @@ static void put_delivery_metrics(struct sheet *s, const struct sw_api *api)
 
     n = join_unknown(lane, n);
     put_outcomes(s, lane, n);
-    put_numbers(s, sw_service_engine(api->part), lane, n);
+    put_numbers(s, sw_service_engine(api->service), lane, n);
     one(s, "shouwang_dead_letters", GAUGE, "Messages that no channel brought: shouwang queue dead.",
-        (int64_t)sw_engine_dead_letters(sw_service_engine(api->part)));
+        (int64_t)sw_engine_dead_letters(sw_service_engine(api->service)));
     one(s, "shouwang_replies_listed", GAUGE, "Replies for a person to read: shouwang replies list.",
-        (int64_t)sw_engine_replies(sw_service_engine(api->part)).listed);
+        (int64_t)sw_engine_replies(sw_service_engine(api->service)).listed);
     one(s, "shouwang_replies_dropped", COUNTER,
         "Replies dropped from that list because it was full.",
-        (int64_t)sw_engine_replies(sw_service_engine(api->part)).dropped);
+        (int64_t)sw_engine_replies(sw_service_engine(api->service)).dropped);
     family(s, "shouwang_message_seconds", SUMMARY, "From an event's arrival to acceptance.");
     for (size_t i = 0; i < n; i++)
         put_summary(s, "shouwang_message_seconds", lane[i].gateway, lane[i].taken);
@@ -340,7 +340,7 @@ void sw_api_metrics(const struct sw_api *api, bool open, struct sw_buf *out)
     struct sheet s = {out, open};
     struct sw_service_counts c;
 
-    sw_service_count(api->part, &c);
+    sw_service_count(api->service, &c);
     family(&s, "shouwang_build", INFO, "Version.");
     sw_buf_printf(out, "shouwang_build_info{version=\"%s\"} 1\n", sw_version);
     one(&s, "shouwang_config_last_reload_successful", GAUGE, "1 when the rule files loaded.",

@@ -14,7 +14,7 @@ enum { AT_ONCE = 200 }; /* rows: some milliseconds of the loop */
 
 /* One request. Owner: itself, until nothing is awaited. */
 struct work {
-    struct sw_service *part;
+    struct sw_service *service;
     struct sw_exchange *x;
     struct sw_buf note; /* of a drop */
     struct sw_err err;
@@ -56,7 +56,7 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *a)
  * close a case) was meant for its moment, and the end of a batch for its place. */
 static bool is_report(const struct work *w, const struct sw_rejected_row *r, struct sw_str type)
 {
-    const struct sw_schema *s = sw_ruleset_schema(sw_engine_rules(sw_service_engine(w->part)));
+    const struct sw_schema *s = sw_ruleset_schema(sw_engine_rules(sw_service_engine(w->service)));
 
     if (sw_str_starts(type, SW_STR("registry.")))
         return !sw_str_is(type, "registry.match");
@@ -105,7 +105,7 @@ static void on_row(void *ctx, const struct sw_rejected_row *r)
         w->unfit++;
     } else {
         w->awaited++;
-        w->is_put_off = !(drops ? sw_service_drop : sw_service_push)(w->part, &offer);
+        w->is_put_off = !(drops ? sw_service_drop : sw_service_push)(w->service, &offer);
         w->awaited -= w->is_put_off;
     }
     sw_arena_free(&arena);
@@ -127,7 +127,7 @@ void sw_api_rejected(const struct sw_api *api, struct sw_exchange *x, struct sw_
     struct sw_buf numbers = {0};
     struct sw_query *q = NULL;
 
-    *w = (struct work){.part = api->part, .x = x, .awaited = 1};
+    *w = (struct work){.service = api->service, .x = x, .awaited = 1};
     sw_query_get(query, "drop", &w->note);
     sw_query_get(query, "numbers", &numbers);
     if (sw_utf8_check(sw_buf_view(&w->note)) < w->note.n)

@@ -11,7 +11,7 @@
 /* Of a backup: since when things have to be sent again, and that nothing goes out yet. */
 static void put_restored(struct sw_jw *w, const struct sw_api *api)
 {
-    struct sw_restored r = sw_engine_restored(sw_service_engine(api->part));
+    struct sw_restored r = sw_engine_restored(sw_service_engine(api->service));
 
     if (r.at == 0)
         return;
@@ -28,7 +28,7 @@ static void put_part(struct sw_jw *w, const struct sw_api *api)
 {
     struct sw_service_counts c;
 
-    sw_service_count(api->part, &c);
+    sw_service_count(api->service, &c);
     sw_jw_key(w, "inputs");
     sw_jw_object(w);
     sw_jw_member_int(w, "accepted", (int64_t)c.accepted);
@@ -64,7 +64,7 @@ static void put_part(struct sw_jw *w, const struct sw_api *api)
  * nobody knows. */
 static void put_rules(struct sw_jw *w, const struct sw_api *api)
 {
-    const struct sw_engine *e = sw_service_engine(api->part);
+    const struct sw_engine *e = sw_service_engine(api->service);
     const struct sw_ruleset *rs = sw_engine_rules(e);
     const struct sw_rule_file *files;
     size_t n = sw_ruleset_files(rs, &files);
@@ -104,7 +104,7 @@ static void put_rules(struct sw_jw *w, const struct sw_api *api)
 /* Which years' holidays are known, and the one that is wanted and is not there. */
 static void put_calendar(struct sw_jw *w, const struct sw_api *api)
 {
-    const struct sw_engine *e = sw_service_engine(api->part);
+    const struct sw_engine *e = sw_service_engine(api->service);
     const struct sw_ruleset *rs = sw_engine_rules(e);
     const int32_t *years;
     size_t n = sw_calendar_years(sw_ruleset_calendar(rs), &years);
@@ -123,7 +123,7 @@ static void put_calendar(struct sw_jw *w, const struct sw_api *api)
 
 static void put_engine(struct sw_jw *w, const struct sw_api *api)
 {
-    const struct sw_engine *e = sw_service_engine(api->part);
+    const struct sw_engine *e = sw_service_engine(api->service);
     const struct sw_ruleset *rs = sw_engine_rules(e);
     struct sw_engine_counts c;
     char day[SW_DATE_SIZE];
@@ -167,7 +167,7 @@ static void put_engine(struct sw_jw *w, const struct sw_api *api)
 /* What waits, by age, and what it waits for. */
 static void put_waiting(struct sw_jw *w, const struct sw_api *api, const struct sw_lane_counts *c)
 {
-    sw_time paused = sw_engine_paused(sw_service_engine(api->part), c->gateway);
+    sw_time paused = sw_engine_paused(sw_service_engine(api->service), c->gateway);
     char text[SW_RFC3339_SIZE];
 
     sw_jw_member_int(w, "waiting", (int64_t)c->waiting);
@@ -226,7 +226,7 @@ static void put_door(struct sw_jw *w, const char *name, const struct sw_door_cou
 
 static void put_doors(struct sw_jw *w, const struct sw_api *api)
 {
-    const struct sw_gaps_row gaps = sw_api_gaps_of(api->part, NULL);
+    const struct sw_gaps_row gaps = sw_api_gaps_of(api->service, NULL);
     struct named_door door[DOORS_MAX];
     size_t n = sw_api_doors(api, door);
 
@@ -253,7 +253,7 @@ void sw_api_status(const struct sw_api *api, sw_time now, struct sw_buf *out)
     put_rules(&w, api);
     put_calendar(&w, api);
     sw_jw_key(&w, "feeds");
-    sw_list_put(sw_service_engine(api->part), &sw_list_feeds, &w);
+    sw_list_put(sw_service_engine(api->service), &sw_list_feeds, &w);
     put_part(&w, api);
     put_lanes(&w, api);
     put_doors(&w, api);

@@ -40,10 +40,10 @@ static void open_part(void)
     };
 
     sw_diag_free(&diag);
-    door.part = open_part_with(&conf);
-    tell(door.part, "registry.area", "area/1", "{\"name\":\"x\"}");
-    tell(door.part, "registry.household", "household/H", "{\"area\":\"1\"}");
-    tell(door.part, "registry.person", "person/P", "{\"household\":\"H\"}");
+    door.service = open_part_with(&conf);
+    tell(door.service, "registry.area", "area/1", "{\"name\":\"x\"}");
+    tell(door.service, "registry.household", "household/H", "{\"area\":\"1\"}");
+    tell(door.service, "registry.person", "person/P", "{\"household\":\"H\"}");
 }
 
 static void open_door(void)
@@ -111,7 +111,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         open_door();
     for (size_t i = 0; i < SW_COUNTOF(dealer); i++)
         talk(dealer[i], (struct sw_str){(const char *)data, size});
-    sw_engine_count(sw_service_engine(door.part), &county);
+    sw_engine_count(sw_service_engine(door.service), &county);
     SW_ASSERT(county.areas == 1 && county.households == 1 && county.persons == 1 &&
               county.cadres == 0);
     return 0;

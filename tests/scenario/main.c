@@ -16,7 +16,7 @@ static void play_file(struct play *p)
     while (getline(&line, &cap, f) >= 0) {
         p->line++;
         run_line(p, line);
-        if (p->crash_every > 0 && p->line % p->crash_every == 0 && p->part != NULL)
+        if (p->crash_every > 0 && p->line % p->crash_every == 0 && p->service != NULL)
             do_crash(p, NULL, 0);
     }
     free(line);

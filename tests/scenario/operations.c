@@ -31,7 +31,7 @@ void report_deliveries(struct play *p)
     struct sw_ack ack = p->ack;
     char text[sizeof(p->ack_text)];
 
-    if (p->gateway == GATEWAY_SILENT || sw_engine_restored(sw_service_engine(p->part)).holds)
+    if (p->gateway == GATEWAY_SILENT || sw_engine_restored(sw_service_engine(p->service)).holds)
         return;
     memcpy(text, p->ack_text, sizeof(text));
     for (; p->n_reported < p->n_sent; p->n_reported++) {
@@ -86,7 +86,7 @@ void do_restore(struct play *p, struct sw_str *word, size_t n)
     (void)word;
     (void)n;
     snprintf(suffix, sizeof(suffix), "before-line-%u", p->line);
-    sw_service_close(p->part);
+    sw_service_close(p->service);
     if (sw_restore(&r, &done, &err) != SW_OK)
         bail(p, err.text);
     for (size_t i = p->n_backed_up; i < p->n_sent; i++)
@@ -94,23 +94,23 @@ void do_restore(struct play *p, struct sw_str *word, size_t n)
     p->n_reported = p->n_sent;
     open_part(p);
     /* The rule folder is not restored, and the daemon activates it when it starts. */
-    sw_service_activate(p->part, sw_ruleset_ref(p->ruleset), NULL, NULL);
-    while (sw_service_pass_time(p->part)) {}
+    sw_service_activate(p->service, sw_ruleset_ref(p->ruleset), NULL, NULL);
+    while (sw_service_pass_time(p->service)) {}
 }
 
 void do_release(struct play *p, struct sw_str *word, size_t n)
 {
     (void)word;
     (void)n;
-    sw_service_release(p->part);
-    while (sw_service_pass_time(p->part)) {}
+    sw_service_release(p->service);
+    while (sw_service_pass_time(p->service)) {}
 }
 
 void do_upgrade(struct play *p, struct sw_str *word, size_t n)
 {
     (void)word;
     (void)n;
-    sw_service_close(p->part);
+    sw_service_close(p->service);
     play_next_program();
     p->is_upgraded = true;
     open_part(p);
@@ -173,7 +173,7 @@ void do_fault(struct play *p, struct sw_str *word, size_t n)
     int status = 0;
     pid_t child;
 
-    sw_service_close(p->part);
+    sw_service_close(p->service);
     fflush(stdout);
     child = fork();
     if (child == 0) {

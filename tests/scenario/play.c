@@ -93,9 +93,9 @@ void open_part(struct play *p)
     struct sw_err err;
 
     p->is_cached = is_cached;
-    if (sw_service_open(&p->part, &conf, &err) != SW_OK)
+    if (sw_service_open(&p->service, &conf, &err) != SW_OK)
         bail(p, err.text);
-    while (sw_service_pass_time(p->part)) {}
+    while (sw_service_pass_time(p->service)) {}
 }
 
 static void load_rules(struct play *p, const char *dir)
@@ -121,9 +121,9 @@ void offer(struct play *p, enum sw_input_kind kind, struct sw_str body)
 
     source.ctx = p;
     p->ack = (struct sw_ack){SW_ACK_LATER, "", {NULL, 0}};
-    if (!sw_service_push(p->part, &o))
+    if (!sw_service_push(p->service, &o))
         bail(p, "the part turned an input away");
-    while (!p->in_batch && sw_service_pass_time(p->part)) {}
+    while (!p->in_batch && sw_service_pass_time(p->service)) {}
     if (sw_utf8_check(sw_str(p->ack_text)) < strlen(p->ack_text))
         bail(p, "the reason for a refusal is not UTF-8");
 }
@@ -310,7 +310,7 @@ static void put_list(const struct play *p, const struct sw_county_list *l, struc
 {
     struct sw_jw w = {.out = out};
 
-    sw_list_put(sw_service_engine(p->part), l, &w);
+    sw_list_put(sw_service_engine(p->service), l, &w);
 }
 
 /* The entry of the county's list about this person, as "zhang" or a number's last four: its id. */
@@ -375,10 +375,10 @@ static void do_drop(struct play *p, struct sw_str *word, size_t n)
 static void run_until(struct play *p, sw_time end)
 {
     while (p->now < end) {
-        sw_time next = sw_engine_next(sw_service_engine(p->part));
+        sw_time next = sw_engine_next(sw_service_engine(p->service));
 
         p->now = next > p->now && next < end ? next : end;
-        while (sw_service_pass_time(p->part)) {}
+        while (sw_service_pass_time(p->service)) {}
         report_deliveries(p);
     }
 }
@@ -423,7 +423,7 @@ static void do_reply(struct play *p, struct sw_str *word, size_t n)
 /* warning SOURCE TYPE element=text …: an alert in XML, as the weather service would post it. */
 static void do_warning(struct play *p, struct sw_str *word, size_t n)
 {
-    const struct sw_engine *e = sw_service_engine(p->part);
+    const struct sw_engine *e = sw_service_engine(p->service);
     struct sw_post in = {.feed = SW_STR("气象局"), .source = word[1], .engine = e, .now = p->now};
     struct sw_posted out = {.n = 0};
     struct sw_buf xml = {0};
@@ -462,7 +462,7 @@ static void take_rows(struct play *p, struct sw_table *t, struct sw_str name)
     while ((row = sw_table_next(t, &line, &text)) != SW_ROW_END) {
         if (row == SW_ROW_EVENT) {
             offer(p, SW_IN_EVENT, sw_import_mark(sw_buf_view(&text), id, &marked));
-            sw_service_flush(p->part);
+            sw_service_flush(p->service);
         }
         if (row == SW_ROW_REFUSED)
             refuse_row(p, line, sw_buf_view(&text));
@@ -578,13 +578,13 @@ static void do_fate(struct play *p, struct sw_str *word, size_t n)
  * good order and goes on from its snapshot. */
 void do_crash(struct play *p, struct sw_str *word, size_t n)
 {
-    uint64_t digest = sw_engine_digest(sw_service_engine(p->part));
+    uint64_t digest = sw_engine_digest(sw_service_engine(p->service));
 
     (void)word;
     (void)n;
-    sw_service_close(p->part); /* writes nothing in synchronous mode: every push was committed */
+    sw_service_close(p->service); /* writes nothing in synchronous mode: every push was committed */
     open_part(p);
-    if (sw_engine_digest(sw_service_engine(p->part)) != digest) {
+    if (sw_engine_digest(sw_service_engine(p->service)) != digest) {
         note("%s:%u: the log gives another state", p->file, p->line);
         p->is_another = true;
     }
@@ -596,7 +596,7 @@ void activate(struct play *p)
 {
     struct sw_arena arena = {0};
     struct sw_json *root;
-    const struct sw_engine *e = sw_service_engine(p->part);
+    const struct sw_engine *e = sw_service_engine(p->service);
     struct sw_preview asked = {.rules = p->ruleset, .now = p->now, .listed = 100};
     uint64_t before = sw_engine_digest(e);
     uint64_t foretold = 0;
@@ -613,9 +613,9 @@ void activate(struct play *p)
         seen = sw_engine_preview(e, &asked, &p->ahead, NULL, &err) == SW_OK;
     sw_arena_free(&arena);
     p->is_surprised |= sw_engine_digest(e) != before;
-    seen &= sw_service_activate(p->part, sw_ruleset_ref(p->ruleset), NULL, NULL);
-    while (sw_service_pass_time(p->part)) {}
-    if (seen && sw_engine_digest(sw_service_engine(p->part)) != foretold) {
+    seen &= sw_service_activate(p->service, sw_ruleset_ref(p->ruleset), NULL, NULL);
+    while (sw_service_pass_time(p->service)) {}
+    if (seen && sw_engine_digest(sw_service_engine(p->service)) != foretold) {
         note("%s:%u: the preview was another state", p->file, p->line);
         p->is_surprised = true;
     }
@@ -639,7 +639,7 @@ static void do_down(struct play *p, struct sw_str *word, size_t n)
     (void)n;
     if (!sw_duration_parse(word[1], &length))
         bail(p, "a duration is wanted");
-    sw_service_close(p->part);
+    sw_service_close(p->service);
     p->now += length;
     open_part(p);
 }
@@ -649,8 +649,8 @@ static void do_confirm(struct play *p, struct sw_str *word, size_t n)
 {
     (void)word;
     (void)n;
-    sw_service_confirm_clock(p->part);
-    while (sw_service_pass_time(p->part)) {}
+    sw_service_confirm_clock(p->service);
+    while (sw_service_pass_time(p->service)) {}
 }
 
 /* back 5h: the machine's clock is put back. */
@@ -662,7 +662,7 @@ static void do_back(struct play *p, struct sw_str *word, size_t n)
     if (!sw_duration_parse(word[1], &length))
         bail(p, "a duration is wanted");
     p->now -= length;
-    while (sw_service_pass_time(p->part)) {}
+    while (sw_service_pass_time(p->service)) {}
 }
 
 /* "\\n" in a word is the end of a line. */
@@ -817,7 +817,7 @@ static bool expect_case(struct play *p, struct sw_str *word, size_t n)
 static bool expect_next(struct play *p, struct sw_str *word, size_t n)
 {
     struct found_case f = find_case(p, word[2]);
-    sw_time at = sw_engine_case_next_notice(sw_service_engine(p->part), f.number);
+    sw_time at = sw_engine_case_next_notice(sw_service_engine(p->service), f.number);
     const struct sw_zone *zone = sw_ruleset_schema(p->ruleset)->zone;
     char text[SW_RFC3339_SIZE] = "never";
 
@@ -1025,7 +1025,7 @@ static bool expect_parked(struct play *p, struct sw_str *word, size_t n)
 
     if (n < 3 || !sw_str_int(word[2], &want) || (n > 3 && !sw_str_int(word[3], &red)))
         bail(p, "how many?");
-    sw_engine_count(sw_service_engine(p->part), &c);
+    sw_engine_count(sw_service_engine(p->service), &c);
     good = (int64_t)c.parked == want && (n <= 3 || (int64_t)c.parked_red == red);
     if (!good) {
         put_list(p, &sw_list_parked, &list);
@@ -1066,7 +1066,7 @@ static bool expect_facts(struct play *p, struct sw_str *word, size_t n)
 {
     struct facts_wanted want = {word, n, 0};
 
-    sw_engine_households(sw_service_engine(p->part), compare_facts, &want);
+    sw_engine_households(sw_service_engine(p->service), compare_facts, &want);
     return want.met == n - 3;
 }
 
@@ -1145,7 +1145,7 @@ static bool expect_storm(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_arena arena = {0};
     const struct sw_json *row =
-        sw_list_read(sw_service_engine(p->part), &sw_list_storms, &arena)->first;
+        sw_list_read(sw_service_engine(p->service), &sw_list_storms, &arena)->first;
     bool good;
 
     while (row != NULL && !sw_str_eq(sw_json_word(row, "storm"), word[2]))
@@ -1182,7 +1182,7 @@ static bool expect_warnings(struct play *p, struct sw_str *word, size_t n)
 
     put_list(p, &sw_list_warnings, &text);
     good = sw_str_int(word[2], &want) &&
-           sw_list_read(sw_service_engine(p->part), &sw_list_warnings, &arena)->count == want &&
+           sw_list_read(sw_service_engine(p->service), &sw_list_warnings, &arena)->count == want &&
            (n < 4 || memmem(text.p, text.n, word[3].p, word[3].n) != NULL);
     if (!good)
         note("%s", text.p);
@@ -1199,7 +1199,7 @@ static bool expect_dead(struct play *p, struct sw_str *word, size_t n)
 
     put_list(p, &sw_list_dead, &text);
     good = sw_str_int(word[2], &want) &&
-           sw_engine_dead_letters(sw_service_engine(p->part)) == (size_t)want &&
+           sw_engine_dead_letters(sw_service_engine(p->service)) == (size_t)want &&
            (n < 4 || memmem(text.p, text.n, word[3].p, word[3].n) != NULL);
     if (!good)
         note("%s", text.p);
@@ -1216,7 +1216,7 @@ static bool expect_listed(struct play *p, struct sw_str *word, size_t n)
 
     put_list(p, &sw_list_replies, &text);
     good = sw_str_int(word[2], &want) &&
-           sw_engine_replies(sw_service_engine(p->part)).listed == (uint64_t)want &&
+           sw_engine_replies(sw_service_engine(p->service)).listed == (uint64_t)want &&
            (n < 4 || memmem(text.p, text.n, word[3].p, word[3].n) != NULL);
     if (!good)
         note("%.2000s", text.p);
@@ -1407,7 +1407,7 @@ static bool expect_feed(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_arena arena = {0};
     const struct sw_json *f =
-        sw_list_read(sw_service_engine(p->part), &sw_list_feeds, &arena)->first;
+        sw_list_read(sw_service_engine(p->service), &sw_list_feeds, &arena)->first;
     bool known;
     size_t wanted = 0;
     size_t found = 0;
@@ -1433,7 +1433,7 @@ static bool expect_feed(struct play *p, struct sw_str *word, size_t n)
 static bool expect_calendar(struct play *p, struct sw_str *word, size_t n)
 {
     int32_t missing =
-        sw_ruleset_missing_year(p->ruleset, sw_engine_day(sw_service_engine(p->part)));
+        sw_ruleset_missing_year(p->ruleset, sw_engine_day(sw_service_engine(p->service)));
     int64_t want;
 
     if (n < 3 || !sw_str_int(word[2], &want))
@@ -1450,7 +1450,7 @@ static bool expect_clock(struct play *p, struct sw_str *word, size_t n)
     const char *is;
 
     (void)n;
-    sw_service_clock(p->part, &off);
+    sw_service_clock(p->service, &off);
     is = off == 0 ? "good" : off > 0 ? "ahead" : "behind";
     if (!sw_str_is(word[2], is))
         note("is %s", is);
@@ -1681,7 +1681,7 @@ void run_command(struct play *p, struct sw_str *word, size_t n)
 {
     for (size_t i = 0; i < SW_COUNTOF(commands); i++) {
         if (sw_str_is(word[0], commands[i].word)) {
-            if (n < commands[i].least || p->part == NULL)
+            if (n < commands[i].least || p->service == NULL)
                 bail(p, "too few words, or no clock yet");
             commands[i].run(p, word, n);
             return;
@@ -1731,13 +1731,13 @@ static void run_batch(struct play *p, const struct sw_str *word, size_t n)
 
     if (n < 3 || !sw_str_is(word[2], "event"))
         bail(p, "a batch holds events");
-    sw_engine_count(sw_service_engine(p->part), &before);
+    sw_engine_count(sw_service_engine(p->service), &before);
     p->in_batch = true;
     run_many(p, word, n);
     p->in_batch = false;
-    sw_service_flush(p->part);
-    while (sw_service_pass_time(p->part)) {}
-    sw_engine_count(sw_service_engine(p->part), &after);
+    sw_service_flush(p->service);
+    while (sw_service_pass_time(p->service)) {}
+    sw_engine_count(sw_service_engine(p->service), &after);
     p->evaluations = after.judged - before.judged;
 }
 
@@ -1751,7 +1751,7 @@ void run_line(struct play *p, char *line)
     if (sw_str_is(word[0], "clock") && n > 1) {
         sw_day day;
 
-        if (p->part != NULL || !sw_date_parse(word[1], &day))
+        if (p->service != NULL || !sw_date_parse(word[1], &day))
             bail(p, "clock DATE comes first");
         if (n > 2) {
             char *dir = sw_str_dup(word[2]);
@@ -1868,7 +1868,7 @@ void remove_folder(const char *path)
 
 void play_end(struct play *p)
 {
-    sw_service_close(p->part);
+    sw_service_close(p->service);
     sw_ruleset_free(p->ruleset);
     sw_ruleset_free(p->previous);
     for (size_t i = 0; i < p->n_sent; i++) {

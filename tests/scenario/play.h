@@ -36,7 +36,7 @@ struct play {
     size_t n_reported, n_backed_up; /* of `sent`: reported by the gateway; in the newest backup */
     bool is_upgraded;               /* another program has taken over the database */
     bool is_on_faulty_disk;         /* this is the child process of a `fault` line */
-    struct sw_service *part;
+    struct sw_service *service;
     const struct sw_zone *zone;
     sw_time now;
     struct sent *sent;                /* every message that reached the disk */

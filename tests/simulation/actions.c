@@ -44,7 +44,7 @@ SW_PRINTF(2, 3) static void emit(struct generator *g, const char *format, ...)
 
 static const struct sw_engine *engine(const struct generator *g)
 {
-    return sw_service_engine(g->play->part);
+    return sw_service_engine(g->play->service);
 }
 
 static unsigned any_household(struct generator *g)

@@ -431,7 +431,7 @@ static void check_restart(const struct view *v)
         .hooks = {p, on_now, claim_none, keep_message, keep_change, NULL, bail_out},
         .rules = sw_ruleset_ref(p->ruleset)};
     struct sw_buf bytes = {0};
-    struct sw_service *part;
+    struct sw_service *service;
     struct sw_err err;
 
     mkdir(play_path(p, "copy", folder), 0700);
@@ -445,14 +445,14 @@ static void check_restart(const struct view *v)
             bail(p, err.text);
     }
     sw_buf_free(&bytes);
-    if (sw_service_open(&part, &conf, &err) == SW_OK) {
-        while (sw_service_pass_time(part)) {}
-        if (sw_engine_digest(sw_service_engine(part)) != sw_engine_digest(v->engine)) {
-            note_rows_only_in("before", v->engine, sw_service_engine(part));
-            note_rows_only_in("after", sw_service_engine(part), v->engine);
+    if (sw_service_open(&service, &conf, &err) == SW_OK) {
+        while (sw_service_pass_time(service)) {}
+        if (sw_engine_digest(sw_service_engine(service)) != sw_engine_digest(v->engine)) {
+            note_rows_only_in("before", v->engine, sw_service_engine(service));
+            note_rows_only_in("after", sw_service_engine(service), v->engine);
             violated(v->checker, "a restart gives the same state", "it differs");
         }
-        sw_service_close(part);
+        sw_service_close(service);
     } else {
         violated(v->checker, "a restart succeeds", "%s", err.text);
     }
@@ -503,7 +503,7 @@ static void check_cases(const struct view *v)
 
 bool check_step(struct checker *c, struct play *p, const char *line)
 {
-    struct view v = {c, p, sw_service_engine(p->part), line};
+    struct view v = {c, p, sw_service_engine(p->service), line};
 
     if (p->is_another)
         violated(c, "a restart gives the same state", "it differs");

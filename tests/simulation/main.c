@@ -96,7 +96,7 @@ static void play(uint64_t seed, const char *script, struct result *result)
     memcpy(result->folder, r.play.folder, sizeof(result->folder));
     if ((script == NULL ? play_seed(&r, seed) : play_lines(&r, sw_str(script))) &&
         check_end(&r.checker, &r.play)) {
-        result->digest = sw_engine_digest(sw_service_engine(r.play.part));
+        result->digest = sw_engine_digest(sw_service_engine(r.play.service));
     } else {
         snprintf(result->invariant, sizeof(result->invariant), "%s", r.checker.invariant);
         memcpy(result->detail, r.checker.detail, sizeof(result->detail));

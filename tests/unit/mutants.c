@@ -84,7 +84,7 @@ static void mutate(struct tap_random *r, struct sw_buf *b)
 
 struct world {
     struct ev_loop *loop;
-    struct sw_service *part;
+    struct sw_service *service;
     struct sw_router *router;
     void *zmq, *socket;
     uint64_t answers, refused, without_reason, broken;
@@ -109,10 +109,10 @@ static void open_world(struct world *w)
     struct sw_err err;
 
     *w = (struct world){.loop = conf.loop, .zmq = sw_doors_context()};
-    if (sw_service_open(&w->part, &conf, &err) != SW_OK)
+    if (sw_service_open(&w->service, &conf, &err) != SW_OK)
         bail_out(NULL, err.text);
     w->router =
-        sw_router_open(&(struct sw_door_conf){w->loop, w->zmq, w->part, 64 << 20, 4000, NULL});
+        sw_router_open(&(struct sw_door_conf){w->loop, w->zmq, w->service, 64 << 20, 4000, NULL});
     if (sw_router_listen(w->router, "tcp://127.0.0.1:*", NULL, endpoint, &err) != SW_OK)
         bail_out(NULL, err.text);
     w->socket = zmq_socket(w->zmq, ZMQ_DEALER);
@@ -255,7 +255,7 @@ static void test_frames(struct tap_random *r, uint32_t mutants)
             sw_buf_free(&part[k]);
     }
     ok_named(ask(&w, hello, 3, "CREDIT"), "after the mutants it still greets");
-    sw_service_count(w.part, &counts);
+    sw_service_count(w.service, &counts);
     note("%llu answers, %llu of them with refusals; %llu events stored, %llu refused",
          (unsigned long long)w.answers, (unsigned long long)w.refused,
          (unsigned long long)counts.accepted, (unsigned long long)counts.rejected);
@@ -265,7 +265,7 @@ static void test_frames(struct tap_random *r, uint32_t mutants)
              "sound events went in beside wounded ones");
     zmq_close(w.socket);
     sw_router_drain(w.router);
-    sw_service_close(w.part);
+    sw_service_close(w.service);
     sw_router_close(w.router);
     sw_doors_context_free(w.zmq);
 }

@@ -65,11 +65,11 @@ static void open_county(void)
 
     sw_diag_free(&diag);
     turns = (struct turns){
-        .loop = conf.loop, .part = open_part_with(&conf), .memory = MEMORY, .answer = on_answer};
-    tell(turns.part, "registry.area", "area/1", "{\"name\":\"x\"}");
+        .loop = conf.loop, .service = open_part_with(&conf), .memory = MEMORY, .answer = on_answer};
+    tell(turns.service, "registry.area", "area/1", "{\"name\":\"x\"}");
     for (int i = 0; i < 500; i++) {
         snprintf(subject, sizeof(subject), "household/H%d", i);
-        tell(turns.part, "registry.household", subject, "{\"area\":\"1\"}");
+        tell(turns.service, "registry.household", subject, "{\"area\":\"1\"}");
     }
     turns_start(&turns, "test");
 }
@@ -93,7 +93,7 @@ int main(void)
         ev_run(turns.loop, EVRUN_ONCE);
     is_int_named((int64_t)answered, (int64_t)sent, "in the end all is stored");
     turns_stop(&turns);
-    sw_service_close(turns.part);
+    sw_service_close(turns.service);
     turns_free(&turns);
     return done_testing();
 }

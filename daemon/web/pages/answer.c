@@ -85,7 +85,7 @@ bool sw_store_is_full(const struct sw_pages *p)
     struct sw_service_counts counts = {.store_full = false};
 
     if (p->query != NULL) /* else the part is being closed */
-        sw_service_count(p->api->part, &counts);
+        sw_service_count(p->api->service, &counts);
     return counts.store_full;
 }
 

@@ -92,7 +92,7 @@ static bool push(struct sw_pages *p, struct sw_request *r)
         if (offer.body.n == 0)
             continue;
         r->unanswered++;
-        if (!sw_service_push(p->api->part, &offer)) {
+        if (!sw_service_push(p->api->service, &offer)) {
             r->unanswered--;
             return false;
         }

@@ -24,7 +24,7 @@ struct sw_request *sw_request_new(struct sw_pages *p, struct sw_exchange *x,
     r->etags = text_of(r, sw_exchange_get(x, "If-None-Match"));
     r->wants_json = sw_str_is(sw_exchange_get(x, "Accept"), "application/json") ||
                     sw_str_starts(in->path, SW_STR("/api/"));
-    r->now = sw_service_clock(p->api->part, &off);
+    r->now = sw_service_clock(p->api->service, &off);
     r->w.out = &r->out;
     sw_jw_object(&r->w);
     return r;

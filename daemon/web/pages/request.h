@@ -80,7 +80,7 @@ struct sw_pages {
 
 static inline const struct sw_engine *sw_engine_of(const struct sw_request *r)
 {
-    return sw_service_engine(r->pages->api->part);
+    return sw_service_engine(r->pages->api->service);
 }
 
 static inline const struct sw_zone *sw_zone_of(const struct sw_request *r)

@@ -161,7 +161,7 @@ struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_httpd *control
     }
     sw_query_limit(p->query,
                    SW_SECOND); /* all is asked by an index: this is for a disk that hangs */
-    sw_service_secret(api->part, "pages", p->key);
+    sw_service_secret(api->service, "pages", p->key);
     sw_policy_put(&p->policy);
     sw_deeds_begin(p);
     p->courier = sw_courier_new(api->loop, http, NULL, NULL);

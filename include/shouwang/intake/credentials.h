@@ -35,7 +35,7 @@ void sw_credentials_read(struct sw_credentials *out, const struct sw_yaml *feeds
 /* The name of the feed that showed this, for sw_offer.feed. Empty: keep them out; *err says why
  * (SW_ENOTFOUND: nobody's, SW_EINVALID: past its last day). That is counted, and logged with
  * `from`, their address; nothing of a stranger's is stored. */
-struct sw_str sw_credentials_feed(struct sw_credentials *all, const struct sw_service *part,
+struct sw_str sw_credentials_feed(struct sw_credentials *all, const struct sw_service *service,
                                   enum sw_credential_kind kind, struct sw_str shown,
                                   struct sw_str from, struct sw_err *err);
 

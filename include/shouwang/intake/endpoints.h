@@ -17,7 +17,7 @@ enum { SW_ENDPOINT_SIZE = 256, SW_TOPICS_MAX = 16 };
 struct sw_door_conf {
     struct ev_loop *loop;
     void *zmq; /* sw_doors_context() */
-    struct sw_service *part;
+    struct sw_service *service;
     size_t memory;   /* bytes it may hold of what has come and is not answered */
     uint32_t credit; /* events that a router's peer is asked not to have more of unanswered */
     /* A router with these is secured: it speaks CURVE with feeds alone, one to a context. NULL: it

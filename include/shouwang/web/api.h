@@ -11,7 +11,7 @@
 
 /* Everything is the caller's and must outlive the server; router, sub may be NULL. */
 struct sw_api {
-    struct sw_service *part;
+    struct sw_service *service;
     struct sw_outbox *outbox;
     const struct sw_gateways *gateways;
     struct ev_loop *loop;

@@ -11,7 +11,7 @@ struct sw_events;
 /* What it points to is the caller's, and outlives the server. */
 struct sw_events_conf {
     struct ev_loop *loop;
-    struct sw_service *part;
+    struct sw_service *service;
     struct sw_credentials *credentials;
     struct sw_str proxy_token; /* its SHA-256 in hex; empty: no proxy is believed */
     /* Beyond a first request of each feed and a first small one, those that wait take half of the
