@@ -1,4 +1,4 @@
-# Shouwang. `make help` tells the targets.
+# Shouwang. Run `make help` for a list of targets.
 .DEFAULT_GOAL := all
 B ?= build
 V ?= 0
@@ -8,7 +8,7 @@ endif
 
 WARN = -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wstrict-prototypes -Wmissing-prototypes \
        -Wformat=2 -Wundef -Wvla -Wcast-qual -Wswitch-enum -Wimplicit-fallthrough
-ifdef WERROR # .ci/run; who only builds it may have a compiler that nobody tried
+ifdef WERROR # set by .ci/run; off by default, since users may have untested compilers
 WARN += -Werror
 endif
 CFLAGS ?= -O2 -g
@@ -18,7 +18,8 @@ ALL_CFLAGS = -std=c11 -D_GNU_SOURCE -Iinclude -Idaemon -fdebug-prefix-map=$(CURD
              $(WARN) $(HARD) $(CFLAGS)
 ALL_LDFLAGS = -pie -Wl,-z,relro,-z,now $(LDFLAGS)
 
-# Which folder links what. libshouwang.a is the part without I/O of its own.
+# Source folders and the libraries they need. The pure folders form libshouwang.a and do no I/O of
+# their own; the edge folders form libedge.a.
 stages = state evaluate cases notify replies feeds lists
 pure = base lang model rules $(stages:%=engine/%) engine explain
 edge = store store/sqlite intake import delivery service report api web web/pages
@@ -31,16 +32,16 @@ headers = ev.h zmq.h store/sqlite/sql.h curl/curl.h microhttpd.h yaml.h yajl/yaj
 src = $(foreach d,$(1),$(wildcard daemon/$(d)/*.c))
 obj = $(patsubst %.c,$(B)/%.o,$(1))
 pure_obj := $(call obj,$(call src,$(pure)))
-# What reads facts and judges by them: version.h's sw_program is a print of it.
-judging := $(sort $(foreach d,$(pure),$(wildcard daemon/$(d)/*.[ch] include/shouwang/$(d)/*.h)))
+# The sources that interpret and evaluate facts. sw_program (version.h) is their fingerprint.
+evaluator_sources := $(sort $(foreach d,$(pure),$(wildcard daemon/$(d)/*.[ch] include/shouwang/$(d)/*.h)))
 edge_obj := $(call obj,$(call src,$(edge)))
 cli_obj := $(call obj,$(call src,cli))
-wipe := $(B)/daemon/wipe.o # replaces free(), so it is in no library
+wipe := $(B)/daemon/wipe.o # replaces free(), so it must not be in a library
 unit_prog := $(patsubst %.c,$(B)/%,$(wildcard tests/unit/*.c))
 programs := $(B)/shouwangd $(B)/shouwang
 mo := $(B)/locale/zh_CN/LC_MESSAGES/shouwang.mo
 
-# Where the system's SQLite is too old: SQLITE=folder builds the sqlite3.c of that folder in.
+# If the system's SQLite is too old, SQLITE=folder compiles and links that folder's sqlite3.c.
 ifdef SQLITE
 ALL_CFLAGS += -isystem $(SQLITE)
 LIBS_sqlite = $(B)/sqlite3.o
@@ -57,13 +58,14 @@ link = $(call q,LD,$@) $(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -o $@ $^
 
 all: $(programs) $(mo) $(B)/libshouwang.a
 
-# Which Shouwang this is, in an object of its own: a commit links the two programs anew and nothing
-# else. Named before the library, which has one for whoever links only that, it is the one that counts.
+# The version has its own object file, so a new commit only relinks the two programs. They list it
+# before libshouwang.a, so it overrides the library's copy, which exists for programs that link the
+# library alone.
 VERSION := $(shell systemd/package/version)
 $(B)/version.c: FORCE
 	@mkdir -p $(@D)
 	@printf '#include <shouwang/base/version.h>\nconst char sw_version[] = "%s";\nconst char sw_program[] = "%.16s";\n' \
-	    '$(VERSION)' "$$(cat $(judging) | sha256sum)" >$@.new
+	    '$(VERSION)' "$$(cat $(evaluator_sources) | sha256sum)" >$@.new
 	@if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
 $(B)/version.o: $(B)/version.c | $(B)/libraries
 	$(call q,CC,$<) $(CC) $(ALL_CFLAGS) -c -o $@ $<
@@ -90,7 +92,8 @@ $(B)/tests/unit/%: $(B)/tests/unit/%.o $(B)/libedge.a $(B)/libshouwang.a
 
 $(B)/tests/unit/base_memory: $(wipe)
 
-# The scenario runner and the simulation share one player, which has a version of its own.
+# The scenario runner and the simulation share one player, which defines its own sw_program so that
+# it can simulate upgrades.
 scenario := $(B)/tests/scenario/run
 simulation := $(B)/tests/simulation/simulate
 player := $(call obj,$(addprefix tests/scenario/,play.c operations.c program.c compiled.c) tests/crash/fault_vfs.c) \
@@ -105,13 +108,13 @@ $(simulation): $(call obj,$(wildcard tests/simulation/*.c)) $(player)
 $(B)/tests/e2e/%: $(B)/tests/e2e/%.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
-# Preloaded: a machine whose clock is wrong.
+# An LD_PRELOAD library that shifts the system clock.
 $(B)/tests/e2e/clock.so: tests/e2e/clock.c
 	@mkdir -p $(@D)
 	$(call q,LD,$@) $(CC) -std=c11 -D_GNU_SOURCE $(WARN) -O2 -fPIC -shared -o $@ $<
 
-# Another program, which comes after this one: points weigh twice as much in it, and it judges fewer
-# households at a time. On a disk that can cut it off, as the one below.
+# A pretend next release, for upgrade tests: scores count double, and it evaluates fewer households
+# per tick. Like the crash-test daemon below, it links the fault-injecting disk.
 other := $(B)/tests/e2e/other
 $(other)/level.c: daemon/engine/evaluate/level.c
 $(other)/ticks.c: daemon/engine/ticks.c
@@ -134,7 +137,7 @@ $(B)/tests/peers/%: $(B)/tests/peers/%.o $(B)/libedge.a $(B)/libshouwang.a
 $(B)/tests/bench/webhooks: $(B)/tests/bench/webhooks.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
-# The daemon on a disk that fails on demand (SW_FAULT), and the test that kills it.
+# A daemon whose disk fails on demand (SW_FAULT), and the test that kills it.
 $(B)/tests/crash/shouwangd: $(B)/daemon/main.o $(B)/tests/crash/fault_vfs.o \
                             $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
@@ -153,7 +156,7 @@ $(B)/daemon/store/sqlite/schema.inc: daemon/store/sqlite/schema.sql
 $(B)/daemon/store/sqlite/migrate.o: $(B)/daemon/store/sqlite/schema.inc
 $(B)/daemon/store/sqlite/migrate.o: ALL_CFLAGS += -I$(B)/daemon/store/sqlite
 
-# The life of a case that holds where a folder has no cases.yaml is the one shipped.
+# The shipped cases.yaml is compiled in as the default workflow for rule folders that have none.
 $(B)/daemon/rules/cases.inc: rules/cases.yaml
 	@mkdir -p $(@D)
 	$(call q,GEN,$@) sed -e 's/[\\"]/\\&/g' -e 's/.*/"&\\n",/' $< >$@
@@ -161,7 +164,7 @@ $(B)/daemon/rules/cases.inc: rules/cases.yaml
 $(B)/daemon/rules/lifecycle.o: $(B)/daemon/rules/cases.inc
 $(B)/daemon/rules/lifecycle.o: ALL_CFLAGS += -I$(B)/daemon/rules
 
-# The pages' files are inside the program, byte for byte: nothing is built, nothing can go missing.
+# The web pages' files are embedded unchanged, so there is no build step and none can go missing.
 page_files := $(sort $(wildcard $(addprefix daemon/web/pages/files/,*.html */*.html */*.css */*.js)))
 $(B)/daemon/web/pages/files.inc: $(page_files)
 	@mkdir -p $(@D)
@@ -171,7 +174,7 @@ $(B)/daemon/web/pages/files.inc: $(page_files)
 $(B)/daemon/web/pages/answer.o: $(B)/daemon/web/pages/files.inc
 $(B)/daemon/web/pages/answer.o: ALL_CFLAGS += -I$(B)/daemon/web/pages
 
-# The store is tested with stubs for the engine and under a failing disk.
+# The store is tested with a stub engine and a fault-injecting disk.
 $(B)/libstore.a: $(call obj,$(call src,base store store/sqlite report))
 	$(call q,AR,$@) rm -f $@ && ar rcs $@ $^
 
@@ -182,33 +185,34 @@ $(B)/tests/unit/store_%: $(B)/tests/unit/store_%.o $(B)/tests/crash/fault_vfs.o 
 $(B)/tests/bench/store: $(B)/tests/bench/store.o $(B)/libstore.a
 	$(link) $(LIBS)
 
-# ---- what people run ---------------------------------------------------------------------------
+# ---- targets for users ---------------------------------------------------------------------------
 
 help:
-	@echo 'make              build the daemon, the tool and the library into $(B)/'
-	@echo 'make demo         install what is missing; a county, a year, a live day: about a minute'
-	@echo 'make test         install what is missing; every test that needs Debian packages only'
-	@echo 'make check-all    what CI has no time for; STEPS="$(STEPS)"'
-	@echo 'make asan         make test with AddressSanitizer and UBSan, in $(B)-asan/'
-	@echo 'make test-peers   checks with npm'"'"'s clients and those of http.md (installs Node, Python, Java)'
-	@echo 'make test-pages   the pages in Chromium, behind nginx; pictures in $(B)/pages/'
-	@echo 'make test-boot    the package in a bare Debian that boots, by systemd/README.md (root)'
-	@echo 'make worth        years of four invented counties: whom alerts reach in time, and what visits they cost'
-	@echo 'make soak         what takes longer: millions of events, hundreds of kills, thousands of counties'
-	@echo 'make simulate     SEEDS=300 random runs of a small county, with the invariants checked after each step'
-	@echo 'make unit         the unit tests alone'
-	@echo 'make lint         layers, rooms, purity, sizes, texts, format, clang-tidy, cppcheck'
-	@echo 'make golden       keep what scenarios come to now, after a change that is to change it'
-	@echo 'make fuzz         FUZZ_SECONDS=60 for each target (clang)'
-	@echo 'make bench        ratios to bare references; BENCH_ROWS="1 4" for some rows'
-	@echo 'make bench-rules  the rule language beside LuaJIT; loading, testing, what-if; hail over a county'
-	@echo 'make bench-queue  100 000 messages wait: memory, restart, processor; what a dead gateway costs the others'
-	@echo 'make bench-load    106 000 households and a month-end list through import: time and memory'
-	@echo 'make bench-pages  what each request of the pages costs with 100 000 households'
-	@echo 'make bench-smoke  both, small: do they still run?'
-	@echo 'make deb          a Debian package in $(B)/'
-	@echo 'make install      into /usr and /etc/shouwang, keeping what was tuned; systemd/README.md tells the rest'
+	@echo 'make              build the daemon, the CLI and the library into $(B)/'
+	@echo 'make demo         simulate a county for a year and one live day (about a minute)'
+	@echo 'make test         run every test that needs only Debian packages'
+	@echo 'make check-all    run the checks too slow for CI; STEPS="$(STEPS)"'
+	@echo 'make asan         run make test with AddressSanitizer and UBSan, in $(B)-asan/'
+	@echo 'make test-peers   test against third-party clients and servers (installs Node, Python, Java)'
+	@echo 'make test-pages   test the pages in Chromium behind nginx; screenshots in $(B)/pages/'
+	@echo 'make test-boot    boot a bare Debian and follow systemd/README.md in it (needs root)'
+	@echo 'make worth        measure households reached and visits needed in four simulated counties'
+	@echo 'make soak         run the long tests: millions of events, hundreds of kills'
+	@echo 'make simulate     check the invariants in SEEDS=300 random runs of a small county'
+	@echo 'make unit         run only the unit tests'
+	@echo 'make lint         check layers, stages, purity, sizes, texts, words, format; clang-tidy, cppcheck'
+	@echo 'make golden       rewrite the golden records after an intended change of behaviour'
+	@echo 'make fuzz         fuzz each target for FUZZ_SECONDS=60 (needs clang)'
+	@echo 'make bench        compare the daemon with minimal reference programs; BENCH_ROWS="1 4"'
+	@echo 'make bench-rules  benchmark the rule language, rule changes and a county-wide storm'
+	@echo 'make bench-queue  benchmark 100 000 queued messages, and the effect of a dead gateway'
+	@echo 'make bench-load   benchmark importing 106 000 households and a month-end list'
+	@echo 'make bench-pages  benchmark each page request with 100 000 households'
+	@echo 'make bench-smoke  run bench and bench-rules at a small size, to check that they work'
+	@echo 'make deb          build a Debian package in $(B)/'
+	@echo 'make install      install into /usr and /etc/shouwang, keeping local edits (systemd/README.md)'
 	@echo 'make clean        remove $(B)/'
+	@echo 'The demo and test targets install missing packages first.'
 	@echo 'B=folder builds elsewhere, CC=clang with another compiler, V=1 shows commands.'
 
 demo:
@@ -224,7 +228,7 @@ test_prog := $(unit_prog) $(scenario) $(simulation) $(B)/tests/e2e/sink $(B)/tes
              $(B)/tests/crash/shouwangd $(B)/tests/crash/kill $(fuzz_prog)
 
 slow := tests/e2e/worth.t $(simulation) $(addprefix $(B)/tests/unit/,store_faults year record) \
-        $(wildcard tests/crash/*.t) tests/e2e/upgrade.t tests/e2e/feeds.t # begun first
+        $(wildcard tests/crash/*.t) tests/e2e/upgrade.t tests/e2e/feeds.t # started first
 
 test:
 	@.ci/packages test
@@ -236,7 +240,7 @@ prove:
 	    $(slow) $(filter-out $(slow),$(scripts) $(B)/tests/e2e/kannel $(unit_prog) $(scenarios)) \
 	    $(wildcard tests/simulation/found/*.sim)
 
-# The checks that .ci/run has no time for, the quickest first. STEPS="asan fuzz" runs only those.
+# The checks that are too slow for .ci/run, quickest first. STEPS="asan fuzz" runs only those.
 STEPS = clang lto arm64 peers simulation boot bench fuzz asan
 check-all:
 	@.ci/run $(STEPS)
@@ -249,10 +253,11 @@ asan:
 	    CFLAGS='-O1 -g -U_FORTIFY_SOURCE -fno-omit-frame-pointer -fsanitize=address,undefined \
 	            -fno-sanitize-recover=undefined' test
 
-# Rewrites the golden records after an intended change; read the diff. STORIES="a.scn b.scn": only these.
+# Rewrites the golden records after an intended change of behaviour; review the diff. STORIES="a.scn
+# b.scn" limits it to those scenarios.
 golden: $(scenario)
-	@for story in $(or $(addprefix tests/scenario/,$(notdir $(STORIES))),$(scenarios)); do \
-	    GOLDEN=write RESTART_EVERY=0 $(scenario) $$story 2>/dev/null | grep -E '^(not ok|Bail out)'; done; true
+	@for file in $(or $(addprefix tests/scenario/,$(notdir $(STORIES))),$(scenarios)); do \
+	    GOLDEN=write RESTART_EVERY=0 $(scenario) $$file 2>/dev/null | grep -E '^(not ok|Bail out)'; done; true
 	@git --no-pager diff --stat tests/scenario/golden
 
 test-peers:
@@ -266,7 +271,7 @@ test-pages:
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/e2e/clock.so
 	cd tests/pages && npm ci --no-fund --no-audit
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --comments -j2 --exec node tests/pages/*.t.js
-# The handbooks' pictures anew, after a change that is to be seen.
+# Regenerates the handbooks' screenshots after a visible change.
 pictures: export HOUSEHOLDS = 18490
 pictures: test-pages
 	for picture in systemd/pages/*.png; do cp $(B)/pages/$${picture##*/} $$picture; done
@@ -275,7 +280,7 @@ bench-pages: all county $(B)/tests/e2e/clock.so
 	SHOUWANG_BUILD=$(abspath $(B)) node tests/pages/bench.js
 .PHONY: test-pages pictures bench-pages
 
-# As root: a machine of its own is made and booted beside this one.
+# Needs root: builds a Debian system and boots it in a container.
 test-boot:
 	@.ci/packages deb boot
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/e2e/clock.so
@@ -291,7 +296,7 @@ soak: all county $(addprefix $(B)/tests/,unit/takeback unit/mutants crash/kill c
 	@.ci/packages lint
 	tests/lint/tidy $(B) 225000
 
-# Seeds 1 to SEEDS of tests/simulation, the first half on one core and the second on another.
+# Runs seeds 1 to SEEDS of tests/simulation, split between two cores.
 SEEDS = 300
 simulate: $(simulation)
 	@printf '%s\n' "1 $$(($(SEEDS) / 2))" "$$(($(SEEDS) / 2 + 1)) $(SEEDS)" | \
@@ -300,10 +305,10 @@ soak: SEEDS = 5000
 soak: simulate
 .PHONY: simulate
 
-soak: soak-doors
-soak-doors: all
+soak: soak-endpoints
+soak-endpoints: all
 	EVENTS=$${EVENTS:-2000000} KILLS=$${KILLS:-20} SHOUWANG_BUILD=$(abspath $(B)) tests/crash/doors.t
-.PHONY: soak-doors
+.PHONY: soak-endpoints
 
 .PHONY: soak-queue bench-queue
 soak: soak-queue
@@ -330,12 +335,13 @@ lint:
 	tests/lint/tidy $(B)
 	tests/lint/cppcheck $(B)
 
-# Everything the targets reach, instrumented: clang compiles it into a folder of its own.
+# clang builds the fuzz targets and all the code they reach, instrumented, in a separate folder.
 fuzz:
 	@.ci/packages lint
 	tests/fuzz/run $(B)-fuzz $${FUZZ_SECONDS:-60}
 
-# DESTDIR=folder stages it, prefix=/usr/local puts it elsewhere. What the county tuned is kept.
+# DESTDIR=folder stages the installation; prefix=/usr/local relocates it. Files that the county has
+# edited are preserved.
 export DESTDIR prefix
 install: all
 	@systemd/package/install $(B)
@@ -343,7 +349,7 @@ install: all
 uninstall:
 	@systemd/package/uninstall
 
-# The library and its headers, for programs of one's own.
+# Installs the library and its headers for use by other programs.
 install-dev: all
 	install -D -m 644 -t $(DESTDIR)$(or $(prefix),/usr)/lib $(B)/libshouwang.a
 	ar r $(DESTDIR)$(or $(prefix),/usr)/lib/libshouwang.a $(B)/version.o
@@ -363,18 +369,19 @@ clean:
 .PHONY: all help demo test golden asan soak prove test-peers test-boot unit lint fuzz \
         install install-dev uninstall deb clean
 
-# ---- programs of tests ---------------------------------------------------------------------------
+# ---- test programs -------------------------------------------------------------------------------
 
 $(B)/tests/fuzz/%: $(B)/tests/fuzz/%.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
-# Ratios to references in the same run: tests/bench/README.md. BENCH_ROWS="1 4": only these.
+# Benchmarks; see tests/bench/README.md. BENCH_ROWS="1 4" runs only those rows.
 bench_common := $(call obj,$(addprefix tests/bench/,bench.c department.c events.c feed.c receiver.c service.c))
 bench_prog := $(addprefix $(B)/tests/bench/,ingest latency run scale)
 $(bench_prog): $(B)/tests/bench/%: $(B)/tests/bench/%.o $(bench_common) $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
-# The rule language's: beside LuaJIT, and what-if over a county. They count what they allocate.
+# Benchmarks of the rule language: a comparison with LuaJIT, and a rule change over a whole county.
+# malloc is wrapped so that they can count allocations.
 rules_prog := $(addprefix $(B)/tests/bench/,alerts rules whatif)
 $(rules_prog): ALL_LDFLAGS += -Wl,--wrap=malloc,--wrap=calloc,--wrap=realloc
 $(rules_prog): $(B)/tests/bench/%: $(B)/tests/bench/%.o $(call obj,$(addprefix tests/bench/,allocs.c \
@@ -392,14 +399,14 @@ bench-rules:
 	$(B)/tests/bench/run $(B) $(or $(BENCH_ROWS),8 9 10 11 12 13 14 15 16)
 bench-smoke: export BENCH_SMOKE = 1
 bench-smoke: bench bench-rules
-# A county of 106 000 households and a month-end list: golden scenario 10 at its full size.
+# Loads 106 000 households and a month-end list: reference scenario 10 at full size.
 bench-load:
 	@.ci/packages test
 	@$(MAKE) -s --no-print-directory all
 	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/load
 .PHONY: bench bench-rules bench-smoke bench-load
 
-# A whole invented county for tests, from one number: tests/data/county/README.md.
+# Generates a synthetic county from a seed; see tests/data/county/README.md.
 county_prog := $(B)/tests/data/county/county
 $(county_prog): $(call obj,$(wildcard tests/data/county/*.c)) $(B)/libshouwang.a
 	$(link) $(LIBS_pure)
@@ -408,7 +415,7 @@ $(B)/tests/unit/county $(B)/tests/unit/year: | $(county_prog)
 county: $(county_prog)
 .PHONY: county
 
-# Counties whose truth is known, and a year lived in them: tests/worth/README.md.
+# Simulated counties in which the real need is known; see tests/worth/README.md.
 counties := ledger months weeks seasons
 worth_prog := $(B)/tests/worth/live $(counties:%=$(B)/tests/worth/%/county)
 $(counties:%=$(B)/tests/worth/%/county): $(B)/tests/worth/%/county: $(B)/tests/worth/tell.o $(B)/libshouwang.a
@@ -426,7 +433,8 @@ $(B)/%.o: %.c | $(B)/libraries
 	@mkdir -p $(@D)
 	$(call q,CC,$<) $(CC) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<
 
-# What is missing is told by the names of packages, not by a compiler.
+# Checks for the required headers first, so that a missing library is reported by package name
+# rather than as a compiler error.
 $(B)/libraries: $(filter %.o,$(LIBS_sqlite))
 	@mkdir -p $(@D)
 	@printf '#include <%s>\n' $(headers) | $(CC) $(ALL_CFLAGS) -x c -E -o /dev/null - 2>$@.log && \
