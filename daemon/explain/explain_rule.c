@@ -8,7 +8,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/number.h>
-#include <shouwang/lang/parts.h>
+#include <shouwang/lang/subexpr.h>
 #include <stdlib.h>
 
 enum { NEAR_DAYS = 365 };

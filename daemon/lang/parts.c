@@ -5,7 +5,7 @@
 #include "lang/emit.h"
 #include "lang/stream.h"
 #include <shouwang/base/mem.h>
-#include <shouwang/lang/parts.h>
+#include <shouwang/lang/subexpr.h>
 #include <stdlib.h>
 
 struct cutter {

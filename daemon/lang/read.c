@@ -205,7 +205,7 @@ struct ends {
 
 static struct sw_cursor open_stream(struct reading *g, uint16_t stream, uint64_t need, int room)
 {
-    struct sw_cursor c = {.stream = stream, .need = need, .room = g->reads->room[room]};
+    struct sw_cursor c = {.stream = stream, .need = need, .buffer = g->reads->room[room]};
 
     g->frame->host->open(g->frame->ctx, &c);
     return c;
@@ -215,7 +215,7 @@ static bool next_event(struct reading *g, struct sw_cursor *c)
 {
     if (!sw_spend(g->frame, 1))
         return false;
-    c->field = c->room;
+    c->field = c->buffer;
     return g->frame->host->next(g->frame->ctx, c);
 }
 

@@ -466,7 +466,7 @@ void sw_history_open(const struct sw_history *h, struct sw_cursor *c)
         p += sw_length_of(p);
     c->at = p;
     c->to = end;
-    c->field = c->room;
+    c->field = c->buffer;
 }
 
 void sw_history_index(const struct sw_history *h, const unsigned char **begin, size_t n)
@@ -502,10 +502,10 @@ bool sw_history_next(const struct sw_stream *st, struct sw_cursor *c)
     p = bits + st->presence;
     for (uint32_t i = 0; i < st->n_fields && c->need >> i != 0; i++) {
         if (is_present(bits, i))
-            p = (c->need >> i & 1) != 0 ? get_field(p, &st->fields[i], &c->room[i])
+            p = (c->need >> i & 1) != 0 ? get_field(p, &st->fields[i], &c->buffer[i])
                                         : skip_field(p, &st->fields[i]);
         else
-            c->room[i] = sw_value_unknown(i);
+            c->buffer[i] = sw_value_unknown(i);
     }
     return true;
 }
@@ -514,7 +514,7 @@ void sw_history_facts(const struct sw_history *h, const struct sw_stream *facts,
                       struct sw_value *value, sw_day *until)
 {
     struct sw_value room[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = SW_FACTS, .room = room, .need = UINT64_MAX};
+    struct sw_cursor c = {.stream = SW_FACTS, .buffer = room, .need = UINT64_MAX};
 
     for (uint32_t i = 0; i < facts->n_fields; i++) {
         value[i] = sw_value_unknown(i);
@@ -564,7 +564,7 @@ static uint32_t convert_record(const unsigned char *record, const struct sw_sche
     struct sw_value value[SW_FIELDS_MAX];
     unsigned char live[RECORD_MAX];
     struct sw_cursor c = {.need = UINT64_MAX,
-                          .room = old,
+                          .buffer = old,
                           .at = live,
                           .to = live + sw_length_of(record),
                           .stream = st->id};

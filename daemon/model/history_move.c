@@ -15,7 +15,7 @@ static bool is_about(const unsigned char *record, const struct sw_schema *s, uin
     const struct sw_stream *st = &s->streams[record[AT_STREAM]];
     struct sw_value room[SW_FIELDS_MAX];
     unsigned char live[RECORD_MAX];
-    struct sw_cursor c = {.room = room, .at = live, .to = live + sw_length_of(record)};
+    struct sw_cursor c = {.buffer = room, .at = live, .to = live + sw_length_of(record)};
     uint32_t field = sw_stream_person(st);
 
     if (field == SW_NONE)

@@ -50,7 +50,7 @@ static void read_statement(const struct sw_schema *s, const struct sw_stream *st
     uint32_t length = sw_length_of(record);
     struct sw_cursor c = {.stream = st->id,
                           .need = st->key,
-                          .room = out->key,
+                          .buffer = out->key,
                           .at = out->live,
                           .to = out->live + length};
 

@@ -8,7 +8,7 @@
 #include <math.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
-#include <shouwang/lang/parts.h>
+#include <shouwang/lang/subexpr.h>
 #include <shouwang/rules/tuned.h>
 #include <stdlib.h>
 

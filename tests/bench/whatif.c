@@ -254,7 +254,7 @@ static double read_all(const struct county *c)
 
     for (uint32_t h = 0; h < c->e->registry.household_id.count; h++) {
         for (size_t st = 0; st < s->n_streams; st++) {
-            struct sw_cursor at = {.stream = (uint16_t)st, .room = room, .need = UINT64_MAX};
+            struct sw_cursor at = {.stream = (uint16_t)st, .buffer = room, .need = UINT64_MAX};
 
             sw_history_open(&c->e->registry.household[h].history, &at);
             while (sw_history_next(&s->streams[st], &at))

@@ -372,7 +372,7 @@ static int64_t live_bills(const struct fold *f, struct sw_str household, sw_day 
 {
     const struct sw_stream *st = sw_schema_stream(f->schema, SW_STR("medical.bill"));
     struct sw_value room[SW_FIELDS_MAX];
-    struct sw_cursor cursor = {.stream = st->id, .room = room, .need = UINT64_MAX};
+    struct sw_cursor cursor = {.stream = st->id, .buffer = room, .need = UINT64_MAX};
     uint32_t h = sw_registry_household(&f->registry, household);
     int64_t fen = 0;
     uint32_t field;

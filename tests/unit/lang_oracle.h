@@ -113,9 +113,9 @@ static bool world_next(void *ctx, struct sw_cursor *c)
     c->day = e->day;
     for (int i = 0; i < FIELDS; i++) {
         if ((c->need >> i & 1) != 0)
-            c->room[i] = world_value(e->field[i], field_kinds[i]);
+            c->buffer[i] = world_value(e->field[i], field_kinds[i]);
     }
-    c->field = c->room;
+    c->field = c->buffer;
     return true;
 }
 

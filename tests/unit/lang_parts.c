@@ -4,7 +4,7 @@
 #include "../tap.h"
 #include "lang_ask.h"
 #include "lang_oracle.h"
-#include <shouwang/lang/parts.h>
+#include <shouwang/lang/subexpr.h>
 
 enum { CONDITIONS = 6000 };
 

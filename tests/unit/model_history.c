@@ -90,7 +90,7 @@ static int64_t packed_sum(const struct sw_history *h, const struct sw_stream *st
                           bool *sorted)
 {
     struct sw_value room[8];
-    struct sw_cursor c = {.stream = st->id, .room = room, .need = UINT64_MAX};
+    struct sw_cursor c = {.stream = st->id, .buffer = room, .need = UINT64_MAX};
     int64_t sum = 0;
     sw_day before = 0;
 
@@ -144,7 +144,7 @@ static void test_fields(void)
     struct sw_value v[6];
     struct sw_value room[6];
     struct sw_event e = {.stream = st, .has_data = true, .day = 20000, .key = 9, .value = v};
-    struct sw_cursor c = {.stream = st->id, .room = room, .need = UINT64_MAX};
+    struct sw_cursor c = {.stream = st->id, .buffer = room, .need = UINT64_MAX};
     struct sw_history h = SW_HISTORY_NONE;
     char text[600];
     bool long_texts = true;
@@ -173,7 +173,7 @@ static void test_fields(void)
         e.day = 20001 + (sw_day)n;
         long_texts &= sw_history_add(&h, &e) == SW_RECORDED;
     }
-    c = (struct sw_cursor){.stream = st->id, .room = room, .need = UINT64_MAX};
+    c = (struct sw_cursor){.stream = st->id, .buffer = room, .need = UINT64_MAX};
     sw_history_open(&h, &c);
     ok(sw_history_next(st, &c));
     for (size_t n = 200; n < 600; n++)
@@ -303,7 +303,7 @@ static void test_convert(void)
                             .day = 20001,
                             .key = 6,
                             .value = hail};
-    struct sw_cursor c = {.stream = st->id, .room = room, .need = UINT64_MAX};
+    struct sw_cursor c = {.stream = st->id, .buffer = room, .need = UINT64_MAX};
     struct sw_history h = SW_HISTORY_NONE;
 
     sw_history_add(&h, &bill);
@@ -450,7 +450,7 @@ static void test_person_facts(void)
     struct sw_value room[3];
     struct sw_event e = {
         .stream = s->persons, .has_data = true, .day = 20000, .key = 9, .value = v};
-    struct sw_cursor c = {.stream = s->persons->id, .room = room, .need = UINT64_MAX};
+    struct sw_cursor c = {.stream = s->persons->id, .buffer = room, .need = UINT64_MAX};
 
     sw_history_add(&h, &e);
     e.key = 3;

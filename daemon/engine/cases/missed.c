@@ -25,7 +25,7 @@ static bool has_data(const struct sw_engine *e, uint32_t household)
     for (uint32_t st = 1; st < schema->n_streams; st++) {
         struct sw_value room[SW_FIELDS_MAX];
         struct sw_cursor c = {
-            .stream = (uint8_t)st, .room = room, .since = e->today - CASE_WITHIN_DAYS};
+            .stream = (uint8_t)st, .buffer = room, .since = e->today - CASE_WITHIN_DAYS};
 
         if (schema->streams[st].scope == SW_AREA || schema->streams[st].of_engine ||
             &schema->streams[st] == schema->persons)

@@ -63,7 +63,7 @@ static bool has_measure(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_schema *s = e->rules->schema;
     struct sw_value field[SW_FIELDS_MAX];
-    struct sw_cursor at = {.stream = e->rules->measure, .room = field};
+    struct sw_cursor at = {.stream = e->rules->measure, .buffer = field};
 
     if (e->rules->measure == 0)
         return false;

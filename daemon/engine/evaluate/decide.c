@@ -132,7 +132,7 @@ static size_t read_levels(struct sw_engine *e, uint32_t household, enum sw_decis
 {
     const struct sw_stream *st = &e->rules->schema->streams[e->rules->decision[what]];
     struct sw_value room[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = st->id, .room = room, .need = UINT64_MAX};
+    struct sw_cursor c = {.stream = st->id, .buffer = room, .need = UINT64_MAX};
     const struct sw_field *f;
     uint32_t field = 0;
     size_t n = 0;

@@ -56,7 +56,7 @@ static bool counts(const struct comparison *c, const struct sw_stream *st, sw_da
 static struct said newest(const struct comparison *c, const struct sw_stream *st, uint32_t field)
 {
     struct sw_value room[SW_FIELDS_MAX];
-    struct sw_cursor at = {.stream = st->id, .room = room, .need = UINT64_MAX};
+    struct sw_cursor at = {.stream = st->id, .buffer = room, .need = UINT64_MAX};
     struct said said = {sw_value_unknown(0), 0};
     uint32_t who = sw_stream_person(st);
 

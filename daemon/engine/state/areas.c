@@ -31,7 +31,7 @@ void sw_seen_add(struct sw_engine *e, uint32_t stream, uint32_t household)
 static bool has_any(const struct sw_history *h, const struct sw_stream *st)
 {
     struct sw_value room[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = st->id, .room = room};
+    struct sw_cursor c = {.stream = st->id, .buffer = room};
 
     sw_history_open(h, &c);
     return sw_history_next(st, &c);
@@ -109,11 +109,11 @@ static void gather(struct rows *g, const struct sw_history *h, struct sw_value h
         c.need = UINT64_MAX;
     sw_history_open(h, &c);
     for (;;) {
-        c.room = SW_ARENA_ARRAY(&g->e->arena, struct sw_value, stream_of(g)->n_fields + 1);
+        c.buffer = SW_ARENA_ARRAY(&g->e->arena, struct sw_value, stream_of(g)->n_fields + 1);
         if (!sw_history_next(stream_of(g), &c))
             return;
-        sw_expiry_apply(g->e, stream_of(g), c.room);
-        c.room[stream_of(g)->n_fields] = household;
+        sw_expiry_apply(g->e, stream_of(g), c.buffer);
+        c.buffer[stream_of(g)->n_fields] = household;
         if (g->n == g->cap) {
             struct row *old = g->at;
 
@@ -124,7 +124,7 @@ static void gather(struct rows *g, const struct sw_history *h, struct sw_value h
         }
         g->at[g->n] =
             (struct row){c.day, household.kind == SW_KPERSON ? (uint32_t)household.i : SW_NONE,
-                         (uint32_t)g->n, c.room};
+                         (uint32_t)g->n, c.buffer};
         g->n++;
     }
 }

@@ -48,7 +48,7 @@ void sw_expiries_each(struct sw_engine *e, sw_expiry_visit *visit)
 
     for (const struct sw_stream *st = s->streams; st < s->streams + s->n_streams; st++) {
         for (uint32_t area = 0; st->end_hour != 0 && area < e->places.n; area++) {
-            struct sw_cursor c = {.stream = st->id, .need = UINT64_MAX, .room = field};
+            struct sw_cursor c = {.stream = st->id, .need = UINT64_MAX, .buffer = field};
 
             sw_history_open(&e->registry.area[area].history, &c);
             while (sw_history_next(st, &c))

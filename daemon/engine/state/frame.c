@@ -117,14 +117,14 @@ static void gather(struct sw_engine *e, const struct sw_stream *st, uint32_t are
         for (;;) {
             size_t i = g->n;
 
-            c.room = SW_ARENA_ARRAY(&e->arena, struct sw_value, st->n_fields);
+            c.buffer = SW_ARENA_ARRAY(&e->arena, struct sw_value, st->n_fields);
             if (!sw_history_next(st, &c))
                 break;
-            sw_expiry_apply(e, st, c.room);
+            sw_expiry_apply(e, st, c.buffer);
             for (; i > 0 && g->row[i - 1].day > c.day; i--)
                 g->row[i] = g->row[i - 1];
             g->row[i].day = c.day;
-            g->row[i].field = c.room;
+            g->row[i].field = c.buffer;
             g->n++;
         }
     }
@@ -150,7 +150,7 @@ static void open_own(const struct household *h, struct sw_cursor *c)
 {
     c->at = h->begin[c->stream];
     c->to = h->begin[c->stream + 1];
-    c->field = c->room;
+    c->field = c->buffer;
 }
 
 static void open_stream(void *ctx, struct sw_cursor *c)
@@ -272,7 +272,7 @@ static void leave_out(const struct household *h, const struct sw_stream *st,
     const struct sw_engine *e = h->of.e;
     uint32_t field = sw_stream_person(st);
     struct sw_value room[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = st->id, .room = room, .need = UINT64_C(1) << field};
+    struct sw_cursor c = {.stream = st->id, .buffer = room, .need = UINT64_C(1) << field};
 
     open_own(h, &c);
     while (sw_history_next(st, &c)) {
@@ -298,7 +298,7 @@ static void fill_members(struct sw_engine *e, const struct household *h)
     struct sw_value *value = &e->facts[SW_FIELDS_MAX];
     sw_day *until = &e->facts_until[SW_FIELDS_MAX];
     struct sw_value room[SW_FIELDS_MAX];
-    struct sw_cursor c = {.room = room, .need = UINT64_MAX};
+    struct sw_cursor c = {.buffer = room, .need = UINT64_MAX};
     struct sw_value *record;
     struct sw_list *members;
 

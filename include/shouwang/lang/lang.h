@@ -213,9 +213,9 @@ struct sw_cursor {
     const struct sw_value *field; /* its fields by declared order; those not in `need` undefined */
     /* for the host */
     const void *from, *to;
-    struct sw_value *room; /* n_fields values to point `field` at */
-    uint64_t need;         /* bit i: field i will be looked at */
-    sw_day since;          /* records of earlier days may be left out, and better are */
+    struct sw_value *buffer; /* n_fields values to point `field` at */
+    uint64_t need;           /* bit i: field i will be looked at */
+    sw_day since;            /* records of earlier days may be left out, and better are */
     const void *at;
     uint16_t stream;
 };
