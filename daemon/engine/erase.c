@@ -9,6 +9,7 @@
 #include <shouwang/base/utf8.h>
 #include <shouwang/base/veil.h>
 #include <shouwang/engine/erase.h>
+#include <shouwang/model/cloudevent.h>
 #include <stdlib.h>
 
 enum { LONG_ID = 6, NAME_MAX = 24, TAIL_DIGITS = 4, NAME_CHARACTERS = 16 };
@@ -131,17 +132,11 @@ static void put_body(struct sw_erasure *x, const struct sw_envelope *env, sw_tim
 {
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
-    char text[SW_RFC3339_SIZE];
 
-    sw_jw_object(&w);
-    sw_jw_member(&w, "specversion", SW_STR("1.0"));
-    sw_jw_member(&w, "id", env->id);
-    sw_jw_member(&w, "source", env->source);
-    sw_jw_member(&w, "type", SW_STR(SW_PERSON_ERASE));
-    sw_jw_member(&w, "subject", sw_arena_printf(&x->arena, "household/%s", x->name));
-    sw_jw_member(&w, "time", sw_str(sw_rfc3339_format(at, 0, text)));
-    sw_jw_key(&w, "data");
-    sw_jw_object(&w);
+    sw_cloudevent_begin(&w, env->id, env->source, SW_STR(SW_PERSON_ERASE),
+                        sw_arena_printf(&x->arena, "household/%s", x->name));
+    sw_cloudevent_time(&w, "time", at, 0);
+    sw_cloudevent_data(&w);
     sw_jw_member(&w, "by", sw_json_text(env->data, "by"));
     sw_jw_member(&w, "reason", sw_json_text(env->data, "reason"));
     sw_jw_member(&w, "of", x->person == SW_NONE ? SW_STR("household") : SW_STR("person"));
@@ -152,8 +147,7 @@ static void put_body(struct sw_erasure *x, const struct sw_envelope *env, sw_tim
     if (key != 0)
         put_hash(&w, key);
     sw_jw_end(&w);
-    sw_jw_end(&w);
-    sw_jw_end(&w);
+    sw_cloudevent_end(&w);
     x->body = sw_buf_move(&out, &x->arena);
 }
 
@@ -443,21 +437,16 @@ static void put_left(struct sw_erasure *x, const struct sw_envelope *env, int64_
     const struct sw_stream *st = sw_schema_stream(x->e->rules->schema, env->type);
     struct sw_jw w = {.out = out};
     char id[NAME_MAX];
-    char text[SW_RFC3339_SIZE];
 
     if (st == NULL || sw_str_starts(env->type, SW_STR("registry.")))
         return;
     snprintf(id, sizeof(id), "~%lld", (long long)seq);
-    sw_jw_object(&w);
-    sw_jw_member(&w, "specversion", SW_STR("1.0"));
-    sw_jw_member(&w, "id", sw_str(id));
-    sw_jw_member(&w, "source", env->source);
-    sw_jw_member(&w, "type", env->type);
-    sw_jw_member(&w, "subject", sw_arena_printf(&x->text, "household/%s", x->name));
+    sw_cloudevent_begin(&w, sw_str(id), env->source, env->type,
+                        sw_arena_printf(&x->text, "household/%s", x->name));
     if (st->replaces != SW_REPLACES_NONE && env->has_time)
-        sw_jw_member(&w, "time", sw_str(sw_rfc3339_format(env->time, 0, text)));
+        sw_cloudevent_time(&w, "time", env->time, 0);
     if (st->replaces != SW_REPLACES_NONE && env->has_known)
-        sw_jw_member(&w, "recordedtime", sw_str(sw_rfc3339_format(env->known, 0, text)));
+        sw_cloudevent_time(&w, "recordedtime", env->known, 0);
     if (env->data == NULL && env->reverses.n > 0)
         sw_jw_member(&w, "reverses", sw_str(id));
     if (sw_json_text(env->whole, SW_IMPORT_ID).n > 0)

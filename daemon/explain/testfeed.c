@@ -8,6 +8,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/model/cloudevent.h>
 
 /* ---- inputs and days ---------------------------------------------------------------------- */
 
@@ -63,38 +64,22 @@ void sw_trial_pass_to(struct sw_trial *t, sw_day day)
 
 /* `at`: where the test says so. Without an id it gets one of its own. */
 static void begin_event(struct sw_trial *t, const struct sw_yaml *at, struct sw_str type,
-                        const struct sw_yaml *id, sw_day day)
+                        const struct sw_yaml *id, sw_day day, const char *kind,
+                        struct sw_str subject)
 {
-    char time[SW_RFC3339_SIZE];
     char made[32];
 
     snprintf(made, sizeof(made), "auto-%lld", (long long)t->e->seq);
     t->at = at;
     t->w = (struct sw_jw){.out = &t->event};
-    sw_jw_object(&t->w);
-    sw_jw_member(&t->w, "specversion", SW_STR("1.0"));
-    sw_jw_member(&t->w, "source", SW_STR("test"));
-    sw_jw_member(&t->w, "id", id == NULL ? sw_str(made) : id->text);
-    sw_jw_member(&t->w, "type", type);
-    sw_jw_member(&t->w, "time", sw_str(sw_rfc3339_format(noon_of(t, day), 0, time)));
+    sw_cloudevent_begin(&t->w, id == NULL ? sw_str(made) : id->text, SW_STR("test"), type,
+                        sw_arena_printf(&t->arena, "%s/%.*s", kind, SW_STR_ARG(subject)));
+    sw_cloudevent_time(&t->w, "time", noon_of(t, day), 0);
 }
 
-static void put_subject(struct sw_trial *t, const char *kind, struct sw_str id)
+static void end_event(struct sw_trial *t)
 {
-    sw_jw_member(&t->w, "subject", sw_arena_printf(&t->arena, "%s/%.*s", kind, SW_STR_ARG(id)));
-}
-
-static void begin_data(struct sw_trial *t)
-{
-    sw_jw_key(&t->w, "data");
-    sw_jw_object(&t->w);
-}
-
-static void end_event(struct sw_trial *t, bool has_data)
-{
-    if (has_data)
-        sw_jw_end(&t->w);
-    sw_jw_end(&t->w);
+    sw_cloudevent_end(&t->w);
     feed(t, SW_IN_EVENT, t->e->came, sw_buf_view(&t->event));
     sw_buf_clear(&t->event);
 }
@@ -135,13 +120,12 @@ static void register_area(struct sw_trial *t, struct sw_str code, struct sw_str 
 
     if (sw_registry_area(&t->e->registry, code) != SW_NONE)
         return;
-    begin_event(t, t->test->y, SW_STR("registry.area"), NULL, t->e->today);
-    put_subject(t, "area", code);
-    begin_data(t);
+    begin_event(t, t->test->y, SW_STR("registry.area"), NULL, t->e->today, "area", code);
+    sw_cloudevent_data(&t->w);
     sw_jw_member(&t->w, "name", name);
     if (parent.n > 0)
         sw_jw_member(&t->w, "parent", parent);
-    end_event(t, true);
+    end_event(t);
 }
 
 /* An area's code is its name; a second village of a name, in another town, has both names. */
@@ -184,15 +168,14 @@ static void feed_facts(struct sw_trial *t, const struct sw_moment *m, struct sw_
 {
     const struct sw_stream *facts = &t->e->rules->schema->streams[SW_FACTS];
 
-    begin_event(t, m->y, SW_STR("registry.household"), m->id, m->on);
-    put_subject(t, "household", household);
+    begin_event(t, m->y, SW_STR("registry.household"), m->id, m->on, "household", household);
     if (m->reverses != NULL)
         sw_jw_member(&t->w, "reverses", m->reverses->text);
     if (m->data == NULL && area.n == 0) {
-        end_event(t, false);
+        end_event(t);
         return;
     }
-    begin_data(t);
+    sw_cloudevent_data(&t->w);
     if (area.n > 0)
         sw_jw_member(&t->w, "area", area);
     for (const struct sw_yaml *v = m->data == NULL ? NULL : m->data->first; v != NULL;
@@ -202,7 +185,7 @@ static void feed_facts(struct sw_trial *t, const struct sw_moment *m, struct sw_
         if (f != NULL)
             put_value(t, f, v, household);
     }
-    end_event(t, true);
+    end_event(t);
 }
 
 /* A person with what is said of it; `facts` may be NULL. */
@@ -210,13 +193,13 @@ static void feed_person(struct sw_trial *t, struct sw_str name, const struct sw_
                         sw_day on, struct sw_str household)
 {
 
-    begin_event(t, facts == NULL ? t->test->y : facts, SW_STR("registry.person"), NULL, on);
-    put_subject(t, "person", person_id(t, name, household));
-    begin_data(t);
+    begin_event(t, facts == NULL ? t->test->y : facts, SW_STR("registry.person"), NULL, on,
+                "person", person_id(t, name, household));
+    sw_cloudevent_data(&t->w);
     sw_jw_member(&t->w, "household", household);
     for (const struct sw_yaml *v = facts == NULL ? NULL : facts->first; v != NULL; v = v->next)
         put_value(t, sw_test_person_field(t->e->rules->schema, v->key), v, household);
-    end_event(t, true);
+    end_event(t);
 }
 
 static void feed_members(struct sw_trial *t, const struct sw_yaml *members, sw_day on,
@@ -269,27 +252,27 @@ static void feed_event(struct sw_trial *t, const struct sw_moment *m, struct sw_
 {
 
     register_named(t, m, household);
-    begin_event(t, m->y, m->stream->name, m->id, m->on);
     if (m->stream->scope == SW_AREA)
-        put_subject(t, "area", area_of(t, m, household));
+        begin_event(t, m->y, m->stream->name, m->id, m->on, "area", area_of(t, m, household));
     else if (m->stream->scope == SW_PERSON)
-        put_subject(t, "person", person_id(t, m->person->text, household));
+        begin_event(t, m->y, m->stream->name, m->id, m->on, "person",
+                    person_id(t, m->person->text, household));
     else
-        put_subject(t, "household", household);
+        begin_event(t, m->y, m->stream->name, m->id, m->on, "household", household);
     if (m->reverses != NULL)
         sw_jw_member(&t->w, "reverses", m->reverses->text);
     if (m->data == NULL) {
-        end_event(t, false);
+        end_event(t);
         return;
     }
-    begin_data(t);
+    sw_cloudevent_data(&t->w);
     for (const struct sw_yaml *v = m->data->first; v != NULL; v = v->next) {
         const struct sw_field *f = sw_stream_field(m->stream, v->key, NULL);
 
         if (f != NULL)
             put_value(t, f, v, household);
     }
-    end_event(t, true);
+    end_event(t);
 }
 
 static void feed_one(struct sw_trial *t, const struct sw_moment *m, struct sw_str household)

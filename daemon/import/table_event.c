@@ -12,6 +12,7 @@
 #include <shouwang/base/name.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/base/veil.h>
+#include <shouwang/model/cloudevent.h>
 #include <shouwang/model/replace.h>
 #include <stdlib.h>
 
@@ -410,18 +411,13 @@ static void put_event(const struct row *r, struct sw_buf *out)
     static const char *const kinds[] = {SW_IDNO_SUBJECT, "person", "household",
                                         "area"}; /* sw_layout_subject */
     struct sw_jw w = {.out = out};
-    struct sw_str text;
+    struct sw_arena *arena = &r->t->row_arena;
+    struct sw_str source = sw_arena_printf(arena, SW_TABLE_SOURCE "%.*s", SW_STR_ARG(r->l->feed));
+    struct sw_str subject =
+        sw_arena_printf(arena, "%s/%.*s", r->by_name ? SW_NAME_SUBJECT : kinds[r->l->subject],
+                        SW_STR_ARG(r->subject));
 
-    sw_jw_object(&w);
-    sw_jw_member(&w, "specversion", SW_STR("1.0"));
-    sw_jw_member(&w, "id", sw_str(r->id));
-    text = sw_arena_printf(&r->t->row_arena, SW_TABLE_SOURCE "%.*s", SW_STR_ARG(r->l->feed));
-    sw_jw_member(&w, "source", text);
-    sw_jw_member(&w, "type", r->l->stream->name);
-    text = sw_arena_printf(&r->t->row_arena, "%s/%.*s",
-                           r->by_name ? SW_NAME_SUBJECT : kinds[r->l->subject],
-                           SW_STR_ARG(r->subject));
-    sw_jw_member(&w, "subject", text);
+    sw_cloudevent_begin(&w, sw_str(r->id), source, r->l->stream->name, subject);
     put_who(r, &w);
     sw_jw_member(&w, "time", sw_str(r->time));
     if (r->recorded[0] != '\0')

@@ -11,6 +11,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/intake/posted.h>
+#include <shouwang/model/cloudevent.h>
 #include <stdio.h>
 
 #define NAMESPACE  "urn:oasis:names:tc:emergency:cap:1.2"
@@ -92,15 +93,8 @@ static struct sw_str event_id(const char *name, uint32_t n, char out[ID_SIZE])
 static void begin_event(struct reading *r, struct sw_jw *w, struct sw_str id, struct sw_str type,
                         struct sw_str subject)
 {
-    char sent[SW_RFC3339_SIZE];
-
-    sw_jw_object(w);
-    sw_jw_member(w, "specversion", SW_STR("1.0"));
-    sw_jw_member(w, "id", id);
-    sw_jw_member(w, "source", r->in->source);
-    sw_jw_member(w, "type", type);
-    sw_jw_member(w, "subject", subject);
-    sw_jw_member(w, "time", sw_str(sw_rfc3339_format(r->sent, 0, sent)));
+    sw_cloudevent_begin(w, id, r->in->source, type, subject);
+    sw_cloudevent_time(w, "time", r->sent, 0);
     sw_jw_member(w, "capidentifier", sw_utf8_prefix(xml_text(r->alert, "identifier"), ID_SIZE));
 }
 

@@ -6,6 +6,7 @@
 #include "engine/rooms.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/model/cloudevent.h>
 
 #define VISIT_RESULT "visit.result"
 
@@ -55,17 +56,13 @@ static struct sw_str body_of(struct sw_engine *e, uint32_t index, const struct s
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
 
-    sw_jw_object(&w);
-    sw_jw_member(&w, "specversion", SW_STR("1.0"));
-    sw_jw_member(&w, "id", said->id);
-    sw_jw_member(
-        &w, "source",
-        sw_arena_printf(&e->arena, "shouwang/%.*s", SW_STR_ARG(sw_utf8_prefix(row->area, 6))));
-    sw_jw_member(&w, "type", said->type);
-    sw_jw_member(&w, "subject",
-                 row->household.n > 0
-                     ? sw_arena_printf(&e->arena, "household/%.*s", SW_STR_ARG(row->household))
-                     : sw_arena_printf(&e->arena, "area/%.*s", SW_STR_ARG(row->area)));
+    sw_cloudevent_begin(
+        &w, said->id,
+        sw_arena_printf(&e->arena, "shouwang/%.*s", SW_STR_ARG(sw_utf8_prefix(row->area, 6))),
+        said->type,
+        row->household.n > 0
+            ? sw_arena_printf(&e->arena, "household/%.*s", SW_STR_ARG(row->household))
+            : sw_arena_printf(&e->arena, "area/%.*s", SW_STR_ARG(row->area)));
     sw_put_time(e, &w, "time", step->at);
     sw_jw_key(&w, "data");
     put_data(e, index, step, row, &w);
