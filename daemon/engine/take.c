@@ -115,7 +115,7 @@ static bool evaluate(struct sw_engine *e, const struct sw_unevaluated *u)
 {
     struct sw_rule_set rules = {{0}};
     const struct sw_occasion why = {.rules = u->all_rules ? NULL : &rules,
-                                    .read_new = u->gone == NOT_GONE ? &rules : NULL,
+                                    .read_new = &u->read_new,
                                     .gone = u->gone};
     bool is_read;
 
@@ -161,6 +161,8 @@ static void follow_event(struct sw_engine *e, const struct sw_event *ev,
     u->is_statement = e->is_statement;
     u->gone = gone != NOT_GONE ? gone : u->gone;
     u->all_rules |= also != NULL && also->facts;
+    for (size_t w = 0; gone == NOT_GONE && w < RULE_WORDS; w++)
+        u->read_new.word[w] |= e->rules->by_stream[ev->stream->id].word[w];
     add_stream(u, ev->stream);
     if (also != NULL)
         add_stream(u, also);

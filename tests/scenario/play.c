@@ -1723,7 +1723,7 @@ static void run_many(struct play *p, const struct sw_str *word, size_t n)
     sw_arena_free(&arena);
 }
 
-/* batch N event …: like many, but as one request, without a commit after each event */
+/* batch N event … + N event …: like many, but as one request, without a commit after each event */
 static void run_batch(struct play *p, const struct sw_str *word, size_t n)
 {
     struct sw_engine_counts before;
@@ -1733,7 +1733,12 @@ static void run_batch(struct play *p, const struct sw_str *word, size_t n)
         bail(p, "a batch holds events");
     sw_engine_count(sw_service_engine(p->service), &before);
     p->in_batch = true;
-    run_many(p, word, n);
+    for (size_t first = 0, end = 1; end <= n; end++) {
+        if (end < n && !sw_str_is(word[end], "+"))
+            continue;
+        run_many(p, word + first, end - first);
+        first = end;
+    }
     p->in_batch = false;
     sw_service_flush(p->service);
     while (sw_service_pass_time(p->service)) {}
