@@ -1,6 +1,7 @@
 /* take.c - an event or a change of the registry is taken: into a history, then whom it concerns is
  * judged. What concerns many households (an event over an area) only marks them due; ticks then
  * judge a bounded number each, so that no single input takes long. */
+#include "engine/replies/mentions.h"
 #include "engine/rooms.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
@@ -114,9 +115,8 @@ static bool may_wait(const struct sw_engine *e, const struct sw_event *ev)
 static bool evaluate(struct sw_engine *e, const struct sw_unevaluated *u)
 {
     struct sw_rule_set rules = {{0}};
-    const struct sw_occasion why = {.rules = u->all_rules ? NULL : &rules,
-                                    .read_new = &u->read_new,
-                                    .gone = u->gone};
+    const struct sw_occasion why = {
+        .rules = u->all_rules ? NULL : &rules, .read_new = &u->read_new, .gone = u->gone};
     bool is_read;
 
     for (size_t i = 0; i < u->n_streams; i++) {
@@ -329,7 +329,7 @@ static enum sw_verdict apply_batch(struct sw_engine *e, const struct sw_envelope
 }
 
 /* Of what people did about a case, storm or silence, that they did. */
-static enum sw_verdict learn_act(struct sw_engine *e, const struct sw_envelope *env)
+static enum sw_verdict record_id(struct sw_engine *e, const struct sw_envelope *env)
 {
     return sw_history_note(&e->registry.keys, sw_event_key(&e->registry, env->source, env->id),
                            sw_event_content(&e->registry, env)) == SW_RECORDED
@@ -383,8 +383,82 @@ static bool follow_erased(struct sw_engine *e, const struct sw_envelope *env,
     return true;
 }
 
+/* ---- dispatch by event type ----------------------------------------------------------------- */
+
+enum handler_flag {
+    IS_PREFIX = 1,   /* the row matches every type that begins with `type` */
+    IS_DECISION = 2, /* its result is in the persisted rows, so a replay only records its id */
+    IS_COMMAND = 4 | IS_DECISION /* apply_command() checks for repeats, `by` and `reason` first */
+};
+
+/* The event types that the engine handles itself. Every other type must be declared in schema.yaml,
+ * and goes to apply_event(). */
+static const struct handler {
+    struct sw_str type;
+    enum sw_verdict (*apply)(struct sw_engine *e, const struct sw_envelope *env);
+    unsigned flags; /* enum handler_flag */
+} handlers[] = {
+#define TYPE(name)                                                                                 \
+    {                                                                                              \
+        name, sizeof(name) - 1                                                                     \
+    }
+    {TYPE("registry."), apply_registry, IS_PREFIX},
+    {TYPE(SW_PAGE), apply_trace, IS_PREFIX},
+    {TYPE(SW_HEARTBEAT), apply_heartbeat, 0},
+    {TYPE(SW_BATCH_CLOSED), apply_batch, 0},
+    {TYPE(SW_PARKED_DROP), sw_parked_drop, 0},
+    {TYPE(SW_WARNING_UNMATCHED), sw_warning_apply, 0},
+    {TYPE(SW_WARNING_DONE), sw_warning_apply, 0},
+    {TYPE(SW_IMPORT_RETRACT), sw_import_retract, 0},
+    {TYPE(SW_SETTLE), sw_difference_settle, 0},
+    {TYPE(SW_CASE_ACT), sw_case_act_apply, IS_DECISION},
+    {TYPE(SW_STORM_RELEASE), sw_storm_apply, IS_COMMAND},
+    {TYPE(SW_STORM_DISCARD), sw_storm_apply, IS_COMMAND},
+    {TYPE(SW_STORM_UNDO), sw_storm_apply, IS_COMMAND},
+    {TYPE(SW_SILENCE_ADD), sw_silence_apply, IS_COMMAND},
+    {TYPE(SW_SILENCE_END), sw_silence_apply, IS_COMMAND},
+    {TYPE("message.retry"), sw_message_apply, IS_COMMAND},
+    {TYPE("message.drop"), sw_message_apply, IS_COMMAND},
+    {TYPE("gateway.pause"), sw_pause_apply, IS_COMMAND},
+    {TYPE("gateway.resume"), sw_pause_apply, IS_COMMAND},
+    {TYPE(SW_REPLY_DONE), sw_letter_apply, IS_COMMAND},
+    {TYPE(SW_REPLY_PLACE), sw_reply_place, IS_COMMAND},
+#undef TYPE
+};
+
+static const struct handler *find_handler(struct sw_str type)
+{
+    for (const struct handler *h = handlers; h < handlers + SW_COUNTOF(handlers); h++) {
+        if ((type.n == h->type.n || (type.n > h->type.n && (h->flags & IS_PREFIX) != 0)) &&
+            memcmp(type.p, h->type.p, h->type.n) == 0)
+            return h;
+    }
+    return NULL;
+}
+
+/* Applies a supervisor's command once. The id is recorded only if the command is accepted, so a
+ * refused command can be corrected and sent again under the same id. */
+static enum sw_verdict apply_command(struct sw_engine *e, const struct handler *h,
+                                     const struct sw_envelope *env)
+{
+    enum sw_verdict verdict;
+    struct sw_str by;
+    struct sw_str reason;
+
+    if (sw_came_before(e, &e->registry.keys, env, &verdict))
+        return verdict;
+    e->why = sw_act_who(env, &by, &reason, e->err);
+    if (e->why != SW_ACCEPTED)
+        return SW_VERDICT_REJECTED;
+    verdict = h->apply(e, env);
+    if (verdict == SW_VERDICT_ACCEPTED)
+        record_id(e, env);
+    return verdict;
+}
+
 enum sw_verdict sw_text_apply(struct sw_engine *e, const struct sw_input *in)
 {
+    const struct handler *h;
     struct sw_envelope env;
     enum sw_verdict verdict;
 
@@ -395,27 +469,10 @@ enum sw_verdict sw_text_apply(struct sw_engine *e, const struct sw_input *in)
         return SW_VERDICT_REJECTED;
     if (follow_erased(e, &env, &verdict))
         return verdict;
-    if (sw_str_starts(env.type, SW_STR("registry.")))
-        return apply_registry(e, &env);
-    if (e->learns && (sw_is_act(env.type) || sw_str_is(env.type, SW_CASE_ACT)))
-        return learn_act(e, &env);
-    if (sw_is_act(env.type))
-        return sw_act_apply(e, &env);
-    if (sw_str_is(env.type, SW_HEARTBEAT))
-        return apply_heartbeat(e, &env);
-    if (sw_str_is(env.type, SW_BATCH_CLOSED))
-        return apply_batch(e, &env);
-    if (sw_str_is(env.type, SW_CASE_ACT))
-        return sw_case_act_apply(e, &env);
-    if (sw_str_is(env.type, SW_PARKED_DROP))
-        return sw_parked_drop(e, &env);
-    if (sw_str_is(env.type, SW_WARNING_UNMATCHED) || sw_str_is(env.type, SW_WARNING_DONE))
-        return sw_warning_apply(e, &env);
-    if (sw_str_is(env.type, SW_IMPORT_RETRACT))
-        return sw_import_retract(e, &env);
-    if (sw_str_is(env.type, SW_SETTLE))
-        return sw_difference_settle(e, &env);
-    if (sw_str_starts(env.type, SW_STR(SW_PAGE)))
-        return apply_trace(e, &env);
-    return apply_event(e, in->body, &env);
+    h = find_handler(env.type);
+    if (h == NULL)
+        return apply_event(e, in->body, &env);
+    if (e->learns && (h->flags & IS_DECISION) != 0)
+        return record_id(e, &env);
+    return h->flags == IS_COMMAND ? apply_command(e, h, &env) : h->apply(e, &env);
 }

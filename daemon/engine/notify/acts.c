@@ -1,6 +1,5 @@
 /* acts.c - what supervisors do about storms, silences, messages and gateways: CloudEvents like
  * any other, so that the log has who and why. */
-#include "engine/replies/mentions.h"
 #include "engine/rooms.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
@@ -114,48 +113,4 @@ enum sw_refusal sw_silence_read(const struct sw_engine *e, const struct sw_json 
         return SW_REFUSED_BAD_DATE;
     }
     return SW_ACCEPTED;
-}
-
-static const struct act {
-    const char *type;
-    enum sw_verdict (*apply)(struct sw_engine *e, const struct sw_envelope *env);
-} acts[] = {
-    {SW_STORM_RELEASE, sw_storm_apply}, {SW_STORM_DISCARD, sw_storm_apply},
-    {SW_STORM_UNDO, sw_storm_apply},    {SW_SILENCE_ADD, sw_silence_apply},
-    {SW_SILENCE_END, sw_silence_apply}, {"message.retry", sw_message_apply},
-    {"message.drop", sw_message_apply}, {"gateway.pause", sw_pause_apply},
-    {"gateway.resume", sw_pause_apply}, {SW_REPLY_DONE, sw_letter_apply},
-    {SW_REPLY_PLACE, sw_reply_place},   {NULL, NULL},
-};
-
-static const struct act *act_of(struct sw_str type)
-{
-    const struct act *a = acts;
-
-    while (a->type != NULL && !sw_str_is(type, a->type))
-        a++;
-    return a;
-}
-
-enum sw_verdict sw_act_apply(struct sw_engine *e, const struct sw_envelope *env)
-{
-    uint64_t key = sw_event_key(&e->registry, env->source, env->id);
-    enum sw_verdict verdict;
-    struct sw_str by;
-    struct sw_str reason;
-
-    if (sw_came_before(e, &e->registry.keys, env, &verdict))
-        return verdict;
-    e->why = sw_act_who(env, &by, &reason, e->err);
-    if (e->why != SW_ACCEPTED)
-        return SW_VERDICT_REJECTED;
-    verdict = act_of(env->type)->apply(e, env);
-    if (verdict == SW_VERDICT_ACCEPTED)
-        sw_history_note(&e->registry.keys, key, sw_event_content(&e->registry, env));
-    return verdict;
-}
-
-bool sw_is_act(struct sw_str type)
-{
-    return act_of(type)->type != NULL;
 }

@@ -164,8 +164,6 @@ uint32_t sw_silence_of(const struct sw_engine *e, const struct sw_notice *l);
 
 /* ---- acts.c --------------------------------------------------------------------------------- */
 
-bool sw_is_act(struct sw_str type);
-enum sw_verdict sw_act_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* What a silence is to be. */
 enum sw_refusal sw_silence_read(const struct sw_engine *e, const struct sw_json *data,
                                 struct sw_silence *s, uint32_t *rule, struct sw_err *err);
