@@ -192,7 +192,7 @@ uint32_t sw_assigned_next(const struct sw_registry *r, sw_day day, uint32_t *fro
         const struct sw_assignment *a = &r->assignment[*from];
 
         *from = a->older;
-        if (!a->ended && a->from <= day && day <= a->until)
+        if (sw_assignment_in_force(a, day))
             return a->who;
     }
     return SW_NONE;

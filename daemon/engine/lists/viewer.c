@@ -55,8 +55,7 @@ static bool has_households(const struct sw_engine *e, struct sw_viewer *v)
     for (uint32_t i = 0; i < e->registry.assignments; i++) {
         const struct sw_assignment *a = &e->registry.assignment[i];
 
-        if (!a->of_area && !a->ended && a->from <= e->today && e->today <= a->until &&
-            works_for(e, v, a->who))
+        if (!a->of_area && sw_assignment_in_force(a, e->today) && works_for(e, v, a->who))
             return true;
     }
     return false;

@@ -21,7 +21,7 @@ static bool is_on_duty(const struct sw_engine *e, uint32_t cadre)
     for (const struct sw_assignment *a = r->assignment; a < r->assignment + r->assignments; a++) {
         uint32_t who;
 
-        if (a->ended || a->from > e->today || a->until < e->today)
+        if (!sw_assignment_in_force(a, e->today))
             continue;
         who = a->of_area ? r->team[a->who].leader : a->who;
         if (who == cadre || sw_stands_in(e, who) == cadre)

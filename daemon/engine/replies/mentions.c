@@ -484,8 +484,8 @@ static bool *find_areas(const struct scan *c)
         const struct sw_assignment *a = &r->assignment[i];
         uint32_t cadre = a->of_area ? r->team[a->who].leader : a->who;
 
-        if (!a->ended && cadre != SW_NONE && r->cadre[cadre].phone == c->phone &&
-            (a->from == SW_DAY_NEVER || a->from <= e->today) && e->today <= a->until)
+        if (sw_assignment_in_force(a, e->today) && cadre != SW_NONE &&
+            r->cadre[cadre].phone == c->phone)
             mark_area(e, a->of_area ? a->subject : r->household[a->subject].area, works);
     }
     for (uint32_t i = 0; i < c->cases.n; i++)

@@ -91,6 +91,12 @@ struct sw_assignment {
     uint8_t pad[2];
 };
 
+/* Checks whether the assignment covers `day` and has not been replaced by a newer version. */
+static inline bool sw_assignment_in_force(const struct sw_assignment *a, sw_day day)
+{
+    return !a->ended && a->from <= day && day <= a->until;
+}
+
 /* A cadre is away, and who stands in. */
 struct sw_absence {
     uint32_t cadre;
