@@ -6,8 +6,8 @@
  *         answered, a snapshot is written. kill -9 at any point is correct too, only slower to
  *         start from.
  */
+#include "config/config.h"
 #include "service/activate.h"
-#include "service/config.h"
 #include "service/rulecheck.h"
 #include <ev.h>
 #include <shouwang/base/crypt.h>
@@ -18,6 +18,7 @@
 #include <shouwang/base/version.h>
 #include <shouwang/web/api.h>
 #include <shouwang/web/events.h>
+#include <shouwang/web/pages.h>
 #include <shouwang/web/no_space.h>
 #include <signal.h>
 #include <stdio.h>

@@ -5,7 +5,7 @@
 #ifndef CLI_CLI_H
 #define CLI_CLI_H
 
-#include "service/config.h"
+#include "config/config.h"
 #include <shouwang/base/arena.h>
 #include <shouwang/base/buf.h>
 #include <shouwang/base/err.h>

@@ -7,28 +7,12 @@
 #define SHOUWANG_WEB_PAGES_H
 
 #include <shouwang/base/buf.h>
+#include <shouwang/config/pages.h>
 
 struct sw_api;
 struct sw_http;
 struct sw_httpd;
-struct sw_ruleset;
 struct sw_pages;
-
-enum { SW_PAGES_COUNTIES = 32 };
-
-/* Everything is borrowed and outlives the pages. */
-struct sw_pages_conf {
-    struct sw_str listen;        /* empty: there are no pages */
-    struct sw_str address;       /* as browsers call them: "https://sw.example.gov.cn" */
-    const char *host[2];         /* its name, for sw_httpd_names() */
-    struct sw_str reply_to;      /* the number that takes text messages; empty: none is offered */
-    int64_t requests_per_minute; /* of one person; a POST counts as five */
-    const char *platform; /* file with the token of a platform that knows the user, or NULL */
-    const char *county[SW_PAGES_COUNTIES + 1]; /* files with links of other counties' screens */
-    const char *config, *rules;                /* paths, for the tool and for the rules' tests */
-    /* How many tests of that folder fail with these rules; which, in `text`. */
-    size_t (*fails)(const char *dir, struct sw_ruleset *rs, struct sw_buf *text);
-};
 
 /* On `control`:  POST /-/login?cadre=ID    a code, for when no text message arrives; 404
  *                POST /-/logout?cadre=ID   all their sessions end; 404

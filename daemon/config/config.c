@@ -1,6 +1,6 @@
 /* config.c - the configuration file. One table of keys per map; each key knows how it is read. */
 #include "config.h"
-#include "rulecheck.h"
+#include "service/rulecheck.h"
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>

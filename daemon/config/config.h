@@ -1,13 +1,13 @@
 /* config.h - the configuration file, for the daemon and the tool. Private to ctl and main.
  * Every key is checked; unknown ones are errors. An example with all keys: systemd/shouwang.yaml.
  */
-#ifndef CLI_CONFIG_H
-#define CLI_CONFIG_H
+#ifndef CONFIG_CONFIG_H
+#define CONFIG_CONFIG_H
 
 #include <shouwang/base/log.h>
 #include <shouwang/base/yaml_keys.h>
+#include <shouwang/config/pages.h>
 #include <shouwang/intake/endpoints.h>
-#include <shouwang/web/pages.h>
 
 #define SW_CONFIG_PATH "/etc/shouwang/shouwang.yaml"
 
