@@ -161,8 +161,8 @@ $(B)/daemon/rules/cases.inc: rules/cases.yaml
 	@mkdir -p $(@D)
 	$(call q,GEN,$@) sed -e 's/[\\"]/\\&/g' -e 's/.*/"&\\n",/' $< >$@
 
-$(B)/daemon/rules/lifecycle.o: $(B)/daemon/rules/cases.inc
-$(B)/daemon/rules/lifecycle.o: ALL_CFLAGS += -I$(B)/daemon/rules
+$(B)/daemon/rules/workflow.o: $(B)/daemon/rules/cases.inc
+$(B)/daemon/rules/workflow.o: ALL_CFLAGS += -I$(B)/daemon/rules
 
 # The web pages' files are embedded unchanged, so there is no build step and none can go missing.
 page_files := $(sort $(wildcard $(addprefix daemon/web/pages/files/,*.html */*.html */*.css */*.js)))

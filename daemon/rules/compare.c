@@ -3,7 +3,7 @@
  *
  * Numbers and rules are told in words. Everything else is compared as the files' trees, so that no
  * key can be forgotten here: remarks and layout are not in them, and tests change nothing. */
-#include "words.h"
+#include "describe_internal.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/rules/tuned.h>

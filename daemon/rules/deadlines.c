@@ -4,7 +4,7 @@
  *
  * Time runs from the arrival of what raised the alert, whenever it happened: nobody is late for a
  * bill that came months later. The day of arrival does not count. */
-#include "lifecycle.h"
+#include "workflow.h"
 #include <shouwang/base/i18n.h>
 
 static const struct sw_key deadline[] = {

@@ -7,7 +7,7 @@
  * Everything that decides about a household is in it: numbers with their dates, areas that differ,
  * how long, what happens when data is missing, on whose reports it depends. Chinese only. */
 #include "tests.h"
-#include "words.h"
+#include "describe_internal.h"
 #include <math.h>
 #include <shouwang/base/date.h>
 #include <shouwang/base/mem.h>

@@ -1,6 +1,6 @@
 /* detail.c - a rule as a technician wants to see it: texts, code, what it looks at and shares with
  * other rules, what its parameters are worth and where they differ, what changes it by itself. */
-#include "words.h"
+#include "describe_internal.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
 

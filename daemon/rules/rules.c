@@ -1,5 +1,5 @@
 /* rules.c - rule files: categories, levels, lists, macros, rules. See ruleset.c for the order. */
-#include "lifecycle.h"
+#include "workflow.h"
 #include <math.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>

@@ -200,7 +200,7 @@ struct sw_ruleset {
     struct sw_routing routing;
     struct sw_sending sending;
     const struct sw_calendar *calendar; /* NULL: there is none */
-    struct sw_life *life;               /* lifecycle.h */
+    struct sw_life *life;               /* workflow.h */
 
     struct sw_rule_set *by_stream; /* rules to evaluate anew when a stream has a new event */
     struct sw_rule_set *needs;     /* by rule: whom it asks about with fired(), itself among them */

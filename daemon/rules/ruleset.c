@@ -3,7 +3,7 @@
  * Order: schema, parameters, places, then the heads of every rule file (categories, levels, lists),
  * then macros, then rules; so a rule may use what another file declares. Last, rules are sorted and
  * indexed (ruleset_order.c). */
-#include "lifecycle.h"
+#include "workflow.h"
 #include "tests.h"
 #include <math.h>
 #include <shouwang/base/i18n.h>

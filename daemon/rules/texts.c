@@ -1,6 +1,6 @@
 /* texts.c - a wording of messages.yaml filled in; and all of them as one list for whoever writes
  * them, each tried on names as long as there are. */
-#include "lifecycle.h"
+#include "workflow.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 

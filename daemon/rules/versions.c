@@ -1,6 +1,6 @@
 /* versions.c - by which rules and numbers: what rule files say of themselves, what of it bounds
  * their rules, which places their numbers are for. */
-#include "words.h"
+#include "describe_internal.h"
 #include <shouwang/base/i18n.h>
 
 /* ---- rule files --------------------------------------------------------------------------- */

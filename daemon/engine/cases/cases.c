@@ -1,5 +1,5 @@
 /* cases.c - the life of a case: opened by a rise of level, moved by answers as the table of
- * lifecycle.h says, closed by a person.
+ * workflow.h says, closed by a person.
  *
  * A household (or area) has at most one open case; new facts join it. The engine never closes a
  * case: when the risk is gone it says so in a step and waits for a person. (Only inside a told

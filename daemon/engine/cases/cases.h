@@ -6,7 +6,7 @@
 
 #include "engine/cases/owner.h"
 #include "engine/evaluate/evaluate.h"
-#include "rules/lifecycle.h"
+#include "rules/workflow.h"
 #include <shouwang/rules/steps.h>
 
 enum { FIRST_CASE = 100, REPLIES_REMEMBERED = 4096, DUE_PER_TICK = 500 };
@@ -59,7 +59,7 @@ struct sw_case {
     uint32_t asked_of; /* cadre who was asked for the words behind a digit, SW_NONE */
     sw_day cleared;    /* SW_DAY_NEVER */
     sw_day closed;
-    uint8_t state, outcome, level, told_level; /* state, outcome, reason: of lifecycle.h */
+    uint8_t state, outcome, level, told_level; /* state, outcome, reason: of workflow.h */
     uint8_t reason, verdict, checks;           /* checks: passed after clearance */
     uint8_t asked;                             /* behind which digit's event */
     bool has_task;                             /* it was proposed to propose clearance */

@@ -2,7 +2,7 @@
 #ifndef ENGINE_READING_H
 #define ENGINE_READING_H
 
-#include "rules/lifecycle.h"
+#include "rules/workflow.h"
 
 enum { SAID_MAX = 64, SAID_CHARACTERS = 500, NO_DIGIT = 10 };
 

@@ -1,6 +1,6 @@
-/* lifecycle_check.c - a table is taken when no case can be caught in it: from every state a way
+/* workflow_check.c - a table is taken when no case can be caught in it: from every state a way
  * leads to an end. */
-#include "lifecycle.h"
+#include "workflow.h"
 #include <shouwang/base/i18n.h>
 
 /* What people and time can bring about; merging households ends no matter. */

@@ -1,10 +1,10 @@
-/* lifecycle.c - cases.yaml to the table of a case's life, and what it says of time.
+/* workflow.c - cases.yaml to the table of a case's life, and what it says of time.
  *
  * One row may name several states and events. `any` is every state that is no end; a row that names
  * a state goes before one for any. A pair without a row is refused. A table is taken when no case
  * can be caught in it: every state leads to an end, none ends without an outcome and, where people
  * end it, a reason. */
-#include "lifecycle.h"
+#include "workflow.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/rules/steps.h>
 

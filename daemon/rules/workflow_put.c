@@ -1,5 +1,5 @@
-/* lifecycle_put.c - the table of a case's life in words, for whoever changed cases.yaml. */
-#include "lifecycle.h"
+/* workflow_put.c - the table of a case's life in words, for whoever changed cases.yaml. */
+#include "workflow.h"
 
 static void put_time(struct sw_buf *out, const struct sw_ruleset *rs, const struct sw_life_state *s)
 {

@@ -1,8 +1,8 @@
-/* lifecycle.h - the life of a case as one table {state, event, next, action}, read from cases.yaml.
+/* workflow.h - the life of a case as one table {state, event, next, action}, read from cases.yaml.
  * Private to rules and whoever judges by them. A state is its number in the file's order; what a
  * state means to the engine is said by its fields alone, never by its name. */
-#ifndef RULES_LIFECYCLE_H
-#define RULES_LIFECYCLE_H
+#ifndef RULES_WORKFLOW_H
+#define RULES_WORKFLOW_H
 
 #include "rules/rules.h"
 
@@ -157,7 +157,7 @@ struct sw_life {
     uint8_t confirming;
 };
 
-/* lifecycle_keys.c: what is inside cases.yaml, and its words. */
+/* workflow_keys.c: what is inside cases.yaml, and its words. */
 extern const struct sw_keys sw_life_time_keys, sw_life_deadline_keys, sw_life_state_keys,
     sw_life_measure_keys, sw_life_move_keys;
 extern const char *const sw_life_events[CASE_EVENTS + 1]; /* ends with NULL */
@@ -165,9 +165,9 @@ extern const char *const sw_life_meanings[LIFE_MEANINGS - CASE_EVENTS];
 extern const char *const sw_life_roles[LIFE_ROLES + 1];
 extern const char *const sw_life_role_labels[LIFE_ROLES];
 
-/* lifecycle_check.c; `states`: as they stand in the file. */
+/* workflow_check.c; `states`: as they stand in the file. */
 void sw_life_check(const struct sw_life *l, const struct sw_yaml *states, struct sw_diag *diag);
-/* lifecycle.c; root: NULL when the folder has no cases.yaml, then the one shipped holds. */
+/* workflow.c; root: NULL when the folder has no cases.yaml, then the one shipped holds. */
 void sw_load_life(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
 uint8_t sw_life_state(const struct sw_life *l, struct sw_str name);   /* or LIFE_REFUSED */
 uint8_t sw_life_outcome(const struct sw_life *l, struct sw_str name); /* or LIFE_OUTCOMES */

@@ -1,7 +1,7 @@
 /* words.h - what describe.c, which tells a rule to those who sign it, shares with detail.c, which
  * tells it to technicians. Private to rules. */
-#ifndef RULES_WORDS_H
-#define RULES_WORDS_H
+#ifndef RULES_DESCRIBE_INTERNAL_H
+#define RULES_DESCRIBE_INTERNAL_H
 
 #include "rules/rules.h"
 #include <shouwang/rules/describe.h>

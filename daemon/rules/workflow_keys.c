@@ -1,6 +1,6 @@
-/* lifecycle_keys.c - what cases.yaml may hold. The loader reads by these tables, and
+/* workflow_keys.c - what cases.yaml may hold. The loader reads by these tables, and
  * `shouwang schema cases` prints them. */
-#include "lifecycle.h"
+#include "workflow.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/rules/steps.h>
 
