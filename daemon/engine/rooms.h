@@ -172,7 +172,7 @@ static inline bool sw_is_cause(const struct sw_engine *e, const struct sw_hit *h
 /* Nobody has said yet whether it is true. */
 static inline bool sw_case_waits(const struct sw_engine *e, const struct sw_case *c)
 {
-    return e->rules->life->state[c->state].waits;
+    return e->rules->workflow->state[c->state].waits;
 }
 
 /* Is the rule on the page's subject? */

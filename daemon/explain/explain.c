@@ -130,7 +130,7 @@ static void put_case(struct sw_page *p)
     sw_jw_key(w, "case");
     sw_jw_object(w);
     sw_jw_member_int(w, "number", c->number);
-    sw_jw_member(w, "state", p->view->rules->life->state[c->state].name);
+    sw_jw_member(w, "state", p->view->rules->workflow->state[c->state].name);
     sw_put_time(p->view, w, "opened", c->opened);
     put_cadre(p, "owner", c->owner);
     sw_jw_end(w);

@@ -115,7 +115,7 @@ void sw_rule_deadline_words(struct sw_ruleset *rs, struct sw_rule *r)
 /* At nine in the morning of the day. */
 sw_time sw_life_recheck(const struct sw_ruleset *rs, sw_day cleared, uint8_t passed)
 {
-    const struct sw_life *l = rs->life;
+    const struct sw_life *l = rs->workflow;
 
     return cleared == SW_DAY_NEVER || passed >= l->n_checks
                ? 0
@@ -126,7 +126,7 @@ sw_time sw_life_recheck(const struct sw_ruleset *rs, sw_day cleared, uint8_t pas
 struct sw_until sw_life_deadline(const struct sw_ruleset *rs, uint8_t state, uint8_t level,
                                  sw_time from)
 {
-    const struct sw_life_state *s = &rs->life->state[state];
+    const struct sw_life_state *s = &rs->workflow->state[state];
 
     return s->clock == CLOCK_ALERT     ? sw_term_end(rs, &rs->wording.deadline[level], from)
            : s->clock == CLOCK_COUNTED ? sw_term_end(rs, &s->time[level], from)

@@ -260,8 +260,8 @@ static void complete(const struct sw_routing *w, struct sw_route *r, bool has_ow
     }
     for (size_t i = 0; i < w->n_roles && !has_tell; i++) {
         if (sw_role_is_usual(w, &w->role[i]) && w->role[i].of <= OF_VILLAGE &&
-            r->tell.n < ROLE_LIST_MAX)
-            r->tell.role[r->tell.n++] = (uint8_t)i;
+            r->notify.n < ROLE_LIST_MAX)
+            r->notify.role[r->notify.n++] = (uint8_t)i;
     }
     for (size_t i = 0; i < r->owner.n; i++)
         county |= w->role[r->owner.role[i]].of == OF_COUNTY;
@@ -285,12 +285,12 @@ static void load_route(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw
     load_causes(rs, sw_yaml_get(y, "tags"), r, add_tag, diag);
     load_causes(rs, sw_yaml_get(y, "rules"), r, add_rule, diag);
     load_rungs(rs, owner, &r->owner, diag);
-    load_rungs(rs, tell, &r->tell, diag);
+    load_rungs(rs, tell, &r->notify, diag);
     load_rungs(rs, sw_yaml_get(y, "copy"), &r->copy, diag);
     load_rungs(rs, sw_yaml_get(y, "ask"), &r->ask, diag);
     complete(&rs->routing, r, owner != NULL, tell != NULL);
     if (sw_yaml_get(y, "ask") == NULL)
-        r->ask = r->tell;
+        r->ask = r->notify;
     if (rs->routing.n_routes > 0 && is_for_all(r - 1))
         sw_diag_add(diag, SW_ERROR, y->at,
                     _("no case comes this far: the route before it has no conditions"));
@@ -314,7 +314,7 @@ static void load_routes(struct sw_ruleset *rs, const struct sw_yaml *list, struc
     last = &rs->routing.route[rs->routing.n_routes++];
     *last = (struct sw_route){.name = SW_STR("默认")};
     complete(&rs->routing, last, false, false);
-    last->ask = last->tell;
+    last->ask = last->notify;
 }
 
 enum { TAKEN_MINUTES = 10 };

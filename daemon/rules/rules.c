@@ -219,8 +219,8 @@ static void read_expressions(struct sw_ruleset *rs, const struct sw_yaml *y, str
         sw_diag_add(
             diag, SW_ERROR, sw_yaml_get(y, r->ask > 0 ? "ask" : "question")->key_at,
             _("of an area's rule ask and question go together; a household's has no question"));
-    if (r->question.n > 0 && rs->life->asking != LIFE_REFUSED &&
-        rs->life->move[rs->life->asking][ON_HELPED].next == LIFE_REFUSED)
+    if (r->question.n > 0 && rs->workflow->asking != LIFE_REFUSED &&
+        rs->workflow->move[rs->workflow->asking][ON_HELPED].next == LIFE_REFUSED)
         sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "question")->key_at,
                     _("cases.yaml has to say where helped leads when households were named"));
     if (list != NULL && r->subject == OF_HOUSEHOLD)

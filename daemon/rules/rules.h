@@ -152,11 +152,11 @@ struct sw_role_list {
 
 struct sw_route {
     struct sw_str name;
-    uint8_t levels;                        /* a bit each, 0: all */
-    struct sw_rule_set *rules;             /* only when one of them counts; NULL: whatever does */
-    const struct sw_yaml *areas;           /* NULL: everywhere */
-    struct sw_role_list owner, tell, copy; /* owner: nearest first, the county's among them */
-    struct sw_role_list ask;               /* who knows the household, in the order of asking */
+    uint8_t levels;                          /* a bit each, 0: all */
+    struct sw_rule_set *rules;               /* only when one of them counts; NULL: whatever does */
+    const struct sw_yaml *areas;             /* NULL: everywhere */
+    struct sw_role_list owner, notify, copy; /* owner: nearest first, the county's among them */
+    struct sw_role_list ask;                 /* who knows the household, in the order of asking */
 };
 
 enum { CHANNELS_MAX = 4 };
@@ -200,7 +200,7 @@ struct sw_ruleset {
     struct sw_routing routing;
     struct sw_sending sending;
     const struct sw_calendar *calendar; /* NULL: there is none */
-    struct sw_life *life;               /* workflow.h */
+    struct sw_life *workflow;           /* workflow.h */
 
     struct sw_rule_set *by_stream; /* rules to evaluate anew when a stream has a new event */
     struct sw_rule_set *needs;     /* by rule: whom it asks about with fired(), itself among them */

@@ -3,8 +3,8 @@
  * Order: schema, parameters, places, then the heads of every rule file (categories, levels, lists),
  * then macros, then rules; so a rule may use what another file declares. Last, rules are sorted and
  * indexed (ruleset_order.c). */
-#include "workflow.h"
 #include "tests.h"
+#include "workflow.h"
 #include <math.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -451,7 +451,7 @@ const struct sw_schema *sw_ruleset_schema(const struct sw_ruleset *rs)
 
 int32_t sw_ruleset_keeps_cases(const struct sw_ruleset *rs)
 {
-    return rs->life->keep;
+    return rs->workflow->keep;
 }
 
 const char *sw_ruleset_digest(const struct sw_ruleset *rs)

@@ -73,7 +73,7 @@ static const struct sw_life_state *longest_state(const struct sw_life *l, bool a
 
 static void find_longest(const struct sw_ruleset *rs, enum sw_template text, struct longest *l)
 {
-    const struct sw_life *life = rs->life;
+    const struct sw_life *life = rs->workflow;
     bool of_area = (text >= TEXT_AREA_ALERT && text <= TEXT_AREA_ASK) || text == TEXT_AREA_WHO ||
                    text == TEXT_AREA_QUESTION || text == TEXT_AREA_OVER;
 
@@ -120,13 +120,13 @@ static void put_tried(const struct sw_ruleset *rs, enum sw_template text, struct
     static const char *const place[] = {TOWN VILLAGE, VILLAGE};
     struct longest l = {.level = SW_STR("")};
     bool tells_state = memmem(rs->wording.text[text].p, rs->wording.text[text].n, "{{state}}", 9);
-    const struct sw_life_move *not_true = &rs->life->move[rs->life->start][ON_NOT_TRUE];
+    const struct sw_life_move *not_true = &rs->workflow->move[rs->workflow->start][ON_NOT_TRUE];
     size_t before = out->n;
     struct sw_buf reasons = {0};
     bool fits = false;
 
     find_longest(rs, text, &l);
-    sw_life_reasons_put(rs->life, sw_life_digit(rs->life, ON_NOT_TRUE), &reasons);
+    sw_life_reasons_put(rs->workflow, sw_life_digit(rs->workflow, ON_NOT_TRUE), &reasons);
     for (size_t i = 0; i < SW_COUNTOF(place) && !fits; i++) {
         const struct sw_pair pairs[] = {
             {"level", l.level},
@@ -144,7 +144,7 @@ static void put_tried(const struct sw_ruleset *rs, enum sw_template text, struct
             {"until", SW_STR("12月31日前")},
             {"count", SW_STR("2")},
             {"code", SW_STR("123456")},
-            {"outcome", rs->life->outcome[not_true->outcome].label},
+            {"outcome", rs->workflow->outcome[not_true->outcome].label},
             {"owner", SW_STR("阿卜杜热合曼")},
             {"who", SW_STR("阿卜杜热合曼")},
             {"answer", SW_STR("需帮扶吗?是请回1")},

@@ -45,7 +45,7 @@ uint8_t sw_life_state(const struct sw_life *l, struct sw_str name)
 static uint8_t state_named(const struct sw_ruleset *rs, const struct sw_yaml *y,
                            struct sw_diag *diag)
 {
-    const struct sw_life *l = rs->life;
+    const struct sw_life *l = rs->workflow;
     struct sw_str known[LIFE_STATES];
     struct sw_str near;
     uint8_t state = sw_life_state(l, y->text);
@@ -126,9 +126,9 @@ static void load_states(struct sw_ruleset *rs, const struct sw_yaml *map, struct
 {
     for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
         const struct sw_yaml *deadline = sw_yaml_get(y, "deadline");
-        struct sw_life_state *s = &rs->life->state[rs->life->n_states];
+        struct sw_life_state *s = &rs->workflow->state[rs->workflow->n_states];
 
-        if (rs->life->n_states == LIFE_FILED_STATES) {
+        if (rs->workflow->n_states == LIFE_FILED_STATES) {
             sw_diag_add(diag, SW_ERROR, y->key_at, _("more than %d states"), LIFE_FILED_STATES);
             return;
         }
@@ -136,7 +136,7 @@ static void load_states(struct sw_ruleset *rs, const struct sw_yaml *map, struct
             sw_diag_add(diag, SW_ERROR, y->key_at,
                         _("the state %s is built in: give this state another name"), CONFIRMING);
         *s = (struct sw_life_state){.name = y->key};
-        rs->life->n_states++;
+        rs->workflow->n_states++;
         sw_keys_read(&sw_life_state_keys, y, s, diag);
         if (deadline != NULL && deadline->kind == SW_YMAP)
             load_times(rs, deadline, s, diag);
@@ -145,7 +145,7 @@ static void load_states(struct sw_ruleset *rs, const struct sw_yaml *map, struct
 
 static void load_outcomes(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
 {
-    struct sw_life *l = rs->life;
+    struct sw_life *l = rs->workflow;
 
     l->outcome[l->n_outcomes++].name = SW_STR("");
     for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
@@ -170,18 +170,18 @@ static void load_answers(struct sw_ruleset *rs, const struct sw_yaml *map, struc
             sw_diag_add(diag, SW_ERROR, y->at, _("%.*s comes from the engine, not from people"),
                         SW_STR_ARG(y->text));
         else
-            rs->life->answer[y->key.p[0] - '0'] = event;
+            rs->workflow->answer[y->key.p[0] - '0'] = event;
     }
 }
 
 /* The one in which people are asked: its time passes, and asks the next. */
 static void find_asking(struct sw_ruleset *rs, const struct sw_yaml *states, struct sw_diag *diag)
 {
-    struct sw_life *l = rs->life;
+    struct sw_life *l = rs->workflow;
     uint8_t s = 0;
 
     for (const struct sw_yaml *y = states->first; y != NULL && s < l->n_states; y = y->next, s++) {
-        if (!l->state[s].voices)
+        if (!l->state[s].votes)
             continue;
         if (l->asking != LIFE_REFUSED || l->move[s][ON_DUE].action != DO_ASK_NEXT ||
             l->move[s][ON_NEEDS_HELP].next == LIFE_REFUSED ||
@@ -202,7 +202,7 @@ static void load_reasons(struct sw_ruleset *rs, const struct sw_yaml *map, struc
             sw_diag_add(diag, SW_ERROR, y->key_at, _("%.*s: a reason is a digit from 1 to 9"),
                         SW_STR_ARG(y->key));
         else
-            rs->life->reason[y->key.p[0] - '0'] = y->text;
+            rs->workflow->reason[y->key.p[0] - '0'] = y->text;
     }
 }
 
@@ -246,7 +246,7 @@ static size_t question_mark(struct sw_str word)
 
 static void load_words(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
 {
-    struct sw_life *l = rs->life;
+    struct sw_life *l = rs->workflow;
 
     l->word = sw_arena_alloc(&rs->arena, (words_in(map) + LIFE_REASONS) * sizeof(*l->word));
     for (size_t i = 1; i < LIFE_REASONS; i++) {
@@ -272,7 +272,7 @@ static void load_words(struct sw_ruleset *rs, const struct sw_yaml *map, struct 
 
 static void load_checks(struct sw_ruleset *rs, const struct sw_yaml *list, struct sw_diag *diag)
 {
-    struct sw_life *l = rs->life;
+    struct sw_life *l = rs->workflow;
 
     for (const struct sw_yaml *y = list == NULL ? NULL : list->first; y != NULL; y = y->next) {
         struct sw_str digits = y->text;
@@ -289,7 +289,7 @@ static void load_checks(struct sw_ruleset *rs, const struct sw_yaml *list, struc
 
 static void load_measure(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_diag *diag)
 {
-    struct sw_life_measure *m = &rs->life->measure[rs->life->n_measures++];
+    struct sw_life_measure *m = &rs->workflow->measure[rs->workflow->n_measures++];
     const struct sw_yaml *of = sw_yaml_get(y, "for");
 
     if (!sw_keys_read(&sw_life_measure_keys, y, m, diag))
@@ -311,7 +311,7 @@ static void load_measure(struct sw_ruleset *rs, const struct sw_yaml *y, struct 
 static void load_measures(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
 {
     for (const struct sw_yaml *y = map == NULL ? NULL : map->first; y != NULL; y = y->next) {
-        if (rs->life->n_measures == LIFE_MEASURES) {
+        if (rs->workflow->n_measures == LIFE_MEASURES) {
             sw_diag_add(diag, SW_ERROR, y->key_at, _("more than %d measures"), LIFE_MEASURES);
             return;
         }
@@ -326,23 +326,24 @@ static void load_measures(struct sw_ruleset *rs, const struct sw_yaml *map, stru
 static void check_reason(struct sw_ruleset *rs, uint8_t event, const struct sw_life_move *m,
                          bool asked, struct sw_diag *diag)
 {
-    if (event < ON_BY_ENGINE && rs->life->state[m->next].end && !m->reason && !asked)
+    if (event < ON_BY_ENGINE && rs->workflow->state[m->next].end && !m->reason && !asked)
         sw_diag_add(diag, SW_ERROR, m->at, _("no case ends without a reason: say reason: true"));
 }
 
 static void put_move(struct sw_ruleset *rs, uint8_t state, uint8_t event,
                      const struct sw_life_move *m, bool any, struct sw_diag *diag)
 {
-    struct sw_life_move *to = &rs->life->move[state][event];
+    struct sw_life_move *to = &rs->workflow->move[state][event];
 
     if (to->next == LIFE_REFUSED) {
         *to = *m;
         if (m->next == LIFE_REFUSED)
             to->next = state;
-        check_reason(rs, event, to, rs->life->state[state].voices, diag);
+        check_reason(rs, event, to, rs->workflow->state[state].votes, diag);
     } else if (!any)
         sw_diag_add(diag, SW_ERROR, m->at, _("%s in the state %.*s: line %u says it already"),
-                    sw_life_events[event], SW_STR_ARG(rs->life->state[state].name), to->at.line);
+                    sw_life_events[event], SW_STR_ARG(rs->workflow->state[state].name),
+                    to->at.line);
 }
 
 /* A key may hold one word or a list of them: the first, and whatever follows `one`. */
@@ -379,8 +380,8 @@ static void load_persons(struct sw_life_move *m, const struct sw_yaml *list)
 static void check_outcome(const struct sw_ruleset *rs, const struct sw_life_move *m,
                           struct sw_diag *diag)
 {
-    bool ends = (m->next != LIFE_REFUSED && rs->life->state[m->next].end) ||
-                (m->last != LIFE_REFUSED && rs->life->state[m->last].end);
+    bool ends = (m->next != LIFE_REFUSED && rs->workflow->state[m->next].end) ||
+                (m->last != LIFE_REFUSED && rs->workflow->state[m->last].end);
 
     if (ends && (m->outcome == 0 || m->outcome == LIFE_OUTCOMES))
         sw_diag_add(diag, SW_ERROR, m->at, _("no case ends without an outcome: name one"));
@@ -406,7 +407,7 @@ static bool find_names(const struct sw_ruleset *rs, const struct sw_yaml *y, str
     if (outcome != NULL && sw_str_is(outcome->text, "none")) {
         m->outcome = 0;
     } else if (outcome != NULL) {
-        m->outcome = sw_life_outcome(rs->life, outcome->text);
+        m->outcome = sw_life_outcome(rs->workflow, outcome->text);
         if (m->outcome == LIFE_OUTCOMES) {
             sw_diag_add(diag, SW_ERROR, outcome->at, _("no outcome %.*s"),
                         SW_STR_ARG(outcome->text));
@@ -430,8 +431,8 @@ static void load_move(struct sw_ruleset *rs, const struct sw_yaml *y, bool any,
     sw_diag_free(&silent);
     if (!good || sw_str_is(states->text, "any") != any || !find_names(rs, y, &m, diag))
         return;
-    for (size_t s = 0; s < rs->life->n_states && any; s++) {
-        if (!rs->life->state[s].end)
+    for (size_t s = 0; s < rs->workflow->n_states && any; s++) {
+        if (!rs->workflow->state[s].end)
             put_events(rs, (uint8_t)s, y, &m, true, diag);
     }
     for (const struct sw_yaml *s = any ? NULL : first_of(states); s != NULL; s = after(states, s)) {
@@ -446,7 +447,7 @@ static void load_moves(struct sw_ruleset *rs, const struct sw_yaml *list, struct
 {
     for (size_t s = 0; s < LIFE_STATES; s++) {
         for (size_t v = 0; v < CASE_EVENTS; v++)
-            rs->life->move[s][v].next = LIFE_REFUSED;
+            rs->workflow->move[s][v].next = LIFE_REFUSED;
     }
     for (int any = 0; any <= 1; any++) {
         for (const struct sw_yaml *y = list->first; y != NULL; y = y->next)
@@ -476,7 +477,7 @@ static const struct sw_life_move *find_denial(const struct sw_life *l)
         const struct sw_life_move *m = &l->move[s][ON_NOT_TRUE];
 
         if (s != l->asking && m->next != LIFE_REFUSED &&
-            (l->state[m->next].end || l->state[m->next].settled))
+            (l->state[m->next].end || l->state[m->next].cleared))
             return m;
     }
     return NULL;
@@ -488,7 +489,7 @@ static void add_confirming(struct sw_ruleset *rs)
 {
     static const enum sw_case_event as_at_start[] = {
         ON_NEEDS_HELP, ON_HELPED, ON_GREEN, ON_APPLIED, ON_MERGED, ON_WITHDRAWN, ON_PAST, ON_OVER};
-    struct sw_life *l = rs->life;
+    struct sw_life *l = rs->workflow;
     const struct sw_life_move *denial = find_denial(l);
     const uint8_t s = (uint8_t)l->n_states;
     const struct sw_life_move stay = {.next = s, .last = LIFE_REFUSED, .outcome = LIFE_OUTCOMES};
@@ -522,7 +523,7 @@ static void load_kinds(struct sw_ruleset *rs, const struct sw_yaml *map, struct 
 {
     const struct sw_field *f =
         sw_stream_field(&rs->schema->streams[SW_FACTS], SW_STR("kind"), NULL);
-    struct sw_life *l = rs->life;
+    struct sw_life *l = rs->workflow;
 
     for (const struct sw_yaml *y = map == NULL ? NULL : map->first; y != NULL; y = y->next) {
         if (f == NULL || f->type != SW_FENUM || sw_enum_find(f->of, y->key) < 0 ||
@@ -553,7 +554,7 @@ static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_di
 {
     const struct sw_yaml *start = sw_yaml_get(root, "start");
     const struct sw_yaml *words = sw_yaml_get(root, "words");
-    struct sw_life *l = rs->life;
+    struct sw_life *l = rs->workflow;
     size_t errors = diag->errors;
 
     memset(l->answer, CASE_EVENTS, sizeof(l->answer));
@@ -587,7 +588,7 @@ void sw_load_life(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_d
     struct sw_diag silent = {0}; /* a county's levels and categories may have other names */
     size_t errors = diag->errors;
 
-    rs->life = SW_ARENA_NEW(&rs->arena, struct sw_life);
+    rs->workflow = SW_ARENA_NEW(&rs->arena, struct sw_life);
     load(rs, root == NULL ? parse_shipped(rs, diag) : root, root == NULL ? &silent : diag);
     sw_diag_free(&silent);
     if (diag->errors == errors)

@@ -89,9 +89,9 @@ struct sw_life_state {
     uint8_t clock;       /* enum sw_life_clock */
     uint8_t role;        /* enum sw_life_role */
     bool waits;          /* nobody has said yet whether it is true: an answer is expected */
-    bool voices;         /* several are asked one after the other, and enough of them decide */
+    bool votes;          /* several are asked one after the other, and enough of them decide */
     bool asks;           /* the owner is told on entering, and an answer is expected */
-    bool settled;        /* the matter is cleared; what comes now is a relapse */
+    bool cleared;        /* the matter is cleared; what comes now is a relapse */
     bool end;
     struct sw_term time[LEVELS_MAX + 1]; /* CLOCK_COUNTED, by level */
 };

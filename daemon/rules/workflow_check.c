@@ -43,7 +43,7 @@ static void check_time(const struct sw_life *l, size_t s, struct sw_place at, st
         sw_diag_add(diag, SW_ERROR, at,
                     _("%.*s waits for re-checks: list rechecks, and say where due leads"),
                     SW_STR_ARG(st->name));
-    if (st->settled && l->move[s][ON_RELAPSED].next == LIFE_REFUSED)
+    if (st->cleared && l->move[s][ON_RELAPSED].next == LIFE_REFUSED)
         sw_diag_add(diag, SW_ERROR, at,
                     _("the event relapsed must lead on from the settled state %.*s"),
                     SW_STR_ARG(st->name));

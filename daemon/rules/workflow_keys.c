@@ -75,11 +75,11 @@ static const struct sw_key state_keys[] = {
     {"voices",
      N_("true: people who know the household are asked one after the other, and needs_help or "
         "not_true happens when enough of them say so; for what rules say `ask` of"),
-     SW_BOOL, SW_INTO(sw_life_state, voices)},
+     SW_BOOL, SW_INTO(sw_life_state, votes)},
     {"asks", N_("true: who acts next is told so, and an answer is expected"), SW_BOOL,
      SW_INTO(sw_life_state, asks)},
     {"settled", N_("true: the matter is cleared; what comes now is a relapse"), SW_BOOL,
-     SW_INTO(sw_life_state, settled)},
+     SW_INTO(sw_life_state, cleared)},
     {"end", N_("true: the case is over"), SW_BOOL, SW_INTO(sw_life_state, end)},
 };
 const struct sw_keys sw_life_state_keys = {SW_TABLE("state", state_keys)};

@@ -37,25 +37,25 @@ static void put_move(struct sw_buf *out, const struct sw_life *l, enum sw_case_e
 
 size_t sw_ruleset_states(const struct sw_ruleset *rs)
 {
-    return rs->life->n_states;
+    return rs->workflow->n_states;
 }
 
 struct sw_str sw_ruleset_state(const struct sw_ruleset *rs, size_t state, struct sw_str *label)
 {
-    *label = rs->life->state[state].label;
-    return rs->life->state[state].name;
+    *label = rs->workflow->state[state].label;
+    return rs->workflow->state[state].name;
 }
 
 /* The table's first is "none yet". */
 size_t sw_ruleset_outcomes(const struct sw_ruleset *rs)
 {
-    return rs->life->n_outcomes - 1;
+    return rs->workflow->n_outcomes - 1;
 }
 
 struct sw_str sw_ruleset_outcome(const struct sw_ruleset *rs, size_t outcome, struct sw_str *label)
 {
-    *label = rs->life->outcome[outcome + 1].label;
-    return rs->life->outcome[outcome + 1].name;
+    *label = rs->workflow->outcome[outcome + 1].label;
+    return rs->workflow->outcome[outcome + 1].name;
 }
 
 static void put_causes(struct sw_buf *out, const struct sw_ruleset *rs, uint64_t categories)
@@ -75,7 +75,7 @@ static void put_causes(struct sw_buf *out, const struct sw_ruleset *rs, uint64_t
 
 void sw_ruleset_measures_put(const struct sw_ruleset *rs, struct sw_buf *out)
 {
-    const struct sw_life *l = rs->life;
+    const struct sw_life *l = rs->workflow;
 
     sw_buf_printf(out, "帮扶措施手册。落实以后回%u加措施，如：%u %.*s\n\n",
                   sw_life_digit(l, ON_MEASURE), sw_life_digit(l, ON_MEASURE),
@@ -92,7 +92,7 @@ void sw_ruleset_measures_put(const struct sw_ruleset *rs, struct sw_buf *out)
 
 void sw_ruleset_cases_put(const struct sw_ruleset *rs, struct sw_buf *out)
 {
-    const struct sw_life *l = rs->life;
+    const struct sw_life *l = rs->workflow;
 
     for (size_t s = 0; s < l->n_states; s++) {
         const struct sw_life_state *st = &l->state[s];

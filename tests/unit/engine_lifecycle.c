@@ -170,12 +170,12 @@ static void assign(struct county *c, const char *cadre, const char *const leader
 
 static const char *state_of(const struct county *c, uint32_t index)
 {
-    return c->rules->life->state[c->e->cases.at[index].state].name.p;
+    return c->rules->workflow->state[c->e->cases.at[index].state].name.p;
 }
 
 static bool is_state(const struct county *c, const char *state)
 {
-    return sw_str_is(c->rules->life->state[c->e->cases.at[0].state].name, state);
+    return sw_str_is(c->rules->workflow->state[c->e->cases.at[0].state].name, state);
 }
 
 static enum sw_verdict act(struct county *c, const char *act, const char *by, const char *more)
@@ -200,9 +200,9 @@ static void stand_at(struct county *c, uint8_t state)
     c->e->cases.at[0].state = state;
     c->e->cases.at[0].proposer = 1;
     c->e->cases.at[0].outcome = 1;
-    if (c->rules->life->state[state].settled || c->rules->life->state[state].end)
+    if (c->rules->workflow->state[state].cleared || c->rules->workflow->state[state].end)
         c->e->cases.at[0].cleared = c->e->today;
-    if (c->rules->life->state[state].end)
+    if (c->rules->workflow->state[state].end)
         sw_case_close(c->e, 0);
 }
 
@@ -234,7 +234,7 @@ static void check_engine(const char *state, uint8_t s, uint8_t event, const char
     uint8_t next;
 
     stand_at(&c, s);
-    next = c.rules->life->move[s][event].next;
+    next = c.rules->workflow->move[s][event].next;
     snprintf(name, sizeof(name), "%s, %s: %s", state, sw_case_event_name((enum sw_case_event)event),
              want == NULL ? "refused" : want);
     if (want == NULL || next == LIFE_REFUSED) {
@@ -253,10 +253,10 @@ static void test_every_pair(void)
     struct county c;
 
     open_county(&c);
-    is_int_named((int64_t)c.rules->life->n_states, (int64_t)SW_COUNTOF(expected),
+    is_int_named((int64_t)c.rules->workflow->n_states, (int64_t)SW_COUNTOF(expected),
                  "every state is in the table above");
-    for (uint8_t s = 0; s < c.rules->life->n_states; s++) {
-        is_str_named(c.rules->life->state[s].name, expected[s].state, "in its order");
+    for (uint8_t s = 0; s < c.rules->workflow->n_states; s++) {
+        is_str_named(c.rules->workflow->state[s].name, expected[s].state, "in its order");
         for (uint8_t v = 0; v < CASE_EVENTS; v++)
             (v < ON_BY_ENGINE ? check_person : check_engine)(expected[s].state, s, v,
                                                              expected[s].next[v]);
@@ -523,7 +523,7 @@ static void happen_at_random(struct county *c, struct tap_random *r)
 static const char *flaw(const struct county *c, uint32_t index)
 {
     const struct sw_case *x = &c->e->cases.at[index];
-    const struct sw_life *l = c->rules->life;
+    const struct sw_life *l = c->rules->workflow;
     const struct sw_life_state *st = &l->state[x->state];
     bool moves = false;
 
@@ -559,14 +559,14 @@ static void test_at_random(void)
 
     open_county(&c);
     assign(&c, "C1", each);
-    all = (UINT32_C(1) << c.rules->life->n_states) - 1;
-    all &= ~(UINT32_C(1) << c.rules->life->asking); /* no rule here asks */
+    all = (UINT32_C(1) << c.rules->workflow->n_states) - 1;
+    all &= ~(UINT32_C(1) << c.rules->workflow->asking); /* no rule here asks */
     for (int i = 0; i < (reached == all ? 6000 : 100000) && wrong == NULL; i++) {
         happen_at_random(&c, &r);
         open = 0;
         for (uint32_t k = 0; k < c.e->cases.n && wrong == NULL; k++) {
             wrong = flaw(&c, k);
-            open += !c.rules->life->state[c.e->cases.at[k].state].end;
+            open += !c.rules->workflow->state[c.e->cases.at[k].state].end;
             if ((reached >> c.e->cases.at[k].state & 1) == 0)
                 last = i;
             reached |= UINT32_C(1) << c.e->cases.at[k].state;

@@ -85,9 +85,9 @@ static void test_anything(const struct sw_ruleset *rules, struct sw_arena *arena
             if (which < SW_COUNTOF(pieces))
                 sw_buf_cstr(&text, pieces[which]);
             else
-                sw_buf_str(
-                    &text,
-                    rules->life->word[tap_below(&random, (uint32_t)rules->life->n_words)].text);
+                sw_buf_str(&text, rules->workflow
+                                      ->word[tap_below(&random, (uint32_t)rules->workflow->n_words)]
+                                      .text);
         }
         n = sw_reply_read(arena, rules, sw_buf_view(&text), is_told, NULL, said);
         bad += n == 0 || n > SAID_MAX;
@@ -121,8 +121,8 @@ int main(void)
         is_str_named(sw_buf_view(&out), texts[i].want, texts[i].text);
     }
     test_anything(rules, &arena);
-    is_str(sw_measure_named(rules->life, SW_STR("申请了临时救助1000元")), "临时救助");
-    is_str(sw_measure_named(rules->life, SW_STR("送了米和油")), "送了米和油");
+    is_str(sw_measure_named(rules->workflow, SW_STR("申请了临时救助1000元")), "临时救助");
+    is_str(sw_measure_named(rules->workflow, SW_STR("送了米和油")), "送了米和油");
     sw_buf_free(&out);
     sw_arena_free(&arena);
     sw_ruleset_free(rules);

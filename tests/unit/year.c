@@ -74,7 +74,7 @@ static void look(struct year *y)
             note("case %u has no owner on day %d", FIRST_CASE + e->open.at[i], e->today);
         if (!has_clock(e, e->open.at[i]) && y->unclocked++ == 0)
             note("case %u in state %.*s has no time on day %d", FIRST_CASE + e->open.at[i],
-                 SW_STR_ARG(e->rules->life->state[c->state].name), e->today);
+                 SW_STR_ARG(e->rules->workflow->state[c->state].name), e->today);
     }
 }
 
@@ -112,7 +112,7 @@ static void look_at_ends(struct year *y)
 {
     struct sw_arena arena = {0};
 
-    const struct sw_life *life = y->e->rules->life;
+    const struct sw_life *life = y->e->rules->workflow;
 
     for (size_t i = 0; i < y->fx.cases.n; i++) {
         const struct sw_case_row *r = &y->fx.cases.at[i];
@@ -194,7 +194,7 @@ static const char *choose_answer(struct year *y, int64_t number)
         "0", "1",          "1", "2",  "31",   "3 家里能应付", "4",        "9", "5",
         "7", "8 还没落实", "3", "77", "收到", "谢谢",         "6 已稳定", ""};
     const struct sw_case *c = &y->e->cases.at[number - FIRST_CASE];
-    struct sw_str state = y->e->rules->life->state[c->state].name;
+    struct sw_str state = y->e->rules->workflow->state[c->state].name;
 
     for (size_t i = 0; i < SW_COUNTOF(fitting); i++) {
         if (sw_str_is(state, fitting[i].state) && tap_below(&y->dice, 2) == 0)

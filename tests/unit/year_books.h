@@ -75,7 +75,7 @@ static inline void book_step(struct book_case *c, const struct sw_step_row *s)
 static inline void book_effects(struct books *b, const struct sw_engine *e,
                                 const struct sw_effects *fx)
 {
-    const struct sw_life *life = e->rules->life;
+    const struct sw_life *life = e->rules->workflow;
 
     for (size_t i = 0; i < fx->cases.n; i++) {
         const struct sw_case_row *r = &fx->cases.at[i];

@@ -19,12 +19,12 @@ enum { COPES_ENOUGH = 2, SILENT_DAYS = 30 };
 
 bool sw_case_is_asking(const struct sw_engine *e, const struct sw_case *c)
 {
-    return c->state == e->rules->life->asking;
+    return c->state == e->rules->workflow->asking;
 }
 
 bool sw_case_ended_asking(const struct sw_engine *e, const struct sw_case *c)
 {
-    const struct sw_life *l = e->rules->life;
+    const struct sw_life *l = e->rules->workflow;
 
     return l->asking != LIFE_REFUSED && c->closed != SW_DAY_NEVER && c->verdict == VERDICT_NONE &&
            !sw_is_area(c->subject) &&
@@ -377,7 +377,7 @@ static void hear(struct sw_engine *e, uint32_t index, uint32_t by, enum sw_voice
     if (said == VOICE_NEEDY && sw_case_ended_asking(e, c) && e->today - c->closed <= VOICE_DAYS &&
         sw_subject_of(e, c->subject)->level > 0 &&
         (copes_lacking(e, index) > 0 || sw_voices(c, VOICE_NEEDY) >= sw_voices(c, VOICE_COPES))) {
-        sw_case_resume(e, index, e->rules->life->asking);
+        sw_case_resume(e, index, e->rules->workflow->asking);
         sw_case_ask_others(e, index);
     } else if (sw_case_is_asking(e, c)) {
         sw_case_ask(e, index);

@@ -27,7 +27,7 @@ static bool grants(const struct sw_life_state *st, enum sw_case_event event)
 static void hand_over(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_touch_case(e, index);
-    const struct sw_life_state *st = &e->rules->life->state[c->state];
+    const struct sw_life_state *st = &e->rules->workflow->state[c->state];
 
     if (st->role == ROLE_ABOVE) {
         if (!sw_case_rise(e, index))
@@ -38,7 +38,7 @@ static void hand_over(struct sw_engine *e, uint32_t index)
         c->nearest = (uint8_t)(OF_HOUSEHOLD + st->role - ROLE_CADRE);
     }
     sw_settle_owner(e, index);
-    if (st->settled && c->acting == c->proposer)
+    if (st->cleared && c->acting == c->proposer)
         c->notified = c->acting; /* it is theirs again, with nothing to do */
     if (!st->asks || c->acting == SW_NONE)
         return;
@@ -87,13 +87,13 @@ static void settle(struct sw_engine *e, struct sw_case *c, bool said)
         if (sw_answer_holds(e, c->subject))
             sw_set_due(e, c->subject, e->today); /* to find out until when */
     }
-    sw_decide(e, c->subject, CASE_CLEARED, 0, e->rules->life->outcome[c->outcome].name);
+    sw_decide(e, c->subject, CASE_CLEARED, 0, e->rules->workflow->outcome[c->outcome].name);
 }
 
 static uint8_t next_state(const struct sw_engine *e, struct sw_case *c,
                           const struct sw_life_move *m)
 {
-    if (m->action != DO_NEXT_CHECK || ++c->checks < e->rules->life->n_checks)
+    if (m->action != DO_NEXT_CHECK || ++c->checks < e->rules->workflow->n_checks)
         return m->next;
     return m->last;
 }
@@ -102,21 +102,21 @@ static uint8_t next_state(const struct sw_engine *e, struct sw_case *c,
 static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event, uint8_t next,
                   uint32_t who)
 {
-    const struct sw_life_state *states = e->rules->life->state;
+    const struct sw_life_state *states = e->rules->workflow->state;
     struct sw_case *c = sw_touch_case(e, index);
     const struct sw_life_state *was = &states[c->state];
     const struct sw_life_state *now = &states[next];
     uint8_t before = c->state;
 
     c->state = next;
-    if ((now->settled || now->end) && !was->settled && event != ON_WITHDRAWN)
+    if ((now->cleared || now->end) && !was->cleared && event != ON_WITHDRAWN)
         settle(e, c, event < ON_BY_ENGINE || event == ON_DUE);
-    if (now->settled && !was->settled)
+    if (now->cleared && !was->cleared)
         monitor(e, index, false);
     if (was->end && !now->end)
         sw_case_reopen(e, index);
     sw_case_task_end(e, index);
-    if (now->end || (now->settled && !was->settled))
+    if (now->end || (now->cleared && !was->cleared))
         sw_case_tells(e, index, NOTICE_ENDED, TELL_ALERTED, who);
     if (now->end) {
         sw_case_close(e, index);
@@ -131,7 +131,7 @@ static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event,
 static void move(struct sw_engine *e, uint32_t index, enum sw_case_event event, uint32_t who)
 {
     struct sw_case *c = sw_touch_case(e, index);
-    const struct sw_life_move *m = &e->rules->life->move[c->state][event];
+    const struct sw_life_move *m = &e->rules->workflow->move[c->state][event];
     uint8_t next = next_state(e, c, m);
 
     if (m->outcome != LIFE_OUTCOMES && m->action != DO_ASK_NEXT) /* that is for after the last */
@@ -161,7 +161,7 @@ void sw_case_by_engine(struct sw_engine *e, uint32_t index, enum sw_case_event e
 {
     struct sw_case *c = sw_touch_case(e, index);
 
-    if (e->rules->life->state[e->rules->life->move[c->state][event].next].end)
+    if (e->rules->workflow->state[e->rules->workflow->move[c->state][event].next].end)
         c->reason = OWN_WORDS; /* the step before says it */
     move(e, index, event, SW_NONE);
 }
@@ -169,7 +169,7 @@ void sw_case_by_engine(struct sw_engine *e, uint32_t index, enum sw_case_event e
 void sw_case_to_last(struct sw_engine *e, uint32_t index, enum sw_case_event event)
 {
     struct sw_case *c = sw_touch_case(e, index);
-    const struct sw_life_move *m = &e->rules->life->move[c->state][event];
+    const struct sw_life_move *m = &e->rules->workflow->move[c->state][event];
 
     c->outcome = m->outcome;
     c->reason = OWN_WORDS;
@@ -180,9 +180,10 @@ bool sw_case_due(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_touch_case(e, index);
 
-    if (e->rules->life->move[c->state][ON_DUE].next == LIFE_REFUSED)
+    if (e->rules->workflow->move[c->state][ON_DUE].next == LIFE_REFUSED)
         return false;
-    sw_step(e, index, STEP_DUE, "“%.*s”时间到", SW_STR_ARG(e->rules->life->state[c->state].label));
+    sw_step(e, index, STEP_DUE, "“%.*s”时间到",
+            SW_STR_ARG(e->rules->workflow->state[c->state].label));
     sw_case_by_engine(e, index, ON_DUE);
     sw_case_changed(e, index);
     return true;
@@ -210,7 +211,7 @@ bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_life
 
 static void log_measure(struct sw_engine *e, uint32_t index, struct sw_str named)
 {
-    const struct sw_life *l = e->rules->life;
+    const struct sw_life *l = e->rules->workflow;
     uint32_t i = sw_life_measure(l, named);
 
     if (i == SW_NONE)
@@ -232,7 +233,7 @@ static bool is_newest(const struct sw_engine *e, const struct sw_case *c)
 static enum sw_case_event heard(const struct sw_engine *e, const struct sw_case *c,
                                 const struct sw_act *a, uint8_t roles)
 {
-    const struct sw_life *l = e->rules->life;
+    const struct sw_life *l = e->rules->workflow;
     enum sw_verdict_said said = verdict_of(a->event);
 
     if (said == VERDICT_NONE || c->verdict == VERDICT_NONE || c->verdict == said ||
@@ -268,7 +269,7 @@ static bool is_among(struct sw_str name, struct sw_str names)
 static struct sw_str has_changed(struct sw_engine *e, const struct sw_case *c,
                                  const struct sw_act *a)
 {
-    const struct sw_life_state *st = &e->rules->life->state[c->state];
+    const struct sw_life_state *st = &e->rules->workflow->state[c->state];
 
     if (a->if_state.n > 0 && !is_among(st->name, a->if_state))
         return sw_arena_printf(&e->arena, "个案已经是“%.*s”", SW_STR_ARG(st->label));
@@ -279,7 +280,7 @@ static struct sw_str has_changed(struct sw_engine *e, const struct sw_case *c,
 
 static struct sw_str not_in_this_state(struct sw_engine *e, const struct sw_case *c)
 {
-    const struct sw_life_state *st = &e->rules->life->state[c->state];
+    const struct sw_life_state *st = &e->rules->workflow->state[c->state];
 
     return st->end ? SW_STR("已办结")
                    : sw_arena_printf(&e->arena, "现在是“%.*s”，不能这样办", SW_STR_ARG(st->label));
@@ -290,7 +291,7 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
                              enum sw_case_event event, uint8_t roles)
 {
     const struct sw_case *c = &e->cases.at[index];
-    const struct sw_life_move *m = &e->rules->life->move[c->state][event];
+    const struct sw_life_move *m = &e->rules->workflow->move[c->state][event];
     const struct sw_subject *st = sw_subject_of(e, c->subject);
 
     if (m->next == LIFE_REFUSED)
@@ -312,7 +313,7 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
         c->verdict != verdict_of(a->event) && c->verdict_by != SW_NONE &&
         !sw_is_above_village(roles) && sw_is_above_village(sw_case_roles(e, index, c->verdict_by)))
         return SW_STR("上级已经裁定");
-    if (e->rules->life->state[c->state].end && sw_open_case(e, c->subject) != SW_NONE)
+    if (e->rules->workflow->state[c->state].end && sw_open_case(e, c->subject) != SW_NONE)
         return sw_arena_printf(&e->arena, "已办结，这户另有个案%u",
                                sw_case_number(e, sw_open_case(e, c->subject)));
     return SW_STR("");
@@ -329,7 +330,7 @@ static bool is_unsent(const struct sw_engine *e, const struct sw_case *c, const 
 bool sw_case_wants_words(const struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
     const struct sw_case *c = &e->cases.at[index];
-    const struct sw_life *l = e->rules->life;
+    const struct sw_life *l = e->rules->workflow;
     const struct sw_life_move *m = &l->move[is_unsent(e, c, a) ? l->start : c->state][a->event];
 
     if (m->next == LIFE_REFUSED || a->is_voice)
@@ -341,7 +342,7 @@ bool sw_case_wants_words(const struct sw_engine *e, uint32_t index, const struct
 bool sw_case_offers(struct sw_engine *e, uint32_t index, uint32_t cadre, enum sw_case_event event)
 {
     const struct sw_case *c = &e->cases.at[index];
-    const struct sw_life_move *m = &e->rules->life->move[c->state][event];
+    const struct sw_life_move *m = &e->rules->workflow->move[c->state][event];
     const struct sw_act a = {.event = event, .by = cadre, .reason_digit = 1};
     uint8_t roles = sw_case_roles(e, index, cadre);
 
@@ -354,7 +355,7 @@ bool sw_case_offers(struct sw_engine *e, uint32_t index, uint32_t cadre, enum sw
 /* What was written, and what a digit of it stands for. */
 static struct sw_str words_of(struct sw_engine *e, const struct sw_act *a)
 {
-    struct sw_str label = e->rules->life->reason[a->reason_digit];
+    struct sw_str label = e->rules->workflow->reason[a->reason_digit];
 
     if (label.n > 0)
         return sw_arena_printf(&e->arena, "%.*s（%.*s）", SW_STR_ARG(a->text), SW_STR_ARG(label));
@@ -367,13 +368,13 @@ static void note(struct sw_engine *e, uint32_t index, const struct sw_act *a,
     struct sw_case *c = sw_touch_case(e, index);
     const struct sw_intern *ids = &e->registry.cadre_id;
     enum sw_verdict_said said =
-        grants(&e->rules->life->state[c->state], event) ? VERDICT_TRUE : verdict_of(a->event);
+        grants(&e->rules->workflow->state[c->state], event) ? VERDICT_TRUE : verdict_of(a->event);
 
     sw_step_by(e, index, (enum sw_step)a->event, sw_intern_text(ids, a->by), words_of(e, a));
     if (event == ON_CONTRADICTED)
         sw_step(e, index, STEP_CONTRADICTED, "和 %.*s 说的不一致，由上一级裁定",
                 SW_STR_ARG(sw_intern_text(ids, c->verdict_by)));
-    if (e->rules->life->move[c->state][event].reason)
+    if (e->rules->workflow->move[c->state][event].reason)
         c->reason = a->reason_digit > 0 ? a->reason_digit : OWN_WORDS;
     if (said != VERDICT_NONE) {
         c->verdict = (uint8_t)said;
@@ -428,7 +429,7 @@ static void ask_to_confirm(struct sw_engine *e, uint32_t index, const struct sw_
     sw_step_by(e, index, STEP_NOT_TRUE, sw_intern_text(&e->registry.cadre_id, a->by),
                words_of(e, a));
     sw_touch_case(e, index)->proposer = a->by;
-    enter(e, index, ON_NOT_TRUE, e->rules->life->confirming, a->by);
+    enter(e, index, ON_NOT_TRUE, e->rules->workflow->confirming, a->by);
 }
 
 struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_act *a)
@@ -448,7 +449,7 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
                       sw_arena_printf(&e->arena, "%.*s预警不能成批答不属实，请一户一户回",
                                       SW_STR_ARG(e->rules->level[e->rules->n_levels].label)));
     if (is_unsent(e, c, a)) {
-        sw_case_resume(e, index, e->rules->life->start);
+        sw_case_resume(e, index, e->rules->workflow->start);
         sw_clock_anew(e, index);
     }
     if (sw_case_is_withdrawn(c) && verdict_of(a->event) == VERDICT_TRUE &&
@@ -469,7 +470,7 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
     note(e, index, a, event);
     if (verdict_of(a->event) != VERDICT_NONE)
         sw_keep_visit(e, index);
-    if (e->rules->life->move[c->state][event].action == DO_MEASURE)
+    if (e->rules->workflow->move[c->state][event].action == DO_MEASURE)
         log_measure(e, index, a->measure);
     move(e, index, event, a->by);
     return SW_STR("");
@@ -551,7 +552,7 @@ static enum sw_refusal name_household(struct sw_engine *e, uint32_t index, const
 static void read_if_state(const struct sw_engine *e, uint32_t index, struct sw_str if_state,
                           struct sw_act *a)
 {
-    const struct sw_life *l = e->rules->life;
+    const struct sw_life *l = e->rules->workflow;
     const struct sw_case *c = &e->cases.at[index];
     bool was_asking = l->asking != LIFE_REFUSED && sw_life_state(l, if_state) == l->asking;
     bool ended_amiss =
@@ -590,7 +591,7 @@ enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope 
     }
     a.text = told.measure.n > 0 ? told.measure : told.reason;
     a.reason = told.reason;
-    a.reason_digit = reason_digit(e->rules->life, told.reason);
+    a.reason_digit = reason_digit(e->rules->workflow, told.reason);
     if (a.reason_digit > 0)
         a.text = SW_STR("");
     a.measure = told.measure;

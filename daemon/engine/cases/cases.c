@@ -137,8 +137,8 @@ static void begin(struct sw_engine *e, uint32_t index, bool keeps_answers)
 
     sw_voices_forget(e, index, keeps_answers);
     c->level = sw_subject_of(e, c->subject)->level;
-    if (e->rules->life->asking != LIFE_REFUSED && sw_voices_needed(e, index) > 0)
-        c->state = e->rules->life->asking;
+    if (e->rules->workflow->asking != LIFE_REFUSED && sw_voices_needed(e, index) > 0)
+        c->state = e->rules->workflow->asking;
 }
 
 static uint32_t open_case(struct sw_engine *e, uint32_t subject, const struct sw_judged *f)
@@ -171,7 +171,7 @@ static uint32_t open_case(struct sw_engine *e, uint32_t subject, const struct sw
                                          .asked_of = SW_NONE,
                                          .cleared = SW_DAY_NEVER,
                                          .closed = SW_DAY_NEVER,
-                                         .state = e->rules->life->start};
+                                         .state = e->rules->workflow->start};
     sw_case_list(e, index);
     begin(e, index, false);
     return index;
@@ -204,7 +204,7 @@ static void tell_earlier(struct sw_engine *e, uint32_t index)
 
     sw_step(e, index, STEP_AGAIN, "个案%u于%s办结（%.*s），一年内再次预警",
             sw_case_number(e, c->earlier), sw_date_format(was->closed, day),
-            SW_STR_ARG(e->rules->life->outcome[was->outcome].label));
+            SW_STR_ARG(e->rules->workflow->outcome[was->outcome].label));
     sw_step(e, c->earlier, STEP_CAME_BACK, "又成为个案%u", sw_case_number(e, index));
 }
 
@@ -245,11 +245,11 @@ static uint32_t set_deadline(struct sw_engine *e, uint32_t index, uint8_t level_
     const struct sw_case *c = &e->cases.at[index];
     uint32_t rule;
     struct sw_until due =
-        sw_case_deadline(e, c->subject, e->rules->life->start, c->level, e->now, &rule);
+        sw_case_deadline(e, c->subject, e->rules->workflow->start, c->level, e->now, &rule);
 
     if (c->due > 0 && level_before > 0 && sw_case_waits(e, c) && (due.at == 0 || due.at >= c->due))
         return SW_NONE;
-    if (due.at == 0 && e->rules->life->state[c->state].clock >=
+    if (due.at == 0 && e->rules->workflow->state[c->state].clock >=
                            CLOCK_CHECKS) /* the state's own time is more than none */
         return SW_NONE;
     sw_clock_start(e, index, due);
@@ -283,7 +283,7 @@ static struct sw_str describe_term(struct sw_engine *e, uint32_t rule, struct sw
 /* Cleared, and now there is a level again: it begins anew. */
 static bool relapses(struct sw_engine *e, uint32_t index, bool risen)
 {
-    if (!risen || !e->rules->life->state[e->cases.at[index].state].settled)
+    if (!risen || !e->rules->workflow->state[e->cases.at[index].state].cleared)
         return false;
     sw_step(e, index, STEP_RELAPSED, "解除以后又有预警，重新核实");
     sw_case_by_engine(e, index, ON_RELAPSED);
@@ -293,7 +293,7 @@ static bool relapses(struct sw_engine *e, uint32_t index, bool risen)
 /* Risk alone never clears a case: whoever helps is asked to propose it. */
 static void propose_clearance(struct sw_engine *e, uint32_t index)
 {
-    if (e->rules->life->move[e->cases.at[index].state][ON_PROPOSED].next != LIFE_REFUSED)
+    if (e->rules->workflow->move[e->cases.at[index].state][ON_PROPOSED].next != LIFE_REFUSED)
         sw_case_task(e, index, "风险已消除，请核实后提出解除");
 }
 
@@ -330,7 +330,7 @@ static int news_of(const struct sw_engine *e, uint32_t subject)
 /* Then it is not visited anew for each line that its costs pass. */
 static bool is_helped(const struct sw_engine *e, const struct sw_case *c)
 {
-    return c->verdict == VERDICT_TRUE && !e->rules->life->state[c->state].settled;
+    return c->verdict == VERDICT_TRUE && !e->rules->workflow->state[c->state].cleared;
 }
 
 /* Why nobody hears of what is new in an open case; NULL: they do. */
@@ -340,7 +340,7 @@ static const char *why_quiet(const struct sw_engine *e, const struct sw_case *c,
     uint8_t level = sw_subject_of(e, c->subject)->level;
     bool is_more = level > f->level_before || sw_answer_holds(e, c->subject);
 
-    if (e->rules->life->state[c->state].settled)
+    if (e->rules->workflow->state[c->state].cleared)
         return is_more ? NULL : "已解除，没有等级，不另发消息";
     if (is_known && level < e->rules->n_levels)
         return "已经入户、正在帮扶，花销又多了不另派人";
@@ -436,7 +436,8 @@ static bool is_over(const struct sw_engine *e, const struct sw_case *c, const st
                        : c->level == 0 && came;
 
     return !e->history && is_gone && sw_case_waits(e, c) && c->verdict_by == SW_NONE &&
-           e->rules->life->move[c->state][ON_OVER].next != LIFE_REFUSED && !awaits_person(e, c, f);
+           e->rules->workflow->move[c->state][ON_OVER].next != LIFE_REFUSED &&
+           !awaits_person(e, c, f);
 }
 
 /* The risk grew smaller: the case says so and stays open. */
@@ -509,7 +510,7 @@ static void begin_anew(struct sw_engine *e, uint32_t index)
 
 static void carry_case(struct sw_engine *e, const struct sw_life *old, uint32_t index)
 {
-    const struct sw_life *now = e->rules->life;
+    const struct sw_life *now = e->rules->workflow;
     struct sw_case *c = &e->cases.at[index]; /* its row has names: most stay */
     const struct sw_life_state *was = &old->state[c->state];
     uint8_t state = sw_life_state(now, was->name);
@@ -536,5 +537,5 @@ static void carry_case(struct sw_engine *e, const struct sw_life *old, uint32_t 
 void sw_case_carry(struct sw_engine *e, const struct sw_ruleset *old)
 {
     for (uint32_t i = 0; i < e->cases.n; i++)
-        carry_case(e, old->life, i);
+        carry_case(e, old->workflow, i);
 }

@@ -80,7 +80,7 @@ static sw_time moment_of(const struct sw_engine *e, const struct sw_case *c, int
 /* Its time is no deadline for anybody: nobody is reminded. */
 static bool passes_by_itself(const struct sw_engine *e, const struct sw_case *c)
 {
-    return e->rules->life->move[c->state][ON_DUE].next != LIFE_REFUSED;
+    return e->rules->workflow->move[c->state][ON_DUE].next != LIFE_REFUSED;
 }
 
 /* Returns the first last day after `after`, as the instant at which work begins on it. */
@@ -162,13 +162,13 @@ void sw_clock_anew(struct sw_engine *e, uint32_t index)
 
     sw_clock_start(
         e, index,
-        sw_case_deadline(e, c->subject, e->rules->life->start, sw_case_level(c), e->now, NULL));
+        sw_case_deadline(e, c->subject, e->rules->workflow->start, sw_case_level(c), e->now, NULL));
 }
 
 void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before)
 {
     struct sw_case *c = sw_touch_case(e, index);
-    const struct sw_life_state *s = &e->rules->life->state[c->state];
+    const struct sw_life_state *s = &e->rules->workflow->state[c->state];
     struct sw_until due = sw_case_deadline(e, c->subject, c->state, c->level, e->now, NULL);
 
     if (s->clock == CLOCK_CHECKS)
@@ -184,7 +184,8 @@ void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before)
     if (s->clock != CLOCK_KEEP && c->state != state_before)
         sw_clock_start(e, index, due);
     /* It was answered, and has to be answered again: months to help in are no time for that. */
-    if (!c->clock.runs || (s->clock == CLOCK_KEEP && !e->rules->life->state[state_before].waits))
+    if (!c->clock.runs ||
+        (s->clock == CLOCK_KEEP && !e->rules->workflow->state[state_before].waits))
         sw_clock_anew(e, index);
 }
 
@@ -203,7 +204,7 @@ static bool is_reached_by(const struct sw_life *l, uint8_t state, enum sw_case_e
 void sw_clock_met(struct sw_engine *e, uint32_t index, enum sw_case_event event)
 {
     const struct sw_case *c = &e->cases.at[index];
-    const struct sw_life *l = e->rules->life;
+    const struct sw_life *l = e->rules->workflow;
 
     if (sw_case_waits(e, c) || l->state[c->state].clock <= CLOCK_CHECKS || c->clock.paused > 0)
         return;
@@ -402,9 +403,9 @@ static void go_back(struct sw_engine *e, uint32_t index)
     sw_time stood = c->clock.paused;
     int32_t percent;
 
-    sw_clock_start(
-        e, index,
-        sw_case_deadline(e, c->subject, e->rules->life->start, c->told_level, c->told_at, NULL));
+    sw_clock_start(e, index,
+                   sw_case_deadline(e, c->subject, e->rules->workflow->start, c->told_level,
+                                    c->told_at, NULL));
     c->clock.began = c->told_at;
     while (c->clock.runs && (percent = sw_stages_next(stages_of(e, c), c->clock.done)) > 0 &&
            moment_of(e, c, percent) <= stood)
@@ -650,7 +651,7 @@ void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld)
     if (!c->clock.late && c->due <= e->now) {
         c->clock.late = true;
         sw_step(e, index, STEP_OVERDUE, "时限已到，还是“%.*s”",
-                SW_STR_ARG(e->rules->life->state[c->state].label));
+                SW_STR_ARG(e->rules->workflow->state[c->state].label));
     }
     percent = sw_stages_next(stages_of(e, c), c->clock.done);
     if (percent > 0 && moment_of(e, c, percent) <= e->now)

@@ -64,13 +64,13 @@ static bool calm(struct sw_engine *e, uint32_t index, uint8_t level)
     struct sw_case *c = sw_touch_case(e, index);
 
     if (c->told_level <= level || level == 0 || c->clock.paused > 0 ||
-        e->rules->life->state[c->state].settled)
+        e->rules->workflow->state[c->state].cleared)
         return false;
     c->told_level = level;
     if (sw_case_waits(e, c))
         sw_clock_anew(e, index);
     else
-        sw_clock_follow(e, index, e->rules->life->start);
+        sw_clock_follow(e, index, e->rules->workflow->start);
     return true;
 }
 
@@ -78,7 +78,7 @@ void sw_case_correct(struct sw_engine *e, uint32_t index, enum sw_gone gone)
 {
     struct sw_case *c = sw_touch_case(e, index);
     uint8_t level = true_level(e, c);
-    bool ends = e->rules->life->move[c->state][ON_WITHDRAWN].next != LIFE_REFUSED;
+    bool ends = e->rules->workflow->move[c->state][ON_WITHDRAWN].next != LIFE_REFUSED;
 
     bool was_wrong = was_named(e, c->subject);
 
@@ -124,7 +124,7 @@ void sw_case_revive(struct sw_engine *e, uint32_t index)
     struct sw_case *c = sw_touch_case(e, index);
 
     sw_case_reopen(e, index);
-    c->state = e->rules->life->start;
+    c->state = e->rules->workflow->start;
     c->outcome = c->reason = 0;
     c->due = 0;
     c->nearest = OF_HOUSEHOLD;

@@ -40,7 +40,7 @@ struct sw_until sw_case_deadline(const struct sw_engine *e, uint32_t subject, ui
     struct sw_until due = sw_life_deadline(e->rules, state, level, from);
     uint32_t whose = SW_NONE;
 
-    if (e->rules->life->state[state].clock == CLOCK_ALERT)
+    if (e->rules->workflow->state[state].clock == CLOCK_ALERT)
         due = nearest(e, subject, false, from, due, &whose);
     if (rule != NULL)
         *rule = whose;

@@ -31,7 +31,7 @@ static struct sw_str vacancy(struct sw_engine *e, const struct sw_case *c, uint8
 
     if (sw_waits_for_township(e, c) && sw_role_at(e, role)->of >= OF_TOWNSHIP)
         return SW_STR("这户还有较高的风险，要由乡镇或县里同意");
-    if (e->rules->life->state[c->state].role == ROLE_OTHER)
+    if (e->rules->workflow->state[c->state].role == ROLE_OTHER)
         return SW_STR("要由提出的人以外的人同意");
     for (uint8_t i = 0; i < roles->n; i++) {
         enum sw_subject_kind of = e->rules->routing.role[roles->role[i]].of;

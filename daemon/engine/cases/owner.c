@@ -137,7 +137,7 @@ static struct sw_case charge_but(const struct sw_engine *e, const struct sw_case
  * without an owner is nobody's, and reminders of this one go up until somebody decides. */
 struct sw_case sw_charge_of(const struct sw_engine *e, const struct sw_case *c)
 {
-    bool is_others = e->rules->life->state[c->state].role == ROLE_OTHER;
+    bool is_others = e->rules->workflow->state[c->state].role == ROLE_OTHER;
     uint32_t but = is_others ? c->proposer : SW_NONE;
     struct sw_case charge = *c;
 
@@ -175,7 +175,7 @@ static bool is_informant_role(const struct sw_engine *e, const struct sw_case *c
     const struct sw_route *route = sw_route_of(e, c);
 
     return !e->is_legacy && !sw_role_is_usual(&e->rules->routing, r) && r->can == 0 &&
-           !is_listed(&route->owner, role) && !is_listed(&route->tell, role);
+           !is_listed(&route->owner, role) && !is_listed(&route->notify, role);
 }
 
 bool sw_is_above_village(uint8_t roles)
@@ -200,7 +200,7 @@ uint8_t sw_case_roles(const struct sw_engine *e, uint32_t index, uint32_t cadre)
 
 bool sw_has_charge(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
 {
-    bool is_over = e->rules->life->state[c->state].end; /* it follows the people no more */
+    bool is_over = e->rules->workflow->state[c->state].end; /* it follows the people no more */
 
     if (!is_over && (cadre == c->owner || cadre == c->acting))
         return true;

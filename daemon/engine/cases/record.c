@@ -35,7 +35,7 @@ bool sw_engine_case(const struct sw_engine *e, int64_t number, struct sw_case_ro
         .household =
             sw_is_area(c->subject) ? SW_STR("") : sw_intern_text(&r->household_id, c->subject),
         .area = area == SW_NONE ? SW_STR("") : sw_area_code(r, area),
-        .state = e->rules->life->state[c->state].name,
+        .state = e->rules->workflow->state[c->state].name,
     };
     return true;
 }
@@ -114,7 +114,7 @@ static void put_name(const struct sw_engine *e, const char *key, uint32_t cadre,
 static void put_row(const struct sw_engine *e, const struct sw_case *c,
                     const struct sw_case_row *row, struct sw_jw *w)
 {
-    const struct sw_life *life = e->rules->life;
+    const struct sw_life *life = e->rules->workflow;
     char digest[65];
 
     sw_case_row_digest(row, digest);
@@ -199,7 +199,7 @@ static struct sw_case_row row_of(struct sw_engine *e, uint32_t index)
         .name = sw_arena_str(a, sw_masked_name(e, c->subject)),
         .state = sw_arena_str(a, is.state),
         .level = sw_arena_str(a, e->rules->level[c->level].name),
-        .outcome = sw_arena_str(a, e->rules->life->outcome[c->outcome].name),
+        .outcome = sw_arena_str(a, e->rules->workflow->outcome[c->outcome].name),
         .owner = c->owner == SW_NONE
                      ? SW_STR("")
                      : sw_arena_str(a, sw_intern_text(&e->registry.cadre_id, c->owner)),

@@ -68,7 +68,7 @@ static bool take_case(struct sw_engine *e, void *object, uint64_t which)
     uint32_t newest;
 
     (void)which;
-    if (row->subject == SW_NONE || row->state >= e->rules->life->n_states ||
+    if (row->subject == SW_NONE || row->state >= e->rules->workflow->n_states ||
         row->due == SW_TIME_NEVER || row->clock.began == SW_TIME_NEVER)
         return false; /* a clock without an end would be wound for ever */
     row->notices = SW_NONE;

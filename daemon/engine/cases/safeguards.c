@@ -35,8 +35,8 @@ static bool would_end(const struct sw_life *l, uint8_t state, enum sw_case_event
 {
     uint8_t next = l->move[state][event].next;
 
-    return next != LIFE_REFUSED && !l->state[state].settled && !l->state[state].end &&
-           (l->state[next].settled || l->state[next].end);
+    return next != LIFE_REFUSED && !l->state[state].cleared && !l->state[state].end &&
+           (l->state[next].cleared || l->state[next].end);
 }
 
 /* Returns true if the state is where contradictions go. A ruling of "not true" there already agrees
@@ -81,7 +81,7 @@ static bool has_measure(const struct sw_engine *e, const struct sw_case *c)
  */
 static bool has_help_begun(const struct sw_engine *e, const struct sw_case *c)
 {
-    const struct sw_life *l = e->rules->life;
+    const struct sw_life *l = e->rules->workflow;
 
     return c->verdict == VERDICT_TRUE && (c->proposer != SW_NONE || has_measure(e, c) ||
                                           (l->move[c->state][ON_PROPOSED].next != LIFE_REFUSED &&
@@ -91,7 +91,7 @@ static bool has_help_begun(const struct sw_engine *e, const struct sw_case *c)
 bool sw_needs_confirmation(const struct sw_engine *e, const struct sw_case *c, uint32_t by,
                            uint8_t roles)
 {
-    const struct sw_life *l = e->rules->life;
+    const struct sw_life *l = e->rules->workflow;
 
     if (l->confirming == LIFE_REFUSED || c->state == l->confirming ||
         !would_end(l, c->state, ON_NOT_TRUE))
@@ -105,19 +105,20 @@ bool sw_needs_confirmation(const struct sw_engine *e, const struct sw_case *c, u
 
 bool sw_needs_township(const struct sw_engine *e, const struct sw_case *c, enum sw_case_event event)
 {
-    const struct sw_life *l = e->rules->life;
+    const struct sw_life *l = e->rules->workflow;
 
     if (!is_serious_household(e, c) || !would_end(l, c->state, event))
         return false;
     if (event == ON_NOT_TRUE)
         return c->state == l->confirming && c->verdict == VERDICT_TRUE;
     return event == ON_AGREED || event == ON_PROPOSED ||
-           l->state[l->move[c->state][event].next].settled;
+           l->state[l->move[c->state][event].next].cleared;
 }
 
 bool sw_waits_for_township(const struct sw_engine *e, const struct sw_case *c)
 {
     /* With `calm` not even the township may agree while there is a level. */
     return sw_needs_township(e, c, ON_NOT_TRUE) ||
-           (sw_needs_township(e, c, ON_AGREED) && !e->rules->life->move[c->state][ON_AGREED].calm);
+           (sw_needs_township(e, c, ON_AGREED) &&
+            !e->rules->workflow->move[c->state][ON_AGREED].calm);
 }

@@ -237,7 +237,7 @@ bool sw_is_monitored(const struct sw_engine *e, uint32_t household)
 /* What cases.yaml makes of its kind; empty: it stays. */
 static struct sw_str kind_then(const struct sw_engine *e, uint32_t household)
 {
-    const struct sw_life *l = e->rules->life;
+    const struct sw_life *l = e->rules->workflow;
     const struct sw_field *fields = e->rules->schema->streams[SW_FACTS].fields;
     struct sw_value v = fact_of(e, household, FACT_KIND);
 

@@ -221,8 +221,8 @@ void sw_viewer_put(const struct sw_engine *e, const struct sw_viewer *v, struct 
         put_called(w, rs->level[i].name, rs->level[i].label);
     sw_jw_end(w);
     sw_jw_list(w, "states");
-    for (size_t i = 0; i < rs->life->n_states; i++)
-        put_called(w, rs->life->state[i].name, rs->life->state[i].label);
+    for (size_t i = 0; i < rs->workflow->n_states; i++)
+        put_called(w, rs->workflow->state[i].name, rs->workflow->state[i].label);
     sw_jw_end(w);
     sw_jw_list(w, "roles");
     for (size_t i = 0; i < rs->routing.n_roles; i++)

@@ -68,7 +68,7 @@ static void put_choice(struct sw_jw *w, struct sw_str label)
 /* `field`: what has to be said with it, one of choices[] or in own words. */
 static void put_button(const struct page *p, const struct button *b, bool is_voice)
 {
-    const struct sw_life *l = p->e->rules->life;
+    const struct sw_life *l = p->e->rules->workflow;
     const struct sw_act act = {.event = b->event, .is_voice = is_voice};
     uint8_t digit = sw_life_digit(l, (uint8_t)b->event);
 
@@ -139,28 +139,28 @@ static const char *asked_in(const struct page *p, const struct sw_life_state *st
 {
     if (st->end)
         return sw_case_is_withdrawn(p->c) ? "原因已撤回，不用去了" : "这件事办完了";
-    if (st->voices)
+    if (st->votes)
         return "正在问熟悉情况的人，先不用去";
-    if (p->c->state == p->e->rules->life->confirming)
+    if (p->c->state == p->e->rules->workflow->confirming)
         return sw_is_same_person(p->e, p->cadre, p->c->proposer) ? "你说了不属实，等另一个人复核"
                                                                  : "有人说不属实，请再核实一次";
     if (st->waits)
         return sw_is_area(p->c->subject) ? "请去看一次" : "请上门看一次";
-    if (st->settled)
+    if (st->cleared)
         return st->asks ? "请再去看一次" : "已解除，到时候再回头看";
     return st->asks ? "请看看同不同意" : "请落实帮扶";
 }
 
 static bool waits_for_visit(const struct sw_life_state *st)
 {
-    return st->waits && !st->voices && !st->asks;
+    return st->waits && !st->votes && !st->asks;
 }
 
 /* The states, commas between them, in which the page's answers still hold. What a visit found may
  * wait in a phone for hours, and is not to be lost because another said "received" meanwhile. */
 static void put_if_state(const struct page *p, const struct sw_life_state *st)
 {
-    const struct sw_life *l = p->e->rules->life;
+    const struct sw_life *l = p->e->rules->workflow;
     struct sw_buf names = {0};
 
     for (const struct sw_life_state *s = l->state; s < l->state + l->n_states; s++) {
@@ -172,7 +172,7 @@ static void put_if_state(const struct page *p, const struct sw_life_state *st)
 
 static void put_helps(const struct page *p)
 {
-    const struct sw_life *l = p->e->rules->life;
+    const struct sw_life *l = p->e->rules->workflow;
 
     sw_jw_list(p->w, "helps");
     for (const struct sw_life_measure *m = l->measure; m < l->measure + l->n_measures; m++) {
@@ -213,7 +213,7 @@ struct sw_str sw_viewer_case(const struct sw_engine *e, const struct sw_viewer *
 {
     uint32_t index = sw_case_find(e, number);
     struct page p = {sw_viewer_view(e, v), &e->cases.at[index], index, SW_NONE, w};
-    const struct sw_life_state *st = &e->rules->life->state[p.c->state];
+    const struct sw_life_state *st = &e->rules->workflow->state[p.c->state];
     uint32_t leading = sw_leading_cause(e, index);
     struct sw_str as = v->id;
     bool sees_all = sw_viewer_sight(e, v, number, &as) == SW_SEES_ALL;
@@ -225,13 +225,13 @@ struct sw_str sw_viewer_case(const struct sw_engine *e, const struct sw_viewer *
     put_if_state(&p, st);
     if (!st->end && (voice != NULL || sw_viewer_is(e, v, p.c->acting)))
         sw_jw_member(w, "head", sw_head_name(e, p.c->subject));
-    if (st->voices && voice != NULL) {
+    if (st->votes && voice != NULL) {
         put_question(&p, voice);
     } else if (voice != NULL && !sees_all) {
         sw_jw_member(w, "asks", SW_STR("已经问完了，谢谢你"));
     } else {
         sw_jw_member(w, "asks", sw_str(asked_in(&p, st)));
-        put_acts(&p, st->waits ? before_a_visit : st->settled ? of_a_recheck : after_it, false);
+        put_acts(&p, st->waits ? before_a_visit : st->cleared ? of_a_recheck : after_it, false);
     }
     if (sees_all && !st->end) {
         put_helps(&p);

@@ -52,12 +52,12 @@ void sw_viewer_row(struct sw_engine *view, uint32_t index, struct sw_jw *w)
     sw_jw_member_int(w, "seen", c->steps);
     sw_jw_member(w, "level", rs->level[level].label);
     sw_jw_member_int(w, "tone", (int64_t)rs->n_levels - level); /* 0: the highest */
-    sw_jw_member(w, "state", rs->life->state[c->state].name);
-    sw_jw_member(w, "stands", rs->life->state[c->state].label);
+    sw_jw_member(w, "state", rs->workflow->state[c->state].name);
+    sw_jw_member(w, "stands", rs->workflow->state[c->state].label);
     if (c->closed != SW_DAY_NEVER)
-        sw_jw_member(w, "outcome", rs->life->outcome[c->outcome].label);
+        sw_jw_member(w, "outcome", rs->workflow->outcome[c->outcome].label);
     sw_jw_flag(w, "is_held", sw_case_waits(view, c) && waits_for(view, c, WAIT_STORM, 0));
-    sw_jw_flag(w, "is_new", c->state == rs->life->start);
+    sw_jw_flag(w, "is_new", c->state == rs->workflow->start);
     if (sw_place_of(view, c->subject) != SW_NONE)
         sw_jw_member(w, "place", sw_place_name(view, c->subject, true));
     if (!sw_is_area(c->subject)) {
@@ -104,7 +104,7 @@ static bool fits(const struct sw_engine *e, const struct sw_cases_asked *a, uint
     const struct sw_hit *hit = rule == SW_NONE ? NULL : sw_hit_find(e, c->subject, rule);
 
     return (a->level.n == 0 || sw_str_eq(a->level, e->rules->level[sw_case_level(c)].name)) &&
-           (a->state.n == 0 || sw_str_eq(a->state, e->rules->life->state[c->state].name)) &&
+           (a->state.n == 0 || sw_str_eq(a->state, e->rules->workflow->state[c->state].name)) &&
            (a->role.n == 0 ||
             (c->owner != SW_NONE && sw_str_eq(a->role, sw_role_at(e, c->role)->name))) &&
            (a->rule.n == 0 || (hit != NULL && (sw_hit_counts(hit) ||
@@ -131,8 +131,8 @@ static int sooner(const void *a, const void *b)
 static uint32_t find(const struct sw_engine *e, const struct sw_viewer *v,
                      const struct sw_cases_asked *a, struct found *found)
 {
-    uint8_t state = sw_life_state(e->rules->life, a->state);
-    bool closed = state != LIFE_REFUSED && e->rules->life->state[state].end;
+    uint8_t state = sw_life_state(e->rules->workflow, a->state);
+    bool closed = state != LIFE_REFUSED && e->rules->workflow->state[state].end;
     uint32_t area = sw_registry_area(&e->registry, a->area);
     uint32_t rule = sw_rule_find(e->rules, a->rule);
     uint32_t n = 0;
@@ -168,7 +168,7 @@ void sw_viewer_cases(const struct sw_engine *e, const struct sw_viewer *v,
         sw_jw_object(w);
         sw_viewer_row(view, found[i].index, w);
         sw_jw_end(w);
-        untouched += e->cases.at[found[i].index].state == e->rules->life->start;
+        untouched += e->cases.at[found[i].index].state == e->rules->workflow->start;
     }
     sw_jw_end(w);
     sw_jw_member_int(w, "new", untouched);

@@ -115,9 +115,9 @@ static const struct sw_case *case_at(const struct sw_engine *e, const struct bun
 
 static bool has_ended(const struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_life_state *st = &e->rules->life->state[e->cases.at[n->index].state];
+    const struct sw_life_state *st = &e->rules->workflow->state[e->cases.at[n->index].state];
 
-    return st->end || st->settled;
+    return st->end || st->cleared;
 }
 
 static bool is_pending(const struct sw_engine *e, const struct sw_notice *n)
@@ -150,7 +150,7 @@ static void put_case(struct sw_engine *e, const struct bundle *b, size_t i, bool
 {
     const struct sw_case *c = case_at(e, b, i);
     const struct sw_case *before = case_at(e, b, i == 0 ? 0 : i - 1);
-    const struct sw_life *l = e->rules->life;
+    const struct sw_life *l = e->rules->workflow;
 
     if (i > 0 && before->outcome == c->outcome)
         sw_buf_cstr(out, "、");

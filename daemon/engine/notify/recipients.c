@@ -199,8 +199,8 @@ static void tell_all(struct telling *t)
         tell_role(t, c->role);
         return;
     }
-    for (uint8_t i = 0; i < r->tell.n; i++)
-        tell_nearest(t, r, r->tell.role[i]);
+    for (uint8_t i = 0; i < r->notify.n; i++)
+        tell_nearest(t, r, r->notify.role[i]);
     if (t->is.kind == NOTICE_ALERT || t->is.kind == NOTICE_RISE) {
         t->is.kind = NOTICE_COPY;
         for (uint8_t i = 0; i < r->copy.n; i++)

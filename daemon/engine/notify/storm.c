@@ -261,7 +261,7 @@ static void dismiss(struct sw_engine *e, uint32_t index)
 static void end_case(struct sw_engine *e, uint32_t index, bool discard)
 {
     if (discard &&
-        e->rules->life->move[e->cases.at[index].state][ON_DISCARDED].next != LIFE_REFUSED)
+        e->rules->workflow->move[e->cases.at[index].state][ON_DISCARDED].next != LIFE_REFUSED)
         sw_case_by_engine(e, index, ON_DISCARDED);
     else
         sw_clock_resume(e, index);
@@ -478,7 +478,7 @@ static bool was_discarded(const struct sw_notice *n, uint32_t number)
  * more, or if the subject has had another case since. */
 static bool reopen(struct sw_engine *e, const struct sw_notice *first)
 {
-    const struct sw_life *l = e->rules->life;
+    const struct sw_life *l = e->rules->workflow;
     const struct sw_case *c = &e->cases.at[first->index];
     const struct sw_subject *st = sw_subject_of(e, c->subject);
     bool asks = first->kind == NOTICE_QUESTION && l->asking != LIFE_REFUSED;

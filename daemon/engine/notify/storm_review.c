@@ -93,7 +93,7 @@ static void release_red(struct sw_engine *e, const bool *overdue)
 
         if (storm == SW_NONE)
             continue;
-        due = sw_case_deadline(e, c->subject, e->rules->life->start, c->level, e->now, NULL).at;
+        due = sw_case_deadline(e, c->subject, e->rules->workflow->start, c->level, e->now, NULL).at;
         all[n++] = (struct candidate){due == 0 ? SW_TIME_NEVER : due, sw_score(e, c->subject),
                                       index, storm};
     }

@@ -131,7 +131,7 @@ static uint32_t cause_of(const struct sw_engine *e, const struct sw_notice *n)
 /* What is to be looked into anew is answered as at first, wherever that leads somewhere. */
 static struct sw_str menu(const struct sw_engine *e, const struct sw_case *c, bool is_news)
 {
-    const struct sw_life *l = e->rules->life;
+    const struct sw_life *l = e->rules->workflow;
     struct sw_str reply = l->state[c->state].reply;
 
     return reply.n == 0 || (is_news && l->move[c->state][ON_NEEDS_HELP].next != LIFE_REFUSED)
@@ -169,11 +169,11 @@ static struct sw_str case_text(struct sw_engine *e, uint32_t index, const struct
         {"case", sw_arena_printf(&e->arena, "%u", sw_case_number(e, index))},
         {"reply", menu(e, c, a->is_news)},
         {"left", sw_clock_left(e, index)},
-        {"state", e->rules->life->state[c->state].label},
+        {"state", e->rules->workflow->state[c->state].label},
         {"until", sw_until_words(e, sw_clock_end(e, c))},
         {"owner", owner_name(e, c)},
         {"count", sw_arena_printf(&e->arena, "%zu", count_of(e, c))},
-        {"outcome", e->rules->life->outcome[c->outcome].label},
+        {"outcome", e->rules->workflow->outcome[c->outcome].label},
         {NULL, {NULL, 0}},
         {NULL, {NULL, 0}},
     };

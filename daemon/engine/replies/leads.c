@@ -96,7 +96,7 @@ static bool follow_report(struct sw_engine *e, uint32_t household, struct sw_str
     index = sw_open_case(e, household);
     if (index != SW_NONE)
         sw_step_by(e, index, STEP_REPORTED, by, text);
-    return index != SW_NONE && !e->rules->life->state[e->cases.at[index].state].settled;
+    return index != SW_NONE && !e->rules->workflow->state[e->cases.at[index].state].cleared;
 }
 
 /* Checks whether the text has nothing but signs, words that agree or are polite, and "上报".

@@ -47,12 +47,12 @@ static bool has_heard(const struct sw_engine *e, const struct sw_case *c, uint32
 /* A word is expected from this phone. */
 static bool is_waiting(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
 {
-    const struct sw_life_state *st = &e->rules->life->state[c->state];
+    const struct sw_life_state *st = &e->rules->workflow->state[c->state];
     uint32_t index = (uint32_t)(c - e->cases.at);
 
     if (sw_voice_by_phone(e, index, phone) != NULL)
         return sw_owes_voice(e, index, phone);
-    return (st->waits && c->state != e->rules->life->confirming) ||
+    return (st->waits && c->state != e->rules->workflow->confirming) ||
            (st->asks && c->acting != SW_NONE && e->registry.cadre[c->acting].phone == phone);
 }
 

@@ -69,15 +69,15 @@ static size_t rule_word_at(const struct scan *c, size_t at)
     const struct sw_ruleset *rs = c->e->rules;
     size_t best = 0;
 
-    for (size_t i = 0; i < rs->life->n_words; i++) {
-        struct sw_str word = rs->life->word[i].text;
+    for (size_t i = 0; i < rs->workflow->n_words; i++) {
+        struct sw_str word = rs->workflow->word[i].text;
 
         if (word.n > HAN || (at == c->clause && ends_clause(c, at + word.n)))
             best = longer(c, at, word, best);
     }
-    for (size_t i = 0; i < rs->life->n_measures; i++)
-        best = longer(c, at, rs->life->measure[i].label,
-                      longer(c, at, rs->life->measure[i].name, best));
+    for (size_t i = 0; i < rs->workflow->n_measures; i++)
+        best = longer(c, at, rs->workflow->measure[i].label,
+                      longer(c, at, rs->workflow->measure[i].name, best));
     for (size_t i = 0; i < rs->n_rules; i++)
         best = longer(c, at, rs->rule[i].sms, best);
     for (size_t i = 1; i <= rs->n_levels; i++)
@@ -383,7 +383,7 @@ static size_t take_count(struct scan *c, size_t at)
 /* Checks whether the "的" at `at` ends the description of somebody: "养猪的扛不住", "卖菜的 1". */
 static bool ends_description(const struct scan *c, size_t at)
 {
-    const struct sw_life *life = c->e->rules->life;
+    const struct sw_life *life = c->e->rules->workflow;
 
     if (at == c->own_end || at < HAN || match(c, at - HAN, "他 她 家 户 真 是 好") > 0)
         return false;

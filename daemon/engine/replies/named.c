@@ -217,7 +217,7 @@ static uint32_t look_into(struct sw_engine *e, uint32_t area, struct sw_str text
 static bool has_stranger(struct sw_engine *e, struct sw_str text)
 {
     struct sw_written w = {
-        .life = e->rules->life, .is_told = sw_is_nobodys, .s = sw_plain(&e->arena, text)};
+        .life = e->rules->workflow, .is_told = sw_is_nobodys, .s = sw_plain(&e->arena, text)};
 
     sw_parts_read(&e->arena, &w);
     for (const struct sw_reply_token *p = w.part; p < w.part + w.n; p++) {

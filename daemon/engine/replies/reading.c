@@ -330,7 +330,7 @@ static size_t read_parts(const struct sw_written *r, struct sw_said *said)
 size_t sw_reply_read(struct sw_arena *arena, const struct sw_ruleset *rs, struct sw_str text,
                      sw_is_told *is_told, const void *ctx, struct sw_said *said)
 {
-    struct sw_written r = {.life = rs->life, .is_told = is_told, .ctx = ctx};
+    struct sw_written r = {.life = rs->workflow, .is_told = is_told, .ctx = ctx};
     size_t n;
 
     r.s = sw_unquoted(arena, rs, sw_plain(arena, sw_utf8_prefix(text, SAID_CHARACTERS)));

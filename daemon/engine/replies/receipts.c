@@ -57,7 +57,7 @@ void sw_receipts_ask(struct sw_engine *e, uint32_t cadre)
 /* The first measure that is meant for the cause, else the first for any; NULL: none says how. */
 static const struct sw_life_measure *advice(const struct sw_engine *e, uint32_t index)
 {
-    const struct sw_life *l = e->rules->life;
+    const struct sw_life *l = e->rules->workflow;
     uint32_t rule = sw_leading_cause(e, index);
     const struct sw_life_measure *any = NULL;
 
@@ -78,7 +78,7 @@ static const struct sw_life_measure *advice(const struct sw_engine *e, uint32_t 
 /* What is done for the household takes the case on from here. */
 static bool wants_measure(const struct sw_engine *e, const struct sw_case *c)
 {
-    uint8_t next = e->rules->life->move[c->state][ON_MEASURE].next;
+    uint8_t next = e->rules->workflow->move[c->state][ON_MEASURE].next;
 
     return c->closed == SW_DAY_NEVER && next != LIFE_REFUSED && next != c->state;
 }
@@ -114,7 +114,7 @@ static struct sw_str word_for(const struct sw_engine *e, uint32_t phone, uint32_
     const struct sw_asked *voice = sw_voice_by_phone(e, index, phone);
 
     return voice == NULL || voice->said <= VOICE_LATE
-               ? e->rules->life->state[c->state].label
+               ? e->rules->workflow->state[c->state].label
                : sw_str(said[voice->said][sw_is_area(c->subject)]);
 }
 

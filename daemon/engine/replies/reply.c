@@ -132,7 +132,7 @@ static void ask_words(const struct talk *t, uint32_t index, const struct sw_said
     struct sw_engine *e = t->e;
     const struct sw_case *c = &e->cases.at[index];
     bool asked = c->asked_of == a->by && c->asked == a->event;
-    uint8_t digit = sw_life_digit(e->rules->life, (uint8_t)a->event);
+    uint8_t digit = sw_life_digit(e->rules->workflow, (uint8_t)a->event);
     struct sw_buf reasons = {0};
 
     sw_step_by(e, index, STEP_WORDS_MISSING, sw_intern_text(&e->registry.cadre_id, a->by), a->text);
@@ -141,7 +141,7 @@ static void ask_words(const struct talk *t, uint32_t index, const struct sw_said
     if (asked)
         return;
     if (a->event == ON_NOT_TRUE)
-        sw_life_reasons_put(e->rules->life, digit, &reasons);
+        sw_life_reasons_put(e->rules->workflow, digit, &reasons);
     if (reasons.n > 0)
         text_about(t, TEXT_WHY, index, "reasons", sw_buf_move(&reasons, &e->arena));
     else
@@ -202,7 +202,7 @@ static bool fill_in(const struct talk *t, uint32_t owed, struct sw_said *said)
 static bool offer(const struct talk *t, uint32_t index, const struct sw_said *said)
 {
     struct sw_engine *e = t->e;
-    const struct sw_life *l = e->rules->life;
+    const struct sw_life *l = e->rules->workflow;
     uint32_t by = sw_told_by_phone(e, &e->cases.at[index], t->phone);
     struct sw_act bare = {.event = (enum sw_case_event)said->means, .by = by, .text = said->text};
     uint8_t digit = sw_life_digit(l, said->means);
@@ -233,12 +233,12 @@ static void act(const struct talk *t, uint32_t index, const struct sw_said *said
                        .reason = said->words,
                        .reason_digit = said->reason,
                        .is_voice = sw_is_voice(e, index, t->phone, said->text),
-                       .measure = sw_measure_named(e->rules->life, said->words)};
+                       .measure = sw_measure_named(e->rules->workflow, said->words)};
     struct sw_str why;
     uint8_t state;
 
     if (said->means == ON_ACKNOWLEDGED && said->digit == NO_DIGIT &&
-        (a.is_voice || !e->rules->life->state[e->cases.at[index].state].waits))
+        (a.is_voice || !e->rules->workflow->state[e->cases.at[index].state].waits))
         return; /* a thank you */
     if (sw_case_wants_words(e, index, &a)) {
         ask_words(t, index, said, &a);

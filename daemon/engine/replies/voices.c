@@ -217,6 +217,6 @@ struct sw_str sw_voice_in_digits(struct sw_engine *e, uint32_t phone, struct sw_
         return *rest_copes ? rest : text;
     }
     return is_address(e, phone, rest) ? sw_arena_printf(&e->arena, "%.*s %u", SW_STR_ARG(rest),
-                                                        sw_life_digit(e->rules->life, event))
+                                                        sw_life_digit(e->rules->workflow, event))
                                       : text;
 }

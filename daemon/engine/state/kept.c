@@ -35,8 +35,8 @@ static struct sw_str ruled(const struct sw_engine *e, enum sw_member_is is, size
     switch ((unsigned int)is) {
     case IS_RULE: return OF(rs->n_rules, rs->rule);
     case IS_LEVEL: return OF(rs->n_levels + 1, rs->level);
-    case IS_STATE: return OF(rs->life->n_states, rs->life->state);
-    case IS_OUTCOME: return OF(rs->life->n_outcomes, rs->life->outcome);
+    case IS_STATE: return OF(rs->workflow->n_states, rs->workflow->state);
+    case IS_OUTCOME: return OF(rs->workflow->n_outcomes, rs->workflow->outcome);
     case IS_ROUTE: return OF(rs->routing.n_routes, rs->routing.route);
     case IS_ROLE: return OF(rs->routing.n_roles, rs->routing.role);
     default: return OF(rs->schema->n_feeds, rs->schema->feeds);
