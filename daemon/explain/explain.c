@@ -1,5 +1,5 @@
-/* explain.c - the page of a household or area: who it is, where it stands, every rule about it.
- * Works on a view, so nothing of the engine changes. */
+/* explain.c - builds the explanation of a household or area: its identity, its score and level, and
+ * every rule that applies to it. Works on a read-only view of the engine. */
 #include "explain.h"
 #include <math.h>
 #include <shouwang/base/i18n.h>
@@ -9,9 +9,10 @@
 
 enum { LISTED_MAX = 50 };
 
-/* ---- where it stands ---------------------------------------------------------------------- */
+/* ---- score and level ---------------------------------------------------------------------- */
 
-/* Points by category, by today's hits or by the conditions of the day in hand. */
+/* Adds the subject's points to `sum`, indexed by category. Uses the stored hits for the current
+ * day, and evaluates the score expressions for any other day. */
 static void sum_points(struct sw_page *p, double *sum)
 {
     size_t n;
@@ -61,7 +62,8 @@ static double put_categories(struct sw_page *p)
     return round(total * 100) / 100;
 }
 
-/* On another day: the level that the conditions alone would give. */
+/* Returns the subject's level: the stored one for the current day, and otherwise the level that
+ * follows from `score` and from rules with a `hard` level. */
 static size_t level_of(const struct sw_page *p, double score)
 {
     size_t level = sw_subject_of(p->view, p->subject)->level;
@@ -103,7 +105,7 @@ static void put_standing(struct sw_page *p)
     sw_jw_end(w);
 }
 
-/* ---- who it is ---------------------------------------------------------------------------- */
+/* ---- identity and open case --------------------------------------------------------------- */
 
 static void put_cadre(struct sw_page *p, const char *key, uint32_t cadre)
 {
@@ -163,7 +165,7 @@ static void put_subject(struct sw_page *p)
     sw_jw_end(w);
 }
 
-/* ---- the households that an area's rules choose ------------------------------------------- */
+/* ---- households listed by area rules ------------------------------------------------------ */
 
 size_t sw_chosen(struct sw_engine *view, uint32_t area, uint32_t rule, struct sw_buf *out)
 {
@@ -196,7 +198,8 @@ static void put_chosen(struct sw_page *p, uint32_t rule)
     sw_buf_free(&chosen);
 }
 
-/* Last, for it takes frames of its own. */
+/* Writes `lists`, the households selected by each true area rule. Must be called last, because it
+ * invalidates the page's evaluation frame. */
 static void put_lists(struct sw_page *p)
 {
     if (!sw_is_area(p->subject))
@@ -218,9 +221,10 @@ static void put_lists(struct sw_page *p)
     sw_jw_end(&p->w);
 }
 
-/* ---- the page ----------------------------------------------------------------------------- */
+/* ---- the whole explanation ---------------------------------------------------------------- */
 
-/* The day in hand once more, with what had fired then. */
+/* Resets the view and the frame to the explained day after the forecast has advanced them,
+ * including the results of fired(). */
 static void stand_on_day(struct sw_page *p)
 {
     sw_arena_reset(&p->view->arena);
@@ -257,7 +261,8 @@ static void put_page(struct sw_page *p, sw_day today)
     free(p->ahead);
 }
 
-/* The rule asked for; SW_NONE with *err when there is none. */
+/* Sets *rule to the index of the named rule, or to SW_NONE if `name` is empty. Returns
+ * SW_ENOTFOUND, suggesting a similar name if possible, if the rule does not exist. */
 static enum sw_code find_rule(const struct sw_ruleset *rs, struct sw_str name, uint32_t *rule,
                               struct sw_err *err)
 {
@@ -281,7 +286,7 @@ static enum sw_code find_rule(const struct sw_ruleset *rs, struct sw_str name, u
     return sw_fail(err, SW_ENOTFOUND, _("there is no rule %.*s"), SW_STR_ARG(name));
 }
 
-/* The only area of this name, as areas.yaml may call it; SW_NONE: none, or several. */
+/* Returns the area with this name, or SW_NONE if there is no such area or more than one. */
 static uint32_t area_named(const struct sw_registry *r, struct sw_str name)
 {
     uint32_t found = SW_NONE;
@@ -296,7 +301,8 @@ static uint32_t area_named(const struct sw_registry *r, struct sw_str name)
     return found;
 }
 
-/* A household by its id or a member's, else an area by its code or name. */
+/* Looks up `id` as a household id, a member's id, an area code or an area name, in that order.
+ * Returns false if none matches. */
 static bool find_subject(const struct sw_engine *e, struct sw_str id, uint32_t *subject)
 {
     uint32_t person = sw_registry_person(&e->registry, id);

@@ -1,4 +1,4 @@
-/* explain.h - what the files that explain share. Private to explain. */
+/* explain.h - declarations shared by the files that explain a household. Private to explain/. */
 #ifndef EXPLAIN_EXPLAIN_H
 #define EXPLAIN_EXPLAIN_H
 
@@ -9,30 +9,36 @@ enum { AHEAD_DAYS = 3 * 366 };
 
 enum sw_verdict_of { OF_FALSE, OF_TRUE, OF_UNKNOWN, OF_ERROR };
 
-/* What becomes of one rule by time alone. */
+/* The forecast for one rule: how its condition and its hit change if no new event arrives. */
 struct sw_ahead {
-    enum sw_verdict_of first; /* of its condition on the day in hand; false when not in force */
-    bool counted;             /* its hit counts on that day */
-    sw_day when_day;          /* first later day with another verdict; SW_DAY_NEVER: none found */
+    /* result of the condition on the explained day; false if the rule is not in force */
+    enum sw_verdict_of first;
+    bool counted;    /* the rule's hit counts on the explained day */
+    sw_day when_day; /* first later day with a different result, or SW_DAY_NEVER */
     enum sw_verdict_of when_to;
-    sw_day hit_day; /* first day on which it counts no more, or begins to; SW_DAY_NEVER */
-    /* the walk's own */
+    sw_day hit_day; /* first day on which the hit starts or stops counting, or SW_DAY_NEVER */
+    /* Working state of sw_look_ahead(). */
     struct sw_hit hit;
-    sw_day look; /* next day on which anything of it can change */
+    sw_day look; /* next day on which the rule must be evaluated */
     bool is_asked;
-    uint32_t held_by; /* feed that is silent today, SW_NONE */
+    uint32_t held_by; /* the silent feed that holds the rule back today, or SW_NONE */
 };
 
-/* Go ahead day by day, as far as needed, at most AHEAD_DAYS. Leaves the frame of the last day. */
+/* Allocates and fills p->ahead by simulating the following days, at most AHEAD_DAYS, and sets
+ * p->looked_until. The caller frees p->ahead. Leaves p->frame set to the last simulated day. */
 void sw_look_ahead(struct sw_page *p);
+/* Returns true if the rule is enabled and `day` lies within its period of validity. */
 bool sw_rule_in_force(const struct sw_rule *r, sw_day day);
+/* Evaluates a condition in frame `f`. If `error` is not NULL, it receives the untranslated message
+ * when the result is OF_ERROR, and NULL otherwise. */
 enum sw_verdict_of sw_condition_of(const struct sw_prog *condition, struct sw_frame *f,
                                    const char **error);
+/* Returns "false", "true", "unknown" or "error". */
 const char *sw_verdict_name(enum sw_verdict_of v);
-/* The households that a rule about an area chooses, their numbers appended to `out`; how many.
- * Takes the view's frame. */
+/* Appends to `out` the indexes (uint32_t) of the households that an area rule selects with its
+ * `list:` condition, and returns their number. Invalidates the view's current evaluation frame. */
 size_t sw_chosen(struct sw_engine *view, uint32_t area, uint32_t rule, struct sw_buf *out);
-/* One rule's object. The frame stands on the day in hand. */
+/* Writes the JSON object that explains one rule. p->frame must be set to the explained day. */
 void sw_explain_rule(struct sw_page *p, uint32_t rule);
 
 #endif

@@ -1,14 +1,16 @@
-/* explain_ahead.c - what becomes of a household's rules by time alone.
+/* explain_ahead.c - forecasts how the rules of one subject change if no new event arrives.
  *
- * Walks from the day in hand to the next day on which any rule can change, evaluates the rules
- * concerned and moves copies of their hits as judging would (judge.c; tests/unit/engine_explain.c
- * compares with it). Each rule carries its own horizon, so a rule that looks at today's date costs
- * nothing to the others. */
+ * The forecast jumps from the explained day to the next day on which any rule can change, evaluates
+ * the affected rules, and updates copies of their hits in the same way as engine/evaluate/ does.
+ * tests/unit/engine_explain.c checks that the two agree. Each rule has its own next day, so a rule
+ * that depends on today's date does not cause the other rules to be evaluated daily. */
 #include "explain.h"
 #include <shouwang/base/mem.h>
 
-/* Instructions, about 100 ms of them: the daemon waits meanwhile. An evaluation is this much beside
- * its own; an area's frame counts all its households. */
+/* Limits the work of a forecast, because the daemon is blocked meanwhile. The unit is one bytecode
+ * instruction, and WORK_MAX takes about 100 ms. Each evaluation is charged a fixed overhead on top
+ * of its instructions; the overhead is higher for an area, since its frame counts all its
+ * households. */
 enum { WORK_MAX = 10000000, WORK_OF_HOUSEHOLD = 20, WORK_OF_AREA = 20000 };
 
 bool sw_rule_in_force(const struct sw_rule *r, sw_day day)
@@ -55,7 +57,8 @@ static enum sw_truth taken_as(const struct sw_rule *r, enum sw_verdict_of v)
     return v == OF_TRUE ? SW_TRUE : v == OF_FALSE ? SW_FALSE : SW_TRUTH_UNKNOWN;
 }
 
-/* A feed that speaks today is taken to go on speaking. */
+/* Updates the simulated hit on a day when the condition is true. Assumes that a feed that is
+ * reporting today continues to report. */
 static void turn_on(struct sw_ahead *a, const struct sw_rule *r, sw_day day)
 {
     bool counted = sw_hit_counts(&a->hit);
@@ -85,7 +88,8 @@ static void turn_off(struct sw_page *p, struct sw_ahead *a, const struct sw_rule
         a->hit.state = HIT_OFF;
 }
 
-/* Of another day than today nobody knows what was waiting or kept: the condition alone counts. */
+/* Updates the rule's simulated hit for the truth value `t`. If the explained day is not the current
+ * day, the earlier state of the hit is unknown, so the hit simply follows the condition. */
 static void move_hit(struct sw_page *p, uint32_t rule, enum sw_truth t)
 {
     const struct sw_rule *r = &p->view->rules->rule[rule];
@@ -127,7 +131,7 @@ static void step(struct sw_page *p, uint32_t rule)
         a->hit_day = day;
 }
 
-/* ---- the walk ----------------------------------------------------------------------------- */
+/* ---- advancing through the days ----------------------------------------------------------- */
 
 static void note_asked(struct sw_page *p, const struct sw_prog *prog)
 {
@@ -171,7 +175,8 @@ static void begin(struct sw_page *p)
     }
 }
 
-/* Nothing is left to be found out about a rule that nobody asks. */
+/* Returns true if the forecast need not evaluate the rule again: no other rule refers to it, and it
+ * either was not requested or both of its change days have been found. */
 static bool is_done(const struct sw_page *p, uint32_t rule)
 {
     const struct sw_ahead *a = &p->ahead[rule];
@@ -182,7 +187,7 @@ static bool is_done(const struct sw_page *p, uint32_t rule)
            (a->when_day != SW_DAY_NEVER && a->hit_day != SW_DAY_NEVER);
 }
 
-/* The view's frame on a day, with hits as they have moved so far. */
+/* Sets the view and the frame to `day`. fired() then returns the state of the simulated hits. */
 static void stand_on(struct sw_page *p, sw_day day)
 {
     sw_arena_reset(&p->view->arena);

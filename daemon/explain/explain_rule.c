@@ -1,8 +1,8 @@
-/* explain_rule.c - one rule's verdict on one household, taken apart.
+/* explain_rule.c - explains the result of one rule for one subject.
  *
- * The condition's parts are evaluated one by one in the page's frame. How near a rule is to being
- * true follows from them: all of several are as near as the farthest, any of several as near as the
- * nearest, and a relation of amounts as near as the one is a share of the other. */
+ * Each subexpression of the condition is evaluated separately. The results give the rule's nearness
+ * to being true, from 0 to 1. A conjunction takes the lowest nearness of its operands and a
+ * disjunction the highest. A comparison of amounts takes the ratio of the smaller to the larger. */
 #include "explain.h"
 #include <math.h>
 #include <shouwang/base/i18n.h>
@@ -25,7 +25,7 @@ const char *sw_verdict_name(enum sw_verdict_of v)
     return names[v];
 }
 
-/* ---- words -------------------------------------------------------------------------------- */
+/* ---- expressions in Chinese --------------------------------------------------------------- */
 
 static void put_rule_label(void *ctx, uint32_t index, struct sw_buf *out)
 {
@@ -34,7 +34,8 @@ static void put_rule_label(void *ctx, uint32_t index, struct sw_buf *out)
     sw_buf_str(out, rs->rule[index].label);
 }
 
-/* A part in words, without the values: those stand beside it. */
+/* Writes `words`, the Chinese reading of an expression. Values are left out, since they have their
+ * own JSON members. */
 static void put_words(struct sw_page *p, const struct sw_prog *prog)
 {
     struct sw_reader names = {.rule = put_rule_label, .ctx = p->view->rules};
@@ -47,7 +48,8 @@ static void put_words(struct sw_page *p, const struct sw_prog *prog)
 
 /* ---- values ------------------------------------------------------------------------------- */
 
-/* A value on a line of numbers: yuan, days, plain ones. False: it is on none. */
+/* Converts a value to a number in yuan, days or no unit. Returns false if the value is not numeric
+ * or not finite. */
 static bool on_line(struct sw_value v, double *out)
 {
     switch ((int)v.kind) {
@@ -60,12 +62,12 @@ static bool on_line(struct sw_value v, double *out)
     }
 }
 
-/* ---- parts -------------------------------------------------------------------------------- */
+/* ---- subexpressions ----------------------------------------------------------------------- */
 
-/* What came of it on the day in hand. */
+/* The result of one subexpression on the explained day. */
 struct seen_part {
     enum sw_verdict_of truth;
-    struct sw_value left, right; /* of a relation */
+    struct sw_value left, right; /* the operands, if the subexpression is a comparison */
 };
 
 static struct seen_part see(struct sw_page *p, const struct sw_prog_part *part)
@@ -79,7 +81,7 @@ static struct seen_part see(struct sw_page *p, const struct sw_prog_part *part)
     return s;
 }
 
-/* Right less left, where both lie on a line. */
+/* Sets *gap to the right operand minus the left. Returns false unless both are numeric. */
 static bool gap_of(const struct seen_part *s, double *gap)
 {
     double left;
@@ -91,7 +93,8 @@ static bool gap_of(const struct seen_part *s, double *gap)
     return has;
 }
 
-/* 0 far from being `want` … 1: it is. */
+/* Returns how close the operands of a comparison are, from 0 (far apart, or not numeric) to 1.
+ * Dates count as far apart at NEAR_DAYS. */
 static double relation_near(const struct seen_part *s)
 {
     double left = 0;
@@ -186,7 +189,8 @@ static void put_part(struct sw_page *p, const struct sw_prog_part *part, const s
     sw_jw_end(w);
 }
 
-/* The condition's parts; how near it is to being true. */
+/* Writes the condition's subexpressions as the array `key`. Returns the condition's nearness to
+ * being true, from 0 to 1. */
 static double put_parts(struct sw_page *p, const char *key, const struct sw_prog *condition)
 {
     const struct sw_prog_part *part;
@@ -206,7 +210,7 @@ static double put_parts(struct sw_page *p, const char *key, const struct sw_prog
     return near;
 }
 
-/* ---- what it read ------------------------------------------------------------------------- */
+/* ---- missing facts ------------------------------------------------------------------------ */
 
 static void put_missing(struct sw_page *p)
 {
@@ -223,7 +227,7 @@ static void put_missing(struct sw_page *p)
     sw_jw_end(&p->w);
 }
 
-/* ---- the rule ----------------------------------------------------------------------------- */
+/* ---- the whole rule ----------------------------------------------------------------------- */
 
 static void put_head(struct sw_page *p, const struct sw_rule *r)
 {

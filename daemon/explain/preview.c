@@ -1,15 +1,15 @@
-/* preview.c - other rules in a copy of the engine: they become active, and time passes.
+/* preview.c - activates a ruleset in a copy of the engine and simulates the following days.
  *
- * Both copies are made as a restart makes them, from what a snapshot holds, and live on as the
- * store lets the engine live: what is due is ticked through in order. So the second copy comes to
- * the very state in which the engine is when the rules are saved (tests/scenario/run.c compares the
- * two at every change of rules). */
+ * Both copies are made by saving and loading a snapshot, as in a restart. They then receive the
+ * same ticks as the service would send, in the same order. The second copy therefore reaches
+ * exactly the state that the real engine has after the activation. tests/scenario/run.c compares
+ * the two at every change of rules. */
 #include "preview.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* ---- a copy ------------------------------------------------------------------------------- */
+/* ---- copying the engine ------------------------------------------------------------------- */
 
 static bool put(void *ctx, const void *bytes, size_t n)
 {
@@ -17,7 +17,8 @@ static bool put(void *ctx, const void *bytes, size_t n)
     return true;
 }
 
-/* From what has not been read yet. */
+/* Snapshot read callback: takes `n` bytes from the front of the sw_str at `ctx`. Returns false if
+ * fewer are left. */
 static bool get(void *ctx, void *bytes, size_t n)
 {
     struct sw_str *rest = ctx;
@@ -41,12 +42,12 @@ static struct sw_engine *copy(const struct sw_engine *e, struct sw_err *err)
     rest = sw_buf_view(&bytes);
     c = sw_engine_load(e->registry.key, sw_ruleset_ref(e->rules), &seq, get, &rest, err);
     if (c == NULL)
-        sw_ruleset_free(e->rules); /* the reference above */
+        sw_ruleset_free(e->rules); /* drop the reference taken for the copy */
     sw_buf_free(&bytes);
     return c;
 }
 
-/* ---- living on ---------------------------------------------------------------------------- */
+/* ---- simulation --------------------------------------------------------------------------- */
 
 static void count(struct sw_counted *c, int64_t n, struct sw_str text)
 {
@@ -102,7 +103,7 @@ static void apply(struct sw_courses *c, enum sw_input_kind kind, sw_time now, st
     sw_effects_free(&fx);
 }
 
-/* Both copies live through as many days. */
+/* Calls the progress callback. Each of the two copies simulates the same number of days. */
 static void tell_passed(const struct sw_courses *c)
 {
     const struct sw_preview *asked = c->asked;
@@ -113,7 +114,8 @@ static void tell_passed(const struct sw_courses *c)
                       (uint64_t)(each * COURSES));
 }
 
-/* Whatever is due up to `until` happens at its own time, and what was due before `now` then. */
+/* Runs all work that is due up to `until`. Each tick is applied at its due time, or at `now` if it
+ * is already overdue. */
 static void pass(struct sw_courses *c, sw_time now, sw_time until)
 {
     const struct sw_engine *e = c->e[c->which];
@@ -139,7 +141,7 @@ static enum sw_code live(struct sw_courses *c, const struct sw_engine *from, str
         return err->code;
     c->e[c->which] = e;
     c->begun = SW_DAY_NEVER;
-    pass(c, now, now); /* a service that is down is behind */
+    pass(c, now, now); /* catch up first: a stopped service has overdue work */
     c->begun = e->today;
     if (c->which == AS_IT_WOULD_BE) {
         sw_engine_set_rules(e, sw_ruleset_ref(asked->rules));
@@ -151,7 +153,7 @@ static enum sw_code live(struct sw_courses *c, const struct sw_engine *from, str
     return SW_OK;
 }
 
-/* ---- what comes later --------------------------------------------------------------------- */
+/* ---- differences that take effect later --------------------------------------------------- */
 
 static bool has_value(const struct sw_ruleset *rs, const struct sw_param *p,
                       const struct sw_dated *d)
@@ -191,7 +193,8 @@ static sw_day day_behind(sw_day last)
     return last == SW_DAY_NEVER ? SW_DAY_NEVER : last + 1;
 }
 
-/* The first day after `day` on which something of `rs` changes that does not in `other`. */
+/* Lowers *first to the earliest day after `day` on which a parameter value, override or rule of
+ * `rs` starts or ends without an equal change in `other`. */
 static void find_ahead(const struct sw_ruleset *rs, const struct sw_ruleset *other, sw_day day,
                        sw_day *first)
 {
@@ -228,7 +231,7 @@ static void put_ahead(const struct sw_ruleset *old, const struct sw_ruleset *now
     sw_jw_member(w, "ahead", sw_str(first == SW_DAY_NEVER ? "" : sw_date_format(first, text)));
 }
 
-/* ---- the whole ---------------------------------------------------------------------------- */
+/* ---- entry point -------------------------------------------------------------------------- */
 
 static void free_counted(struct sw_counted *c)
 {

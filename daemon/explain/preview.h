@@ -1,4 +1,4 @@
-/* preview.h - two courses of one county, to be compared. Private to preview*.c. */
+/* preview.h - the two simulated runs that a preview compares. Private to preview*.c. */
 #ifndef EXPLAIN_PREVIEW_H
 #define EXPLAIN_PREVIEW_H
 
@@ -8,26 +8,29 @@
 
 enum { AS_IT_IS, AS_IT_WOULD_BE, COURSES };
 
-/* How much more often each text comes up as it would be. */
+/* For each distinct string, its count with the new rules minus its count with the active rules. */
 struct sw_counted {
     struct sw_intern text;
-    int64_t *n; /* by number of the text */
+    int64_t *n; /* the differences, indexed by the string's number in `text` */
     size_t cap;
 };
 
 struct sw_courses {
     const struct sw_preview *asked;
-    struct sw_engine *e[COURSES];       /* owner: this */
-    int which;                          /* of them lives on */
-    sw_day begun;                       /* what comes of it counts since; SW_DAY_NEVER: not yet */
-    struct sw_counted kinds, receivers; /* of messages */
-    int64_t tasks, tasks_ended;         /* more as it would be */
-    int64_t tasks_listed;               /* of those: by rules that say `storm: false` */
+    struct sw_engine *e[COURSES]; /* the two engine copies; owned by this struct */
+    int which;                    /* index in `e` of the copy that is being simulated */
+    /* Day of the simulated activation. SW_DAY_NEVER while the copy is still catching up with the
+     * clock; messages and tasks are not counted until then. */
+    sw_day begun;
+    struct sw_counted kinds, receivers; /* differences in messages, by kind and by recipient */
+    int64_t tasks, tasks_ended;         /* additional tasks opened and closed with the new rules */
+    /* the additional opened tasks that come from rules with `storm: false` */
+    int64_t tasks_listed;
 };
 
-/* preview_put.c: the difference, as members of a JSON object. */
+/* Writes the differences between the two runs as members of the open JSON object. */
 void sw_preview_put(const struct sw_courses *courses, struct sw_jw *w);
-/* preview_ending.c: the member `ending`, the orange and red cases that the change would close. */
+/* Writes the JSON member `ending`: the orange and red cases that the new rules would close. */
 void sw_preview_put_ending(const struct sw_courses *courses, struct sw_jw *w);
 
 #endif

@@ -1,5 +1,6 @@
-/* preview_ending.c - the orange and red cases that a change of rules would close. The list is never
- * shortened: the change takes effect only with the code of this very list (service/activate.c). */
+/* preview_ending.c - lists the orange and red cases that a change of rules would close. The list is
+ * never truncated, because the change takes effect only with a confirmation code that is computed
+ * from exactly this list (service/activate.c). */
 #include "preview.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/hash.h>

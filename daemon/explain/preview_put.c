@@ -1,28 +1,30 @@
-/* preview_put.c - how two courses of one county differ, as JSON. What is compared is whom a rule
- * counts with, on which level everybody stands, and what would be sent. */
+/* preview_put.c - writes the differences between the two runs of a preview as JSON: the hits of
+ * each rule, the level of each household and area, and the resulting cases, tasks and messages. */
 #include "explain.h"
 #include "preview.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* How a rule stands with somebody. */
+/* Flags for the state of one rule's hit on one subject, under the old and the new rules. MARKS is
+ * the number of flag combinations. */
 enum { COUNTED_BEFORE = 1, COUNTS = 2, WAITED_BEFORE = 4, WAITS_NOW = 8, MARKS = 16 };
 
 enum {
-    ROWS_MAX = 2 * RULES_MAX, /* rules of either */
+    ROWS_MAX = 2 * RULES_MAX, /* the rules of both rulesets */
     COUNT_CHANGES = COUNTED_BEFORE | COUNTS,
     WAITS_NEWLY = COUNTED_BEFORE | WAITED_BEFORE | WAITS_NOW
 };
 
-/* A rule of either, and with how many it stands how. */
+/* A rule of either ruleset, with the number of subjects for each combination of flags. */
 struct row {
     const struct sw_rule *rule;
     int64_t n[MARKS];
 };
 
-/* Of households, and of areas. Levels are the new rules'. */
+/* Totals over all households or over all areas. Levels are numbered as in the new rules. */
 struct total {
-    int64_t went[LEVELS_MAX + 1][LEVELS_MAX + 1]; /* from which level to which */
+    /* number of subjects by [old level][new level] */
+    int64_t went[LEVELS_MAX + 1][LEVELS_MAX + 1];
     int64_t falls, changed;
 };
 
@@ -30,16 +32,16 @@ struct comparison {
     struct sw_engine *from, *to;
     struct row row[ROWS_MAX];
     uint32_t n_rows;
-    uint32_t row_of[COURSES][RULES_MAX]; /* by number of the rule */
-    uint8_t level[LEVELS_MAX + 1];       /* the new rules' number of an old level */
-    uint8_t mark[ROWS_MAX];              /* of the subject in hand */
-    struct total total[2];               /* of areas: [1] */
-    SW_ROWS(uint32_t) moved;             /* households and areas that stand otherwise */
-    int64_t *town[2];                    /* by area: households up, down */
+    uint32_t row_of[COURSES][RULES_MAX]; /* index in `row`, by run and rule index */
+    uint8_t level[LEVELS_MAX + 1];       /* maps an old level number to the new one */
+    uint8_t mark[ROWS_MAX];              /* flags of the subject being compared, by row */
+    struct total total[2];               /* [0] households, [1] areas */
+    SW_ROWS(uint32_t) moved;             /* subjects with a changed level, score or hit */
+    int64_t *town[2];                    /* by township: households that rise [0] and fall [1] */
     struct sw_jw *w;
 };
 
-/* ---- rules and levels by their names ------------------------------------------------------ */
+/* ---- matching rules and levels by name ---------------------------------------------------- */
 
 static void pair_rules(struct comparison *c)
 {
@@ -105,7 +107,8 @@ static bool ends(uint8_t mark)
     return (mark & COUNT_CHANGES) == COUNTED_BEFORE;
 }
 
-/* True when some rule counts that did not, or the other way about, or begins to wait. */
+/* Adds the current subject's flags to the counts of each rule. Returns true if any hit starts
+ * counting, stops counting or starts waiting. */
 static bool count_rules(struct comparison *c)
 {
     bool any = false;
@@ -129,7 +132,7 @@ static uint8_t level_after(const struct comparison *c, uint32_t subject)
     return sw_subject_of(c->to, subject)->level;
 }
 
-/* Stays on its level for its hold, and then falls. */
+/* Returns true if the new rules start the hold period after which the subject loses its level. */
 static bool falls(const struct comparison *c, uint32_t subject)
 {
     return sw_subject_of(c->from, subject)->low_since == SW_DAY_NEVER &&
@@ -180,7 +183,7 @@ static void compare(struct comparison *c)
     }
 }
 
-/* ---- putting ------------------------------------------------------------------------------ */
+/* ---- JSON output -------------------------------------------------------------------------- */
 
 static void put_levels(struct comparison *c, const struct total *t)
 {
@@ -230,7 +233,7 @@ static void put_total(struct comparison *c, const char *key, const struct total 
     sw_jw_end(c->w);
 }
 
-/* With how many the marks among `of` are these. */
+/* Returns the number of subjects for which the rule's flags, masked with `of`, equal `are`. */
 static int64_t marked(const struct row *r, unsigned int of, unsigned int are)
 {
     int64_t n = 0;
@@ -327,7 +330,7 @@ static void put_moved(struct comparison *c, uint32_t subject)
     sw_arena_reset(&e->arena);
 }
 
-/* 0: rises, 1: falls, 2: stays. */
+/* Returns 0 if the subject's level rises, 1 if it falls, and 2 if it is unchanged. */
 static int way_of(const struct comparison *c, uint32_t subject)
 {
     int rise = level_after(c, subject) - level_before(c, subject);
@@ -335,7 +338,8 @@ static int way_of(const struct comparison *c, uint32_t subject)
     return rise > 0 ? 0 : rise < 0 ? 1 : 2;
 }
 
-/* Who rises before who falls before who stays; then the higher level, then the larger score. */
+/* Orders subjects for the list: rising levels first, then falling, then unchanged. Within a group,
+ * higher levels come first, then higher scores. */
 static int compare_moved(const void *a, const void *b, void *comparison)
 {
     const struct comparison *c = comparison;
@@ -363,7 +367,7 @@ static void put_list(struct comparison *c, uint32_t most)
     sw_jw_end(c->w);
 }
 
-/* ---- what is sent ------------------------------------------------------------------------- */
+/* ---- messages, storms, cases and tasks ---------------------------------------------------- */
 
 static void count_notices(const struct sw_notices *m, int64_t sign, int64_t waiting[WAITS])
 {
@@ -417,8 +421,9 @@ static void put_messages(struct comparison *c, const struct sw_courses *courses)
     sw_jw_end(c->w);
 }
 
-/* Answers that were given hold, so today says little of what other lines cost: how the households
- * that have a level would be dealt with if they reached it anew. */
+/* Counts the households that have a level by the number of votes that a new case would need before
+ * a visit: none, one or more. Existing answers remain valid after a change of rules, so the
+ * immediate effects alone would hide the long-term cost of different thresholds. */
 static void put_ways(struct sw_jw *w, const char *key, const struct sw_engine *e)
 {
     static const char *const names[] = {"go", "one", "more"};
@@ -438,7 +443,7 @@ static void put_ways(struct sw_jw *w, const char *key, const struct sw_engine *e
     sw_jw_end(w);
 }
 
-/* Those that would begin. */
+/* Writes `storms`, the alert storms that the new rules would start. */
 static void put_storms(struct comparison *c)
 {
     const struct sw_engine *e = c->to;
@@ -480,7 +485,7 @@ static void put_work(struct comparison *c, const struct sw_courses *courses)
     sw_jw_end(c->w);
 }
 
-/* ---- the whole ---------------------------------------------------------------------------- */
+/* ---- entry point -------------------------------------------------------------------------- */
 
 void sw_preview_put(const struct sw_courses *courses, struct sw_jw *w)
 {

@@ -1,8 +1,10 @@
-/* testexpect.c - what a test expects of a day, compared with the engine's state.
+/* testexpect.c - compares a test's expectations for one day with the engine's state. An expectation
+ * has one of three forms:
  *
- *     2024-03-01: on | off | 12.5                          of the test's rule
- *     2024-03-01: {points: 12.5, level: orange, of: 甲户}   one map
- *     2024-03-01: [{score: 20}, {of: 甲户, score: 0}]       several */
+ *     2024-03-01: on | off | 12.5                           state or points of the test's rule
+ *     2024-03-01: {points: 12.5, level: orange, of: 甲户}   several values of one subject
+ *     2024-03-01: [{score: 20}, {of: 甲户, score: 0}]       a list of expectations
+ */
 #include "explain.h"
 #include "testrun.h"
 #include <math.h>
@@ -12,14 +14,15 @@
 static const struct sw_str truth_words[] = {{"false", 5}, {"true", 4}, {"unknown", 7}};
 static const struct sw_str bool_words[] = {{"false", 5}, {"true", 4}};
 
-/* What is looked at: one household or area on the day that is. */
+/* The household or area that an expectation is checked against. */
 struct look {
     struct sw_trial *t;
     uint32_t subject;
-    struct sw_str name; /* empty: the main one, or the area around it */
+    /* from `of:`; empty for the main household or the area that contains it */
+    struct sw_str name;
 };
 
-/* ---- how things stand --------------------------------------------------------------------- */
+/* ---- reading the engine's state ----------------------------------------------------------- */
 
 static const struct sw_hit *standing_of(const struct look *l, uint32_t rule)
 {
@@ -72,9 +75,9 @@ static enum sw_truth truth_now(const struct look *l, const char **error, struct 
     return truth;
 }
 
-/* ---- telling ------------------------------------------------------------------------------ */
+/* ---- describing failures ------------------------------------------------------------------ */
 
-/* "rules/health.yaml:27: 2024-05-20: …" */
+/* Records an unmet expectation, in the form "rules/health.yaml:27: 2024-05-20: …". */
 static void unmet(struct look *l, const struct sw_yaml *at, const char *fmt, ...) SW_PRINTF(3, 4);
 
 static void unmet(struct look *l, const struct sw_yaml *at, const char *fmt, ...)
@@ -148,7 +151,8 @@ static struct sw_str subject_name(const struct look *l)
     return l->name.n > 0 ? l->name : sw_str(_("the household"));
 }
 
-/* How things stood on a day that disappoints. */
+/* Appends the state of the test's rule and the subject's score, level and hits to the failure
+ * text. */
 static void tell_standing(const struct look *l)
 {
     struct sw_trial *t = l->t;
@@ -215,7 +219,8 @@ static void compare_truth(struct look *l, const struct sw_yaml *want)
     compare_word(l, want, _("the condition"), truth_words[truth_now(l, NULL, NULL)]);
 }
 
-/* A rule about an area makes tasks for the households it lists. */
+/* Checks whether the test's rule has opened a task. An area rule opens tasks for the households it
+ * lists, so a task for any household counts. */
 static void compare_task(struct look *l, const struct sw_yaml *want)
 {
     bool is_area = sw_is_area(l->subject);
@@ -272,7 +277,7 @@ static void compare_message(struct look *l, const struct sw_yaml *want)
     sw_buf_free(&message);
 }
 
-/* ---- what there is to expect -------------------------------------------------------------- */
+/* ---- kinds of expectation ----------------------------------------------------------------- */
 
 static void (*const compare[EXPECTABLE])(struct look *l, const struct sw_yaml *want) = {
     [EXPECT_SCORE] = compare_score,     [EXPECT_LEVEL] = compare_level,
@@ -281,7 +286,7 @@ static void (*const compare[EXPECTABLE])(struct look *l, const struct sw_yaml *w
     [EXPECT_MESSAGE] = compare_message, [EXPECT_LISTED] = compare_listed,
 };
 
-/* True when some entry is about the household, whom every rule concerns. */
+/* Returns true if the expectation checks a score, level or alert, which depend on all rules. */
 static bool is_of_household(const struct sw_yaml *want)
 {
     bool found = false;
@@ -318,7 +323,8 @@ static void expect_entry(struct look *l, const struct sw_yaml *want)
     }
 }
 
-/* Whom a rule about an area speaks of: an area by its name, or the one around a household. */
+/* Sets l->subject for an area rule. Starts at the named area, or else at the household's area, and
+ * goes up to the kind of area that the rule is about. Returns false if there is none. */
 static bool find_area(struct look *l, uint32_t household)
 {
     const struct sw_registry *r = &l->t->e->registry;

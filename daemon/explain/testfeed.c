@@ -1,9 +1,10 @@
-/* testfeed.c - what happens in a test: its areas, households and persons are registered as they
- * would be, its events go in as CloudEvents on the day they were recorded, days pass by ticks.
+/* testfeed.c - supplies a rule test's input to the engine. Areas, households and persons are
+ * registered through ordinary registry events. Test events are sent as CloudEvents on the day they
+ * were recorded, and ticks advance the days.
  *
- * Households have the names the test gives them. A person of the main household has the name that
- * stands in the event; in another household the same name is somebody else, so the household's name
- * is put behind it. */
+ * A household's id is its name in the test. A member of the main household has the name used in the
+ * event as id. In any other household the household's name is appended, so that equal names remain
+ * different persons. */
 #include "testrun.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
@@ -62,7 +63,8 @@ void sw_trial_pass_to(struct sw_trial *t, sw_day day)
 
 /* ---- one CloudEvent ----------------------------------------------------------------------- */
 
-/* `at`: where the test says so. Without an id it gets one of its own. */
+/* Starts a CloudEvent in t->event. `at` is the test entry to cite in errors. If `id` is NULL, an id
+ * is generated. */
 static void begin_event(struct sw_trial *t, const struct sw_yaml *at, struct sw_str type,
                         const struct sw_yaml *id, sw_day day, const char *kind,
                         struct sw_str subject)
@@ -128,7 +130,8 @@ static void register_area(struct sw_trial *t, struct sw_str code, struct sw_str 
     end_event(t);
 }
 
-/* An area's code is its name; a second village of a name, in another town, has both names. */
+/* Registers a village and its township, and returns the village's code. The code is the name; if
+ * another township already has a village of that name, the township's name is prepended. */
 static struct sw_str settle_village(struct sw_trial *t, struct sw_str town, struct sw_str name)
 {
     const struct sw_registry *r = &t->e->registry;
@@ -152,7 +155,8 @@ static struct sw_str fact_text(const struct sw_yaml *facts, const char *key,
     return y == NULL ? otherwise : y->text;
 }
 
-/* Where facts say that a household lives: beside the main one unless they name another place. */
+/* Registers the village in which `facts` place a household and returns its code. The default is the
+ * main household's village. */
 static struct sw_str place_of(struct sw_trial *t, const struct sw_yaml *facts)
 {
     struct sw_str town = fact_text(facts, "township", t->town);
@@ -162,7 +166,7 @@ static struct sw_str place_of(struct sw_trial *t, const struct sw_yaml *facts)
                           fact_text(facts, "village", is_near ? t->village : SW_STR("某村")));
 }
 
-/* `area` is empty when it stays what it is. */
+/* Sends a registry.household event. An empty `area` leaves the household's area unchanged. */
 static void feed_facts(struct sw_trial *t, const struct sw_moment *m, struct sw_str household,
                        struct sw_str area)
 {
@@ -188,7 +192,7 @@ static void feed_facts(struct sw_trial *t, const struct sw_moment *m, struct sw_
     end_event(t);
 }
 
-/* A person with what is said of it; `facts` may be NULL. */
+/* Sends a registry.person event with the person's facts. `facts` may be NULL. */
 static void feed_person(struct sw_trial *t, struct sw_str name, const struct sw_yaml *facts,
                         sw_day on, struct sw_str household)
 {
@@ -217,8 +221,8 @@ static void register_person(struct sw_trial *t, struct sw_str name, struct sw_st
         feed_person(t, name, NULL, t->e->today, household);
 }
 
-/* What an event names must be there: persons are members of its household, areas lie in its town.
- */
+/* Registers the persons and areas that an event refers to, unless they exist. Persons join the
+ * event's household, and areas are placed in the main household's township. */
 static void register_named(struct sw_trial *t, const struct sw_moment *m, struct sw_str household)
 {
     if (m->stream->scope == SW_PERSON)
@@ -306,7 +310,7 @@ void sw_trial_feed(struct sw_trial *t, const struct sw_moment *m)
     each_of(t, m, feed_one);
 }
 
-/* ---- the beginning ------------------------------------------------------------------------ */
+/* ---- test setup --------------------------------------------------------------------------- */
 
 static void settle_household(struct sw_trial *t, const struct sw_moment *m, struct sw_str id)
 {
@@ -314,7 +318,7 @@ static void settle_household(struct sw_trial *t, const struct sw_moment *m, stru
         feed_facts(t, m, id, place_of(t, m->data));
 }
 
-/* A household with its facts, or (NULL) one of which nothing is known but where it lives. */
+/* Registers a household unless it exists. If `facts` is NULL, only its village is set. */
 static void settle_with(struct sw_trial *t, const struct sw_yaml *facts, struct sw_str id)
 {
     struct sw_moment m = {.kind = MOMENT_FACTS, .y = facts, .data = facts, .on = t->e->today};
@@ -330,7 +334,7 @@ static void settle_mentioned(struct sw_trial *t, const struct sw_moment *m, stru
     settle_with(t, NULL, id);
 }
 
-/* Every feed is heard of every day, but those that the test says are silent. */
+/* Marks every feed as always up to date, except those that the test lists under `stale:`. */
 static void settle_feeds(struct sw_trial *t)
 {
     const struct sw_schema *s = t->e->rules->schema;

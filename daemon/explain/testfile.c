@@ -1,5 +1,5 @@
-/* testfile.c - tests in files of their own, which keep promtool's names where they fit and say so
- * where they do not. */
+/* testfile.c - loads and runs separate test files. Their keys follow promtool's where possible;
+ * promtool keys that do not apply are rejected with a hint (rules/testkeys.c). */
 #include "testrun.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>

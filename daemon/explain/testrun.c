@@ -1,7 +1,7 @@
-/* testrun.c - tests of rules, run through the real engine.
+/* testrun.c - runs rule tests through the real engine.
  *
- * Each test is a county of its own: events go in and days pass (testfeed.c), and at the end of each
- * day that is mentioned the engine's state is compared (testexpect.c). */
+ * Each test has its own engine. testfeed.c sends the events and advances the days. At the end of
+ * each day listed under `expect:`, testexpect.c checks the engine's state. */
 #include "testrun.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -21,7 +21,7 @@ void sw_trial_fault(struct sw_trial *t, const struct sw_yaml *at, const char *fm
 static void run_moments(struct sw_trial *t)
 {
     sw_trial_settle(t);
-    if (t->failures.n > 0) /* not the county the test is about */
+    if (t->failures.n > 0) /* the setup failed, so the expectations are meaningless */
         return;
     for (size_t i = 0; i < t->test->n_moments; i++) {
         const struct sw_moment *m = &t->test->moment[i];
@@ -35,7 +35,8 @@ static void run_moments(struct sw_trial *t)
     }
 }
 
-/* Parameters the file fixes for its tests; unknown where it says nothing. */
+/* Returns the values from `test_params`, indexed by parameter. Parameters that `map` does not set
+ * are unknown. The caller frees the array. */
 static struct sw_value *fixed_params(const struct sw_ruleset *rs, const struct sw_yaml *map)
 {
     struct sw_value *value = sw_calloc(rs->n_params, sizeof(*value));
@@ -58,8 +59,8 @@ static void run_trial(struct sw_trial *t, struct sw_ruleset *rs, const struct sw
     t->e->fixed_params = fixed;
     t->e->registry.lenient = true;
     t->e->only = only;
-    t->e->all_enabled = true;  /* whoever switches a rule off breaks no test with it */
-    t->e->is_sleepless = true; /* few households, many days */
+    t->e->all_enabled = true;  /* disabling a rule must not break its tests */
+    t->e->is_sleepless = true; /* pruning rules does not pay with so few households */
     run_moments(t);
     free(t->tasks.at);
     sw_buf_free(&t->event);
@@ -68,7 +69,8 @@ static void run_trial(struct sw_trial *t, struct sw_ruleset *rs, const struct sw
     sw_engine_free(t->e);
 }
 
-/* Rules that read what the engine decides depend on all that can make it decide. */
+/* Returns true if the rule reads events that the engine itself generates, such as alert.raised.
+ * Such a rule indirectly depends on all other rules. */
 static bool reads_decisions(const struct sw_ruleset *rs, uint32_t rule)
 {
     for (size_t d = 0; d < DECISIONS; d++) {
@@ -79,8 +81,9 @@ static bool reads_decisions(const struct sw_ruleset *rs, uint32_t rule)
     return false;
 }
 
-/* What is expected of one rule needs that rule and those it asks about; when it does not come so,
- * how the household stands is told with all of them. */
+/* Runs one test and reports the result. A test of a single rule evaluates only that rule and its
+ * dependencies. A failed test is run again with all rules, so that the failure text shows the
+ * complete state of the household. */
 static void run_test(struct sw_ruleset *rs, const struct sw_test *test,
                      struct sw_test_report *report)
 {

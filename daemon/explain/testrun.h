@@ -1,8 +1,8 @@
-/* testrun.h - a test of rules under way. Private to explain.
+/* testrun.h - the state of a running rule test. Private to explain/.
  *
- *   testrun.c     runs them, one county each ──► report
- *   testfeed.c    what happens: areas, households, persons, events, days
- *   testexpect.c  what should be: points, level, truth; and how things stood when it is not so
+ *     testrun.c     runs each test in its own engine and reports the result
+ *     testfeed.c    registers areas, households and persons, sends events and advances the days
+ *     testexpect.c  checks the expectations and describes failures
  */
 #ifndef EXPLAIN_TESTRUN_H
 #define EXPLAIN_TESTRUN_H
@@ -11,36 +11,43 @@
 #include "rules/tests.h"
 #include <shouwang/explain/ruletest.h>
 
-/* One test under way. */
+/* The state of one running rule test. */
 struct sw_trial {
     struct sw_engine *e;
     const struct sw_test *test;
-    struct sw_effects fx; /* of the input in hand */
+    struct sw_effects fx; /* effects of the input that is being applied */
     struct sw_arena arena;
     struct sw_buf failures;
-    SW_ROWS(struct sw_task_row) tasks; /* made so far */
-    struct sw_str town, village;       /* codes of the main household's areas */
-    struct sw_buf event;               /* being written … */
-    struct sw_jw w;                    /* … by this */
-    const struct sw_yaml *at;          /* … where the test says so */
+    SW_ROWS(struct sw_task_row) tasks; /* all tasks opened so far */
+    struct sw_str town, village;       /* area codes of the main household's township and village */
+    struct sw_buf event;               /* JSON text of the event being built */
+    struct sw_jw w;                    /* JSON writer that appends to `event` */
+    const struct sw_yaml *at; /* test entry that caused the current input, for error messages */
     size_t expectations;
 };
 
-/* Note an unmet expectation or a mistake in the test, with its place. */
+/* Records an unmet expectation or a mistake in the test, prefixed with the file and line of
+ * `at`. */
 void sw_trial_fault(struct sw_trial *t, const struct sw_yaml *at, const char *fmt, ...)
     SW_PRINTF(3, 4);
 
-/* Let the day before the test's first begin, and register what the test starts with. */
+/* Starts the engine on the day before the test's first day, and registers the test's initial areas,
+ * households and members. */
 void sw_trial_settle(struct sw_trial *t);
-/* Every due day up to `day`, then the day itself until nothing is due any more. */
+/* Advances the engine to `day`, running all work that is due on or before that day. */
 void sw_trial_pass_to(struct sw_trial *t, sw_day day);
+/* Sends one entry of `events:` to the engine, once for each household that it names. A rejected
+ * event is recorded as a failure. */
 void sw_trial_feed(struct sw_trial *t, const struct sw_moment *m);
-/* Compare one entry of expect: with the engine's state as it is. */
+/* Compares one day's entry of `expect:` with the engine's current state, and records each
+ * difference as a failure. */
 void sw_trial_expect(struct sw_trial *t, const struct sw_yaml *want);
 
-/* Nothing is expected but of its rule: others need not be judged. */
+/* Returns true if all expectations of the test concern its own rule, so that unrelated rules need
+ * not be evaluated. */
 bool sw_test_is_of_rule(const struct sw_test *test);
 
+/* Runs the list of tests that starts at `first` and adds the results to `report`. */
 void sw_tests_run(struct sw_ruleset *rs, const struct sw_test *first,
                   struct sw_test_report *report);
 

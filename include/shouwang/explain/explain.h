@@ -1,22 +1,28 @@
-/* explain.h - why a household stands where it stands: every rule's verdict on a day, the values it
- * read, how far they are from the line, what is missing, and when that changes by time alone.
- * Layer: explain. Reads the engine's state and changes nothing in it. */
+/* explain.h - explains the score and level of a household or area on one day: the result of every
+ * rule, the values each rule read, the distance to its thresholds, the missing facts, and the day
+ * on which the result will change if no new event arrives.
+ * Layer: explain. Reads the engine's state and never changes it. */
 #ifndef SHOUWANG_EXPLAIN_EXPLAIN_H
 #define SHOUWANG_EXPLAIN_EXPLAIN_H
 
 #include <shouwang/engine/engine.h>
 
 struct sw_explain_ask {
-    struct sw_str household; /* its id; or an area's code, for the rules about such areas */
-    sw_day day;              /* SW_DAY_NEVER: the day the engine has reached */
-    struct sw_str rule;      /* its name; empty: all rules */
+    /* A household id, the id of a household member, or the code or unique name of an area. */
+    struct sw_str household;
+    sw_day day;         /* the day to explain; SW_DAY_NEVER for the engine's current day */
+    struct sw_str rule; /* name of the only rule to explain; empty for all rules */
 };
 
-/* One JSON object, appended to `out`; explain/README.md tells its keys. `explained` is
- * sw_ruleset_explained() of the engine's own ruleset. On another day than the engine's, facts,
- * parameters and windows are those of that day as the histories tell them now, and conditions are
- * taken alone: what waits, is kept or held is known of today only.
- * SW_ENOTFOUND: no such household, area or rule; SW_EINVALID: no day has begun. */
+/* Appends the explanation to `out` as one JSON object; daemon/explain/README.md lists the keys.
+ * `explained` must be the result of sw_ruleset_explained() for the engine's ruleset.
+ *
+ * For a day other than the engine's current day, facts, parameters and windows are those of that
+ * day according to the histories as they are now. Only the conditions are evaluated then, because
+ * the state of a hit (waiting, kept or held) is known for the current day only.
+ *
+ * Returns SW_ENOTFOUND if the household, area or rule does not exist or the rule has another kind
+ * of subject, and SW_EINVALID if the engine has had no input yet. */
 enum sw_code sw_engine_explain(const struct sw_engine *e, struct sw_ruleset *explained,
                                const struct sw_explain_ask *ask, struct sw_buf *out,
                                struct sw_err *err) SW_MUST_USE;

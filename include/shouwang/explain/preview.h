@@ -1,6 +1,6 @@
-/* preview.h - what would become of the county if other rules became active now.
- * Layer: explain. It is no estimate: copies of the engine live through it, one with the rules in
- * force, one with the others, and are compared. */
+/* preview.h - computes the effect of activating another ruleset now.
+ * Layer: explain. The result is exact, not an estimate: two copies of the engine are run, one with
+ * the active rules and one with the new rules, and their states are compared. */
 #ifndef SHOUWANG_EXPLAIN_PREVIEW_H
 #define SHOUWANG_EXPLAIN_PREVIEW_H
 
@@ -8,20 +8,26 @@
 #include <shouwang/engine/engine.h>
 
 struct sw_preview {
-    struct sw_ruleset *rules; /* that would become active; stay the caller's */
-    sw_time now;              /* when they would */
-    sw_day until;    /* the day to look at, at its end; not later than today: as soon as the whole
-                        county has been judged */
-    uint32_t listed; /* households and areas to name at most */
-    /* NULL, or called for each day that passes in a copy: `days` of `all` have. */
+    struct sw_ruleset *rules; /* the ruleset to try; the caller keeps its reference */
+    sw_time now;              /* time of the simulated activation */
+    /* The copies are compared at the end of this day. If the day is not in the future, they are
+     * compared as soon as the whole county has been re-evaluated. */
+    sw_day until;
+    uint32_t listed; /* maximum number of households and areas in the result's `list` */
+    /* Optional progress callback, called after each simulated day. `days` of a total of `all` days
+     * are done; both numbers count the two copies together. */
     void (*passed)(void *ctx, uint64_t days, uint64_t all);
     void *ctx;
 };
 
-/* One JSON object, appended to `out`; explain/README.md tells the keys. The engine itself does not
- * change. `digest` (or NULL): of the state it would come to. SW_EINVALID: nothing is known of the
- * county yet, or its history is being told. Cost: the state twice more in memory, and judging every
- * household once; with a later day, twice as much time as passes. */
+/* Runs a preview and appends the result to `out` as one JSON object; daemon/explain/README.md lists
+ * the keys. The engine is not changed. If `digest` is not NULL, it receives the digest of the state
+ * that the engine would reach with the new rules.
+ *
+ * Returns SW_EINVALID if the engine has had no input yet or a backfill is in progress.
+ *
+ * Cost: memory for two more copies of the state, and one evaluation of every household. If `until`
+ * is in the future, each day up to it is simulated twice. */
 enum sw_code sw_engine_preview(const struct sw_engine *e, const struct sw_preview *asked,
                                struct sw_buf *out, uint64_t *digest, struct sw_err *err);
 
