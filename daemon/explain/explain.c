@@ -82,7 +82,7 @@ static size_t level_of(const struct sw_page *p, double score)
     return hard;
 }
 
-static void put_standing(struct sw_page *p)
+static void put_score_and_level(struct sw_page *p)
 {
     const struct sw_subject *st = sw_subject_of(p->view, p->subject);
     struct sw_jw *w = &p->w;
@@ -160,14 +160,15 @@ static void put_subject(struct sw_page *p)
 
         put_cadre(p, "assigned", sw_assigned_next(r, p->day, &assignment));
     }
-    put_standing(p);
+    put_score_and_level(p);
     put_case(p);
     sw_jw_end(w);
 }
 
 /* ---- households listed by area rules ------------------------------------------------------ */
 
-size_t sw_chosen(struct sw_engine *view, uint32_t area, uint32_t rule, struct sw_buf *out)
+size_t sw_listed_households(struct sw_engine *view, uint32_t area, uint32_t rule,
+                            struct sw_buf *out)
 {
     sw_day until = SW_DAY_NEVER;
     uint32_t n;
@@ -177,10 +178,10 @@ size_t sw_chosen(struct sw_engine *view, uint32_t area, uint32_t rule, struct sw
     return n;
 }
 
-static void put_chosen(struct sw_page *p, uint32_t rule)
+static void put_listed(struct sw_page *p, uint32_t rule)
 {
     struct sw_buf chosen = {0};
-    size_t n = sw_chosen(p->view, sw_area_of(p->subject), rule, &chosen);
+    size_t n = sw_listed_households(p->view, sw_area_of(p->subject), rule, &chosen);
     const uint32_t *household = (const void *)chosen.p;
     struct sw_jw *w = &p->w;
 
@@ -215,7 +216,7 @@ static void put_lists(struct sw_page *p)
         sw_jw_object(&p->w);
         sw_jw_member(&p->w, "rule", r->name);
         sw_jw_member(&p->w, "label", r->label);
-        put_chosen(p, i);
+        put_listed(p, i);
         sw_jw_end(&p->w);
     }
     sw_jw_end(&p->w);
@@ -225,7 +226,7 @@ static void put_lists(struct sw_page *p)
 
 /* Resets the view and the frame to the explained day after the forecast has advanced them,
  * including the results of fired(). */
-static void stand_on_day(struct sw_page *p)
+static void restore_day(struct sw_page *p)
 {
     sw_arena_reset(&p->view->arena);
     p->view->today = p->day;
@@ -240,7 +241,7 @@ static void put_page(struct sw_page *p, sw_day today)
     struct sw_jw *w = &p->w;
 
     sw_look_ahead(p);
-    stand_on_day(p);
+    restore_day(p);
     sw_jw_object(w);
     sw_put_day(w, "day", p->day);
     sw_put_day(w, "today", today);

@@ -19,8 +19,8 @@ struct sw_ahead {
     sw_day hit_day; /* first day on which the hit starts or stops counting, or SW_DAY_NEVER */
     /* Working state of sw_look_ahead(). */
     struct sw_hit hit;
-    sw_day look; /* next day on which the rule must be evaluated */
-    bool is_asked;
+    sw_day next_day; /* next day on which the rule must be evaluated */
+    bool is_referenced;
     uint32_t held_by; /* the silent feed that holds the rule back today, or SW_NONE */
 };
 
@@ -37,7 +37,8 @@ enum sw_verdict_of sw_condition_of(const struct sw_prog *condition, struct sw_fr
 const char *sw_verdict_name(enum sw_verdict_of v);
 /* Appends to `out` the indexes (uint32_t) of the households that an area rule selects with its
  * `list:` condition, and returns their number. Invalidates the view's current evaluation frame. */
-size_t sw_chosen(struct sw_engine *view, uint32_t area, uint32_t rule, struct sw_buf *out);
+size_t sw_listed_households(struct sw_engine *view, uint32_t area, uint32_t rule,
+                            struct sw_buf *out);
 /* Writes the JSON object that explains one rule. p->frame must be set to the explained day. */
 void sw_explain_rule(struct sw_page *p, uint32_t rule);
 

@@ -31,10 +31,10 @@ enum sw_verdict_of sw_condition_of(const struct sw_prog *condition, struct sw_fr
     return t == SW_TRUE ? OF_TRUE : t == SW_FALSE ? OF_FALSE : OF_UNKNOWN;
 }
 
-static void look_by(struct sw_ahead *a, sw_day day)
+static void schedule(struct sw_ahead *a, sw_day day)
 {
-    if (day < a->look)
-        a->look = day;
+    if (day < a->next_day)
+        a->next_day = day;
 }
 
 /* ---- one rule on one day ------------------------------------------------------------------ */
@@ -44,9 +44,9 @@ static enum sw_verdict_of verdict(struct sw_page *p, const struct sw_rule *r, st
     sw_day day = p->view->today;
 
     if (r->enabled && day < r->from)
-        look_by(a, r->from);
+        schedule(a, r->from);
     else if (r->enabled && day <= r->until && r->until != SW_DAY_NEVER)
-        look_by(a, r->until + 1);
+        schedule(a, r->until + 1);
     return sw_rule_in_force(r, day) ? sw_condition_of(r->when, &p->frame, NULL) : OF_FALSE;
 }
 
@@ -68,7 +68,7 @@ static void turn_on(struct sw_ahead *a, const struct sw_rule *r, sw_day day)
         a->hit.since = day;
     }
     if (!counted && day - a->hit.since < r->wait)
-        look_by(a, a->hit.since + r->wait);
+        schedule(a, a->hit.since + r->wait);
     else
         a->hit.state = !counted && a->held_by != SW_NONE ? HIT_HELD : HIT_ON;
 }
@@ -83,7 +83,7 @@ static void turn_off(struct sw_page *p, struct sw_ahead *a, const struct sw_rule
         a->hit.gone = day;
     }
     if (a->hit.state == HIT_KEPT && day - a->hit.gone < r->keep)
-        look_by(a, a->hit.gone + r->keep);
+        schedule(a, a->hit.gone + r->keep);
     else
         a->hit.state = HIT_OFF;
 }
@@ -103,7 +103,7 @@ static void move_hit(struct sw_page *p, uint32_t rule, enum sw_truth t)
     else if (t == SW_FALSE && a->hit.state != HIT_OFF)
         turn_off(p, a, r, day);
     else if (t == SW_TRUTH_UNKNOWN && a->hit.state == HIT_WAITING)
-        look_by(a, a->hit.since + r->wait > day ? a->hit.since + r->wait : day + 1);
+        schedule(a, a->hit.since + r->wait > day ? a->hit.since + r->wait : day + 1);
 }
 
 static void step(struct sw_page *p, uint32_t rule)
@@ -113,11 +113,11 @@ static void step(struct sw_page *p, uint32_t rule)
     sw_day day = p->view->today;
     enum sw_verdict_of v;
 
-    a->look = SW_DAY_NEVER;
+    a->next_day = SW_DAY_NEVER;
     p->frame.horizon = SW_DAY_NEVER;
     v = verdict(p, r, a);
     move_hit(p, rule, taken_as(r, v));
-    look_by(a, p->frame.horizon);
+    schedule(a, p->frame.horizon);
     p->view->fired[rule] = sw_hit_counts(&a->hit) ? SW_TRUE : SW_FALSE;
     if (day == p->day) {
         a->first = v;
@@ -133,16 +133,16 @@ static void step(struct sw_page *p, uint32_t rule)
 
 /* ---- advancing through the days ----------------------------------------------------------- */
 
-static void note_asked(struct sw_page *p, const struct sw_prog *prog)
+static void mark_referenced(struct sw_page *p, const struct sw_prog *prog)
 {
     const uint32_t *index = NULL;
     size_t n = prog == NULL ? 0 : sw_prog_rules(prog, &index);
 
     for (size_t i = 0; i < n; i++)
-        p->ahead[index[i]].is_asked = true;
+        p->ahead[index[i]].is_referenced = true;
 }
 
-static bool asks(const struct sw_rule *r)
+static bool uses_fired(const struct sw_rule *r)
 {
     const uint32_t *index;
 
@@ -160,14 +160,14 @@ static void begin(struct sw_page *p)
     for (uint32_t i = 0; i < n; i++) {
         p->ahead[i].when_day = p->ahead[i].hit_day = SW_DAY_NEVER;
         p->ahead[i].held_by = SW_NONE;
-        p->ahead[i].look = SW_DAY_NEVER;
+        p->ahead[i].next_day = SW_DAY_NEVER;
         if (!sw_on_page(p, i))
             continue;
-        p->ahead[i].look = p->day;
+        p->ahead[i].next_day = p->day;
         if (p->is_today)
             p->ahead[i].held_by = sw_rule_held_by(p->view, p->subject, &p->view->rules->rule[i]);
-        note_asked(p, p->view->rules->rule[i].when);
-        note_asked(p, p->view->rules->rule[i].clear);
+        mark_referenced(p, p->view->rules->rule[i].when);
+        mark_referenced(p, p->view->rules->rule[i].clear);
     }
     for (size_t i = 0; i < n_hits && p->is_today; i++) {
         p->ahead[hits[i].rule].hit = hits[i];
@@ -181,14 +181,14 @@ static bool is_done(const struct sw_page *p, uint32_t rule)
 {
     const struct sw_ahead *a = &p->ahead[rule];
 
-    if (a->is_asked)
+    if (a->is_referenced)
         return false;
     return (p->rule != SW_NONE && p->rule != rule) ||
            (a->when_day != SW_DAY_NEVER && a->hit_day != SW_DAY_NEVER);
 }
 
 /* Sets the view and the frame to `day`. fired() then returns the state of the simulated hits. */
-static void stand_on(struct sw_page *p, sw_day day)
+static void set_day(struct sw_page *p, sw_day day)
 {
     sw_arena_reset(&p->view->arena);
     p->view->today = day;
@@ -203,8 +203,8 @@ static sw_day next_day(const struct sw_page *p)
     sw_day day = SW_DAY_NEVER;
 
     for (uint32_t i = 0; i < p->view->rules->n_rules; i++) {
-        if (p->ahead[i].look < day && !is_done(p, i))
-            day = p->ahead[i].look;
+        if (p->ahead[i].next_day < day && !is_done(p, i))
+            day = p->ahead[i].next_day;
     }
     return day;
 }
@@ -218,15 +218,15 @@ void sw_look_ahead(struct sw_page *p)
 
     begin(p);
     for (day = p->day; day <= last && spent < WORK_MAX; day = next_day(p)) {
-        stand_on(p, day);
+        set_day(p, day);
         for (size_t k = 0; k < p->view->rules->n_rules; k++) {
             uint32_t rule = p->view->rules->order[k];
             const struct sw_ahead *a = &p->ahead[rule];
 
             if (!sw_on_page(p, rule))
                 continue;
-            if (day == p->day ||
-                (!is_done(p, rule) && (a->look <= day || asks(&p->view->rules->rule[rule])))) {
+            if (day == p->day || (!is_done(p, rule) && (a->next_day <= day ||
+                                                        uses_fired(&p->view->rules->rule[rule])))) {
                 p->frame.budget = p->budget;
                 step(p, rule);
                 spent += each + p->budget - p->frame.budget;

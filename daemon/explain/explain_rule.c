@@ -50,7 +50,7 @@ static void put_words(struct sw_page *p, const struct sw_prog *prog)
 
 /* Converts a value to a number in yuan, days or no unit. Returns false if the value is not numeric
  * or not finite. */
-static bool on_line(struct sw_value v, double *out)
+static bool as_number(struct sw_value v, double *out)
 {
     switch ((int)v.kind) {
     case SW_KMONEY: *out = (double)v.i / 100; return true;
@@ -65,14 +65,14 @@ static bool on_line(struct sw_value v, double *out)
 /* ---- subexpressions ----------------------------------------------------------------------- */
 
 /* The result of one subexpression on the explained day. */
-struct seen_part {
+struct subexpr_result {
     enum sw_verdict_of truth;
     struct sw_value left, right; /* the operands, if the subexpression is a comparison */
 };
 
-static struct seen_part see(struct sw_page *p, const struct sw_prog_part *part)
+static struct subexpr_result evaluate_subexpr(struct sw_page *p, const struct sw_prog_part *part)
 {
-    struct seen_part s = {.truth = sw_condition_of(part->truth, &p->frame, NULL)};
+    struct subexpr_result s = {.truth = sw_condition_of(part->truth, &p->frame, NULL)};
 
     if (part->kind == SW_PART_RELATION) {
         s.left = sw_eval(part->left.value, &p->frame);
@@ -82,11 +82,11 @@ static struct seen_part see(struct sw_page *p, const struct sw_prog_part *part)
 }
 
 /* Sets *gap to the right operand minus the left. Returns false unless both are numeric. */
-static bool gap_of(const struct seen_part *s, double *gap)
+static bool gap_of(const struct subexpr_result *s, double *gap)
 {
     double left;
     double right;
-    bool has = on_line(s->left, &left) && on_line(s->right, &right);
+    bool has = as_number(s->left, &left) && as_number(s->right, &right);
 
     if (has)
         *gap = right - left;
@@ -95,7 +95,7 @@ static bool gap_of(const struct seen_part *s, double *gap)
 
 /* Returns how close the operands of a comparison are, from 0 (far apart, or not numeric) to 1.
  * Dates count as far apart at NEAR_DAYS. */
-static double relation_near(const struct seen_part *s)
+static double relation_near(const struct subexpr_result *s)
 {
     double left = 0;
     double right = 0;
@@ -106,46 +106,46 @@ static double relation_near(const struct seen_part *s)
         return 0;
     if (s->left.kind == SW_KDATE)
         return fabs(gap) >= NEAR_DAYS ? 0 : 1 - fabs(gap) / NEAR_DAYS;
-    on_line(s->left, &left);
-    on_line(s->right, &right);
+    as_number(s->left, &left);
+    as_number(s->right, &right);
     most = fmax(fabs(left), fabs(right));
     return most == 0 ? 0 : fmin(fmax(1 - fabs(gap) / most, 0), 0.99);
 }
 
-static double near_of(const struct sw_prog_part *part, const struct seen_part *seen, uint32_t i,
-                      bool want);
+static double near_of(const struct sw_prog_part *part, const struct subexpr_result *result,
+                      uint32_t i, bool want);
 
-static double near_of_terms(const struct sw_prog_part *part, const struct seen_part *seen,
+static double near_of_terms(const struct sw_prog_part *part, const struct subexpr_result *result,
                             uint32_t i, bool want)
 {
     bool all = (part[i].kind == SW_PART_ALL) == want;
     double best = all ? 1 : 0;
 
     for (uint32_t k = i + 1; k < part[i].next; k = part[k].next) {
-        double near = near_of(part, seen, k, want);
+        double near = near_of(part, result, k, want);
 
         best = all ? fmin(best, near) : fmax(best, near);
     }
     return best;
 }
 
-static double near_of(const struct sw_prog_part *part, const struct seen_part *seen, uint32_t i,
-                      bool want)
+static double near_of(const struct sw_prog_part *part, const struct subexpr_result *result,
+                      uint32_t i, bool want)
 {
     uint32_t then;
 
-    if (seen[i].truth == (want ? OF_TRUE : OF_FALSE))
+    if (result[i].truth == (want ? OF_TRUE : OF_FALSE))
         return 1;
     switch (part[i].kind) {
     case SW_PART_ALL:
-    case SW_PART_ANY: return near_of_terms(part, seen, i, want);
-    case SW_PART_NOT: return near_of(part, seen, i + 1, !want);
+    case SW_PART_ANY: return near_of_terms(part, result, i, want);
+    case SW_PART_NOT: return near_of(part, result, i + 1, !want);
     case SW_PART_CHOICE:
         then = part[i + 1].next;
-        if (seen[i + 1].truth > OF_TRUE)
+        if (result[i + 1].truth > OF_TRUE)
             return 0;
-        return near_of(part, seen, seen[i + 1].truth == OF_TRUE ? then : part[then].next, want);
-    case SW_PART_RELATION: return relation_near(&seen[i]);
+        return near_of(part, result, result[i + 1].truth == OF_TRUE ? then : part[then].next, want);
+    case SW_PART_RELATION: return relation_near(&result[i]);
     case SW_PART_FACT: break;
     }
     return 0;
@@ -162,7 +162,8 @@ static void put_side(struct sw_page *p, const char *key, const struct sw_part_si
     sw_jw_end(&p->w);
 }
 
-static void put_part(struct sw_page *p, const struct sw_prog_part *part, const struct seen_part *s)
+static void put_part(struct sw_page *p, const struct sw_prog_part *part,
+                     const struct subexpr_result *s)
 {
     static const char *const kinds[] = {
         [SW_PART_ALL] = "all",       [SW_PART_ANY] = "any",           [SW_PART_NOT] = "not",
@@ -195,18 +196,18 @@ static double put_parts(struct sw_page *p, const char *key, const struct sw_prog
 {
     const struct sw_prog_part *part;
     size_t n = sw_prog_parts(condition, &part);
-    struct seen_part *seen = sw_calloc(n + 1, sizeof(*seen));
+    struct subexpr_result *result = sw_calloc(n + 1, sizeof(*result));
     double near;
 
     for (size_t i = 0; i < n; i++)
-        seen[i] = see(p, &part[i]);
+        result[i] = evaluate_subexpr(p, &part[i]);
     sw_jw_key(&p->w, key);
     sw_jw_array(&p->w);
     for (size_t i = 0; i < n; i++)
-        put_part(p, &part[i], &seen[i]);
+        put_part(p, &part[i], &result[i]);
     sw_jw_end(&p->w);
-    near = n == 0 ? 0 : near_of(part, seen, 0, true);
-    free(seen);
+    near = n == 0 ? 0 : near_of(part, result, 0, true);
+    free(result);
     return near;
 }
 
@@ -306,7 +307,7 @@ static void put_points(struct sw_page *p, const struct sw_rule *r)
     if (r->score == NULL)
         return;
     v = sw_eval(r->score, &p->frame);
-    if (on_line(v, &points))
+    if (as_number(v, &points))
         sw_put_number(&p->w, "points", points);
 }
 

@@ -49,7 +49,7 @@ static struct sw_engine *copy(const struct sw_engine *e, struct sw_err *err)
 
 /* ---- simulation --------------------------------------------------------------------------- */
 
-static void count(struct sw_counted *c, int64_t n, struct sw_str text)
+static void count(struct sw_count_diff *c, int64_t n, struct sw_str text)
 {
     uint32_t i = sw_intern_add(&c->text, text);
 
@@ -69,9 +69,9 @@ static bool is_list(const struct sw_ruleset *rs, struct sw_str name)
     return rule != SW_NONE && !rs->rule[rule].storm;
 }
 
-static void count_effects(struct sw_courses *c, const struct sw_effects *fx)
+static void count_effects(struct sw_preview_runs *c, const struct sw_effects *fx)
 {
-    int64_t one = c->which == AS_IT_WOULD_BE ? 1 : -1;
+    int64_t one = c->which == RUN_NEW ? 1 : -1;
 
     for (size_t i = 0; i < fx->messages.n; i++) {
         const struct sw_message_row *m = &fx->messages.at[i];
@@ -89,7 +89,8 @@ static void count_effects(struct sw_courses *c, const struct sw_effects *fx)
     }
 }
 
-static void apply(struct sw_courses *c, enum sw_input_kind kind, sw_time now, struct sw_str body)
+static void apply(struct sw_preview_runs *c, enum sw_input_kind kind, sw_time now,
+                  struct sw_str body)
 {
     struct sw_engine *e = c->e[c->which];
     struct sw_input in = {e->seq + 1, now, kind, body};
@@ -104,19 +105,19 @@ static void apply(struct sw_courses *c, enum sw_input_kind kind, sw_time now, st
 }
 
 /* Calls the progress callback. Each of the two copies simulates the same number of days. */
-static void tell_passed(const struct sw_courses *c)
+static void report_progress(const struct sw_preview_runs *c)
 {
     const struct sw_preview *asked = c->asked;
     int64_t each = c->begun == SW_DAY_NEVER ? 0 : asked->until - c->begun;
 
     if (asked->passed != NULL && each > 0)
         asked->passed(asked->ctx, (uint64_t)(each * c->which + c->e[c->which]->today - c->begun),
-                      (uint64_t)(each * COURSES));
+                      (uint64_t)(each * RUNS));
 }
 
 /* Runs all work that is due up to `until`. Each tick is applied at its due time, or at `now` if it
  * is already overdue. */
-static void pass(struct sw_courses *c, sw_time now, sw_time until)
+static void advance(struct sw_preview_runs *c, sw_time now, sw_time until)
 {
     const struct sw_engine *e = c->e[c->which];
     char text[SW_RFC3339_SIZE];
@@ -127,11 +128,12 @@ static void pass(struct sw_courses *c, sw_time now, sw_time until)
 
         apply(c, SW_IN_TICK, next > now ? next : now, sw_engine_tick(e, next, text));
         if (e->today != today)
-            tell_passed(c);
+            report_progress(c);
     }
 }
 
-static enum sw_code live(struct sw_courses *c, const struct sw_engine *from, struct sw_err *err)
+static enum sw_code simulate(struct sw_preview_runs *c, const struct sw_engine *from,
+                             struct sw_err *err)
 {
     const struct sw_preview *asked = c->asked;
     sw_time now = asked->now > from->came ? asked->now : from->came;
@@ -141,15 +143,15 @@ static enum sw_code live(struct sw_courses *c, const struct sw_engine *from, str
         return err->code;
     c->e[c->which] = e;
     c->begun = SW_DAY_NEVER;
-    pass(c, now, now); /* catch up first: a stopped service has overdue work */
+    advance(c, now, now); /* catch up first: a stopped service has overdue work */
     c->begun = e->today;
-    if (c->which == AS_IT_WOULD_BE) {
+    if (c->which == RUN_NEW) {
         sw_engine_set_rules(e, sw_ruleset_ref(asked->rules));
         apply(c, SW_IN_RULES, now, sw_str(sw_ruleset_digest(asked->rules)));
-        pass(c, now, now);
+        advance(c, now, now);
     }
     if (asked->until > e->today)
-        pass(c, now, sw_zone_midnight(asked->rules->schema->zone, asked->until + 1) - 1);
+        advance(c, now, sw_zone_midnight(asked->rules->schema->zone, asked->until + 1) - 1);
     return SW_OK;
 }
 
@@ -188,7 +190,7 @@ static void sooner(sw_day *first, sw_day after, sw_day day)
         *first = day;
 }
 
-static sw_day day_behind(sw_day last)
+static sw_day day_after(sw_day last)
 {
     return last == SW_DAY_NEVER ? SW_DAY_NEVER : last + 1;
 }
@@ -207,7 +209,7 @@ static void find_ahead(const struct sw_ruleset *rs, const struct sw_ruleset *oth
     for (size_t i = 0; i < rs->n_overrides; i++) {
         if (!has_override(other, rs, &rs->override[i])) {
             sooner(first, day, rs->override[i].from);
-            sooner(first, day, day_behind(rs->override[i].until));
+            sooner(first, day, day_after(rs->override[i].until));
         }
     }
     for (size_t i = 0; i < rs->n_rules; i++) {
@@ -216,7 +218,7 @@ static void find_ahead(const struct sw_ruleset *rs, const struct sw_ruleset *oth
         if (same == SW_NONE || other->rule[same].from != rs->rule[i].from)
             sooner(first, day, rs->rule[i].from);
         if (same == SW_NONE || other->rule[same].until != rs->rule[i].until)
-            sooner(first, day, day_behind(rs->rule[i].until));
+            sooner(first, day, day_after(rs->rule[i].until));
     }
 }
 
@@ -233,7 +235,7 @@ static void put_ahead(const struct sw_ruleset *old, const struct sw_ruleset *now
 
 /* ---- entry point -------------------------------------------------------------------------- */
 
-static void free_counted(struct sw_counted *c)
+static void free_counted(struct sw_count_diff *c)
 {
     sw_intern_free(&c->text);
     free(c->n);
@@ -242,7 +244,7 @@ static void free_counted(struct sw_counted *c)
 enum sw_code sw_engine_preview(const struct sw_engine *e, const struct sw_preview *asked,
                                struct sw_buf *out, uint64_t *digest, struct sw_err *err)
 {
-    struct sw_courses c = {.asked = asked};
+    struct sw_preview_runs c = {.asked = asked};
     struct sw_jw w = {.out = out};
     enum sw_code rc = SW_OK;
 
@@ -254,18 +256,18 @@ enum sw_code sw_engine_preview(const struct sw_engine *e, const struct sw_previe
                          "it has ended"));
     sw_intern_init(&c.kinds.text, (struct sw_hash_key){0, 0});
     sw_intern_init(&c.receivers.text, (struct sw_hash_key){0, 0});
-    for (c.which = 0; c.which < COURSES && rc == SW_OK; c.which++)
-        rc = live(&c, e, err);
+    for (c.which = 0; c.which < RUNS && rc == SW_OK; c.which++)
+        rc = simulate(&c, e, err);
     if (rc == SW_OK) {
         sw_jw_object(&w);
         sw_preview_put(&c, &w);
         sw_preview_put_ending(&c, &w);
-        put_ahead(e->rules, asked->rules, c.e[AS_IT_WOULD_BE]->today, &w);
+        put_ahead(e->rules, asked->rules, c.e[RUN_NEW]->today, &w);
         sw_jw_end(&w);
     }
     if (rc == SW_OK && digest != NULL)
-        *digest = sw_engine_digest(c.e[AS_IT_WOULD_BE]);
-    for (int i = 0; i < COURSES; i++)
+        *digest = sw_engine_digest(c.e[RUN_NEW]);
+    for (int i = 0; i < RUNS; i++)
         sw_engine_free(c.e[i]);
     free_counted(&c.kinds);
     free_counted(&c.receivers);

@@ -6,31 +6,31 @@
 #include <shouwang/base/json.h>
 #include <shouwang/explain/preview.h>
 
-enum { AS_IT_IS, AS_IT_WOULD_BE, COURSES };
+enum { RUN_ACTIVE, RUN_NEW, RUNS };
 
 /* For each distinct string, its count with the new rules minus its count with the active rules. */
-struct sw_counted {
+struct sw_count_diff {
     struct sw_intern text;
     int64_t *n; /* the differences, indexed by the string's number in `text` */
     size_t cap;
 };
 
-struct sw_courses {
+struct sw_preview_runs {
     const struct sw_preview *asked;
-    struct sw_engine *e[COURSES]; /* the two engine copies; owned by this struct */
-    int which;                    /* index in `e` of the copy that is being simulated */
+    struct sw_engine *e[RUNS]; /* the two engine copies; owned by this struct */
+    int which;                 /* index in `e` of the copy that is being simulated */
     /* Day of the simulated activation. SW_DAY_NEVER while the copy is still catching up with the
      * clock; messages and tasks are not counted until then. */
     sw_day begun;
-    struct sw_counted kinds, receivers; /* differences in messages, by kind and by recipient */
-    int64_t tasks, tasks_ended;         /* additional tasks opened and closed with the new rules */
+    struct sw_count_diff kinds, receivers; /* differences in messages, by kind and by recipient */
+    int64_t tasks, tasks_ended; /* additional tasks opened and closed with the new rules */
     /* the additional opened tasks that come from rules with `storm: false` */
     int64_t tasks_listed;
 };
 
 /* Writes the differences between the two runs as members of the open JSON object. */
-void sw_preview_put(const struct sw_courses *courses, struct sw_jw *w);
+void sw_preview_put(const struct sw_preview_runs *runs, struct sw_jw *w);
 /* Writes the JSON member `ending`: the orange and red cases that the new rules would close. */
-void sw_preview_put_ending(const struct sw_courses *courses, struct sw_jw *w);
+void sw_preview_put_ending(const struct sw_preview_runs *runs, struct sw_jw *w);
 
 #endif

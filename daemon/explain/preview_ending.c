@@ -39,10 +39,10 @@ static void put_case(struct sw_engine *e, uint32_t index, struct sw_jw *w)
     sw_arena_reset(&e->arena);
 }
 
-void sw_preview_put_ending(const struct sw_courses *courses, struct sw_jw *w)
+void sw_preview_put_ending(const struct sw_preview_runs *runs, struct sw_jw *w)
 {
-    struct sw_engine *from = courses->e[AS_IT_IS];
-    const struct sw_engine *to = courses->e[AS_IT_WOULD_BE];
+    struct sw_engine *from = runs->e[RUN_ACTIVE];
+    const struct sw_engine *to = runs->e[RUN_NEW];
     struct sw_buf listed = {0};
     char code[65];
     int64_t n = 0;

@@ -32,12 +32,12 @@ struct comparison {
     struct sw_engine *from, *to;
     struct row row[ROWS_MAX];
     uint32_t n_rows;
-    uint32_t row_of[COURSES][RULES_MAX]; /* index in `row`, by run and rule index */
-    uint8_t level[LEVELS_MAX + 1];       /* maps an old level number to the new one */
-    uint8_t mark[ROWS_MAX];              /* flags of the subject being compared, by row */
-    struct total total[2];               /* [0] households, [1] areas */
-    SW_ROWS(uint32_t) moved;             /* subjects with a changed level, score or hit */
-    int64_t *town[2];                    /* by township: households that rise [0] and fall [1] */
+    uint32_t row_of[RUNS][RULES_MAX]; /* index in `row`, by run and rule index */
+    uint8_t level[LEVELS_MAX + 1];    /* maps an old level number to the new one */
+    uint8_t mark[ROWS_MAX];           /* flags of the subject being compared, by row */
+    struct total total[2];            /* [0] households, [1] areas */
+    SW_ROWS(uint32_t) moved;          /* subjects with a changed level, score or hit */
+    int64_t *town[2];                 /* by township: households that rise [0] and fall [1] */
     struct sw_jw *w;
 };
 
@@ -49,13 +49,13 @@ static void pair_rules(struct comparison *c)
     const struct sw_ruleset *now = c->to->rules;
 
     for (uint32_t i = 0; i < now->n_rules; i++) {
-        c->row_of[AS_IT_WOULD_BE][i] = c->n_rows;
+        c->row_of[RUN_NEW][i] = c->n_rows;
         c->row[c->n_rows++].rule = &now->rule[i];
     }
     for (uint32_t i = 0; i < old->n_rules; i++) {
         uint32_t same = sw_rule_find(now, old->rule[i].name);
 
-        c->row_of[AS_IT_IS][i] = same == SW_NONE ? c->n_rows : same;
+        c->row_of[RUN_ACTIVE][i] = same == SW_NONE ? c->n_rows : same;
         if (same == SW_NONE)
             c->row[c->n_rows++].rule = &old->rule[i];
     }
@@ -75,8 +75,8 @@ static void pair_levels(struct comparison *c)
 
 static void mark(struct comparison *c, const struct sw_engine *e, int which, uint32_t subject)
 {
-    uint8_t counts = which == AS_IT_IS ? COUNTED_BEFORE : COUNTS;
-    uint8_t waits = which == AS_IT_IS ? WAITED_BEFORE : WAITS_NOW;
+    uint8_t counts = which == RUN_ACTIVE ? COUNTED_BEFORE : COUNTS;
+    uint8_t waits = which == RUN_ACTIVE ? WAITED_BEFORE : WAITS_NOW;
     size_t n;
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
@@ -93,8 +93,8 @@ static void mark(struct comparison *c, const struct sw_engine *e, int which, uin
 static void mark_both(struct comparison *c, uint32_t subject)
 {
     memset(c->mark, 0, c->n_rows);
-    mark(c, c->from, AS_IT_IS, subject);
-    mark(c, c->to, AS_IT_WOULD_BE, subject);
+    mark(c, c->from, RUN_ACTIVE, subject);
+    mark(c, c->to, RUN_NEW, subject);
 }
 
 static bool begins(uint8_t mark)
@@ -331,7 +331,7 @@ static void put_moved(struct comparison *c, uint32_t subject)
 }
 
 /* Returns 0 if the subject's level rises, 1 if it falls, and 2 if it is unchanged. */
-static int way_of(const struct comparison *c, uint32_t subject)
+static int direction_of(const struct comparison *c, uint32_t subject)
 {
     int rise = level_after(c, subject) - level_before(c, subject);
 
@@ -347,8 +347,8 @@ static int compare_moved(const void *a, const void *b, void *comparison)
     uint32_t y = *(const uint32_t *)b;
     double more = sw_score(c->to, x) - sw_score(c->to, y);
 
-    if (way_of(c, x) != way_of(c, y))
-        return way_of(c, x) - way_of(c, y);
+    if (direction_of(c, x) != direction_of(c, y))
+        return direction_of(c, x) - direction_of(c, y);
     if (level_after(c, x) != level_after(c, y))
         return level_after(c, y) - level_after(c, x);
     if (more < 0 || more > 0)
@@ -376,7 +376,7 @@ static void count_notices(const struct sw_notices *m, int64_t sign, int64_t wait
     }
 }
 
-static void put_kinds(struct sw_jw *w, const struct sw_counted *c)
+static void put_kinds(struct sw_jw *w, const struct sw_count_diff *c)
 {
     sw_jw_key(w, "kinds");
     sw_jw_array(w);
@@ -391,15 +391,15 @@ static void put_kinds(struct sw_jw *w, const struct sw_counted *c)
     sw_jw_end(w);
 }
 
-static void put_messages(struct comparison *c, const struct sw_courses *courses)
+static void put_messages(struct comparison *c, const struct sw_preview_runs *runs)
 {
     int64_t waiting[WAITS] = {0};
     int64_t more = 0;
     int64_t fewer = 0;
     int64_t receivers = 0;
 
-    for (uint32_t i = 0; i < courses->receivers.text.count; i++) {
-        int64_t n = courses->receivers.n[i];
+    for (uint32_t i = 0; i < runs->receivers.text.count; i++) {
+        int64_t n = runs->receivers.n[i];
 
         more += n > 0 ? n : 0;
         fewer += n < 0 ? -n : 0;
@@ -412,7 +412,7 @@ static void put_messages(struct comparison *c, const struct sw_courses *courses)
     sw_jw_member_int(c->w, "more", more);
     sw_jw_member_int(c->w, "fewer", fewer);
     sw_jw_member_int(c->w, "receivers", receivers);
-    put_kinds(c->w, &courses->kinds);
+    put_kinds(c->w, &runs->kinds);
     sw_jw_member_int(c->w, "put_off",
                      waiting[WAIT_QUIET] + waiting[WAIT_GROUP] + waiting[WAIT_BUDGET]);
     sw_jw_member_int(c->w, "questions", waiting[WAIT_MORNING]);
@@ -424,7 +424,7 @@ static void put_messages(struct comparison *c, const struct sw_courses *courses)
 /* Counts the households that have a level by the number of votes that a new case would need before
  * a visit: none, one or more. Existing answers remain valid after a change of rules, so the
  * immediate effects alone would hide the long-term cost of different thresholds. */
-static void put_ways(struct sw_jw *w, const char *key, const struct sw_engine *e)
+static void put_votes_needed(struct sw_jw *w, const char *key, const struct sw_engine *e)
 {
     static const char *const names[] = {"go", "one", "more"};
     int64_t n[SW_COUNTOF(names)] = {0};
@@ -466,7 +466,7 @@ static void put_storms(struct comparison *c)
     sw_jw_end(c->w);
 }
 
-static void put_work(struct comparison *c, const struct sw_courses *courses)
+static void put_work(struct comparison *c, const struct sw_preview_runs *runs)
 {
     int64_t opened = (int64_t)c->to->cases.n - c->from->cases.n;
     int64_t open = (int64_t)c->to->open.n - c->from->open.n;
@@ -479,20 +479,20 @@ static void put_work(struct comparison *c, const struct sw_courses *courses)
     sw_jw_end(c->w);
     sw_jw_key(c->w, "tasks");
     sw_jw_object(c->w);
-    sw_jw_member_int(c->w, "opened", courses->tasks);
-    sw_jw_member_int(c->w, "closed", courses->tasks_ended);
-    sw_jw_member_int(c->w, "listed", courses->tasks_listed);
+    sw_jw_member_int(c->w, "opened", runs->tasks);
+    sw_jw_member_int(c->w, "closed", runs->tasks_ended);
+    sw_jw_member_int(c->w, "listed", runs->tasks_listed);
     sw_jw_end(c->w);
 }
 
 /* ---- entry point -------------------------------------------------------------------------- */
 
-void sw_preview_put(const struct sw_courses *courses, struct sw_jw *w)
+void sw_preview_put(const struct sw_preview_runs *runs, struct sw_jw *w)
 {
     struct comparison *c = sw_calloc(1, sizeof(*c));
 
-    c->from = courses->e[AS_IT_IS];
-    c->to = courses->e[AS_IT_WOULD_BE];
+    c->from = runs->e[RUN_ACTIVE];
+    c->to = runs->e[RUN_NEW];
     c->w = w;
     for (int i = 0; i < 2; i++)
         c->town[i] = sw_calloc(c->to->places.n + 1, sizeof(*c->town[i]));
@@ -506,12 +506,12 @@ void sw_preview_put(const struct sw_courses *courses, struct sw_jw *w)
     put_total(c, "areas", &c->total[1]);
     put_rules(c);
     put_towns(c);
-    put_work(c, courses);
-    put_messages(c, courses);
-    put_ways(c->w, "ways_now", c->from);
-    put_ways(c->w, "ways_then", c->to);
+    put_work(c, runs);
+    put_messages(c, runs);
+    put_votes_needed(c->w, "ways_now", c->from);
+    put_votes_needed(c->w, "ways_then", c->to);
     put_storms(c);
-    put_list(c, courses->asked->listed);
+    put_list(c, runs->asked->listed);
     for (int i = 0; i < 2; i++)
         free(c->town[i]);
     free(c->moved.at);

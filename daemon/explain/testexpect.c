@@ -15,7 +15,7 @@ static const struct sw_str truth_words[] = {{"false", 5}, {"true", 4}, {"unknown
 static const struct sw_str bool_words[] = {{"false", 5}, {"true", 4}};
 
 /* The household or area that an expectation is checked against. */
-struct look {
+struct target {
     struct sw_trial *t;
     uint32_t subject;
     /* from `of:`; empty for the main household or the area that contains it */
@@ -24,7 +24,7 @@ struct look {
 
 /* ---- reading the engine's state ----------------------------------------------------------- */
 
-static const struct sw_hit *standing_of(const struct look *l, uint32_t rule)
+static const struct sw_hit *find_hit(const struct target *l, uint32_t rule)
 {
     size_t n;
     const struct sw_hit *hits = sw_hits(l->t->e, l->subject, &n);
@@ -36,19 +36,19 @@ static const struct sw_hit *standing_of(const struct look *l, uint32_t rule)
     return NULL;
 }
 
-static const struct sw_hit *hit_of(const struct look *l)
+static const struct sw_hit *hit_of(const struct target *l)
 {
-    const struct sw_hit *hit = standing_of(l, l->t->test->rule);
+    const struct sw_hit *hit = find_hit(l, l->t->test->rule);
 
     return hit != NULL && sw_hit_counts(hit) ? hit : NULL;
 }
 
-static const struct sw_rule *rule_of(const struct look *l)
+static const struct sw_rule *rule_of(const struct target *l)
 {
     return &l->t->e->rules->rule[l->t->test->rule];
 }
 
-static void message_now(const struct look *l, struct sw_buf *out)
+static void message_now(const struct target *l, struct sw_buf *out)
 {
     struct sw_frame f;
     struct sw_value v;
@@ -60,7 +60,7 @@ static void message_now(const struct look *l, struct sw_buf *out)
     sw_arena_reset(&l->t->e->arena);
 }
 
-static enum sw_truth truth_now(const struct look *l, const char **error, struct sw_buf *missing)
+static enum sw_truth truth_now(const struct target *l, const char **error, struct sw_buf *missing)
 {
     struct sw_frame f;
     enum sw_truth truth;
@@ -78,9 +78,9 @@ static enum sw_truth truth_now(const struct look *l, const char **error, struct 
 /* ---- describing failures ------------------------------------------------------------------ */
 
 /* Records an unmet expectation, in the form "rules/health.yaml:27: 2024-05-20: …". */
-static void unmet(struct look *l, const struct sw_yaml *at, const char *fmt, ...) SW_PRINTF(3, 4);
+static void unmet(struct target *l, const struct sw_yaml *at, const char *fmt, ...) SW_PRINTF(3, 4);
 
-static void unmet(struct look *l, const struct sw_yaml *at, const char *fmt, ...)
+static void unmet(struct target *l, const struct sw_yaml *at, const char *fmt, ...)
 {
     struct sw_buf text = {0};
     char day[SW_DATE_SIZE];
@@ -90,8 +90,8 @@ static void unmet(struct look *l, const struct sw_yaml *at, const char *fmt, ...
     sw_buf_vprintf(&text, fmt, ap);
     va_end(ap);
     sw_date_format(l->t->e->today, day);
-    sw_trial_fault(l->t, at, "%s%s%.*s: %s", day, l->name.n > 0 ? " " : "", SW_STR_ARG(l->name),
-                   text.p);
+    sw_trial_fail(l->t, at, "%s%s%.*s: %s", day, l->name.n > 0 ? " " : "", SW_STR_ARG(l->name),
+                  text.p);
     sw_buf_free(&text);
 }
 
@@ -100,29 +100,29 @@ static const char *points_text(double points, char out[SW_DOUBLE_SIZE])
     return sw_double_format(round(points * 100) / 100, out);
 }
 
-static void tell_rules_on(const struct look *l, struct sw_buf *out)
+static void describe_hits(const struct target *l, struct sw_buf *out)
 {
     char text[SW_DOUBLE_SIZE];
     size_t n;
     const struct sw_hit *hits = sw_hits(l->t->e, l->subject, &n);
-    size_t told = 0;
+    size_t listed = 0;
 
     for (size_t i = 0; i < n; i++) {
         if (sw_hit_counts(&hits[i]))
-            sw_buf_printf(out, "%s%.*s %s", told++ == 0 ? "" : ", ",
+            sw_buf_printf(out, "%s%.*s %s", listed++ == 0 ? "" : ", ",
                           SW_STR_ARG(l->t->e->rules->rule[hits[i].rule].name),
                           points_text(hits[i].score, text));
     }
-    if (told == 0)
+    if (listed == 0)
         sw_buf_cstr(out, _("none"));
 }
 
-static void tell_rule(const struct look *l, struct sw_buf *out)
+static void describe_rule(const struct target *l, struct sw_buf *out)
 {
     static const char *const states[] = {N_("off"), N_("waiting for its days (for:)"), N_("on"),
                                          N_("on, kept by keep:"),
                                          N_("held while a feed is silent")};
-    const struct sw_hit *hit = standing_of(l, l->t->test->rule);
+    const struct sw_hit *hit = find_hit(l, l->t->test->rule);
     struct sw_buf missing = {0};
     struct sw_buf message = {0};
     const char *error = NULL;
@@ -144,7 +144,7 @@ static void tell_rule(const struct look *l, struct sw_buf *out)
     sw_buf_free(&message);
 }
 
-static struct sw_str subject_name(const struct look *l)
+static struct sw_str subject_name(const struct target *l)
 {
     if (sw_is_area(l->subject))
         return sw_area_name(&l->t->e->registry, sw_area_of(l->subject));
@@ -153,75 +153,76 @@ static struct sw_str subject_name(const struct look *l)
 
 /* Appends the state of the test's rule and the subject's score, level and hits to the failure
  * text. */
-static void tell_standing(const struct look *l)
+static void describe_state(const struct target *l)
 {
     struct sw_trial *t = l->t;
     struct sw_buf *out = &t->failures;
     char text[SW_DOUBLE_SIZE];
 
     if (t->test->rule != SW_NONE)
-        tell_rule(l, out);
+        describe_rule(l, out);
     sw_buf_printf(out, _("    %.*s: score %s, level %s, rules on: "), SW_STR_ARG(subject_name(l)),
                   points_text(sw_score(t->e, l->subject), text),
                   t->e->rules->level[sw_subject_of(t->e, l->subject)->level].name.p);
-    tell_rules_on(l, out);
+    describe_hits(l, out);
     sw_buf_char(out, '\n');
 }
 
 /* ---- comparing ---------------------------------------------------------------------------- */
 
-static void compare_number(struct look *l, const struct sw_yaml *want, const char *what, double got)
+static void compare_number(struct target *l, const struct sw_yaml *want, const char *what,
+                           double got)
 {
     double d = 0;
     char text[SW_DOUBLE_SIZE];
-    char room[SW_NUMBER_SIZE];
+    char plain[SW_NUMBER_SIZE];
 
-    if (!sw_double_parse(sw_number_plain(want->text, room), &d) || fabs(d - got) >= 0.005)
+    if (!sw_double_parse(sw_number_plain(want->text, plain), &d) || fabs(d - got) >= 0.005)
         unmet(l, want, _("%s should be %s, not %s"), what, want->text.p, points_text(got, text));
 }
 
-static void compare_word(struct look *l, const struct sw_yaml *want, const char *what,
+static void compare_word(struct target *l, const struct sw_yaml *want, const char *what,
                          struct sw_str got)
 {
     if (!sw_str_eq(want->text, got))
         unmet(l, want, _("%s should be %s, not %.*s"), what, want->text.p, SW_STR_ARG(got));
 }
 
-static void compare_score(struct look *l, const struct sw_yaml *want)
+static void compare_score(struct target *l, const struct sw_yaml *want)
 {
     compare_number(l, want, _("the score"), sw_score(l->t->e, l->subject));
 }
 
-static void compare_points(struct look *l, const struct sw_yaml *want)
+static void compare_points(struct target *l, const struct sw_yaml *want)
 {
     compare_number(l, want, _("the points"), hit_of(l) == NULL ? 0 : hit_of(l)->score);
 }
 
-static void compare_level(struct look *l, const struct sw_yaml *want)
+static void compare_level(struct target *l, const struct sw_yaml *want)
 {
     compare_word(l, want, _("the level"),
                  l->t->e->rules->level[sw_subject_of(l->t->e, l->subject)->level].name);
 }
 
-static void compare_alert(struct look *l, const struct sw_yaml *want)
+static void compare_alert(struct target *l, const struct sw_yaml *want)
 {
     const struct sw_engine *e = l->t->e;
     uint32_t index = sw_subject_of(e, l->subject)->newest_case;
-    bool is_told = index != SW_NONE &&
-                   sw_zone_day(e->rules->schema->zone, e->cases.at[index].told_at) == e->today;
+    bool is_notified = index != SW_NONE &&
+                       sw_zone_day(e->rules->schema->zone, e->cases.at[index].told_at) == e->today;
 
     compare_word(l, want, _("the alert"),
-                 e->rules->level[is_told ? e->cases.at[index].told_level : 0].name);
+                 e->rules->level[is_notified ? e->cases.at[index].told_level : 0].name);
 }
 
-static void compare_truth(struct look *l, const struct sw_yaml *want)
+static void compare_truth(struct target *l, const struct sw_yaml *want)
 {
     compare_word(l, want, _("the condition"), truth_words[truth_now(l, NULL, NULL)]);
 }
 
 /* Checks whether the test's rule has opened a task. An area rule opens tasks for the households it
  * lists, so a task for any household counts. */
-static void compare_task(struct look *l, const struct sw_yaml *want)
+static void compare_task(struct target *l, const struct sw_yaml *want)
 {
     bool is_area = sw_is_area(l->subject);
     struct sw_str id =
@@ -239,14 +240,15 @@ static void put_name(struct sw_buf *out, struct sw_str name)
     sw_buf_printf(out, "%s%.*s", out->n == 0 ? "" : ", ", SW_STR_ARG(name));
 }
 
-static void compare_listed(struct look *l, const struct sw_yaml *want)
+static void compare_listed(struct target *l, const struct sw_yaml *want)
 {
     struct sw_engine *e = l->t->e;
     struct sw_buf chosen = {0};
     struct sw_buf names = {0};
     struct sw_buf wanted = {0};
-    size_t n =
-        hit_of(l) == NULL ? 0 : sw_chosen(e, sw_area_of(l->subject), l->t->test->rule, &chosen);
+    size_t n = hit_of(l) == NULL
+                   ? 0
+                   : sw_listed_households(e, sw_area_of(l->subject), l->t->test->rule, &chosen);
     size_t expected = 0;
 
     sw_arena_reset(&e->arena);
@@ -268,7 +270,7 @@ static void compare_listed(struct look *l, const struct sw_yaml *want)
     sw_buf_free(&wanted);
 }
 
-static void compare_message(struct look *l, const struct sw_yaml *want)
+static void compare_message(struct target *l, const struct sw_yaml *want)
 {
     struct sw_buf message = {0};
 
@@ -279,7 +281,7 @@ static void compare_message(struct look *l, const struct sw_yaml *want)
 
 /* ---- kinds of expectation ----------------------------------------------------------------- */
 
-static void (*const compare[EXPECTABLE])(struct look *l, const struct sw_yaml *want) = {
+static void (*const compare[EXPECTABLE])(struct target *l, const struct sw_yaml *want) = {
     [EXPECT_SCORE] = compare_score,     [EXPECT_LEVEL] = compare_level,
     [EXPECT_ALERT] = compare_alert,     [EXPECT_POINTS] = compare_points,
     [EXPECT_TRUTH] = compare_truth,     [EXPECT_TASK] = compare_task,
@@ -313,7 +315,7 @@ bool sw_test_is_of_rule(const struct sw_test *test)
 
 /* ---- one day ------------------------------------------------------------------------------ */
 
-static void expect_entry(struct look *l, const struct sw_yaml *want)
+static void expect_entry(struct target *l, const struct sw_yaml *want)
 {
     for (size_t i = 0; i < EXPECTABLE; i++) {
         if (sw_str_is(want->key, sw_expectable[i])) {
@@ -325,7 +327,7 @@ static void expect_entry(struct look *l, const struct sw_yaml *want)
 
 /* Sets l->subject for an area rule. Starts at the named area, or else at the household's area, and
  * goes up to the kind of area that the rule is about. Returns false if there is none. */
-static bool find_area(struct look *l, uint32_t household)
+static bool find_area(struct target *l, uint32_t household)
 {
     const struct sw_registry *r = &l->t->e->registry;
     uint32_t area = l->name.n > 0 ? sw_registry_area(r, l->name) : SW_NONE;
@@ -340,7 +342,7 @@ static bool find_area(struct look *l, uint32_t household)
     return false;
 }
 
-static bool find_subject(struct look *l)
+static bool find_subject(struct target *l)
 {
     uint32_t household = sw_registry_household(&l->t->e->registry,
                                                l->name.n > 0 ? l->name : SW_STR(SW_MAIN_HOUSEHOLD));
@@ -351,7 +353,7 @@ static bool find_subject(struct look *l)
     return household != SW_NONE;
 }
 
-static void expect_rule(struct look *l, const struct sw_yaml *want)
+static void expect_rule(struct target *l, const struct sw_yaml *want)
 {
     l->t->expectations++;
     if (sw_str_is(want->text, "off") && hit_of(l) != NULL)
@@ -365,13 +367,13 @@ static void expect_rule(struct look *l, const struct sw_yaml *want)
 static void expect_one(struct sw_trial *t, const struct sw_yaml *want)
 {
     const struct sw_yaml *of = sw_yaml_get(want, "of");
-    struct look l = {.t = t};
+    struct target l = {.t = t};
     size_t before = t->failures.n;
 
     if (of != NULL && !sw_str_is(of->text, SW_MAIN_HOUSEHOLD))
         l.name = of->text;
     if (!find_subject(&l)) {
-        sw_trial_fault(t, want, _("nothing here is called %.*s"), SW_STR_ARG(l.name));
+        sw_trial_fail(t, want, _("nothing here is called %.*s"), SW_STR_ARG(l.name));
         return;
     }
     if (want->kind == SW_YSCALAR)
@@ -379,7 +381,7 @@ static void expect_one(struct sw_trial *t, const struct sw_yaml *want)
     for (const struct sw_yaml *v = want->first; v != NULL; v = v->next)
         expect_entry(&l, v);
     if (t->failures.n > before)
-        tell_standing(&l);
+        describe_state(&l);
 }
 
 void sw_trial_expect(struct sw_trial *t, const struct sw_yaml *want)

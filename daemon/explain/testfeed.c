@@ -35,7 +35,7 @@ static void feed(struct sw_trial *t, enum sw_input_kind kind, sw_time now, struc
     struct sw_err err = {.code = SW_OK};
 
     if (sw_engine_apply(t->e, &in, &t->fx, &why, &err) == SW_VERDICT_REJECTED)
-        sw_trial_fault(t, t->at, "%s", err.text);
+        sw_trial_fail(t, t->at, "%s", err.text);
     note_tasks(t);
 }
 
@@ -53,7 +53,7 @@ static void tick(struct sw_trial *t, sw_day day)
     feed(t, SW_IN_TICK, noon > t->e->came ? noon : t->e->came, sw_str(sw_date_format(day, text)));
 }
 
-void sw_trial_pass_to(struct sw_trial *t, sw_day day)
+void sw_trial_advance_to(struct sw_trial *t, sw_day day)
 {
     while (sw_engine_due(t->e) <= day)
         tick(t, sw_engine_due(t->e) > t->e->today ? sw_engine_due(t->e) : t->e->today);
@@ -132,7 +132,7 @@ static void register_area(struct sw_trial *t, struct sw_str code, struct sw_str 
 
 /* Registers a village and its township, and returns the village's code. The code is the name; if
  * another township already has a village of that name, the township's name is prepended. */
-static struct sw_str settle_village(struct sw_trial *t, struct sw_str town, struct sw_str name)
+static struct sw_str register_village(struct sw_trial *t, struct sw_str town, struct sw_str name)
 {
     const struct sw_registry *r = &t->e->registry;
     uint32_t there;
@@ -162,8 +162,8 @@ static struct sw_str place_of(struct sw_trial *t, const struct sw_yaml *facts)
     struct sw_str town = fact_text(facts, "township", t->town);
     bool is_near = sw_str_eq(town, t->town);
 
-    return settle_village(t, town,
-                          fact_text(facts, "village", is_near ? t->village : SW_STR("某村")));
+    return register_village(t, town,
+                            fact_text(facts, "village", is_near ? t->village : SW_STR("某村")));
 }
 
 /* Sends a registry.household event. An empty `area` leaves the household's area unchanged. */
@@ -312,30 +312,30 @@ void sw_trial_feed(struct sw_trial *t, const struct sw_moment *m)
 
 /* ---- test setup --------------------------------------------------------------------------- */
 
-static void settle_household(struct sw_trial *t, const struct sw_moment *m, struct sw_str id)
+static void register_household(struct sw_trial *t, const struct sw_moment *m, struct sw_str id)
 {
     if (sw_registry_household(&t->e->registry, id) == SW_NONE)
         feed_facts(t, m, id, place_of(t, m->data));
 }
 
 /* Registers a household unless it exists. If `facts` is NULL, only its village is set. */
-static void settle_with(struct sw_trial *t, const struct sw_yaml *facts, struct sw_str id)
+static void register_with_facts(struct sw_trial *t, const struct sw_yaml *facts, struct sw_str id)
 {
     struct sw_moment m = {.kind = MOMENT_FACTS, .y = facts, .data = facts, .on = t->e->today};
 
     if (facts == NULL)
         m.y = t->test->y;
-    settle_household(t, &m, id);
+    register_household(t, &m, id);
 }
 
-static void settle_mentioned(struct sw_trial *t, const struct sw_moment *m, struct sw_str id)
+static void register_mentioned(struct sw_trial *t, const struct sw_moment *m, struct sw_str id)
 {
     (void)m;
-    settle_with(t, NULL, id);
+    register_with_facts(t, NULL, id);
 }
 
 /* Marks every feed as always up to date, except those that the test lists under `stale:`. */
-static void settle_feeds(struct sw_trial *t)
+static void setup_feeds(struct sw_trial *t)
 {
     const struct sw_schema *s = t->e->rules->schema;
     const struct sw_yaml *stale = sw_yaml_get(t->test->y, "stale");
@@ -350,27 +350,27 @@ static void settle_feeds(struct sw_trial *t)
     }
 }
 
-void sw_trial_settle(struct sw_trial *t)
+void sw_trial_setup(struct sw_trial *t)
 {
     const struct sw_test *test = t->test;
     const struct sw_yaml *main = sw_yaml_get(test->y, "household");
     const struct sw_yaml *further = sw_yaml_get(test->y, "households");
 
-    settle_feeds(t);
+    setup_feeds(t);
     tick(t, test->moment[0].day - 1);
     t->town = fact_text(main, "township", SW_STR("某镇"));
     register_area(t, SW_STR("某县"), SW_STR("某县"), SW_STR(""));
-    t->village = settle_village(t, t->town, fact_text(main, "village", SW_STR("某村")));
-    settle_with(t, main, SW_STR(SW_MAIN_HOUSEHOLD));
+    t->village = register_village(t, t->town, fact_text(main, "village", SW_STR("某村")));
+    register_with_facts(t, main, SW_STR(SW_MAIN_HOUSEHOLD));
     for (const struct sw_yaml *y = further == NULL ? NULL : further->first; y != NULL; y = y->next)
-        settle_with(t, y, y->key);
+        register_with_facts(t, y, y->key);
     for (size_t i = 0; i < test->n_moments; i++) {
         const struct sw_moment *m = &test->moment[i];
 
         if (m->area != NULL)
             register_area(t, m->area->text, m->area->text, t->town);
         if (m->kind != MOMENT_EXPECTATION)
-            each_of(t, m, settle_mentioned);
+            each_of(t, m, register_mentioned);
     }
     feed_members(t, sw_yaml_get(test->y, "members"), t->e->today, SW_STR(SW_MAIN_HOUSEHOLD));
 }

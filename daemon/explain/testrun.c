@@ -7,7 +7,7 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-void sw_trial_fault(struct sw_trial *t, const struct sw_yaml *at, const char *fmt, ...)
+void sw_trial_fail(struct sw_trial *t, const struct sw_yaml *at, const char *fmt, ...)
 {
     va_list ap;
 
@@ -20,18 +20,18 @@ void sw_trial_fault(struct sw_trial *t, const struct sw_yaml *at, const char *fm
 
 static void run_moments(struct sw_trial *t)
 {
-    sw_trial_settle(t);
+    sw_trial_setup(t);
     if (t->failures.n > 0) /* the setup failed, so the expectations are meaningless */
         return;
     for (size_t i = 0; i < t->test->n_moments; i++) {
         const struct sw_moment *m = &t->test->moment[i];
 
-        sw_trial_pass_to(t, m->day);
+        sw_trial_advance_to(t, m->day);
         if (m->kind == MOMENT_EXPECTATION)
             sw_trial_expect(t, m->y);
         else
             sw_trial_feed(t, m);
-        sw_trial_pass_to(t, m->day);
+        sw_trial_advance_to(t, m->day);
     }
 }
 

@@ -28,14 +28,14 @@ struct sw_trial {
 
 /* Records an unmet expectation or a mistake in the test, prefixed with the file and line of
  * `at`. */
-void sw_trial_fault(struct sw_trial *t, const struct sw_yaml *at, const char *fmt, ...)
+void sw_trial_fail(struct sw_trial *t, const struct sw_yaml *at, const char *fmt, ...)
     SW_PRINTF(3, 4);
 
 /* Starts the engine on the day before the test's first day, and registers the test's initial areas,
  * households and members. */
-void sw_trial_settle(struct sw_trial *t);
+void sw_trial_setup(struct sw_trial *t);
 /* Advances the engine to `day`, running all work that is due on or before that day. */
-void sw_trial_pass_to(struct sw_trial *t, sw_day day);
+void sw_trial_advance_to(struct sw_trial *t, sw_day day);
 /* Sends one entry of `events:` to the engine, once for each household that it names. A rejected
  * event is recorded as a failure. */
 void sw_trial_feed(struct sw_trial *t, const struct sw_moment *m);
