@@ -506,7 +506,8 @@ static void act_on_case(struct generator *g)
         emit(g, "\n");
         return;
     }
-    while (e->rules->life->move[c->state][acts[act].event].next == LIFE_REFUSED && !one_in(g, 12))
+    while (e->rules->workflow->move[c->state][acts[act].event].next == LIFE_REFUSED &&
+           !one_in(g, 12))
         act = below(g, SW_COUNTOF(acts));
     if (c->acting == SW_NONE || one_in(g, 4))
         emit(g, "act %u %s by=%s\n", c->number, acts[act].words, PICK(g, staff));

@@ -159,7 +159,7 @@ static void check_open_cases(const struct view *v)
             violated(v->checker, "an open case has an owner", "case %u has none", c->number);
         if (next > v->play->now + LONGEST_WAIT_DAYS * DAY || next < e->now)
             violated(v->checker, "an open case has a date", "case %u (%.*s): %s", c->number,
-                     SW_STR_ARG(e->rules->life->state[c->state].name),
+                     SW_STR_ARG(e->rules->workflow->state[c->state].name),
                      next == SW_TIME_NEVER ? "nobody will hear of it"
                      : next < e->now       ? "its date has passed"
                                            : "its date is too far away");
@@ -281,7 +281,7 @@ static void check_ending(const struct view *v, uint32_t index, const struct case
             !is_excused(v->engine, index, s->to))
             violated(v->checker, "everybody alerted hears of the end",
                      "%s was alerted about case %u, but not notified that it ended (%.*s)", s->to,
-                     m->number, SW_STR_ARG(v->engine->rules->life->outcome[m->outcome].name));
+                     m->number, SW_STR_ARG(v->engine->rules->workflow->outcome[m->outcome].name));
     }
 }
 
