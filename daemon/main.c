@@ -10,6 +10,7 @@
 #include "service/activate.h"
 #include "service/rulecheck.h"
 #include <ev.h>
+#include <shouwang/base/clock.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -24,7 +25,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/resource.h>
-#include <time.h>
 #include <unistd.h>
 
 enum {
@@ -62,18 +62,10 @@ struct daemon {
 
 /* ---- time --------------------------------------------------------------------------------- */
 
-static sw_time read_clock(clockid_t id)
-{
-    struct timespec ts;
-
-    clock_gettime(id, &ts);
-    return (sw_time)ts.tv_sec * SW_SECOND + ts.tv_nsec / 1000;
-}
-
 static sw_time now(void *ctx)
 {
     (void)ctx;
-    return read_clock(CLOCK_REALTIME);
+    return sw_realtime();
 }
 
 /* Messages are made, expire and are sent by the county's time; after a restore, when somebody
@@ -83,7 +75,7 @@ static bool county_clock(void *ctx, sw_time *at)
     const struct daemon *d = ctx;
     sw_time off = 0;
 
-    *at = d->service == NULL ? read_clock(CLOCK_REALTIME) : sw_service_clock(d->service, &off);
+    *at = d->service == NULL ? sw_realtime() : sw_service_clock(d->service, &off);
     return off <= 0 &&
            (d->service == NULL || !sw_engine_restored(sw_service_engine(d->service)).holds);
 }
@@ -299,7 +291,7 @@ static void on_watchdog(struct ev_loop *loop, ev_timer *w, int revents)
 {
     struct daemon *d = w->data;
     struct sw_service_counts counts;
-    sw_time t = read_clock(CLOCK_MONOTONIC);
+    sw_time t = sw_monotonic();
     sw_time ran = sw_outbox_last_run(d->outbox);
 
     (void)loop;
@@ -428,7 +420,7 @@ static void wait_for_space(struct daemon *d, struct sw_err *err)
 
 static bool open_part(struct daemon *d)
 {
-    sw_time begun = read_clock(CLOCK_MONOTONIC);
+    sw_time begun = sw_monotonic();
     struct sw_err err;
 
     if (try_open_part(d, &err) == SW_EFULL)
@@ -436,8 +428,7 @@ static bool open_part(struct daemon *d)
     if (d->service == NULL)
         return false;
     use_gateways(d);
-    sw_log(SW_LOG_INFO, "store", "open", "seconds=%.3f",
-           (double)(read_clock(CLOCK_MONOTONIC) - begun) / 1e6);
+    sw_log(SW_LOG_INFO, "store", "open", "seconds=%.3f", (double)(sw_monotonic() - begun) / 1e6);
     d->api.loop = d->loop;
     d->api.service = d->service;
     d->activator = sw_activator_new(&d->api, d->config->rules);

@@ -4,13 +4,13 @@
  * over, so that a failing disk cannot fill the journal. */
 #include <pthread.h>
 #include <shouwang/base/buf.h>
+#include <shouwang/base/clock.h>
 #include <shouwang/base/date.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/utf8.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <time.h>
 
 enum { BURST = 10, REMEMBERED = 64 };
 
@@ -25,14 +25,6 @@ static struct repeat {
     int64_t minute;
     unsigned int count;
 } repeats[REMEMBERED];
-
-static sw_time now(void)
-{
-    struct timespec ts;
-
-    clock_gettime(CLOCK_REALTIME, &ts);
-    return (sw_time)ts.tv_sec * SW_SECOND + ts.tv_nsec / 1000;
-}
 
 /* stderr is the journal when JOURNAL_STREAM names its device and inode: the variable is inherited
  * by those whose stderr is a file or a terminal, too. */
@@ -125,7 +117,7 @@ static bool admit(const char *component, const char *msg, sw_time at, struct sw_
 void sw_log(enum sw_log_level level, const char *component, const char *msg, const char *pairs, ...)
 {
     struct sw_buf line = {0};
-    sw_time at = now();
+    sw_time at = sw_realtime();
     va_list ap;
 
     if (level < sw_log_level)

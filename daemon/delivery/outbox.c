@@ -7,6 +7,7 @@
  * Waits pass by the steady clock; a message is made and expires by the log's. The timer never
  * sleeps longer than TICK, to notice what the sink says of clocks and pauses. */
 #include "outbox_internal.h"
+#include <shouwang/base/clock.h>
 #include <stdlib.h>
 #include <time.h>
 
@@ -19,11 +20,9 @@ const int32_t sw_age_minutes[SW_AGES - 1] = {1, 5, 20, 60, 6 * 60, 24 * 60};
 
 struct sw_moment sw_outbox_clocks(const struct sw_outbox *o)
 {
-    struct timespec ts;
     struct sw_moment now;
 
-    clock_gettime(CLOCK_MONOTONIC, &ts);
-    now.steady = (sw_time)ts.tv_sec * SW_SECOND + ts.tv_nsec / 1000;
+    now.steady = sw_monotonic();
     now.is_certain = o->sink.clock(o->sink.ctx, &now.log);
     return now;
 }

@@ -8,12 +8,12 @@
  *
  * Gateways limit how often a token is fetched, so all who need it wait for one request. */
 #include "talk.h"
+#include <shouwang/base/clock.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
-#include <time.h>
 
 /* Bytes of the answer to a batch or a poll. Parsed JSON can take 40 times its size. */
 enum { ANSWER_MAX = 1 << 20 };
@@ -28,17 +28,9 @@ struct token {
     STAILQ_HEAD(waiters, talk) waiting; /* not empty: it is being fetched */
 };
 
-static sw_time read_clock(clockid_t clock)
-{
-    struct timespec ts;
-
-    clock_gettime(clock, &ts);
-    return (sw_time)ts.tv_sec * SW_SECOND + ts.tv_nsec / 1000;
-}
-
 sw_time sw_steady_now(void)
 {
-    return read_clock(CLOCK_MONOTONIC);
+    return sw_monotonic();
 }
 
 struct sw_outcome sw_unfit(struct sw_str why)
@@ -139,7 +131,7 @@ static void say(struct talk *t, struct sw_str token)
     struct sw_http_request r;
 
     t->attempt.token = sw_arena_str(&t->arena, token);
-    t->attempt.now = read_clock(CLOCK_REALTIME);
+    t->attempt.now = sw_realtime();
     if (t->gw->profile->needs_random)
         sw_random(t->attempt.random, sizeof(t->attempt.random));
     if (!sw_eval_request(&e, &r)) {

@@ -8,6 +8,7 @@
 #include "curve.h"
 #include "zframe.h"
 #include <errno.h>
+#include <shouwang/base/clock.h>
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -15,7 +16,6 @@
 #include <shouwang/intake/publisher.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <time.h>
 #include <unistd.h>
 #include <zmq.h>
 
@@ -52,14 +52,6 @@ struct sw_publisher {
     struct sw_publisher_counts counts;
     struct sw_err error; /* what the daemon said is wrong with us */
 };
-
-static sw_time monotonic(void)
-{
-    struct timespec ts;
-
-    clock_gettime(CLOCK_MONOTONIC, &ts);
-    return (sw_time)ts.tv_sec * SW_SECOND + ts.tv_nsec / 1000;
-}
 
 /* ---- batches ------------------------------------------------------------------------------ */
 
@@ -112,7 +104,7 @@ void sw_publisher_ask(struct sw_publisher *p)
     }
     p->greeted = false;
     if (zframe_send_all(p->socket, hello, n)) /* else again as soon as the connection stands */
-        p->asked = monotonic();
+        p->asked = sw_monotonic();
 }
 
 static void send_unanswered(struct sw_publisher *p)
@@ -271,7 +263,7 @@ static void read_answers(struct sw_publisher *p)
     while (zframes_receive(p->socket, &p->answer, FRAMES_MAX)) {
         const struct zframes *f = &p->answer;
 
-        p->heard = monotonic();
+        p->heard = sw_monotonic();
         for (size_t i = 0; i < SW_COUNTOF(answers) && sw_str_is(zframes_at(f, 0), "SW1"); i++) {
             if (sw_str_is(zframes_at(f, 1), answers[i].name))
                 answers[i].handle(p, f);
@@ -313,7 +305,7 @@ static enum sw_code turn(struct sw_publisher *p, int fd, sw_time wait, struct sw
     if (zmq_poll(items, fd < 0 ? 1 : 2, (long)(wait / 1000)) < 0 && errno != EINTR)
         return sw_fail(err, SW_EIO, "%s", zmq_strerror(errno));
     read_answers(p);
-    now = monotonic();
+    now = sw_monotonic();
     if (p->error.code != SW_OK) {
         *err = p->error;
         return err->code;
@@ -365,7 +357,7 @@ enum sw_code sw_publisher_open(struct sw_publisher **out, const struct sw_publis
         curve_client(p->socket, conf->key, conf->server_key);
         p->monitor = zframe_monitor(p->ctx, p->socket, ZMQ_EVENT_HANDSHAKE_FAILED_AUTH);
     }
-    p->heard = monotonic();
+    p->heard = sw_monotonic();
     *out = p;
     rc = check_admission(conf->endpoint, err);
     if (rc == SW_OK)
@@ -420,7 +412,7 @@ enum sw_code sw_publish(struct sw_publisher *p, struct sw_str event, uint64_t ma
     if (p->filling == NULL) {
         p->filling = sw_calloc(1, sizeof(*p->filling));
         if (p->first == NULL)
-            p->heard = monotonic(); /* who was asked nothing was not silent */
+            p->heard = sw_monotonic(); /* who was asked nothing was not silent */
     }
     add_event(p->filling, sw_str_sub(event, 0, p->conf.key != NULL ? EVENT_BYTES : ZFRAME_MAX),
               mark);
@@ -467,8 +459,8 @@ enum sw_code sw_publisher_end_history(struct sw_publisher *p, struct sw_err *err
     sw_time asked = 0;
 
     while (rc == SW_OK && !p->live) {
-        if (p->greeted && monotonic() - asked > p->conf.silence) {
-            asked = monotonic();
+        if (p->greeted && sw_monotonic() - asked > p->conf.silence) {
+            asked = sw_monotonic();
             if (zframe_send(p->socket, SW_STR("SW1"), true))
                 zframe_send(p->socket, SW_STR("END"), false);
         }

@@ -2,11 +2,11 @@
  * log on disk has reached its position, so that a snapshot never knows more than the log. */
 #include "service_internal.h"
 #include <errno.h>
+#include <shouwang/base/clock.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/log.h>
 #include <signal.h>
 #include <sys/wait.h>
-#include <time.h>
 #include <unistd.h>
 
 /* Ten seconds of learning after a crash (3.5 us an input); each costs the loop copies of the pages
@@ -17,14 +17,6 @@ enum { EVERY_INPUTS = 3000000 };
 
 /* While a past is told, or missed days are caught up with, quarters of an hour pass in no time. */
 enum { APART_SECONDS = 10 };
-
-static int64_t steady_seconds(void)
-{
-    struct timespec ts;
-
-    clock_gettime(CLOCK_MONOTONIC, &ts);
-    return ts.tv_sec;
-}
 
 static void publish(struct sw_service *p)
 {
@@ -55,7 +47,7 @@ static void start(struct sw_service *p)
     struct sw_err err;
 
     p->snapshot_at = p->now;
-    p->snapshot_began = steady_seconds();
+    p->snapshot_began = sw_monotonic() / SW_SECOND;
     p->child_pos = p->applied_pos;
     p->child = sw_snapshot_fork(p->conf.snapshot, p->engine, p->applied_pos, &p->lease, &err);
     if (p->child < 0) {
@@ -81,7 +73,7 @@ void sw_service_snapshot_step(struct sw_service *p)
     if (p->snapshot_at == 0)
         p->snapshot_at = p->now;
     if (behind >= EVERY_INPUTS || (behind > 0 && p->now - p->snapshot_at >= EVERY_TIME &&
-                                   steady_seconds() - p->snapshot_began >= APART_SECONDS))
+                                   sw_monotonic() / SW_SECOND - p->snapshot_began >= APART_SECONDS))
         start(p);
 }
 

@@ -4,22 +4,14 @@
  * writer replaces while a view is open: therefore every list is limited in rows and in time. */
 #include "query_internal.h"
 #include <shouwang/base/buf.h>
+#include <shouwang/base/clock.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
-#include <time.h>
 
 enum { DEFAULT_LIMIT = 100 };
 
 /* ---- connection ----------------------------------------------------------------------------- */
-
-static sw_time monotonic(void)
-{
-    struct timespec ts;
-
-    clock_gettime(CLOCK_MONOTONIC, &ts);
-    return (sw_time)ts.tv_sec * SW_SECOND + ts.tv_nsec / 1000;
-}
 
 static enum sw_code open_at(struct sw_query **out, const char *path, bool any, struct sw_err *err)
 {
@@ -94,7 +86,7 @@ struct sw_use sw_query_use(struct sw_query *q, enum sw_question question)
 {
     struct sw_use u = sw_query_scan(q, question);
 
-    u.deadline = monotonic() + q->limit;
+    u.deadline = sw_monotonic() + q->limit;
     return u;
 }
 

@@ -7,6 +7,7 @@
 #include <errno.h>
 #include <ev.h>
 #include <pthread.h>
+#include <shouwang/base/clock.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/store/writer.h>
 #include <signal.h>
@@ -49,14 +50,6 @@ struct sw_writer {
     struct sw_err found; /* by housekeeping and not yet told; a commit does not mend it */
 };
 
-static sw_time steady_now(void)
-{
-    struct timespec ts;
-
-    clock_gettime(CLOCK_MONOTONIC, &ts);
-    return (sw_time)ts.tv_sec * SW_SECOND + ts.tv_nsec / 1000;
-}
-
 static bool has_work(const struct sw_writer *w)
 {
     return !w->stopped && w->committed < w->submitted;
@@ -91,7 +84,7 @@ static void retry_later(struct sw_writer *w, const struct sw_err *err)
     w->retry_gap = w->retry_gap == 0 ? RETRY_FIRST : w->retry_gap * 2;
     if (w->retry_gap > RETRY_LAST)
         w->retry_gap = RETRY_LAST;
-    w->retry_at = steady_now() + w->retry_gap;
+    w->retry_at = sw_monotonic() + w->retry_gap;
     set_state(w, SW_EFULL, err);
 }
 
@@ -105,7 +98,7 @@ static void commit_next(struct sw_writer *w)
 {
     struct entry *e = &w->ring[w->committed % SW_WRITER_MAX];
     struct sw_err err = {0};
-    sw_time start = steady_now();
+    sw_time start = sw_monotonic();
     enum sw_code rc;
 
     pthread_mutex_unlock(&w->lock);
@@ -120,7 +113,7 @@ static void commit_next(struct sw_writer *w)
     } else if (rc != SW_OK) {
         stop_for_good(w, rc, &err);
     } else {
-        e->took = steady_now() - start;
+        e->took = sw_monotonic() - start;
         w->retry_gap = 0;
         w->committed++;
         set_state(w, SW_OK, NULL);
@@ -161,7 +154,7 @@ static void *run(void *arg)
 
     pthread_mutex_lock(&w->lock);
     for (;;) {
-        sw_time now = steady_now();
+        sw_time now = sw_monotonic();
 
         if (has_work(w) && (now >= w->retry_at || w->ending))
             commit_next(w);
@@ -226,7 +219,7 @@ static void drain(struct sw_writer *w)
 {
     w->draining = true;
     while (has_work(w)) {
-        sw_time wait = w->retry_at == 0 ? 0 : w->retry_at - steady_now();
+        sw_time wait = w->retry_at == 0 ? 0 : w->retry_at - sw_monotonic();
 
         if (wait > 0 && !w->ending) {
             nanosleep(&(struct timespec){wait / SW_SECOND, wait % SW_SECOND * 1000}, NULL);
@@ -283,7 +276,7 @@ void sw_writer_submit(struct sw_writer *w, const struct sw_commit *c, void *job)
     pthread_mutex_lock(&w->lock);
     SW_ASSERT(w->submitted - w->told < SW_WRITER_MAX);
     w->ring[w->submitted++ % SW_WRITER_MAX] =
-        (struct entry){.commit = c, .job = job, .since = steady_now()};
+        (struct entry){.commit = c, .job = job, .since = sw_monotonic()};
     pthread_cond_signal(&w->wake);
     pthread_mutex_unlock(&w->lock);
     if (w->loop == NULL && !w->draining)

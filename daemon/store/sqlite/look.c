@@ -7,10 +7,10 @@
 #include "sqlite.h"
 #include <errno.h>
 #include <shouwang/base/buf.h>
+#include <shouwang/base/clock.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
-#include <time.h>
 #include <unistd.h>
 
 enum { OPS_PER_LOOK = 1000 }; /* at the clock */
@@ -138,20 +138,12 @@ static const char *const texts[QUERY_KEPT] = {
     [QUERY_END] = "SELECT pos FROM part WHERE part = 0",
 };
 
-static sw_time monotonic(void)
-{
-    struct timespec ts;
-
-    clock_gettime(CLOCK_MONOTONIC, &ts);
-    return (sw_time)ts.tv_sec * SW_SECOND + ts.tv_nsec / 1000;
-}
-
 /* Not 0: SQLite gives up with SQLITE_INTERRUPT. */
 static int on_progress(void *ctx)
 {
     const struct reader *r = ctx;
 
-    return *r->deadline != 0 && monotonic() > *r->deadline;
+    return *r->deadline != 0 && sw_monotonic() > *r->deadline;
 }
 
 static enum sw_code check_version(struct sw_db *db, bool *earlier, struct sw_err *err)

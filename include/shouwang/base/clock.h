@@ -1,0 +1,16 @@
+/* clock.h - reads the system's clocks.
+ * Layer: base. Reading a clock counts as I/O: lang, model, rules, engine and explain receive the
+ * time as an argument and must not call these functions (tests/lint/pure checks this). */
+#ifndef SHOUWANG_BASE_CLOCK_H
+#define SHOUWANG_BASE_CLOCK_H
+
+#include <shouwang/base/def.h>
+
+/* Returns the wall-clock time in microseconds since 1970. The value jumps when the system time is
+ * set, so do not use it to measure durations. */
+sw_time sw_realtime(void);
+/* Returns microseconds since an arbitrary start. The value never decreases; use it for timeouts
+ * and durations. */
+sw_time sw_monotonic(void);
+
+#endif
