@@ -134,6 +134,17 @@ enum sw_notice_kind {
     NOTICE_RECEIPT  /* of what they answered: receipts.c */
 };
 
+/* ---- dry_run.c ------------------------------------------------------------------------------ */
+
+/* Returns a copy of the engine on which events can be recorded for one household without changing
+ * `e`. It copies the state of every subject, so it is meant for commands, not for each event. */
+struct sw_engine *sw_dry_run_open(const struct sw_engine *e, uint32_t household);
+/* Evaluates the household on the copy. Returns true if that would open a case or, where the open
+ * case is released, start it again. */
+bool sw_dry_run_opens_case(struct sw_engine *copy, uint32_t household);
+/* Frees the copy. `household` is the one that was given to sw_dry_run_open(). */
+void sw_dry_run_close(struct sw_engine *copy, uint32_t household);
+
 /* ---- review.c ------------------------------------------------------------------------------- */
 
 /* A subject is judged, and its case follows; one whose day has come; the areas that a household's

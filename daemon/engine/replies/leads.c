@@ -84,6 +84,14 @@ void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,
         say_listed(e, cadre);
 }
 
+/* Checks whether the household has an open case that is not released, and so asks for a visit. */
+static bool has_active_case(const struct sw_engine *e, uint32_t household)
+{
+    uint32_t index = sw_open_case(e, household);
+
+    return index != SW_NONE && !e->rules->workflow->state[e->cases.at[index].state].cleared;
+}
+
 /* Evaluates a household after a report about it, and records the report on its open case. Returns
  * false if the rules leave it without one, or with one that is released and so asks for no visit.
  */
@@ -96,7 +104,7 @@ static bool follow_report(struct sw_engine *e, uint32_t household, struct sw_str
     index = sw_open_case(e, household);
     if (index != SW_NONE)
         sw_step_by(e, index, STEP_REPORTED, by, text);
-    return index != SW_NONE && !e->rules->workflow->state[e->cases.at[index].state].cleared;
+    return has_active_case(e, household);
 }
 
 /* Checks whether the text has nothing but signs, words that agree or are polite, and "上报".
@@ -185,6 +193,36 @@ static enum sw_refusal check_kind(struct sw_engine *e, const struct sw_stream *s
     return SW_REFUSED_BAD_FIELD;
 }
 
+/* The report about a household that a listed reply is about to become. */
+struct report {
+    uint32_t household;
+    bool is_lead;                   /* a cadre reported the family; otherwise it is a self-report */
+    const struct sw_stream *stream; /* the event type self.report */
+    struct sw_str kind;             /* the kind of hardship, for a self-report */
+};
+
+/* Adds the report to the household's history, as family.named or as self.report. */
+static void record_report(struct sw_engine *e, const struct report *r)
+{
+    if (r->is_lead && e->rules->decision[FAMILY_NAMED] != 0)
+        sw_decide(e, r->household, FAMILY_NAMED, 0, SW_STR(""));
+    else
+        sw_keep_report(e, r->household, r->stream, r->kind);
+}
+
+/* Checks whether the report would open a case, or restart a released one. The report is recorded
+ * and evaluated on a copy of the engine, so a refusal leaves nothing behind. */
+static bool would_open_case(const struct sw_engine *e, const struct report *r)
+{
+    struct sw_engine *copy = sw_dry_run_open(e, r->household);
+    bool opens;
+
+    record_report(copy, r);
+    opens = sw_dry_run_opens_case(copy, r->household);
+    sw_dry_run_close(copy, r->household);
+    return opens;
+}
+
 enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *env)
 {
     const struct sw_stream *st = sw_schema_stream(e->rules->schema, SW_STR("self.report"));
@@ -193,6 +231,7 @@ enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *en
     uint32_t household = sw_registry_household(&e->registry, id);
     uint32_t i = sw_letter_of(e, env);
     const struct sw_letter *u;
+    struct report report;
 
     if (i == SW_NONE)
         return SW_VERDICT_REJECTED;
@@ -205,12 +244,16 @@ enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *en
     kind = kind.n > 0 ? kind : SW_STR("other");
     if ((e->why = check_kind(e, st, kind)) != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    if (sw_letter_is_report(u) && e->rules->decision[FAMILY_NAMED] != 0)
-        sw_decide(e, household, FAMILY_NAMED, 0, SW_STR(""));
-    else
-        sw_keep_report(e, household, st, kind);
-    follow_report(e, household, sw_json_text(env->data, "by"),
-                  sw_arena_str(&e->arena, sw_str(u->text)));
-    sw_letter_drop(e, i);
+    report = (struct report){household, sw_letter_is_report(u), st, kind};
+    if (!has_active_case(e, household) && !would_open_case(e, &report))
+        return sw_refuse(e, SW_REFUSED_CONFLICT,
+                         _("the rules would open no case for household %.*s, for example because "
+                           "it was reported recently; the reply stays listed until somebody has "
+                           "looked into it and closes it"),
+                         SW_STR_ARG(id));
+    record_report(e, &report);
+    if (follow_report(e, household, sw_json_text(env->data, "by"),
+                      sw_arena_str(&e->arena, sw_str(u->text))))
+        sw_letter_drop(e, i);
     return SW_VERDICT_ACCEPTED;
 }

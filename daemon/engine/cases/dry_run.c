@@ -1,0 +1,49 @@
+/* dry_run.c - finds out whether an event would open a case, without changing the engine.
+ *
+ * A command that is refused must change nothing. If its outcome depends on the rules, the command
+ * first records its event on a copy of the engine and evaluates the household there. */
+#include "engine/rooms.h"
+#include <stdlib.h>
+
+struct sw_engine *sw_dry_run_open(const struct sw_engine *e, uint32_t household)
+{
+    const struct sw_registry *r = &e->registry;
+    const struct sw_history *history = &r->household[household].history;
+    const uint32_t length = sw_history_length(history);
+    const size_t size = r->household_id.count * sizeof(*r->household);
+    struct sw_engine *copy = sw_before_of(e);
+    struct sw_history *own;
+
+    copy->is_unseen = false;
+    copy->fx = sw_calloc(1, sizeof(*copy->fx));
+    copy->registry.household = memcpy(sw_malloc(size), r->household, size);
+    own = &copy->registry.household[household].history;
+    *own = SW_HISTORY_NONE;
+    if (length > 0)
+        memcpy(sw_history_resize(own, length), sw_history_records(history), length);
+    return copy;
+}
+
+bool sw_dry_run_opens_case(struct sw_engine *copy, uint32_t household)
+{
+    struct sw_judged found;
+    bool risen, copes;
+
+    if (!sw_judge(copy, household, &(struct sw_occasion){.gone = NOT_GONE}, &found))
+        return false;
+    /* These are the conditions of sw_case_follow(), and of a relapse if a case is open. */
+    copes = sw_answer_holds(copy, household);
+    risen = sw_subject_of(copy, household)->level > found.level_before;
+    return ((risen && !copes) || found.new_cause) &&
+           (sw_open_case(copy, household) == SW_NONE || risen || copes);
+}
+
+void sw_dry_run_close(struct sw_engine *copy, uint32_t household)
+{
+    sw_history_free(&copy->registry.household[household].history);
+    free(copy->registry.household);
+    sw_effects_free(copy->fx);
+    free(copy->fx);
+    sw_heap_free(&copy->due);
+    sw_before_free(copy);
+}
