@@ -1,4 +1,4 @@
-/* bundle.c - the texts of rules/ as one thing with one digest. */
+/* bundle.c - reads the files of a rule folder into a bundle and computes its digest. */
 #include <shouwang/base/charset.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/file.h>
@@ -19,7 +19,8 @@ static void add_file(struct sw_bundle *b, struct sw_str name, struct sw_str text
     b->file[b->n++].text = sw_arena_str(&b->arena, text);
 }
 
-/* Lengths go in too, so that text cannot wander from one file into the next. */
+/* Computes the bundle's digest. File lengths are hashed too, so that moving text from one file to
+ * the next changes the digest. */
 static void seal(struct sw_bundle *b)
 {
     struct sw_buf all = {0};
@@ -32,7 +33,8 @@ static void seal(struct sw_bundle *b)
     sw_buf_free(&all);
 }
 
-/* The log keeps texts: what holds a NUL could go in and never come out again. */
+/* Rejects a file that contains a NUL byte, because it could be stored in the log but not read
+ * back. */
 static enum sw_code check_text(struct sw_str text, struct sw_err *err)
 {
     const char *nul = text.n == 0 ? NULL : memchr(text.p, '\0', text.n);
@@ -46,7 +48,8 @@ static enum sw_code check_text(struct sw_str text, struct sw_err *err)
                    _("line %zu holds a NUL byte: this is no text file; save it as UTF-8"), line);
 }
 
-/* One file's text; params.csv comes out of spreadsheets in several encodings. */
+/* Adds one file to the bundle. params.csv is converted to UTF-8, since spreadsheets save it in
+ * various encodings. */
 static enum sw_code load_file(struct sw_bundle *b, const char *path, struct sw_err *err)
 {
     struct sw_str name = sw_str(strrchr(path, '/') + 1);
@@ -92,7 +95,8 @@ bool sw_bundle_reads(const char *path)
     return sw_str_is(name, TABLE) || sw_str_is(sw_str_sub(name, name.n - 5, 5), ".yaml");
 }
 
-/* What of the folder is no rule file goes out of the list; its order stays. */
+/* Removes and frees the paths that do not belong in a bundle, preserving the order. Returns the
+ * number left. */
 static size_t choose(char **paths, size_t n)
 {
     size_t kept = 0;
@@ -179,7 +183,7 @@ struct sw_bundle *sw_bundle_tune(const struct sw_bundle *b, struct sw_str tuned)
             add_file(copy, b->file[i].name, b->file[i].text);
     }
     if (tuned.n > 0)
-        add_file(copy, SW_STR(SW_TUNED), tuned); /* always the last */
+        add_file(copy, SW_STR(SW_TUNED), tuned); /* sw_bundle_tuned() expects this file last */
     seal(copy);
     return copy;
 }

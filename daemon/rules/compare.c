@@ -1,8 +1,8 @@
-/* compare.c - what is otherwise in one set of rules than in another, in Chinese, as it is put
- * before those who sign it.
+/* compare.c - describes the differences between two rulesets in Chinese, for approval.
  *
- * Numbers and rules are told in words. Everything else is compared as the files' trees, so that no
- * key can be forgotten here: remarks and layout are not in them, and tests change nothing. */
+ * Parameters and rules are described in prose. Everything else is compared as YAML trees, so a
+ * newly added key cannot be overlooked. Comments, layout and tests are ignored, since they do not
+ * affect behaviour. */
 #include "describe_internal.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/mem.h>
@@ -12,11 +12,12 @@
 struct changes {
     const struct sw_ruleset *old, *now;
     struct sw_buf *out;
-    const char *title;  /* of the section, until it is put */
-    unsigned int found; /* enum sw_rules_changed */
+    const char *title;  /* section title that is still to be printed, or NULL */
+    unsigned int found; /* bits of enum sw_rules_changed */
 };
 
-/* The section's title comes with its first line. */
+/* Starts an indented output line and returns the buffer. Prints the section title first if this is
+ * the section's first line. */
 static struct sw_buf *line(struct changes *c)
 {
     if (c->title != NULL)
@@ -37,7 +38,8 @@ static bool has_line(struct sw_str text, struct sw_str wanted)
     return false;
 }
 
-/* The lines of `text` that `other` has not. */
+/* Prints each line of `text` that is missing from `other`, prefixed with `before`. Returns the
+ * number of lines printed. */
 static size_t put_lines(struct changes *c, const char *before, struct sw_str text,
                         struct sw_str other)
 {
@@ -53,15 +55,15 @@ static size_t put_lines(struct changes *c, const char *before, struct sw_str tex
     return n;
 }
 
-/* ---- trees -------------------------------------------------------------------------------- */
+/* ---- YAML trees --------------------------------------------------------------------------- */
 
-/* Names stand in these from the lowest up. */
+/* Returns true if the order of the node's children matters: in lists, `levels` and `categories`. */
 static bool is_ordered(const struct sw_yaml *y)
 {
     return y->kind == SW_YLIST || sw_str_is(y->key, "levels") || sw_str_is(y->key, "categories");
 }
 
-/* An entry of a list is called as its first word. */
+/* Returns the first scalar inside a list entry, which serves as the entry's name. */
 static struct sw_str name_of(const struct sw_yaml *y)
 {
     while (y->kind != SW_YSCALAR && y->first != NULL)
@@ -69,7 +71,8 @@ static struct sw_str name_of(const struct sw_yaml *y)
     return y->text;
 }
 
-/* The same entry of the other tree's list or map; NULL: it has none. */
+/* Returns the child of `in` that has the same key as `y` (or the same name, if `of_list`), or
+ * NULL. */
 static const struct sw_yaml *partner(const struct sw_yaml *y, const struct sw_yaml *in,
                                      bool of_list)
 {
@@ -98,7 +101,7 @@ static bool is_same(const struct sw_yaml *a, const struct sw_yaml *b)
     return true;
 }
 
-/* In one line: "{at: 50, do: remind}". */
+/* Prints a tree on one line, such as "{at: 50, do: remind}". */
 static void put_tree(const struct sw_yaml *y, struct sw_buf *out)
 {
     const char *between = "";
@@ -133,7 +136,8 @@ static void put_change(struct changes *c, struct sw_str path, const struct sw_ya
 static void compare_trees(struct changes *c, struct sw_str path, const struct sw_yaml *old,
                           const struct sw_yaml *now);
 
-/* Each name once, on both sides: what changed can be told entry by entry. */
+/* Returns true if all entries of the list are maps with distinct names, so that the list can be
+ * compared entry by entry. */
 static bool has_names(const struct sw_yaml *list)
 {
     for (const struct sw_yaml *y = list->first; y != NULL; y = y->next) {
@@ -143,7 +147,7 @@ static bool has_names(const struct sw_yaml *list)
     return true;
 }
 
-/* The entries that both have stand in another order. */
+/* Returns true if the entries common to both nodes are in a different order. */
 static bool is_turned(const struct sw_yaml *old, const struct sw_yaml *now)
 {
     bool of_list = old->kind == SW_YLIST;
@@ -200,7 +204,7 @@ static void compare_trees(struct changes *c, struct sw_str path, const struct sw
         put_change(c, path, old, now);
 }
 
-/* ---- numbers ------------------------------------------------------------------------------ */
+/* ---- parameters --------------------------------------------------------------------------- */
 
 static void put_pair(struct sw_buf *out, const char *title, struct sw_str old, struct sw_str now)
 {
@@ -230,7 +234,8 @@ static void put_value(const struct sw_param *p, const struct sw_dated *d, struct
         sw_param_put(p, d->value, out);
 }
 
-/* One value of one of the two, and what the other has from that day on. */
+/* Prints the change, if any, in the parameter value that starts on day `from`. Either `old` or
+ * `now` may be NULL. */
 static void compare_value(struct changes *c, const struct sw_param *old, const struct sw_param *now,
                           sw_day from)
 {
@@ -272,7 +277,7 @@ static void put_range(const struct sw_param *p, struct sw_buf *out)
     sw_param_put(p, p->max, out);
 }
 
-/* What else is said of a number: its name, and what it may be. */
+/* Prints changes to a parameter's label and allowed range. */
 static void compare_rest(struct changes *c, const struct sw_param *old, const struct sw_param *now)
 {
     struct sw_buf was = {0};
@@ -303,7 +308,7 @@ static void compare_param(struct changes *c, const struct sw_param *old, const s
         compare_rest(c, old, now);
 }
 
-/* Every override a line, whole. */
+/* Appends one line per override, with all of its fields. */
 static void put_overrides(const struct sw_ruleset *rs, struct sw_buf *out)
 {
     for (size_t i = 0; i < rs->n_overrides; i++) {
@@ -354,7 +359,8 @@ static void compare_numbers(struct changes *c)
 
 /* ---- rules -------------------------------------------------------------------------------- */
 
-/* Without its tests: how many there are is the last line. */
+/* Describes a rule in `text` and returns the description without its last line, the number of
+ * tests. */
 static struct sw_str read_rule(const struct sw_ruleset *rs, size_t rule, struct sw_buf *text)
 {
     struct sw_str all;
@@ -365,7 +371,8 @@ static struct sw_str read_rule(const struct sw_ruleset *rs, size_t rule, struct 
     return all;
 }
 
-/* In words, and by its keys: a text or an expression may change where the words do not. */
+/* Prints the changed keys of a rule and the changed lines of its description. The keys are needed
+ * because a text or expression can change without changing the description. */
 static void compare_rule(struct changes *c, uint32_t old, uint32_t now)
 {
     const struct sw_yaml *was = c->old->rule[old].source;
@@ -451,7 +458,7 @@ static const struct sw_yaml *tree_of(const struct sw_ruleset *rs, struct sw_str 
     return NULL;
 }
 
-/* Told already, or of tests alone. */
+/* Returns true for a top-level key that is compared elsewhere or concerns only tests. */
 static bool is_told(struct sw_str file, struct sw_str key)
 {
     static const char *const keys[] = {"rules", "tests", "test_params"};
@@ -514,7 +521,8 @@ unsigned int sw_ruleset_compare(const struct sw_ruleset *old, const struct sw_ru
     return c.found;
 }
 
-/* The first file that has a version speaks for all rules: base.yaml. */
+/* Returns the first rule file that has a version, normally base.yaml, or NULL. Its version
+ * represents all rules. */
 static const struct sw_rule_file *versioned(const struct sw_ruleset *rs)
 {
     for (size_t i = 0; i < rs->n_files; i++) {

@@ -1,9 +1,9 @@
-/* deadlines.c - until when somebody has to have looked: messages.yaml says how many working days or
- * hours a level leaves, a rule how many its alerts leave, calendar.yaml which days are worked. The
- * nearest holds, so a rule can hurry but never give more time than the level.
+/* deadlines.c - loads and computes deadlines. messages.yaml gives each level a number of working
+ * days or hours, a rule may have its own deadline, and calendar.yaml defines the working days. The
+ * earlier deadline applies, so a rule can shorten the level's deadline but never extend it.
  *
- * Time runs from the arrival of what raised the alert, whenever it happened: nobody is late for a
- * bill that came months later. The day of arrival does not count. */
+ * Time runs from the arrival of the event that raised the alert, not from the event's date, so a
+ * bill reported months late does not make a cadre overdue. The day of arrival is not counted. */
 #include "workflow.h"
 #include <shouwang/base/i18n.h>
 
@@ -87,7 +87,7 @@ struct sw_until sw_term_end(const struct sw_ruleset *rs, const struct sw_term *t
     return (struct sw_until){at, PACE_DAYS};
 }
 
-/* ---- rules with a time of their own ------------------------------------------------------- */
+/* ---- deadline texts ----------------------------------------------------------------------- */
 
 void sw_term_put(const struct sw_term *t, struct sw_buf *out)
 {
@@ -110,9 +110,8 @@ void sw_rule_deadline_words(struct sw_ruleset *rs, struct sw_rule *r)
     sw_buf_free(&text);
 }
 
-/* ---- of a case ---------------------------------------------------------------------------- */
+/* ---- deadlines of workflow states --------------------------------------------------------- */
 
-/* At nine in the morning of the day. */
 sw_time sw_life_recheck(const struct sw_ruleset *rs, sw_day cleared, uint8_t passed)
 {
     const struct sw_life *l = rs->workflow;

@@ -1,32 +1,35 @@
-/* deadlines.h - until when somebody has to act, and what a clock does on the way there. Private to
- * rules and whoever judges by them; a part of rules.h. */
+/* deadlines.h - case deadlines, and the reminder and escalation stages tied to them. Included by
+ * rules.h; private to rules/, engine/ and explain/. */
 #ifndef RULES_DEADLINES_H
 #define RULES_DEADLINES_H
 
 #include <shouwang/rules/ruleset.h>
 
-enum { HOURS_MAX = 720 }; /* to act */
+enum { HOURS_MAX = 720 }; /* longest deadline that can be given in hours */
 
-/* So much time to act: one of the three, or all 0 and words alone. */
+/* The time allowed for an action. At most one of the three numbers is set. If all are 0, the
+ * deadline is only a text and is not enforced. */
 struct sw_term {
-    struct sw_str text;              /* in a message; empty: none */
-    int32_t days, hours, work_hours; /* working days; hours of any day; hours of working time */
+    struct sw_str text;              /* the deadline as shown in messages; may be empty */
+    int32_t days, hours, work_hours; /* working days, clock hours or working hours */
 };
 
-/* How the time up to a deadline is counted. */
+/* The unit in which time counts towards a deadline: working days, clock time or working hours. */
 enum sw_pace { PACE_DAYS, PACE_WALL, PACE_WORK };
 
-/* Until when somebody has to act, 0: not said. */
+/* A deadline (0 if there is none) and its enum sw_pace. */
 struct sw_until {
     sw_time at;
     uint8_t pace;
 };
 
-/* What a clock does when so many percent of the time are over; stages.c. */
+/* The action taken when a given percentage of the allowed time has passed. */
 enum sw_stage_does { STAGE_REMINDS, STAGE_ESCALATES };
 enum sw_stage_vacant { VACANT_NEXT, VACANT_HOLD };
 struct sw_stage {
-    int32_t at, every; /* percent; every: 0, it comes once */
+    /* Percentages of the allowed time: when the stage is due, and its repeat interval (0 for no
+     * repeat). */
+    int32_t at, every;
     uint8_t does, vacant;
 };
 
@@ -35,24 +38,30 @@ enum { STAGES_MAX = 16 };
 struct sw_rule;
 struct sw_yaml;
 
-/* deadlines.c; root and map: NULL when there is no calendar.yaml, no `deadline` in messages.yaml.
- */
+/* Loads calendar.yaml into rs->calendar. Does nothing if `root` is NULL. */
 void sw_load_calendar(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
+/* Loads each level's deadline from `deadline:` in messages.yaml. `map` is NULL if the key is
+ * absent. The default text is 尽快 ("as soon as possible"). */
 void sw_load_deadlines(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag);
-/* stages.c; map: NULL when messages.yaml has no `clocks`. */
+/* Loads each level's reminder and escalation stages from `clocks:` in messages.yaml. `map` is NULL
+ * if the key is absent. */
 void sw_load_clocks(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag);
-/* The percentage of the first stage after those up to `done`; 0: there is none. */
+/* Returns the percentage at which the first stage after `done` percent is due, including repeats of
+ * the last stage. Returns 0 if no stage is left. */
 int32_t sw_stages_next(const struct sw_stage *s, int32_t done);
+/* Returns true if the term has a length, rather than only a text. */
 static inline bool sw_term_is_set(const struct sw_term *t)
 {
     return t->days > 0 || t->hours > 0 || t->work_hours > 0;
 }
 
-/* The end of the term that begins at `from`. */
+/* Returns the deadline of a term that starts at `from`. A term in days ends at the end of its last
+ * working day. The result's `at` is 0 if the term has no length. */
 struct sw_until sw_term_end(const struct sw_ruleset *rs, const struct sw_term *t, sw_time from);
-/* "2个工作日", "4个工作小时"; of one that is set. */
+/* Appends the term's length in Chinese, such as "2个工作日" or "4个工作小时". The term must be
+ * set. */
 void sw_term_put(const struct sw_term *t, struct sw_buf *out);
-/* A rule's own deadline has been read: the words it is told in, where the file has none. */
+/* Generates the message text for a rule's own deadline if the rule file gives none. */
 void sw_rule_deadline_words(struct sw_ruleset *rs, struct sw_rule *r);
 
 #endif

@@ -1,12 +1,13 @@
-/* decisions.c - are the streams declared rightly in which the engine keeps what it decided?
+/* decisions.c - checks the declarations of the streams in which the engine records its own
+ * decisions.
  *
- * A stream of schema.yaml with `feed: engine` and one of the names below gets an event each time:
- *     alert.raised   a household's level rose            {level, score}
- *     alert.eased    it fell                             {level, score}
- *     case.cleared   a person closed its case            {outcome}
- *     family.named   a neighbour named it as one that cannot help itself
- * Nobody else may send such events. They make "came back within a year" and "no better half a year
- * after help began" rules like the others. */
+ * A stream in schema.yaml with `feed: engine` and one of these names receives an event when:
+ *     alert.raised   a household's level rises            {level, score}
+ *     alert.eased    a household's level falls            {level, score}
+ *     case.cleared   a person closes its case             {outcome}
+ *     family.named   a neighbour names it as needing help
+ * No other source may send these events. They allow ordinary rules to express "came back within a
+ * year" or "no better half a year after help began". */
 #include "rules.h"
 #include <shouwang/base/i18n.h>
 
@@ -15,11 +16,12 @@ static const char *const decisions[DECISIONS] = {[ALERT_RAISED] = "alert.raised"
                                                  [CASE_CLEARED] = "case.cleared",
                                                  [FAMILY_NAMED] = "family.named"};
 
-/* What people tell on a case becomes an event of these streams, as if a department had sent it. */
+/* Measures and visits reported on a case become events of these streams, as if a department had
+ * sent them. */
 #define MEASURE "measure.logged"
 #define VISIT   "visit.done"
 
-/* Its enum field holds the name of the level or the outcome; empty: it has none. */
+/* Returns the name of the decision's enum field ("level" or "outcome"), or "" if it has none. */
 static const char *word_of(size_t what)
 {
     return what == CASE_CLEARED ? "outcome" : what == FAMILY_NAMED ? "" : "level";

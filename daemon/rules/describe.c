@@ -1,26 +1,27 @@
-/* describe.c - a whole rule in Chinese, as it is put before those who sign it.
+/* describe.c - describes a complete rule in Chinese, for approval. For example:
  *
- *   【近12个月自付医疗费过高】计入“因病”（封顶35分）
- *     当：近365天〔医疗费结算〕自付费用合计不低于…
- *     加分：从8分起，…
+ *     【近12个月自付医疗费过高】计入“因病”（封顶35分）
+ *       当：近365天〔医疗费结算〕自付费用合计不低于…
+ *       加分：从8分起，…
  *
- * Everything that decides about a household is in it: numbers with their dates, areas that differ,
- * how long, what happens when data is missing, on whose reports it depends. Chinese only. */
-#include "tests.h"
+ * The description covers everything that affects the result for a household: parameter values with
+ * their dates, area overrides, durations, the handling of missing data, and the feeds that the rule
+ * depends on. There is no English version. */
 #include "describe_internal.h"
+#include "tests.h"
 #include <math.h>
 #include <shouwang/base/date.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/number.h>
 #include <stdlib.h>
 
-/* One reading: who is asked, and what was noticed on the way. */
+/* The state of describing one rule. */
 struct reading {
     const struct sw_ruleset *rs;
     const struct sw_rule *rule;
     struct sw_buf *out;
-    struct sw_buf defaults; /* "…不详时取0；…" */
-    struct sw_buf named;    /* "家底＝…" */
+    struct sw_buf defaults; /* default values used, one per line: "…不详时取0" */
+    struct sw_buf named;    /* definitions of named macros, one per line: "家底＝…" */
     bool complete;
 };
 
@@ -52,7 +53,8 @@ static void put_date(sw_day day, struct sw_buf *out)
     sw_buf_cstr(out, sw_date_format(day, date));
 }
 
-/* 5000元; 2023-01-01起7800、2024-03-14起8800元 */
+/* Appends all dated values of a parameter, such as "5000元" or
+ * "2023-01-01起7800、2024-03-14起8800元". */
 static void put_values(const struct sw_param *p, struct sw_buf *out)
 {
     for (size_t i = 0; i < p->n; i++) {
@@ -84,7 +86,8 @@ static void on_rule(void *ctx, uint32_t index, struct sw_buf *out)
     sw_buf_str(out, r->rs->rule[index].label);
 }
 
-/* Each once, however often its macro is used. */
+/* Appends `text` as a line of `list` unless it is already there, since a macro can be used several
+ * times. */
 static void add_line(struct sw_buf *list, struct sw_str text)
 {
     struct sw_str rest = sw_buf_view(list);
@@ -133,7 +136,7 @@ static void put_points(struct reading *r)
     sw_buf_char(r->out, '\n');
 }
 
-/* Who is asked before anybody visits, and when their answer is too old. */
+/* Describes how many informants are asked before a visit, and when their answer expires. */
 static void put_asking(struct reading *r)
 {
     const struct sw_reader names = {on_value, on_rule, on_default, on_named, r};
@@ -155,7 +158,7 @@ static void put_asking(struct reading *r)
     sw_buf_printf(r->out, "满%d天，再问\n", r->rule->again_after);
 }
 
-/* What the names in all this stand for. */
+/* Appends the definitions of the named macros that the description has used. */
 static void put_named(struct reading *r)
 {
     struct sw_str rest = sw_buf_view(&r->named);
@@ -201,7 +204,7 @@ static void put_heading(struct reading *r)
     sw_buf_char(r->out, '\n');
 }
 
-/* Whom an area's rule is about, and whose names it gives along. */
+/* For an area rule, states which kind of area it evaluates. */
 static void put_subject(struct reading *r)
 {
     static const char *const units[] = {"户", "村", "乡镇", "县"};
@@ -212,7 +215,7 @@ static void put_subject(struct reading *r)
                   units[r->rule->subject]);
 }
 
-/* From when to when, and whether at all. */
+/* States whether the rule is disabled, and its period of validity. */
 static void put_validity(struct reading *r)
 {
     const struct sw_rule *rule = r->rule;
@@ -258,7 +261,7 @@ static void put_unknown(struct reading *r)
     sw_buf_printf(r->out, "  缺数据时：%s\n", words[r->rule->unknown]);
 }
 
-/* ---- on what it depends ------------------------------------------------------------------- */
+/* ---- data that a rule depends on ---------------------------------------------------------- */
 
 const char *const sw_rule_progs[RULE_PROGS] = {"when", "clear", "score", "again", "list"};
 
@@ -302,8 +305,8 @@ static void put_stream(struct sw_buf *out, const struct sw_stream *st)
     sw_buf_printf(out, "〔%.*s〕", SW_STR_ARG(st->label.n > 0 ? st->label : st->name));
 }
 
-/* Reports whose absence makes the rule true. While a feed is silent for longer than its period
- * nothing new is held against anybody. */
+/* Lists the streams in which missing events make the rule true, and notes that no new hits start
+ * while such a feed is silent for longer than its period. */
 static void put_feeds(struct reading *r)
 {
     bool has[SW_STREAMS_MAX] = {false};
@@ -354,7 +357,7 @@ static void put_partial(struct reading *r)
         sw_buf_cstr(r->out, "没有记录时按不详处理\n");
 }
 
-/* Areas with numbers of their own. */
+/* Lists the areas that override a parameter used by the rule. */
 static void put_overrides(struct reading *r)
 {
     for (size_t i = 0; i < r->rs->n_overrides; i++) {
@@ -383,7 +386,7 @@ static void put_overrides(struct reading *r)
     }
 }
 
-/* ---- a rule ------------------------------------------------------------------------------- */
+/* ---- the whole rule ----------------------------------------------------------------------- */
 
 static size_t count_tests(const struct sw_ruleset *rs, size_t rule)
 {
@@ -443,7 +446,7 @@ bool sw_rule_read(const struct sw_ruleset *rs, size_t rule, struct sw_buf *out)
     return r.complete;
 }
 
-/* ---- do two rules judge alike? -------------------------------------------------------------- */
+/* ---- fingerprints ------------------------------------------------------------------------- */
 
 static uint64_t print_of(const struct sw_ruleset *rs, size_t rule, struct sw_buf *text)
 {
@@ -461,7 +464,8 @@ static uint64_t print_of(const struct sw_ruleset *rs, size_t rule, struct sw_buf
     return sw_siphash((struct sw_hash_key){0, 0}, text->p, text->n);
 }
 
-/* A rule that asks about others is another when one of them is. */
+/* A fingerprint includes those of the rules referred to with fired(), so it changes when they
+ * do. */
 void sw_rules_print(const struct sw_ruleset *rs, uint64_t *print)
 {
     uint64_t own[RULES_MAX];
@@ -479,7 +483,7 @@ void sw_rules_print(const struct sw_ruleset *rs, uint64_t *print)
     }
 }
 
-/* ---- lists -------------------------------------------------------------------------------- */
+/* ---- summaries and lookups ---------------------------------------------------------------- */
 
 void sw_rule_line(const struct sw_ruleset *rs, size_t rule, struct sw_rule_line *out)
 {

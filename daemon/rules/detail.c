@@ -1,5 +1,6 @@
-/* detail.c - a rule as a technician wants to see it: texts, code, what it looks at and shares with
- * other rules, what its parameters are worth and where they differ, what changes it by itself. */
+/* detail.c - describes a rule for technicians: its source and bytecode, the data it reads and
+ * shares with other rules, its parameter values and overrides, and the days on which it can change
+ * without a new event. */
 #include "describe_internal.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
@@ -9,7 +10,7 @@ struct detail {
     const struct sw_rule *rule;
     sw_day today;
     struct sw_buf *out;
-    bool has_title; /* of the part being written: empty parts are left out */
+    bool has_title; /* the current section's title is printed; empty sections get none */
 };
 
 static void title(struct detail *d, const char *text)
@@ -26,7 +27,7 @@ static void put_date(struct detail *d, sw_day day)
     sw_buf_cstr(d->out, sw_date_format(day, date));
 }
 
-/* ---- texts and code ----------------------------------------------------------------------- */
+/* ---- source and bytecode ------------------------------------------------------------------ */
 
 static void put_text(struct detail *d, const struct sw_yaml *y)
 {
@@ -58,9 +59,10 @@ static void put_code(struct detail *d)
     }
 }
 
-/* ---- reads -------------------------------------------------------------------------------- */
+/* ---- event reads -------------------------------------------------------------------------- */
 
-/* Reads of events, or rules asked with fired(). */
+/* The type of sw_prog_reads() and sw_prog_rules(), which return a program's event reads and the
+ * rules it refers to. */
 typedef size_t numbers_of(const struct sw_prog *p, const uint32_t **numbers);
 
 static bool is_among(const struct sw_prog *prog, numbers_of *of, uint32_t number)
@@ -74,8 +76,8 @@ static bool is_among(const struct sw_prog *prog, numbers_of *of, uint32_t number
     return i < n;
 }
 
-/* Whether one of a rule's first `n` programs names `number`; `lang`: only in this session, NULL: in
- * any. */
+/* Returns true if `of` lists `number` for any of the rule's first `n` expressions. If `lang` is not
+ * NULL, only expressions of that compiler session count. */
 static bool names(const struct detail *d, const struct sw_rule *rule, size_t n, numbers_of *of,
                   const struct sw_lang *lang, uint32_t number)
 {
@@ -87,7 +89,7 @@ static bool names(const struct detail *d, const struct sw_rule *rule, size_t n, 
     return false;
 }
 
-/* With the other rules that share it. */
+/* Prints one event read and the other rules that share it. */
 static void put_read(struct detail *d, size_t prog, uint32_t number)
 {
     const struct sw_lang *lang = sw_rule_prog_lang(d->rs, d->rule, prog);
@@ -117,13 +119,14 @@ static void put_reads(struct detail *d)
             sw_rule_prog(d->rule, p) == NULL ? 0 : sw_prog_reads(sw_rule_prog(d->rule, p), &reads);
 
         for (size_t i = 0; i < n; i++) {
-            if (!names(d, d->rule, p, sw_prog_reads, lang, reads[i])) /* else it is told already */
+            /* skip reads already printed */
+            if (!names(d, d->rule, p, sw_prog_reads, lang, reads[i]))
                 put_read(d, p, reads[i]);
         }
     }
 }
 
-/* ---- what it looks at --------------------------------------------------------------------- */
+/* ---- streams, facts and other rules ------------------------------------------------------- */
 
 static void put_streams(struct detail *d, sw_ids_of *of, const char *what)
 {
@@ -144,7 +147,8 @@ static void put_streams(struct detail *d, sw_ids_of *of, const char *what)
     }
 }
 
-/* Facts that programs of one session look at: of households, or of the area. */
+/* Returns true if the rule reads the variable at `slot`, in its household expressions or (if
+ * `household` is false) its area expressions. */
 static bool looks_at(const struct detail *d, bool household, uint32_t slot)
 {
     for (size_t p = 0; p < RULE_PROGS; p++) {
@@ -177,13 +181,14 @@ static void put_facts(struct detail *d)
     }
 }
 
-/* Does a rule ask about another with fired()? */
+/* Returns true if `rule` refers to `other` with fired(). */
 static bool asks(const struct detail *d, const struct sw_rule *rule, const struct sw_rule *other)
 {
     return names(d, rule, RULE_PROGS, sw_prog_rules, NULL, (uint32_t)(other - d->rs->rule));
 }
 
-/* The rules it asks about, or that ask about it. */
+/* Lists the rules that this rule refers to (if `asked`) or that refer to it, under the title
+ * `what`. */
 static void put_rules(struct detail *d, bool asked, const char *what)
 {
     d->has_title = false;
@@ -252,7 +257,7 @@ static void put_params(struct detail *d)
     }
 }
 
-/* ---- what changes by time alone ----------------------------------------------------------- */
+/* ---- changes without a new event ---------------------------------------------------------- */
 
 static void on_turn(void *ctx, enum sw_turn turn, struct sw_str source)
 {
@@ -273,13 +278,13 @@ static void on_turn(void *ctx, enum sw_turn turn, struct sw_str source)
 
     title(d, _("Days on which it can change while nothing happens:"));
     sw_buf_printf(&line, "\n  %.*s: %s\n", SW_STR_ARG(source), _(words[turn]));
-    /* When and points often look at the same: each is told once. */
+    /* `when` and `score` often contain the same subexpression; print it only once. */
     if (strstr(d->out->p, line.p) == NULL)
         sw_buf_cstr(d->out, line.p + 1);
     sw_buf_free(&line);
 }
 
-/* The next day after today on which a parameter changes somewhere. */
+/* Returns the first day after today on which the parameter changes in any area, or SW_DAY_NEVER. */
 static sw_day param_turns(const struct detail *d, uint32_t param)
 {
     const struct sw_param *p = &d->rs->param[param];

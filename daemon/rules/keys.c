@@ -1,5 +1,5 @@
-/* keys.c - what the files of a rule folder may hold. Loaders read by these tables, and
- * `shouwang schema` prints them. */
+/* keys.c - the key tables that define the format of rule files, params.yaml and areas.yaml. The
+ * loaders validate against these tables, and `shouwang schema` prints them as JSON Schema. */
 #include "tests.h"
 #include <shouwang/base/i18n.h>
 
@@ -29,7 +29,8 @@ static const char *const kinds[] = {"risk", "task", NULL};
 const char *const sw_subject_names[SUBJECT_KINDS + 1] = {"household", "village", "township",
                                                          "county"};
 static const char *const receivers[] = {"team", "owner", NULL};
-static const char *const on_unknown[] = {"task", "true", "false", NULL}; /* enum sw_on_unknown */
+/* in the order of enum sw_on_unknown */
+static const char *const on_unknown[] = {"task", "true", "false", NULL};
 
 static const struct sw_key own_deadline[] = {
     {"days", N_("working days after the day of the alert, by calendar.yaml"),

@@ -1,14 +1,14 @@
-/* params.c - the numbers a county tunes (params.yaml or params.csv) and the places that differ
+/* params.c - loads the county's parameters (params.yaml or params.csv) and their per-area overrides
  * (areas.yaml).
  *
- * A parameter's unit gives its type: 元 is money, everything else a whole number or, when any of
- * its numbers has a fraction, a double. Values may carry a first day; what holds on a day is the
- * newest one that has begun, or the nearest area's override. */
+ * A parameter with the unit 元 is money. Any other parameter is an integer, or a double if any of
+ * its numbers has a fraction. A value may have a start date. On a given day the override of the
+ * nearest enclosing area applies, or else the latest value that has started. */
 #include "rules.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>
 
-/* ---- one number --------------------------------------------------------------------------- */
+/* ---- parsing one value -------------------------------------------------------------------- */
 
 bool sw_param_read(const struct sw_param *p, const struct sw_yaml *y, struct sw_value *out,
                    struct sw_diag *diag)
@@ -66,7 +66,7 @@ static bool is_fraction(const struct sw_yaml *y)
     return y != NULL && y->kind == SW_YSCALAR && !sw_str_int(sw_number_plain(y->text, room), &i);
 }
 
-/* Whether any of the parameter's numbers has a fraction. */
+/* Returns true if any value or limit of the parameter has a fraction. */
 static bool has_fraction(const struct sw_yaml *y)
 {
     const struct sw_yaml *values = sw_yaml_get(y, "values");
@@ -80,8 +80,8 @@ static bool has_fraction(const struct sw_yaml *y)
     return found;
 }
 
-/* A text for people, without blanks around it. What no one can see could stand in neither of the
- * two forms of the file. */
+/* Trims a text and reports control characters in it, which could not be exported to both YAML and
+ * CSV. */
 static void tidy(struct sw_str *text, const struct sw_yaml *map, const char *key,
                  struct sw_diag *diag)
 {
@@ -97,7 +97,7 @@ static void tidy(struct sw_str *text, const struct sw_yaml *map, const char *key
     }
 }
 
-/* Values stay in order of their days, however they are written. */
+/* Inserts a value in date order, and reports an error if another value starts on the same day. */
 static void add_dated(struct sw_param *p, struct sw_dated d, const struct sw_yaml *at,
                       struct sw_diag *diag)
 {
@@ -130,7 +130,8 @@ static void load_dated(struct sw_ruleset *rs, struct sw_param *p, const struct s
     }
 }
 
-/* Everything but the numbers; false after a finding that leaves nothing to read. */
+/* Loads a parameter's label, unit and source, and determines its type. Returns false after an error
+ * that prevents reading its values. */
 static bool load_shape(const struct sw_yaml *y, struct sw_param *p, struct sw_diag *diag)
 {
     const struct sw_yaml *values = sw_yaml_get(y, "values");
@@ -214,7 +215,8 @@ static void unknown_param(const struct sw_ruleset *rs, const struct sw_yaml *y,
     sw_buf_free(&there);
 }
 
-/* One place's `set:`, each parameter a row of its own. */
+/* Loads the `set:` map of one entry. Adds one override per parameter, copying the area and dates
+ * from `like`. */
 static void load_set(struct sw_ruleset *rs, const struct sw_yaml *set, struct sw_override like,
                      struct sw_diag *diag)
 {
@@ -284,7 +286,7 @@ void sw_load_areas(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_
         load_override(rs, y, diag);
 }
 
-/* ---- what holds --------------------------------------------------------------------------- */
+/* ---- the value for an area and day -------------------------------------------------------- */
 
 static void county_value(const struct sw_param *p, sw_day day, struct sw_value *value,
                          sw_day *until)
@@ -310,7 +312,8 @@ const struct sw_override *sw_override_at(const struct sw_ruleset *rs, const stru
                                          uint32_t area, sw_day day, uint32_t param)
 {
     for (; area != SW_NONE; area = r->area[area].parent) {
-        for (size_t i = rs->n_overrides; i-- > 0;) { /* the last one holds: apply_overrides() */
+        /* the last match wins, as in apply_overrides() */
+        for (size_t i = rs->n_overrides; i-- > 0;) {
             const struct sw_override *o = &rs->override[i];
 
             if (o->param == param && o->from <= day && day <= o->until &&
@@ -332,7 +335,7 @@ bool sw_params_differ(const struct sw_ruleset *rs, const struct sw_registry *r, 
     return false;
 }
 
-/* The nearest area is looked at last, so that its override stays. */
+/* Applies the overrides from the county down to `area`, so that the most specific one wins. */
 static void apply_overrides(const struct sw_ruleset *rs, const struct sw_registry *r, uint32_t area,
                             sw_day day, struct sw_value *value, sw_day *until)
 {

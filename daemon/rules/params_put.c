@@ -1,6 +1,5 @@
-/* params_put.c - the parameters in either of their two forms. What is printed here loads again to
- * the same values: params.c reads numbers as they are written here, and `.0` keeps a share that
- * happens to be whole a share. */
+/* params_put.c - exports the parameters as CSV or YAML. The output loads back to the same values. A
+ * double with a whole value is written with ".0", so that it is not loaded as an integer. */
 #include "rules.h"
 #include <shouwang/base/csv.h>
 #include <shouwang/base/number.h>
@@ -34,7 +33,7 @@ static bool is_dated(const struct sw_param *p)
     return p->n > 1 || p->value[0].from != INT32_MIN;
 }
 
-/* ---- a table ------------------------------------------------------------------------------ */
+/* ---- CSV ---------------------------------------------------------------------------------- */
 
 static void put_row(struct sw_buf *out, const struct sw_str *cells, size_t n)
 {
@@ -65,7 +64,7 @@ static void put_rows(const struct sw_param *p, struct sw_buf *out)
     }
 }
 
-/* The mark in front is what makes Excel read UTF-8. */
+/* Writes the CSV file. It starts with a byte order mark, which makes Excel read it as UTF-8. */
 static void put_table(const struct sw_ruleset *rs, struct sw_buf *out)
 {
     sw_buf_cstr(out, "\xef\xbb\xbf"
@@ -79,7 +78,8 @@ static void put_table(const struct sw_ruleset *rs, struct sw_buf *out)
 
 /* ---- YAML --------------------------------------------------------------------------------- */
 
-/* Letters, digits and Chinese need no quotes wherever a scalar stands. */
+/* Returns true if the text needs no YAML quotes in any context: letters, digits and Chinese
+ * characters, and a few safe symbols after the first character. */
 static bool is_plain(struct sw_str s)
 {
     for (size_t at = 0; at < s.n;) {
@@ -112,7 +112,8 @@ static void put_quoted(struct sw_str s, struct sw_buf *out)
     sw_buf_char(out, '"');
 }
 
-/* "key: text" behind `between`; nothing when the text is empty. */
+/* Appends `between` and then "key: text", quoted if necessary. Appends nothing if the text is
+ * empty. */
 static void put_key(struct sw_buf *out, const char *between, const char *key, struct sw_str text)
 {
     if (text.n == 0)
@@ -132,7 +133,8 @@ static void put_limits(const struct sw_param *p, const char *between, struct sw_
     sw_buf_printf(out, "%smax: %s", between, number(p, p->max, text).p);
 }
 
-/* name: {label: …, unit: …, value: …, min: …, max: …, source: …} */
+/* Writes an undated parameter on one line, as "name: {label: …, unit: …, value: …, min: …, max: …,
+ * source: …}". */
 static void put_line(const struct sw_param *p, struct sw_buf *out)
 {
     char text[NUMBER_SIZE];

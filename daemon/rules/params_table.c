@@ -1,13 +1,14 @@
-/* params_table.c - params.csv, the twin of params.yaml for spreadsheets, as the tree that
- * params.yaml would have given; params.c reads both with the same functions.
+/* params_table.c - converts params.csv, the spreadsheet form of params.yaml, to the equivalent YAML
+ * tree, so that params.c loads both with the same code.
  *
  *     名称,含义,单位,数值,最小,最大,生效日期,依据
  *     params,版本号,,7,,,,
  *     monitor_line,人均年收入监测线,元,7800,5000,20000,2023-01-01,省定2023年
  *     monitor_line,人均年收入监测线,元,8300,5000,20000,2024-03-14,省定2024年
  *
- * Rows of one name are one parameter's dated values, wherever they stand, so that sorting a sheet
- * changes nothing. Each node keeps the place of its cell. A date may look as Excel rewrites it. */
+ * Rows with the same name are the dated values of one parameter. They need not be adjacent, so
+ * sorting the sheet changes nothing. Each node records the position of its cell for diagnostics.
+ * Dates may be in the formats that Excel writes. */
 #include "rules.h"
 #include <shouwang/base/cell.h>
 #include <shouwang/base/csv.h>
@@ -16,7 +17,7 @@
 
 enum { ROWS_MAX = 10000 };
 
-/* The last two may be missing. */
+/* The columns of params.csv. FROM and SOURCE are optional. */
 enum column { NAME, LABEL, UNIT, VALUE, MIN, MAX, FROM, SOURCE, COLUMNS };
 
 static const struct {
@@ -27,7 +28,7 @@ static const struct {
     [FROM] = {"生效日期", "from"}, [SOURCE] = {"依据", "source"},
 };
 
-/* The columns that say the same in each row of a parameter. */
+/* The columns that must be equal in all rows of a parameter. */
 static const enum column shared[] = {LABEL, UNIT, MIN, MAX};
 
 struct table {
@@ -36,13 +37,14 @@ struct table {
     struct sw_csv csv;
     struct sw_csv_row row;
     size_t n_titles, n_rows;
-    size_t field[COLUMNS]; /* of a row, that holds the column; SW_CSV_FIELDS: none does */
-    struct sw_yaml *root;  /* newest first until finish(), its parameters likewise */
+    size_t field[COLUMNS]; /* field index of each column; SW_CSV_FIELDS if it is absent */
+    /* The tree being built. Children are in reverse order until finish() runs. */
+    struct sw_yaml *root;
 };
 
-/* ---- places and nodes --------------------------------------------------------------------- */
+/* ---- cells and nodes ---------------------------------------------------------------------- */
 
-/* The place of a byte of the row in hand. */
+/* Returns the line and column of a byte in the current row. */
 static struct sw_place place_of(const struct table *t, const char *at)
 {
     struct sw_place place = t->root->at;
@@ -59,8 +61,8 @@ static struct sw_place place_of(const struct table *t, const char *at)
     return place;
 }
 
-/* What stands in a column of the row in hand, without blanks around it; empty when the row ends
- * before it. */
+/* Returns the trimmed text of column `c` in the current row, or an empty string if the row has no
+ * such cell. */
 static struct sw_str cell(const struct table *t, enum column c)
 {
     size_t i = t->field[c];
@@ -86,7 +88,7 @@ static struct sw_yaml *new_node(struct table *t, enum sw_yaml_kind kind, struct 
     return y;
 }
 
-/* In front of its siblings, so that no one has to know the last. */
+/* Prepends `child` to the children of `parent`, which avoids tracking the last child. */
 static void put_in(struct sw_yaml *parent, struct sw_yaml *child)
 {
     child->next = parent->first;
@@ -94,7 +96,8 @@ static void put_in(struct sw_yaml *parent, struct sw_yaml *child)
     parent->count++;
 }
 
-/* A date as a spreadsheet rewrites it as 2024-03-14; other texts stay for whoever refuses them. */
+/* Converts a spreadsheet date to the form 2024-03-14. Other texts are returned unchanged, and the
+ * loader rejects them later. */
 static struct sw_str plain_date(struct table *t, struct sw_str text)
 {
     char iso[SW_DATE_SIZE];
@@ -106,7 +109,7 @@ static struct sw_str plain_date(struct table *t, struct sw_str text)
     return sw_arena_str(t->arena, sw_str(sw_date_format(day, iso)));
 }
 
-/* ---- the first line ----------------------------------------------------------------------- */
+/* ---- the header row ----------------------------------------------------------------------- */
 
 static enum column column_named(struct sw_str title)
 {
@@ -147,11 +150,11 @@ static void read_title(struct table *t, size_t i)
                     _("the column %.*s is here twice"), SW_STR_ARG(title));
     else if (c < COLUMNS)
         t->field[c] = i;
-    else if (title.n > 0) /* a sheet may have empty columns behind the last one */
+    else if (title.n > 0) /* a sheet may have empty trailing columns */
         unknown_column(t, title, place_of(t, t->row.at[i]));
 }
 
-/* False: without its columns nothing more can be said of the table. */
+/* Reads the header row. Returns false if a column is unknown, repeated or missing. */
 static bool read_titles(struct table *t)
 {
     size_t errors = t->diag->errors;
@@ -169,9 +172,9 @@ static bool read_titles(struct table *t)
     return t->diag->errors == errors;
 }
 
-/* ---- the rows ----------------------------------------------------------------------------- */
+/* ---- data rows ---------------------------------------------------------------------------- */
 
-/* A cell as a node; NULL when it is empty. */
+/* Returns a cell of the current row as a scalar node, or NULL if the cell is empty. */
 static struct sw_yaml *node_of(struct table *t, enum column c)
 {
     struct sw_str text = cell(t, c);
@@ -184,7 +187,8 @@ static struct sw_yaml *node_of(struct table *t, enum column c)
     return y;
 }
 
-/* A row's label, unit, minimum and maximum are those of the rows before it. */
+/* Copies the row's label, unit, minimum and maximum to the parameter, and reports any that differ
+ * from an earlier row. */
 static void check_shared(struct table *t, struct sw_yaml *param)
 {
     for (size_t i = 0; i < SW_COUNTOF(shared); i++) {
@@ -202,7 +206,8 @@ static void check_shared(struct table *t, struct sw_yaml *param)
     }
 }
 
-/* The parameter of the row in hand; NULL: there are too many, as params.c says. */
+/* Finds or creates the node for the current row's parameter. Returns NULL if there are too many
+ * parameters; params.c reports that error. */
 static struct sw_yaml *param_of(struct table *t)
 {
     struct sw_str name = cell(t, NAME);
@@ -242,7 +247,7 @@ static void read_value(struct table *t)
     put_in(param, row);
 }
 
-/* The row `params` is the table's version number. */
+/* Reads the row named `params`, which holds the file's version number. */
 static void read_version(struct table *t)
 {
     struct sw_yaml *y = node_of(t, VALUE);
@@ -267,8 +272,8 @@ static bool has_column(const struct table *t, size_t field)
     return c < COLUMNS;
 }
 
-/* The cell that belongs to no column; row.n: there is none. A number with commas in it makes one.
- */
+/* Returns the index of the first cell that belongs to no column, or row.n if there is none. The
+ * usual cause is a number with thousands separators. */
 static size_t stray_cell(const struct table *t)
 {
     for (size_t i = 0; i < t->row.n && i < t->n_titles; i++) {
@@ -305,7 +310,8 @@ static void read_row(struct table *t)
         read_value(t);
 }
 
-/* The next row; false at the end or when there are too many. */
+/* Reads the next well-formed row, reporting malformed ones. Returns false at the end of the file or
+ * after ROWS_MAX rows. */
 static bool next_row(struct table *t)
 {
     do {
@@ -320,7 +326,8 @@ static bool next_row(struct table *t)
     return false;
 }
 
-/* A parameter of one row without a date has a value, any other dated values. */
+/* Rearranges a parameter's rows into the YAML form: `value` for a single undated row, and otherwise
+ * a `values` list. */
 static void finish_param(struct table *t, struct sw_yaml *param)
 {
     struct sw_yaml *values = new_node(t, SW_YLIST, param->at, "values");
@@ -362,7 +369,9 @@ struct sw_yaml *sw_params_table(struct sw_arena *arena, struct sw_str file, stru
     struct table *t = SW_ARENA_NEW(arena, struct table);
     size_t bad = sw_utf8_check(text);
 
-    text = sw_str_sub(text, 0, bad); /* bundle.c has converted it; a damaged one is refused */
+    /* bundle.c has converted the text, so invalid UTF-8 means damage; parse only the valid
+     * prefix. */
+    text = sw_str_sub(text, 0, bad);
     t->arena = arena;
     t->diag = diag;
     t->csv.rest = sw_arena_str(arena, text);

@@ -1,14 +1,15 @@
-/* routes.c - people.yaml: which people there are around a household, whose a case is, who is told
- * of it and who gets a copy, by level, cause and place.
+/* routes.c - loads people.yaml: the roles, the SMS channels, and the routes that choose a case's
+ * owner, notified roles and copy recipients by level, cause and area.
  *
- * The first route that fits a case is its route; the last one fits everything. Its `owner` roles
- * are tried one after the other, so a vacancy falls to the next, and the county is always the last.
- * Without people.yaml: cadre, team, township, county; the cadre and the team are told. */
+ * The first matching route applies, and the last route matches every case. A route's `owner` roles
+ * are tried in order, so a vacant role falls through to the next, and a county role is always
+ * included. Without people.yaml the owner order is cadre, team, township, county, and the cadre and
+ * the team are notified. */
 #include "rules.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/rules/permission.h>
 
-/* ---- what the file holds ------------------------------------------------------------------ */
+/* ---- key tables --------------------------------------------------------------------------- */
 
 const char *const sw_can_words[] = {"desk", "steer", "export", "settle", "tune", "audit", NULL};
 
@@ -101,7 +102,8 @@ static bool has_county(const struct sw_routing *w)
     return false;
 }
 
-/* Unless it is said: the first role of each kind is answerable for its place, the others answer. */
+/* Sets a role's permissions from its `can:` list. Without a list, the first role of each kind gets
+ * the default permissions for that kind, and other roles can only answer their cases. */
 static void load_can(const struct sw_routing *w, struct sw_role *r, const struct sw_yaml *list,
                      struct sw_diag *diag)
 {
@@ -115,7 +117,7 @@ static void load_can(const struct sw_routing *w, struct sw_role *r, const struct
 
         while (sw_can_words[bit] != NULL && !sw_str_is(y->text, sw_can_words[bit]))
             bit++;
-        r->can |= 1U << bit | SW_CAN_DESK; /* where all of it is done */
+        r->can |= 1U << bit | SW_CAN_DESK; /* all permissions are used through the workbench */
         if ((most[r->of] >> bit & 1) == 0)
             sw_diag_add(diag, SW_ERROR, y->at, _("can: %s is for roles of a larger place"),
                         y->text.p);
@@ -249,7 +251,8 @@ static bool is_for_all(const struct sw_route *r)
     return r->levels == 0 && r->rules == NULL && r->areas == NULL;
 }
 
-/* Cadre, team, township, county; the county's usual role ends every chain that has none. */
+/* Fills in a route's default `owner` and notified roles if it has none, and appends the default
+ * county role to an owner list that lacks a county role. */
 static void complete(const struct sw_routing *w, struct sw_route *r, bool has_owner, bool has_tell)
 {
     bool county = false;
@@ -335,7 +338,9 @@ static void load_channels(struct sw_routing *w, const struct sw_yaml *list, stru
         w->n_channels++;
     }
     for (size_t i = 0; i + 1 < w->n_channels; i++) {
-        if (w->channel[i].minutes == 0) /* a gateway that is down fails nothing for days */
+        /* An unreachable gateway is retried for days without failing, so fall back if it has not
+         * accepted the message in time. */
+        if (w->channel[i].minutes == 0)
             w->channel[i] = (struct sw_channel){w->channel[i].gateway, TAKEN_MINUTES, false};
     }
     if (w->n_channels == 0)
@@ -362,7 +367,7 @@ void sw_load_people(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw
             sw_lang_compile(rs->lang, sw_text_of(needs), sw_type_of(rs->lang, SW_KBOOL), diag);
 }
 
-/* ---- by name ------------------------------------------------------------------------------ */
+/* ---- lookup by name ----------------------------------------------------------------------- */
 
 uint8_t sw_route_named(const struct sw_ruleset *rs, struct sw_str name)
 {

@@ -1,11 +1,12 @@
-/* rules.c - rule files: categories, levels, lists, macros, rules. See ruleset.c for the order. */
+/* rules.c - loads the categories, levels, lists and rules of a rule file. ruleset.c defines the
+ * loading order. */
 #include "workflow.h"
 #include <math.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
 
-/* ---- heads: what rules refer to ----------------------------------------------------------- */
+/* ---- declarations that rules refer to ----------------------------------------------------- */
 
 static void load_category(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_diag *diag)
 {
@@ -84,7 +85,8 @@ static void load_lists(struct sw_ruleset *rs, const struct sw_yaml *map)
     }
 }
 
-/* A head of the right shape, NULL when it is absent or was told to be wrong. */
+/* Returns the map under `key`, or NULL if the key is absent or is not a map. The key table check
+ * has already reported the latter. */
 static const struct sw_yaml *map_of(const struct sw_yaml *root, const char *key)
 {
     const struct sw_yaml *y = sw_yaml_get(root, key);
@@ -158,7 +160,7 @@ uint8_t sw_find_level(const struct sw_ruleset *rs, const struct sw_yaml *y, cons
 
 /* ---- rules -------------------------------------------------------------------------------- */
 
-/* What the keys that are not expressions refer to. */
+/* Resolves the rule's `category` and `hard` level by name. */
 static void read_settings(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_rule *r,
                           struct sw_diag *diag)
 {
@@ -174,9 +176,12 @@ static void read_settings(struct sw_ruleset *rs, const struct sw_yaml *y, struct
         r->hard = sw_find_level(rs, hard, _("hard: no level"), diag);
 }
 
-/* An expression about a household or, in `lang`, about an area. A macro about households is known
- * there without a meaning: only then nothing has been said of a rule whose expression fails;
- * `errors` are those before the rule. */
+/* Compiles one expression or, if `want` is SW_KSTRING, a message template. Returns NULL if `y` is
+ * absent or invalid.
+ *
+ * An area rule that uses a household macro fails without a diagnostic from the compiler. This
+ * function reports that case if diag->errors still equals `errors`, the count from before the rule.
+ * Pass SIZE_MAX for household expressions. */
 static struct sw_prog *compile(struct sw_lang *lang, const struct sw_yaml *y, enum sw_kind want,
                                size_t errors, struct sw_diag *diag)
 {
@@ -249,7 +254,7 @@ static void warn_of_points(const struct sw_yaml *y, const struct sw_rule *r, str
                     _("storm: false is for tasks (kind: task)"));
 }
 
-/* False: it names one, and there is none of that name. */
+/* Returns false if the rule has a `subject` key with an invalid value. */
 static bool has_subject(const struct sw_yaml *y, const struct sw_rule *r)
 {
     const struct sw_yaml *subject = sw_yaml_get(y, "subject");
@@ -270,7 +275,7 @@ static void load_rule(struct sw_ruleset *rs, const struct sw_yaml *root, const s
         return;
     rs->n_rules++;
     if (!has_subject(y, r))
-        return; /* whatever else it says would be held against the wrong subject */
+        return; /* further checks would assume the wrong subject and mislead */
     sw_bound_rule(rs, root, r, diag);
     sw_rule_deadline_words(rs, r);
     warn_of_points(y, r, diag);

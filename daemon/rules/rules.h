@@ -1,4 +1,4 @@
-/* rules.h - a compiled ruleset as it lies in memory. Private to rules, engine and explain. */
+/* rules.h - the in-memory form of a compiled ruleset. Private to rules/, engine/ and explain/. */
 #ifndef RULES_RULES_H
 #define RULES_RULES_H
 
@@ -9,10 +9,10 @@
 #include <shouwang/model/registry.h>
 #include <shouwang/rules/ruleset.h>
 
-/* What rules about areas know of the area itself. */
+/* Variable slots of `area.name` and `area.households` in area rules. */
 enum { AREA_NAME, AREA_HOUSEHOLDS };
 
-/* The engine's own decisions, as events that rules can read. */
+/* Decisions of the engine that rules can read as events (see decisions.c). */
 enum sw_decision { ALERT_RAISED, ALERT_EASED, CASE_CLEARED, FAMILY_NAMED, DECISIONS };
 
 enum {
@@ -26,7 +26,7 @@ enum {
     SMS_CAUSE_MAX = 10,
     QUESTION_MAX = 30,
     STORM_DAYS_MAX = 56,
-    ASKED_MAX = 5, /* people, about one household */
+    ASKED_MAX = 5, /* most informants that are asked about one household */
 };
 
 /* A set of rules, one bit each. */
@@ -34,42 +34,46 @@ struct sw_rule_set {
     uint64_t word[RULE_WORDS];
 };
 
+/* Adds the rule with this index to the set. */
 static inline void sw_rules_add(struct sw_rule_set *s, uint32_t rule)
 {
     s->word[rule / 64] |= UINT64_C(1) << rule % 64;
 }
 
+/* Returns true if the set contains the rule with this index. */
 static inline bool sw_rules_has(const struct sw_rule_set *s, uint32_t rule)
 {
     return (s->word[rule / 64] >> rule % 64 & 1) != 0;
 }
 
 struct sw_dated {
-    sw_day from; /* INT32_MIN: ever since */
+    sw_day from; /* first day of the value; INT32_MIN if it has always applied */
     struct sw_value value;
-    struct sw_str source;         /* what it rests on; may be empty */
-    const struct sw_value *filed; /* the folder's, where the pages set another; else NULL */
+    struct sw_str source; /* document or decision behind the value; may be empty */
+    /* the folder's value if the workbench has replaced it, otherwise NULL */
+    const struct sw_value *filed;
 };
 
 struct sw_param {
     struct sw_place at;
     struct sw_str name, label, unit;
-    struct sw_str source; /* of the values that name none of their own */
-    enum sw_kind kind;    /* of its values: money, int or double */
+    struct sw_str source; /* default source for values that have none */
+    enum sw_kind kind;    /* type of the values: money, int or double */
     struct sw_value min, max;
-    struct sw_dated *value; /* ascending by from */
+    struct sw_dated *value; /* the dated values, sorted by first day */
     size_t n;
 };
 
 struct sw_override {
-    const struct sw_yaml *source; /* its entry in areas.yaml */
-    struct sw_str area;           /* code or name */
-    sw_day from, until;           /* first and last day */
+    const struct sw_yaml *source; /* the override's entry in areas.yaml */
+    struct sw_str area;           /* code or name of the area */
+    sw_day from, until;           /* first and last day on which the override applies */
     uint32_t param;
     struct sw_value value;
 };
 
-/* Its `reason`, or `by` whom it was decided, which may be empty. */
+/* Returns the text of `key` ("reason" or "by") in the override's entry, or an empty string if the
+ * key is absent. */
 static inline struct sw_str sw_override_says(const struct sw_override *o, const char *key)
 {
     const struct sw_yaml *y = sw_yaml_get(o->source, key);
@@ -79,23 +83,29 @@ static inline struct sw_str sw_override_says(const struct sw_override *o, const 
 
 struct sw_category {
     struct sw_str name, label;
-    double cap; /* INFINITY: none */
+    double cap; /* maximum points of the category; INFINITY for no limit */
 };
 
 struct sw_level {
     struct sw_str name, label;
-    double enter, leave;    /* INFINITY: no points give it, but rules */
-    int32_t hold, cooldown; /* days */
+    /* Score thresholds for gaining and losing the level. INFINITY if only a rule's `hard` can
+     * assign the level. */
+    double enter, leave;
+    /* `hold` is the number of days below `leave` before the level is lost. `cooldown` is the number
+     * of days without another alert of this level. */
+    int32_t hold, cooldown;
 };
 
 enum sw_on_unknown { SW_UNKNOWN_TASK, SW_UNKNOWN_TRUE, SW_UNKNOWN_FALSE };
 
-/* Whom a rule is about. An area's kind is its depth: the county has no parent. */
+/* The kind of subject that a rule is evaluated for. An area's kind follows from its depth in the
+ * area tree, where the county is the root. */
 enum sw_subject_kind { OF_HOUSEHOLD, OF_VILLAGE, OF_TOWNSHIP, OF_COUNTY, SUBJECT_KINDS };
-extern const char *const sw_subject_names[SUBJECT_KINDS + 1]; /* keys.c; NULL at the end */
+/* The names of the subject kinds in YAML, terminated by NULL. */
+extern const char *const sw_subject_names[SUBJECT_KINDS + 1];
 
-/* While the feed is silent, a rule begins to count for nobody who has events of the stream; 0: for
- * nobody at all. */
+/* A feed that a rule depends on. While the feed is silent, the rule starts no new hit for subjects
+ * that have events in stream `of`, or for any subject if `of` is 0. */
 struct sw_awaited {
     uint32_t feed;
     uint16_t of;
@@ -104,76 +114,100 @@ struct sw_awaited {
 struct sw_rule {
     enum sw_subject_kind subject;
     struct sw_str name, label;
-    struct sw_str sms; /* the cause in a text message; at most 10 characters, nothing sensitive */
-    struct sw_str question; /* to who lives in the area: which households …? Empty: none */
+    /* the cause as shown in an SMS: at most 10 characters, nothing sensitive */
+    struct sw_str sms;
+    /* For area rules, the question that asks residents to name affected households. May be
+     * empty. */
+    struct sw_str question;
     uint32_t category;
-    uint8_t hard; /* number of the level it holds at least, 0: none */
-    bool task;    /* kind: task - work to do, no points */
+    uint8_t hard; /* minimum level while the rule counts; 0 for none */
+    bool task;    /* `kind: task`: the rule opens a task and gives no points */
     bool enabled, storm;
-    bool is_tuned;    /* switched off on the pages */
-    bool owner_alone; /* tell: owner - the team has it from a rule about the village */
-    bool each_time; /* alerts whenever it begins to hold, or gets a new event after its case closed
-                     */
-    int32_t ask;    /* so many must say that it is so before anybody visits; 0: nobody is asked */
-    int32_t again_after;   /* days after which an answer is too old; 0: a cause of its own */
-    struct sw_prog *again; /* points that are more than it was about; NULL: days alone count */
-    bool daily;            /* of an area: judged the day after its events, not with each of them */
+    bool is_tuned; /* the rule was disabled in the workbench */
+    /* `tell: owner`: notify only the household's cadre, because a village rule notifies the
+     * team. */
+    bool owner_alone;
+    /* Alert each time the rule becomes true, and on each new event after the case was closed. */
+    bool each_time;
+    int32_t ask; /* "needs help" votes required before a visit; 0 to visit without asking */
+    /* Days after which a "can cope" answer expires. If 0, the rule is a separate cause that such an
+     * answer does not cover. */
+    int32_t again_after;
+    /* Increase in points that makes a "can cope" answer expire early. If NULL, only `again_after`
+     * applies. */
+    struct sw_prog *again;
+    /* Area rules only: evaluate on the day after new events instead of after each event. */
+    bool daily;
     enum sw_on_unknown unknown;
-    int32_t wait, keep, cooldown; /* `for`, `keep`, `cooldown` in days */
-    sw_day from, until;           /* within its file's `effective` */
-    struct sw_term deadline;      /* of its own, beside the level's; empty: none */
+    int32_t wait, keep, cooldown; /* the keys `for`, `keep` and `cooldown`, in days */
+    /* First and last day in force, limited to the file's `effective` period. */
+    sw_day from, until;
+    /* Optional deadline of the rule. It applies if it is earlier than the level's deadline. */
+    struct sw_term deadline;
     struct sw_prog *when, *clear, *score, *message;
-    struct sw_prog *list; /* of an area's rule: which of its households to look at, NULL: none */
-    const struct sw_awaited *waits_for; /* whose silence could make it true; SW_NONE at the end */
-    const struct sw_yaml *source;       /* its map in the file */
+    /* Area rules only: the condition that selects the households to list. May be NULL. */
+    struct sw_prog *list;
+    /* The feeds that could make the condition true by being silent. Terminated by feed SW_NONE. */
+    const struct sw_awaited *waits_for;
+    const struct sw_yaml *source; /* the rule's YAML map in its file */
 };
 
 struct sw_wording {
     struct sw_str text[TEXTS];
-    struct sw_term deadline[LEVELS_MAX + 1];               /* by level */
-    struct sw_stage stage[LEVELS_MAX + 1][STAGES_MAX + 1]; /* with at: 0 behind the last */
+    /* time allowed for responding to an alert, by level */
+    struct sw_term deadline[LEVELS_MAX + 1];
+    /* Reminder and escalation stages by level. Each list ends with a stage that has at == 0. */
+    struct sw_stage stage[LEVELS_MAX + 1][STAGES_MAX + 1];
 };
 
-/* ---- people.yaml, routes.c ---- */
+/* ---- roles and routes from people.yaml (routes.c) ---- */
 
 enum { ROLES_MAX = 16, ROUTES_MAX = 64, ROLE_LIST_MAX = 8 };
 
-/* Somebody who is assigned to a household, or a team that is to a place. */
+/* A role from people.yaml: a person assigned to a household, or a team assigned to an area. */
 struct sw_role {
     struct sw_str name, label;
     enum sw_subject_kind of;
-    unsigned int can; /* enum sw_can */
+    unsigned int can; /* permissions: bits of enum sw_can */
 };
 
 struct sw_role_list {
-    uint8_t role[ROLE_LIST_MAX + 1]; /* numbers of roles; one more for the county behind them */
+    /* role indexes; the extra slot is for appending the county role */
+    uint8_t role[ROLE_LIST_MAX + 1];
     uint8_t n;
 };
 
 struct sw_route {
     struct sw_str name;
-    uint8_t levels;                          /* a bit each, 0: all */
-    struct sw_rule_set *rules;               /* only when one of them counts; NULL: whatever does */
-    const struct sw_yaml *areas;             /* NULL: everywhere */
-    struct sw_role_list owner, notify, copy; /* owner: nearest first, the county's among them */
-    struct sw_role_list ask;                 /* who knows the household, in the order of asking */
+    uint8_t levels; /* levels that the route matches, one bit each; 0 for all */
+    /* The route matches only if one of these rules counts. NULL matches any cause. */
+    struct sw_rule_set *rules;
+    const struct sw_yaml *areas; /* areas that the route matches; NULL for all */
+    /* The roles that own the case, are notified, and receive a copy. `owner` is in fallback order
+     * and always includes a county role. */
+    struct sw_role_list owner, notify, copy;
+    struct sw_role_list ask; /* informant roles, in the order in which they are asked */
 };
 
 enum { CHANNELS_MAX = 4 };
 
 struct sw_routing {
-    struct sw_channel channel[CHANNELS_MAX]; /* at least one, in the order of trying */
+    struct sw_channel channel[CHANNELS_MAX]; /* gateways in fallback order; at least one */
     size_t n_channels;
-    int32_t drill_day; /* of the month; 0: none */
+    int32_t drill_day; /* day of the month for test messages; 0 for none */
     struct sw_role role[ROLES_MAX];
     size_t n_roles, n_routes;
-    struct sw_route *route;      /* the first that fits; the last fits every case */
-    struct sw_prog *needs_owner; /* of a household; NULL: none has to have a cadre */
-    int64_t bad_number_after;    /* failures in a row */
-    sw_day check_until;          /* last day on which answers are checked by visits */
+    /* The first matching route applies. The last route matches every case. */
+    struct sw_route *route;
+    /* Condition that selects the households that must have a cadre. If NULL, no household needs
+     * one. */
+    struct sw_prog *needs_owner;
+    /* consecutive delivery failures after which a phone number counts as bad */
+    int64_t bad_number_after;
+    sw_day check_until; /* last day on which informants' answers are verified by visits */
 };
 
-/* Facts that the engine knows by name. */
+/* The household facts that the engine itself uses. Indexes into sw_ruleset.fact. */
 enum { FACT_NAME, FACT_TOWNSHIP, FACT_VILLAGE, FACT_KIND, FACT_MONITORED, FACT_SINCE, KNOWN_FACTS };
 
 struct sw_ruleset {
@@ -181,124 +215,168 @@ struct sw_ruleset {
     struct sw_bundle *bundle;
     struct sw_arena arena;
     struct sw_schema *schema;
-    struct sw_lang *lang;      /* rules about households */
-    struct sw_lang *area_lang; /* rules about areas: other names, other streams */
-    const char *dir;           /* in findings */
+    struct sw_lang *lang;      /* compiler session for household rules */
+    struct sw_lang *area_lang; /* compiler session for area rules, which see different names */
+    const char *dir;           /* folder name shown in diagnostics */
 
-    struct sw_rule_file *file; /* in order of their names */
+    struct sw_rule_file *file; /* the rule files, sorted by name */
     size_t n_files;
-    int64_t params_version; /* 0: not given */
-    int64_t activation;     /* see sw_ruleset_number() */
+    int64_t params_version; /* version of the parameter file; 0 if not given */
+    int64_t activation;     /* activation number, set by sw_ruleset_number() */
     struct sw_param *param;
     struct sw_override *override;
     struct sw_category *category;
-    struct sw_level *level; /* [1] lowest … [n_levels]; [0] is "none" */
+    struct sw_level *level; /* [0] is "none", [1] the lowest level, [n_levels] the highest */
     struct sw_rule *rule;
-    uint32_t *order; /* of evaluation: what fired() asks about comes first */
+    /* Rule indexes in evaluation order. A rule comes after the rules that it refers to with
+     * fired(). */
+    uint32_t *order;
     size_t n_params, n_overrides, n_categories, n_levels, n_rules;
     struct sw_wording wording;
     struct sw_routing routing;
     struct sw_sending sending;
-    const struct sw_calendar *calendar; /* NULL: there is none */
-    struct sw_life *workflow;           /* workflow.h */
+    const struct sw_calendar *calendar; /* NULL if the folder has no calendar.yaml */
+    struct sw_life *workflow;           /* the case workflow from cases.yaml */
 
-    struct sw_rule_set *by_stream; /* rules to evaluate anew when a stream has a new event */
-    struct sw_rule_set *needs;     /* by rule: whom it asks about with fired(), itself among them */
-    struct sw_rule_set *askers;    /* by rule: who asks about it, itself among them */
-    struct sw_rule_set *area_by_stream;   /* the same, of areas around or inside */
-    struct sw_rule_set of[SUBJECT_KINDS]; /* all rules, by whom they are about */
+    /* By stream: the household rules to evaluate again after a new event. */
+    struct sw_rule_set *by_stream;
+    /* By rule: the rule itself and all rules that it refers to with fired(), directly or
+     * indirectly. */
+    struct sw_rule_set *needs;
+    /* By rule: the rule itself and all rules that refer to it with fired(), directly or
+     * indirectly. */
+    struct sw_rule_set *askers;
+    /* By stream: the area rules to evaluate again after a new event. */
+    struct sw_rule_set *area_by_stream;
+    struct sw_rule_set of[SUBJECT_KINDS]; /* the rules for each kind of subject */
     struct sw_rule_set daily;
-    uint16_t decision[DECISIONS]; /* streams of the engine's own events, 0: undeclared */
-    uint16_t measure, visit;      /* those of what was told on cases, 0: undeclared */
+    /* Stream id for each enum sw_decision, or 0 if schema.yaml does not declare the stream. */
+    uint16_t decision[DECISIONS];
+    /* Stream ids of measure.logged and visit.done, or 0 if not declared. */
+    uint16_t measure, visit;
     bool uses_members;
-    uint32_t fact[KNOWN_FACTS]; /* numbers of these fields; SW_NONE: undeclared */
-    struct sw_test *tests;      /* those in the rule files: tests.h */
+    /* Field index of each known household fact, or SW_NONE if not declared. */
+    uint32_t fact[KNOWN_FACTS];
+    struct sw_test *tests; /* linked list of the tests inside the rule files */
 };
 
-/* Where its name stands. */
+/* Returns the file position of the rule's name, for diagnostics. */
 static inline struct sw_place sw_rule_at(const struct sw_rule *r)
 {
     return sw_yaml_get(r->source, "rule")->at;
 }
 
+/* Returns the compiler session that the rule's condition belongs to. */
 static inline struct sw_lang *sw_rule_lang(const struct sw_ruleset *rs, const struct sw_rule *r)
 {
     return r->subject == OF_HOUSEHOLD ? rs->lang : rs->area_lang;
 }
 
-/* keys.c: tables of what is inside the files (those of whole files: ruleset.h) */
+/* Key tables of maps nested inside the files. ruleset.h declares the tables of whole files. */
 extern const struct sw_keys sw_category_keys, sw_level_keys, sw_rule_keys;
 extern const struct sw_keys sw_param_keys, sw_dated_keys, sw_override_keys;
 extern const struct sw_keys sw_deadlines_keys, sw_clocks_keys;
 
-/* A value of a parameter as it stands in a file; range not checked. */
+/* Parses `y` as a value of the parameter's type, without checking the range. Returns false and
+ * reports an error if it is not a valid number. */
 bool sw_param_read(const struct sw_param *p, const struct sw_yaml *y, struct sw_value *out,
                    struct sw_diag *diag);
+/* Returns true if `v` lies within the parameter's minimum and maximum. Otherwise reports an error
+ * at `y`. */
 bool sw_param_in_range(const struct sw_param *p, struct sw_value v, const struct sw_yaml *y,
                        struct sw_diag *diag);
-int64_t sw_param_find(const struct sw_ruleset *rs, struct sw_str name); /* -1: none */
+/* Returns the index of the named parameter, or -1 if it does not exist. */
+int64_t sw_param_find(const struct sw_ruleset *rs, struct sw_str name);
+/* Loads the parameters from the tree of params.yaml or params.csv. Errors go to `diag`. */
 void sw_load_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
-/* params.csv as the tree that params.yaml would be. */
+/* Converts params.csv to the tree that an equivalent params.yaml would have, allocated in `arena`.
+ * Errors go to `diag`; the result is never NULL. */
 struct sw_yaml *sw_params_table(struct sw_arena *arena, struct sw_str file, struct sw_str text,
                                 struct sw_diag *diag);
-/* tuned.c; root: NULL when nothing is tuned. */
+/* Applies the parameter values in tuned.json, and warns about those that the folder has superseded.
+ * `root` is NULL if nothing is tuned. */
 void sw_tune_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
+/* Disables the rules listed in tuned.json, and warns about those that no longer exist. `root` is
+ * NULL if nothing is tuned. */
 void sw_tune_rules(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
+/* Loads the per-area parameter overrides from areas.yaml. The parameters must be loaded first. */
 void sw_load_areas(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
-/* ruleset_order.c: the order of evaluation, told when rules ask in circles; then which rules to
- * evaluate when a stream changes, and what else is asked of rules while judging. */
+/* Computes the evaluation order and the fired() dependencies (`order`, `needs`, `askers`). Reports
+ * an error for a cycle or for a reference to a rule with another kind of subject. */
 void sw_sort_rules(struct sw_ruleset *rs, struct sw_diag *diag);
+/* Builds the indexes from streams and subject kinds to rules, and finds the feeds that each rule
+ * depends on. Must be called after sw_sort_rules(). */
 void sw_index_rules(struct sw_ruleset *rs);
+/* Loads messages.yaml: templates, deadlines, reminder stages and sending limits. If `root` is NULL,
+ * the defaults apply. */
 void sw_load_wording(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
-/* routes.c; root: NULL when the folder has no people.yaml. Rules are known by then. */
+/* Loads people.yaml: roles, routes and channels. If `root` is NULL, the defaults apply. The rules
+ * must be loaded first. */
 void sw_load_people(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
-/* The route of this name, n_routes when there is none; the role, n_roles. */
+/* Returns the index of the named route, or n_routes if it does not exist. */
 uint8_t sw_route_named(const struct sw_ruleset *rs, struct sw_str name);
+/* Returns the index of the named role, or n_roles if it does not exist. */
 uint8_t sw_role_named(const struct sw_ruleset *rs, struct sw_str name);
-/* The first of its kind: teams that name no role have this one. */
+/* Returns true if `r` is the first role for its kind of subject. That role is the default for teams
+ * registered without a role. */
 bool sw_role_is_usual(const struct sw_routing *w, const struct sw_role *r);
-/* The level of this name; 0: there is none, which is told at its place. */
+/* Returns the number of the named level. If it does not exist, reports an error at `at` and returns
+ * 0. */
 uint32_t sw_level_named(const struct sw_ruleset *rs, struct sw_str name, struct sw_place at,
                         struct sw_diag *diag);
-/* Which of n names stands in `y`; -1: none, and a finding says which there are. `what`: _("no …").
- */
+/* Returns the index of y's text in `names`. If it is not found, returns -1 and reports an error
+ * that starts with `what`, such as _("no role"), and suggests valid names. */
 int64_t sw_find_name(const struct sw_yaml *y, const char *what, const struct sw_str *names,
                      const struct sw_str *labels, size_t n, struct sw_diag *diag);
-/* The same of categories; of levels, where 0 is none. */
+/* Returns the index of the category named by `y`, or reports an error and returns -1. */
 int64_t sw_find_category(const struct sw_ruleset *rs, const struct sw_yaml *y,
                          struct sw_diag *diag);
+/* Returns the number of the level named by `y`, or reports an error that starts with `what` and
+ * returns 0. */
 uint8_t sw_find_level(const struct sw_ruleset *rs, const struct sw_yaml *y, const char *what,
                       struct sw_diag *diag);
-/* Every rule file: its categories, levels, lists and macros, then (second pass) its rules. */
+/* First pass over a rule file: loads its metadata, categories, levels and lists. */
 void sw_load_rule_heads(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
+/* Second pass over a rule file: loads and compiles its rules. */
 void sw_load_rules(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
-/* versions.c: a rule file's own words about itself, and what they bound. */
+/* Checks the top-level keys of a rule file and appends its metadata to rs->file. */
 void sw_load_rule_file(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
+/* Limits the rule's period to the `effective` period of its file, which has the tree `root`.
+ * Reports an error if no day remains. */
 void sw_bound_rule(const struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_rule *r,
                    struct sw_diag *diag);
-/* Whether a program (NULL: none, it does not) reads a slot of a bank. */
+/* Returns true if the program reads the variable at `slot` of `bank`. Returns false if `p` is
+ * NULL. */
 bool sw_prog_looks_at(const struct sw_prog *p, unsigned bank, uint32_t slot);
-/* A warning for each parameter and each kind of event that no rule reads. */
+/* Warns about each parameter and each event type that no rule reads. */
 void sw_check_unused(const struct sw_ruleset *rs, struct sw_diag *diag);
-/* Whether any of a rule's programs reads a parameter, that of its message among them. */
+/* Returns true if any of the rule's expressions, including its message, reads the parameter. */
 bool sw_rule_reads(const struct sw_rule *r, uint32_t param);
-/* A warning for each override for an area that the registry does not know. */
+/* Warns about each override in areas.yaml that names an area missing from the registry. Does
+ * nothing if the registry has no areas. */
 void sw_check_areas(const struct sw_ruleset *rs, const struct sw_registry *r, struct sw_diag *diag);
-/* The streams declared for the engine's own decisions. */
+/* Checks the streams declared with `feed: engine` and records their ids, and those of
+ * measure.logged and visit.done, in the ruleset. */
 void sw_check_decisions(struct sw_ruleset *rs, struct sw_diag *diag);
-/* Names and streams for rules about households and for rules about areas. */
+/* Declares the streams, facts, parameters and periods to the compiler sessions for household and
+ * area rules. */
 void sw_declare_names(struct sw_ruleset *rs);
 
-/* The parameters of an area on a day: value[i] and the first later day it changes. */
+/* Computes all parameter values for an area (or SW_NONE) on a day. value[i] receives the value of
+ * parameter i, and until[i] the next day on which it can change, or SW_DAY_NEVER. Both arrays need
+ * n_params elements. */
 void sw_params_at(const struct sw_ruleset *rs, const struct sw_registry *r, uint32_t area,
                   sw_day day, struct sw_value *value, sw_day *until);
-/* The override that gives an area its value of a parameter on a day; NULL: the county's holds. */
+/* Returns the override that sets the parameter for this area on `day`, or NULL if the county-wide
+ * value applies. */
 const struct sw_override *sw_override_at(const struct sw_ruleset *rs, const struct sw_registry *r,
                                          uint32_t area, sw_day day, uint32_t param);
+/* Returns true if the override names exactly this area, by code or by name. */
 bool sw_override_concerns(const struct sw_override *o, const struct sw_registry *r, uint32_t area);
-/* True when some override may concern the area or one around it. */
+/* Returns true if any override, on any day, names the area or one of its ancestors. */
 bool sw_params_differ(const struct sw_ruleset *rs, const struct sw_registry *r, uint32_t area);
 
+/* Returns true if the program reads events of the stream. `p` must not be NULL. */
 bool sw_prog_reads_stream(const struct sw_prog *p, uint32_t stream);
 
 #endif

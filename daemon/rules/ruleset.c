@@ -1,8 +1,9 @@
-/* ruleset.c - a bundle's texts to one compiled ruleset.
+/* ruleset.c - compiles a bundle into a ruleset.
  *
- * Order: schema, parameters, places, then the heads of every rule file (categories, levels, lists),
- * then macros, then rules; so a rule may use what another file declares. Last, rules are sorted and
- * indexed (ruleset_order.c). */
+ * build() loads the schema, the parameters and the area overrides first. It then loads the
+ * categories, levels and lists of all rule files, then all macros, and then the rules, so a rule
+ * can use declarations from any file. Finally the rules are sorted and indexed
+ * (ruleset_order.c). */
 #include "tests.h"
 #include "workflow.h"
 #include <math.h>
@@ -40,7 +41,7 @@ static struct sw_bundle_file *file_named(const struct sw_ruleset *rs, const char
     return NULL;
 }
 
-/* NULL: it is not there, or cannot be read. */
+/* Returns the parsed YAML of a file, or NULL if the file is absent or failed to parse. */
 static const struct sw_yaml *tree_of(const struct sw_ruleset *rs, const char *name)
 {
     const struct sw_bundle_file *f = file_named(rs, name);
@@ -70,8 +71,9 @@ static void parse_files(struct sw_ruleset *rs, struct sw_diag *diag)
     }
 }
 
-/* The numbers stand in one of two files, never in both: nobody could say which one counts. False:
- * they are refused, and who uses them is not to blame. */
+/* Loads params.yaml or params.csv and applies the tuned values. Having both files is an error,
+ * since neither would clearly take precedence. Returns false on any error, so that the caller can
+ * avoid follow-up errors in areas.yaml. */
 static bool load_params(struct sw_ruleset *rs, struct sw_diag *diag)
 {
     const struct sw_bundle_file *yaml = file_named(rs, "params.yaml");
@@ -104,8 +106,9 @@ static void each_rule_file(struct sw_ruleset *rs,
     }
 }
 
-/* A macro about households is none for rules about areas: that is told where such a rule uses it.
- */
+/* Defines a file's macros for both household and area rules. Errors in the area session are
+ * dropped, because a household macro is invalid there; an area rule that uses one gets the error
+ * instead. */
 static void load_macros(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
     const struct sw_yaml *map = sw_yaml_get(root, "macros");
@@ -139,7 +142,7 @@ static uint32_t category_of(const struct sw_ruleset *rs, const struct sw_yaml *r
         if (sw_str_eq(rs->category[i].name, y->text))
             return i;
     }
-    return CATEGORIES_MAX; /* rules without one are a class of their own */
+    return CATEGORIES_MAX; /* rules without a category form one extra category */
 }
 
 static void declare_rule(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_t index)
@@ -161,7 +164,8 @@ static void declare_rule(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_
     }
 }
 
-/* fired("name") needs every name before any rule is compiled, count_fired("tag") every tag. */
+/* Declares all rule names and tags before any rule is compiled, as fired("name") and
+ * count_fired("tag") require. */
 static void declare_rules(struct sw_ruleset *rs, struct sw_diag *diag)
 {
     size_t n = 0;
@@ -191,7 +195,8 @@ static void tell_double(const struct sw_rule *here, const struct sw_rule *there,
                 SW_STR_ARG(here->name), at.line, SW_STR_ARG(at.file));
 }
 
-/* Told at both: which of the two was there first stands in no file. */
+/* Reports duplicate rule names at both definitions, since the files do not show which one is
+ * newer. */
 static void check_doubles(struct sw_ruleset *rs, struct sw_diag *diag)
 {
     for (size_t i = 0; i < rs->n_rules; i++) {
@@ -204,7 +209,7 @@ static void check_doubles(struct sw_ruleset *rs, struct sw_diag *diag)
     }
 }
 
-/* ---- names -------------------------------------------------------------------------------- */
+/* ---- declaring names to the compiler ------------------------------------------------------ */
 
 static const struct sw_type *type_of(struct sw_lang *l, const struct sw_field *f)
 {
@@ -219,7 +224,8 @@ static const struct sw_type *type_of(struct sw_lang *l, const struct sw_field *f
     return sw_type_of(l, f->type == SW_FAREA ? SW_KPERSON : kinds[f->type]);
 }
 
-/* For rules about areas each event has one more field: the household it is about. */
+/* Declares an event stream to both compiler sessions. In area rules, each event has the additional
+ * field `household`. */
 static void declare_stream(struct sw_ruleset *rs, const struct sw_stream *st)
 {
     static const struct sw_str household = {"household", 9};
@@ -256,7 +262,7 @@ static uint32_t fact_named(const struct sw_stream *facts, const char *name, enum
     return f == NULL || f->type != type ? SW_NONE : i;
 }
 
-/* members.exists(m, …): a list of records. */
+/* Declares `members` as a list of person records, for expressions such as members.exists(m, …). */
 static void declare_members(struct sw_ruleset *rs)
 {
     const struct sw_stream *st = rs->schema->persons;
@@ -279,7 +285,7 @@ static double number_of(struct sw_value v)
     return v.kind == SW_KDOUBLE ? v.d : (double)v.i;
 }
 
-/* Of all its values, of other places and later days, too. */
+/* Returns the largest value of a parameter over all dates and area overrides, and at least 0. */
 static double most_of(const struct sw_ruleset *rs, uint32_t param)
 {
     const struct sw_param *p = &rs->param[param];
@@ -338,7 +344,7 @@ void sw_declare_names(struct sw_ruleset *rs)
     rs->fact[FACT_SINCE] = fact_named(facts, "monitored_since", SW_FDATE);
 }
 
-/* ---- all of it ---------------------------------------------------------------------------- */
+/* ---- building a ruleset ------------------------------------------------------------------- */
 
 static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
 {

@@ -1,5 +1,5 @@
-/* ruleset_order.c - rules sorted so that each comes behind those it asks about with fired(), and
- * the index from streams to rules. */
+/* ruleset_order.c - sorts the rules so that each comes after those it refers to with fired(), and
+ * builds the index from streams to rules. */
 #include "rules.h"
 #include <shouwang/base/i18n.h>
 
@@ -18,7 +18,8 @@ static void asked_rules(const struct sw_rule *r, struct sw_rule_set *out)
     }
 }
 
-/* Depth first: what a rule asks about is placed before it. */
+/* Appends a rule to rs->order after its dependencies (a depth-first topological sort), and reports
+ * cycles. */
 static void place(struct sw_ruleset *rs, uint32_t rule, enum mark *mark, size_t *n,
                   struct sw_diag *diag)
 {
@@ -51,7 +52,8 @@ static void add_all(struct sw_rule_set *to, const struct sw_rule_set *from)
         to->word[w] |= from->word[w];
 }
 
-/* Who asks about whom with fired(), through others too; each is among its own. */
+/* Computes `needs` and `askers`, the transitive closure of fired() references in both directions.
+ * Each rule is in its own sets. */
 static void index_asking(struct sw_ruleset *rs)
 {
     rs->needs = SW_ARENA_ARRAY(&rs->arena, struct sw_rule_set, rs->n_rules + 1);
@@ -84,9 +86,9 @@ void sw_sort_rules(struct sw_ruleset *rs, struct sw_diag *diag)
     index_asking(rs);
 }
 
-/* ---- who is asked when -------------------------------------------------------------------- */
+/* ---- index from streams to rules ---------------------------------------------------------- */
 
-/* A rule's streams concern it and whoever asks about it. */
+/* Adds `askers` (the rule and its dependents) to the entry of each stream that the rule reads. */
 static void add_streams(struct sw_rule_set *by_stream, const struct sw_rule *r,
                         const struct sw_rule_set *askers)
 {
@@ -113,7 +115,7 @@ bool sw_prog_looks_at(const struct sw_prog *p, unsigned bank, uint32_t slot)
     return false;
 }
 
-/* Whether any of the rule's texts about households looks at the members. */
+/* Returns true if any household expression of the rule reads `members`. */
 static bool reads_members(const struct sw_rule *r)
 {
     const struct sw_prog *progs[] = {r->list, r->when, r->clear, r->score, r->again, r->message};
@@ -126,7 +128,8 @@ static bool reads_members(const struct sw_rule *r)
     return false;
 }
 
-/* The feeds whose silence could make the condition true, and for whom. */
+/* Sets r->waits_for to the periodic feeds that could make the rule's condition true by being
+ * silent. */
 static void find_feeds(struct sw_ruleset *rs, struct sw_rule *r)
 {
     const uint32_t *pairs = NULL;
@@ -148,7 +151,7 @@ static void find_feeds(struct sw_ruleset *rs, struct sw_rule *r)
     r->waits_for = wait;
 }
 
-/* Deaths and the like change who the members are. */
+/* Makes a rule that reads `members` depend on the streams that remove a member, such as deaths. */
 static void index_members(struct sw_ruleset *rs, uint32_t rule)
 {
     rs->uses_members = true;

@@ -1,5 +1,5 @@
-/* sending.c - what messages.yaml says of when and how much people are told: quiet hours,
- * budgets, grouping, the storm guard, silences. What it says nothing of is not done. */
+/* sending.c - loads the settings in messages.yaml that limit sending: quiet hours, budgets,
+ * grouping, storm detection and silences. A feature that the file does not configure is off. */
 #include "rules.h"
 #include <shouwang/base/i18n.h>
 
@@ -8,7 +8,7 @@ enum {
     BUDGET_MAX = 1000,
     STORM_LEAST_MAX = 100000,
     VISITS_MAX = 100000,
-    VISITS_DEFAULT = 10, /* a township and day, where messages.yaml has no visit_budget */
+    VISITS_DEFAULT = 10, /* visits per township and day if messages.yaml has no visit_budget */
     LIMIT_MAX = 10000000
 };
 
@@ -121,7 +121,7 @@ static void load_quiet(struct sw_ruleset *rs, const struct sw_yaml *map, struct 
 
     if (!sw_keys_read(&sw_quiet_keys, map, &usual, diag))
         return;
-    m->quiet_levels = 1; /* a correction to who has no level any more */
+    m->quiet_levels = 1; /* level 0: corrections about subjects that lost their level */
     for (uint32_t l = 1; l < rs->n_levels && levels == NULL; l++)
         m->quiet_levels |= UINT32_C(1) << l;
     for (const struct sw_yaml *y = levels == NULL ? NULL : levels->first; y != NULL; y = y->next)

@@ -1,36 +1,43 @@
-/* sending.h - what messages.yaml says of when and how much people are told. Private to rules and
- * whoever judges by them; a part of rules.h. What it says nothing of is not done. */
+/* sending.h - the settings in messages.yaml that control when and how often people are notified,
+ * and the list of message templates. A feature that the file does not configure is off. Included by
+ * rules.h; private to rules/, engine/ and explain/. */
 #ifndef RULES_SENDING_H
 #define RULES_SENDING_H
 
 #include <shouwang/rules/ruleset.h>
 
 struct sw_quiet_hours {
-    struct sw_str area;  /* county by name or code; NULL: all others */
-    int32_t from, until; /* minutes of the day; equal: none */
+    struct sw_str area;  /* name or code of a county; NULL in the default entry */
+    int32_t from, until; /* minutes after midnight; no quiet hours if equal */
 };
 
-/* Whose answers get a receipt: all, all but "received", none. */
+/* The replies that get a confirmation message: all, all except "received", or none. */
 enum sw_receipts { RECEIPTS_ALL, RECEIPTS_ANSWERS, RECEIPTS_NONE };
 
 enum sw_visit_period { VISITS_PER_DAY, VISITS_PER_WEEK };
 
 struct sw_sending {
     struct sw_limits limits;
-    const struct sw_quiet_hours *quiet; /* of some counties; at the end, of all others */
+    /* quiet hours by county; the last entry is the default */
+    const struct sw_quiet_hours *quiet;
     struct sw_quiet_hours group_quiet;
-    uint32_t quiet_levels;      /* bits: those that wait */
-    int32_t per_day, per_month; /* 0: no bound */
-    int32_t digest_at;          /* minute of the day */
-    int32_t questions;          /* texts a month up to which faint ones are asked; 0: any */
-    int32_t bundle;             /* households in one question; 0: BUNDLE_MAX */
-    int32_t group_minutes;      /* 0: no grouping */
+    uint32_t quiet_levels;      /* one bit for each level that is deferred during quiet hours */
+    int32_t per_day, per_month; /* maximum messages to one person; 0 for no limit */
+    int32_t digest_at;          /* time of the daily digest, in minutes after midnight */
+    /* Monthly messages per person beyond which non-urgent questions are deferred; 0 for no
+     * limit. */
+    int32_t questions;
+    int32_t bundle;        /* maximum households in one question; 0 means BUNDLE_MAX */
+    int32_t group_minutes; /* window for grouping new cases into one message; 0 disables it */
     bool group_first_waits;
-    uint8_t receipts;    /* enum sw_receipts */
-    double storm_factor; /* 0: no guard */
+    uint8_t receipts; /* enum sw_receipts */
+    /* Multiple of a rule's usual daily alerts that starts a storm. 0 disables storm detection. */
+    double storm_factor;
     int32_t storm_least, storm_days;
-    double storm_local;          /* the share of a storm that makes a place its place */
-    int32_t visits_per_township; /* from held work, per period; never 0 */
+    /* If this share of the alerts lies in one village or township, they count as a real local event
+     * and are not held. */
+    double storm_local;
+    int32_t visits_per_township; /* held cases released per township and period; never 0 */
     uint8_t visit_period;        /* enum sw_visit_period */
     double silence_share;
     int32_t silence_longest;
@@ -39,9 +46,12 @@ struct sw_sending {
 struct sw_ruleset;
 extern const struct sw_keys sw_quiet_keys, sw_budget_keys, sw_group_keys, sw_storm_keys,
     sw_visit_budget_keys, sw_silence_keys, sw_limits_keys;
+/* Loads `quiet:` and `budget:` from messages.yaml and sets the default visit budget. `root` may be
+ * NULL. */
 void sw_load_sending(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
 
-/* Texts of messages.yaml. Those about a case come twice, the second about a place's. */
+/* The message templates of messages.yaml; wording.c describes each. TEXT_AREA_* are the variants
+ * for cases about an area. */
 enum sw_template {
     TEXT_SIGNATURE,
     TEXT_REPLY,
@@ -115,24 +125,28 @@ enum sw_template {
     TEXTS
 };
 
-enum { BUNDLE_MAX = 4 }; /* households that one text message has room to ask about */
+enum { BUNDLE_MAX = 4 }; /* most households that fit into one SMS question */
 
-/* What a text message holds in UCS-2, and two that arrive as one; the signature among them. */
+/* Capacity in UCS-2 characters of one SMS and of two concatenated ones, including the signature. */
 enum { SMS_CHARACTERS = 70, SMS_TWO = 134 };
 
-/* A value for {{name}}. */
+/* The value for a {{name}} placeholder in a template. */
 struct sw_pair {
     const char *name;
     struct sw_str value;
 };
 
 struct sw_wording;
-/* Appends the signature and a wording with its {{names}} filled in. */
+/* Appends the signature and then the template `wording`, replacing each {{name}} with its value
+ * from `pairs`. A placeholder without a value is removed. If a name occurs twice in `pairs`, the
+ * later value is used. */
 void sw_wording_put(const struct sw_wording *w, struct sw_str wording, const struct sw_pair *pairs,
                     size_t n, struct sw_buf *out);
-/* wording.c: the n-th key of messages.yaml that is a message of its own, NULL: there are no more;
- * and which it is. */
+/* Returns the key of the n-th complete message template in messages.yaml and sets *which, or
+ * returns NULL after the last. The signature and the reply menu are skipped. */
 const struct sw_key *sw_text_key(size_t n, enum sw_template *which);
+/* Warns about each template in messages.yaml (`root`, may be NULL) that exceeds two SMS when filled
+ * in with long names. */
 void sw_check_texts(const struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
 
 #endif

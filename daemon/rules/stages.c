@@ -1,12 +1,14 @@
-/* stages.c - the stages of a clock (`clocks` in messages.yaml): at which share of the time that a
- * deadline leaves people are reminded, and whom else is told. */
+/* stages.c - loads `clocks` from messages.yaml: the percentages of a deadline's time at which the
+ * owner is reminded or the case is escalated. */
 #include "rules.h"
 #include <shouwang/base/i18n.h>
 
 enum { AT_MAX = 1000 };
 
-static const char *const doings[] = {"remind", "escalate", NULL}; /* enum sw_stage_does */
-static const char *const vacant[] = {"next", "hold", NULL};       /* enum sw_stage_vacant */
+/* in the order of enum sw_stage_does */
+static const char *const doings[] = {"remind", "escalate", NULL};
+/* in the order of enum sw_stage_vacant */
+static const char *const vacant[] = {"next", "hold", NULL};
 
 static const struct sw_key stage[] = {
     {"at", N_("percent of the time that the deadline leaves; 100 is the deadline"),
@@ -24,7 +26,7 @@ static const struct sw_keys stage_keys = {SW_TABLE("stage", stage)};
 const struct sw_keys sw_clocks_keys = {
     SW_EACH("clocks", SW_LIST(SW_MAP(stage_keys), SW_LATER), SW_LATER)};
 
-/* Behind the last of them. */
+/* Validates one stage and appends it to the list that starts at `first`. */
 static void load_stage(struct sw_stage *first, const struct sw_yaml *y, struct sw_diag *diag)
 {
     struct sw_stage *s = first;

@@ -1,4 +1,4 @@
-/* steps.c - the steps of a case's record, by number and by word. */
+/* steps.c - the table of case step kinds, and lookup by stored name. */
 #include <shouwang/rules/steps.h>
 
 const struct sw_step_kind sw_step_kinds[SW_STEP_KINDS] = {

@@ -1,8 +1,8 @@
-/* testform.c - one test of a rule: from YAML to its days in order.
+/* testform.c - parses one rule test into a list of entries sorted by day.
  *
- * Everything that can be wrong with a test by itself is found here, when the file is loaded: keys,
- * dates, event types, fields and their values, names of rules and levels. What is left to the run
- * is what only the engine knows, such as a history that is full. */
+ * All static mistakes are reported here, when the file is loaded: keys, dates, event types, fields,
+ * values, and the names of rules and levels. Only errors that depend on the engine's state, such as
+ * a full history, appear when the test runs. */
 #include "tests.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
@@ -38,7 +38,8 @@ struct sw_json sw_test_json(struct sw_arena *arena, const struct sw_field *f,
     return (struct sw_json){.kind = SW_JSTRING, .text = v->text};
 }
 
-/* References are looked up when the test runs: it is then that their objects exist. */
+/* Checks a value against the field's type. References to persons and areas are skipped, because
+ * those exist only while the test runs. */
 static void check_value(struct sw_ruleset *rs, const struct sw_field *field,
                         const struct sw_yaml *v, struct sw_diag *diag)
 {
@@ -66,7 +67,8 @@ static void no_field(const struct sw_stream *st, uint32_t first, const struct sw
     sw_buf_free(&what);
 }
 
-/* What happens to a person says to whom, whether the type has a field for it or not. */
+/* Checks the fields of an event. An event about a person needs `person:`, even if its type declares
+ * no such field. */
 static void check_fields(struct sw_ruleset *rs, const struct sw_stream *st,
                          const struct sw_yaml *map, struct sw_diag *diag)
 {
@@ -85,7 +87,8 @@ static void check_fields(struct sw_ruleset *rs, const struct sw_stream *st,
     }
 }
 
-/* township and village say where a household lives, whether they are declared as facts or not. */
+/* Checks the facts of a household. `township` and `village` are always allowed, even if the schema
+ * does not declare them. */
 static void check_facts(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
 {
     const struct sw_stream *facts = &rs->schema->streams[SW_FACTS];
@@ -101,7 +104,8 @@ static void check_facts(struct sw_ruleset *rs, const struct sw_yaml *map, struct
     }
 }
 
-/* What every schema takes of a person, beside what it declares under person:. */
+/* The facts about a person that every schema accepts, in addition to those it declares under
+ * `person:`. */
 static const struct sw_field common_facts[] = {
     {.name = {"name", 4}, .type = SW_FSTRING},
     {.name = {"sex", 3}, .type = SW_FSTRING},
@@ -193,7 +197,8 @@ static bool is_key(struct sw_str key)
     return false;
 }
 
-/* "on", "id" … say when and whose; everything else says what happened. */
+/* Returns true for the metadata keys of an event entry, such as `on`, `id` and `of`. Any other key
+ * is the payload. */
 static bool is_circumstance(struct sw_str key)
 {
     return is_key(key) && !sw_str_is(key, "household") && !sw_str_is(key, "members");
@@ -266,7 +271,8 @@ static bool read_event(struct sw_ruleset *rs, struct sw_moment *m, struct sw_dia
     return diag->errors == errors;
 }
 
-/* {reverses: b1} says no type and not whose: both are those of the event it takes back. */
+/* Completes a retraction such as {reverses: b1} with the type and subject of the event that it
+ * retracts. */
 static void resolve_reversal(const struct sw_test *test, struct sw_moment *m, struct sw_diag *diag)
 {
     for (size_t i = 0; i < test->n_moments; i++) {
@@ -287,7 +293,7 @@ static void resolve_reversal(const struct sw_test *test, struct sw_moment *m, st
                 m->reverses->text.p);
 }
 
-/* ---- what is expected --------------------------------------------------------------------- */
+/* ---- expectations ------------------------------------------------------------------------- */
 
 const char *const sw_expectable[EXPECTABLE] = {
     [EXPECT_SCORE] = "score",     [EXPECT_LEVEL] = "level",   [EXPECT_ALERT] = "alert",
@@ -335,7 +341,8 @@ static void form_one(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_t ru
                     _("a test without rule: expects {score: …, level: …, alert: …}"));
 }
 
-/* What one entry of expect: asks for must be there: levels, and a rule to ask of. */
+/* Checks one day's entry of `expect:`. Its levels must exist, and expectations about a rule require
+ * the test to have a rule. */
 static void check_expectation(struct sw_ruleset *rs, const struct sw_yaml *want, uint32_t rule,
                               struct sw_diag *diag)
 {
@@ -384,7 +391,7 @@ static void read_expectations(struct sw_ruleset *rs, struct sw_test *test, struc
     for (const struct sw_yaml *y = sw_yaml_get(test->y, "expect")->first; y != NULL; y = y->next) {
         struct sw_moment m = {.kind = MOMENT_EXPECTATION, .y = y};
 
-        if (!sw_date_parse(y->key, &m.day)) /* told already */
+        if (!sw_date_parse(y->key, &m.day)) /* the key table check has reported the bad date */
             continue;
         if (test->rule != SW_NONE || sw_yaml_get(test->y, "rule") == NULL)
             check_expectation(rs, y, test->rule, diag);
@@ -414,7 +421,8 @@ static void read_moments(struct sw_ruleset *rs, struct sw_test *test, struct sw_
         sw_diag_add(diag, SW_ERROR, test->y->at, _("a test may span %d years"), SPAN_MAX_YEARS);
 }
 
-/* The rule the test stands in, or else the one it names. */
+/* Returns the index of the tested rule: the enclosing `rule`, or else the one named by the test's
+ * `rule:` key, or SW_NONE. */
 static uint32_t rule_of(struct sw_ruleset *rs, const struct sw_yaml *test, uint32_t rule,
                         struct sw_diag *diag)
 {
@@ -460,7 +468,6 @@ struct sw_test *sw_test_read(struct sw_ruleset *rs, const struct sw_yaml *y, uin
     return test;
 }
 
-/* The numbers a file's tests are written for, so that tuning params.yaml breaks no test. */
 void sw_test_check_params(const struct sw_ruleset *rs, const struct sw_yaml *map,
                           struct sw_diag *diag)
 {

@@ -1,8 +1,9 @@
-/* testkeys.c - what a test of a rule may hold, in rule files and in files of their own. */
+/* testkeys.c - the key tables that define the format of rule tests, in rule files and in separate
+ * test files. */
 #include "tests.h"
 #include <shouwang/base/i18n.h>
 
-/* ---- what happens ------------------------------------------------------------------------- */
+/* ---- events ------------------------------------------------------------------------------- */
 
 static const struct sw_keys facts = {SW_EACH("test_facts", SW_SCALAR)};
 static const struct sw_keys named = {SW_EACH("test_facts_by_name", SW_MAP(facts))};
@@ -26,7 +27,7 @@ const struct sw_keys sw_event_keys = {SW_TABLE("test_event", event),
 
 static const struct sw_keys heard = {SW_EACH("test_stale", SW_DATE)};
 
-/* ---- what should be ----------------------------------------------------------------------- */
+/* ---- expectations ------------------------------------------------------------------------- */
 
 static const char *const truths[] = {"false", "true", "unknown", NULL};
 static const char *const on_off[] = {"on", "off", NULL};
@@ -44,7 +45,8 @@ static const struct sw_key expectation[] = {
     {"of", N_("another household than the test's own, or another area"), SW_TEXT},
 };
 static const struct sw_keys expectations = {SW_TABLE("test_expectation", expectation)};
-/* on, 12.5 or {points: …}; of a day, also a list of them */
+/* An expectation is on, off, a number of points or a map. A day may also have a list of
+ * expectations. */
 #define EXPECTED SW_WORD(on_off), SW_OR(SW_ANY_NUMBER, SW_OR(SW_MAP(expectations)))
 #define EXPECTED_ON_A_DAY                                                                          \
     SW_WORD(on_off), SW_OR(SW_ANY_NUMBER, SW_OR(SW_MAP(expectations), SW_OR(SW_LIST(EXPECTED))))

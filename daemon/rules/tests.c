@@ -1,8 +1,9 @@
-/* tests.c - the tests in a file: at a rule, or for the whole set. */
+/* tests.c - collects the tests in a file, both those inside a rule and those of the whole
+ * ruleset. */
 #include "tests.h"
 #include <shouwang/base/i18n.h>
 
-/* Under one `tests:`. Returns where the next test goes. */
+/* Parses one `tests:` list and links its tests at *end. Returns the new end of the linked list. */
 static struct sw_test **read_list(struct sw_ruleset *rs, const struct sw_yaml *list, uint32_t rule,
                                   struct sw_test **end, struct sw_diag *diag)
 {

@@ -1,9 +1,8 @@
-/* tests.h - tests of rules as they are read and checked. Private to rules and to explain, which
- * runs them.
+/* tests.h - the parsed form of rule tests. Private to rules/ and to explain/, which runs them.
  *
- *   tests.c       a file ──► the list of its tests, whether it has rules or not
- *   testkeys.c    what a test may hold; `shouwang schema tests` prints it
- *   testform.c    YAML ──► one test: its days in order; each mistake in it is a finding
+ *     tests.c     collects the tests of a rule file or test file
+ *     testkeys.c  defines the format, which `shouwang schema tests` prints
+ *     testform.c  parses and validates one test
  */
 #ifndef RULES_TESTS_H
 #define RULES_TESTS_H
@@ -11,39 +10,41 @@
 #include "rules/rules.h"
 #include <shouwang/rules/ruleset.h>
 
-/* Id of the household a test is about when it does not say which. */
+/* Id of a test's main household, used when an entry has no `of:`. */
 #define SW_MAIN_HOUSEHOLD "T0001"
 
 enum sw_moment_kind { MOMENT_EVENT, MOMENT_FACTS, MOMENT_PERSONS, MOMENT_EXPECTATION };
 
-/* Something that is fed or looked at. */
+/* One dated entry of a test: an input for the engine, or an expectation. */
 struct sw_moment {
-    sw_day day; /* when it becomes known */
-    sw_day on;  /* when it happened */
+    sw_day day; /* day on which the entry is sent or checked */
+    sw_day on;  /* day on which the event happened */
     enum sw_moment_kind kind;
     const struct sw_yaml *y;
-    const struct sw_yaml *of;       /* whose: one name or a list; NULL: the main household's */
-    const struct sw_yaml *area;     /* of an event over an area; NULL: the household's village */
-    const struct sw_yaml *data;     /* fields, facts or persons; NULL: it only takes back */
-    const struct sw_yaml *id;       /* what it can be taken back by, or NULL */
-    const struct sw_yaml *reverses; /* id of the event it takes back, or NULL */
-    const struct sw_stream *stream; /* of an event */
-    const struct sw_yaml *person;   /* whom it happened to, where the type wants that */
+    /* a household name or a list of names; NULL for the main household */
+    const struct sw_yaml *of;
+    /* the area of an area event; NULL for the household's village */
+    const struct sw_yaml *area;
+    const struct sw_yaml *data;     /* event fields, facts or members; NULL for a pure retraction */
+    const struct sw_yaml *id;       /* event id that a later entry can retract, or NULL */
+    const struct sw_yaml *reverses; /* id of the event that this entry retracts, or NULL */
+    const struct sw_stream *stream; /* the event's type */
+    const struct sw_yaml *person;   /* the person concerned, if the event type has one */
 };
 
-/* One test, checked: whoever runs it need not doubt its form. What it says of the household and the
- * like is asked of `y`. */
+/* One validated test. The runner reads the initial households, members and stale feeds directly
+ * from the YAML map `y`. */
 struct sw_test {
     struct sw_test *next;
     const struct sw_yaml *y;
     struct sw_test_case what;
-    uint32_t rule;                /* SW_NONE: a test of the whole set */
-    const struct sw_yaml *params; /* test_params of its file, or NULL */
-    struct sw_moment *moment;     /* by day, on one day expectations last */
+    uint32_t rule;                /* index of the tested rule; SW_NONE for the whole ruleset */
+    const struct sw_yaml *params; /* `test_params` of the test's file, or NULL */
+    struct sw_moment *moment;     /* the entries sorted by day; expectations come last in a day */
     size_t n_moments;
 };
 
-/* A file of tests. */
+/* A separate test file, parsed as YAML. */
 struct sw_test_file {
     struct sw_arena arena;
     const struct sw_yaml *root;
@@ -51,12 +52,13 @@ struct sw_test_file {
 
 extern const struct sw_keys sw_event_keys, sw_test_keys;
 
-/* What can be expected on a day, by its key. */
+/* The values that a test can check. sw_expectable has their YAML keys. */
 enum sw_expectation {
     EXPECT_SCORE,
     EXPECT_LEVEL,
     EXPECT_ALERT,
-    EXPECT_OF_RULE, /* from here on: of a rule, not of whom it is about */
+    /* the following values belong to a rule, the preceding ones to the subject */
+    EXPECT_OF_RULE,
     EXPECT_POINTS = EXPECT_OF_RULE,
     EXPECT_TRUTH,
     EXPECT_TASK,
@@ -66,25 +68,32 @@ enum sw_expectation {
 };
 extern const char *const sw_expectable[EXPECTABLE];
 
-/* The tests of a rule file or of a file of tests, once every rule is known, go behind those of
- * *first; they live as long as the ruleset and the tree. */
+/* Parses the tests of a rule file or test file and appends them to the list *first. All rules must
+ * be loaded. The tests are allocated in the ruleset's arena and point into `root`. */
 void sw_read_tests(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_test **first,
                    struct sw_diag *diag);
+/* Parses the tests of a rule file and appends them to rs->tests. */
 void sw_load_tests(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
-/* A warning for each rule that no test in the rule files is about. */
+/* Warns about each rule that has no test in the rule files. */
 void sw_tell_untested(const struct sw_ruleset *rs, struct sw_diag *diag);
-/* testform.c: one test, NULL when it is told to be wrong; `rule` is the one it stands in, or
- * SW_NONE. */
+/* Parses and validates one test, reporting mistakes in `diag`. `rule` is the enclosing rule, or
+ * SW_NONE. Returns NULL if the test's own keys are invalid; a test with other mistakes is still
+ * returned. */
 struct sw_test *sw_test_read(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_t rule,
                              struct sw_diag *diag);
+/* Checks that each entry of `test_params` names a parameter and has a valid number. Tests fix these
+ * values so that tuning params.yaml does not break them. `map` may be NULL. */
 void sw_test_check_params(const struct sw_ruleset *rs, const struct sw_yaml *map,
                           struct sw_diag *diag);
-/* The field of a person's fact, NULL: there is none. `name` is a text that every schema takes. */
+/* Returns the field for a fact about a person, or NULL if there is none. The facts name, sex, birth
+ * and relation exist in every schema. */
 const struct sw_field *sw_test_person_field(const struct sw_schema *s, struct sw_str name);
-/* "no rule med_oop; did you mean med_oop_12m?" */
+/* Reports an unknown name with a suggestion from `names`, such as "no rule med_oop; did you mean
+ * med_oop_12m?". `what` is the kind of name. */
 void sw_test_no_such(struct sw_diag *diag, struct sw_place at, const char *what, struct sw_str word,
                      const struct sw_str *names, size_t n);
-/* A scalar as the JSON that an event of this field would carry. */
+/* Converts a YAML scalar to the JSON value that an event would carry in field `f`: a number or
+ * boolean if the field's type and the text allow it, and otherwise a string. `f` may be NULL. */
 struct sw_json sw_test_json(struct sw_arena *arena, const struct sw_field *f,
                             const struct sw_yaml *v);
 

@@ -1,12 +1,12 @@
-/* texts.c - a wording of messages.yaml filled in; and all of them as one list for whoever writes
- * them, each tried on names as long as there are. */
+/* texts.c - fills in message templates. Also renders every template with long sample values, so
+ * that authors can check its length. */
 #include "workflow.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 
-/* ---- filling ------------------------------------------------------------------------------ */
+/* ---- filling in templates ----------------------------------------------------------------- */
 
-/* Of two with one name the later holds. */
+/* Appends the value for a placeholder. If two pairs have the same name, the later one is used. */
 static void put_pair(struct sw_buf *out, struct sw_str name, const struct sw_pair *pairs, size_t n)
 {
     while (n > 0 && (pairs[n - 1].name == NULL || !sw_str_is(name, pairs[n - 1].name)))
@@ -15,7 +15,7 @@ static void put_pair(struct sw_buf *out, struct sw_str name, const struct sw_pai
         sw_buf_str(out, pairs[n - 1].value);
 }
 
-/* "{{name}}" once, never scanned again: a value that contains braces stays text. */
+/* Substituted values are not scanned again, so braces inside a value remain plain text. */
 void sw_wording_put(const struct sw_wording *w, struct sw_str wording, const struct sw_pair *pairs,
                     size_t n, struct sw_buf *out)
 {
@@ -35,9 +35,9 @@ void sw_wording_put(const struct sw_wording *w, struct sw_str wording, const str
     }
 }
 
-/* ---- tried on long names ------------------------------------------------------------------ */
+/* ---- samples with long names -------------------------------------------------------------- */
 
-/* A township of Xinjiang; whoever has shorter names has more room. */
+/* Unusually long place names from Xinjiang, used as the worst case. */
 #define TOWN    "科克亚尔柯尔克孜族乡"
 #define VILLAGE "库木艾日克村"
 
@@ -47,13 +47,14 @@ static void keep_longer(struct sw_str *longest, struct sw_str text)
         *longest = text;
 }
 
-/* What the county's own files can put into a text, the longest of each. */
+/* The longest value of each placeholder that the county's own files can supply. */
 struct longest {
     struct sw_str level, deadline, cause, question, rule, measure, how;
-    const struct sw_life_state *state; /* with its menu */
+    const struct sw_life_state *state; /* the state with the longest label plus reply menu */
 };
 
-/* `asks`: only states in which somebody is asked. */
+/* Returns the state with the longest label plus reply menu. If `asks`, considers only states that
+ * ask the owner to act. */
 static const struct sw_life_state *longest_state(const struct sw_life *l, bool asks)
 {
     const struct sw_life_state *longest = &l->state[l->start];
@@ -99,7 +100,7 @@ static void find_longest(const struct sw_ruleset *rs, enum sw_template text, str
     }
 }
 
-/* Several cases as the text lists them. */
+/* Returns a sample value for {{cases}} in the format that the template uses. */
 static struct sw_str some_cases(enum sw_template text)
 {
     switch ((int)text) {
@@ -114,7 +115,8 @@ static struct sw_str some_cases(enum sw_template text)
     }
 }
 
-/* The town goes first when it is too long for one message, as when it is sent. */
+/* Appends a template filled in with long sample values. If the result exceeds one SMS, the
+ * township's name is dropped, as it is in real messages. */
 static void put_tried(const struct sw_ruleset *rs, enum sw_template text, struct sw_buf *out)
 {
     static const char *const place[] = {TOWN VILLAGE, VILLAGE};
@@ -197,7 +199,8 @@ void sw_ruleset_texts_put(const struct sw_ruleset *rs, struct sw_buf *out)
     }
 }
 
-/* With long names a text takes two messages; more than that nobody reads, and none is cut. */
+/* Long names may need two SMS. A longer message is sent in full but is unlikely to be read, hence
+ * the warning. */
 void sw_check_texts(const struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
     const struct sw_key *key;

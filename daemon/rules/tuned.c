@@ -1,4 +1,5 @@
-/* tuned.c - what was set on the pages, laid over what the folder says. */
+/* tuned.c - applies the changes made in the workbench (tuned.json) on top of the rule folder, and
+ * writes that file. */
 #include "rules.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
@@ -29,15 +30,15 @@ static bool read_value(const struct sw_param *p, const struct sw_yaml *y, struct
     return y != NULL && sw_param_read(p, y, out, diag) && sw_param_in_range(p, *out, y, diag);
 }
 
-/* ---- laid over --------------------------------------------------------------------------------
- */
+/* ---- applying tuned.json ------------------------------------------------------------------ */
 
 static bool says(const struct sw_yaml *entry, const char *key, struct sw_str text)
 {
     return sw_yaml_get(entry, key) != NULL && sw_str_eq(sw_yaml_get(entry, key)->text, text);
 }
 
-/* False: the folder has not the value that it replaced any more, or allows no such number. */
+/* Applies one tuned value to the parameter. Returns false if the folder no longer has the value
+ * that it replaced, or if the tuned value is now invalid or out of range. */
 static bool lay_over(struct sw_ruleset *rs, struct sw_param *p, const struct sw_yaml *entry)
 {
     struct sw_diag unsaid = {0};
@@ -120,10 +121,9 @@ struct sw_ruleset *sw_ruleset_tune(const struct sw_bundle *b, struct sw_str tune
     return rs;
 }
 
-/* ---- written ----------------------------------------------------------------------------------
- */
+/* ---- writing tuned.json ------------------------------------------------------------------- */
 
-/* Or the first, which is still to come. */
+/* Returns the parameter's value in force on `today`, or its first value if none has started yet. */
 static const struct sw_dated *value_on(const struct sw_param *p, sw_day today)
 {
     const struct sw_dated *d = p->value + p->n - 1;
@@ -143,7 +143,8 @@ static const struct sw_json *change_of(const struct sw_json *changes, const char
     return c;
 }
 
-/* True: some value of it is not the folder's. */
+/* Writes the parameter's values that differ from the folder's, using `to` for the value `changed`.
+ * Returns true if it wrote any. */
 static bool put_values(const struct sw_param *p, const struct sw_dated *changed, struct sw_value to,
                        struct sw_jw *w)
 {
@@ -223,14 +224,15 @@ void sw_tuned_put(const struct sw_ruleset *rs, const struct sw_json *changes, sw
     }
     sw_jw_end(&w);
     sw_jw_end(&w);
-    out->n = any ? out->n : before; /* the bundle is the folder's again, digest and all */
+    /* With nothing tuned, write no file, so that the bundle's digest equals the folder's. */
+    out->n = any ? out->n : before;
     sw_arena_free(&arena);
 }
 
-/* ---- shown ------------------------------------------------------------------------------------
- */
+/* ---- listing tunable values for the workbench --------------------------------------------- */
 
-/* notes[]: where and from when another value holds, which the pages do not change. */
+/* Writes `notes`: the parameter's future values and area overrides, which the workbench does not
+ * change. */
 static void put_notes(const struct sw_ruleset *rs, size_t i, sw_day today, struct sw_jw *w)
 {
     const struct sw_param *p = &rs->param[i];

@@ -1,5 +1,5 @@
-/* versions.c - by which rules and numbers: what rule files say of themselves, what of it bounds
- * their rules, which places their numbers are for. */
+/* versions.c - the names, versions and effective periods of rule files, and warnings about unused
+ * parameters, unused event types and overrides for unknown areas. */
 #include "describe_internal.h"
 #include <shouwang/base/i18n.h>
 
@@ -90,7 +90,7 @@ void sw_ruleset_version_put(const struct sw_ruleset *rs, struct sw_buf *out)
                       (long long)rs->activation);
 }
 
-/* ---- who reads a parameter, and a kind of event ------------------------------------------- */
+/* ---- unused parameters and event types ---------------------------------------------------- */
 
 bool sw_rule_reads(const struct sw_rule *r, uint32_t param)
 {
@@ -112,7 +112,8 @@ static void see_streams(const struct sw_prog *p, bool read[SW_STREAMS_MAX])
         read[ids[i]] = true;
 }
 
-/* The engine's own events, those that say who lives where and lists that are compared do their work
+/* Warns about event types that no rule reads. The engine's own events, registry facts, events that
+ * remove a member and lists compared with the registry are exempt, because they have an effect
  * without a rule. */
 static void check_events(const struct sw_ruleset *rs, struct sw_diag *diag)
 {
@@ -146,7 +147,7 @@ void sw_check_unused(const struct sw_ruleset *rs, struct sw_diag *diag)
     }
 }
 
-/* ---- places ------------------------------------------------------------------------------- */
+/* ---- overrides for unknown areas ---------------------------------------------------------- */
 
 static bool is_known(const struct sw_registry *r, const struct sw_override *o)
 {
@@ -182,7 +183,8 @@ void sw_check_areas(const struct sw_ruleset *rs, const struct sw_registry *r, st
 {
     for (size_t i = 0; i < rs->n_overrides && r->area_code.count > 0; i++) {
         const struct sw_override *o = &rs->override[i];
-        bool told = i > 0 && o[-1].source == o->source; /* each `set` makes several of one entry */
+        /* One entry yields an override per parameter; warn only once per entry. */
+        bool told = i > 0 && o[-1].source == o->source;
 
         if (!told && !is_known(r, o))
             unknown_area(r, o, diag);

@@ -1,8 +1,9 @@
-/* wording.c - messages.yaml: the texts of messages, with what they are where the file says nothing.
+/* wording.c - the key table of messages.yaml, with the default text of every message template.
  *
- * What a text message may carry is settled here and nowhere else: place, masked name, the last four
- * of the household's number, a cause class, a deadline, the case number. No full name, amount,
- * diagnosis or identity number; a group's webhook gets the same facts as fields. */
+ * The templates define the personal data that an SMS may contain: the place, the masked name, the
+ * last four characters of the household number, a class of cause, a deadline and the case number.
+ * An SMS never contains a full name, amount, diagnosis or identity number. A group's webhook
+ * receives the same data as separate fields. */
 #include "rules.h"
 #include <shouwang/base/i18n.h>
 

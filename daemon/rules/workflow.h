@@ -1,25 +1,28 @@
-/* workflow.h - the life of a case as one table {state, event, next, action}, read from cases.yaml.
- * Private to rules and whoever judges by them. A state is its number in the file's order; what a
- * state means to the engine is said by its fields alone, never by its name. */
+/* workflow.h - the case workflow from cases.yaml, as a transition table of {state, event, next
+ * state, action}. Private to rules/, engine/ and explain/.
+ *
+ * States are numbered in file order. The engine decides how to treat a state from its fields, never
+ * from its name. */
 #ifndef RULES_WORKFLOW_H
 #define RULES_WORKFLOW_H
 
 #include "rules/rules.h"
 
 enum {
-    LIFE_FILED_STATES = 32,              /* in cases.yaml */
-    LIFE_STATES = LIFE_FILED_STATES + 1, /* with the built-in state `confirming` */
+    LIFE_FILED_STATES = 32,              /* maximum number of states in cases.yaml */
+    LIFE_STATES = LIFE_FILED_STATES + 1, /* including the built-in state `confirming` */
     LIFE_OUTCOMES = 16,
-    LIFE_REASONS = 10, /* by digit; [0]: none */
+    LIFE_REASONS = 10, /* reasons are indexed by their digit; 0 means no reason */
     LIFE_CHECKS = 8,
     LIFE_MEASURES = 64,
     LIFE_KINDS = 8,
     LIFE_REFUSED = LIFE_STATES,
-    OWN_WORDS = LIFE_REASONS, /* a reason that is none of the list, but a text */
+    OWN_WORDS = LIFE_REASONS, /* reason code for free text instead of a listed reason */
 };
 
-/* What moves a case. Up to ON_BY_ENGINE people do it, with the same names from a phone, in a
- * case.act and on the command line; a step of the case is called the same. */
+/* The events that cause workflow transitions. Those before ON_BY_ENGINE come from people, and have
+ * the same names in SMS replies, in case.act events and on the command line. The case step that
+ * records an event also has the event's name. */
 enum sw_case_event {
     ON_ACKNOWLEDGED,
     ON_NEEDS_HELP,
@@ -27,111 +30,115 @@ enum sw_case_event {
     ON_NOT_TRUE,
     ON_UNREACHED,
     ON_PASSED_UP,
-    ON_MEASURE, /* something was done for the household */
-    ON_GREEN,   /* help first, papers later */
+    ON_MEASURE, /* an assistance measure was carried out */
+    ON_GREEN,   /* "green channel": help is given before the paperwork */
     ON_PAPERS,
-    ON_APPLIED,   /* to be registered: village, township, county */
-    ON_AGREED,    /* whoever is asked says yes */
-    ON_DISAGREED, /* or no */
-    ON_PROPOSED,  /* that the case be cleared */
+    ON_APPLIED,   /* application for monitoring; reviewed by village, township, county */
+    ON_AGREED,    /* the reviewer approves */
+    ON_DISAGREED, /* the reviewer rejects */
+    ON_PROPOSED,  /* a person proposes to clear the case */
     ON_BY_ENGINE,
-    ON_CONTRADICTED = ON_BY_ENGINE, /* one says true, another not true */
-    ON_RELAPSED,                    /* the risk came back after clearance */
-    ON_DUE,                         /* the state's time is over */
-    ON_MERGED,                      /* its household became part of one that has a case */
-    ON_DISCARDED,                   /* its alert was held as one of too many, and dropped untold */
-    ON_WITHDRAWN, /* all that ever made it true was taken back, and nobody had answered */
-    ON_PAST,      /* in a told history its risk ended: nobody could answer */
-    ON_OVER,      /* something came that ended its risk before anybody had looked */
+    ON_CONTRADICTED = ON_BY_ENGINE, /* one person confirms the alert and another denies it */
+    ON_RELAPSED,                    /* the risk returned after the case was cleared */
+    ON_DUE,                         /* the state's deadline has passed */
+    ON_MERGED,                      /* the household merged into another one that has a case */
+    ON_DISCARDED, /* the alert was held in a storm and discarded without notification */
+    ON_WITHDRAWN, /* all causes were retracted before anyone answered */
+    ON_PAST,      /* the risk ended during a backfill, when no one could answer */
+    ON_OVER,      /* a later event ended the risk before anyone visited */
     CASE_EVENTS
 };
 
 enum sw_life_action {
     DO_NOTHING,
-    DO_HAND_UP,    /* to the team of the next area upwards that has one */
-    DO_MEASURE,    /* compare what was done with the causes */
-    DO_PROPOSE,    /* remember who proposed: another has to agree */
-    DO_NEXT_CHECK, /* one re-check less; without one left the case goes to `last` */
-    DO_RETURN,     /* begin anew: re-checks count from the start */
-    DO_MONITOR,    /* the household is on the roll of monitored ones from now on */
-    DO_ASK_NEXT,   /* the next who knows the household; without one left the case goes to `last` */
+    DO_HAND_UP,    /* pass the case to the team of the nearest higher area that has one */
+    DO_MEASURE,    /* check that the measure matches the case's causes */
+    DO_PROPOSE,    /* record the proposer, since a different person must approve */
+    DO_NEXT_CHECK, /* schedule the next recheck; go to `last` if none is left */
+    DO_RETURN,     /* restart the sequence of rechecks */
+    DO_MONITOR,    /* register the household as monitored */
+    DO_ASK_NEXT,   /* ask the next informant; go to `last` if none is left */
     LIFE_ACTIONS
 };
 
-/* Whose the next action is. */
+/* The role that must act next in a state. */
 enum sw_life_role {
-    ROLE_KEEP, /* whose it was */
+    ROLE_KEEP, /* the current owner stays responsible */
     ROLE_CADRE,
     ROLE_TEAM,
     ROLE_TOWNSHIP,
     ROLE_COUNTY,
-    ROLE_ABOVE, /* the next area upwards from the owner's */
-    ROLE_OTHER, /* the nearest upwards who did not propose */
+    ROLE_ABOVE, /* the team of the next area above the owner's */
+    ROLE_OTHER, /* the nearest person upwards, excluding the proposer */
     LIFE_ROLES
 };
 
-/* What a person is to a case: a set of these. */
+/* Returns the bit for a role. A person's relation to a case is a set of these bits. */
 #define SW_IS(role) (UINT8_C(1) << (role))
 /* The bit of a role that only gives opinions on the case. No `by:` list can name it. */
 #define SW_IS_INFORMANT SW_IS(ROLE_KEEP)
 
-/* The clock on entering a state. */
+/* How the deadline is set when a case enters a state. */
 enum sw_life_clock {
-    CLOCK_KEEP,    /* goes on as it was */
-    CLOCK_ALERT,   /* as the alert said: messages.yaml */
-    CLOCK_CHECKS,  /* the next of `rechecks` after the clearance */
-    CLOCK_COUNTED, /* days or hours of the state's own */
+    CLOCK_KEEP,    /* keep the current deadline */
+    CLOCK_ALERT,   /* use the level's alert deadline from messages.yaml */
+    CLOCK_CHECKS,  /* use the date of the next entry in `rechecks` */
+    CLOCK_COUNTED, /* use the state's own number of days or hours */
 };
 
 struct sw_life_state {
     struct sw_str name, label;
-    struct sw_str reply; /* what the digits mean to who is asked; empty: as messages.yaml says */
-    uint8_t clock;       /* enum sw_life_clock */
-    uint8_t role;        /* enum sw_life_role */
-    bool waits;          /* nobody has said yet whether it is true: an answer is expected */
-    bool votes;          /* several are asked one after the other, and enough of them decide */
-    bool asks;           /* the owner is told on entering, and an answer is expected */
-    bool cleared;        /* the matter is cleared; what comes now is a relapse */
+    /* SMS text that explains the reply digits; if empty, `reply` from messages.yaml is used */
+    struct sw_str reply;
+    uint8_t clock; /* enum sw_life_clock */
+    uint8_t role;  /* enum sw_life_role */
+    bool waits;    /* the alert has been neither confirmed nor denied yet */
+    bool votes;    /* informants are asked in turn, and their votes decide (key `voices`) */
+    bool asks;     /* on entry, the owner is notified and asked to answer */
+    bool cleared;  /* the risk is cleared, so a new alert is a relapse (key `settled`) */
     bool end;
-    struct sw_term time[LEVELS_MAX + 1]; /* CLOCK_COUNTED, by level */
+    /* time allowed by level, if `clock` is CLOCK_COUNTED */
+    struct sw_term time[LEVELS_MAX + 1];
 };
 
 struct sw_life_move {
     struct sw_place at;
-    uint8_t next;    /* state; LIFE_REFUSED: the state does not allow it */
-    uint8_t last;    /* instead of it when no re-check, or nobody to ask, is left */
+    uint8_t next;    /* the next state; LIFE_REFUSED if the event is not allowed */
+    uint8_t last;    /* replaces `next` when no recheck or informant is left */
     uint8_t action;  /* enum sw_life_action */
-    uint8_t outcome; /* LIFE_OUTCOMES: stays as it is */
-    uint8_t by;      /* set of roles who may; 0: everybody told */
-    bool reason;     /* only with one */
-    bool other;      /* not by who proposed */
-    bool calm;       /* only without a level */
+    uint8_t outcome; /* the new outcome; LIFE_OUTCOMES leaves it unchanged */
+    uint8_t by;      /* SW_IS() bits of the permitted roles; 0 for everyone notified */
+    bool reason;     /* a reason is required */
+    bool other;      /* the proposer may not make this transition */
+    bool calm;       /* allowed only if the subject no longer has a level */
 };
 
 struct sw_life_measure {
     struct sw_str name, label;
-    struct sw_str how;   /* who may have it, where to ask, which papers */
-    uint64_t categories; /* of causes it is meant for; all: UINT64_MAX */
+    struct sw_str how;   /* eligibility, where to apply and the documents needed */
+    uint64_t categories; /* bits of the cause categories addressed; UINT64_MAX for all */
 };
 
-/* What words of a reply mean beside the events that people bring about. */
+/* Meanings of reply keywords other than workflow events. The numbers continue enum
+ * sw_case_event. */
 enum sw_life_meaning {
-    WORDS_WHO = CASE_EVENTS, /* asks which family it is */
-    WORDS_YES,               /* agrees to what was offered; else it is read like "received" */
-    WORDS_ALL,               /* speaks of everything it was told of at once */
-    WORDS_DOUBT,             /* is not certain, or no answer */
-    WORDS_POLITE,            /* says nothing */
+    WORDS_WHO = CASE_EVENTS, /* asks which family the case is about */
+    WORDS_YES,               /* confirms a suggested answer; otherwise treated as "received" */
+    WORDS_ALL,               /* applies the answer to all cases that were sent together */
+    WORDS_DOUBT,             /* marks the reply as uncertain or as not being an answer */
+    WORDS_POLITE,            /* a courtesy or filler word, which is ignored */
     LIFE_MEANINGS
 };
 
 struct sw_life_word {
     struct sw_str text;
-    uint8_t means;  /* enum sw_case_event, enum sw_life_meaning */
-    uint8_t reason; /* it is the label of that reason; 0: of none */
-    bool hint;      /* too little for an answer, enough for a question */
+    uint8_t means;  /* an enum sw_case_event or enum sw_life_meaning */
+    uint8_t reason; /* digit of the reason that has this keyword as its label, or 0 */
+    bool hint;      /* too vague to count as an answer; the sender is asked to confirm */
 };
 
-/* Which kind a household of another becomes that is monitored; names of the schema's enum. */
+/* The change of a household's `kind` when it becomes monitored. Both are values of that enum in
+ * schema.yaml. */
 struct sw_life_kind {
     struct sw_str before, then;
 };
@@ -141,49 +148,64 @@ struct sw_life {
     struct sw_life_move move[LIFE_STATES][CASE_EVENTS];
     struct {
         struct sw_str name, label;
-    } outcome[LIFE_OUTCOMES]; /* [0]: none yet */
+    } outcome[LIFE_OUTCOMES]; /* the outcomes; [0] means no outcome yet */
     struct sw_str reason[LIFE_REASONS];
     struct sw_life_measure measure[LIFE_MEASURES];
     struct sw_life_kind kind[LIFE_KINDS];
-    int32_t check[LIFE_CHECKS]; /* days after clearance, ascending */
-    uint8_t answer[10];         /* of a digit: enum sw_case_event, CASE_EVENTS: none */
-    int32_t keep;               /* days after its end that a case has its words, 0: for good */
-    struct sw_life_word *word;  /* that people answer with, and the labels of reasons */
+    int32_t check[LIFE_CHECKS]; /* recheck dates in days after clearance, ascending */
+    uint8_t answer[10];         /* enum sw_case_event for each reply digit; CASE_EVENTS if unused */
+    int32_t keep;               /* days to retain the free text of a closed case; 0 for no limit */
+    /* the keywords recognised in replies, including the labels of reasons */
+    struct sw_life_word *word;
     size_t n_states, n_outcomes, n_measures, n_checks, n_words, n_kinds;
     uint8_t start;
-    uint8_t asking; /* the state with voices; LIFE_REFUSED: nobody is asked before a visit */
+    uint8_t asking; /* the voting state; LIFE_REFUSED if informants are never asked */
     /* The built-in state in which a "not true" waits for a second person; LIFE_REFUSED if no
      * "not true" ends a case in this table. */
     uint8_t confirming;
 };
 
-/* workflow_keys.c: what is inside cases.yaml, and its words. */
+/* Key tables of the maps inside cases.yaml, and the names used in that file (workflow_keys.c). */
 extern const struct sw_keys sw_life_time_keys, sw_life_deadline_keys, sw_life_state_keys,
     sw_life_measure_keys, sw_life_move_keys;
-extern const char *const sw_life_events[CASE_EVENTS + 1]; /* ends with NULL */
+extern const char *const sw_life_events[CASE_EVENTS + 1]; /* terminated by NULL */
 extern const char *const sw_life_meanings[LIFE_MEANINGS - CASE_EVENTS];
 extern const char *const sw_life_roles[LIFE_ROLES + 1];
 extern const char *const sw_life_role_labels[LIFE_ROLES];
 
-/* workflow_check.c; `states`: as they stand in the file. */
+/* Reports an error for each state in which a case could get stuck or that lacks a required
+ * transition. `states` is the `states:` map, used for error positions. */
 void sw_life_check(const struct sw_life *l, const struct sw_yaml *states, struct sw_diag *diag);
-/* workflow.c; root: NULL when the folder has no cases.yaml, then the one shipped holds. */
+/* Loads and checks cases.yaml into rs->workflow. If `root` is NULL, the copy of the shipped file
+ * that is compiled into the program is used. Errors go to `diag`. */
 void sw_load_life(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
-uint8_t sw_life_state(const struct sw_life *l, struct sw_str name);   /* or LIFE_REFUSED */
-uint8_t sw_life_outcome(const struct sw_life *l, struct sw_str name); /* or LIFE_OUTCOMES */
-uint8_t sw_life_event(struct sw_str name);                            /* or CASE_EVENTS */
-uint32_t sw_life_measure(const struct sw_life *l, struct sw_str name_or_label); /* or SW_NONE */
-uint8_t sw_life_digit(const struct sw_life *l, uint8_t event); /* that means it, or 10 */
-/* "31信息有误 32已有保障", for who answered with the digit alone. */
+/* Returns the index of the named state, or LIFE_REFUSED if it does not exist. */
+uint8_t sw_life_state(const struct sw_life *l, struct sw_str name);
+/* Returns the index of the named outcome, or LIFE_OUTCOMES if it does not exist. */
+uint8_t sw_life_outcome(const struct sw_life *l, struct sw_str name);
+/* Returns the enum sw_case_event with this name, or CASE_EVENTS if there is none. */
+uint8_t sw_life_event(struct sw_str name);
+/* Returns the index of the measure with this name or label, or SW_NONE. */
+uint32_t sw_life_measure(const struct sw_life *l, struct sw_str name_or_label);
+/* Returns the reply digit that stands for `event`, or 10 if there is none. */
+uint8_t sw_life_digit(const struct sw_life *l, uint8_t event);
+/* Appends the menu of reasons, each prefixed with the answer `digit`, such as "31信息有误
+ * 32已有保障". It is sent when a reply lacks the required reason. */
 void sw_life_reasons_put(const struct sw_life *l, uint8_t digit, struct sw_buf *out);
+/* Returns the event's name as written in cases.yaml. */
 const char *sw_case_event_name(enum sw_case_event event);
-const char *sw_case_event_label(enum sw_case_event event); /* of what people do, in their words */
+/* Returns the event's Chinese label. */
+const char *sw_case_event_label(enum sw_case_event event);
+/* Returns the role's Chinese label. */
 const char *sw_life_role_label(enum sw_life_role role);
-/* Until when the owner has to act who takes over a case on this level in this state; 0: the state
- * has no time of its own, but keeps what there is or goes by the re-checks. */
+/* Returns the deadline for a case of this level that enters `state` at time `from`. The result's
+ * `at` is 0 if the state sets no deadline of its own, for example because it keeps the current one
+ * or follows the rechecks. */
 struct sw_until sw_life_deadline(const struct sw_ruleset *rs, uint8_t state, uint8_t level,
                                  sw_time from);
-/* When the next re-check after a clearance is due, so many being passed; 0: none is left. */
+/* Returns the time of the next recheck of a case that was cleared on day `cleared` and has passed
+ * `passed` rechecks: 09:00 local time on the due day. Returns 0 if no recheck is left or `cleared`
+ * is SW_DAY_NEVER. */
 sw_time sw_life_recheck(const struct sw_ruleset *rs, sw_day cleared, uint8_t passed);
 
 #endif

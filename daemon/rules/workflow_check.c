@@ -1,9 +1,10 @@
-/* workflow_check.c - a table is taken when no case can be caught in it: from every state a way
- * leads to an end. */
+/* workflow_check.c - checks that no case can get stuck in the workflow: every state must have a
+ * path to a final state. */
 #include "workflow.h"
 #include <shouwang/base/i18n.h>
 
-/* What people and time can bring about; merging households ends no matter. */
+/* Returns true if an action by a person, a relapse or a deadline leads from `state` to a state
+ * marked in `good`. Merging, discarding and other automatic endings do not count. */
 static bool leads_on(const struct sw_life *l, size_t state, const bool *good)
 {
     for (size_t v = 0; v < CASE_EVENTS; v++) {
@@ -18,7 +19,7 @@ static bool leads_on(const struct sw_life *l, size_t state, const bool *good)
     return false;
 }
 
-/* From which states an end can be reached. */
+/* Sets good[s] for each state from which a final state can be reached. */
 static void find_ways(const struct sw_life *l, bool good[LIFE_STATES])
 {
     bool more = true;
@@ -33,7 +34,8 @@ static void find_ways(const struct sw_life *l, bool good[LIFE_STATES])
     }
 }
 
-/* What has its time must be able to pass, and what is cleared to come back. */
+/* Checks that a state that waits for rechecks is left on `due`, and that a cleared state handles
+ * `relapsed`. */
 static void check_time(const struct sw_life *l, size_t s, struct sw_place at, struct sw_diag *diag)
 {
     const struct sw_life_state *st = &l->state[s];
@@ -66,7 +68,8 @@ void sw_life_check(const struct sw_life *l, const struct sw_yaml *states, struct
 
     find_ways(l, good);
     for (const struct sw_yaml *y = states->first; y != NULL; y = y->next, s++) {
-        /* Lists and figures are read beside the engine: they know by the name what is over. */
+        /* Lists and statistics query the database without the workflow, and recognise finished
+         * cases by the state name "closed". */
         if (l->state[s].end != sw_str_is(y->key, "closed"))
             sw_diag_add(diag, SW_ERROR, y->key_at,
                         _("an end is called closed, and nothing else is: lists and figures know by "

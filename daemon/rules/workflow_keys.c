@@ -1,5 +1,5 @@
-/* workflow_keys.c - what cases.yaml may hold. The loader reads by these tables, and
- * `shouwang schema cases` prints them. */
+/* workflow_keys.c - the key tables that define the format of cases.yaml. The loader validates
+ * against these tables, and `shouwang schema cases` prints them. */
 #include "workflow.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/rules/steps.h>
@@ -39,7 +39,7 @@ static const char *const clocks[] = {
     [CLOCK_KEEP] = "keep", [CLOCK_ALERT] = "alert", [CLOCK_CHECKS] = "rechecks", NULL};
 static const char *const persons[] = {"cadre", "team", "township", "county", NULL};
 
-/* A level's own time is told like the others', but for the levels. */
+/* A deadline for one level has the same keys as the general deadline, except `levels`. */
 static const struct sw_key deadline_keys[4];
 const struct sw_keys sw_life_time_keys = {.name = "time", .key = deadline_keys, .n = 3};
 static const struct sw_keys times_by_level = {

@@ -1,4 +1,5 @@
-/* workflow_put.c - the table of a case's life in words, for whoever changed cases.yaml. */
+/* workflow_put.c - prints the case workflow and its measures in Chinese, so that an edited
+ * cases.yaml can be reviewed. */
 #include "workflow.h"
 
 static void put_time(struct sw_buf *out, const struct sw_ruleset *rs, const struct sw_life_state *s)
@@ -46,7 +47,7 @@ struct sw_str sw_ruleset_state(const struct sw_ruleset *rs, size_t state, struct
     return rs->workflow->state[state].name;
 }
 
-/* The table's first is "none yet". */
+/* Outcome 0 of the table means "no outcome yet" and is not counted. */
 size_t sw_ruleset_outcomes(const struct sw_ruleset *rs)
 {
     return rs->workflow->n_outcomes - 1;

@@ -1,48 +1,58 @@
-/* describe.h - rules in words: for those who sign them, and for technicians.
- * Layer: rules. Read from a finished ruleset; nothing is evaluated. */
+/* describe.h - describes rules in readable text, for the officials that approve them and for
+ * technicians.
+ * Layer: rules. Reads a compiled ruleset and evaluates nothing. */
 #ifndef SHOUWANG_RULES_DESCRIBE_H
 #define SHOUWANG_RULES_DESCRIBE_H
 
 #include <shouwang/base/buf.h>
 #include <shouwang/rules/ruleset.h>
 
-/* One rule's line in a list. Texts live as long as the ruleset. */
+/* The summary of one rule for `shouwang rules list`. The strings belong to the ruleset. */
 struct sw_rule_line {
     struct sw_place at;
     struct sw_str name, label;
-    struct sw_str category; /* label; empty: gives no points */
-    struct sw_str subject;  /* household */
+    struct sw_str category; /* the category's label; empty for a task rule */
+    struct sw_str subject;  /* "household", "village", "township" or "county" */
     bool enabled, task;
-    sw_day from, until; /* INT32_MIN, SW_DAY_NEVER: no end there */
+    /* first and last day in force; INT32_MIN and SW_DAY_NEVER if unlimited */
+    sw_day from, until;
     size_t tests;
-    struct sw_str stream[SW_STREAMS_MAX]; /* names of those its condition or points look at */
+    struct sw_str stream[SW_STREAMS_MAX]; /* names of the event streams that the rule reads */
     size_t n_streams;
 };
 
+/* Fills `out` with the summary of the rule with index `rule`. */
 void sw_rule_line(const struct sw_ruleset *rs, size_t rule, struct sw_rule_line *out);
-/* Whether a rule that is enabled looks at a stream; *fields: at which of its fields, a bit each. */
+/* Returns true if the rule is enabled and reads the stream. Sets *fields to the fields that it
+ * reads, one bit per field index. */
 bool sw_rule_fields(const struct sw_ruleset *rs, size_t rule, uint16_t stream, uint64_t *fields);
-/* The rule whose name is nearest, for "did you mean"; may be empty. */
+/* Returns the rule name most similar to `name`, for a "did you mean" hint, or an empty string if
+ * none is similar. */
 struct sw_str sw_rule_nearest(const struct sw_ruleset *rs, struct sw_str name);
 
-/* The whole rule in Chinese, several lines, for signature. False: something in it has no words, or
- * no label, and stands there in backquotes. */
+/* Appends a complete Chinese description of the rule to `out`, in several lines, for approval.
+ * Returns false if a name or function has no Chinese label; its source text then appears in
+ * backquotes. */
 bool sw_rule_read(const struct sw_ruleset *rs, size_t rule, struct sw_buf *out);
-/* print[i] for each rule: two rules with equal prints judge alike, whatever they are called and
- * say, and in whichever set of rules they are. */
+/* Stores a fingerprint of each rule in the array, which needs sw_ruleset_rules() elements. Rules
+ * with equal fingerprints evaluate identically, even in different rulesets. A rule's name and
+ * message do not affect its fingerprint. */
 void sw_rules_print(const struct sw_ruleset *rs, uint64_t *print);
-/* What a technician wants to know: that, its texts and byte code, what it looks at and shares, what
- * parameters are worth on `today`, and what changes it by time alone. */
+/* Appends a technical description of the rule to `out`: the text of sw_rule_read(), the source
+ * expressions and bytecode, the data it reads and shares with other rules, its parameter values on
+ * `today`, and the days on which its result can change without a new event. */
 void sw_rule_explain(const struct sw_ruleset *rs, size_t rule, sw_day today, struct sw_buf *out);
 
-/* What is otherwise in `now` than in `old`, in Chinese, for signature; appended to `out`. Nothing
- * that changes what the daemon does is missing. What kind it is of, a bit each; 0: nothing is. */
+/* The kinds of difference between two rulesets, one bit each. */
 enum sw_rules_changed { SW_CHANGED_PARAMS = 1, SW_CHANGED_RULES = 2, SW_CHANGED_REST = 4 };
+/* Appends a Chinese description of the differences between `old` and `now` to `out`, for approval.
+ * Every change that affects the daemon's behaviour is included. Returns a set of enum
+ * sw_rules_changed bits, or 0 if there is no difference. */
 unsigned int sw_ruleset_compare(const struct sw_ruleset *old, const struct sw_ruleset *now,
                                 struct sw_buf *out);
 
-/* Which versions say the same of something else, after a comparison that found `changed`:
- * "参数第2版"; appended to `out`. */
+/* Appends to `out` the version labels that stayed the same although the content changed, such as
+ * "参数第2版". `changed` is the result of sw_ruleset_compare(). */
 void sw_ruleset_stale(const struct sw_ruleset *old, const struct sw_ruleset *now,
                       unsigned int changed, struct sw_buf *out);
 

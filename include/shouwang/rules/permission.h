@@ -1,19 +1,23 @@
-/* permission.h - what a role may do on the pages beside answering for its cases: `can:` of
- * people.yaml. Layer: rules. */
+/* permission.h - the permissions that `can:` in people.yaml grants to a role. They cover everything
+ * on the web pages other than answering the role's own cases.
+ * Layer: rules. */
 #ifndef SHOUWANG_RULES_PERMISSION_H
 #define SHOUWANG_RULES_PERMISSION_H
 
 enum sw_can {
-    /* within the role's place */
-    SW_CAN_DESK = 1,   /* see every case, the map and the figures */
-    SW_CAN_STEER = 2,  /* remind, assign, silence, give screen passes */
-    SW_CAN_EXPORT = 4, /* take lists of households away */
-    /* roles of the county alone */
-    SW_CAN_SETTLE = 8, /* storms, people who do not match, departments, letters */
-    SW_CAN_TUNE = 16,  /* propose numbers, agree to those of others */
-    SW_CAN_AUDIT = 32, /* see who looked at whom */
+    /* These permissions apply within the area that the role is assigned to. */
+    SW_CAN_DESK = 1, /* use the workbench: view all cases, the map and statistics */
+    /* send reminders, assign cadres, add silences, issue passes for wall screens */
+    SW_CAN_STEER = 2,
+    SW_CAN_EXPORT = 4, /* export lists of households */
+    /* These permissions can be granted to county roles only. */
+    /* resolve storms, identity mismatches, feed problems and unhandled replies */
+    SW_CAN_SETTLE = 8,
+    SW_CAN_TUNE = 16,  /* propose parameter changes and approve those of other people */
+    SW_CAN_AUDIT = 32, /* read the audit log of access to household data */
     SW_CAN_ALL = 63
 };
-extern const char *const sw_can_words[]; /* by bit; NULL at the end */
+/* The permissions' names in people.yaml, indexed by bit number and terminated by NULL. */
+extern const char *const sw_can_words[];
 
 #endif

@@ -1,11 +1,11 @@
-/* ruleset.h - everything supervisors and technicians tune, loaded, checked and compiled as one.
+/* ruleset.h - loads, checks and compiles a county's rule folder.
  * Layer: rules.
  *
- * A bundle is the texts of rules/: schema.yaml, params.yaml (or its twin params.csv), areas.yaml,
- * messages.yaml, people.yaml, cases.yaml, calendar.yaml and the rule files. A ruleset is what a
- * bundle compiles to. It never changes; a new bundle makes a new ruleset beside the old one. The
- * log keeps every bundle that was ever active, so that each case can be explained with the text
- * that made it. */
+ * A bundle is the text of the files in rules/: schema.yaml, params.yaml (or params.csv instead),
+ * areas.yaml, messages.yaml, people.yaml, cases.yaml, calendar.yaml and the rule files. A ruleset
+ * is a compiled bundle. It is immutable; a new bundle compiles to a new ruleset while the old one
+ * stays valid. The log stores every bundle that was ever active, so that each case can be explained
+ * with the rules that opened it. */
 #ifndef SHOUWANG_RULES_RULESET_H
 #define SHOUWANG_RULES_RULESET_H
 
@@ -15,126 +15,168 @@
 #include <shouwang/model/calendar.h>
 #include <shouwang/model/schema.h>
 
-/* What the files hold (schema.yaml: schema.h; calendar.yaml: calendar.h). */
+/* Key tables that define the format of each file. Those of schema.yaml and calendar.yaml are in
+ * model/schema.h and model/calendar.h. */
 extern const struct sw_keys sw_rule_file_keys, sw_params_keys, sw_areas_keys, sw_messages_keys,
     sw_cases_keys, sw_people_keys, sw_test_file_keys;
 
 struct sw_bundle_file {
-    struct sw_str name; /* "params.yaml" */
+    struct sw_str name; /* file name without folder, such as "params.yaml" */
     struct sw_str text;
-    const struct sw_yaml *root; /* what it says, once a ruleset has read it; lives there */
+    /* The parsed YAML, set when a ruleset is built and owned by that ruleset. Stays NULL for
+     * schema.yaml and the parameter file. */
+    const struct sw_yaml *root;
 };
 
 struct sw_bundle {
     struct sw_arena arena;
-    struct sw_bundle_file *file; /* by name */
+    struct sw_bundle_file *file; /* sorted by name, except that tuned.json comes last */
     size_t n;
-    char digest[65]; /* SHA-256 over names and texts, hex */
+    char digest[65]; /* SHA-256 of the file names and contents, in hex */
 };
 
-/* Every *.yaml directly in `dir`, and params.csv, whose text becomes UTF-8 whatever it was. */
+/* Reads every *.yaml file directly in `dir`, and params.csv, which is converted to UTF-8. Returns
+ * NULL and sets `err` if a file is unreadable, too large or not text, or if there are no files or
+ * too many. The caller frees the bundle or passes it to sw_ruleset_build(). */
 struct sw_bundle *sw_bundle_load(const char *dir, struct sw_err *err);
-/* Whether a file of that folder is one of them; a path with its folder. */
+/* Returns true if sw_bundle_load() would read a file of this name. `path` must contain a slash. */
 bool sw_bundle_reads(const char *path);
-/* True for a file of rules/ that has a place of its own (schema.yaml, params.yaml …). */
+/* Returns true if the file name has a fixed meaning (schema.yaml, params.yaml and so on), and false
+ * for a rule file. */
 bool sw_bundle_special(struct sw_str name);
-/* Leave out the rule files that are not among the names; the special files stay. False: one of the
- * names is no file of the bundle (*missing). */
+/* Removes the rule files that are not listed in `names` and recomputes the digest. Special files
+ * always stay. If a name is not in the bundle, stores it in *missing and returns false without
+ * changing the bundle. */
 bool sw_bundle_keep(struct sw_bundle *b, const struct sw_str *names, size_t n,
                     struct sw_str *missing);
-/* From and to one text, as the log keeps it. */
+/* Rebuilds a bundle from the output of sw_bundle_pack(). Returns NULL with SW_EBAD if the text is
+ * damaged. The caller owns the result. */
 struct sw_bundle *sw_bundle_unpack(struct sw_str packed, struct sw_err *err);
+/* Appends the bundle to `out` in the form stored in the log: a JSON object that maps file names to
+ * contents. */
 void sw_bundle_pack(const struct sw_bundle *b, struct sw_buf *out);
+/* Frees a bundle. Accepts NULL. */
 void sw_bundle_free(struct sw_bundle *b);
 
 struct sw_ruleset;
 
-/* NULL when there is any error finding. `dir` is put before file names in findings (may be ""). The
- * ruleset takes the bundle over, also on failure. */
+/* Compiles a bundle and returns a ruleset with one reference, or NULL if there is any error. Errors
+ * and warnings go to `diag`, with `dir` (which may be "") in front of the file names. Takes
+ * ownership of the bundle, even on failure. */
 struct sw_ruleset *sw_ruleset_build(struct sw_bundle *b, const char *dir, struct sw_diag *diag);
-/* The same rules once more, with what their conditions are made of, for sw_engine_explain(). NULL:
- * they do not build any more, which is a bug. */
+/* Compiles the same bundle again, this time keeping the subexpressions that sw_engine_explain()
+ * needs. The caller frees the result. Returns NULL only if the bundle no longer compiles, which
+ * would be a bug. */
 struct sw_ruleset *sw_ruleset_explained(const struct sw_ruleset *rs);
-/* One more owner; each gives it back with sw_ruleset_free(). Not for several threads. */
+/* Adds a reference and returns `rs`. Each reference is released with sw_ruleset_free(). Not
+ * thread-safe. */
 struct sw_ruleset *sw_ruleset_ref(struct sw_ruleset *rs);
+/* Releases one reference, and frees the ruleset and its bundle with the last one. Accepts NULL. */
 void sw_ruleset_free(struct sw_ruleset *rs);
 
-/* How many days the words of a case are kept when it has ended, 0: for good. */
+/* Returns the number of days for which the free text of a closed case is retained, or 0 for no
+ * limit. */
 int32_t sw_ruleset_keeps_cases(const struct sw_ruleset *rs);
+/* Returns the compiled schema.yaml, which belongs to the ruleset. */
 const struct sw_schema *sw_ruleset_schema(const struct sw_ruleset *rs);
+/* Returns the bundle's SHA-256 digest in hex. The string belongs to the ruleset. */
 const char *sw_ruleset_digest(const struct sw_ruleset *rs);
+/* Returns the bundle that the ruleset was compiled from. It belongs to the ruleset. */
 const struct sw_bundle *sw_ruleset_bundle(const struct sw_ruleset *rs);
-/* NULL: the folder has no calendar.yaml. */
+/* Returns the working-day calendar, or NULL if the folder has no calendar.yaml. */
 const struct sw_calendar *sw_ruleset_calendar(const struct sw_ruleset *rs);
-/* The year that calendar.yaml lacks although deadlines count working days; 0: none. */
+/* Returns the year that calendar.yaml should cover on `today` but does not (see
+ * sw_calendar_missing()). Returns 0 if no year is missing, or if no level or rule has a deadline in
+ * working time. */
 int32_t sw_ruleset_missing_year(const struct sw_ruleset *rs, sw_day today);
+/* Returns the number of rules, including disabled ones. */
 size_t sw_ruleset_rules(const struct sw_ruleset *rs);
-/* A rule's index by its name, SW_NONE: there is none. */
+/* Returns the index of the named rule, or SW_NONE if it does not exist. */
 uint32_t sw_rule_find(const struct sw_ruleset *rs, struct sw_str name);
-/* What its category is called, such as 因病; empty: there is no such rule. */
+/* Returns the label of the named rule's category, such as 因病, or an empty string if the rule does
+ * not exist. */
 struct sw_str sw_ruleset_category(const struct sw_ruleset *rs, struct sw_str rule);
+/* Returns the number of alert levels, not counting level 0 ("none"). */
 size_t sw_ruleset_levels(const struct sw_ruleset *rs);
-/* Name of level 0 ("none"), 1 (lowest) … sw_ruleset_levels(), NUL-terminated. */
+/* Returns the NUL-terminated name of a level. Level 0 is "none", 1 is the lowest alert level and
+ * sw_ruleset_levels() is the highest. */
 struct sw_str sw_ruleset_level(const struct sw_ruleset *rs, size_t level);
 
-/* So much may new rules bring about without somebody's word, 0: anything. */
+/* The largest effects that new rules may have without a person confirming the activation. 0 means
+ * no limit. */
 struct sw_limits {
-    int32_t households; /* that come to a level or rise */
+    int32_t households; /* households that gain a level or rise to a higher one */
     int32_t cases, tasks;
 };
+/* Returns the limits from `activation:` in messages.yaml. They belong to the ruleset. */
 const struct sw_limits *sw_ruleset_limits(const struct sw_ruleset *rs);
 
-/* The states and the outcomes a case may have. */
+/* Returns the number of states in the case workflow. */
 size_t sw_ruleset_states(const struct sw_ruleset *rs);
+/* Returns the name of a case state and sets *label. `state` must be less than
+ * sw_ruleset_states(). */
 struct sw_str sw_ruleset_state(const struct sw_ruleset *rs, size_t state, struct sw_str *label);
+/* Returns the number of outcomes that a case can have. */
 size_t sw_ruleset_outcomes(const struct sw_ruleset *rs);
+/* Returns the name of an outcome and sets *label. `outcome` must be less than
+ * sw_ruleset_outcomes(). */
 struct sw_str sw_ruleset_outcome(const struct sw_ruleset *rs, size_t outcome, struct sw_str *label);
 
-/* What a rule file says of itself; texts may be empty. */
+/* The metadata of one rule file. `ruleset` and `version` may be empty. */
 struct sw_rule_file {
-    struct sw_str file;             /* base.yaml */
-    struct sw_str ruleset, version; /* 防止返贫监测预警规则, 2026.1 */
-    int64_t schema;                 /* the schema it was written for; 0: not said */
-    sw_day from, until;             /* first and last day on which its rules hold */
+    struct sw_str file;             /* file name, such as base.yaml */
+    struct sw_str ruleset, version; /* such as 防止返贫监测预警规则 and 2026.1 */
+    int64_t schema;                 /* schema version that the file expects; 0 if not given */
+    sw_day from, until;             /* first and last day on which the file's rules are in force */
     const struct sw_yaml *root;
 };
+/* Sets *files to the ruleset's array of rule files, sorted by name, and returns its length. */
 size_t sw_ruleset_files(const struct sw_ruleset *rs, const struct sw_rule_file **files);
-int64_t sw_ruleset_params(const struct sw_ruleset *rs); /* the parameters' version, 0: not said */
-/* "防止返贫监测预警规则 2026.2，参数第7版": what rule files and parameters call themselves,
- * appended to `out`. Numbers may have changed and this not: from the second activation on its
- * number stands behind it, so that no two sets are called the same. */
+/* Returns the version number of the parameter file, or 0 if it has none. */
+int64_t sw_ruleset_params(const struct sw_ruleset *rs);
+/* Appends the names and versions of the rule files and parameters to `out`, such as
+ * "防止返贫监测预警规则 2026.2，参数第7版". Authors can forget to raise a version, so from the
+ * second activation onwards the activation number is appended to make the text unique. */
 void sw_ruleset_version_put(const struct sw_ruleset *rs, struct sw_buf *out);
-/* Before they become active: as which activation that will be. 0: none. */
+/* Sets the sequence number of the activation that makes this ruleset active. Must be called before
+ * the engine uses the ruleset. 0 means no activation. */
 void sw_ruleset_number(struct sw_ruleset *rs, int64_t activation);
+/* Returns the number set by sw_ruleset_number(), or 0. */
 int64_t sw_ruleset_activation(const struct sw_ruleset *rs);
 
-/* The life of a case, state by state, in words; appended to `out`. */
+/* Appends a Chinese description of the case workflow to `out`: each state with its transitions. */
 void sw_ruleset_cases_put(const struct sw_ruleset *rs, struct sw_buf *out);
-/* What people are told by text message, each filled in with names as long as there are. */
+/* Appends every SMS template to `out`, filled in with the longest likely values, together with its
+ * length in characters. */
 void sw_ruleset_texts_put(const struct sw_ruleset *rs, struct sw_buf *out);
-/* What can be done for a household, against which causes, and how to get it. */
+/* Appends the catalogue of assistance measures to `out` in Chinese, with the causes that each one
+ * addresses and how to apply for it. */
 void sw_ruleset_measures_put(const struct sw_ruleset *rs, struct sw_buf *out);
 
-/* The parameters as a text that loads to the same values: for a spreadsheet (with a byte order
- * mark, as Excel wants it), or as params.yaml. Appended to `out`. */
+/* Output formats for parameters: CSV with the byte order mark that Excel needs, or params.yaml. */
 enum sw_params_form { SW_PARAMS_TABLE, SW_PARAMS_YAML };
+/* Appends the parameters to `out` in the given format. The text loads back to the same values. */
 void sw_ruleset_params_put(const struct sw_ruleset *rs, enum sw_params_form form,
                            struct sw_buf *out);
 
-/* Which test of a rule it is; texts live as long as the ruleset or the file of tests. */
+/* Identifies one rule test. The strings belong to the ruleset or to the test file. */
 struct sw_test_case {
-    struct sw_str file, rule, name; /* `rule` is empty for tests of the whole set */
-    struct sw_str label;            /* of the rule */
+    struct sw_str file, rule, name; /* `rule` is empty for a test of the whole ruleset */
+    struct sw_str label;            /* the tested rule's label */
     uint32_t line;
 };
 
-/* A way to people's phones: one of `channels` in people.yaml. */
+/* One gateway for reaching phones: an entry of `channels` in people.yaml. */
 struct sw_channel {
     struct sw_str gateway;
-    int32_t minutes;   /* that a text has to arrive by it; 0: until it fails */
-    bool has_receipts; /* else it counts as arrived when the gateway has taken it */
+    /* Minutes to wait for delivery before trying the next channel. If 0, the next channel is tried
+     * only after a failure. */
+    int32_t minutes;
+    /* The gateway sends delivery reports. If false, a message counts as delivered once the gateway
+     * accepts it. */
+    bool has_receipts;
 };
-/* In the order of trying; NULL behind the last. */
+/* Returns channel `i` in fallback order, or NULL after the last channel. */
 const struct sw_channel *sw_ruleset_channel(const struct sw_ruleset *rs, size_t i);
 
 #endif

@@ -1,21 +1,22 @@
-/* steps.h - the steps of a case's record: how each is written in rows, and called by people. Told
- * once: the engine makes steps by these, the tool, proofs, figures and published events read them.
- * Layer: rules. One more step is one more line. */
+/* steps.h - the kinds of step in a case's history, with their stored names and their Chinese and
+ * English labels. The engine, the CLI, proofs, statistics and published events all use this one
+ * table.
+ * Layer: rules. To add a kind of step, add one line to SW_STEPS. */
 #ifndef SHOUWANG_RULES_STEPS_H
 #define SHOUWANG_RULES_STEPS_H
 
 #include <shouwang/base/str.h>
 
-/* What a step says of the people behind the case. */
+/* The kind of human response that a step records. */
 enum sw_step_says {
-    SAYS_NOTHING, /* the engine, a gateway or the county did something */
-    SAYS_ANSWER,  /* somebody has answered */
-    SAYS_NOBODY,  /* … who was there and met nobody */
-    SAYS_TRUE,    /* … who was there: it is true */
-    SAYS_FALSE    /* … it is not */
+    SAYS_NOTHING, /* no response: an action of the engine, a gateway or the county */
+    SAYS_ANSWER,  /* a person answered, without the result of a visit */
+    SAYS_NOBODY,  /* a person visited and found no one at home */
+    SAYS_TRUE,    /* a person visited and confirmed the alert */
+    SAYS_FALSE    /* a person visited and found the alert untrue */
 };
 
-/* The events that move a case, in the order of enum sw_case_event. */
+/* The steps that record a workflow event, in the order of enum sw_case_event. */
 #define SW_STEPS_OF_EVENTS(STEP)                                                                   \
     STEP(ACKNOWLEDGED, "acknowledged", "收到", "acknowledged", SAYS_ANSWER)                        \
     STEP(NEEDS_HELP, "needs_help", "属实需帮扶", "true, needs help", SAYS_TRUE)                    \
@@ -104,13 +105,13 @@ enum sw_step {
 };
 
 struct sw_step_kind {
-    const char *word; /* in rows */
+    const char *word; /* the name stored in the database */
     const char *chinese, *english;
     enum sw_step_says says;
 };
 extern const struct sw_step_kind sw_step_kinds[SW_STEP_KINDS];
 
-/* By the word of a row; SW_STEP_KINDS: no step of ours is called so. */
+/* Returns the kind of step with this stored name, or SW_STEP_KINDS if the name is unknown. */
 enum sw_step sw_step_called(struct sw_str word);
 
 #endif

@@ -1,38 +1,45 @@
-/* tuned.h - numbers that supervisors set on the pages, and rules that they switched off.
+/* tuned.h - parameter values that supervisors changed, and rules that they disabled, in the
+ * workbench.
  * Layer: rules.
  *
- * The service cannot write the folder of rules, and the folder is read anew at each reload. So what
- * was tuned is one more text of the bundle, laid over the others and carried from each active
- * bundle to the next: it is in the log, in every backup and in every proof.
+ * The service cannot write to the rule folder, and it reads the folder again at each reload. The
+ * changes are therefore stored as one more file of the bundle, which overrides the other files and
+ * is carried over to each new bundle. This also puts them in the log, in backups and in proofs.
  *
  *     {"params": {"ask_line": [{"value": "15", "was": "12", "from": ""}]}, "off": ["water"]}
  *
- * Each number names the folder's value that it replaces. When the folder says another, that wins.
- */
+ * Each tuned value records in `was` the value from the folder that it replaces. If the folder's
+ * value changes later, the folder takes precedence. */
 #ifndef SHOUWANG_RULES_TUNED_H
 #define SHOUWANG_RULES_TUNED_H
 
 #include <shouwang/base/json.h>
 #include <shouwang/rules/ruleset.h>
 
-#define SW_TUNED "tuned.json" /* a name that is never read from a folder */
+#define SW_TUNED "tuned.json" /* name of that file in the bundle; never read from disk */
 
-struct sw_str sw_bundle_tuned(const struct sw_bundle *b); /* empty: nothing is */
-/* A copy of the bundle with this text in the place of what was tuned in it. */
+/* Returns the bundle's tuned.json, or an empty string if nothing is tuned. */
+struct sw_str sw_bundle_tuned(const struct sw_bundle *b);
+/* Returns a copy of the bundle in which `tuned` replaces tuned.json. An empty text removes the
+ * file. The caller owns the copy. */
 struct sw_bundle *sw_bundle_tune(const struct sw_bundle *b, struct sw_str tuned);
-/* The rules of such a copy, as sw_ruleset_build() gives them; where the folder wins there is a
- * warning, and that number is gone from their bundle for good. */
+/* Compiles a copy of `b` with `tuned` applied, and returns it like sw_ruleset_build(). The caller
+ * keeps `b`. A tuned value that the folder has superseded causes a warning and is removed from the
+ * new ruleset's bundle. */
 struct sw_ruleset *sw_ruleset_tune(const struct sw_bundle *b, struct sw_str tuned, const char *dir,
                                    struct sw_diag *diag);
 
-/* The text for what is tuned in `rs` and for `changes` to what holds on `today`:
- * {"params": {"ask_line": "15"}, "rules": {"water": false}}, or NULL. Appended to `out`. What is no
- * number or out of its range is told in `diag`. */
+/* Appends to `out` the tuned.json that results from applying `changes` to the tuning of `rs`, or
+ * nothing if no tuning remains. `changes` is NULL or has the form {"params": {"ask_line": "15"},
+ * "rules": {"water": false}}, and affects the values in force on `today`. Values that are not
+ * numbers or are out of range are reported in `diag`. */
 void sw_tuned_put(const struct sw_ruleset *rs, const struct sw_json *changes, sw_day today,
                   struct sw_buf *out, struct sw_diag *diag);
-/* Such changes in Chinese, each behind a semicolon. */
+/* Appends a Chinese description of `changes` (see sw_tuned_put()) to `out`. Each change is preceded
+ * by a semicolon. */
 void sw_changes_put(const struct sw_ruleset *rs, const struct sw_json *changes, struct sw_buf *out);
-/* What can be tuned, as members params[] and rules[] of the object that is open. */
+/* Writes the parameters and rules that can be tuned as the members `params` and `rules` of the open
+ * JSON object. */
 void sw_tunable_put(const struct sw_ruleset *rs, sw_day today, struct sw_jw *w);
 
 #endif
