@@ -120,7 +120,7 @@ int sw_op_precedence(enum op op);
 struct sw_place sw_text_place(const struct sw_text *text, uint32_t offset);
 
 /* How a text is to be read; from the session's mode and struct sw_how. */
-struct parse_rules {
+struct parse_options {
     bool rules_mode;
     bool with_macros;
     bool with_optionals;
@@ -130,7 +130,7 @@ struct parse_rules {
 struct parse_job {
     struct sw_text text;
     uint32_t from, to; /* bytes of it that are the expression */
-    const struct parse_rules *rules;
+    const struct parse_options *rules;
     struct sw_arena *arena; /* gets the tree and its strings; the text must outlive both */
     struct sw_diag *diag;   /* as many findings as can be told apart in one run */
 };

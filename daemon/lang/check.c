@@ -9,8 +9,8 @@
 
 /* ---- findings -------------------------------------------------------------------------------- */
 
-static void add_finding(struct checker *ck, enum sw_severity severity, uint32_t at,
-                        struct sw_buf *text)
+static void add_diagnostic(struct checker *ck, enum sw_severity severity, uint32_t at,
+                           struct sw_buf *text)
 {
     if (severity == SW_ERROR)
         ck->failed = true;
@@ -26,7 +26,7 @@ void sw_check_error_at(struct checker *ck, uint32_t at, const char *fmt, ...)
     va_start(ap, fmt);
     sw_buf_vprintf(&text, fmt, ap);
     va_end(ap);
-    add_finding(ck, SW_ERROR, at, &text);
+    add_diagnostic(ck, SW_ERROR, at, &text);
 }
 
 void sw_check_error(struct checker *ck, const struct node *n, const char *fmt, ...)
@@ -37,7 +37,7 @@ void sw_check_error(struct checker *ck, const struct node *n, const char *fmt, .
     va_start(ap, fmt);
     sw_buf_vprintf(&text, fmt, ap);
     va_end(ap);
-    add_finding(ck, SW_ERROR, ck->is_rules ? n->mark : n->at, &text);
+    add_diagnostic(ck, SW_ERROR, ck->is_rules ? n->mark : n->at, &text);
 }
 
 void sw_check_warning(struct checker *ck, const struct node *n, const char *fmt, ...)
@@ -48,7 +48,7 @@ void sw_check_warning(struct checker *ck, const struct node *n, const char *fmt,
     va_start(ap, fmt);
     sw_buf_vprintf(&text, fmt, ap);
     va_end(ap);
-    add_finding(ck, SW_WARNING, n->mark, &text);
+    add_diagnostic(ck, SW_WARNING, n->mark, &text);
 }
 
 const struct sw_type *sw_check_set(struct node *n, const struct sw_type *t)
@@ -75,7 +75,7 @@ static const struct sw_type *join(struct checker *ck, const struct sw_type *so_f
     if (ck->is_rules)
         sw_check_error_at(ck, element->start,
                           _("all elements of a list must be of one kind: here it is %.*s"),
-                          SW_STR_ARG(sw_rules_word(ck, element)));
+                          SW_STR_ARG(sw_rules_type_name(ck, element)));
     return ck->is_rules ? &sw_error_type : &sw_dyn;
 }
 
@@ -178,7 +178,7 @@ static void want_bool(struct checker *ck, const struct node *n)
         return;
     if (ck->is_rules) {
         sw_check_error_at(ck, n->start, _("this must be true or false, it is %.*s"),
-                          SW_STR_ARG(sw_rules_word(ck, n)));
+                          SW_STR_ARG(sw_rules_type_name(ck, n)));
         return;
     }
     sw_type_put(sw_check_type(ck, n), &word);
@@ -242,7 +242,7 @@ static const struct sw_type *check_body(struct checker *ck, struct node *n, stru
 static const struct sw_type *check_loop(struct checker *ck, struct node **slot)
 {
     struct node *n = *slot;
-    struct parse_rules limits = sw_session_rules(ck->l, NULL);
+    struct parse_options limits = sw_session_syntax(ck->l, NULL);
     struct scope scope = {.kind = SCOPE_LOOP};
     const struct sw_type *t;
 
@@ -321,7 +321,7 @@ static void check_want(struct checker *ck, const struct sw_type *want)
     }
     sw_type_put(want, &word);
     sw_check_error_at(ck, root->start, _("this must be %s, it is %.*s"), word.p,
-                      SW_STR_ARG(sw_rules_word(ck, root)));
+                      SW_STR_ARG(sw_rules_type_name(ck, root)));
     sw_buf_free(&word);
 }
 

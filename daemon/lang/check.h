@@ -96,7 +96,7 @@ bool sw_rules_convert(struct checker *ck, struct node **slot, const struct sw_ty
 const struct sw_type *sw_rules_common(struct checker *ck, struct node **slots, uint32_t n);
 void sw_rules_no_operator(struct checker *ck, const struct node *n);
 /* How people call the type of a node: "amount (yuan)", "days", "number". */
-struct sw_str sw_rules_word(struct checker *ck, const struct node *n);
+struct sw_str sw_rules_type_name(struct checker *ck, const struct node *n);
 /* The literal a node is, through macros; NULL: it is none. */
 const struct node *sw_literal_of(const struct node *n);
 /* A list of names as a list literal for elements of type `t` (NULL: as it is written), because of

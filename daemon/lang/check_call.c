@@ -99,7 +99,7 @@ static const struct sw_type *check_logic(struct checker *ck, struct node *n)
         sw_type_put(sw_check_type(ck, arg), &word);
         if (ck->is_rules)
             sw_check_error_at(ck, arg->start, _("this must be true or false, it is %.*s"),
-                              SW_STR_ARG(sw_rules_word(ck, arg)));
+                              SW_STR_ARG(sw_rules_type_name(ck, arg)));
         else
             sw_check_error(ck, arg, _("expected type 'bool' but found '%s'"), word.p);
         sw_buf_free(&word);

@@ -86,7 +86,7 @@ static const struct sw_type *years_since(struct checker *ck, struct node *n)
     sw_rules_convert(ck, &n->arg[0], sw_type_simple(SW_KDATE));
     if (!sw_type_is(sw_check_type(ck, n->arg[0]), SW_KDATE)) {
         sw_check_error_at(ck, n->arg[0]->start, _("years_since() takes a date, it is given %.*s"),
-                          SW_STR_ARG(sw_rules_word(ck, n->arg[0])));
+                          SW_STR_ARG(sw_rules_type_name(ck, n->arg[0])));
         return &sw_error_type;
     }
     if (sw_in_event(ck)) {
@@ -112,9 +112,9 @@ static const struct sw_type *ramp(struct checker *ck, struct node *n)
         sw_check_error(ck, n,
                        _("ramp() compares its first three arguments: %.*s, %.*s and %.*s "
                          "do not go together"),
-                       SW_STR_ARG(sw_rules_word(ck, n->arg[0])),
-                       SW_STR_ARG(sw_rules_word(ck, n->arg[1])),
-                       SW_STR_ARG(sw_rules_word(ck, n->arg[2])));
+                       SW_STR_ARG(sw_rules_type_name(ck, n->arg[0])),
+                       SW_STR_ARG(sw_rules_type_name(ck, n->arg[1])),
+                       SW_STR_ARG(sw_rules_type_name(ck, n->arg[2])));
         return &sw_error_type;
     }
     for (uint32_t i = 3; i < 5; i++) {
@@ -122,7 +122,7 @@ static const struct sw_type *ramp(struct checker *ck, struct node *n)
             sw_check_error_at(ck, n->arg[i]->start,
                               _("ramp() gives points: this must be a number, "
                                 "it is %.*s"),
-                              SW_STR_ARG(sw_rules_word(ck, n->arg[i])));
+                              SW_STR_ARG(sw_rules_type_name(ck, n->arg[i])));
             return &sw_error_type;
         }
     }
@@ -144,7 +144,7 @@ static const struct sw_type *days(struct checker *ck, struct node *n)
         (arg->unit.n > 0 && !sw_str_is(arg->unit, "天") && !sw_str_is(arg->unit, "日") &&
          !sw_str_is(arg->unit, "days"))) {
         sw_check_error_at(ck, arg->start, _("days() takes a number of days, it is given %.*s"),
-                          SW_STR_ARG(sw_rules_word(ck, arg)));
+                          SW_STR_ARG(sw_rules_type_name(ck, arg)));
         return &sw_error_type;
     }
     n->fn = sw_std_find(n->name);
@@ -208,9 +208,10 @@ const struct sw_type *sw_rules_or_value(struct checker *ck, struct node *n)
         return sw_check_set(n, &sw_error_type);
     t = sw_rules_common(ck, n->arg, 2);
     if (t == NULL) {
-        sw_check_error_at(
-            ck, n->arg[1]->start, _("orValue() must give the same kind of value: %.*s, not %.*s"),
-            SW_STR_ARG(sw_rules_word(ck, n->arg[0])), SW_STR_ARG(sw_rules_word(ck, n->arg[1])));
+        sw_check_error_at(ck, n->arg[1]->start,
+                          _("orValue() must give the same kind of value: %.*s, not %.*s"),
+                          SW_STR_ARG(sw_rules_type_name(ck, n->arg[0])),
+                          SW_STR_ARG(sw_rules_type_name(ck, n->arg[1])));
         return sw_check_set(n, &sw_error_type);
     }
     n->unit = n->arg[0]->unit.n > 0 ? n->arg[0]->unit : n->arg[1]->unit;

@@ -148,11 +148,11 @@ static const struct sw_type *as_alias(struct checker *ck, struct node **slot, st
     alias->is_optional = n->is_optional;
     ck->tree->nodes += s->tree->nodes;
     /* What is split into macros may be twice as long as what is written in one piece. */
-    if (ck->tree->nodes > 2 * sw_session_rules(ck->l, NULL).nodes_max && !s->is_faulty) {
+    if (ck->tree->nodes > 2 * sw_session_syntax(ck->l, NULL).nodes_max && !s->is_faulty) {
         sw_check_error(ck, n,
                        _("with its macros written out the expression has more than %u "
                          "parts"),
-                       2 * sw_session_rules(ck->l, NULL).nodes_max);
+                       2 * sw_session_syntax(ck->l, NULL).nodes_max);
         ck->tree->nodes = 0;
     }
     *slot = alias;
@@ -300,7 +300,8 @@ static const struct sw_type *field_type(struct checker *ck, struct node *n)
     default: break;
     }
     if (ck->is_rules) {
-        sw_check_error(ck, n, _("%.*s has no fields"), SW_STR_ARG(sw_rules_word(ck, n->arg[0])));
+        sw_check_error(ck, n, _("%.*s has no fields"),
+                       SW_STR_ARG(sw_rules_type_name(ck, n->arg[0])));
         return &sw_error_type;
     }
     if (!ck->is_unchecked) {

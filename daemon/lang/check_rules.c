@@ -29,7 +29,7 @@ static bool is_years_unit(struct sw_str unit)
     return sw_str_is(unit, "岁") || sw_str_is(unit, "年") || sw_str_is(unit, "years");
 }
 
-struct sw_str sw_rules_word(struct checker *ck, const struct node *n)
+struct sw_str sw_rules_type_name(struct checker *ck, const struct node *n)
 {
     const struct sw_type *t = sw_check_type(ck, n);
     struct sw_buf text = {0};
@@ -57,12 +57,12 @@ struct sw_str sw_rules_word(struct checker *ck, const struct node *n)
 
 void sw_rules_no_operator(struct checker *ck, const struct node *n)
 {
-    struct sw_str a = sw_rules_word(ck, n->arg[0]);
-    struct sw_str b = sw_rules_word(ck, n->arg[n->n_args - 1]);
+    struct sw_str a = sw_rules_type_name(ck, n->arg[0]);
+    struct sw_str b = sw_rules_type_name(ck, n->arg[n->n_args - 1]);
 
     if (n->op == OP_COND)
         sw_check_error(ck, n, _("the two results of ?: are of different kinds: %.*s and %.*s"),
-                       SW_STR_ARG(sw_rules_word(ck, n->arg[1])), SW_STR_ARG(b));
+                       SW_STR_ARG(sw_rules_type_name(ck, n->arg[1])), SW_STR_ARG(b));
     else if (n->op == OP_IN)
         sw_check_error(ck, n, _("%.*s cannot be looked for in %.*s"), SW_STR_ARG(a), SW_STR_ARG(b));
     else if (sw_op_precedence(n->op) == 3)
@@ -272,7 +272,7 @@ const struct sw_type *sw_rules_common(struct checker *ck, struct node **slots, u
 
 /* ---- operators ------------------------------------------------------------------------------- */
 
-static void pass_on(struct node *n, const struct node *a, const struct node *b)
+static void inherit_unit(struct node *n, const struct node *a, const struct node *b)
 {
     n->unit = a->unit.n > 0 ? a->unit : b->unit;
     n->is_linear = a->is_linear || b->is_linear;
@@ -287,7 +287,7 @@ static bool units_differ(const struct node *a, const struct node *b)
 }
 
 /* Literals on either side of a comparison or sum take the other side's kind. */
-static void meet(struct checker *ck, struct node *n)
+static void unify_operands(struct checker *ck, struct node *n)
 {
     bool mixed = is_number_type(n->arg[0]->type) && is_number_type(n->arg[1]->type);
     bool ordered = sw_op_precedence(n->op) == 3 && n->op != OP_EQ && n->op != OP_NE;
@@ -319,7 +319,7 @@ static void warn_of_empty(struct checker *ck, const struct node *shown)
 
 static bool promote_relation(struct checker *ck, struct node *n)
 {
-    meet(ck, n);
+    unify_operands(ck, n);
     warn_of_empty(ck, n->arg[0]);
     warn_of_empty(ck, n->arg[1]);
     if (units_differ(n->arg[0], n->arg[1])) {
@@ -331,7 +331,7 @@ static bool promote_relation(struct checker *ck, struct node *n)
 
 /* The list literal that *slot is, made this expression's own so that it can be changed: a named
  * list as elements of type `t`, a macro's list copied. NULL: it is no literal. */
-static struct node *own_list(struct checker *ck, struct node **slot, const struct sw_type *t)
+static struct node *private_list(struct checker *ck, struct node **slot, const struct sw_type *t)
 {
     const struct node *n = *slot;
     struct node *list;
@@ -362,7 +362,7 @@ static struct node *own_list(struct checker *ck, struct node **slot, const struc
 static bool promote_in(struct checker *ck, struct node *n)
 {
     const struct sw_type *left = sw_check_type(ck, n->arg[0]);
-    struct node *list = own_list(ck, &n->arg[1], left);
+    struct node *list = private_list(ck, &n->arg[1], left);
 
     for (uint32_t i = 0; list != NULL && i < list->n_args; i++) {
         if (!convert_for(ck, &list->arg[i], left, n->arg[0])) {
@@ -383,8 +383,8 @@ static bool promote_sum(struct checker *ck, struct node *n)
         sw_rules_no_operator(ck, n);
         return false;
     }
-    meet(ck, n);
-    pass_on(n, n->arg[0], n->arg[1]);
+    unify_operands(ck, n);
+    inherit_unit(n, n->arg[0], n->arg[1]);
     if (units_differ(n->arg[0], n->arg[1])) {
         sw_rules_no_operator(ck, n);
         return false;
@@ -412,11 +412,11 @@ static bool promote_condition(struct checker *ck, struct node *n)
 
     if (!sw_type_is(sw_check_type(ck, n->arg[0]), SW_KBOOL)) {
         sw_check_error_at(ck, n->arg[0]->start, _("this must be true or false, it is %.*s"),
-                          SW_STR_ARG(sw_rules_word(ck, n->arg[0])));
+                          SW_STR_ARG(sw_rules_type_name(ck, n->arg[0])));
         return false;
     }
     t = sw_rules_common(ck, &n->arg[1], 2);
-    pass_on(n, n->arg[1], n->arg[2]);
+    inherit_unit(n, n->arg[1], n->arg[2]);
     if (t == NULL)
         sw_rules_no_operator(ck, n);
     return t != NULL;

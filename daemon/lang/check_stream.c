@@ -68,7 +68,7 @@ static bool is_days(struct checker *ck, const struct node *call, const struct no
         sw_check_error_at(ck, arg->start,
                           _("%.*s() wants a number of days, days(...); it is "
                             "given %.*s"),
-                          SW_STR_ARG(call->name), SW_STR_ARG(sw_rules_word(ck, arg)));
+                          SW_STR_ARG(call->name), SW_STR_ARG(sw_rules_type_name(ck, arg)));
         return false;
     }
     return is_fixed(ck, days->arg[0], 0, SW_WINDOW_DAYS_MAX);
@@ -145,7 +145,7 @@ static bool condition(struct checker *ck, struct node **slot, struct scope *scop
     if (sw_type_is(sw_check_type(ck, *slot), SW_KBOOL))
         return true;
     sw_check_error_at(ck, (*slot)->start, _("this must be true or false, it is %.*s"),
-                      SW_STR_ARG(sw_rules_word(ck, *slot)));
+                      SW_STR_ARG(sw_rules_type_name(ck, *slot)));
     return false;
 }
 
@@ -259,7 +259,7 @@ static const struct sw_type *by_month(struct checker *ck, struct node *n)
         sw_check_error_at(ck, n->arg[1]->start,
                           _("by_month() takes a number of months, it is "
                             "given %.*s"),
-                          SW_STR_ARG(sw_rules_word(ck, n->arg[1])));
+                          SW_STR_ARG(sw_rules_type_name(ck, n->arg[1])));
         return &sw_error_type;
     }
     if (!is_fixed(ck, n->arg[1], 1, SW_WINDOW_MONTHS_MAX))
@@ -306,7 +306,7 @@ static const struct sw_type *fold_over(struct checker *ck, struct node *n, enum 
         return t;
     if (slot != NULL)
         sw_check_error_at(ck, (*slot)->start, _("%.*s() cannot be made of %.*s"),
-                          SW_STR_ARG(n->name), SW_STR_ARG(sw_rules_word(ck, *slot)));
+                          SW_STR_ARG(n->name), SW_STR_ARG(sw_rules_type_name(ck, *slot)));
     else
         sw_check_error(ck, n, _("%.*s() cannot be made of these"), SW_STR_ARG(n->name));
     return &sw_error_type;

@@ -83,8 +83,8 @@ struct read {
     bool partial;
     uint8_t by; /* STEP_NONE, STEP_BY, STEP_BY_MONTH */
     uint8_t n_windows, n_wheres, n_endings, n_group;
-    uint32_t source; /* what is missing when the result is unknown for want of events */
-    int32_t keep;    /* days that all its events are kept, 0: for good */
+    uint32_t source;   /* what is missing when the result is unknown for want of events */
+    int32_t retention; /* days that all its events are kept, 0: for good */
     uint32_t n_fields;
     int16_t end; /* the field with an event's last day, when a window asks for it; else -1 */
     int16_t key; /* of groups */
@@ -118,8 +118,8 @@ struct sw_prog {
     const struct node *root; /* what it was made of, for reading it back; NULL: a template */
     struct uses uses;
     bool is_daily;
-    const struct sw_prog_part *part; /* of a condition, when the session explains */
-    size_t n_parts;
+    const struct sw_prog_part *subexpr; /* of a condition, when the session explains */
+    size_t n_subexprs;
 };
 
 /* Text of the code, one instruction per line; appended to `out`. */

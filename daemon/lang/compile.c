@@ -6,7 +6,7 @@
 static struct sw_prog *compile(struct sw_lang *l, struct sw_text text, const struct sw_type *want,
                                const struct sw_how *how, struct sw_diag *diag)
 {
-    struct parse_rules rules = sw_session_rules(l, how);
+    struct parse_options rules = sw_session_syntax(l, how);
     struct parse_job job = {.text = text,
                             .to = (uint32_t)text.text.n,
                             .rules = &rules,
@@ -22,7 +22,7 @@ static struct sw_prog *compile(struct sw_lang *l, struct sw_text text, const str
         return NULL;
     p = sw_emit_program(l, tree, diag);
     if (p != NULL && l->explains && sw_type_is(tree->root->type, SW_KBOOL))
-        sw_parts_keep(l, tree, p, diag);
+        sw_subexprs_build(l, tree, p, diag);
     return p;
 }
 
@@ -52,16 +52,17 @@ static size_t find_pair(struct sw_str s, size_t from, char c)
     return s.n;
 }
 
-static void finding(struct sw_diag *diag, const struct sw_text *text, size_t at, const char *why)
+static void template_error(struct sw_diag *diag, const struct sw_text *text, size_t at,
+                           const char *why)
 {
     sw_diag_add(diag, SW_ERROR, sw_text_place(text, (uint32_t)at), "%s", why);
 }
 
 /* The expression between two pairs of braces; NULL after a finding. */
-static const struct tree *parse_place(struct sw_lang *l, const struct sw_text *text, size_t from,
-                                      size_t to, struct sw_diag *diag)
+static const struct tree *parse_placeholder(struct sw_lang *l, const struct sw_text *text,
+                                            size_t from, size_t to, struct sw_diag *diag)
 {
-    struct parse_rules rules = sw_session_rules(l, NULL);
+    struct parse_options rules = sw_session_syntax(l, NULL);
     struct parse_job job = {.text = *text,
                             .from = (uint32_t)from,
                             .to = (uint32_t)to,
@@ -74,8 +75,8 @@ static const struct tree *parse_place(struct sw_lang *l, const struct sw_text *t
 }
 
 /* Cut the text into parts; false after a finding. */
-static bool cut(struct sw_lang *l, const struct sw_text *text, struct part *parts, size_t *n,
-                struct sw_diag *diag)
+static bool split_template(struct sw_lang *l, const struct sw_text *text,
+                           struct template_part *parts, size_t *n, struct sw_diag *diag)
 {
     struct sw_str s = text->text;
     bool good = true;
@@ -85,7 +86,7 @@ static bool cut(struct sw_lang *l, const struct sw_text *text, struct part *part
         size_t close = find_pair(s, open, '}');
 
         if (*n + 2 > PARTS_MAX) {
-            finding(diag, text, at, _("the text has too many {{...}} places"));
+            template_error(diag, text, at, _("the text has too many {{...}} places"));
             return false;
         }
         if (open > at)
@@ -93,10 +94,10 @@ static bool cut(struct sw_lang *l, const struct sw_text *text, struct part *part
         if (open == s.n)
             break;
         if (close == s.n) {
-            finding(diag, text, open, _("{{ without }} behind it"));
+            template_error(diag, text, open, _("{{ without }} behind it"));
             return false;
         }
-        parts[*n].tree = parse_place(l, text, open + 2, close, diag);
+        parts[*n].tree = parse_placeholder(l, text, open + 2, close, diag);
         good = parts[(*n)++].tree != NULL && good;
         at = close + 2;
     }
@@ -105,10 +106,10 @@ static bool cut(struct sw_lang *l, const struct sw_text *text, struct part *part
 
 struct sw_prog *sw_lang_template(struct sw_lang *l, struct sw_text text, struct sw_diag *diag)
 {
-    struct part parts[PARTS_MAX] = {{.tree = NULL}};
+    struct template_part parts[PARTS_MAX] = {{.tree = NULL}};
     size_t n = 0;
 
     SW_ASSERT(!l->is_sealed);
     text.text = sw_arena_str(&l->arena, text.text);
-    return cut(l, &text, parts, &n, diag) ? sw_emit_template(l, parts, n, diag) : NULL;
+    return split_template(l, &text, parts, &n, diag) ? sw_emit_template(l, parts, n, diag) : NULL;
 }

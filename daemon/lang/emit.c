@@ -160,7 +160,7 @@ static bool fold_call(struct emitter *e, const struct node *n, struct sw_value *
             return false;
     }
     *out = n->fn->native(&native, arg, n->n_args);
-    return !sw_value_is_trouble(*out);
+    return !sw_value_undefined(*out);
 }
 
 bool sw_emit_folds(struct emitter *e, const struct node *n, struct sw_value *out)
@@ -373,7 +373,7 @@ void sw_emit_into(struct emitter *e, const struct node *n, uint8_t r)
 
 /* ---- whole codes ----------------------------------------------------------------------------- */
 
-static const void *keep(struct sw_arena *arena, const void *p, size_t n, size_t size)
+static const void *arena_copy(struct sw_arena *arena, const void *p, size_t n, size_t size)
 {
     void *copy = sw_arena_alloc(arena, n * size);
 
@@ -429,10 +429,10 @@ static bool finish(struct emitter *e, uint16_t o, struct code *out)
     if (!e->failed) {
         shorten_jumps(e);
         *out = (struct code){
-            .ins = keep(&e->l->arena, e->ins, e->n_ins, sizeof(*e->ins)),
-            .constant = keep(&e->l->arena, e->constant, e->n_constants, sizeof(*e->constant)),
-            .native =
-                keep(&e->l->arena, (const void *)e->native, e->n_natives, sizeof(sw_native *)),
+            .ins = arena_copy(&e->l->arena, e->ins, e->n_ins, sizeof(*e->ins)),
+            .constant = arena_copy(&e->l->arena, e->constant, e->n_constants, sizeof(*e->constant)),
+            .native = arena_copy(&e->l->arena, (const void *)e->native, e->n_natives,
+                                 sizeof(sw_native *)),
             .n_ins = (uint32_t)e->n_ins,
             .n_constants = (uint32_t)e->n_constants,
             .n_natives = (uint32_t)e->n_natives,
@@ -510,7 +510,7 @@ static uint32_t *wide(struct sw_arena *arena, const struct number_set *set)
     return out;
 }
 
-static void keep_uses(struct sw_arena *arena, struct collector *c, struct sw_prog *p)
+static void store_uses(struct sw_arena *arena, struct collector *c, struct sw_prog *p)
 {
     struct uses *u = &p->uses;
 
@@ -557,15 +557,15 @@ struct sw_prog *sw_emit_program(struct sw_lang *l, const struct tree *tree, stru
     uint16_t o = tagged(&e, tree->root, sw_emit_plain(&e, tree->root));
     bool done = finish(&e, o, &p->code);
 
-    sw_note_silence(&e, tree->root, false);
+    sw_collect_absences(&e, tree->root, false);
     p->l = l;
     p->type = tree->root->type;
     p->root = tree->root;
-    keep_uses(&l->arena, &uses, p);
+    store_uses(&l->arena, &uses, p);
     return done ? p : NULL;
 }
 
-struct sw_prog *sw_emit_template(struct sw_lang *l, const struct part *parts, size_t n,
+struct sw_prog *sw_emit_template(struct sw_lang *l, const struct template_part *parts, size_t n,
                                  struct sw_diag *diag)
 {
     static const struct node no_node = {.kind = N_BAD};
@@ -591,6 +591,6 @@ struct sw_prog *sw_emit_template(struct sw_lang *l, const struct part *parts, si
     done = finish(&e, register_operand(list), &p->code);
     p->l = l;
     p->type = sw_type_simple(SW_KSTRING);
-    keep_uses(&l->arena, &uses, p);
+    store_uses(&l->arena, &uses, p);
     return done ? p : NULL;
 }

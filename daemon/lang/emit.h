@@ -85,18 +85,18 @@ bool sw_code_equal(const struct code *a, const struct code *b);
 void sw_set_add(struct number_set *set, uint32_t number); /* kept sorted, each once */
 struct sw_prog *sw_emit_program(struct sw_lang *l, const struct tree *tree, struct sw_diag *diag);
 /* parts.c: what the condition is made of, as programs of their own. */
-void sw_parts_keep(struct sw_lang *l, const struct tree *tree, struct sw_prog *p,
-                   struct sw_diag *diag);
+void sw_subexprs_build(struct sw_lang *l, const struct tree *tree, struct sw_prog *p,
+                       struct sw_diag *diag);
 
 /* The parts of a template: texts and expressions, in order. */
-struct part {
+struct template_part {
     struct sw_str text;
     const struct tree *tree; /* NULL: text */
 };
-struct sw_prog *sw_emit_template(struct sw_lang *l, const struct part *parts, size_t n,
+struct sw_prog *sw_emit_template(struct sw_lang *l, const struct template_part *parts, size_t n,
                                  struct sw_diag *diag);
 
 /* silence.c: add the streams whose silence makes a condition (negated: its opposite) true. */
-void sw_note_silence(struct emitter *e, const struct node *n, bool negated);
+void sw_collect_absences(struct emitter *e, const struct node *n, bool negated);
 
 #endif

@@ -5,7 +5,7 @@
 void sw_frame_begin(struct sw_frame *f)
 {
     if (f->reads != NULL)
-        sw_reads_forget(f->reads);
+        sw_reads_reset(f->reads);
     f->horizon = SW_DAY_NEVER;
     f->n_missing = 0;
 }
@@ -64,7 +64,7 @@ static bool differs(struct sw_value a, struct sw_value b)
 {
     if (a.kind != b.kind)
         return true;
-    if (sw_value_is_trouble(a))
+    if (sw_value_undefined(a))
         return false;
     if (a.kind == SW_KDOUBLE && a.d != a.d)
         return b.d == b.d;

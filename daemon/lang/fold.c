@@ -28,7 +28,7 @@ static void add_to_sum(struct gather *a, struct sw_value v)
     struct sw_value arg[2] = {a->n == 0 ? zero((enum sw_kind)v.kind) : a->value, v};
 
     a->value = sw_fn_add(NULL, arg, 2);
-    if (sw_value_is_trouble(a->value))
+    if (sw_value_undefined(a->value))
         a->doubt = sw_value_worse(a->doubt, a->value);
 }
 
@@ -77,13 +77,13 @@ static void gather(struct reading *g, const struct folding *f, struct gather *a,
 {
     struct sw_value v = sw_reading_value(g, f, c);
 
-    if (sw_value_is_trouble(v))
+    if (sw_value_undefined(v))
         doubt = sw_value_worse(doubt, v);
     if (only_the_last_counts(f->fold))
         a->doubt = doubt;
     else
         a->doubt = sw_value_worse(a->doubt, doubt);
-    if (sw_value_is_trouble(doubt))
+    if (sw_value_undefined(doubt))
         return;
     switch ((int)f->fold) {
     case FOLD_SUM:
@@ -120,7 +120,7 @@ static struct sw_value days_since(const struct reading *g, const struct gather *
 }
 
 /* The result of no events. */
-static struct sw_value nothing(const struct reading *g, const struct folding *f)
+static struct sw_value empty_result(const struct reading *g, const struct folding *f)
 {
     struct sw_value unknown = sw_value_unknown(g->read->source);
 
@@ -138,10 +138,10 @@ static struct sw_value result(const struct reading *g, const struct folding *f,
 {
     if (f->fold == FOLD_EXISTS && a->n > 0)
         return sw_value_bool(true);
-    if (sw_value_is_trouble(a->doubt))
+    if (sw_value_undefined(a->doubt))
         return a->doubt;
     if (a->n == 0)
-        return nothing(g, f);
+        return empty_result(g, f);
     switch ((int)f->fold) {
     case FOLD_COUNT: return sw_value_int(a->n);
     case FOLD_DISTINCT: return sw_value_int((int64_t)a->n_seen);
@@ -235,22 +235,22 @@ void sw_fold_add(struct reading *g, const struct sw_cursor *c, struct sw_value d
 }
 
 /* The condition for one group. */
-static struct sw_value judge(struct reading *g, const struct group *group)
+static struct sw_value evaluate_group(struct reading *g, const struct group *group)
 {
     struct sw_value value[GROUP_VALUES_MAX + 1];
 
     value[0] = group->key;
     for (uint32_t i = 0; i < g->read->n_group; i++)
-        value[i + 1] = group->of == NULL ? nothing(g, &g->read->group[i])
+        value[i + 1] = group->of == NULL ? empty_result(g, &g->read->group[i])
                                          : result(g, &g->read->group[i], &group->of[i]);
     SW_SPACE(g->frame, IN_GROUP) = value;
     value[0] = sw_vm_run(g->frame, g->read->condition);
-    if (value[0].kind == SW_KBOOL && value[0].b && sw_value_is_trouble(group->doubt))
+    if (value[0].kind == SW_KBOOL && value[0].b && sw_value_undefined(group->doubt))
         return group->doubt;
     return value[0];
 }
 
-static struct sw_value judge_all(struct reading *g, bool counts)
+static struct sw_value evaluate_groups(struct reading *g, bool counts)
 {
     struct sw_value doubt = sw_value_bool(true);
     struct sw_value of_none;
@@ -262,7 +262,7 @@ static struct sw_value judge_all(struct reading *g, bool counts)
 
         /* Months without events are all alike: their condition cannot name the month. */
         if (g->group[i].of != NULL || !has_none)
-            v = judge(g, &g->group[i]);
+            v = evaluate_group(g, &g->group[i]);
         else
             v = of_none;
         if (g->group[i].of == NULL) {
@@ -271,13 +271,13 @@ static struct sw_value judge_all(struct reading *g, bool counts)
         }
         if (v.kind != SW_KBOOL)
             doubt =
-                sw_value_worse(doubt, sw_value_is_trouble(v) ? v : sw_value_error(sw_no_overload));
+                sw_value_worse(doubt, sw_value_undefined(v) ? v : sw_value_error(sw_no_overload));
         else
             n += v.b;
     }
     if (!counts && n > 0)
         return sw_value_bool(true);
-    if (sw_value_is_trouble(doubt))
+    if (sw_value_undefined(doubt))
         return doubt;
     if (g->n_groups == 0 && g->read->partial)
         return sw_value_unknown(g->read->source);
@@ -287,7 +287,7 @@ static struct sw_value judge_all(struct reading *g, bool counts)
 static struct sw_value count_groups(const struct reading *g)
 {
     for (size_t i = 0; i < g->n_groups; i++) {
-        if (sw_value_is_trouble(g->group[i].doubt))
+        if (sw_value_undefined(g->group[i].doubt))
             return g->group[i].doubt;
     }
     if (g->n_groups == 0 && g->read->partial)
@@ -299,10 +299,10 @@ struct sw_value sw_fold_end(struct reading *g)
 {
     const struct read *r = g->read;
 
-    if (sw_value_is_trouble(g->doubt))
+    if (sw_value_undefined(g->doubt))
         return g->doubt;
     if (r->folding.fold == FOLD_GROUPS_EXIST || r->folding.fold == FOLD_COUNT_IF)
-        return judge_all(g, r->folding.fold == FOLD_COUNT_IF);
+        return evaluate_groups(g, r->folding.fold == FOLD_COUNT_IF);
     if (r->folding.fold == FOLD_GROUPS)
         return count_groups(g);
     return result(g, &r->folding, &g->all);

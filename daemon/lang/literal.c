@@ -91,7 +91,7 @@ static uint32_t read_number(const char *p, size_t n, uint32_t base)
 static int unescape(struct sw_str s, size_t *at, bool is_bytes, char *to)
 {
     static const char letters[] = "abfnrtv";
-    static const char meant[] = "\a\b\f\n\r\t\v";
+    static const char decoded[] = "\a\b\f\n\r\t\v";
     char c = s.p[*at + 1];
     const char *letter = strchr(letters, c);
     size_t hex = c == 'x' || c == 'X' ? 2 : c == 'u' ? 4 : c == 'U' ? 8 : 0;
@@ -100,7 +100,7 @@ static int unescape(struct sw_str s, size_t *at, bool is_bytes, char *to)
 
     *at += octal ? 4 : 2 + hex;
     if (letter != NULL) {
-        *to = meant[letter - letters];
+        *to = decoded[letter - letters];
         return 1;
     }
     if (hex == 0 && !octal) {

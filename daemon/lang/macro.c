@@ -35,7 +35,7 @@ static struct node *expand_has(struct parser *p, struct node *call)
     arg->at = call->at;
     arg->mark = arg->start = call->start;
     arg->from = call->from;
-    arg->to = p->end_before;
+    arg->to = p->previous_end;
     return arg;
 }
 

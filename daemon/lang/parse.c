@@ -77,9 +77,9 @@ static bool dotted_name(struct parser *p, const struct node *n, struct sw_str *n
     return true;
 }
 
-static struct node *parse_member(struct parser *p, const struct token *behind)
+static struct node *parse_member(struct parser *p, const struct token *after_op)
 {
-    struct node *n = sw_parse_primary(p, behind);
+    struct node *n = sw_parse_primary(p, after_op);
     struct sw_str name;
 
     for (;;) {
@@ -118,7 +118,7 @@ static struct node *parse_negative_literal(struct parser *p, uint32_t at)
 
 /* A run of '!' or '-' in front of a member; pairs cancel out. One '-' before a number belongs to
  * the number, so that -9223372036854775808 can be written. */
-struct node *sw_parse_unary(struct parser *p, const struct token *behind)
+struct node *sw_parse_unary(struct parser *p, const struct token *after_op)
 {
     struct token first = p->now;
     bool is_not = p->now.kind == T_NOT;
@@ -127,7 +127,7 @@ struct node *sw_parse_unary(struct parser *p, const struct token *behind)
     struct node *n;
 
     if (!is_not && !at_minus(p))
-        return parse_member(p, behind);
+        return parse_member(p, after_op);
     while (is_not ? p->now.kind == T_NOT : at_minus(p)) {
         sw_parse_take(p);
         count++;
@@ -162,7 +162,7 @@ static struct node *climb(struct parser *p, struct node *left, int precedence)
 {
     while (p->now.kind == T_OPERATOR && sw_op_precedence(p->now.op) >= precedence) {
         struct token t = p->now;
-        uint32_t gap = p->end_before;
+        uint32_t gap = p->previous_end;
         struct node *right;
 
         sw_parse_take(p);
@@ -234,7 +234,7 @@ static struct node *parse_condition(struct parser *p)
     n->op = OP_COND;
     n->start = arg[0]->start;
     n->from = arg[0]->from;
-    n->mark = p->end_before;
+    n->mark = p->previous_end;
     sw_parse_take(p);
     arg[1] = parse_logic(p, OP_OR);
     arg[2] = arg[1];

@@ -47,7 +47,7 @@ struct node *sw_node_new(struct parser *p, enum node_kind kind, uint32_t at)
 void sw_node_args(struct parser *p, struct node *n, struct node *const *arg, uint32_t n_args)
 {
     n->arg = SW_ARENA_ARRAY(p->arena, struct node *, n_args);
-    n->to = p->end_before;
+    n->to = p->previous_end;
     n->n_args = n_args;
     n->height = 1;
     for (uint32_t i = 0; i < n_args; i++) {
@@ -83,7 +83,7 @@ struct node *sw_parse_bad(struct parser *p)
 
 void sw_parse_skip(struct parser *p)
 {
-    p->end_before = p->now.at + (uint32_t)p->now.text.n;
+    p->previous_end = p->now.at + (uint32_t)p->now.text.n;
     p->now = p->next;
     if (p->next.kind != T_END)
         p->next = sw_lex_next(&p->lexer);
@@ -104,7 +104,7 @@ bool sw_parse_accept(struct parser *p, enum token_kind kind)
 }
 
 /* Signs as people know them from elsewhere. */
-static const char *written_here(struct sw_str word)
+static const char *correct_spelling(struct sw_str word)
 {
     static const struct {
         const char *habit, *sign;
@@ -138,9 +138,9 @@ void sw_parse_bad_token(void *ctx, struct token t)
     if (p->rules->rules_mode && sw_utf8_is_blank(sw_utf8_next(t.text, &first)))
         sw_diag_add(p->diag, SW_ERROR, at,
                     _("syntax error: this blank is no ordinary one; type it anew"));
-    else if (p->rules->rules_mode && written_here(text) != NULL)
+    else if (p->rules->rules_mode && correct_spelling(text) != NULL)
         sw_diag_add(p->diag, SW_ERROR, at, _("syntax error: %.*s is written %s here"),
-                    SW_STR_ARG(text), written_here(text));
+                    SW_STR_ARG(text), correct_spelling(text));
     else if (p->rules->rules_mode && is_full_width(text))
         sw_diag_add(p->diag, SW_ERROR, at,
                     _("syntax error: %.*s is a full-width sign; type the half-width one"),
@@ -153,7 +153,7 @@ void sw_parse_bad_token(void *ctx, struct token t)
 void sw_parse_expected(struct parser *p, const char *wanted)
 {
     struct sw_place at = sw_text_place(&p->tree->text, p->now.at);
-    const char *sign = p->rules->rules_mode ? written_here(p->now.text) : NULL;
+    const char *sign = p->rules->rules_mode ? correct_spelling(p->now.text) : NULL;
 
     if (!p->panic) {
         p->tree->failed = true;

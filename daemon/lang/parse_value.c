@@ -16,7 +16,7 @@ static struct node *parse_ident(struct parser *p, bool is_root, uint32_t start)
     n->name = t.text;
     n->is_root = is_root;
     n->start = n->mark = n->from = is_root ? start : t.at;
-    n->to = p->end_before;
+    n->to = p->previous_end;
     if (sw_lex_is_reserved(t.text) && p->now.kind != T_OPEN) {
         p->tree->failed = true;
         sw_diag_add(p->diag, SW_ERROR, sw_text_place(&p->tree->text, t.at),
@@ -29,7 +29,7 @@ static struct node *parse_ident(struct parser *p, bool is_root, uint32_t start)
 /* ---- brackets -------------------------------------------------------------------------------- */
 
 /* Behind an element: true when a comma announces another one. */
-static bool goes_on(struct parser *p, enum token_kind close, const char *expected)
+static bool has_more(struct parser *p, enum token_kind close, const char *expected)
 {
     if (p->now.kind != T_COMMA && p->now.kind != close) {
         sw_parse_expected(p, expected);
@@ -43,7 +43,7 @@ static void parse_arguments(struct parser *p, struct nodes *list)
 {
     while (p->now.kind != T_CLOSE && p->now.kind != T_END) {
         sw_nodes_add(p, list, sw_parse_expr(p));
-        if (!goes_on(p, T_CLOSE, _("',' or ')'")))
+        if (!has_more(p, T_CLOSE, _("',' or ')'")))
             break;
         if (p->now.kind == T_CLOSE)
             sw_parse_expected(p, _("a value"));
@@ -82,7 +82,7 @@ static struct node *parse_list(struct parser *p)
         element->is_optional = is_optional;
         sw_nodes_add(p, &list, element);
         limit_list(p, list.n, n->at);
-        if (!goes_on(p, T_CLOSE_LIST, _("',' or ']'")))
+        if (!has_more(p, T_CLOSE_LIST, _("',' or ']'")))
             break;
     }
     sw_parse_expect(p, T_CLOSE_LIST, "']'");
@@ -123,7 +123,7 @@ static struct node *parse_map(struct parser *p)
         sw_nodes_add(p, &list, key);
         sw_nodes_add(p, &list, parse_entry_value(p, is_optional && !p->rules->with_optionals));
         limit_list(p, list.n / 2, n->at);
-        if (!goes_on(p, T_CLOSE_MAP, _("',' or '}'")))
+        if (!has_more(p, T_CLOSE_MAP, _("',' or '}'")))
             break;
     }
     sw_parse_expect(p, T_CLOSE_MAP, "'}'");
@@ -184,7 +184,7 @@ struct node *sw_parse_literal(struct parser *p, bool negative, uint32_t start)
     const char *fault = NULL;
 
     sw_parse_take(p);
-    n->to = p->end_before;
+    n->to = p->previous_end;
     switch ((int)t.kind) {
     case T_INT: fault = sw_literal_int(t.text, negative, &n->value); break;
     case T_UINT: fault = sw_literal_uint(t.text, &n->value); break;
@@ -261,21 +261,21 @@ static struct node *parse_bracketed(struct parser *p)
     n->is_bracketed = true;
     sw_parse_expect(p, T_CLOSE, "')'");
     n->from = from;
-    n->to = p->end_before;
+    n->to = p->previous_end;
     return n;
 }
 
 /* Nothing that could begin a value stands here. In a rule file the operator in front of it is
  * shown, because that is what its author mistyped; CEL's tools show the token itself. NULL when
  * the token was dropped because the next one fits. */
-static struct node *parse_nothing(struct parser *p, const struct token *behind)
+static struct node *parse_missing_value(struct parser *p, const struct token *after_op)
 {
-    if (behind != NULL && p->rules->rules_mode && !p->panic && p->now.kind != T_END) {
+    if (after_op != NULL && p->rules->rules_mode && !p->panic && p->now.kind != T_END) {
         p->tree->failed = true;
         p->panic = true;
-        sw_diag_add(p->diag, SW_ERROR, sw_text_place(&p->tree->text, behind->at),
+        sw_diag_add(p->diag, SW_ERROR, sw_text_place(&p->tree->text, after_op->at),
                     _("syntax error: found %.*s where the value behind %.*s should be"),
-                    SW_STR_ARG(p->now.text), SW_STR_ARG(behind->text));
+                    SW_STR_ARG(p->now.text), SW_STR_ARG(after_op->text));
     }
     sw_parse_expected(p, _("a value"));
     if (starts_value(p->next.kind, p->next.op) && p->now.kind != T_END && !p->stopped) {
@@ -285,7 +285,7 @@ static struct node *parse_nothing(struct parser *p, const struct token *behind)
     return sw_parse_bad(p);
 }
 
-struct node *sw_parse_primary(struct parser *p, const struct token *behind)
+struct node *sw_parse_primary(struct parser *p, const struct token *after_op)
 {
     struct node *n;
 
@@ -305,6 +305,6 @@ struct node *sw_parse_primary(struct parser *p, const struct token *behind)
     case T_NULL: return sw_parse_literal(p, false, p->now.at);
     default: break;
     }
-    n = parse_nothing(p, behind);
+    n = parse_missing_value(p, after_op);
     return n != NULL ? n : sw_parse_unary(p, NULL);
 }

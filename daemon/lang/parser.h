@@ -12,14 +12,14 @@
 struct parser {
     struct lexer lexer;
     struct token now, next;
-    uint32_t end_before; /* byte behind the last token taken */
-    bool panic;          /* an error was reported and nothing fitted since: say no more */
-    bool stopped;        /* a limit was passed: unwind */
-    bool muted;          /* inside what was refused as a whole */
+    uint32_t previous_end; /* byte behind the last token taken */
+    bool panic;            /* an error was reported and nothing fitted since: say no more */
+    bool stopped;          /* a limit was passed: unwind */
+    bool muted;            /* inside what was refused as a whole */
     uint32_t depth;
     struct sw_arena *arena;
     struct tree *tree;
-    const struct parse_rules *rules;
+    const struct parse_options *rules;
     struct sw_diag *diag;
 };
 
@@ -57,8 +57,8 @@ bool sw_parse_expect(struct parser *p, enum token_kind kind, const char *wanted)
 void sw_parse_resynchronise(struct parser *p);
 
 /* `behind` is the operator a value must follow, or NULL. */
-struct node *sw_parse_primary(struct parser *p, const struct token *behind);
-struct node *sw_parse_unary(struct parser *p, const struct token *behind);
+struct node *sw_parse_primary(struct parser *p, const struct token *after_op);
+struct node *sw_parse_unary(struct parser *p, const struct token *after_op);
 struct node *sw_parse_expr(struct parser *p);
 /* A number, text or other constant; `start` is its sign's place when it has one. */
 struct node *sw_parse_literal(struct parser *p, bool negative, uint32_t start);

@@ -36,9 +36,10 @@ static struct amount amount_of(struct emitter *e, const struct node *n)
     sw_set_add(&e->uses->slots[n->symbol->bank], n->symbol->slot);
     return (struct amount){.is_variable = true,
                            .operand = SW_OPERAND(n->symbol->bank, n->symbol->slot),
-                           .value = n->symbol->most > 0 && n->symbol->most < SW_WINDOW_DAYS_MAX
-                                        ? (int32_t)n->symbol->most
-                                        : SW_WINDOW_DAYS_MAX};
+                           .value =
+                               n->symbol->max_value > 0 && n->symbol->max_value < SW_WINDOW_DAYS_MAX
+                                   ? (int32_t)n->symbol->max_value
+                                   : SW_WINDOW_DAYS_MAX};
 }
 
 static struct amount days_of(struct emitter *e, const struct node *n)
@@ -110,10 +111,10 @@ static int16_t field_number(const struct sw_stream_decl *stream, struct sw_str n
 }
 
 /* Events of all streams of a read are there for as long as those of the first that go. */
-static void note_keep(struct read *r, const struct sw_stream_decl *stream)
+static void note_retention(struct read *r, const struct sw_stream_decl *stream)
 {
-    if (stream->keep > 0 && (r->keep == 0 || stream->keep < r->keep))
-        r->keep = stream->keep;
+    if (stream->retention > 0 && (r->retention == 0 || stream->retention < r->retention))
+        r->retention = stream->retention;
 }
 
 /* How many days back an event can count. */
@@ -136,22 +137,22 @@ static int32_t days_back(const struct read *r)
     return days;
 }
 
-static void check_keep(struct emitter *e, const struct symbol *s, const struct read *r)
+static void check_retention(struct emitter *e, const struct symbol *s, const struct read *r)
 {
     int32_t back = days_back(r);
 
-    if (r->keep == 0 || back <= r->keep)
+    if (r->retention == 0 || back <= r->retention)
         return;
     if (back == INT32_MAX)
         sw_diag_add(e->diag, SW_ERROR, sw_text_place(&e->tree->text, e->tree->root->start),
                     _("this reads all that ever came of %.*s, but events are kept for %d days "
                       "(keep: in schema.yaml); add within(days(...)), or keep them longer"),
-                    SW_STR_ARG(s->name), r->keep);
+                    SW_STR_ARG(s->name), r->retention);
     else
         sw_diag_add(e->diag, SW_ERROR, sw_text_place(&e->tree->text, e->tree->root->start),
                     _("this looks %d days back at %.*s, but events are kept for %d days (keep: in "
                       "schema.yaml)"),
-                    back, SW_STR_ARG(s->name), r->keep);
+                    back, SW_STR_ARG(s->name), r->retention);
     e->failed = true;
 }
 
@@ -172,7 +173,7 @@ static void add_ending(struct emitter *e, const struct node *n, struct read *r)
     }
     ending->stream = from->symbol->stream->id;
     ending->source = from->symbol->source;
-    note_keep(r, from->symbol->stream);
+    note_retention(r, from->symbol->stream);
     sw_set_add(&e->uses->streams, ending->stream);
     if (n->n_args > 2) {
         ending->key = field_number(n->type->stream, n->arg[2]->name);
@@ -223,8 +224,8 @@ static void add_stream(struct emitter *e, const struct symbol *s, struct read *r
     r->partial = s->stream->partial;
     r->n_fields = (uint32_t)s->stream->n_fields;
     r->source = s->source;
-    note_keep(r, s->stream);
-    check_keep(e, s, r);
+    note_retention(r, s->stream);
+    check_retention(e, s, r);
     sw_set_add(&e->uses->streams, r->stream);
 }
 

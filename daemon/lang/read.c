@@ -184,7 +184,7 @@ static struct sw_value holds(struct reading *g, struct code *const *where, uint3
         if (v.kind == SW_KBOOL && !v.b)
             return v;
         if (v.kind != SW_KBOOL)
-            all = sw_value_worse(all, sw_value_is_trouble(v) ? v : sw_value_error(sw_no_overload));
+            all = sw_value_worse(all, sw_value_undefined(v) ? v : sw_value_error(sw_no_overload));
     }
     return all;
 }
@@ -195,7 +195,7 @@ static struct sw_value holds(struct reading *g, struct code *const *where, uint3
 struct end {
     sw_day day;
     struct sw_value key;
-    struct sw_value trouble; /* true: it ends for certain */
+    struct sw_value doubt; /* true: it ends for certain */
 };
 
 struct ends {
@@ -203,9 +203,9 @@ struct ends {
     size_t n, cap;
 };
 
-static struct sw_cursor open_stream(struct reading *g, uint16_t stream, uint64_t need, int room)
+static struct sw_cursor open_stream(struct reading *g, uint16_t stream, uint64_t need, int buffer)
 {
-    struct sw_cursor c = {.stream = stream, .need = need, .buffer = g->reads->room[room]};
+    struct sw_cursor c = {.stream = stream, .need = need, .buffer = g->reads->buffer[buffer]};
 
     g->frame->host->open(g->frame->ctx, &c);
     return c;
@@ -246,7 +246,7 @@ static struct ends collect_ends(struct reading *g, const struct ending *e)
         *add_end(g, &out) = (struct end){
             .day = c.day,
             .key = e->other_key < 0 ? sw_value_bool(true) : c.field[e->other_key],
-            .trouble = v,
+            .doubt = v,
         };
     }
     return out;
@@ -265,23 +265,23 @@ static void apply_ends(struct reading *g, const struct ending *e, const struct e
 
         if (end->day < c->day || (!unknown && !sw_value_equal(key, end->key)))
             continue;
-        if (!unknown && end->trouble.kind == SW_KBOOL) {
+        if (!unknown && end->doubt.kind == SW_KBOOL) {
             cut(s, s->in, end->day);
             return;
         }
         if (end->day > g->frame->today) {
-            sw_reading_turns(g, end->day); /* on that day doubt begins */
+            sw_reading_changes_on(g, end->day); /* on that day doubt begins */
             continue;
         }
-        *doubt = sw_value_worse(*doubt, end->trouble.kind == SW_KBOOL
+        *doubt = sw_value_worse(*doubt, end->doubt.kind == SW_KBOOL
                                             ? sw_value_unknown(g->frame->event_source)
-                                            : end->trouble);
+                                            : end->doubt);
     }
 }
 
 /* ---- the pass over the records --------------------------------------------------------------- */
 
-void sw_reading_turns(struct reading *g, int64_t day)
+void sw_reading_changes_on(struct reading *g, int64_t day)
 {
     if (day > g->frame->today && day < g->horizon)
         g->horizon = (sw_day)day;
@@ -323,10 +323,10 @@ static void take(struct reading *g, const struct limits *l, const struct ends *e
     if (s.out <= s.in || s.out <= g->frame->today)
         return;
     if (s.in > g->frame->today) {
-        sw_reading_turns(g, s.in);
+        sw_reading_changes_on(g, s.in);
         return;
     }
-    sw_reading_turns(g, s.out == SW_DAY_NEVER ? 0 : SW_DROPS_OUT_ON(s.out));
+    sw_reading_changes_on(g, s.out == SW_DAY_NEVER ? 0 : SW_DROPS_OUT_ON(s.out));
     sw_fold_add(g, c, sw_value_worse(v.kind == SW_KBOOL ? doubt : v, doubt));
 }
 
@@ -388,7 +388,7 @@ static void read_in_frame(struct sw_frame *f, struct sw_reads *reads, uint32_t n
     f->is_inner = true;
     reads->at[number].value = read_stream(&g);
     if (f->budget == 0)
-        sw_reading_turns(&g, (int64_t)f->today + 1);
+        sw_reading_changes_on(&g, (int64_t)f->today + 1);
     reads->at[number].horizon = g.horizon;
     reads->at[number].epoch = reads->epoch;
     f->is_inner = false;
@@ -417,7 +417,7 @@ struct sw_reads *sw_reads_new(const struct sw_lang *l)
     r->at = sw_calloc(r->n, sizeof(*r->at));
     r->epoch = 1;
     for (int i = 0; i < 2; i++)
-        r->room[i] = sw_calloc(l->most_fields, sizeof(*r->room[i]));
+        r->buffer[i] = sw_calloc(l->max_fields, sizeof(*r->buffer[i]));
     return r;
 }
 
@@ -426,13 +426,13 @@ void sw_reads_free(struct sw_reads *r)
     if (r == NULL)
         return;
     free(r->at);
-    free(r->room[0]);
-    free(r->room[1]);
+    free(r->buffer[0]);
+    free(r->buffer[1]);
     sw_arena_free(&r->arena);
     free(r);
 }
 
-void sw_reads_forget(struct sw_reads *r)
+void sw_reads_reset(struct sw_reads *r)
 {
     sw_arena_reset(&r->arena);
     if (++r->epoch != 0)

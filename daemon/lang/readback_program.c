@@ -12,13 +12,13 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 
-enum { ASIDE_LEAST = 30 /* characters */ };
+enum { ABBREV_MIN_LENGTH = 30 /* characters */ };
 
-static const char *const letters[] = {"甲", "乙", "丙", "丁", "戊", "己", "庚", "辛"};
+static const char *const placeholders[] = {"甲", "乙", "丙", "丁", "戊", "己", "庚", "辛"};
 
 /* ---- asides ---------------------------------------------------------------------------------- */
 
-static struct aside *find_aside(struct aside *list, size_t n, const struct symbol *s)
+static struct abbrev *find_abbrev(struct abbrev *list, size_t n, const struct symbol *s)
 {
     for (size_t i = 0; i < n; i++) {
         if (list[i].symbol == s)
@@ -28,78 +28,79 @@ static struct aside *find_aside(struct aside *list, size_t n, const struct symbo
 }
 
 /* How often each macro and let comes, each looked into once. */
-static size_t count_aliases(struct aside *list, size_t n_list, const struct node *n)
+static size_t count_aliases(struct abbrev *list, size_t n_list, const struct node *n)
 {
     if (n->kind == N_ALIAS) {
-        struct aside *a = find_aside(list, n_list, n->symbol);
+        struct abbrev *a = find_abbrev(list, n_list, n->symbol);
 
         if (a != NULL) {
             a->count++;
             return n_list;
         }
-        if (n_list < SW_ASIDES_MAX)
-            list[n_list++] = (struct aside){.symbol = n->symbol, .what = n->arg[0], .count = 1};
+        if (n_list < SW_ABBREVS_MAX)
+            list[n_list++] = (struct abbrev){.symbol = n->symbol, .node = n->arg[0], .count = 1};
     }
     for (uint32_t i = 0; i < n->n_args; i++)
         n_list = count_aliases(list, n_list, n->arg[i]);
     return n_list;
 }
 
-static bool is_long(const struct teller *t, const struct node *n)
+static bool is_long(const struct readback *t, const struct node *n)
 {
     const struct sw_reader names = {
         .value = t->names->value, .rule = t->names->rule, .ctx = t->names->ctx};
     struct sw_buf text = {0};
-    struct teller trial = {.l = t->l, .names = &names, .out = &text};
+    struct readback trial = {.l = t->l, .names = &names, .out = &text};
     bool found;
 
-    sw_tell(&trial, n, TIGHT_NOT);
-    found = sw_utf8_length(sw_buf_view(&text)) >= ASIDE_LEAST;
+    sw_readback_node(&trial, n, TIGHT_NOT);
+    found = sw_utf8_length(sw_buf_view(&text)) >= ABBREV_MIN_LENGTH;
     sw_buf_free(&text);
     return found;
 }
 
 /* What is called by a letter in this text. */
-static void choose_asides(struct teller *t, const struct node *root)
+static void choose_abbrevs(struct readback *t, const struct node *root)
 {
-    struct aside list[SW_ASIDES_MAX] = {{.count = 0}};
+    struct abbrev list[SW_ABBREVS_MAX] = {{.count = 0}};
     size_t n = count_aliases(list, 0, root);
-    size_t n_lettered = 0;
+    size_t n_unlabelled = 0;
 
     for (size_t i = 0; i < n; i++) {
-        const struct sw_type *type = list[i].what->type;
+        const struct sw_type *type = list[i].node->type;
         bool is_named = list[i].symbol->label.n > 0;
 
         if (type->form == TYPE_STREAM || type->form == TYPE_GROUPS)
             continue;
-        if (!is_named &&
-            (list[i].count == 1 || n_lettered == SW_COUNTOF(letters) || !is_long(t, list[i].what)))
+        if (!is_named && (list[i].count == 1 || n_unlabelled == SW_COUNTOF(placeholders) ||
+                          !is_long(t, list[i].node)))
             continue;
-        t->aside[t->n_asides++] = list[i];
-        n_lettered += !is_named;
+        t->abbrev[t->n_abbrevs++] = list[i];
+        n_unlabelled += !is_named;
     }
 }
 
-bool sw_tell_aside(struct teller *t, const struct node *n)
+bool sw_readback_abbreviation(struct readback *t, const struct node *n)
 {
-    struct aside *a = NULL;
+    struct abbrev *a = NULL;
 
     for (; a == NULL && (n->kind == N_ALIAS || n->kind == N_CONVERT); n = n->arg[0]) {
         if (n->kind == N_ALIAS)
-            a = find_aside(t->aside, t->n_asides, n->symbol);
+            a = find_abbrev(t->abbrev, t->n_abbrevs, n->symbol);
     }
     if (a == NULL)
         return false;
-    if (a->letter.n == 0) {
-        a->letter = a->symbol->label.n > 0 ? a->symbol->label : sw_str(letters[t->n_letters++]);
-        t->told[t->n_told++] = a;
+    if (a->name.n == 0) {
+        a->name =
+            a->symbol->label.n > 0 ? a->symbol->label : sw_str(placeholders[t->n_placeholders++]);
+        t->used[t->n_used++] = a;
     }
-    sw_buf_str(t->out, a->letter);
+    sw_buf_str(t->out, a->name);
     return true;
 }
 
 /* "家底＝…", to whoever wants to know. */
-static void tell_named(struct teller *t, const struct aside *a)
+static void describe_named(struct readback *t, const struct abbrev *a)
 {
     struct sw_buf *sentence = t->out;
     struct sw_buf text = {0};
@@ -107,91 +108,92 @@ static void tell_named(struct teller *t, const struct aside *a)
     if (t->names->named == NULL)
         return;
     t->out = &text;
-    sw_buf_printf(&text, "%.*s＝", SW_STR_ARG(a->letter));
-    sw_tell(t, a->what, TIGHT_NOT);
+    sw_buf_printf(&text, "%.*s＝", SW_STR_ARG(a->name));
+    sw_readback_node(t, a->node, TIGHT_NOT);
     t->names->named(t->names->ctx, sw_buf_view(&text));
     sw_buf_free(&text);
     t->out = sentence;
 }
 
 /* Behind the sentence, as they came in it; each may bring up further ones. */
-static void tell_asides(struct teller *t)
+static void describe_abbrevs(struct readback *t)
 {
     const char *between = "；其中";
 
     t->unit = (struct sw_str){NULL, 0};
-    for (size_t i = 0; i < t->n_told; i++) {
-        const struct aside *a = t->told[i];
+    for (size_t i = 0; i < t->n_used; i++) {
+        const struct abbrev *a = t->used[i];
 
         if (a->symbol->label.n > 0) {
-            tell_named(t, a);
+            describe_named(t, a);
             continue;
         }
-        sw_buf_printf(t->out, "%s%.*s＝", between, SW_STR_ARG(a->letter));
-        sw_tell(t, a->what, TIGHT_NOT);
+        sw_buf_printf(t->out, "%s%.*s＝", between, SW_STR_ARG(a->name));
+        sw_readback_node(t, a->node, TIGHT_NOT);
         between = "；";
     }
 }
 
 /* ---- whole expressions ----------------------------------------------------------------------- */
 
-bool sw_read_node(const struct sw_lang *l, const struct node *n, const struct sw_reader *names,
-                  struct sw_buf *out)
+bool sw_readback_tree(const struct sw_lang *l, const struct node *n, const struct sw_reader *names,
+                      struct sw_buf *out)
 {
-    struct teller t = {.l = l, .names = names, .out = out};
+    struct readback t = {.l = l, .names = names, .out = out};
 
-    choose_asides(&t, n);
-    sw_tell(&t, n, TIGHT_NOT);
-    tell_asides(&t);
+    choose_abbrevs(&t, n);
+    sw_readback_node(&t, n, TIGHT_NOT);
+    describe_abbrevs(&t);
     return !t.failed;
 }
 
 bool sw_prog_read(const struct sw_prog *p, const struct sw_reader *names, struct sw_buf *out)
 {
     SW_ASSERT(p->root != NULL);
-    return sw_read_node(p->l, p->root, names, out);
+    return sw_readback_tree(p->l, p->root, names, out);
 }
 
 /* Points: 10分; …时为10分，否则为20分; …，最多20分; …加5分. */
-static void tell_points(struct teller *t, const struct node *n)
+static void describe_points(struct readback *t, const struct node *n)
 {
-    n = sw_tell_behind(n);
+    n = sw_skip_implicit(n);
     t->unit = SW_STR("分");
     if (n->kind == N_LITERAL || sw_is_call(n, "ramp")) {
-        sw_tell(t, n, TIGHT_NOT);
+        sw_readback_node(t, n, TIGHT_NOT);
     } else if (n->kind == N_CALL && n->op == OP_COND) {
-        sw_tell(t, n->arg[0], TIGHT_CLAUSE);
-        sw_say(t, "时");
-        tell_points(t, n->arg[1]);
-        sw_say(t, "，否则");
-        tell_points(t, n->arg[2]);
-    } else if (sw_is_extreme(n) && n->n_args == 2 && sw_tell_behind(n->arg[1])->kind == N_LITERAL) {
-        tell_points(t, n->arg[0]);
-        sw_say(t, sw_is_call(n, "math.least") ? "，最多" : "，最少");
-        sw_tell(t, n->arg[1], TIGHT_WORD);
+        sw_readback_node(t, n->arg[0], TIGHT_CLAUSE);
+        sw_readback_text(t, "时");
+        describe_points(t, n->arg[1]);
+        sw_readback_text(t, "，否则");
+        describe_points(t, n->arg[2]);
+    } else if (sw_is_extreme(n) && n->n_args == 2 &&
+               sw_skip_implicit(n->arg[1])->kind == N_LITERAL) {
+        describe_points(t, n->arg[0]);
+        sw_readback_text(t, sw_is_call(n, "math.least") ? "，最多" : "，最少");
+        sw_readback_node(t, n->arg[1], TIGHT_WORD);
     } else if (n->kind == N_CALL && n->op == OP_ADD) {
-        tell_points(t, n->arg[0]);
-        sw_say(t, "，再加");
-        tell_points(t, n->arg[1]);
+        describe_points(t, n->arg[0]);
+        sw_readback_text(t, "，再加");
+        describe_points(t, n->arg[1]);
     } else if (n->kind == N_CALL && n->op == OP_MUL &&
-               sw_tell_behind(n->arg[1])->kind == N_LITERAL) {
-        sw_tell(t, n->arg[0], TIGHT_PRODUCT);
-        sw_say(t, "乘以");
-        sw_tell(t, n->arg[1], TIGHT_WORD);
+               sw_skip_implicit(n->arg[1])->kind == N_LITERAL) {
+        sw_readback_node(t, n->arg[0], TIGHT_PRODUCT);
+        sw_readback_text(t, "乘以");
+        sw_readback_node(t, n->arg[1], TIGHT_WORD);
     } else {
-        sw_say(t, "按");
-        sw_tell(t, n, TIGHT_WORD);
-        sw_say(t, "计分");
+        sw_readback_text(t, "按");
+        sw_readback_node(t, n, TIGHT_WORD);
+        sw_readback_text(t, "计分");
     }
 }
 
 bool sw_prog_read_points(const struct sw_prog *p, const struct sw_reader *names, struct sw_buf *out)
 {
-    struct teller t = {.l = p->l, .names = names, .out = out};
+    struct readback t = {.l = p->l, .names = names, .out = out};
 
     SW_ASSERT(p->root != NULL);
-    choose_asides(&t, p->root);
-    tell_points(&t, p->root);
-    tell_asides(&t);
+    choose_abbrevs(&t, p->root);
+    describe_points(&t, p->root);
+    describe_abbrevs(&t);
     return !t.failed;
 }

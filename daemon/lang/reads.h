@@ -14,11 +14,11 @@ struct sw_reads {
     struct cached *at; /* by number of the read */
     size_t n;
     uint32_t epoch;
-    struct sw_value *room[2]; /* fields of the event in hand: of the stream, of what ends it */
-    struct sw_arena arena;    /* records and groups of this frame */
+    struct sw_value *buffer[2]; /* fields of the event in hand: of the stream, of what ends it */
+    struct sw_arena arena;      /* records and groups of this frame */
 };
 
-void sw_reads_forget(struct sw_reads *r);
+void sw_reads_reset(struct sw_reads *r);
 
 /* A value in the making. */
 struct gather {
@@ -46,7 +46,7 @@ struct reading {
 };
 
 /* The value may be another one from this day on, if the day is to come. */
-void sw_reading_turns(struct reading *g, int64_t day);
+void sw_reading_changes_on(struct reading *g, int64_t day);
 struct sw_value sw_reading_value(struct reading *g, const struct folding *f,
                                  const struct sw_cursor *c);
 

@@ -195,12 +195,12 @@ void sw_lang_var(struct sw_lang *l, struct sw_str name, const struct sw_type *ty
     set_slot_source(l, s);
 }
 
-void sw_lang_most(struct sw_lang *l, struct sw_str name, double most)
+void sw_lang_most(struct sw_lang *l, struct sw_str name, double max_value)
 {
     struct symbol *s = sw_session_find(l, name);
 
     SW_ASSERT(s != NULL && s->kind == SYM_VAR);
-    s->most = most;
+    s->max_value = max_value;
 }
 
 void sw_lang_stream(struct sw_lang *l, const struct sw_stream_decl *decl)
@@ -214,8 +214,8 @@ void sw_lang_stream(struct sw_lang *l, const struct sw_stream_decl *decl)
     s->stream = decl;
     s->label = sw_arena_str(&l->arena, decl->label);
     s->source = add_source(l, s);
-    if (decl->n_fields > l->most_fields)
-        l->most_fields = (uint32_t)decl->n_fields;
+    if (decl->n_fields > l->max_fields)
+        l->max_fields = (uint32_t)decl->n_fields;
 }
 
 void sw_lang_list(struct sw_lang *l, struct sw_str name, const struct sw_text *entries, size_t n)
@@ -298,9 +298,9 @@ const struct named *sw_session_period(const struct sw_lang *l, struct sw_str nam
 
 /* ---- macros and lets ------------------------------------------------------------------------- */
 
-struct parse_rules sw_session_rules(const struct sw_lang *l, const struct sw_how *how)
+struct parse_options sw_session_syntax(const struct sw_lang *l, const struct sw_how *how)
 {
-    return (struct parse_rules){
+    return (struct parse_options){
         .rules_mode = l->mode == SW_LANG_RULES,
         .with_macros = how == NULL || !how->no_macros,
         .with_optionals = l->mode == SW_LANG_CEL && (how == NULL || !how->no_optionals),
@@ -322,7 +322,7 @@ static struct sw_place name_place(const struct sw_text *text)
 
 static void define(struct sw_lang *l, struct symbol *s, struct sw_text text, struct sw_diag *diag)
 {
-    struct parse_rules rules = sw_session_rules(l, NULL);
+    struct parse_options rules = sw_session_syntax(l, NULL);
     struct parse_job job = {.text = text,
                             .to = (uint32_t)text.text.n,
                             .rules = &rules,

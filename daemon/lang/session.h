@@ -18,8 +18,8 @@ struct symbol {
     unsigned bank; /* SYM_VAR */
     uint32_t slot;
     bool optional;
-    bool is_yuan; /* a number in the bank, money in expressions */
-    double most;  /* it is never more; 0: not said */
+    bool is_yuan;     /* a number in the bank, money in expressions */
+    double max_value; /* it is never more; 0: not said */
 
     const struct sw_stream_decl *stream; /* SYM_STREAM */
 
@@ -82,7 +82,7 @@ struct sw_lang {
     size_t n_enums, cap_enums;
     struct read **read; /* shared stream reads */
     size_t n_reads, cap_reads;
-    uint32_t most_fields; /* of any stream declared */
+    uint32_t max_fields; /* of any stream declared */
     const struct sw_zone *(*find_zone)(void *ctx, struct sw_str name);
     void *zone_ctx;
 };
@@ -95,6 +95,6 @@ const struct named *sw_session_period(const struct sw_lang *l, struct sw_str nam
 /* Number of a tag, SW_NONE: no rule carries it. */
 uint32_t sw_session_tag(const struct sw_lang *l, struct sw_str name);
 /* How this session's texts are parsed. */
-struct parse_rules sw_session_rules(const struct sw_lang *l, const struct sw_how *how);
+struct parse_options sw_session_syntax(const struct sw_lang *l, const struct sw_how *how);
 
 #endif

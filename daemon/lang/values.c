@@ -181,30 +181,30 @@ bool sw_value_equal(struct sw_value a, struct sw_value b)
 
 /* ---- lists and maps -------------------------------------------------------------------------- */
 
-struct sw_list *sw_list_new(struct sw_arena *arena, uint32_t room)
+struct sw_list *sw_list_new(struct sw_arena *arena, uint32_t capacity)
 {
     struct sw_list *l = SW_ARENA_NEW(arena, struct sw_list);
 
-    l->at = SW_ARENA_ARRAY(arena, struct sw_value, room);
+    l->at = SW_ARENA_ARRAY(arena, struct sw_value, capacity);
     return l;
 }
 
 /* Lists are only written to by whoever has just made them; everybody else sees them const. */
-static struct sw_value *own(const struct sw_value *at)
+static struct sw_value *writable(const struct sw_value *at)
 {
     return (struct sw_value *)(uintptr_t)at;
 }
 
 void sw_list_push(struct sw_list *l, struct sw_value v)
 {
-    own(l->at)[l->n++] = v;
+    writable(l->at)[l->n++] = v;
 }
 
-struct sw_map *sw_map_new(struct sw_arena *arena, uint32_t room)
+struct sw_map *sw_map_new(struct sw_arena *arena, uint32_t capacity)
 {
     struct sw_map *m = SW_ARENA_NEW(arena, struct sw_map);
 
-    m->at = SW_ARENA_ARRAY(arena, struct sw_value, 2 * (size_t)room);
+    m->at = SW_ARENA_ARRAY(arena, struct sw_value, 2 * (size_t)capacity);
     return m;
 }
 
@@ -226,8 +226,8 @@ bool sw_map_put(struct sw_map *m, struct sw_value key, struct sw_value value)
 {
     if (sw_map_find(m, key) != NULL)
         return false;
-    own(m->at)[2 * m->n] = key;
-    own(m->at)[2 * m->n + 1] = value;
+    writable(m->at)[2 * m->n] = key;
+    writable(m->at)[2 * m->n + 1] = value;
     m->n++;
     return true;
 }

@@ -15,7 +15,7 @@ static inline struct sw_value sw_value_error(const char *why)
     return (struct sw_value){.kind = SW_KERROR, .s = why};
 }
 
-static inline bool sw_value_is_trouble(struct sw_value v)
+static inline bool sw_value_undefined(struct sw_value v)
 {
     return v.kind >= SW_KUNKNOWN;
 }
@@ -26,7 +26,7 @@ extern const char *const sw_overflow;
 /* unknown wins over error, the first over the second. */
 static inline struct sw_value sw_value_worse(struct sw_value a, struct sw_value b)
 {
-    if (!sw_value_is_trouble(a) || (a.kind == SW_KERROR && b.kind == SW_KUNKNOWN))
+    if (!sw_value_undefined(a) || (a.kind == SW_KERROR && b.kind == SW_KUNKNOWN))
         return b;
     return a;
 }
@@ -55,10 +55,10 @@ enum order sw_value_order(struct sw_value a, struct sw_value b);
 /* The value under a key, NULL when there is none. Numbers find equal numbers of another kind. */
 const struct sw_value *sw_map_find(const struct sw_map *m, struct sw_value key);
 
-struct sw_list *sw_list_new(struct sw_arena *arena, uint32_t room);
+struct sw_list *sw_list_new(struct sw_arena *arena, uint32_t capacity);
 /* `l` must have room. */
 void sw_list_push(struct sw_list *l, struct sw_value v);
-struct sw_map *sw_map_new(struct sw_arena *arena, uint32_t room);
+struct sw_map *sw_map_new(struct sw_arena *arena, uint32_t capacity);
 /* False: the key is there already. */
 bool sw_map_put(struct sw_map *m, struct sw_value key, struct sw_value value);
 bool sw_is_key(struct sw_value v);

@@ -125,7 +125,7 @@ static inline bool is_in_set(struct sw_value set, int64_t item)
 }
 
 /* A read's conditions use the same spaces: put back what this code had there. */
-static struct sw_value read_apart(struct sw_frame *frame, uint32_t number)
+static struct sw_value run_read(struct sw_frame *frame, uint32_t number)
 {
     const struct sw_value *own[SW_COUNTOF(frame->own)];
     uint32_t source = frame->event_source;
@@ -185,11 +185,11 @@ struct sw_value sw_vm_run(struct sw_frame *frame, const struct code *code)
         case I_RETURN:
             v = *VALUE(i->b);
             if (v.kind == SW_KUNKNOWN) {
-                v = sw_vm_named(frame, v, i->b);
+                v = sw_vm_with_source(frame, v, i->b);
                 sw_vm_missing(frame, v.i);
             }
             return v;
-        case I_MOVE: *A = sw_vm_named(frame, *VALUE(i->b), i->b); break;
+        case I_MOVE: *A = sw_vm_with_source(frame, *VALUE(i->b), i->b); break;
         case I_BOOL: *A = sw_value_bool(i->b != 0); break;
         case I_JUMP: GO_TO(i->d); break;
         case I_IF:
@@ -230,7 +230,7 @@ struct sw_value sw_vm_run(struct sw_frame *frame, const struct code *code)
                 *A = sw_vm_field(frame, x, i);
             break;
         case I_TAG:
-            *A = sw_vm_named(frame, *VALUE(i->b), i->b);
+            *A = sw_vm_with_source(frame, *VALUE(i->b), i->b);
             if (A->kind == SW_KENUM)
                 A->enum_id = i->c;
             break;
@@ -251,7 +251,9 @@ struct sw_value sw_vm_run(struct sw_frame *frame, const struct code *code)
             if (!sw_vm_push(frame, A, VALUE(i->b), i))
                 GO_TO(i->d);
             break;
-        case I_PUSH_ANY: sw_list_push(own_list(A), sw_vm_named(frame, *VALUE(i->b), i->b)); break;
+        case I_PUSH_ANY:
+            sw_list_push(own_list(A), sw_vm_with_source(frame, *VALUE(i->b), i->b));
+            break;
         case I_MAP:
             *A = (struct sw_value){.kind = SW_KMAP, .map = sw_map_new(frame->arena, i->b)};
             break;
@@ -295,7 +297,7 @@ struct sw_value sw_vm_run(struct sw_frame *frame, const struct code *code)
             if (A->kind == SW_KINT)
                 *A = sw_value_bool(A->i == 1);
             break;
-        case I_READ: *A = read_apart(frame, i->b); break;
+        case I_READ: *A = run_read(frame, i->b); break;
         case I_FIRED: *A = sw_vm_fired(frame, i->b); break;
         case I_TODAY:
             *A = sw_value_date(frame->today);

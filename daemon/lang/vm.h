@@ -4,12 +4,12 @@
 
 #include "lang/code.h"
 
-#define NO_SOURCE     UINT32_MAX
-#define IS_TROUBLE(v) ((v)->kind >= SW_KUNKNOWN)
+#define NO_SOURCE       UINT32_MAX
+#define IS_UNDEFINED(v) ((v)->kind >= SW_KUNKNOWN)
 
 /* vm_slow.c. Operands come with their instruction, which says where they lie. */
 /* An unknown value with the number of what it comes out of; others as they are. */
-struct sw_value sw_vm_named(const struct sw_frame *f, struct sw_value v, uint16_t o);
+struct sw_value sw_vm_with_source(const struct sw_frame *f, struct sw_value v, uint16_t o);
 /* Tell the frame what was missing. */
 void sw_vm_missing(struct sw_frame *f, int64_t source);
 /* native(x, y), native(x) or the worse of the two when one is unknown or an error. */

@@ -5,7 +5,7 @@
 #include "lang/vm.h"
 #include <math.h>
 
-static void turns_on(struct sw_frame *f, int64_t day)
+static void may_change_on(struct sw_frame *f, int64_t day)
 {
     if (day > f->today && day < f->horizon)
         f->horizon = (sw_day)day;
@@ -13,10 +13,10 @@ static void turns_on(struct sw_frame *f, int64_t day)
 
 struct sw_value sw_vm_daily(struct sw_frame *f, const struct sw_value *x, uint16_t o)
 {
-    struct sw_value v = sw_vm_named(f, *x, o);
+    struct sw_value v = sw_vm_with_source(f, *x, o);
 
     if (v.slope != 0)
-        turns_on(f, (int64_t)f->today + 1);
+        may_change_on(f, (int64_t)f->today + 1);
     v.slope = 0;
     return v;
 }
@@ -30,8 +30,8 @@ struct sw_value sw_vm_day_sum(struct sw_frame *f, const struct sw_value *x,
     struct sw_value v = sw_vm_binary(f, x, y, i, minus ? sw_fn_sub : sw_fn_add);
 
     /* Two slopes of one are the most a sum can have that is followed; steeper ones are not. */
-    if (sw_value_is_trouble(v) || slope < -1 || slope > 1) {
-        turns_on(f, (int64_t)f->today + 1);
+    if (sw_value_undefined(v) || slope < -1 || slope > 1) {
+        may_change_on(f, (int64_t)f->today + 1);
         slope = 0;
     }
     v.slope = (int8_t)slope;
@@ -56,7 +56,7 @@ static bool distance(const struct sw_value *x, const struct sw_value *y, double 
 
 /* x and y come apart by `slope` a day, gap = x - y now. Note the first day on which their relation
  * may be another one: when the gap reaches zero, and the day after that. */
-static void note_turn(struct sw_frame *f, double gap, int slope)
+static void note_crossing(struct sw_frame *f, double gap, int slope)
 {
     double ahead; /* days until the gap is zero */
     double day;
@@ -70,7 +70,7 @@ static void note_turn(struct sw_frame *f, double gap, int slope)
     if (day < 1)
         day = 1; /* equal now */
     if (day < 4000000)
-        turns_on(f, (int64_t)f->today + (int64_t)day);
+        may_change_on(f, (int64_t)f->today + (int64_t)day);
 }
 
 struct sw_value sw_vm_day_compare(struct sw_frame *f, const struct sw_value *x,
@@ -84,9 +84,9 @@ struct sw_value sw_vm_day_compare(struct sw_frame *f, const struct sw_value *x,
     int slope = x->slope - y->slope;
     double gap;
 
-    if (slope != 0 && !sw_value_is_trouble(v) && distance(x, y, &gap))
-        note_turn(f, gap, slope);
-    else if (slope != 0 && !IS_TROUBLE(x) && !IS_TROUBLE(y))
-        turns_on(f, (int64_t)f->today + 1);
+    if (slope != 0 && !sw_value_undefined(v) && distance(x, y, &gap))
+        note_crossing(f, gap, slope);
+    else if (slope != 0 && !IS_UNDEFINED(x) && !IS_UNDEFINED(y))
+        may_change_on(f, (int64_t)f->today + 1);
     return v;
 }

@@ -18,7 +18,7 @@ void sw_vm_missing(struct sw_frame *f, int64_t source)
 }
 
 /* A value as an instruction's result: unknown ones get the number of what they came from. */
-struct sw_value sw_vm_named(const struct sw_frame *f, struct sw_value v, uint16_t o)
+struct sw_value sw_vm_with_source(const struct sw_frame *f, struct sw_value v, uint16_t o)
 {
     unsigned space = SW_OPERAND_SPACE(o);
 
@@ -38,15 +38,15 @@ static struct native native_of(struct sw_frame *f)
 }
 
 /* The worse of two operands of which one at least is unknown or an error. */
-static struct sw_value trouble(struct sw_frame *f, const struct sw_value *x, uint16_t ox,
-                               const struct sw_value *y, uint16_t oy)
+static struct sw_value propagate(struct sw_frame *f, const struct sw_value *x, uint16_t ox,
+                                 const struct sw_value *y, uint16_t oy)
 {
-    struct sw_value v = sw_value_worse(sw_vm_named(f, *x, ox), sw_vm_named(f, *y, oy));
+    struct sw_value v = sw_value_worse(sw_vm_with_source(f, *x, ox), sw_vm_with_source(f, *y, oy));
 
     if (x->kind == SW_KUNKNOWN)
-        sw_vm_missing(f, sw_vm_named(f, *x, ox).i);
+        sw_vm_missing(f, sw_vm_with_source(f, *x, ox).i);
     if (y->kind == SW_KUNKNOWN)
-        sw_vm_missing(f, sw_vm_named(f, *y, oy).i);
+        sw_vm_missing(f, sw_vm_with_source(f, *y, oy).i);
     return v;
 }
 
@@ -58,8 +58,8 @@ struct sw_value sw_vm_binary(struct sw_frame *f, const struct sw_value *x, const
     struct native n = native_of(f);
     struct sw_value arg[2] = {*x, *y};
 
-    if (IS_TROUBLE(x) || IS_TROUBLE(y))
-        return trouble(f, x, i->b, y, i->c);
+    if (IS_UNDEFINED(x) || IS_UNDEFINED(y))
+        return propagate(f, x, i->b, y, i->c);
     return native(&n, arg, 2);
 }
 
@@ -72,7 +72,7 @@ bool sw_vm_term(struct sw_value *acc, struct sw_value term, bool is_or)
     }
     if (term.kind == SW_KBOOL)
         return false;
-    if (!sw_value_is_trouble(term))
+    if (!sw_value_undefined(term))
         term = sw_value_error(sw_no_overload);
     *acc = sw_value_worse(*acc, term);
     return false;
@@ -83,8 +83,8 @@ struct sw_value sw_vm_unary(struct sw_frame *f, const struct sw_value *x, const 
 {
     struct native n = native_of(f);
 
-    if (IS_TROUBLE(x))
-        return trouble(f, x, i->b, x, i->b);
+    if (IS_UNDEFINED(x))
+        return propagate(f, x, i->b, x, i->b);
     return native(&n, x, 1);
 }
 
@@ -94,13 +94,13 @@ struct sw_value sw_vm_call(struct sw_frame *f, const struct sw_value *arg, const
     struct native context = native_of(f);
 
     for (uint32_t n = 0; n < i->c; n++) {
-        if (IS_TROUBLE(&arg[n])) {
+        if (IS_UNDEFINED(&arg[n])) {
             struct sw_value v = arg[n];
 
             for (uint32_t m = 0; m < i->c; m++) {
                 if (arg[m].kind == SW_KUNKNOWN)
                     sw_vm_missing(f, arg[m].i);
-                v = IS_TROUBLE(&arg[m]) ? sw_value_worse(v, arg[m]) : v;
+                v = IS_UNDEFINED(&arg[m]) ? sw_value_worse(v, arg[m]) : v;
             }
             return v;
         }
@@ -113,7 +113,7 @@ struct sw_value sw_vm_field(struct sw_frame *f, const struct sw_value *x, const 
     struct sw_value v;
 
     if (x->kind != SW_KRECORD)
-        return IS_TROUBLE(x) ? trouble(f, x, i->b, x, i->b) : sw_value_error(sw_no_overload);
+        return IS_UNDEFINED(x) ? propagate(f, x, i->b, x, i->b) : sw_value_error(sw_no_overload);
     v = x->record[i->c];
     if (v.kind == SW_KUNKNOWN)
         v.i = i->d == 0 ? NO_SOURCE : (int64_t)i->d - 1;
@@ -125,8 +125,8 @@ struct sw_value sw_vm_money(struct sw_frame *f, const struct sw_value *x, const 
     int64_t fen = 0;
     double yuan = x->kind == SW_KINT ? (double)x->i : x->d;
 
-    if (IS_TROUBLE(x))
-        return trouble(f, x, i->b, x, i->b);
+    if (IS_UNDEFINED(x))
+        return propagate(f, x, i->b, x, i->b);
     if (x->kind == SW_KMONEY)
         return *x;
     if (x->kind != SW_KINT && x->kind != SW_KDOUBLE)
@@ -159,8 +159,8 @@ bool sw_vm_push(struct sw_frame *f, struct sw_value *a, const struct sw_value *x
     struct sw_value v = *x;
 
     v.slope = 0;
-    if (IS_TROUBLE(x)) {
-        *a = trouble(f, x, i->b, x, i->b);
+    if (IS_UNDEFINED(x)) {
+        *a = propagate(f, x, i->b, x, i->b);
         return false;
     }
     if (i->op == I_PUSH_SOME) {
@@ -181,15 +181,15 @@ bool sw_vm_put(struct sw_frame *f, struct sw_value *a, const struct sw_value *ke
 {
     struct sw_value v = *value;
 
-    if (IS_TROUBLE(key) || IS_TROUBLE(value)) {
-        *a = trouble(f, key, i->b, value, i->c);
+    if (IS_UNDEFINED(key) || IS_UNDEFINED(value)) {
+        *a = propagate(f, key, i->b, value, i->c);
         return false;
     }
     if (i->op == I_PUT_SOME && value->kind == SW_KOPTIONAL && value->optional == NULL)
         return true;
     if (i->op == I_PUT_SOME)
         v = value->kind == SW_KOPTIONAL ? *value->optional : sw_value_error(sw_no_overload);
-    if (sw_value_is_trouble(v))
+    if (sw_value_undefined(v))
         *a = v;
     else if (!sw_is_key(*key))
         *a = sw_value_error(N_("unsupported key type"));
@@ -222,8 +222,8 @@ bool sw_vm_each(struct sw_frame *f, struct sw_value *loop, const struct sw_value
         loop[0] = keys_of(f, range->map);
         return true;
     }
-    *fault =
-        IS_TROUBLE(range) ? trouble(f, range, i->b, range, i->b) : sw_value_error(sw_no_overload);
+    *fault = IS_UNDEFINED(range) ? propagate(f, range, i->b, range, i->b)
+                                 : sw_value_error(sw_no_overload);
     return false;
 }
 
@@ -235,8 +235,8 @@ void sw_vm_count(struct sw_frame *f, struct sw_value *a, const struct sw_value *
             a->i += x->b;
         return;
     }
-    *a = sw_value_worse(*a, IS_TROUBLE(x) ? trouble(f, x, i->b, x, i->b)
-                                          : sw_value_error(sw_no_overload));
+    *a = sw_value_worse(*a, IS_UNDEFINED(x) ? propagate(f, x, i->b, x, i->b)
+                                            : sw_value_error(sw_no_overload));
 }
 
 struct sw_value sw_vm_fired(const struct sw_frame *f, uint32_t rule)

@@ -66,7 +66,7 @@ static void declare(struct sw_lang *l, const struct sw_json *types)
 static struct tree *parse(struct sw_lang *l, struct sw_str text, const struct sw_how *how,
                           struct sw_diag *diag)
 {
-    struct parse_rules rules = sw_session_rules(l, how);
+    struct parse_options rules = sw_session_syntax(l, how);
     struct parse_job job = {.text = {.text = text, .file = SW_STR("case")},
                             .to = (uint32_t)text.n,
                             .rules = &rules,

@@ -39,14 +39,14 @@ struct sw_stream_decl {
     struct sw_str name;  /* medical.bill */
     struct sw_str label; /* 医疗费结算 */
     const struct sw_field_decl *fields;
-    size_t n_fields; /* at most 64 */
-    uint16_t id;     /* what the host is asked for */
-    bool partial;    /* coverage: partial. Nothing recorded does not mean nothing happened: an
-                        empty sum or count is unknown */
-    uint32_t end;    /* 1 + number of the date field that tells an event's last day, 0: none. For
-                        .open() and .ends_within() */
-    int32_t keep;    /* so many days its events are kept, 0: for good. What reads further back is an
-                        error */
+    size_t n_fields;   /* at most 64 */
+    uint16_t id;       /* what the host is asked for */
+    bool partial;      /* coverage: partial. Nothing recorded does not mean nothing happened: an
+                          empty sum or count is unknown */
+    uint32_t end;      /* 1 + number of the date field that tells an event's last day, 0: none. For
+                          .open() and .ends_within() */
+    int32_t retention; /* so many days its events are kept, 0: for good. What reads further back is
+                     an error */
 };
 
 enum sw_lang_mode {
@@ -94,7 +94,7 @@ struct sw_text sw_text_of(const struct sw_yaml *scalar);
 void sw_lang_var(struct sw_lang *l, struct sw_str name, const struct sw_type *type, unsigned bank,
                  uint32_t slot, bool optional, struct sw_str label, struct sw_str unit);
 /* What a variable is worth at most, for windows of as many days. */
-void sw_lang_most(struct sw_lang *l, struct sw_str name, double most);
+void sw_lang_most(struct sw_lang *l, struct sw_str name, double max_value);
 /* `decl` is borrowed until sw_lang_free(). */
 void sw_lang_stream(struct sw_lang *l, const struct sw_stream_decl *decl);
 /* A named list of names or literals: poor_kinds. Entries are texts. */
@@ -103,7 +103,7 @@ void sw_lang_list(struct sw_lang *l, struct sw_str name, const struct sw_text *e
 void sw_lang_macro(struct sw_lang *l, struct sw_str name, struct sw_text text,
                    struct sw_diag *diag);
 /* What a macro is called in words; without, they are written out. One that is not there is left. */
-void sw_lang_call(struct sw_lang *l, struct sw_str name, struct sw_str words);
+void sw_lang_call(struct sw_lang *l, struct sw_str name, struct sw_str label);
 /* A name that fired("…") may ask for; frame->fired[index]. */
 void sw_lang_rule(struct sw_lang *l, struct sw_str name, uint32_t index);
 /* A tag that count_fired("…") may ask for, carried by a rule: it counts the groups in which a rule
@@ -202,7 +202,8 @@ enum sw_turn {
 };
 /* `source` is what it stands in, valid during the call. */
 void sw_prog_turns(const struct sw_prog *p,
-                   void (*turn)(void *ctx, enum sw_turn turn, struct sw_str source), void *ctx);
+                   void (*trigger)(void *ctx, enum sw_turn trigger, struct sw_str source),
+                   void *ctx);
 
 /* ---- evaluating --------------------------------------------------------------------------- */
 

@@ -11,8 +11,8 @@
  * Macros and lets are looked into; loops and where() are not, each is a fact or an operand as a
  * whole. Every part and every operand is a program of its own, evaluated in the same frames as the
  * condition and sharing its stream reads. Only sessions that were asked for it have parts. */
-#ifndef SHOUWANG_LANG_INTERNAL_H
-#define SHOUWANG_LANG_INTERNAL_H
+#ifndef SHOUWANG_LANG_SUBEXPR_H
+#define SHOUWANG_LANG_SUBEXPR_H
 
 #include <shouwang/lang/lang.h>
 
@@ -46,6 +46,6 @@ struct sw_prog_part {
 };
 
 /* The parts of a condition, outermost first; 0 when its session does not keep them. */
-size_t sw_prog_parts(const struct sw_prog *p, const struct sw_prog_part **parts);
+size_t sw_prog_parts(const struct sw_prog *p, const struct sw_prog_part **subexprs);
 
 #endif

@@ -8,12 +8,12 @@ void sw_prog_read_put(const struct sw_prog *p, uint32_t number, struct sw_buf *o
     sw_source_put(p->l->read[number]->fold, out);
 }
 
-static bool turn_of_step(enum step step, enum sw_turn *turn)
+static bool trigger_of_step(enum step step, enum sw_turn *trigger)
 {
     static const struct {
         enum step step;
-        enum sw_turn turn;
-    } turns[] = {
+        enum sw_turn trigger;
+    } triggers[] = {
         {STEP_WITHIN, SW_TURN_OUT},       {STEP_OLDER, SW_TURN_IN},
         {STEP_OPEN, SW_TURN_END},         {STEP_ENDS, SW_TURN_END},
         {STEP_BETWEEN, SW_TURN_IN_OUT},   {STEP_YEAR, SW_TURN_YEAR},
@@ -21,41 +21,41 @@ static bool turn_of_step(enum step step, enum sw_turn *turn)
         {FOLD_DAYS_SINCE, SW_TURN_SINCE},
     };
 
-    for (size_t i = 0; i < SW_COUNTOF(turns); i++) {
-        if (turns[i].step == step) {
-            *turn = turns[i].turn;
+    for (size_t i = 0; i < SW_COUNTOF(triggers); i++) {
+        if (triggers[i].step == step) {
+            *trigger = triggers[i].trigger;
             return true;
         }
     }
     return false;
 }
 
-static bool turn_of(const struct node *n, enum sw_turn *turn)
+static bool trigger_of(const struct node *n, enum sw_turn *trigger)
 {
     if (n->kind == N_IDENT && n->bind == BIND_TODAY) {
-        *turn = SW_TURN_TODAY;
+        *trigger = SW_TURN_TODAY;
         return true;
     }
     if (sw_is_call(n, "years_since")) {
-        *turn = SW_TURN_BIRTHDAY;
+        *trigger = SW_TURN_BIRTHDAY;
         return true;
     }
-    return sw_is_on_stream(n) && n->kind == N_CALL && turn_of_step((enum step)n->index, turn);
+    return sw_is_on_stream(n) && n->kind == N_CALL && trigger_of_step((enum step)n->index, trigger);
 }
 
 struct walk {
-    void (*turn)(void *ctx, enum sw_turn turn, struct sw_str source);
+    void (*trigger)(void *ctx, enum sw_turn trigger, struct sw_str source);
     void *ctx;
 };
 
 static void walk(const struct walk *w, const struct node *n)
 {
     struct sw_buf source = {0};
-    enum sw_turn turn;
+    enum sw_turn trigger;
 
-    if (turn_of(n, &turn)) {
+    if (trigger_of(n, &trigger)) {
         sw_source_put(n, &source);
-        w->turn(w->ctx, turn, sw_buf_view(&source));
+        w->trigger(w->ctx, trigger, sw_buf_view(&source));
         sw_buf_free(&source);
     }
     for (uint32_t i = 0; i < n->n_args; i++)
@@ -63,9 +63,10 @@ static void walk(const struct walk *w, const struct node *n)
 }
 
 void sw_prog_turns(const struct sw_prog *p,
-                   void (*turn)(void *ctx, enum sw_turn turn, struct sw_str source), void *ctx)
+                   void (*trigger)(void *ctx, enum sw_turn trigger, struct sw_str source),
+                   void *ctx)
 {
-    const struct walk w = {turn, ctx};
+    const struct walk w = {trigger, ctx};
 
     if (p->root != NULL)
         walk(&w, p->root);

@@ -67,19 +67,19 @@ static void add_relation(struct emitter *e, const struct node *n, bool negated)
     }
 }
 
-void sw_note_silence(struct emitter *e, const struct node *n, bool negated)
+void sw_collect_absences(struct emitter *e, const struct node *n, bool negated)
 {
     n = behind_alias(n);
     if (n->kind != N_CALL)
         return;
     if (n->op == OP_AND || n->op == OP_OR) {
-        sw_note_silence(e, n->arg[0], negated);
-        sw_note_silence(e, n->arg[1], negated);
+        sw_collect_absences(e, n->arg[0], negated);
+        sw_collect_absences(e, n->arg[1], negated);
     } else if (n->op == OP_NOT) {
-        sw_note_silence(e, n->arg[0], !negated);
+        sw_collect_absences(e, n->arg[0], !negated);
     } else if (n->op == OP_COND) {
-        sw_note_silence(e, n->arg[1], negated);
-        sw_note_silence(e, n->arg[2], negated);
+        sw_collect_absences(e, n->arg[1], negated);
+        sw_collect_absences(e, n->arg[2], negated);
     } else if (n->op != OP_NONE) {
         add_relation(e, n, negated);
     } else if (negated && sw_type_is(n->type, SW_KBOOL)) {

@@ -8,7 +8,7 @@
 #include <shouwang/lang/subexpr.h>
 #include <stdlib.h>
 
-struct cutter {
+struct splitter {
     struct sw_lang *l;
     struct sw_diag *diag;
     struct sw_prog_part *at;
@@ -21,10 +21,10 @@ void sw_lang_explain(struct sw_lang *l)
     l->explains = true;
 }
 
-size_t sw_prog_parts(const struct sw_prog *p, const struct sw_prog_part **parts)
+size_t sw_prog_parts(const struct sw_prog *p, const struct sw_prog_part **subexprs)
 {
-    *parts = p->part;
-    return p->n_parts;
+    *subexprs = p->subexpr;
+    return p->n_subexprs;
 }
 
 /* A node, and the text it was parsed from. */
@@ -53,7 +53,7 @@ static struct sw_str source_of(struct piece p)
     return sw_str_trim(sw_str_sub(p.tree->text.text, p.node->from, p.node->to - p.node->from));
 }
 
-static const struct sw_prog *program(struct cutter *c, struct piece p)
+static const struct sw_prog *program(struct splitter *c, struct piece p)
 {
     struct tree *tree = SW_ARENA_NEW(&c->l->arena, struct tree);
 
@@ -61,7 +61,7 @@ static const struct sw_prog *program(struct cutter *c, struct piece p)
     return sw_emit_program(c->l, tree, c->diag);
 }
 
-static struct sw_part_side side_of(struct cutter *c, struct piece p)
+static struct sw_part_side side_of(struct splitter *c, struct piece p)
 {
     return (struct sw_part_side){program(c, p), source_of(p)};
 }
@@ -102,67 +102,67 @@ static enum sw_part_kind kind_of(const struct node *n)
     }
 }
 
-static struct sw_prog_part relation(struct cutter *c, struct piece p)
+static struct sw_prog_part relation(struct splitter *c, struct piece p)
 {
-    struct sw_prog_part part = {.sign = sw_op_sign((enum op)p.node->op),
-                                .left = side_of(c, argument(p, 0)),
-                                .right = side_of(c, argument(p, 1))};
+    struct sw_prog_part subexpr = {.sign = sw_op_sign((enum op)p.node->op),
+                                   .left = side_of(c, argument(p, 0)),
+                                   .right = side_of(c, argument(p, 1))};
 
-    part.unit = unit_of(p.node->arg[0]);
-    if (part.unit.n == 0)
-        part.unit = unit_of(p.node->arg[1]);
-    return part;
+    subexpr.unit = unit_of(p.node->arg[0]);
+    if (subexpr.unit.n == 0)
+        subexpr.unit = unit_of(p.node->arg[1]);
+    return subexpr;
 }
 
-static void cut(struct cutter *c, struct piece p, uint32_t depth);
+static void split(struct splitter *c, struct piece p, uint32_t depth);
 
 /* a && b && c is one part with three, however it was bracketed. */
-static void cut_terms(struct cutter *c, struct piece p, uint8_t op, uint32_t depth)
+static void split_terms(struct splitter *c, struct piece p, uint8_t op, uint32_t depth)
 {
     p = unfold(p);
     if (p.node->kind != N_CALL || p.node->op != op) {
-        cut(c, p, depth);
+        split(c, p, depth);
         return;
     }
-    cut_terms(c, argument(p, 0), op, depth);
-    cut_terms(c, argument(p, 1), op, depth);
+    split_terms(c, argument(p, 0), op, depth);
+    split_terms(c, argument(p, 1), op, depth);
 }
 
-static void cut(struct cutter *c, struct piece p, uint32_t depth)
+static void split(struct splitter *c, struct piece p, uint32_t depth)
 {
-    struct sw_prog_part part = {.kind = SW_PART_FACT};
+    struct sw_prog_part subexpr = {.kind = SW_PART_FACT};
     size_t own = c->n;
     enum sw_part_kind kind;
 
     p = unfold(p);
     kind = kind_of(p.node);
     if (kind == SW_PART_RELATION)
-        part = relation(c, p);
-    part.kind = kind;
-    part.depth = depth;
-    part.truth = program(c, p);
-    part.source = source_of(p);
+        subexpr = relation(c, p);
+    subexpr.kind = kind;
+    subexpr.depth = depth;
+    subexpr.truth = program(c, p);
+    subexpr.source = source_of(p);
     c->at = sw_grow(c->at, &c->cap, c->n + 1, sizeof(*c->at));
-    c->at[c->n++] = part;
+    c->at[c->n++] = subexpr;
     for (uint32_t i = 0; kind < SW_PART_RELATION && i < p.node->n_args; i++) {
         if (kind == SW_PART_ALL || kind == SW_PART_ANY)
-            cut_terms(c, argument(p, i), p.node->op, depth + 1);
+            split_terms(c, argument(p, i), p.node->op, depth + 1);
         else
-            cut(c, argument(p, i), depth + 1);
+            split(c, argument(p, i), depth + 1);
     }
     c->at[own].next = (uint32_t)c->n;
 }
 
-void sw_parts_keep(struct sw_lang *l, const struct tree *tree, struct sw_prog *p,
-                   struct sw_diag *diag)
+void sw_subexprs_build(struct sw_lang *l, const struct tree *tree, struct sw_prog *p,
+                       struct sw_diag *diag)
 {
-    struct cutter c = {.l = l, .diag = diag};
-    struct sw_prog_part *kept;
+    struct splitter c = {.l = l, .diag = diag};
+    struct sw_prog_part *copy;
 
-    cut(&c, (struct piece){tree, tree->root}, 0);
-    kept = SW_ARENA_ARRAY(&l->arena, struct sw_prog_part, c.n);
-    memcpy(kept, c.at, c.n * sizeof(*kept));
+    split(&c, (struct piece){tree, tree->root}, 0);
+    copy = SW_ARENA_ARRAY(&l->arena, struct sw_prog_part, c.n);
+    memcpy(copy, c.at, c.n * sizeof(*copy));
     free(c.at);
-    p->part = kept;
-    p->n_parts = c.n;
+    p->subexpr = copy;
+    p->n_subexprs = c.n;
 }
