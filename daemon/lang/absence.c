@@ -1,8 +1,9 @@
-/* silence.c - which streams' silence makes a condition true, by what it compares.
+/* absence.c - finds the streams in which an absence of events can make a condition true.
  *
- * unless(), older_than() and days_since() say so themselves (plan.c). Beside them it is the side of
- * a comparison on which less makes it true: count() == 0, sum(f) < line, !exists(). "No visit for
- * sixty days" is only known while whoever reports visits is heard of. */
+ * A condition such as "no visit for sixty days" can be trusted only while the feed that reports
+ * visits is still sending, so the host needs to know these streams. plan.c records them for
+ * unless(), older_than() and days_since(). This file adds the conditions that become true when an
+ * aggregate is small, such as count() == 0, sum(f) < limit and !exists(). */
 #include "lang/emit.h"
 
 static const struct node *behind_alias(const struct node *n)
@@ -12,7 +13,8 @@ static const struct node *behind_alias(const struct node *n)
     return n;
 }
 
-/* The stream that a value is folded from; NULL: it is no such value. x.orValue(y) is as x. */
+/* Returns the stream that the node aggregates, or NULL if the node is not an aggregate.
+ * x.orValue(y) is treated as x. */
 static const struct sw_stream_decl *stream_of(const struct node *n)
 {
     n = behind_alias(n);

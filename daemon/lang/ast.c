@@ -1,4 +1,4 @@
-/* ast.c - names of operators, places of bytes. */
+/* ast.c - operator tables, and conversion of byte offsets to file positions. */
 #include "lang/ast.h"
 #include <shouwang/base/utf8.h>
 

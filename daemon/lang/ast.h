@@ -1,12 +1,13 @@
-/* ast.h - the tree of one expression, and what the checker writes into it.
- * Private to lang. Nodes live in the session's arena and are never freed one by one. */
+/* ast.h - the syntax tree of an expression, including the annotations added by the type checker.
+ *
+ * Private to lang. Nodes live in the session's arena and are never freed individually. */
 #ifndef LANG_AST_H
 #define LANG_AST_H
 
 #include <shouwang/lang/lang.h>
 
-/* Operators: enumerator, the name CEL's declarations give the function, how people write it, the
- * precedence of binary ones (0: not binary). */
+/* Table of operators. The columns are the enum constant, the function name in CEL's standard
+ * declarations, the spelling in source text, and the precedence (0 if not a binary operator). */
 #define SW_OPERATORS(X)                                                                            \
     X(OP_NONE, "", "", 0)                                                                          \
     X(OP_COND, "_?_:_", "?", 0)                                                                    \
@@ -37,35 +38,38 @@ enum op {
 };
 
 enum node_kind {
-    N_BAD,     /* stands where a syntax error was */
-    N_LITERAL, /* value */
-    N_IDENT,   /* name; a leading dot sets is_root */
-    N_SELECT,  /* arg[0].name */
-    N_HAS,     /* has(arg[0].name) */
-    N_CALL,    /* name(arg…), arg[0].name(arg[1]…) when is_member, or an operator */
-    N_LIST,    /* [arg…] */
-    N_MAP,     /* {arg[0]: arg[1], …} */
-    N_STRUCT,  /* name{field[0]: arg[0], …}: parsed so that it can be refused by name */
-    N_LOOP,    /* a macro over a list: see enum loop; arg[0] the range, arg[1] what is asked,
-                  arg[2] what is collected (map with three arguments) */
-    N_ALIAS,   /* the checker's: a macro or let stands here; arg[0] is its tree */
-    N_CONVERT  /* the checker's: arg[0] as `type` */
+    N_BAD,     /* Placeholder for text that had a syntax error. */
+    N_LITERAL, /* A constant, stored in `value`. */
+    N_IDENT,   /* The identifier `name`; a leading dot sets `is_root`. */
+    N_SELECT,  /* Field selection: arg[0].name */
+    N_HAS,     /* Presence test: has(arg[0].name) */
+    N_CALL,    /* An operator, name(arg…), or arg[0].name(arg[1]…) if `is_member`. */
+    N_LIST,    /* List literal: [arg…] */
+    N_MAP,     /* Map literal: {arg[0]: arg[1], …} */
+    /* Protobuf message literal: name{field[0]: arg[0], …}. Parsed only to give a clear error. */
+    N_STRUCT,
+    /* A list macro such as exists(); see enum loop. arg[0] is the list and arg[1] the condition or
+     * mapped value. In map() with a filter, arg[1] is the filter and arg[2] the mapped value. */
+    N_LOOP,
+    N_ALIAS,  /* Added by the checker for a use of a macro or let; arg[0] is its tree. */
+    N_CONVERT /* Added by the checker: converts arg[0] to `type`. */
 };
 
-/* What the checker found an identifier (or a dotted name) to be. */
+/* The meaning of an identifier or dotted name, as resolved by the checker. */
 enum binding {
     BIND_NONE,
-    BIND_VAR,    /* symbol */
-    BIND_STREAM, /* symbol */
-    BIND_LOOP,   /* local */
-    BIND_EVENT,  /* the event in hand, by the name a plain macro gave it */
-    BIND_FIELD,  /* field `index` of the event in hand */
-    BIND_GROUP,  /* value `index` of the group in hand */
+    BIND_VAR,    /* The variable `symbol`. */
+    BIND_STREAM, /* The event stream `symbol`. */
+    BIND_LOOP,   /* The loop variable `local`. */
+    BIND_EVENT,  /* The current event, e.g. e in stream.filter(e, …). */
+    BIND_FIELD,  /* Field number `index` of the current event. */
+    BIND_GROUP,  /* The key, or an aggregate such as sum(f), of the current group. */
     BIND_TODAY,
-    BIND_MISSING /* unchecked: no such name, an error when reached */
+    BIND_MISSING /* An undeclared name in unchecked mode; evaluating it gives an error. */
 };
 
-/* The range of the loop that o.optMap(x, …) becomes is a call of this; see macro.c. */
+/* Name of the internal function that converts an optional to a list. macro.c uses it to expand
+ * o.optMap(x, …) into a loop. */
 #define SW_OPTIONAL_LIST "@list"
 
 enum loop { LOOP_ALL, LOOP_EXISTS, LOOP_ONE, LOOP_MAP, LOOP_MAP_IF, LOOP_FILTER };
@@ -75,51 +79,59 @@ struct local;
 struct function;
 
 struct node {
-    uint8_t kind;         /* enum node_kind */
-    uint8_t op;           /* enum op of a call, enum loop of a loop, enum fold of a group's value */
-    uint8_t bind;         /* enum binding, the checker's */
-    bool is_member : 1;   /* arg[0].name(…) */
-    bool is_root : 1;     /* .name */
-    bool is_optional : 1; /* ?element, ?key: of a list or map */
-    bool is_linear : 1;   /* the checker's: may grow by itself from day to day */
-    bool is_bracketed : 1; /* (…): a && (b && c) keeps its shape */
-    uint32_t at;           /* byte that CEL's own tools name when this node is wrong */
-    uint32_t mark;         /* byte that rule files' authors are shown instead */
-    uint32_t start;        /* first byte of the whole expression */
-    uint32_t from, to;     /* what it takes up with its brackets: the byte behind it is `to` */
-    uint16_t height;       /* of the tree below */
+    uint8_t kind;         /* An enum node_kind. */
+    uint8_t op;           /* An enum op for N_CALL, or an enum loop for N_LOOP. */
+    uint8_t bind;         /* An enum binding; set by the checker. */
+    bool is_member : 1;   /* The call has method syntax: arg[0].name(…). */
+    bool is_root : 1;     /* The name was written with a leading dot. */
+    bool is_optional : 1; /* List element or map entry written with a leading '?'. */
+    /* Set by the checker if the value may change linearly with the date, as `today` does. */
+    bool is_linear : 1;
+    bool is_bracketed : 1; /* The expression was written in parentheses. */
+    uint32_t at;           /* Byte offset for errors in CEL mode; matches CEL's reference tools. */
+    uint32_t mark;         /* Byte offset for errors in rule mode. */
+    uint32_t start;        /* Byte offset at which this subexpression starts. */
+    uint32_t from, to;     /* Byte range [from, to) of the source, including parentheses. */
+    uint16_t height;       /* Height of the subtree, used to limit nesting. */
     uint32_t n_args;
     struct node **arg;
-    struct sw_str name;    /* identifier, field, function, loop variable */
-    struct sw_str *field;  /* N_STRUCT */
-    struct sw_value value; /* N_LITERAL */
+    struct sw_str name;    /* Name of the identifier, field, function or loop variable. */
+    struct sw_str *field;  /* Field names of an N_STRUCT. */
+    struct sw_value value; /* Value of an N_LITERAL. */
 
-    /* the checker's */
+    /* The remaining members are set by the checker. */
     const struct sw_type *type;
-    struct sw_str unit; /* 元, 天 …; empty: none known */
+    struct sw_str unit; /* Unit of the value, e.g. 元 or 天; empty if not known. */
     const struct function *fn;
-    uint32_t overloads; /* bit i: overload i of fn fits the types */
-    uint32_t index;     /* field, event field, group value, rule, period, loop variable */
+    uint32_t overloads; /* Bit i is set if overload i of `fn` matches the argument types. */
+    /* Depending on the node: the number of a field, rule or tag, or the enum step of a stream
+     * method. */
+    uint32_t index;
     struct symbol *symbol;
-    struct local *local; /* what an identifier inside a loop, where() or groups stands for */
+    /* The loop variable that an N_LOOP declares or a BIND_LOOP refers to. */
+    struct local *local;
 };
 
-/* One parsed text. */
+/* A parsed expression together with its source text. */
 struct tree {
     struct sw_text text;
-    struct node *root; /* never NULL */
+    struct node *root; /* Never NULL, even after a syntax error. */
     uint32_t nodes;
-    bool failed; /* a finding was made: do not check */
+    bool failed; /* A syntax error was reported, so the tree must not be type-checked. */
 };
 
+/* Returns the operator's function name in CEL's standard declarations, e.g. "_+_". */
 const char *sw_op_function(enum op op);
+/* Returns the operator as it is written in source text, e.g. "+". */
 const char *sw_op_sign(enum op op);
+/* Returns the precedence of a binary operator, or 0 for other operators. Higher values bind more
+ * tightly; all comparisons and `in` have precedence 3. */
 int sw_op_precedence(enum op op);
 
-/* The place of byte `offset` of a text in its file. */
+/* Returns the file, line and column of byte `offset` of a source text. */
 struct sw_place sw_text_place(const struct sw_text *text, uint32_t offset);
 
-/* How a text is to be read; from the session's mode and struct sw_how. */
+/* Syntax features and size limits for the parser; see sw_session_syntax(). */
 struct parse_options {
     bool rules_mode;
     bool with_macros;
@@ -129,19 +141,27 @@ struct parse_options {
 
 struct parse_job {
     struct sw_text text;
-    uint32_t from, to; /* bytes of it that are the expression */
+    uint32_t from, to; /* Byte range [from, to) of `text` that contains the expression. */
     const struct parse_options *rules;
-    struct sw_arena *arena; /* gets the tree and its strings; the text must outlive both */
-    struct sw_diag *diag;   /* as many findings as can be told apart in one run */
+    /* Receives the tree and its strings. The source text must outlive the tree. */
+    struct sw_arena *arena;
+    struct sw_diag *diag; /* Receives all syntax errors that can be found in one pass. */
 };
 
+/* Parses one expression into a tree allocated in job->arena. Never returns NULL: after a syntax
+ * error the tree has `failed` set. */
 struct tree *sw_parse(const struct parse_job *job);
 
-/* The value of a number, string or bytes literal as written, in `arena` when it has escapes.
- * NULL, or what is wrong with it. */
+/* Converts the digits of an int literal, negated if `negative`, to *out. Returns NULL on success,
+ * or an untranslated error message if the number is out of range. */
 const char *sw_literal_int(struct sw_str text, bool negative, struct sw_value *out);
+/* Converts a uint literal, including its 'u' suffix. Returns the same as sw_literal_int(). */
 const char *sw_literal_uint(struct sw_str text, struct sw_value *out);
+/* Converts a double literal, negated if `negative`. Returns the same as sw_literal_int(). */
 const char *sw_literal_double(struct sw_str text, bool negative, struct sw_value *out);
+/* Converts a string or bytes literal, including its prefix and quotes, to *out. The value points
+ * into `text`, or into `arena` if it has escapes. Returns NULL on success, or an untranslated error
+ * message if an escape is invalid. */
 const char *sw_literal_string(struct sw_arena *arena, struct sw_str text, bool is_bytes,
                               struct sw_value *out);
 

@@ -1,13 +1,16 @@
-/* check.c - types for every node of a tree, or findings.
+/* check.c - the type checker: assigns a type to every node of a tree, or reports errors.
  *
- * One pass from the leaves up, as CEL's gradual type checking describes it; type variables are
- * bound on the way and written out at the end. In rule mode the same pass first gives literals
- * and lists the type their surroundings want (check_rules.c) and knows streams (check_stream.c).
- * A node that was reported has TYPE_ERROR, which fits everything: one mistake, one finding. */
+ * The checker makes one bottom-up pass, following CEL's gradual type checking. Type variables are
+ * bound during the pass and substituted at the end. In rule mode the same pass also converts
+ * literals and lists to the type that their context requires (check_rules.c) and checks stream
+ * methods (check_stream.c).
+ *
+ * A node with a reported error gets TYPE_ERROR, which is compatible with every type, so one mistake
+ * produces one diagnostic. */
 #include "lang/check.h"
 #include <shouwang/base/i18n.h>
 
-/* ---- findings -------------------------------------------------------------------------------- */
+/* ---- diagnostics ----------------------------------------------------------------------------- */
 
 static void add_diagnostic(struct checker *ck, enum sw_severity severity, uint32_t at,
                            struct sw_buf *text)
@@ -64,7 +67,8 @@ const struct sw_type *sw_check_type(struct checker *ck, const struct node *n)
 
 /* ---- lists and maps -------------------------------------------------------------------------- */
 
-/* The type of all elements; mixed ones make dyn, which rule files do not have. */
+/* Merges the type of the next element into the element type found so far. Mixed types give dyn in
+ * CEL mode and an error in rule mode. */
 static const struct sw_type *join(struct checker *ck, const struct sw_type *so_far,
                                   const struct node *element, const struct sw_type *next)
 {
@@ -79,7 +83,8 @@ static const struct sw_type *join(struct checker *ck, const struct sw_type *so_f
     return ck->is_rules ? &sw_error_type : &sw_dyn;
 }
 
-/* An element written ?e adds what the optional e holds. */
+/* Checks a list element or map value and returns its type. For an element written ?e, this is the
+ * type inside the optional e. */
 static const struct sw_type *element_type(struct checker *ck, struct node **slot)
 {
     const struct sw_type *t = sw_check_node(ck, slot);
@@ -149,7 +154,8 @@ static const struct sw_type *check_struct(struct checker *ck, struct node *n)
 
 /* ---- loops ----------------------------------------------------------------------------------- */
 
-/* What the variable of a loop over `range` is; NULL after a finding. */
+/* Returns the type of the variable of a loop over `range`. Reports an error and returns the error
+ * type if `range` cannot be iterated. */
 static const struct sw_type *variable_type(struct checker *ck, const struct node *range)
 {
     const struct sw_type *t = sw_check_type(ck, range);
@@ -186,8 +192,8 @@ static void want_bool(struct checker *ck, const struct node *n)
     sw_buf_free(&word);
 }
 
-/* In CEL a condition of map() and filter() is the first operand of a conditional, and that is how
- * its error reads. */
+/* Requires the condition of map() or filter() to be a bool. CEL expands these macros to the ?:
+ * operator, so in CEL mode the error message names that operator. */
 static void want_condition(struct checker *ck, const struct node *loop, const struct node *n,
                            const struct sw_type *list)
 {
@@ -208,7 +214,8 @@ static void want_condition(struct checker *ck, const struct node *loop, const st
     sw_buf_free(&words);
 }
 
-/* The elements collected by map() and filter(). */
+/* Returns the element type of the list that map() or filter() produces. For filter() it is a type
+ * variable that the caller binds. */
 static const struct sw_type *collected(struct checker *ck, struct node *n)
 {
     const struct node *what = n->arg[n->op == LOOP_MAP_IF ? 2 : 1];
@@ -289,12 +296,13 @@ const struct sw_type *sw_check_node(struct checker *ck, struct node **slot)
     case N_STRUCT: return check_struct(ck, n);
     case N_LOOP: return check_loop(ck, slot);
     case N_ALIAS:
-    case N_CONVERT: break; /* made by the checker, with their types */
+    case N_CONVERT: break; /* The checker creates these nodes with their types already set. */
     }
     return n->type;
 }
 
-/* Replace type variables by what they turned out to be. Aliases were finished when defined. */
+/* Substitutes the final types for all type variables in a subtree. The trees of macros and lets are
+ * skipped, because they were finished when they were defined. */
 static void finish(struct checker *ck, struct node *n)
 {
     n->type = sw_unify_apply(&ck->u, n->type == NULL ? &sw_dyn : n->type, true);
@@ -325,7 +333,8 @@ static void check_want(struct checker *ck, const struct sw_type *want)
     sw_buf_free(&word);
 }
 
-/* A stream, or groups of one, are no value by themselves. */
+/* Reports an error if the whole expression is a stream, groups, a record or a list of records,
+ * since these cannot be the result of a program. */
 static void check_is_value(struct checker *ck)
 {
     const struct sw_type *t = sw_check_type(ck, ck->tree->root);

@@ -1,40 +1,49 @@
-/* check.h - what the parts of the checker share. Private to lang. */
+/* check.h - declarations shared by the files of the type checker. Private to lang.
+ *
+ * Unless stated otherwise, a function that checks a node stores the type in the node and returns
+ * it. After reporting an error it returns the error type (TYPE_ERROR). A function that takes
+ * `struct node **slot` may replace the node that *slot points to. */
 #ifndef LANG_CHECK_H
 #define LANG_CHECK_H
 
 #include "lang/session.h"
 #include "lang/std.h"
 
-/* A name that exists only inside a loop. */
+/* A loop variable, such as x in list.exists(x, …). */
 struct local {
     struct sw_str name;
     const struct sw_type *type;
-    uint8_t reg;     /* the emitter's */
-    uint32_t source; /* the emitter's: sw_emit_source() of the range */
+    uint8_t reg;     /* Register that holds the variable; set by the emitter. */
+    uint32_t source; /* sw_emit_source() of the list being iterated; set by the emitter. */
 };
 
 enum scope_kind {
-    SCOPE_LOOP,  /* local */
-    SCOPE_EVENT, /* where(), sum() …: the fields of one event */
-    SCOPE_GROUP  /* exists(), count_if() of groups: sum(), count() … and the key of one group */
+    SCOPE_LOOP,  /* The body of a loop; declares the variable `local`. */
+    SCOPE_EVENT, /* An argument of where(), sum() etc.; declares the fields of one event. */
+    /* The condition of exists() or count_if() on groups; declares the group's key and aggregates
+     * such as sum(). */
+    SCOPE_GROUP
 };
 
+/* One level of local names. Scopes are linked from the innermost outwards through `up`. */
 struct scope {
     struct scope *up;
     enum scope_kind kind;
     struct local *local;
-    const struct sw_stream_decl *stream; /* SCOPE_EVENT, SCOPE_GROUP */
-    struct sw_str event;                 /* the event's own name inside a plain macro */
-    int32_t key;                         /* SCOPE_GROUP: the field grouped by, -1 for months */
+    /* The stream being read, for SCOPE_EVENT and SCOPE_GROUP. */
+    const struct sw_stream_decl *stream;
+    struct sw_str event; /* Name of the event variable, e.g. e in stream.filter(e, …). */
+    int32_t key;         /* For SCOPE_GROUP: index of the key field, or -1 if grouped by month. */
 };
 
+/* The state of the type checker for one expression. */
 struct checker {
     struct sw_lang *l;
     struct tree *tree;
     struct sw_diag *diag;
     struct unify u;
     struct scope *scope;
-    uint32_t loops; /* around the node in hand */
+    uint32_t loops; /* Number of loops that enclose the current node. */
     bool is_rules;
     bool is_unchecked;
     bool failed;
@@ -42,82 +51,116 @@ struct checker {
     const char **refused;
 };
 
-/* Check a macro's or let's tree; the type it has, TYPE_ERROR after a finding. */
+/* Type-checks the definition of a macro or let. Returns its type, or the error type if the
+ * definition has errors, which are reported to `diag`. */
 const struct sw_type *sw_check_definition(struct sw_lang *l, struct tree *tree,
                                           struct sw_diag *diag);
-/* Check a whole text. `want`: the type it must have, NULL: any. False after a finding. */
+/* Type-checks a complete expression. `want` is the required type, or NULL for any type; `how` may
+ * be NULL. Returns false if the expression has errors, which are reported to `diag`. */
 bool sw_check_tree(struct sw_lang *l, struct tree *tree, const struct sw_type *want,
                    const struct sw_how *how, struct sw_diag *diag);
 
-/* ---- inside the checker: *slot is a node, which may be replaced ------------------------------ */
+/* ---- check.c --------------------------------------------------------------------------------- */
 
+/* Checks a node of any kind, including its children. */
 const struct sw_type *sw_check_node(struct checker *ck, struct node **slot);
-/* Check inside a new scope. */
+/* Checks a node with `scope` pushed as the innermost scope. */
 const struct sw_type *sw_check_in(struct checker *ck, struct scope *scope, struct node **slot);
-/* The type as far as it is known now. */
+/* Returns the type of a checked node, with the type variables bound so far substituted. */
 const struct sw_type *sw_check_type(struct checker *ck, const struct node *n);
-/* A finding at a node, at the place that the session's mode shows. */
+/* Reports an error at a node and marks the check as failed. */
 void sw_check_error(struct checker *ck, const struct node *n, const char *fmt, ...) SW_PRINTF(3, 4);
+/* Reports an error at byte offset `at` of the source and marks the check as failed. */
 void sw_check_error_at(struct checker *ck, uint32_t at, const char *fmt, ...) SW_PRINTF(3, 4);
+/* Reports a warning at a node. */
 void sw_check_warning(struct checker *ck, const struct node *n, const char *fmt, ...)
     SW_PRINTF(3, 4);
-/* Set the type and hand it back. */
+/* Sets the node's type to `t` and returns `t`. */
 const struct sw_type *sw_check_set(struct node *n, const struct sw_type *t);
 
-/* check_name.c */
+/* ---- check_name.c ---------------------------------------------------------------------------- */
+
+/* Resolves an identifier and checks it. */
 const struct sw_type *sw_check_ident(struct checker *ck, struct node **slot);
+/* Checks a.b, which is either a declared dotted name or a field selection. */
 const struct sw_type *sw_check_select(struct checker *ck, struct node **slot);
+/* Checks has(a.b). In rule mode, replaces it with known(a.b). */
 const struct sw_type *sw_check_has(struct checker *ck, struct node **slot);
-/* "a.b.c" of a chain of names, false when there is something else in it. */
+/* Appends a dotted name such as "a.b.c" to `out`. Returns false if the node is not just a chain of
+ * names. */
 bool sw_qualified_name(struct checker *ck, const struct node *n, struct sw_buf *out);
 
-/* What one event of a stream is. */
+/* Returns the record type of one event of the stream, allocated in the session's arena. */
 const struct sw_type *sw_record_of(struct checker *ck, const struct sw_stream_decl *stream);
-/* Is the node inside the condition of a where() or of groups? */
+/* Returns true if the checker is inside a per-event or per-group expression, such as the argument
+ * of where(). */
 bool sw_in_event(const struct checker *ck);
 
-/* check_call.c */
+/* ---- check_call.c ---------------------------------------------------------------------------- */
+
+/* Checks an operator or a function call. */
 const struct sw_type *sw_check_call(struct checker *ck, struct node **slot);
-/* Choose among the overloads of n->fn by the types of n's arguments. */
+/* Finds the overloads of n->fn that match the already checked arguments, records them in
+ * n->overloads and returns the result type. */
 const struct sw_type *sw_check_overloads(struct checker *ck, struct node *n, bool is_member);
 
-/* check_rules.c, check_function.c: rule mode's own */
-/* What may stand where CEL is stricter: literals become money, enum items, dates; whole numbers
- * meet others. False when a finding was made. */
+/* ---- check_rules.c and check_function.c: rule mode only -------------------------------------- */
+
+/* Applies the implicit conversions of rule mode to an operator's operands: literals become money,
+ * enum items or dates, and ints become doubles. Returns false after reporting an error. */
 bool sw_rules_promote(struct checker *ck, struct node *n);
-/* known(), fired(), ramp(), math.least() …; NULL: not one of them. */
+/* Checks a call of a function that exists only in rule mode, such as known(), fired() or ramp().
+ * Returns NULL if the node calls any other function. */
 const struct sw_type *sw_rules_function(struct checker *ck, struct node *n);
+/* Checks math.least() or math.greatest() in rule mode. The arguments are already checked. */
 const struct sw_type *sw_rules_least(struct checker *ck, struct node *n);
-/* x.orValue(y) */
+/* Checks x.orValue(y) in rule mode. The receiver x is already checked. */
 const struct sw_type *sw_rules_or_value(struct checker *ck, struct node *n);
-/* Bring *slot to type `t` if it is a literal that can be, or a whole number wanted as double. */
+/* Converts *slot to type `t` if it is a suitable literal, or if it is an int or money value and `t`
+ * is double. Returns false if no implicit conversion applies. */
 bool sw_rules_convert(struct checker *ck, struct node **slot, const struct sw_type *t);
-/* The one type that n nodes can be brought to, converting them; NULL: none. */
+/* Converts `n` nodes to a common type and returns that type, or NULL if there is none. */
 const struct sw_type *sw_rules_common(struct checker *ck, struct node **slots, uint32_t n);
+/* Reports that an operator cannot be applied to the types or units of its operands. */
 void sw_rules_no_operator(struct checker *ck, const struct node *n);
-/* How people call the type of a node: "amount (yuan)", "days", "number". */
+/* Returns the node's type in translated plain words for diagnostics, e.g. "amount (yuan)", "days"
+ * or "number". */
 struct sw_str sw_rules_type_name(struct checker *ck, const struct node *n);
-/* The literal a node is, through macros; NULL: it is none. */
+/* Returns the literal that a node stands for after expanding macros, or NULL if it is not a
+ * literal. */
 const struct node *sw_literal_of(const struct node *n);
-/* A list of names as a list literal for elements of type `t` (NULL: as it is written), because of
- * node `n`. */
+/* Returns the named list `s` as a list literal with elements of type `t`. If `t` is NULL, the type
+ * is inferred from the entries. `n` is the use of the list, for diagnostics. If an entry does not
+ * fit, the returned node has the error type. */
 struct node *sw_rules_list(struct checker *ck, const struct node *n, struct symbol *s,
                            const struct sw_type *t);
 
-/* check_stream.c */
+/* ---- check_stream.c -------------------------------------------------------------------------- */
+
+/* Checks a method call on a stream or on groups, such as .within(…) or .sum(…). */
 const struct sw_type *sw_stream_call(struct checker *ck, struct node *n);
+/* Checks the CEL macros filter(), map() and exists() when they are applied to a stream. */
 const struct sw_type *sw_stream_loop(struct checker *ck, struct node **slot);
+/* Checks an aggregate such as sum(f) or count() inside a condition on groups. Returns NULL if the
+ * node calls any other function. */
 const struct sw_type *sw_group_value(struct checker *ck, struct node *n, struct scope *scope);
 
-/* check_message.c: findings about names */
+/* ---- check_message.c: errors that suggest a similar name ------------------------------------- */
+
+/* Reports an undeclared identifier or dotted name. */
 void sw_unknown_name(struct checker *ck, const struct node *n, struct sw_str name);
+/* Reports that a record type has no field called `name`. */
 void sw_unknown_field(struct checker *ck, const struct node *n, const struct sw_type *record,
                       struct sw_str name);
-/* `owner`: whose item it should be, a field or the enum itself. */
+/* Reports that the enum `e` has no item called `name`. `owner` is the name of the field or enum to
+ * show in the message. The caller sets ck->failed. */
 void sw_unknown_item(struct checker *ck, struct sw_place at, const struct sw_type *e,
                      struct sw_str name, struct sw_str owner);
+/* Reports an undeclared period in this("name"). */
 void sw_unknown_period(struct checker *ck, const struct node *n, struct sw_str name);
+/* Reports an undeclared tag in count_fired("name"). */
 void sw_unknown_tag(struct checker *ck, const struct node *n, struct sw_str name);
+/* Reports an undeclared rule in fired("name"). */
 void sw_unknown_rule(struct checker *ck, const struct node *n, struct sw_str name);
 
 #endif

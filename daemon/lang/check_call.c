@@ -1,11 +1,12 @@
-/* check_call.c - operators and functions: which overloads fit.
+/* check_call.c - type checking of operators and function calls (overload resolution).
  *
- * All overloads whose types fit are kept: with dyn around, the kinds of the values decide while
- * evaluating. The result is the overloads' common result, dyn when they differ. */
+ * All matching overloads are recorded, because with dyn arguments the choice is made only at run
+ * time. The result type is the common result type of those overloads, or dyn if they differ. */
 #include "lang/check.h"
 #include <shouwang/base/i18n.h>
 
-/* The short form of one overload with fresh type variables; `types` gets result and arguments. */
+/* Decodes the signature of an overload, using fresh type variables. Stores the result type in
+ * types[0] and the argument types after it. */
 static void instantiate(struct checker *ck, const struct overload *o,
                         const struct sw_type *types[8], uint32_t n_args)
 {
@@ -83,7 +84,8 @@ static bool is_logic(const struct node *n)
     return n->op == OP_AND || n->op == OP_OR;
 }
 
-/* && and || say which operand is no bool instead of complaining about both. */
+/* Checks && and ||. Reports each operand that is not a bool separately, instead of one overload
+ * error for the operator. */
 static const struct sw_type *check_logic(struct checker *ck, struct node *n)
 {
     const struct sw_type *t = sw_type_simple(SW_KBOOL);
@@ -147,7 +149,8 @@ static const struct sw_type *check_operator(struct checker *ck, struct node *n)
     if (n->op == OP_OPT_SELECT)
         return check_optional_select(ck, n);
     n->fn = sw_std_operator(n->op);
-    /* A reported operand would fit anything here; in rule mode nothing is concluded from it. */
+    /* In rule mode, skip overload resolution if an operand already has an error: the error type
+     * would match every overload. */
     if (ck->is_rules && (has_error(n) || !sw_rules_promote(ck, n)))
         return sw_check_set(n, is_relation(n) ? sw_type_simple(SW_KBOOL) : &sw_error_type);
     return sw_check_overloads(ck, n, false);
@@ -178,7 +181,8 @@ static const struct sw_type *undeclared(struct checker *ck, struct node *n)
     return sw_check_set(n, &sw_error_type);
 }
 
-/* Functions that rule files are not to use: there is no dyn, and kinds are known. */
+/* Returns true for CEL functions that are not available in rule mode, where all types are static
+ * and there is no dyn. */
 static bool is_cel_only(const struct node *n)
 {
     static const char *const names[] = {"dyn", "type", "uint", "bytes", "bool"};
@@ -214,7 +218,8 @@ static const struct sw_type *call_function(struct checker *ck, struct node *n)
     return sw_check_overloads(ck, n, n->is_member);
 }
 
-/* math.least(a, b, …): the numbers as they are; of one kind the result is of that kind. */
+/* Checks math.least() and math.greatest(). In CEL mode the arguments are not converted: the result
+ * has their type if they all agree, and is dyn otherwise. */
 static const struct sw_type *call_least(struct checker *ck, struct node *n)
 {
     const struct sw_type *t = NULL;
@@ -245,7 +250,8 @@ static bool is_least(struct sw_str name)
     return sw_str_is(name, "math.least") || sw_str_is(name, "math.greatest");
 }
 
-/* "optional.of" of optional.of(x): receivers that are no values. */
+/* Recognises a namespaced function such as optional.of(x), which the parser took for a method call,
+ * and rewrites the node as a plain call. Returns false for any other call. */
 static bool namespaced(struct checker *ck, struct node *n)
 {
     struct sw_buf name = {0};

@@ -1,6 +1,9 @@
-/* check_function.c - rule mode's own functions: known(), fired(), ramp(), days(), math.least() and
- * .orValue(). They are no overloads because they need literals, units, or arguments that may be
- * unknown. */
+/* check_function.c - type checking of the functions that are special in rule mode: known(),
+ * fired(), count_fired(), years_since(), ramp(), days(), math.least(), math.greatest() and
+ * .orValue().
+ *
+ * They cannot be described by the overload table in std.c, because they need literal arguments,
+ * check units, or accept unknown values. */
 #include "lang/check.h"
 #include <shouwang/base/i18n.h>
 
@@ -18,7 +21,7 @@ static bool count_is(struct checker *ck, const struct node *n, uint32_t wanted)
     return false;
 }
 
-/* Check all arguments; false when one was reported. */
+/* Checks all arguments of a call. Returns false if any of them has an error. */
 static bool arguments(struct checker *ck, struct node *n)
 {
     bool good = true;
@@ -35,7 +38,8 @@ static const struct sw_type *known(struct checker *ck, struct node *n)
     return sw_type_simple(SW_KBOOL);
 }
 
-/* The one argument of fired() and count_fired() is a text in quotes. */
+/* Checks that the argument of fired() or count_fired() is a string literal, and reports the message
+ * `what` if it is not. Also rejects the call inside a condition on events. */
 static bool asks_by_name(struct checker *ck, const struct node *n, const char *what)
 {
     if (n->arg[0]->kind != N_LITERAL || n->arg[0]->value.kind != SW_KSTRING) {
@@ -78,7 +82,7 @@ static const struct sw_type *count_fired(struct checker *ck, struct node *n)
     return sw_type_simple(SW_KINT);
 }
 
-/* Whole years from a date to today: an age. */
+/* Checks years_since(date), which gives the whole years from a date to today, such as an age. */
 static const struct sw_type *years_since(struct checker *ck, struct node *n)
 {
     if (!arguments(ck, n) || !count_is(ck, n, 1))
@@ -100,7 +104,8 @@ static const struct sw_type *years_since(struct checker *ck, struct node *n)
     return sw_type_simple(SW_KINT);
 }
 
-/* ramp(x, lo, hi, a, b): x, lo and hi are amounts or numbers, a and b points. */
+/* Checks ramp(x, lo, hi, a, b). x, lo and hi must be all money or all numbers; a and b are numbers
+ * of points. */
 static const struct sw_type *ramp(struct checker *ck, struct node *n)
 {
     const struct sw_type *t;

@@ -1,13 +1,14 @@
-/* check_message.c - findings about names nobody declared, each with the name that may be meant.
+/* check_message.c - errors for undeclared names, with a "did you mean" suggestion.
  *
- * What a name would have been shows in its first part: p. is for parameters, hh. for the
- * household's own fields, another first part that streams begin with is a stream's. */
+ * The first component of a dotted name shows which kind of name the author intended: "p." is a
+ * parameter, "hh." is a household field, and a component shared with a declared stream suggests a
+ * stream. */
 #include "lang/check.h"
 #include <shouwang/base/i18n.h>
 
 enum { NAMES_MAX = 512 };
 
-/* Names to choose a suggestion from. */
+/* Candidate names for a "did you mean" suggestion. */
 struct names {
     struct sw_str at[NAMES_MAX];
     size_t n;
@@ -42,7 +43,8 @@ static void report(struct checker *ck, const struct node *n, const char *thing, 
                        SW_STR_ARG(name), SW_STR_ARG(near));
 }
 
-/* Every global name and let that begins with `prefix`, without it when `cut`. */
+/* Adds every let and global name that starts with `prefix` to `list`. If `cut` is true, the prefix
+ * is removed from the names. */
 static void collect(const struct sw_lang *l, struct sw_str prefix, bool cut, struct names *list)
 {
     for (size_t i = 0; i < l->n_lets; i++) {
@@ -63,7 +65,8 @@ static void collect_streams(const struct sw_lang *l, struct names *list)
     }
 }
 
-/* p.edu_lien, hh.incom: the part behind the point is what is wrong. */
+/* Reports a misspelt parameter or household field, such as p.edu_lien or hh.incom. Returns false if
+ * the name has neither prefix. */
 static bool report_member(struct checker *ck, const struct node *n, struct sw_str name)
 {
     static const struct {
@@ -122,7 +125,8 @@ static const struct scope *event_scope(const struct checker *ck)
     return s;
 }
 
-/* The declared names a bare word in an event's condition may have been meant for. */
+/* Reports an undeclared identifier inside a condition on events or groups. Suggests a field of the
+ * event if one is similar, and otherwise a global name. */
 static void report_in_event(struct checker *ck, const struct node *n, const struct scope *scope,
                             struct sw_str name)
 {

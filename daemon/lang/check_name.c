@@ -1,8 +1,9 @@
-/* check_name.c - what names stand for.
+/* check_name.c - name resolution and field selection.
  *
- * From the inside out: variables of loops and the fields of the event in hand, then the longest
- * prefix of a dotted name that is declared, looked for in the container and in what encloses it,
- * then the names of types. A name with a leading dot is looked for at the outside only. */
+ * Names are looked up in this order: loop variables and the fields of the current event; the
+ * longest declared prefix of a dotted name, searched in the CEL container and then in the
+ * namespaces around it; and finally type names. A name with a leading dot is looked up only in the
+ * root namespace. */
 #include "lang/check.h"
 #include <shouwang/base/i18n.h>
 
@@ -52,7 +53,8 @@ const struct sw_type *sw_record_of(struct checker *ck, const struct sw_stream_de
     return t;
 }
 
-/* A name in one scope; NULL when it is not there. */
+/* Looks up an identifier in one scope. Binds the node and returns its type, or returns NULL if the
+ * scope does not declare the name. */
 static const struct sw_type *find_in_scope(struct checker *ck, struct node *n,
                                            const struct scope *s)
 {
@@ -76,12 +78,12 @@ static const struct sw_type *find_in_scope(struct checker *ck, struct node *n,
     if (s->kind == SCOPE_GROUP && (int32_t)index != s->key)
         return NULL;
     n->bind = s->kind == SCOPE_GROUP ? BIND_GROUP : BIND_FIELD;
-    n->index = s->kind == SCOPE_GROUP ? 0 : index; /* value 0 of a group is its key */
+    n->index = s->kind == SCOPE_GROUP ? 0 : index; /* Value 0 of a group is its key. */
     return s->stream->fields[index].type;
 }
 
-/* A field's name that a macro, list or let has too would change its meaning silently with the
- * next change of either: refused. */
+/* Rejects an event field that has the same name as a macro, list or let. Otherwise a later change
+ * to either declaration could silently change the meaning of the expression. */
 static void refuse_double_meaning(struct checker *ck, const struct node *n)
 {
     const struct symbol *s = sw_session_find(ck->l, n->name);
@@ -99,7 +101,8 @@ static const struct sw_type *find_local(struct checker *ck, struct node *n)
 
     for (const struct scope *s = ck->scope; s != NULL && t == NULL && !n->is_root; s = s->up) {
         t = find_in_scope(ck, n, s);
-        /* A condition on events is the same wherever it stands: it does not see loops around it. */
+        /* A condition on events cannot see the variables of enclosing loops, so that its result
+         * does not depend on where it is used. */
         if (s->kind != SCOPE_LOOP)
             break;
     }
@@ -117,7 +120,7 @@ bool sw_in_event(const struct checker *ck)
 
 /* ---- declared names -------------------------------------------------------------------------- */
 
-/* Turn n into a literal type value. */
+/* Turns `n` into a literal that denotes a type, such as the `int` in type(x) == int. */
 static const struct sw_type *as_type(struct checker *ck, struct node *n, enum sw_kind kind)
 {
     const struct sw_type *t = sw_type_simple(kind);
@@ -131,7 +134,7 @@ static const struct sw_type *as_type(struct checker *ck, struct node *n, enum sw
     return sw_check_set(n, sw_type_make(&ck->l->arena, TYPE_TYPE, t, NULL));
 }
 
-/* A macro or let: its finished tree stands in place of the name. */
+/* Replaces the name of a macro or let with an N_ALIAS node that refers to its checked tree. */
 static const struct sw_type *as_alias(struct checker *ck, struct node **slot, struct symbol *s)
 {
     struct node *n = *slot;
@@ -147,7 +150,7 @@ static const struct sw_type *as_alias(struct checker *ck, struct node **slot, st
     alias->is_linear = s->tree->root->is_linear;
     alias->is_optional = n->is_optional;
     ck->tree->nodes += s->tree->nodes;
-    /* What is split into macros may be twice as long as what is written in one piece. */
+    /* With macros expanded, an expression may have twice the usual maximum number of nodes. */
     if (ck->tree->nodes > 2 * sw_session_syntax(ck->l, NULL).nodes_max && !s->is_faulty) {
         sw_check_error(ck, n,
                        _("with its macros written out the expression has more than %u "
@@ -156,7 +159,7 @@ static const struct sw_type *as_alias(struct checker *ck, struct node **slot, st
         ck->tree->nodes = 0;
     }
     *slot = alias;
-    ck->failed |= s->is_faulty; /* which has been reported */
+    ck->failed |= s->is_faulty; /* The error was reported at the definition. */
     return sw_check_set(alias, s->is_faulty ? &sw_error_type : s->type);
 }
 
@@ -185,7 +188,8 @@ static const struct sw_type *as_symbol(struct checker *ck, struct node **slot, s
     return sw_check_set(n, s->type);
 }
 
-/* A whole name in one container; NULL when it is not declared there. */
+/* Looks up a fully qualified name and binds the node. Returns its type, or NULL if the name is not
+ * declared. */
 static const struct sw_type *find_exact(struct checker *ck, struct node **slot, struct sw_str name)
 {
     struct symbol *s = sw_session_find(ck->l, name);
@@ -207,7 +211,8 @@ static const struct sw_type *find_exact(struct checker *ck, struct node **slot, 
     return NULL;
 }
 
-/* "a.b" in container "x.y": x.y.a.b, x.a.b, a.b. */
+/* Looks up a name in the container and the namespaces around it. For "a.b" in container "x.y" it
+ * tries x.y.a.b, x.a.b and a.b. Returns NULL if none is declared. */
 static const struct sw_type *find_declared(struct checker *ck, struct node **slot)
 {
     struct sw_str in = ck->container;
@@ -260,7 +265,8 @@ const struct sw_type *sw_check_ident(struct checker *ck, struct node **slot)
 
 /* ---- selection ------------------------------------------------------------------------------- */
 
-/* Is the front of a chain of names a name of a loop or an event? */
+/* Returns true if the first component of a dotted name is a loop variable, an event variable or an
+ * event field. */
 static bool starts_local(struct checker *ck, const struct node *n)
 {
     struct node copy = *first_name(n);
@@ -279,13 +285,13 @@ static const struct sw_type *record_field(struct checker *ck, struct node *n,
     }
     n->index = (uint32_t)index;
     if (n->arg[0]->bind == BIND_EVENT && n->kind == N_SELECT) {
-        n->kind = N_IDENT; /* e.kind is the field kind of the event in hand */
+        n->kind = N_IDENT; /* Treat e.kind like the bare field name kind. */
         n->bind = BIND_FIELD;
     }
     return record->fields[index].type;
 }
 
-/* The type of `name` selected from n->arg[0]. */
+/* Returns the type of the field n->name of n->arg[0]. */
 static const struct sw_type *field_type(struct checker *ck, struct node *n)
 {
     const struct sw_type *t = sw_check_type(ck, n->arg[0]);
@@ -312,7 +318,7 @@ static const struct sw_type *field_type(struct checker *ck, struct node *n)
     return &sw_dyn;
 }
 
-/* a.b of an optional a is an optional b. */
+/* Returns the type of a.b. If a is an optional, the result is an optional too. */
 static const struct sw_type *selected(struct checker *ck, struct node *n)
 {
     const struct sw_type *t = sw_check_type(ck, n->arg[0]);
@@ -326,7 +332,7 @@ static const struct sw_type *selected(struct checker *ck, struct node *n)
     return sw_type_make(&ck->l->arena, TYPE_OPTIONAL, field, NULL);
 }
 
-/* A chain of names of which nothing is declared: one finding for all of it. */
+/* In rule mode, reports one error and returns true if no prefix of a dotted name is declared. */
 static bool is_unknown_chain(struct checker *ck, const struct node *n)
 {
     struct sw_buf name = {0};
@@ -366,7 +372,7 @@ const struct sw_type *sw_check_has(struct checker *ck, struct node **slot)
     struct node *n = *slot;
 
     if (ck->is_rules) {
-        /* has(hh.income) asks whether the value is known, like known(hh.income). */
+        /* In rule mode has(hh.income) means known(hh.income), so rewrite it to that call. */
         n->kind = N_SELECT;
         n->at = n->mark;
         sw_check_select(ck, slot);

@@ -1,9 +1,10 @@
-/* check_rules.c - what rule files may write where CEL alone would refuse.
+/* check_rules.c - the implicit conversions and unit checks of rule mode.
  *
- * Only more is accepted, nothing changes its meaning (rule-language.md 2.4): a literal takes the
- * type of what it meets (5000 beside money is an amount, "C" beside an enum one of its items,
- * "2024-01-01" beside a date a date), whole numbers meet other numbers. Units are kept on the way,
- * so that yuan are not compared with days. */
+ * The conversions only accept more expressions than CEL does; they never change the meaning of a
+ * valid one (rule-language.md 2.4). A literal takes the type of the other operand: 5000 next to
+ * money is an amount in yuan, "C" next to an enum is one of its items, and "2024-01-01" next to a
+ * date is a date. An int next to a double is converted to a double. Units are tracked so that, for
+ * example, years are not compared with days. */
 #include "lang/check.h"
 #include "lang/stream.h"
 #include <math.h>
@@ -11,7 +12,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>
 
-/* ---- words ----------------------------------------------------------------------------------- */
+/* ---- type names for diagnostics -------------------------------------------------------------- */
 
 static bool is_number_type(const struct sw_type *t)
 {
@@ -23,7 +24,7 @@ static bool is_days_unit(struct sw_str unit)
     return sw_str_is(unit, "天") || sw_str_is(unit, "日") || sw_str_is(unit, "days");
 }
 
-/* Ages of people and of houses are counted alike. */
+/* Returns true for any unit of years. Ages of people (岁) and of houses (年) are comparable. */
 static bool is_years_unit(struct sw_str unit)
 {
     return sw_str_is(unit, "岁") || sw_str_is(unit, "年") || sw_str_is(unit, "years");
@@ -83,7 +84,7 @@ const struct node *sw_literal_of(const struct node *n)
     return n->kind == N_LITERAL ? n : NULL;
 }
 
-/* Put a literal with another value where *slot was. */
+/* Replaces *slot with a new literal node that has the given value and type. */
 static void replace_literal(struct checker *ck, struct node **slot, struct sw_value value,
                             const struct sw_type *t)
 {
@@ -108,7 +109,8 @@ static struct sw_value money_literal(struct checker *ck, const struct node *n, s
     return sw_value_money((int64_t)(fabs(fen) < 9e15 ? round(fen) : 0));
 }
 
-/* The last part of the name of the field or variable whose items are asked for. */
+/* Returns the name to show in an "unknown enum item" error: the last component of the field or
+ * variable `n`, or else of the name of the enum `e`. */
 static struct sw_str owner_name(const struct node *n, const struct sw_type *e)
 {
     struct sw_str name = n->kind == N_IDENT || n->kind == N_SELECT ? n->name : e->name;
@@ -146,7 +148,8 @@ static void date_literal(struct checker *ck, struct node **slot, struct sw_value
     replace_literal(ck, slot, sw_value_date(day), sw_type_simple(SW_KDATE));
 }
 
-/* A literal as `t`; false when it cannot be one. A finding leaves TYPE_ERROR behind. */
+/* Converts a literal to type `t`. Returns false if there is no conversion between the two types. If
+ * there is one but the value is invalid, reports an error and gives the node TYPE_ERROR. */
 static bool convert_literal(struct checker *ck, struct node **slot, const struct sw_type *t,
                             const struct node *owner)
 {
@@ -176,7 +179,8 @@ static bool convert_literal(struct checker *ck, struct node **slot, const struct
 static bool convert_for(struct checker *ck, struct node **slot, const struct sw_type *t,
                         const struct node *owner);
 
-/* Both results of a condition. */
+/* Converts both branches of a ?: expression to type `t`. Returns false if either cannot be
+ * converted. */
 static bool convert_branches(struct checker *ck, struct node *n, const struct sw_type *t,
                              const struct node *owner)
 {
@@ -234,9 +238,9 @@ bool sw_rules_convert(struct checker *ck, struct node **slot, const struct sw_ty
     return convert_for(ck, slot, t, NULL);
 }
 
-/* ---- one kind for several -------------------------------------------------------------------- */
+/* ---- the common type of several operands ----------------------------------------------------- */
 
-/* How much a type decides about its neighbours. */
+/* Ranks a type for implicit conversion. Operands are converted to the highest-ranking type. */
 static int strength(const struct sw_type *t)
 {
     if (t->form == TYPE_ENUM || sw_type_is(t, SW_KMONEY) || sw_type_is(t, SW_KDATE))
@@ -286,19 +290,20 @@ static bool units_differ(const struct node *a, const struct node *b)
            !(is_years_unit(a->unit) && is_years_unit(b->unit));
 }
 
-/* Literals on either side of a comparison or sum take the other side's kind. */
+/* Converts the two operands of a comparison, sum or difference to their common type. */
 static void unify_operands(struct checker *ck, struct node *n)
 {
     bool mixed = is_number_type(n->arg[0]->type) && is_number_type(n->arg[1]->type);
     bool ordered = sw_op_precedence(n->op) == 3 && n->op != OP_EQ && n->op != OP_NE;
 
-    /* Ordering whole numbers with others is exact as it is. */
+    /* The evaluator orders ints against doubles exactly, so no conversion is needed. */
     if (mixed && ordered && sw_literal_of(n->arg[0]) == NULL && sw_literal_of(n->arg[1]) == NULL)
         return;
     sw_rules_common(ck, n->arg, 2);
 }
 
-/* max(), min(), avg() and latest() of no events are unknown: the author should say what then. */
+/* Warns if an operand is max(), min(), avg() or latest() without .orValue(). These are unknown when
+ * there are no events, so the author should give a default. */
 static void warn_of_empty(struct checker *ck, const struct node *shown)
 {
     const struct node *n = shown;
@@ -329,8 +334,9 @@ static bool promote_relation(struct checker *ck, struct node *n)
     return true;
 }
 
-/* The list literal that *slot is, made this expression's own so that it can be changed: a named
- * list as elements of type `t`, a macro's list copied. NULL: it is no literal. */
+/* Replaces *slot with a list literal whose elements the caller may convert, and returns it. A named
+ * list is instantiated with element type `t`; any other list literal is copied, since a macro may
+ * share it. Returns NULL if *slot is not a list literal. */
 static struct node *private_list(struct checker *ck, struct node **slot, const struct sw_type *t)
 {
     const struct node *n = *slot;
@@ -350,7 +356,8 @@ static struct node *private_list(struct checker *ck, struct node **slot, const s
     for (uint32_t i = 0; i < n->n_args; i++) {
         list->arg[i] = SW_ARENA_NEW(&ck->l->arena, struct node);
         *list->arg[i] = *n->arg[i];
-        /* Inside a macro's text the elements stand elsewhere: findings show the macro's name. */
+        /* The offsets of a macro's elements refer to another text, so point diagnostics at the
+         * macro's name instead. */
         if (n != *slot)
             list->arg[i]->start = list->arg[i]->at = list->arg[i]->mark = (*slot)->start;
     }
@@ -358,7 +365,8 @@ static struct node *private_list(struct checker *ck, struct node **slot, const s
     return list;
 }
 
-/* The elements of a list literal, or of a named list, become what the left side is. */
+/* For `x in list`, converts the elements of a list literal or named list to the type of x. Returns
+ * false after reporting an error. */
 static bool promote_in(struct checker *ck, struct node *n)
 {
     const struct sw_type *left = sw_check_type(ck, n->arg[0]);
@@ -449,7 +457,8 @@ bool sw_rules_promote(struct checker *ck, struct node *n)
 
 /* ---- named lists ----------------------------------------------------------------------------- */
 
-/* The type of a list's entries as they are written: numbers when all are, else texts. */
+/* Infers the element type of a named list: int or double if all entries are numbers, otherwise
+ * string. */
 static const struct sw_type *written_type(const struct symbol *s)
 {
     enum sw_kind kind = SW_KINT;
@@ -467,7 +476,7 @@ static const struct sw_type *written_type(const struct symbol *s)
     return sw_type_simple(s->n_entries == 0 ? SW_KSTRING : kind);
 }
 
-/* One entry as `t`; SW_KERROR when it is none. */
+/* Parses one entry of a named list as type `t`. Returns an SW_KERROR value if it is invalid. */
 static struct sw_value entry_value(struct sw_str text, const struct sw_type *t)
 {
     int64_t whole;
@@ -507,7 +516,7 @@ static void bad_entry(struct checker *ck, const struct sw_text *entry, const str
     sw_buf_free(&word);
 }
 
-/* A named list whose entries fitted one enum was asked for items of another. */
+/* Reports that a named list of items of one enum is used where another type is required. */
 static void wrong_list(struct checker *ck, const struct node *n, const struct symbol *s,
                        const struct sw_type *t)
 {
@@ -515,7 +524,8 @@ static void wrong_list(struct checker *ck, const struct node *n, const struct sy
                       SW_STR_ARG(s->fits->name), SW_STR_ARG(t->name));
 }
 
-/* The entries as `t`; false when one is none. What is wrong with a list is told once. */
+/* Fills `list` with the entries of the named list `s`, parsed as type `t`. Returns false if any
+ * entry is invalid. Invalid entries are reported only at the first use of the list. */
 static bool convert_entries(struct checker *ck, struct node *list, struct symbol *s,
                             const struct sw_type *t)
 {

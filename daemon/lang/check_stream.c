@@ -1,9 +1,10 @@
-/* check_stream.c - chains that read events: S.within(…).where(…).sum(f).
+/* check_stream.c - type checking of method chains on event streams, such as
+ * S.within(…).where(…).sum(f).
  *
- * Every step is checked here for its arguments; plan.c turns a checked chain into a read. The
- * condition of where() sees the fields of one event and what does not change from event to event;
- * neither today nor other streams, so that the day on which an event comes in or drops out is
- * known from its own day alone. */
+ * This file checks the arguments of each step; plan.c then turns the chain into a stream read. The
+ * condition of where() may use the fields of one event and values that are the same for all events,
+ * but not `today` or other streams. This ensures that the days on which an event starts and stops
+ * counting can be computed from the event's own dates. */
 #include "lang/check.h"
 #include "lang/stream.h"
 #include <math.h>
@@ -12,7 +13,7 @@
 struct step_rule {
     const char *name;
     enum step step;
-    uint32_t least, most; /* arguments behind the receiver */
+    uint32_t least, most; /* Allowed number of arguments, not counting the receiver. */
     bool of_groups;
     const struct sw_type *(*check)(struct checker *ck, struct node *n);
 };
@@ -36,7 +37,8 @@ static bool is_number(const struct sw_type *t)
     return sw_type_is(t, SW_KINT) || sw_type_is(t, SW_KDOUBLE);
 }
 
-/* A number that is known when the rules are loaded: written out in range, or a variable. */
+/* Checks that a number is a variable, or a whole-number literal from `least` to `most`. Reports an
+ * error and returns false otherwise. */
 static bool is_fixed(struct checker *ck, const struct node *n, int64_t least, int64_t most)
 {
     const struct node *literal = sw_literal_of(n);
@@ -74,7 +76,7 @@ static bool is_days(struct checker *ck, const struct node *call, const struct no
     return is_fixed(ck, days->arg[0], 0, SW_WINDOW_DAYS_MAX);
 }
 
-/* between(a, b) of numbers written out. */
+/* Returns true if between(a, b) has int literals with a >= b, so that no event can match. */
 static bool is_empty(const struct node *n)
 {
     const struct node *from = sw_literal_of(behind_alias(n->arg[1])->arg[0]);
@@ -99,7 +101,7 @@ static const struct sw_type *window(struct checker *ck, struct node *n)
     return good ? stream_of(n) : &sw_error_type;
 }
 
-/* Steps that look at the field in which a stream tells an event's last day. */
+/* Checks open() and ends_within(), which require the stream to declare an end date field. */
 static const struct sw_type *by_end(struct checker *ck, struct node *n)
 {
     const struct sw_stream_decl *stream = stream_of(n)->stream;
@@ -160,7 +162,8 @@ static const struct sw_type *where(struct checker *ck, struct node *n)
     return condition(ck, &n->arg[1], &scope) ? stream_of(n) : &sw_error_type;
 }
 
-/* The field that a bare name means; -1 after a finding. */
+/* Returns the index of the stream's field that the identifier `n` names, or -1 after reporting an
+ * error. */
 static int32_t key_field(struct checker *ck, const struct node *n,
                          const struct sw_stream_decl *stream)
 {
@@ -177,7 +180,8 @@ static int32_t key_field(struct checker *ck, const struct node *n,
     return -1;
 }
 
-/* The stream that ends events: a declared one, perhaps with a condition. */
+/* Checks the first argument of unless(), which must be a stream with optional where() steps.
+ * Returns that stream, or NULL after an error. */
 static const struct sw_stream_decl *ending_stream(struct checker *ck, struct node **slot)
 {
     const struct sw_type *t = sw_check_node(ck, slot);
@@ -269,7 +273,8 @@ static const struct sw_type *by_month(struct checker *ck, struct node *n)
 
 /* ---- folds ----------------------------------------------------------------------------------- */
 
-/* What kinds a fold can be made of, and what comes out. */
+/* Returns the result type of aggregating values of type `of`, or NULL if this aggregate does not
+ * accept that type. */
 static const struct sw_type *fold_type(enum step fold, const struct sw_type *of)
 {
     bool amount = is_number(of) || sw_type_is(of, SW_KMONEY);
@@ -285,7 +290,8 @@ static const struct sw_type *fold_type(enum step fold, const struct sw_type *of)
     }
 }
 
-/* The value that each event gives: the fold's argument, or what .map() in front of it made. */
+/* Checks the per-event value of an aggregate and returns the aggregate's type. The value is the
+ * argument *slot, or the result of a preceding .map() if `slot` is NULL. */
 static const struct sw_type *fold_over(struct checker *ck, struct node *n, enum step fold,
                                        struct node **slot, const struct sw_type *stream)
 {
@@ -437,7 +443,7 @@ const struct sw_type *sw_stream_call(struct checker *ck, struct node *n)
     return sw_check_set(n, rule->check(ck, n));
 }
 
-/* ---- plain macros on streams ----------------------------------------------------------------- */
+/* ---- CEL's list macros applied to streams ---------------------------------------------------- */
 
 static const struct sw_type *projection(struct checker *ck, struct node *n, struct scope *scope)
 {
@@ -475,7 +481,6 @@ const struct sw_type *sw_stream_loop(struct checker *ck, struct node **slot)
 
 /* ---- inside groups --------------------------------------------------------------------------- */
 
-/* sum(f), count() … in the condition of groups; NULL: another function. */
 const struct sw_type *sw_group_value(struct checker *ck, struct node *n, struct scope *scope)
 {
     const struct step_rule *rule = find_step(n->name, false);

@@ -1,11 +1,12 @@
-/* code.h - compiled expressions and stream reads. Private to lang.
+/* code.h - the compiled form of expressions and stream reads. Private to lang.
  *
  *   tree ──► emit.c ──► struct code (instructions, constants) ──► verify.c ──► vm.c
  *              └─ plan.c ──► struct read, one per distinct read of a session ──► read.c
  *
- * Invariants, checked by verify.c for every code that is kept: jumps lead ahead, only LOOP leads
- * back, to its own NEXT; every register is written before it is read; every path ends in RETURN.
- * So evaluation ends, and its cost is the code's length but for loops and reads, which count. */
+ * verify.c checks these invariants for all emitted code: jumps go forward, except that LOOP jumps
+ * back to just after its own NEXT; every register is written before it is read; and every path ends
+ * in RETURN. Evaluation therefore terminates. Its cost is the length of the code, plus loop
+ * iterations and stream reads, which are charged to the budget as they happen. */
 #ifndef LANG_CODE_H
 #define LANG_CODE_H
 
@@ -14,27 +15,31 @@
 #include "lang/session.h"
 #include "lang/stream.h"
 
+/* One bytecode instruction; ops.h describes the operands. */
 struct ins {
     uint8_t op, a;
     uint16_t b, c, d;
 };
 
-/* Where a value operand lies: three bits of space, thirteen of number above them. The spaces are
- * the pointers that a frame begins with: its banks and the evaluator's own behind them. */
+/* The address spaces of value operands. An operand has its space in the low 3 bits and an index in
+ * the upper 13 bits. The space selects one of the pointers at the start of struct sw_frame: first
+ * the variable banks, then the evaluator's own arrays. */
 enum space { IN_BANK, IN_REGISTER = SW_BANKS, IN_CONSTANT, IN_EVENT, IN_GROUP };
 
 #define SW_OPERAND(space, index) ((uint16_t)((unsigned)(index) << 3 | (unsigned)(space)))
 #define SW_OPERAND_SPACE(o)      ((o)&7U)
 #define SW_OPERAND_INDEX(o)      ((unsigned)(o) >> 3)
 
-/* NEXT and LOOP: b is one when the element's fields are to lie IN_GROUP (a list of records, not
- * inside a read), c then one more than the source that is named when a field is missing. */
+/* Operands of NEXT and LOOP: b is 1 if the fields of the current element are to be mapped into the
+ * IN_GROUP space, which is done for a list of records outside a stream read. c is then 1 + the
+ * source number to report when a field is missing. */
 
-/* The pointer to a space of a frame; spaces behind the banks are set by the evaluator. */
+/* The frame's base pointer for one of the evaluator's own spaces (IN_REGISTER and later). */
 #define SW_SPACE(f, space) ((f)->own[(space)-SW_BANKS])
 
 enum { CODE_MAX = 4096, REGISTERS_MAX = 250, GROUP_VALUES_MAX = 8, FIELDS_BOUND_MAX = 64 };
 
+/* The bytecode of one expression, with the constants and native functions that it refers to. */
 struct code {
     const struct ins *ins;
     const struct sw_value *constant;
@@ -42,69 +47,80 @@ struct code {
     uint32_t n_ins, n_constants, n_natives, n_registers;
 };
 
-/* A number of days or months: written out, or a variable's value. */
+/* A number of days or months, given as a literal or as a variable. */
 struct amount {
     bool is_variable;
-    uint16_t operand; /* the variable */
-    int32_t value;    /* of a variable the most it can be */
+    uint16_t operand; /* Location of the variable, if `is_variable`. */
+    int32_t value;    /* The literal's value, or the variable's upper bound. */
 };
 
+/* One time window of a read, such as within(days(30)). */
 struct window {
     enum step step;
-    struct amount from, to; /* within n: to; older_than n: from; between a, b: both */
-    int32_t month, day;     /* STEP_PERIOD, STEP_YEAR: the instance's first day */
+    /* Days before today: within() sets `to`, older_than() sets `from`, and between() sets both. For
+     * ends_within(), `to` is days after today. */
+    struct amount from, to;
+    int32_t month, day; /* First day of the yearly period, for STEP_PERIOD and STEP_YEAR. */
 };
 
 enum { WINDOWS_MAX = 6, ENDINGS_MAX = 3, WHERES_MAX = 6 };
 
-/* S.unless(T, key) */
+/* A compiled S.unless(T, key) step: an event of S stops counting once a matching event of T
+ * follows. `stream` is the id of T. */
 struct ending {
     uint16_t stream;
     uint32_t source;
-    int16_t key, other_key; /* field of S and of T; -1: any event of T ends any of S */
+    /* Index of the key field in S and in T, or -1 if any event of T ends any event of S. */
+    int16_t key, other_key;
     uint64_t need;
     struct code *where[WHERES_MAX];
     uint8_t n_wheres;
 };
 
-/* One value folded from events. */
+/* An aggregate over events, such as sum(f) or count(). */
 struct folding {
     enum step fold;
-    enum sw_kind kind;  /* of each event's value */
-    int16_t field;      /* -1: see code; a fold without argument uses neither */
-    struct code *value; /* what each event gives when it is more than a field */
+    enum sw_kind kind; /* Kind of the per-event value. */
+    /* Index of the aggregated field; -1 if `value` is used or there is no argument. */
+    int16_t field;
+    struct code *value; /* Code for the per-event value if it is not just a field; else NULL. */
 };
 
-/* One distinct read of a stream. Reads are compared by content, so equal ones are one. */
+/* A compiled chain of stream methods, ending in an aggregate. Reads are compared by content, and
+ * equal reads are stored once per session. */
 struct read {
-    /* what every read looks at, in one line of the cache */
+    /* The members that every evaluation uses come first, to share a cache line. */
     uint64_t need;
     uint16_t stream;
     bool partial;
-    uint8_t by; /* STEP_NONE, STEP_BY, STEP_BY_MONTH */
+    uint8_t by; /* Grouping: STEP_NONE, STEP_BY or STEP_BY_MONTH. */
     uint8_t n_windows, n_wheres, n_endings, n_group;
-    uint32_t source;   /* what is missing when the result is unknown for want of events */
-    int32_t retention; /* days that all its events are kept, 0: for good */
+    uint32_t source; /* Source number to report as missing when the result is unknown. */
+    /* Shortest retention period of the streams read, in days; 0 for no limit. */
+    int32_t retention;
     uint32_t n_fields;
-    int16_t end; /* the field with an event's last day, when a window asks for it; else -1 */
-    int16_t key; /* of groups */
+    int16_t end; /* Index of the end date field if a window uses it, otherwise -1. */
+    int16_t key; /* Index of the field to group by, for STEP_BY. */
     struct folding folding;
     struct code *where[WHERES_MAX];
     struct window window[WINDOWS_MAX];
     struct ending ending[ENDINGS_MAX];
-    /* groups */
+    /* The next three members are used only by grouped reads. */
     struct amount months;
-    struct folding group[GROUP_VALUES_MAX]; /* values 1 … of a group; value 0 is its key */
+    /* Aggregates computed per group. group[i] is group value i + 1; value 0 is the key. */
+    struct folding group[GROUP_VALUES_MAX];
     struct code *condition;
-    uint32_t number;         /* in struct sw_lang.read */
-    const struct node *fold; /* of the first chain that asked for it, for showing it */
+    uint32_t number; /* Index of this read in sw_lang.read. */
+    /* Syntax tree of the first chain that needed this read, for display. */
+    const struct node *fold;
 };
 
-/* What a program looks at: sorted, each once. */
+/* The streams, variables, rules and reads that a program depends on. Each array is sorted and has
+ * no duplicates. */
 struct uses {
     uint16_t *stream;
     uint16_t *absence;
-    uint32_t *wait; /* see sw_prog_waits() */
+    uint32_t *wait; /* Absences with their preconditions; see sw_prog_waits(). */
     uint32_t *slot[SW_BANKS];
     uint32_t *rule;
     uint32_t *read;
@@ -115,22 +131,30 @@ struct sw_prog {
     const struct sw_lang *l;
     const struct sw_type *type;
     struct code code;
-    const struct node *root; /* what it was made of, for reading it back; NULL: a template */
+    const struct node *root; /* Checked syntax tree, for the read-back; NULL for a template. */
     struct uses uses;
     bool is_daily;
-    const struct sw_prog_part *subexpr; /* of a condition, when the session explains */
+    /* Subexpressions of a condition; see sw_lang_explain(). */
+    const struct sw_prog_part *subexpr;
     size_t n_subexprs;
 };
 
-/* Text of the code, one instruction per line; appended to `out`. */
+/* Appends a disassembly of the code to `out`, one instruction per line. */
 void sw_code_put(const struct code *code, struct sw_buf *out);
-/* NULL, or which invariant is broken where. */
+/* Checks the invariants listed at the top of this file. `n_reads` is the number of reads in the
+ * session. Returns NULL if they hold; otherwise returns a static message and stores the index of
+ * the offending instruction in *where. */
 const char *sw_code_verify(const struct code *code, size_t n_reads, uint32_t *where);
+/* Returns the four letters that describe an instruction's operands; see ops.h. */
 const char *sw_op_operands(enum op_code op);
 
 /* ---- evaluation: vm.c, read.c ---------------------------------------------------------------- */
 
+/* Executes verified code and returns its result. Returns an error value if the frame's budget runs
+ * out. */
 struct sw_value sw_vm_run(struct sw_frame *f, const struct code *code);
+/* Returns the result of shared read `number`, computing it if this frame has not done so yet.
+ * Lowers f->horizon to the first day on which the result may change. */
 struct sw_value sw_vm_read(struct sw_frame *f, uint32_t number);
 
 #endif

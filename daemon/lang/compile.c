@@ -1,4 +1,5 @@
-/* compile.c - texts to programs: parse, check, emit. */
+/* compile.c - the compiler's entry points, which run the parser, the type checker and the emitter
+ * on an expression or a template. */
 #include "lang/emit.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -42,7 +43,8 @@ struct sw_prog *sw_lang_compile_as(struct sw_lang *l, struct sw_text text, const
 
 enum { PARTS_MAX = 64 };
 
-/* The byte where "{{" or "}}" begins at or behind `from`; the text's length when it does not. */
+/* Returns the offset of the first doubled `c` ("{{" or "}}") at or after `from`, or the length of
+ * `s` if there is none. */
 static size_t find_pair(struct sw_str s, size_t from, char c)
 {
     for (size_t i = from; i + 1 < s.n; i++) {
@@ -58,7 +60,8 @@ static void template_error(struct sw_diag *diag, const struct sw_text *text, siz
     sw_diag_add(diag, SW_ERROR, sw_text_place(text, (uint32_t)at), "%s", why);
 }
 
-/* The expression between two pairs of braces; NULL after a finding. */
+/* Parses and checks the expression in bytes [from, to) of a template. Returns NULL after an
+ * error. */
 static const struct tree *parse_placeholder(struct sw_lang *l, const struct sw_text *text,
                                             size_t from, size_t to, struct sw_diag *diag)
 {
@@ -74,7 +77,8 @@ static const struct tree *parse_placeholder(struct sw_lang *l, const struct sw_t
     return sw_check_tree(l, tree, NULL, NULL, diag) ? tree : NULL;
 }
 
-/* Cut the text into parts; false after a finding. */
+/* Splits a template into literal texts and checked expressions, and counts them in *n. Returns
+ * false after an error. */
 static bool split_template(struct sw_lang *l, const struct sw_text *text,
                            struct template_part *parts, size_t *n, struct sw_diag *diag)
 {

@@ -1,9 +1,11 @@
-/* emit.c - from a checked tree to code.
+/* emit.c - generates bytecode from a checked tree.
  *
- * Registers are a stack: a node's temporaries are free again when it is done. Literals and calls
- * of constants are constants; variables, event fields and loop variables are read where they lie.
- * Typed instructions are a guess by the checker that the evaluator verifies with one comparison of
- * kinds, so a wrong guess costs time, never a wrong result. */
+ * Registers are allocated as a stack, so a node's temporaries are freed when the node is finished.
+ * Literals and calls with constant arguments are folded into constants. Variables, event fields and
+ * loop variables are read in place.
+ *
+ * Type-specific instructions are chosen from the static types, but the evaluator still compares the
+ * kinds of the operands. A wrong choice therefore costs time and never gives a wrong result. */
 #include "lang/emit.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -208,7 +210,8 @@ static uint16_t register_operand(uint8_t r)
     return SW_OPERAND(IN_REGISTER, r);
 }
 
-/* What an identifier stands for, where it lies. */
+/* Returns the operand for an identifier. Emits an instruction only for `today` and for variables in
+ * yuan, which must be converted to money. */
 static uint16_t ident_operand(struct emitter *e, const struct node *n)
 {
     uint16_t o;
@@ -238,7 +241,7 @@ static uint16_t ident_operand(struct emitter *e, const struct node *n)
     return sw_emit_constant(e, sw_value_error(N_("no such variable")));
 }
 
-/* A field of the element in hand. */
+/* Returns true if the node selects a field of the loop element that is mapped into IN_GROUP. */
 static bool is_element_field(const struct emitter *e, const struct node *n)
 {
     return e->element != NULL && n->kind == N_SELECT && n->arg[0]->kind == N_IDENT &&
@@ -278,7 +281,7 @@ uint16_t sw_emit_plain(struct emitter *e, const struct node *n)
     return register_operand(r);
 }
 
-/* target.name as native functions see it. */
+/* Implements target.name as a native function; the arguments are the target and the name. */
 static struct sw_value fn_select(struct native *c, const struct sw_value *arg, uint32_t n)
 {
     (void)n;
@@ -371,7 +374,7 @@ void sw_emit_into(struct emitter *e, const struct node *n, uint8_t r)
     e->top = top;
 }
 
-/* ---- whole codes ----------------------------------------------------------------------------- */
+/* ---- complete code objects ------------------------------------------------------------------- */
 
 static const void *arena_copy(struct sw_arena *arena, const void *p, size_t n, size_t size)
 {
@@ -389,7 +392,8 @@ static void end_emitter(struct emitter *e)
     free((void *)e->native);
 }
 
-/* Terms come in pairs: that of && is even, that of || odd. */
+/* Returns true for the instructions that implement a term of && or ||. In ops.h they come in pairs,
+ * with the && variant first. */
 static bool is_term(const struct ins *i)
 {
     return i->op >= I_AND && i->op <= I_OR_NE_F;
@@ -400,9 +404,9 @@ static bool is_or(const struct ins *i)
     return (i->op - I_AND) % 2 == 1;
 }
 
-/* Where a term that decides goes on: past an enclosing && or || to which its outcome adds nothing,
- * and out of the code at once where that is all that is left to do. So does the last term of all,
- * whatever comes out. */
+/* Optimises the jumps taken by terms that decide their && or ||. A jump skips an enclosing term of
+ * the opposite operator, which the result cannot affect. A jump to the final RETURN becomes
+ * SW_AT_END, or SW_AT_LAST for the last term, so that the VM returns directly. */
 static void shorten_jumps(struct emitter *e)
 {
     for (size_t n = 0; n < e->n_ins; n++) {
@@ -419,7 +423,8 @@ static void shorten_jumps(struct emitter *e)
     }
 }
 
-/* Close the code with the value of operand `o`; false after a finding. */
+/* Ends the code with a RETURN of operand `o`, copies it into the session's arena, verifies it and
+ * frees the emitter's buffers. Returns false if an error was reported. */
 static bool finish(struct emitter *e, uint16_t o, struct code *out)
 {
     uint32_t where = 0;
@@ -468,7 +473,8 @@ static bool values_equal(struct sw_value a, struct sw_value b)
 {
     if (a.kind != b.kind || a.enum_id != b.enum_id)
         return false;
-    /* 1.0 and NaN by their bits: what matters is that the code does the same. */
+    /* Compare doubles and errors by their bits, so that NaN equals NaN and 0.0 differs from
+     * -0.0. */
     return a.kind == SW_KDOUBLE || a.kind == SW_KERROR ? a.u == b.u : sw_value_equal(a, b);
 }
 
@@ -537,7 +543,8 @@ static void store_uses(struct sw_arena *arena, struct collector *c, struct sw_pr
     free(c->reads.at);
 }
 
-/* Mark an enum's item as such, so that it can be shown without its static type. */
+/* If the node is an enum, emits code that stores the enum's id in the value, so that the value can
+ * be printed without its static type. Returns the operand to use. */
 static uint16_t tagged(struct emitter *e, const struct node *n, uint16_t o)
 {
     uint8_t r;

@@ -1,102 +1,139 @@
-/* emit.h - what the parts of the emitter share. Private to lang. */
+/* emit.h - declarations shared by the files of the bytecode emitter. Private to lang.
+ *
+ * If an expression exceeds a limit, the emitter reports one error, sets `failed` and carries on
+ * with dummy values, so callers need not check each step. */
 #ifndef LANG_EMIT_H
 #define LANG_EMIT_H
 
 #include "lang/check.h"
 #include "lang/code.h"
 
-/* A set of numbers that grows. */
+/* A sorted, growable set of numbers. */
 struct number_set {
     uint32_t *at;
     size_t n, cap;
 };
 
-/* What one program looks at, collected over its code and the reads it needs. */
+/* Collects the dependencies of a program, including those of its stream reads, during emission. */
 struct collector {
     struct number_set streams, absences, waits, rules, reads, slots[SW_BANKS];
     bool is_daily;
 };
 
-/* Jumps to a place that is not known yet, linked through their targets. */
+/* A jump target that is not known yet. The jumps to it form linked lists through their target
+ * operands until sw_emit_here() patches them. */
 struct label {
-    uint16_t by_d, by_c; /* 1 + the last instruction whose d, whose c is open; 0: none */
+    /* Heads of the lists of unpatched d and c operands: 1 + an instruction index, or 0 if empty. */
+    uint16_t by_d, by_c;
 };
 
+/* The state of the emitter for one struct code. */
 struct emitter {
     struct sw_lang *l;
-    const struct tree *tree; /* whose place is shown when something is too large */
+    const struct tree *tree; /* Gives the position for "too large" errors. */
     struct sw_diag *diag;
     struct collector *uses;
     struct ins *ins;
     struct sw_value *constant;
     sw_native **native;
     size_t n_ins, cap_ins, n_constants, cap_constants, n_natives, cap_natives;
-    uint32_t top, most;          /* registers in use, and ever */
-    struct read *groups;         /* while emitting a condition of groups: where its values go */
-    bool is_inner;               /* code of a read */
-    const struct local *element; /* of the loop whose element's fields lie IN_GROUP */
+    uint32_t top, most; /* Number of registers in use now, and the maximum so far. */
+    /* While emitting a condition on groups: the read that collects its aggregates. */
+    struct read *groups;
+    bool is_inner; /* True while emitting code that runs inside a stream read. */
+    /* The loop variable whose fields are mapped into IN_GROUP, or NULL. */
+    const struct local *element;
     bool failed;
 };
 
 /* ---- instructions ---------------------------------------------------------------------------- */
 
+/* Appends an instruction and returns it, so that the caller can set operand d. The pointer is valid
+ * until the next instruction is appended. */
 struct ins *sw_emit(struct emitter *e, enum op_code op, uint8_t a, uint16_t b, uint16_t c);
-uint8_t sw_emit_register(struct emitter *e, uint32_t n);  /* the first of n new ones */
-void sw_emit_jump(struct emitter *e, struct label *to);   /* by d of the last instruction */
-void sw_emit_jump_c(struct emitter *e, struct label *to); /* by its c */
+/* Allocates `n` consecutive registers and returns the first. Restoring e->top frees them. */
+uint8_t sw_emit_register(struct emitter *e, uint32_t n);
+/* Makes operand d of the last instruction jump to the label. */
+void sw_emit_jump(struct emitter *e, struct label *to);
+/* Makes operand c of the last instruction jump to the label. */
+void sw_emit_jump_c(struct emitter *e, struct label *to);
+/* Places the label at the next instruction and patches all jumps to it. */
 void sw_emit_here(struct emitter *e, struct label *l);
-uint16_t sw_emit_constant(struct emitter *e, struct sw_value v); /* an operand */
+/* Adds a constant unless it is already present, and returns an operand that refers to it. */
+uint16_t sw_emit_constant(struct emitter *e, struct sw_value v);
+/* Adds a native function unless it is already present, and returns its index. */
 uint16_t sw_emit_native(struct emitter *e, sw_native *f);
-/* The stream's silence counts for who has events of the stream `of`; 0: for everybody. */
+/* Records that an absence of events in `stream` can make the program true. If `of` is not 0, this
+ * applies only to subjects that have events in the stream with id `of`. */
 void sw_emit_absence(struct emitter *e, uint32_t stream, uint32_t of);
 
 /* ---- nodes ----------------------------------------------------------------------------------- */
 
-/* The value of a node in register r. Of one that grows from day to day it keeps the slope. */
+/* Emits code that computes a node into register `r`. The value retains its slope (its change per
+ * day; see vm_day.c). */
 void sw_emit_into(struct emitter *e, const struct node *n, uint8_t r);
-/* The value of a node, where it is or in a new register; as sw_emit_into() about slopes. */
+/* Returns an operand for a node's value. Constants, variables and fields are used in place; other
+ * nodes are computed into a new register. The value retains its slope. */
 uint16_t sw_emit_value(struct emitter *e, const struct node *n);
-/* The same, for whoever cannot follow a slope: notes that tomorrow may differ. */
+/* Like sw_emit_value(), for consumers that cannot track a slope. If the value changes from day to
+ * day, the emitted code records that the result may differ tomorrow. */
 uint16_t sw_emit_plain(struct emitter *e, const struct node *n);
-/* Is the node known now? *out then. */
+/* Tries to evaluate a node at compile time. Returns true and sets *out if it is constant. */
 bool sw_emit_folds(struct emitter *e, const struct node *n, struct sw_value *out);
-void sw_emit_call(struct emitter *e, const struct node *n, uint8_t r);  /* emit_call.c */
-void sw_emit_logic(struct emitter *e, const struct node *n, uint8_t r); /* emit_logic.c */
-/* One term of && or || gathered in acc; on to `decided` when it decides. */
+/* Emits an operator, a function call or a stream read, with the result in register `r`. */
+void sw_emit_call(struct emitter *e, const struct node *n, uint8_t r);
+/* Emits a chain of && or || terms, with the result in register `r`. */
+void sw_emit_logic(struct emitter *e, const struct node *n, uint8_t r);
+/* Emits one term of an && or || chain that accumulates in register `acc`. The code jumps to
+ * `decided` if the term determines the result. */
 void sw_emit_term(struct emitter *e, const struct node *n, uint8_t acc, bool is_and,
                   struct label *decided);
-/* A relation that has an instruction of its own, as value (or as term, see emit_logic.c). */
+/* Emits a comparison into register `r` using a specialised instruction. Returns false, emitting
+ * nothing, if there is no such instruction for the operand types. */
 bool sw_emit_relation(struct emitter *e, const struct node *n, uint8_t r);
-void sw_emit_loop(struct emitter *e, const struct node *n, uint8_t r); /* emit_loop.c */
-/* source + 1 of the variable or stream a node's value comes out of, 0: of none. */
+/* Emits a list macro such as exists() or map(), with the result in register `r`. */
+void sw_emit_loop(struct emitter *e, const struct node *n, uint8_t r);
+/* Returns 1 + the source number of the variable or stream that a node's value is derived from, or 0
+ * if there is none. */
 uint32_t sw_emit_source(const struct node *n);
-/* The kind every value of a node has, SW_KERROR: not one. */
+/* Returns the kind of a node's values if its type is a scalar or an enum, otherwise SW_KERROR. */
 enum sw_kind sw_kind_of(const struct node *n);
 
-/* ---- whole codes: emit.c, plan.c ------------------------------------------------------------- */
+/* ---- complete code objects and programs ------------------------------------------------------ */
 
-/* A code of its own for a condition or value inside a read. NULL after a finding. */
+/* Compiles a condition or value inside a stream read into separate code, which the session owns.
+ * `groups` is the read if `n` is a condition on groups, otherwise NULL. Returns NULL after an
+ * error. */
 struct code *sw_emit_inner(struct emitter *outer, const struct node *n, struct read *groups);
-/* Value number of sum(f), count() … in a condition of groups; 0 after a finding. */
+/* Adds an aggregate such as sum(f) to the grouped read e->groups. Returns its index in the IN_GROUP
+ * space (1 or more), or 0 after an error. */
 uint32_t sw_plan_group_value(struct emitter *e, const struct node *n);
-/* The shared read that a fold at the end of a chain is; UINT32_MAX after a finding. */
+/* Compiles the chain of stream methods that ends in the aggregate `fold`. Returns the number of the
+ * shared read, or UINT32_MAX after an error. */
 uint32_t sw_plan_read(struct emitter *e, const struct node *fold);
+/* Returns true if both have the same instructions, constants and functions, or are both NULL. */
 bool sw_code_equal(const struct code *a, const struct code *b);
-void sw_set_add(struct number_set *set, uint32_t number); /* kept sorted, each once */
+/* Inserts a number into the set unless it is already present. */
+void sw_set_add(struct number_set *set, uint32_t number);
+/* Compiles a checked tree into a program, which the session owns. Returns NULL after reporting an
+ * error to `diag`. */
 struct sw_prog *sw_emit_program(struct sw_lang *l, const struct tree *tree, struct sw_diag *diag);
-/* parts.c: what the condition is made of, as programs of their own. */
+/* Compiles each subexpression of a condition as a separate program and attaches them to `p`. */
 void sw_subexprs_build(struct sw_lang *l, const struct tree *tree, struct sw_prog *p,
                        struct sw_diag *diag);
 
-/* The parts of a template: texts and expressions, in order. */
+/* One part of a template: either literal text or an expression. */
 struct template_part {
     struct sw_str text;
-    const struct tree *tree; /* NULL: text */
+    const struct tree *tree; /* The expression, or NULL for literal text. */
 };
+/* Compiles the parts of a template into a program that concatenates them. The session owns the
+ * program. Returns NULL after reporting an error to `diag`. */
 struct sw_prog *sw_emit_template(struct sw_lang *l, const struct template_part *parts, size_t n,
                                  struct sw_diag *diag);
 
-/* silence.c: add the streams whose silence makes a condition (negated: its opposite) true. */
+/* Records the streams in which an absence of events can make the condition `n` true (or false, if
+ * `negated`). See absence.c. */
 void sw_collect_absences(struct emitter *e, const struct node *n, bool negated);
 
 #endif

@@ -1,4 +1,4 @@
-/* emit_call.c - operators and functions. */
+/* emit_call.c - generates bytecode for operators and function calls. */
 #include "lang/emit.h"
 #include <shouwang/base/i18n.h>
 
@@ -41,7 +41,8 @@ static bool emit_arithmetic(struct emitter *e, const struct node *n, uint8_t r)
     return false;
 }
 
-/* Sums and relations of what grows by itself from day to day. */
+/* Emits a sum, difference or comparison with an operand that changes from day to day, such as
+ * `today`. Returns false, emitting nothing, for any other node. */
 static bool emit_daily(struct emitter *e, const struct node *n, uint8_t r)
 {
     bool relation = sw_op_precedence(n->op) == 3 && n->op != OP_IN;
@@ -154,7 +155,8 @@ static void emit_read(struct emitter *e, const struct node *n, uint8_t r)
     sw_emit(e, I_READ, r, (uint16_t)(number == UINT32_MAX ? 0 : number), 0);
 }
 
-/* Rule mode's functions that are no natives. */
+/* Emits the rule-mode functions that are not called through the table in std.c. Returns false,
+ * emitting nothing, for any other function. */
 static bool emit_own(struct emitter *e, const struct node *n, uint8_t r)
 {
     if (n->fn != NULL && !(n->is_member && sw_str_is(n->name, "orValue")))

@@ -1,15 +1,17 @@
-/* emit_logic.c - conditions: && and || as accumulators, relations as their terms.
+/* emit_logic.c - generates bytecode for &&, || and comparisons.
  *
- * a && b && c gathers its terms in one register: true at first, false and done as soon as a term is
- * false, unknown or an error when a term is that and no later one is false. So a decided condition
- * costs one instruction per term it looked at, and neither unknown nor errors need jumps. */
+ * The terms of a && b && c accumulate in one register, which starts as true. A false term sets it
+ * to false and skips the remaining terms. An unknown or error term is stored in it, and is the
+ * result unless a later term is false. || works the same way with true and false swapped. Each
+ * evaluated term thus costs one instruction, and unknowns and errors need no extra jumps. */
 #include "lang/emit.h"
 
-/* A relation with an instruction: `op` is the one for &&, that for || follows it. */
+/* A comparison, with its specialised instruction if `has_op`. `op` is the && variant; the ||
+ * variant is op + 1. */
 struct relation {
     enum op_code op;
     const struct node *left, *right;
-    struct sw_value set; /* I_AND_SET */
+    struct sw_value set; /* Bit mask of enum items, for I_AND_SET. */
     bool has_op;
 };
 
@@ -26,7 +28,8 @@ static const struct node *behind_alias(const struct node *n)
     return n;
 }
 
-/* The items of a constant list as bits. */
+/* Converts a constant list of enum items to a bit mask in *set. Returns false if the list is not
+ * constant or an item does not fit in 64 bits. */
 static bool item_set(struct emitter *e, const struct node *list, struct sw_value *set)
 {
     struct sw_value v;
@@ -73,7 +76,8 @@ static struct relation relation_of(struct emitter *e, const struct node *n)
     return r;
 }
 
-/* !(a < b) of whole numbers is b <= a; of other numbers it is not, because of NaN. */
+/* Returns the negation of a comparison. For integers !(a < b) becomes b <= a. For doubles that
+ * would be wrong with NaN, so `has_op` is cleared instead. */
 static struct relation negated(struct relation r)
 {
     const struct node *left = r.left;
@@ -95,7 +99,7 @@ static struct relation negated(struct relation r)
     return r;
 }
 
-/* The relation as a term of && or ||; where it goes on is still open. */
+/* Emits a comparison as a term of && or ||. The caller must set the instruction's jump target. */
 static void emit_relation(struct emitter *e, const struct relation *r, uint8_t acc, bool is_and)
 {
     uint32_t top = e->top;
@@ -110,7 +114,7 @@ static void emit_relation(struct emitter *e, const struct relation *r, uint8_t a
     e->top = top;
 }
 
-/* One relation is a && of one term. */
+/* A comparison on its own is compiled as an && chain with a single term. */
 bool sw_emit_relation(struct emitter *e, const struct node *n, uint8_t r)
 {
     struct relation relation = relation_of(e, n);
@@ -130,7 +134,7 @@ static bool is_logic(const struct node *n)
     return n->kind == N_CALL && (n->op == OP_AND || n->op == OP_OR);
 }
 
-/* Any term: its value, or with `is_not` the contrary. */
+/* Emits an arbitrary boolean expression, negated if `is_not`, as a term of && or ||. */
 static void emit_value_term(struct emitter *e, const struct node *n, bool is_not, uint8_t acc,
                             bool is_and)
 {

@@ -1,15 +1,17 @@
-/* emit_loop.c - all(), exists(), exists_one(), map(), filter() over lists and keys.
+/* emit_loop.c - generates bytecode for all(), exists(), exists_one(), map() and filter() over lists
+ * and map keys.
  *
- * Three registers make a loop: the list, the next index, the element. EACH fills them, NEXT moves
- * on or leaves, LOOP goes back to NEXT. */
+ * A loop uses three consecutive registers: the list, the next index and the current element. EACH
+ * initialises them, NEXT loads the first element or leaves the loop, and LOOP loads the following
+ * element and jumps back to the body. */
 #include "lang/emit.h"
 
 struct loop_state {
-    uint8_t first; /* of the three registers */
+    uint8_t first; /* First of the loop's three registers. */
     uint8_t result;
     struct label done, again;
-    uint16_t body; /* behind the NEXT */
-    bool binds;    /* the element's fields */
+    uint16_t body; /* Index of the first instruction of the body, just after NEXT. */
+    bool binds;    /* True if the element's fields are mapped into IN_GROUP. */
 };
 
 static uint16_t register_operand(uint32_t r)
@@ -17,7 +19,8 @@ static uint16_t register_operand(uint32_t r)
     return SW_OPERAND(IN_REGISTER, r);
 }
 
-/* Fields of records can be read where they lie, in one loop at a time. */
+/* Returns true if the loop can map the fields of its records into IN_GROUP and read them in place.
+ * Only one loop at a time can use that space. */
 static bool can_bind(const struct emitter *e, const struct node *n)
 {
     return !e->is_inner && e->element == NULL && n->local->type->form == TYPE_RECORD &&
@@ -61,7 +64,7 @@ static void close_loop(struct emitter *e, const struct node *n, struct loop_stat
         e->element = NULL;
 }
 
-/* The condition of filter() and of map() with one. */
+/* Emits the condition of filter() or of a filtering map(). A false result skips the element. */
 static void emit_choice(struct emitter *e, const struct node *n, struct loop_state *s)
 {
     uint32_t top = e->top;

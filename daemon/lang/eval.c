@@ -1,4 +1,4 @@
-/* eval.c - programs in frames: the public side of evaluation. */
+/* eval.c - the public functions that evaluate programs and list their dependencies. */
 #include "lang/reads.h"
 #include <shouwang/base/i18n.h>
 
@@ -10,7 +10,8 @@ void sw_frame_begin(struct sw_frame *f)
     f->n_missing = 0;
 }
 
-/* The days on which variables change that the program may read: whether it did is not asked. */
+/* Lowers the frame's horizon to the next day on which any of the program's variables changes. This
+ * includes variables that the evaluation does not actually read. */
 static void note_variables(const struct uses *u, struct sw_frame *f)
 {
     for (unsigned bank = 0; bank < SW_BANKS; bank++) {
@@ -32,7 +33,7 @@ static inline struct sw_value evaluate(const struct sw_prog *p, struct sw_frame 
     if (f->until[0] != NULL || f->until[1] != NULL || f->until[2] != NULL || f->until[3] != NULL)
         note_variables(&p->uses, f);
     v = sw_vm_run(f, &p->code);
-    /* What was unknown on the way did not matter in the end. */
+    /* If the result is not unknown, any missing values did not affect it, so do not report them. */
     if (v.kind != SW_KUNKNOWN)
         f->n_missing = missing;
     return v;
@@ -58,8 +59,8 @@ enum sw_truth sw_eval_truth(const struct sw_prog *p, struct sw_frame *f, const c
 
 /* ---- the next change ------------------------------------------------------------------------- */
 
-/* Does a program's value differ? Which field is missing, or why there is an error, is no
- * difference; NaN is the same as NaN. */
+/* Returns true if two results of a program differ. All unknown values count as equal, as do all
+ * errors and all NaNs. */
 static bool differs(struct sw_value a, struct sw_value b)
 {
     if (a.kind != b.kind)
@@ -71,7 +72,8 @@ static bool differs(struct sw_value a, struct sw_value b)
     return !sw_value_equal(a, b);
 }
 
-/* Texts and lists of the first day must outlive the frames of later days. */
+/* Evaluates the program for `day` with a fresh budget. The frame's arena is not reset, because
+ * strings and lists from the first day are compared with those of later days. */
 static struct sw_value evaluate_on(const struct sw_prog *p, struct sw_frame *f, sw_day day,
                                    uint32_t budget)
 {
@@ -115,7 +117,7 @@ sw_day sw_next_change(const struct sw_prog *p, struct sw_frame *f, sw_day limit,
     return found;
 }
 
-/* ---- what a program looks at ----------------------------------------------------------------- */
+/* ---- a program's dependencies ---------------------------------------------------------------- */
 
 const struct sw_type *sw_prog_type(const struct sw_prog *p)
 {

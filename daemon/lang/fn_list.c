@@ -1,4 +1,4 @@
-/* fn_list.c - comparing, indexing, membership. */
+/* fn_list.c - native functions for comparison, indexing and the `in` operator. */
 #include "lang/native.h"
 #include <math.h>
 #include <shouwang/base/i18n.h>
@@ -17,7 +17,8 @@ struct sw_value sw_fn_ne(struct native *c, const struct sw_value *arg, uint32_t 
     return sw_value_bool(!sw_value_equal(arg[0], arg[1]));
 }
 
-/* Against NaN every order is false; between kinds without an order there is no overload. */
+/* Returns true if the two arguments compare as `one` or `other`. Comparisons with NaN are false,
+ * and kinds that have no ordering give a "no such overload" error. */
 static struct sw_value ordered(const struct sw_value *arg, enum order one, enum order other)
 {
     enum order o = sw_value_order(arg[0], arg[1]);
@@ -69,7 +70,8 @@ struct sw_value sw_fn_in(struct native *c, const struct sw_value *arg, uint32_t 
     return sw_value_bool(false);
 }
 
-/* Any number that is whole and not negative; false: none of that. */
+/* Converts a non-negative whole number of any numeric kind to a list index in *at. Returns false
+ * for any other value. */
 static bool index_of(struct sw_value v, uint64_t *at)
 {
     if (v.kind == SW_KINT && v.i >= 0)

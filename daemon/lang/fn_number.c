@@ -1,8 +1,8 @@
-/* fn_number.c - arithmetic and conversions of numbers and money.
+/* fn_number.c - native functions for arithmetic and conversion of numbers and money.
  *
- * Integers never wrap: a result that does not fit is an error. Conversions cut towards zero and
- * refuse what does not fit. Money adds to money, is multiplied and divided by numbers (rounded half
- * away from zero to the fen), and divided by money gives a number. */
+ * Integer overflow is an error; it never wraps. Conversions truncate towards zero and fail if the
+ * result is out of range. Money can be added to money, and multiplied or divided by a number, with
+ * the result rounded to the fen, half away from zero. Money divided by money is a double. */
 #include "lang/native.h"
 #include "lang/type.h"
 #include <math.h>
@@ -14,7 +14,8 @@ static const char *const no_division = N_("division by zero");
 static const char *const no_modulus = N_("modulus by zero");
 static const char *const out_of_range = N_("range error");
 
-/* a op b of int or money, as `kind`. */
+/* Applies '+', '-' or '*' to two integers. Returns a value of `kind` (int or money), or an error on
+ * overflow. */
 static struct sw_value whole(char op, enum sw_kind kind, int64_t a, int64_t b)
 {
     int64_t i = 0;
@@ -53,7 +54,7 @@ static struct sw_value money_by_double(int64_t fen, double by)
     return money_times(1, quotient);
 }
 
-/* Exactly, half away from zero. */
+/* Divides money by an int without using floating point, rounding half away from zero. */
 static struct sw_value money_by_int(int64_t fen, int64_t by)
 {
     int64_t q;
@@ -195,8 +196,8 @@ struct sw_value sw_fn_not(struct native *c, const struct sw_value *arg, uint32_t
 
 static struct sw_value int_of_double(double d)
 {
-    /* Both borders are refused, as in the public implementations: from 2^63 on an int does not
-     * fit, and -2^63 cannot be told from numbers just below it. */
+    /* Both limits are rejected, as in other CEL implementations: 2^63 does not fit in an int, and
+     * -2^63 is indistinguishable from numbers just below it. */
     if (!(d > -9223372036854775808.0 && d < 9223372036854775808.0))
         return sw_value_error(out_of_range);
     return sw_value_int((int64_t)d);
@@ -262,7 +263,8 @@ struct sw_value sw_fn_uint(struct native *c, const struct sw_value *arg, uint32_
     }
 }
 
-/* Decimal with an exponent, inf, infinity, nan in any case; nothing before or behind. */
+/* Parses a double with strtod(), which also accepts "inf", "infinity" and "nan" in any case.
+ * Returns an error if there are spaces or other extra characters. */
 static struct sw_value double_of_text(struct sw_str s)
 {
     char copy[400];
@@ -276,7 +278,7 @@ static struct sw_value double_of_text(struct sw_str s)
     memcpy(copy, s.p, s.n);
     copy[s.n] = '\0';
     d = strtod(copy, &end);
-    /* An overflow reads as infinity although the text does not say so. */
+    /* strtod() returns infinity on overflow; accept infinity only if the text spells it out. */
     if (*end != '\0' || (isinf(d) && strpbrk(copy, "iI") == NULL))
         return sw_value_error(N_("this text is no double"));
     return sw_value_double(d);

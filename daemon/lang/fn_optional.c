@@ -1,4 +1,4 @@
-/* fn_optional.c - selecting from maps, and CEL's optionals. */
+/* fn_optional.c - native functions for field selection on maps and for CEL's optional values. */
 #include "lang/native.h"
 #include "lang/type.h"
 #include <shouwang/base/i18n.h>
@@ -54,7 +54,7 @@ struct sw_value sw_select_optional(struct native *c, struct sw_value target, str
     return found == NULL ? none() : optional_of(c, *found);
 }
 
-/* target[?index], and plain indexing of an optional. */
+/* Implements target[?index], and target[index] when the target is an optional. */
 struct sw_value sw_fn_opt_index(struct native *c, const struct sw_value *arg, uint32_t n)
 {
     struct sw_value inner[2] = {arg[0], arg[1]};

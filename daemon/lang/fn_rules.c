@@ -1,4 +1,4 @@
-/* fn_rules.c - rule mode's own functions. */
+/* fn_rules.c - native functions that exist only in rule mode, and template rendering. */
 #include "lang/native.h"
 #include "lang/session.h"
 #include <math.h>
@@ -6,7 +6,7 @@
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
 
-/* A whole number of days as a duration. */
+/* Implements days(n): converts a whole number of days to a duration. */
 struct sw_value sw_fn_days(struct native *c, const struct sw_value *arg, uint32_t n)
 {
     (void)c;
@@ -20,7 +20,8 @@ struct sw_value sw_fn_days(struct native *c, const struct sw_value *arg, uint32_
     return sw_value_days((int64_t)arg[0].d);
 }
 
-/* "2024-03-14", or the local day of an instant. */
+/* Implements date(x): parses a string such as "2024-03-14", or returns the local date of a
+ * timestamp. */
 struct sw_value sw_fn_date(struct native *c, const struct sw_value *arg, uint32_t n)
 {
     sw_day day;
@@ -36,13 +37,15 @@ struct sw_value sw_fn_date(struct native *c, const struct sw_value *arg, uint32_
     return sw_value_date(day);
 }
 
-/* The day on which `years` are complete; who is born on 29 February has 1 March in other years. */
+/* Returns the day that is `years` years after `born`. The anniversary of 29 February is 1 March in
+ * non-leap years. */
 static int64_t anniversary(struct sw_civil born, int64_t years)
 {
     return sw_day_of((int32_t)(born.year + years), born.month, born.day);
 }
 
-/* Whole years from a date to today. They grow on the date's day: that day is told. */
+/* Implements years_since(date): returns the whole years from the date to today, and lowers the
+ * frame's horizon to the next anniversary. */
 struct sw_value sw_fn_years_since(struct native *c, const struct sw_value *arg, uint32_t n)
 {
     struct sw_frame *f = c->frame;
@@ -61,7 +64,8 @@ struct sw_value sw_fn_years_since(struct native *c, const struct sw_value *arg, 
     return sw_value_int(years);
 }
 
-/* How many groups have a rule with the tag that has fired. */
+/* Implements count_fired(tag): returns the number of rule groups in which a rule with the tag has
+ * fired. The argument is the tag's index. */
 struct sw_value sw_fn_count_fired(struct native *c, const struct sw_value *arg, uint32_t n)
 {
     const struct tag *t = &c->lang->tag[arg[0].i];
@@ -93,7 +97,8 @@ static bool number_of(struct sw_value v, double *out)
     return true;
 }
 
-/* ramp(x, lo, hi, a, b): 0 below lo, a at lo, rising to b at hi, b above. */
+/* Implements ramp(x, lo, hi, a, b): returns 0 if x < lo, b if x >= hi, and otherwise interpolates
+ * linearly from a at lo to b at hi. */
 struct sw_value sw_fn_ramp(struct native *c, const struct sw_value *arg, uint32_t n)
 {
     double x[5] = {0};
@@ -110,7 +115,8 @@ struct sw_value sw_fn_ramp(struct native *c, const struct sw_value *arg, uint32_
     return sw_value_double(x[3] + (x[4] - x[3]) * (x[0] - x[1]) / (x[2] - x[1]));
 }
 
-/* Messages are in the county's language, whatever the process speaks: they go into the log. */
+/* Appends one value of a template. Unknown and booleans are always written in Chinese, regardless
+ * of the locale, because the rendered text is stored in the log. */
 static void put_part(const struct sw_lang *l, struct sw_value v, struct sw_buf *out)
 {
     if (v.kind == SW_KUNKNOWN)
@@ -121,7 +127,8 @@ static void put_part(const struct sw_lang *l, struct sw_value v, struct sw_buf *
         sw_value_put(l, v, out);
 }
 
-/* The parts of a message, one after another. What is unknown is said to be. */
+/* Renders a template by concatenating the values in the list arg[0]. An unknown value appears as
+ * 不详 ("unknown"). */
 struct sw_value sw_fn_text_of(struct native *c, const struct sw_value *arg, uint32_t n)
 {
     struct sw_buf text = {0};

@@ -1,4 +1,5 @@
-/* fn_text.c - texts, bytes, sizes. Sizes and places in texts count code points. */
+/* fn_text.c - native functions for strings, bytes, size() and concatenation. The size of a string
+ * is counted in code points. */
 #include "lang/native.h"
 #include "lang/type.h"
 #include <math.h>
@@ -27,7 +28,8 @@ char *sw_double_shortest(double d, char out[SW_SHORTEST_SIZE])
     if (exponent < -4 || exponent >= 6) {
         strcpy(out, digits);
     } else {
-        int shown = (int)(e - digits) - (digits[0] == '-') - 2; /* digits behind the point */
+        /* Number of digits after the point in exponent notation. */
+        int shown = (int)(e - digits) - (digits[0] == '-') - 2;
         int places = (shown < 0 ? 0 : shown) - exponent;
 
         snprintf(out, SW_SHORTEST_SIZE, "%.*f", places < 0 ? 0 : places, d);
@@ -139,7 +141,8 @@ struct sw_value sw_fn_ends_with(struct native *c, const struct sw_value *arg, ui
     return sw_value_bool(sw_str_eq(s, sw_value_text(arg[1])));
 }
 
-/* Adding a thing to itself a few dozen times must not eat the machine. */
+/* Limits on concatenation, in bytes and in elements. Without them, doubling a value a few dozen
+ * times would exhaust memory. */
 enum { TEXT_MAX = 1 << 20, LIST_MAX = 100000 };
 
 static struct sw_value concat_lists(struct native *c, struct sw_value a, struct sw_value b)

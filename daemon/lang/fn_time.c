@@ -1,8 +1,10 @@
-/* fn_time.c - instants and durations: texts, parts, sums.
+/* fn_time.c - native functions for timestamps and durations: parsing, formatting, arithmetic and
+ * accessors.
  *
- * Instants are RFC 3339 with nanoseconds; durations are sums such as 1h30m, 1.5s, -100ms. The
- * parts of an instant are those of UTC, of a fixed offset ("+08:00", "02:00") or of a zone by
- * name, which the session's owner supplies. Dates (whole local days) have the same parts. */
+ * Timestamps are written as in RFC 3339, with up to nanosecond precision. Durations are written
+ * like 1h30m, 1.5s or -100ms. Accessors such as getHours() use UTC, a fixed offset ("+08:00",
+ * "02:00") or a named zone supplied through sw_lang_zones(). The calendar accessors also work on
+ * dates. */
 #include "lang/native.h"
 #include "lang/session.h"
 #include <math.h>
@@ -10,9 +12,9 @@
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
 
-/* ---- reading --------------------------------------------------------------------------------- */
+/* ---- parsing --------------------------------------------------------------------------------- */
 
-/* `n` digits at *at, moved behind them; -1 when they are not all there. */
+/* Parses exactly `n` decimal digits at *at and advances *at. Returns -1 if there are fewer. */
 static int64_t digits(struct sw_str s, size_t *at, size_t n)
 {
     int64_t v = 0;
@@ -33,7 +35,8 @@ static bool skip(struct sw_str s, size_t *at, char c)
     return true;
 }
 
-/* ".5" as nanoseconds; digits beyond the ninth are cut. False: a point without digits. */
+/* Parses an optional fraction such as ".5" into nanoseconds, ignoring digits after the ninth.
+ * Returns false if the point has no digits after it. */
 static bool fraction(struct sw_str s, size_t *at, int64_t *nanos)
 {
     int64_t unit = 100000000;
@@ -49,7 +52,8 @@ static bool fraction(struct sw_str s, size_t *at, int64_t *nanos)
     return *at > first;
 }
 
-/* "Z", "+08:00" as seconds east. */
+/* Parses "Z" or an offset such as "+08:00" into seconds east of UTC. Returns false if it is
+ * malformed. */
 static bool offset(struct sw_str s, size_t *at, int64_t *seconds)
 {
     bool west = *at < s.n && s.p[*at] == '-';
@@ -109,7 +113,8 @@ static const struct {
     {"ms", 1000000}, {"s", 1000000000}, {"m", INT64_C(60000000000)}, {"h", INT64_C(3600000000000)},
 };
 
-/* The unit at *at, 0 when there is none. Longer names stand before their beginnings. */
+/* Parses a duration unit at *at and returns its length in nanoseconds, or 0 if there is none. The
+ * first match wins, so the table lists "ms" before "m". */
 static int64_t unit_at(struct sw_str s, size_t *at)
 {
     for (size_t i = 0; i < SW_COUNTOF(units); i++) {
@@ -121,7 +126,8 @@ static int64_t unit_at(struct sw_str s, size_t *at)
     return 0;
 }
 
-/* One "1.5h" added to *nanos; false when malformed or too large. */
+/* Parses one component of a duration, such as "1.5h", and adds it to *nanos. Returns false if it is
+ * malformed or overflows. */
 static bool add_part(struct sw_str s, size_t *at, int64_t *nanos)
 {
     int64_t whole = 0;
@@ -192,7 +198,7 @@ struct sw_value sw_fn_duration(struct native *c, const struct sw_value *arg, uin
     }
 }
 
-/* ---- writing --------------------------------------------------------------------------------- */
+/* ---- formatting ------------------------------------------------------------------------------ */
 
 static void put_fraction(uint32_t nanos, struct sw_buf *out)
 {
@@ -238,9 +244,10 @@ void sw_time_put(struct sw_value v, struct sw_buf *out)
     sw_buf_char(out, 'Z');
 }
 
-/* ---- sums ------------------------------------------------------------------------------------ */
+/* ---- arithmetic ------------------------------------------------------------------------------ */
 
-/* A date moved by a whole number of days. */
+/* Adds (sign 1) or subtracts (sign -1) a duration to a date. Returns an error if the duration is
+ * not a whole number of days or the result is out of range. */
 static struct sw_value move_date(int64_t day, struct sw_value by, int sign)
 {
     int64_t days = by.i / 86400;
@@ -283,9 +290,10 @@ struct sw_value sw_time_sub(struct sw_value a, struct sw_value b)
     }
 }
 
-/* ---- parts ----------------------------------------------------------------------------------- */
+/* ---- accessors ------------------------------------------------------------------------------- */
 
-/* "02:00", "+08:00", "-09:30" as seconds east. */
+/* Parses a fixed time zone such as "02:00", "+08:00" or "-09:30" into seconds east of UTC. Returns
+ * false if it is malformed. */
 static bool fixed_offset(struct sw_str s, int64_t *east)
 {
     bool west = s.n > 0 && s.p[0] == '-';
@@ -316,7 +324,7 @@ static bool zone_offset(const struct native *c, struct sw_str name, int64_t seco
 struct parts {
     struct sw_civil civil;
     sw_day day;
-    int64_t second; /* of the day */
+    int64_t second; /* Seconds since local midnight. */
     uint32_t nanos;
     const char *fault;
 };
@@ -363,7 +371,8 @@ PART(sw_fn_date_of_month, p.civil.day)
 PART(sw_fn_day_of_week, sw_weekday(p.day))
 PART(sw_fn_day_of_year, p.day - sw_day_of(p.civil.year, 1, 1))
 
-/* Of a duration the whole of it in that unit, cut towards zero. */
+/* Defines an accessor such as getHours() that also accepts a duration. `of_span` computes the
+ * result for a duration, truncated towards zero. */
 #define PART_OR_SPAN(name, of_instant, of_span)                                                    \
     struct sw_value name(struct native *c, const struct sw_value *arg, uint32_t n)                 \
     {                                                                                              \

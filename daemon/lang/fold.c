@@ -1,9 +1,9 @@
-/* fold.c - from the events that count to one value, directly or group by group.
+/* fold.c - aggregates the events that a stream read selected, either all together or per group.
  *
- * Sums are exact: int64, fen, or doubles added in order of days. Of no events count() and sum()
- * are 0 and exists() is false, unless the stream's coverage is partial: then nothing recorded does
- * not mean nothing happened, and they are unknown. max(), min(), avg(), latest() and days_since()
- * of no events are always unknown. */
+ * Ints and money are summed exactly in 64 bits; doubles are added in order of day. If there are no
+ * events, count() and sum() are 0 and exists() is false. On a stream with partial coverage they are
+ * unknown instead, because events may have gone unrecorded. max(), min(), avg(), latest() and
+ * days_since() of no events are always unknown. */
 #include "lang/reads.h"
 #include <math.h>
 #include <shouwang/base/date.h>
@@ -12,11 +12,14 @@
 
 struct group {
     struct sw_value key;
-    struct sw_value doubt; /* true once an event belongs to it for certain */
-    struct gather *of;     /* one for each value the condition asks for; NULL: no event */
+    /* Bool true once an event definitely belongs to the group; until then the unknown or error
+     * value that makes the group uncertain. */
+    struct sw_value doubt;
+    /* One accumulator per aggregate in the condition; NULL if there are no events. */
+    struct gather *of;
 };
 
-/* ---- gathering ------------------------------------------------------------------------------- */
+/* ---- accumulating ---------------------------------------------------------------------------- */
 
 static struct sw_value zero(enum sw_kind kind)
 {
@@ -119,7 +122,7 @@ static struct sw_value days_since(const struct reading *g, const struct gather *
     return v;
 }
 
-/* The result of no events. */
+/* Returns the result of an aggregate over no events. */
 static struct sw_value empty_result(const struct reading *g, const struct folding *f)
 {
     struct sw_value unknown = sw_value_unknown(g->read->source);
@@ -180,7 +183,7 @@ static void begin_group(struct reading *g, struct group *group)
         group->of[i].doubt = sw_value_bool(true);
 }
 
-/* Every month is a group, also one without events. */
+/* With by_month(), every month gets a group in advance, even if it has no events. */
 void sw_fold_begin(struct reading *g, uint32_t months)
 {
     g->doubt = sw_value_bool(true);
@@ -234,7 +237,8 @@ void sw_fold_add(struct reading *g, const struct sw_cursor *c, struct sw_value d
         gather(g, &r->group[i], &group->of[i], c, doubt);
 }
 
-/* The condition for one group. */
+/* Evaluates the read's condition for one group. If the condition is true but the group's existence
+ * is uncertain, returns that unknown or error value. */
 static struct sw_value evaluate_group(struct reading *g, const struct group *group)
 {
     struct sw_value value[GROUP_VALUES_MAX + 1];
@@ -260,7 +264,8 @@ static struct sw_value evaluate_groups(struct reading *g, bool counts)
     for (size_t i = 0; i < g->n_groups; i++) {
         struct sw_value v;
 
-        /* Months without events are all alike: their condition cannot name the month. */
+        /* The condition cannot refer to the month itself, so evaluate it only once for all months
+         * without events. */
         if (g->group[i].of != NULL || !has_none)
             v = evaluate_group(g, &g->group[i]);
         else

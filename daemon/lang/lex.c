@@ -1,9 +1,10 @@
-/* lex.c - tokens of an expression.
+/* lex.c - the lexer, which splits an expression into tokens.
  *
- * Follows CEL's lexical grammar (langdef.md, "Syntax"). The longest token wins. A run of bytes that
- * is no token is reported once, together with the byte that made it impossible, and lexing goes on
- * behind it: that is what the public reference parser does, so that error places can be compared
- * with its own. String tokens are only checked for their shape here; literal.c decodes them. */
+ * It follows CEL's lexical grammar (langdef.md, "Syntax") and always takes the longest token. An
+ * invalid run of bytes is reported once, up to and including the character that made it invalid,
+ * and lexing continues after that character. CEL's reference parser does the same, so error
+ * positions can be compared with it. String tokens are only checked for syntax here; literal.c
+ * decodes them. */
 #include "lang/lex.h"
 #include <shouwang/base/utf8.h>
 
@@ -53,7 +54,8 @@ static struct token token_of(struct lexer *l, enum token_kind kind, size_t n)
     return t;
 }
 
-/* Bytes of the character at `ahead`, so that a report never ends inside one. */
+/* Returns the length in bytes of the UTF-8 character `ahead` bytes from the current position, or 0
+ * at the end. Used to avoid cutting a character in an error message. */
 static size_t character_at(const struct lexer *l, size_t ahead)
 {
     size_t at = l->at + ahead;
@@ -65,7 +67,7 @@ static size_t character_at(const struct lexer *l, size_t ahead)
     return at - before;
 }
 
-/* Report everything up to and with the character at `n` bytes and go on behind it. */
+/* Reports the next `n` bytes and the character after them as an invalid token, and skips them. */
 static void refuse(struct lexer *l, size_t n)
 {
     l->bad(l->ctx, token_of(l, T_END, n + character_at(l, n)));
@@ -80,7 +82,7 @@ static size_t digits_at(const struct lexer *l, size_t from)
     return n - from;
 }
 
-/* Length of "e+10" at `from`, 0 when it is none. */
+/* Returns the length of an exponent such as "e+10" at offset `from`, or 0 if there is none. */
 static size_t exponent_at(const struct lexer *l, size_t from)
 {
     size_t n = from;
@@ -117,7 +119,7 @@ static struct token lex_number(struct lexer *l)
     return token_of(l, kind, n);
 }
 
-/* How many characters of each escape's kind must follow the backslash and its letter. */
+/* Returns the number of hex digits that follow the escape letter `c`, or 0 if it takes none. */
 static size_t hex_digits_of(int c)
 {
     switch (c) {
@@ -129,7 +131,8 @@ static size_t hex_digits_of(int c)
     }
 }
 
-/* Bytes of the escape that begins at `from`; 0 and *stop at the byte it breaks on otherwise. */
+/* Returns the length of the escape sequence at offset `from`. If the sequence is invalid, returns 0
+ * and sets *stop to the offset of the offending byte. */
 static size_t escape_at(const struct lexer *l, size_t from, size_t *stop)
 {
     int c = peek(l, from + 1);
@@ -147,8 +150,9 @@ static size_t escape_at(const struct lexer *l, size_t from, size_t *stop)
     return octal ? 4 : hex > 0 ? 2 + hex : 0;
 }
 
-/* Nothing closes the string, or an escape in it is none. Of a triple quote the first two are then
- * an empty string, the longest token there is. */
+/* Handles a string that is unterminated or has an invalid escape. If it opened with a triple quote,
+ * the first two quotes still form a valid empty string: stores that token and returns true.
+ * Otherwise reports the error and returns false. */
 static bool broken_string(struct lexer *l, size_t prefix, bool triple, size_t stop,
                           struct token *out)
 {
@@ -162,7 +166,8 @@ static bool broken_string(struct lexer *l, size_t prefix, bool triple, size_t st
     return false;
 }
 
-/* A string whose opening quote is `prefix` bytes away: r, b, br in any case, or nothing. */
+/* Lexes a string or bytes literal whose opening quote follows `prefix` bytes of prefix (r, b or
+ * br). Returns false after reporting an invalid literal. */
 static bool lex_string(struct lexer *l, size_t prefix, bool raw, struct token *out)
 {
     int quote = peek(l, prefix);
@@ -192,7 +197,8 @@ static bool lex_string(struct lexer *l, size_t prefix, bool raw, struct token *o
     return true;
 }
 
-/* Length of a string prefix here, when a quote follows it: "", r, b, rb is none, br is one. */
+/* Returns true if a string literal starts here. Stores the length of its prefix (none, r, b or br,
+ * in either case; rb is not valid) in *prefix, and whether it is raw in *raw. */
 static bool string_prefix(const struct lexer *l, size_t *prefix, bool *raw)
 {
     size_t n = 0;
@@ -247,7 +253,7 @@ static bool lex_quoted(struct lexer *l, struct token *out)
     return true;
 }
 
-/* Longer signs before their own beginnings. */
+/* Operators and punctuation. The first match wins, so "<=" must come before "<". */
 static const struct {
     const char *sign;
     enum token_kind kind;
@@ -275,7 +281,8 @@ static bool lex_sign(struct lexer *l, struct token *out)
             return true;
         }
     }
-    /* '=', '&' and '|' began a sign that the next character broke off; others begin nothing. */
+    /* '=', '&' and '|' are valid starts of an operator, so the character after them is included in
+     * the error. */
     refuse(l, c == '=' || c == '&' || c == '|');
     return false;
 }

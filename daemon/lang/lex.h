@@ -1,4 +1,4 @@
-/* lex.h - tokens of an expression. Private to lang. */
+/* lex.h - the lexer, which splits an expression into tokens. Private to lang. */
 #ifndef LANG_LEX_H
 #define LANG_LEX_H
 
@@ -7,7 +7,7 @@
 enum token_kind {
     T_END,
     T_IDENT,
-    T_QUOTED, /* `a-b` */
+    T_QUOTED, /* An identifier in backquotes, e.g. `a-b`. */
     T_INT,
     T_UINT,
     T_FLOAT,
@@ -20,32 +20,36 @@ enum token_kind {
     T_COMMA,
     T_COLON,
     T_QUESTION,
-    T_OPEN, /* ( */
+    T_OPEN, /* The "(" token. */
     T_CLOSE,
-    T_OPEN_LIST, /* [ */
+    T_OPEN_LIST, /* The "[" token. */
     T_CLOSE_LIST,
-    T_OPEN_MAP, /* { */
+    T_OPEN_MAP, /* The "{" token. */
     T_CLOSE_MAP,
-    T_NOT,     /* ! */
-    T_OPERATOR /* binary; op says which. '-' is one */
+    T_NOT,     /* The "!" token. */
+    T_OPERATOR /* A binary operator, identified by `op`. Unary '-' is also lexed as this. */
 };
 
 struct token {
     enum token_kind kind;
     enum op op;
-    uint32_t at; /* byte */
+    uint32_t at; /* Byte offset of the token in the source. */
     struct sw_str text;
 };
 
 struct lexer {
     struct sw_str text;
-    uint32_t at;                            /* next byte */
-    void (*bad)(void *ctx, struct token t); /* told of every run of bytes that is no token */
+    uint32_t at; /* Offset of the next byte to read. */
+    /* Called for each run of bytes that is not a valid token. */
+    void (*bad)(void *ctx, struct token t);
     void *ctx;
 };
 
+/* Returns the next token, or T_END at the end of the text. Skips white space and comments, and
+ * passes invalid input to l->bad. */
 struct token sw_lex_next(struct lexer *l);
-/* Words that CEL keeps for languages it may be embedded in: no identifiers, but fields. */
+/* Returns true for words that CEL reserves for host languages, such as "while". They may be used as
+ * field names but not as identifiers. */
 bool sw_lex_is_reserved(struct sw_str word);
 
 #endif

@@ -1,7 +1,8 @@
-/* literal.c - from the text of a literal to its value.
+/* literal.c - converts the text of a literal to its value.
  *
- * The lexer has already checked the shape, so escapes are complete here. In a string \x and octal
- * escapes are code points, in bytes they are bytes; \u and \U are for strings only. */
+ * The lexer has already checked the syntax, so all escapes are complete. Hex and octal escapes
+ * denote code points in a string and single bytes in a bytes literal. \u and \U are allowed only in
+ * strings. */
 #include "lang/ast.h"
 #include <math.h>
 #include <shouwang/base/i18n.h>
@@ -15,7 +16,7 @@ static int hex_value(char c)
     return (c | 0x20) - 'a' + 10;
 }
 
-/* Decimal or 0x digits; false on overflow of uint64. */
+/* Parses decimal digits, or hex digits after "0x". Returns false if the number exceeds 64 bits. */
 static bool read_digits(struct sw_str s, uint64_t *out)
 {
     uint64_t base = s.n > 2 && s.p[1] == 'x' ? 16 : 10;
@@ -61,7 +62,7 @@ const char *sw_literal_double(struct sw_str text, bool negative, struct sw_value
     return NULL;
 }
 
-/* The content between the quotes; *raw when it has to be taken as it is. */
+/* Returns the text between the quotes of a literal, and sets *raw if it has the r prefix. */
 static struct sw_str strip_quotes(struct sw_str s, bool *raw)
 {
     size_t prefix = 0;
@@ -87,7 +88,8 @@ static uint32_t read_number(const char *p, size_t n, uint32_t base)
     return v;
 }
 
-/* One escape at s.p[*at] (a backslash); bytes written to `to`, or -1 when it stands for nothing. */
+/* Decodes the escape that starts at s.p[*at] into `to` and advances *at. Returns the number of
+ * bytes written, or -1 if the escape is not allowed. */
 static int unescape(struct sw_str s, size_t *at, bool is_bytes, char *to)
 {
     static const char letters[] = "abfnrtv";
@@ -114,7 +116,7 @@ static int unescape(struct sw_str s, size_t *at, bool is_bytes, char *to)
         *to = (char)(unsigned char)v;
         return 1;
     }
-    /* sw_utf8_put() writes U+0000 as one byte and refuses surrogates with 0. */
+    /* sw_utf8_put() writes one byte for U+0000, and returns 0 for a surrogate. */
     v = (uint32_t)sw_utf8_put(to, v);
     return v == 0 ? -1 : (int)v;
 }

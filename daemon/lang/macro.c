@@ -1,15 +1,16 @@
-/* macro.c - the calls that are not calls: has(), all(), exists(), exists_one(), map(), filter(),
- * optMap(), optFlatMap().
+/* macro.c - expands CEL's built-in macros: has(), all(), exists(), exists_one(), map(), filter(),
+ * optMap() and optFlatMap().
  *
- * A macro over a list becomes one N_LOOP node instead of CEL's fold with an accumulator: the same
- * meaning, but the checker can say what is wrong in the author's own words and the emitter can
- * make a tight loop. The node keeps the place of the call. */
+ * A macro over a list becomes one N_LOOP node instead of CEL's general comprehension with an
+ * accumulator. The meaning is the same, but the checker can report errors in terms of the original
+ * text and the emitter can generate a tight loop. The node retains the source position of the
+ * call. */
 #include "lang/parser.h"
 #include <shouwang/base/i18n.h>
 
 static const struct {
     const char *name;
-    uint32_t n_args; /* with the range */
+    uint32_t n_args; /* Number of arguments, including the receiver. */
     enum loop loop;
     const char *bad_variable;
 } loops[] = {
@@ -75,7 +76,8 @@ static struct node *plain_call(struct parser *p, const struct node *like, const 
     return n;
 }
 
-/* o.optMap(x, e): what o holds as a list of one or none, mapped, and back. */
+/* Expands o.optMap(x, e) and o.optFlatMap(x, e): converts the optional to a list of zero or one
+ * elements, maps that list, and converts the result back with the function named `back`. */
 static struct node *expand_optional(struct parser *p, struct node *call, const char *back)
 {
     static const char *const bad_variable = N_("argument must be a simple name");

@@ -1,53 +1,60 @@
-/* ops.h - the instructions, one table for emitter, verifier, evaluator and listing. Private to
- * lang.
+/* ops.h - the instruction set, as one table that the emitter, verifier, evaluator and disassembler
+ * share. Private to lang.
  *
- * An instruction is 8 bytes: op, a (8 bits), b, c, d (16 bits). Operands by letter, in that order:
- *   w  register that is written       u  register that is read and written
- *   v  value: register, constant, variable, event field or group value (see code.h)
- *   k  number of a constant           i  plain number
- *   j  place to jump to, ahead        l  behind the loop's NEXT, back
- *   f  native function                t  first of three registers of a loop
- *   o  place to go on when a term decides; SW_AT_END: then the value is a, at once; SW_AT_LAST:
- *      so it is when the term does not decide, unless a is unknown or an error already
+ * An instruction is 8 bytes: op and a have 8 bits; b, c and d have 16 bits. In the table, four
+ * letters give the roles of a, b, c and d:
+ *
+ *   w  register that is written
+ *   u  register that is read and written
+ *   t  first of the three registers of a loop
+ *   v  value: a register, constant, variable, event field or group value (see code.h)
+ *   k  index of a constant
+ *   f  index of a native function
+ *   i  immediate number
+ *   j  forward jump target
+ *   l  backward jump target, just after the loop's NEXT
+ *   o  jump target for a term that decides its && or ||. SW_AT_END means "return the result at
+ *      once". SW_AT_LAST also returns a if the term does not decide, provided that a is a bool
  *   -  not used
- * Unknown and error never need an instruction of their own: every instruction that meets them
- * passes them on by the rules of rule-language.md 3.5. */
+ *
+ * Unknown and error values need no instructions of their own: every instruction propagates them as
+ * specified in rule-language.md 3.5. */
 #ifndef LANG_OPS_H
 #define LANG_OPS_H
 
-/* Whether a relation holds, as the next term of && and as the next term of ||. */
+/* Declares the two instructions for a comparison: one as a term of &&, one as a term of ||. */
 #define SW_RELATION_OPS(X, name, sign, what)                                                       \
-    X(AND_##name, "uvvo", "a = a && b " sign " c, " what "; on to d when that decides")            \
-    X(OR_##name, "uvvo", "a = a || b " sign " c, " what "; on to d when that decides")
+    X(AND_##name, "uvvo", "a = a && b " sign " c, " what "; jump to d if decided")                 \
+    X(OR_##name, "uvvo", "a = a || b " sign " c, " what "; jump to d if decided")
 
 #define SW_OPS(X)                                                                                  \
-    X(RETURN, "-v--", "the value is b")                                                            \
+    X(RETURN, "-v--", "return b")                                                                  \
     X(MOVE, "wv--", "a = b")                                                                       \
     X(BOOL, "wi--", "a = true or false")                                                           \
-    X(JUMP, "---j", "on to d")                                                                     \
-    X(IF, "wvjj", "b true: go on; false: on to d; neither: a = b, on to c")                        \
-    X(AND, "uv-o", "a = a && b; on to d when that decides")                                        \
-    X(OR, "uv-o", "a = a || b; on to d when that decides")                                         \
-    X(AND_NOT, "uv-o", "a = a && !b; on to d when that decides")                                   \
-    X(OR_NOT, "uv-o", "a = a || !b; on to d when that decides")                                    \
-    X(AND_SET, "uvko", "a = a && item b is in the set of bits c; on to d when that decides")       \
-    X(OR_SET, "uvko", "a = a || item b is in the set of bits c; on to d when that decides")        \
-    SW_RELATION_OPS(X, LT_I, "<", "whole numbers, amounts or dates")                               \
-    SW_RELATION_OPS(X, LE_I, "<=", "whole numbers, amounts or dates")                              \
-    SW_RELATION_OPS(X, EQ_I, "==", "whole numbers, amounts, dates, items or persons")              \
-    SW_RELATION_OPS(X, NE_I, "!=", "whole numbers, amounts, dates, items or persons")              \
-    SW_RELATION_OPS(X, LT_F, "<", "numbers")                                                       \
-    SW_RELATION_OPS(X, LE_F, "<=", "numbers")                                                      \
-    SW_RELATION_OPS(X, EQ_F, "==", "numbers")                                                      \
-    SW_RELATION_OPS(X, NE_F, "!=", "numbers")                                                      \
+    X(JUMP, "---j", "jump to d")                                                                   \
+    X(IF, "wvjj", "b true: continue; false: jump to d; else a = b, jump to c")                     \
+    X(AND, "uv-o", "a = a && b; jump to d if decided")                                             \
+    X(OR, "uv-o", "a = a || b; jump to d if decided")                                              \
+    X(AND_NOT, "uv-o", "a = a && !b; jump to d if decided")                                        \
+    X(OR_NOT, "uv-o", "a = a || !b; jump to d if decided")                                         \
+    X(AND_SET, "uvko", "a = a && item b is in the set of bits c; jump to d if decided")            \
+    X(OR_SET, "uvko", "a = a || item b is in the set of bits c; jump to d if decided")             \
+    SW_RELATION_OPS(X, LT_I, "<", "ints, amounts or dates")                                        \
+    SW_RELATION_OPS(X, LE_I, "<=", "ints, amounts or dates")                                       \
+    SW_RELATION_OPS(X, EQ_I, "==", "ints, amounts, dates, items or persons")                       \
+    SW_RELATION_OPS(X, NE_I, "!=", "ints, amounts, dates, items or persons")                       \
+    SW_RELATION_OPS(X, LT_F, "<", "doubles")                                                       \
+    SW_RELATION_OPS(X, LE_F, "<=", "doubles")                                                      \
+    SW_RELATION_OPS(X, EQ_F, "==", "doubles")                                                      \
+    SW_RELATION_OPS(X, NE_F, "!=", "doubles")                                                      \
     X(NOT, "wv--", "a = !b")                                                                       \
-    X(ADD_I, "wvv-", "a = b + c, whole numbers or amounts")                                        \
-    X(SUB_I, "wvv-", "a = b - c, whole numbers or amounts")                                        \
-    X(MUL_I, "wvv-", "a = b * c, whole numbers")                                                   \
-    X(ADD_F, "wvv-", "a = b + c, numbers")                                                         \
-    X(SUB_F, "wvv-", "a = b - c, numbers")                                                         \
-    X(MUL_F, "wvv-", "a = b * c, numbers")                                                         \
-    X(DIV_F, "wvv-", "a = b / c, numbers")                                                         \
+    X(ADD_I, "wvv-", "a = b + c, ints or amounts")                                                 \
+    X(SUB_I, "wvv-", "a = b - c, ints or amounts")                                                 \
+    X(MUL_I, "wvv-", "a = b * c, ints")                                                            \
+    X(ADD_F, "wvv-", "a = b + c, doubles")                                                         \
+    X(SUB_F, "wvv-", "a = b - c, doubles")                                                         \
+    X(MUL_F, "wvv-", "a = b * c, doubles")                                                         \
+    X(DIV_F, "wvv-", "a = b / c, doubles")                                                         \
     X(MUL_MF, "wvv-", "a = amount b * number c")                                                   \
     X(DIV_MM, "wvv-", "a = amount b / amount c, a number")                                         \
     X(TO_NUMBER, "wv--", "a = whole number or amount (in yuan) b as a number")                     \
@@ -57,28 +64,28 @@
     X(CALL1, "wv-f", "a = d(b)")                                                                   \
     X(CALL2, "wvvf", "a = d(b, c)")                                                                \
     X(CALL, "wiif", "a = d(the c registers from b on)")                                            \
-    X(LIST, "wi--", "a = new list with room for b")                                                \
-    X(LIST_LIKE, "wv--", "a = new list with room for as many as list b has")                       \
-    X(PUSH, "uv-j", "append b to list a; if b is no value, a = b and on to d")                     \
-    X(PUSH_SOME, "uv-j", "append what optional b holds; if b is no value, a = b and on to d")      \
-    X(PUSH_ANY, "uv--", "append b to list a, whatever it is")                                      \
-    X(MAP, "wi--", "a = new map with room for b")                                                  \
-    X(PUT, "uvvj", "a[b] = c; if that cannot be, a = why and on to d")                             \
-    X(PUT_SOME, "uvvj", "a[b] = what optional c holds; if that cannot be, a = why, on to d")       \
-    X(EACH, "tvij", "begin a loop over list or keys b; if it is none, register c = why, to d")     \
-    X(NEXT, "tiij", "register a + 2 = next element; on to d behind the last one")                  \
-    X(LOOP, "tiil", "the same; back to d, on behind the last one")                                 \
+    X(LIST, "wi--", "a = new list with capacity b")                                                \
+    X(LIST_LIKE, "wv--", "a = new list with the capacity of list b")                               \
+    X(PUSH, "uv-j", "append b to list a; if b is undefined, a = b, jump to d")                     \
+    X(PUSH_SOME, "uv-j", "like PUSH for the content of optional b, if any")                        \
+    X(PUSH_ANY, "uv--", "append b to list a, even if it is unknown or an error")                   \
+    X(MAP, "wi--", "a = new map with capacity b")                                                  \
+    X(PUT, "uvvj", "a[b] = c; on failure a = the error, jump to d")                                \
+    X(PUT_SOME, "uvvj", "like PUT for the content of optional c, if any")                          \
+    X(EACH, "tvij", "start a loop over b; on failure register c = error, jump to d")               \
+    X(NEXT, "tiij", "register a + 2 = next element; jump to d if there is none")                   \
+    X(LOOP, "tiil", "if there is a next element, load it and jump back to d")                      \
     X(COUNT, "uv--", "a = a + 1 when b is true")                                                   \
     X(ONE, "u---", "a = (a == 1)")                                                                 \
     X(READ, "wi--", "a = shared stream read b")                                                    \
     X(FIRED, "wi--", "a = whether rule b is active")                                               \
     X(TODAY, "w---", "a = today")                                                                  \
-    X(DAY_ADD, "wvv-", "a = b + c where either may grow from day to day")                          \
-    X(DAY_SUB, "wvv-", "a = b - c where either may grow from day to day")                          \
-    X(DAY_CMP, "wvvi", "a = b c in relation d; notes the day on which it turns")                   \
-    X(DAILY, "wv--", "a = b; notes tomorrow if b grows from day to day")                           \
+    X(DAY_ADD, "wvv-", "a = b + c where either may have a slope")                                  \
+    X(DAY_SUB, "wvv-", "a = b - c where either may have a slope")                                  \
+    X(DAY_CMP, "wvvi", "a = b compared with c by operator d; updates the horizon")                 \
+    X(DAILY, "wv--", "a = b; the horizon becomes tomorrow if b has a slope")                       \
     X(KNOWN, "wv--", "a = b is not unknown")                                                       \
-    X(OR_VALUE, "wv-j", "b known: a = b, on to d; else go on")
+    X(OR_VALUE, "wv-j", "b known: a = b, jump to d; else continue")
 
 #define SW_AT_END  0xffffU
 #define SW_AT_LAST 0xfffeU

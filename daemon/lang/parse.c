@@ -1,15 +1,17 @@
-/* parse.c - from tokens to a tree, by precedence climbing.
+/* parse.c - the parser's entry point, and operators parsed by precedence climbing.
  *
- * Grammar: CEL's, langdef.md "Syntax". One run reports every error it can tell apart: after an
- * error nothing more is said until a token fits again (`panic`), an unexpected token is dropped
- * when the one behind it would fit, and inside brackets parsing goes on at the next comma. The
- * limits of rule-language.md 2.2 (text, nodes, depth, list, nesting of loops) are kept here, so
- * later stages may recurse over the tree without counting. */
+ * The grammar is CEL's (langdef.md, "Syntax"). The parser recovers from errors in order to report
+ * several in one run: follow-on errors are suppressed until a token is accepted again (`panic`), an
+ * unexpected token is skipped if the next one fits, and inside brackets parsing resumes at the next
+ * comma.
+ *
+ * The parser enforces the limits on text length, node count, depth and list length
+ * (rule-language.md 2.2), so later stages can recurse over the tree safely. */
 #include "lang/parser.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 
-/* ---- members: .name .name(…) [index] {fields} ---------------------------------------------- */
+/* ---- members: .name .name(…) [index] {fields} ------------------------------------------------ */
 
 static struct node *parse_select(struct parser *p, struct node *target)
 {
@@ -64,7 +66,8 @@ static struct node *parse_index(struct parser *p, struct node *target)
     return n;
 }
 
-/* a.b.c as one text; false when the tree is not made of names alone. */
+/* Stores a chain of names such as a.b.c in *name as one string. Returns false if the subtree
+ * contains anything else. */
 static bool dotted_name(struct parser *p, const struct node *n, struct sw_str *name)
 {
     if (n->kind == N_IDENT && !n->is_bracketed) {
@@ -110,14 +113,14 @@ static struct node *parse_negative_literal(struct parser *p, uint32_t at)
 {
     struct node *n = sw_parse_literal(p, true, at);
 
-    /* -1.foo(): what follows binds to the literal, which is already complete. */
+    /* In -1.foo(), the member access applies to the complete literal -1. */
     while (p->now.kind == T_DOT || p->now.kind == T_OPEN_LIST)
         n = p->now.kind == T_DOT ? parse_select(p, n) : parse_index(p, n);
     return n;
 }
 
-/* A run of '!' or '-' in front of a member; pairs cancel out. One '-' before a number belongs to
- * the number, so that -9223372036854775808 can be written. */
+/* Pairs of '!' or '-' cancel out. A single '-' before a number becomes part of the literal, so that
+ * -9223372036854775808 can be written. */
 struct node *sw_parse_unary(struct parser *p, const struct token *after_op)
 {
     struct token first = p->now;
@@ -153,11 +156,14 @@ static struct node *binary_node(struct parser *p, const struct token *t, struct 
     n->start = left->start;
     n->from = left->from;
     sw_node_args(p, n, arg, 2);
-    n->to = right->to; /* a chain is joined when all of it has been read */
+    /* && and || nodes are built only after the whole chain has been read, so the last token may lie
+     * further on. */
+    n->to = right->to;
     return n;
 }
 
-/* `left` and every operator behind it that binds at least as tightly as `precedence`. */
+/* Extends `left` with all following binary operators whose precedence is at least `precedence`, and
+ * returns the resulting tree. */
 static struct node *climb(struct parser *p, struct node *left, int precedence)
 {
     while (p->now.kind == T_OPERATOR && sw_op_precedence(p->now.op) >= precedence) {
@@ -175,7 +181,8 @@ static struct node *climb(struct parser *p, struct node *left, int precedence)
     return left;
 }
 
-/* Terms of one kind of logic, joined as a balanced tree: long conditions stay shallow. */
+/* The terms of a chain of && or of ||. They are joined into a balanced tree, so that long
+ * conditions stay within the depth limit. */
 struct chain {
     struct nodes terms;
     struct token *op;
@@ -257,9 +264,10 @@ struct node *sw_parse_expr(struct parser *p)
     return n;
 }
 
-/* ---- whole texts ----------------------------------------------------------------------------- */
+/* ---- entry point ----------------------------------------------------------------------------- */
 
-/* Texts nothing is read from: too long, or not UTF-8. */
+/* Checks that the text is valid UTF-8 and not too long. Otherwise stops the parser and returns
+ * false. */
 static bool is_readable(struct parser *p, const struct parse_job *job)
 {
     size_t bad = sw_utf8_check(sw_str_sub(job->text.text, job->from, job->to - job->from));

@@ -1,13 +1,10 @@
-/* parse_token.c - what parsing is made of: nodes, findings, tokens that are taken or missed.
- *
- * After an error nothing more is said until a token fits again (`panic`); an unexpected token is
- * dropped when the one behind it would fit. A limit that is passed ends the parsing at once: from
- * then on only T_END comes. */
+/* parse_token.c - the parser's primitives: allocating nodes, consuming tokens and reporting syntax
+ * errors. See parse.c for the error recovery strategy. */
 #include "lang/parser.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 
-/* ---- nodes and findings ---------------------------------------------------------------------- */
+/* ---- nodes and errors ------------------------------------------------------------------------ */
 
 void sw_parse_error(struct parser *p, uint32_t at, const char *why)
 {
@@ -103,7 +100,8 @@ bool sw_parse_accept(struct parser *p, enum token_kind kind)
     return true;
 }
 
-/* Signs as people know them from elsewhere. */
+/* Returns the CEL spelling of an operator borrowed from other languages ("=", "and", "or"), or NULL
+ * for any other text. */
 static const char *correct_spelling(struct sw_str word)
 {
     static const struct {
@@ -117,7 +115,8 @@ static const char *correct_spelling(struct sw_str word)
     return NULL;
 }
 
-/* "“", "＝", "，": typed without switching the keyboard back. */
+/* Returns true if the text starts with full-width punctuation such as "“", "＝" or "，", which is
+ * easily typed by accident with a Chinese input method. */
 static bool is_full_width(struct sw_str text)
 {
     size_t at = 0;

@@ -1,7 +1,7 @@
-/* parse_value.c - names, literals, brackets: whatever an operator may stand next to.
+/* parse_value.c - parses primary expressions: names, calls, literals, lists, maps and parentheses.
  *
- * Inside brackets parsing goes on at the next comma after an error, so that every argument gets its
- * own findings. */
+ * After an error inside brackets, parsing resumes at the next comma, so errors in later elements
+ * are reported too. */
 #include "lang/parser.h"
 #include <shouwang/base/i18n.h>
 
@@ -28,7 +28,8 @@ static struct node *parse_ident(struct parser *p, bool is_root, uint32_t start)
 
 /* ---- brackets -------------------------------------------------------------------------------- */
 
-/* Behind an element: true when a comma announces another one. */
+/* Consumes the comma after an element and returns true if there was one. If neither a comma nor
+ * `close` follows, first reports an error and skips ahead. */
 static bool has_more(struct parser *p, enum token_kind close, const char *expected)
 {
     if (p->now.kind != T_COMMA && p->now.kind != close) {
@@ -38,7 +39,7 @@ static bool has_more(struct parser *p, enum token_kind close, const char *expect
     return sw_parse_accept(p, T_COMMA);
 }
 
-/* The arguments of a call up to and with ')'. */
+/* Parses the arguments of a call into `list` and consumes the closing ')'. */
 static void parse_arguments(struct parser *p, struct nodes *list)
 {
     while (p->now.kind != T_CLOSE && p->now.kind != T_END) {
@@ -51,7 +52,7 @@ static void parse_arguments(struct parser *p, struct nodes *list)
     sw_parse_expect(p, T_CLOSE, "')'");
 }
 
-/* A '?' in front of an element, key or field. */
+/* Consumes the '?' that marks an optional element, key or field. Returns true if there was one. */
 static bool parse_optional_mark(struct parser *p)
 {
     uint32_t at = p->now.at;
@@ -90,7 +91,8 @@ static struct node *parse_list(struct parser *p)
     return n;
 }
 
-/* ": value" of an entry; of a refused one nothing more is said. */
+/* Parses the ": value" of a map or message entry. If the entry was already `refused`, errors in the
+ * value are muted. */
 static struct node *parse_entry_value(struct parser *p, bool refused)
 {
     bool muted = p->muted;
@@ -131,7 +133,8 @@ static struct node *parse_map(struct parser *p)
     return n;
 }
 
-/* The name of a field of Name{field: …}; an odd token in front of it is dropped. */
+/* Parses a field name in Name{field: …}, skipping one unexpected token before it. Returns an empty
+ * string if there is no name. */
 static struct sw_str parse_field_name(struct parser *p)
 {
     struct sw_str name = p->now.text;
@@ -265,9 +268,11 @@ static struct node *parse_bracketed(struct parser *p)
     return n;
 }
 
-/* Nothing that could begin a value stands here. In a rule file the operator in front of it is
- * shown, because that is what its author mistyped; CEL's tools show the token itself. NULL when
- * the token was dropped because the next one fits. */
+/* Reports a missing operand. Returns NULL if it skipped one token and the caller should try again;
+ * otherwise returns an N_BAD node.
+ *
+ * In rule mode the error points at the preceding operator, which is the likely typo. In CEL mode it
+ * points at the unexpected token, as CEL's own tools do. */
 static struct node *parse_missing_value(struct parser *p, const struct token *after_op)
 {
     if (after_op != NULL && p->rules->rules_mode && !p->panic && p->now.kind != T_END) {

@@ -1,9 +1,9 @@
-/* plan.c - from a checked chain to the read it stands for.
+/* plan.c - compiles a checked chain of stream methods into a struct read.
  *
- * Walks S.a().b().fold() from the fold inward and gathers windows, conditions, endings and groups.
- * Their order does not matter: each decides about one event at a time. Two chains that ask for the
- * same become the same read, whatever macros and lets they were written with, because the parts
- * are compared as code. */
+ * The chain S.a().b().fold() is walked from the aggregate back to the stream, collecting windows,
+ * conditions, unless() steps and grouping. Their order does not matter, because each applies to one
+ * event at a time. Reads are compared by their compiled code, so equivalent chains share one read
+ * even if they were written with different macros or lets. */
 #include "lang/emit.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
@@ -24,7 +24,8 @@ static void too_many(struct emitter *e, const char *what, unsigned limit)
     e->failed = true;
 }
 
-/* Does a window, a number of days or months, hold this literal or this variable? */
+/* Converts the literal or variable that gives a window's length in days or months to a struct
+ * amount. */
 static struct amount amount_of(struct emitter *e, const struct node *n)
 {
     const struct node *literal = sw_literal_of(n);
@@ -47,9 +48,9 @@ static struct amount days_of(struct emitter *e, const struct node *n)
     return amount_of(e, behind_alias(n)->arg[0]);
 }
 
-/* ---- conditions and what they look at -------------------------------------------------------- */
+/* ---- conditions and per-event values --------------------------------------------------------- */
 
-/* The fields of the event in hand that code reads. */
+/* Returns a mask of the event fields that the code reads; 0 if `code` is NULL. */
 static uint64_t fields_of(const struct code *code)
 {
     uint64_t need = 0;
@@ -110,14 +111,15 @@ static int16_t field_number(const struct sw_stream_decl *stream, struct sw_str n
     return -1;
 }
 
-/* Events of all streams of a read are there for as long as those of the first that go. */
+/* Lowers the read's retention period to that of `stream` if the stream's is shorter. */
 static void note_retention(struct read *r, const struct sw_stream_decl *stream)
 {
     if (stream->retention > 0 && (r->retention == 0 || stream->retention < r->retention))
         r->retention = stream->retention;
 }
 
-/* How many days back an event can count. */
+/* Returns an upper bound on the age in days of the events that the read can select, or INT32_MAX if
+ * there is no bound. */
 static int32_t days_back(const struct read *r)
 {
     const int32_t year = 366;
@@ -178,7 +180,8 @@ static void add_ending(struct emitter *e, const struct node *n, struct read *r)
     if (n->n_args > 2) {
         ending->key = field_number(n->type->stream, n->arg[2]->name);
         ending->other_key = field_number(from->symbol->stream, n->arg[2]->name);
-        SW_ASSERT(ending->key >= 0 && ending->other_key >= 0); /* the checker saw to it */
+        /* The type checker verified that both fields exist. */
+        SW_ASSERT(ending->key >= 0 && ending->other_key >= 0);
         r->need |= UINT64_C(1) << ending->key;
         ending->need |= UINT64_C(1) << ending->other_key;
     }
@@ -229,7 +232,8 @@ static void add_stream(struct emitter *e, const struct symbol *s, struct read *r
     sw_set_add(&e->uses->streams, r->stream);
 }
 
-/* Everything in front of the fold. *projected: what .map() made of each event. */
+/* Adds all steps that precede the aggregate to the read. If the chain has a .map(), stores its
+ * expression in *projected. */
 static void add_steps(struct emitter *e, const struct node *n, struct read *r,
                       const struct node **projected)
 {
@@ -273,8 +277,8 @@ static void add_steps(struct emitter *e, const struct node *n, struct read *r,
         add_stream(e, n->symbol, r);
 }
 
-/* Streams whose silence counts: what unless() waits for, what days_since() counts from, and what
- * older_than() looks at when nothing ends it. */
+/* Records the streams in which an absence of events matters: the stream inside each unless(), and
+ * the read's own stream if it uses days_since(), or older_than() without unless(). */
 static void note_absences(struct emitter *e, const struct read *r)
 {
     bool counts = r->folding.fold == FOLD_DAYS_SINCE;

@@ -1,13 +1,13 @@
-/* read.c - reads one stream of one subject and folds it into a value.
+/* read.c - evaluates a stream read: selects the events of one subject and passes them to fold.c.
  *
- * Whether an event counts is a matter of days alone once its condition holds: it comes in on one
- * day and drops out on a later one (or never). Windows, unless() and whole months each cut that
- * span. So one pass over the records gives the value today and the first day after today on which
- * it can be another one: the nearest day on which some event comes in or drops out.
+ * An event that satisfies the conditions counts during one span of days, which may be open-ended.
+ * Windows, unless() and by_month() each narrow that span. One pass over the events therefore gives
+ * both today's value and the first day on which the value can change, which is the nearest future
+ * start or end of any span.
  *
- * An event whose condition is unknown may or may not count: then the result is unknown, except
- * where it cannot matter (exists() with another event that does count; latest() and days_since()
- * with a later one). */
+ * If an event's condition is unknown, the event may or may not count, so the result is unknown. The
+ * exceptions are cases where the event cannot matter: exists() when another event counts, and
+ * latest() or days_since() when a later event counts. */
 #include "lang/reads.h"
 #include <math.h>
 #include <shouwang/base/date.h>
@@ -15,7 +15,8 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* A test breaks this in a copy of its own to see that it would notice. */
+/* Test hook. Tests include this file with another definition to inject a wrong expiry day, and
+ * check that the fault is detected. */
 #ifndef SW_DROPS_OUT_ON
 #define SW_DROPS_OUT_ON(day) (day)
 #endif
@@ -23,11 +24,14 @@
 /* ---- spans of days --------------------------------------------------------------------------- */
 
 struct limits {
-    int64_t from[WINDOWS_MAX], to[WINDOWS_MAX]; /* days; of a period its first and the next's */
+    /* For each window, its bounds in days. For a yearly period, the first days of the current and
+     * the next period. */
+    int64_t from[WINDOWS_MAX], to[WINDOWS_MAX];
     int64_t months;
 };
 
-/* A window's number; false: *fault says why there is none. */
+/* Stores the value of a window length in *out. If it is a variable that is unknown, or not a whole
+ * number from 0 to `most`, stores an unknown or error value in *fault and returns false. */
 static bool resolve(const struct reading *g, const struct amount *a, int64_t most, int64_t *out,
                     struct sw_value *fault)
 {
@@ -70,7 +74,8 @@ static sw_day month_start(int32_t number)
     return sw_day_of(year, number - year * 12 + 1, 1);
 }
 
-/* The first day of a yearly period in `year`; a day the month does not have is its last. */
+/* Returns the first day of a yearly period in `year`. If the month is too short for `day`, returns
+ * the last day of the month. */
 static sw_day period_start(int32_t year, int32_t month, int32_t day)
 {
     sw_day next = month_start(year * 12 + month);
@@ -80,10 +85,10 @@ static sw_day period_start(int32_t year, int32_t month, int32_t day)
 }
 
 struct span {
-    int64_t in, out; /* counts on in <= day < out */
+    int64_t in, out; /* The span contains the days with in <= day < out. */
 };
 
-/* The yearly period that a day lies in. */
+/* Returns the span of the yearly period that contains `day`. */
 static struct span period_of(sw_day day, const struct window *w)
 {
     int32_t year = sw_civil_of(day).year;
@@ -124,7 +129,7 @@ static void cut(struct span *s, int64_t in, int64_t out)
         s->out = out;
 }
 
-/* The day behind the event's last; without one it stays open. */
+/* Returns the day after the event's end date, or SW_DAY_NEVER if it has no end date. */
 static int64_t end_of(const struct read *r, const struct sw_cursor *c)
 {
     struct sw_value v = r->end < 0 ? sw_value_unknown(0) : c->field[r->end];
@@ -147,7 +152,8 @@ static struct span span_of(struct reading *g, const struct limits *l, const stru
         case STEP_OPEN: cut(&s, day, end); break;
         case STEP_ENDS: cut(&s, end == SW_DAY_NEVER ? end : end - 1 - l->to[i], end); break;
         default:
-            if (day < l->from[i] || day >= l->to[i]) /* another year's */
+            /* The event is not in the current period. */
+            if (day < l->from[i] || day >= l->to[i])
                 cut(&s, day, period_of(day, &r->window[i]).out);
             else
                 cut(&s, day, l->to[i]);
@@ -172,7 +178,8 @@ static struct sw_value run_on_event(struct reading *g, const struct code *code,
     return sw_vm_run(g->frame, code);
 }
 
-/* All conditions together: true, false, unknown or an error. */
+/* Evaluates `n` where() conditions on the current event and returns their conjunction: true, false,
+ * unknown or an error. */
 static struct sw_value holds(struct reading *g, struct code *const *where, uint32_t n,
                              const struct sw_cursor *c, uint32_t source)
 {
@@ -189,17 +196,18 @@ static struct sw_value holds(struct reading *g, struct code *const *where, uint3
     return all;
 }
 
-/* ---- endings --------------------------------------------------------------------------------- */
+/* ---- unless() -------------------------------------------------------------------------------- */
 
-/* One event that ends others. */
+/* An event of the stream in unless(), which ends earlier events that have the same key. */
 struct end {
     sw_day day;
     struct sw_value key;
-    struct sw_value doubt; /* true: it ends for certain */
+    /* Bool true if the event's conditions hold; else unknown or an error. */
+    struct sw_value doubt;
 };
 
 struct ends {
-    struct end *at; /* ascending by day */
+    struct end *at; /* Sorted by day, oldest first. */
     size_t n, cap;
 };
 
@@ -252,7 +260,8 @@ static struct ends collect_ends(struct reading *g, const struct ending *e)
     return out;
 }
 
-/* What the ends do to one event: cut its span; *doubt when that is not certain. */
+/* Applies one unless() step to the current event. Ends the span `s` at the first definite match. If
+ * an earlier match is uncertain, stores the unknown or error value in *doubt. */
 static void apply_ends(struct reading *g, const struct ending *e, const struct ends *ends,
                        const struct sw_cursor *c, struct span *s, struct sw_value *doubt)
 {
@@ -270,7 +279,7 @@ static void apply_ends(struct reading *g, const struct ending *e, const struct e
             return;
         }
         if (end->day > g->frame->today) {
-            sw_reading_changes_on(g, end->day); /* on that day doubt begins */
+            sw_reading_changes_on(g, end->day); /* The result becomes uncertain on that day. */
             continue;
         }
         *doubt = sw_value_worse(*doubt, end->doubt.kind == SW_KBOOL
@@ -279,7 +288,7 @@ static void apply_ends(struct reading *g, const struct ending *e, const struct e
     }
 }
 
-/* ---- the pass over the records --------------------------------------------------------------- */
+/* ---- the pass over the events ---------------------------------------------------------------- */
 
 void sw_reading_changes_on(struct reading *g, int64_t day)
 {
@@ -287,7 +296,6 @@ void sw_reading_changes_on(struct reading *g, int64_t day)
         g->horizon = (sw_day)day;
 }
 
-/* What each selected event gives to a fold. */
 struct sw_value sw_reading_value(struct reading *g, const struct folding *f,
                                  const struct sw_cursor *c)
 {
@@ -303,7 +311,8 @@ struct sw_value sw_reading_value(struct reading *g, const struct folding *f,
     return v;
 }
 
-/* One record: does it count today, and when does that change? */
+/* Processes one event: aggregates it if it counts today, and records the next day on which it
+ * starts or stops counting. */
 static void take(struct reading *g, const struct limits *l, const struct ends *ends,
                  const struct sw_cursor *c)
 {
@@ -330,7 +339,8 @@ static void take(struct reading *g, const struct limits *l, const struct ends *e
     sw_fold_add(g, c, sw_value_worse(v.kind == SW_KBOOL ? doubt : v, doubt));
 }
 
-/* The first day whose events can still count: what dropped out of a window stays out. */
+/* Returns the earliest day whose events can still count. Older events have left a window for good,
+ * so the host may skip them. */
 static sw_day first_day(const struct reading *g, const struct limits *l)
 {
     const struct read *r = g->read;
@@ -362,7 +372,8 @@ static struct sw_value read_stream(struct reading *g)
     sw_fold_begin(g, (uint32_t)l.months);
     c = open_stream(g, r->stream, r->need, 0);
     c.since = first_day(g, &l);
-    if (next_event(g, &c)) { /* mostly there is nothing that could end */
+    /* Skip reading the unless() streams in the common case of no events. */
+    if (next_event(g, &c)) {
         struct ends ends[ENDINGS_MAX] = {{0}};
 
         for (uint32_t i = 0; i < r->n_endings; i++)
@@ -376,8 +387,9 @@ static struct sw_value read_stream(struct reading *g)
     return sw_fold_end(g);
 }
 
-/* Conditions are evaluated in the same frame, but what they make must live as long as the read, and
- * what they miss is told by whoever uses its value. */
+/* Evaluates read `number` and caches the result. The read's conditions run in the caller's frame,
+ * with two changes: they allocate in the cache's arena, so that values live as long as the cached
+ * result, and they do not report missing values, which the code that uses the result does. */
 static void read_in_frame(struct sw_frame *f, struct sw_reads *reads, uint32_t number)
 {
     struct reading g = {
@@ -437,7 +449,8 @@ void sw_reads_reset(struct sw_reads *r)
     sw_arena_reset(&r->arena);
     if (++r->epoch != 0)
         return;
-    /* After four billion frames the numbers begin anew: nothing may look current by accident. */
+    /* The 32-bit epoch has wrapped around. Clear the old epochs so that no stale entry appears
+     * valid. */
     for (size_t i = 0; i < r->n; i++)
         r->at[i].epoch = 0;
     r->epoch = 1;

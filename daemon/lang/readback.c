@@ -1,8 +1,9 @@
-/* readback.c - expressions in Chinese words: operators, functions, names, literals.
+/* readback.c - the core of the Chinese read-back: names, literals, and dispatch by node kind.
  *
- * The words are those a county office uses: 不低于, 超过, 是A/B/C, 并且, 或者. Chinese only, as the
- * texts are signed in Chinese. What has no words, or no label, is shown as source text in
- * backquotes rather than told wrongly. */
+ * The wording is that of a county office: 不低于 (at least), 超过 (exceeds), 是A/B/C (is one of),
+ * 并且 (and), 或者 (or). There is no other language, because the rules are approved in Chinese. A
+ * node that has no wording or no label is shown as source text in backquotes, which is safer than a
+ * guess. */
 #include "lang/readback.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/number.h>
@@ -17,7 +18,8 @@ void sw_readback_source(struct readback *t, const struct node *n)
 
 /* ---- names ----------------------------------------------------------------------------------- */
 
-/* What a field without a label must be when it is the only one of its kind. */
+/* Returns a generic label such as 金额 (amount) for an unlabelled field, if it is the only field of
+ * its kind. Returns NULL otherwise, or if the kind has no generic label. */
 static const char *implied_label(const struct sw_field_decl *fields, size_t n, size_t index)
 {
     static const struct {
@@ -55,7 +57,8 @@ void sw_readback_field(struct readback *t, const struct sw_field_decl *fields, s
     t->failed = true;
 }
 
-/* “年自付医疗费预警线”(5000元) of a parameter, 户类型 of a fact. */
+/* Describes a variable by its label. A parameter is quoted and followed by its value, e.g.
+ * “年自付医疗费预警线”(5000元). */
 static void describe_variable(struct readback *t, const struct node *n)
 {
     const struct symbol *s = n->symbol;
@@ -89,7 +92,8 @@ static void describe_ident(struct readback *t, const struct node *n)
     }
 }
 
-/* A field of an event, a person: 〔房屋鉴定〕最近一次的鉴定等级, 年龄. */
+/* Describes a field of a record, such as an event or a person. The record is named first unless it
+ * is a plain identifier, e.g. 〔房屋鉴定〕最近一次的鉴定等级. */
 static void describe_select(struct readback *t, const struct node *n)
 {
     const struct node *of = sw_skip_implicit(n->arg[0]);
@@ -162,7 +166,8 @@ void sw_readback_days(struct readback *t, const struct node *n)
     t->unit = SW_STR("天");
     sw_readback_node(t, number, TIGHT_WORD);
     t->unit = outer;
-    /* A parameter says its unit, a calculated number does not. */
+    /* Add the unit 天 (days) unless it was already printed with a literal or a parameter's
+     * value. */
     if (number->kind != N_LITERAL && (number->unit.n == 0 || number->kind != N_IDENT))
         sw_readback_text(t, "天");
 }
@@ -222,7 +227,8 @@ void sw_readback_inside(struct readback *t, const struct node *n)
     t->is_inside = outer;
 }
 
-/* 不满足“享受低保”; 并非（…） of what has no opposite words. */
+/* Describes the negation of a node that has no negated wording of its own: 不满足“…” (does not
+ * satisfy) for a name or literal, otherwise 并非（…） (it is not the case that). */
 static void describe_opposite(struct readback *t, const struct node *n)
 {
     if (n->kind == N_LITERAL || n->kind == N_IDENT || n->kind == N_SELECT) {

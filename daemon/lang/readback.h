@@ -1,52 +1,61 @@
-/* readback.h - what the parts of the read-back share. Private to lang.
+/* readback.h - declarations shared by the files of the read-back, which describes expressions in
+ * Chinese. Private to lang.
  *
- * A phrase is put together from the tree: values become nouns
- * ("近365天〔医疗费结算〕自付费用合计"), conditions clauses ("…不低于…"). Whatever hangs together
- * more loosely than its surroundings want is put in brackets. */
+ * The description is built from the checked tree. Values become noun phrases, such as
+ * "近365天〔医疗费结算〕自付费用合计" (total self-paid medical costs in the last 365 days), and
+ * conditions become clauses, such as "…不低于…" (… is at least …). A phrase that binds more loosely
+ * than its context requires is put in parentheses.
+ *
+ * The sw_readback_*() functions append to t->out. Where they take `yes`, false selects the negated
+ * wording. */
 #ifndef LANG_READBACK_H
 #define LANG_READBACK_H
 
 #include "lang/session.h"
 #include <shouwang/base/buf.h>
 
-/* How tightly the words of a phrase hang together. */
+/* The precedence of a Chinese phrase, from loosest to tightest. */
 enum tightness {
-    TIGHT_NOT,     /* …时为…，否则为… */
-    TIGHT_OR,      /* …或者… */
-    TIGHT_AND,     /* …并且… */
-    TIGHT_CLAUSE,  /* …不低于… */
-    TIGHT_SUM,     /* …加… */
-    TIGHT_SHARE,   /* …除以… */
-    TIGHT_PRODUCT, /* …的…倍 */
+    TIGHT_NOT,     /* Loosest: a choice, "…时为…，否则为…". */
+    TIGHT_OR,      /* Logical OR: "…或者…". */
+    TIGHT_AND,     /* Logical AND: "…并且…". */
+    TIGHT_CLAUSE,  /* A comparison or other clause: "…不低于…". */
+    TIGHT_SUM,     /* A sum or difference: "…加…". */
+    TIGHT_SHARE,   /* A quotient or remainder: "…除以…". */
+    TIGHT_PRODUCT, /* A product: "…的…倍". */
     TIGHT_WORD
 };
 
-/* A macro or let that is called by its name or a letter, and said behind the sentence. */
+/* A macro or let that appears under a short name and is defined separately, instead of being
+ * expanded in the sentence. */
 struct abbrev {
     const struct symbol *symbol;
     const struct node *node;
-    uint32_t count;     /* how often it comes */
-    struct sw_str name; /* or name; empty until it is told */
+    uint32_t count; /* Number of uses in the expression. */
+    /* The macro's label or a placeholder such as 甲; empty until first used. */
+    struct sw_str name;
 };
 
 enum { SW_ABBREVS_MAX = 32 };
 
+/* The state of the read-back of one expression. */
 struct readback {
     const struct sw_lang *l;
     const struct sw_reader *names;
     struct sw_buf *out;
-    const struct sw_stream_decl *stream; /* whose events are talked about */
-    int32_t key;                         /* the field groups are made by, -1: months */
-    struct sw_str unit;                  /* of a bare number met now */
-    bool is_inside;                      /* a condition inside a phrase: no commas */
-    bool failed;                         /* something had no words */
+    /* The stream whose event fields are being described. */
+    const struct sw_stream_decl *stream;
+    int32_t key;        /* Index of the current group's key field, or -1 if grouped by month. */
+    struct sw_str unit; /* Unit to append to number literals in the current context. */
+    bool is_inside;     /* True inside a nested condition, where commas are omitted. */
+    bool failed;        /* Part of the expression had no Chinese wording. */
     struct abbrev abbrev[SW_ABBREVS_MAX];
     size_t n_abbrevs, n_placeholders;
-    const struct abbrev *used[SW_ABBREVS_MAX]; /* in the order of the text */
+    const struct abbrev *used[SW_ABBREVS_MAX]; /* The abbreviations, in order of first use. */
     size_t n_used;
 };
 
-/* The node behind names of macros and lets, and changes of type. */
+/* Returns the underlying node, skipping uses of macros and lets and implicit conversions. */
 static inline const struct node *sw_skip_implicit(const struct node *n)
 {
     while (n->kind == N_ALIAS || n->kind == N_CONVERT)
@@ -54,18 +63,20 @@ static inline const struct node *sw_skip_implicit(const struct node *n)
     return n;
 }
 
+/* Returns true if the node applies the operator `op`. OP_NONE matches function calls. */
 static inline bool sw_is_operation(const struct node *n, enum op op)
 {
     return n->kind == N_CALL && n->op == op;
 }
 
-/* A call of a function by this name. */
+/* Returns true if the node calls the function or method `name`. Aggregates of a group do not
+ * count. */
 static inline bool sw_is_call(const struct node *n, const char *name)
 {
     return sw_is_operation(n, OP_NONE) && n->bind == BIND_NONE && sw_str_is(n->name, name);
 }
 
-/* A step or fold of a chain that reads events. */
+/* Returns true if the node is a method or macro applied to a stream or to groups. */
 static inline bool sw_is_on_stream(const struct node *n)
 {
     if (n->kind != N_LOOP && (!sw_is_operation(n, OP_NONE) || !n->is_member))
@@ -73,17 +84,19 @@ static inline bool sw_is_on_stream(const struct node *n)
     return n->arg[0]->type->form == TYPE_STREAM || n->arg[0]->type->form == TYPE_GROUPS;
 }
 
+/* Returns true if the node is boolean, and is therefore worded as a clause. */
 static inline bool sw_is_clause(const struct node *n)
 {
     return sw_type_is(n->type, SW_KBOOL);
 }
 
+/* Appends literal text. */
 static inline void sw_readback_text(struct readback *t, const char *words)
 {
     sw_buf_cstr(t->out, words);
 }
 
-/* 的, once. */
+/* Appends the particle 的, unless the output already ends with it. */
 static inline void sw_readback_particle(struct readback *t)
 {
     size_t n = strlen("的");
@@ -92,51 +105,68 @@ static inline void sw_readback_particle(struct readback *t)
         sw_readback_text(t, "的");
 }
 
-/* readback.c */
+/* Describes any node, in parentheses if its phrase binds more loosely than `least`. */
 void sw_readback_node(struct readback *t, const struct node *n, enum tightness least);
-/* A condition, or its opposite. */
+/* Describes a condition, or its negation if `yes` is false. */
 void sw_readback_truth(struct readback *t, const struct node *n, bool yes);
-/* A condition inside a phrase: "（近30天有）属于住院（的）". */
+/* Describes a condition that is nested in a longer phrase, and therefore has no commas. */
 void sw_readback_inside(struct readback *t, const struct node *n);
-/* One side of a comparison or sum; a bare number is of this unit. */
+/* Describes one operand of a comparison. Number literals in it get the given unit. */
 void sw_readback_side(struct readback *t, const struct node *n, struct sw_str unit);
-/* days(n), in days. */
+/* Describes a duration. days(n) is worded as a number of days, e.g. "30天". */
 void sw_readback_days(struct readback *t, const struct node *n);
+/* Describes the elements of a list literal, separated by slashes. */
 void sw_readback_list(struct readback *t, const struct node *n);
-/* What field `index` of n is called. */
+/* Appends the label of fields[index]. Without a label, uses a generic word for its type if that is
+ * unambiguous; otherwise appends its name in backquotes and sets t->failed. */
 void sw_readback_field(struct readback *t, const struct sw_field_decl *fields, size_t n,
                        size_t index);
-/* Source text in backquotes: there are no words. */
+/* Appends the node's source text in backquotes and sets t->failed. This is the fallback for nodes
+ * that have no Chinese wording. */
 void sw_readback_source(struct readback *t, const struct node *n);
 
-/* readback_program.c: the name or letter of a macro or let that has one; false: it has none. */
+/* If the node is an abbreviated macro or let, appends its short name and returns true. */
 bool sw_readback_abbreviation(struct readback *t, const struct node *n);
 
-/* readback_operator.c; false: no condition of its own that has an opposite */
+/* Describes a node that applies an operator. */
 void sw_readback_operator(struct readback *t, const struct node *n);
+/* Describes the negation of a comparison, `in` or `!`. Returns false, appending nothing, for other
+ * operators. */
 bool sw_readback_opposite_operator(struct readback *t, const struct node *n);
+/* Returns the precedence of the phrase that describes an operator. */
 enum tightness sw_tightness_of_operator(enum op op);
 
-/* readback_call.c: functions and loops over lists, the same */
+/* Describes any N_CALL node: a function, a stream method or an operator. */
 void sw_readback_call(struct readback *t, const struct node *n);
+/* Describes the negation of a function call. Returns false, appending nothing, if the function has
+ * no negated wording. */
 bool sw_readback_opposite_call(struct readback *t, const struct node *n);
+/* Returns the precedence of the phrase that describes a function call. */
 enum tightness sw_tightness_of_call(const struct node *n);
+/* Describes a macro such as exists() or map() over a list or a stream. */
 void sw_readback_loop(struct readback *t, const struct node *n, bool yes);
-/* years_since(date), alone and compared; false: it is compared as any number is. */
+/* Describes years_since(date): as 年龄 (age) for a date of birth, otherwise as whole years since
+ * the date. */
 void sw_readback_years(struct readback *t, const struct node *n);
+/* Describes the comparison `years op n`, where `years` is a years_since() call, e.g. "年满60周岁"
+ * (aged 60 or over). Returns false, appending nothing, if the ordinary wording for numbers must be
+ * used. */
 bool sw_readback_years_relation(struct readback *t, const struct node *years, enum op op,
                                 const struct node *n);
-/* math.least(), math.greatest() */
+/* Returns true if the node calls math.least() or math.greatest(). */
 bool sw_is_extreme(const struct node *n);
 
-/* readback_stream.c: a fold at the end of a chain; a value of the group in hand */
+/* Describes a whole chain of stream methods, given the aggregate at its end. */
 void sw_readback_fold(struct readback *t, const struct node *n, bool yes);
+/* Describes an aggregate such as sum(f) inside a condition on groups. */
 void sw_readback_group_value(struct readback *t, const struct node *n);
 
-/* readback_source.c: the expression as it could have been written; appended. */
+/* Appends source text for a checked node to `out`. The text is generated from the tree, so it may
+ * differ from the original spelling. */
 void sw_source_put(const struct node *n, struct sw_buf *out);
 
-/* One node of a checked tree in words; false as sw_prog_read(). */
+/* Appends the description of a checked tree to `out`, followed by the definitions of its
+ * placeholders. Returns the same as sw_prog_read(). */
 bool sw_readback_tree(const struct sw_lang *l, const struct node *n, const struct sw_reader *names,
                       struct sw_buf *out);
 

@@ -1,15 +1,15 @@
-/* readback_call.c - functions, and loops over lists, in words. */
+/* readback_call.c - the Chinese read-back of function calls and of loops over lists. */
 #include "lang/readback.h"
 
 enum { TAGGED_RULES_SHOWN = 10 };
 
 /* ---- functions ------------------------------------------------------------------------------- */
 
-/* "$0" and "$1" are the arguments. */
+/* Wordings of simple functions. "$0" and "$1" stand for the arguments. */
 static const struct wording {
     const char *name;
     uint32_t n_args;
-    const char *yes, *no; /* no: of a condition */
+    const char *yes, *no; /* The normal and the negated wording; `no` is NULL if not boolean. */
 } wordings[] = {
     {"known", 1, "$0已知", "$0不详"},
     {"contains", 2, "$0含有$1", "$0不含$1"},
@@ -56,8 +56,8 @@ static void describe_fired(struct readback *t, const struct node *n, bool yes)
     sw_readback_text(t, yes ? "】成立" : "】不成立");
 }
 
-/* The rules that carry a tag by their labels, while they are few: 规则【甲】【乙】中已成立的类数.
- */
+/* Describes count_fired(tag). Lists the tagged rules by label if there are few of them, e.g.
+ * 规则【甲】【乙】中已成立的类数, and otherwise names the tag. */
 static void describe_count_fired(struct readback *t, const struct node *n)
 {
     const struct tag *tag = &t->l->tag[n->index];
@@ -75,7 +75,8 @@ static void describe_count_fired(struct readback *t, const struct node *n)
     sw_readback_text(t, "中已成立的类数");
 }
 
-/* From a at lo to b at hi; nothing below lo. */
+/* Describes ramp(x, lo, hi, a, b) as "starting at a points, rising in proportion to b points as x
+ * rises from lo to hi". */
 static void describe_ramp(struct readback *t, const struct node *n)
 {
     struct sw_str outer = t->unit;
@@ -125,7 +126,8 @@ static void note_default(struct readback *t, struct sw_str value, const char *in
     sw_buf_free(&text);
 }
 
-/* The opposite of x.orValue(true): 不满足“x”（不详时按满足）. */
+/* Describes the negation of x.orValue(literal), e.g. 不满足“x”（不详时按满足）. Returns false,
+ * appending nothing, unless x is a name or field and the default is a literal. */
 static bool describe_opposite_default(struct readback *t, const struct node *n)
 {
     const struct node *value = sw_skip_implicit(n->arg[0]);
@@ -144,7 +146,7 @@ static bool describe_opposite_default(struct readback *t, const struct node *n)
     return true;
 }
 
-/* x.orValue(y): x（不详时取y） */
+/* Describes x.orValue(y) as x（不详时取y）, meaning "x (y if unknown)". */
 static void describe_default(struct readback *t, const struct node *n)
 {
     size_t from = t->out->n;
@@ -160,7 +162,7 @@ static void describe_default(struct readback *t, const struct node *n)
     sw_readback_text(t, "）");
 }
 
-/* size(x), x.size(): of the household's members 人数. */
+/* Describes size(x) as a number of people (for a list of records), of characters or of elements. */
 static void describe_size(struct readback *t, const struct node *n)
 {
     const struct node *of = sw_skip_implicit(n->arg[0]);
@@ -173,7 +175,8 @@ static void describe_size(struct readback *t, const struct node *n)
 
 /* ---- ages ------------------------------------------------------------------------------------ */
 
-/* A date that years are counted from as an age: its label says that somebody was born. */
+/* Returns true if the node is a date of birth, going by its label. Years since such a date are
+ * worded as an age. */
 static bool is_birth(const struct node *n)
 {
     struct sw_str label = {NULL, 0};
@@ -196,7 +199,8 @@ void sw_readback_years(struct readback *t, const struct node *n)
     sw_readback_text(t, "至今的整年数");
 }
 
-/* 年满60周岁, 不满16周岁; 纳入监测日期至今满3年. More than n whole years are n + 1 at least. */
+/* The wording only has "at least" and "under", so "> n" and "<= n" use n + 1. Examples: 年满60周岁,
+ * 不满16周岁, 纳入监测日期至今满3年. */
 bool sw_readback_years_relation(struct readback *t, const struct node *years, enum op op,
                                 const struct node *n)
 {

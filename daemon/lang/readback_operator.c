@@ -1,4 +1,4 @@
-/* readback_operator.c - comparisons, logic and arithmetic in words. */
+/* readback_operator.c - the Chinese read-back of comparisons, logical operators and arithmetic. */
 #include "lang/readback.h"
 
 /* ---- relations ------------------------------------------------------------------------------- */
@@ -36,7 +36,8 @@ static enum style style_of(const struct node *n)
     return sw_type_is(n->type, SW_KDATE) ? STYLE_DATE : STYLE_NUMBER;
 }
 
-/* An enum's field without a label says what it is by its items: 属于住院. */
+/* Returns true if the node is an unlabelled enum field of an event. A comparison with such a field
+ * names only the item, e.g. 属于住院 (is inpatient). */
 static bool is_nameless_kind(const struct readback *t, const struct node *n)
 {
     n = sw_skip_implicit(n);
@@ -44,7 +45,8 @@ static bool is_nameless_kind(const struct readback *t, const struct node *n)
            t->stream->fields[n->index].label.n == 0;
 }
 
-/* x == true, x != false … as x or its opposite. */
+/* Describes a comparison of `a` with a bool literal as `a` or its negation. `same` is true for ==
+ * and false for !=. Returns false, appending nothing, if `b` is not a bool literal. */
 static bool describe_with_truth(struct readback *t, const struct node *a, const struct node *b,
                                 bool same)
 {
@@ -120,7 +122,8 @@ static void describe_terms(struct readback *t, const struct node *n, enum op op,
     sw_readback_node(t, n, TIGHT_CLAUSE);
 }
 
-/* A condition of two others: 如果…，则…，否则…. A value: …时为…，否则为…. */
+/* Describes a chain of ?: operators. A boolean one is worded 如果…，则…，否则… (if, then, else);
+ * any other is worded …时为…，否则为… (when … it is …, otherwise …). */
 static void describe_choice(struct readback *t, const struct node *n)
 {
     bool clause = sw_is_clause(n);
@@ -141,7 +144,8 @@ static void describe_choice(struct readback *t, const struct node *n)
 
 /* ---- arithmetic ------------------------------------------------------------------------------ */
 
-/* A.的B倍: the amount comes first, the number behind it. */
+/* Describes a product as A的B倍 (B times A). If only one factor is a literal or only one is money,
+ * the operands are ordered to read naturally. */
 static void describe_product(struct readback *t, const struct node *n)
 {
     const struct node *a = n->arg[0];
@@ -170,7 +174,8 @@ static void describe_share(struct readback *t, const struct node *n)
         sw_readback_text(t, "的余数");
 }
 
-/* 纳入监测日期至今的天数; 出生日期之后30天. */
+/* Describes date arithmetic: the days between two dates, e.g. 纳入监测日期至今的天数, or a date
+ * moved by a duration, e.g. 出生日期之后30天. */
 static void describe_dates(struct readback *t, const struct node *n)
 {
     const struct node *a = sw_skip_implicit(n->arg[0]);

@@ -1,22 +1,23 @@
-/* readback_program.c - whole expressions in words.
+/* readback_program.c - the Chinese read-back of whole programs.
  *
- * Macros and lets are written out where they stand. One that is long and comes more than once would
- * bury the sentence: it is called 甲, 乙, 丙 … there and said once, behind it:
+ * Macros and lets are normally expanded in place. One that is long and used more than once would
+ * make the sentence unreadable, so it is replaced by a placeholder (甲, 乙, 丙 …, like A, B, C) and
+ * defined after the sentence:
  *
  *   甲不低于“…”(10000元)，并且（乙减甲）除以家庭人口低于“…”(9000元)；其中甲＝…；乙＝…
  *
- * A macro that the rules give a name is called by it, and whoever wants to know is told what it is.
- */
+ * A macro that has a label appears under that label, and its definition is passed to the `named`
+ * callback. */
 #include "lang/code.h"
 #include "lang/readback.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 
-enum { ABBREV_MIN_LENGTH = 30 /* characters */ };
+enum { ABBREV_MIN_LENGTH = 30 /* in characters */ };
 
 static const char *const placeholders[] = {"甲", "乙", "丙", "丁", "戊", "己", "庚", "辛"};
 
-/* ---- asides ---------------------------------------------------------------------------------- */
+/* ---- abbreviations --------------------------------------------------------------------------- */
 
 static struct abbrev *find_abbrev(struct abbrev *list, size_t n, const struct symbol *s)
 {
@@ -27,7 +28,8 @@ static struct abbrev *find_abbrev(struct abbrev *list, size_t n, const struct sy
     return NULL;
 }
 
-/* How often each macro and let comes, each looked into once. */
+/* Counts the uses of each macro and let under `n` in `list`, visiting each definition once. Returns
+ * the new length of `list`. */
 static size_t count_aliases(struct abbrev *list, size_t n_list, const struct node *n)
 {
     if (n->kind == N_ALIAS) {
@@ -59,7 +61,8 @@ static bool is_long(const struct readback *t, const struct node *n)
     return found;
 }
 
-/* What is called by a letter in this text. */
+/* Chooses the macros and lets to abbreviate: those with a label, and long ones that are used more
+ * than once. Streams and groups are never abbreviated. */
 static void choose_abbrevs(struct readback *t, const struct node *root)
 {
     struct abbrev list[SW_ABBREVS_MAX] = {{.count = 0}};
@@ -99,7 +102,8 @@ bool sw_readback_abbreviation(struct readback *t, const struct node *n)
     return true;
 }
 
-/* "家底＝…", to whoever wants to know. */
+/* Passes the definition of a labelled macro, e.g. "家底＝…", to the `named` callback if there is
+ * one. */
 static void describe_named(struct readback *t, const struct abbrev *a)
 {
     struct sw_buf *sentence = t->out;
@@ -115,7 +119,8 @@ static void describe_named(struct readback *t, const struct abbrev *a)
     t->out = sentence;
 }
 
-/* Behind the sentence, as they came in it; each may bring up further ones. */
+/* Writes the definitions of the abbreviations in order of first use. A definition may use further
+ * abbreviations, which extends the list during the loop. */
 static void describe_abbrevs(struct readback *t)
 {
     const char *between = "；其中";
@@ -153,7 +158,8 @@ bool sw_prog_read(const struct sw_prog *p, const struct sw_reader *names, struct
     return sw_readback_tree(p->l, p->root, names, out);
 }
 
-/* Points: 10分; …时为10分，否则为20分; …，最多20分; …加5分. */
+/* Describes an expression that yields points, e.g. 10分 (10 points), …，最多20分 (at most 20
+ * points) or …，再加5分 (plus 5 points). */
 static void describe_points(struct readback *t, const struct node *n)
 {
     n = sw_skip_implicit(n);

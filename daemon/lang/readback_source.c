@@ -1,7 +1,8 @@
-/* readback_source.c - a checked tree as source text, for what has no words.
+/* readback_source.c - converts a checked tree back to source text, e.g. for nodes that have no
+ * Chinese wording.
  *
- * Written from the tree, not copied from the file: macros and lets stand by their name, and a node
- * that the checker replaced is written as what its author may have typed. */
+ * The text is generated from the tree, not copied from the rule file. Macros and lets appear by
+ * name, and nodes that the checker replaced appear in an equivalent source form. */
 #include "lang/readback.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/mem.h>
@@ -49,7 +50,7 @@ static bool is_operator(const struct node *n)
     return n->kind == N_CALL && (sw_op_precedence(n->op) > 0 || n->op == OP_COND);
 }
 
-/* An operand, bracketed when it is an operation itself. */
+/* Appends an operand, in parentheses if it is a binary or ?: operation. */
 static void put_operand(const struct node *n, struct sw_buf *out)
 {
     bool brackets;

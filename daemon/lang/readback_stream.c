@@ -1,16 +1,17 @@
-/* readback_stream.c - chains that read events, in words.
+/* readback_stream.c - the Chinese read-back of method chains on event streams.
  *
  *   近365天〔医疗费结算〕中属于住院的自付费用合计
- *   window   stream      condition  fold
+ *   window   stream       condition   aggregate
  *
- * Windows that begin today stand in front of the stream, what chooses among its events behind it in
- * the order it was written, and the fold is the noun that all of it qualifies. */
+ * Time windows such as within() come before the stream. Steps that filter events follow it in
+ * source order. The aggregate comes last, as the noun that all the rest qualifies. */
 #include "lang/readback.h"
 #include "lang/stream.h"
 
 /* ---- windows --------------------------------------------------------------------------------- */
 
-/* Periods have no labels of their own: those that counties use, else the day each begins. */
+/* Describes this("period"), followed by the period's start date. Periods have no labels, so common
+ * names have fixed wordings and all others are called 本期 (this period). */
 static void describe_period(struct readback *t, const struct node *n)
 {
     static const struct {
@@ -61,7 +62,7 @@ static void describe_windows(struct readback *t, const struct node *n)
     }
 }
 
-/* ---- which events ---------------------------------------------------------------------------- */
+/* ---- filters and grouping -------------------------------------------------------------------- */
 
 static const struct node *first_of(const struct node *n)
 {
@@ -80,13 +81,14 @@ static void describe_stream(struct readback *t, const struct sw_stream_decl *str
     t->failed = true;
 }
 
-/* Whom a field of persons names: 户 where events of an area are told by household, else 人. */
+/* Returns the noun for a field of type person: 户 (household) if that is its label, as in the
+ * events of an area, and otherwise 人 (person). */
 static const char *person_noun(const struct sw_field_decl *field)
 {
     return sw_str_is(field->label, "户") ? "户" : "人";
 }
 
-/* A field that events are gathered by. */
+/* Appends the name of a field that is used as a key in by() or unless(). */
 static void describe_by(struct readback *t, const struct sw_stream_decl *stream, size_t index)
 {
     if (sw_type_is(stream->fields[index].type, SW_KPERSON))
@@ -95,20 +97,21 @@ static void describe_by(struct readback *t, const struct sw_stream_decl *stream,
         sw_readback_field(t, stream->fields, stream->n_fields, index);
 }
 
-/* 同一人 */
+/* Describes the key of unless(), e.g. （同一人） (same person). */
 static void describe_same(struct readback *t, const struct sw_stream_decl *stream,
                           struct sw_str key)
 {
     size_t index = 0;
 
-    while (!sw_str_eq(stream->fields[index].name, key)) /* the checker saw to it */
+    /* The checker verified that it exists. */
+    while (!sw_str_eq(stream->fields[index].name, key))
         index++;
     sw_readback_text(t, "（同一");
     describe_by(t, stream, index);
     sw_readback_text(t, "）");
 }
 
-/* A condition on the events of `stream`. */
+/* Describes a condition on the events of `stream` as 中…的 (those which …). */
 static void describe_condition(struct readback *t, const struct sw_stream_decl *stream,
                                const struct node *n)
 {
@@ -121,7 +124,8 @@ static void describe_condition(struct readback *t, const struct sw_stream_decl *
     t->stream = outer;
 }
 
-/* 〔失业登记〕中…的, without windows. */
+/* Describes the stream of a chain with its filters and grouping, but without the leading time
+ * windows, e.g. 〔失业登记〕中…的. */
 static void describe_chosen(struct readback *t, const struct node *n);
 
 static void describe_unless(struct readback *t, const struct node *n)
@@ -177,7 +181,8 @@ static bool is_date(const struct node *n)
     return n != NULL && sw_type_is(n->type, SW_KDATE);
 }
 
-/* What is folded: the argument, or what .map() in front made of each event. */
+/* Returns the per-event value of an aggregate: its argument, or the expression of a preceding
+ * .map(). Returns NULL if there is neither. */
 static const struct node *folded(const struct node *n)
 {
     const struct node *from;
@@ -222,7 +227,8 @@ void sw_readback_group_value(struct readback *t, const struct node *n)
     describe_value(t, (enum step)n->index, n->n_args > 0 ? sw_skip_implicit(n->arg[0]) : NULL);
 }
 
-/* 有〔医疗费结算〕中属于住院的 */
+/* Describes exists() on a stream, e.g. 有〔医疗费结算〕中属于住院的 (there is an inpatient
+ * bill). */
 static void describe_existence(struct readback *t, const struct node *n, bool yes)
 {
     const struct sw_stream_decl *stream = first_of(n)->symbol->stream;
@@ -234,7 +240,8 @@ static void describe_existence(struct readback *t, const struct node *n, bool ye
         describe_condition(t, stream, n->arg[1]);
 }
 
-/* By whom groups are made: one of them, and how many there are. */
+/* Wordings for groups by month, person, household and any other key: the noun, "one such group" and
+ * "the number of groups". */
 static const struct group_words {
     const char *of, *one, *number;
 } group_words[] = {

@@ -1,59 +1,71 @@
-/* reads.h - what read.c shares with fold.c and eval.c. Private to lang. */
+/* reads.h - the run-time state of stream reads, shared by read.c, fold.c and eval.c. Private to
+ * lang. */
 #ifndef LANG_READS_H
 #define LANG_READS_H
 
 #include "lang/code.h"
 
+/* The cached result of one stream read, and the first day on which it may change. */
 struct cached {
-    uint32_t epoch; /* of the frame it was read in */
+    uint32_t epoch; /* The cached result is valid if this equals sw_reads.epoch. */
     sw_day horizon;
     struct sw_value value;
 };
 
 struct sw_reads {
-    struct cached *at; /* by number of the read */
+    struct cached *at; /* Cached results, indexed by read number. */
     size_t n;
     uint32_t epoch;
-    struct sw_value *buffer[2]; /* fields of the event in hand: of the stream, of what ends it */
-    struct sw_arena arena;      /* records and groups of this frame */
+    /* Cursor buffers: [0] for the stream being read, [1] for the stream in unless(). */
+    struct sw_value *buffer[2];
+    struct sw_arena arena; /* Holds the records and groups created in the current frame. */
 };
 
+/* Invalidates all cached results and releases the memory that they refer to. */
 void sw_reads_reset(struct sw_reads *r);
 
-/* A value in the making. */
+/* The accumulator of one aggregate. */
 struct gather {
-    uint32_t n;            /* events that count for certain */
-    struct sw_value value; /* sum, best or latest so far */
-    struct sw_value doubt; /* true, or why the result is not known */
-    struct sw_value *seen; /* distinct() */
+    uint32_t n;            /* Number of events that definitely count. */
+    struct sw_value value; /* The sum, extreme or latest value so far. */
+    /* Bool true, or the unknown or error value that will be the result. */
+    struct sw_value doubt;
+    struct sw_value *seen; /* The different values seen so far, for distinct(). */
     size_t n_seen, cap_seen;
     sw_day last;
 };
 
 struct group;
 
-/* One read while it is being done. */
+/* The state of one stream read while it is being evaluated. */
 struct reading {
     struct sw_frame *frame;
     struct sw_reads *reads;
     const struct read *read;
     sw_day horizon;
-    int32_t month, month_then; /* by_month: today's and the event's, counted from year 0 */
-    struct gather all;         /* of a read that is not grouped */
-    struct group *group;       /* of one that is */
+    /* For by_month(): the months of today and of the current event, as year * 12 + month - 1. */
+    int32_t month, month_then;
+    struct gather all;   /* The accumulator of an ungrouped read. */
+    struct group *group; /* The groups of a grouped read. */
     size_t n_groups, cap_groups;
-    struct sw_value doubt; /* true; or an event counts and nobody knows for which group */
+    /* Bool true, or unknown if a selected event has an unknown group key. */
+    struct sw_value doubt;
 };
 
-/* The value may be another one from this day on, if the day is to come. */
+/* Records that the read's result may change on `day`. Days up to and including today are
+ * ignored. */
 void sw_reading_changes_on(struct reading *g, int64_t day);
+/* Returns the value that the cursor's current event contributes to the aggregate `f`, or bool true
+ * if the aggregate has no argument. */
 struct sw_value sw_reading_value(struct reading *g, const struct folding *f,
                                  const struct sw_cursor *c);
 
-/* fold.c: begin, add the events that count today in order of days, end. `doubt`: true when the
- * event counts for certain, else why it is not known. */
+/* Starts aggregating. `months` is the argument of by_month(), or 0 if it is not used. */
 void sw_fold_begin(struct reading *g, uint32_t months);
+/* Adds the cursor's current event; events must be added in order of day. `doubt` is bool true if
+ * the event definitely counts, or else the unknown or error value that makes it uncertain. */
 void sw_fold_add(struct reading *g, const struct sw_cursor *c, struct sw_value doubt);
+/* Returns the result of the read, which may be unknown or an error. */
 struct sw_value sw_fold_end(struct reading *g);
 
 #endif

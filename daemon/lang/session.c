@@ -1,8 +1,9 @@
-/* session.c - declarations.
+/* session.c - compile sessions and the declarations made in them.
  *
- * Names, labels and units are copied; declarations of streams, enums and records are borrowed, as
- * their callers keep them in one schema. A name declared twice is a bug of the caller, except for
- * macros, lists and lets, which people write: those are findings. */
+ * Names, units and the labels of variables are copied. The declarations of streams, enums and
+ * records are borrowed, because callers already hold them in a schema. Declaring a name twice is a
+ * bug in the caller, except for macros and lets: rule authors write those, so a duplicate is
+ * reported as an error. */
 #include "lang/session.h"
 #include "lang/check.h"
 #include "lang/native.h"
@@ -15,7 +16,8 @@ struct sw_lang *sw_lang_new(enum sw_lang_mode mode)
     struct sw_lang *l = sw_calloc(1, sizeof(*l));
 
     l->mode = mode;
-    /* Names come from files that are trusted, not from messages: the key need not be secret. */
+    /* The hash key need not be secret, because names come from trusted files and not from the
+     * network. */
     sw_intern_init(&l->names, (struct sw_hash_key){0x73686f7577616e67, 0x6c616e67});
     return l;
 }
@@ -87,7 +89,8 @@ const struct sw_type *sw_type_enum(struct sw_lang *l, struct sw_str name,
 {
     struct sw_type *t;
 
-    for (size_t i = 0; i < l->n_enums; i++) { /* fields of one enum are of one type */
+    /* Fields that share an enum must get the same type. */
+    for (size_t i = 0; i < l->n_enums; i++) {
         if (l->enums[i]->items == items && l->enums[i]->n == n)
             return l->enums[i];
     }
@@ -312,7 +315,8 @@ struct parse_options sw_session_syntax(const struct sw_lang *l, const struct sw_
     };
 }
 
-/* Where the name of a macro or let was written. */
+/* Returns the position of the name of a macro or let, which is its YAML key. Falls back to the
+ * start of its text. */
 static struct sw_place name_place(const struct sw_text *text)
 {
     if (text->scalar != NULL && text->scalar->key_at.line > 0)
@@ -350,7 +354,8 @@ static bool is_taken(struct sw_lang *l, struct sw_str name, struct sw_text text,
 void sw_lang_macro(struct sw_lang *l, struct sw_str name, struct sw_text text, struct sw_diag *diag)
 {
     if (!is_taken(l, name, text, diag)) {
-        /* Declared behind its own definition, so that it cannot use itself. */
+        /* Add the name only after checking the definition, so that a macro cannot refer to
+         * itself. */
         struct symbol *s = new_symbol(l, SYM_MACRO, name);
 
         define(l, s, text, diag);

@@ -1,4 +1,5 @@
-/* session.h - one compile session: what is declared, compiled and shared. Private to lang. */
+/* session.h - the contents of a compile session: declarations and shared stream reads. Private to
+ * lang. */
 #ifndef LANG_SESSION_H
 #define LANG_SESSION_H
 
@@ -8,43 +9,46 @@
 
 enum symbol_kind { SYM_VAR, SYM_STREAM, SYM_MACRO, SYM_LIST };
 
-/* What a name stands for. */
+/* A declared name: a variable, stream, macro, let or list. */
 struct symbol {
     enum symbol_kind kind;
     struct sw_str name, label, unit;
-    const struct sw_type *type; /* as an expression sees it */
-    uint32_t source;            /* number in struct sw_lang.source */
+    const struct sw_type *type; /* The type that the name has in expressions. */
+    uint32_t source;            /* Index into sw_lang.source, for variables and streams. */
 
-    unsigned bank; /* SYM_VAR */
+    unsigned bank; /* For SYM_VAR: the value is in frame->bank[bank][slot]. */
     uint32_t slot;
     bool optional;
-    bool is_yuan;     /* a number in the bank, money in expressions */
-    double max_value; /* it is never more; 0: not said */
+    bool is_yuan;     /* The bank holds a number of yuan, which expressions see as money. */
+    double max_value; /* Upper bound of the variable, or 0 if none was given. */
 
-    const struct sw_stream_decl *stream; /* SYM_STREAM */
+    const struct sw_stream_decl *stream; /* For SYM_STREAM: the stream's declaration. */
 
-    struct tree *tree; /* SYM_MACRO, which lets are too */
+    struct tree *tree; /* For SYM_MACRO, which includes lets: the checked definition. */
     struct sw_text text;
     bool is_let, is_used, is_faulty;
 
-    const struct sw_text *entry; /* SYM_LIST */
+    const struct sw_text *entry; /* For SYM_LIST: the texts of the entries. */
     size_t n_entries;
-    struct node *list;               /* as last made for an enum: a fault is reported once */
-    const struct sw_type *list_type; /* of its elements then */
-    const struct sw_type *fits;      /* the enum that all its entries are items of */
+    struct node *list; /* Cached result of the last successful conversion to a list literal. */
+    const struct sw_type *list_type; /* Element type of the cached `list`. */
+    /* The enum that all entries were found to be items of, or NULL. */
+    const struct sw_type *fits;
 };
 
+/* A variable or stream that can be reported as missing. Its index is its "source number". */
 struct source {
     struct sw_str name, label;
 };
 
+/* A declared rule or yearly period. */
 struct named {
     struct sw_str name;
-    uint32_t index;     /* rules */
-    int32_t month, day; /* periods */
+    uint32_t index;     /* For a rule: its index in sw_frame.fired. */
+    int32_t month, day; /* For a yearly period: the date on which it starts. */
 };
 
-/* The rules that carry a tag, and the group of each. */
+/* A tag, with the index and group of each rule that carries it. */
 struct tag {
     struct sw_str name;
     struct tagged {
@@ -62,39 +66,45 @@ struct read;
 struct sw_lang {
     enum sw_lang_mode mode;
     bool is_sealed;
-    bool explains;         /* conditions are kept with their parts */
-    struct sw_arena arena; /* of everything below */
+    bool explains;         /* Compile subexpressions too; see sw_lang_explain(). */
+    struct sw_arena arena; /* Holds the session's symbols, types, trees and programs. */
     struct sw_intern names;
-    struct symbol **symbol; /* by number of its name */
+    struct symbol **symbol; /* Global symbols, indexed by their id in `names`. */
     size_t cap_symbols;
     struct symbol *let[SW_LETS_MAX];
     size_t n_lets;
-    bool has_lets; /* between begin and end */
+    bool has_lets; /* True between sw_lang_begin() and sw_lang_end(). */
     struct named *rule, *period;
     size_t n_rules, cap_rules, n_periods, cap_periods;
     struct tag *tag;
     size_t n_tags, cap_tags;
     struct source *source;
     size_t n_sources, cap_sources;
-    uint32_t *slot_source[SW_BANKS]; /* source of the variable in each slot */
+    /* For each bank and slot, the variable's index in `source`. */
+    uint32_t *slot_source[SW_BANKS];
     size_t n_slots[SW_BANKS], cap_slots[SW_BANKS];
-    const struct sw_type **enums; /* number - 1 */
+    const struct sw_type **enums; /* Enum types, indexed by sw_type.number - 1. */
     size_t n_enums, cap_enums;
-    struct read **read; /* shared stream reads */
+    struct read **read; /* The distinct stream reads of all programs. */
     size_t n_reads, cap_reads;
-    uint32_t max_fields; /* of any stream declared */
+    uint32_t max_fields; /* Largest number of fields of any declared stream. */
     const struct sw_zone *(*find_zone)(void *ctx, struct sw_str name);
     void *zone_ctx;
 };
 
-/* A global name or a let of the rule in hand; NULL: neither. */
+/* Returns the let of the current rule or the global symbol with this name, or NULL if there is
+ * none. */
 struct symbol *sw_session_find(const struct sw_lang *l, struct sw_str name);
+/* Looks up a time zone with the function given to sw_lang_zones(). Returns NULL if it is not found
+ * or `l` is NULL. */
 const struct sw_zone *sw_session_zone(const struct sw_lang *l, struct sw_str name);
+/* Returns the declared rule with this name, or NULL. */
 const struct named *sw_session_rule(const struct sw_lang *l, struct sw_str name);
+/* Returns the declared period with this name, or NULL. */
 const struct named *sw_session_period(const struct sw_lang *l, struct sw_str name);
-/* Number of a tag, SW_NONE: no rule carries it. */
+/* Returns the index of a tag in l->tag, or SW_NONE if no rule carries it. */
 uint32_t sw_session_tag(const struct sw_lang *l, struct sw_str name);
-/* How this session's texts are parsed. */
+/* Returns the parser options and size limits for the session's mode. `how` may be NULL. */
 struct parse_options sw_session_syntax(const struct sw_lang *l, const struct sw_how *how);
 
 #endif

@@ -1,8 +1,8 @@
-/* std.c - the declarations of operators and standard functions.
+/* std.c - the table of operators and standard functions, and the list of unsupported extensions.
  *
- * Overload names and types are those of CEL's list of standard definitions. Overloads marked '+'
- * are the rule language's own: numbers of different kinds meet, money and dates are calculated
- * with. Each function has one C function for all its overloads; it looks at the kinds itself. */
+ * Overload names and types follow CEL's list of standard definitions. Overloads marked '+' are
+ * additions of the rule language, for mixed int and double operands, money and dates. One C
+ * function implements all overloads of a function and dispatches on the kinds of its arguments. */
 #include "lang/std.h"
 
 #define SET(...)                                                                                   \
@@ -167,21 +167,22 @@ uint32_t sw_overload_args(const struct overload *o)
 {
     uint32_t n = 0;
 
-    /* Every complete type ends in a letter that takes no parameter; '{' takes two. */
+    /* Count the types in the signature. Each scalar letter adds one, the prefixes '[', '?' and 'T'
+     * add none, and '{' combines two types into one. */
     for (const char *s = sw_overload_types(o); *s != '\0'; s++) {
         if (strchr("[?T", *s) != NULL)
             continue;
         n = *s == '{' ? n - 1 : n + 1;
     }
-    return n - 1; /* the result */
+    return n - 1; /* The first type is the result, not an argument. */
 }
 
-/* ---- what is left out ------------------------------------------------------------------------ */
+/* ---- unsupported extensions ------------------------------------------------------------------ */
 
 static const struct {
-    const char *name; /* a trailing '.' stands for everything under it */
-    char style;       /* '.' receiver, '(' plain */
-    uint32_t n_args;  /* with the receiver; 0: any */
+    const char *name; /* Function name; a trailing '.' matches a whole namespace. */
+    char style;       /* '.' for a method, '(' for a plain function. */
+    uint32_t n_args;  /* Number of arguments including the receiver, or 0 to match any number. */
     const char *feature;
 } refused[] = {
     {"matches", '.', 0, "regex"},

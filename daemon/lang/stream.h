@@ -1,11 +1,11 @@
-/* stream.h - the steps of a chain that reads events. Private to lang. */
+/* stream.h - the methods that can be chained on an event stream. Private to lang. */
 #ifndef LANG_STREAM_H
 #define LANG_STREAM_H
 
-/* In node->index of a call (or plain macro) on a stream. */
+/* Identifies a stream method. The checker stores it in node->index of the call or macro. */
 enum step {
     STEP_NONE,
-    /* which events */
+    /* Steps that select or transform events. */
     STEP_WITHIN,
     STEP_OLDER,
     STEP_BETWEEN,
@@ -15,11 +15,11 @@ enum step {
     STEP_ENDS,
     STEP_WHERE,
     STEP_UNLESS,
-    STEP_MAP, /* a plain macro's .map(e, …): what the fold behind it takes */
-    /* in groups */
+    STEP_MAP, /* .map(e, …): computes the value that the following aggregate uses. */
+    /* Steps that group events. */
     STEP_BY,
     STEP_BY_MONTH,
-    /* one value of them all; the same of one group */
+    /* Aggregates over events. FOLD_COUNT to FOLD_DISTINCT can also be computed per group. */
     FOLD_COUNT,
     FOLD_SUM,
     FOLD_MAX,
@@ -29,13 +29,13 @@ enum step {
     FOLD_LATEST,
     FOLD_DAYS_SINCE,
     FOLD_EXISTS,
-    /* of groups */
+    /* Aggregates over groups: exists(), count_if() and count(). */
     FOLD_GROUPS_EXIST,
     FOLD_COUNT_IF,
     FOLD_GROUPS
 };
 
-#define SW_WINDOW_DAYS_MAX   1830 /* five years */
+#define SW_WINDOW_DAYS_MAX   1830 /* The longest window is five years. */
 #define SW_WINDOW_MONTHS_MAX 60
 
 #endif

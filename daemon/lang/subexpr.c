@@ -1,7 +1,8 @@
-/* parts.c - the parts of a condition as programs of their own.
+/* subexpr.c - splits a condition into subexpressions and compiles each as a separate program.
  *
- * Walks the checked tree along && || ! ?: and through macros and lets; what is left are relations
- * and facts. A part's tree is the condition's own, so that its reads are too. */
+ * The checked tree is split at &&, ||, ! and ?:, with macros and lets expanded. The leaves are
+ * comparisons and other boolean expressions. Each program is compiled from the condition's own
+ * nodes, so it shares the condition's stream reads. */
 #include "lang/emit.h"
 #include "lang/stream.h"
 #include <shouwang/base/mem.h>
@@ -27,13 +28,13 @@ size_t sw_prog_parts(const struct sw_prog *p, const struct sw_prog_part **subexp
     return p->n_subexprs;
 }
 
-/* A node, and the text it was parsed from. */
+/* A node together with the tree whose source text its offsets refer to. */
 struct piece {
     const struct tree *tree;
     struct node *node;
 };
 
-/* What stands behind the names of macros and lets. */
+/* Follows uses of macros and lets to the expression that defines them. */
 static struct piece unfold(struct piece p)
 {
     while (p.node->kind == N_ALIAS)
@@ -48,7 +49,8 @@ static struct piece argument(struct piece of, uint32_t i)
 
 static struct sw_str source_of(struct piece p)
 {
-    if (p.node->kind == N_LIST && p.node->symbol != NULL) /* shared, it stands nowhere */
+    /* A named list is shared and has no source range. */
+    if (p.node->kind == N_LIST && p.node->symbol != NULL)
         return p.node->symbol->name;
     return sw_str_trim(sw_str_sub(p.tree->text.text, p.node->from, p.node->to - p.node->from));
 }
@@ -116,7 +118,7 @@ static struct sw_prog_part relation(struct splitter *c, struct piece p)
 
 static void split(struct splitter *c, struct piece p, uint32_t depth);
 
-/* a && b && c is one part with three, however it was bracketed. */
+/* Adds the terms of an && or || chain as siblings, regardless of how they are parenthesised. */
 static void split_terms(struct splitter *c, struct piece p, uint8_t op, uint32_t depth)
 {
     p = unfold(p);

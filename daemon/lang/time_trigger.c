@@ -1,5 +1,5 @@
-/* turns.c - what a technician wants to know of a program beside its code: where it reads, and what
- * lets its value change while nothing happens. */
+/* time_trigger.c - describes a program for technicians: the source text of its stream reads, and
+ * the subexpressions that can change through the passage of time alone. */
 #include "lang/code.h"
 #include "lang/readback.h"
 

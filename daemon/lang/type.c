@@ -1,8 +1,9 @@
-/* type.c - types, type variables, and finding out whether one fits another.
+/* type.c - static types, type variables and unification.
  *
- * The rules are those of CEL's gradual type checking (langdef.md): dyn fits everything, a variable
- * takes the first type it meets and later a more general one, lists and maps fit when their
- * parameters do, null fits timestamps, durations and wrappers. */
+ * The rules are those of CEL's gradual type checking (langdef.md). dyn is compatible with every
+ * type. A type variable is bound to the first type it meets and may later be widened to a more
+ * general one. Lists and maps are compatible if their parameters are. null is compatible with
+ * timestamps, durations and wrappers. */
 #include "lang/type.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
@@ -138,7 +139,8 @@ static void roll_back(struct unify *u, size_t to)
     }
 }
 
-/* Would binding `var` to `t` make a type that contains itself? */
+/* Returns true if `t` contains `var`, so that binding `var` to `t` would create an infinite
+ * type. */
 static bool occurs_in(const struct unify *u, const struct sw_type *var, const struct sw_type *t)
 {
     if (t->form == TYPE_VAR && t->number == var->number)
@@ -152,7 +154,8 @@ static bool occurs_in(const struct unify *u, const struct sw_type *var, const st
     return false;
 }
 
-/* Is `a` dyn or a variable where `b` says more, or are both the same? */
+/* Returns true if `a` is at least as general as `b`: the same, or with dyn or a type variable where
+ * `b` has a concrete type. */
 static bool is_as_general(const struct sw_type *a, const struct sw_type *b)
 {
     if (a->form == TYPE_DYN || a->form == TYPE_VAR)
@@ -179,7 +182,8 @@ static bool fits(struct unify *u, const struct sw_type *to, const struct sw_type
 
 enum substitution { SUB_NO, SUB_YES, SUB_CONFLICT };
 
-/* Can variable `var` be `t`? SUB_CONFLICT: it is something else already. */
+/* Tries to bind the type variable `var` to `t`. Returns SUB_YES on success, SUB_NO if `t` contains
+ * `var`, or SUB_CONFLICT if `var` is already bound to an incompatible type. */
 static enum substitution substitute(struct unify *u, const struct sw_type *t,
                                     const struct sw_type *var)
 {
@@ -211,7 +215,8 @@ static bool takes_null(const struct sw_type *t)
            sw_type_is(t, SW_KDURATION);
 }
 
-/* The parameters of two types of the same form. */
+/* Unifies the parameters of two types of the same form. Returns false if any pair is
+ * incompatible. */
 static bool params_fit(struct unify *u, const struct sw_type *to, const struct sw_type *from)
 {
     for (size_t i = 0; i < SW_COUNTOF(to->param); i++) {
@@ -334,7 +339,7 @@ const char *sw_type_denotation(enum sw_kind kind)
     return "?";
 }
 
-/* ---- texts ----------------------------------------------------------------------------------- */
+/* ---- parsing and printing -------------------------------------------------------------------- */
 
 static const struct {
     char letter;

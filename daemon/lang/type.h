@@ -1,83 +1,100 @@
-/* type.h - types, type variables, and finding out whether one fits another. Private to lang. */
+/* type.h - static types, type variables and unification. Private to lang. */
 #ifndef LANG_TYPE_H
 #define LANG_TYPE_H
 
 #include <shouwang/lang/lang.h>
 
 enum type_form {
-    TYPE_SIMPLE,   /* kind says all */
-    TYPE_DYN,      /* not known before it is there */
-    TYPE_ERROR,    /* of a node that was reported: fits everything, so that it is said once */
-    TYPE_VAR,      /* a type variable of the checker; number */
-    TYPE_LIST,     /* param[0] the element */
-    TYPE_MAP,      /* param[0] the key, param[1] the value */
-    TYPE_TYPE,     /* param[0] the type it denotes */
-    TYPE_WRAPPER,  /* param[0] or null */
-    TYPE_OPTIONAL, /* param[0], perhaps */
+    TYPE_SIMPLE, /* A type without parameters, identified by `kind`. */
+    TYPE_DYN,    /* CEL's dyn: the type is known only at run time. */
+    /* The type of a node with a reported error. It is compatible with every type, which prevents
+     * follow-on errors. */
+    TYPE_ERROR,
+    TYPE_VAR,      /* A type variable of the checker, identified by `number`. */
+    TYPE_LIST,     /* A list with elements of type param[0]. */
+    TYPE_MAP,      /* A map from param[0] to param[1]. */
+    TYPE_TYPE,     /* The type of a value that denotes the type param[0]. */
+    TYPE_WRAPPER,  /* A nullable param[0], like protobuf's wrapper types. */
+    TYPE_OPTIONAL, /* An optional that may contain a param[0]. */
     TYPE_ENUM,
     TYPE_RECORD,
-    TYPE_STREAM, /* of one kind of event, cut to windows and conditions */
-    TYPE_GROUPS  /* a stream by somebody or by month */
+    TYPE_STREAM, /* An event stream, possibly filtered by windows and conditions. */
+    TYPE_GROUPS  /* An event stream grouped by a field or by month. */
 };
 
 struct sw_type {
     enum type_form form;
-    enum sw_kind kind; /* of its values; SW_KERROR where there is no one kind */
-    uint32_t number;   /* of a type variable; of an enum, from 1 */
+    enum sw_kind kind; /* Kind of the type's values, or SW_KERROR if there is no single kind. */
+    uint32_t number;   /* Id of a type variable, or id of an enum (starting at 1). */
     struct sw_str name;
     const struct sw_type *param[2];
-    const struct sw_enum_item *items;    /* TYPE_ENUM */
-    const struct sw_field_decl *fields;  /* TYPE_RECORD */
-    size_t n;                            /* of items or fields */
-    const struct sw_stream_decl *stream; /* TYPE_STREAM, TYPE_GROUPS, record of one event */
-    const struct sw_type *projected;     /* TYPE_STREAM: what .map() made of each event */
+    const struct sw_enum_item *items;   /* The items of a TYPE_ENUM. */
+    const struct sw_field_decl *fields; /* The fields of a TYPE_RECORD. */
+    size_t n;                           /* Number of items or fields. */
+    /* The stream of a TYPE_STREAM, a TYPE_GROUPS or an event's record type. */
+    const struct sw_stream_decl *stream;
+    /* For TYPE_STREAM: the result type of a preceding .map(), or NULL. */
+    const struct sw_type *projected;
 };
 
-/* The types that every session shares. `kind` is one of CEL's own or money, date, person. */
+/* Returns the static TYPE_SIMPLE type for a kind. All sessions share these types. */
 const struct sw_type *sw_type_simple(enum sw_kind kind);
 extern const struct sw_type sw_dyn, sw_error_type;
+/* Allocates a type in `arena` with the parameters `a` and `b`; unused parameters are NULL. */
 const struct sw_type *sw_type_make(struct sw_arena *arena, enum type_form form,
                                    const struct sw_type *a, const struct sw_type *b);
+/* Returns true if two types are structurally identical. Type variables are not resolved. */
 bool sw_type_same(const struct sw_type *a, const struct sw_type *b);
-/* The number of a field of a record, -1: none. */
+/* Returns the index of the record's field with this name, or -1 if there is none. */
 int32_t sw_type_field(const struct sw_type *record, struct sw_str name);
 
-/* The kind that a name such as int or google.protobuf.Duration denotes, and back. */
+/* Looks up a CEL type name such as "int" or "google.protobuf.Duration" and stores its kind in
+ * *kind. Returns false if there is no such type. */
 bool sw_type_denoted(struct sw_str name, enum sw_kind *kind);
+/* Returns the CEL type name of a kind, or "?" if it has none. */
 const char *sw_type_denotation(enum sw_kind kind);
 
+/* Returns true if `t` is the simple type of the given kind. */
 static inline bool sw_type_is(const struct sw_type *t, enum sw_kind kind)
 {
     return t->form == TYPE_SIMPLE && t->kind == kind;
 }
 
+/* Returns true if `t` is compatible with every type, that is, dyn or the error type. */
 static inline bool sw_type_is_free(const struct sw_type *t)
 {
     return t->form == TYPE_DYN || t->form == TYPE_ERROR;
 }
 
-/* What is known about the type variables of one text. Zero is a valid start. */
+/* The bindings of the type variables of one expression. To initialise it, set `arena` and zero the
+ * rest. */
 struct unify {
     struct sw_arena *arena;
-    const struct sw_type **bound; /* by number; NULL: nothing yet */
+    /* The type bound to each variable, or NULL if it is unbound. */
+    const struct sw_type **bound;
     uint32_t n, cap;
-    struct undo *trail; /* so that a failed attempt leaves nothing behind */
+    struct undo *trail; /* Log of bindings, used to undo a failed unification. */
     size_t n_trail, cap_trail;
 };
 
+/* Returns a new, unbound type variable, allocated in u->arena. */
 const struct sw_type *sw_unify_var(struct unify *u);
-/* May a value of type `from` stand where `to` is wanted? Binds variables if so. */
+/* Returns true if a value of type `from` may be used where `to` is required, binding type variables
+ * as needed. On failure no binding is changed. */
 bool sw_unify(struct unify *u, const struct sw_type *to, const struct sw_type *from);
+/* Like sw_unify() for `n` pairs of types. If any pair fails, no binding is changed. */
 bool sw_unify_all(struct unify *u, const struct sw_type *const *to,
                   const struct sw_type *const *from, uint32_t n);
-/* `t` with its variables replaced; unknown ones stay, or become dyn. */
+/* Returns `t` with its bound type variables substituted. Unbound variables become dyn if `to_dyn`
+ * is true, and otherwise remain. */
 const struct sw_type *sw_unify_apply(struct unify *u, const struct sw_type *t, bool to_dyn);
-/* The more general of two types that fit each other. */
+/* Returns the more general of two compatible types, e.g. list(dyn) rather than list(int). */
 const struct sw_type *sw_type_general(const struct sw_type *a, const struct sw_type *b);
+/* Frees the bindings and resets `u`. The types in its arena remain valid. */
 void sw_unify_free(struct unify *u);
 
-/* A type from its short form in the tables of std.c, with type parameters A, B, C taken from
- * `param`; *sign moves behind it. */
+/* Decodes one type from the signature notation of std.h and advances *sign past it. `param`
+ * supplies the type parameters A, B and C. */
 const struct sw_type *sw_type_from_sign(struct sw_arena *arena, const char **sign,
                                         const struct sw_type *const param[3]);
 

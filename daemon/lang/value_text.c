@@ -1,4 +1,4 @@
-/* value_text.c - values as people read them. */
+/* value_text.c - formats values as human-readable text. */
 #include "lang/native.h"
 #include "lang/session.h"
 #include <math.h>
@@ -9,7 +9,8 @@
 
 enum { LONGEST = 64 * 1024 };
 
-/* Two places at most, without needless zeros: 0.4, 12.35, 7. Never "-0". */
+/* Appends a number rounded to two decimals, without trailing zeros: 0.4, 12.35, 7. Never writes
+ * "-0". */
 static void put_rounded(double d, struct sw_buf *out)
 {
     char text[SW_SHORTEST_SIZE];
@@ -68,7 +69,7 @@ static void put_number(const struct sw_lang *l, double d, struct sw_buf *out)
         sw_buf_cstr(out, sw_double_shortest(d, text));
 }
 
-/* Whole days are a number of days to those who read rules. */
+/* Appends a duration. In rule mode, a whole number of days is written as just that number. */
 static void put_duration(const struct sw_lang *l, struct sw_value v, struct sw_buf *out)
 {
     if (l != NULL && l->mode == SW_LANG_RULES && v.n == 0 && v.i % 86400 == 0)

@@ -1,4 +1,4 @@
-/* values.c - equality, order, lists, maps, and the ranges of money and time. */
+/* values.c - equality and ordering of values, lists and maps, and range checks for time values. */
 #include "lang/values.h"
 #include <math.h>
 #include <shouwang/base/date.h>
@@ -41,8 +41,9 @@ static enum order order_int_uint(int64_t a, uint64_t b)
     return a < 0 ? ORDER_LESS : order_uint((uint64_t)a, b);
 }
 
-/* Exactly, never through a rounded double; but 2^63, which is what the text 9223372036854775807.0
- * reads as, equals the int of that name (the conformance suite asks for it). */
+/* Compares an int with a double exactly, without rounding the int. The one exception is that 2^63,
+ * the value of the literal 9223372036854775807.0, equals INT64_MAX, as the CEL conformance suite
+ * requires. */
 static enum order order_int_double(int64_t a, double b)
 {
     const double edge = 9223372036854775808.0;
@@ -173,7 +174,8 @@ static bool equal_within(struct sw_value a, struct sw_value b, uint32_t *steps)
 
 bool sw_value_equal(struct sw_value a, struct sw_value b)
 {
-    /* Lists that hold the same list many times over are larger than they look. */
+    /* Limit the work: nested lists that contain the same list many times can be exponentially
+     * large. */
     uint32_t steps = 1000000;
 
     return equal_within(a, b, &steps);
@@ -189,7 +191,7 @@ struct sw_list *sw_list_new(struct sw_arena *arena, uint32_t capacity)
     return l;
 }
 
-/* Lists are only written to by whoever has just made them; everybody else sees them const. */
+/* Casts away const. Only the code that has just created a list or map may write to it. */
 static struct sw_value *writable(const struct sw_value *at)
 {
     return (struct sw_value *)(uintptr_t)at;
@@ -234,7 +236,8 @@ bool sw_map_put(struct sw_map *m, struct sw_value key, struct sw_value value)
 
 /* ---- ranges ---------------------------------------------------------------------------------- */
 
-/* Bring nanoseconds (any sign, below 2e18) into 0 … 999 999 999; false on overflow of seconds. */
+/* Carries whole seconds from *nanos into *seconds, leaving *nanos between 0 and 999 999 999. *nanos
+ * may have either sign and must be below 2e18. Returns false if *seconds overflows. */
 static bool normalise(int64_t *seconds, int64_t *nanos)
 {
     int64_t carry = sw_floor_div(*nanos, 1000000000);
@@ -254,7 +257,8 @@ struct sw_value sw_value_span(int64_t seconds, int64_t nanos)
 {
     int64_t all;
 
-    /* Towards zero first, so that the smallest int64 of nanoseconds does not overflow half-way. */
+    /* The range check below first moves negative seconds towards zero, so that a duration of
+     * INT64_MIN nanoseconds does not overflow in an intermediate result. */
     if (!normalise(&seconds, &nanos))
         return sw_value_error(N_("duration out of range"));
     if (__builtin_mul_overflow(seconds + (seconds < 0), 1000000000, &all) ||

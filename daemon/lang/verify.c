@@ -1,8 +1,10 @@
-/* verify.c - proves the invariants of code.h for one code; prints code.
+/* verify.c - the bytecode verifier, which checks the invariants listed in code.h, and the
+ * disassembler.
  *
- * Follows the code once from front to back and keeps, for each instruction, the set of registers
- * that every way to it has written. Since jumps lead ahead, all ways to an instruction are known
- * when it is reached; LOOP must find everything written that its NEXT may read. */
+ * The verifier makes one forward pass and tracks, for each instruction, the registers that are
+ * written on every path to it. Because jumps go forward, all paths to an instruction are known by
+ * the time it is reached. At a LOOP, every register that was written at the start of the loop body
+ * must still be written. */
 #include "lang/code.h"
 #include <shouwang/base/buf.h>
 #include <shouwang/base/mem.h>
@@ -28,7 +30,8 @@ struct registers {
 
 struct check {
     const struct code *code;
-    struct registers *at; /* before each instruction */
+    /* For each instruction, the registers that are written before it runs. */
+    struct registers *at;
     size_t n_reads;
     const char *fault;
 };
@@ -43,7 +46,8 @@ static bool is_written(const struct registers *r, uint32_t n)
     return (r->bit[n / 64] >> n % 64 & 1) != 0;
 }
 
-/* Another way leads to instruction `to` with these registers written. */
+/* Records another path to instruction `to`, on which the registers in `with` are written. Only
+ * registers written on all paths remain in the instruction's set. */
 static void flow(struct check *k, size_t to, const struct registers *with)
 {
     struct registers *r = &k->at[to];
@@ -74,7 +78,7 @@ static void check_value(struct check *k, uint16_t o, const struct registers *r)
         fail(k, "no such field");
 }
 
-/* The first operand: what it writes and needs. */
+/* Checks the register in operand a, and adds it to `r` if the instruction writes it. */
 static void check_a(struct check *k, const struct ins *i, struct registers *r)
 {
     char how = sw_op_operands((enum op_code)i->op)[0];
@@ -124,7 +128,8 @@ static void check_loop(struct check *k, size_t from, const struct ins *i, const 
     }
 }
 
-/* CALL takes a run of registers, EACH names one for its fault. */
+/* Checks the operands that the letters in ops.h do not describe: CALL's argument registers, the
+ * loop registers, EACH's error register and READ's read number. */
 static void check_special(struct check *k, const struct ins *i, struct registers *r)
 {
     if (i->op == I_CALL) {
@@ -158,8 +163,8 @@ static void check_one(struct check *k, size_t at)
     check_special(k, i, &r);
     if (k->fault != NULL)
         return;
-    /* A jump leaves with what the instruction wrote, too: EACH with the register of its fault,
-     * OR_VALUE and IF with theirs. NEXT leaves without an element. */
+    /* A jump normally carries the registers that the instruction wrote. EACH instead jumps with
+     * only its error register written, and NEXT jumps without loading an element. */
     if (i->op == I_EACH)
         write_register(&leaving, i->c);
     else if (i->op != I_NEXT)
@@ -175,7 +180,7 @@ static void check_one(struct check *k, size_t at)
     if (how[3] == 'l')
         check_loop(k, at, i, &r);
     if (i->op == I_IF || i->op == I_OR_VALUE)
-        r = k->at[at]; /* going on, nothing was written */
+        r = k->at[at]; /* These instructions write a only when they jump. */
     if (i->op != I_RETURN && i->op != I_JUMP) {
         if (at + 1 == k->code->n_ins)
             fail(k, "the code runs off its end");
@@ -206,7 +211,7 @@ const char *sw_code_verify(const struct code *code, size_t n_reads, uint32_t *wh
     return k.fault;
 }
 
-/* ---- listing --------------------------------------------------------------------------------- */
+/* ---- disassembler ---------------------------------------------------------------------------- */
 
 static void put_value(const struct code *code, uint16_t o, struct sw_buf *out)
 {

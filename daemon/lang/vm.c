@@ -1,13 +1,13 @@
-/* vm.c - evaluates code.
+/* vm.c - the bytecode interpreter.
  *
- * A register machine in one plain switch. Operands are read where they lie, behind the pointers
- * that a frame begins with (enum space). A typed instruction takes its fast way when the kinds are
- * the ones the checker promised, tested at once; anything else - unknown, error, a kind nobody
- * expected - goes through vm_slow.c, which knows all kinds. What unknown values came from is told
- * to the frame as they are met and taken back when the result turns out to be known all the same.
+ * This is a register machine in one switch statement. Operands are read in place, through the base
+ * pointers at the start of the frame (enum space). A type-specific instruction takes its fast path
+ * if the operands have the expected kinds. Unknown values, errors and other kinds go to vm_slow.c.
+ * The sources of unknown values are added to frame->missing as they are met; eval.c removes them
+ * again if the final result is not unknown.
  *
- * The terms of && and || are the machine's daily bread: one instruction compares, adds to the
- * accumulator, and leaves when it decides, out of the whole code if nothing is left to do. */
+ * Terms of && and || are the most common operation, so one instruction compares, updates the
+ * accumulator and jumps if the result is decided, or returns if no work remains. */
 #include "lang/vm.h"
 #include <shouwang/base/i18n.h>
 
@@ -18,7 +18,7 @@ const char *const sw_too_long = N_("the evaluation takes too long");
 
 #define LIKELY(x) __builtin_expect((x), 1)
 
-/* Kinds whose values are compared as whole numbers. */
+/* Bit mask of the kinds that are compared as integers. */
 #define WHOLE_KINDS                                                                                \
     (1U << SW_KINT | 1U << SW_KMONEY | 1U << SW_KDATE | 1U << SW_KENUM | 1U << SW_KPERSON)
 #define ARE_WHOLE(x, y)  ((x)->kind == (y)->kind && (WHOLE_KINDS >> (x)->kind & 1) != 0)
@@ -28,13 +28,15 @@ const char *const sw_too_long = N_("the evaluation takes too long");
     ((x)->kind == (y)->kind && ((x)->kind == SW_KINT || (x)->kind == SW_KMONEY))
 
 #define A (&reg[i->a])
-/* Operands lie behind the pointers a frame begins with; see enum space. */
+/* Returns a pointer to the value of operand `o`; see enum space. The index is stored shifted left
+ * by 3, so one more shift gives the byte offset of a 16-byte value. */
 #define VALUE(o)                                                                                   \
     ((const struct sw_value *)(const void *)((const char *)space[(o)&7U] +                         \
                                              ((size_t)((o)&0xfff8U) << 1)))
 #define GO_TO(to) (i = code->ins + (to)-1)
 
-/* Most code, and most loops' bodies, begin with an empty accumulator. */
+/* Executes a leading I_BOOL without going through the switch. Most programs and loop bodies start
+ * with one, to initialise the accumulator of && or ||. */
 #define EMPTY_ACCUMULATOR(i)                                                                       \
     do {                                                                                           \
         if ((i)->op == I_BOOL) {                                                                   \
@@ -43,7 +45,7 @@ const char *const sw_too_long = N_("the evaluation takes too long");
         }                                                                                          \
     } while (0)
 
-/* A term decided: its outcome is the accumulator's. */
+/* Ends an && or || chain with the result `outcome`: returns it, or stores it and jumps. */
 #define DECIDE(outcome)                                                                            \
     do {                                                                                           \
         if (i->d >= SW_AT_LAST)                                                                    \
@@ -52,7 +54,7 @@ const char *const sw_too_long = N_("the evaluation takes too long");
         GO_TO(i->d);                                                                               \
     } while (0)
 
-/* A term of && (deciding false) or || (true) with this outcome. */
+/* Applies a boolean term to its chain. False decides an && chain and true decides an || chain. */
 #define TERM(outcome, is_or)                                                                       \
     do {                                                                                           \
         if ((outcome) == (is_or))                                                                  \
@@ -61,7 +63,7 @@ const char *const sw_too_long = N_("the evaluation takes too long");
             return *A;                                                                             \
     } while (0)
 
-/* A term that is perhaps unknown or an error. */
+/* Applies a term that may be unknown or an error to its && or || chain. */
 #define SLOW_TERM(v, is_or)                                                                        \
     do {                                                                                           \
         if (sw_vm_term(A, (v), (is_or)))                                                           \
@@ -103,7 +105,7 @@ const char *const sw_too_long = N_("the evaluation takes too long");
             *A = sw_vm_binary(frame, x, y, i, f);                                                  \
         break;
 
-/* Whole numbers: when the result overflows the slow way says so. */
+/* Defines the case for an integer operation. On overflow the slow path produces the error. */
 #define WHOLE_ARITHMETIC(name, fits, builtin, f)                                                   \
     case I_##name:                                                                                 \
         x = VALUE(i->b);                                                                           \
@@ -124,7 +126,8 @@ static inline bool is_in_set(struct sw_value set, int64_t item)
     return (uint64_t)item < 64 && (set.u >> item & 1) != 0;
 }
 
-/* A read's conditions use the same spaces: put back what this code had there. */
+/* Evaluates a stream read. The read's conditions run in the same frame and overwrite its base
+ * pointers, so these are saved and restored. */
 static struct sw_value run_read(struct sw_frame *frame, uint32_t number)
 {
     const struct sw_value *own[SW_COUNTOF(frame->own)];
@@ -138,7 +141,8 @@ static struct sw_value run_read(struct sw_frame *frame, uint32_t number)
     return v;
 }
 
-/* A loop's next element, and where its fields lie. */
+/* Loads a loop's next element and, if operand b is set, maps the element's fields into the IN_GROUP
+ * space. */
 static inline void take_element(struct sw_frame *frame, struct sw_value *loop, const struct ins *i)
 {
     const struct sw_value *element = &loop->list->at[loop[1].i];
@@ -318,7 +322,7 @@ struct sw_value sw_vm_run(struct sw_frame *frame, const struct code *code)
                 GO_TO(i->d);
             }
             break;
-        default: __builtin_unreachable(); /* verify.c has seen to that */
+        default: __builtin_unreachable(); /* verify.c rejects invalid opcodes. */
         }
     }
 }

@@ -1,45 +1,72 @@
-/* vm.h - the evaluator's slow ways. Private to lang. */
+/* vm.h - the slow paths of the evaluator. Private to lang.
+ *
+ * Most functions take the current instruction `i` as well as the operand values. They use it to
+ * find the variable or stream that an unknown operand came from, and add that to frame->missing. */
 #ifndef LANG_VM_H
 #define LANG_VM_H
 
 #include "lang/code.h"
 
+/* Source number of an unknown value that cannot be traced to a variable or stream. */
 #define NO_SOURCE       UINT32_MAX
 #define IS_UNDEFINED(v) ((v)->kind >= SW_KUNKNOWN)
 
-/* vm_slow.c. Operands come with their instruction, which says where they lie. */
-/* An unknown value with the number of what it comes out of; others as they are. */
+/* ---- vm_slow.c ------------------------------------------------------------------------------- */
+/* Returns `v`, which was read from operand `o`. If it is unknown, the result carries the source
+ * number of the variable or stream that it came from. */
 struct sw_value sw_vm_with_source(const struct sw_frame *f, struct sw_value v, uint16_t o);
-/* Tell the frame what was missing. */
+/* Adds a source number to f->missing. Does nothing inside a stream read, for NO_SOURCE, or if the
+ * number is already listed or the array is full. */
 void sw_vm_missing(struct sw_frame *f, int64_t source);
-/* native(x, y), native(x) or the worse of the two when one is unknown or an error. */
+/* Returns native(x, y). If an operand is unknown or an error, propagates that value instead. */
 struct sw_value sw_vm_binary(struct sw_frame *f, const struct sw_value *x, const struct sw_value *y,
                              const struct ins *i, sw_native *native);
+/* Returns native(x). If the operand is unknown or an error, propagates that value instead. */
 struct sw_value sw_vm_unary(struct sw_frame *f, const struct sw_value *x, const struct ins *i,
                             sw_native *native);
-/* Add a term to an accumulator; true when it decides. */
+/* Merges a term of any kind into the accumulator of an && or || chain. Returns true if the term
+ * decides the result. An unknown or error term is stored in *acc and never decides. */
 bool sw_vm_term(struct sw_value *acc, struct sw_value term, bool is_or);
+/* Calls `native` with the i->c arguments at `arg`. If an argument is unknown or an error,
+ * propagates that value instead. */
 struct sw_value sw_vm_call(struct sw_frame *f, const struct sw_value *arg, const struct ins *i,
                            sw_native *native);
+/* Implements FIELD: returns field i->c of the record `x`, or an unknown or error value. */
 struct sw_value sw_vm_field(struct sw_frame *f, const struct sw_value *x, const struct ins *i);
+/* Implements TO_MONEY: converts a number of yuan to money, or returns an unknown or error value. */
 struct sw_value sw_vm_money(struct sw_frame *f, const struct sw_value *x, const struct ins *i);
-/* False: *a is why. */
+/* Implements PUSH and PUSH_SOME: appends `x` to the list *a. On failure, replaces *a with an
+ * unknown or error value and returns false. */
 bool sw_vm_push(struct sw_frame *f, struct sw_value *a, const struct sw_value *x,
                 const struct ins *i);
+/* Implements PUT and PUT_SOME: adds an entry to the map *a. On failure, such as a duplicate key,
+ * replaces *a with an unknown or error value and returns false. */
 bool sw_vm_put(struct sw_frame *f, struct sw_value *a, const struct sw_value *key,
                const struct sw_value *value, const struct ins *i);
+/* Implements EACH: initialises a loop's first two registers for a list or for the keys of a map.
+ * For any other `range`, stores an unknown or error value in *fault and returns false. */
 bool sw_vm_each(struct sw_frame *f, struct sw_value *loop, const struct sw_value *range,
                 const struct ins *i, struct sw_value *fault);
+/* Implements COUNT: increments *a if `x` is true. If `x` is not a bool, *a becomes unknown or an
+ * error. */
 void sw_vm_count(struct sw_frame *f, struct sw_value *a, const struct sw_value *x,
                  const struct ins *i);
-/* The fields of an element that is not known. */
+/* An array of unknown values, used as the fields of a loop element that is itself unknown. */
 extern const struct sw_value sw_all_unknown[FIELDS_BOUND_MAX];
+/* Implements FIRED: returns true, false or unknown for a rule index. Returns false if f->fired is
+ * NULL. */
 struct sw_value sw_vm_fired(const struct sw_frame *f, uint32_t rule);
 
-/* vm_day.c */
+/* ---- vm_day.c -------------------------------------------------------------------------------- */
+
+/* Implements DAILY: returns `x`, read from operand `o`, without its slope. If it had a slope,
+ * lowers the frame's horizon to tomorrow. */
 struct sw_value sw_vm_daily(struct sw_frame *f, const struct sw_value *x, uint16_t o);
+/* Implements DAY_ADD and DAY_SUB: returns the sum or difference with the combined slope. */
 struct sw_value sw_vm_day_sum(struct sw_frame *f, const struct sw_value *x,
                               const struct sw_value *y, const struct ins *i);
+/* Implements DAY_CMP: compares two values with the operator in i->d, and lowers the frame's horizon
+ * to the first day on which the result may change. */
 struct sw_value sw_vm_day_compare(struct sw_frame *f, const struct sw_value *x,
                                   const struct sw_value *y, const struct ins *i);
 

@@ -1,7 +1,9 @@
-/* vm_day.c - values that grow by themselves from day to day: today, days_since(), and their sums.
+/* vm_day.c - evaluates values that change linearly with the date: `today`, days_since(), and sums
+ * that contain them.
  *
- * They carry a slope of one (or minus one) day a day. Compared with something, the day on which the
- * relation turns is known and noted; used in any other way, the result may change tomorrow. */
+ * Such a value has a slope of +1 or -1 per day. When it is compared, the day on which the
+ * comparison flips can be computed and becomes the frame's horizon. When it is used in any other
+ * way, the horizon becomes tomorrow. */
 #include "lang/vm.h"
 #include <math.h>
 
@@ -21,7 +23,7 @@ struct sw_value sw_vm_daily(struct sw_frame *f, const struct sw_value *x, uint16
     return v;
 }
 
-/* Sums keep how fast they grow: today + days(3), today - since, days_since() + 1. */
+/* Sums and differences retain a slope, as in today + days(3) or days_since() + 1. */
 struct sw_value sw_vm_day_sum(struct sw_frame *f, const struct sw_value *x,
                               const struct sw_value *y, const struct ins *i)
 {
@@ -29,7 +31,8 @@ struct sw_value sw_vm_day_sum(struct sw_frame *f, const struct sw_value *x,
     int slope = minus ? x->slope - y->slope : x->slope + y->slope;
     struct sw_value v = sw_vm_binary(f, x, y, i, minus ? sw_fn_sub : sw_fn_add);
 
-    /* Two slopes of one are the most a sum can have that is followed; steeper ones are not. */
+    /* Only slopes of -1, 0 and 1 are tracked. For a steeper slope or an undefined result, evaluate
+     * again tomorrow. */
     if (sw_value_undefined(v) || slope < -1 || slope > 1) {
         may_change_on(f, (int64_t)f->today + 1);
         slope = 0;
@@ -38,7 +41,8 @@ struct sw_value sw_vm_day_sum(struct sw_frame *f, const struct sw_value *x,
     return v;
 }
 
-/* How far apart two values are, in days; what grows by a day grows by one. */
+/* Stores x - y in *days, converting durations to days. Returns false if the kinds do not support
+ * this. */
 static bool distance(const struct sw_value *x, const struct sw_value *y, double *days)
 {
     switch (SW_PAIR(x->kind, y->kind)) {
@@ -54,11 +58,12 @@ static bool distance(const struct sw_value *x, const struct sw_value *y, double 
     }
 }
 
-/* x and y come apart by `slope` a day, gap = x - y now. Note the first day on which their relation
- * may be another one: when the gap reaches zero, and the day after that. */
+/* Lowers the horizon to the first day on which a comparison of x and y may change. `gap` is x - y
+ * today, and it changes by `slope` per day. That day is when the gap reaches zero, or tomorrow if
+ * it is zero now. */
 static void note_crossing(struct sw_frame *f, double gap, int slope)
 {
-    double ahead; /* days until the gap is zero */
+    double ahead; /* Days until the gap is zero. */
     double day;
 
     if (slope == 0)
@@ -68,7 +73,7 @@ static void note_crossing(struct sw_frame *f, double gap, int slope)
         return;
     day = ceil(ahead);
     if (day < 1)
-        day = 1; /* equal now */
+        day = 1; /* The values are equal today, so they differ tomorrow. */
     if (day < 4000000)
         may_change_on(f, (int64_t)f->today + (int64_t)day);
 }

@@ -1,9 +1,9 @@
-/* vm_slow.c - what instructions do when values are not what they expect: unknown, errors, other
- * kinds; and what is too rare to be fast: lists, maps, loops. */
+/* vm_slow.c - the interpreter's slow paths: operands that are unknown, errors or of unexpected
+ * kinds, and rare operations on lists and maps. */
 #include "lang/vm.h"
 #include <shouwang/base/i18n.h>
 
-/* ---- what is missing ------------------------------------------------------------------------- */
+/* ---- tracking missing values ----------------------------------------------------------------- */
 
 void sw_vm_missing(struct sw_frame *f, int64_t source)
 {
@@ -17,7 +17,6 @@ void sw_vm_missing(struct sw_frame *f, int64_t source)
         f->missing[f->n_missing++] = (uint32_t)source;
 }
 
-/* A value as an instruction's result: unknown ones get the number of what they came from. */
 struct sw_value sw_vm_with_source(const struct sw_frame *f, struct sw_value v, uint16_t o)
 {
     unsigned space = SW_OPERAND_SPACE(o);
@@ -26,7 +25,8 @@ struct sw_value sw_vm_with_source(const struct sw_frame *f, struct sw_value v, u
         return v;
     if (space < SW_BANKS)
         return sw_value_unknown(f->lang->slot_source[space][SW_OPERAND_INDEX(o)]);
-    /* Values of groups know their source; elements of a list have that of the list. */
+    /* Inside a read, IN_GROUP holds aggregates, which already carry their source. Elsewhere it
+     * holds the fields of a list element, whose source is the list. */
     if (space == IN_EVENT || (space == IN_GROUP && !f->is_inner))
         return sw_value_unknown(f->event_source);
     return v;
@@ -37,7 +37,8 @@ static struct native native_of(struct sw_frame *f)
     return (struct native){.arena = f->arena, .lang = f->lang, .frame = f};
 }
 
-/* The worse of two operands of which one at least is unknown or an error. */
+/* Returns the unknown or error value to propagate from two operands, at least one of which is
+ * undefined. Adds each unknown operand to f->missing. */
 static struct sw_value propagate(struct sw_frame *f, const struct sw_value *x, uint16_t ox,
                                  const struct sw_value *y, uint16_t oy)
 {
@@ -50,7 +51,7 @@ static struct sw_value propagate(struct sw_frame *f, const struct sw_value *x, u
     return v;
 }
 
-/* ---- the slow ways --------------------------------------------------------------------------- */
+/* ---- slow paths ------------------------------------------------------------------------------ */
 
 struct sw_value sw_vm_binary(struct sw_frame *f, const struct sw_value *x, const struct sw_value *y,
                              const struct ins *i, sw_native *native)
@@ -63,7 +64,6 @@ struct sw_value sw_vm_binary(struct sw_frame *f, const struct sw_value *x, const
     return native(&n, arg, 2);
 }
 
-/* A term that is not simply true or false: it decides only as a value. */
 bool sw_vm_term(struct sw_value *acc, struct sw_value term, bool is_or)
 {
     if (term.kind == SW_KBOOL && term.b == is_or) {
@@ -209,7 +209,6 @@ static struct sw_value keys_of(struct sw_frame *f, const struct sw_map *m)
     return (struct sw_value){.kind = SW_KLIST, .list = l};
 }
 
-/* Fill a loop's first two registers; false: *fault says why there is no loop. */
 bool sw_vm_each(struct sw_frame *f, struct sw_value *loop, const struct sw_value *range,
                 const struct ins *i, struct sw_value *fault)
 {

@@ -1,15 +1,19 @@
-/* lang.h - the rule language: CEL without protobuf, plus declared event streams, money, whole days
- * and unknown.
- * Layer: lang. Pure: no I/O, no clock, no globals. Knows nothing of households: whoever compiles
- * declares the names, whoever evaluates supplies their values.
+/* lang.h - the rule language: CEL (Common Expression Language) without protobuf, extended with
+ * declared event streams, money, whole days and the value "unknown".
+ *
+ * Layer: lang. The code is pure: it does no I/O, reads no clock and has no global state. It knows
+ * nothing about households. The caller (the "host") declares names before compiling and supplies
+ * their values when evaluating.
  *
  *   declare names ──► sw_lang_compile(text) ──► program ──► sw_eval(program, frame) ──► value
- *                     lex, parse, check, emit                  VM, no allocation on the scalar path
+ *                     lex, parse, check, emit               VM, no allocation on the scalar path
  *
- * A `sw_lang` is one compile session: it owns every declaration and program made with it and the
- * table of stream reads they share (two rules that ask for the same sum read it once per frame).
- * It is immutable after sw_lang_seal() and may then be used by any number of frames.
- * Source of the language: the CEL specification, https://github.com/google/cel-spec, v0.25. */
+ * A struct sw_lang is one compile session. It owns all declarations and programs made with it, and
+ * the table of stream reads that the programs share: if two rules ask for the same sum, the sum is
+ * computed once per frame. After sw_lang_seal() the session is immutable and may be used by any
+ * number of frames.
+ *
+ * Source: the CEL specification v0.25, https://github.com/google/cel-spec. */
 #ifndef SHOUWANG_LANG_LANG_H
 #define SHOUWANG_LANG_LANG_H
 
@@ -18,269 +22,351 @@
 #include <shouwang/base/zone.h>
 #include <shouwang/lang/value.h>
 
-/* ---- declarations ------------------------------------------------------------------------- */
+/* ---- declarations ---------------------------------------------------------------------------- */
 
 struct sw_lang;
-struct sw_type; /* opaque; lives as long as its session */
+struct sw_type; /* Opaque; lives as long as its session. */
 
+/* One item of an enum type. */
 struct sw_enum_item {
-    struct sw_str name;  /* inpatient */
-    struct sw_str label; /* 住院 */
+    struct sw_str name;  /* Name used in expressions, e.g. "inpatient". */
+    struct sw_str label; /* Display label, e.g. "住院". */
 };
 
+/* One field of an event or record. */
 struct sw_field_decl {
     struct sw_str name;
-    struct sw_str label; /* for people; may be empty */
+    struct sw_str label; /* Display label; may be empty. */
     const struct sw_type *type;
-    bool optional; /* may be missing: reads as unknown */
+    bool optional; /* The field may be missing, and then evaluates to unknown. */
 };
 
+/* An event stream: all events of one type that belong to a subject, such as a household. */
 struct sw_stream_decl {
-    struct sw_str name;  /* medical.bill */
-    struct sw_str label; /* 医疗费结算 */
+    struct sw_str name;  /* Name used in expressions, e.g. "medical.bill". */
+    struct sw_str label; /* Display label, e.g. "医疗费结算". */
     const struct sw_field_decl *fields;
-    size_t n_fields;   /* at most 64 */
-    uint16_t id;       /* what the host is asked for */
-    bool partial;      /* coverage: partial. Nothing recorded does not mean nothing happened: an
-                          empty sum or count is unknown */
-    uint32_t end;      /* 1 + number of the date field that tells an event's last day, 0: none. For
-                          .open() and .ends_within() */
-    int32_t retention; /* so many days its events are kept, 0: for good. What reads further back is
-                     an error */
+    size_t n_fields; /* Number of fields; at most 64. */
+    uint16_t id;     /* Identifies the stream to the host, in sw_cursor.stream. */
+    /* True if the stream has `coverage: partial`, meaning that events may happen without being
+     * recorded. A sum or count over no events is then unknown instead of zero. */
+    bool partial;
+    /* 1 + the index of the date field that holds an event's last day, or 0 if there is no such
+     * field. Used by .open() and .ends_within(). */
+    uint32_t end;
+    /* Days for which events are retained, or 0 for no limit. An expression that reads further back
+     * is a compile error. */
+    int32_t retention;
 };
 
 enum sw_lang_mode {
-    SW_LANG_CEL,  /* plain CEL as the conformance suite has it */
-    SW_LANG_RULES /* plus streams, money, dates, numeric promotion; without dyn */
+    SW_LANG_CEL,  /* Plain CEL, as tested by the CEL conformance suite. */
+    SW_LANG_RULES /* Adds streams, money, dates and numeric promotion; removes dyn. */
 };
 
+/* Creates an empty compile session. Never returns NULL. Free it with sw_lang_free(). */
 struct sw_lang *sw_lang_new(enum sw_lang_mode mode);
+/* Frees a session together with its types and programs. Accepts NULL. */
 void sw_lang_free(struct sw_lang *l);
-/* For timestamp accessors with a named zone. The function returns NULL for an unknown name; zones
- * stay the caller's. Without one only UTC and fixed offsets are known. */
+/* Sets the function that looks up time zones by name for timestamp accessors such as
+ * getHours("Asia/Shanghai"). `find` returns NULL for an unknown name; the caller owns the zones.
+ * Without such a function only UTC and fixed offsets are known. */
 void sw_lang_zones(struct sw_lang *l, const struct sw_zone *(*find)(void *ctx, struct sw_str name),
                    void *ctx);
 
-/* Types. Simple kinds: SW_KBOOL … SW_KDURATION, SW_KMONEY, SW_KDATE, SW_KPERSON. */
+/* Returns the type of a scalar kind: SW_KBOOL to SW_KBYTES, SW_KTIMESTAMP, SW_KDURATION, SW_KMONEY,
+ * SW_KDATE or SW_KPERSON. */
 const struct sw_type *sw_type_of(struct sw_lang *l, enum sw_kind kind);
+/* Returns the type list(element), owned by the session. */
 const struct sw_type *sw_type_list(struct sw_lang *l, const struct sw_type *element);
+/* Returns the type map(key, value), owned by the session. */
 const struct sw_type *sw_type_map(struct sw_lang *l, const struct sw_type *key,
                                   const struct sw_type *value);
-/* `items` is borrowed until sw_lang_free(). The order gives the index. */
+/* Returns an enum type, owned by the session. An item's value is its index in `items`, which is
+ * borrowed until sw_lang_free(). Calls with the same array return the same type. */
 const struct sw_type *sw_type_enum(struct sw_lang *l, struct sw_str name,
                                    const struct sw_enum_item *items, size_t n);
+/* Returns a record type, owned by the session. `fields` is borrowed until sw_lang_free(). */
 const struct sw_type *sw_type_record(struct sw_lang *l, struct sw_str name,
                                      const struct sw_field_decl *fields, size_t n);
+/* Returns CEL's dyn type, which is checked only at run time. */
 const struct sw_type *sw_type_dyn(struct sw_lang *l);
+/* Returns the kind of the type's values, or SW_KERROR if there is no single kind (e.g. dyn). */
 enum sw_kind sw_type_kind(const struct sw_type *t);
-/* The items of an enum type, and their number; NULL for another type. */
+/* Returns the items of an enum type and stores their count in *n. Returns NULL, with *n set to 0,
+ * for any other type. */
 const struct sw_enum_item *sw_type_items(const struct sw_type *t, size_t *n);
 struct sw_buf;
-/* "list(int)", "money": appended to `out`. */
+/* Appends the name of a type, such as "list(int)" or "money", to `out`. */
 void sw_type_put(const struct sw_type *t, struct sw_buf *out);
 
-/* Where a text stands, so that findings point into the file. */
+/* The source text of an expression and its origin, so that diagnostics can point into the file. */
 struct sw_text {
     struct sw_str text;
-    const struct sw_yaml *scalar; /* the YAML scalar it is, or NULL */
-    struct sw_str file;           /* without a scalar: what to call it; lines counted inside text */
+    const struct sw_yaml *scalar; /* The YAML scalar that contains the text, or NULL. */
+    /* File name shown in diagnostics if `scalar` is NULL. Lines are then counted within `text`. */
+    struct sw_str file;
 };
+/* Returns the source text of a YAML scalar. The result borrows from the scalar. */
 struct sw_text sw_text_of(const struct sw_yaml *scalar);
 
-/* A variable by its (dotted) name, found at run time in frame->bank[bank][slot]. `optional`: may be
- * unknown; `label` and `unit` are for people ("元", "天"; may be empty). */
+/* Number of variable banks in a frame. A bank is an array of values supplied by the host. */
 #define SW_BANKS     4
-#define SW_SLOTS_MAX 8192 /* per bank */
+#define SW_SLOTS_MAX 8192 /* Maximum number of variables in one bank. */
+/* Declares a variable. The name may contain dots. At run time the value is read from
+ * frame->bank[bank][slot]. `optional` means that the value may be unknown. `label` and `unit` (e.g.
+ * "元", "天") are shown to users and may be empty. In rule mode, a number with the unit "元" has
+ * type money in expressions. All strings are copied. */
 void sw_lang_var(struct sw_lang *l, struct sw_str name, const struct sw_type *type, unsigned bank,
                  uint32_t slot, bool optional, struct sw_str label, struct sw_str unit);
-/* What a variable is worth at most, for windows of as many days. */
+/* Sets the largest value that a declared variable can have. If the variable is used as the length
+ * of a window, this bound is checked against the stream's retention period. */
 void sw_lang_most(struct sw_lang *l, struct sw_str name, double max_value);
-/* `decl` is borrowed until sw_lang_free(). */
+/* Declares an event stream. `decl` is borrowed until sw_lang_free(). */
 void sw_lang_stream(struct sw_lang *l, const struct sw_stream_decl *decl);
-/* A named list of names or literals: poor_kinds. Entries are texts. */
+/* Declares a named list, such as poor_kinds. Each entry is the text of an enum item or a literal,
+ * and is converted to the required type where the list is used. The entries are copied. */
 void sw_lang_list(struct sw_lang *l, struct sw_str name, const struct sw_text *entries, size_t n);
-/* A named piece of expression, usable in every later text; a fault in it is reported once, here. */
+/* Defines a macro: a named expression that all later expressions may use. An error in the macro, or
+ * a name that is already taken, is reported to `diag` here and not again at each use. */
 void sw_lang_macro(struct sw_lang *l, struct sw_str name, struct sw_text text,
                    struct sw_diag *diag);
-/* What a macro is called in words; without, they are written out. One that is not there is left. */
+/* Sets the label under which a macro appears in the Chinese read-back; macros without a label are
+ * expanded there. Does nothing if there is no such macro. `label` is borrowed. */
 void sw_lang_call(struct sw_lang *l, struct sw_str name, struct sw_str label);
-/* A name that fired("…") may ask for; frame->fired[index]. */
+/* Declares a rule name for use in fired("name"). At run time the answer is read from
+ * frame->fired[index]. */
 void sw_lang_rule(struct sw_lang *l, struct sw_str name, uint32_t index);
-/* A tag that count_fired("…") may ask for, carried by a rule: it counts the groups in which a rule
- * with the tag has fired. */
+/* Declares that the rule with index `rule` carries `tag` and belongs to `group` (less than 128).
+ * count_fired("tag") counts the groups in which a rule with that tag has fired. */
 void sw_lang_tag(struct sw_lang *l, struct sw_str tag, uint32_t rule, uint32_t group);
-/* A period that S.this("…") may ask for, by the first day of each year's instance (month, day). */
+/* Declares a yearly period for use in stream.this("name"). Each year's period starts on the given
+ * month (1-12) and day of the month. */
 void sw_lang_period(struct sw_lang *l, struct sw_str name, int32_t month, int32_t day);
 
-/* Names local to one rule. Begin, add lets in order (each may use those before it), compile the
- * rule's texts, end. A let that no text used is a warning at end. */
+/* Opens the scope of one rule. Add its lets with sw_lang_let(), compile its expressions, then call
+ * sw_lang_end(). Scopes cannot be nested. */
 void sw_lang_begin(struct sw_lang *l);
+/* Defines a let: a macro that is local to the current rule and may use the lets defined before it.
+ * Errors are reported to `diag`. */
 void sw_lang_let(struct sw_lang *l, struct sw_str name, struct sw_text text, struct sw_diag *diag);
+/* Closes the scope of a rule, and adds a warning to `diag` for each let that was never used. */
 void sw_lang_end(struct sw_lang *l, struct sw_diag *diag);
 
-/* ---- compiling ---------------------------------------------------------------------------- */
+/* ---- compiling ------------------------------------------------------------------------------- */
 
-struct sw_prog; /* owned by its session */
+struct sw_prog; /* A compiled expression; owned by its session. */
 
-/* NULL and at least one finding when the text is no expression of type `want` (NULL: any type);
- * NULL alone when its only fault is a macro, let or list that was reported where it stands.
- * In rule mode `want` = double also takes int and money; the value then is a double (yuan). */
+/* Compiles an expression whose type must be `want` (NULL accepts any type). Returns the program,
+ * which the session owns, or NULL after adding errors to `diag`. No new error is added if the only
+ * problem is a faulty macro, let or list that has already been reported.
+ *
+ * In rule mode, a `want` of double also accepts int and money. The result is then converted to a
+ * double (money in yuan). */
 struct sw_prog *sw_lang_compile(struct sw_lang *l, struct sw_text text, const struct sw_type *want,
                                 struct sw_diag *diag);
-/* The same for plain CEL, as its conformance suite asks for it. Zero is the usual way. */
+/* Options for compiling plain CEL, as needed by the conformance suite. All zero is the default. */
 struct sw_how {
-    struct sw_str container; /* names are looked up in it and what encloses it first */
-    bool unchecked;          /* types are found out while evaluating */
+    /* CEL namespace. Names are looked up in it first, then in the namespaces that enclose it. */
+    struct sw_str container;
+    bool unchecked; /* Skip type checking; type errors appear at run time. */
     bool no_macros;
-    bool no_optionals;    /* a.?b, a[?b], [?a], {?a: b} are syntax errors */
-    const char **refused; /* when not NULL and the text uses an extension this language leaves out:
-                             set to the extension's name ("regex", "strings" …) */
+    bool no_optionals; /* Treat a.?b, a[?b], [?a] and {?a: b} as syntax errors. */
+    /* Optional output. If the text uses a CEL extension that is not implemented, receives the
+     * extension's name, such as "regex" or "strings". */
+    const char **refused;
 };
+/* Compiles an expression of any type with the given options. Returns the same as
+ * sw_lang_compile(). */
 struct sw_prog *sw_lang_compile_as(struct sw_lang *l, struct sw_text text, const struct sw_how *how,
                                    struct sw_diag *diag);
-/* A text with {{expression}} places; its value is a string. */
+/* Compiles a text with {{expression}} placeholders into a program that yields a string. Returns the
+ * program, which the session owns, or NULL if there are errors (reported to `diag`). */
 struct sw_prog *sw_lang_template(struct sw_lang *l, struct sw_text text, struct sw_diag *diag);
+/* Makes the session immutable. Declaring or compiling afterwards fails an assertion. */
 void sw_lang_seal(struct sw_lang *l);
 
+/* Returns the static type of the program's result. */
 const struct sw_type *sw_prog_type(const struct sw_prog *p);
-/* What the program may read, for the index from events to rules: each once, in order. */
+/* Points *ids at the ids of the streams that the program may read and returns their count. The ids
+ * are sorted, unique and owned by the session. Used to find the rules that an event affects. */
 size_t sw_prog_streams(const struct sw_prog *p, const uint16_t **ids);
-/* Which fields of a stream it looks at, a bit each. */
+/* Returns a mask of the stream's fields that the program reads: bit i stands for field i. */
 uint64_t sw_prog_fields(const struct sw_prog *p, uint16_t stream);
+/* Points *slots at the slots of `bank` that the program may read and returns their count. The slots
+ * are sorted, unique and owned by the session. */
 size_t sw_prog_vars(const struct sw_prog *p, unsigned bank, const uint32_t **slots);
+/* Points *indexes at the rules that the program refers to with fired() or count_fired(), and
+ * returns their count. The indexes are sorted, unique and owned by the session. */
 size_t sw_prog_rules(const struct sw_prog *p, const uint32_t **indexes);
-/* Of the streams, those whose silence makes the result true (older_than, unless, days_since). */
+/* Like sw_prog_streams(), but lists only the streams where an absence of events can make the result
+ * true, as in older_than(), unless(), days_since() or count() == 0. */
 size_t sw_prog_absences(const struct sw_prog *p, const uint16_t **ids);
-/* The same, each with whom it is about: of << 16 | stream. "Lost the job and not hired again" says
- * nothing of who lost none: `of` is the stream they must have events of, 0: none. */
+/* Like sw_prog_absences(), but each entry is (precondition << 16 | stream id). The precondition is
+ * the id of a stream in which the subject must have events for the absence to matter, or 0 if there
+ * is none. For example, "lost a job and was not hired again" does not apply to people who never
+ * lost a job. */
 size_t sw_prog_waits(const struct sw_prog *p, const uint32_t **pairs);
-/* Uses today or days_since in a way that changes every day. */
+/* Returns true if the program uses today or days_since() in a way that may change the result every
+ * day. */
 bool sw_prog_daily(const struct sw_prog *p);
-/* The code, one instruction per line, for those who want to know; appended to `out`. */
+/* Appends a disassembly of the program to `out`, one instruction per line. */
 void sw_prog_put(const struct sw_prog *p, struct sw_buf *out);
 
-/* ---- reading back -------------------------------------------------------------------------- */
+/* ---- read-back: programs described in Chinese ------------------------------------------------ */
 
-/* Who knows what variables are worth and how rules are called. Functions may be NULL. */
+/* Callbacks through which the read-back gets parameter values and rule labels, and reports
+ * footnotes. Each callback may be NULL. */
 struct sw_reader {
-    /* Append the value a variable has for every subject, with its unit ("5000元"), as parameters
-     * do; false: it has none, it is a fact of each subject. */
+    /* If the variable has the same value for all subjects, as a parameter does, appends the value
+     * with its unit (e.g. "5000元") and returns true. Returns false for per-subject variables. */
     bool (*value)(void *ctx, unsigned bank, uint32_t slot, struct sw_buf *out);
-    /* Append a rule's label. */
+    /* Appends the label of the rule with this index. */
     void (*rule)(void *ctx, uint32_t index, struct sw_buf *out);
-    /* Told of each x.orValue(y) on the way: "x，不详时取y". The same one may come more than once.
-     */
+    /* Called for each x.orValue(y) with a text such as "x不详时取y" (use y if x is unknown). The
+     * same text may be reported more than once. */
     void (*defaulted)(void *ctx, struct sw_str text);
-    /* Told of each macro that is called by its name on the way: "家底＝…". The same. */
+    /* Called for each macro that appears under its label, with a definition such as "家底＝…". The
+     * same text may be reported more than once. */
     void (*named)(void *ctx, struct sw_str text);
     void *ctx;
 };
 
-/* A program in Chinese words, for those who sign it; macros and lets without a name are written
- * out. Points say how much they are, everything else what must hold or what is told. Appended to
- * `out`. False: something in it has no words, or no label, and stands there as source text in
- * backquotes. */
+/* Appends a Chinese description of the program to `out`, for the officials who approve the rules.
+ * Macros and lets without a label are expanded. Returns false if some part has no Chinese wording
+ * or no label; that part appears as source text in backquotes. The program must not be a
+ * template. */
 bool sw_prog_read(const struct sw_prog *p, const struct sw_reader *names, struct sw_buf *out);
+/* Like sw_prog_read(), but words the program as a number of points, such as "10分". */
 bool sw_prog_read_points(const struct sw_prog *p, const struct sw_reader *names,
                          struct sw_buf *out);
 
-/* For technicians. The shared reads a program makes, each once, in order; one as source text. */
+/* Points *numbers at the numbers of the shared stream reads that the program uses, and returns
+ * their count. The numbers are sorted, unique and owned by the session. */
 size_t sw_prog_reads(const struct sw_prog *p, const uint32_t **numbers);
+/* Appends the source text of shared stream read `number` to `out`. */
 void sw_prog_read_put(const struct sw_prog *p, uint32_t number, struct sw_buf *out);
-/* What lets a program's value change by time alone, parameters aside. */
+/* Reasons why a program's value can change through the passage of time alone, with no new events
+ * and no change of parameters. */
 enum sw_turn {
-    SW_TURN_OUT,      /* an event leaves a window so many days after its own */
-    SW_TURN_IN,       /* an event becomes old enough */
-    SW_TURN_IN_OUT,   /* both */
-    SW_TURN_END,      /* an event's last day passes, or comes near enough */
-    SW_TURN_YEAR,     /* 1 January */
-    SW_TURN_PERIOD,   /* a declared period begins anew */
-    SW_TURN_MONTH,    /* the first of a month */
-    SW_TURN_TODAY,    /* today */
-    SW_TURN_BIRTHDAY, /* one more whole year since a date */
-    SW_TURN_SINCE     /* days since the latest event */
+    SW_TURN_OUT,      /* An event becomes too old for a within() window. */
+    SW_TURN_IN,       /* An event becomes old enough for older_than(). */
+    SW_TURN_IN_OUT,   /* An event enters or leaves a between() window. */
+    SW_TURN_END,      /* An event's last day passes or comes near: open(), ends_within(). */
+    SW_TURN_YEAR,     /* A new year begins on 1 January: this_year(). */
+    SW_TURN_PERIOD,   /* A declared period starts again: this("name"). */
+    SW_TURN_MONTH,    /* A new month begins: by_month(). */
+    SW_TURN_TODAY,    /* The expression uses `today`. */
+    SW_TURN_BIRTHDAY, /* The anniversary of a date is reached: years_since(). */
+    SW_TURN_SINCE     /* The days since the latest event increase: days_since(). */
 };
-/* `source` is what it stands in, valid during the call. */
+/* Calls `trigger` for each subexpression that can change through the passage of time alone.
+ * `source` is the text of the subexpression and is valid only during the call. */
 void sw_prog_turns(const struct sw_prog *p,
                    void (*trigger)(void *ctx, enum sw_turn trigger, struct sw_str source),
                    void *ctx);
 
-/* ---- evaluating --------------------------------------------------------------------------- */
+/* ---- evaluating ------------------------------------------------------------------------------ */
 
-/* Reading one stream of one subject, records ascending by day. The host keeps its position in
- * `at`. */
+/* Iterates over the events of one stream for one subject, in ascending order of day. */
 struct sw_cursor {
-    sw_day day;                   /* of the record that next() found */
-    const struct sw_value *field; /* its fields by declared order; those not in `need` undefined */
-    /* for the host */
+    sw_day day; /* Day of the event that next() found. */
+    /* The event's fields, in declaration order. Fields that are not in `need` are undefined. */
+    const struct sw_value *field;
+    /* The host stores its iteration state in `from`, `to` and `at`. The caller sets the other
+     * members below. */
     const void *from, *to;
-    struct sw_value *buffer; /* n_fields values to point `field` at */
-    uint64_t need;           /* bit i: field i will be looked at */
-    sw_day since;            /* records of earlier days may be left out, and better are */
+    struct sw_value *buffer; /* Space for one value per field, for the host to decode into. */
+    uint64_t need;           /* Bit i is set if the caller will read field i. */
+    sw_day since; /* The host may skip events before this day, and should do so for speed. */
     const void *at;
     uint16_t stream;
 };
 
+/* The callbacks through which the evaluator reads events. `ctx` is sw_frame.ctx. */
 struct sw_host {
-    /* Set up `c` (stream, need, room are given) before the first record. */
+    /* Positions `c` before the first event. The caller has set `stream`, `need` and `buffer`. */
     void (*open)(void *ctx, struct sw_cursor *c);
-    /* The next record; false at the end. */
+    /* Advances `c` to the next event. Returns false if there are no more. */
     bool (*next)(void *ctx, struct sw_cursor *c);
 };
 
+/* Three-valued logic: unknown means that data needed for the answer is missing. */
 enum sw_truth { SW_FALSE, SW_TRUE, SW_TRUTH_UNKNOWN };
 
+/* Maximum number of missing variables and streams that a frame reports. */
 #define SW_MISSING_MAX 8
 
+/* The context for evaluating any number of programs for one subject on one day. */
 struct sw_frame {
-    /* given */
+    /* Inputs, set by the caller. The exception is `own`. */
     const struct sw_value *bank[SW_BANKS];
-    const struct sw_value *own[4]; /* the evaluator's own, directly behind the banks */
-    const sw_day *until[SW_BANKS]; /* per slot: first later day its value may differ; NULL: none */
-    const uint8_t *fired;          /* enum sw_truth by rule index */
+    /* Private to the evaluator. Must directly follow `bank`, because both are indexed as one
+     * array. */
+    const struct sw_value *own[4];
+    /* For each bank and slot, the first future day on which the variable may have another value.
+     * NULL for a bank that does not change with time. */
+    const sw_day *until[SW_BANKS];
+    const uint8_t *fired; /* An enum sw_truth for each rule index; used by fired(). */
     const struct sw_host *host;
     void *ctx;
     const struct sw_zone *zone;
     sw_day today;
-    uint32_t budget; /* instructions this frame may still spend; 100 000 is usual */
-    /* kept between evaluations of one frame: the values of shared stream reads */
+    /* Instructions that may still be executed; 100 000 is a typical start value. */
+    uint32_t budget;
+    /* Caches the results of shared stream reads until the next sw_frame_begin(). */
     struct sw_reads *reads;
-    struct sw_arena *arena; /* lists and texts made while evaluating; the caller resets it */
-    /* told */
-    sw_day horizon; /* the first day after today on which the results so far may change by time
-                       alone; SW_DAY_NEVER: never. Never too late, possibly too early. */
-    uint32_t missing[SW_MISSING_MAX]; /* what was unknown: see sw_lang_source_name() */
+    /* Holds lists and strings created during evaluation. The caller resets it. */
+    struct sw_arena *arena;
+    /* Outputs, accumulated over all evaluations since sw_frame_begin(). */
+    /* First day after today on which any result so far may change through the passage of time
+     * alone, or SW_DAY_NEVER. The day may be too early but is never too late. */
+    sw_day horizon;
+    /* The variables and streams that made a result unknown; see sw_lang_source_name(). */
+    uint32_t missing[SW_MISSING_MAX];
     uint32_t n_missing;
-    /* the evaluator's own */
+    /* The remaining members are private to the evaluator. */
     const struct sw_lang *lang;
     uint32_t event_source;
     bool is_inner;
 };
 
-/* Storage for the shared reads of one session; one per thread of evaluation. */
+/* Allocates a cache for the shared stream reads of a session, after all its programs have been
+ * compiled. Each evaluating thread needs its own cache. Free it with sw_reads_free(). */
 struct sw_reads *sw_reads_new(const struct sw_lang *l);
+/* Frees a cache of stream reads. Accepts NULL. */
 void sw_reads_free(struct sw_reads *r);
-/* A new subject or a new day: forget read values, horizon and missing. Bank, host, today are the
- * caller's to set. */
+/* Prepares a frame for a new subject or a new day by clearing the cached reads, `horizon` and
+ * `missing`. The caller sets the inputs, such as `bank`, `host` and `today`. */
 void sw_frame_begin(struct sw_frame *f);
 
-/* The value; SW_KUNKNOWN or SW_KERROR when there is none. */
+/* Evaluates a program and returns its value, which may be SW_KUNKNOWN or SW_KERROR. Updates the
+ * frame's `budget`, `horizon` and `missing`. Strings and lists in the result are borrowed; see
+ * value.h. */
 struct sw_value sw_eval(const struct sw_prog *p, struct sw_frame *f);
-/* Bool program: false, true or unknown; an error is `unknown` with *error set (may be NULL). */
+/* Evaluates a boolean program to false, true or unknown. A run-time error counts as unknown. Unless
+ * `error` is NULL, *error receives the untranslated error message, or NULL if there was no
+ * error. */
 enum sw_truth sw_eval_truth(const struct sw_prog *p, struct sw_frame *f, const char **error);
-/* The exact first day after f->today, up to `limit`, on which the program's value differs by time
- * alone; SW_DAY_NEVER: none. Walks candidate days; begins frames anew. `at_day` is called before
- * each evaluation so that the caller can set bank and fired for that day. */
+/* Returns the exact first day after f->today, up to `limit`, on which the program's value changes
+ * through the passage of time alone, or SW_DAY_NEVER if there is none.
+ *
+ * The program is evaluated on each candidate day, after sw_frame_begin(). `at_day` (may be NULL) is
+ * called before each evaluation so that the caller can set `bank` and `fired` for that day. On
+ * return the frame has been reset to the original day. */
 sw_day sw_next_change(const struct sw_prog *p, struct sw_frame *f, sw_day limit,
                       void (*at_day)(void *ctx, struct sw_frame *f, sw_day day), void *ctx);
 
-/* The name (label when it has one) of a number in frame->missing. */
+/* Returns the label, or else the name, of the variable or stream with a number from frame->missing.
+ * Returns an empty string for an invalid number. The session owns the string. */
 struct sw_str sw_lang_source_name(const struct sw_lang *l, uint32_t source);
 
-/* A value as people read it: money in yuan, an enum by its label, dates ISO, doubles rounded to
- * two places in rule mode and shortest in CEL mode. Appended to `out`. */
+/* Appends a value to `out` in human-readable form: money in yuan, an enum item by its label, a date
+ * in ISO 8601. Doubles are rounded to two decimals in rule mode; otherwise they get the shortest
+ * exact form. `l` may be NULL, in which case enum items appear as numbers. */
 void sw_value_put(const struct sw_lang *l, struct sw_value v, struct sw_buf *out);
-/* CEL equality across numeric types; kinds that cannot be compared are unequal. */
+/* Returns true if two values are equal as defined by CEL. Numbers of different kinds are compared
+ * by value; other values of different kinds are unequal. */
 bool sw_value_equal(struct sw_value a, struct sw_value b);
 
 #endif

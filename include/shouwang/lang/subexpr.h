@@ -1,5 +1,6 @@
-/* parts.h - what a condition is made of, so that people can be told why it holds or does not.
- * Layer: lang.
+/* subexpr.h - the subexpressions of a condition, used to explain why it is true or false.
+ *
+ * Layer: lang. A condition is flattened into an array in pre-order:
  *
  *     a >= 3 && (hh.dibao || !fired("x"))        0 all                next 6
  *                                                1   relation a >= 3  next 2
@@ -8,44 +9,49 @@
  *                                                4     not            next 6
  *                                                5       fact fired() next 6
  *
- * Macros and lets are looked into; loops and where() are not, each is a fact or an operand as a
- * whole. Every part and every operand is a program of its own, evaluated in the same frames as the
- * condition and sharing its stream reads. Only sessions that were asked for it have parts. */
+ * Macros and lets are expanded. Loops and where() are not split: each counts as one fact or
+ * operand. Every subexpression and operand is a separate program, which is evaluated in the same
+ * frame as the condition and shares its stream reads. Subexpressions are compiled only after
+ * sw_lang_explain(). */
 #ifndef SHOUWANG_LANG_SUBEXPR_H
 #define SHOUWANG_LANG_SUBEXPR_H
 
 #include <shouwang/lang/lang.h>
 
-/* From now on conditions (texts compiled as bool) are kept with their parts. */
+/* Makes the session also compile the subexpressions of each boolean expression that is compiled
+ * after this call. */
 void sw_lang_explain(struct sw_lang *l);
 
 enum sw_part_kind {
-    SW_PART_ALL,      /* all of the parts behind it, up to `next` */
-    SW_PART_ANY,      /* at least one of them */
-    SW_PART_NOT,      /* not the one behind it */
-    SW_PART_CHOICE,   /* three: if the first then the second else the third */
-    SW_PART_RELATION, /* left op right */
-    SW_PART_FACT      /* true or false by itself */
+    SW_PART_ALL,      /* Logical AND of the child entries, which end at `next`. */
+    SW_PART_ANY,      /* Logical OR of the child entries. */
+    SW_PART_NOT,      /* Negation of the single child entry. */
+    SW_PART_CHOICE,   /* The ?: operator; the children are condition, then-branch, else-branch. */
+    SW_PART_RELATION, /* A comparison of `left` with `right`. */
+    SW_PART_FACT      /* Any other boolean expression; it has no children. */
 };
 
+/* One operand of a comparison. */
 struct sw_part_side {
-    const struct sw_prog *value; /* sw_prog_read() has its words, as those of every part */
-    struct sw_str source;        /* as it stands in the rule file */
+    const struct sw_prog *value; /* Computes the operand; can be passed to sw_prog_read(). */
+    struct sw_str source;        /* The operand's text in the rule file. */
 };
 
+/* One subexpression of a condition. */
 struct sw_prog_part {
     enum sw_part_kind kind;
-    uint32_t depth;              /* of parts around it */
-    uint32_t next;               /* index behind it and what it is made of */
-    const struct sw_prog *truth; /* bool */
+    uint32_t depth;              /* Nesting depth; 0 for the whole condition. */
+    uint32_t next;               /* Index of the first entry after this one and its descendants. */
+    const struct sw_prog *truth; /* Boolean program that evaluates this subexpression. */
     struct sw_str source;
-    /* SW_PART_RELATION */
-    const char *sign; /* "<" "<=" ">=" ">" "==" "!=" "in" */
+    /* The remaining members are set only for SW_PART_RELATION. */
+    const char *sign; /* The operator: "<", "<=", ">=", ">", "==", "!=" or "in". */
     struct sw_part_side left, right;
-    struct sw_str unit; /* of both sides: 元, 天, 次 …; empty: none known */
+    struct sw_str unit; /* Unit of both operands, e.g. 元, 天 or 次; empty if not known. */
 };
 
-/* The parts of a condition, outermost first; 0 when its session does not keep them. */
+/* Points *subexprs at the subexpressions of a condition, outermost first, and returns their count.
+ * The session owns them. Returns 0 unless sw_lang_explain() was called before compiling. */
 size_t sw_prog_parts(const struct sw_prog *p, const struct sw_prog_part **subexprs);
 
 #endif

@@ -1,13 +1,15 @@
-/* value.h - what an expression yields.
- * Layer: lang. 16 bytes, passed by value. Texts, lists and maps are borrowed: from the program
- * (constants), from the frame's arena (made while evaluating) or from the host. */
+/* value.h - the values that expressions work with.
+ *
+ * Layer: lang. A value is 16 bytes and is passed by value. It does not own its string, list or map:
+ * these belong to the program (constants), to the frame's arena (results created during evaluation)
+ * or to the host. */
 #ifndef SHOUWANG_LANG_VALUE_H
 #define SHOUWANG_LANG_VALUE_H
 
 #include <shouwang/base/str.h>
 
 enum sw_kind {
-    /* CEL's own */
+    /* Kinds defined by CEL. */
     SW_KNULL,
     SW_KBOOL,
     SW_KINT,
@@ -17,22 +19,27 @@ enum sw_kind {
     SW_KBYTES,
     SW_KLIST,
     SW_KMAP,
-    SW_KTIMESTAMP, /* seconds since 1970-01-01T00:00:00Z in i, nanoseconds in n (0 … 999 999 999) */
-    SW_KDURATION, /* the same: -0.5 s is i = -1, n = 500 000 000 */
+    /* `i` holds seconds since 1970-01-01T00:00:00Z and `n` nanoseconds (0 to 999 999 999). */
+    SW_KTIMESTAMP,
+    /* `i` holds seconds and `n` non-negative nanoseconds: -0.5 s is i = -1, n = 500 000 000. */
+    SW_KDURATION,
     SW_KTYPE,
     SW_KOPTIONAL,
-    /* the county's */
-    SW_KMONEY,  /* fen in i */
-    SW_KDATE,   /* sw_day in i */
-    SW_KENUM,   /* index into the enum in i. enum_id says which enum where the static type is not
-                   at hand; hosts may leave it 0 */
-    SW_KPERSON, /* the host's number of a person in i: compared, grouped by, never calculated with
-                 */
-    SW_KRECORD, /* fields of one event, person or household */
-    /* not values */
-    SW_KUNKNOWN, /* missing data. As a result: i = number of the variable or stream it came from,
-                    see sw_lang_source_name(); from a host i does not matter */
-    SW_KERROR    /* s: why, a message id for _() that lives for ever */
+    /* Kinds added by the rule language. */
+    SW_KMONEY, /* `i` holds the amount in fen (0.01 yuan). */
+    SW_KDATE,  /* `i` holds an sw_day. */
+    /* `i` holds the index of the item. `enum_id` identifies the enum where the static type is not
+     * available; hosts may leave it 0. */
+    SW_KENUM,
+    /* `i` holds the host's number for a person. Supports equality and grouping, but no
+     * arithmetic. */
+    SW_KPERSON,
+    SW_KRECORD, /* `record` holds the fields of one event, person or household. */
+    /* Kinds that stand for the lack of a value. They must come last. */
+    /* Missing data. In a result, `i` is the number of the variable or stream that was missing; see
+     * sw_lang_source_name(). In a value supplied by the host, `i` is ignored. */
+    SW_KUNKNOWN,
+    SW_KERROR /* A run-time error. `s` is a static message that can be translated with _(). */
 };
 
 struct sw_list;
@@ -40,10 +47,12 @@ struct sw_map;
 struct sw_type;
 
 struct sw_value {
-    uint8_t kind; /* enum sw_kind */
-    int8_t slope; /* the evaluator's own: by how much it grows from day to day. Hosts leave it 0 */
+    uint8_t kind; /* An enum sw_kind. */
+    /* Private to the evaluator: the change of the value per day, e.g. 1 for `today`. Hosts leave it
+     * 0. */
+    int8_t slope;
     uint16_t enum_id;
-    uint32_t n; /* bytes of a string or bytes; nanoseconds part of a time */
+    uint32_t n; /* Length in bytes of a string or bytes value; nanoseconds of a time value. */
     union {
         bool b;
         int64_t i;
@@ -53,12 +62,12 @@ struct sw_value {
         const struct sw_list *list;
         const struct sw_map *map;
         const struct sw_type *type;
-        const struct sw_value *record;   /* one value per declared field */
-        const struct sw_value *optional; /* NULL: none */
+        const struct sw_value *record;   /* One value per declared field. */
+        const struct sw_value *optional; /* The wrapped value; NULL for optional.none(). */
     };
 };
 
-/* Both are built by whoever makes the values and never changed afterwards. */
+/* A list of `n` values. Lists and maps are immutable once they have been built. */
 struct sw_list {
     uint32_t n;
     const struct sw_value *at;
@@ -66,44 +75,52 @@ struct sw_list {
 
 struct sw_map {
     uint32_t n;
-    const struct sw_value *at; /* n keys, each followed by its value; no key twice */
+    const struct sw_value *at; /* `n` distinct keys, each followed by its value. */
 };
 
+/* Returns a bool value. */
 static inline struct sw_value sw_value_bool(bool b)
 {
     return (struct sw_value){.kind = SW_KBOOL, .b = b};
 }
 
+/* Returns an int value. */
 static inline struct sw_value sw_value_int(int64_t i)
 {
     return (struct sw_value){.kind = SW_KINT, .i = i};
 }
 
+/* Returns a double value. */
 static inline struct sw_value sw_value_double(double d)
 {
     return (struct sw_value){.kind = SW_KDOUBLE, .d = d};
 }
 
+/* Returns a money value from an amount in fen (0.01 yuan). */
 static inline struct sw_value sw_value_money(int64_t fen)
 {
     return (struct sw_value){.kind = SW_KMONEY, .i = fen};
 }
 
+/* Returns a date value. */
 static inline struct sw_value sw_value_date(sw_day day)
 {
     return (struct sw_value){.kind = SW_KDATE, .i = day};
 }
 
+/* Returns a string value that borrows the bytes of `s`. */
 static inline struct sw_value sw_value_str(struct sw_str s)
 {
     return (struct sw_value){.kind = SW_KSTRING, .n = (uint32_t)s.n, .s = s.p};
 }
 
+/* Returns an unknown value. `source` is the number of the missing variable or stream. */
 static inline struct sw_value sw_value_unknown(int64_t source)
 {
     return (struct sw_value){.kind = SW_KUNKNOWN, .i = source};
 }
 
+/* Returns the contents of a string or bytes value, without copying them. */
 static inline struct sw_str sw_value_text(struct sw_value v)
 {
     return (struct sw_str){v.s, v.n};
