@@ -1,21 +1,22 @@
-/* charset.h - a text as an office program saved it, as UTF-8.
- * Layer: base. The only file that knows iconv. */
+/* charset.h - detects the encoding of a file saved by an office program and converts it to UTF-8.
+ * Layer: base. charset.c is the only file that uses iconv. */
 #ifndef SHOUWANG_BASE_CHARSET_H
 #define SHOUWANG_BASE_CHARSET_H
 
 #include <shouwang/base/buf.h>
 #include <shouwang/base/err.h>
 
-/* Appends `in` to `out` as UTF-8 without a byte order mark: UTF-16 when its mark stands in front,
- * valid UTF-8 as it is, everything else as GB18030, which Chinese spreadsheets save unasked (GBK
- * and GB2312 are parts of it). SW_EINVALID, naming the line, when it is none of them; `out`
- * is untouched then. */
+/* Converts `in` to UTF-8 without a byte order mark and appends it to `out`. A byte order mark
+ * selects UTF-8 or UTF-16. Otherwise the input is taken as UTF-8 if it is valid and plausible as
+ * such, and else as GB18030, the default of Chinese spreadsheets (it includes GBK and GB2312).
+ * Returns SW_EINVALID, naming the line, if the input cannot be decoded, or SW_EIO if the system
+ * lacks a converter. Nothing is appended on failure. */
 enum sw_code sw_charset_utf8(struct sw_str in, struct sw_buf *out, struct sw_err *err) SW_MUST_USE;
 
-/* The same for a table of which a few bytes may be spoilt: decided for the file as a whole (one bad
- * byte does not turn UTF-8 into GB18030), and each byte that does not fit becomes U+FFFD, so that
- * the rows with one can be told apart from the good ones. Names the encoding: "UTF-8" … ; NULL and
- * *err when this system lacks a converter. */
+/* Converts a table like sw_charset_utf8(), but tolerates damaged bytes. The encoding is chosen for
+ * the file as a whole, so one bad byte does not turn UTF-8 into GB18030. Each invalid byte becomes
+ * U+FFFD (SW_SPOILT), which lets the caller reject only the affected rows. Returns the name of the
+ * encoding as a static string, or NULL with *err set if the system lacks a converter. */
 const char *sw_charset_table(struct sw_str in, struct sw_buf *out, struct sw_err *err) SW_MUST_USE;
 #define SW_SPOILT "\xef\xbf\xbd"
 

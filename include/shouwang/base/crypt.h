@@ -1,5 +1,5 @@
-/* crypt.h - digests, HMAC, base64, random bytes.
- * Layer: base. The only file that knows OpenSSL's libcrypto. */
+/* crypt.h - digests, HMAC, AES, hex and base64 encoding, and random bytes.
+ * Layer: base. crypt.c is the only file that uses OpenSSL's libcrypto. */
 #ifndef SHOUWANG_BASE_CRYPT_H
 #define SHOUWANG_BASE_CRYPT_H
 
@@ -7,23 +7,30 @@
 
 #define SW_DIGEST_MAX 64
 
-/* `name`: "md5", "sha1", "sha256", "sm3". Number of bytes written to `out`, 0: unknown name. */
+/* Hashes `data` with the algorithm `name`: "md5", "sha1", "sha256" or "sm3". Returns the number of
+ * bytes written to `out`, or 0 if the algorithm is unavailable. */
 size_t sw_digest(const char *name, struct sw_str data, unsigned char out[SW_DIGEST_MAX]);
+/* Computes the HMAC (RFC 2104) of `data`. `name` and the return value are as for sw_digest(). */
 size_t sw_hmac(const char *name, struct sw_str key, struct sw_str data,
                unsigned char out[SW_DIGEST_MAX]);
-/* A key of 32 bytes, an iv of 16; data.n bytes to `out`, padding and all. False: no whole blocks.
- */
+/* Decrypts AES-256-CBC with a 32-byte key and a 16-byte IV. Writes data.n bytes to `out`; padding
+ * is not removed. Returns false if data.n is not a multiple of the block size. */
 bool sw_aes256_cbc_decrypt(const void *key, const void *iv, struct sw_str data, unsigned char *out);
-bool sw_is_same_secret(struct sw_str a, struct sw_str b); /* in constant time; never if empty */
-void sw_hex_put(struct sw_buf *out, struct sw_str bytes); /* lower case */
-/* SHA-256 as text: what `out` holds then. */
+/* Compares two secrets in constant time. Returns false if they differ or if either is empty. */
+bool sw_is_same_secret(struct sw_str a, struct sw_str b);
+/* Appends `bytes` to `out` as lower-case hexadecimal digits, two for each byte. */
+void sw_hex_put(struct sw_buf *out, struct sw_str bytes);
+/* Writes the SHA-256 of `data` to `out` as 64 hex digits and a NUL. Returns a view of `out`. */
 struct sw_str sw_sha256_hex(struct sw_str data, char out[65]);
-/* Exactly n bytes in 2n digits, lower case; false: they are not, and `out` may be written to. */
+/* Decodes exactly 2n lower-case hex digits into `n` bytes. Returns false for any other input, in
+ * which case `out` may have been partly overwritten. */
 bool sw_hex_read(struct sw_str hex, unsigned char *out, size_t n);
+/* Appends `bytes` in base64 (RFC 4648), with padding and without line breaks. */
 void sw_base64_put(struct sw_buf *out, struct sw_str bytes);
-/* Standard alphabet, padding optional, nothing else between. False: nothing was appended. */
+/* Decodes base64 and appends the bytes to `out`. Requires the standard alphabet without white
+ * space; padding is optional. Returns false and appends nothing if the text is invalid. */
 bool sw_base64_decode(struct sw_buf *out, struct sw_str text);
-/* From the kernel's generator; ends the process when there is none. */
+/* Fills `out` with `n` random bytes from the kernel. Aborts the process if getrandom() fails. */
 void sw_random(void *out, size_t n);
 
 #endif

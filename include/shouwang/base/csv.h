@@ -1,6 +1,7 @@
-/* csv.h - RFC 4180 records with the line each began on.
- * Layer: base. Reads from memory; accepts LF and CRLF, a UTF-8 byte order mark, no newline at the
- * end. Own code because the packaged libcsv tells no positions, and a refusal must name a line. */
+/* csv.h - reads and writes CSV (RFC 4180), recording the line on which each record starts.
+ * Layer: base. The reader works on a text in memory and accepts LF, CRLF, a UTF-8 byte order mark
+ * and a missing final newline. The packaged libcsv is not used because it does not report
+ * positions, and an error message must name the line. */
 #ifndef SHOUWANG_BASE_CSV_H
 #define SHOUWANG_BASE_CSV_H
 
@@ -9,28 +10,32 @@
 #define SW_CSV_FIELDS 256
 
 struct sw_csv {
-    struct sw_str rest; /* set to the text before the first call */
-    uint32_t line;      /* lines consumed so far; set to 0 */
-    size_t fields;      /* how many each record must have, 0: any number */
-    char separator;     /* 0: a comma */
-    bool guarded; /* a field may stand as ="…", which keeps spreadsheets from counting with it;
-                   * it is handed over with that */
+    struct sw_str rest; /* unread input; set it to the whole text before the first call */
+    uint32_t line;      /* number of lines consumed; start with 0 */
+    size_t fields;      /* required number of fields per record; 0 allows any number */
+    char separator;     /* field separator; 0 means a comma */
+    /* Accept fields of the form ="…", which spreadsheets use to treat digits as text. Such a field
+     * is returned unchanged, including the = and the quotes. */
+    bool guarded;
 };
 
 struct sw_csv_row {
-    uint32_t line; /* where the record began, from 1 */
+    uint32_t line; /* line on which the record starts, counted from 1 */
     size_t n;
     struct sw_str field[SW_CSV_FIELDS];
-    const char *at[SW_CSV_FIELDS]; /* where each begins in the text, its quote if it has one */
-    const char *fault; /* NULL, or why the record is unusable (for _()); reading goes on with the
-                        * next line, even when a quote seemed to lead further */
+    /* start of each field in the input, including its opening quote */
+    const char *at[SW_CSV_FIELDS];
+    /* NULL for a good record; otherwise an untranslated error message, to be passed to _(). After
+     * an error the reader resumes at the next line, even if a quote was left open. */
+    const char *fault;
 };
 
-/* The next record; false at the end. Blank lines are skipped. Unquoted fields point into the text,
- * quoted ones with "" into `arena`. */
+/* Reads the next record into *row, skipping blank lines. Returns false at the end of the input.
+ * Fields point into the input, except quoted fields containing "", which are unescaped into
+ * `arena`. */
 bool sw_csv_next(struct sw_csv *c, struct sw_arena *arena, struct sw_csv_row *row);
-/* Append one field, quoted when it has to be, and a separator before it unless `first`. */
 struct sw_buf;
+/* Appends one field, quoted if necessary. Writes a comma before it unless `first` is set. */
 void sw_csv_put(struct sw_buf *out, struct sw_str field, bool first);
 
 #endif

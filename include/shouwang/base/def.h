@@ -1,4 +1,4 @@
-/* def.h - the scalars and attributes every file of the project may use.
+/* def.h - time types, small macros and compiler attributes that every file may use.
  * Layer: base. */
 #ifndef SHOUWANG_BASE_DEF_H
 #define SHOUWANG_BASE_DEF_H
@@ -7,15 +7,17 @@
 #include <stddef.h>
 #include <stdint.h>
 
-typedef int64_t sw_time; /* µs since 1970-01-01T00:00:00Z; a duration is µs too */
-typedef int32_t sw_day;  /* days since 1970-01-01 in the county's own civil calendar */
+/* microseconds since 1970-01-01T00:00:00Z, or a duration in microseconds */
+typedef int64_t sw_time;
+typedef int32_t sw_day; /* days since 1970-01-01 in the county's time zone */
 
 #define SW_SECOND     INT64_C(1000000)
-#define SW_DAY_NEVER  INT32_MAX /* "no day": later than every day */
+#define SW_DAY_NEVER  INT32_MAX /* means "no date"; compares later than every real day */
 #define SW_TIME_NEVER INT64_MAX
 
 #define SW_COUNTOF(a) (sizeof(a) / sizeof((a)[0]))
-/* The struct that embeds `member`, from a pointer to the member. */
+/* Returns a pointer to the struct of `type` that contains `member`, given a pointer to the
+ * member. */
 #define SW_CONTAINER(ptr, type, member) ((type *)(void *)((char *)(ptr)-offsetof(type, member)))
 
 #if defined(__GNUC__)

@@ -1,5 +1,6 @@
-/* diag.h - findings about a text somebody wrote: file:line:column, what is wrong, what to do.
- * Layer: base. One run reports all findings it can, sorted by place when printed.
+/* diag.h - collects errors and warnings about a hand-written file, as a compiler does.
+ * Layer: base. Loaders report as many diagnostics as they can in one run. The diagnostics are
+ * sorted by position when printed:
  *
  *     rules/base.yaml:20:52: error: medical.bill has no field self_payed; did you mean self_paid?
  *         when: medical.bill.within(days(365)).sum(self_payed) >= line
@@ -16,34 +17,40 @@ enum sw_severity { SW_WARNING, SW_ERROR };
 
 struct sw_place {
     struct sw_str file;
-    struct sw_str text; /* the whole file, for the caret line; empty: no caret line */
-    uint32_t line;      /* from 1; 0: the whole file */
-    uint32_t column;    /* from 1, in characters (code points) */
+    struct sw_str text; /* contents of the whole file, for quoting the line; may be empty */
+    uint32_t line;      /* counted from 1; 0 refers to the file as a whole */
+    uint32_t column;    /* counted from 1, in code points */
 };
 
 struct sw_finding {
     struct sw_finding *next;
-    struct sw_place at; /* a copy; text is the one line */
+    struct sw_place at; /* copied; at.text holds only the offending line */
     enum sw_severity severity;
-    struct sw_str message; /* in the reader's language */
+    struct sw_str message; /* already translated */
 };
 
-/* Owner: the caller that collects. Zero is a valid empty list. Findings beyond 100 are counted,
- * not kept. */
+/* A list of diagnostics, owned by the caller. A zeroed struct is a valid empty list. Only the first
+ * 100 diagnostics are stored; later ones are just counted. */
 struct sw_diag {
     struct sw_arena arena;
     struct sw_finding *first, *last;
     size_t errors, warnings;
 };
 
+/* Adds a diagnostic with a printf-style message. Copies the file name and the offending line. */
 void sw_diag_add(struct sw_diag *d, enum sw_severity severity, struct sw_place at, const char *fmt,
                  ...) SW_PRINTF(4, 5);
-/* All findings by file and place, each with its caret line; appended to `out`. */
+/* Appends all diagnostics to `out`, sorted by file and position. Each one is followed by its source
+ * line and a caret under the column. */
 void sw_diag_format(const struct sw_diag *d, struct sw_buf *out);
+/* Writes the text of sw_diag_format() to a stream. Output to stderr goes through sw_log_text(), so
+ * that the journal receives a priority. */
 void sw_diag_print(const struct sw_diag *d, FILE *to);
+/* Frees all diagnostics and resets the counts. The list can be used again. */
 void sw_diag_free(struct sw_diag *d);
-/* Behind "no such word": "; did you mean a?" or, when they are few enough to read, "; there is a
- * (甲), b (乙)". Never leaves out->p NULL. `labels` may be NULL. */
+/* Appends a hint for an error message about the unknown name `word`. The hint is "; did you mean
+ * a?" if one of the `n` names is similar. Otherwise, if there are at most 20 names, it lists them:
+ * "; there is a (甲), b (乙)". `labels` may be NULL. out->p is never NULL afterwards. */
 void sw_put_choices(struct sw_buf *out, struct sw_str word, const struct sw_str *names,
                     const struct sw_str *labels, size_t n);
 

@@ -1,5 +1,6 @@
-/* file.h - whole files in and out.
- * Layer: base. */
+/* file.h - reads, writes and renames whole files.
+ * Layer: base. These functions do I/O. Unless stated otherwise they return SW_OK, SW_ENOTFOUND if a
+ * path does not exist, or SW_EIO, and put the details in *err. */
 #ifndef SHOUWANG_BASE_FILE_H
 #define SHOUWANG_BASE_FILE_H
 
@@ -7,32 +8,38 @@
 #include <shouwang/base/err.h>
 #include <sys/types.h>
 
-/* Appends the file's bytes to `out`. SW_ENOTFOUND, SW_EIO, or SW_EFULL when larger than `max`. */
+/* Appends the contents of a file to `out`. Returns SW_EFULL if the file has more than `max` bytes.
+ * After a failure `out` may hold some of the file. */
 enum sw_code sw_file_read(const char *path, size_t max, struct sw_buf *out,
                           struct sw_err *err) SW_MUST_USE;
-/* False for a pipe, a socket or a device, which may never end or make the reader wait. */
+/* Returns false if the path is a pipe, socket or device, since reading one may block or never end.
+ * Returns true otherwise, even for a missing file. */
 bool sw_file_is_regular(const char *path);
-/* First line of a secret's file, without the newline. Refuses a file others may read. */
+/* Reads the first line of a secret file, without its newline, into the empty buffer `out`. Returns
+ * SW_EINVALID if the line is empty or if other users may read or write the file. */
 enum sw_code sw_file_secret(const char *path, struct sw_buf *out, struct sw_err *err) SW_MUST_USE;
-/* A path named inside the file `from`, appended to `out`: relative ones begin at that file's
- * folder. */
+/* Resolves a path that is written in the file `from` and appends the result to `out`. A relative
+ * path is relative to the directory of `from`. */
 void sw_file_beside(const char *from, struct sw_str path, struct sw_buf *out);
-/* write(2) until everything is written. */
+/* Calls write(2) until all `n` bytes are written. Returns SW_EFULL if the disk is full. */
 enum sw_code sw_file_write_all(int fd, const void *bytes, size_t n, struct sw_err *err) SW_MUST_USE;
-/* The file `path` with this text, whole or as it was before: written beside it, made durable, then
- * put in its place. Readable by owner and group. */
+/* Replaces the contents of `path` atomically: writes a temporary file in the same directory, syncs
+ * it, renames it and syncs the directory. The file is created with mode 0640. Returns SW_EFULL if
+ * the disk is full. */
 enum sw_code sw_file_replace(const char *path, struct sw_str text, struct sw_err *err) SW_MUST_USE;
-/* What was renamed or made in the folder of `path` stays so. */
+/* Syncs the directory that contains `path`, so that files created or renamed there survive a
+ * crash. */
 enum sw_code sw_file_sync_folder(const char *path, struct sw_err *err) SW_MUST_USE;
-/* It belongs to whoever owns the folder of `like`, with these permissions as far as that folder has
- * them: what root makes for a service. */
+/* Gives `path` the owner and group of the directory that contains `like`, and those bits of `mode`
+ * that this directory also has. Used when root creates a file for the service. */
 enum sw_code sw_file_give(const char *path, mode_t mode, const char *like,
                           struct sw_err *err) SW_MUST_USE;
-/* Renamed, if it is there (*was). SW_EINVALID: `to` exists. */
+/* Renames `path` to `to` if `path` exists, and sets *was to whether it did. A missing `path` is not
+ * an error. Returns SW_EINVALID if `to` already exists. */
 enum sw_code sw_file_set_aside(const char *path, const char *to, bool *was,
                                struct sw_err *err) SW_MUST_USE;
-/* The paths in `dir` whose names end in `suffix`, sorted by bytes; free each and the array. A
- * directory that does not exist is empty. */
+/* Lists the paths in `dir` that end in `suffix`, sorted bytewise, skipping hidden files. The caller
+ * frees each path and the array. A missing directory gives an empty list. */
 enum sw_code sw_file_list(const char *dir, const char *suffix, char ***paths, size_t *n,
                           struct sw_err *err) SW_MUST_USE;
 

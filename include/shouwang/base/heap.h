@@ -1,7 +1,7 @@
-/* heap.h - a queue of (when, who), earliest first, equal times by `who`: the order never depends
- * on how entries came in. 4-ary heap, flat array. Entries are not removed in the middle; owners
- * skip entries that no longer hold.
- * Layer: base. */
+/* heap.h - a priority queue of (time, id) pairs, earliest first, stored as a 4-ary heap.
+ * Layer: base. A zeroed struct is an empty queue. Equal times are ordered by the id, `who`, so the
+ * order does not depend on the order of insertion. Only the first entry can be removed; callers
+ * skip outdated entries when they reach the top. */
 #ifndef SHOUWANG_BASE_HEAP_H
 #define SHOUWANG_BASE_HEAP_H
 
@@ -17,12 +17,16 @@ struct sw_heap {
     size_t n, cap;
 };
 
+/* Adds an entry with the time `when` and the id `who`, in O(log n). */
 void sw_heap_push(struct sw_heap *h, int64_t when, uint64_t who);
-/* The earliest, or NULL when empty; valid until the next push or pop. */
+/* Returns the earliest entry, or NULL if the heap is empty. The pointer is valid until the next
+ * push or pop. */
 const struct sw_due *sw_heap_top(const struct sw_heap *h);
-void sw_heap_pop(struct sw_heap *h); /* must not be empty */
+/* Removes the earliest entry, in O(log n). The heap must not be empty when this is called. */
+void sw_heap_pop(struct sw_heap *h);
+/* Frees the entries and leaves the heap empty. */
 void sw_heap_free(struct sw_heap *h);
-/* For qsort(): by `when`, then by `who`. */
+/* Compares two struct sw_due for qsort(), by `when` and then by `who`. */
 int sw_due_order(const void *a, const void *b);
 
 #endif

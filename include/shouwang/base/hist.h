@@ -1,21 +1,24 @@
-/* hist.h - how long things took. Buckets are a quarter of an octave wide, so a quantile is at most
- * a quarter too large and never too small. Fixed size, no memory of its own.
- * Layer: base. Zero is an empty histogram. */
+/* hist.h - a fixed-size histogram of durations, for latency metrics.
+ * Layer: base. A zeroed struct is an empty histogram; nothing is allocated. There are four buckets
+ * per power of two, so a reported quantile is never too small and at most 25% too large. */
 #ifndef SHOUWANG_BASE_HIST_H
 #define SHOUWANG_BASE_HIST_H
 
 #include <shouwang/base/def.h>
 
-enum { SW_HIST_BUCKETS = 160 }; /* up to 2^40 µs, twelve days; what is longer counts as that */
+/* Covers durations up to at least 2^40 µs (twelve days). Longer ones fall into the last bucket. */
+enum { SW_HIST_BUCKETS = 160 };
 
 struct sw_hist {
     uint64_t n;
-    uint64_t sum; /* µs */
+    uint64_t sum; /* total of all samples, in microseconds */
     uint32_t bucket[SW_HIST_BUCKETS];
 };
 
-void sw_hist_add(struct sw_hist *h, int64_t us); /* below 0 counts as 0: a clock was set */
-/* The µs that `q` (0 to 1) of all did not exceed; 0 when there are none. */
+/* Records a duration in microseconds. A negative duration, caused by setting the clock, counts as
+ * 0. */
+void sw_hist_add(struct sw_hist *h, int64_t us);
+/* Returns the quantile `q` (0 to 1) in microseconds, or 0 if the histogram is empty. */
 int64_t sw_hist_quantile(const struct sw_hist *h, double q);
 
 #endif

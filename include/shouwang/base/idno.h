@@ -1,29 +1,31 @@
-/* idno.h - citizens' identity numbers (GB 11643): 17 digits and a check character, and the older 15
- * digits, which become 18.
- * Layer: base. Pure. No text made here repeats a number. */
+/* idno.h - validates Chinese citizen identity numbers (GB 11643). A number has 17 digits and a
+ * check character; the older 15-digit form is converted to this form.
+ * Layer: base. Pure. Faults are reported as codes, so a number never ends up in an error
+ * message. */
 #ifndef SHOUWANG_BASE_IDNO_H
 #define SHOUWANG_BASE_IDNO_H
 
 #include <shouwang/base/date.h>
 
-/* What is wrong with a number; the first thing found. */
+/* The result of validating an identity number. Only the first fault found is reported. */
 enum sw_idno_fault {
     SW_IDNO_GOOD,
-    SW_IDNO_LENGTH,   /* not 15 or 18 characters, or others than digits and a last X */
-    SW_IDNO_REGION,   /* the first two digits are no province */
-    SW_IDNO_DATE,     /* no day of the calendar, or after `today` */
-    SW_IDNO_SEQUENCE, /* 000 */
-    SW_IDNO_CHECK,    /* a digit is wrong or two were swapped */
+    SW_IDNO_LENGTH,   /* neither 15 digits, nor 17 digits followed by a digit or X */
+    SW_IDNO_REGION,   /* the first two digits are not a province code */
+    SW_IDNO_DATE,     /* the date of birth does not exist or is in the future */
+    SW_IDNO_SEQUENCE, /* the three-digit sequence number is 000 */
+    SW_IDNO_CHECK,    /* wrong check character: a digit is mistyped or two are swapped */
     SW_IDNO_FAULTS
 };
 
 #define SW_IDNO_SIZE 19
 
-/* `s` without blanks; `out` gets the 18 characters with a capital X. */
+/* Validates the identity number `s`, which must not contain spaces. Unless the result is
+ * SW_IDNO_LENGTH, `out` receives the 18-character form with an upper-case X. */
 enum sw_idno_fault sw_idno_read(struct sw_str s, sw_day today, char out[SW_IDNO_SIZE]);
 /* The day of birth in a good number of 18. */
 sw_day sw_idno_birth(const char number[SW_IDNO_SIZE]);
-/* The check character of 17 digits: '0' … '9' or 'X'. */
+/* Returns the check character, '0' to '9' or 'X', for the first 17 digits of an identity number. */
 char sw_idno_check(const char digits[17]);
 
 #endif

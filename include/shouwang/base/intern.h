@@ -1,7 +1,8 @@
-/* intern.h - a set of strings numbered 0, 1, 2 … in order of arrival.
- * Layer: base. Three flat arrays and no pointers between them, so a snapshot writes them as they
- * are. Strings are never removed; at most 2^27 - 1 of them. Cost: one probe run, about the text
- * plus 10 bytes each. */
+/* intern.h - string interning: gives each distinct string an id, 0, 1, 2 and so on, in order of
+ * insertion.
+ * Layer: base. The table consists of three flat arrays without pointers, so a snapshot can write
+ * them unchanged. Strings are never removed, and there can be at most 2^27 - 1. A lookup is one
+ * linear probe sequence. Each string costs its length plus about 10 bytes. */
 #ifndef SHOUWANG_BASE_INTERN_H
 #define SHOUWANG_BASE_INTERN_H
 
@@ -12,26 +13,33 @@
 struct sw_intern {
     struct sw_hash_key key;
     uint32_t count;
-    uint32_t slots; /* power of two, at most 3/4 full; 0 while empty */
-    uint32_t *slot; /* id + 1 and some bits of the hash, 0 = empty */
-    uint32_t *end;  /* text of id: [id == 0 ? 0 : end[id - 1], end[id]) of `text` */
+    uint32_t slots; /* size of the hash table: a power of two, or 0 before the first add */
+    /* hash table, at most 3/4 full; holds id + 1 and some hash bits, or 0 if free */
+    uint32_t *slot;
+    /* end[id] is the offset in `text` where string `id` ends and the next one starts */
+    uint32_t *end;
     char *text;
     size_t end_cap, text_cap;
 };
 
+/* Initialises an empty table that hashes with `key`. */
 void sw_intern_init(struct sw_intern *t, struct sw_hash_key key);
+/* Frees all strings. The table is left empty and retains its key. */
 void sw_intern_free(struct sw_intern *t);
-uint32_t sw_intern_find(const struct sw_intern *t, struct sw_str s); /* SW_NONE: not there */
-/* Finds or adds. */
+/* Returns the id of `s`, or SW_NONE if the string has not been added to the table. */
+uint32_t sw_intern_find(const struct sw_intern *t, struct sw_str s);
+/* Returns the id of `s`, first adding a copy of the string if it is new. */
 uint32_t sw_intern_add(struct sw_intern *t, struct sw_str s);
-/* Valid until the next add. */
+/* Returns the string with this id. It is not NUL-terminated and is valid until the next add. */
 struct sw_str sw_intern_text(const struct sw_intern *t, uint32_t id);
 
-/* A find() ahead of time, in steps some 100 ns apart: each asks for memory that the next one and at
- * last find() itself read. The first gives the hash, the second the number that s probably has,
- * SW_NONE: it is not there. */
+/* Step 1 of prefetching for a later sw_intern_find(): prefetches the hash slot of `s` and returns
+ * the hash. Call the three steps about 100 ns apart, so that each finds its memory in the cache. */
 uint64_t sw_intern_ahead(const struct sw_intern *t, struct sw_str s);
+/* Step 2 of prefetching: returns the id that the string with this hash probably has, without
+ * comparing text. Returns SW_NONE if the string is certainly absent. */
 uint32_t sw_intern_likely(const struct sw_intern *t, uint64_t hash);
+/* Step 3 of prefetching: prefetches the text of the id returned by sw_intern_likely(). */
 void sw_intern_ahead_text(const struct sw_intern *t, uint32_t id);
 
 #endif

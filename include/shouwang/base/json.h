@@ -1,8 +1,8 @@
-/* json.h - strict JSON (RFC 8259) into a flat tree, and JSON out.
- * Layer: base. The only file that knows yajl. Refused beyond the grammar: bytes that are not UTF-8,
- * lone surrogate escapes, U+0000 in a string, a key twice in one object, nesting deeper than
- * SW_JSON_DEPTH, anything after the value. Numbers keep their text: 0.10 yuan must not pass
- * through a double. */
+/* json.h - a strict JSON (RFC 8259) parser that builds a tree, and a JSON writer.
+ * Layer: base. json.c is the only file that uses yajl. Besides syntax errors, the parser rejects
+ * invalid UTF-8, unpaired surrogate escapes, U+0000 in strings, duplicate keys, objects with more
+ * than 1024 members, nesting deeper than SW_JSON_DEPTH and trailing text. Numbers are stored as
+ * text, because an amount such as 0.10 yuan must not be rounded through a double. */
 #ifndef SHOUWANG_BASE_JSON_H
 #define SHOUWANG_BASE_JSON_H
 
@@ -17,40 +17,42 @@ enum sw_json_kind { SW_JNULL, SW_JFALSE, SW_JTRUE, SW_JNUMBER, SW_JSTRING, SW_JA
 
 struct sw_json {
     enum sw_json_kind kind;
-    uint32_t count;       /* members of an array or object */
-    struct sw_str key;    /* inside an object */
-    struct sw_str text;   /* number as written, string decoded */
-    struct sw_json *next; /* the sibling behind, NULL for the last */
+    uint32_t count;       /* number of children of an array or object */
+    struct sw_str key;    /* the member's name, if the parent is an object */
+    struct sw_str text;   /* a number as it was written, or a decoded string */
+    struct sw_json *next; /* next sibling, or NULL */
     struct sw_json *first;
 };
 
-/* The tree of `text`, in `arena`; strings without escapes point into `text`, which must outlive
- * the tree. SW_EINVALID with the byte offset in *err otherwise. About 1.5 µs for a 470-byte
- * event. */
+/* Parses `text` into a tree allocated in `arena`. Strings without escapes point into `text`, which
+ * must outlive the tree. Returns SW_EINVALID with the reason in *err if the text is rejected. Takes
+ * about 1.5 µs for a 470-byte event. */
 enum sw_code sw_json_parse(struct sw_arena *arena, struct sw_str text, struct sw_json **out,
                            struct sw_err *err) SW_MUST_USE;
-/* The same for test data: strings may hold U+0000. */
+/* Parses like sw_json_parse() but allows U+0000 in strings. Intended for test data. */
 enum sw_code sw_json_parse_data(struct sw_arena *arena, struct sw_str text, struct sw_json **out,
                                 struct sw_err *err) SW_MUST_USE;
-/* Member of an object, NULL when absent or `object` is NULL or no object. Linear. */
+/* Returns the member `key` of an object, by linear search. Returns NULL if the member is absent, or
+ * if `object` is NULL or not an object. The accessors below accept the same arguments. */
 struct sw_json *sw_json_get(const struct sw_json *object, const char *key);
-/* Members that are null go: whoever reads the object finds them absent. */
+/* Removes the object's direct members that are null, so that they read as absent. */
 void sw_json_drop_nulls(struct sw_json *object);
-/* Text of a string member, empty when absent or not a string. */
+/* Returns the text of a string member, or an empty string if it is absent or not a string. */
 struct sw_str sw_json_text(const struct sw_json *object, const char *key);
-/* Of any kind but null, list and object. */
+/* Returns the text of a string or number member, or an empty string for any other member. */
 struct sw_str sw_json_word(const struct sw_json *object, const char *key);
-/* A whole number; 0 when absent or something else. */
+/* Returns the value of an integer member, or 0 if it is absent or not an integer. */
 int64_t sw_json_int(const struct sw_json *object, const char *key);
-/* Equal for values that say the same, however they are written: the order of members, spaces,
- * escapes and members that are null do not count. 0: there is no value. */
+/* Returns a keyed hash of a value that ignores member order, white space, escapes and null members.
+ * Returns 0 only if `v` is NULL or a JSON null. */
 uint64_t sw_json_digest(struct sw_hash_key key, const struct sw_json *v);
-/* The first of what a list or object has, NULL: nothing. */
+/* Returns the first child of the array or object member `key`, or NULL if there is none. */
 const struct sw_json *sw_json_first(const struct sw_json *object, const char *key);
-/* A member that is the word true. */
+/* Checks whether the member `key` is present and is the literal true. */
 bool sw_json_is_true(const struct sw_json *object, const char *key);
 
-/* Writing: appends one compact value after another to `out`; commas and colons by itself.
+/* A writer that appends compact JSON to `out` and inserts commas and colons automatically. Nesting
+ * deeper than SW_JSON_DEPTH aborts the process.
  *
  *     struct sw_jw w = {.out = &buf};
  *     sw_jw_object(&w); sw_jw_key(&w, "id"); sw_jw_str(&w, id); sw_jw_end(&w);
@@ -58,35 +60,48 @@ bool sw_json_is_true(const struct sw_json *object, const char *key);
 struct sw_jw {
     struct sw_buf *out;
     uint32_t depth;
-    uint8_t more[SW_JSON_DEPTH]; /* the level already has a member */
+    uint8_t more[SW_JSON_DEPTH]; /* per nesting level: a value was written, so a comma is due */
     bool after_key;
     bool is_array[SW_JSON_DEPTH];
 };
 
+/* Opens an object. Close it with sw_jw_end(). */
 void sw_jw_object(struct sw_jw *w);
+/* Opens an array. Close it with sw_jw_end(). */
 void sw_jw_array(struct sw_jw *w);
+/* Closes the innermost open object or array. */
 void sw_jw_end(struct sw_jw *w);
+/* Writes a member's name. The next call must write its value. */
 void sw_jw_key(struct sw_jw *w, const char *key);
+/* Writes a member's name, given as a struct sw_str. */
 void sw_jw_key_str(struct sw_jw *w, struct sw_str key);
-void sw_jw_str(struct sw_jw *w, struct sw_str s); /* valid UTF-8 */
+/* Writes a string value, quoted and escaped. The string must be valid UTF-8. */
+void sw_jw_str(struct sw_jw *w, struct sw_str s);
+/* Writes a NUL-terminated string as a value. NULL is written as "". */
 void sw_jw_cstr(struct sw_jw *w, const char *s);
+/* Writes an integer value. */
 void sw_jw_int(struct sw_jw *w, int64_t i);
-void sw_jw_double(struct sw_jw *w, double d); /* finite */
+/* Writes a number in the shortest form that preserves its value. `d` must be finite. */
+void sw_jw_double(struct sw_jw *w, double d);
+/* Writes true or false. */
 void sw_jw_bool(struct sw_jw *w, bool b);
-void sw_jw_raw(struct sw_jw *w, struct sw_str json); /* one value that is JSON already */
-/* A parsed value as it was read. */
+/* Writes one value that is already encoded as JSON, without checking it. */
+void sw_jw_raw(struct sw_jw *w, struct sw_str json);
+/* Writes a parsed value, including its children. */
 void sw_jw_value(struct sw_jw *w, const struct sw_json *v);
 
-/* "key": value in one call. */
+/* Writes a member with a string value. */
 void sw_jw_member(struct sw_jw *w, const char *key, struct sw_str s);
+/* Writes a member with an integer value. */
 void sw_jw_member_int(struct sw_jw *w, const char *key, int64_t i);
-/* "key": true, or nothing. */
+/* Writes the member "key":true if `is_set`, and nothing otherwise. */
 void sw_jw_flag(struct sw_jw *w, const char *key, bool is_set);
-/* "key": [ */
+/* Writes a member's name and opens an array as its value. Close it with sw_jw_end(). */
 void sw_jw_list(struct sw_jw *w, const char *key);
 
-/* What stands between the quotes of a string that need not be part of a good JSON text, as far as
- * it can be read; appended to `out`. */
+/* Decodes the text between the quotes of a JSON string and appends it to `out`. Never fails, so it
+ * can be used on malformed JSON: invalid Unicode escapes are skipped. Escaped newlines and tabs
+ * become spaces. */
 void sw_json_unescape(struct sw_str inside, struct sw_buf *out);
 
 #endif

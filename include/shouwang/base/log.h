@@ -1,13 +1,12 @@
-/* log.h - one logfmt line per event on stderr: ts level component msg and key=value pairs.
- * Layer: base, but lang, model and engine never log. Never pass a phone number, a name or a
- * message text. The same (component, message) more than 10 times a minute is counted and
- * summarised.
+/* log.h - writes one logfmt line per message to stderr.
+ * Layer: base, but lang, model and engine must not log. Never log a phone number, a person's name
+ * or the text of a message. When the same component and message occur more than 10 times in a
+ * minute, further lines are only counted, and the count is logged later.
  *
  *     ts=2026-11-21T09:40:00.123Z level=warn component=store msg="commit slow" ms=250
  *
- * Where stderr is systemd's journal each line begins with its priority, "<4>", which the journal
- * takes out (`journalctl -p warning`), and has no ts, for the journal has its own.
- */
+ * If stderr is the systemd journal, the timestamp is omitted because the journal adds its own. Each
+ * line then starts with a priority such as "<4>", which `journalctl -p warning` can filter on. */
 #ifndef SHOUWANG_BASE_LOG_H
 #define SHOUWANG_BASE_LOG_H
 
@@ -15,16 +14,18 @@
 
 enum sw_log_level { SW_LOG_DEBUG, SW_LOG_INFO, SW_LOG_WARN, SW_LOG_ERROR };
 
-extern enum sw_log_level sw_log_level; /* lines below it are not written; default info */
+extern enum sw_log_level sw_log_level; /* minimum level that is logged; info by default */
 
-/* `pairs` is a printf format of the key=value pairs, or NULL. One value may stand in quotes, the
- * last: quotes and backslashes in it are escaped. */
+/* Logs one line. Thread-safe. `component` and `msg` must be static strings, since rate limiting
+ * compares their addresses. `pairs` is a printf format for key=value pairs, or NULL. Only the last
+ * value may be quoted; quotes and backslashes inside it are escaped. */
 void sw_log(enum sw_log_level level, const char *component, const char *msg, const char *pairs, ...)
     SW_PRINTF(4, 5);
 
-/* Lines for people on stderr, as they are; in the journal each with its priority. */
+/* Writes free-form lines to stderr, adding the priority prefix to each if stderr is the journal. */
 void sw_log_text(enum sw_log_level level, struct sw_str text);
-/* What such a line begins with: "<3>" in the journal, else "". */
+/* Returns the journal's priority prefix for `level`, such as "<3>", or "" if stderr is not the
+ * journal. */
 const char *sw_log_priority(enum sw_log_level level);
 
 #endif

@@ -1,8 +1,8 @@
-/* mem.h - allocation that either succeeds or ends the process.
- * Layer: base.
- * A daemon that has run out of memory cannot keep a promise it has not yet committed; it is stopped
- * and rebuilt from the log instead (Postfix's mymalloc has the same contract). Callers never test
- * the result. Free with free().
+/* mem.h - memory allocation that aborts the process on failure, and small array helpers.
+ * Layer: base. Callers never check for NULL, and release memory with free(). A daemon that runs out
+ * of memory cannot finish its uncommitted work reliably, so it stops and rebuilds its state from
+ * the log. Postfix's mymalloc has the same contract.
+ *
  * The library leaves free() and realloc() to the C library. shouwangd and shouwang replace them
  * with versions that erase released memory (daemon/wipe.c), so that no identity number stays in the
  * heap. Another program that handles personal data should do the same. */
@@ -11,7 +11,7 @@
 
 #include <shouwang/base/def.h>
 
-/* 1 in a build with AddressSanitizer, which brings its own allocator. */
+/* SW_ASAN is 1 in a build with AddressSanitizer, which has its own allocator. */
 #if defined(__SANITIZE_ADDRESS__)
 #define SW_ASAN 1
 #elif defined(__has_feature)
@@ -20,17 +20,22 @@
 #define SW_ASAN 0
 #endif
 
+/* Allocates `size` uninitialised bytes. Never returns NULL, even for size 0. */
 void *sw_malloc(size_t size);
-void *sw_calloc(size_t count, size_t size); /* zeroed; overflow of count*size ends the process */
+/* Allocates a zeroed array. Aborts if memory is exhausted or count * size overflows. */
+void *sw_calloc(size_t count, size_t size);
+/* Resizes an allocation like realloc(). Never returns NULL, even for size 0. */
 void *sw_realloc(void *old, size_t size);
+/* Returns a copy of `s`, which the caller must free. */
 char *sw_strdup(const char *s);
 
-/* Make room for `need` elements of `size` bytes in the array `p` of capacity *cap.
- * Grows by half, at least to 8; returns the (moved) array. New elements are not initialised. */
+/* Ensures that the array `p` can hold `need` elements of `size` bytes, and returns the array, which
+ * may have moved. The capacity *cap starts at 8 and grows by 50% at a time. New elements are not
+ * initialised. */
 void *sw_grow(void *p, size_t *cap, size_t need, size_t size);
 
-/* An array that grows: `n` elements at `at`; free(at). SW_ADD: room for one more at its end, not
- * initialised, as a pointer. */
+/* SW_ROWS(type) declares a growable array of `n` elements at `at`; release it with free(at).
+ * SW_ADD(list) appends an uninitialised element and returns a pointer to it. */
 #define SW_ROWS(type)                                                                              \
     struct {                                                                                       \
         type *at;                                                                                  \
@@ -41,13 +46,14 @@ void *sw_grow(void *p, size_t *cap, size_t need, size_t size);
     ((list).at = sw_grow((list).at, &(list).cap, (size_t)(list).n + 1, sizeof(*(list).at)),        \
      &(list).at[(list).n++])
 
-/* Where in an array sorted by `member` the first element stands whose member is not below `key`; n:
- * none is. The member has 4 or 8 bytes and is never negative. */
+/* Searches an array sorted by `member` and returns the index of the first element with member >=
+ * key, or `n` if there is none. The member must be a non-negative integer of 4 or 8 bytes. */
 #define SW_FIRST(type, member, at, n, key)                                                         \
     sw_first(at, n, sizeof(type), offsetof(type, member), sizeof(((type *)0)->member), key)
+/* Implements SW_FIRST() by binary search. Use the macro instead. */
 size_t sw_first(const void *at, size_t n, size_t size, size_t offset, size_t width, uint64_t key);
 
-/* Print "fatal: …" to stderr and abort(): an impossible state, a bug of ours. Asserts stay on. */
+/* Reports a failed assertion on stderr and calls abort(). SW_ASSERT() is active in every build. */
 void sw_bug(const char *file, int line, const char *what) SW_NORETURN;
 #define SW_ASSERT(cond) ((cond) ? (void)0 : sw_bug(__FILE__, __LINE__, #cond))
 

@@ -1,15 +1,14 @@
-/* name.h - names of persons as they are compared: however a department writes one, the same
- * characters come out. For matching only; nobody is shown a name in this form.
- * Layer: base. Pure. */
+/* name.h - normalises personal names, so that different spellings of one name compare equal.
+ * Layer: base. Pure. The normalised form is only for matching, not for display. */
 #ifndef SHOUWANG_BASE_NAME_H
 #define SHOUWANG_BASE_NAME_H
 
 #include <shouwang/base/buf.h>
 
-/* Appended to `out`: without blanks and without the dots inside names of minorities (· • ‧ ． and
- * the like, which systems write in a dozen ways or leave out), full-width letters as plain capital
- * ones, and rare characters that GB18030 once kept in the private area of Unicode at their own
- * places. Bytes that are no UTF-8 are left out. */
+/* Appends the normalised form of `name` to `out`. Removes white space, invalid UTF-8 and the
+ * separator dots in ethnic minority names (· • ‧ ． and similar), which systems write in many ways
+ * or omit. Converts Latin letters, including full-width ones, to upper-case ASCII. Maps rare
+ * characters that GB18030 once placed in the Private Use Area to their standard code points. */
 void sw_name_plain(struct sw_str name, struct sw_buf *out);
 
 #endif

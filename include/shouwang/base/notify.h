@@ -1,13 +1,16 @@
-/* notify.h - telling the service manager how we are (sd_notify(3)'s protocol, without its library).
- * Layer: base. Everything is silent when $NOTIFY_SOCKET is not set. */
+/* notify.h - reports the daemon's state to systemd, using the sd_notify(3) protocol without
+ * libsystemd.
+ * Layer: base. */
 #ifndef SHOUWANG_BASE_NOTIFY_H
 #define SHOUWANG_BASE_NOTIFY_H
 
 #include <shouwang/base/def.h>
 
-/* "READY=1", "STATUS=…", "WATCHDOG=1"; several lines at once are allowed. */
+/* Sends a formatted message such as "READY=1", "STATUS=…" or "WATCHDOG=1"; it may have several
+ * lines. Does nothing if $NOTIFY_SOCKET is not set. Errors are ignored. */
 void sw_notify_manager(const char *fmt, ...) SW_PRINTF(1, 2);
-/* How often the manager wants to hear WATCHDOG=1, µs; 0: not at all. */
+/* Returns the watchdog timeout in microseconds, within which systemd expects "WATCHDOG=1". Returns
+ * 0 if no watchdog is configured for this process. */
 sw_time sw_notify_watchdog(void);
 
 #endif

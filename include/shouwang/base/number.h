@@ -1,35 +1,40 @@
-/* number.h - texts to numbers and back, exactly. Independent of the locale.
- * Layer: base. */
+/* number.h - exact, locale-independent parsing and formatting of numbers and money, and comparison
+ * of version numbers.
+ * Layer: base. Money is stored as an integer number of fen; 100 fen are one yuan. */
 #ifndef SHOUWANG_BASE_NUMBER_H
 #define SHOUWANG_BASE_NUMBER_H
 
 #include <shouwang/base/str.h>
 
-/* A decimal text in yuan to int64 fen: "12000", "9500.5", "-0.01", "1e3". False when it is not a
- * number, has a fraction of a fen or leaves ±9e16 fen. Never goes through a double. */
+/* Parses an amount in yuan, such as "12000", "9500.5", "-0.01" or "1e3", into fen without using
+ * floating point. Returns false if the text is not a number, has a fraction of a fen or is outside
+ * ±9e16 fen. */
 bool sw_fen_parse(struct sw_str s, int64_t *fen);
-/* Fen to yuan without needless zeros: 1200000 -> "12000", 950050 -> "9500.5". */
 #define SW_FEN_SIZE 24
+/* Formats fen as yuan without trailing zeros, and returns `out`. For example, 1200000 gives "12000"
+ * and 950050 gives "9500.5". */
 char *sw_fen_format(int64_t fen, char out[SW_FEN_SIZE]);
 
-/* A number as it was meant: without blanks around it, full-width digits and signs as plain ones.
- * Texts too long to be a number, or with other characters in them, stay as they are. */
 #define SW_NUMBER_SIZE 64
+/* Normalises a typed number: trims white space and converts full-width digits and signs to ASCII.
+ * The result points into `scratch`. A text that is too long or has other non-ASCII characters is
+ * only trimmed. */
 struct sw_str sw_number_plain(struct sw_str text, char room[SW_NUMBER_SIZE]);
-/* What to do about a text that is no number: the usual slips, for behind a finding.
- * "": nothing to say. */
+/* Returns a translated hint to append to an error about a malformed number, such as advice to leave
+ * out thousands separators. Returns "" if no hint applies. The string is static. */
 const char *sw_number_hint(struct sw_str text, bool is_money);
 
-/* Whether one version (version.h) is later than the other: by its number, then by its time. Of two
- * with the same number and one without a time nobody knows: false. */
+/* Checks whether `version` is newer than `than` (see version.h for the format). Compares the
+ * version numbers first and then the timestamps. Returns false if the numbers are equal and either
+ * version has no timestamp. */
 bool sw_version_is_later(const char *version, const char *than);
 
-/* strtod in the C locale over the whole of s (JSON number grammar, leading '+' refused).
- * False when malformed or not finite. */
+/* Parses all of `s` as a JSON number, so a leading '+' is rejected. Returns false if the text is
+ * malformed or the value is not finite. */
 bool sw_double_parse(struct sw_str s, double *out);
-/* The shortest text that reads back as the same double: "0.1", "1e+30", "10". NaN and infinities
- * as "NaN", "Infinity", "-Infinity". */
 #define SW_DOUBLE_SIZE 32
+/* Writes the shortest text that parses back to the same double, such as "0.1", "1e+30" or "10", and
+ * returns `out`. Special values are written as "NaN", "Infinity" and "-Infinity". */
 char *sw_double_format(double d, char out[SW_DOUBLE_SIZE]);
 
 #endif

@@ -1,32 +1,34 @@
-/* ranges.h - a set of whole numbers from 0 on, written as "3,17-19,501-".
- * Layer: base. Zero is the empty set; free(at). */
+/* ranges.h - a set of non-negative integers, stored as ranges and written as "3,17-19,501-".
+ * Layer: base. A zeroed struct is the empty set. Release a set with free(at). */
 #ifndef SHOUWANG_BASE_RANGES_H
 #define SHOUWANG_BASE_RANGES_H
 
 #include <shouwang/base/buf.h>
 
-#define SW_RANGE_OPEN INT64_MAX /* as `last`: and all behind it */
+#define SW_RANGE_OPEN INT64_MAX /* value of `last` in a range without an upper limit */
 
 struct sw_range {
     int64_t first, last;
 };
 
 struct sw_ranges {
-    struct sw_range *at; /* rising, none touches another */
+    struct sw_range *at; /* ascending; ranges neither overlap nor adjoin */
     size_t n, cap;
 };
 
-/* Numbers that lie behind all it has. */
+/* Adds the numbers from `first` to `last`, which must be greater than all numbers in the set. */
 void sw_ranges_add(struct sw_ranges *s, int64_t first, int64_t last);
-/* How many of them it had; last < SW_RANGE_OPEN. O(log n), O(n) when a range comes or goes. */
+/* Removes the numbers from `first` to `last` and returns how many of them were in the set. `last`
+ * must be less than SW_RANGE_OPEN. Takes O(log n), or O(n) if a range is split or deleted. */
 int64_t sw_ranges_remove(struct sw_ranges *s, int64_t first, int64_t last);
-/* The range that has the number, NULL: none. O(log n). */
+/* Returns the range that contains `number`, or NULL if there is none. Takes O(log n). */
 const struct sw_range *sw_ranges_find(const struct sw_ranges *s, int64_t number);
-/* How many it has, an open range aside. */
+/* Returns how many numbers the set contains, not counting a range without an upper limit. */
 int64_t sw_ranges_count(const struct sw_ranges *s);
+/* Appends the set to `out` in the form "3,17-19,501-". */
 void sw_ranges_put(const struct sw_ranges *s, struct sw_buf *out);
-/* In place of what it had. False: the text is no such set, and *s has what stood before the fault.
- */
+/* Replaces the contents of *s by parsing a text such as "3,17-19,501-". Returns false if the text
+ * is malformed or not ascending; *s then holds the ranges that precede the error. */
 bool sw_ranges_read(struct sw_ranges *s, struct sw_str text);
 
 #endif

@@ -1,18 +1,19 @@
-/* share.h - how much a share that was counted in a few can be trusted.
+/* share.h - the confidence interval of a proportion measured in a small sample.
  * Layer: base. Pure. */
 #ifndef SHOUWANG_BASE_SHARE_H
 #define SHOUWANG_BASE_SHARE_H
 
 #include <stdint.h>
 
-/* Of fewer than this nobody should conclude anything. */
+/* The smallest sample size from which a conclusion should be drawn. */
 enum { SW_SHARE_LEAST = 30 };
 
-/* Where the true share lies nine times of ten: Wilson's interval, which also holds for shares near
- * 0 and 1. Of nothing: from 0 to 1. */
+/* A confidence interval for a proportion. Both limits are between 0 and 1. */
 struct sw_share_span {
     double low, high;
 };
+/* Returns the 90% Wilson score interval for `part` successes in `whole` trials. Unlike the normal
+ * approximation, it is also accurate near 0 and 1. An empty sample gives 0 to 1. */
 struct sw_share_span sw_share_span(uint64_t part, uint64_t whole);
 
 #endif

@@ -1,4 +1,5 @@
-/* str.h - borrowed strings: a pointer and a length, not NUL-terminated, never owned.
+/* str.h - borrowed strings. A struct sw_str is a pointer and a length; it does not own its bytes
+ * and need not be NUL-terminated.
  * Layer: base. */
 #ifndef SHOUWANG_BASE_STR_H
 #define SHOUWANG_BASE_STR_H
@@ -8,43 +9,50 @@
 
 struct sw_str {
     const char *p; /* may be NULL when n == 0 */
-    size_t n;      /* bytes */
+    size_t n;      /* length in bytes */
 };
 
 #define SW_STR(literal) ((struct sw_str){"" literal, sizeof(literal) - 1})
-#define SW_STR_ARG(s)   (int)(s).n, (s).p /* for "%.*s" */
+#define SW_STR_ARG(s)   (int)(s).n, (s).p /* expands to the printf arguments for "%.*s" */
 
+/* Returns a view of a NUL-terminated string. NULL gives an empty string. */
 static inline struct sw_str sw_str(const char *cstr)
 {
     return (struct sw_str){cstr, cstr == NULL ? 0 : strlen(cstr)};
 }
 
+/* Checks whether two strings have the same bytes. */
 static inline bool sw_str_eq(struct sw_str a, struct sw_str b)
 {
     return a.n == b.n && (a.n == 0 || memcmp(a.p, b.p, a.n) == 0);
 }
 
+/* Checks whether `a` equals the NUL-terminated string `cstr`. */
 static inline bool sw_str_is(struct sw_str a, const char *cstr)
 {
     return sw_str_eq(a, sw_str(cstr));
 }
 
-/* strcmp order: <0, 0, >0 by bytes, the shorter first. */
+/* Compares bytewise like strcmp() and returns <0, 0 or >0. A prefix sorts before a longer
+ * string. */
 int sw_str_cmp(struct sw_str a, struct sw_str b);
+/* Checks whether `s` starts with `prefix`. */
 bool sw_str_starts(struct sw_str s, struct sw_str prefix);
-/* Bytes [from, from+n) of s, cut to what exists. */
+/* Returns the `n` bytes of `s` that start at offset `from`, clamped to the end of `s`. */
 struct sw_str sw_str_sub(struct sw_str s, size_t from, size_t n);
-/* Without ASCII white space at both ends. */
+/* Returns `s` without leading and trailing ASCII white space. */
 struct sw_str sw_str_trim(struct sw_str s);
-/* The part of *rest before `sep`; *rest becomes what follows. False, with an empty
- * part, when *rest is used up (rest->p == NULL then). "a,,b" gives three parts, "" gives one. */
+/* Takes the next `sep`-separated item from *rest, stores it in *part and advances *rest. Returns
+ * false when no item is left, which is marked by rest->p == NULL. "a,,b" has three items and "" has
+ * one. */
 bool sw_str_split(struct sw_str *rest, char sep, struct sw_str *part);
-/* Decimal integer, the whole of s, optional minus, in int64 range. False: *out untouched. */
+/* Parses all of `s` as a decimal integer with an optional minus sign. Returns false and leaves *out
+ * unchanged if the text is malformed or does not fit into int64_t. */
 bool sw_str_int(struct sw_str s, int64_t *out);
-/* A NUL-terminated copy for C libraries; free() it. */
+/* Returns a NUL-terminated copy of `s`, which the caller must free. */
 char *sw_str_dup(struct sw_str s);
-/* The name of `names` (n of them) nearest to `s` by edit distance, if within max(2, len/3);
- * otherwise an empty string. For "did you mean". */
+/* Returns the one of the `n` names that is most similar to `s`, for "did you mean" hints. Returns
+ * an empty string unless the edit distance is at most max(2, s.n / 3) and less than s.n. */
 struct sw_str sw_str_nearest(struct sw_str s, const struct sw_str *names, size_t n);
 
 #endif

@@ -1,16 +1,17 @@
-/* url.h - percent encoding and form-encoded queries (RFC 3986, and '+' for a space in queries).
+/* url.h - percent-encoding (RFC 3986) and form-encoded query strings.
  * Layer: base. */
 #ifndef SHOUWANG_BASE_URL_H
 #define SHOUWANG_BASE_URL_H
 
 #include <shouwang/base/buf.h>
 
-/* Everything but A-Z a-z 0-9 - . _ ~ as %XX in upper case. */
+/* Appends `s` with every byte except A-Z a-z 0-9 - . _ ~ encoded as upper-case %XX. */
 void sw_url_encode(struct sw_buf *out, struct sw_str s);
-/* The other way, appended to `out`. False: its encoding is broken, and nothing was appended. */
+/* Decodes %XX escapes, and '+' as a space, and appends the result to `out`. Returns false and
+ * appends nothing if an escape is malformed. */
 bool sw_url_decode(struct sw_buf *out, struct sw_str s);
-/* One parameter of a query or form body, decoded and appended to `out`. False: absent, or its
- * encoding is broken (nothing is appended then). */
+/* Finds the first parameter `name` in a query string or form body, and appends its decoded value to
+ * `out`. Returns false and appends nothing if the parameter is absent or malformed. */
 bool sw_query_get(struct sw_str query, const char *name, struct sw_buf *out);
 
 #endif

@@ -1,15 +1,15 @@
-/* veil.h - texts without identity numbers, phone numbers and names of persons: each is replaced by
- * a keyed token. Layer: base. Works on bytes, so that what is no JSON is veiled too. Equal numbers
- * get equal tokens, so a token stands for the number wherever one is compared, looked up or
- * counted; only who has the key can find out which number it was, by trying.
+/* pseudonym.h - pseudonymises a text by replacing identity numbers, phone numbers and personal
+ * names with keyed tokens.
+ * Layer: base. Works on raw bytes, so malformed JSON and plain text are pseudonymised too. Equal
+ * values give equal tokens, so tokens can be compared, looked up and counted in place of the
+ * values. Recovering a value requires the key and a brute-force search.
  *
- *     110101199003078515   id~kfojmhcbaadpnglmebkiohcd~8515   a good number, its last four
- *     110101199003078516   no-check~bfcgjoamdihpklenfabcolgj  a wrong one, and what is wrong
- *     13800138000          tel~clnmabohgfedpkijbmacgond~8000
- *     阿卜杜拉·买买提      name~bhdoapmkfcnjgeilmbdpahco~阿*   written in whatever way
- * (base/name.h)
+ *     110101199003078515  id~kfojmhcbaadpnglmebkiohcd~8515   valid; ends in its last four digits
+ *     110101199003078516  no-check~bfcgjoamdihpklenfabcolgj  invalid; the prefix names the fault
+ *     13800138000         tel~clnmabohgfedpkijbmacgond~8000
+ *     阿卜杜拉·买买提     name~bhdoapmkfcnjgeilmbdpahco~阿*  normalised first (base/name.h)
  *
- * Tokens have no run of digits longer than four: veiling a veiled text changes nothing. */
+ * A token never has more than four digits in a row, so pseudonymising twice changes nothing. */
 #ifndef SHOUWANG_BASE_VEIL_H
 #define SHOUWANG_BASE_VEIL_H
 
@@ -17,40 +17,46 @@
 #include <shouwang/base/hash.h>
 #include <shouwang/base/idno.h>
 
-#define SW_IDNO_SUBJECT "person-idno" /* person-idno/NUMBER: a person by identity number */
-#define SW_NAME_SUBJECT "person-name" /* person-name/NAME: somebody without a number */
-#define SW_NAME_KEY     "personname"  /* what a source calls the person of an event */
+#define SW_IDNO_SUBJECT "person-idno" /* subject prefix for a person given by identity number */
+#define SW_NAME_SUBJECT "person-name" /* subject prefix for a person given only by name */
+#define SW_NAME_KEY     "personname"  /* event attribute that holds the person's name */
 
-/* A phone of 11 digits, or what may be one, and where it stands. */
+/* A possible 11-digit phone number found in the text, with its context. */
 struct sw_veil_found {
-    struct sw_str key;    /* whose value it is in, or is */
-    struct sw_str before; /* of the string it stands in; NULL: in none */
+    struct sw_str key; /* the JSON key under which the number appears */
+    /* text before the number in its JSON string; p is NULL outside strings */
+    struct sw_str before;
     struct sw_str phone;
-    bool is_bare; /* written as 11 ASCII digits, without 0 or 86 in front or gaps */
-    bool is_last; /* the text or the string ends behind it */
+    /* written as exactly 11 ASCII digits, without a 0 or 86 prefix or separators */
+    bool is_bare;
+    bool is_last; /* the number is at the end of its string or of the text */
 };
 
 struct sw_veil {
     struct sw_hash_key key;
-    sw_day today; /* nobody is born later */
-    /* True when it may stay; NULL: none may. */
+    sw_day today; /* a date of birth after this day makes an identity number invalid */
+    /* Returns true to leave a possible phone number unchanged. If NULL, all are replaced. */
     bool (*spare)(void *ctx, const struct sw_veil_found *found);
-    /* True when what stands behind the key `name` is a person's; NULL: it never is. */
+    /* Returns true if values of the JSON key `name` in this text are personal names. If NULL, they
+     * are left unchanged. */
     bool (*of_person)(void *ctx);
     void *ctx;
 };
 
-/* False: there is nothing to veil and `out` is untouched. Else the veiled text was appended. */
+/* Appends the pseudonymised text to `out` and returns true. Returns false and appends nothing if
+ * the text contains nothing to replace. */
 bool sw_veil(const struct sw_veil *v, struct sw_str text, struct sw_buf *out);
 
-/* True when `s` is a token of any kind. */
+/* Checks whether `s` is the token of an identity number, a phone number or a name. */
 bool sw_veil_is_token(struct sw_str s);
-/* True when `s` is the token of an identity number or of what should have been one. */
+/* Checks whether `s` is the token of an identity number, valid or not. If it is, *fault receives
+ * the result of validating the original number. */
 bool sw_veil_idno(struct sw_str s, enum sw_idno_fault *fault);
-/* The last four characters of the number behind a good token. */
+/* Returns the last four characters of the original number, given the token of a valid number. */
 struct sw_str sw_veil_tail(struct sw_str token);
 
-/* True when `s` is the token of a name; *shown is what may be shown of it, "张*". */
+/* Checks whether `s` is the token of a name. If it is, *shown receives the masked name, such as
+ * "张*", which points into `s`. */
 bool sw_veil_name(struct sw_str s, struct sw_str *shown);
 
 #endif

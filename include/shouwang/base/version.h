@@ -1,15 +1,15 @@
-/* version.h - which Shouwang this is.
+/* version.h - identifies this build of Shouwang.
  * Layer: base. */
 #ifndef SHOUWANG_BASE_VERSION_H
 #define SHOUWANG_BASE_VERSION_H
 
-/* Number, time and commit, like "0.2.0+20261218.1837.f671f76"; ".changed" behind it when the tree
- * was not what was committed. Later builds sort later. The Makefile writes it
- * (systemd/package/version). */
+/* The version number, time and commit, such as "0.2.0+20261218.1837.f671f76". ".changed" is
+ * appended if the working tree had uncommitted changes. Later builds sort later. The Makefile
+ * generates the string with systemd/package/version. */
 extern const char sw_version[];
 
-/* 16 hex digits over the sources that read facts and judge by them: programs of the same print make
- * the same of the same. */
+/* A fingerprint, in 16 hex digits, of the source files that read events and evaluate rules. Two
+ * builds with the same fingerprint compute the same results from the same input. */
 extern const char sw_program[];
 
 #endif

@@ -1,7 +1,6 @@
-/* yaml_keys.h - what a map of a file may hold, said once in a table: loaders read by it, and the
- * JSON Schema that editors complete and check by is printed from it. So nothing is printed that is
- * not checked.
- * Layer: base. Tables are constant data of whoever loads the file.
+/* yaml_keys.h - declares the keys of a YAML map in a table. The same table drives the loader and
+ * generates the JSON Schema that editors use for completion, so the two cannot disagree.
+ * Layer: base. Each table is constant data in the module that loads the file:
  *
  *     static const struct sw_key level[] = {
  *         {"enter", N_("points from which a household has this level"), SW_NUMBER(0, 1000),
@@ -39,45 +38,59 @@ enum sw_key_kind {
 
 struct sw_key {
     const char *name;
-    const char *help; /* N_(): one line for people who write the file */
+    const char *help; /* one line of help for the file's author, marked with N_() */
     enum sw_key_kind kind;
     bool required;
-    bool later;          /* the loader reads what is inside with sw_keys_read(), not this reading */
-    bool choice;         /* exactly one of the map's keys with this is given */
-    const char *refused; /* N_(): other tools have this key, this one has not; what to do instead */
-    const char *unless_key, *unless_word; /* not required where KEY is WORD */
-    double lo, hi;                        /* bounds that count; both 0: none */
-    const char *pattern;                  /* of a text: a regular expression */
-    const char *wanted;        /* N_(): what it is in words, where the kind does not say it */
-    const char *usual;         /* of what is no list or map: what it is where the file has none */
-    const char *const *words;  /* ends with NULL */
-    const struct sw_keys *of;  /* a map's table */
-    const struct sw_key *item; /* a list's entries; NULL: anything */
-    const struct sw_key *or_else; /* another shape the value may have */
-    size_t into, size;            /* SW_INTO; size 0: not stored */
+    /* do not check the value's contents; the loader calls sw_keys_read() on them itself */
+    bool later;
+    bool choice; /* exactly one of the map's keys with this flag must be present */
+    /* If set, the key is an error and this N_() text explains the alternative. Used for keys that
+     * similar tools support. */
+    const char *refused;
+    /* The key is not required if the key `unless_key` has the value `unless_word`. */
+    const char *unless_key, *unless_word;
+    double lo, hi;       /* inclusive limits of the value or length; both 0: no limits */
+    const char *pattern; /* POSIX extended regular expression that a text must match */
+    const char *wanted;  /* N_() description of a valid value, to follow "expected" in errors */
+    const char *usual;   /* default for an absent key, written as in the file; scalars only */
+    const char *const *words;     /* allowed values of SW_KEY_WORD; ends with NULL */
+    const struct sw_keys *of;     /* table of the keys of a nested map */
+    const struct sw_key *item;    /* type of a list's entries; NULL allows any entry */
+    const struct sw_key *or_else; /* alternative type that the value may have */
+    size_t into, size; /* offset and size of the destination (SW_INTO); size 0: not stored */
 };
 
-/* A row says: "name", N_("help"), what the value is, where it goes, and whether it must be there.
- * Behind each kind stands what SW_INTO stores it in. */
-#define SW_TEXT              .kind = SW_KEY_TEXT                     /* struct sw_str */
-#define SW_FILLED            .kind = SW_KEY_TEXT, .lo = 1            /* one that is not empty */
-#define SW_FILLED_TO(n)      .kind = SW_KEY_TEXT, .lo = 1, .hi = (n) /* of at most n characters */
+/* Macros for table rows. A row consists of the key's name, its help text, a type, an optional
+ * destination (SW_INTO) and flags such as SW_MUST. The comment next to each type gives the C type
+ * of the destination. */
+#define SW_TEXT   .kind = SW_KEY_TEXT          /* stored as struct sw_str */
+#define SW_FILLED .kind = SW_KEY_TEXT, .lo = 1 /* a text that is not empty */
+/* a text of 1 to n characters */
+#define SW_FILLED_TO(n)      .kind = SW_KEY_TEXT, .lo = 1, .hi = (n)
 #define SW_PATTERN(re, what) .kind = SW_KEY_TEXT, .pattern = (re), .wanted = (what)
-#define SW_EXPRESSION        .kind = SW_KEY_EXPRESSION /* const struct sw_yaml * */
-#define SW_SCALAR            .kind = SW_KEY_SCALAR     /* the same; text, number, true, false */
-#define SW_ANY_NUMBER        .kind = SW_KEY_NUMBER     /* double */
-#define SW_NUMBER(min, max)  .kind = SW_KEY_NUMBER, .lo = (min), .hi = (max)
-#define SW_INT(min, max)     .kind = SW_KEY_INT, .lo = (min), .hi = (max) /* int64_t or int32_t */
-#define SW_DAYS              .kind = SW_KEY_DAYS  /* 30d, 30 or 3y: int32_t */
-#define SW_DATE              .kind = SW_KEY_DATE  /* sw_day */
-#define SW_CLOCK             .kind = SW_KEY_CLOCK /* "21:00": int32_t, minutes of the day */
-#define SW_BOOL              .kind = SW_KEY_BOOL  /* bool */
-#define SW_WORD(list)        .kind = SW_KEY_WORD, .words = (list) /* its number: bool, uint8_t, enum */
-#define SW_MAP(keys)         .kind = SW_KEY_MAP, .of = &(keys)    /* const struct sw_yaml * */
-#define SW_LIST(...)         .kind = SW_KEY_LIST, .item = SW_SHAPE(__VA_ARGS__) /* the same */
-#define SW_LIST_TO(n, ...)   .kind = SW_KEY_LIST, .item = SW_SHAPE(__VA_ARGS__), .hi = (n)
-#define SW_OR(...)           .or_else = SW_SHAPE(__VA_ARGS__) /* another shape it may have */
-#define SW_SHAPE(...)        (&(const struct sw_key){__VA_ARGS__})
+#define SW_EXPRESSION        .kind = SW_KEY_EXPRESSION /* stored as const struct sw_yaml * */
+/* any scalar; stored as const struct sw_yaml * */
+#define SW_SCALAR           .kind = SW_KEY_SCALAR
+#define SW_ANY_NUMBER       .kind = SW_KEY_NUMBER /* stored as double */
+#define SW_NUMBER(min, max) .kind = SW_KEY_NUMBER, .lo = (min), .hi = (max)
+/* to int64_t or int32_t */
+#define SW_INT(min, max) .kind = SW_KEY_INT, .lo = (min), .hi = (max)
+/* 30d, 30 or 3y; stored as days in an int32_t */
+#define SW_DAYS .kind = SW_KEY_DAYS
+#define SW_DATE .kind = SW_KEY_DATE /* stored as sw_day */
+/* "21:00"; stored as int32_t minutes since midnight */
+#define SW_CLOCK .kind = SW_KEY_CLOCK
+#define SW_BOOL  .kind = SW_KEY_BOOL /* stored as bool */
+/* One word of `list`; its index is stored in a bool, uint8_t or enum. */
+#define SW_WORD(list) .kind = SW_KEY_WORD, .words = (list)
+/* stored as const struct sw_yaml * */
+#define SW_MAP(keys) .kind = SW_KEY_MAP, .of = &(keys)
+/* A list with entries of the given type; stored as const struct sw_yaml *. */
+#define SW_LIST(...)       .kind = SW_KEY_LIST, .item = SW_SHAPE(__VA_ARGS__)
+#define SW_LIST_TO(n, ...) .kind = SW_KEY_LIST, .item = SW_SHAPE(__VA_ARGS__), .hi = (n)
+/* an alternative type for the value */
+#define SW_OR(...)    .or_else = SW_SHAPE(__VA_ARGS__)
+#define SW_SHAPE(...) (&(const struct sw_key){__VA_ARGS__})
 
 #define SW_INTO(tag, field)                                                                        \
     .into = offsetof(struct tag, field), .size = sizeof(((struct tag *)0)->field)
@@ -86,33 +99,38 @@ struct sw_key {
 #define SW_ONE_OF                 .choice = true
 #define SW_LATER                  .later = true
 
-/* What keys of the writer's own choosing look like. */
+/* The required syntax of keys that the file's author chooses freely, such as rule names. */
 enum sw_key_names { SW_NAMES_ANY, SW_NAMES_WORDS, SW_NAMES_DOTTED, SW_NAMES_DATES, SW_NAMES_YEARS };
 
 struct sw_keys {
-    const char *name; /* of the definition in the JSON Schema */
+    const char *name; /* name of the table under $defs in the JSON Schema */
     const struct sw_key *key;
     size_t n;
-    const struct sw_key *other; /* what keys not in the table hold; NULL: there are none */
+    /* type of the values of unlisted keys; NULL forbids such keys */
+    const struct sw_key *other;
     enum sw_key_names names;
 };
 
 #define SW_TABLE(label, keys) .name = label, .key = keys, .n = SW_COUNTOF(keys)
-/* A map whose keys the writer chooses, and what each of them holds. */
+/* Declares a map with freely chosen keys, all of which have values of the given type. */
 #define SW_EACH(label, ...) .name = label, .other = SW_SHAPE(__VA_ARGS__)
 
-/* Check `map` and everything inside it, except what is marked `later`; store what has a place in
- * *into (NULL: nothing is stored; maps inside store into the same). One finding per mistake:
- * unknown key with the nearest one, missing key, wrong shape or value. Keys that are absent
- * get what is usual; where nothing is, and when they are wrong, their place is left untouched.
- * False: something needed is missing or wrong (unknown keys alone are only told). */
+/* Validates `map` recursively against the table and stores the values in the struct *into, which
+ * may be NULL. Nested maps store into the same struct. The contents of keys marked SW_LATER are
+ * skipped. An absent key gets its default; the destination of an invalid value, or of an absent key
+ * without a default, is not otherwise written.
+ *
+ * Adds one error to `diag` for each unknown key (with a suggestion), missing key and invalid value.
+ * Returns false if a required key is missing or a value is invalid. An unknown key is reported but
+ * does not make the result false. */
 bool sw_keys_read(const struct sw_keys *keys, const struct sw_yaml *map, void *into,
                   struct sw_diag *diag);
-/* Lower-case words, digits and underscores; with dots between them when `dots`. */
+/* Checks whether `s` is a valid name of at most 64 bytes: a lower-case letter followed by
+ * lower-case letters, digits and underscores. With `dots`, several names may be joined by dots. */
 bool sw_is_name(struct sw_str s, bool dots);
 
-/* The JSON Schema (draft 2020-12) of a file whose root is `keys`, one line of text appended to
- * `out`; descriptions in the language of the locale. */
+/* Appends, as one line, the JSON Schema (draft 2020-12) of a file with the top-level table `keys`.
+ * Descriptions are translated into the language of the locale. */
 void sw_keys_schema(const struct sw_keys *keys, const char *title, struct sw_buf *out);
 
 #endif

@@ -1,6 +1,6 @@
-/* zone.h - from instants to local days. A zone is loaded once (TZif, RFC 8536, or a fixed offset);
- * after that every function is pure.
- * Layer: base. */
+/* zone.h - time zones: converts between timestamps and local days.
+ * Layer: base. A zone is loaded once, from a TZif file (RFC 8536) or as a fixed offset; all other
+ * functions are pure. They treat a NULL zone as UTC. */
 #ifndef SHOUWANG_BASE_ZONE_H
 #define SHOUWANG_BASE_ZONE_H
 
@@ -9,17 +9,21 @@
 
 struct sw_zone; /* immutable after loading */
 
-/* By IANA name ("Asia/Shanghai", looked up under $TZDIR or /usr/share/zoneinfo), "UTC", or a fixed
- * offset "+08:00" / "-05:30". SW_EINVALID for a malformed name, SW_ENOTFOUND for an unknown one,
- * SW_EBAD for a damaged file. Free with sw_zone_free(). */
+/* Loads a zone given as an IANA name ("Asia/Shanghai", found under $TZDIR or /usr/share/zoneinfo),
+ * as "UTC", or as a fixed offset such as "+08:00". Returns SW_EINVALID for a malformed name,
+ * SW_ENOTFOUND for an unknown one and SW_EBAD for a damaged file; *out is then NULL. Free the zone
+ * with sw_zone_free(). */
 enum sw_code sw_zone_load(struct sw_zone **out, struct sw_str name, struct sw_err *err) SW_MUST_USE;
+/* Frees a zone. Does nothing if `z` is NULL. */
 void sw_zone_free(struct sw_zone *z);
+/* Returns the name under which the zone was loaded. The zone owns the string. */
 struct sw_str sw_zone_name(const struct sw_zone *z);
 
-/* Seconds east of UTC at that instant. NULL means UTC everywhere below. */
+/* Returns the zone's offset at the time `at`, in seconds east of UTC. */
 int32_t sw_zone_offset(const struct sw_zone *z, sw_time at);
-/* The local civil day of an instant, and the first instant of a local day. */
+/* Returns the local day that contains the time `at`. */
 sw_day sw_zone_day(const struct sw_zone *z, sw_time at);
+/* Returns the time at which a local day begins. */
 sw_time sw_zone_midnight(const struct sw_zone *z, sw_day day);
 
 #endif

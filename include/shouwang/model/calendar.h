@@ -1,7 +1,10 @@
-/* calendar.h - which days are worked: Monday to Friday, but for public holidays and for the
- * weekends that are worked in exchange (调休), as the State Council announces them each autumn.
- * Layer: model. Pure; read once, never changed. Everywhere below NULL is a calendar without any
- * year. */
+/* calendar.h - the calendar of working days and working hours.
+ *
+ * Working days are Monday to Friday, except for public holidays, plus the weekend days that are
+ * worked in exchange (调休). The State Council announces both each autumn. A year that is missing
+ * from calendar.yaml is provisional and uses the statutory holidays.
+ * Layer: model. Pure. A calendar is immutable. Every function treats NULL as a calendar with no
+ * years. */
 #ifndef SHOUWANG_MODEL_CALENDAR_H
 #define SHOUWANG_MODEL_CALENDAR_H
 
@@ -9,46 +12,53 @@
 #include <shouwang/base/yaml_keys.h>
 #include <shouwang/base/zone.h>
 
-#define SW_WORKING_DAYS_MAX 250 /* about a year */
+#define SW_WORKING_DAYS_MAX 250 /* about one year of working days */
 
-struct sw_calendar; /* lies in the arena it was read into */
+struct sw_calendar; /* allocated in the arena passed to sw_calendar_read() */
 
-/* What calendar.yaml holds. */
+/* The key table of calendar.yaml. */
 extern const struct sw_keys sw_calendar_keys;
 
-/* Never NULL; what is wrong in the file is told in `diag`. */
+/* Builds a calendar in `arena` from the parsed calendar.yaml. Adds any errors to `diag` and never
+ * returns NULL. */
 const struct sw_calendar *sw_calendar_read(struct sw_arena *arena, const struct sw_yaml *root,
                                            struct sw_diag *diag);
 
-/* The years it knows, ascending; how many. Any other year is provisional. */
+/* Points *years to the years that the calendar defines, in ascending order, and returns their
+ * number. The calendar owns the array. */
 size_t sw_calendar_years(const struct sw_calendar *c, const int32_t **years);
+/* Checks whether the calendar defines the holidays of `year`. */
 bool sw_calendar_has(const struct sw_calendar *c, int32_t year);
-/* Checks whether the day's year has no notice, so that the statutory holidays apply. */
+/* Checks whether the day's year has no State Council notice, so that the statutory holidays
+ * apply. */
 bool sw_calendar_is_provisional(const struct sw_calendar *c, sw_day day);
-/* The year that is wanted on a day and is not there: that day's own or, from November on, when its
- * holidays are announced, the next. 0: none is missing. */
+/* Returns a year that should be in the calendar by `today` but is not, or 0. This is the current
+ * year or, from November on, when its holidays are announced, the next year. */
 int32_t sw_calendar_missing(const struct sw_calendar *c, sw_day today);
 
+/* Checks whether `day` is a working day. */
 bool sw_calendar_is_working(const struct sw_calendar *c, sw_day day);
-/* The n-th working day after `from`, which itself is not counted; n from 1 to SW_WORKING_DAYS_MAX.
- */
+/* Returns the n-th working day after `from`, not counting `from` itself. `n` ranges from 1 to
+ * SW_WORKING_DAYS_MAX. */
 sw_day sw_calendar_add(const struct sw_calendar *c, sw_day from, int32_t n);
-/* Working days after `from` up to and with `to`; 0 when `to` is not later. */
+/* Counts the working days after `from`, up to and including `to`. Returns 0 if to <= from. */
 int32_t sw_calendar_between(const struct sw_calendar *c, sw_day from, sw_day to);
-/* The working hours of a working day, from its midnight: 8:30 to 17:30 if the file says nothing. */
+/* Stores the start and end of the working hours, in microseconds since midnight. The default is
+ * 08:30 to 17:30. */
 void sw_calendar_hours(const struct sw_calendar *c, sw_time *from, sw_time *to);
-/* worktime.c: how much working time lies between two instants; 0 when `to` is not later. */
+/* Returns the working time between two timestamps, in microseconds, or 0 if to <= from. */
 sw_time sw_work_between(const struct sw_calendar *c, const struct sw_zone *zone, sw_time from,
                         sw_time to);
-/* The first instant at which so much working time has passed since `from`; none wanted: the first
- * instant from then on at which people are at work. */
+/* Returns the earliest time at which `work` microseconds of working time have passed since `from`.
+ * If `work` is 0, returns the first moment within working hours at or after `from`. */
 sw_time sw_work_add(const struct sw_calendar *c, const struct sw_zone *zone, sw_time from,
                     sw_time work);
-/* The last second of a local day: who is done by then is in time. */
+/* Returns the last second of a local day, which is the deadline for work that is due that day. */
 sw_time sw_day_end(const struct sw_zone *zone, sw_day day);
 
 /* ---- statutory.c ---------------------------------------------------------------------------- */
 
+/* Checks whether the day is a Saturday or a Sunday. */
 bool sw_is_weekend(sw_day day);
 /* Checks whether the day is a statutory holiday or a day in lieu of one. There are none before
  * 2025, and only those with fixed dates after 2064. */

@@ -1,5 +1,10 @@
-/* event.h - from a CloudEvents 1.0 JSON text to a typed event, or the reason why not.
- * Layer: model. Pure. The text must outlive the event; values that need memory are in the arena. */
+/* event.h - parses and validates events in the JSON format of CloudEvents 1.0.
+ * Layer: model. Pure. The input text must outlive the parsed event; other memory comes from the
+ * caller's arena. Each parser returns SW_ACCEPTED, or the reason for refusing the event together
+ * with a message for the sender in *err.
+ *
+ * An event can reverse (cancel) an earlier event of the same source by naming its id in the
+ * attribute `reverses`. */
 #ifndef SHOUWANG_MODEL_EVENT_H
 #define SHOUWANG_MODEL_EVENT_H
 
@@ -10,47 +15,55 @@
 struct sw_registry;
 
 #define SW_EVENT_BYTES_MAX 65536
-#define SW_HEARTBEAT       "feed.heartbeat"    /* type of the event that says: nothing happened */
-#define SW_BATCH_CLOSED    "feed.batch.closed" /* and: these were all rows of a batch */
-#define SW_TABLE_SOURCE    "table/"            /* how the source of a list's row begins */
-#define SW_CASE_ACT        "case.act"          /* and: somebody acts on a case */
-#define SW_PAGE            "page."             /* how the types of traces begin: engine/effects.h */
-#define SW_PARKED_DROP     "parked.drop"       /* what waits is to wait no longer */
-#define SW_IMPORT_ID       "importid"       /* the attribute that names the file an event came in */
-#define SW_IMPORT_RETRACT  "import.retract" /* removes the events of that file */
-#define SW_SETTLE          "difference.settle" /* a list and the register may differ in this */
+#define SW_HEARTBEAT       "feed.heartbeat" /* event type: a feed is alive but has no news */
+/* event type: a feed has sent all rows of a batch */
+#define SW_BATCH_CLOSED "feed.batch.closed"
+#define SW_TABLE_SOURCE "table/"   /* prefix of the source of rows imported from a table */
+#define SW_CASE_ACT     "case.act" /* event type: a person acts on a case */
+/* prefix of the event types of audit records (engine/effects.h) */
+#define SW_PAGE        "page."
+#define SW_PARKED_DROP "parked.drop" /* event type: discard a pending event */
+/* attribute that identifies the file an event came from */
+#define SW_IMPORT_ID "importid"
+/* event type: remove all events of one imported file */
+#define SW_IMPORT_RETRACT "import.retract"
+/* event type: accept a difference between a list and the registry */
+#define SW_SETTLE "difference.settle"
 
-#define SW_WARNING_UNMATCHED "warning.unmatched" /* an update or cancellation of no one warning */
-#define SW_WARNING_DONE      "warning.done"      /* a person has reviewed a listed warning */
+/* event type: an update or cancellation did not match exactly one warning */
+#define SW_WARNING_UNMATCHED "warning.unmatched"
+/* event type: a person has reviewed a listed warning */
+#define SW_WARNING_DONE "warning.done"
 
-/* Why an event was refused; the names are the `reason` of counters and of the table of refused
- * inputs. */
+/* The reason why an event was refused. sw_refusal_name() gives the `reason` used in metrics and in
+ * the table of refused inputs. */
 enum sw_refusal {
     SW_ACCEPTED,
     SW_REFUSED_TOO_LARGE,
-    SW_REFUSED_NOT_JSON, /* grammar, UTF-8, depth, a key twice */
+    SW_REFUSED_NOT_JSON, /* bad syntax or UTF-8, nested too deep, or a duplicate key */
     SW_REFUSED_ENVELOPE, /* a CloudEvents attribute is missing or malformed */
     SW_REFUSED_UNKNOWN_TYPE,
     SW_REFUSED_MISSING_FIELD,
     SW_REFUSED_UNKNOWN_FIELD,
-    SW_REFUSED_BAD_FIELD,       /* ill-typed, unknown enum value, out of range */
-    SW_REFUSED_BAD_DATE,        /* before 1990, or no such day */
+    SW_REFUSED_BAD_FIELD,       /* wrong type, unknown enum value or out of range */
+    SW_REFUSED_BAD_DATE,        /* dated before 1990, or recorded before 1970 */
     SW_REFUSED_UNKNOWN_SUBJECT, /* no such household, person, area, cadre or team */
-    SW_REFUSED_CONFLICT,        /* contradicts what is registered */
+    SW_REFUSED_CONFLICT,        /* the event contradicts the registry */
     SW_REFUSED_TOO_MANY,        /* the subject's history is full */
-    SW_REFUSED_NOT_YET,         /* after tomorrow; the same event may be sent again then */
-    SW_REFUSED_REUSED_ID,       /* an event with this id came before and said something else */
-    SW_REFUSED_ERASED,          /* about somebody who was erased on request */
-    SW_REFUSED_TOO_OLD,         /* of a time whose events are kept no more */
-    SW_REFUSED_FOREIGN_SOURCE,  /* not for this feed to say (rights.h): in another's name, */
-    SW_REFUSED_FOREIGN_TYPE,    /* of a type that it does not report, */
-    SW_REFUSED_FOREIGN_AREA,    /* about somebody outside its areas */
+    SW_REFUSED_NOT_YET,         /* dated after tomorrow; the event can be sent again later */
+    SW_REFUSED_REUSED_ID,       /* an earlier event had the same id but different content */
+    SW_REFUSED_ERASED,          /* the subject was erased on request */
+    SW_REFUSED_TOO_OLD,         /* older than the retention period of its type */
+    SW_REFUSED_FOREIGN_SOURCE,  /* the feed may not use this source (rights.h) */
+    SW_REFUSED_FOREIGN_TYPE,    /* the feed may not send this event type */
+    SW_REFUSED_FOREIGN_AREA,    /* the subject is outside the feed's areas */
     SW_REFUSALS
 };
 
-const char *sw_refusal_name(enum sw_refusal r); /* "missing_field" */
+/* Returns the name of a refusal reason as a static string, such as "missing_field". */
+const char *sw_refusal_name(enum sw_refusal r);
 
-/* The kinds of registry change; each is an event of type "registry.<name>". */
+/* The kinds of entity in the registry. Each is changed by events of type "registry.<name>". */
 enum sw_entity {
     SW_EAREA,
     SW_EHOUSEHOLD,
@@ -63,116 +76,134 @@ enum sw_entity {
     SW_ENTITIES
 };
 
-const char *sw_entity_name(enum sw_entity e); /* "area" … */
-/* The fields of a change of this kind; of households and persons the schema's. */
+/* Returns the name of an entity kind as a static string, such as "area" or "household". */
+const char *sw_entity_name(enum sw_entity e);
+/* Returns the data fields that a registry event for entity `e` may have, and stores their number in
+ * *n. The fields of households and persons come from the schema, which owns them. */
 const struct sw_field *sw_entity_fields(const struct sw_schema *s, enum sw_entity e, uint32_t *n);
 
-/* What a source says of the person an event is about, to be compared with who is registered. None
- * of it is kept behind the event's own text. */
+/* The personal details that a source attaches to an event, for comparison with the registry. They
+ * are stored only in the event's own text. */
 struct sw_who {
-    struct sw_str name; /* personname: its token (base/veil.h); empty: not told */
-    struct sw_str area; /* personarea: the village's code or name; empty: not told */
-    sw_day birth;       /* personbirth */
+    struct sw_str name; /* token of `personname` (base/pseudonym.h); empty if absent */
+    struct sw_str area; /* `personarea`: the village's code or name; empty if absent */
+    sw_day birth;       /* `personbirth`; valid only if has_birth is set */
     bool has_birth;
 };
 
-/* The envelope, checked and typed, before anything is looked up. Everything is borrowed. */
+/* The validated CloudEvents attributes of an event, before any lookup in the schema or registry.
+ * All members are borrowed. */
 struct sw_envelope {
     struct sw_str id, source, type, subject;
-    struct sw_str reverses; /* id of an earlier event of this source; empty: none */
-    sw_time time;           /* when it happened; 0 when the text has none */
-    sw_time known;          /* recordedtime: when the source knew; 0 when not given */
+    struct sw_str reverses; /* id of an earlier event of this source to reverse, or empty */
+    sw_time time;           /* when the event happened; 0 if absent */
+    sw_time known;          /* `recordedtime`: when the source recorded it; 0 if absent */
     bool has_time, has_known;
     struct sw_who who;
-    const struct sw_json *data;  /* an object, or NULL */
-    const struct sw_json *whole; /* with its extensions; also of a refused one that is an object */
+    const struct sw_json *data; /* the `data` object, or NULL */
+    /* The complete event, including extension attributes. Also set for a refused event, provided
+     * that it is a JSON object. */
+    const struct sw_json *whole;
 };
 
-/* Parse `text` and check the envelope. On refusal *err has the text for people. */
+/* Parses `text` as JSON and validates its CloudEvents attributes into *out. */
 enum sw_refusal sw_envelope_read(struct sw_arena *arena, struct sw_str text,
                                  struct sw_envelope *out, struct sw_err *err);
 
-/* The JSON Schema (draft 2020-12) of all of them, registry changes too: what can be said of an
- * event without knowing who is registered. One line, appended to `out`. */
+/* Appends, as one line, the JSON Schema (draft 2020-12) of all event types, including registry
+ * events. It covers the checks that do not depend on the contents of the registry. */
 void sw_events_schema(const struct sw_schema *schema, struct sw_buf *out);
 
-/* Why it is not certain who an event is about. */
+/* The reason why an event cannot be matched to one registered person. */
 enum sw_doubt {
     SW_DOUBT_NONE,
-    SW_DOUBT_UNKNOWN,    /* nobody is registered with the number: perhaps not yet */
-    SW_DOUBT_DIFFERS,    /* somebody is, by another name or born on another day */
-    SW_DOUBT_SHARED,     /* several are */
-    SW_DOUBT_WRONG,      /* it is no identity number, but there is a name */
-    SW_DOUBT_UNNUMBERED, /* there is a name alone */
+    SW_DOUBT_UNKNOWN,    /* the identity number is not registered, or not yet */
+    SW_DOUBT_DIFFERS,    /* the registered person has a different name or date of birth */
+    SW_DOUBT_SHARED,     /* several persons are registered with the identity number */
+    SW_DOUBT_WRONG,      /* the identity number is invalid, but a name was given */
+    SW_DOUBT_UNNUMBERED, /* only a name was given */
     SW_DOUBTS
 };
 
 struct sw_event {
     const struct sw_stream *stream;
-    uint32_t subject; /* number of the household or area */
+    uint32_t subject; /* index of the household or area in the registry */
     bool is_area;
-    bool is_row;            /* of a list: what it says of the day is its own */
-    bool has_data;          /* false: only takes back */
-    sw_day day;             /* local day it happened */
-    uint16_t moment;        /* and when on that day, in steps of two seconds */
-    uint64_t key;           /* hash of (source, id): what makes a repeat a repeat */
-    uint64_t reverses;      /* key of the event it takes back, 0: none */
-    uint32_t content;       /* sw_event_content(), of what leaves no record */
-    uint32_t stated;        /* of a stream that replaces: when it was said, seconds since 1970 */
-    struct sw_value *value; /* one per field; SW_KUNKNOWN where an optional one is missing */
-    /* When it is refused for nothing but a household or person that is not registered (yet): whom
-     * it waits for, "household", "person" or "person-idno" and the id. Else `missing` is empty. */
+    bool is_row;       /* a row of an imported table; its date counts when checking for a repeat */
+    bool has_data;     /* false if the event only reverses another event */
+    sw_day day;        /* local day on which the event happened */
+    uint16_t moment;   /* time of day, in units of two seconds */
+    uint64_t key;      /* hash of (source, id), used to detect repeats */
+    uint64_t reverses; /* key of the event that this one reverses, or 0 */
+    uint32_t content;  /* sw_event_content(), for events of which only the key is stored */
+    /* in streams with `replaces:`, when the source stated it, in seconds since 1970 */
+    uint32_t stated;
+    struct sw_value *value; /* one value per field; SW_KUNKNOWN for an absent field */
+    /* Set if the event was refused only because a household or person is not registered yet.
+     * `missing_kind` is "household", "person", "person-idno" or "person-name", and `missing` is the
+     * id or token. Otherwise `missing` is empty. */
     const char *missing_kind;
     struct sw_str missing;
-    uint64_t told; /* what the county decides about: sw_told_of(); 0: nothing */
+    /* sw_told_of() of the personal details, the key of a match decision; 0 if there are none */
+    uint64_t told;
     enum sw_doubt doubt;
-    uint32_t differs_from; /* SW_DOUBT_DIFFERS: the person who is registered */
+    uint32_t differs_from; /* for SW_DOUBT_DIFFERS, the index of the registered person */
 };
 
-/* A department's event against the schema and the registry as it stands. `now`: for dates. */
+/* Validates a department's event against the schema and the current registry, and fills *out. `now`
+ * is the default for the event's time and the reference for rejecting future dates. If the result
+ * is SW_REFUSED_UNKNOWN_SUBJECT and out->missing is not empty, the event is otherwise valid and can
+ * wait for its subject to be registered. */
 enum sw_refusal sw_event_read(struct sw_arena *arena, const struct sw_schema *schema,
                               const struct sw_registry *registry, const struct sw_envelope *in,
                               sw_time now, struct sw_event *out, struct sw_err *err);
 
-/* Number of the feed that the subject feed/NAME names; SW_NONE with *err: the schema has none. */
+/* Returns the index of the feed named by the subject feed/NAME. Returns SW_NONE and sets *err if
+ * the schema has no such feed. */
 uint32_t sw_feed_find(const struct sw_schema *s, const struct sw_envelope *in, struct sw_err *err);
 
-/* What feed.batch.closed says. */
+/* The contents of a feed.batch.closed event. */
 struct sw_batch_told {
     uint32_t feed;
     uint32_t rows;
-    uint32_t known;  /* of them: answered as repeats, so that they came before */
-    uint64_t key;    /* of the event: what makes a repeat a repeat */
-    uint64_t period; /* hash of the period's name, 0: none was given */
-    int64_t sum;     /* of the rows' amounts, in fen */
+    uint32_t known;  /* how many of the rows were acknowledged as repeats of earlier rows */
+    uint64_t key;    /* hash of the event's (source, id), used to detect repeats */
+    uint64_t period; /* hash of the period's name, or 0 if none was given */
+    int64_t sum;     /* total of the rows' amounts, in fen */
     bool has_sum;
-    const struct sw_stream *full_list; /* it was a whole list of this stream; NULL: it was none */
-    sw_day day;                        /* the list is about the period around this day … */
-    uint32_t stated;                   /* … and was drawn up then, seconds since 1970 */
+    /* the stream of which the batch was a full list, or NULL */
+    const struct sw_stream *full_list;
+    sw_day day;      /* a day in the period that the full list covers */
+    uint32_t stated; /* when the full list was drawn up, in seconds since 1970 */
 };
+/* Validates a feed.batch.closed event and fills *out. Such an event cannot reverse another. */
 enum sw_refusal sw_batch_read(struct sw_arena *arena, const struct sw_schema *schema,
                               const struct sw_registry *registry, const struct sw_envelope *in,
                               sw_time now, struct sw_batch_told *out, struct sw_err *err);
 
-/* What case.act says; texts are empty and if_step is 0 where it says nothing. */
+/* The contents of a case.act event. Absent texts are empty, and an absent if_step is 0. */
 struct sw_act_told {
     int64_t number;
     uint64_t key;
     struct sw_str act, by, reason, measure, if_state;
-    struct sw_str household; /* named in answer to a question about a place */
+    struct sw_str household; /* the household named in reply to a question about an area */
     int64_t if_step;
-    sw_day until; /* SW_DAY_NEVER: not said */
+    sw_day until; /* SW_DAY_NEVER if absent */
 };
+/* Validates the form of a case.act event and fills *out with strings allocated in `arena`. Does not
+ * check that the case exists or that the action is allowed. */
 enum sw_refusal sw_case_act_read(struct sw_arena *arena, const struct sw_registry *registry,
                                  const struct sw_envelope *in, struct sw_act_told *out,
                                  struct sw_err *err);
 
-/* What parked.drop is about: an event that waits, or what was told of a person (sw_told_of());
- * and which difference is settled. */
+/* Validates a `parked.drop` or difference.settle event and stores the id from its subject in
+ * *which. For `parked.drop` the id identifies one pending event, or all pending events with the
+ * same personal details (sw_told_of()). For difference.settle it identifies the difference. */
 enum sw_refusal sw_drop_read(struct sw_arena *arena, const struct sw_registry *registry,
                              const struct sw_envelope *in, uint64_t *which, struct sw_err *err);
 
-/* One field's text or JSON value to its typed value (also used by rule tests and CSV). */
+/* Converts one JSON value to the type of field `f` and checks its limits. Strings are copied into
+ * `arena`. Also used for rule tests and CSV imports. */
 enum sw_refusal sw_field_read(struct sw_arena *arena, const struct sw_field *f,
                               const struct sw_registry *registry, const struct sw_json *v,
                               struct sw_value *out, struct sw_err *err);

@@ -1,88 +1,104 @@
-/* history.h - everything known about one subject, packed: its events and dated facts.
- * Layer: model. A history is one piece of memory: its length and records sorted by (stream, day,
- * moment, key), so that the same set of events gives the same bytes whatever order it came in
- * (facts of one moment stay in the order of arrival):
+/* history.h - the packed events and dated facts of one subject (a household or an area).
+ * Layer: model. A history is one allocation that holds its length followed by records:
  *
  *     u8 stream | u8 flags, length | u16 day | u16 moment | 48-bit key | presence bits | fields
  *
- * Of a note (no fields) some bits of what it said stand in place of day and moment. Day counts from
- * 1970, moment the two-second steps of that day. Fields are variable-length integers: a hospital
- * bill takes about 23 bytes. Repeats are recognised by their key; an event taken back stays as a
- * dead record, and a taking-back that came first waits as a record without fields. Cost: linear in
- * the subject's records (tens, rarely hundreds). */
+ * The day counts from 1970 and the moment counts two-second steps within the day. Fields are
+ * variable-length integers; a hospital bill takes about 23 bytes. Records are sorted by (stream,
+ * day, moment, key), so the same set of events gives the same bytes in any order of arrival. The
+ * exception is that facts with the same moment stay in order of arrival.
+ *
+ * A note is a record that has only a key, with a content hash in place of the day and moment.
+ * Repeated events are detected by their key. A reversed event remains as a record marked dead. A
+ * reversal that arrives before its target leaves a placeholder under the target's key.
+ *
+ * Operations take time linear in the number of records, typically tens and rarely hundreds. */
 #ifndef SHOUWANG_MODEL_HISTORY_H
 #define SHOUWANG_MODEL_HISTORY_H
 
 #include <shouwang/model/event.h>
 
-/* Keys of events are 48-bit hashes: among a subject's hundred, two alike once in 10^11 subjects. */
+/* Event keys are 48-bit hashes. With 100 events per subject, about one subject in 10^11 has a
+ * collision. */
 #define SW_KEY_MASK ((UINT64_C(1) << 48) - 1)
 
 struct sw_history {
-    unsigned char *bytes; /* NULL when empty; owner: the history */
+    unsigned char *bytes; /* owned by the history; NULL if it is empty */
 };
 
 #define SW_HISTORY_NONE ((struct sw_history){NULL})
 
 enum sw_recorded {
-    SW_RECORDED,        /* the history changed */
-    SW_RECORDED_REPEAT, /* this key was here before: nothing changed */
-    SW_RECORDED_REUSED, /* this key was here with another content: nothing changed */
-    SW_RECORDED_FULL    /* no room (1 MiB per subject): nothing changed */
+    SW_RECORDED,        /* the event was added */
+    SW_RECORDED_REPEAT, /* the key is already present: nothing changed */
+    SW_RECORDED_REUSED, /* the key is present with different content: nothing changed */
+    SW_RECORDED_FULL    /* the limit of 1 MiB per subject is reached: nothing changed */
 };
 
-/* Put an event in (and take back the one it reverses). */
+/* Adds an event. If the event reverses another, marks that event as dead. */
 enum sw_recorded sw_history_add(struct sw_history *h, const struct sw_event *e);
-/* Remember only a key, for inputs without a record of their own, and some bits of what they said
- * (0: not to be compared). */
+/* Adds a note, so that a repeat of an input without a record of its own can be detected. `content`
+ * is a hash of the input; 0 disables the comparison of content. */
 enum sw_recorded sw_history_note(struct sw_history *h, uint64_t key, uint32_t content);
-/* What that would say; SW_RECORDED: the key is new. */
+/* Checks a key as sw_history_note() would, without changing the history. Returns SW_RECORDED if the
+ * key is new. */
 enum sw_recorded sw_history_ask(const struct sw_history *h, uint64_t key, uint32_t content);
+/* Checks whether an input with this key was recorded, even if it has been reversed since. */
 bool sw_history_has(const struct sw_history *h, uint64_t key);
-/* As if the record with this key had never come. */
+/* Deletes the record with this key, if there is one. */
 void sw_history_forget(struct sw_history *h, uint64_t key);
-/* Removes an event so that its key can come again. If another event had reversed it, that reversal
- * goes back to waiting for it. */
+/* Removes an event so that its key can be used again. If the event had been reversed, the
+ * reversal's placeholder is restored. */
 void sw_history_retract(struct sw_history *h, uint64_t key);
-/* Cancels the reversal of the event with this key, whether or not the event has come yet. */
+/* Cancels the reversal of the event with this key, whether or not the event has arrived yet. */
 void sw_history_unreverse(struct sw_history *h, uint64_t key);
-/* True when of this key nothing but the key is known: it took something back, or changed who is
- * who.
- */
+/* Checks whether the record with this key is a note, such as a pure reversal or a registry
+ * change. */
 bool sw_history_is_note(const struct sw_history *h, uint64_t key);
-/* The stream of the event or fact with this key, taken back or not; SW_NONE: there is none. */
+/* Returns the stream of the event or fact with this key, even if it was reversed. Returns SW_NONE
+ * if there is no such record. */
 uint32_t sw_history_stream_of(const struct sw_history *h, uint64_t key);
-/* The history will be needed soon. */
+/* Prefetches the start of the history into the CPU cache. */
 void sw_history_prefetch(const struct sw_history *h);
-/* The records as they lie, for snapshots and digests. Resizing gives room for `length` bytes (at
- * most what was once returned by sw_history_length) and keeps what fits. */
+/* Returns the total size of the records in bytes. */
 uint32_t sw_history_length(const struct sw_history *h);
+/* Returns the packed records, for snapshots and digests, or NULL if the history is empty. The
+ * pointer is valid until the history changes. */
 const unsigned char *sw_history_records(const struct sw_history *h);
+/* Sets the size of the records to `length` bytes, preserving the bytes that fit. Returns the
+ * records for the caller to fill, or NULL if `length` is 0. When loading a snapshot, pass the
+ * length that sw_history_length() returned when it was written. */
 unsigned char *sw_history_resize(struct sw_history *h, uint32_t length);
+/* Frees the records and leaves the history empty. */
 void sw_history_free(struct sw_history *h);
 
-/* Reading the live records of one stream in order of days, as the language's host does:
- * c->stream, need and room are given; `st` is the stream's declaration. */
+/* Positions a cursor at the first record of c->stream, for reading with sw_history_next(). The
+ * caller sets the stream, the mask of needed fields and the value buffer in *c beforehand. */
 void sw_history_open(const struct sw_history *h, struct sw_cursor *c);
-/* For who opens many streams of one history: begin[i] is where stream i begins, for i up to and
- * including n. A cursor stands at begin[stream] and ends at begin[stream + 1]. */
+/* Finds the start of every stream in one pass, for callers that read many streams. Fills begin[0]
+ * to begin[n] inclusive; the records of stream i run from begin[i] to begin[i + 1]. */
 void sw_history_index(const struct sw_history *h, const unsigned char **begin, size_t n);
+/* Decodes the next record of stream `st` into the cursor, in order of day. Skips reversed and
+ * replaced records and those before c->since. Returns false at the end of the stream. */
 bool sw_history_next(const struct sw_stream *st, struct sw_cursor *c);
 
-/* The household's facts on a day: value[i] for each field of the facts stream (SW_KUNKNOWN when
- * not known), until[i] the first later day on which it changes (SW_DAY_NEVER: none). */
+/* Computes a household's facts on `day`. For each field i of the facts stream, value[i] is its
+ * value (SW_KUNKNOWN if unknown) and until[i] is the next later day on which it is set, or
+ * SW_DAY_NEVER. Strings point into the history. */
 void sw_history_facts(const struct sw_history *h, const struct sw_stream *facts, sw_day day,
                       struct sw_value *value, sw_day *until);
 
-/* Move the records about a person (SW_NONE: everything but the household's own facts) to another
- * history. False: there is no room for them, nothing changed. */
+/* Moves the records about `person` to another history. If `person` is SW_NONE, moves everything
+ * except the household's own facts. Returns false and changes nothing if `to` would be too
+ * large. */
 bool sw_history_move(struct sw_history *from, struct sw_history *to, const struct sw_schema *s,
                      uint32_t person);
-/* The person with whom the record with this key moved away; SW_NONE: it did not. */
+/* Returns the person with whom the record with this key moved to another household, or SW_NONE if
+ * the record did not move. */
 uint32_t sw_history_went(const struct sw_history *h, uint64_t key);
 
-/* The same history under another schema: streams and fields are matched by name, what has no place
- * there is dropped. */
+/* Rewrites a history for a new schema. Streams and fields are matched by name. Values that the new
+ * schema cannot hold are dropped; events of a removed stream become notes. */
 void sw_history_convert(struct sw_history *h, const struct sw_schema *from,
                         const struct sw_schema *to);
 

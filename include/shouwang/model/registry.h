@@ -1,7 +1,9 @@
-/* registry.h - who is who: areas, households, persons, and the people who look after them.
- * Layer: model. Flat arrays and 32-bit numbers, nothing is ever removed: a snapshot writes the
- * arrays as they are. Owner: the engine, on the loop's thread.
- * Numbers are given in order of arrival and are the same after every replay of the log. */
+/* registry.h - the registry of areas, households, persons, and the cadres and teams responsible for
+ * them.
+ * Layer: model. The engine owns the registry and uses it only on the event loop's thread. Entities
+ * are stored in flat arrays and refer to each other by 32-bit index, so a snapshot can write the
+ * arrays unchanged. Nothing is removed. Indexes are assigned in order of arrival and are the same
+ * after every replay of the log. A text id is an id in sw_registry.texts. */
 #ifndef SHOUWANG_MODEL_REGISTRY_H
 #define SHOUWANG_MODEL_REGISTRY_H
 
@@ -9,85 +11,90 @@
 
 struct sw_household {
     struct sw_history history;
-    uint32_t area;         /* SW_NONE until known */
-    uint32_t next_in_area; /* the list of an area's households */
-    uint32_t assignment;   /* newest of its assignments, SW_NONE: none */
-    uint32_t first_person; /* SW_NONE: nobody is registered */
-    uint32_t merged_into;  /* the household it became part of, SW_NONE: it stands; itself: it is
-                              what was left of one that was erased */
-    uint32_t split_from;   /* the household it came from, SW_NONE: none told */
+    uint32_t area;         /* index of the area; SW_NONE until known */
+    uint32_t next_in_area; /* next household in the same area, or SW_NONE */
+    uint32_t assignment;   /* index of the newest assignment, or SW_NONE */
+    uint32_t first_person; /* first member, or SW_NONE if there are no members */
+    /* The household that this one was merged into, or SW_NONE. The placeholder of an erased
+     * household has its own index here. */
+    uint32_t merged_into;
+    uint32_t split_from; /* the household that this one split from, or SW_NONE */
     sw_day split_day;
 };
 
-/* A person belongs to one household; what is known of them is in its history, and moves along. */
+/* A person belongs to one household. The person's events are stored in that household's history and
+ * move with the person. */
 struct sw_person {
-    uint64_t name; /* hash of the name's token, 0: not known */
+    uint64_t name; /* hash of the name's token, or 0 if unknown */
     uint32_t household;
     uint32_t next_in_household;
-    sw_day since; /* when the change that says so happened: an older one that comes later moves
-                     nobody */
+    /* Day (and `moment`) of the change that set `household`. An older change that arrives later
+     * does not move the person. */
+    sw_day since;
     uint16_t moment;
     uint16_t idno_moment;
-    sw_day idno_since;       /* the same of the identity number */
-    uint32_t idno;           /* number of its token, SW_NONE: not known */
-    uint32_t next_same_idno; /* another person with this identity number */
-    uint32_t shown;          /* text number of what may be shown of the name: 张* */
-    sw_day name_since;       /* when the change that says so happened; so below */
-    sw_day birth;            /* SW_DAY_NEVER: not known */
+    sw_day idno_since;       /* day of the change that set `idno` */
+    uint32_t idno;           /* id of the identity number's token, or SW_NONE */
+    uint32_t next_same_idno; /* next person with the same identity number, or SW_NONE */
+    uint32_t shown;          /* text id of the masked name, such as 张* */
+    sw_day name_since;       /* day of the change that set `name` */
+    sw_day birth;            /* date of birth, or SW_DAY_NEVER if unknown */
     sw_day birth_since;
     uint16_t name_moment, birth_moment;
 };
 
-/* The county's word on who somebody is, in order of `told`. */
+/* A match decision: the county's ruling on which person some personal details refer to.
+ * sw_registry.match is sorted by identity_hash. */
 struct sw_match {
-    uint64_t told;       /* sw_told_of(), or that of a number whoever tells it */
-    uint64_t key;        /* of the event that says so */
-    uint32_t person;     /* text number of the person's id; SW_NONE: nobody we know, declined */
-    uint32_t by, reason; /* text numbers; SW_NONE: no reason given */
-    sw_day day;          /* when it was decided */
+    uint64_t told;       /* sw_told_of() of the details, or the hash of an identity number alone */
+    uint64_t key;        /* key of the event that made the decision */
+    uint32_t person;     /* text id of the person's id; SW_NONE if the match was declined */
+    uint32_t by, reason; /* text ids; `reason` is SW_NONE if none was given */
+    sw_day day;          /* day of the decision */
     uint16_t moment;
     uint8_t pad[6];
 };
 
-/* Every code ever registered has an entry; `is` tells whose. A place keeps its first number when
- * its code changes, and everything about it keeps that number: see codes.c. */
+/* The entry of one area code. Every code ever registered has an entry. An area is identified by the
+ * index of its first entry, even after its code changes; the entries of later codes refer to that
+ * index with `is`. See codes.c. */
 struct sw_area {
-    struct sw_history history; /* events over the whole area */
-    uint32_t name;             /* text number, SW_NONE: unnamed; the name under this code */
-    uint32_t is;               /* the place's number; its own but for a later code */
-    uint32_t shown;            /* of a place: the entry whose code and name hold today */
-    uint32_t next_code;        /* of a place: its later codes, a list */
-    uint32_t next_parent;      /* the parent from `from` on; SW_NONE: as it is */
-    sw_day from;               /* of a later code, or of next_parent */
-    uint32_t parent;           /* SW_NONE for the county */
+    struct sw_history history; /* events that affect the whole area */
+    uint32_t name;             /* text id of the name under this code, or SW_NONE */
+    uint32_t is;               /* index of the area's first entry, which may be this entry */
+    uint32_t shown;            /* in a first entry: the entry with the current code and name */
+    uint32_t next_code;        /* next entry in the list of the area's later codes, or SW_NONE */
+    uint32_t next_parent;      /* the area's parent starting on day `from`, or SW_NONE */
+    sw_day from;               /* day on which this later code or next_parent takes effect */
+    uint32_t parent;           /* the enclosing area; SW_NONE for the county */
     uint32_t first_child, next_sibling;
     uint32_t first_household;
     uint32_t assignment;
-    bool is_part; /* joined another place of its own kind: no place of its own any more */
+    bool is_part; /* the area was merged into another of the same level, now its parent */
     uint8_t pad[7];
 };
 
 struct sw_cadre {
-    uint32_t name, phone;     /* text numbers */
-    uint32_t next_same_phone; /* another cadre with this phone */
-    uint32_t absence;         /* newest of theirs, SW_NONE: none */
+    uint32_t name, phone;     /* text ids */
+    uint32_t next_same_phone; /* next cadre with the same phone number, or SW_NONE */
+    uint32_t absence;         /* index of the cadre's newest absence, or SW_NONE */
 };
 
 struct sw_team {
     uint32_t name;
-    uint32_t leader;  /* cadre, SW_NONE: none */
-    uint32_t gateway; /* text number of the gateway of its group, SW_NONE: none */
-    uint32_t role;    /* text number of its role in people.yaml, SW_NONE: the usual one there */
+    uint32_t leader;  /* index of the leading cadre, or SW_NONE */
+    uint32_t gateway; /* text id of the gateway of the team's group chat, or SW_NONE */
+    uint32_t role;    /* text id of the team's role in people.yaml; SW_NONE for the default role */
 };
 
-/* A cadre looks after a household, or a team after an area, from one day to another. */
+/* Makes a cadre responsible for a household, or a team for an area, for a range of days. */
 struct sw_assignment {
-    uint32_t who;       /* cadre of a household, team of an area */
-    uint32_t subject;   /* household or area */
-    uint32_t older;     /* the subject's assignment before this one */
-    sw_day from, until; /* first and last day; SW_DAY_NEVER: open */
+    uint32_t who;       /* index of the cadre, or of the team if of_area is set */
+    uint32_t subject;   /* index of the household, or of the area if of_area is set */
+    uint32_t older;     /* the subject's previous assignment, or SW_NONE */
+    sw_day from, until; /* first and last day; `until` is SW_DAY_NEVER if open-ended */
     bool of_area;
-    bool ended; /* replaced by a newer text of the same assignment */
+    bool ended; /* superseded by a newer version of the same assignment */
     uint8_t pad[2];
 };
 
@@ -97,177 +104,218 @@ static inline bool sw_assignment_in_force(const struct sw_assignment *a, sw_day 
     return !a->ended && a->from <= day && day <= a->until;
 }
 
-/* A cadre is away, and who stands in. */
+/* A period in which a cadre is away, with an optional substitute. */
 struct sw_absence {
     uint32_t cadre;
-    uint32_t stand_in;  /* SW_NONE: nobody was named */
-    uint32_t older;     /* the cadre's absence before this one */
-    sw_day from, until; /* first and last day; SW_DAY_NEVER: open */
-    uint32_t ended;     /* 1: replaced by a newer text of the same absence, or cancelled */
+    uint32_t stand_in;  /* index of the substitute cadre, or SW_NONE */
+    uint32_t older;     /* the cadre's previous absence, or SW_NONE */
+    sw_day from, until; /* first and last day; `until` is SW_DAY_NEVER if open-ended */
+    uint32_t ended;     /* 1 if cancelled or superseded by a newer version */
 };
 
-/* A whole list that a department closed, of one stream and one period. Rows of the period that were
- * stated before it and are not in it are gone once all its rows have arrived. Of each stream and
- * period there is the newest whole one and those drawn up after it that are not whole yet. */
+/* A full list that a department has closed for one stream and period (see replace.h). The list is
+ * complete (`whole`) once enough of its rows have arrived. Older rows of the period that it omits
+ * then stop counting. For each stream and period the registry holds the newest complete list and
+ * any newer incomplete ones. */
 struct sw_full_list {
     uint16_t stream;
     bool whole;
     uint8_t pad;
-    sw_day period;         /* its first day */
-    uint32_t stated;       /* seconds since 1970: its rows say the same of themselves */
-    uint32_t rows, needed; /* that it has, and that make it whole */
+    sw_day period; /* first day of the period */
+    /* when it was drawn up, in seconds since 1970; its rows have the same time */
+    uint32_t stated;
+    uint32_t rows, needed; /* rows announced, and rows required for the list to be complete */
     uint32_t arrived;
 };
 
 struct sw_registry {
-    struct sw_history keys;   /* of changes to cadres and teams, of absences and closed batches */
-    struct sw_history erased; /* who was, as hashes, and when: erased.c */
+    /* Keys of applied events that belong to no household or area, such as changes to cadres, teams
+     * and absences, and closed batches. */
+    struct sw_history keys;
+    struct sw_history erased; /* hashes of erased ids, with the time of erasure (erased.c) */
     struct sw_intern household_id, person_id, area_code, cadre_id, team_id, assignment_id,
         absence_id;
-    struct sw_intern texts;         /* names, phones, gateway names */
-    struct sw_intern idno;          /* tokens of identity numbers (base/veil.h) */
-    struct sw_household *household; /* by number, household_id.count of them; so below */
+    struct sw_intern texts; /* names, phone numbers, gateway names and other texts */
+    struct sw_intern idno;  /* tokens of identity numbers (base/pseudonym.h) */
+    /* Indexed by the ids of household_id. The next four arrays are indexed likewise. */
+    struct sw_household *household;
     struct sw_person *person;
     struct sw_area *area;
     struct sw_cadre *cadre;
     struct sw_team *team;
-    struct sw_assignment *assignment; /* by number; a changed text makes a new one */
-    uint32_t *current_assignment;     /* of an assignment id */
-    struct sw_absence *absence;       /* by number; a changed text makes a new one */
-    uint32_t *current_absence;        /* of an absence id */
-    uint32_t *cadre_of_phone;         /* by text number; SW_NONE */
-    uint32_t *person_of_idno;         /* by number of the token; SW_NONE */
+    struct sw_assignment *assignment; /* all versions; each change appends an entry */
+    uint32_t *current_assignment;     /* index of the newest version, by id in assignment_id */
+    struct sw_absence *absence;       /* all versions; each change appends an entry */
+    uint32_t *current_absence;        /* index of the newest version, by id in absence_id */
+    uint32_t *cadre_of_phone;         /* first cadre or SW_NONE, by text id of the phone number */
+    uint32_t *person_of_idno;         /* first person or SW_NONE, by id in `idno` */
     struct sw_match *match;
     size_t household_cap, person_cap, area_cap, cadre_cap, team_cap, assignment_cap, current_cap,
         phone_cap, idno_cap, absence_cap, current_absence_cap, match_cap;
     uint32_t matches;
-    uint32_t recodes;             /* new codes and parents that do not hold yet */
-    uint32_t assignments, phones; /* entries of assignment and cadre_of_phone */
+    uint32_t recodes;             /* number of area code and parent changes not yet in effect */
+    uint32_t assignments, phones; /* lengths of the arrays `assignment` and cadre_of_phone */
     uint32_t absences;
-    struct sw_full_list *full_list; /* by stream, period and time */
+    struct sw_full_list *full_list; /* sorted by stream, period and time drawn up */
     size_t full_list_cap;
     uint32_t full_lists;
-    struct sw_hash_key key; /* of event keys, per database */
-    bool lenient; /* in tests of rules: events may lack fields, which read as unknown, and may tell
-                     what the engine decided */
+    struct sw_hash_key key; /* hash key for event keys; differs per database */
+    /* Set in rule tests. Events may then omit required fields, which read as unknown, and may have
+     * types that normally only the engine produces. */
+    bool lenient;
 };
 
+/* Initialises an empty registry that hashes with `key`. */
 void sw_registry_init(struct sw_registry *r, struct sw_hash_key key);
+/* Frees everything in the registry, including all histories. */
 void sw_registry_free(struct sw_registry *r);
 
-/* Hash of (source, id) within SW_KEY_MASK, never 0. */
+/* Returns an event's key: a non-zero hash of (source, id) within SW_KEY_MASK. The two strings
+ * together must be shorter than 1024 bytes. */
 uint64_t sw_event_key(const struct sw_registry *r, struct sw_str source, struct sw_str id);
 
-/* What an event says, as some bits, never 0: when it happened or came does not count. */
+/* Returns a non-zero hash of an event's type, subject, `reverses` and data. Timestamps are
+ * excluded, so an event that is resent with a new time still counts as a repeat. */
 uint32_t sw_event_content(const struct sw_registry *r, const struct sw_envelope *in);
-/* The id came before and said something else: SW_REFUSED_REUSED_ID with what to do. */
+/* Sets *err to explain that the event's id was already used with different content, and returns
+ * SW_REFUSED_REUSED_ID. */
 enum sw_refusal sw_event_reused(const struct sw_envelope *in, struct sw_err *err);
 
-/* What a change of the registry did. */
+/* The effects of one registry event, to which the engine has to react. */
 struct sw_changed {
-    bool repeat;        /* this key was here before: nothing changed */
-    bool reused;        /* and with something else */
-    uint32_t household; /* whose facts or members changed, or SW_NONE */
-    uint32_t left;      /* the household a person left, or that became part of `household` */
-    bool merged;        /* the latter */
-    bool settled;       /* a household has another area than before … */
-    uint32_t area;      /* … which was this one, or SW_NONE */
-    uint32_t recoded;   /* a place whose code, name or parent changed today, or SW_NONE */
-    uint64_t reverses;  /* key of an event that the household's facts take back, or 0 */
-    uint32_t assigned;  /* a household with other cadres than before, or SW_NONE */
-    bool people;        /* other teams, leaders or absences than before, anywhere */
-    uint64_t match;     /* what was decided about: sw_told_of(), or 0 … */
-    struct sw_str idno; /* … and the number's token that stands for the person now; or empty */
+    bool repeat;        /* the event's key was already known, so nothing changed */
+    bool reused;        /* the key was already known, but with different content */
+    uint32_t household; /* the household with changed facts or members, or SW_NONE */
+    uint32_t left;      /* the household that a person left or that was merged away, or SW_NONE */
+    bool merged;        /* `left` was merged into `household` */
+    bool settled;       /* a household moved to another area, or left its area in a merge */
+    uint32_t area;      /* if area_changed is set: the previous area, or SW_NONE */
+    uint32_t recoded;   /* an area with a new code, name or parent as of today, or SW_NONE */
+    uint64_t reverses;  /* key of the event that a registry.household event reversed, or 0 */
+    uint32_t assigned;  /* a household with changed cadre assignments, or SW_NONE */
+    bool people;        /* teams, leaders or absences changed, which may affect any household */
+    uint64_t match;     /* identity hash (sw_told_of()) that a match decision covered, or 0 */
+    /* token of the identity number that the decision linked to a person, or empty */
+    struct sw_str idno;
 };
 
-/* A change of the registry ("registry.household" …); *changed is set on SW_ACCEPTED. */
+/* Validates and applies a registry event, such as registry.household. Returns SW_ACCEPTED and
+ * describes the effects in *changed, or returns the reason for refusal with a message in *err.
+ * `arena` is used for temporary memory. */
 enum sw_refusal sw_registry_apply(struct sw_registry *r, struct sw_arena *arena,
                                   const struct sw_schema *schema, const struct sw_envelope *in,
                                   sw_time now, struct sw_changed *changed, struct sw_err *err);
 
-/* An event took back what was told of where the household lives, perhaps: *changed says what it
- * did.
- */
+/* Recomputes a household's area from its facts, after a reversal that may have cancelled a change
+ * of address. Describes the effects in *changed. */
 void sw_registry_resettle(struct sw_registry *r, const struct sw_schema *schema, uint32_t household,
                           sw_time now, struct sw_changed *changed);
 
-/* A household by its id, or the one it was merged into; SW_NONE: there is none. */
+/* Returns the index of the household with this id, following merges, or SW_NONE. */
 uint32_t sw_registry_household(const struct sw_registry *r, struct sw_str id);
+/* Returns the index of the person with this id, or SW_NONE. */
 uint32_t sw_registry_person(const struct sw_registry *r, struct sw_str id);
-/* The place that has or had this code. */
+/* Returns the index of the area with this current, former or future code, or SW_NONE. */
 uint32_t sw_registry_area(const struct sw_registry *r, struct sw_str code);
-/* Calls `each` for the codes, those gone too, of all places that have, or lie in one that has, a
- * code that begins so and do not begin so themselves. */
+/* Calls `each` for every code that belongs under the prefix `begin` without starting with it. These
+ * are the current and former codes of each area that has, or lies within an area that has, a code
+ * with the prefix. A search by prefix needs them after areas were recoded. */
 void sw_area_other_codes(const struct sw_registry *r, struct sw_str begin,
                          void (*each)(void *ctx, struct sw_str code), void *ctx);
-/* The person with this identity number, given as its token; *n says how many have it. SW_NONE
- * unless it is one. */
+/* Looks up the token of an identity number and stores in *n how many persons have it. Returns the
+ * person's index if there is exactly one, and SW_NONE otherwise. */
 uint32_t sw_registry_idno(const struct sw_registry *r, struct sw_str token, uint32_t *n);
-/* What is wrong with the identity number behind a token, for people; NULL: nothing. */
+/* Returns a translated explanation of why the identity number behind `token` is invalid, or NULL if
+ * it is valid. The string is static. */
 const char *sw_idno_wrong(struct sw_str token);
 
-/* ---- who was erased on request (erased.c) -------------------------------------------------- */
+/* ---- erasure on request (erased.c) ---------------------------------------------------------- */
 
-/* When; 0: never. `key`: sw_event_key() of "household" and "H1", which stands for H1 where that is
- * not to be named. */
+/* Returns the time at which a household or person was erased, or 0 if it was not. `key` is the
+ * sw_event_key() of its kind and id, such as "household" and "H1", so the id itself is not
+ * stored. */
 sw_time sw_registry_erased(const struct sw_registry *r, uint64_t key);
+/* Records that the subject with this key was erased at time `at`, with a precision of one second.
+ * Replaces any earlier record for the key. */
 void sw_registry_erase(struct sw_registry *r, uint64_t key, sw_time at);
-/* One after the other; *at begins with 0. False: there are no more. */
+/* Iterates over the erasure records. Start with *at = 0. Returns false when none are left. */
 bool sw_registry_erased_next(const struct sw_registry *r, uint32_t *at, uint64_t *key,
                              sw_time *when);
-/* Such as "~412": what the log calls them since. */
+/* Checks whether `id` is a placeholder, such as "~412", that replaces an erased id in the log. */
 bool sw_is_erased_name(struct sw_str id);
-/* The household of that name, which nobody lives in. */
+/* Returns the index of the placeholder household with this id, creating it if necessary. A
+ * placeholder has no members and no area. */
 uint32_t sw_registry_nobody(struct sw_registry *r, struct sw_str id);
 
-/* ---- who an event is about (match.c) ------------------------------------------------------- */
+/* ---- matching events to persons (match.c) --------------------------------------------------- */
 
-/* Hash of all that a source says of a person, which decisions are about. */
+/* Returns the identity hash of an event: a non-zero 48-bit hash of its subject and personal
+ * details. Match decisions are stored under this hash. The village is left out if the subject has a
+ * valid identity number. */
 uint64_t sw_told_of(const struct sw_registry *r, struct sw_str subject, const struct sw_who *who);
-/* Such a hash as people write it: 12 letters. */
+/* Buffer size for a 48-bit hash written as 12 letters and a NUL. */
 #define SW_MATCH_SIZE 13
+/* Writes a 48-bit hash as the 12 letters from a to p that users see as an id. */
 void sw_match_letters(uint64_t hash, char out[SW_MATCH_SIZE]);
-/* Computes the import id of a file from its bytes, in the same 12 letters. */
+/* Computes the import id of a file from its contents, as 12 letters. */
 void sw_import_id(struct sw_str file, char id[SW_MATCH_SIZE]);
-/* Returns the event's JSON text with the attribute SW_IMPORT_ID added, built in `out`. Returns it
- * unchanged if it is no object, has the attribute already, or would become too large. */
+/* Returns the event's JSON text with the attribute SW_IMPORT_ID added, built in `out`. Returns the
+ * event unchanged if it is not an object, already has the attribute, or would become too large. */
 struct sw_str sw_import_mark(struct sw_str event, const char *id, struct sw_buf *out);
+/* Parses an id written by sw_match_letters(). Returns false if it is malformed. */
 bool sw_match_number(struct sw_str letters, uint64_t *hash);
-/* The decision about what was told, or about a number; NULL: none. */
+/* Returns the match decision for an identity hash, or NULL. The pointer is valid until the next
+ * decision is added. */
 const struct sw_match *sw_match_find(const struct sw_registry *r, uint64_t told);
+/* Returns the match decision that links the token of an identity number to a person, or NULL. */
 const struct sw_match *sw_match_of_number(const struct sw_registry *r, struct sw_str token);
-uint64_t sw_name_hash(const struct sw_registry *r, struct sw_str token); /* 0: no token */
+/* Returns a non-zero hash of a name's token, or 0 if `token` is not the token of a name. */
+uint64_t sw_name_hash(const struct sw_registry *r, struct sw_str token);
 
-/* Whether what is told of somebody is what is registered. */
+/* The result of comparing a detail in an event with the registry. It is unknown if either side
+ * lacks the detail. */
 enum sw_fit { SW_FIT_UNKNOWN, SW_FITS, SW_FIT_NOT };
+/* Compares the name in an event with the person's registered name. */
 enum sw_fit sw_name_fits(const struct sw_registry *r, uint32_t person, const struct sw_who *who);
+/* Compares the date of birth in an event with the person's registered date of birth. */
 enum sw_fit sw_birth_fits(const struct sw_registry *r, uint32_t person, const struct sw_who *who);
+/* Compares the village in an event with the person's area and the enclosing areas below the
+ * county. */
 enum sw_fit sw_area_fits(const struct sw_registry *r, uint32_t person, const struct sw_who *who);
 
-struct sw_str sw_registry_text(const struct sw_registry *r, uint32_t text); /* empty for SW_NONE */
-struct sw_str sw_area_name(const struct sw_registry *r, uint32_t area); /* its code if unnamed */
-struct sw_str sw_area_code(const struct sw_registry *r, uint32_t area); /* the one that holds */
-/* True when this is a code or name that the place has, had or will have. */
+/* Returns the text with this text id, or an empty string for SW_NONE. It is valid until the next
+ * text is added. */
+struct sw_str sw_registry_text(const struct sw_registry *r, uint32_t text);
+/* Returns an area's current name, or its code if it has no name. Returns an empty string for
+ * SW_NONE. */
+struct sw_str sw_area_name(const struct sw_registry *r, uint32_t area);
+/* Returns the code that an area currently has, or an empty string for SW_NONE. */
+struct sw_str sw_area_code(const struct sw_registry *r, uint32_t area);
+/* Checks whether the text is a current, former or future code or name of the area. */
 bool sw_area_is_called(const struct sw_registry *r, uint32_t area, struct sw_str code_or_name);
-/* A place whose new code or parent holds from `day` or before, and does so now; SW_NONE: none is
- * left. Call it until then. */
+/* Applies the code and parent changes of one area that are due by `day`, and returns the area's
+ * index. Call it repeatedly until it returns SW_NONE. */
 uint32_t sw_registry_recode(struct sw_registry *r, sw_day day);
-/* True when `area` is `of` or lies inside it. */
+/* Checks whether `area` is the area `of` or lies within it. */
 bool sw_area_within(const struct sw_registry *r, uint32_t area, uint32_t of);
-/* The households of the area and the areas inside it, in order of area and arrival: the one after
- * `household`, the first after SW_NONE; SW_NONE: there is no more. */
+/* Iterates over the households of an area and its subareas, area by area. Pass SW_NONE as
+ * `household` to get the first, and the previous result to get the next. Returns SW_NONE at the
+ * end. */
 uint32_t sw_area_next(const struct sw_registry *r, uint32_t area, uint32_t household);
 
-/* A mobile number as people write it ("+86 138-0013-8000") to its 11 digits; false: not one. */
 #define SW_PHONE_SIZE 12
+/* Normalises a mobile number such as "+86 138-0013-8000" to 11 digits and a NUL. Returns false if
+ * the text is not a Chinese mobile number. */
 bool sw_phone_read(struct sw_str s, char out[SW_PHONE_SIZE]);
-/* First cadre with this phone (11 digits), SW_NONE: nobody's; more by next_same_phone. */
+/* Returns the first cadre with this 11-digit phone number, or SW_NONE. Follow next_same_phone for
+ * further cadres. */
 uint32_t sw_registry_phone(const struct sw_registry *r, struct sw_str phone);
 
-/* Who looks after a subject on a day: newest first, *from starts at the subject's `assignment` and
- * is moved on; SW_NONE at the end. Returns the cadre or team. */
+/* Iterates over the cadres of a household, or the teams of an area, that are assigned on `day`,
+ * newest first. Initialise *from with the subject's `assignment` member. Returns the index of the
+ * next cadre or team, or SW_NONE at the end. */
 uint32_t sw_assigned_next(const struct sw_registry *r, sw_day day, uint32_t *from);
-/* Why a cadre is away on a day: the newest absence that holds; NULL: they are there. */
+/* Returns the newest absence of the cadre that covers `day`, or NULL if the cadre is available. */
 const struct sw_absence *sw_cadre_absence(const struct sw_registry *r, uint32_t cadre, sw_day day);
 
 #endif

@@ -1,73 +1,84 @@
-/* replace.h - rows that take the place of older ones, instead of adding to them.
- * Layer: model. Streams that schema.yaml declares with `replaces:` hold statements: "so far this
- * year this person has paid 21 000", "this household gets the allowance". Of all statements about
- * the same subject, with the same key, within the same period, one stands: the newest that was not
- * taken back, by the time it was stated (recordedtime, else time), then by day and moment, then by
- * the event's key. The others stay in the history, marked, and are read by nobody.
+/* replace.h - streams in which a new row replaces an older one instead of adding to it.
+ * Layer: model. A stream declared with `replaces:` in schema.yaml holds statements, such as "this
+ * person has paid 21 000 so far this year" or "this household receives the allowance". Statements
+ * compete if they have the same subject, key fields and period. Only the newest one that has not
+ * been reversed is in effect. They are ordered by the time they were stated (`recordedtime`, or
+ * else `time`), then by day and moment, then by event key. The others remain in the history, marked
+ * as replaced, and readers skip them.
  *
- * A whole list (sw_full_list) also says who is not in it any more. It counts from when all its rows
- * have arrived, so half a list takes nobody away; then no statement older than the list stands,
- * unless the list had a row for it that was taken back.
+ * A full list (struct sw_full_list) also implies that subjects missing from it no longer qualify.
+ * It takes effect only when its rows have arrived, so a half-delivered list removes nothing. From
+ * then on no statement older than the list is in effect, unless the list had a competing row that
+ * was later reversed.
  *
- * All of this is a function of the set of events, never of their order. */
+ * The outcome depends only on the set of events, never on their order of arrival. */
 #ifndef SHOUWANG_MODEL_REPLACE_H
 #define SHOUWANG_MODEL_REPLACE_H
 
 #include <shouwang/model/registry.h>
 
-/* First day of the period around `day` within which rows of the stream replace one another. */
+/* Returns the first day of the stream's replacement period that contains `day`. Returns 0 for a
+ * stream that has no periods. */
 sw_day sw_period_start(const struct sw_schema *s, const struct sw_stream *st, sw_day day);
 
-/* What an event did that was recorded just now, beside standing there itself. */
+/* The effect of a newly recorded event on competing statements. */
 struct sw_settled {
-    bool silent;   /* nothing that anybody can read has changed: a newer statement stands */
-    bool replaced; /* a statement that stood gave way to it */
+    bool silent;   /* readers see no change, because a newer statement remains in effect */
+    bool replaced; /* the event replaced a statement that was in effect */
 };
 
-/* True when sw_settle() has to be asked: never for events that only add. */
+/* Checks whether sw_settle() must be called after recording the event. It is not needed for events
+ * that only add to a history. */
 static inline bool sw_may_replace(const struct sw_schema *s, const struct sw_event *e)
 {
     return e->stream->replaces != SW_REPLACES_NONE || (e->reverses != 0 && s->any_replaces);
 }
 
-/* Mark anew which statements stand that the event, recorded in `h`, or the one it takes back
- * compete with. */
+/* Updates which statements are in effect after event `e` was recorded in `h`. Considers those that
+ * compete with the event or with the event it reverses. */
 struct sw_settled sw_settle(const struct sw_registry *r, const struct sw_schema *s,
                             struct sw_history *h, const struct sw_event *e);
 
-/* Decides again which of a stream's statements stand, after records or lists were removed. Returns
- * true if any changed. Does nothing for a stream that does not replace. */
+/* Recomputes which of a stream's statements are in effect, after records or lists were removed.
+ * Returns true if any changed. Does nothing for a stream without `replaces:`. */
 bool sw_settle_stream(const struct sw_registry *r, const struct sw_schema *s,
                       const struct sw_stream *st, struct sw_history *h);
 
-/* ---- whole lists -------------------------------------------------------------------------- */
+/* ---- full lists --------------------------------------------------------------------------- */
 
-/* A list was closed, or a row arrived (recorded or parked) that may be of one: the number of the
- * list that is whole since now, SW_NONE: none. Numbers are good until the next call. */
+/* Records that a full list was closed. `needed` is the number of rows that make it complete, and
+ * `pending` is the number of its rows that wait for their subject to be registered. Sets *news if
+ * the list is new or now needs fewer rows. Returns the list's index if it has just become complete,
+ * and SW_NONE otherwise. The index is valid until the lists next change. */
 uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
                             const struct sw_batch_told *told, uint32_t needed, uint32_t parked,
                             bool *news);
+/* Counts a recorded or pending row towards the closed list it belongs to, if any. Returns the
+ * list's index if it has just become complete, and SW_NONE otherwise. */
 uint32_t sw_full_list_arrived(struct sw_registry *r, const struct sw_schema *s,
                               const struct sw_event *e);
-/* How many rows of a list that was closed have arrived; SW_NONE: a newer one is whole. */
+/* Returns how many rows of a closed list have arrived, or SW_NONE if a newer list has superseded
+ * it. */
 uint32_t sw_full_list_rows(const struct sw_registry *r, const struct sw_schema *s,
                            const struct sw_batch_told *told);
-/* Returns a copy of the whole list that is in force for the period of a batch; all zero if there is
- * none, or if the batch is no list. */
+/* Returns a copy of the complete list that is in force for the period of a batch. The result is all
+ * zero if there is none, or if the batch is not a full list. */
 struct sw_full_list sw_full_list_in_force(const struct sw_registry *r, const struct sw_schema *s,
                                           const struct sw_batch_told *told);
-/* Forgets a list. If it was whole, `before` (from sw_full_list_in_force) takes its place. Returns
- * false if the list is not known. The caller settles the stream in every history. */
+/* Removes a list. If it was complete, `before` (from sw_full_list_in_force()) takes its place.
+ * Returns false if the list is unknown. The caller must then call sw_settle_stream() on every
+ * history. */
 bool sw_full_list_retract(struct sw_registry *r, const struct sw_stream *st, sw_day period,
                           uint32_t stated, const struct sw_full_list *before);
-/* Take from a history what the list has not any more; true: something was. */
+/* Marks as replaced the older statements in `h` that a complete list omits. Returns true if it
+ * marked any. */
 bool sw_full_list_sweep(const struct sw_schema *s, const struct sw_full_list *full_list,
                         struct sw_history *h);
-/* The newest list of a feed that is not whole yet, NULL: none. */
+/* Returns the feed's newest list that is not yet complete, or NULL. */
 const struct sw_full_list *sw_full_list_pending(const struct sw_registry *r,
                                                 const struct sw_schema *s, uint32_t feed);
-/* The lists follow their streams, by name, to another schema; those of a stream that replaces
- * otherwise now are forgotten. */
+/* Adapts the stored lists to a new schema, matching streams by name. Drops the lists of streams
+ * that were removed or have a different `replaces:` or `key:`. */
 void sw_full_lists_convert(struct sw_registry *r, const struct sw_schema *from,
                            const struct sw_schema *to);
 

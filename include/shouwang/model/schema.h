@@ -1,5 +1,6 @@
-/* schema.h - what events may say: streams, their fields, units and enums, from rules/schema.yaml.
- * Layer: model. Immutable after loading; owns everything it points to. */
+/* schema.h - the event schema from rules/schema.yaml: event types (streams), their fields, enums
+ * and feeds.
+ * Layer: model. A schema is immutable after loading and owns everything it points to. */
 #ifndef SHOUWANG_MODEL_SCHEMA_H
 #define SHOUWANG_MODEL_SCHEMA_H
 
@@ -10,14 +11,14 @@
 #include <shouwang/lang/lang.h>
 
 enum sw_field_type {
-    SW_FMONEY, /* yuan in texts, int64 fen inside */
+    SW_FMONEY, /* written in yuan, stored as int64_t fen */
     SW_FINT,
-    SW_FNUMBER, /* double */
+    SW_FNUMBER, /* stored as a double */
     SW_FBOOL,
     SW_FDATE,
     SW_FSTRING,
-    SW_FPERSON, /* a registered person's id in texts, its number inside */
-    SW_FAREA,   /* a registered area's code in texts, its number inside */
+    SW_FPERSON, /* written as a registered person's id, stored as the person's index */
+    SW_FAREA,   /* written as a registered area's code, stored as the area's index */
     SW_FENUM
 };
 
@@ -31,75 +32,86 @@ struct sw_field {
     struct sw_str name, label;
     enum sw_field_type type;
     bool optional;
-    const struct sw_enum *of; /* SW_FENUM */
-    struct sw_value min, max; /* of money, int and number; SW_KUNKNOWN: no bound of its own */
+    const struct sw_enum *of; /* the allowed values, for SW_FENUM */
+    struct sw_value min, max; /* limits of a numeric field; SW_KUNKNOWN if not declared */
 };
 
 enum sw_scope { SW_HOUSEHOLD, SW_PERSON, SW_AREA };
 
-/* `replaces:` of a stream: within which time a row takes the place of an older one of the same
- * subject and key (replace.h). */
+/* A stream's `replaces:` setting: the period within which a row replaces an older row with the same
+ * subject and key (see replace.h). */
 enum sw_replaces {
-    SW_REPLACES_NONE, /* rows add up */
+    SW_REPLACES_NONE, /* rows accumulate and never replace each other */
     SW_REPLACES_ALL,
     SW_REPLACES_YEAR,
     SW_REPLACES_MONTH,
     SW_REPLACES_DAY,
-    SW_REPLACES_PERIOD /* one of `periods:` */
+    SW_REPLACES_PERIOD /* a period declared under `periods:` */
 };
 
-/* `compare:` of a stream: its whole lists and the register speak of the same fact. */
+/* A stream's `compare:` setting, which names the registry fact that its full lists are checked
+ * against. */
 struct sw_compare {
-    const struct sw_stream *facts; /* of households, or of persons; NULL: nothing is compared */
-    uint32_t fact;                 /* which of them */
-    uint32_t field;                /* of a row; SW_NONE: to be on the list says "true" */
-    uint64_t all;      /* bit v: whoever is registered with value v (0 to 63) must be on the list */
-    bool unregistered; /* a row contradicts a register that says nothing */
+    /* the stream of household or person facts; NULL: no comparison */
+    const struct sw_stream *facts;
+    uint32_t fact;  /* index of the compared field in `facts` */
+    uint32_t field; /* index of the row's field; if SW_NONE, being listed means "true" */
+    /* bit v is set if every subject registered with value v (0 to 63) must be listed */
+    uint64_t all;
+    bool unregistered; /* a row also counts as a difference if the registry has no value */
 };
 
 #define SW_STREAMS_MAX 250
 #define SW_FIELDS_MAX  60
 
-/* One type of event. Stream 0 is the household's own facts: every field optional, the newest value
- * holds, field 0 is the area. */
+/* A stream is one event type. Stream 0 holds the household's own facts: all of its fields are
+ * optional, the newest value of each applies, and field 0 is the area. */
 struct sw_stream {
-    struct sw_place at; /* where it is declared */
+    struct sw_place at; /* position of the declaration in schema.yaml */
     struct sw_str name, label, feed;
     uint16_t id;
     enum sw_scope scope;
-    bool partial;     /* coverage: partial */
-    uint8_t presence; /* bytes of a record's presence bits, one bit per field */
+    /* `coverage: partial`: a missing event does not prove that nothing happened */
+    bool partial;
+    uint8_t presence; /* size of a record's presence bitmap in bytes, at one bit per field */
     struct sw_field *fields;
     uint32_t n_fields;
-    uint32_t end; /* 1 + number of the date field with an event's last day, 0: none */
+    uint32_t end; /* 1 + index of the date field that holds an event's last day; 0 if none */
     uint32_t
-        end_hour; /* 1 + number of the field with the hour at which it ends that day, 0: none */
-    uint32_t feed_number; /* in sw_schema.feeds */
-    bool facts;           /* they hold from a day on; of two of one moment the later to come */
-    bool leaves;          /* whom it names is no member of the household from that day on */
-    bool of_engine;       /* `feed: engine`: only the engine itself makes such events */
-    uint8_t replaces;     /* enum sw_replaces */
-    uint8_t period;       /* SW_REPLACES_PERIOD: number of the period */
-    uint64_t key;         /* fields that tell rows apart which replace one another, one bit each */
-    int32_t keep;         /* so many days its events are kept, 0: for good */
+        /* 1 + index of the field that holds the hour at which an event ends; 0 if none */
+        end_hour;
+    uint32_t feed_number; /* index in sw_schema.feeds */
+    /* Records are facts that apply from their day on. Of two with the same moment, the later
+     * arrival wins. */
+    bool facts;
+    bool leaves;      /* the named person leaves the household on the event's day */
+    bool of_engine;   /* `feed: engine`: only the engine produces these events */
+    uint8_t replaces; /* enum sw_replaces */
+    uint8_t period;   /* index in sw_schema.periods, for SW_REPLACES_PERIOD */
+    uint64_t key;     /* bitmask of the fields that must be equal for one row to replace another */
+    int32_t keep;     /* retention period in days; 0 means forever */
     struct sw_compare compare;
-    const struct sw_yaml *cap;    /* `cap:`, checked: field to {from, words, else}; NULL: none */
-    const struct sw_yaml *review; /* `review:`, checked: enum field to values; NULL: none */
+    /* validated `cap:` map from field to {from, words, else}, or NULL */
+    const struct sw_yaml *cap;
+    /* validated `review:` map from enum field to values, or NULL */
+    const struct sw_yaml *review;
 };
 
-/* Who sends events. A feed that has been silent for longer than its period is stale: that nothing
- * was told then says nothing. */
+/* A feed is a department or system that sends events. A feed that has been silent for longer than
+ * its period is stale, and the absence of its events then proves nothing. */
 struct sw_feed {
     struct sw_str name;
-    int32_t period;             /* days, 0: none declared, never stale */
-    bool batch;                 /* it closes batches, one within each period */
-    bool cumulative;            /* each batch is a whole list: what it has not any more is gone */
-    int32_t rows_min, rows_max; /* of a batch; 0: not declared */
-    double missing;             /* the share of a batch's rows that may fail to arrive */
-    struct sw_str answers;      /* the gateway that takes back what visits found; empty: none */
-    /* What it may say at a door (rights.h). */
-    struct sw_str source, by;            /* empty: not declared */
-    const struct sw_yaml *types, *areas; /* lists of texts; NULL: its own streams, everywhere */
+    int32_t period;             /* expected interval in days; if 0, the feed is never stale */
+    bool batch;                 /* the feed closes one batch in each period */
+    bool cumulative;            /* each batch is a full list that supersedes older rows */
+    int32_t rows_min, rows_max; /* expected size of a batch; 0 if not declared */
+    double missing;             /* fraction of a batch's rows that may fail to arrive */
+    struct sw_str answers;      /* gateway that returns visit results to the feed, or empty */
+    /* The feed's permissions, which are checked when an event arrives (rights.h). */
+    struct sw_str source, by; /* empty if not declared */
+    /* Lists of additional event types and of area codes. NULL means only the feed's own streams,
+     * and all areas, respectively. */
+    const struct sw_yaml *types, *areas;
 };
 
 struct sw_period {
@@ -109,52 +121,62 @@ struct sw_period {
 
 struct sw_schema {
     struct sw_arena arena;
-    int64_t version;     /* `schema:` */
-    bool refuse_unknown; /* `unknown: refuse`: no event waits for who is not registered */
-    uint64_t digest;     /* of the file's text: a snapshot made under another one is not used */
+    int64_t version; /* value of the key `schema:` */
+    /* `unknown: refuse`: refuse events about unregistered subjects instead of holding them as
+     * pending */
+    bool refuse_unknown;
+    uint64_t digest; /* hash of the file; a snapshot made with a different hash is not used */
     struct sw_zone *zone;
     struct sw_enum *enums;
     size_t n_enums;
-    struct sw_stream *streams; /* [0] = household */
+    struct sw_stream *streams; /* streams[0] holds the household facts */
     size_t n_streams;
-    bool any_replaces; /* some stream does */
+    bool any_replaces; /* at least one stream has `replaces:` */
     struct sw_period *periods;
     size_t n_periods;
     struct sw_feed *feeds; /* every feed that a stream names or that has `types:` */
     size_t n_feeds;
-    const struct sw_stream *persons; /* facts of persons, kept with their household: field 0 is the
-                                        person; NULL: none declared */
-    struct sw_field *person_fields;  /* of registry.person: household, the declared ones, others */
+    /* The stream of person facts, which are stored in the household's history. Field 0 is the
+     * person. NULL if the schema declares no person facts. */
+    const struct sw_stream *persons;
+    /* fields of registry.person: `household`, the declared facts, then the built-in fields */
+    struct sw_field *person_fields;
     uint32_t n_person_fields;
-    struct sw_field *household_fields; /* of registry.household: the facts, into, from */
+    /* fields of registry.household: the facts, then `into` and `from` */
+    struct sw_field *household_fields;
     uint32_t n_household_fields;
-    struct sw_intern names; /* stream name to id */
+    struct sw_intern names; /* maps a stream's name to its id */
 };
 
-extern const struct sw_keys sw_schema_keys; /* what the file holds */
+extern const struct sw_keys sw_schema_keys; /* the key table of schema.yaml */
 
-#define SW_FACTS     0 /* the stream of household facts */
-#define SW_FACT_AREA 0 /* its field 0 */
+#define SW_FACTS     0 /* id of the stream of household facts */
+#define SW_FACT_AREA 0 /* index of the area field in the household facts */
 
-#define SW_PERSON_FACTS "registry.person" /* name of the stream of persons' facts */
-#define SW_FACT_PERSON  0                 /* its field 0 */
+#define SW_PERSON_FACTS "registry.person" /* name of the stream of person facts */
+#define SW_FACT_PERSON  0                 /* index of the person field in the person facts */
 
-/* NULL when there is any error finding. Free with sw_schema_free(). */
+/* Reads and validates the schema file at `path`. Returns NULL if it added any error to `diag`. Free
+ * the result with sw_schema_free(). */
 struct sw_schema *sw_schema_load(const char *path, struct sw_diag *diag);
+/* Works like sw_schema_load() on a text in memory. `file` is the name used in diagnostics. */
 struct sw_schema *sw_schema_parse(struct sw_str file, struct sw_str text, struct sw_diag *diag);
+/* Frees a schema and everything it points to. Does nothing if `s` is NULL. */
 void sw_schema_free(struct sw_schema *s);
 
-/* NULL: no such stream (the household's facts cannot be found by name here). */
+/* Returns the stream with this name, or NULL. Never returns the stream of household facts. */
 const struct sw_stream *sw_schema_stream(const struct sw_schema *s, struct sw_str name);
-/* NULL: no such field. *index when given. */
+/* Returns the stream's field with this name, or NULL. If the field exists and `index` is not NULL,
+ * stores the field's index there. */
 const struct sw_field *sw_stream_field(const struct sw_stream *st, struct sw_str name,
                                        uint32_t *index);
-/* What came before this day is kept no more. It is the same for a whole month, so that what is
- * known does not depend on when it was forgotten, and on each day so much is there. */
+/* Returns the first day that is still retained with a retention period of `keep` days. The period
+ * is counted back from the first of the current month. The cutoff is thus constant for a month, so
+ * results do not depend on when the purge ran, and at least `keep` days are always available. */
 sw_day sw_kept_since(sw_day today, int32_t keep);
-/* The field that says whom an event is about, SW_NONE: none does. */
+/* Returns the index of the stream's first field of type person, or SW_NONE. */
 uint32_t sw_stream_person(const struct sw_stream *st);
-/* Index of the item, -1 when there is none. */
+/* Returns the index of the enum value with this name, or -1 if there is none. */
 int32_t sw_enum_find(const struct sw_enum *e, struct sw_str name);
 
 #endif
