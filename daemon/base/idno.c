@@ -88,8 +88,3 @@ enum sw_idno_fault sw_idno_read(struct sw_str s, sw_day today, char out[SW_IDNO_
         return SW_IDNO_SEQUENCE;
     return out[DIGITS] == sw_idno_check(out) ? SW_IDNO_GOOD : SW_IDNO_CHECK;
 }
-
-sw_day sw_idno_birth(const char n[SW_IDNO_SIZE])
-{
-    return sw_day_of(number(n + 6, 4), number(n + 10, 2), number(n + 12, 2));
-}

@@ -239,3 +239,13 @@ struct sw_yaml *sw_yaml_get(const struct sw_yaml *map, const char *key)
     }
     return NULL;
 }
+
+bool sw_yaml_text(const struct sw_yaml *y, struct sw_str *out, struct sw_diag *diag)
+{
+    if (y->kind != SW_YSCALAR) {
+        sw_diag_add(diag, SW_ERROR, y->at, _("%.*s: expected %s"), SW_STR_ARG(y->key), _("a text"));
+        return false;
+    }
+    *out = y->text;
+    return true;
+}

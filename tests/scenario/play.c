@@ -383,6 +383,46 @@ static void run_until(struct play *p, sw_time end)
     }
 }
 
+/* Parses a duration such as "90s", "1h30m" or "250ms" into microseconds. A year has 365 days.
+ * Returns false if the text is malformed or too large. */
+static bool parse_duration(struct sw_str s, sw_time *out)
+{
+    static const struct {
+        const char *name;
+        sw_time value;
+    } units[] = {
+        {"y", 365 * 86400 * SW_SECOND},
+        {"w", 7 * 86400 * SW_SECOND},
+        {"d", 86400 * SW_SECOND},
+        {"h", 3600 * SW_SECOND},
+        {"ms", SW_SECOND / 1000},
+        {"m", 60 * SW_SECOND},
+        {"s", SW_SECOND},
+    };
+    sw_time total = 0;
+    size_t at = 0;
+
+    while (at < s.n) {
+        int64_t count = 0;
+        sw_time part;
+        size_t start = at;
+        size_t u = 0;
+
+        while (at < s.n && s.p[at] >= '0' && s.p[at] <= '9' && at - start < 15)
+            count = count * 10 + (s.p[at++] - '0');
+        while (u < SW_COUNTOF(units) &&
+               !sw_str_starts(sw_str_sub(s, at, s.n), sw_str(units[u].name)))
+            u++;
+        if (at == start || u == SW_COUNTOF(units) ||
+            __builtin_mul_overflow(count, units[u].value, &part) ||
+            __builtin_add_overflow(total, part, &total))
+            return false;
+        at += strlen(units[u].name);
+    }
+    *out = total;
+    return s.n > 0;
+}
+
 /* pass 30d, or until 2026-03-01 (nine in the morning), or until 2026-03-01T15:30 */
 static void do_pass(struct play *p, struct sw_str *word, size_t n)
 {
@@ -391,7 +431,7 @@ static void do_pass(struct play *p, struct sw_str *word, size_t n)
     sw_day day;
 
     (void)n;
-    if (sw_str_is(word[0], "pass") && sw_duration_parse(word[1], &length))
+    if (sw_str_is(word[0], "pass") && parse_duration(word[1], &length))
         end += length;
     else if (sw_date_parse(word[1], &day))
         end = sw_zone_midnight(p->zone, day) + 32400 * SW_SECOND; /* nine in the morning */
@@ -637,7 +677,7 @@ static void do_down(struct play *p, struct sw_str *word, size_t n)
     sw_time length;
 
     (void)n;
-    if (!sw_duration_parse(word[1], &length))
+    if (!parse_duration(word[1], &length))
         bail(p, "a duration is wanted");
     sw_service_close(p->service);
     p->now += length;
@@ -659,7 +699,7 @@ static void do_back(struct play *p, struct sw_str *word, size_t n)
     sw_time length;
 
     (void)n;
-    if (!sw_duration_parse(word[1], &length))
+    if (!parse_duration(word[1], &length))
         bail(p, "a duration is wanted");
     p->now -= length;
     while (sw_service_pass_time(p->service)) {}

@@ -194,7 +194,6 @@ static void test_instants(void)
     };
     char text[SW_RFC3339_SIZE];
     sw_time t = 0;
-    sw_time d;
 
     ok(sw_rfc3339_parse(SW_STR("2026-11-21T09:40:00Z"), &t));
     is_int(t, INT64_C(1795254000) * SW_SECOND);
@@ -204,10 +203,6 @@ static void test_instants(void)
     ok(sw_rfc3339_parse(SW_STR("1969-12-31T23:59:59.5Z"), &t) && t == -SW_SECOND / 2);
     for (size_t i = 0; i < SW_COUNTOF(bad); i++)
         ok_named(!sw_rfc3339_parse(sw_str(bad[i]), &t), bad[i]);
-    ok(sw_duration_parse(SW_STR("1h30m"), &d) && d == 5400 * SW_SECOND);
-    ok(sw_duration_parse(SW_STR("250ms"), &d) && d == SW_SECOND / 4);
-    ok(!sw_duration_parse(SW_STR("5"), &d));
-    ok(!sw_duration_parse(SW_STR(""), &d));
 }
 
 static void test_zones(void)

@@ -51,9 +51,9 @@ static void test_numbers(void)
             is_str(sw_str(out), numbers[i].whole);
     }
     sw_idno_read(SW_STR("440524880101998"), today(), out);
-    is_int_named(sw_idno_birth(out), sw_day_of(1888, 1, 1), "sequence 998 was born before 1900");
+    ok_named(memcmp(out + 6, "18880101", 8) == 0, "sequence 998 was born before 1900");
     sw_idno_read(SW_STR("110105491231002"), today(), out);
-    is_int(sw_idno_birth(out), sw_day_of(1949, 12, 31));
+    is_str(sw_str_sub(sw_str(out), 6, 8), "19491231");
 }
 
 static void make_number(struct tap_random *r, char out[SW_IDNO_SIZE])

@@ -40,10 +40,6 @@ bool sw_rfc3339_parse(struct sw_str s, sw_time *out);
  * written as "Z". */
 char *sw_rfc3339_format(sw_time t, int32_t offset, char out[SW_RFC3339_SIZE]);
 
-/* "90s" "5m" "1h30m" "7d" "2w" "1y" (365 d) after Prometheus, and "250ms". False if malformed or
- * too large. */
-bool sw_duration_parse(struct sw_str s, sw_time *out);
-
 /* Divides and rounds towards minus infinity, as is needed for times before 1970. */
 static inline int64_t sw_floor_div(int64_t a, int64_t b)
 {

@@ -23,8 +23,6 @@ enum sw_idno_fault {
 /* Validates the identity number `s`, which must not contain spaces. Unless the result is
  * SW_IDNO_LENGTH, `out` receives the 18-character form with an upper-case X. */
 enum sw_idno_fault sw_idno_read(struct sw_str s, sw_day today, char out[SW_IDNO_SIZE]);
-/* The day of birth in a good number of 18. */
-sw_day sw_idno_birth(const char number[SW_IDNO_SIZE]);
 /* Returns the check character, '0' to '9' or 'X', for the first 17 digits of an identity number. */
 char sw_idno_check(const char digits[17]);
 

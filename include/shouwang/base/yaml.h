@@ -38,9 +38,6 @@ struct sw_yaml *sw_yaml_get(const struct sw_yaml *map, const char *key);
  * style: plain, single-quoted, double-quoted with escapes, and | and > blocks. */
 struct sw_place sw_yaml_place(const struct sw_yaml *scalar, size_t offset);
 
-bool sw_yaml_bool(const struct sw_yaml *y, bool *out, struct sw_diag *diag);
-bool sw_yaml_int(const struct sw_yaml *y, int64_t lo, int64_t hi, int64_t *out,
-                 struct sw_diag *diag);
 /* Stores a scalar's text in *out, for values that are not read through a key table (yaml_keys.h).
  * If `y` is not a scalar, adds a diagnostic, leaves *out unchanged and returns false. */
 bool sw_yaml_text(const struct sw_yaml *y, struct sw_str *out, struct sw_diag *diag);
