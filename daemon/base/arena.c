@@ -68,17 +68,17 @@ struct sw_str sw_arena_str(struct sw_arena *a, struct sw_str s)
 
 struct sw_str sw_arena_printf(struct sw_arena *a, const char *fmt, ...)
 {
-    char usual[256]; /* what fits in here is formatted once */
+    char small[256]; /* what fits in here is formatted once */
     va_list ap;
     int n;
     char *p;
 
     va_start(ap, fmt);
-    n = vsnprintf(usual, sizeof(usual), fmt, ap);
+    n = vsnprintf(small, sizeof(small), fmt, ap);
     va_end(ap);
     SW_ASSERT(n >= 0);
-    if ((size_t)n < sizeof(usual))
-        return sw_arena_str(a, (struct sw_str){usual, (size_t)n});
+    if ((size_t)n < sizeof(small))
+        return sw_arena_str(a, (struct sw_str){small, (size_t)n});
     p = sw_arena_alloc(a, (size_t)n + 1);
     va_start(ap, fmt);
     vsnprintf(p, (size_t)n + 1, fmt, ap);

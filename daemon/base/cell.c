@@ -3,7 +3,7 @@
 #include <shouwang/base/cell.h>
 #include <shouwang/base/utf8.h>
 
-enum { ROOM = 96 };
+enum { SCRATCH_SIZE = 96 };
 
 /* ---- signs -------------------------------------------------------------------------------- */
 
@@ -76,11 +76,11 @@ static int32_t numeral(int32_t c)
 }
 
 /* 二〇二四 is 2024, 三十一 is 31: 十 stands for itself only where no digit is beside it. */
-static char *put_numeral(char *out, const char *room, int32_t value, struct sw_str behind)
+static char *put_numeral(char *out, const char *scratch, int32_t value, struct sw_str rest)
 {
     size_t at = 0;
-    bool after = out > room && out[-1] >= '0' && out[-1] <= '9';
-    int32_t next = numeral(sw_utf8_next(behind, &at));
+    bool after = out > scratch && out[-1] >= '0' && out[-1] <= '9';
+    int32_t next = numeral(sw_utf8_next(rest, &at));
 
     if (value < 10) {
         *out++ = (char)('0' + value);
@@ -94,12 +94,12 @@ static char *put_numeral(char *out, const char *room, int32_t value, struct sw_s
 }
 
 /* ASCII for full-width signs, Chinese numerals and all blanks; small letters. */
-static struct sw_str plain(struct sw_str s, char room[ROOM])
+static struct sw_str normalise(struct sw_str s, char scratch[SCRATCH_SIZE])
 {
     enum { FULL_WIDTH = 0xff01 - '!' };
-    char *out = room;
+    char *out = scratch;
 
-    for (size_t at = 0; at < s.n && out + 4 < room + ROOM;) {
+    for (size_t at = 0; at < s.n && out + 4 < scratch + SCRATCH_SIZE;) {
         int32_t c = sw_utf8_next(s, &at);
 
         if (c >= FULL_WIDTH + '!' && c <= FULL_WIDTH + '~')
@@ -107,11 +107,11 @@ static struct sw_str plain(struct sw_str s, char room[ROOM])
         if (c >= 'A' && c <= 'Z')
             c += 'a' - 'A';
         if (numeral(c) >= 0)
-            out = put_numeral(out, room, numeral(c), sw_str_sub(s, at, s.n));
+            out = put_numeral(out, scratch, numeral(c), sw_str_sub(s, at, s.n));
         else
             out += c < 0 ? 0 : sw_utf8_put(out, sw_utf8_is_blank(c) ? ' ' : (uint32_t)c);
     }
-    return sw_str_trim((struct sw_str){room, (size_t)(out - room)});
+    return sw_str_trim((struct sw_str){scratch, (size_t)(out - scratch)});
 }
 
 static size_t digits_of(struct sw_str s)
@@ -166,14 +166,14 @@ static int take_word(struct sw_str *s, const char *const *words)
 
 /* ---- the day ------------------------------------------------------------------------------ */
 
-struct written {
+struct timestamp {
     int32_t year, month, day;
     int32_t hour, minute, second;
     int32_t east; /* seconds; with has_offset */
     bool has_offset;
 };
 
-static bool read_parts(struct sw_str *s, struct written *w)
+static bool read_separated(struct sw_str *s, struct timestamp *w)
 {
     static const char *const marks[][3] = {
         {"-", "-", ""}, {"/", "/", ""}, {".", ".", ""}, {"年", "月", "日"}, {"年", "月", "号"}};
@@ -199,7 +199,7 @@ static bool read_parts(struct sw_str *s, struct written *w)
 }
 
 /* 20240301, 202403011015, 20240301101530, 20240301101530123. */
-static bool read_run(struct sw_str *s, struct written *w)
+static bool read_compact(struct sw_str *s, struct timestamp *w)
 {
     size_t n = digits_of(*s);
     struct sw_str day = sw_str_sub(*s, 0, 8);
@@ -231,7 +231,7 @@ static int32_t take_year(struct sw_str *s)
 
 /* 01-mar-2024, mar 1, 2024, sun mar 01 10:15:30 cst 2024, as databases and programs write it; the
  * year has four digits. */
-static bool read_named(struct sw_str *s, struct written *w)
+static bool read_month_name(struct sw_str *s, struct timestamp *w)
 {
     static const char *const months[] = {"jan", "feb", "mar", "apr", "may", "jun", "jul",
                                          "aug", "sep", "oct", "nov", "dec", NULL};
@@ -279,7 +279,7 @@ static void skip_weekday(struct sw_str *s)
 }
 
 /* 8:30:15, 8时30分15秒, 083015, 8:30:15.5 */
-static bool read_clock(struct sw_str *s, struct written *w)
+static bool read_clock(struct sw_str *s, struct timestamp *w)
 {
     static const char *const marks[][4] = {{":", NULL}, {"时", "点", ":", NULL}, {"分", ":", NULL}};
     int32_t *const part[] = {&w->hour, &w->minute, &w->second};
@@ -305,12 +305,12 @@ static bool read_clock(struct sw_str *s, struct written *w)
            w->second < 60;
 }
 
-static void read_half(struct sw_str *s, struct written *w, int half)
+static void apply_meridiem(struct sw_str *s, struct timestamp *w, int half)
 {
     static const char *const words[] = {"am", "pm", NULL};
-    int behind = take_word(s, words);
+    int rest = take_word(s, words);
 
-    half = behind < 0 ? half : behind;
+    half = rest < 0 ? half : rest;
     if (half == 1 && w->hour < 12)
         w->hour += 12;
     if (half == 0 && w->hour == 12)
@@ -318,7 +318,7 @@ static void read_half(struct sw_str *s, struct written *w, int half)
 }
 
 /* Z, +08:00, +0800, +08, gmt+8; 2024-03-01t08:00+08:00[asia/shanghai]; cst is China's. */
-static bool read_offset(struct sw_str *s, struct written *w)
+static bool read_offset(struct sw_str *s, struct timestamp *w)
 {
     static const char *const names[] = {"z", "utc", "gmt", NULL};
     bool named = take_word(s, names) >= 0;
@@ -349,7 +349,7 @@ static bool read_offset(struct sw_str *s, struct written *w)
     return s->n == 0;
 }
 
-static bool read_time(struct sw_str s, struct written *w)
+static bool read_time(struct sw_str s, struct timestamp *w)
 {
     static const char *const halves[] = {
         "上午", "下午", "凌晨", "中午", "早上",
@@ -363,7 +363,7 @@ static bool read_time(struct sw_str s, struct written *w)
         return half < 0 && read_offset(&s, w);
     if (!read_clock(&s, w))
         return false;
-    read_half(&s, w, half < 0 ? half : half % 2);
+    apply_meridiem(&s, w, half < 0 ? half : half % 2);
     return read_offset(&s, w);
 }
 
@@ -371,7 +371,7 @@ static bool read_time(struct sw_str s, struct written *w)
 
 /* Days since 1899-12-30, the part of a day behind the point: 45352, 45352.354167. Below 3000 it may
  * be a year. */
-static bool read_days(struct sw_str s, sw_day *day, sw_time *of_day)
+static bool read_serial_date(struct sw_str s, sw_day *day, sw_time *of_day)
 {
     enum { EPOCH = 25569, FIRST = 3000, LAST = 73050 }; /* 1970-01-01, 1908, 2099 */
     int32_t whole = take_number(&s, 5);
@@ -404,15 +404,15 @@ static bool read_unix(struct sw_str s, const struct sw_zone *zone, sw_day *day, 
 
 bool sw_cell_date(struct sw_str cell, const struct sw_zone *zone, sw_day *day, sw_time *of_day)
 {
-    struct written w = {0};
-    char room[ROOM];
-    struct sw_str s = plain(cell, room);
+    struct timestamp w = {0};
+    char scratch[SCRATCH_SIZE];
+    struct sw_str s = normalise(cell, scratch);
 
-    if (cell.n > ROOM - 8)
+    if (cell.n > SCRATCH_SIZE - 8)
         return false;
-    if (read_days(s, day, of_day) || read_unix(s, zone, day, of_day))
+    if (read_serial_date(s, day, of_day) || read_unix(s, zone, day, of_day))
         return true;
-    if (!read_parts(&s, &w) && !read_run(&s, &w) && !read_named(&s, &w))
+    if (!read_separated(&s, &w) && !read_compact(&s, &w) && !read_month_name(&s, &w))
         return false;
     if (w.year < 1900 || w.year > 2200 || !sw_date_valid(w.year, w.month, w.day) ||
         !read_time(s, &w))

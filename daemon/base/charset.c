@@ -18,7 +18,7 @@ static const struct {
     {{"\xfe\xff", 2}, "UTF-16BE"},
 };
 
-static enum sw_code not_a_text(struct sw_str in, size_t at, struct sw_err *err)
+static enum sw_code fail_encoding(struct sw_str in, size_t at, struct sw_err *err)
 {
     size_t line = 1;
 
@@ -37,10 +37,10 @@ static size_t convert(iconv_t cd, struct sw_str in, struct sw_buf *out)
     while (left > 0) {
         char piece[4096];
         char *to = piece;
-        size_t room = sizeof(piece);
-        size_t rc = iconv(cd, &from, &left, &to, &room);
+        size_t capacity = sizeof(piece);
+        size_t rc = iconv(cd, &from, &left, &to, &capacity);
 
-        sw_buf_put(out, piece, sizeof(piece) - room);
+        sw_buf_put(out, piece, sizeof(piece) - capacity);
         if (rc == (size_t)-1 && errno != E2BIG)
             break;
     }
@@ -61,11 +61,11 @@ static enum sw_code decode(const char *name, struct sw_str in, struct sw_buf *ou
     if (at == in.n)
         return SW_OK;
     out->n = before;
-    return not_a_text(in, at, err);
+    return fail_encoding(in, at, err);
 }
 
 /* What the mark in front says, which is taken off; NULL: there is none. */
-static const char *marked_as(struct sw_str *in)
+static const char *strip_bom(struct sw_str *in)
 {
     for (size_t i = 0; i < SW_COUNTOF(marks); i++) {
         if (sw_str_starts(*in, marks[i].mark)) {
@@ -84,7 +84,7 @@ static bool is_letter(struct sw_str in, size_t at)
 }
 
 /* Two bytes as one of the 3755 usual characters of GB 2312. */
-static bool is_usual(struct sw_str in, size_t at)
+static bool is_common_hanzi(struct sw_str in, size_t at)
 {
     unsigned char lead = (unsigned char)in.p[at];
     unsigned char trail = (unsigned char)in.p[at + 1];
@@ -93,7 +93,7 @@ static bool is_usual(struct sw_str in, size_t at)
 }
 
 /* What may stand alone in a text of any language: signs such as · and ², Greek letters. */
-static bool is_sign(int32_t c)
+static bool is_symbol(int32_t c)
 {
     return c < 0xc0 || c == 0xd7 || c == 0xf7 || (c >= 0x391 && c <= 0x3c9);
 }
@@ -115,17 +115,17 @@ static void weigh_run(struct sw_str in, size_t *at, size_t *good, size_t *bad)
         spoilt += c < 0;
         chars += c > 0;
         short_ones &= c > 0 && *at - from == 2;
-        usual &= short_ones && is_usual(in, from);
+        usual &= short_ones && is_common_hanzi(in, from);
     }
     if (chars == 1 && short_ones) /* José, 5², but not 女 */
-        usual &= !is_sign(c) && !is_letter(in, begin - 1) && !is_letter(in, *at);
+        usual &= !is_symbol(c) && !is_letter(in, begin - 1) && !is_letter(in, *at);
     *good += usual ? 0 : chars;
     *bad += usual ? chars : spoilt;
 }
 
 /* Chinese in GB18030 makes hardly any character of UTF-8, and those it makes are letters of other
  * languages; a bad byte in UTF-8 leaves all others good. */
-static const char *likelier(struct sw_str in)
+static const char *guess_encoding(struct sw_str in)
 {
     size_t good = 0;
     size_t bad = 0;
@@ -141,15 +141,15 @@ static const char *likelier(struct sw_str in)
 
 enum sw_code sw_charset_utf8(struct sw_str in, struct sw_buf *out, struct sw_err *err)
 {
-    const char *name = marked_as(&in);
+    const char *name = strip_bom(&in);
     size_t bad = sw_utf8_check(in);
 
     if (name == NULL)
-        name = bad == in.n ? likelier(in) : "GB18030";
+        name = bad == in.n ? guess_encoding(in) : "GB18030";
     if (strcmp(name, "UTF-8") != 0)
         return decode(name, in, out, err);
     if (bad < in.n)
-        return not_a_text(in, bad, err);
+        return fail_encoding(in, bad, err);
     sw_buf_str(out, in);
     return SW_OK;
 }
@@ -157,7 +157,7 @@ enum sw_code sw_charset_utf8(struct sw_str in, struct sw_buf *out, struct sw_err
 /* ---- tables ------------------------------------------------------------------------------- */
 
 /* U+FFFD for what is not UTF-8. */
-static void mend_utf8(struct sw_str in, struct sw_buf *out)
+static void repair_utf8(struct sw_str in, struct sw_buf *out)
 {
     for (;;) {
         size_t good = sw_utf8_check(in);
@@ -172,13 +172,13 @@ static void mend_utf8(struct sw_str in, struct sw_buf *out)
 
 const char *sw_charset_table(struct sw_str in, struct sw_buf *out, struct sw_err *err)
 {
-    const char *name = marked_as(&in);
+    const char *name = strip_bom(&in);
     iconv_t cd;
 
     if (name == NULL)
-        name = likelier(in);
+        name = guess_encoding(in);
     if (strcmp(name, "UTF-8") == 0) {
-        mend_utf8(in, out);
+        repair_utf8(in, out);
         return name;
     }
     cd = iconv_open("UTF-8", name);

@@ -44,7 +44,7 @@ static struct sw_str plain_field(struct sw_csv *c)
 static struct sw_str quoted_field(struct sw_csv *c, struct sw_arena *arena, const char **fault)
 {
     char *out = NULL;
-    size_t kept = 0;
+    size_t length = 0;
     size_t n = 0;
     bool doubled = false;
     struct sw_str raw;
@@ -70,10 +70,10 @@ static struct sw_str quoted_field(struct sw_csv *c, struct sw_arena *arena, cons
         return raw;
     out = sw_arena_alloc(arena, raw.n);
     for (size_t i = 0; i < raw.n; i++) {
-        out[kept++] = raw.p[i];
+        out[length++] = raw.p[i];
         i += raw.p[i] == '"';
     }
-    return (struct sw_str){out, kept};
+    return (struct sw_str){out, length};
 }
 
 /* Nothing but ="…", without a quote between. */
@@ -126,7 +126,7 @@ static void read_record(struct sw_csv *c, struct sw_arena *arena, struct sw_csv_
 
 /* Go on with the line behind the one the bad record began on: a stray quote costs one row, not all
  * rows up to the next quote. */
-static void resume_behind(struct sw_csv *c, struct sw_str begin, const struct sw_csv_row *row)
+static void resume_at_next_line(struct sw_csv *c, struct sw_str begin, const struct sw_csv_row *row)
 {
     c->rest = begin;
     c->line = row->line - 1;
@@ -152,7 +152,7 @@ bool sw_csv_next(struct sw_csv *c, struct sw_arena *arena, struct sw_csv_row *ro
     begin = c->rest;
     read_record(c, arena, row);
     if (row->fault != NULL)
-        resume_behind(c, begin, row);
+        resume_at_next_line(c, begin, row);
     return true;
 }
 

@@ -6,7 +6,7 @@
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
-enum { KEPT_MAX = 100, LINE_SHOWN = 160, CHOICES_SHOWN = 20 };
+enum { STORED_MAX = 100, LINE_SHOWN = 160, CHOICES_SHOWN = 20 };
 
 static struct sw_str line_of(struct sw_str text, uint32_t line)
 {
@@ -24,7 +24,7 @@ static struct sw_str line_of(struct sw_str text, uint32_t line)
 void sw_diag_add(struct sw_diag *d, enum sw_severity severity, struct sw_place at, const char *fmt,
                  ...)
 {
-    size_t kept = d->errors + d->warnings;
+    size_t count = d->errors + d->warnings;
     struct sw_finding *f;
     struct sw_buf text = {0};
     va_list ap;
@@ -33,7 +33,7 @@ void sw_diag_add(struct sw_diag *d, enum sw_severity severity, struct sw_place a
         d->errors++;
     else
         d->warnings++;
-    if (kept >= KEPT_MAX)
+    if (count >= STORED_MAX)
         return;
     va_start(ap, fmt);
     sw_buf_vprintf(&text, fmt, ap);
@@ -72,7 +72,7 @@ static void put_caret_line(const struct sw_place *at, struct sw_buf *out)
                   "");
 }
 
-static void put_finding(const struct sw_finding *f, struct sw_buf *out)
+static void put_diagnostic(const struct sw_finding *f, struct sw_buf *out)
 {
     sw_buf_str(out, f->at.file);
     if (f->at.line > 0)
@@ -98,7 +98,7 @@ static int by_place(const void *a, const void *b)
 
 void sw_diag_format(const struct sw_diag *d, struct sw_buf *out)
 {
-    const struct sw_finding *sorted[KEPT_MAX];
+    const struct sw_finding *sorted[STORED_MAX];
     size_t n = 0;
 
     for (const struct sw_finding *f = d->first; f != NULL; f = f->next)
@@ -106,7 +106,7 @@ void sw_diag_format(const struct sw_diag *d, struct sw_buf *out)
     if (n > 1)
         qsort(sorted, n, sizeof(sorted[0]), by_place);
     for (size_t i = 0; i < n; i++)
-        put_finding(sorted[i], out);
+        put_diagnostic(sorted[i], out);
     if (d->errors + d->warnings > n)
         sw_buf_printf(out, _("… and %zu more\n"), d->errors + d->warnings - n);
 }

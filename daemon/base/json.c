@@ -25,7 +25,7 @@ struct builder {
 };
 
 /* Strings that yajl did not have to decode lie in the message itself. */
-static struct sw_str keep(struct builder *b, const unsigned char *p, size_t n)
+static struct sw_str retain_string(struct builder *b, const unsigned char *p, size_t n)
 {
     struct sw_str s = {(const char *)p, n};
 
@@ -70,13 +70,13 @@ static int on_boolean(void *ctx, int value)
 
 static int on_number(void *ctx, const char *p, size_t n)
 {
-    add(ctx, SW_JNUMBER)->text = keep(ctx, (const unsigned char *)p, n);
+    add(ctx, SW_JNUMBER)->text = retain_string(ctx, (const unsigned char *)p, n);
     return 1;
 }
 
 static int on_string(void *ctx, const unsigned char *p, size_t n)
 {
-    struct sw_str s = keep(ctx, p, n);
+    struct sw_str s = retain_string(ctx, p, n);
 
     add(ctx, SW_JSTRING)->text = s;
     return 1;
@@ -118,7 +118,7 @@ static int on_key(void *ctx, const unsigned char *p, size_t n)
     struct builder *b = ctx;
     const struct sw_json *object = b->open[b->depth - 1];
 
-    b->key = keep(b, p, n);
+    b->key = retain_string(b, p, n);
     if (object->count == MEMBERS_MAX)
         b->fault = "an object with too many members";
     for (const struct sw_json *m = object->first; m != NULL; m = m->next) {
@@ -208,32 +208,32 @@ static enum sw_code fail_grammar(yajl_handle h, size_t at, struct sw_err *err)
 
 /* yajl's own memory: some pieces for each text, which malloc would cost a fifth of the parsing.
  * They come from the arena, with their size in front. */
-enum { SIZE_ROOM = 16 };
+enum { SIZE_PREFIX = 16 };
 
-static void *take(void *ctx, size_t size)
+static void *arena_malloc(void *ctx, size_t size)
 {
-    char *p = sw_arena_alloc(ctx, SIZE_ROOM + size);
+    char *p = sw_arena_alloc(ctx, SIZE_PREFIX + size);
 
     memcpy(p, &size, sizeof(size));
-    return p + SIZE_ROOM;
+    return p + SIZE_PREFIX;
 }
 
-static void give_back(void *ctx, void *p)
+static void arena_free(void *ctx, void *p)
 {
     (void)ctx;
     (void)p;
 }
 
-static void *take_again(void *ctx, void *p, size_t size)
+static void *arena_realloc(void *ctx, void *p, size_t size)
 {
     size_t old = 0;
     void *more;
 
     if (p != NULL)
-        memcpy(&old, (char *)p - SIZE_ROOM, sizeof(old));
+        memcpy(&old, (char *)p - SIZE_PREFIX, sizeof(old));
     if (size <= old)
         return p;
-    more = take(ctx, size);
+    more = arena_malloc(ctx, size);
     if (old > 0)
         memcpy(more, p, old);
     return more;
@@ -241,7 +241,7 @@ static void *take_again(void *ctx, void *p, size_t size)
 
 static enum sw_code run_yajl(struct builder *b, struct sw_err *err)
 {
-    yajl_alloc_funcs memory = {take, take_again, give_back, b->arena};
+    yajl_alloc_funcs memory = {arena_malloc, arena_realloc, arena_free, b->arena};
     yajl_handle h = yajl_alloc(&callbacks, &memory, b);
     enum sw_code rc = SW_OK;
     yajl_status status;

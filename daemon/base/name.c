@@ -8,7 +8,7 @@ enum { FULL_WIDTH = 0xff01 - '!' };
  * have for them. */
 static const struct {
     int32_t first, last;
-} left_out[] = {
+} ignored[] = {
     {0x0000, 0x0020},   {'.', '.'},       {'\'', '\''},     {'`', '`'},       {'-', '-'},
     {0x007f, 0x00a0},   {0x00ad, 0x00ad}, {0x00b7, 0x00b7}, {0x02d9, 0x02d9}, {0x0387, 0x0387},
     {0x05bc, 0x05bc},   {0x16eb, 0x16eb}, {0x2000, 0x200f}, {0x2018, 0x2019}, {0x2022, 0x2022},
@@ -28,16 +28,16 @@ static const struct {
     {0xe843, 0x9fb9},  {0xe854, 0x9fba},  {0xe855, 0x241fe}, {0xe864, 0x9fbb},
 };
 
-static bool is_left_out(int32_t c)
+static bool is_ignored(int32_t c)
 {
-    for (size_t i = 0; i < SW_COUNTOF(left_out); i++) {
-        if (c >= left_out[i].first && c <= left_out[i].last)
+    for (size_t i = 0; i < SW_COUNTOF(ignored); i++) {
+        if (c >= ignored[i].first && c <= ignored[i].last)
             return true;
     }
     return false;
 }
 
-static int32_t plain(int32_t c)
+static int32_t normalise(int32_t c)
 {
     if (c >= FULL_WIDTH + '!' && c <= FULL_WIDTH + '~')
         c -= FULL_WIDTH;
@@ -53,9 +53,9 @@ void sw_name_plain(struct sw_str name, struct sw_buf *out)
     char bytes[4];
 
     for (size_t at = 0; at < name.n;) {
-        int32_t c = plain(sw_utf8_next(name, &at));
+        int32_t c = normalise(sw_utf8_next(name, &at));
 
-        if (c >= 0 && !is_left_out(c))
+        if (c >= 0 && !is_ignored(c))
             sw_buf_put(out, bytes, sw_utf8_put(bytes, (uint32_t)c));
     }
 }

@@ -139,7 +139,7 @@ char *sw_double_format(double d, char out[SW_DOUBLE_SIZE])
 
 /* ---- as people type them ------------------------------------------------------------------ */
 
-struct sw_str sw_number_plain(struct sw_str text, char room[SW_NUMBER_SIZE])
+struct sw_str sw_number_plain(struct sw_str text, char scratch[SW_NUMBER_SIZE])
 {
     enum { FULL_WIDTH = 0xff01 - '!' }; /* U+FF01 … U+FF5E are ASCII's ! … ~ */
     size_t n = 0;
@@ -152,17 +152,17 @@ struct sw_str sw_number_plain(struct sw_str text, char room[SW_NUMBER_SIZE])
             c -= FULL_WIDTH;
         if (c <= 0 || c > '~' || n == SW_NUMBER_SIZE)
             return text;
-        room[n++] = (char)c;
+        scratch[n++] = (char)c;
     }
-    return (struct sw_str){room, n};
+    return (struct sw_str){scratch, n};
 }
 
 const char *sw_number_hint(struct sw_str text, bool is_money)
 {
-    char room[SW_NUMBER_SIZE];
+    char scratch[SW_NUMBER_SIZE];
     double d;
 
-    text = sw_number_plain(text, room);
+    text = sw_number_plain(text, scratch);
     if (text.n == 0 || text.p[0] < '0' || text.p[0] > '9')
         return "";
     if (text.p[text.n - 1] == '%')

@@ -44,7 +44,7 @@ static bool next_event(struct reader *r, yaml_event_t *event)
 
         if (r->parser.context != NULL)
             p.began = place_at(r, r->parser.context_mark);
-        sw_yaml_tell(&p, r->diag);
+        sw_yaml_report_problem(&p, r->diag);
         r->failed = true;
     }
     return false;

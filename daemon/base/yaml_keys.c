@@ -43,7 +43,7 @@ static void put_words(struct sw_buf *out, const char *const *words)
 }
 
 /* What a value of this kind is, behind "expected". */
-static void put_wanted(struct sw_buf *out, const struct sw_key *k)
+static void put_expected(struct sw_buf *out, const struct sw_key *k)
 {
     static const char *const plain[] = {
         [SW_KEY_TEXT] = N_("a text"),
@@ -78,11 +78,11 @@ static void put_wanted(struct sw_buf *out, const struct sw_key *k)
         put_words(out, k->words);
     if (k->or_else != NULL) {
         sw_buf_printf(out, "%s", _(" or "));
-        put_wanted(out, k->or_else);
+        put_expected(out, k->or_else);
     }
 }
 
-static void tell_wrong(const struct sw_key *k, const struct sw_yaml *y, struct sw_diag *diag)
+static void report_invalid(const struct sw_key *k, const struct sw_yaml *y, struct sw_diag *diag)
 {
     struct sw_buf text = {0};
     struct sw_str known[NAMES_MAX];
@@ -93,7 +93,7 @@ static void tell_wrong(const struct sw_key *k, const struct sw_yaml *y, struct s
     if (y->key.n > 0)
         sw_buf_printf(&text, _("%.*s: "), SW_STR_ARG(y->key));
     sw_buf_printf(&text, "%s", _("expected "));
-    put_wanted(&text, k);
+    put_expected(&text, k);
     if (y->kind == SW_YSCALAR && k->kind != SW_KEY_MAP && k->kind != SW_KEY_LIST)
         sw_buf_printf(&text, _(", got \"%s\""), y->text.p); /* else it may be a secret's place */
     if (y->kind == SW_YSCALAR && (k->kind == SW_KEY_NUMBER || k->kind == SW_KEY_INT) &&
@@ -112,7 +112,7 @@ static void tell_wrong(const struct sw_key *k, const struct sw_yaml *y, struct s
     sw_buf_free(&text);
 }
 
-static void store_whole(const struct sw_key *k, int64_t value, void *into)
+static void store_integer(const struct sw_key *k, int64_t value, void *into)
 {
     switch (into == NULL ? 0 : k->size) {
     case sizeof(uint8_t): *(uint8_t *)into = (uint8_t)value; break;
@@ -122,15 +122,15 @@ static void store_whole(const struct sw_key *k, int64_t value, void *into)
     }
 }
 
-static bool read_whole(const struct sw_key *k, struct sw_str text, void *into)
+static bool read_integer(const struct sw_key *k, struct sw_str text, void *into)
 {
-    char room[SW_NUMBER_SIZE];
+    char scratch[SW_NUMBER_SIZE];
     int64_t i;
 
-    if (!sw_str_int(sw_number_plain(text, room), &i) ||
+    if (!sw_str_int(sw_number_plain(text, scratch), &i) ||
         (has_bounds(k) && ((double)i < k->lo || (double)i > k->hi)))
         return false;
-    store_whole(k, i, into);
+    store_integer(k, i, into);
     return true;
 }
 
@@ -144,7 +144,7 @@ static bool read_days(const struct sw_key *k, struct sw_str text, void *into)
         text.n--;
     if (!sw_str_int(text, &days) || days < 0 || days > SW_KEY_DAYS_MAX / (unit == 'y' ? year : 1))
         return false;
-    store_whole(k, days * (unit == 'y' ? year : 1), into);
+    store_integer(k, days * (unit == 'y' ? year : 1), into);
     return true;
 }
 
@@ -152,7 +152,7 @@ static bool read_word(const struct sw_key *k, struct sw_str text, void *into)
 {
     for (size_t i = 0; k->words[i] != NULL; i++) {
         if (sw_str_is(text, k->words[i])) {
-            store_whole(k, (int64_t)i, into);
+            store_integer(k, (int64_t)i, into);
             return true;
         }
     }
@@ -161,10 +161,10 @@ static bool read_word(const struct sw_key *k, struct sw_str text, void *into)
 
 static bool read_number(const struct sw_key *k, struct sw_str text, void *into)
 {
-    char room[SW_NUMBER_SIZE];
+    char scratch[SW_NUMBER_SIZE];
     double d;
 
-    if (!sw_double_parse(sw_number_plain(text, room), &d) ||
+    if (!sw_double_parse(sw_number_plain(text, scratch), &d) ||
         (has_bounds(k) && (d < k->lo || d > k->hi)))
         return false;
     if (into != NULL)
@@ -200,7 +200,7 @@ static bool read_clock(const struct sw_key *k, struct sw_str text, void *into)
 
     if (!matches(SW_KEY_CLOCK_PATTERN, text))
         return false;
-    store_whole(k, ((p[0] - '0') * 10 + p[1] - '0') * 60 + (p[3] - '0') * 10 + p[4] - '0', into);
+    store_integer(k, ((p[0] - '0') * 10 + p[1] - '0') * 60 + (p[3] - '0') * 10 + p[4] - '0', into);
     return true;
 }
 
@@ -232,14 +232,14 @@ static bool read_value(const struct sw_key *k, const struct sw_yaml *y, void *in
     switch (k->kind) {
     case SW_KEY_TEXT: return read_text(k, y->text, into);
     case SW_KEY_NUMBER: return read_number(k, y->text, into);
-    case SW_KEY_INT: return read_whole(k, y->text, into);
+    case SW_KEY_INT: return read_integer(k, y->text, into);
     case SW_KEY_DAYS: return read_days(k, y->text, into);
     case SW_KEY_DATE: return read_date(y->text, into);
     case SW_KEY_CLOCK: return read_clock(k, y->text, into);
     case SW_KEY_WORD: return read_word(k, y->text, into);
     case SW_KEY_BOOL:
         if (sw_str_is(y->text, "true") || sw_str_is(y->text, "false")) {
-            store_whole(k, sw_str_is(y->text, "true"), into);
+            store_integer(k, sw_str_is(y->text, "true"), into);
             return true;
         }
         return false;
@@ -255,7 +255,7 @@ static bool read_value(const struct sw_key *k, const struct sw_yaml *y, void *in
 }
 
 /* What holds where the file says nothing, maps that are absent among them. */
-static void store_usual(const struct sw_keys *keys, void *into)
+static void store_defaults(const struct sw_keys *keys, void *into)
 {
     for (size_t i = 0; i < keys->n; i++) {
         const struct sw_key *k = &keys->key[i];
@@ -264,7 +264,7 @@ static void store_usual(const struct sw_keys *keys, void *into)
         if (k->usual != NULL)
             SW_ASSERT(read_value(k, &y, (char *)into + k->into));
         if (k->kind == SW_KEY_MAP && k->of != NULL && !k->later)
-            store_usual(k->of, into);
+            store_defaults(k->of, into);
     }
 }
 
@@ -284,7 +284,7 @@ static bool read_entry(const struct sw_key *k, const struct sw_yaml *y, void *in
             return shape->later || read_inside(shape, y, into, diag);
         shape = shape->or_else;
     } while (shape != NULL);
-    tell_wrong(k, y, diag);
+    report_invalid(k, y, diag);
     return false;
 }
 
@@ -313,7 +313,8 @@ static const struct sw_key *find_key(const struct sw_keys *keys, struct sw_str n
     return NULL;
 }
 
-static void tell_unknown(const struct sw_keys *keys, const struct sw_yaml *y, struct sw_diag *diag)
+static void report_unknown(const struct sw_keys *keys, const struct sw_yaml *y,
+                           struct sw_diag *diag)
 {
     struct sw_str known[NAMES_MAX];
     struct sw_str near;
@@ -366,14 +367,14 @@ static bool check_chosen(enum sw_key_names names, const struct sw_yaml *y, struc
     return false;
 }
 
-static bool is_excused(const struct sw_key *k, const struct sw_yaml *map)
+static bool is_exempt(const struct sw_key *k, const struct sw_yaml *map)
 {
     const struct sw_yaml *y = k->unless_key == NULL ? NULL : sw_yaml_get(map, k->unless_key);
 
     return y != NULL && y->kind == SW_YSCALAR && sw_str_is(y->text, k->unless_word);
 }
 
-static void tell_missing(const struct sw_key *k, const struct sw_yaml *map, struct sw_diag *diag)
+static void report_missing(const struct sw_key *k, const struct sw_yaml *map, struct sw_diag *diag)
 {
     struct sw_buf text = {0};
 
@@ -414,16 +415,16 @@ bool sw_keys_read(const struct sw_keys *keys, const struct sw_yaml *map, void *i
     bool good = true;
 
     if (map->kind != SW_YMAP) {
-        tell_wrong(&whole, map, diag);
+        report_invalid(&whole, map, diag);
         return false;
     }
     if (into != NULL)
-        store_usual(keys, into);
+        store_defaults(keys, into);
     for (size_t i = 0; i < keys->n; i++) {
         const struct sw_key *k = &keys->key[i];
 
-        if (k->required && sw_yaml_get(map, k->name) == NULL && !is_excused(k, map)) {
-            tell_missing(k, map, diag);
+        if (k->required && sw_yaml_get(map, k->name) == NULL && !is_exempt(k, map)) {
+            report_missing(k, map, diag);
             good = false;
         }
     }
@@ -436,7 +437,7 @@ bool sw_keys_read(const struct sw_keys *keys, const struct sw_yaml *map, void *i
         else if (k != NULL)
             good &= read_entry(k, y, into, diag);
         else if (keys->other == NULL)
-            tell_unknown(keys, y, diag);
+            report_unknown(keys, y, diag);
         else
             good &= check_chosen(keys->names, y, diag) && read_entry(keys->other, y, into, diag);
     }

@@ -72,7 +72,7 @@ uint32_t sw_yaml_wide_colon(struct sw_str line)
     return 0;
 }
 
-static bool tell_wide_colon(const struct sw_yaml_problem *p, struct sw_diag *diag)
+static bool report_wide_colon(const struct sw_yaml_problem *p, struct sw_diag *diag)
 {
     struct sw_place at = p->at;
     uint32_t first = p->began.line > 0 ? p->began.line : p->at.line;
@@ -113,7 +113,7 @@ static uint32_t open_quote(struct sw_str line)
     return quote == 0 ? 0 : (uint32_t)sw_utf8_length(sw_str_sub(line, 0, from)) + 1;
 }
 
-static bool tell_quote(const struct sw_yaml_problem *p, struct sw_diag *diag)
+static bool report_quote(const struct sw_yaml_problem *p, struct sw_diag *diag)
 {
     struct sw_place at = p->at;
 
@@ -133,7 +133,7 @@ static bool tell_quote(const struct sw_yaml_problem *p, struct sw_diag *diag)
     return false;
 }
 
-static bool tell_bracket(const struct sw_yaml_problem *p, struct sw_diag *diag)
+static bool report_bracket(const struct sw_yaml_problem *p, struct sw_diag *diag)
 {
     bool map = strcmp(p->problem, "did not find expected ',' or '}'") == 0;
 
@@ -151,7 +151,7 @@ static bool tell_bracket(const struct sw_yaml_problem *p, struct sw_diag *diag)
 }
 
 /* "overrides: []" with entries below it: the list is said to be empty and then is not. */
-static bool tell_empty_list(const struct sw_yaml_problem *p, struct sw_diag *diag)
+static bool report_empty_list(const struct sw_yaml_problem *p, struct sw_diag *diag)
 {
     struct sw_place at = p->at;
     struct sw_str line = sw_str_trim(line_of(at.text, at.line));
@@ -172,10 +172,10 @@ static bool tell_empty_list(const struct sw_yaml_problem *p, struct sw_diag *dia
     return true;
 }
 
-void sw_yaml_tell(const struct sw_yaml_problem *p, struct sw_diag *diag)
+void sw_yaml_report_problem(const struct sw_yaml_problem *p, struct sw_diag *diag)
 {
-    if (tell_wide_colon(p, diag) || tell_empty_list(p, diag) || tell_quote(p, diag) ||
-        tell_bracket(p, diag))
+    if (report_wide_colon(p, diag) || report_empty_list(p, diag) || report_quote(p, diag) ||
+        report_bracket(p, diag))
         return;
     for (size_t i = 0; i < SW_COUNTOF(known); i++) {
         if (strcmp(p->problem, known[i].problem) != 0)

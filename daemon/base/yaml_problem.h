@@ -11,7 +11,7 @@ struct sw_yaml_problem {
     struct sw_place at, began;
 };
 
-void sw_yaml_tell(const struct sw_yaml_problem *p, struct sw_diag *diag);
+void sw_yaml_report_problem(const struct sw_yaml_problem *p, struct sw_diag *diag);
 /* Blanks that are none to YAML stand where it looks for one: false, and the first is told. */
 bool sw_yaml_check_blanks(struct sw_place whole, struct sw_diag *diag);
 /* Column of a full-width colon where a key's : belongs, 0: none. */

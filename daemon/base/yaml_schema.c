@@ -202,7 +202,7 @@ static void put_choice(struct printer *p, const struct sw_keys *keys)
 }
 
 /* Either the excuse holds or the key is there. */
-static void put_excused(struct printer *p, const struct sw_key *k)
+static void put_conditional(struct printer *p, const struct sw_key *k)
 {
     sw_jw_object(&p->w);
     sw_jw_key(&p->w, "if");
@@ -223,7 +223,7 @@ static void put_excused(struct printer *p, const struct sw_key *k)
     sw_jw_end(&p->w);
 }
 
-static void put_excuses(struct printer *p, const struct sw_keys *keys)
+static void put_conditionals(struct printer *p, const struct sw_keys *keys)
 {
     bool begun = false;
 
@@ -235,7 +235,7 @@ static void put_excuses(struct printer *p, const struct sw_keys *keys)
             sw_jw_array(&p->w);
         }
         begun = true;
-        put_excused(p, &keys->key[i]);
+        put_conditional(p, &keys->key[i]);
     }
     if (begun)
         sw_jw_end(&p->w);
@@ -304,7 +304,7 @@ static void put_definition(struct printer *p, const struct sw_keys *keys)
     put_others(p, keys);
     put_required(p, keys);
     put_choice(p, keys);
-    put_excuses(p, keys);
+    put_conditionals(p, keys);
     sw_jw_end(&p->w);
 }
 

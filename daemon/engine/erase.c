@@ -6,8 +6,8 @@
 #include "engine/rooms.h"
 #include <ctype.h>
 #include <shouwang/base/i18n.h>
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/base/veil.h>
 #include <shouwang/engine/erase.h>
 #include <shouwang/model/cloudevent.h>
 #include <stdlib.h>
@@ -69,7 +69,7 @@ static void call_person(struct sw_erasure *x, uint32_t person)
         call(x, SW_STR(SW_IDNO_SUBJECT), sw_intern_text(&r->idno, idno));
     for (uint32_t i = 0; i < r->matches; i++) {
         if (sw_str_eq(sw_registry_text(r, r->match[i].person), id))
-            *SW_ADD(x->told) = r->match[i].told;
+            *SW_ADD(x->told) = r->match[i].identity_hash;
     }
 }
 

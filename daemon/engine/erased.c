@@ -2,7 +2,7 @@
  * where they are called otherwise. Whoever is registered anew later is somebody new: what is told
  * of the time before is not taken, so nothing of it comes back. */
 #include "engine/rooms.h"
-#include <shouwang/base/veil.h>
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/engine/erase.h>
 
 enum { ID_MAX = 256 };

@@ -10,8 +10,8 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/name.h>
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/base/veil.h>
 #include <shouwang/model/cloudevent.h>
 #include <shouwang/model/replace.h>
 #include <stdlib.h>

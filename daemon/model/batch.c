@@ -38,8 +38,8 @@ uint32_t sw_feed_find(const struct sw_schema *s, const struct sw_envelope *in, s
 
 /* The stream that a closed batch was a whole list of, into out->full_list: the one that is named,
  * or the only one of a feed that sends nothing but whole lists. */
-static enum sw_refusal find_roll(const struct sw_schema *s, struct sw_value list,
-                                 struct sw_batch_told *out, struct sw_err *err)
+static enum sw_refusal find_list_stream(const struct sw_schema *s, struct sw_value list,
+                                        struct sw_batch_told *out, struct sw_err *err)
 {
     bool named = list.kind != SW_KUNKNOWN && list.n > 0;
     uint32_t n = 0;
@@ -113,7 +113,7 @@ enum sw_refusal sw_batch_read(struct sw_arena *arena, const struct sw_schema *sc
     out->sum = out->has_sum ? value[BATCH_SUM].i : 0;
     if (value[BATCH_PERIOD].kind != SW_KUNKNOWN && value[BATCH_PERIOD].n > 0)
         out->period = sw_siphash(registry->key, value[BATCH_PERIOD].s, value[BATCH_PERIOD].n) | 1;
-    r = find_roll(schema, value[BATCH_LIST], out, err);
+    r = find_list_stream(schema, value[BATCH_LIST], out, err);
     if (r == SW_ACCEPTED && out->full_list != NULL)
         r = read_drawn_up(schema, in, now, out, err);
     return r;

@@ -91,7 +91,7 @@ static bool check_year(const struct reading *r, sw_day day, struct sw_place at)
     return false;
 }
 
-static void keep(struct reading *r, sw_day from, sw_day to, bool works, struct sw_place at)
+static void add_span(struct reading *r, sw_day from, sw_day to, bool works, struct sw_place at)
 {
     r->c->span[r->c->n_spans++] = (struct span){from, to, works, at};
 }
@@ -116,7 +116,7 @@ static void read_holiday(struct reading *r, const struct sw_yaml *y)
         sw_diag_add(r->diag, SW_WARNING, y->at,
                     _("%.*s is %d days long; compare it with the notice"), SW_STR_ARG(h.name),
                     (int)length);
-    keep(r, h.from, h.to, false, y->at);
+    add_span(r, h.from, h.to, false, y->at);
 }
 
 static void read_workday(struct reading *r, const struct sw_yaml *y)
@@ -126,7 +126,7 @@ static void read_workday(struct reading *r, const struct sw_yaml *y)
     if (!sw_date_parse(y->text, &day) || !check_year(r, day, y->at))
         return;
     if (sw_is_weekend(day))
-        keep(r, day, day, true, y->at);
+        add_span(r, day, day, true, y->at);
     else
         sw_diag_add(r->diag, SW_ERROR, y->at,
                     _("%.*s is no Saturday or Sunday: it is worked anyway"), SW_STR_ARG(y->text));
@@ -179,7 +179,7 @@ static int by_number(const void *a, const void *b)
     return (*x > *y) - (*x < *y);
 }
 
-static void tell_overlaps(const struct reading *r)
+static void report_overlaps(const struct reading *r)
 {
     const struct span *longest = r->c->span;
 
@@ -229,7 +229,7 @@ const struct sw_calendar *sw_calendar_read(struct sw_arena *arena, const struct 
     }
     qsort(c->span, c->n_spans, sizeof(*c->span), by_day);
     qsort(c->year, c->n_years, sizeof(*c->year), by_number);
-    tell_overlaps(&r);
+    report_overlaps(&r);
     return c;
 }
 

@@ -130,7 +130,7 @@ static uint32_t code_on(const struct sw_registry *r, uint32_t place, sw_day day)
 /* True when something is another today than it was. When a change of parent was told it may have
  * been right, and lead in a circle after another that holds since: then the place stays where it
  * is. */
-static bool settle(struct sw_registry *r, uint32_t place, sw_day day)
+static bool apply_due_changes(struct sw_registry *r, uint32_t place, sw_day day)
 {
     struct sw_area *a = &r->area[place];
     uint32_t shown = code_on(r, place, day);
@@ -152,7 +152,7 @@ static bool settle(struct sw_registry *r, uint32_t place, sw_day day)
     return true;
 }
 
-static uint32_t still_to_come(const struct sw_registry *r, sw_day day)
+static uint32_t count_future_changes(const struct sw_registry *r, sw_day day)
 {
     uint32_t n = 0;
 
@@ -164,10 +164,10 @@ static uint32_t still_to_come(const struct sw_registry *r, sw_day day)
 uint32_t sw_registry_recode(struct sw_registry *r, sw_day day)
 {
     for (uint32_t a = 0; r->recodes > 0 && a < r->area_code.count; a++) {
-        if (r->area[a].is == a && settle(r, a, day))
+        if (r->area[a].is == a && apply_due_changes(r, a, day))
             return a;
     }
-    r->recodes = r->recodes == 0 ? 0 : still_to_come(r, day);
+    r->recodes = r->recodes == 0 ? 0 : count_future_changes(r, day);
     return SW_NONE;
 }
 
@@ -294,9 +294,9 @@ static enum sw_refusal apply_replacing(struct sw_change *c, uint32_t entry)
     }
     if (rc != SW_ACCEPTED || c->changed.repeat)
         return rc;
-    if (settle(r, place, today) || (entry != SW_NONE && r->area[place].shown == entry))
+    if (apply_due_changes(r, place, today) || (entry != SW_NONE && r->area[place].shown == entry))
         c->changed.recoded = place;
-    r->recodes = still_to_come(r, today);
+    r->recodes = count_future_changes(r, today);
     return SW_ACCEPTED;
 }
 

@@ -3,8 +3,8 @@
 #include "event_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/base/veil.h>
 #include <shouwang/model/event.h>
 #include <shouwang/model/registry.h>
 
@@ -266,7 +266,7 @@ static int compare(struct sw_value a, struct sw_value b)
 }
 
 /* As people write it, money in yuan. */
-static double plain(struct sw_value v)
+static double display_value(struct sw_value v)
 {
     return v.kind == SW_KDOUBLE ? v.d : (double)v.i / (v.kind == SW_KMONEY ? 100 : 1);
 }
@@ -277,9 +277,9 @@ static enum sw_refusal check_bounds(const struct sw_field *f, const struct sw_js
     char wanted[80] = "";
 
     if (f->min.kind == value.kind && compare(value, f->min) < 0)
-        snprintf(wanted, sizeof(wanted), _("no less than %.10g"), plain(f->min));
+        snprintf(wanted, sizeof(wanted), _("no less than %.10g"), display_value(f->min));
     else if (f->max.kind == value.kind && compare(value, f->max) > 0)
-        snprintf(wanted, sizeof(wanted), _("no more than %.10g"), plain(f->max));
+        snprintf(wanted, sizeof(wanted), _("no more than %.10g"), display_value(f->max));
     return wanted[0] == '\0' ? SW_ACCEPTED : bad(f, wanted, v->text, err);
 }
 
@@ -480,7 +480,7 @@ static void follow_moved(const struct sw_registry *r, struct sw_event *e)
 
 /* A field of an event whose household or persons are not registered: references to persons may be
  * to anybody, all else must be right. */
-static enum sw_refusal read_waiting_field(struct sw_arena *arena,
+static enum sw_refusal read_pending_field(struct sw_arena *arena,
                                           const struct sw_registry *registry,
                                           const struct sw_json *m, struct sw_event *e,
                                           struct sw_err *err)
@@ -504,7 +504,7 @@ static enum sw_refusal read_waiting_field(struct sw_arena *arena,
 
 /* Somebody is not registered: SW_REFUSED_UNKNOWN_SUBJECT with what *err says already and whom it
  * waits for, when everything else is right. */
-static enum sw_refusal check_waiting(struct sw_arena *arena, const struct sw_registry *registry,
+static enum sw_refusal check_pending(struct sw_arena *arena, const struct sw_registry *registry,
                                      const struct sw_envelope *in, struct sw_event *e,
                                      struct sw_err *err)
 {
@@ -516,7 +516,7 @@ static enum sw_refusal check_waiting(struct sw_arena *arena, const struct sw_reg
         e->value[i] = sw_value_unknown(i);
     for (const struct sw_json *m = in->data == NULL ? NULL : in->data->first;
          m != NULL && r == SW_ACCEPTED; m = m->next)
-        r = read_waiting_field(arena, registry, m, e, err);
+        r = read_pending_field(arena, registry, m, e, err);
     if (!sw_str_starts(in->subject, SW_STR("household/")) &&
         sw_stream_field(e->stream, SW_STR("person"), &i) != NULL)
         e->value[i] = (struct sw_value){.kind = SW_KPERSON, .i = SW_NONE}; /* the subject */
@@ -567,7 +567,7 @@ enum sw_refusal sw_event_read(struct sw_arena *arena, const struct sw_schema *sc
     if (r == SW_ACCEPTED)
         r = sw_event_read_fields(arena, out->stream, registry, in->data, out->value, err);
     if (r == SW_REFUSED_UNKNOWN_SUBJECT)
-        return check_waiting(arena, registry, in, out, err);
+        return check_pending(arena, registry, in, out, err);
     if (r == SW_ACCEPTED && out->has_data)
         r = check_persons(registry, out, person, err);
     if (r == SW_ACCEPTED && out->has_data && !registry->lenient && !is_erased(in))

@@ -7,7 +7,7 @@
 enum { SW_ID_MAX = 256, SW_STRING_MAX = 1000 }; /* bytes */
 
 /* Large enough for any bill, small enough that 50 000 of them fit an int64, and ten digits: a
- * number of eleven is a phone and does not get this far (base/veil.h). */
+ * number of eleven is a phone and does not get this far (base/pseudonym.h). */
 #define SW_FEN_MAX INT64_C(999999999999)
 #define SW_INT_MAX INT64_C(9999999999)
 

@@ -4,7 +4,7 @@
  * Whatever depends on who is registered is left to the daemon. */
 #include "event_internal.h"
 #include <shouwang/base/i18n.h>
-#include <shouwang/base/veil.h>
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/base/yaml_keys.h>
 
 #define INSTANT                                                                                    \

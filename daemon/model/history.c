@@ -165,7 +165,7 @@ static void pack_note(unsigned char record[HEADER], uint64_t key, uint32_t conte
 /* Rooms are such that malloc's pieces are multiples of 32 bytes:
  * what one history outgrew then fits another. Long ones grow in larger steps, since each step
  * copies them to memory nobody has touched for long. */
-static size_t room_of(uint32_t length)
+static size_t capacity_for(uint32_t length)
 {
     size_t step = length < 512 ? 32 : length < 1024 ? 128 : 256;
 
@@ -192,8 +192,8 @@ unsigned char *sw_history_resize(struct sw_history *h, uint32_t length)
         sw_history_free(h);
         return NULL;
     }
-    if (h->bytes == NULL || room_of(length) != room_of(sw_history_length(h)))
-        h->bytes = sw_realloc(h->bytes, room_of(length));
+    if (h->bytes == NULL || capacity_for(length) != capacity_for(sw_history_length(h)))
+        h->bytes = sw_realloc(h->bytes, capacity_for(length));
     memcpy(h->bytes, &length, sizeof(length));
     return h->bytes + AT_RECORDS;
 }
@@ -335,7 +335,7 @@ bool sw_history_is_note(const struct sw_history *h, uint64_t key)
     const unsigned char *record = sw_history_find(h, key);
 
     return record != NULL && record[AT_STREAM] == NO_STREAM && !sw_is_waiting(record) &&
-           !sw_is_trace(record);
+           !sw_is_forwarding(record);
 }
 
 uint32_t sw_history_stream_of(const struct sw_history *h, uint64_t key)
@@ -348,13 +348,14 @@ uint32_t sw_history_stream_of(const struct sw_history *h, uint64_t key)
 /* Whether two records with one key say the same, as far as can be told: what a type that is gone,
  * or somebody who moved away, left behind says nothing. The day counts in a list's row: a program
  * that sends once more may put down when. */
-static bool says_same(const unsigned char *old, const unsigned char *now, size_t stated, bool dated)
+static bool has_same_content(const unsigned char *old, const unsigned char *now, size_t stated,
+                             bool dated)
 {
     const unsigned char *a = sw_content_of(old);
     const unsigned char *b = sw_content_of(now);
     size_t n = sw_length_of(old) - (size_t)(a - old);
 
-    if ((old[AT_STREAM] == NO_STREAM && (sw_note_of(old) == 0 || sw_is_trace(old))) ||
+    if ((old[AT_STREAM] == NO_STREAM && (sw_note_of(old) == 0 || sw_is_forwarding(old))) ||
         (now[AT_STREAM] == NO_STREAM && sw_note_of(now) == 0))
         return true;
     if (old[AT_STREAM] == NO_STREAM && now[AT_STREAM] == NO_STREAM)
@@ -372,7 +373,7 @@ enum sw_recorded sw_history_ask(const struct sw_history *h, uint64_t key, uint32
     if (old == NULL || sw_is_waiting(old))
         return SW_RECORDED;
     pack_note(record, key, content, 0);
-    return says_same(old, record, 0, false) ? SW_RECORDED_REPEAT : SW_RECORDED_REUSED;
+    return has_same_content(old, record, 0, false) ? SW_RECORDED_REPEAT : SW_RECORDED_REUSED;
 }
 
 enum sw_recorded sw_history_note(struct sw_history *h, uint64_t key, uint32_t content)
@@ -387,7 +388,7 @@ enum sw_recorded sw_history_note(struct sw_history *h, uint64_t key, uint32_t co
 }
 
 /* The event that is taken back dies; one that has not come yet will be dead on arrival. */
-static bool take_back(struct sw_history *h, uint64_t key)
+static bool reverse(struct sw_history *h, uint64_t key)
 {
     unsigned char *record = sw_history_find(h, key);
     unsigned char waiting[HEADER];
@@ -410,7 +411,7 @@ void sw_history_retract(struct sw_history *h, uint64_t key)
         return;
     sw_history_remove(h, record);
     if (was_reversed)
-        take_back(h, key);
+        reverse(h, key);
 }
 
 void sw_history_unreverse(struct sw_history *h, uint64_t key)
@@ -419,7 +420,7 @@ void sw_history_unreverse(struct sw_history *h, uint64_t key)
 
     if (record != NULL && sw_is_waiting(record))
         sw_history_remove(h, record);
-    else if (record != NULL && !sw_is_trace(record))
+    else if (record != NULL && !sw_is_forwarding(record))
         record[AT_LENGTH] &= (unsigned char)~DEAD;
 }
 
@@ -437,8 +438,8 @@ enum sw_recorded sw_history_add(struct sw_history *h, const struct sw_event *e)
         pack_note(record, e->key, (uint32_t)e->reverses, 0);
     old = locate(h, record, facts, &place);
     if (old != NULL && !sw_is_waiting(old))
-        return says_same(old, record, e->stream->replaces != SW_REPLACES_NONE ? STATED : 0,
-                         e->is_row)
+        return has_same_content(old, record, e->stream->replaces != SW_REPLACES_NONE ? STATED : 0,
+                                e->is_row)
                    ? SW_RECORDED_REPEAT
                    : SW_RECORDED_REUSED;
     if (sw_history_length(h) + RECORD_MAX > HISTORY_MAX)
@@ -451,7 +452,7 @@ enum sw_recorded sw_history_add(struct sw_history *h, const struct sw_event *e)
         insert_at(h, place, record, length);
     }
     if (e->reverses != 0 && e->reverses != e->key)
-        SW_ASSERT(take_back(h, e->reverses));
+        SW_ASSERT(reverse(h, e->reverses));
     return SW_RECORDED;
 }
 
@@ -513,8 +514,8 @@ bool sw_history_next(const struct sw_stream *st, struct sw_cursor *c)
 void sw_history_facts(const struct sw_history *h, const struct sw_stream *facts, sw_day day,
                       struct sw_value *value, sw_day *until)
 {
-    struct sw_value room[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = SW_FACTS, .buffer = room, .need = UINT64_MAX};
+    struct sw_value buffer[SW_FIELDS_MAX];
+    struct sw_cursor c = {.stream = SW_FACTS, .buffer = buffer, .need = UINT64_MAX};
 
     for (uint32_t i = 0; i < facts->n_fields; i++) {
         value[i] = sw_value_unknown(i);
@@ -523,10 +524,10 @@ void sw_history_facts(const struct sw_history *h, const struct sw_stream *facts,
     sw_history_open(h, &c);
     while (sw_history_next(facts, &c)) {
         for (uint32_t i = 0; i < facts->n_fields; i++) {
-            if (room[i].kind == SW_KUNKNOWN)
+            if (buffer[i].kind == SW_KUNKNOWN)
                 continue;
             if (c.day <= day)
-                value[i] = room[i];
+                value[i] = buffer[i];
             else if (until[i] == SW_DAY_NEVER)
                 until[i] = c.day;
         }
@@ -536,8 +537,8 @@ void sw_history_facts(const struct sw_history *h, const struct sw_stream *facts,
 /* ---- another schema ----------------------------------------------------------------------- */
 
 /* The value of a field under its new declaration; unknown when it has no place there. */
-static struct sw_value carry(const struct sw_field *from, const struct sw_field *to,
-                             struct sw_value v)
+static struct sw_value convert_value(const struct sw_field *from, const struct sw_field *to,
+                                     struct sw_value v)
 {
     if (from->type != to->type || v.kind == SW_KUNKNOWN)
         return sw_value_unknown(0);
@@ -549,7 +550,8 @@ static struct sw_value carry(const struct sw_field *from, const struct sw_field 
     return v;
 }
 
-static const struct sw_stream *stream_there(const struct sw_schema *to, const struct sw_stream *st)
+static const struct sw_stream *matching_stream(const struct sw_schema *to,
+                                               const struct sw_stream *st)
 {
     return st->id == SW_FACTS ? &to->streams[SW_FACTS] : sw_schema_stream(to, st->name);
 }
@@ -568,7 +570,8 @@ static uint32_t convert_record(const unsigned char *record, const struct sw_sche
                           .at = live,
                           .to = live + sw_length_of(record),
                           .stream = st->id};
-    struct sw_event e = {.stream = stream_there(to, st), .key = sw_key_of(record), .value = value};
+    struct sw_event e = {
+        .stream = matching_stream(to, st), .key = sw_key_of(record), .value = value};
     uint8_t flags = sw_replaces_alike(from, to, st->id) ? FLAGS : DEAD;
     uint32_t length;
 
@@ -584,11 +587,12 @@ static uint32_t convert_record(const unsigned char *record, const struct sw_sche
         uint32_t there;
         const struct sw_field *f = sw_stream_field(st, e.stream->fields[i].name, &there);
 
-        value[i] = f == NULL ? sw_value_unknown(0) : carry(f, &e.stream->fields[i], old[there]);
+        value[i] =
+            f == NULL ? sw_value_unknown(0) : convert_value(f, &e.stream->fields[i], old[there]);
     }
     e.day = c.day;
     e.moment = sw_get16(live + AT_MOMENT);
-    e.stated = sw_stated_there(st, live, to);
+    e.stated = sw_convert_stated(st, live, to);
     length = pack(out, &e);
     out[AT_LENGTH] |= record[AT_LENGTH] & flags;
     return length;
@@ -618,5 +622,5 @@ void sw_history_convert(struct sw_history *h, const struct sw_schema *from,
         insert_at(h, place, record, n); /* may grow beyond what more may be added to */
     }
     sw_history_free(&old);
-    sw_history_resettle(h, from, to);
+    sw_history_resolve_converted(h, from, to);
 }

@@ -29,7 +29,7 @@ enum {
     REPLACED = 1 << 7,
     FLAGS = DEAD | REPLACED,
     WAITING = REPLACED,
-    TRACE = FLAGS
+    FORWARDING = FLAGS
 };
 
 /* The bytes begin with their length. */
@@ -93,9 +93,9 @@ static inline bool sw_is_waiting(const unsigned char *record)
     return record[AT_STREAM] == NO_STREAM && (record[AT_LENGTH] & FLAGS) == WAITING;
 }
 
-static inline bool sw_is_trace(const unsigned char *record)
+static inline bool sw_is_forwarding(const unsigned char *record)
 {
-    return record[AT_STREAM] == NO_STREAM && (record[AT_LENGTH] & FLAGS) == TRACE;
+    return record[AT_STREAM] == NO_STREAM && (record[AT_LENGTH] & FLAGS) == FORWARDING;
 }
 
 /* Of a note: some bits of what it said, 0: not known. Of a trace: the person. */

@@ -35,7 +35,7 @@ static void join_area(struct sw_registry *r, uint32_t household, uint32_t area)
 }
 
 /* The area follows from the facts as they stand today, whatever order they came in. */
-static void settle_area(struct sw_registry *r, const struct sw_schema *schema, uint32_t household,
+static void update_area(struct sw_registry *r, const struct sw_schema *schema, uint32_t household,
                         sw_time now, struct sw_changed *changed)
 {
     const struct sw_stream *facts = &schema->streams[SW_FACTS];
@@ -48,7 +48,7 @@ static void settle_area(struct sw_registry *r, const struct sw_schema *schema, u
     area = value[SW_FACT_AREA].kind == SW_KUNKNOWN ? SW_NONE : (uint32_t)value[SW_FACT_AREA].i;
     if (area == r->household[household].area)
         return;
-    changed->settled = true;
+    changed->area_changed = true;
     changed->area = r->household[household].area;
     leave_area(r, household);
     join_area(r, household, area);
@@ -59,7 +59,7 @@ void sw_registry_resettle(struct sw_registry *r, const struct sw_schema *schema,
 {
     *changed = sw_no_change;
     changed->household = household;
-    settle_area(r, schema, household, now, changed);
+    update_area(r, schema, household, now, changed);
 }
 
 /* ---- persons ------------------------------------------------------------------------------ */
@@ -104,15 +104,15 @@ enum { PERSON_HOUSEHOLD };
 static enum sw_recorded record_person(struct sw_change *c, uint32_t household, uint32_t person)
 {
     struct sw_history *h = &c->r->household[household].history;
-    const struct sw_stream *kept = c->schema->persons;
+    const struct sw_stream *facts = c->schema->persons;
     struct sw_event e = c->event;
 
-    if (kept == NULL)
+    if (facts == NULL)
         return sw_history_note(h, c->event.key, c->event.content);
-    e.stream = kept;
-    e.value = SW_ARENA_ARRAY(c->arena, struct sw_value, kept->n_fields);
+    e.stream = facts;
+    e.value = SW_ARENA_ARRAY(c->arena, struct sw_value, facts->n_fields);
     e.value[SW_FACT_PERSON] = (struct sw_value){.kind = SW_KPERSON, .i = person};
-    for (uint32_t i = 1; i < kept->n_fields; i++)
+    for (uint32_t i = 1; i < facts->n_fields; i++)
         e.value[i] = c->event.value[i];
     return sw_history_add(h, &e);
 }
@@ -181,8 +181,8 @@ enum sw_refusal sw_apply_person(struct sw_change *c)
         r->person[person].moment = c->event.moment;
     }
     if (idno.n > 0)
-        sw_person_take_idno(c, person, idno);
-    sw_person_take_told(c, person);
+        sw_person_update_idno(c, person, idno);
+    sw_person_update_details(c, person);
     return SW_ACCEPTED;
 }
 
@@ -223,7 +223,7 @@ static enum sw_refusal merge(struct sw_change *c, uint32_t h)
         leave_household(r, person);
         join_household(r, person, into);
     }
-    c->changed.settled = true;
+    c->changed.area_changed = true;
     c->changed.area = r->household[h].area;
     leave_area(r, h);
     r->household[h].merged_into = into;
@@ -278,7 +278,7 @@ enum sw_refusal sw_apply_household(struct sw_change *c)
     }
     if (sw_may_replace(c->schema, &c->event))
         sw_settle(r, c->schema, &r->household[h].history, &c->event);
-    settle_area(r, c->schema, h, c->now, &c->changed);
+    update_area(r, c->schema, h, c->now, &c->changed);
     c->changed.household = h;
     c->changed.reverses = c->event.reverses;
     return SW_ACCEPTED;

@@ -1,11 +1,11 @@
-/* identity.c - identity numbers of persons, which come here as tokens (base/veil.h).
+/* identity.c - identity numbers of persons, which come here as tokens (base/pseudonym.h).
  *
  * Persons with one number stand in a list of it, in order of arrival: that there are several is for
  * the county to settle, not for us. */
 #include "registry_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
-#include <shouwang/base/veil.h>
+#include <shouwang/base/pseudonym.h>
 
 const char *sw_idno_wrong(struct sw_str token)
 {
@@ -65,7 +65,7 @@ static uint32_t number_of(struct sw_registry *r, struct sw_str token)
     return idno;
 }
 
-void sw_person_take_idno(struct sw_change *c, uint32_t person, struct sw_str token)
+void sw_person_update_idno(struct sw_change *c, uint32_t person, struct sw_str token)
 {
     struct sw_registry *r = c->r;
     struct sw_person *p = &r->person[person];

@@ -10,7 +10,7 @@
 #include "registry_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
-#include <shouwang/base/veil.h>
+#include <shouwang/base/pseudonym.h>
 
 enum { MATCH_BITS = 48, LETTERS = MATCH_BITS / 4 };
 
@@ -88,16 +88,16 @@ bool sw_match_number(struct sw_str letters, uint64_t *hash)
 /* ---- decisions ---------------------------------------------------------------------------- */
 
 /* Where the decision about `told` is, or would be. */
-static uint32_t place_of(const struct sw_registry *r, uint64_t told)
+static uint32_t place_of(const struct sw_registry *r, uint64_t identity_hash)
 {
-    return (uint32_t)SW_FIRST(struct sw_match, told, r->match, r->matches, told);
+    return (uint32_t)SW_FIRST(struct sw_match, identity_hash, r->match, r->matches, identity_hash);
 }
 
-const struct sw_match *sw_match_find(const struct sw_registry *r, uint64_t told)
+const struct sw_match *sw_match_find(const struct sw_registry *r, uint64_t identity_hash)
 {
-    uint32_t at = place_of(r, told);
+    uint32_t at = place_of(r, identity_hash);
 
-    return at < r->matches && r->match[at].told == told ? &r->match[at] : NULL;
+    return at < r->matches && r->match[at].identity_hash == identity_hash ? &r->match[at] : NULL;
 }
 
 const struct sw_match *sw_match_of_number(const struct sw_registry *r, struct sw_str token)
@@ -115,9 +115,9 @@ static bool is_newer(const struct sw_match *a, const struct sw_match *b)
 
 static void decide(struct sw_registry *r, const struct sw_match *m)
 {
-    uint32_t at = place_of(r, m->told);
+    uint32_t at = place_of(r, m->identity_hash);
 
-    if (at < r->matches && r->match[at].told == m->told) {
+    if (at < r->matches && r->match[at].identity_hash == m->identity_hash) {
         if (is_newer(m, &r->match[at]))
             r->match[at] = *m;
         return;
@@ -144,7 +144,7 @@ enum sw_refusal sw_apply_match(struct sw_change *c)
     struct sw_str idno;
     enum sw_refusal rc;
 
-    if (!sw_match_number(c->id, &m.told)) {
+    if (!sw_match_number(c->id, &m.identity_hash)) {
         sw_fail(c->err, SW_EINVALID,
                 _("the subject of registry.match must be match/ID with the 12 letters that the "
                   "list of mismatches shows"));
@@ -160,12 +160,12 @@ enum sw_refusal sw_apply_match(struct sw_change *c)
     m.person = sw_change_text_number(c, MATCH_PERSON);
     m.by = sw_change_text_number(c, MATCH_BY);
     m.reason = sw_change_text_number(c, MATCH_REASON);
-    c->changed.match = m.told;
+    c->changed.match = m.identity_hash;
     decide(c->r, &m);
     if (idno.n == 0 || !accepts)
         return SW_ACCEPTED;
     c->changed.idno = idno;
-    m.told = number_key(c->r, idno);
+    m.identity_hash = number_key(c->r, idno);
     decide(c->r, &m);
     return SW_ACCEPTED;
 }
@@ -177,7 +177,7 @@ static bool is_older(const struct sw_change *c, sw_day day, uint16_t moment)
     return c->event.day < day || (c->event.day == day && c->event.moment < moment);
 }
 
-void sw_person_take_told(struct sw_change *c, uint32_t person)
+void sw_person_update_details(struct sw_change *c, uint32_t person)
 {
     struct sw_person *p = &c->r->person[person];
     struct sw_str shown;
@@ -204,11 +204,11 @@ void sw_person_take_told(struct sw_change *c, uint32_t person)
 
 enum sw_fit sw_name_fits(const struct sw_registry *r, uint32_t person, const struct sw_who *who)
 {
-    uint64_t told = sw_name_hash(r, who->name);
+    uint64_t name = sw_name_hash(r, who->name);
 
-    if (told == 0 || r->person[person].name == 0)
+    if (name == 0 || r->person[person].name == 0)
         return SW_FIT_UNKNOWN;
-    return told == r->person[person].name ? SW_FITS : SW_FIT_NOT;
+    return name == r->person[person].name ? SW_FITS : SW_FIT_NOT;
 }
 
 enum sw_fit sw_birth_fits(const struct sw_registry *r, uint32_t person, const struct sw_who *who)
@@ -306,7 +306,7 @@ static enum sw_refusal find_by_name(struct sw_str token, struct sw_event *e, str
 static bool find_decided(const struct sw_registry *r, struct sw_event *e, uint32_t *person,
                          enum sw_refusal *rc, struct sw_err *err)
 {
-    const struct sw_match *m = r->matches == 0 ? NULL : sw_match_find(r, e->told);
+    const struct sw_match *m = r->matches == 0 ? NULL : sw_match_find(r, e->identity_hash);
     struct sw_str id;
 
     if (m == NULL || m->person == SW_NONE)
@@ -331,8 +331,8 @@ bool sw_find_person(const struct sw_registry *r, const struct sw_envelope *in, s
     if (by_name)
         who.name = id;
     if (by_idno || by_name || who.name.n > 0 || who.has_birth)
-        e->told = sw_told_of(r, in->subject, &who);
-    if (e->told != 0 && find_decided(r, e, person, rc, err))
+        e->identity_hash = sw_told_of(r, in->subject, &who);
+    if (e->identity_hash != 0 && find_decided(r, e, person, rc, err))
         return true;
     if (by_idno) {
         *rc = find_by_idno(r, id, &who, e, person, err);

@@ -129,9 +129,9 @@ static bool mark(unsigned char *record, bool replaced)
 
 /* The statement that stands among those that compete with `one`; NULL: none, or none that a whole
  * list drawn up at `since` leaves. */
-static unsigned char *standing(const struct sw_schema *s, const struct sw_stream *st,
-                               const struct sw_history *h, const struct statement *one,
-                               uint32_t since)
+static unsigned char *find_effective(const struct sw_schema *s, const struct sw_stream *st,
+                                     const struct sw_history *h, const struct statement *one,
+                                     uint32_t since)
 {
     struct statement other;
     unsigned char *best = NULL;
@@ -149,11 +149,11 @@ static unsigned char *standing(const struct sw_schema *s, const struct sw_stream
 }
 
 /* Marks the competitors of `one`; *others: another record's mark changed. */
-static bool settle(const struct sw_schema *s, const struct sw_stream *st,
-                   const struct sw_history *h, const struct statement *one, uint32_t since,
-                   bool *others)
+static bool resolve(const struct sw_schema *s, const struct sw_stream *st,
+                    const struct sw_history *h, const struct statement *one, uint32_t since,
+                    bool *others)
 {
-    unsigned char *best = standing(s, st, h, one, since);
+    unsigned char *best = find_effective(s, st, h, one, since);
     struct statement other;
     bool changed = false;
 
@@ -192,7 +192,7 @@ static bool is_of(const struct sw_full_list *l, uint32_t stream, sw_day period)
 }
 
 /* The list itself, SW_NONE: it is not known. */
-static uint32_t find_roll(const struct sw_registry *r, uint32_t stream, sw_day period,
+static uint32_t find_list(const struct sw_registry *r, uint32_t stream, sw_day period,
                           uint32_t stated)
 {
     uint32_t i = place_of(r, stream, period, stated);
@@ -213,7 +213,7 @@ static uint32_t listed_since(const struct sw_registry *r, uint32_t stream, sw_da
                : 0;
 }
 
-static void remove_rolls(struct sw_registry *r, uint32_t from, uint32_t n)
+static void remove_lists(struct sw_registry *r, uint32_t from, uint32_t n)
 {
     memmove(r->full_list + from, r->full_list + from + n,
             (r->full_lists - from - n) * sizeof(*r->full_list));
@@ -221,12 +221,12 @@ static void remove_rolls(struct sw_registry *r, uint32_t from, uint32_t n)
 }
 
 /* A list that is whole takes the place of all that were drawn up before it. */
-static uint32_t become_whole(struct sw_registry *r, uint32_t i)
+static uint32_t mark_complete(struct sw_registry *r, uint32_t i)
 {
     uint32_t first = place_of(r, r->full_list[i].stream, r->full_list[i].period, 0);
 
     r->full_list[i].whole = true;
-    remove_rolls(r, first, i - first);
+    remove_lists(r, first, i - first);
     return first;
 }
 
@@ -259,7 +259,7 @@ static uint32_t count_all(const struct sw_registry *r, const struct sw_schema *s
 }
 
 /* A place for a list that was not known. */
-static void open_roll(struct sw_registry *r, uint32_t i, struct sw_full_list full_list)
+static void insert_list(struct sw_registry *r, uint32_t i, struct sw_full_list full_list)
 {
     r->full_list =
         sw_grow(r->full_list, &r->full_list_cap, r->full_lists + 1, sizeof(*r->full_list));
@@ -269,34 +269,34 @@ static void open_roll(struct sw_registry *r, uint32_t i, struct sw_full_list ful
 }
 
 uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
-                            const struct sw_batch_told *told, uint32_t needed, uint32_t parked,
+                            const struct sw_batch_told *batch, uint32_t needed, uint32_t pending,
                             bool *news)
 {
-    const struct sw_stream *st = told->full_list;
-    sw_day period = sw_period_start(s, st, told->day);
-    uint32_t i = find_roll(r, st->id, period, told->stated);
+    const struct sw_stream *st = batch->full_list;
+    sw_day period = sw_period_start(s, st, batch->day);
+    uint32_t i = find_list(r, st->id, period, batch->stated);
     struct sw_full_list *l;
 
     *news = false;
-    if (told->stated < listed_since(r, st->id, period))
+    if (batch->stated < listed_since(r, st->id, period))
         return SW_NONE; /* a newer one is whole already */
     if (i == SW_NONE) {
-        i = place_of(r, st->id, period, told->stated);
-        open_roll(
+        i = place_of(r, st->id, period, batch->stated);
+        insert_list(
             r, i,
             (struct sw_full_list){.stream = st->id,
                                   .period = period,
-                                  .stated = told->stated,
+                                  .stated = batch->stated,
                                   .needed = UINT32_MAX,
-                                  .arrived = parked + count_all(r, s, st, period, told->stated)});
+                                  .arrived = pending + count_all(r, s, st, period, batch->stated)});
     }
     l = &r->full_list[i];
     if (needed >= l->needed)
         return SW_NONE; /* closed again, with as many rows */
     l->needed = needed;
-    l->rows = told->rows > needed ? told->rows : needed;
+    l->rows = batch->rows > needed ? batch->rows : needed;
     *news = true;
-    return !l->whole && l->arrived >= needed ? become_whole(r, i) : SW_NONE;
+    return !l->whole && l->arrived >= needed ? mark_complete(r, i) : SW_NONE;
 }
 
 uint32_t sw_full_list_arrived(struct sw_registry *r, const struct sw_schema *s,
@@ -305,29 +305,29 @@ uint32_t sw_full_list_arrived(struct sw_registry *r, const struct sw_schema *s,
     uint32_t i = SW_NONE;
 
     if (r->full_lists > 0 && e->has_data)
-        i = find_roll(r, e->stream->id, sw_period_start(s, e->stream, e->day), e->stated);
+        i = find_list(r, e->stream->id, sw_period_start(s, e->stream, e->day), e->stated);
     if (i == SW_NONE)
         return SW_NONE;
     r->full_list[i].arrived++;
     return !r->full_list[i].whole && r->full_list[i].arrived >= r->full_list[i].needed
-               ? become_whole(r, i)
+               ? mark_complete(r, i)
                : SW_NONE;
 }
 
 uint32_t sw_full_list_rows(const struct sw_registry *r, const struct sw_schema *s,
-                           const struct sw_batch_told *told)
+                           const struct sw_batch_told *batch)
 {
-    uint32_t i = find_roll(r, told->full_list->id, sw_period_start(s, told->full_list, told->day),
-                           told->stated);
+    uint32_t i = find_list(r, batch->full_list->id,
+                           sw_period_start(s, batch->full_list, batch->day), batch->stated);
 
     return i == SW_NONE ? SW_NONE : r->full_list[i].arrived;
 }
 
 struct sw_full_list sw_full_list_in_force(const struct sw_registry *r, const struct sw_schema *s,
-                                          const struct sw_batch_told *told)
+                                          const struct sw_batch_told *batch)
 {
-    const struct sw_stream *st = told->full_list;
-    sw_day period = st == NULL ? 0 : sw_period_start(s, st, told->day);
+    const struct sw_stream *st = batch->full_list;
+    sw_day period = st == NULL ? 0 : sw_period_start(s, st, batch->day);
 
     if (st == NULL || listed_since(r, st->id, period) == 0)
         return (struct sw_full_list){.whole = false};
@@ -337,7 +337,7 @@ struct sw_full_list sw_full_list_in_force(const struct sw_registry *r, const str
 bool sw_full_list_retract(struct sw_registry *r, const struct sw_stream *st, sw_day period,
                           uint32_t stated, const struct sw_full_list *before)
 {
-    uint32_t i = find_roll(r, st->id, period, stated);
+    uint32_t i = find_list(r, st->id, period, stated);
 
     if (i == SW_NONE)
         return false;
@@ -345,7 +345,7 @@ bool sw_full_list_retract(struct sw_registry *r, const struct sw_stream *st, sw_
         r->full_list[i] = *before;
         r->full_list[i].stream = (uint16_t)st->id; /* the schema may have been renumbered */
     } else {
-        remove_rolls(r, i, 1);
+        remove_lists(r, i, 1);
     }
     return true;
 }
@@ -361,7 +361,8 @@ bool sw_full_list_sweep(const struct sw_schema *s, const struct sw_full_list *fu
         if (sw_has_flag(p, FLAGS) || sw_stated_of(p) >= full_list->stated)
             continue;
         read_statement(s, st, p, &one);
-        if (one.period == full_list->period && standing(s, st, h, &one, full_list->stated) == NULL)
+        if (one.period == full_list->period &&
+            find_effective(s, st, h, &one, full_list->stated) == NULL)
             changed |= mark(p, true);
     }
     return changed;
@@ -401,7 +402,7 @@ struct sw_settled sw_settle(const struct sw_registry *r, const struct sw_schema 
         if (st == NULL || st->replaces == SW_REPLACES_NONE)
             continue;
         read_statement(s, st, record, &one);
-        settle(s, st, h, &one, listed_since(r, st->id, one.period), &others);
+        resolve(s, st, h, &one, listed_since(r, st->id, one.period), &others);
         out.replaced |= i == 0 && others;
         if (i == 0 && (others || !sw_has_flag(record, FLAGS)))
             out.silent = false;
@@ -420,7 +421,7 @@ bool sw_settle_stream(const struct sw_registry *r, const struct sw_schema *s,
         return false;
     for (unsigned char *p = next_record(h, st, NULL); p != NULL; p = next_record(h, st, p)) {
         read_statement(s, st, p, &one);
-        changed |= settle(s, st, h, &one, listed_since(r, st->id, one.period), &others);
+        changed |= resolve(s, st, h, &one, listed_since(r, st->id, one.period), &others);
     }
     return changed;
 }
@@ -462,8 +463,8 @@ bool sw_replaces_alike(const struct sw_schema *from, const struct sw_schema *to,
            from->periods[a->period].day == to->periods[b->period].day;
 }
 
-uint32_t sw_stated_there(const struct sw_stream *from, const unsigned char *record,
-                         const struct sw_schema *to)
+uint32_t sw_convert_stated(const struct sw_stream *from, const unsigned char *record,
+                           const struct sw_schema *to)
 {
     sw_time at;
 
@@ -474,8 +475,8 @@ uint32_t sw_stated_there(const struct sw_stream *from, const unsigned char *reco
     return (uint32_t)(at / SW_SECOND);
 }
 
-void sw_history_resettle(struct sw_history *h, const struct sw_schema *from,
-                         const struct sw_schema *to)
+void sw_history_resolve_converted(struct sw_history *h, const struct sw_schema *from,
+                                  const struct sw_schema *to)
 {
     for (size_t i = 1; to->any_replaces && i < to->n_streams; i++) {
         const struct sw_stream *st = &to->streams[i];
@@ -488,7 +489,7 @@ void sw_history_resettle(struct sw_history *h, const struct sw_schema *from,
             continue;
         for (unsigned char *p = next_record(h, st, NULL); p != NULL; p = next_record(h, st, p)) {
             read_statement(to, st, p, &one);
-            settle(to, st, h, &one, 0, &others);
+            resolve(to, st, h, &one, 0, &others);
         }
     }
 }
@@ -510,7 +511,7 @@ void sw_full_lists_convert(struct sw_registry *r, const struct sw_schema *from,
             continue;
         old[i].stream = st->id;
         at = place_of(r, st->id, old[i].period, old[i].stated);
-        open_roll(r, at, old[i]);
+        insert_list(r, at, old[i]);
     }
     free(old);
 }

@@ -71,7 +71,8 @@ static struct sw_str shares_source(const struct sw_schema *s, const struct sw_fe
 }
 
 /* Why the feed cannot be given this type; NULL: it can. */
-static const char *against(const struct sw_schema *s, const struct sw_feed *f, struct sw_str type)
+static const char *type_objection(const struct sw_schema *s, const struct sw_feed *f,
+                                  struct sw_str type)
 {
     const struct sw_stream *st = sw_schema_stream(s, type);
 
@@ -98,7 +99,7 @@ static void check_feed(const struct sw_schema *s, const struct sw_feed *f,
                     _("source: %.*s has it too, and each could take back the other's events"),
                     SW_STR_ARG(other));
     for (const struct sw_yaml *y = first_of(f->types); y != NULL; y = y->next) {
-        const char *why = against(s, f, y->text);
+        const char *why = type_objection(s, f, y->text);
 
         if (why != NULL)
             sw_diag_add(diag, SW_ERROR, y->at, "%.*s: %s", SW_STR_ARG(y->text), why);
@@ -177,10 +178,10 @@ static bool has_area(const struct sw_registry *r, const struct sw_feed *f, uint3
 }
 
 /* What a feed said of people who have moved away since, it can still repeat and take back. */
-static bool reaches(const struct sw_registry *r, const struct sw_feed *f,
-                    const struct sw_envelope *in)
+static bool is_in_feed_areas(const struct sw_registry *r, const struct sw_feed *f,
+                             const struct sw_envelope *in)
 {
-    struct sw_str said = in->data == NULL && in->reverses.n > 0 ? in->reverses : in->id;
+    struct sw_str id = in->data == NULL && in->reverses.n > 0 ? in->reverses : in->id;
     struct sw_str code;
     uint32_t h;
 
@@ -189,12 +190,12 @@ static bool reaches(const struct sw_registry *r, const struct sw_feed *f,
     h = household_of(r, in);
     return h != SW_NONE &&
            (has_area(r, f, r->household[h].area) ||
-            sw_history_has(&r->household[h].history, sw_event_key(r, in->source, said)));
+            sw_history_has(&r->household[h].history, sw_event_key(r, in->source, id)));
 }
 
 /* A heartbeat, or the end of a batch. A whole list takes away what it has not, anywhere. */
-static enum sw_refusal may_speak_for(const struct sw_feed *f, const struct sw_envelope *in,
-                                     struct sw_err *err)
+static enum sw_refusal check_feed_event(const struct sw_feed *f, const struct sw_envelope *in,
+                                        struct sw_err *err)
 {
     struct sw_str name;
 
@@ -225,14 +226,14 @@ enum sw_refusal sw_feed_may(const struct sw_schema *s, const struct sw_registry 
     }
     if (sw_str_is(in->type, SW_HEARTBEAT) || sw_str_is(in->type, SW_BATCH_CLOSED) ||
         (sw_str_is(in->type, SW_WARNING_UNMATCHED) && reports_warnings(s, f)))
-        return may_speak_for(f, in, err);
+        return check_feed_event(f, in, err);
     if (!has_type(f, st, in->type)) {
         sw_fail(err, SW_EINVALID,
                 _("%.*s is none of the types that %.*s reports (feeds: in schema.yaml)"),
                 SW_STR_ARG(in->type), SW_STR_ARG(f->name));
         return SW_REFUSED_FOREIGN_TYPE;
     }
-    if (f->areas == NULL || reaches(r, f, in))
+    if (f->areas == NULL || is_in_feed_areas(r, f, in))
         return SW_ACCEPTED;
     /* Who is not registered is not waited for: they may turn out to live anywhere. One text for
      * both, so that nobody learns who is registered elsewhere. */

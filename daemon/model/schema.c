@@ -269,13 +269,13 @@ static void list_household_fields(struct loader *l, const struct sw_yaml *declar
 static void list_person_fields(struct loader *l)
 {
     struct sw_schema *s = l->s;
-    uint32_t kept = s->persons == NULL ? 1 : s->persons->n_fields;
+    uint32_t declared = s->persons == NULL ? 1 : s->persons->n_fields;
     struct sw_field *f =
-        SW_ARENA_ARRAY(&s->arena, struct sw_field, kept + SW_COUNTOF(person_others));
+        SW_ARENA_ARRAY(&s->arena, struct sw_field, declared + SW_COUNTOF(person_others));
     uint32_t n = 0;
 
     f[n++] = person_household;
-    while (n < kept) {
+    while (n < declared) {
         f[n] = s->persons->fields[n];
         n++;
     }

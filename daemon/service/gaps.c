@@ -13,7 +13,7 @@ enum {
     GAPS_MAX = 4096 /* of one feed; a number that would make one more stays missing */
 };
 
-/* One of eleven digits could be a phone, and none is kept (base/veil.h). */
+/* One of eleven digits could be a phone, and none is kept (base/pseudonym.h). */
 #define NUMBER_MAX INT64_C(9999999999)
 
 static struct gaps *find(const struct sw_service *p, struct sw_str feed, struct sw_str publisher)

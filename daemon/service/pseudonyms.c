@@ -2,7 +2,7 @@
  *
  * Every text from outside passes here before anything else reads it. So the engine, the log and all
  * that follows from them (snapshot, cases, queue, refused inputs, answers, our own log lines) know
- * tokens only (base/veil.h), and replaying the log needs no key and no second look. */
+ * tokens only (base/pseudonym.h), and replaying the log needs no key and no second look. */
 #include "service_internal.h"
 #include <shouwang/base/crypt.h>
 
@@ -61,7 +61,7 @@ struct sw_str sw_service_veiled(struct sw_service *p, enum sw_veil_for what, str
 {
     struct sparing sparing = {p, what, text};
     sw_time now = p->conf.hooks.now(p->conf.hooks.ctx);
-    struct sw_veil veil = {
+    struct sw_pseudonymiser veil = {
         .key = p->lease.key, .spare = may_stay, .of_person = is_of_person, .ctx = &sparing};
     struct sw_buf out = {0};
 

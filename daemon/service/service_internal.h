@@ -3,8 +3,8 @@
 #define STORE_PART_INTERNAL_H
 
 #include <ev.h>
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/base/ranges.h>
-#include <shouwang/base/veil.h>
 #include <shouwang/service/service.h>
 
 enum { PIPELINE = 2 }; /* batches with the writer: one being committed, one waiting its turn */

@@ -1,7 +1,7 @@
 /* base_veil.c - identity numbers by the standard's own examples and by changing each digit; and
  * texts without them, whatever is around a number. */
 #include "../tap.h"
-#include <shouwang/base/veil.h>
+#include <shouwang/base/pseudonym.h>
 
 static sw_day today(void)
 {
@@ -113,7 +113,7 @@ static const char *veiled(const char *text)
 {
     static char room[2000];
     static char own[] = "13800138001";
-    struct sw_veil v = {{1, 2}, sw_day_of(2026, 11, 21), spare_phone, is_person, own};
+    struct sw_pseudonymiser v = {{1, 2}, sw_day_of(2026, 11, 21), spare_phone, is_person, own};
     struct sw_buf out = {0};
 
     if (!sw_veil(&v, sw_str(text), &out))

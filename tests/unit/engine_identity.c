@@ -7,7 +7,7 @@
 #include "ruleset_help.h"
 #include "snapshot_help.h"
 #include <shouwang/base/mem.h>
-#include <shouwang/base/veil.h>
+#include <shouwang/base/pseudonym.h>
 
 enum { COUNTIES = 300, PERSONS = 6, NUMBERS = 8, NAMES = 4, STORY = 40, TEXT = 600 };
 
@@ -36,7 +36,7 @@ static bool always(void *ctx)
 
 static struct sw_str veiled(const char *text, struct sw_buf *out)
 {
-    struct sw_veil v = {.key = {1, 2}, .today = 20778, .of_person = always, .ctx = out};
+    struct sw_pseudonymiser v = {.key = {1, 2}, .today = 20778, .of_person = always, .ctx = out};
 
     if (strstr(text, "registry.person") == NULL)
         v.of_person = NULL;

@@ -3,7 +3,7 @@
 #define TESTS_MODEL_HELP_H
 
 #include "../tap.h"
-#include <shouwang/base/veil.h>
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/model/registry.h>
 
 static const char small_schema[] =
@@ -60,7 +60,7 @@ static inline bool spare_cadre(void *ctx, const struct sw_veil_found *f)
 static inline enum sw_refusal offer(struct county *c, const char *type, const char *subject,
                                     const char *data, const char *more)
 {
-    const struct sw_veil veil = {
+    const struct sw_pseudonymiser veil = {
         .key = {1, 2}, .today = 20778 /* 2026-11-21 */, .spare = spare_cadre, .ctx = &type};
     struct sw_buf text = {0};
     struct sw_buf veiled = {0};

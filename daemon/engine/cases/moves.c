@@ -41,11 +41,11 @@ void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c)
     const struct sw_household *household = e->registry.household;
 
     /* rules about areas count who lives there */
-    if (c->settled)
+    if (c->area_changed)
         sw_around_due(e, c->area, NULL, NOT_GONE);
-    if (c->settled || c->left != SW_NONE)
+    if (c->area_changed || c->left != SW_NONE)
         sw_around_due(e, household[c->household].area, NULL, NOT_GONE);
-    if (c->settled && !c->merged)
+    if (c->area_changed && !c->merged)
         sw_case_move(e, c->household);
     if (c->left == SW_NONE)
         return;

@@ -11,7 +11,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
-#include <shouwang/base/veil.h>
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/model/rights.h>
 #include <stdlib.h>
 
@@ -202,7 +202,7 @@ enum sw_verdict sw_park(struct sw_engine *e, struct sw_str body, const struct sw
         .body = sw_str_dup(body),
         .key = ev->key,
         .subject = subject,
-        .told = ev->told,
+        .told = ev->identity_hash,
         .arrived = e->now,
         .n = (uint32_t)body.n,
     };

@@ -6,7 +6,7 @@
 #include "engine/lists/cells.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
-#include <shouwang/base/veil.h>
+#include <shouwang/base/pseudonym.h>
 #include <stdlib.h>
 
 enum { CANDIDATES_SHOWN = 5 };

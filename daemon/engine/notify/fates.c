@@ -2,8 +2,8 @@
  * word is news, and what follows for the number and the case. */
 #include "engine/rooms.h"
 #include <shouwang/base/i18n.h>
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/base/veil.h>
 
 enum { EARLY_MAX = 10000 }; /* an account that others use, too, has receipts without end */
 

@@ -145,7 +145,7 @@ struct sw_event {
     const char *missing_kind;
     struct sw_str missing;
     /* sw_told_of() of the personal details, the key of a match decision; 0 if there are none */
-    uint64_t told;
+    uint64_t identity_hash;
     enum sw_doubt doubt;
     uint32_t differs_from; /* for SW_DOUBT_DIFFERS, the index of the registered person */
 };

@@ -46,7 +46,8 @@ struct sw_person {
 /* A match decision: the county's ruling on which person some personal details refer to.
  * sw_registry.match is sorted by identity_hash. */
 struct sw_match {
-    uint64_t told;       /* sw_told_of() of the details, or the hash of an identity number alone */
+    uint64_t
+        identity_hash;   /* sw_told_of() of the details, or the hash of an identity number alone */
     uint64_t key;        /* key of the event that made the decision */
     uint32_t person;     /* text id of the person's id; SW_NONE if the match was declined */
     uint32_t by, reason; /* text ids; `reason` is SW_NONE if none was given */
@@ -188,7 +189,7 @@ struct sw_changed {
     uint32_t household; /* the household with changed facts or members, or SW_NONE */
     uint32_t left;      /* the household that a person left or that was merged away, or SW_NONE */
     bool merged;        /* `left` was merged into `household` */
-    bool settled;       /* a household moved to another area, or left its area in a merge */
+    bool area_changed;  /* a household moved to another area, or left its area in a merge */
     uint32_t area;      /* if area_changed is set: the previous area, or SW_NONE */
     uint32_t recoded;   /* an area with a new code, name or parent as of today, or SW_NONE */
     uint64_t reverses;  /* key of the event that a registry.household event reversed, or 0 */
@@ -266,7 +267,7 @@ struct sw_str sw_import_mark(struct sw_str event, const char *id, struct sw_buf 
 bool sw_match_number(struct sw_str letters, uint64_t *hash);
 /* Returns the match decision for an identity hash, or NULL. The pointer is valid until the next
  * decision is added. */
-const struct sw_match *sw_match_find(const struct sw_registry *r, uint64_t told);
+const struct sw_match *sw_match_find(const struct sw_registry *r, uint64_t identity_hash);
 /* Returns the match decision that links the token of an identity number to a person, or NULL. */
 const struct sw_match *sw_match_of_number(const struct sw_registry *r, struct sw_str token);
 /* Returns a non-zero hash of a name's token, or 0 if `token` is not the token of a name. */

@@ -51,7 +51,7 @@ bool sw_settle_stream(const struct sw_registry *r, const struct sw_schema *s,
  * the list is new or now needs fewer rows. Returns the list's index if it has just become complete,
  * and SW_NONE otherwise. The index is valid until the lists next change. */
 uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
-                            const struct sw_batch_told *told, uint32_t needed, uint32_t parked,
+                            const struct sw_batch_told *batch, uint32_t needed, uint32_t pending,
                             bool *news);
 /* Counts a recorded or pending row towards the closed list it belongs to, if any. Returns the
  * list's index if it has just become complete, and SW_NONE otherwise. */
@@ -60,11 +60,11 @@ uint32_t sw_full_list_arrived(struct sw_registry *r, const struct sw_schema *s,
 /* Returns how many rows of a closed list have arrived, or SW_NONE if a newer list has superseded
  * it. */
 uint32_t sw_full_list_rows(const struct sw_registry *r, const struct sw_schema *s,
-                           const struct sw_batch_told *told);
+                           const struct sw_batch_told *batch);
 /* Returns a copy of the complete list that is in force for the period of a batch. The result is all
  * zero if there is none, or if the batch is not a full list. */
 struct sw_full_list sw_full_list_in_force(const struct sw_registry *r, const struct sw_schema *s,
-                                          const struct sw_batch_told *told);
+                                          const struct sw_batch_told *batch);
 /* Removes a list. If it was complete, `before` (from sw_full_list_in_force()) takes its place.
  * Returns false if the list is unknown. The caller must then call sw_settle_stream() on every
  * history. */

@@ -10,8 +10,8 @@
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/name.h>
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/base/veil.h>
 
 enum {
     LONG = 15,       /* digits that are veiled whatever they are */
@@ -26,7 +26,7 @@ static const char *const fault_words[SW_IDNO_FAULTS] = {
 };
 
 struct scan {
-    const struct sw_veil *v;
+    const struct sw_pseudonymiser *v;
     struct sw_str in;
     struct sw_buf *out;
     size_t at, copied;       /* [0, copied) is in `out` already */
@@ -221,7 +221,7 @@ static bool is_fraction(const struct scan *s)
            s->in.p[at - 2] <= '9';
 }
 
-static bool is_spared(const struct scan *s, const struct run *r, const char *phone)
+static bool is_exempt(const struct scan *s, const struct run *r, const char *phone)
 {
     struct sw_veil_found f = {.key = s->key, .phone = {phone, PHONE}};
 
@@ -243,7 +243,7 @@ static void take_digits(struct scan *s)
     phone = is_idno ? NULL : phone_in(&r);
     if (phone == NULL && !is_idno && grouped_phone(s, &r))
         phone = r.digit;
-    if (is_fraction(s) || (phone != NULL && is_spared(s, &r, phone)) ||
+    if (is_fraction(s) || (phone != NULL && is_exempt(s, &r, phone)) ||
         (phone == NULL && r.n < LONG && !is_idno))
         s->at = r.end;
     else
@@ -419,16 +419,16 @@ static bool holds_number(struct sw_str bytes)
 static bool holds_word(struct sw_str text)
 {
     static const char words[2][5] = {"idno", "name"};
-    static const unsigned char letter[2][256] = {{['i'] = 1, ['d'] = 2, ['n'] = 3, ['o'] = 4},
-                                                 {['n'] = 1, ['a'] = 2, ['m'] = 3, ['e'] = 4}};
-    enum { LETTERS = 4 };
+    static const unsigned char position[2][256] = {{['i'] = 1, ['d'] = 2, ['n'] = 3, ['o'] = 4},
+                                                   {['n'] = 1, ['a'] = 2, ['m'] = 3, ['e'] = 4}};
+    enum { WORD_LENGTH = 4 };
 
-    for (size_t at = LETTERS - 1; at < text.n; at += LETTERS) {
+    for (size_t at = WORD_LENGTH - 1; at < text.n; at += WORD_LENGTH) {
         for (size_t w = 0; w < SW_COUNTOF(words); w++) {
-            unsigned char l = letter[w][(unsigned char)text.p[at]];
+            unsigned char l = position[w][(unsigned char)text.p[at]];
 
-            if (l > 0 && at + LETTERS - l < text.n &&
-                memcmp(text.p + at + 1 - l, words[w], LETTERS) == 0)
+            if (l > 0 && at + WORD_LENGTH - l < text.n &&
+                memcmp(text.p + at + 1 - l, words[w], WORD_LENGTH) == 0)
                 return true;
         }
     }
@@ -474,7 +474,7 @@ static bool may_hold(struct sw_str text)
                           holds_wide(text) || holds_word(text) || holds_run(text));
 }
 
-bool sw_veil(const struct sw_veil *v, struct sw_str text, struct sw_buf *out)
+bool sw_veil(const struct sw_pseudonymiser *v, struct sw_str text, struct sw_buf *out)
 {
     struct scan s = {.v = v, .in = text, .out = out};
     size_t length;
@@ -498,7 +498,7 @@ bool sw_veil(const struct sw_veil *v, struct sw_str text, struct sw_buf *out)
 /* ---- reading tokens ----------------------------------------------------------------------- */
 
 /* What stands behind the letters of a token that begins like this; false: it is none. */
-static bool behind_hash(struct sw_str s, const char *kind, struct sw_str *rest)
+static bool strip_hash(struct sw_str s, const char *kind, struct sw_str *rest)
 {
     struct sw_str head = sw_str(kind);
     size_t end = head.n + 1 + (size_t)HASH * 2;
@@ -524,7 +524,7 @@ bool sw_veil_idno(struct sw_str s, enum sw_idno_fault *fault)
     struct sw_str rest;
 
     for (size_t f = 0; f < SW_IDNO_FAULTS; f++) {
-        if (behind_hash(s, fault_words[f], &rest)) {
+        if (strip_hash(s, fault_words[f], &rest)) {
             *fault = (enum sw_idno_fault)f;
             return f == SW_IDNO_GOOD ? is_tail(rest) : rest.n == 0;
         }
@@ -537,7 +537,7 @@ bool sw_veil_name(struct sw_str s, struct sw_str *shown)
     struct sw_str rest;
     size_t at = 0;
 
-    if (!behind_hash(s, "name", &rest) || rest.n < 2 || rest.p[0] != '~' ||
+    if (!strip_hash(s, "name", &rest) || rest.n < 2 || rest.p[0] != '~' ||
         rest.p[rest.n - 1] != '*')
         return false;
     *shown = sw_str_sub(rest, 1, rest.n);
@@ -555,5 +555,5 @@ bool sw_veil_is_token(struct sw_str s)
     struct sw_str rest;
 
     return sw_veil_name(s, &rest) || sw_veil_idno(s, &fault) ||
-           (behind_hash(s, "tel", &rest) && is_tail(rest));
+           (strip_hash(s, "tel", &rest) && is_tail(rest));
 }

@@ -10,8 +10,8 @@
  *     阿卜杜拉·买买提     name~bhdoapmkfcnjgeilmbdpahco~阿*  normalised first (base/name.h)
  *
  * A token never has more than four digits in a row, so pseudonymising twice changes nothing. */
-#ifndef SHOUWANG_BASE_VEIL_H
-#define SHOUWANG_BASE_VEIL_H
+#ifndef SHOUWANG_BASE_PSEUDONYM_H
+#define SHOUWANG_BASE_PSEUDONYM_H
 
 #include <shouwang/base/buf.h>
 #include <shouwang/base/hash.h>
@@ -32,7 +32,7 @@ struct sw_veil_found {
     bool is_last; /* the number is at the end of its string or of the text */
 };
 
-struct sw_veil {
+struct sw_pseudonymiser {
     struct sw_hash_key key;
     sw_day today; /* a date of birth after this day makes an identity number invalid */
     /* Returns true to leave a possible phone number unchanged. If NULL, all are replaced. */
@@ -45,7 +45,7 @@ struct sw_veil {
 
 /* Appends the pseudonymised text to `out` and returns true. Returns false and appends nothing if
  * the text contains nothing to replace. */
-bool sw_veil(const struct sw_veil *v, struct sw_str text, struct sw_buf *out);
+bool sw_veil(const struct sw_pseudonymiser *v, struct sw_str text, struct sw_buf *out);
 
 /* Checks whether `s` is the token of an identity number, a phone number or a name. */
 bool sw_veil_is_token(struct sw_str s);
