@@ -1,5 +1,6 @@
-/* learnt.h - a second engine that only learns what the first one lives through, and the rows the
- * first one leaves: it must know the same facts, and have decided nothing. */
+/* replica.h - checks log replay. A second engine (the replica) replays the inputs of a live engine
+ * and loads its persisted event rows. It must end up with the same facts without making any
+ * decision. */
 #ifndef TESTS_LEARNT_H
 #define TESTS_LEARNT_H
 
@@ -11,7 +12,8 @@ struct learnt {
     uint32_t compared, differs;
 };
 
-/* An input that was applied, with its effects; rules are set before. */
+/* Replays an input that the live engine has applied with effects `fx`. For a change of rules, set
+ * the new rules on the replica first. */
 static inline void learnt_take(struct learnt *l, const struct sw_input *in,
                                const struct sw_effects *fx)
 {
@@ -24,7 +26,8 @@ static inline void learnt_take(struct learnt *l, const struct sw_input *in,
     }
 }
 
-/* When no tick is due. */
+/* Compares the replica's facts with the live engine's and counts a mismatch. Call it only when no
+ * tick is due. */
 static inline void learnt_compare(struct learnt *l, const struct sw_engine *lived)
 {
     l->compared++;
@@ -43,7 +46,7 @@ static inline bool learnt_hits(const struct sw_engine *e)
     return any;
 }
 
-/* Three tests; frees the engine. */
+/* Runs the three final checks and frees the replica's engine. */
 static inline void learnt_end(struct learnt *l)
 {
     const struct sw_engine *e = l->e;

@@ -1,7 +1,7 @@
-/* tap.h - a test program's whole framework: Test Anything Protocol on stdout, run by prove(1).
+/* tap.h - the whole test framework: Test Anything Protocol on stdout, run by prove(1).
  *
- * One process per file; a crash is a failure because the plan comes last. Failing checks print
- * both values. Random tests take their seed from $SEED and print it. */
+ * Each test file is one process. The plan is printed last, so a crash counts as a failure. Failing
+ * checks print both values. Random tests take their seed from $SEED and print it. */
 #ifndef TESTS_TAP_H
 #define TESTS_TAP_H
 
@@ -66,20 +66,20 @@ static inline bool tap_str(struct sw_str got, struct sw_str want, const char *fi
 #define is_str_named(got, want, name) tap_str((got), sw_str(want), __FILE__, __LINE__, (name))
 #define note(...)                     (printf("# "), printf(__VA_ARGS__), printf("\n"), (void)fflush(stdout))
 
-/* Last line of main(): return done_testing(); */
+/* Prints the plan and returns the exit status. End main() with: return done_testing(); */
 static inline int done_testing(void)
 {
     printf("1..%d\n", tap_count);
     return tap_failures == 0 ? 0 : 1;
 }
 
-/* xorshift64*: the same numbers on every machine for one seed. */
+/* A xorshift64* generator. A seed gives the same numbers on every machine. */
 struct tap_random {
     uint64_t state;
 };
 
-/* Random trials are divided by it: the sanitizers' run repeats what has just passed without them.
- */
+/* Divisor for the number of random trials. Sanitizer builds are slow and only repeat tests that
+ * have already passed, so they run fewer trials. */
 #ifdef __SANITIZE_ADDRESS__
 #define TAP_SLOW 4
 #else
@@ -103,7 +103,7 @@ static inline uint64_t tap_next(struct tap_random *r)
     return r->state * UINT64_C(0x2545f4914f6cdd1d);
 }
 
-/* 0 … n - 1 */
+/* Returns a random number from 0 to n - 1. */
 static inline uint32_t tap_below(struct tap_random *r, uint32_t n)
 {
     return (uint32_t)((tap_next(r) >> 32) * n >> 32);

@@ -1,13 +1,15 @@
-# machine.sh - a bare Debian with a systemd of its own, booted beside this machine: its release, its
-# packages' mirror, its processor, no network but a loopback of its own. Sourced by boot.t.
+# machine.sh - builds a bare Debian and boots it with its own systemd in a container. It uses the
+# host's release, mirror and architecture, and has no network except its own loopback. Sourced by
+# boot.t.
 #
-# The first run makes the bare root and fetches packages into $build/boot; later ones reuse them.
+# The first run builds the root file system and downloads packages into $build/boot; later runs
+# reuse them.
 machine=$work/root
-home=$machine/root # where one is in its terminal
+home=$machine/root # initial working directory inside the container
 kept=$build/boot
 release=$(. /etc/os-release && echo "$VERSION_CODENAME")
 
-# The settings with which this machine's own apt reaches its mirror hold for the other one, too.
+# Builds the root file system, using the host's apt settings to reach the mirror.
 make_bare_root() {
     [ ! -s "$kept/$release.tar" ] || return 0
     mirror() {
@@ -23,7 +25,7 @@ make_bare_root() {
         mv "$kept/$release.new" "$kept/$release.tar"
 }
 
-# What `apt-get install` will ask for in the machine, which has no way out: a mirror in a folder.
+# Downloads packages into a local mirror, because the container has no network.
 fetch_packages() { # fetch_packages PACKAGE…
     fetch() {
         apt-get -q -y --no-install-recommends --download-only -o "Dir::Cache::archives=$kept/mirror" \
@@ -35,15 +37,16 @@ fetch_packages() { # fetch_packages PACKAGE…
     cp "$kept"/mirror/*.deb "$machine/srv/mirror"
     (cd "$machine/srv/mirror" && dpkg-scanpackages . >Packages)
     echo 'deb [trusted=yes] file:/srv/mirror ./' >"$machine/etc/apt/sources.list"
-    echo force-unsafe-io >"$machine/etc/dpkg/dpkg.cfg.d/test" # it need not survive a power cut
+    echo force-unsafe-io >"$machine/etc/dpkg/dpkg.cfg.d/test" # faster; durability is not needed
 }
 
-make_machine() { # make_machine PACKAGE…: those are to be had in it
+make_machine() { # make_machine PACKAGE…: makes these packages installable in the container
     mkdir -p "$kept" "$machine"
     make_bare_root && tar -C "$machine" -xf "$kept/$release.tar" && fetch_packages "$@"
 }
 
-# One at a time: the control groups that they make here have fixed names. The signal puts it off at once.
+# Boots the container. Only one may run at a time, because its control groups have fixed names. The
+# kill signal powers it off immediately.
 boot_machine() {
     exec 9>/run/lock/shouwang-boot
     flock -w 900 9 || return 1
@@ -53,13 +56,13 @@ boot_machine() {
     pids="$pids $nspawn"
     wait_for is_up
 }
-is_up() { # nspawn's first child is not yet the machine's first process
+is_up() { # nspawn's first child is not yet the container's init
     init=$(cut -d " " -f 1 "/proc/$nspawn/task/$nspawn/children") && [ -n "$init" ] || return 1
     case $(inside 'systemctl is-system-running') in running | degraded) ;; *) false ;; esac
 }
 
-# inside COMMAND: as root in the machine, in the one terminal in which everything is done there: what
-# it exports and where it stands holds for the next command, too.
+# inside COMMAND: runs a command as root in the container. As in a single terminal, exported
+# variables and the working directory carry over to the next command.
 inside() {
     nsenter -t "$init" -m -u -i -n -p -C env -i HOME=/root TERM=dumb \
         PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin bash -c '

@@ -1,7 +1,7 @@
-/* fault_vfs.c - SQLite on a disk that fails, fills up or loses power on demand. See fault_vfs.h.
+/* fault_vfs.c - an SQLite VFS whose disk fails, fills up or loses power on demand. See fault_vfs.h.
  *
- * A shim above the default VFS. Locks and shared memory pass through: they are memory and do not
- * outlive a power cut anyway. */
+ * It is a shim over the default VFS. Locks and shared memory pass straight through, since they
+ * would not survive a power cut anyway. */
 #include "fault_vfs.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -17,16 +17,16 @@
 
 enum { SECTOR = 512, NAME_MAX_BYTES = 1024 };
 
-/* A write or truncation that is not synced. */
+/* A write or truncation that has not been synced yet. */
 struct pending {
     struct pending *next;
     sqlite3_int64 at;
     size_t n;
-    bool truncates; /* to `at` */
+    bool truncates; /* truncate the file to `at` bytes */
     unsigned char bytes[];
 };
 
-/* What a disk would have of one file. */
+/* The contents of one file as they would be on the physical disk. */
 struct disk {
     struct disk *next;
     char path[NAME_MAX_BYTES];
@@ -38,17 +38,17 @@ struct disk {
 struct file {
     sqlite3_file base;
     struct disk *disk; /* NULL: not tracked */
-    uint64_t power;    /* the era it was opened in */
+    uint64_t power;    /* value of `power` when the file was opened */
     sqlite3_file *real;
 };
 
-static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* guards all that follows */
+static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* guards all variables below */
 static struct sw_fault fault;
-static const char *full_while; /* path; NULL: none */
+static const char *full_while; /* the disk is full while this file exists; may be NULL */
 static uint64_t writes, syncs, bytes_written, operations;
-static uint64_t power = 1; /* +1 at every cut: files of an older era are dead */
+static uint64_t power = 1; /* incremented by each power cut; files opened earlier fail */
 static bool fired, cut, kill_on_cut;
-static pid_t kill_pid; /* in the child that finishes a cut: its parent */
+static pid_t kill_pid; /* in the child that completes a power cut: the parent to kill */
 static struct disk *disks;
 
 static sqlite3_vfs *below;
@@ -180,7 +180,7 @@ static uint64_t random_next(uint64_t *state)
     return *state * UINT64_C(0x2545f4914f6cdd1d) >> 32;
 }
 
-/* Some of the sectors a write touches. */
+/* Applies a torn write: only a random subset of its sectors reaches the disk. */
 static void apply_torn(struct disk *d, const struct pending *p, uint64_t *state)
 {
     size_t at = (size_t)p->at;
@@ -197,9 +197,9 @@ static void apply_torn(struct disk *d, const struct pending *p, uint64_t *state)
     }
 }
 
-/* Putting the disk's bytes in place takes a while, and a kill -9 from outside in the middle would
- * leave what no disk leaves. So a child does it, which outlives us; it holds the database's lock
- * as long, and ends us when it is done. */
+/* Forks a child to complete a power cut. Restoring the files takes a while, and an outside kill -9
+ * in the middle would leave a state that no real disk produces. The child survives such a kill,
+ * holds the database lock meanwhile, and kills this process when it is done. */
 static void hand_to_child(void)
 {
     pid_t us = getpid();
@@ -241,7 +241,7 @@ static void cut_power(uint64_t seed)
     }
 }
 
-/* Counts a change of the disk. False: there is no power. */
+/* Counts one disk operation, which may trigger the power cut. Returns false if the power is off. */
 static bool powered(const struct file *f)
 {
     operations++;
@@ -297,7 +297,7 @@ static struct file *file_of(sqlite3_file *f)
     return (struct file *)(void *)f;
 }
 
-/* One more of a kind: is it this one's turn to fail? */
+/* Checks whether the fault should hit operation number `count` of this kind. */
 static bool falls_on(enum sw_fault_kind kind, uint64_t count)
 {
     bool now = fault.kind == kind && (count == fault.n || (fault.lasting && count > fault.n));
@@ -369,7 +369,7 @@ static int sync_locked(struct file *f, int flags)
     if (!powered(f))
         return SQLITE_IOERR_FSYNC;
     if (falls_on(SW_FAULT_SYNC, ++syncs)) {
-        /* Linux: the pages count as clean from now on, though the disk never got them. */
+        /* As on Linux, a failed sync marks the pages clean although they never reached the disk. */
         if (f->disk != NULL)
             forget_pending(f->disk);
         return SQLITE_IOERR_FSYNC;
@@ -490,7 +490,7 @@ static int shm_unmap(sqlite3_file *base, int remove)
     return f->real->pMethods->xShmUnmap(f->real, remove);
 }
 
-/* Version 2: no memory-mapped reading of database pages. */
+/* Version 2 of the methods, so that SQLite does not memory-map the database. */
 static const sqlite3_io_methods methods = {
     .iVersion = 2,
     .xClose = file_close,
@@ -532,7 +532,8 @@ static int vfs_open(sqlite3_vfs *vfs, sqlite3_filename name, sqlite3_file *base,
     return SQLITE_OK;
 }
 
-/* A name that is gone is gone: what SQLite deletes in WAL mode is empty. */
+/* Deletions take effect at once, even across a power cut: in WAL mode SQLite deletes only empty
+ * files. */
 static int vfs_delete(sqlite3_vfs *vfs, const char *name, int sync_dir)
 {
     bool dead;
@@ -550,7 +551,7 @@ static int vfs_delete(sqlite3_vfs *vfs, const char *name, int sync_dir)
     return dead ? SQLITE_IOERR_DELETE : below->xDelete(below, name, sync_dir);
 }
 
-/* "sync:57+" */
+/* Parses a fault specification such as "sync:57+". */
 static struct sw_fault parse_fault(const char *text)
 {
     static const struct {
@@ -586,8 +587,7 @@ void sw_fault_vfs_register(void)
     if (below != NULL)
         return;
     below = sqlite3_vfs_find(NULL);
-    vfs =
-        *below; /* everything but these passes through, with this struct in the place of its own */
+    vfs = *below; /* inherit every method that is not overridden below */
     vfs.zName = "sw-fault";
     vfs.szOsFile = (int)sizeof(struct file) + below->szOsFile;
     vfs.xOpen = vfs_open;
@@ -602,7 +602,7 @@ void sw_fault_vfs_register(void)
     }
 }
 
-/* A daemon that is linked with this file needs no line of its own for it. */
+/* Registers the VFS at start-up if SW_FAULT is set, so linking this file is enough. */
 __attribute__((constructor)) static void register_if_wanted(void)
 {
     if (getenv("SW_FAULT") != NULL)

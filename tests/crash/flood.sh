@@ -1,7 +1,8 @@
-# flood.sh - a county that makes as many messages as are wanted; after e2e/lib.sh.
+# flood.sh - builds a county that produces any desired number of messages. Source after e2e/lib.sh.
 
-# flood HOUSEHOLDS GATEWAY…: 100 villages with a cadre each, their groups on these gateways in turn,
-# and in $work/events a bill for each household, which makes one text and one event; every seventh is red.
+# flood HOUSEHOLDS GATEWAY…: creates 100 villages with one cadre each, and assigns their group chats
+# to the gateways in turn. $work/events gets one bill per household, each causing one text and one
+# event; every seventh is red.
 flood() {
     mkdir -p "$work/county"
     (cd "$work/county" && awk -v n="$1" -v gateways="${*:2}" 'BEGIN {
@@ -32,7 +33,7 @@ flood() {
     clock $ten
 }
 
-kannel() { # kannel NAME PORT: a line of the configuration
+kannel() { # kannel NAME PORT: prints a gateway's configuration line
     echo "  $1: {profile: kannel, params: {base: \"http://127.0.0.1:$2\", our_base: \"http://127.0.0.1:$http_port\"}, secrets: {password: hunter2}, concurrency: 8}"
 }
 webhook() {

@@ -1,14 +1,14 @@
-/* kill.c - hundreds of kill -9 while a resending publisher streams events.
+/* kill.c - kills the daemon hundreds of times while a publisher streams and resends events.
  *
  *   [RULES=folder] kill BUILD [KILLS [EVENTS [FAULTS]]]
  *
- * The same events are first published to a daemon nobody disturbs. Then, on an empty folder again,
- * to one that is killed at random moments and started anew; with FAULTS the fresh starts also run
- * on a disk that fills up, fails to sync or fails to write (SW_FAULT, tests/crash/fault_vfs.c).
+ * The events are first published to an undisturbed daemon. They are then published to a fresh
+ * daemon that is killed with SIGKILL at random moments and restarted. With FAULTS, the restarts
+ * also run on a disk that fills up or fails to sync or write (SW_FAULT, tests/crash/fault_vfs.c).
  * Afterwards:
- *   - every acknowledged event is in the log once, and no event twice;
- *   - cases and messages are those of the undisturbed run;
- *   - every message reached its gateway, and what was sent twice has one id and one text. */
+ *   - every acknowledged event is in the log, and no event is there twice;
+ *   - cases and messages equal those of the undisturbed run;
+ *   - every message reached its gateway, and a repeated message has the same id and text. */
 #include "../tap.h"
 #include <dirent.h>
 #include <errno.h>
@@ -30,14 +30,14 @@ enum { LINES_MAX = 100000 };
 
 struct trial {
     const char *build;
-    char folder[200]; /* of this run: configuration, data, logs */
+    char folder[200]; /* holds this run's configuration, data and logs */
     char endpoint[64], url[64];
     pid_t daemon, sink;
     bool faulty;
     unsigned int starts, faults;
 };
 
-/* The stream: one line per event; which were acknowledged. */
+/* The events to publish, one per line, and the answer that each has received. */
 static char *line[LINES_MAX];
 static size_t n_lines;
 static _Atomic bool acknowledged[LINES_MAX], refused[LINES_MAX];
@@ -86,7 +86,7 @@ static int run(const char *command)
     return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
 }
 
-/* A disk that turns bad somewhere in the next stretch of work. */
+/* Returns an SW_FAULT value for a fault that will occur soon after the next start. */
 static const char *random_fault(struct tap_random *r, char out[64])
 {
     switch (tap_below(r, 4)) {
@@ -225,7 +225,7 @@ static void prepare(struct trial *t)
     fclose(f);
 }
 
-/* The registry goes in undisturbed; the clean stop leaves a snapshot. */
+/* Loads the register without any kill. The clean shutdown leaves a snapshot. */
 static void load_registry(struct trial *t, const char *county)
 {
     char command[900];
@@ -245,7 +245,7 @@ static void load_registry(struct trial *t, const char *county)
 
 struct publication {
     const char *endpoint;
-    useconds_t pause; /* between batches, so that the stream lasts */
+    useconds_t pause; /* delay between batches, to stretch the stream */
     struct sw_err err;
     enum sw_code rc;
 };
@@ -297,7 +297,7 @@ static void forget_answers(void)
         acknowledged[i] = refused[i] = false;
 }
 
-/* ---- looking ------------------------------------------------------------------------------ */
+/* ---- checking the results -------------------------------------------------------------------- */
 
 static sqlite3 *open_database(const struct trial *t)
 {
@@ -311,7 +311,7 @@ static sqlite3 *open_database(const struct trial *t)
     return db;
 }
 
-/* Every row of a query as one text, fields joined by |. */
+/* Appends all rows of a query to `out`, with fields separated by |. */
 static void query(sqlite3 *db, const char *sql, struct sw_buf *out)
 {
     sqlite3_stmt *st;
@@ -337,10 +337,10 @@ static int64_t query_number(sqlite3 *db, const char *sql)
     return n;
 }
 
-/* A message's id as the world sees it. */
+/* SQL expression for a message's external id. */
 #define ID "((id >> 20) || '-' || (id & 1048575))"
 
-/* What must be equal in both runs: everything but times and the log's own numbers. */
+/* These queries must give equal results in both runs. They omit times and log positions. */
 static const char cases_sql[] =
     "SELECT number, household, area, place, name, state, level, outcome, owner, score, causes "
     "FROM cases ORDER BY number";
@@ -349,7 +349,8 @@ static const char messages_sql[] =
     "CASE WHEN gateway = 'sms' THEN body ELSE json_remove(body, '$.timestamp', '$.data.due') END "
     "FROM message ORDER BY number, kind, gateway, receiver, body";
 static const char steps_sql[] = "SELECT number, kind, actor, text FROM step "
-                                "WHERE kind <> 'receipt' ORDER BY number, id"; /* when, varies */
+                                /* the timing of delivery reports varies */
+                                "WHERE kind <> 'receipt' ORDER BY number, id";
 
 static void compare(struct trial *a, struct trial *b, const char *sql, const char *name)
 {
@@ -386,7 +387,7 @@ static void compare(struct trial *a, struct trial *b, const char *sql, const cha
     sqlite3_close(db);
 }
 
-/* id of the event in a line of the stream, empty when the line is broken. */
+/* Returns the event id in a line of the stream, or an empty string if the line is malformed. */
 static struct sw_str id_of(struct sw_arena *arena, const char *text)
 {
     struct sw_json *event;
@@ -438,7 +439,7 @@ static void check_log(struct trial *t)
     sw_buf_free(&out);
 }
 
-/* The sink's lines: id and text of each delivery; one id always has one text. */
+/* Checks the deliveries that the sink recorded. Each message id must always have the same text. */
 static void check_deliveries(struct trial *t)
 {
     sqlite3 *db = open_database(t);
@@ -492,7 +493,7 @@ static void check_deliveries(struct trial *t)
     sw_arena_free(&arena);
 }
 
-/* Until no message waits any more. */
+/* Waits until no message is pending. */
 static bool wait_delivered(struct trial *t)
 {
     for (int i = 0; i < TAP_PATIENCE * 10; i++) {
@@ -523,7 +524,7 @@ static void run_undisturbed(struct trial *t)
     is_int(stop_daemon(t, SIGTERM), 0);
 }
 
-/* Five seconds at most: its disk may be full. */
+/* Waits until `n` events are answered, but at most five seconds, since the disk may be full. */
 static void wait_answered(size_t n)
 {
     for (int i = 0; i < 500 && publishing && n_answered < n; i++)
@@ -544,11 +545,12 @@ static void run_disturbed(struct trial *t, struct tap_random *r, unsigned int ki
         int status;
 
         start_daemon(t, r);
-        if (t->starts % 4 == 0 && wait_ready(t)) /* a slow build must keep up too */
+        if (t->starts % 4 == 0 && wait_ready(t)) /* lets a slow build make progress too */
             wait_answered(n_lines * killed / kills);
-        usleep(20000 + tap_below(r, 280000)); /* often before it is ready, mostly after */
+        /* sometimes before the daemon is ready, mostly after */
+        usleep(20000 + tap_below(r, 280000));
         if (waitpid(t->daemon, &status, WNOHANG) == t->daemon)
-            continue; /* the disk failed and it stopped by itself */
+            continue; /* the daemon exited by itself after a disk fault */
         if (!publishing && killed >= kills)
             break;
         stop_daemon(t, SIGKILL);
@@ -608,7 +610,8 @@ static void on_wrong(void *ctx, const struct sw_wrong *w)
              SW_STR_ARG(w->what));
 }
 
-/* What was committed between kills is one chain, and the log brings it about once more. */
+/* Checks that the steps committed between kills form one hash chain, and that replaying the log
+ * reproduces it. */
 static void check_record(const struct trial *t)
 {
     struct sw_query *q = NULL;

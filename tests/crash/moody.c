@@ -1,10 +1,11 @@
-/* moody.c - five gateways whose moods change ten times a second, for chaos.t.
+/* flaky_gateways.c - five gateways whose behaviour ("mood") changes ten times a second, for
+ * chaos.t.
  *
- *   moody SEED CALM PORT…    calm while the file CALM exists
+ *   flaky_gateways SEED CALM PORT…    they behave well while the file CALM exists
  *
- * Each speaks like Kannel to a GET and like a webhook to a POST. Prints a line for every request
- * (gateway, id, hash of what was sent, mood, 1 if it took the message) and for every receipt that
- * the daemon acknowledged ("receipt", id, type). */
+ * Each answers a GET like Kannel and a POST like a webhook. The program prints a line for every
+ * request (gateway, id, hash of the content, mood, 1 if accepted) and for every delivery report
+ * that the daemon acknowledged ("receipt", id, type). */
 #include <arpa/inet.h>
 #include <poll.h>
 #include <pthread.h>
@@ -22,7 +23,7 @@
 static const struct mood {
     const char *name;
     const char *answer; /* NULL: the connection is reset */
-    unsigned int ms;    /* before that */
+    unsigned int ms;    /* delay before answering */
     bool takes;
 } moods[] = {
     {"well", TAKEN, 0, true},
@@ -36,7 +37,8 @@ static const struct mood {
     {"400", "HTTP/1.1 400 No\r\nContent-Length: 0\r\n\r\n", 0, false},
 };
 
-/* Kannel's: 1 delivered, 2 failed, 4 buffered, 8 accepted. None, twice, backwards, both. */
+/* Sequences of Kannel delivery reports (1 delivered, 2 failed, 4 buffered, 8 accepted), including
+ * missing, repeated, reordered and contradictory ones. */
 static const char *const receipts[] = {"1", "81", "18", "114", "12", "21", "2", "28", "", "4"};
 
 struct caller {
@@ -77,7 +79,8 @@ static void hang_up(int fd)
     close(fd);
 }
 
-/* `url`: http://127.0.0.1:PORT/…?id=ID&… One that finds no daemon is lost. */
+/* Sends delivery reports to `url` (http://127.0.0.1:PORT/…?id=ID&…). A report is lost if the daemon
+ * is down. */
 static void send_receipts(const char *url, const char *id)
 {
     struct sockaddr_in to = address(url + strlen("http://127.0.0.1:"));
@@ -97,7 +100,7 @@ static void send_receipts(const char *url, const char *id)
     }
 }
 
-/* Its body; NULL: the caller is gone. */
+/* Reads a request into `text` and returns its body, or NULL if the client disconnected. */
 static const char *read_request(int fd, char *text, size_t size)
 {
     ssize_t got;
@@ -116,7 +119,8 @@ static const char *read_request(int fd, char *text, size_t size)
     return NULL;
 }
 
-/* False: the connection is to be reset. */
+/* Answers a request according to the current mood. Returns false if the connection should be
+ * reset. */
 static bool answer(const struct caller *c, const char *request, const char *body)
 {
     const struct mood *m = mood_of(c->gateway);
@@ -133,7 +137,7 @@ static bool answer(const struct caller *c, const char *request, const char *body
     sscanf(url.n > 0 ? strstr(url.p, "id=") : strstr(request, "-id:") + 1, "id%*c %31[0-9-]", id);
     printf("%d,%s,h%llx,%s,%d\n", (int)c->gateway, id,
            (unsigned long long)chance(0, sent.p, sent.n), m->name, m->takes);
-    is_early = chance(1, id, strlen(id)) % 4 == 0; /* receipts overtake the answer */
+    is_early = chance(1, id, strlen(id)) % 4 == 0; /* the reports arrive before the response */
     if (m->takes && url.n > 0 && is_early)
         send_receipts(url.p, id);
     usleep(m->ms * 1000);
@@ -166,11 +170,11 @@ static int open_door(const char *port)
     setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &(int){1}, sizeof(int));
     if (bind(fd, (struct sockaddr *)&at, sizeof(at)) == 0 && listen(fd, 128) == 0)
         return fd;
-    close(fd); /* somebody calls out from that port: dead a little longer */
+    close(fd); /* an outgoing connection has the port; stay dead a little longer */
     return -1;
 }
 
-/* A dead one refuses connections. */
+/* Serves one gateway's listening socket. A dead gateway closes it, so connections are refused. */
 static void attend(struct pollfd *door, const char *port, uint64_t gateway)
 {
     struct caller *c;

@@ -1,7 +1,9 @@
-/* clock.c - a machine whose clock is wrong, for one process: preloaded, it adds the seconds that
- * the file named by CLOCK_OFF holds (an int64) to what the system says. The file may change while
- * the process runs, as a clock does that is set; steady clocks go on. With CLOCK_AT in its place
- * the file holds the time itself, which stands until it is set. */
+/* clock.c - an LD_PRELOAD library that shifts the wall clock of one process.
+ *
+ * The file named by CLOCK_OFF holds an offset in seconds (an int64), which is added to the system
+ * time. Changing the file while the process runs simulates setting the clock; monotonic clocks are
+ * unaffected. With CLOCK_AT instead, the file holds the time itself, which stays frozen until the
+ * file changes. */
 #include <fcntl.h>
 #include <stdbool.h>
 #include <stdint.h>

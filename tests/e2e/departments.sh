@@ -1,9 +1,9 @@
-# departments.sh - a small county with the shipped rules, and departments that post to it. After lib.sh.
-# A feed's token is the name of its source.
+# departments.sh - a small county on the shipped rules, with departments that post events over HTTP.
+# Source after lib.sh. Each feed's token is the name of its source.
 
 digest() { printf %s "$1" | sha256sum | cut -d' ' -f1; }
 
-open_to_departments() { # [CONNECTIONS]
+open_to_departments() { # open_to_departments [CONNECTIONS]
     http_port=$(free_ports 1)
     url=http://127.0.0.1:$http_port/events
     cp -r "$top/rules" "$work/rules"
@@ -39,9 +39,10 @@ END
 from() { sed "s,\"source\":\"e2e\",\"source\":\"$1\","; }
 bill() { event "$1" medical.bill person/P1 "{\"kind\":\"${2:-outpatient}\",\"self_paid\":10}" "${3:-}" | from yibao; }
 batch() { paste -sd, | sed 's/.*/[&]/'; }
-post() { # post TOKEN [TYPE [CURL'S…]] <BODY: the status; `answer` has the rest
+post() { # post TOKEN [TYPE [CURL_OPTION…]] <BODY: prints the status; `answer` prints the rest
     curl -s -o "$work/answer" -D "$work/headers" -w '%{http_code}' -H "Authorization: Bearer $1" \
         -H "Content-Type: application/${2:-json}" "${@:3}" --data-binary @- "$url"
 }
 answer() { jq -rc "$1" "$work/answer"; }
-own() { shouwang publish --quiet - 2>>"$work/publish.log"; } # by the county's own door
+# publishes through the county's local endpoint
+own() { shouwang publish --quiet - 2>>"$work/publish.log"; }

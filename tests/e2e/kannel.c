@@ -1,8 +1,8 @@
-/* A Chinese text through a real Kannel to a fake phone and the phone's answer back: profile, HTTP
- * client and server, receipts and replies together. Then the way down: the wrong password, a long
- * text in parts, a Kannel that is gone and comes back.
+/* Sends a Chinese text through a real Kannel to a fake phone and receives the phone's reply, which
+ * tests the profile, the HTTP client and server, delivery reports and replies together. Also tests
+ * a wrong password, a multi-segment text, and a Kannel that stops and restarts.
  *
- * Skipped where Kannel is not installed. */
+ * Skipped if Kannel is not installed. */
 #include "../unit/delivery_help.h"
 #include <shouwang/delivery/outbox.h>
 #include <sys/wait.h>
@@ -16,7 +16,7 @@ static struct sw_gateways *gateways;
 static char folder[80];
 static char base[64], password[64];
 
-/* What came in, as the engine would get it. */
+/* The inputs received, in the form that the engine would get. */
 static char inputs[32][1024];
 static size_t n_inputs;
 
@@ -35,7 +35,8 @@ static void on_inbound(void *ctx, struct sw_exchange *x, const struct sw_http_in
     sw_arena_free(&arena);
 }
 
-/* Runs `command` while the loop goes on turning (Kannel calls us meanwhile); its output. */
+/* Runs `command` and captures its output, keeping the event loop running because Kannel calls back
+ * meanwhile. */
 static int run(const char *command, char *out, size_t size)
 {
     FILE *p = popen(command, "r");
@@ -98,7 +99,7 @@ static struct sw_gateways *make_gateways(const char *with_password)
     return g;
 }
 
-/* As somebody does who sets up a county. */
+/* Adds the output of `gateways setup` to Kannel's configuration, as an administrator would. */
 static bool tell_kannel(void)
 {
     struct sw_arena arena = {0};

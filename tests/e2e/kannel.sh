@@ -1,24 +1,24 @@
 #!/bin/bash
-# A real Kannel (bearerbox and smsbox) with fake phones on free ports of 127.0.0.1, for end-to-end
-# tests and for showing the service to somebody.
+# Runs a real Kannel (bearerbox and smsbox) with fake phones on free ports of 127.0.0.1, for
+# end-to-end tests and demonstrations.
 #
-#   kannel.sh start DIR                 with KANNEL_SMPP=PORT the carrier is an SMPP server there
-#   kannel.sh setup DIR LINE            LINE goes into its configuration, as `shouwang gateways setup`
-#                                       prints it: from then on replies come in
-#   kannel.sh inbox DIR                 what the phones received: number, tab, text
-#   kannel.sh reply DIR NUMBER TEXT     a phone answers
+#   kannel.sh start DIR              with KANNEL_SMPP=PORT, the carrier is an SMPP server there
+#   kannel.sh setup DIR LINE         adds LINE, as printed by `shouwang gateways setup`, to the
+#                                    configuration; replies are forwarded from then on
+#   kannel.sh inbox DIR              prints the received texts: number, tab, text
+#   kannel.sh reply DIR NUMBER TEXT  sends a reply from a phone
 #   kannel.sh stop DIR
 #
-# start prints lines for eval: KANNEL_SEND (base of sendsms), KANNEL_USER, KANNEL_PASSWORD,
-# KANNEL_SENDER, KANNEL_ADMIN, KANNEL_PIDS. Everything it writes is in DIR, which it makes.
+# start creates DIR, which holds all files, and prints lines for eval: KANNEL_SEND (base URL of
+# sendsms), KANNEL_USER, KANNEL_PASSWORD, KANNEL_SENDER, KANNEL_ADMIN, KANNEL_PIDS.
 #
-# Two lines to the "carrier": fakesmsc allows one client per port, so `inbox` keeps one that only
-# receives, and each reply is a short-lived one on the other port. Outgoing messages are routed to
-# the first only.
+# There are two connections to the fake carrier, because fakesmsc allows one client per port. A
+# permanent client on the first port receives all outgoing messages, and each reply uses a
+# short-lived client on the second.
 set -u
 . "$(dirname "$0")/wait.sh"
 
-PATH=$PATH:/usr/sbin # where Debian puts the boxes, and users have no path to
+PATH=$PATH:/usr/sbin # Debian installs the boxes here, outside a normal user's PATH
 fakesmsc=/usr/lib/kannel/test/fakesmsc
 password=kannel-$$-$RANDOM
 sender=10690000
@@ -154,7 +154,7 @@ start() {
         die "bearerbox did not start: $(tail -n 5 "$dir/bearerbox.log")"
     fi
     start_smsbox
-    # -m 0: sends nothing, only receives; the message it wants anyway is never sent.
+    # -m 0: only receive. fakesmsc still requires a message argument, which is never sent.
     "$fakesmsc" -H 127.0.0.1 -r "$phones" -i 1 -m 0 "1 2 text x" >"$dir/inbox" 2>&1 </dev/null &
     echo $! >>"$dir/pids"
     printf '%s\n' "$replies" >"$dir/reply-port"
@@ -168,7 +168,8 @@ KANNEL_PIDS="$(tr '\n' ' ' <"$dir/pids")"
 END
 }
 
-# SIGKILL, because bearerbox ignores SIGTERM for long while it holds replies, and nothing is to be saved.
+# Uses SIGKILL: bearerbox ignores SIGTERM for a long time while it holds replies, and there is no
+# state to save.
 stop() {
     dir=$1
     [ -e "$dir/pids" ] || return 0
@@ -178,8 +179,9 @@ stop() {
     rm -f "$dir/pids"
 }
 
-# "Got message 1: <10690000 13800138000 ucs-2 0%10%97R…>", percent-encoded UTF-16BE, or for a part of
-# a long text "… udh %05%00%03<ref><total><part> data …": parts are put together.
+# Decodes lines such as "Got message 1: <10690000 13800138000 ucs-2 0%10%97R…>" (percent-encoded
+# UTF-16BE). Segments of a long text look like "… udh %05%00%03<ref><total><part> data …" and are
+# joined.
 inbox() {
     perl -ne 'next unless /Got message \d+: <\S+ (\S+) (?:udh (\S+) data|\S+) (.*)>\s*$/;
         my ($to, $udh, $text) = ($1, $2 // "", $3);

@@ -1,8 +1,8 @@
-# lib.sh - what end-to-end tests share: TAP, a daemon of their own in a folder of their own, on free
-# ports of 127.0.0.1. Sourced by *.t; everything started is stopped when the test ends.
+# lib.sh - helpers for end-to-end tests: TAP output, and a private daemon in a temporary folder on
+# free ports of 127.0.0.1. Sourced by *.t. All started processes are stopped when the test ends.
 set -u
 top=$(cd "$(dirname "$0")/../.." && pwd)
-plain=$top/tests/data/plain # rules that alert at once
+plain=$top/tests/data/plain # rules that alert immediately
 build=${SHOUWANG_BUILD:-$top/build}
 work=$(mktemp -d "${TMPDIR:-/tmp}/shouwang-e2e-XXXXXX")
 PATH=$PATH:/usr/sbin
@@ -49,24 +49,24 @@ is() { # is GOT WANT NAME
     fi
 }
 
-like() { # like TEXT PART NAME
+like() { # like TEXT SUBSTRING NAME
     case $1 in
     *"$2"*) ok 0 "$3" ;;
     *) ok 1 "$3"; printf '%s\n' "$1" | sed 's/^/#  got /'; echo "# want …$2…" ;;
     esac
 }
 
-# Tests compare dates with today's, so one that starts in the county's last two minutes of a day waits
-# for the next day.
+# Tests compare dates with today's, so a test that starts within two minutes of the county's
+# midnight waits for the next day.
 while [ $((($(date +%s) + 8 * 3600 + 120) % 86400)) -lt 120 ]; do sleep 1; done
 
-# Days as the county counts them: the machine's day is another one for some hours.
+# Runs date in the county's time zone; the machine's date may differ.
 county_date() { TZ=Asia/Shanghai date "$@"; }
 
 done_testing() { echo "1..$count"; }
 skip_all() { echo "1..0 # SKIP $1"; exit 0; }
 
-free_ports() { "$top/tests/e2e/free-ports" "$1"; } # one a line
+free_ports() { "$top/tests/e2e/free-ports" "$1"; } # one per line
 
 # wait_for COMMAND…: repeats the command until it succeeds. A timeout fails the test.
 wait_for() {
@@ -74,25 +74,26 @@ wait_for() {
 }
 
 prints() { [ "$("${@:2}")" = "$1" ]; } # prints WANT COMMAND…
-becomes() { # becomes WANT NAME COMMAND…: a test that it comes to print that
+becomes() { # becomes WANT NAME COMMAND…: checks that the command eventually prints WANT
     wait_for prints "$1" "${@:3}"
     is "$("${@:3}")" "$1" "$2"
 }
 
-# Returns when the clock shows a later second, so that times written in whole seconds have an order.
+# Waits for the next second, so that timestamps with whole seconds are ordered.
 wait_for_next_second() {
     is_later() { [ "$EPOCHSECONDS" -gt "$1" ]; }
     wait_for is_later "$EPOCHSECONDS"
 }
 
-# write_config: $gateways (YAML, indented by two) is the gateways: section.
+# write_config: writes the configuration. $gateways (YAML, indented by two) becomes the gateways:
+# section.
 write_config() {
     set -- $(free_ports 2)
     router_port=$1
     http_port=$2
     rm -rf "$work/rules"
     cp -rL "$plain" "$work/rules"
-    # Tests are run at night too, and send more than a person is sent in a month.
+    # Remove quiet hours and budgets: tests also run at night, and exceed a person's monthly budget.
     sed -i '/^# ---- 少打扰/,$d' "$work/rules/messages.yaml"
     mkdir -p "$work/data"
     cat >"$SHOUWANG_CONFIG" <<END
@@ -108,17 +109,17 @@ END
 # Replaces the rules of write_config by rules/, unchanged: quiet hours, budgets and questions apply.
 use_shipped_rules() { rm -rf "$work/rules" && cp -rL "$top/rules" "$work/rules"; }
 
-# clock SECONDS: daemon and tool see a clock that is off by so many, also while they run (clock.c).
+# clock SECONDS: shifts the clock of the daemon and the CLI, even while they run (see clock.c).
 clock() { perl -e 'print pack("q", $ARGV[0])' -- "$1" | dd of="$work/off" conv=notrunc status=none; }
 clock_at() { clock $(($(date -d "$1 +0800" +%s) - $(date +%s))); } # clock_at "2026-11-23 08:00": county time
-run() { # run PROGRAM…: in the shell's place, with that clock if there is one
-    # A sanitizer wants to be loaded first; here another library is, on purpose.
+run() { # run PROGRAM…: execs the program, with the shifted clock if one is set
+    # ASan insists on being loaded first, but here the clock library must be.
     [ ! -e "$work/off" ] || export CLOCK_OFF="$work/off" LD_PRELOAD="$build/tests/e2e/clock.so" \
         ASAN_OPTIONS="verify_asan_link_order=0:${ASAN_OPTIONS:-}"
     exec "$@"
 }
 
-start_daemon() { # the log is $work/daemon.log
+start_daemon() { # logs to $work/daemon.log
     run "${daemon:-$build/shouwangd}" --config "$SHOUWANG_CONFIG" 2>>"$work/daemon.log" &
     daemon_pid=$!
     pids="$pids $daemon_pid"
@@ -126,7 +127,7 @@ start_daemon() { # the log is $work/daemon.log
     wait_for is_up_or_ended && ! has_ended "$daemon_pid"
 }
 
-stop_daemon() { # stop_daemon [SIGNAL]; its exit status
+stop_daemon() { # stop_daemon [SIGNAL]: returns the daemon's exit status
     kill -"${1:-TERM}" "$daemon_pid"
     wait "$daemon_pid" 2>/dev/null
     daemon_status=$?
@@ -137,7 +138,7 @@ shouwang() { (run "$build/shouwang" "$@"); }
 ending_code() { shouwang rules preview --json "$@" 2>/dev/null | jq -r .ending.code; }
 status_of() { curl -fs "http://127.0.0.1:$http_port/api/v1/status" | jq -r "$1"; } # status_of .path
 control() { curl -s --unix-socket "$work/data/control" "$@"; }
-in_url() { # in_url dlr|mo: where the gateway sms tells of receipts, of replies
+in_url() { # in_url dlr|mo: prints the callback URL of gateway sms for delivery reports or replies
     token=$(shouwang gateways setup | sed -n 's,^get-url = .*/in/sms/mo/\([^?]*\).*,\1,p')
     echo "http://127.0.0.1:$http_port/in/sms/$1/$token"
 }
@@ -145,7 +146,7 @@ call_in() { curl -fs "$(in_url "$1")?$2" >/dev/null; } # call_in dlr|mo QUERY
 sqlite3() { command sqlite3 -cmd ".timeout ${patience}000" "$@"; } # waits for the daemon's locks
 db() { sqlite3 -readonly "$work/data/shouwang.db" "$1"; }
 
-start_sink() { # the gateways' other end; requests in $work/sink.jsonl, its port in $sink_port
+start_sink() { # starts a fake gateway on $sink_port that logs requests to $work/sink.jsonl
     : >"$work/sink.jsonl"
     "$build/tests/e2e/sink" "$work/sink.jsonl" >"$work/sink.port" 2>"$work/sink.log" &
     pids="$pids $!"
@@ -154,7 +155,8 @@ start_sink() { # the gateways' other end; requests in $work/sink.jsonl, its port
 }
 sink_mode() { curl -fs "http://127.0.0.1:$sink_port/mode?name=$1&mode=$2" >/dev/null; }
 
-# Starts Kannel with fake phones, and the daemon with Kannel as its only gateway. After write_config.
+# Starts Kannel with fake phones, and the daemon with Kannel as its only gateway. Call after
+# write_config.
 start_with_kannel() {
     eval "$("$top/tests/e2e/kannel.sh" start "$work/kannel")"
     [ -n "${KANNEL_SEND:-}" ] || return
@@ -170,9 +172,10 @@ END
     start_daemon && "$top/tests/e2e/kannel.sh" setup "$work/kannel" "$(shouwang gateways setup)"
 }
 inbox() { "$top/tests/e2e/kannel.sh" inbox "$work/kannel" | grep "^$1" | cut -f2; } # inbox PHONE
-has_text() { inbox "$1" | grep -q -F "$2"; }                                        # has_text PHONE PART
+# has_text PHONE SUBSTRING
+has_text() { inbox "$1" | grep -q -F "$2"; }
 
-# A corner of a county: two households, two cadres, a team with a group.
+# Creates a tiny county: two households, two cadres, and a team with a group chat.
 small_county() {
     mkdir -p "$work/county"
     cat >"$work/county/areas.csv" <<END
@@ -201,14 +204,14 @@ A3,,610999101201,,T1,2026-01-01,
 END
 }
 
-event() { # event ID TYPE SUBJECT DATA [MORE]: one CloudEvent
+event() { # event ID TYPE SUBJECT DATA [MORE]: prints one CloudEvent
     printf '{"specversion":"1.0","id":"%s","source":"e2e","type":"%s","subject":"%s","data":%s%s}\n' \
         "$1" "$2" "$3" "$4" "${5:-}"
 }
 
 # ---- a large county ------------------------------------------------------------------------------
 
-# big_county HOUSEHOLDS: one to import, on a machine where it is ten in the morning; rules as shipped.
+# big_county HOUSEHOLDS: generates a county to import, with the clock at ten in the morning.
 big_county() {
     "$build/tests/data/county/county" --seed 9 --households "$1" --days 30 --start "$(county_date +%F)" "$work/county"
     start_sink
@@ -221,16 +224,17 @@ big_county() {
     clock $(($(date -d "$(county_date +%F) 10:00 +0800" +%s) - $(date +%s)))
 }
 
-# Cases of which nobody was told, nor is to be later; where nobody is, nobody can be.
+# Counts the cases that have no message, no deferred message and no note that they lack an owner.
 untold() {
     db "select count(*) from cases c where not exists
         (select 1 from step where number = c.number and kind in ('message', 'deferred', 'no_owner'))"
 }
-all_told() { # each village has a case, so there are some
+all_told() { # every village gets a case, so zero open cases means not finished
     [ "$(status_of '.county | .open_cases == 0 or .judging')$(untold)" = false0 ]
 }
 
-# Is the service there all the while? From watch_health on, ask_health tells what it was like.
+# Polls the health endpoint in the background and records the gaps between answers. ask_health
+# checks them.
 watch_health() {
     while curl -fs -o /dev/null "http://127.0.0.1:$http_port/-/healthy"; do
         now=${EPOCHREALTIME/./}

@@ -1,5 +1,5 @@
-/* listen ENDPOINT FILE - subscribes to where cases stand and writes each event as a line, as a
- * department's program would. Runs until it is killed. */
+/* listen ENDPOINT FILE - subscribes to case updates, as a department's program would, and writes
+ * each event to FILE as one line. Runs until it is killed. */
 #include <stdio.h>
 #include <zmq.h>
 

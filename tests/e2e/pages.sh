@@ -1,5 +1,5 @@
-# pages.sh - the pages without a browser: a small county on the shipped rules, in which H100421 has
-# the red case 100. Sourced after lib.sh.
+# pages.sh - helpers for testing the pages without a browser. Sets up a small county on the shipped
+# rules, in which household H100421 has the red case 100. Source after lib.sh.
 
 pages_config() { # pages_config [MORE KEYS]
     write_config

@@ -1,13 +1,11 @@
-/* rogue.c - peers of the ZeroMQ doors that do not behave.
+/* rogue.c - misbehaving peers for the ZeroMQ endpoints.
  *
- *   rogue endless ENDPOINT [KEY_FILE SERVER_KEY]   a message of 1 GiB; prints when it was cut, or
- * not rogue deaf ENDPOINT KEY_FILE SERVER_KEY        rubbish without reading an answer, until
- * killed rogue flood ENDPOINT KEY_FILE SERVER_KEY       the same of large events, far beyond its
- * credit rogue lossy FROM TO                            passes on what is published, but each
- * hundredth rogue say AT                                   publishes its input once somebody
- * subscribed rogue hear ENDPOINT KEY_FILE SERVER_KEY        prints whether it is let in to
- * subscribe
- */
+ *   rogue endless ENDPOINT [KEY_FILE SERVER_KEY]  sends 1 GiB; prints whether it was cut off
+ *   rogue deaf ENDPOINT KEY_FILE SERVER_KEY       sends rubbish and never reads, until killed
+ *   rogue flood ENDPOINT KEY_FILE SERVER_KEY      likewise with large events, ignoring its credit
+ *   rogue lossy FROM TO                           forwards a feed but drops every 100th message
+ *   rogue say AT                                  publishes stdin once it has a subscriber
+ *   rogue hear ENDPOINT KEY_FILE SERVER_KEY       prints whether it is allowed to subscribe */
 #include "intake/curve.h"
 #include "intake/zframe.h"
 #include <shouwang/base/mem.h>
@@ -35,7 +33,7 @@ static void *call(int type, int events, char **argv)
     return socket;
 }
 
-/* 0: none within a minute. */
+/* Returns the next socket monitor event, or 0 if none arrives within a minute. */
 static int next_event(void)
 {
     int value;

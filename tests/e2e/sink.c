@@ -1,10 +1,10 @@
-/* sink.c - the other end of every gateway in tests: an HTTP server that behaves as its paths say.
+/* sink.c - a fake gateway for tests: an HTTP server whose behaviour depends on the request path.
  *
  *   sink FILE [PORT]      prints its port; appends one JSON line per request to FILE
  *
- * Paths: /ok 200, /slow 200 after 2 s, /error 500, /hang never, /busy 429 with Retry-After: 1,
- * /gone 410, /cgi-bin/sendsms what Kannel says. A request to /as/NAME behaves like the current mode
- * of NAME, which `GET /mode?name=NAME&mode=ok` changes: so a gateway can recover. */
+ * Paths: /ok answers 200, /slow 200 after 2 s, /error 500, /hang never, /busy 429 with Retry-After:
+ * 1, /gone 410, and /cgi-bin/sendsms answers like Kannel. /as/NAME behaves according to the current
+ * mode of NAME, which `GET /mode?name=NAME&mode=ok` changes, so that a gateway can recover. */
 #include <ev.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>

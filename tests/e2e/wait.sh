@@ -14,9 +14,10 @@ eventually() {
             return 1
         fi
         sleep "${pause}e-3"
-        pause=$((pause < 200 ? pause * 3 / 2 : pause)) # polling must not starve what it waits for
+        # back off, so that polling does not starve the daemon
+        pause=$((pause < 200 ? pause * 3 / 2 : pause))
     done
 }
 
-# has_ended PID: a zombie has ended too; without an init that collects orphans it would stay for ever.
+# has_ended PID: a zombie counts as ended, since it stays for ever if no init reaps orphans.
 has_ended() { [ ! -e "/proc/$1" ] || grep -qs '^State:.*Z' "/proc/$1/status"; }

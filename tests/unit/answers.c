@@ -1,10 +1,11 @@
-/* What people write back, through the real engine and the shipped words: each line of
- * tests/data/answers.tsv is sent by a cadre in one of the situations below, and what comes of it is
- * compared with what a person would have understood. answers-later.tsv was written afterwards,
- * without looking at the table or the code.
+/* Tests reply parsing through the real engine and the shipped vocabulary. Each line of
+ * tests/data/answers.tsv is sent by a cadre in one of the situations below, and the outcome is
+ * compared with a human reader's interpretation. answers-later.tsv was written afterwards, without
+ * looking at that table or the code.
  *
- * Whatever is not understood may be asked back; no answer may move a case that it does not mean.
- * No line of other-families.txt may touch the sender's case, whatever state that is in. */
+ * The engine may ask back about a reply that it does not understand, but a reply must never change
+ * a case that it does not refer to. No line of other-families.txt may change the sender's case, in
+ * any state. */
 #include "../tap.h"
 #include "engine/rooms.h"
 #include <shouwang/base/file.h>
@@ -46,7 +47,7 @@ static void reply(struct county *c, struct sw_str text)
     sw_buf_free(&body);
 }
 
-/* Nine in the morning of a Monday; three households and the cadre who looks after them. */
+/* Sets up three households and their cadre, at nine on a Monday morning. */
 static void begin(struct county *c, struct sw_ruleset *rules)
 {
     char text[SW_RFC3339_SIZE];
@@ -95,7 +96,7 @@ static void bill(struct county *c, int household)
 
 /* ---- situations ---------------------------------------------------------------------------- */
 
-/* 5155 and 5156 were told the days before, 5157 now: nobody has answered. */
+/* Cases 5155 and 5156 were notified on earlier days and 5157 just now. None has been answered. */
 static void alert(struct county *c)
 {
     for (int i = 0; i < HOUSEHOLDS; i++) {
@@ -104,14 +105,14 @@ static void alert(struct county *c)
     }
 }
 
-/* 5155 alone. */
+/* Only case 5155 has been notified. */
 static void one(struct county *c)
 {
     bill(c, 0);
     pass(c, 600 * SW_SECOND);
 }
 
-/* 5155, then a text about "编号5156-5157". */
+/* Case 5155 was notified, followed by one text about "编号5156-5157". */
 static void group(struct county *c)
 {
     for (int i = 0; i < HOUSEHOLDS; i++)
@@ -119,21 +120,21 @@ static void group(struct county *c)
     pass(c, 2400 * SW_SECOND);
 }
 
-/* 5155 was said to be not true, and the reason is asked for. */
+/* The cadre answered "not true" for case 5155 and has been asked for the reason. */
 static void why(struct county *c)
 {
     one(c);
     reply(c, SW_STR("3"));
 }
 
-/* 5155 needs help, as the cadre said. */
+/* The cadre answered "needs help" for case 5155. */
 static void said(struct county *c)
 {
     one(c);
     reply(c, SW_STR("1"));
 }
 
-/* 5155 was ended by a slip an hour ago. */
+/* The cadre closed case 5155 by mistake an hour ago. */
 static void slip(struct county *c)
 {
     one(c);
@@ -141,8 +142,8 @@ static void slip(struct county *c)
     pass(c, 3600 * SW_SECOND);
 }
 
-/* A told history left 5155 and 5156 open, of which nobody has heard yet; 5157 was told now, and
- * needs help, as the cadre said. */
+/* A backfill left cases 5155 and 5156 open without any notification. Case 5157 was notified just
+ * now, and the cadre answered "needs help". */
 static void past(struct county *c)
 {
     feed(c, SW_IN_HISTORY, SW_STR("begin"));
@@ -159,7 +160,7 @@ static const struct {
 } situations[] = {{"alert", alert}, {"one", one},   {"group", group}, {"why", why},
                   {"said", said},   {"slip", slip}, {"past", past}};
 
-/* ---- what came of it ------------------------------------------------------------------------ */
+/* ---- outcomes -------------------------------------------------------------------------------- */
 
 static bool is_asked(struct sw_str body)
 {
@@ -173,7 +174,8 @@ static bool is_asked(struct sw_str body)
     return false;
 }
 
-/* "5155 needs_help, 5156 unreached", "who 5155", "ask", "none". */
+/* Summarises the last reply's effect, such as "5155 needs_help, 5156 unreached", "who 5155", "ask"
+ * or "none". */
 static struct sw_str outcome(const struct county *c, struct sw_buf *out)
 {
     sw_buf_clear(out);
@@ -197,8 +199,8 @@ static struct sw_str outcome(const struct county *c, struct sw_buf *out)
     return sw_buf_view(out);
 }
 
-/* A case was moved otherwise than was meant: worse than not to understand. That somebody has read
- * of it moves nothing. */
+/* Checks whether a case was changed in a way that the sender did not mean, which is worse than not
+ * understanding. An acknowledgement does not count as a change. */
 static bool is_wrong_move(struct sw_str got, struct sw_str want)
 {
     struct sw_str part;
@@ -243,7 +245,7 @@ static void try_answer(const struct kept_snapshot *from, struct county *c, struc
     sw_engine_free(c->e);
 }
 
-/* "\n" in a line of the file is the end of a written line. */
+/* Copies `s` to `out`, turning each backslash-n escape into a line break. */
 static struct sw_str written(struct sw_str s, char out[WRITTEN_MAX])
 {
     size_t n = 0;
@@ -368,7 +370,8 @@ static bool is_kept_from_case(const struct kept_snapshot *from, struct county *c
     return good;
 }
 
-/* `first`: what the sender has already answered to a red alert; NULL: they were asked to vote. */
+/* Sends each line of the file at `path`. `first` is the sender's earlier answer to a red alert, or
+ * NULL if the sender was asked to vote instead. */
 static void try_other_families(struct sw_ruleset *rules, const char *path, const char *first)
 {
     struct kept_snapshot kept = {{0}, 0};
@@ -389,7 +392,7 @@ static void try_other_families(struct sw_ruleset *rules, const char *path, const
         reply(&c, sw_str(first));
     SW_ASSERT(sw_engine_save(c.e, c.seq, put_snapshot, &kept));
     reply(&c, SW_STR("张建国家扛不住"));
-    ok(steps_on_case(&c) > 0); /* the sender can answer on this case */
+    ok(steps_on_case(&c) > 0); /* control: a reply about this family does change the case */
     sw_engine_free(c.e);
     SW_ASSERT(sw_file_read(path, 1 << 20, &file, &err) == SW_OK);
     for (rest = sw_buf_view(&file); sw_str_split(&rest, '\n', &line);) {
@@ -418,7 +421,7 @@ static void test_other_families(struct sw_bundle *shipped, const char *path)
     sw_diag_free(&diag);
 }
 
-/* Alerts that come at once, and the words that counties get. */
+/* Gives the plain rules in `files` the reply vocabulary of the shipped rules. */
 static void take_words(struct sw_bundle *files, const struct sw_bundle *shipped)
 {
     struct sw_str *words = NULL;
@@ -450,7 +453,7 @@ int main(int argc, char **argv)
         test_other_families(shipped, argv[2]);
         return done_testing();
     }
-    if (argc > 1) { /* another file, to look at */
+    if (argc > 1) { /* "answers FILE": try another table of replies */
         try_file(rules, argv[1]);
         return 0;
     }

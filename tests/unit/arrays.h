@@ -1,4 +1,4 @@
-/* arrays.h - a store that answers from arrays, for tests of what reads one. */
+/* arrays.h - a fake store that answers queries from arrays, for testing code that reads a store. */
 #ifndef TESTS_ARRAYS_H
 #define TESTS_ARRAYS_H
 
@@ -13,12 +13,12 @@
         .kind = SW_CELL_TEXT, .s = { t, sizeof(t) - 1 }                                            \
     }
 
-/* What a question is answered with. */
+/* The rows that one query returns. */
 struct answer {
     int question;
     const struct sw_cell (*row)[SW_CELLS];
     int n;
-    bool by_number; /* the only parameter */
+    bool by_number; /* filter by case number, the only supported parameter */
 };
 
 struct arrays {

@@ -1,5 +1,5 @@
-/* A second backend is a table of functions: this one answers from arrays, and what reads a store
- * takes it for one. */
+/* Shows that a store backend is only a table of functions: this one answers from arrays, and the
+ * code that reads stores works with it unchanged. */
 #include "../tap.h"
 #include "arrays.h"
 #include <shouwang/report/figures.h>

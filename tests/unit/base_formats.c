@@ -1,4 +1,4 @@
-/* JSON, YAML and CSV: what is read, what is refused and where the finger points. */
+/* Tests the JSON, YAML and CSV parsers: accepted input, rejected input and error positions. */
 #include "../tap.h"
 #include <shouwang/base/csv.h>
 #include <shouwang/base/date.h>
@@ -231,12 +231,13 @@ static void test_yaml_refusals(void)
     sw_arena_free(&arena);
 }
 
-/* Blanks copied from a page: told where YAML needs an ordinary one, left alone inside a text. */
+/* Unicode spaces pasted from a web page are reported where YAML needs a plain space, and preserved
+ * inside a string. */
 static void test_yaml_blanks(void)
 {
     static const struct {
         const char *text;
-        uint32_t line, column; /* 0: nothing is wrong */
+        uint32_t line, column; /* 0: no error */
     } cases[] = {
         {"a:\n\u00a0\u00a0b: 1\n", 2, 1},
         {"a: 1\n　　# x\nb: 2\n", 2, 1},
@@ -328,7 +329,7 @@ static void test_keys_read(void)
     sw_arena_free(&arena);
 }
 
-/* One finding per mistake; what is wrong leaves its place as it was. */
+/* Each mistake gives one diagnostic, and an invalid value leaves its destination unchanged. */
 static void test_keys_findings(void)
 {
     static const struct {

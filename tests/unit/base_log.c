@@ -1,4 +1,4 @@
-/* base_log.c - lines on stderr: as logfmt, and as the journal wants them. */
+/* base_log.c - tests the log lines on stderr, in logfmt and in the journal's format. */
 #include "../tap.h"
 #include <shouwang/base/diag.h>
 #include <shouwang/base/file.h>
@@ -8,7 +8,7 @@
 
 static char path[] = "/tmp/shouwang-log-XXXXXX";
 
-/* stderr goes to a file from now on. */
+/* Redirects stderr to a file. */
 static void begin(void)
 {
     int fd = mkstemp(path);
@@ -18,7 +18,7 @@ static void begin(void)
     close(fd);
 }
 
-/* What came since the last call, without the time stamp's digits. */
+/* Returns the output since the last call, without the timestamp's digits. */
 static struct sw_str said(void)
 {
     static struct sw_buf text;
@@ -88,7 +88,7 @@ static void test_journal(void)
     sw_diag_free(&diag);
 }
 
-/* A file or terminal that somebody else's JOURNAL_STREAM was inherited with. */
+/* JOURNAL_STREAM was inherited from another process, but stderr is a file or terminal. */
 static void test_inherited(void)
 {
     name_journal(1);

@@ -1,4 +1,4 @@
-/* Containers that hold a county: interned strings, blobs, the queue of due times, arenas. */
+/* Tests the containers: interned strings, blobs, the queue of due times, and arenas. */
 #include "../tap.h"
 #include <shouwang/base/arena.h>
 #include <shouwang/base/heap.h>
@@ -91,10 +91,10 @@ static void test_hist(struct tap_random *r)
     ok(sw_hist_quantile(&h, 1) >= INT64_C(1) << 40);
 }
 
-/* Whether what stood in a block that was given back shows in the next one of its size. */
+/* Checks whether the contents of a freed block reappear in the next allocation of that size. */
 static bool shows_again(size_t size)
 {
-    void *(*volatile take)(size_t) = malloc; /* the compiler knows too much about them */
+    void *(*volatile take)(size_t) = malloc; /* volatile, so the calls are not optimised away */
     char *next = take(size);
     bool shows = memmem(next, size, "13800138000", 11) != NULL;
 
@@ -125,7 +125,7 @@ static void test_wiped(void)
         free(neighbour);
     }
     is_int_named(spoilt, 0, "a block that grows and shrinks keeps what it holds");
-    if (SW_ASAN) /* whose allocator is its own */
+    if (SW_ASAN) /* ASan has its own allocator */
         return;
     is_int_named(freed, 0, "nothing stays in a block that is freed");
     is_int_named(moved, 0, "nor in one that realloc() has left");

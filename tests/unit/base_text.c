@@ -1,4 +1,4 @@
-/* Strings, UTF-8, numbers, dates: the texts people and machines hand us. */
+/* Tests the parsing and formatting of strings, UTF-8, numbers and dates. */
 #include "../tap.h"
 #include <math.h>
 #include <shouwang/base/buf.h>
@@ -24,7 +24,7 @@ static void test_strings(void)
     while (sw_str_split(&rest, ',', &part))
         parts++;
     is_int(parts, 3);
-    ok(part.p == NULL && part.n == 0); /* used up: nothing of before, nothing unset */
+    ok(part.p == NULL && part.n == 0); /* once exhausted, the output is cleared */
     ok(sw_str_int(SW_STR("-9223372036854775808"), &i) && i == INT64_MIN);
     ok(!sw_str_int(SW_STR("9223372036854775808"), &i));
     ok(!sw_str_int(SW_STR("-"), &i));
@@ -226,7 +226,7 @@ static void test_zones(void)
     is_int(sw_zone_load(&z, SW_STR("../etc/passwd"), &err), SW_EINVALID);
 }
 
-/* Each later than the one before it. */
+/* Each version in the list must sort after the previous one. */
 static void test_versions(void)
 {
     static const char *const order[] = {"0.1.9",

@@ -1,5 +1,5 @@
-/* base_veil.c - identity numbers by the standard's own examples and by changing each digit; and
- * texts without them, whatever is around a number. */
+/* base_pseudonyms.c - tests identity numbers against the standard's examples and by changing each
+ * digit, and checks that pseudonymisation removes them from a text in any context. */
 #include "../tap.h"
 #include <shouwang/base/pseudonym.h>
 
@@ -14,12 +14,12 @@ static sw_day today(void)
 static const struct {
     const char *text;
     enum sw_idno_fault fault;
-    const char *whole; /* when good */
+    const char *whole; /* the 18-digit form, if valid */
 } numbers[] = {
     {"11010519491231002X", SW_IDNO_GOOD, "11010519491231002X"},
     {"440524188001010014", SW_IDNO_GOOD, "440524188001010014"},
     {"11010519491231002x", SW_IDNO_GOOD, "11010519491231002X"},
-    {"110105491231002", SW_IDNO_GOOD, "11010519491231002X"}, /* 15 become 18 */
+    {"110105491231002", SW_IDNO_GOOD, "11010519491231002X"}, /* 15 digits expand to 18 */
     {"440524880101998", SW_IDNO_GOOD, NULL},                 /* born in 1888 */
     {"110105194912310021", SW_IDNO_CHECK, NULL},
     {"110105194912310020", SW_IDNO_CHECK, NULL},
@@ -33,7 +33,7 @@ static const struct {
     {"953118198501010013", SW_IDNO_GOOD, NULL}, /* a foreigner who lives in Yunnan */
     {"998118198501010013", SW_IDNO_REGION, NULL},
     {"110105194913310021", SW_IDNO_DATE, NULL},
-    {"110105194902290021", SW_IDNO_DATE, NULL}, /* no leap year */
+    {"110105194902290021", SW_IDNO_DATE, NULL}, /* not a leap year */
     {"110105202712310021", SW_IDNO_DATE, NULL}, /* not born yet */
     {"110105490229002", SW_IDNO_DATE, NULL},
     {"110105194912310000", SW_IDNO_SEQUENCE, NULL},
@@ -95,7 +95,7 @@ static void test_mistypes(struct tap_random *r)
 
 /* ---- texts -------------------------------------------------------------------------------- */
 
-/* One phone, and what stands whole and alone behind "household/" in a subject. */
+/* Exempts one phone number, and a number that is the whole id after "household/" in a subject. */
 static bool spare_phone(void *ctx, const struct sw_veil_found *f)
 {
     return (sw_str_is(f->key, "phone") && sw_str_is(f->phone, ctx)) ||
@@ -123,7 +123,7 @@ static const char *veiled(const char *text)
     return room;
 }
 
-/* What stands in [..] is one token, whose letters are not looked at. */
+/* Compares `got` with a pattern in which [..] matches one pseudonym, ignoring its hash. */
 static bool looks_like(const char *got, const char *want)
 {
     while (*want != '\0') {
@@ -186,7 +186,7 @@ static const struct {
     {"{\"personname\":\"\"}", NULL},
     {"{\"subject\":\"person-name/张三\"}", "{\"subject\":\"person-name/[name~@~张*]\"}"},
     {"{\"subject\":\"person-name\\/张三\"}", "{\"subject\":\"person-name\\/[name~@~张*]\"}"},
-    /* a household's id that looks like one, and what is none */
+    /* household ids that look like phone numbers, and near misses */
     {"{\"subject\":\"household/13012300001\",\"n\":1}", NULL},
     {"{\"subject\":\"person/13012300001\"}", "{\"subject\":\"person/[tel~@~0001]\"}"},
     {"{\"subject\":\"household/13012300001-1\"}", "{\"subject\":\"household/[tel~@~0001]-1\"}"},
@@ -194,7 +194,7 @@ static const struct {
     {"{\"subject\":\"household/130 1230 0001\"}", "{\"subject\":\"household/[tel~@~0001]\"}"},
     {"{\"subject\":\"household/１3012300001\"}", "{\"subject\":\"household/[tel~@~0001]\"}"},
     {"{\"note\":\"household/13012300001\"}", "{\"note\":\"household/[tel~@~0001]\"}"},
-    /* and what stays */
+    /* values that must stay unchanged */
     {"{\"share\":0.3333333333333333,\"time\":\"2026-11-21T09:40:00+08:00\"}", NULL},
     {"{\"subject\":\"area/610999101201\",\"id\":\"610999100201-0001-01\"}", NULL},
     {"{\"time\":\"2026-11-21 09:40:00Z\",\"n\":20261121094000}", NULL},
@@ -213,7 +213,7 @@ static void test_texts(void)
     }
 }
 
-/* One person by any way of writing the number; another person is another. */
+/* All spellings of one identity number give the same pseudonym; another number gives another. */
 static void test_tokens(void)
 {
     char first[200];
@@ -234,7 +234,8 @@ static void test_tokens(void)
     ok(!sw_veil_is_token(SW_STR("13800138000")));
 }
 
-/* One name in all the ways in which departments write it; another name is another. */
+/* All the spellings of a name that departments use give the same pseudonym; another name gives
+ * another. */
 static void test_names(void)
 {
     static const char *const same[] = {
@@ -250,7 +251,7 @@ static void test_names(void)
         {"李Ａlice", "李alicE"},
         {"王\xee\xa0\x9e", "王\xe9\xbe\xb4"},       /* U+E81E was U+9FB4 in GB18030-2000 */
         {"王\xee\xa1\x95", "王\xf0\xa4\x87\xbe"},   /* U+E855 was U+241FE */
-        {"王\\ud850\\uddfe", "王\xf0\xa4\x87\xbe"}, /* the same as an escape */
+        {"王\\ud850\\uddfe", "王\xf0\xa4\x87\xbe"}, /* the same character as a JSON escape */
     };
     static const char *const other[][2] = {
         {"张三", "张三丰"}, {"张三", "章三"}, {"王\xe9\xbe\xb4", "王\xe9\xbe\xb5"}};
@@ -280,7 +281,7 @@ static void test_names(void)
     ok(!sw_veil_name(SW_STR("name~kfojmhcbaadpnglmebkiohcd~张三*"), &shown));
 }
 
-/* Numbers anywhere in anything: nothing of them is left, and what was veiled stays as it is. */
+/* Embeds numbers in random text. None may survive, and pseudonymising twice must change nothing. */
 static void test_anything(struct tap_random *r)
 {
     static const char *const pieces[] = {"\"",
@@ -320,7 +321,7 @@ static void test_anything(struct tap_random *r)
 
             strcat(text, n == 7 ? grouped : n == 5 ? number : n == 3 ? phone : piece);
         }
-        /* Behind the point of a number is a fraction, which no identity number is. */
+        /* Digits after a decimal point are a fraction, not an identity number. */
         if (strstr(text, ".") != NULL)
             continue;
         snprintf(once, sizeof(once), "%s", veiled(text));

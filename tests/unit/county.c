@@ -1,7 +1,7 @@
-/* county.c (test) - the county generator of tests/data/county: what it promises of its files.
+/* county_generator.c - checks the documented properties of the files that tests/data/county writes.
  *
- * The program is run as a user would run it; its files are read back with the project's own
- * readers and folded into a registry, so that its figures are held against the model's. */
+ * The generator is run as a user would run it. Its files are parsed with the project's own readers
+ * and applied to a register, so that its expected counts can be compared with the model's. */
 #include "../tap.h"
 #include "county_help.h"
 #include <shouwang/base/file.h>
@@ -23,7 +23,7 @@ struct county {
     struct sw_json *expected;
 };
 
-/* Runs the program into a folder of its own, reads the files and removes them. */
+/* Runs the generator in a temporary folder, reads the files and removes them. */
 static struct county *make(char *seed, char *households, char *start, char *days)
 {
     char dir[] = "/tmp/county-XXXXXX";
@@ -55,7 +55,7 @@ static void drop(struct county *c)
     free(c);
 }
 
-/* A number of expected.json; -1 when it is not there. */
+/* Returns a number from expected.json, or -1 if it is missing. */
 static int64_t figure(const struct county *c, const char *part, const char *group, const char *name)
 {
     const struct sw_json *j = sw_json_get(c->expected, part);
@@ -74,7 +74,7 @@ static int64_t count_rows(const struct county *c, int file)
     struct sw_csv csv = {.rest = sw_buf_view(&c->file[file])};
     struct sw_arena arena = {0};
     struct sw_csv_row row;
-    int64_t n = -1; /* the header */
+    int64_t n = -1; /* do not count the header */
 
     while (sw_csv_next(&csv, &arena, &row)) {
         if (row.fault != NULL)
@@ -98,7 +98,7 @@ static void test_sizes(const struct county *c, int64_t households, int64_t perso
     is_int(figure(c, "registry", NULL, "assignments"), count_rows(c, ASSIGNMENTS));
 }
 
-/* Longest run of digits anywhere: an identity-card number has 17. */
+/* Returns the longest run of digits in `s`. An identity number has at least 17. */
 static size_t longest_number(struct sw_str s)
 {
     size_t longest = 0;
@@ -125,17 +125,18 @@ static void test_texts(const struct county *c)
     ok(memmem(households.p, households.n, ",sudden,", 8) != NULL);
 }
 
-/* ---- the fold ----------------------------------------------------------------------------- */
+/* ---- applying the events --------------------------------------------------------------------- */
 
 struct fold {
     struct sw_schema *schema;
     struct sw_registry registry;
     struct sw_arena arena;
     int64_t accepted, repeats, refused[SW_REFUSALS], unread;
-    int64_t month[SW_STREAMS_MAX][MONTHS]; /* accepted, told once: by the month they happened in */
-    int64_t unsorted, bad_amounts, early;  /* lines recorded before the one before, and so on */
+    /* accepted events without repeats, by month of occurrence */
+    int64_t month[SW_STREAMS_MAX][MONTHS];
+    int64_t unsorted, bad_amounts, early; /* counts of faulty lines, such as those out of order */
     sw_time last;
-    struct sw_err err; /* of the last refusal */
+    struct sw_err err; /* the last refusal */
 };
 
 static bool apply_row(struct fold *f, struct sw_str text, sw_time now)
@@ -149,7 +150,7 @@ static bool apply_row(struct fold *f, struct sw_str text, sw_time now)
            !changed.repeat;
 }
 
-/* Every row of a file is accepted: every id it refers to is there. */
+/* Loads a register file. Every row must be accepted, so every id it refers to must exist. */
 static void load_file(struct fold *f, const struct county *c, int file, const char *entity,
                       sw_time now)
 {
@@ -196,7 +197,7 @@ static void free_fold(struct fold *f)
     sw_arena_free(&f->arena);
 }
 
-/* "9500.50": digits, a point, two digits, and not nothing. */
+/* Checks for a non-zero amount with two decimals, such as "9500.50". */
 static bool is_amount(struct sw_str s)
 {
     int64_t fen;
@@ -238,7 +239,7 @@ static void count(struct fold *f, const struct sw_event *e, const struct sw_enve
         check_amounts(f, e, in->data);
 }
 
-/* One line, as the engine would take it. `now`: when the line has no time of recording. */
+/* Applies one line as the engine would. `now` is used if the line has no recordedtime. */
 static void take(struct fold *f, struct sw_str line, sw_time now)
 {
     struct sw_envelope in;
@@ -278,7 +279,7 @@ static int64_t take_all(struct fold *f, const struct sw_buf *file, sw_time now)
     return lines;
 }
 
-/* The counts of expected.json and of the fold are the same, refusal for refusal. */
+/* The counts in expected.json must equal the observed counts, for each refusal reason. */
 static void test_counts(const struct county *c, const struct fold *f, const char *part,
                         int64_t lines)
 {
@@ -294,7 +295,7 @@ static void test_counts(const struct county *c, const struct fold *f, const char
     }
 }
 
-/* ---- what the year looks like ------------------------------------------------------------- */
+/* ---- statistics of the year ------------------------------------------------------------------ */
 
 static const int64_t *months_of(const struct fold *f, const char *type)
 {
@@ -310,7 +311,7 @@ static int64_t sum_months(const int64_t month[MONTHS], uint32_t which)
     return n;
 }
 
-/* Bounds per 1000 households and year, wide enough for any seed at this size. */
+/* The bounds are per 1000 households and year, and wide enough for any seed at this size. */
 static void test_shares(const struct county *c, const struct fold *f)
 {
     static const struct {
@@ -367,7 +368,7 @@ static void test_noise(const struct county *c)
     ok(figure(c, "history", "days_late", "of_99_percent") > 45);
 }
 
-/* Bills taken back leave nothing, wherever in the order the taking-back came. */
+/* Counts a household's unretracted bills since `from`, regardless of the order of arrival. */
 static int64_t live_bills(const struct fold *f, struct sw_str household, sw_day from)
 {
     const struct sw_stream *st = sw_schema_stream(f->schema, SW_STR("medical.bill"));
@@ -406,7 +407,8 @@ static void test_scenes(const struct county *c, const struct fold *f, sw_day sta
     ok(memmem(c->file[LIVE].p, c->file[LIVE].n, "recordedtime", 12) == NULL);
 }
 
-/* Registry, history and live day, one after the other; false when there is no schema. */
+/* Applies the register, the history and the live day in turn. Returns false if there is no
+ * schema. */
 static bool fold_all(struct fold *f, const struct county *c, sw_day start, sw_day days)
 {
     const sw_time day = INT64_C(86400) * SW_SECOND;
@@ -442,7 +444,7 @@ static void test_small(const struct county *c)
     free_fold(&f);
 }
 
-/* The same promises for a hamlet, a short history and another year. */
+/* Repeats the checks for a tiny county with a short history in another year. */
 static void test_tiny(void)
 {
     struct county *c = make("3", "40", "2024-03-01", "45");
@@ -461,7 +463,7 @@ static void test_seeds(const struct county *c, char *seed)
 
     for (size_t i = 0; i < FILES; i++) {
         ok_named(sw_str_eq(sw_buf_view(&c->file[i]), sw_buf_view(&again->file[i])), names[i]);
-        if (i != AREAS && i != TEAMS) /* places are the same in every county */
+        if (i != AREAS && i != TEAMS) /* areas and teams do not depend on the seed */
             ok_named(!sw_str_eq(sw_buf_view(&c->file[i]), sw_buf_view(&other->file[i])),
                      "another seed, other bytes");
     }

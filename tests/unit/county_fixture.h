@@ -1,7 +1,8 @@
-/* county_fixture.h - a county in memory for unit tests: one engine, its clock, and ways to feed it.
+/* county_fixture.h - an in-memory county for unit tests: one engine, its clock, and functions that
+ * feed it inputs.
  *
- * A test defines `struct seen` before it includes this file, for whatever it counts or remembers
- * about a county, and defines observe(), which is called after every input. */
+ * Before including this file, a test defines `struct seen` to hold its own counts and observations.
+ * It also defines observe(), which is called after every input. */
 #ifndef TESTS_UNIT_COUNTY_FIXTURE_H
 #define TESTS_UNIT_COUNTY_FIXTURE_H
 
@@ -12,7 +13,7 @@
 
 struct county {
     struct sw_engine *e;
-    struct sw_ruleset *rules; /* the active ones; the engine owns them */
+    struct sw_ruleset *rules; /* the active rules, owned by the engine */
     sw_time now;
     int64_t seq;
     /* The result of the newest input. */
@@ -116,7 +117,7 @@ static inline enum sw_verdict feed_event_now(struct county *c, const char *type,
     return feed_event(c, sw_rfc3339_format(c->now, 28800, time), type, subject, data, more);
 }
 
-/* Advances the clock to `when`, with a tick at every moment at which something is due. */
+/* Advances the clock to `when`, with a tick at every moment at which work is due. */
 static inline void pass_to(struct county *c, sw_time when)
 {
     char text[SW_RFC3339_SIZE];
@@ -129,8 +130,7 @@ static inline void pass_to(struct county *c, sw_time when)
     c->now = when;
 }
 
-/* Advances the clock to noon of `day`, with a tick at noon of every day on which something is due.
- */
+/* Advances the clock to noon of `day`, with a tick at noon of every day on which work is due. */
 static inline void pass_to_day(struct county *c, sw_day day)
 {
     char text[SW_DATE_SIZE];

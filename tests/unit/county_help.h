@@ -1,5 +1,5 @@
-/* county_help.h - the invented county of tests/data/county: running its program, and the rows of
- * its tables as the events they stand for. */
+/* county_help.h - runs the county generator of tests/data/county and converts the rows of its
+ * tables to events. */
 #ifndef TESTS_COUNTY_HELP_H
 #define TESTS_COUNTY_HELP_H
 
@@ -11,7 +11,7 @@
 
 static char county_program[4096];
 
-/* The program lies beside this test in the build folder. */
+/* Locates the generator in the build folder, relative to the test program's path `self`. */
 static inline void find_county(const char *self)
 {
     const char *slash = strrchr(self, '/');
@@ -20,7 +20,7 @@ static inline void find_county(const char *self)
     snprintf(county_program, sizeof(county_program), "%.*s../data/county/county", n, self);
 }
 
-/* Its exit code. `argv` ends with NULL. */
+/* Runs the generator and returns its exit code. `argv` ends with NULL. */
 static inline int run_county(char *const argv[])
 {
     int status = -1;
@@ -37,7 +37,7 @@ static inline int run_county(char *const argv[])
 
 #define RUN_COUNTY(...) run_county((char *const[]){county_program, __VA_ARGS__, NULL})
 
-/* Columns whose cells are JSON as they stand. */
+/* Checks whether a column's cells are already valid JSON and need no quoting. */
 static inline bool county_cell_is_raw(struct sw_str column)
 {
     static const char *const raw[] = {"dibao",      "monitored", "members_n",  "labor_n",
@@ -50,7 +50,7 @@ static inline bool county_cell_is_raw(struct sw_str column)
     return false;
 }
 
-/* A row of the registry as the event it stands for. */
+/* Appends to `out` the event that corresponds to a row of a register table. */
 static inline void put_county_row(struct sw_buf *out, const char *entity,
                                   const struct sw_csv_row *header, const struct sw_csv_row *row)
 {

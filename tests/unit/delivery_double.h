@@ -1,5 +1,5 @@
-/* delivery_double.h - the other sides of the outbox: a store that commits after a while and
- * remembers everything, and a server that is quick, slow, failing or silent. */
+/* delivery_double.h - test doubles for the outbox: a store that commits after a delay and records
+ * every call, and an HTTP server that can be fast, slow, failing or silent. */
 #ifndef TESTS_UNIT_DELIVERY_DOUBLE_H
 #define TESTS_UNIT_DELIVERY_DOUBLE_H
 
@@ -15,18 +15,18 @@ static struct ev_loop *loop;
 static struct sw_http *http;
 static struct sw_httpd *httpd;
 
-/* ---- the store: what it was told, and commits that take their time ---- */
+/* ---- the store: records calls and delays commits --------------------------------------------- */
 
 static struct record {
     char id[24], state[16], detail[200];
     unsigned int leases, retries, fates, requests;
-    bool is_leased; /* on disk */
+    bool is_leased; /* the lease has been committed */
     sw_time next_at, changed_at;
     uint32_t attempts;
 } records[MESSAGES];
 static size_t n_records, n_fates;
 static struct sw_outbox *outbox;
-static double commit_takes; /* seconds; < 0: at once, inside the call */
+static double commit_takes; /* seconds; < 0: commits synchronously */
 static bool sent_without_lease;
 
 static struct commit {
@@ -44,9 +44,9 @@ static sw_time now_us(void)
     return (sw_time)ts.tv_sec * SW_SECOND + ts.tv_nsec / 1000;
 }
 
-/* The log's clock, as far from ours as a test wants it. */
+/* The log's clock, which a test can set apart from the system clock. */
 static struct {
-    sw_time stands; /* it stands there; 0: it goes */
+    sw_time stands; /* frozen at this time; 0: running */
     bool in_doubt;
 } log_clock;
 
@@ -170,9 +170,9 @@ static void serve_status(void *ctx, struct sw_exchange *x, const struct sw_http_
         sw_exchange_set(x, "Retry-After", "1");
     else if (status == 429)
         status = 200;
-    if (status == -1) /* every other one */
+    if (status == -1) /* fail every second request */
         status = served.requests % 2 == 0 ? 200 : 500;
-    if (status == -2) /* some, when they come first */
+    if (status == -2) /* fail some first attempts */
         status = served.requests % 3 == 0 && r->requests == 1 ? 500 : 200;
     sw_exchange_answer(x, status, "text/plain", SW_STR("{}"));
 }

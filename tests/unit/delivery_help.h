@@ -1,5 +1,5 @@
-/* delivery_help.h - what the tests of delivery and web share: gateways from texts, a loop that
- * ends, and a sender. */
+/* delivery_help.h - helpers for the delivery and web tests: gateways built from text, an event loop
+ * with a time limit, and a function that sends a request. */
 #ifndef TESTS_UNIT_DELIVERY_HELP_H
 #define TESTS_UNIT_DELIVERY_HELP_H
 
@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* A folder of its own for profile files and secrets. */
+/* A temporary folder for profile files and secrets. */
 static char help_folder[64];
 
 static inline void help_begin(void)
@@ -46,7 +46,7 @@ static inline void help_end(void)
         note("left behind: %s", help_folder);
 }
 
-/* Gateways of a configuration's text; findings are appended to `out` when it is given. */
+/* Builds gateways from configuration text. Diagnostics are appended to `out` unless it is NULL. */
 static inline struct sw_gateways *help_gateways(const char *config, const char *profiles,
                                                 struct sw_buf *out)
 {
@@ -64,7 +64,7 @@ static inline struct sw_gateways *help_gateways(const char *config, const char *
     return g;
 }
 
-/* For one message. */
+/* Builds the HTTP request that sends one message through a gateway. */
 static inline enum sw_code help_request(const struct sw_gateway *gw, const struct sw_message_row *m,
                                         struct sw_attempt attempt, struct sw_arena *arena,
                                         struct sw_http_request *out, struct sw_err *err)
@@ -84,7 +84,7 @@ static inline struct sw_outcome help_judge(const struct sw_gateway *gw,
     return o;
 }
 
-/* Turns the loop until *done is true or `seconds` have passed; returns *done. */
+/* Timer callback that interrupts the loop, so that help_run() can check its time limit. */
 static inline void help_tired(struct ev_loop *loop, ev_timer *w, int events)
 {
     (void)w;
@@ -139,7 +139,7 @@ static inline struct help_reply help_fetch(struct ev_loop *loop, struct sw_http 
 
     sw_http_send(http, r, help_done, &reply);
     if (!help_run(loop, &reply.done, TAP_PATIENCE))
-        abort(); /* `reply` would be written to later */
+        abort(); /* the pending request would later write to `reply` */
     return reply;
 }
 

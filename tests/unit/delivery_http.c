@@ -1,5 +1,5 @@
-/* The HTTP client against servers that behave and servers that do not: which of the three ends a
- * request has decides whether a message may be sent twice. */
+/* Tests the HTTP client against good and misbehaving servers. The way a request ends (answered, not
+ * sent or unknown) decides whether a message may be sent again. */
 #include "delivery_help.h"
 #include "virtual_time.h"
 #include <arpa/inet.h>
@@ -10,7 +10,7 @@
 static struct ev_loop *loop;
 static struct sw_http *http;
 
-/* ---- a server that says what it is told to and then does what it is told to ---- */
+/* ---- a server with a scripted response and ending -------------------------------------------- */
 
 enum rogue_end { ROGUE_CLOSE, ROGUE_RESET, ROGUE_HANG };
 
@@ -20,7 +20,7 @@ static struct rogue {
     const char *says;
     enum rogue_end end;
     size_t connections;
-    bool early; /* before reading anything */
+    bool early; /* respond before reading the request */
     struct visitor {
         ev_io io;
         size_t got;
@@ -170,7 +170,7 @@ static void test_not_sent(void)
     }
 }
 
-/* TLS that fails in the handshake: bytes went out, but not the request. */
+/* A failed TLS handshake counts as not sent: bytes went out, but not the request. */
 static void test_tls_refused(void)
 {
     char url[64];
@@ -220,7 +220,7 @@ static void test_headers(void)
         "");
 }
 
-/* One handle carries them all: nothing of a request is left for the next, whatever the two are. */
+/* Requests share one curl handle, so no option of one may leak into the next, for any pair. */
 static void test_nothing_stays(void)
 {
     static const struct sw_http_header secret = {{"X-Key", 5}, {"k", 1}};
@@ -228,7 +228,7 @@ static void test_nothing_stays(void)
         {.method = {"GET", 3}},
         {.method = {"HEAD", 4}},
         {.method = {"POST", 4}, .body = {"abc", 3}, .headers = &secret, .n_headers = 1},
-        {.method = {"PUT", 3}, .url = {"user:password@", 14}}, /* before the host */
+        {.method = {"PUT", 3}, .url = {"user:password@", 14}}, /* credentials before the host */
         {.method = {"GET", 3}, .socket = "/nowhere"},
     };
     const size_t n = SW_COUNTOF(kinds);
@@ -237,7 +237,8 @@ static void test_nothing_stays(void)
 
     rogue.says = "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 2\r\n\r\nok";
     rogue.end = ROGUE_HANG;
-    for (size_t i = 0; i < n + 2 * n * n; i++) { /* each in a client of its own, then every pair */
+    /* first each with a fresh client, then every pair */
+    for (size_t i = 0; i < n + 2 * n * n; i++) {
         size_t pair = (i - n) / 2;
         size_t kind = i < n ? i : (i - n) % 2 == 0 ? pair / n : pair % n;
         struct sw_http *client = i < n ? sw_http_new(loop, NULL) : http;

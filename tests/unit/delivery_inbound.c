@@ -1,5 +1,5 @@
-/* Receipts and replies: secrets, shapes, numbers, and that repeated or foreign ones pass as they
- * are, for the engine to judge. */
+/* Tests inbound delivery reports and replies: secrets, formats and phone numbers. Repeated or
+ * unknown ones are passed on unchanged for the engine to check. */
 #include "delivery_help.h"
 
 static const char *const cloud =
@@ -33,7 +33,7 @@ enum { REPLY = SW_INBOUND_REPLY, FATE = SW_INBOUND_FATE };
 struct row {
     const char *method, *path, *query, *body;
     int want, status;
-    const char *input, *answer; /* NULL: not looked at */
+    const char *input, *answer; /* NULL: not checked */
 };
 
 static void knock(const struct sw_gateways *g, const struct row *row)

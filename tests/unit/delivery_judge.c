@@ -1,5 +1,5 @@
-/* What answers mean: success has to be shown, unknown is never success, and nothing that is told
- * to people holds a secret or a number. */
+/* Tests how gateway responses are classified. Success must be explicit, an unknown result is never
+ * a success, and the detail text never contains a secret or a phone number. */
 #include "delivery_help.h"
 
 static const char *const robot =
@@ -96,7 +96,7 @@ static void test_robot(void)
         {200, "{\"errcode\":123456}", NULL, P, 0, "HTTP 200, code 123456"},
         {0, "Couldn't connect to server", NULL, R, 0, "Couldn't connect to server"},
         {-1, "Empty reply from server", NULL, R, 0, "Empty reply from server"},
-        /* What a gateway says back may be anything, the secret and a number included. */
+        /* A gateway's response may echo the secret or a phone number. */
         {200, "{\"errcode\":\"bad key hunter2-hunter2 of 13800138000\"}", NULL, P, 0,
          "HTTP 200, code bad key <secret> of <number>"},
         {200, "{\"errcode\":\"a\\nb\\u0007\"}", NULL, P, 0, "HTTP 200, code a b "},

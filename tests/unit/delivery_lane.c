@@ -1,4 +1,4 @@
-/* A lane on a clock of its own: turns, rates, batches, pauses and probes, without waiting. */
+/* Tests a gateway queue on a fake clock: fairness, rate limits, batches, pauses and probes. */
 #include "../../daemon/delivery/lane.h"
 #include "delivery_help.h"
 
@@ -6,7 +6,7 @@ static struct sw_gateways *gateways;
 static struct sw_items items;
 static struct sw_lane lane;
 static sw_time now;
-static enum sw_http_end ends; /* of every request */
+static enum sw_http_end ends; /* how every request ends */
 
 static void begin(const char *rates)
 {
@@ -27,7 +27,8 @@ static void end(void)
     sw_gateways_free(gateways);
 }
 
-/* One for each letter, which is its phone; ' ': a group. */
+/* Queues one message per character, using the character as the phone number. A space means a group
+ * chat. */
 static void add(const char *phones, enum sw_rank rank)
 {
     for (const char *p = phones; *p != '\0'; p++) {
@@ -45,7 +46,8 @@ static void add(const char *phones, enum sw_rank rank)
     }
 }
 
-/* Sleeps as the outbox would; NULL: for ever. */
+/* Advances the clock as the outbox would and returns the next item, or NULL if none will ever be
+ * due. */
 static struct sw_item *next(void)
 {
     struct sw_item *it = NULL;
@@ -80,7 +82,8 @@ static void answer(struct sw_item *it, enum sw_answer a, sw_time wait)
         sw_lines_put(it, now + wait, now);
 }
 
-/* Whom the next requests go to, a dot for each sleep. Phone x fails, y has had enough. */
+/* Checks the recipients of the next requests; a dot in `want` marks a wait. Phone x always fails,
+ * and phone y is rate-limited. */
 static void goes(const char *want, const char *name)
 {
     struct sw_buf got = {0};
@@ -209,7 +212,7 @@ static void test_refused(void)
     end();
 }
 
-/* Whatever is answered: no rate is exceeded in any window, and nothing is forgotten. */
+/* With random responses, no rate limit is exceeded in any window and no message is lost. */
 static void test_random(void)
 {
     enum { REQUESTS = 20000, PHONES = 8 };
@@ -220,7 +223,7 @@ static void test_random(void)
     size_t too_soon = 0;
 
     begin(", rate: [{count: 5, window_s: 2}, {scope: recipient, count: 2, window_s: 7}]");
-    ends = SW_HTTP_UNKNOWN; /* so that each counts for its phone */
+    ends = SW_HTTP_UNKNOWN; /* so that each request counts towards its phone's limit */
     for (size_t step = 0; step < 10 * (size_t)REQUESTS && (step < REQUESTS || items.n > 0);
          step++) {
         struct sw_item **it = &flying[tap_below(&random, 4)];

@@ -1,5 +1,5 @@
-/* The scheduler on a real loop, against a server that is quick, slow, failing, hanging or dead, and
- * a store that commits after a while. */
+/* Tests the outbox scheduler on a real event loop, against a server that is fast, slow, failing,
+ * hanging or dead, and a store that commits after a delay. */
 #include "delivery_double.h"
 #include "virtual_time.h"
 #include <shouwang/base/log.h>
@@ -59,7 +59,7 @@ static void begin(double commits_take)
     outbox = sw_outbox_new(loop, http, gateways, sink, 42);
 }
 
-/* Nothing of one test may be under way in the next. */
+/* Waits for all requests to finish, so that none leaks into the next test. */
 static void end(void)
 {
     static bool never;
@@ -145,7 +145,7 @@ static void on_beat(struct ev_loop *l, ev_timer *w, int events)
     last_beat = now;
 }
 
-/* A dead, a hanging, a failing and a slow lane full of messages; the good one is not delayed. */
+/* Full queues for dead, hanging, failing and slow gateways do not delay a healthy gateway. */
 static void test_isolation(void)
 {
     static const char *const bad[] = {"dead", "never", "e500", "e410", "late"};
@@ -178,7 +178,7 @@ static void test_isolation(void)
     is_str(counts_of("e410").why, "HTTP 410");
     is_int(counts_of("ok").down_since, 0);
     ok(!sent_without_lease);
-    help_rest(loop, 1.3); /* the hanging ones run into their time-out */
+    help_rest(loop, 1.3); /* lets the hanging requests time out */
     ok(counts_of("never").retried > 0);
     is_int(counts_of("late").ended[SW_FATE_ACCEPTED], 60);
     ev_timer_stop(loop, &beat);
@@ -196,7 +196,7 @@ static void test_window(void)
     end();
 }
 
-/* While many wait, red goes next, then alerts, then reminders. */
+/* In a long queue, red alerts go first, then other alerts, then reminders. */
 static void test_urgent(void)
 {
     struct sw_outbox_row row = {.state = SW_OUT_PENDING};
@@ -234,7 +234,7 @@ static void test_rate(void)
     end();
 }
 
-/* 429 with Retry-After stops the lane for that long; nothing is lost and ids stay. */
+/* A 429 with Retry-After pauses the gateway for that long. No message is lost or changes its id. */
 static void test_rate_limited(void)
 {
     double began;
@@ -311,8 +311,8 @@ static void test_jitter(void)
     end();
 }
 
-/* The log's time stands where the machine's clock is not believed: what failed is tried again all
- * the same, and what is days old by the wall has not expired. */
+/* The log's clock is frozen while the system clock is in doubt. Failed messages must still be
+ * retried, and must not expire by the wall clock. */
 static void test_standing_clock(void)
 {
     struct sw_outbox_row row = {.state = SW_OUT_PENDING};
@@ -371,7 +371,7 @@ static void test_claim(void)
     ok(lease.state == SW_OUT_SENDING && lease.attempts == 1 && lease.next_at > now_us());
     is_int(sw_outbox_in_flight(outbox), 5);
     for (size_t i = 0; i < 6; i++) {
-        record_of(m[i].id)->is_leased = i < 5; /* committed with the input */
+        record_of(m[i].id)->is_leased = i < 5; /* leased in the same commit as the input */
         row.message = m[i];
         row.attempts = i < 5;
         row.next_at = i < 5 ? lease.next_at : 0;
@@ -402,7 +402,8 @@ static void test_claim(void)
     end();
 }
 
-/* After a restart: a lease of the last process is waited for, what is pending goes at once. */
+/* After a restart, messages leased by the previous process wait for the lease; pending ones are
+ * sent at once. */
 static void test_restart(void)
 {
     struct sw_outbox_row leased = {.state = SW_OUT_SENDING, .attempts = 2};
@@ -443,7 +444,7 @@ static void test_drain(void)
     end();
 }
 
-/* The outbox goes while requests are under way: their ends find nobody. */
+/* Freeing the outbox while requests are in progress is safe. */
 static void test_gone(void)
 {
     begin(0.001);
@@ -455,7 +456,8 @@ static void test_gone(void)
     is_int(sw_http_active(http), 0);
 }
 
-/* Any mixture, commits of any length: each message ends once, and none is sent without a lease. */
+/* With a random mix of gateways and commit delays, each message finishes once and none is sent
+ * without a lease. */
 static void test_mixture(void)
 {
     static const char *const lanes[] = {"ok", "late", "e400", "once", "e429"};
@@ -484,8 +486,8 @@ static void test_mixture(void)
     end();
 }
 
-/* Somebody else ended them: who waits goes, who is leased does not leave, who is under way is not
- * tried again. */
+/* Withdrawn messages: a waiting one is dropped, a leased one is not sent, and one in progress is
+ * not retried. */
 static void test_withdrawn(void)
 {
     static const char *const ids[] = {"flying", "leased", "waiting"};
@@ -508,7 +510,7 @@ static void test_withdrawn(void)
     end();
 }
 
-/* Whether it arrived nobody knows, and that is what is said. */
+/* If it is unknown whether a message arrived, its status must say so. */
 static void test_unknown(void)
 {
     struct sw_outbox_row row = {.message = message("never", "lost")};
@@ -524,7 +526,7 @@ static void test_unknown(void)
     log_clock.stands = 0;
 }
 
-/* Gateways go and come while messages wait, are leased and are under way. */
+/* Gateways are removed and added while messages are waiting, leased and in progress. */
 static void test_other_gateways(void)
 {
     struct sw_diag diag = {0};
@@ -544,7 +546,8 @@ static void test_other_gateways(void)
     end();
 }
 
-/* What was logged meanwhile: gateways and ids, never secrets, texts or numbers. */
+/* The log of the tests above may name gateways and ids, but never secrets, texts or phone
+ * numbers. */
 static void test_log(void)
 {
     static const char *const never[] = {"hunter2", "\"a\"", "no json"};

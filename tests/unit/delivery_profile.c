@@ -1,9 +1,9 @@
-/* Profiles: what is refused and where the finger points, what each primitive of `sign` yields, and
- * how a body is built. Values of signatures: RFC 4231, GB/T 32905, GM/T 0042, and openssl. */
+/* Tests gateway profiles: diagnostics and their positions, each primitive of `sign`, and request
+ * bodies. The expected signatures come from RFC 4231, GB/T 32905, GM/T 0042 and openssl. */
 #include "delivery_help.h"
 #include <shouwang/base/crypt.h>
 
-/* A profile with `middle` in its place. */
+/* The fixed start of the test profiles. */
 static const char *const head = "profile: p\n"
                                 "version: 1\n"
                                 "kind: webhook\n"
@@ -40,7 +40,7 @@ static const struct sw_message_row event = {
 static const struct sw_attempt attempt = {.now = INT64_C(1700000000123456),
                                           .random = {0x0f, 1, 2, 3, 4, 5, 6, 7, 8}};
 
-/* ---- steps ---- */
+/* ---- signing steps --------------------------------------------------------------------------- */
 
 static void test_primitives(void)
 {
@@ -90,7 +90,7 @@ static void test_primitives(void)
     }
 }
 
-/* Chained keys stay bytes, and the body may hold what is signed from elsewhere. */
+/* Chained keys are passed on as raw bytes, and the body can use the results of signing steps. */
 static void test_chain(void)
 {
     struct sw_arena arena = {0};
@@ -123,7 +123,7 @@ static void test_chain(void)
     sw_gateways_free(g);
 }
 
-/* ---- findings ---- */
+/* ---- diagnostics ----------------------------------------------------------------------------- */
 
 static void test_findings(void)
 {

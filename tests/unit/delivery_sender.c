@@ -1,5 +1,6 @@
-/* The courier against a gateway with tokens: how often one is fetched, what follows when it is
- * stale or refused, polls that wait for room, and a reload or an end in the middle of it all. */
+/* Tests the sender against a gateway that uses access tokens: how often a token is fetched, stale
+ * and refused tokens, polls that wait for capacity, and a reload or shutdown in the middle of a
+ * request. */
 #include "delivery_help.h"
 #include "virtual_time.h"
 #include <shouwang/delivery/sender.h>
@@ -33,7 +34,7 @@ static struct {
     int tokens, oldest_good, ttl, sends, polls;
     bool refuses;
     char sent[64];
-    struct sw_buf next_poll; /* is answered once, if it is not empty */
+    struct sw_buf next_poll; /* the response to the next poll, if not empty */
 } server;
 static struct sw_buf told;
 static int awaited, no_room;

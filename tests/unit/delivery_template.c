@@ -1,5 +1,5 @@
-/* Texts as templates, and what they cost: which template is taken, what is shortened, and that no
- * number is ever harmed. Segments: by npm's sms-segments-calculator. */
+/* Tests SMS templates and their cost: template choice, shortening, and that numbers are never cut.
+ * The expected segment counts come from npm's sms-segments-calculator. */
 #include "delivery_help.h"
 #include <shouwang/base/url.h>
 #include <shouwang/base/utf8.h>
@@ -28,7 +28,7 @@ static struct sw_gateways *aliyun(const char *templates)
         "rules/gateways", &findings);
 }
 
-/* All zero: it cannot be sent. */
+/* Renders `text` for sending. The result is all zero if it cannot be sent. */
 static struct sw_rendered render(const struct sw_gateways *g, const char *text)
 {
     const struct sw_message_row *m =
@@ -139,7 +139,7 @@ static void test_segments(void)
     is_int(render(g, rain(69, "🌧", 0)).segments, 2);
     is_int_named(render(g, rain(66, "🌧", 66)).segments, 3, "a pair is not split");
     sw_gateways_free(g);
-    g = aliyun(TWO); /* signature and template add eight */
+    g = aliyun(TWO); /* the signature and the template add eight characters */
     is_int(render(g, rain(62, "", 0)).segments, 1);
     is_int((int)render(g, rain(63, "", 0)).yuan, 1);
     sw_gateways_free(g);

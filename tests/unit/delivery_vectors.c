@@ -1,12 +1,13 @@
-/* Every shipped profile against its NAME.vectors.yaml, a list of:
+/* Tests every shipped profile against its NAME.vectors.yaml, a list of entries with these keys:
  *
- *   variants, change, params, secrets, templates   as in a configuration
- *   message {id, to, body, case}, now, random      all these as in the first vector, unless given
- *   request {method, url, headers, body}           exactly this
- *   holds [part, …]                                of the request; its body also decoded and in hex
- *   answers [[classes, status, body], …]           what each means, for every receiver
- *   calls [{door, query, headers, body, gives}]    our answer, and the inputs; receipts are for the
- *                                                  first of `answers`
+ *   variants, change, params, secrets, templates  as in a configuration
+ *   message {id, to, body, case}, now, random     these default to those of the first vector
+ *   request {method, url, headers, body}          the exact expected request
+ *   holds [text, …]                               substrings of the request, or of its body after
+ *                                                 decoding or in hex
+ *   answers [[classes, status, body], …]          responses and their meaning for each recipient
+ *   calls [{`door`, query, headers, body, gives}] callbacks, with our response and the resulting
+ *                                                 inputs; reports refer to the first of `answers`
  *
  * No expected signature was computed by this program. */
 #include "delivery/load.h"

@@ -1,6 +1,7 @@
-/* The acknowledged door while signals come in all the time: every message, small or large, is
- * answered once, whole. A call into ZeroMQ that a signal interrupted has done nothing, and must be
- * made again; of a large message the end waits for the loop's next turn. */
+/* Tests the acknowledged ZeroMQ endpoint under a constant stream of signals. Every message, small
+ * or large, must get exactly one complete answer. A ZeroMQ call interrupted by a signal has done
+ * nothing and must be repeated, and the end of a large message is handled in the next loop
+ * iteration. */
 #include "../tap.h"
 #include "part_help.h"
 #include <ev.h>
@@ -13,8 +14,8 @@
 #include <sys/time.h>
 #include <zmq.h>
 
-enum { MESSAGES = 600, MANY = 1000, CREDIT = 4000, SIGNAL_EVERY = 20 /* us */ };
-enum { UNREAD = 600, REFUSED = 250 }; /* messages nobody reads the answers of; events in each */
+enum { MESSAGES = 600, MANY = 1000, CREDIT = 4000, SIGNAL_EVERY = 20 /* microseconds */ };
+enum { UNREAD = 600, REFUSED = 250 }; /* messages with unread answers; bad events in each */
 
 static volatile sig_atomic_t signals;
 static char endpoint[SW_ENDPOINT_SIZE];
@@ -36,7 +37,7 @@ static void storm(long us)
     setitimer(ITIMER_REAL, &every, NULL);
 }
 
-/* ---- the publisher, on a thread that signals leave alone ---------------------------------- */
+/* ---- the publisher, on a thread that blocks signals ------------------------------------------ */
 
 static size_t receive(void *socket, char part[8][64])
 {
@@ -58,7 +59,7 @@ static size_t receive(void *socket, char part[8][64])
     return n;
 }
 
-/* Mostly a few; now and then as many as a message may have, or a few less. */
+/* Returns the number of events in a message: usually a few, sometimes at or near the maximum. */
 static int events_in(unsigned int number)
 {
     return number % 100 == 99 ? MANY - (int)(number / 100) : 1 + (int)(number % 20);
@@ -83,7 +84,7 @@ static void send_message(void *socket, unsigned int number)
     }
 }
 
-/* An answer to message `number`, and nothing else. */
+/* Checks that the frames are exactly an answer to message `number`. */
 static bool is_answer(char part[8][64], size_t n, unsigned int number)
 {
     return n == 6 && strcmp(part[0], "SW1") == 0 && strcmp(part[1], "ANSWER") == 0 &&
@@ -117,8 +118,8 @@ static void *publish(void *done)
     return NULL;
 }
 
-/* Sends nothing that can be taken and reads nothing; then somebody else comes. Returns the socket:
- * who has gone gets no answers either, and that is another matter. */
+/* Sends invalid events without reading the answers, then lets a second client publish. Returns the
+ * socket still open, because answers to a disconnected peer are dropped for a different reason. */
 static void *stay_deaf(void *done)
 {
     const int one = 1;
@@ -139,7 +140,8 @@ static void *stay_deaf(void *done)
     return socket;
 }
 
-/* Of many refusals in one message each is told, though not each with its reason. */
+/* Selects the invalid events of a message. Every refusal must be reported, though not every one
+ * with its reason. */
 static bool is_bad(int i)
 {
     return i % 3 == 0 || (i > 500 && i < 800);
@@ -195,7 +197,7 @@ int clock_gettime(clockid_t clock, struct timespec *ts)
     return rc;
 }
 
-/* A quiet night, and then more than one message at once. */
+/* Publishes several messages at once after a long idle period. */
 static void *publish_after_pause(void *done)
 {
     struct sw_publisher_conf conf = {.endpoint = endpoint,
@@ -233,7 +235,7 @@ static void on_put_off(void *ctx, struct sw_str why)
     snprintf(ctx, sizeof(((struct sw_err *)NULL)->text), "%.*s", SW_STR_ARG(why));
 }
 
-/* Whoever types a command while the daemon is down hears it before patience runs out. */
+/* If the daemon is down, the publisher reports it before its timeout expires. */
 static void test_nobody_there(void)
 {
     struct sw_err told = {.text = ""};
@@ -265,7 +267,7 @@ static pthread_t start_publisher(ev_async *done, void *(*run)(void *done))
     return thread;
 }
 
-/* ---- the door ----------------------------------------------------------------------------- */
+/* ---- the endpoint ---------------------------------------------------------------------------- */
 
 static sw_time on_now(void *ctx)
 {
@@ -289,7 +291,7 @@ int main(void)
         .hooks = {NULL, on_now, claim_none, keep_message, keep_change, NULL, bail_out},
         .rules = plain_rules(),
     };
-    const char *any = "ipc://*"; /* the system keeps less on the way than on a port */
+    const char *any = "ipc://*"; /* the kernel buffers less for IPC than for TCP */
     struct sw_router *router;
     struct sw_door_counts counts;
     struct sw_service *part;
@@ -324,7 +326,8 @@ int main(void)
     thread = start_publisher(&done, stay_deaf);
     ev_run(conf.loop, 0);
     pthread_join(thread, &deaf);
-    for (;; ev_run(conf.loop, EVRUN_NOWAIT)) { /* the other may be done long before */
+    /* the second client may finish long before the first is processed */
+    for (;; ev_run(conf.loop, EVRUN_NOWAIT)) {
         sw_router_count(router, &counts);
         if (counts.messages == 3 + 2 * MESSAGES + UNREAD && counts.bytes == 0)
             break;

@@ -1,29 +1,31 @@
-/* Any order of arrivals comes to the same: random counties are told to the real engine in order and
- * shuffled - late, repeated, taken back before or after, corrected, in batches, with days passing
- * between - and on the last day
+/* Checks that the order of arrival does not matter. Random counties are fed to the real engine
+ * twice: in order, and shuffled (late, repeated, retracted before or after, corrected, batched,
+ * with days passing in between). On the last day:
  *
- *   - each rule's condition and score, read anew, and the hits and points the engine has kept up
- *     all the while, are what a naive oracle makes of the events that survive (lang_oracle.h);
+ *   - each rule's condition and score, both freshly evaluated and as maintained incrementally,
+ *     equal a naive oracle's result for the surviving events (lang_oracle.h);
  *   - every history has the same bytes in both orders;
- *   - saving and loading the state somewhere on the way has changed nothing.
+ *   - saving and loading the state along the way has changed nothing.
  *
- * In most counties one stream replaces: its rows say when they were stated, some as rows of lists
- * that are closed, before or after their rows, whole or not.
+ * In most counties one stream has replacing rows. Its rows carry the time they were stated, and
+ * some belong to lists that are closed before or after their rows arrive, complete or not.
  *
- * Rules are random expressions over the whole stream vocabulary. What a rule remembers on purpose
- * of the days on which things became known is left out, since it has to depend on them: `for`,
- * `keep`, `clear`, a level's `hold`, when a hit began; and a condition that is unknown says false
- * here (`unknown: false`), for otherwise the verdict of the day before stays. Facts of one moment
- * keep the order in which they came, so each has a moment of its own. */
+ * Rules are random expressions over all stream functions. Features that depend on arrival dates by
+ * design are left out: `for`, `keep`, `clear`, a level's `hold`, and a hit's start date. Unknown
+ * conditions count as false (`unknown: false`), since otherwise the previous day's result would
+ * persist. Facts with the same timestamp keep their arrival order, so each gets a distinct
+ * timestamp. */
 #include "../tap.h"
 
 static bool forgets_drops;
 
-/* This program's own copy of read.c can be told to forget the days on which events drop out. */
+/* This test's private copy of read.c can be made to ignore the days on which events leave a
+ * window. */
 #define SW_DROPS_OUT_ON(day) (forgets_drops ? 0 : (day))
 #include "../../daemon/lang/read.c"
 
-#pragma GCC diagnostic ignored "-Wunused-function" /* worlds of other tests begin otherwise */
+/* the oracle's world generator is not used here */
+#pragma GCC diagnostic ignored "-Wunused-function"
 #include "engine/rooms.h"
 #include "lang_oracle.h"
 #include "ruleset_help.h"
@@ -31,60 +33,60 @@ static bool forgets_drops;
 
 enum {
     COUNTIES = 170 / TAP_SLOW,
-    FAULTY = 60, /* counties with a planted fault */
+    FAULTY = 60, /* number of counties with an injected fault */
     HOUSEHOLDS = 7,
-    RULES = 8, /* and "other", which they ask about */
+    RULES = 8, /* plus the rule "other", which they refer to */
     STORIES_MAX = 200,
-    AGO = 150,  /* days before the first that events may lie */
-    SPAN = 220, /* days in which things happen and arrive */
-    LISTS = 6,  /* a department draws up */
-    CLOSED = 8, /* at most so many are closed */
-    STILL = 90  /* at most so many days more, in which time alone passes */
+    AGO = 150,  /* how many days before the first day an event may be dated */
+    SPAN = 220, /* days during which events happen and arrive */
+    LISTS = 6,  /* lists that a department draws up */
+    CLOSED = 8, /* maximum number of closed lists */
+    STILL = 90  /* maximum number of further days without any input */
 };
 
-/* One thing that is told: an event, its taking back, or a fact. */
+/* One input: an event, a retraction or a fact. */
 struct told {
-    int household; /* -1: over the village */
-    int stream;    /* -1: a fact; -2: a list of the stream that replaces was closed */
+    int household; /* -1: the event concerns the village */
+    int stream;    /* -1: a fact; -2: closes a list of the replacing stream */
     sw_day day;
     struct val field[FIELDS];
     bool has_data;
-    int reverses; /* which, -1: none */
+    int reverses; /* index of the retracted event, or -1 */
     int fact;
     struct val value;
-    sw_time stated; /* recordedtime, 0: not said */
-    int rows;       /* of a list */
+    sw_time stated; /* recordedtime, or 0 if absent */
+    int rows;       /* row count of a closed list */
 };
 
-/* When it comes. */
+/* The arrival of an input. */
 struct arrival {
     sw_day day;
-    uint64_t place; /* among those of the day */
+    uint64_t place; /* position within the day */
     int what;
 };
 
 struct rule {
     const struct expr *when, *score;
-    struct sw_buf text; /* of both, for telling what went wrong */
+    struct sw_buf text; /* both expressions, for failure messages */
 };
 
 struct county {
-    struct world makes;             /* of the expressions; nothing happens in it */
-    struct world shared;            /* what every household's world has in common */
-    struct world world[HOUSEHOLDS]; /* what survives, for the oracle */
-    struct told told[STORIES_MAX];  /* each has a minute of its own */
+    struct world makes;             /* only used to generate expressions; has no events */
+    struct world shared;            /* data common to all households' worlds */
+    struct world world[HOUSEHOLDS]; /* the surviving events, for the oracle */
+    struct told told[STORIES_MAX];  /* each has a distinct minute */
     struct arrival arrival[STORIES_MAX * 2];
     struct rule rule[RULES + 1]; /* [0]: other */
     struct sw_ruleset *rules;
-    sw_day first, end, last; /* things arrive up to `end` */
-    bool over_village;       /* the third stream is */
-    int replacing;           /* the stream that replaces, -1: none */
+    sw_day first, end, last; /* inputs arrive up to `end` */
+    bool over_village;       /* the third stream concerns the village */
+    int replacing;           /* the replacing stream, or -1 */
     const char *within;      /* its `replaces:` */
     bool by_kind;            /* … and `key:` */
     int n_told, n_arrivals;
 };
 
-/* What gets lost on the way, for the test to notice. */
+/* Injected faults that the test must detect. */
 enum fault { NO_FAULT, LOSES_EARLY_REVERSALS, LOSES_STATED };
 
 struct run {
@@ -94,7 +96,7 @@ struct run {
     int64_t seq;
     sw_time now;
     int refused, repeats;
-    size_t slept; /* arrivals on days on which some rule slept (awake.c) */
+    size_t slept; /* arrivals on days when some rule was pruned */
     enum fault loses;
 };
 
@@ -106,7 +108,7 @@ static void put_rule(struct county *c, struct tap_random *r, int number, struct 
     struct sw_buf when = {0};
     struct sw_buf score = {0};
 
-    do { /* the other rule cannot ask about itself */
+    do { /* the rule "other" must not refer to itself */
         sw_buf_clear(&when);
         rule->when = random_expr(&c->makes, r, VAL_BOOL, &when);
     } while (number == 0 && strstr(when.p, "fired(") != NULL);
@@ -210,7 +212,7 @@ static void make_rules(struct county *c, struct tap_random *r)
     sw_buf_free(&rules);
 }
 
-/* ---- what happens ---------------------------------------------------------------------------- */
+/* ---- generating inputs ----------------------------------------------------------------------- */
 
 /* Noon of the day on which the department draws up one of its lists. */
 static sw_time list_time(const struct county *c, uint32_t list)
@@ -231,13 +233,13 @@ static void make_event(struct county *c, struct tap_random *r, struct told *t)
     t->has_data = true;
     for (int k = 0; k < FIELDS; k++)
         t->field[k] = random_field(r, k);
-    if (t->stream == c->replacing && !one_in(r, 3)) /* mostly about few things */
+    if (t->stream == c->replacing && !one_in(r, 3)) /* mostly reuse a few keys */
         t->field[F_PERSON] = t->field[F_KIND] = val(VAL_INT, 0);
     if (t->household < 0)
         t->field[F_PERSON] = val(VAL_UNKNOWN, 0);
 }
 
-/* Takes back an event told before it, if there is one of its household. */
+/* Makes `t` retract an earlier event of the same household, if there is one. */
 static void make_reversal(struct county *c, struct tap_random *r, struct told *t)
 {
     int other = (int)tap_below(r, (uint32_t)c->n_told + 1);
@@ -261,7 +263,8 @@ static void make_fact(struct tap_random *r, const struct county *c, struct told 
     case HH_INT: t->value = val(VAL_INT, between(r, 0, 6)); break;
     case HH_BOOL: t->value = val(VAL_BOOL, between(r, 0, 1)); break;
     case HH_SINCE: t->value = val(VAL_INT, c->last - between(r, 0, 200)); break;
-    default: t->value = val(VAL_INT, between(r, 1, 2)); break; /* an error would keep its verdict */
+    /* never 0: an error would preserve the previous result */
+    default: t->value = val(VAL_INT, between(r, 1, 2)); break;
     }
 }
 
@@ -274,7 +277,7 @@ static bool is_row_of(const struct county *c, const struct told *row, const stru
            stated_of(c, row) == stated_of(c, list) && began(c, row->day) == began(c, list->day);
 }
 
-/* Closes the list of some row, mostly with as many rows as it has. */
+/* Closes the list of a random row, usually with the correct row count. */
 static void make_list(struct county *c, struct tap_random *r)
 {
     struct told *t = &c->told[c->n_told];
@@ -312,7 +315,7 @@ static void make_told(struct county *c, struct tap_random *r)
         make_list(c, r);
 }
 
-/* ---- what survives --------------------------------------------------------------------------- */
+/* ---- surviving events ------------------------------------------------------------------------ */
 
 static bool is_dead(const struct county *c, int i)
 {
@@ -360,7 +363,7 @@ static bool same_thing(const struct county *c, const struct told *a, const struc
            (!c->by_kind || same_val(a->field[F_KIND], b->field[F_KIND]));
 }
 
-/* When the newest whole list of the row's period was drawn up; 0: there is none. */
+/* Returns the time of the newest complete list for the row's period, or 0 if there is none. */
 static sw_time listed_since(const struct county *c, const struct told *row)
 {
     sw_time newest = 0;
@@ -379,7 +382,7 @@ static sw_time listed_since(const struct county *c, const struct told *row)
     return newest;
 }
 
-/* No newer statement about the same thing, and no newer list without it. */
+/* Checks that a row is current: no newer row has its key, and no newer list omits it. */
 static bool stands(const struct county *c, int i)
 {
     const struct told *t = &c->told[i];
@@ -412,7 +415,8 @@ static void add_event(struct world *w, const struct told *t)
     memcpy(w->event[at].field, t->field, sizeof(t->field));
 }
 
-/* False: more events than the oracle has room for. */
+/* Builds the oracle's view of a household. Returns false if it has too many events for the
+ * oracle. */
 static bool make_world(struct county *c, int household)
 {
     struct world *w = &c->world[household];
@@ -427,7 +431,7 @@ static bool make_world(struct county *c, int household)
         if (t->stream == -2)
             continue;
         if (t->stream < 0) {
-            /* Later days win; of one day the later minute, which is the later number. */
+            /* The later day wins. Within a day the later minute wins, which is the higher index. */
             if (t->day >= told[t->fact]) {
                 told[t->fact] = t->day;
                 w->hh[t->fact] = (struct dated){t->value, t->value, 0};
@@ -441,7 +445,7 @@ static bool make_world(struct county *c, int household)
     return true;
 }
 
-/* ---- telling it ------------------------------------------------------------------------------ */
+/* ---- feeding the engine ---------------------------------------------------------------------- */
 
 static void apply(struct run *r, enum sw_input_kind kind, struct sw_str body)
 {
@@ -465,7 +469,7 @@ static void tick(struct run *r, sw_day day)
     apply(r, SW_IN_TICK, sw_str(sw_date_format(day, date)));
 }
 
-/* Every due day up to `day`, then the day itself until nothing is due any more. */
+/* Ticks every due day up to `day`, then `day` itself until nothing is due. */
 static void pass_to(struct run *r, sw_day day)
 {
     while (sw_engine_due(r->e) <= day)
@@ -632,7 +636,7 @@ static sw_day not_after(sw_day day, sw_day last)
     return day < last ? day : last;
 }
 
-/* Everything on its day, in order. */
+/* Schedules every input on its own day, in order. */
 static void arrive_in_order(struct county *c)
 {
     c->n_arrivals = c->n_told;
@@ -645,8 +649,8 @@ static void arrive_in_order(struct county *c)
     qsort(c->arrival, (size_t)c->n_arrivals, sizeof(c->arrival[0]), by_arrival);
 }
 
-/* Most late by up to two months, half of them in batches of ten or sixty days; one in eight twice.
- */
+/* Delays most inputs by up to two months, batches half of them by ten or sixty days, and repeats
+ * one in eight. */
 static void arrive_shuffled(struct county *c, struct tap_random *r)
 {
     sw_day batch = one_in(r, 2) ? 10 : 60;
@@ -698,7 +702,7 @@ static void save_and_load(struct run *r)
     sw_buf_free(&b.text);
 }
 
-/* Everything as it arrives; the state is saved and loaded before arrival `saves` (-1: never). */
+/* Feeds all arrivals. The state is saved and reloaded before arrival `saves` (-1: never). */
 static void run(struct run *r, int saves)
 {
     const struct county *c = r->c;
@@ -717,7 +721,7 @@ static void run(struct run *r, int saves)
 
 /* ---- comparing ------------------------------------------------------------------------------- */
 
-/* A score as the engine keeps it: yuan, or a plain number. */
+/* Converts a score to the engine's representation: yuan, or a plain number. */
 static double points_of(struct val v)
 {
     return v.kind == VAL_MONEY ? (double)v.i / 100 : (double)v.i;
@@ -747,7 +751,7 @@ static const struct sw_hit *hit_of(const struct sw_engine *e, uint32_t household
     return NULL;
 }
 
-/* What the engine says of one rule and one household: kept up, and read anew. */
+/* Compares one rule for one household with the oracle, both as maintained and freshly evaluated. */
 static bool rule_agrees(const struct run *r, uint32_t household, uint32_t rule, struct sw_frame *f)
 {
     const struct county *c = r->c;
@@ -851,14 +855,14 @@ static void free_county(struct county *c)
 }
 
 struct tally {
-    size_t wrong;       /* verdicts unlike the oracle's */
+    size_t wrong;       /* results that differ from the oracle's */
     size_t other_bytes; /* counties whose histories depend on the order */
     size_t other_state; /* counties that a snapshot changed */
     size_t hits, repeats, early, slept, replaced, unlisted;
     int refused;
 };
 
-/* How many rows gave way to newer ones, and how many to lists that have them not. */
+/* Counts the rows replaced by newer rows, and those dropped by newer lists. */
 static void count_replaced(const struct county *c, struct tally *t)
 {
     for (int i = 0; i < c->n_told; i++) {

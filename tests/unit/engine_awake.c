@@ -1,7 +1,7 @@
-/* Rules that sleep change nothing: random rules over random households, the same inputs to an
- * engine that lets rules sleep and to one that does not. After every input both know and have told
- * the same; only days on which it was looked in vain may differ. A third one, that goes through a
- * snapshot again and again, has the first one's state to the byte. SEED=n repeats a run. */
+/* Checks that rule pruning changes nothing. Random rules and households are fed to one engine that
+ * prunes rules and one that does not. After every input both must have the same state and output;
+ * only the days of fruitless evaluations may differ. A third engine is repeatedly reloaded from its
+ * snapshot and must equal the first byte for byte. SEED=n repeats a run. */
 #include "../tap.h"
 #include "engine/rooms.h"
 #include "ruleset_help.h"
@@ -54,7 +54,7 @@ static const char heads_text[] =
     "leave: 25, cooldown: 5d}}\n"
     "rules:\n";
 
-/* What conditions are made of. */
+/* The building blocks of random conditions. */
 static const char *const atoms[] = {
     "hh.kind == \"poor\"",
     "known(hh.kind)",
@@ -102,7 +102,7 @@ struct twins {
     struct sw_ruleset *rules;
     struct tap_random *dice;
     sw_time now;
-    int64_t seq; /* of events; in its own log each engine has its ticks between them */
+    int64_t seq; /* counts events only; each engine adds its own ticks */
     size_t inputs, refused, slept;
     bool same;
 };
@@ -130,7 +130,8 @@ static void put_condition(struct tap_random *dice, int rule, int depth, struct s
     for (;;) {
         const char *atom = atoms[tap_below(dice, SW_COUNTOF(atoms))];
 
-        if (rule < 3 && strstr(atom, "count_fired") != NULL) /* the first three have the tag */
+        /* the first three rules carry the counted tag */
+        if (rule < 3 && strstr(atom, "count_fired") != NULL)
             continue;
         sw_buf_printf(out, "(%s)", atom);
         return;
@@ -190,8 +191,7 @@ static struct sw_ruleset *random_rules(struct tap_random *dice)
     return rs;
 }
 
-/* ---- the same to all ----------------------------------------------------------------------------
- */
+/* ---- feeding all engines --------------------------------------------------------------------- */
 
 static bool told_the_same(const struct sw_effects *a, const struct sw_effects *b)
 {
@@ -248,7 +248,7 @@ static enum sw_verdict apply(struct twins *t, size_t i, enum sw_input_kind kind,
     return v;
 }
 
-/* Each engine has ticks of its own: as many as it asks for. */
+/* Advances to `day`, giving each engine as many ticks as it asks for. */
 static void pass_day(struct twins *t, sw_day day)
 {
     char text[SW_DATE_SIZE];
@@ -291,7 +291,7 @@ static void feed(struct twins *t, enum sw_input_kind kind, struct sw_str body)
         pass_to(t, sw_engine_day(t->e[SERVICE]));
 }
 
-/* `back`: days before today on which it happened. */
+/* Feeds an event that happened `back` days ago to all engines. */
 static void tell(struct twins *t, const char *type, const char *subject, int back, const char *data,
                  const char *more)
 {
@@ -308,8 +308,7 @@ static void tell(struct twins *t, const char *type, const char *subject, int bac
     sw_buf_free(&text);
 }
 
-/* ---- what happens -------------------------------------------------------------------------------
- */
+/* ---- generating inputs ----------------------------------------------------------------------- */
 
 static void change_household(struct twins *t, uint32_t h)
 {

@@ -1,8 +1,8 @@
-/* Clocks of cases: whatever happens in a county and whoever answers, what is told when, and the
- * state afterwards, do not depend on how often the clock ticked, on restarts from a snapshot, or on
- * the machine being down; and an open case that waits for an answer always has its next moment.
+/* Tests case deadlines. The messages, their times and the final state must not depend on how often
+ * the clock ticks, on restarts from a snapshot, or on downtime. An open case that waits for an
+ * answer must always have a timer.
  *
- * A random story is lived through by five engines that are ticked differently. */
+ * Each random sequence of inputs runs on five engines that are ticked differently. */
 #include "../tap.h"
 #include "engine/rooms.h"
 #include "ruleset_help.h"
@@ -18,7 +18,7 @@ static const char schema_text[] = "schema: 1\n"
                                   "events:\n"
                                   "  bill: {label: 医疗费, fields: {paid: {type: money}}}\n";
 
-/* What is paid is forgotten after ten days, so cases also change by time alone. */
+/* Bills expire after ten days, so cases also change through time alone. */
 static const char rules_text[] =
     "categories: {health: {label: 因病, cap: 40}}\n"
     "levels: {yellow: {label: 黄色, enter: 10, leave: 5}, red: {label: 红色, enter: 30, leave: "
@@ -51,12 +51,12 @@ static const struct rule_file files[] = {
     {"messages.yaml", {messages_text, sizeof(messages_text) - 1}},
     {"calendar.yaml", {calendar_text, sizeof(calendar_text) - 1}}};
 
-/* ---- what happens ------------------------------------------------------------------------- */
+/* ---- inputs ---------------------------------------------------------------------------------- */
 
 struct happening {
     sw_time at;
     enum { BILL, REPLY, PAUSE, RESUME, KINDS } kind;
-    uint32_t who; /* household, or case */
+    uint32_t who; /* index of the household or the case */
     uint32_t what;
 };
 
@@ -76,7 +76,7 @@ static const char *const registry[] = {
 };
 
 struct seen {
-    struct sw_buf told; /* every step and its moment */
+    struct sw_buf told; /* every step with its time */
     struct sw_buf sent; /* every message */
     unsigned ids;
 };
@@ -109,9 +109,9 @@ static void tick(struct county *c, sw_time at)
     feed(c, SW_IN_TICK, sw_engine_tick(c->e, at, text));
 }
 
-/* ---- five clocks -------------------------------------------------------------------------- */
+/* ---- five ways of passing time --------------------------------------------------------------- */
 
-/* As the daemon does when it looks at the clock all the time: every tick in its own moment. */
+/* Runs every tick exactly when it is due, like a running daemon. */
 static void pass_exactly(struct county *c, sw_time to, struct tap_random *dice)
 {
     (void)dice;
@@ -122,7 +122,7 @@ static void pass_exactly(struct county *c, sw_time to, struct tap_random *dice)
     c->now = to;
 }
 
-/* It was down: everything is late. */
+/* Simulates downtime: all ticks run late. */
 static void pass_late(struct county *c, sw_time to, struct tap_random *dice)
 {
     (void)dice;
@@ -131,7 +131,7 @@ static void pass_late(struct county *c, sw_time to, struct tap_random *dice)
         tick(c, sw_engine_next(c->e));
 }
 
-/* It was down, and what a gateway says of some message comes before all that was missed. */
+/* Simulates downtime after which a delivery report arrives before the missed ticks. */
 static void pass_after_word(struct county *c, sw_time to, struct tap_random *dice)
 {
     c->now = to;
@@ -139,7 +139,7 @@ static void pass_after_word(struct county *c, sw_time to, struct tap_random *dic
     pass_late(c, to, dice);
 }
 
-/* Only days are ticked, and the moment of the next input. */
+/* Ticks only at day boundaries and at the time of the next input. */
 static void pass_days(struct county *c, sw_time to, struct tap_random *dice)
 {
     const struct sw_zone *zone = c->e->rules->schema->zone;
@@ -155,7 +155,7 @@ static void pass_days(struct county *c, sw_time to, struct tap_random *dice)
     }
 }
 
-/* Many ticks too many, and restarts anywhere. */
+/* Adds many superfluous ticks and random restarts. */
 static void pass_finely(struct county *c, sw_time to, struct tap_random *dice)
 {
     while (c->now < to) {
@@ -177,7 +177,7 @@ static void pass_finely(struct county *c, sw_time to, struct tap_random *dice)
 static void (*const clocks[])(struct county *c, sw_time to, struct tap_random *dice) = {
     pass_exactly, pass_late, pass_days, pass_finely, pass_after_word};
 
-/* ---- a story ------------------------------------------------------------------------------ */
+/* ---- one run --------------------------------------------------------------------------------- */
 
 static void event(struct county *c, const char *rest)
 {
@@ -196,7 +196,7 @@ static void happen(struct county *c, const struct happening *h)
     char text[200];
 
     if (h->kind == PAUSE || h->kind == RESUME)
-        c->e->now = c->e->came = c->now; /* as the input would that does it */
+        c->e->now = c->e->came = c->now; /* set the time as a real input would */
     if (h->kind == BILL) {
         snprintf(text, sizeof(text), "household/H%u\",\"type\":\"bill\",\"data\":{\"paid\":100}",
                  h->who);
@@ -242,7 +242,8 @@ static void make_story(struct happening *h, sw_time begin, struct tap_random *di
     qsort(h, HAPPENINGS, sizeof(*h), by_time);
 }
 
-/* Who waits for an answer has a deadline and a next moment, or a pause that ends. */
+/* Checks that every case waiting for an answer has a deadline and a timer, or a pause with an
+ * end. */
 static bool has_next_moments(const struct sw_engine *e, bool has_caught_up)
 {
     for (uint32_t i = 0; i < e->open.n; i++) {
@@ -252,7 +253,7 @@ static bool has_next_moments(const struct sw_engine *e, bool has_caught_up)
                     sw_clock_due(c) == (paused ? 0 : c->due) &&
                     (!paused || c->wake == c->clock.until);
 
-        if (has_caught_up) /* what was set into the past has been done */
+        if (has_caught_up) /* no timer may still be in the past */
             good &= c->wake > e->came && (paused || c->clock.late == (c->due <= e->came));
         if (sw_case_waits(e, c) && !good) {
             note("case %u: due %lld wake %lld paused %lld now %lld", FIRST_CASE + e->open.at[i],
@@ -285,7 +286,7 @@ static void open_county(struct county *c, struct sw_ruleset *rules, sw_time begi
             "assignment/K%u\",\"type\":\"registry.assignment\",\"data\":{\"household\":\"H%u\","
             "\"cadre\":\"C%u\"}",
             i, i, i % 2);
-        if (i < 4) /* two families have nobody */
+        if (i < 4) /* the other two households have no cadre */
             event(c, body);
     }
 }

@@ -1,6 +1,6 @@
-/* A household's page: its values, gaps and missing facts in a small county; and what it says of the
- * days to come, for random rules and households, against the engine itself living through those
- * days. Asking changes nothing: the state's digest stays. */
+/* Tests the explanation of a household. In a small county, checks its values, gaps and missing
+ * facts. For random rules and households, checks its forecast against the engine running through
+ * those days. Explaining must not change the state's digest. */
 #include "../tap.h"
 #include "engine/rooms.h"
 #include <shouwang/base/json.h>
@@ -60,7 +60,7 @@ static void observe(struct county *c)
     }
 }
 
-/* One event of `day`, learned now. */
+/* Feeds an event that happened on `day` and is received now. */
 static void tell(struct county *c, sw_day day, const char *type, const char *subject,
                  const char *data)
 {
@@ -105,9 +105,10 @@ static sw_day day_of(const char *text)
     return day;
 }
 
-/* ---- pages ----------------------------------------------------------------------------------- */
+/* ---- explanations ---------------------------------------------------------------------------- */
 
-/* The page of a household, in c->seen.arena; NULL: no page, or it is no JSON. */
+/* Returns a household's explanation, allocated in c->seen.arena, or NULL if there is none or it is
+ * not JSON. */
 static const struct sw_json *ask(struct county *c, const char *household, sw_day day,
                                  const char *rule)
 {
@@ -135,7 +136,7 @@ static const struct sw_json *nth(const struct sw_json *list, size_t n)
     return v;
 }
 
-/* "parts.0.left.value" of an object: names and places. */
+/* Looks up a path of keys and indices, such as "parts.0.left.value", in a JSON value. */
 static struct sw_str at(const struct sw_json *v, const char *path)
 {
     struct sw_str rest = sw_str(path);
@@ -167,7 +168,7 @@ static const struct sw_json *rule_of(const struct sw_json *page, const char *nam
     return NULL;
 }
 
-/* ---- one county, looked at closely ----------------------------------------------------------- */
+/* ---- one county in detail -------------------------------------------------------------------- */
 
 static const char plain_params[] =
     "line: {label: 预警线, unit: 元, values: [{from: 2020-01-01, value: 5000}, "
@@ -482,14 +483,14 @@ static void test_areas(void)
     close_county(&c);
 }
 
-/* ---- random counties against the days themselves --------------------------------------------- */
+/* ---- random counties: forecast against reality ----------------------------------------------- */
 
 static int64_t between(struct tap_random *r, int64_t lo, int64_t hi)
 {
     return lo + tap_below(r, (uint32_t)(hi - lo + 1));
 }
 
-/* Conditions; % stands for a random number of days, # for a random small count. */
+/* Condition templates. % is replaced by a random number of days and # by a small random count. */
 static const char *const conditions[] = {
     "bill.within(days(%)).sum(paid) >= p.line",
     "bill.within(days(%)).where(kind == \"drug\").count() >= #",
@@ -624,7 +625,7 @@ static void random_event(struct tap_random *r, struct county *k, sw_day day)
     }
 }
 
-/* What a page said of one rule, and what was seen of it since. */
+/* The forecast for one rule, and the changes observed since. */
 struct foretold {
     char truth[12], to[12];
     sw_day when_day, hit_day;
@@ -672,7 +673,8 @@ static void foretell(struct county *k, int h, struct foretold *f)
     }
 }
 
-/* The same day, told of in advance and lived: conditions that look at no other rule agree. */
+/* Compares a day's forecast with the explanation on that day. Conditions that refer to no other
+ * rule must agree. */
 static size_t compare_days(const struct sw_json *before, const struct sw_json *now)
 {
     size_t wrong = 0;
@@ -765,7 +767,7 @@ static void run_round(struct tap_random *r, struct tally *t)
         foretell(&k, h, foretold[h]);
     sw_arena_reset(&k.seen.arena);
     before = ask(&k, "H1", far, "");
-    aside = k.seen.arena; /* watching forgets what was asked */
+    aside = k.seen.arena; /* preserve `before`, since watch() resets the arena */
     k.seen.arena = (struct sw_arena){0};
     t->touched |= sw_engine_digest(k.e) != digest || k.seen.refused > 0;
     for (sw_day day = now + 1; day <= now + AHEAD; day++) {

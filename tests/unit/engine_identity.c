@@ -1,7 +1,8 @@
-/* Who somebody is comes out the same in any order: random counties of persons with and without
- * numbers, events that name them rightly, wrongly or by name alone, and the county's decisions,
- * told in order and shuffled, through snapshots on the way. Afterwards each household's history has
- * the same bytes and as many events wait. */
+/* Checks that identity matching does not depend on the order of arrival. Random counties have
+ * persons with and without identity numbers, events that identify them correctly, wrongly or by
+ * name alone, and the county's matching decisions. These are fed in order and shuffled, with
+ * snapshots along the way. Each household's history must end with the same bytes, and the same
+ * number of events must be pending. */
 #include "../tap.h"
 #include "engine/rooms.h"
 #include "ruleset_help.h"
@@ -21,7 +22,7 @@ struct story {
     int number_of[PERSONS], name_of[PERSONS], birth_of[PERSONS]; /* number -1: none */
     uint64_t decided[STORY];
     size_t n_decided;
-    int owner[NUMBERS]; /* the person a decision gave an unregistered number, -1 */
+    int owner[NUMBERS]; /* the person that a decision assigned this unregistered number to, or -1 */
 };
 
 struct seen {
@@ -56,8 +57,8 @@ static void number(int i, char out[SW_IDNO_SIZE])
 /* ---- a county ---------------------------------------------------------------------------------
  */
 
-/* Persons are registered with their numbers at any time; `bare`: without, before all else, so that
- * they have the same numbers of ours in any order. */
+/* Writes a person's registration. Registrations with an identity number may arrive at any time.
+ * `bare` ones have no number and come first, so that internal indices are the same in any order. */
 static void put_person(const struct story *c, int p, bool bare, char out[TEXT])
 {
     char idno[SW_IDNO_SIZE];
@@ -75,7 +76,7 @@ static void put_person(const struct story *c, int p, bool bare, char out[TEXT])
         bare ? "p" : "r", p, p, bare ? 1 : 2, p, names[c->name_of[p]], 60 + c->birth_of[p], with);
 }
 
-/* What a department says of somebody: subject and attributes. */
+/* Writes a random subject and attributes by which a department identifies a person. */
 static void random_who(struct tap_random *r, char subject[100], char more[200])
 {
     char idno[SW_IDNO_SIZE];
@@ -87,7 +88,7 @@ static void random_who(struct tap_random *r, char subject[100], char more[200])
     if (tap_below(r, 4) > 0) {
         number((int)tap_below(r, NUMBERS), idno);
         if (tap_below(r, 6) == 0 && named)
-            idno[17] = idno[17] == '1' ? '2' : '1'; /* mistyped, or good by chance */
+            idno[17] = idno[17] == '1' ? '2' : '1'; /* mistyped, though occasionally still valid */
         snprintf(subject, 100, "person-idno/%s", idno);
         if (named)
             snprintf(more, 200, ",\"personname\":\"%s\"", text);
@@ -109,7 +110,7 @@ static void put_event(struct story *c, int i, const char *subject, const char *m
     c->n++;
 }
 
-/* True when nothing told of the person contradicts what is registered. */
+/* Checks that nothing in `who` contradicts the registered data of person `p`. */
 static bool fits(const struct story *c, int p, const struct sw_registry *key,
                  const struct sw_who *who)
 {
@@ -128,8 +129,8 @@ static bool fits(const struct story *c, int p, const struct sw_registry *key,
     return good;
 }
 
-/* The decision about what an event says of somebody, unless there is one; a number that nobody is
- * registered with goes to one person only. */
+/* Adds a matching decision for the person in `event`, unless one exists. An unregistered number is
+ * assigned to at most one person. */
 static void put_decision(struct story *c, struct tap_random *r, const struct sw_registry *key,
                          const char *event)
 {
@@ -199,7 +200,8 @@ static void make_county(struct story *c, struct tap_random *r, const struct sw_r
     for (int i = 0; i < NUMBERS; i++)
         c->owner[i] = -1;
     for (int p = 0; p < PERSONS; p++) {
-        c->number_of[p] = tap_below(r, 3) == 0 ? -1 : p; /* whose is a number that two have? */
+        /* unique, since a shared number would be ambiguous */
+        c->number_of[p] = tap_below(r, 3) == 0 ? -1 : p;
         c->name_of[p] = (int)tap_below(r, NAMES);
         c->birth_of[p] = (int)tap_below(r, 2);
         put_person(c, p, false, c->told[c->n++]);
@@ -216,8 +218,7 @@ static void make_county(struct story *c, struct tap_random *r, const struct sw_r
     }
 }
 
-/* ---- telling it -------------------------------------------------------------------------------
- */
+/* ---- feeding the engine ---------------------------------------------------------------------- */
 
 static void observe(struct county *c)
 {
@@ -236,7 +237,8 @@ static void apply(struct county *r, enum sw_input_kind kind, const char *text)
     sw_buf_free(&body);
 }
 
-/* Areas, households and bare persons come first, so that they have the same numbers. */
+/* Registers areas, households and bare persons first, so that they get the same indices in every
+ * run. */
 static void begin(struct county *r, const struct story *c)
 {
     char text[TEXT];

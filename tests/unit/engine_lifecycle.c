@@ -1,6 +1,7 @@
-/* The life of a case: every pair of state and event against a table written by hand, acts that are
- * refused and why, tables that are no tables, and a county where people act at random: no case is
- * ever without owner and next step, none ends without outcome and reason. */
+/* Tests the case workflow: every pair of state and event against a hand-written table, refused
+ * actions and their reasons, invalid workflow files, and a county in which people act at random.
+ * Every case must always have an owner and a next step, and must end with an outcome and a
+ * reason. */
 #include "../tap.h"
 #include "engine/rooms.h"
 #include "ruleset_help.h"
@@ -12,8 +13,8 @@ static const char params[] = "params: 1\n"
                              "days: {label: 天, unit: 天, value: 30, min: 1, max: 365}\n"
                              "share: {label: 比, unit: 比例, value: 0.5, min: 0, max: 1}\n";
 
-/* What the shipped table is to do. NULL: refused. Who acts here is cadre and leader of every team,
- * so nothing is refused for the person's sake. */
+/* The expected transitions of the shipped workflow; NULL means refused. The actor is both the cadre
+ * and the leader of every team, so nothing is refused for lack of permission. */
 static const struct {
     const char *state;
     const char *next[CASE_EVENTS];
@@ -23,7 +24,7 @@ static const struct {
     [ON_PASSED_UP] = "passed_up", [ON_GREEN] = "green", [ON_APPLIED] = "review",                   \
     [ON_MERGED] = "closed", [ON_PAST] = "closed"
 #define ENDS [ON_MERGED] = "closed", [ON_PAST] = "closed"
-    {"asking", /* by somebody who was not asked, but there */
+    {"asking", /* actions by a person who was not asked but has visited */
      {ENDS, [ON_NEEDS_HELP] = "visited", [ON_NOT_TRUE] = "closed", [ON_HELPED] = "helped",
       [ON_DUE] = "open", [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed",
       [ON_DISCARDED] = "closed"}},
@@ -85,7 +86,7 @@ static const struct {
 /* ---- a county ------------------------------------------------------------------------------- */
 
 struct seen {
-    char text[400]; /* of the newest step */
+    char text[400]; /* text of the newest step */
 };
 #include "county_fixture.h"
 
@@ -140,7 +141,7 @@ static void open_county(struct county *c)
     feed(c, SW_IN_TICK, SW_STR("2024-01-02"));
     for (size_t i = 0; i < SW_COUNTOF(people); i++)
         feed_event_now(c, people[i][0], people[i][1], data[i], "");
-    /* C0 is all in one; C1 … C4: cadre, team, township, county */
+    /* C0 holds every role. C1 … C4 are cadre, team, township and county. */
     for (int i = 0; i <= 4; i++) {
         snprintf(subject, sizeof(subject), "cadre/C%d", i);
         snprintf(text, sizeof(text), "\"name\":\"甲\",\"phone\":\"1380013800%d\"", i);
@@ -188,7 +189,7 @@ static enum sw_verdict act(struct county *c, const char *act, const char *by, co
 
 /* ---- every pair ------------------------------------------------------------------------------ */
 
-/* A county with one case that stands in `state` and has no level any more. */
+/* Sets up a county with one case that is in `state` and no longer has a level. */
 static void stand_at(struct county *c, uint8_t state)
 {
     static const char *const all[] = {"C0", "C0", "C0"};
@@ -264,10 +265,10 @@ static void test_every_pair(void)
     county_close(&c);
 }
 
-/* ---- who, when and why not ------------------------------------------------------------------- */
+/* ---- permissions, races and refusals --------------------------------------------------------- */
 
-/* Who sends an act again, since its answer got lost, hears that it was taken: also when the case
- * has gone on meanwhile, or the sender has gone. */
+/* An action that is resent because its answer was lost is reported as a duplicate, even if the case
+ * has moved on or the sender is no longer responsible. */
 static void test_repeats(void)
 {
     static const char *const each[] = {"C2", "C3", "C4"};
@@ -286,7 +287,7 @@ static void test_repeats(void)
     is_int_named(feed(&c, SW_IN_EVENT, sw_str(said)), SW_VERDICT_DUPLICATE, "said again");
     feed_event_now(&c, "registry.assignment", "assignment/A1",
                    "\"household\":\"H1\",\"cadre\":\"C0\"", "");
-    steps += 1; /* handed over */
+    steps += 1; /* the handover adds a step */
     is_int_named(feed(&c, SW_IN_EVENT, sw_str(said)), SW_VERDICT_DUPLICATE,
                  "and again by who does not look after the household any more");
     is_int_named(c.e->cases.at[0].steps, steps, "nothing came of it");
@@ -335,7 +336,7 @@ static void test_races(void)
     county_close(&c);
 }
 
-/* ---- files that are no tables ---------------------------------------------------------------- */
+/* ---- invalid workflow files ------------------------------------------------------------------ */
 
 static const char good_table[] = "start: open\n"
                                  "states:\n"
@@ -400,9 +401,10 @@ static void test_files(void)
     load("deadline: alert", "role: mayor", "expected one of");
 }
 
-/* ---- another table --------------------------------------------------------------------------- */
+/* ---- changing the workflow ------------------------------------------------------------------- */
 
-/* The small table, with more states in front of the end, and more moves. */
+/* Builds rules with the small workflow, plus extra states before the final one and extra
+ * transitions. */
 static struct sw_ruleset *rules_with_states(const char *more, const char *moves)
 {
     static const char messages[] = "deadline: {yellow: {days: 3, text: 3个工作日内}}\n";
@@ -428,7 +430,8 @@ static struct sw_ruleset *rules_with_states(const char *more, const char *moves)
     return rules;
 }
 
-/* A case whose state is gone begins anew: the nearest looks at it, within the time of an alert. */
+/* A case whose state was removed from the workflow restarts with the nearest role and an alert's
+ * deadline. */
 static void test_state_gone(void)
 {
     static const char states[] = "  seen: {label: 已看}\n"
@@ -468,7 +471,7 @@ static void test_state_gone(void)
 /* ---- at random --------------------------------------------------------------------------------
  */
 
-/* Mostly of a case that is open, if there is one. */
+/* Picks a random case, usually an open one if there is any. */
 static uint32_t case_at_random(const struct county *c, struct tap_random *r)
 {
     uint32_t any = tap_below(r, c->e->cases.n == 0 ? 1 : c->e->cases.n);
@@ -491,7 +494,8 @@ static void act_at_random(struct county *c, struct tap_random *r)
     feed_event_now(c, SW_CASE_ACT, subject, data, "");
 }
 
-/* Years with bills and years without: a case is cleared only when its risk is gone. */
+/* Applies a random input. Some years have no bills, because a case is cleared only once its risk
+ * has gone. */
 static void happen_at_random(struct county *c, struct tap_random *r)
 {
     static const char *const replies[] = {"0", "1", "2", "34", "3", "7", "8 不行", "9", "6 好了"};
@@ -519,7 +523,7 @@ static void happen_at_random(struct county *c, struct tap_random *r)
     }
 }
 
-/* What is wrong with a case, NULL: nothing. */
+/* Returns a description of the invariant that a case violates, or NULL. */
 static const char *flaw(const struct county *c, uint32_t index)
 {
     const struct sw_case *x = &c->e->cases.at[index];
@@ -560,7 +564,7 @@ static void test_at_random(void)
     open_county(&c);
     assign(&c, "C1", each);
     all = (UINT32_C(1) << c.rules->workflow->n_states) - 1;
-    all &= ~(UINT32_C(1) << c.rules->workflow->asking); /* no rule here asks */
+    all &= ~(UINT32_C(1) << c.rules->workflow->asking); /* no rule here asks informants */
     for (int i = 0; i < (reached == all ? 6000 : 100000) && wrong == NULL; i++) {
         happen_at_random(&c, &r);
         open = 0;

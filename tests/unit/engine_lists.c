@@ -1,5 +1,5 @@
-/* The county's lists are told well: each is asked for by an address and a verb of its own, no key
- * stands twice, and whoever reads Chinese sees the columns that others see. */
+/* Checks the table of county lists: each has a unique URL and command, no key appears twice, and
+ * the Chinese output has the same columns as the English. */
 #include "../tap.h"
 #include <shouwang/engine/lists.h>
 #include <string.h>

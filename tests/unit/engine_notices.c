@@ -1,10 +1,10 @@
-/* Quiet by design, as a property: months of a made-up county in which alerts come, rise, are taken
- * back, answered, hushed and held at random. Whatever happens,
- *   - nobody gets more than the budget but on the highest level, and one digest a day at most;
- *   - nobody but on the highest level is written to in quiet hours;
- *   - nothing is lost: who looks after a household reads its case's number in some message, or the
- *     case says why not;
- *   - the state goes through a snapshot and back. */
+/* A property test of the limits on notifications. It simulates months of a county in which alerts
+ * are randomly raised, escalated, retracted, answered, silenced and held. At all times:
+ *   - only top-level alerts exceed a person's budget, and there is at most one digest a day;
+ *   - only top-level alerts are sent during quiet hours;
+ *   - nothing is lost: a household's cadre receives the case number in some message, or the case
+ *     records why not;
+ *   - the state survives a snapshot. */
 #include "../tap.h"
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
@@ -47,7 +47,7 @@ static const char rules_text[] = LEVELS
     "  - {rule: hurt, label: 意外, category: all, sms: 意外, score: 60, hard: red, message: m,\n"
     "     when: 'hurt.within(days(5)).count() >= 1'}\n";
 
-/* The line as it should be, and with a digit less. */
+/* The correct threshold, and the same with a digit missing. */
 static const char *const params_text[] = {
     "line: {label: 线, unit: 元, value: 100, min: 1, max: 10000, source: 试}\n",
     "line: {label: 线, unit: 元, value: 10, min: 1, max: 10000, source: 试}\n"};
@@ -61,7 +61,7 @@ static const char messages_text[] = "withdrawn: \"更正({{level}}):编号{{case
                                     "storm: {factor: 2, least: 4, days: 28}\n"
                                     "silence: {share: 0.6, longest: 20d}\n";
 
-/* What is known of a case from outside. */
+/* The state of a case as observed from its messages and steps. */
 struct outside {
     bool is_told, is_explained;
 };
@@ -76,11 +76,12 @@ struct seen {
     char reversible[EVENTS_KEPT][2][32]; /* household, id */
     size_t n_reversible;
     size_t over_day, over_month, over_digests, in_quiet, too_long;
-    size_t messages, deferred, held, muted, grouped, digest, neutral; /* that all of it happened */
+    /* counters that prove each path was exercised */
+    size_t messages, deferred, held, muted, grouped, digest, neutral;
 };
 #include "county_fixture.h"
 
-/* ---- reading what came of an input ---------------------------------------------------------- */
+/* ---- observing effects ----------------------------------------------------------------------- */
 
 static uint32_t cadre_of(struct sw_str phone)
 {
@@ -92,7 +93,7 @@ static bool is_red(const struct sw_message_row *m)
     return memmem(m->body.p, m->body.n, "红色", 6) != NULL;
 }
 
-/* Every number from 100 on is a case's; 142-155 is all of them. */
+/* Records the case numbers in a message: every number from 100 on, and ranges such as 142-155. */
 static void read_numbers(struct county *c, struct sw_str body, uint32_t cadre)
 {
     int64_t before = -1;
@@ -113,7 +114,7 @@ static void read_numbers(struct county *c, struct sw_str body, uint32_t cadre)
     }
 }
 
-/* Of several families, which are worth a second message. */
+/* Checks whether a message lists several households and may therefore use a second segment. */
 static bool is_list(const struct sw_message_row *m)
 {
     return sw_str_is(m->kind, "many") || sw_str_is(m->kind, "digest") ||
@@ -134,7 +135,7 @@ static void look_at_message(struct county *c, const struct sw_message_row *m)
         return;
     read_numbers(c, m->body, cadre);
     c->seen.grouped += sw_str_is(m->kind, "many");
-    if (sw_str_is(m->kind, "overdue")) { /* beside the budget, red included */
+    if (sw_str_is(m->kind, "overdue")) { /* outside the budget, even with red cases */
         c->seen.in_quiet += minute >= 21 * 60 || minute < 7 * 60;
         c->seen.over_digests += ++c->seen.overdue[cadre][day - c->seen.first] > 1;
         return;
@@ -148,7 +149,7 @@ static void look_at_message(struct county *c, const struct sw_message_row *m)
         return;
     }
     if (memmem(m->body.p, m->body.n, "件在办", 9) != NULL)
-        return; /* several cases handed over are a list, which is in no budget */
+        return; /* a list of handed-over cases counts towards no budget */
     c->seen.over_day += ++c->seen.in_day[cadre][day - c->seen.first] > PER_DAY;
     c->seen.over_month +=
         ++c->seen.in_month[cadre][civil.month + 12 * (civil.year - 2026)] > PER_MONTH;
@@ -176,7 +177,7 @@ static void observe(struct county *c)
         county_restart(c);
 }
 
-/* ---- telling -------------------------------------------------------------------------------- */
+/* ---- feeding the engine ---------------------------------------------------------------------- */
 
 static void tell(struct county *c, const char *type, const char *subject, const char *data,
                  const char *more)
@@ -241,7 +242,7 @@ static void close_county(struct county *c)
         sw_ruleset_free(c->seen.both[i]);
 }
 
-/* ---- what happens --------------------------------------------------------------------------- */
+/* ---- generating inputs ----------------------------------------------------------------------- */
 
 static void some_event(struct county *c)
 {
@@ -270,7 +271,7 @@ static void take_back(struct county *c)
 
     if (n == 0)
         return;
-    for (size_t k = 0; k < 3; k++) { /* of which type it was, the id does not say */
+    for (size_t k = 0; k < 3; k++) { /* the id does not reveal the type, so try each */
         static const char *const types[] = {"bill", "loss", "hurt"};
 
         snprintf(text, sizeof(text),
@@ -334,7 +335,7 @@ static void settle_storms(struct county *c, bool all)
     }
 }
 
-/* Hail over a village: it is told of by households. */
+/* Simulates hail over a village, reported household by household. */
 static void wave(struct county *c)
 {
     uint32_t village = tap_below(&c->seen.random, VILLAGES);
@@ -349,7 +350,7 @@ static void wave(struct county *c)
     }
 }
 
-/* Somebody leaves a digit out of the line, or puts it back. */
+/* Switches between the correct and the mistyped threshold. */
 static void other_line(struct county *c)
 {
     c->rules = c->rules == c->seen.both[0] ? c->seen.both[1] : c->seen.both[0];
@@ -413,11 +414,11 @@ static size_t lost(const struct county *c)
     return n;
 }
 
-/* The rarest kind of message, several cases in one, is seen in four rounds of ten: more rounds are
- * played until it was. */
+/* The rarest kind of message, several cases in one, occurs in four rounds out of ten. Extra rounds
+ * are played until it has occurred. */
 enum { ROUNDS = 5, ROUNDS_MAX = 50, HAPPENINGS = 6 };
 
-/* Months of one county; adds to what happened of each kind. */
+/* Simulates months of one county and adds the count of each kind of effect to `happened`. */
 static void play(struct tap_random *random, size_t happened[HAPPENINGS])
 {
     static struct county c;
@@ -426,7 +427,7 @@ static void play(struct tap_random *random, size_t happened[HAPPENINGS])
     c.seen.random = *random;
     live(&c);
     settle_storms(&c, true);
-    /* What still waits has its end: silences run out, digests follow one another. */
+    /* Every waiting notice must eventually go out, as silences expire and digests are sent. */
     for (int day = 0; day < 60 && sw_notices_waiting(c.e) > 0; day++)
         pass_to(&c, c.now + 86400 * SW_SECOND);
     note("%u cases, %zu messages; %zu put off, %zu held, %zu hushed, %zu grouped, %zu digests, "
@@ -452,9 +453,9 @@ static void play(struct tap_random *random, size_t happened[HAPPENINGS])
     close_county(&c);
 }
 
-/* ---- days of our own ------------------------------------------------------------------------- */
+/* ---- hand-written situations ----------------------------------------------------------------- */
 
-/* The county's rules from now on, kept as one of both. */
+/* Activates `rules` and stores them in seen.both[which]. */
 static void use_rules(struct county *c, size_t which, struct sw_ruleset *rules)
 {
     sw_ruleset_free(c->seen.both[which]);
@@ -463,9 +464,9 @@ static void use_rules(struct county *c, size_t which, struct sw_ruleset *rules)
     feed(c, SW_IN_RULES, sw_str(sw_ruleset_digest(rules)));
 }
 
-/* ---- more cases in a text than it has room for ---------------------------------------------- */
+/* ---- more cases than fit into one text ------------------------------------------------------- */
 
-/* One cause, two levels. */
+/* Parameters for one cause with two levels. */
 static const char *const graded_params[] = {
     "line: {label: 线, unit: 元, value: 100, min: 1, max: 10000}\n"
     "high: {label: 高线, unit: 元, value: 1000, min: 1, max: 10000}\n",
@@ -476,13 +477,13 @@ static const char graded_text[] =
            "     when: 'bill.within(days(20)).sum(paid) >= p.line',\n"
            "     score: 'bill.within(days(20)).sum(paid) >= p.high ? 20.0 : 10.0'}\n";
 
-/* Nothing of it is too much. */
+/* Limits that these tests never reach. */
 static const char calm_text[] = "quiet: {from: \"21:00\", until: \"07:00\"}\n"
                                 "group: {minutes: 30, first: now}\n"
                                 "storm: {factor: 2, least: 100, days: 28}\n";
 
-/* At night many of a village have bills, the last one the largest: in the morning's text about them
- * it is named, whoever has to wait for the next. */
+/* Many households of a village get bills at night, and the last bill is the largest. The morning's
+ * text must name that household, even if others have to wait for the next text. */
 static void test_long_group(void)
 {
     static struct county c;
@@ -493,7 +494,7 @@ static void test_long_group(void)
     use_rules(&c, 1, rules_with(graded_text, graded_params[0], calm_text));
     midnight = sw_zone_midnight(c.rules->schema->zone, c.seen.first + 1);
     pass_to(&c, midnight - 7200 * SW_SECOND);
-    for (int i = 0; i < 8; i++) { /* in between others, so that numbers are in no row */
+    for (int i = 0; i < 8; i++) { /* interleaved, so that the case numbers form no range */
         char subject[32];
 
         snprintf(subject, sizeof(subject), "household/Ha%c", 'a' + i);
@@ -512,8 +513,8 @@ static void test_long_group(void)
     close_county(&c);
 }
 
-/* A held case counts once, however many letters of it wait and wherever they stand: what is usual
- * must not come out of more that were held than there were. */
+/* A held case counts once, however many of its notices are waiting. Otherwise more cases would be
+ * subtracted from the usual rate than were opened. */
 static void test_held_once(void)
 {
     static struct county c;
@@ -553,14 +554,14 @@ static void test_held_once(void)
 
 /* ---- many at once ---------------------------------------------------------------------------- */
 
-/* Nothing is held, and of two villages' alerts the second waits for the digest. */
+/* No storm is held, and the second of two villages' alerts must wait for the digest. */
 static const char tight_text[] = "quiet: {from: \"21:00\", until: \"07:00\"}\n"
                                  "budget: {day: 1, month: 40, digest: \"08:00\"}\n"
                                  "group: {minutes: 30, first: now}\n"
                                  "storm: {factor: 2, least: 100000, days: 28}\n";
 
-/* At night n cadres have a case in each of two villages: an alert each in the morning, and an hour
- * later a digest. */
+/* At night, n cadres each get a case in two villages. Each must get one alert in the morning and a
+ * digest an hour later. */
 static void tell_many(int n)
 {
     static struct county c;

@@ -1,5 +1,5 @@
-/* Parameters in their two forms: what each mistake is told as and where, that both load to the same
- * values, and that whatever a spreadsheet makes of params.csv is read. */
+/* Tests parameters in YAML and CSV: the message and position of each mistake, that both forms load
+ * to the same values, and that params.csv can be read however a spreadsheet saves it. */
 #include "../tap.h"
 #include "engine/rooms.h"
 #include "ruleset_help.h"
@@ -14,7 +14,7 @@
     "share,比例,比例,0.5,0.1,1,,\n"
 #define LINE "line,预警线,元,5000,1000,50000,,医保局\n"
 
-/* The ruleset with these parameters; `name` says which of the two files they are. */
+/* Builds a ruleset with these parameters. `name` is params.yaml or params.csv. */
 static struct sw_ruleset *with(const char *name, struct sw_str text, struct sw_diag *diag)
 {
     const struct rule_file files[] = {
@@ -26,7 +26,7 @@ static struct sw_ruleset *with(const char *name, struct sw_str text, struct sw_d
 /* ---- mistakes ----------------------------------------------------------------------------- */
 
 static const struct {
-    const char *text, *finding; /* the first line that is printed; "": it loads */
+    const char *text, *finding; /* finding: first line of the diagnostics, or "" if it loads */
 } tables[] = {
     {HEAD GOOD LINE, ""},
     {"\xef\xbb\xbf" HEAD GOOD LINE, ""},
@@ -38,7 +38,7 @@ static const struct {
     {HEAD GOOD "line,预警线,元,２００００,１０００,５００００．５０,,\n", ""},
     {HEAD GOOD "line,预警线, 元 , 20000 ,1000,50000,,\n", ""},
     {HEAD "params,版本,,7\n" GOOD LINE, ""},
-    /* the first line */
+    /* the header row */
     {"",
      "params.csv: error: this file is empty; take it away, or write it elsewhere with `shouwang "
      "params csv` and move it here"},
@@ -104,7 +104,7 @@ static const struct {
     {HEAD GOOD LINE "line,,,6000,2000,,2024-03-01,\n",
      "params.csv:5:13: error: line: 最小 is 2000 here and 1000 in line 4; it must be the same in "
      "all its rows"},
-    /* the form */
+    /* CSV syntax */
     {HEAD "days,\"多少天,天,90,30,365,,\n",
      "params.csv:2:1: error: a quote is opened and not closed"},
     {HEAD "\"days\",\"多\n少\",天,9,30,365,,\n",
@@ -151,7 +151,7 @@ static void expect(const char *name, const char *text, const char *finding)
     sw_buf_free(&out);
 }
 
-/* The caret stands under the cell, and the whole of a finding fits what it is about. */
+/* Checks the complete text of a diagnostic, including the caret under the faulty cell. */
 static void test_caret(void)
 {
     struct sw_diag diag = {0};
@@ -170,7 +170,7 @@ static void test_caret(void)
     "overrides: [{area: 青山镇, from: 2024-01-01, until: 2024-12-31, set: {line: 4000}, reason: " \
     "x, by: y}]\n"
 
-/* A file of parameters that cannot be read is the one thing to tell. */
+/* An unreadable parameter file gives one diagnostic, without follow-up errors from other files. */
 static void test_broken(void)
 {
     static const char *const broken[] = {"line: {unit: 元, value: 5, min: 1, max: 9\n",
@@ -236,8 +236,8 @@ static bool same_params(const struct sw_ruleset *a, const struct sw_ruleset *b)
     return same;
 }
 
-/* Printed as a table, loaded, printed as YAML, loaded: the same values; printing anew gives the
- * same bytes. */
+/* Prints parameters as CSV and as YAML and reloads each. The values must be equal, and printing
+ * again must give the same bytes. */
 static void round_trip(struct sw_str text, const char *name, const char *what)
 {
     struct sw_diag diag = {0};
@@ -298,7 +298,7 @@ static void write_file(const char *dir, const char *name, struct sw_str text)
     fclose(f);
 }
 
-/* "days,多少天,天,…" as WPS saves it when nobody chose an encoding. */
+/* "days,多少天,天,…" in the encoding that WPS uses by default. */
 static const char gb_table[] =
     "\xc3\xfb\xb3\xc6,\xba\xac\xd2\xe5,\xb5\xa5\xce\xbb,\xca\xfd\xd6\xb5,\xd7\xee\xd0\xa1,"
     "\xd7\xee\xb4\xf3\r\n"

@@ -1,7 +1,7 @@
-/* People: whoever is registered, away, rotated or missing, each open case has the one owner that
- * its route and the registry give, and whoever acts for it is told once. The owner is found here
- * anew from plain lists of what was registered, by the words of people.yaml, not by the engine's
- * code. */
+/* Tests case ownership while people are registered, absent, rotated or missing. Each open case must
+ * have the one owner that its route and the register determine, and the person acting for it must
+ * be notified once. The expected owner is computed independently from plain lists, following the
+ * description in people.yaml. */
 #include "../tap.h"
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
@@ -45,9 +45,9 @@ static const char *const roles[] = {"cadre", "team", "village", "township", "cou
 static const int kind_of_role[] = {OF_HOUSEHOLD, OF_VILLAGE, OF_VILLAGE,
                                    OF_TOWNSHIP,  OF_COUNTY,  OF_COUNTY};
 
-/* What was registered, as lists; the newest last. */
+/* One registration. Lists of these are ordered oldest first. */
 struct entry {
-    int id, subject, who; /* subject: of an absence the cadre; who: stand-in, -1: nobody */
+    int id, subject, who; /* for an absence: `subject` is the cadre, `who` the stand-in or -1 */
     sw_day from, until;
     bool ended;
 };
@@ -60,13 +60,13 @@ struct list {
 struct seen {
     size_t texts, handovers, alerts, owners;
     char last_to[16];
-    int alerted[1000]; /* by the last three digits of the phone */
+    int alerted[1000]; /* indexed by the last three digits of the phone number */
     int handed[1000];
 };
 #include "county_fixture.h"
 
 static struct list of_households, of_areas, absences;
-static int leader[TEAMS], role_of[TEAMS]; /* -1: none, or the usual one */
+static int leader[TEAMS], role_of[TEAMS]; /* -1: no leader, or the default role */
 static int village_of[HOUSEHOLDS];
 
 /* ---- a county ------------------------------------------------------------------------------ */
@@ -108,7 +108,7 @@ static sw_time at(const struct county *c, const char *date, int hour, int minute
            (sw_time)(hour * 60 + minute) * 60 * SW_SECOND;
 }
 
-/* n: put behind the subject, -1: it is whole. */
+/* Feeds an event. `n` is appended to the subject unless it is -1. */
 static enum sw_verdict tell(struct county *c, const char *data, const char *type,
                             const char *subject_of, int n)
 {
@@ -162,14 +162,14 @@ static void restart(struct county *c)
         exit(printf("Bail out! the snapshot is another state\n"));
 }
 
-/* ---- who should own a case ----------------------------------------------------------------- */
+/* ---- the expected owner ---------------------------------------------------------------------- */
 
 static bool holds(const struct entry *x, sw_day day)
 {
     return !x->ended && x->from <= day && day <= x->until;
 }
 
-/* Who is there in a place of a role, the newest first; how many. */
+/* Lists the people who hold a role for a household on `day`, newest first. Returns their number. */
 static int people_of(sw_day day, int household, int role, int out[64])
 {
     const struct list *l = role == CADRE ? &of_households : &of_areas;
@@ -231,7 +231,8 @@ static void expected(const struct county *c, const struct sw_case *x, int *owner
         *acting = *owner;
 }
 
-/* Cadres are registered in order of their numbers. */
+/* Converts a cadre index to the test's number. They are equal, since cadres are registered in
+ * order. */
 static int number_of(uint32_t cadre)
 {
     return cadre == SW_NONE ? -1 : (int)cadre;
@@ -252,7 +253,8 @@ static bool is_one_of(const struct county *c, int household, int cadre)
     return false;
 }
 
-/* Every open case has the owner that it should have; what was sent about it went to its people. */
+/* Checks that every open case has the expected owner and that its messages went to the right
+ * people. */
 static bool is_right(const struct county *c)
 {
     bool good = true;
@@ -574,7 +576,8 @@ static void test_rotation_at_midnight(void)
     county_close(&c);
 }
 
-/* A table for today: every case is for a while nobody's own, and back within the minutes. */
+/* A rotation table that takes effect today leaves each case briefly without its cadre, until the
+ * new assignment arrives minutes later. */
 static void test_rotation_by_table(void)
 {
     struct county c;
@@ -636,7 +639,7 @@ static void test_routes(void)
     county_close(&c);
 }
 
-/* A case that is over has a route and a role, too: the village's team may still contradict. */
+/* A closed case keeps a route and a role, because the village team may still object. */
 static void test_routes_gone(void)
 {
     struct sw_diag diag = {0};
@@ -680,7 +683,8 @@ static void test_routes_gone(void)
     county_close(&c);
 }
 
-/* needs_owner chooses who is listed; the county is told once when the number changes. */
+/* needs_owner selects the listed households. The county is notified once when their number
+ * changes. */
 static void test_missing(void)
 {
     struct county c;

@@ -1,6 +1,6 @@
-/* Places: a village of which nothing is heard is looked at once a day; a village that gets a new
- * code and a new town keeps its numbers, parameters and events under either code; and a storm over
- * a township of 20 000 households is a few messages, judged a bounded number at a time. */
+/* Tests places. A village without any events is evaluated once a day. A village that gets a new
+ * code and a new town keeps its indices, parameters and events under either code. A storm over a
+ * township of 20 000 households causes few messages and is evaluated in bounded slices. */
 #include "../tap.h"
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
@@ -39,8 +39,8 @@ static const char rules_text[] =
 
 struct seen {
     size_t texts, tasks, inputs;
-    uint64_t most;   /* judgements of one input */
-    uint64_t judged; /* before the newest input */
+    uint64_t most;   /* most evaluations caused by one input */
+    uint64_t judged; /* evaluation count before the newest input */
 };
 #include "county_fixture.h"
 
@@ -54,7 +54,7 @@ static void observe(struct county *c)
     c->seen.tasks += c->fx.tasks.n;
 }
 
-/* An input and nothing more: what is due stays due. */
+/* Feeds an event without running the ticks that it makes due. */
 static enum sw_verdict tell(struct county *c, const char *type, const char *subject,
                             const char *data)
 {
@@ -128,7 +128,7 @@ static void test_recode(void)
     county_close(&c);
 }
 
-/* Any order of telling two steps of a chain ends in the same place. */
+/* Two successive code changes give the same result in either order of arrival. */
 static void test_chain(void)
 {
     static const char *const steps[][2] = {
@@ -161,8 +161,7 @@ static void test_chain(void)
     }
 }
 
-/* ---- a village nothing is heard of ------------------------------------------------------------
- */
+/* ---- a village without events ---------------------------------------------------------------- */
 
 static bool is_quiet(const struct county *c, uint32_t place)
 {

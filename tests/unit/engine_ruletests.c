@@ -1,6 +1,6 @@
-/* Tests of rules: what their form allows and what each mistake in it is told, several households
- * and places in one test, what an unmet expectation is told, files of their own; and mutated tests,
- * which must never crash and never be refused in silence. */
+/* Tests the rule test runner: the accepted syntax and the diagnostic for each mistake, several
+ * households and places in one test, messages for unmet expectations, and separate test files.
+ * Mutated tests must never crash it or be rejected without a diagnostic. */
 #include "../tap.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -66,7 +66,7 @@ static const char rules_text[] =
     "  - {rule: town, label: 全镇, subject: township, category: all, score: 20, message: 全镇,\n"
     "     when: bill.within(days(90)).distinct(household) >= 4}\n";
 
-/* A ruleset whose rule file ends with `tests`; findings are put into `found`. */
+/* Builds a ruleset whose rule file ends with `tests`. Diagnostics go to `found`. */
 static struct sw_ruleset *build(const char *tests, size_t n, struct sw_buf *found)
 {
     struct sw_buf rules = {0};
@@ -99,7 +99,8 @@ static void on_done(void *ctx, const struct sw_test_case *test, struct sw_str fa
     sw_buf_str(text, failures);
 }
 
-/* What is told about these tests: findings, or failures; empty when all pass. */
+/* Runs the tests and writes their diagnostics or failures to `text`, which stays empty if all
+ * pass. */
 static void tell(const char *tests, struct sw_test_report *report, struct sw_buf *text)
 {
     struct sw_ruleset *rs = build(tests, strlen(tests), text);
@@ -277,7 +278,7 @@ static void test_passing(void)
     }
 }
 
-/* ---- mistakes in their form ----------------------------------------------------------------- */
+/* ---- malformed tests ------------------------------------------------------------------------- */
 
 #define ONE(parts) "tests: [{rule: bills, " parts ", expect: {2024-03-01: off}}]"
 
@@ -429,7 +430,7 @@ static void test_untested(void)
     sw_buf_free(&text);
 }
 
-/* ---- choosing, and files of their own ------------------------------------------------------- */
+/* ---- selecting tests, and separate test files ------------------------------------------------ */
 
 static bool only_bills(void *ctx, const struct sw_test_case *test)
 {
@@ -525,7 +526,7 @@ static void test_files(void)
 
 /* ---- mutants -------------------------------------------------------------------------------- */
 
-/* A byte changed, a stretch doubled or cut out, a token put in, once or twice. */
+/* Applies one or two mutations: changes a byte, doubles or removes a range, or inserts a token. */
 static void mutate(struct tap_random *r, struct sw_buf *b)
 {
     static const char *const tokens[] = {"{",      "}",    "[",    "]",   ": ",   ",",  "\n",
@@ -553,7 +554,7 @@ static void mutate(struct tap_random *r, struct sw_buf *b)
         sw_buf_free(b);
         *b = out;
     }
-    for (;;) { /* JSON carries the files: keep them UTF-8 */
+    for (;;) { /* the files are bundled as JSON, so keep them valid UTF-8 */
         size_t bad = sw_utf8_check(sw_buf_view(b));
 
         if (bad == b->n)

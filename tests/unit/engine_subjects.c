@@ -1,6 +1,6 @@
-/* Whom rules are about and what else they see: members and their ages, villages and counties with
- * the households they list, the engine's own decisions, and feeds that fell silent. Each story runs
- * through the real engine; after each step the state goes through a snapshot and back. */
+/* Tests the subjects of rules and the data they can see: members and their ages, villages and
+ * counties with their listed households, the engine's own decisions, and silent feeds. Each test
+ * uses the real engine and reloads it from a snapshot after every step. */
 #include "../tap.h"
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
@@ -75,13 +75,13 @@ static const char rules_text[] =
     "     when: 'area.households >= 4'}\n";
 
 struct seen {
-    size_t texts, tasks, settled; /* since the last look */
+    size_t texts, tasks, settled; /* counted since the last check */
     char last[512], before[512];  /* the newest text message, and the one before it */
-    char step[1024];              /* the newest step of a case that raised something */
+    char step[1024];              /* the newest step that raised a case */
 };
 #include "county_fixture.h"
 
-/* ---- telling --------------------------------------------------------------------------------- */
+/* ---- feeding the engine ---------------------------------------------------------------------- */
 
 static void observe(struct county *c)
 {
@@ -148,7 +148,7 @@ static void reply(struct county *c, const char *text)
     pass_to_day(c, sw_engine_day(c->e));
 }
 
-/* ---- looking --------------------------------------------------------------------------------- */
+/* ---- inspecting the state -------------------------------------------------------------------- */
 
 static enum sw_hit_state state_of(const struct county *c, const char *rule, uint32_t subject)
 {
@@ -210,7 +210,7 @@ static void close_county(struct county *c)
     county_close(c);
 }
 
-/* ---- stories --------------------------------------------------------------------------------- */
+/* ---- tests ----------------------------------------------------------------------------------- */
 
 static void test_members(void)
 {
@@ -239,7 +239,7 @@ static void test_members(void)
     close_county(&c);
 }
 
-/* "H1 H2": the households with the rule on. */
+/* Checks the households for which the rule is on, given as "H1 H2". */
 static void on_are(const struct county *c, const char *rule, const char *want)
 {
     char got[64] = "";
@@ -259,17 +259,17 @@ static void test_moves(void)
     open_county(&c);
     tell_more(&c, "severe", "person/P1", "", "");
     on_are(&c, "sick", "H1");
-    /* what is known of a person goes where the person goes */
+    /* a person's events move with the person */
     tell(&c, "registry.person", "person/P1", "\"household\":\"H2\"");
     on_are(&c, "sick", "H2");
-    /* an older change that is told later moves nobody */
+    /* an older change that arrives later moves no one */
     pass_to_date(&c, "2024-01-10");
     tell_at(&c, "2023-12-01", "registry.person", "person/P1", "\"household\":\"H3\"");
     on_are(&c, "sick", "H2");
-    /* a bill told now reaches the household of now, by either name */
+    /* a new bill must name the person or the current household */
     tell(&c, "severe", "person/P1", "");
     is_int(tell(&c, "severe", "household/H1", "\"person\":\"P1\""), SW_VERDICT_REJECTED);
-    /* a death: no member any more; a mistaken one: again */
+    /* a death ends membership, and retracting it restores membership */
     tell(&c, "registry.person", "person/P2", "\"household\":\"H2\",\"insured\":\"no\"");
     on_are(&c, "uninsured", "H2");
     tell_more(&c, "death", "person/P2", "", ",\"id\":\"d1\"");
@@ -279,7 +279,8 @@ static void test_moves(void)
     close_county(&c);
 }
 
-/* Who takes something back may say it by an event of another type: what was taken back counts. */
+/* A retraction may have a different type from its target. The target's type decides which rules are
+ * re-evaluated. */
 static void test_taken_back(void)
 {
     struct county c;
@@ -294,12 +295,12 @@ static void test_taken_back(void)
     on_are(&c, "sick", "H2 H3");
     is_int_named(state_of(&c, "cluster", place(&c, "610999101201")), HIT_OFF,
                  "two, as soon as one is taken back");
-    /* with data of its own it is a correction: both types are looked at */
+    /* with its own data it is a correction, so the rules of both types are evaluated */
     c.seen.tasks = 0;
     tell_more(&c, "debt", "household/H2", "", ",\"reverses\":\"s2\"");
     on_are(&c, "sick", "H3");
     is_int_named(c.seen.tasks, 1, "the debt asks for the income");
-    /* and facts concern every rule */
+    /* facts concern every rule */
     tell_more(&c, "registry.household", "household/H3", "\"area\":\"610999101201\",\"income\":900",
               ",\"id\":\"f1\"");
     tell(&c, "debt", "household/H3", "");
@@ -310,8 +311,8 @@ static void test_taken_back(void)
     close_county(&c);
 }
 
-/* Where a household is said to live is taken back by an event of whatever type: it lives where it
- * did before. And its registration may take back an event. */
+/* An event of any type can retract a household's move, which restores its previous area. A
+ * registration can likewise retract an event. */
 static void test_facts_taken_back(void)
 {
     struct county c;
@@ -337,7 +338,7 @@ static void test_facts_taken_back(void)
     tell_more(&c, "registry.household", "household/H1", NULL, ",\"reverses\":\"s1\"");
     on_are(&c, "sick", "H2 H3");
     is_int_named(state_of(&c, "cluster", village), HIT_OFF, "the registry takes an event back");
-    /* of two statements the newer goes: the older stands again */
+    /* retracting the newer of two statements restores the older */
     tell_more(&c, "ytd", "household/H2", "\"paid\":2000",
               ",\"recordedtime\":\"2024-01-01T01:00:00+08:00\"");
     on_are(&c, "heavy", "H2");
@@ -346,7 +347,7 @@ static void test_facts_taken_back(void)
     on_are(&c, "heavy", "");
     tell_more(&c, "registry.household", "household/H2", NULL, ",\"reverses\":\"y2\"");
     on_are(&c, "heavy", "H2");
-    /* the taking back waits for a person */
+    /* the retraction is pending until its person is registered */
     tell_more(&c, "registry.household", "household/H1", "\"area\":\"610999101202\"",
               ",\"id\":\"m2\"");
     tell_more(&c, "lost", "household/H1", "\"person\":\"P7\"", ",\"reverses\":\"m2\"");
@@ -356,7 +357,7 @@ static void test_facts_taken_back(void)
     close_county(&c);
 }
 
-/* {"id": …, "withdrawn": true} of what waits: "b1 b3". */
+/* Checks the ids of the pending events that are marked as withdrawn, given as "b1 b3". */
 static void withdrawn_are(const struct county *c, const char *want)
 {
     struct sw_arena arena = {0};
@@ -379,7 +380,7 @@ static void withdrawn_are(const struct county *c, const char *want)
     sw_arena_free(&arena);
 }
 
-/* What is taken back while it waits is marked, whoever takes it back, and alarms nobody later. */
+/* An event that is retracted while pending is marked as withdrawn and never causes an alert. */
 static void test_withdrawn(void)
 {
     struct county c;
@@ -390,7 +391,7 @@ static void test_withdrawn(void)
     tell_more(&c, "severe", "household/H9", "\"person\":\"P9\"", ",\"id\":\"w3\"");
     withdrawn_are(&c, "");
     tell_more(&c, "debt", "household/H2", NULL, ",\"reverses\":\"w1\"");
-    withdrawn_are(&c, ""); /* another subject: another event */
+    withdrawn_are(&c, ""); /* the same id under another subject is another event */
     tell_more(&c, "debt", "household/H1", NULL, ",\"reverses\":\"w1\"");
     withdrawn_are(&c, "w1");
     tell_more(&c, "registry.household", "household/H1", NULL, ",\"reverses\":\"w2\"");
@@ -425,7 +426,7 @@ static void test_households(void)
     on_are(&c, "sick", "H2 H4");
     is_int_named((int64_t)c.e->open.n, 2, "the open case went along");
     is_int(c.e->cases.at[sw_open_case(c.e, 3)].subject, 3);
-    /* a household that came from another: who verifies is told */
+    /* for a household that split from another, the visitor is informed of its origin */
     tell(&c, "registry.household", "household/H5",
          "\"area\":\"610999101201\",\"from\":\"H2\",\"kind\":\"none\"");
     tell(&c, "registry.person", "person/P2", "\"household\":\"H5\"");
@@ -512,8 +513,8 @@ static void test_decisions(void)
     close_county(&c);
 }
 
-/* What moves a rule about a place besides events: decisions, households that come and go, and, for
- * its list, whatever befalls a household while the rule holds. */
+/* A rule about a place also reacts to decisions and to households that move in or out. While the
+ * rule holds, its list follows every change of a household. */
 static void test_around(void)
 {
     struct county c;
@@ -600,7 +601,7 @@ static void test_tasks(void)
     close_county(&c);
 }
 
-/* Cut off anywhere, a snapshot is refused and the rules stay the caller's. */
+/* A truncated snapshot is rejected, and the caller keeps ownership of the rules. */
 static void test_cut(void)
 {
     struct county c;
@@ -630,7 +631,7 @@ static void test_cut(void)
     close_county(&c);
 }
 
-/* ---- what the loader says -------------------------------------------------------------------- */
+/* ---- load-time diagnostics ------------------------------------------------------------------- */
 
 static void finding(const char *rule, const char *want)
 {

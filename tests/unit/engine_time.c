@@ -1,5 +1,5 @@
-/* Many households due on one day: they are spread over ticks, nothing is said of those whose level
- * stays, and a restart between two ticks changes nothing. */
+/* Tests many households that are due on the same day. They are spread over several ticks, those
+ * whose level is unchanged cause no output, and a restart between two ticks changes nothing. */
 #include "../tap.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/mem.h>
@@ -13,7 +13,7 @@ static const char schema_text[] = "schema: 1\n"
                                   "events:\n"
                                   "  bill: {label: 医疗费, fields: {paid: {type: money}}}\n";
 
-/* From 2025-03-01 on the line is above everybody; a year's bills are forgotten on 1 January. */
+/* From 2025-03-01 the threshold exceeds every household's bills. Bills reset on 1 January. */
 static const char rules_text[] =
     "categories: {health: {label: 因病, cap: 30}}\n"
     "levels: {yellow: {label: 黄色, enter: 10, leave: 5}, red: {label: 红色, enter: 30, leave: "
@@ -62,7 +62,7 @@ static void tell(struct county *c, const char *type, const char *subject, const 
     feed_event_now(c, type, subject, data, "");
 }
 
-/* Yellow households, every one with a cadre to be told. */
+/* Sets up households at the yellow level, each with a cadre to notify. */
 static void settle(struct county *c, sw_day day, int households)
 {
     const struct rule_file files[] = {{"schema.yaml", sw_str(schema_text)},
@@ -95,7 +95,7 @@ static uint64_t on_level(const struct county *c, size_t level)
     return counts.by_level[level];
 }
 
-/* ---- the stories -------------------------------------------------------------------------- */
+/* ---- tests ----------------------------------------------------------------------------------- */
 
 static void test_new_year(void)
 {
@@ -127,7 +127,8 @@ static void test_new_year(void)
     county_close(&b);
 }
 
-/* A line that rises over everybody by its date: points for all, a level for nobody. */
+/* A dated threshold rises above all households, which changes everyone's points and leaves no one
+ * with a level. */
 static void test_standard(void)
 {
     struct county c;
@@ -152,7 +153,7 @@ static void test_standard(void)
     county_close(&c);
 }
 
-/* What nobody knows is asked again, though nothing happens to the household. */
+/* A question about a missing fact is repeated, even if the household has no new events. */
 static void test_question(void)
 {
     struct county c;

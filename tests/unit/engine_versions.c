@@ -1,5 +1,5 @@
-/* Which edition of rules and numbers: what rule files say of themselves and what it bounds, what is
- * found out about a whole folder when it is loaded, and what a case remembers. */
+/* Tests versions of rules and parameters: the metadata and effective dates of rule files, the
+ * checks on a whole folder at load time, and the version that a case records. */
 #include "../tap.h"
 #include "ruleset_help.h"
 #include <shouwang/base/date.h>
@@ -19,15 +19,16 @@
     "  - {rule: " name ", label: 甲, category: health, score: 10, message: 乙, " more "}\n"
 #define USES "when: medical.bill.within(days(p.days)).sum(paid) >= p.line * p.share"
 
-/* A line with a finding; that the rules here have no tests, and read few events, is of no interest.
- */
+/* Checks whether a line starts a diagnostic, ignoring the warnings about missing tests and unread
+ * events. */
 static bool tells(struct sw_str line)
 {
     return line.n > 0 && line.p[0] != ' ' && memmem(line.p, line.n, "has no tests", 12) == NULL &&
            memmem(line.p, line.n, "reads the events", 16) == NULL;
 }
 
-/* The first finding of a folder of these files (NULL: left out), "" when there is none. */
+/* Returns the first diagnostic for a folder of these files (NULL: omitted), or "" if there is
+ * none. */
 static struct sw_str first_finding(const char *params, const char *areas, const char *rules)
 {
     static char text[600];
@@ -51,7 +52,7 @@ static struct sw_str first_finding(const char *params, const char *areas, const 
     return sw_str(text);
 }
 
-/* ---- findings about a folder -------------------------------------------------------------- */
+/* ---- diagnostics about a folder -------------------------------------------------------------- */
 
 static const struct {
     const char *rules, *finding;
@@ -67,18 +68,18 @@ static const struct {
      "rules.yaml:5:12: error: a holds on no day: look at its from and until, and at effective"},
     {HEADS "rules:\n" RULE("a", "from: 2024-01-02, until: 2024-01-01, " USES),
      "rules.yaml:4:12: error: a holds on no day: look at its from and until, and at effective"},
-    /* a task is no risk */
+    /* a task cannot have points or a level */
     {HEADS "rules:\n  - {rule: a, label: 甲, kind: task, message: 乙, score: 5, " USES "}\n",
      "rules.yaml:4:49: warning: score: a task gives no points and no level; take this out"},
     {HEADS "rules:\n  - {rule: a, label: 甲, kind: task, message: 乙, hard: yellow, " USES "}\n",
      "rules.yaml:4:49: warning: hard: a task gives no points and no level; take this out"},
     {HEADS "rules:\n" RULE("a", "storm: false, " USES),
      "rules.yaml:4:66: error: storm: false is for tasks (kind: task)"},
-    /* one name twice is told at both */
+    /* a duplicate name is reported with both positions */
     {HEADS "rules:\n" RULE("a", USES) RULE("a", USES),
      "rules.yaml:4:12: error: two rules are called a, here and in line 5 of rules.yaml; rename the "
      "newer one"},
-    /* parameters nobody uses: read in a condition on events, a let or a message is used */
+    /* unused parameters; a use in an event condition, a let or a message counts */
     {HEADS "rules:\n" RULE("a", "when: medical.bill.within(days(p.days)).exists()"),
      "params.yaml:3:1: warning: no rule uses the parameter line"},
     {HEADS "rules:\n" RULE(
@@ -91,7 +92,7 @@ static const struct {
     {HEADS "rules:\n" RULE("a", "subject: village, list: hh.income < p.line * p.share, when: "
                                 "medical.bill.within(days(p.days)).exists()"),
      ""},
-    /* fired() in circles, lets nobody uses */
+    /* cycles through fired(), and unused lets */
     {HEADS "rules:\n" RULE("a", "when: \"fired('b')\"")
          RULE("b", "when: \"fired('a') && "
                    "medical.bill.sum(paid) > p.line * p.share"
@@ -99,7 +100,7 @@ static const struct {
      "rules.yaml:4:12: error: a asks about itself with fired(), perhaps through other rules"},
     {HEADS "rules:\n" RULE("a", "let: {spare: 1 + 1}, " USES),
      "rules.yaml:4:72: warning: spare is never used"},
-    /* what a condition on events may look at, what may be unknown */
+    /* restrictions on event conditions, and values that may be unknown */
     {HEADS "rules:\n" RULE("a", "when: \"medical.bill.where(today > date('2024-01-01')).count() > "
                                 "p.days && p.line * p.share > 0\""),
      "rules.yaml:4:92: error: conditions on events cannot look at today; use within(…), "
@@ -207,7 +208,7 @@ static void count_failures(void *ctx, const struct sw_test_case *test, struct sw
         note("%.*s", SW_STR_ARG(failures));
 }
 
-/* The rules of a file hold from its first to its last day, whatever they say themselves. */
+/* A file's rules apply only between its first and last effective day. */
 static void test_effective(void)
 {
     static const char rules[] =
@@ -251,7 +252,7 @@ static void test_effective(void)
     sw_diag_free(&diag);
 }
 
-/* ---- what a case remembers ---------------------------------------------------------------- */
+/* ---- the version that a case records --------------------------------------------------------- */
 
 struct world {
     struct sw_engine *e;

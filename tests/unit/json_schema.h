@@ -1,8 +1,8 @@
-/* json_schema.h - a validator for the part of JSON Schema (draft 2020-12) that shouwang prints. A
- * word it does not know ends the test: a schema must not look stricter than it is.
+/* json_schema.h - a validator for the subset of JSON Schema (draft 2020-12) that shouwang prints.
+ * An unknown keyword aborts the test, so that a schema cannot appear stricter than it is.
  *
- * Files are judged as an editor sees them: yaml_as_json() reads plain scalars by YAML 1.2's core
- * rules, where ours keeps every scalar a text. */
+ * Files are validated as an editor sees them: yaml_as_json() types plain scalars by the YAML 1.2
+ * core schema, whereas our own parser keeps every scalar as text. */
 #ifndef TESTS_JSON_SCHEMA_H
 #define TESTS_JSON_SCHEMA_H
 
@@ -45,7 +45,7 @@ static inline struct sw_json *yaml_as_json(struct sw_arena *arena, const struct 
     return j;
 }
 
-/* ---- words about one value ---------------------------------------------------------------- */
+/* ---- keywords that constrain one value ------------------------------------------------------- */
 
 static inline double as_number(const struct sw_json *j)
 {
@@ -134,7 +134,7 @@ static inline bool check_required(const struct sw_json *names, const struct sw_j
     return true;
 }
 
-/* ---- words about other words -------------------------------------------------------------- */
+/* ---- keywords that apply subschemas ---------------------------------------------------------- */
 
 static inline bool validate(const struct sw_json *root, const struct sw_json *s,
                             const struct sw_json *v);
@@ -171,7 +171,7 @@ static inline const struct sw_json *member(const struct sw_json *object, struct 
     return m;
 }
 
-/* properties, additionalProperties and propertyNames. */
+/* Checks the keywords properties, additionalProperties and propertyNames. */
 static inline bool check_members(const struct sw_json *root, const struct sw_json *s,
                                  const struct sw_json *v)
 {

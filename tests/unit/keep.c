@@ -1,5 +1,6 @@
-/* A county lives three years and keeps its events for one: the file stops growing, a start reads no
- * more in the third year than in the second, and gives the same county each time. */
+/* Tests retention. A county runs for three years and retains events for one. The database must stop
+ * growing, a start must read no more in the third year than in the second, and each start must give
+ * the same state. */
 #include "part_help.h"
 #include "store_fixture.h"
 #include <shouwang/base/date.h>
@@ -7,7 +8,7 @@
 
 enum { HOUSEHOLDS = 40, A_DAY = 12, YEARS = 3 };
 
-/* The events of this type are kept for a year. */
+/* Returns the schema text with the retention of one event type set to a year. */
 static struct sw_str shortened(struct sw_str text, const char *type, struct sw_arena *arena)
 {
     struct sw_buf out = {0};
@@ -24,7 +25,8 @@ static struct sw_str shortened(struct sw_str text, const char *type, struct sw_a
     return sw_buf_move(&out, arena);
 }
 
-/* As shipped, but for that and the words of cases; NULL: they do not load. */
+/* Builds the plain rules with shortened retention for that event type and for case texts. Returns
+ * NULL if they do not load. */
 static struct sw_ruleset *rules_that_forget(const char *type, struct sw_diag *diag)
 {
     struct sw_ruleset *rs = plain_rules();
@@ -47,7 +49,7 @@ static struct sw_ruleset *rules_that_forget(const char *type, struct sw_diag *di
     return out;
 }
 
-/* A rule asks what came in the last 425 days. */
+/* The retention is rejected if a rule reads the last 425 days. */
 static void test_refused(void)
 {
     struct sw_diag diag = {0};
@@ -147,7 +149,8 @@ static int64_t ask(const char *sql)
     return out;
 }
 
-/* Returns what the background check says after it has read every table several times. */
+/* Returns the result of the background integrity check after it has read every table several
+ * times. */
 static enum sw_code scrub(void)
 {
     struct sw_lease lease;

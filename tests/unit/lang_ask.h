@@ -1,6 +1,6 @@
-/* lang_ask.h - what a rule's expression comes to in the county of lang_county.h, as one line of
- * text: a value as people read it; "unknown (what is missing)"; "error: why"; or the first finding
- * with its column, "12: there is no …". */
+/* lang_ask.h - evaluates an expression in the county of lang_county.h and returns one line of text.
+ * The line is the formatted value, "unknown (MISSING FACT)", "error: REASON", or the first
+ * diagnostic with its column, such as "12: there is no …". */
 #ifndef TESTS_LANG_ASK_H
 #define TESTS_LANG_ASK_H
 
@@ -36,7 +36,8 @@ static const char ask_events[] =
     "amount=8000; 2024-03-11 loan.issued due=2024-03-12 amount=16000;"
     "2023-10-01 loan.issued due=2025-01-15 amount=32000";
 
-/* Three members: one of unknown age, the oldest one ill. Rules lit, dark and dim (unknown). */
+/* Sets up a household of three: one member is of unknown age and the oldest is ill. Declares the
+ * rules lit (true), dark (false) and dim (unknown). */
 static inline void ask_begin(struct county *c)
 {
     static struct sw_field_decl field[3];
@@ -79,7 +80,7 @@ static inline void ask_begin(struct county *c)
     c->frame.bank[2] = bank;
 }
 
-/* ---- questions ------------------------------------------------------------------------------- */
+/* ---- evaluating ------------------------------------------------------------------------------ */
 
 static inline const struct sw_finding *ask_finding(const struct sw_diag *diag,
                                                    enum sw_severity severity)
@@ -110,7 +111,7 @@ static inline void ask_unknown_put(struct county *c, const struct sw_frame *f, s
     sw_buf_char(out, ')');
 }
 
-/* The answer on `day`; valid until the next question. */
+/* Evaluates a program on `day`. The text is valid until the next call. */
 static inline struct sw_str ask_program(struct county *c, const struct sw_prog *p, sw_day day)
 {
     static struct sw_buf out;
@@ -127,7 +128,8 @@ static inline struct sw_str ask_program(struct county *c, const struct sw_prog *
     return sw_buf_view(&out);
 }
 
-/* Compile and ask. A county's reads are only known when all is compiled: it is declared anew. */
+/* Compiles and evaluates an expression. The county is declared again each time, because its stream
+ * reads are only known once everything has been compiled. */
 static inline struct sw_str ask(struct county *c, const char *text, sw_day day)
 {
     static struct sw_buf out;

@@ -1,11 +1,12 @@
-/* Plain CEL, function by function: what each expression yields and of which type, that the checker
- * refuses what it must, and that evaluation without types comes to the same values. Written from
- * the language definition; the conformance suite itself is run by lang_conformance. */
+/* Tests plain CEL function by function: each expression's value and type, the expressions that the
+ * checker must reject, and that untyped evaluation gives the same values. Written from the language
+ * definition; lang_conformance runs the official suite. */
 #include "../tap.h"
 #include <shouwang/base/buf.h>
 #include <shouwang/lang/lang.h>
 
-/* The value and its type; "error" while evaluating; "no expression" when a finding is made. */
+/* Each result is a value and its type, "error" for a run-time error, or "no expression" for a
+ * compile error. */
 static const struct {
     const char *text, *result;
 } cases[] = {
@@ -462,7 +463,7 @@ static void run(struct sw_str text, bool unchecked, struct sw_buf *out)
     sw_lang_free(l);
 }
 
-/* "3 int" and "3 dyn" agree. */
+/* Strips the type from a result, so that "3 int" and "3 dyn" compare equal. */
 static struct sw_str value_part(struct sw_str s)
 {
     while (s.n > 0 && s.p[s.n - 1] != ' ')

@@ -1,15 +1,16 @@
-/* Random histories, random expressions: evaluation and the next change against an oracle that asks
- * every day anew, straight from the definitions.
+/* Checks evaluation and the predicted next change, for random histories and expressions, against an
+ * oracle that re-evaluates every day from the definitions.
  *
- * An expression is made twice from the same random numbers: as text for the language and as a
- * small tree for the oracle, which knows nothing of spans, horizons, sharing or code. Histories
- * have late, missing, negative and future events, fields that are not known, parameters and
- * household data that change on a day, and another rule that fires on one. */
+ * Each expression is generated twice from the same random numbers: as text for the compiler, and as
+ * a small tree for the oracle, which has no spans, horizons, shared reads or bytecode. Histories
+ * contain late, missing, negative and future events, unknown fields, parameters and household data
+ * that change on some day, and another rule that starts firing on some day. */
 #include "../tap.h"
 
 static bool plants_fault;
 
-/* This program's own copy of read.c can be told to forget the days on which events drop out. */
+/* This test's private copy of read.c can be made to ignore the days on which events leave a
+ * window. */
 #define SW_DROPS_OUT_ON(day) (plants_fault ? 0 : (day))
 #include "../../daemon/lang/read.c"
 
@@ -53,7 +54,7 @@ static sw_day naive_change(const struct expr *e, sw_day from)
     return SW_DAY_NEVER;
 }
 
-/* One expression in one world. Prints what went wrong. */
+/* Checks one random expression in one random world, and prints any mismatch unless `quiet`. */
 static bool run_pair(struct tap_random *r, size_t *changes, bool quiet)
 {
     struct sw_buf text = {0};

@@ -1,5 +1,5 @@
-/* Code: what the verifier refuses, what the listing shows, that equal reads are done once, that
- * evaluation of plain conditions allocates nothing, and what a spent budget does. */
+/* Tests the bytecode: the verifier, the disassembly, sharing of equal reads, allocation-free
+ * evaluation of plain conditions, and an exhausted budget. */
 #include "../tap.h"
 #include "lang/code.h"
 #include "lang_ask.h"
@@ -139,7 +139,7 @@ static void test_sharing(void)
     county_end(&c);
 }
 
-/* ---- what evaluation costs ------------------------------------------------------------------- */
+/* ---- the cost of evaluation ------------------------------------------------------------------ */
 
 static void test_no_allocation(void)
 {
@@ -198,7 +198,8 @@ static void test_budget(void)
 static void test_horizon(void)
 {
     static const struct {
-        const char *text, *horizon, *change; /* change: up to 2024-12-31 */
+        /* change: the next change, searched up to 2024-12-31 */
+        const char *text, *horizon, *change;
     } cases[] = {
         {"hh.dibao", "", ""},
         {"medical.bill.within(days(30)).count()", "2024-03-11", "2024-04-09"},

@@ -1,6 +1,6 @@
-/* The conformance suite of the Common Expression Language, if it lies beside the checkout: every
- * case passes or uses an extension that is left out by name. $SW_CEL_DATA names another folder.
- * Includes the tool's verb, which does the same by hand: shouwang eval --cases FILE. */
+/* Runs the conformance suite of the Common Expression Language, if it is beside the checkout or in
+ * $SW_CEL_DATA. Every case must pass or use an extension that is explicitly excluded. The test uses
+ * the same code as `shouwang eval --cases FILE`. */
 #include "../../daemon/cli/eval.c"
 #include "../tap.h"
 #include "lang_data.h"

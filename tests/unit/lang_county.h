@@ -1,9 +1,10 @@
-/* lang_county.h - a small county for tests of the rule language: the schema and parameters of the
- * handbook's examples declared by hand, and a host that keeps one household's events.
+/* lang_county.h - a small county for tests of the rule language. It declares the schema and
+ * parameters of the handbook's examples by hand, and provides a host that holds one household's
+ * events.
  *
- * Texts describe data: "2024-02-10 medical.bill person=张三 self_paid=12000; …"; "@2024-04-01"
- * behind the day says when it was learned, "id=b1" names an event, "2024-02-15 reverse b1" takes it
- * back, "2024-06-01 household income_12m=36000" changes the household. */
+ * Data is written as text: "2024-02-10 medical.bill person=张三 self_paid=12000; …". "@2024-04-01"
+ * after the date gives the day the event was received, "id=b1" names an event, "2024-02-15 reverse
+ * b1" retracts it, and "2024-06-01 household income_12m=36000" changes the household. */
 #ifndef TESTS_LANG_COUNTY_H
 #define TESTS_LANG_COUNTY_H
 
@@ -31,7 +32,7 @@ static const struct {
 static const struct {
     const char *name, *label, *fields; /* "name:type name:type:label" */
     bool partial;
-    uint32_t end; /* 1 + field with the last day */
+    uint32_t end; /* 1 + index of the field that holds the event's last day */
 } county_streams[] = {
     {"medical.bill", "医疗费结算",
      "person:person kind:enum(bill_kind) total:money self_paid:money:自付费用", false, 0},
@@ -102,10 +103,10 @@ static const struct {
 static const char *const county_poor_kinds[] = {"out", "unstable", "edge", "sudden"};
 static const char *const county_hazards[] = {"hail", "flood", "drought", "wind", "frost"};
 
-/* One thing that happened. */
+/* One event in the household's history. */
 struct county_event {
     uint16_t stream;
-    sw_day day, learned, reversed; /* reversed: the day it was taken back, SW_DAY_NEVER */
+    sw_day day, learned, reversed; /* reversed: day of retraction, or SW_DAY_NEVER */
     char id[16];
     struct sw_value field[COUNTY_FIELDS];
 };
@@ -134,7 +135,7 @@ struct county {
     size_t n_events;
     struct county_change change[16];
     size_t n_changes;
-    sw_day learned; /* what was learned later does not exist yet */
+    sw_day learned; /* events received after this day are invisible */
     struct sw_frame frame;
 };
 
@@ -256,7 +257,7 @@ static inline void county_begin(struct county *c)
     sw_lang_period(c->l, SW_STR("school_year"), 9, 1);
 }
 
-/* The lists and macros of the example rules. */
+/* Declares the lists and macros that the example rules use. */
 static inline void county_declare_rules(struct county *c, struct sw_diag *diag)
 {
     county_declare_list(c, "poor_kinds", county_poor_kinds, SW_COUNTOF(county_poor_kinds));
@@ -329,7 +330,7 @@ static inline uint32_t county_slot(struct sw_str name)
     abort();
 }
 
-/* "kind=none members_n=4" */
+/* Sets household fields from text such as "kind=none members_n=4", effective on `from`. */
 static inline void county_household_is(struct county *c, struct sw_str text, sw_day from)
 {
     struct sw_str one;
@@ -349,7 +350,7 @@ static inline void county_household_is(struct county *c, struct sw_str text, sw_
     }
 }
 
-/* Events stay sorted by day, equal days in order of telling. */
+/* Inserts an event, keeping the array sorted by day and then by order of arrival. */
 static inline struct county_event *county_insert(struct county *c, uint16_t stream, sw_day day)
 {
     size_t at = c->n_events;
@@ -462,7 +463,7 @@ static inline bool county_next(void *ctx, struct sw_cursor *cursor)
 
 static const struct sw_host county_host = {county_open, county_next};
 
-/* A frame for `day`, on which everything learned until then is known. */
+/* Returns an evaluation frame for `day` that sees everything received up to that day. */
 static inline struct sw_frame *county_frame(struct county *c, sw_day day)
 {
     struct sw_frame *f = &c->frame;

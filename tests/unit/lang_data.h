@@ -1,5 +1,5 @@
-/* lang_data.h - the CEL test data, one JSON value per line, from where it lies: $SW_CEL_DATA or
- * shared/data/cel beside the checkout. It is not part of the project. */
+/* lang_data.h - loads the CEL test data, one JSON value per line, from $SW_CEL_DATA or from
+ * shared/data/cel beside the checkout. The data is not part of the project. */
 #ifndef TESTS_LANG_DATA_H
 #define TESTS_LANG_DATA_H
 
@@ -15,7 +15,7 @@ struct data_file {
     size_t n, cap;
 };
 
-/* Writes the path to `out`. */
+/* Writes the path of data file `name` to `out` and returns it. */
 static inline const char *data_path(const char *name, struct sw_buf *out)
 {
     const char *dir = getenv("SW_CEL_DATA");
@@ -24,7 +24,7 @@ static inline const char *data_path(const char *name, struct sw_buf *out)
     return out->p;
 }
 
-/* False: there is no such file. */
+/* Loads a data file. Returns false if it does not exist. */
 static inline bool data_load(struct data_file *f, const char *name)
 {
     struct sw_buf path = {0};

@@ -1,6 +1,6 @@
-/* What changes by itself because events end and people grow older: the predicted day against asking
- * every day anew, over three years. It begins when all events are known: what is told later nobody
- * can predict. */
+/* Tests changes caused by events ending and people ageing. The predicted day is compared with daily
+ * re-evaluation over three years, starting once all events are known, since later arrivals cannot
+ * be predicted. */
 #include "../tap.h"
 #include "lang_ask.h"
 
@@ -22,7 +22,7 @@ static void no_change(void *ctx, struct sw_frame *f, sw_day day)
     (void)day;
 }
 
-/* The first day after `from` with another answer, by asking. */
+/* Returns the first day after `from` with a different result, by evaluating every day. */
 static sw_day naive(struct county *c, const struct sw_prog *p, sw_day from, sw_day limit)
 {
     struct sw_buf before = {0};

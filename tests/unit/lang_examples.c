@@ -1,6 +1,6 @@
-/* The handbook's twenty example rules: every expression compiles, and says on the days of their
- * tests what it is expected to say. What needs a rule's state (for, keep, clear, levels) is tested
- * with the engine. */
+/* Tests the handbook's twenty example rules. Every expression must compile and give the expected
+ * result on the days of its tests. Features that need a rule's state (for, keep, clear, levels) are
+ * tested with the engine. */
 #include "../tap.h"
 #include "lang_county.h"
 #include <math.h>
@@ -306,7 +306,8 @@ static const struct compiled *find(const struct compiled *all, const char *rule)
     abort();
 }
 
-/* "off", "on", "unknown", "off|unknown" or points. */
+/* Compares a rule's result with `want`: "off", "on", "unknown", "off|unknown" or a number of
+ * points. */
 static bool is_as_expected(const struct compiled *r, struct sw_frame *f, struct sw_str want)
 {
     enum sw_truth t = sw_eval_truth(r->when, f, NULL);

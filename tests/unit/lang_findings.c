@@ -1,5 +1,5 @@
-/* What authors of rules get wrong, where it is shown and what they are told. Where an expression is
- * right although it looks odd, the table has its value on 2024-03-10. */
+/* Tests the diagnostics for common mistakes in rules: their position and their text. For an
+ * expression that looks odd but is valid, the table gives its value on 2024-03-10. */
 #include "../tap.h"
 #include "lang_ask.h"
 

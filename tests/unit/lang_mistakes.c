@@ -4,8 +4,8 @@
 #include <shouwang/base/buf.h>
 #include <shouwang/base/i18n.h>
 
-/* The rule files as a technician would have them, with the nine mistakes of the handbook; each
- * expression stands in its file's form, so that the columns are those people see. */
+/* A rule file with the handbook's nine mistakes. Each expression is laid out as in a real file, so
+ * that the columns are the ones a user would see. */
 static const char broken[] =
     "macros:\n"
     "  med_paid_12m: medical.bill.within(days(365)).sum(self_payed)\n"

@@ -1,4 +1,5 @@
-/* lang_oracle.h - random worlds, random expressions, and what they are worth by definition. */
+/* lang_oracle.h - generates random household data ("worlds") and random expressions, and computes
+ * their expected values directly from the language definition. */
 #ifndef TESTS_LANG_ORACLE_H
 #define TESTS_LANG_ORACLE_H
 
@@ -28,7 +29,7 @@ struct event {
     struct val field[FIELDS];
 };
 
-/* A variable's value before and from a day on. */
+/* A variable that changes from `before` to `after` on day `from`. */
 struct dated {
     struct val before, after;
     sw_day from;
@@ -48,7 +49,7 @@ struct world {
     struct sw_enum_item item[KINDS];
     struct sw_field_decl field[FIELDS];
     struct sw_stream_decl stream[STREAMS];
-    struct expr *expr; /* the newest, linked for freeing with the arena */
+    struct expr *expr; /* newest expression; all are freed with the arena */
     int depth;
 };
 
@@ -75,7 +76,8 @@ static const enum sw_kind field_kinds[] = {SW_KPERSON, SW_KENUM, SW_KMONEY, SW_K
 static const enum sw_kind hh_kinds[] = {SW_KMONEY, SW_KINT, SW_KBOOL, SW_KDATE, SW_KINT};
 static const enum sw_kind p_kinds[] = {SW_KMONEY, SW_KINT, SW_KINT};
 
-/* What is so on a day: banks, the days they change, the other rule. */
+/* Fills the frame for `day`: the variables' values, the days on which they next change, and the
+ * state of the other rule. */
 static void world_on(struct world *w, struct sw_frame *f, sw_day day)
 {
     for (int i = 0; i < HH; i++) {
@@ -150,7 +152,7 @@ static void world_events(struct world *w, struct tap_random *r)
         struct event e = {.stream = (int)tap_below(r, STREAMS)};
         int at = i;
 
-        /* Mostly the last months, some long ago, some still to come. */
+        /* Most events are recent; some are long past and some are in the future. */
         e.day = w->start + (sw_day)between(r, one_in(r, 4) ? -420 : -90, one_in(r, 4) ? 100 : 40);
         for (int k = 0; k < FIELDS; k++)
             e.field[k] = random_field(r, k);
@@ -232,7 +234,7 @@ static void world_declare(struct world *w)
 static void world_begin(struct world *w, struct tap_random *r)
 {
     *w = (struct world){.l = sw_lang_new(SW_LANG_RULES)};
-    /* Around leap days and new years, so that calendars matter. */
+    /* Start near a new year and a leap day, to exercise calendar arithmetic. */
     w->start = sw_day_of(2023 + (int32_t)tap_below(r, 2), 11, 1) + (sw_day)tap_below(r, 120);
     world_declare(w);
     world_events(w, r);
@@ -259,7 +261,7 @@ enum cut { CUT_WITHIN, CUT_OLDER, CUT_BETWEEN, CUT_YEAR, CUT_PERIOD };
 
 struct cut_spec {
     enum cut cut;
-    int64_t a, b; /* -1: p.days */
+    int64_t a, b; /* -1: use the parameter p.days */
 };
 
 /* A condition on one event: op 0 kind == v, 1 kind in [v, u], 2 amount > v, 3 n >= p.n, 4 !(0). */
@@ -285,7 +287,7 @@ static void put(struct sw_buf *out, const char *fmt, long long a, long long b)
     char text[160];
     const char *const args = fmt;
 
-    /* Only %lld, at most twice. */
+    /* Supports only %lld, at most twice. */
     (void)args;
     for (const char *c = fmt; *c != '\0'; c++) {
         if (*c != '%') {
@@ -307,7 +309,7 @@ static void random_cut(struct tap_random *r, struct cut_spec *c, struct sw_buf *
 {
     *c = (struct cut_spec){.cut = (enum cut)tap_below(r, 5)};
     c->a = one_in(r, 4) ? -1 : between(r, 0, 70);
-    c->b = between(r, c->a + 1, 120); /* a window written out as empty is refused */
+    c->b = between(r, c->a + 1, 120); /* the compiler rejects an empty literal window */
     switch (c->cut) {
     case CUT_WITHIN: sw_buf_cstr(out, ".within("); break;
     case CUT_OLDER: sw_buf_cstr(out, ".older_than("); break;
@@ -359,7 +361,7 @@ static void random_read(struct tap_random *r, struct read_spec *s, struct sw_buf
     }
 }
 
-/* 1 yes, 0 no, -1 not known */
+/* Evaluates a condition on one event. Returns 1 (true), 0 (false) or -1 (unknown). */
 static int where_holds(const struct world *w, const struct where_spec *s, const struct event *e,
                        sw_day today)
 {
@@ -397,7 +399,7 @@ static bool in_cut(const struct world *w, const struct cut_spec *c, sw_day day, 
     return false;
 }
 
-/* 1 the event counts today, 0 it does not, -1 not known */
+/* Returns 1 if the read includes the event on `today`, 0 if not, and -1 if that is unknown. */
 static int counts(const struct world *w, const struct read_spec *s, const struct event *e,
                   sw_day today)
 {
@@ -451,13 +453,13 @@ enum expr_kind {
     X_TIMES,
     X_LEAST,
     X_OR_VALUE,
-    X_DAYS_PASSED, /* today - hh.since in relation to days(n) */
+    X_DAYS_PASSED, /* compares today - hh.since with days(n) */
     X_COUNT,
     X_SUM,
     X_MAX,
     X_MIN,
     X_AVG,
-    X_LATEST, /* a field of it */
+    X_LATEST, /* a field of the latest event */
     X_DISTINCT,
     X_DAYS_SINCE,
     X_EXISTS,
@@ -525,7 +527,7 @@ static struct expr *read_expr(struct world *w, struct tap_random *r, enum expr_k
     return e;
 }
 
-/* .by(person) or .by_month(n), then a condition on the group's sum. */
+/* Generates .by(person) or .by_month(n), followed by a condition on each group's sum. */
 static struct expr *group_expr(struct world *w, struct tap_random *r, enum expr_kind kind,
                                struct sw_buf *out)
 {
@@ -749,7 +751,7 @@ static int field_of(const struct expr *e)
     return e->type == VAL_MONEY ? F_AMOUNT : F_N;
 }
 
-/* Half away from zero. */
+/* Returns sum / n, rounded half away from zero. */
 static int64_t rounded(int64_t sum, int64_t n)
 {
     int64_t twice = 2 * (sum < 0 ? -sum : sum);
@@ -758,7 +760,7 @@ static int64_t rounded(int64_t sum, int64_t n)
     return sum < 0 ? -q : q;
 }
 
-/* A field of the last event, or how long ago it was. */
+/* Returns a field of the latest event, or the event's age. */
 static struct val latest(const struct world *w, const struct expr *e, sw_day today)
 {
     struct val last = val(VAL_UNKNOWN, 0);
@@ -838,7 +840,8 @@ static struct val fold_events(const struct world *w, const struct expr *e, sw_da
     }
 }
 
-/* The group an event is in: a person, or how many months ago less one; -1: none of them. */
+/* Returns an event's group: its person, or its age in months minus one. Returns -1 if the event is
+ * in no group. */
 static int64_t group_number(const struct expr *e, const struct event *event, sw_day today)
 {
     struct sw_civil then = sw_civil_of(event->day);

@@ -1,5 +1,5 @@
-/* Expressions read back in Chinese, as those see them who sign the rules. What has no words must
- * stand in backquotes and be reported, so each is asked for that too. */
+/* Tests the Chinese read-back of expressions, which is shown to the officials who approve the
+ * rules. An expression without a Chinese wording must appear in backquotes and be reported. */
 #include "../tap.h"
 #include "lang_county.h"
 #include <shouwang/base/buf.h>
@@ -109,7 +109,7 @@ static const struct {
     {"math.greatest(1, hh.members_n, 3) > 2", "（1、家庭人口与3中最大的）超过2"},
     {"!(hh.dibao && hh.monitored || fired(\"a\"))",
      "并非（（享受低保，并且已纳入监测），或者规则【甲】成立）"},
-    /* what is long and comes twice is said once, behind; what is short is written out */
+    /* a long repeated term is defined once at the end; a short one is written out */
     {"twice > 3 && twice < 5", "近30天〔医疗费结算〕次数超过3，并且近30天〔医疗费结算〕次数低于5"},
     {"spent > 3 && hh.income_12m - spent < 5", "甲超过3元，并且近12个月家庭总收入减甲低于5元；其中"
                                                "甲＝近365天〔医疗费结算〕自付费用合计加近365天〔"
@@ -191,7 +191,7 @@ static void check_defaults(struct county *c)
     sw_buf_free(&out);
 }
 
-/* Members of the household, as the engine declares them. */
+/* Declares the household's members as the engine does. */
 static void declare_members(struct county *c)
 {
     static const struct sw_enum_item jobs[] = {{{"none", 4}, {"未就业", 9}},

@@ -1,5 +1,5 @@
-/* What rules' expressions come to, for one household on 2024-03-10: windows, conditions, folds,
- * partial coverage, unless(), groups, the truth table of unknown, money, days, enums, points. */
+/* Tests the values of rule expressions for one household on 2024-03-10: windows, conditions, folds,
+ * partial coverage, unless(), groups, three-valued logic, money, days, enums and points. */
 #include "../tap.h"
 #include "lang_ask.h"
 

@@ -1,5 +1,5 @@
-/* One compile session: lets, macros, lists, templates, what programs say they look at, the limits
- * on texts, and what is told once. */
+/* Tests a compile session: lets, macros, lists, templates, the dependencies that programs report,
+ * size limits, and diagnostics that appear only once. */
 #include "../tap.h"
 #include "lang_ask.h"
 
@@ -9,7 +9,7 @@ static struct sw_prog *compile(const char *text, struct sw_diag *diag)
     return sw_lang_compile(c.l, county_text(text), NULL, diag);
 }
 
-/* The message of the n-th finding, errors and warnings alike; "" when there are fewer. */
+/* Returns the message of the n-th diagnostic (error or warning), or "" if there are fewer. */
 static struct sw_str finding(const struct sw_diag *diag, int n)
 {
     const struct sw_finding *f = diag->first;
@@ -196,7 +196,7 @@ static void test_templates(void)
     county_end(&c);
 }
 
-/* ---- what programs look at ------------------------------------------------------------------- */
+/* ---- dependencies of programs ---------------------------------------------------------------- */
 
 static void put_numbers(struct sw_buf *out, const char *what, const uint32_t *at, size_t n)
 {
@@ -312,7 +312,7 @@ static void test_limits(void)
     }
 }
 
-/* Macros written out count. */
+/* The size limit applies after macro expansion. */
 static void test_grown(void)
 {
     struct sw_diag diag = {0};

@@ -1,6 +1,6 @@
-/* What conditions are made of: which parts there are, and that they add up. Thousands of random
- * conditions are taken apart; their relations are compared by hand from the two operands and put
- * together again by three-valued logic, which must give what the condition itself gives. */
+/* Tests the decomposition of conditions into subexpressions. Thousands of random conditions are
+ * taken apart. Their comparisons are recomputed from the operands and recombined with three-valued
+ * logic, which must give the condition's own result. */
 #include "../tap.h"
 #include "lang_ask.h"
 #include "lang_oracle.h"
@@ -10,7 +10,7 @@ enum { CONDITIONS = 6000 };
 
 static struct county c;
 
-/* ---- which parts ----------------------------------------------------------------------------- */
+/* ---- listing subexpressions ------------------------------------------------------------------ */
 
 static const char *const kind_words[] = {"all", "any", "not", "choice", "relation", "fact"};
 
@@ -114,7 +114,7 @@ static void test_not_asked_for(void)
     county_end(&c);
 }
 
-/* ---- that they add up ------------------------------------------------------------------------ */
+/* ---- recombining them ------------------------------------------------------------------------ */
 
 static struct world w;
 
@@ -155,12 +155,12 @@ static struct val relation_of(const struct sw_prog_part *part)
 
     while (op < 6 && strcmp(part->sign, signs[op]) != 0)
         op++;
-    if (op == 6) /* in: as it is */
+    if (op == 6) /* the result of `in` is taken as reported */
         return val_of(sw_eval(part->truth, &w.frame));
     return is_trouble(a) || is_trouble(b) ? worse(a, b) : val(VAL_BOOL, related(op, a.i, b.i));
 }
 
-/* The part's value, put together from the innermost ones. */
+/* Computes the value of subexpression `i` from its leaves. */
 static struct val term_of(const struct sw_prog_part *part, uint32_t i)
 {
     struct val v;

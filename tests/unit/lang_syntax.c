@@ -1,8 +1,8 @@
-/* Trees, types and places of errors against what CEL's reference tools say.
+/* Compares syntax trees, types and error positions with those of CEL's reference tools.
  *
- * Reads syntax-dev.jsonl of the CEL test data ($SW_CEL_DATA, or shared/data/cel beside the
- * checkout); without it there is nothing to do. Cases whose environment the file does not give, and
- * cases that use extensions or messages, are counted apart. */
+ * Reads syntax-dev.jsonl from the CEL test data ($SW_CEL_DATA, or shared/data/cel beside the
+ * checkout) and is skipped without it. Cases whose environment is not in the file, and cases that
+ * use extensions or messages, are counted separately. */
 #include "../tap.h"
 #include "lang_data.h"
 #include "lang_tree.h"
@@ -53,7 +53,7 @@ static const struct sw_type *type_of(struct sw_lang *l, struct sw_str text)
     return sw_type_dyn(l);
 }
 
-/* The conformance case with the same id says what is declared. */
+/* Declares the variables of the conformance case that has the same id. */
 static void declare(struct sw_lang *l, const struct sw_json *types)
 {
     const struct sw_str none = {NULL, 0};
@@ -98,7 +98,7 @@ static bool tree_is(const struct tree *tree, bool typed, const struct sw_json *c
     return equal;
 }
 
-/* "1:4 2:8 " of the findings, sorted by place; of the expectations likewise. */
+/* Writes the sorted positions of the diagnostics or of the expected errors, such as "1:4 2:8 ". */
 static void put_places(const struct sw_diag *diag, const struct sw_json *errors, struct sw_buf *out)
 {
     uint32_t at[128];
@@ -156,7 +156,8 @@ static bool places_are(const struct sw_diag *diag, const struct sw_json *c, bool
     return equal || (b.n == 0 && a.n > 0);
 }
 
-/* Is a finding about a name that the case's environment has and the file does not give? */
+/* Checks whether a diagnostic concerns a name that the reference environment declares but the data
+ * file omits. */
 static bool lacks_environment(const struct sw_diag *diag, const struct sw_json *c,
                               const struct sw_json *conformance)
 {
@@ -181,7 +182,7 @@ static bool lacks_environment(const struct sw_diag *diag, const struct sw_json *
     return lacks;
 }
 
-/* Does it use a library that the case's environment had and this language leaves out? */
+/* Checks whether the case uses an extension library that this language leaves out. */
 static bool uses_extension(const struct sw_diag *diag)
 {
     static const char *const libraries[] = {"strings", "lists", "cel.bind", "encoders"};

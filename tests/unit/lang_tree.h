@@ -1,7 +1,8 @@
-/* lang_tree.h - prints trees the way CEL's reference tools do, for comparing with their output.
+/* lang_tree.h - prints syntax trees in the format of CEL's reference tools, for comparison with
+ * their output.
  *
- * Without types every node is followed by what it is ("a^#*expr.Expr_IdentExpr#"), with types by
- * its type and what it refers to ("a~int^a"). Loops are written out as the fold they stand for. */
+ * In an untyped tree each node is followed by its kind ("a^#*expr.Expr_IdentExpr#"); in a typed
+ * tree, by its type and its reference ("a~int^a"). Loops are printed as the equivalent fold. */
 #ifndef TESTS_LANG_TREE_H
 #define TESTS_LANG_TREE_H
 
@@ -26,7 +27,8 @@ static void tree_line(struct tree_printer *p)
         sw_buf_cstr(p->out, "  ");
 }
 
-/* Go's strconv.Quote leaves letters, marks, numbers, signs and the plain space. */
+/* Checks whether Go's strconv.Quote leaves a code point unescaped: letters, marks, numbers, symbols
+ * and the ASCII space. */
 static bool tree_is_printable(int32_t cp)
 {
     static const struct {
@@ -42,7 +44,7 @@ static bool tree_is_printable(int32_t cp)
     return true;
 }
 
-/* What follows a node. `what`: its kind without types; `ref`: what it refers to with them. */
+/* Prints a node's annotation: its kind `what` if untyped, or its type and `ref` if typed. */
 static void tree_mark(struct tree_printer *p, const char *what, const struct sw_type *t,
                       const char *ref)
 {
@@ -118,7 +120,7 @@ static void tree_literal(struct tree_printer *p, const struct node *n)
     tree_mark(p, what, n->type, ref);
 }
 
-/* "equals", or all overloads that fit, sorted. */
+/* Writes a call's overload id, such as "equals", or the sorted list of all matching ids. */
 static void tree_overloads(const struct node *n, char out[1024])
 {
     const char *id[32];
@@ -229,7 +231,7 @@ static void tree_section(struct tree_printer *p, const char *title)
     tree_line(p);
 }
 
-/* One overload of an operator, as if it had been chosen. */
+/* Marks the overload `id` of an operator as the one that the checker selected. */
 static void tree_choose(struct node *n, const char *id)
 {
     n->fn = sw_std_operator((enum op)n->op);
@@ -359,7 +361,7 @@ static void tree_put(struct tree_printer *p, const struct node *n)
     }
 }
 
-/* The whole tree, with types after checking. */
+/* Prints a whole tree to `out`. Pass `typed` only after type checking. */
 static inline void tree_print(const struct node *root, bool typed, struct sw_buf *out)
 {
     struct tree_printer p = {.out = out, .typed = typed};

@@ -1,5 +1,5 @@
-/* Working days: the shipped calendar against instants counted by hand from the notices, and what is
- * found wrong in a calendar. */
+/* Tests working days: the shipped calendar against times computed by hand from the official
+ * notices, and the diagnostics for invalid calendars. */
 #include "../tap.h"
 #include <shouwang/base/file.h>
 #include <shouwang/model/calendar.h>
@@ -92,7 +92,8 @@ static void test_deadlines(const struct shipped *s)
 
 /* ---- working time ------------------------------------------------------------------------- */
 
-/* So many minutes of work after an instant: counted by hand, 8:30 to 17:30, nine hours a day. */
+/* The time after a number of working minutes, computed by hand for a nine-hour day from 8:30 to
+ * 17:30. */
 static const struct {
     const char *from;
     int32_t minutes;
@@ -146,7 +147,8 @@ static void test_years(const struct shipped *s)
     is_int(sw_calendar_years(NULL, &years), 0);
 }
 
-/* Years that are not in the shipped file one day will be. */
+/* Tests a year that is missing from the calendar, using a private file because the shipped one will
+ * grow. */
 static void test_next_year(void)
 {
     static const char text[] = "2026: {holidays: [{name: 元旦, from: 2026-01-01}]}\n";
@@ -207,7 +209,7 @@ static void test_provisional_years(const struct shipped *s)
     sw_buf_free(&text);
 }
 
-/* ---- findings ----------------------------------------------------------------------------- */
+/* ---- diagnostics ----------------------------------------------------------------------------- */
 
 #define DAY "{name: 元旦, from: 2026-01-01}"
 

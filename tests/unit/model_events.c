@@ -1,4 +1,5 @@
-/* Events against schema and registry: every reason for a refusal, and what an accepted one says. */
+/* Tests event validation against the schema and the register: every reason for refusal, and the
+ * contents of accepted events. */
 #include "model_help.h"
 
 struct offered {
@@ -103,8 +104,8 @@ static const struct offered offers[] = {
      ",\"reverses\":\"x\"", SW_REFUSED_CONFLICT},
 };
 
-/* A person by the number, old or new; two who have one are nobody until the county has settled it.
- */
+/* A person is found by an old or new identity number. A number shared by two persons matches
+ * neither until the county resolves it. */
 static void test_identity(void)
 {
     struct county c;

@@ -1,4 +1,4 @@
-/* model_help.h - a small schema and county for tests of model and engine. */
+/* model_help.h - a small schema and county for tests of the model and the engine. */
 #ifndef TESTS_MODEL_HELP_H
 #define TESTS_MODEL_HELP_H
 
@@ -33,7 +33,7 @@ struct county {
     struct sw_registry r;
     struct sw_arena arena;
     struct sw_err err;
-    struct sw_event event; /* of the last offer() that was read */
+    struct sw_event event; /* the last event that offer() parsed */
     struct sw_changed changed;
     int serial;
 };
@@ -55,8 +55,9 @@ static inline bool spare_cadre(void *ctx, const struct sw_veil_found *f)
     return sw_str_is(f->key, "phone") && strcmp(*type, "registry.cadre") == 0;
 }
 
-/* Without identity numbers, as the store's door takes them out. One event by its type, subject,
- * data (JSON) and other attributes; what became of it. */
+/* Offers one event, given by its type, subject, data (JSON) and further attributes. Identity
+ * numbers are pseudonymised first, as the service does. Returns SW_ACCEPTED or the reason for
+ * refusal. */
 static inline enum sw_refusal offer(struct county *c, const char *type, const char *subject,
                                     const char *data, const char *more)
 {

@@ -1,10 +1,10 @@
-/* Packed histories against a naive list: any order of arrival, repeats, takings-back before and
- * after, give the same live records and the same bytes. */
+/* Compares packed histories with a naive list. Any order of arrival, with repeats and with
+ * retractions before or after their target, must give the same live records and the same bytes. */
 #include "model_help.h"
 
 enum { EVENTS = 60 };
 
-/* One generated event, told once or more. */
+/* One generated event, which may be added more than once. */
 struct told {
     struct sw_event e;
     struct sw_value value[8];
@@ -30,7 +30,7 @@ static void make_bill(struct tap_random *r, const struct sw_stream *st, struct t
     t->value[3] = sw_value_money((int64_t)tap_below(r, 2000000) - 500000);
 }
 
-/* A third of the events take back another one, with or without a new value. */
+/* Generates events. A third of them retract another one, with or without a new value. */
 static void make_events(struct tap_random *r, const struct sw_stream *st, struct told *t)
 {
     for (uint32_t i = 0; i < EVENTS; i++) {
@@ -67,7 +67,7 @@ static void tell_all(struct tap_random *r, struct sw_history *h, struct told *t,
     }
 }
 
-/* Sum of the live bills by the plain meaning of the words. */
+/* Returns the sum of the live bills, computed naively. */
 static int64_t naive_sum(const struct told *t, uint32_t *count)
 {
     int64_t sum = 0;
@@ -166,7 +166,7 @@ static void test_fields(void)
     is_int(sw_history_note(&h, 9, 0), SW_RECORDED_REPEAT);
     is_int(sw_history_note(&h, 10, 0), SW_RECORDED);
     ok(sw_history_has(&h, 10) && !sw_history_has(&h, 11));
-    for (size_t n = 200; n < 600; n++) { /* around the length that takes more bytes */
+    for (size_t n = 200; n < 600; n++) { /* around the size at which the length prefix grows */
         memset(text, 'x', n);
         v[1] = sw_value_str((struct sw_str){text, n});
         e.key = 1000 + n;
@@ -204,9 +204,9 @@ static void test_reused_keys(struct tap_random *r)
         sw_history_free(&h);
         sw_history_add(&h, &first.e);
         length = sw_history_length(&h);
-        again.e.day += (sw_day)tap_below(r, 2); /* sent once more another day */
+        again.e.day += (sw_day)tap_below(r, 2); /* resent, possibly on another day */
         wrong += sw_history_add(&h, &again.e) != SW_RECORDED_REPEAT;
-        again.e.is_row = again.e.has_data; /* but a list says the day */
+        again.e.is_row = again.e.has_data; /* for a row of a list, the day is part of the content */
         wrong += (sw_history_add(&h, &again.e) == SW_RECORDED_REUSED) !=
                  (again.e.is_row && again.e.day != first.e.day);
         switch (tap_below(r, 3)) {
@@ -259,7 +259,7 @@ static void test_facts(void)
     uint32_t i = 0;
 
     sw_stream_field(facts, SW_STR("income_12m"), &i);
-    add_fact(&h, s, 20010, 5, 3, 300); /* the later word of that day, told first */
+    add_fact(&h, s, 20010, 5, 3, 300); /* the later value of that day arrives first */
     add_fact(&h, s, 20010, 4, 2, 200);
     add_fact(&h, s, 20000, 0, 1, 100);
     sw_history_facts(&h, facts, 19999, v, until);
@@ -275,7 +275,8 @@ static void test_facts(void)
     sw_schema_free(s);
 }
 
-/* A field goes, one comes, an enum is reordered, a stream disappears. */
+/* Converts a history after a field is removed, another added, an enum reordered and a stream
+ * removed. */
 static void test_convert(void)
 {
     static const char changed[] =
@@ -322,7 +323,7 @@ static void test_convert(void)
     sw_schema_free(b);
 }
 
-/* The same happens under two schemas whose streams and fields stand in another order. */
+/* Two schemas with the same streams and fields in a different order. */
 static const char one_order[] =
     "schema: 1\nhousehold: {members_n: {type: int}}\nperson: {birth: {type: date}, labor: {type: "
     "bool}}\n"
@@ -387,7 +388,8 @@ static void make_any(struct tap_random *r, const struct sw_schema *s, struct tol
     }
 }
 
-/* Told under one schema and converted, a history has the bytes of one told under the other. */
+/* A history built under one schema and converted must equal one built under the other, byte for
+ * byte. */
 static void test_convert_any(struct tap_random *r)
 {
     struct sw_schema *a = load_small(one_order);
@@ -418,7 +420,7 @@ static void test_convert_any(struct tap_random *r)
     sw_schema_free(b);
 }
 
-/* Records may grow by a byte each: a full history then is longer than any may become by events. */
+/* Conversion may grow each record by a byte, so a full history can exceed the normal size limit. */
 static void test_convert_full(void)
 {
     struct sw_schema *a = load_small(one_order);
@@ -440,7 +442,8 @@ static void test_convert_full(void)
     sw_schema_free(b);
 }
 
-/* A table of persons loaded twice on one day: the second load holds, whatever the keys. */
+/* If a table of persons is loaded twice on one day, the second load wins, regardless of the event
+ * keys. */
 static void test_person_facts(void)
 {
     struct sw_schema *s = load_small(one_order);

@@ -1,6 +1,7 @@
-/* A thousand mutated messages through the real router and part, a thousand mutated rule files:
- * nothing crashes, nothing leaks (this runs under ASan and UBSan too), whatever is refused has a
- * reason, and what is good still goes in. MUTANTS=n makes n of each. */
+/* Sends a thousand mutated messages through the real router and service, and loads a thousand
+ * mutated rule files. Nothing may crash or leak (this also runs under ASan and UBSan), every
+ * refusal must have a reason, and valid input must still be accepted. MUTANTS=n changes the
+ * count. */
 #include "../tap.h"
 #include "part_help.h"
 #include <ev.h>
@@ -12,7 +13,7 @@
 #include <unistd.h>
 #include <zmq.h>
 
-/* The bills are spread: one history of them all would be read again and again. */
+/* Bills are spread over many households, because one long history would be slow to re-read. */
 enum { PARTS_MAX = 8, HOUSEHOLDS = 100 };
 
 /* ---- mutating ----------------------------------------------------------------------------- */
@@ -53,7 +54,7 @@ static const char *const tokens[] = {"{",
                                      "p.",
                                      "days("};
 
-/* One to four small wounds: a byte changed, a stretch doubled or cut out, a token put in. */
+/* Applies one to four mutations: changes a byte, doubles or removes a range, or inserts a token. */
 static void mutate(struct tap_random *r, struct sw_buf *b)
 {
     for (uint32_t n = 1 + tap_below(r, 4); n > 0; n--) {
@@ -126,7 +127,7 @@ static void send_parts(struct world *w, struct sw_buf *part, size_t n)
                  i + 1 < n ? ZMQ_SNDMORE : 0);
 }
 
-/* One answer, if there is one: its frames as texts. */
+/* Receives one answer into `part`, if there is one, and returns the number of frames. */
 static size_t receive(struct world *w, struct sw_buf *part)
 {
     size_t n = 0;
@@ -169,7 +170,7 @@ static void turn(struct world *w)
         sw_buf_free(&part[i]);
 }
 
-/* True when the daemon's answer `word` comes. */
+/* Sends the frames and returns true if the daemon answers with `word`. */
 static bool ask(struct world *w, const char *const *frames, size_t n, const char *word)
 {
     struct sw_buf part[PARTS_MAX] = {{0}};
@@ -213,7 +214,7 @@ static void make_message(struct tap_random *r, struct sw_buf *part, uint32_t ser
     sw_buf_printf(&part[2], "t%u", serial);
     for (size_t i = 3; i < 6; i++)
         sw_buf_printf(&part[i], bill, serial * 3 + (uint32_t)i, who, who);
-    if (tap_below(r, 5) == 0) /* now and then the protocol itself is hurt */
+    if (tap_below(r, 5) == 0) /* sometimes mutate the protocol frames too */
         mutate(r, &part[tap_below(r, 3)]);
     mutate(r, &part[3 + tap_below(r, 3)]);
 }
@@ -283,7 +284,7 @@ static void keep_utf8(struct sw_buf *text)
         text->p[at] = '?';
 }
 
-/* {"name": text, …} with one of the files wounded. */
+/* Writes a bundle {"name": text, …} in which one file is mutated. */
 static void pack_mutant(struct tap_random *r, const struct sw_buf *text, struct sw_buf *out)
 {
     struct sw_jw w = {.out = out};
@@ -296,14 +297,14 @@ static void pack_mutant(struct tap_random *r, const struct sw_buf *text, struct 
         sw_buf_str(&copy, sw_buf_view(&text[i]));
         if (i == victim)
             mutate(r, &copy);
-        keep_utf8(&copy); /* JSON carries the bundle */
+        keep_utf8(&copy); /* the bundle is JSON */
         sw_jw_member(&w, rule_files[i], sw_buf_view(&copy));
         sw_buf_free(&copy);
     }
     sw_jw_end(&w);
 }
 
-/* What loads can be told. */
+/* Any rule that loads must have a read-back. */
 static void read_back(const struct sw_ruleset *rs, size_t rule)
 {
     struct sw_buf text = {0};

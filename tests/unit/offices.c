@@ -1,4 +1,5 @@
-/* What offices really send: each table here is read as it was meant, or refused with the reason. */
+/* Tests tables as offices really send them. Each is either read as intended or rejected with a
+ * reason. */
 #include "intake/table_internal.h"
 #include "model_help.h"
 #include <iconv.h>
@@ -25,7 +26,7 @@ static const char layout_text[] = "feed: 医保局\n"
 static struct sw_schema *schema;
 static struct sw_layout *layout;
 
-/* The data of the first row of a table, or why there is none. */
+/* Writes the data of a table's first row to `out`, or the reason why it was rejected. */
 static void first_row(struct sw_str text, struct sw_buf *out)
 {
     struct sw_table *t;
@@ -92,7 +93,7 @@ static void test_units(void)
         has_part(sw_str(cases[i].text), cases[i].part);
 }
 
-/* What was refused is corrected and handed in again: it counts the same then. */
+/* A rejected row that is corrected and imported again keeps its unit. */
 static void test_units_of_refused(void)
 {
     static const char *const tables[] = {"单位：万元\n" TITLES "P1,三月,1.25,2,A1\n",
@@ -112,7 +113,7 @@ static void test_units_of_refused(void)
         sw_buf_char(&again, '\0');
         date = strstr(again.p, "三月");
         ok_named(date != NULL, "the refused row is there");
-        memcpy(date, "450000", 6); /* a day as Excel counts */
+        memcpy(date, "450000", 6); /* an Excel serial date */
         memmove(date + 5, date + 6, strlen(date + 5));
         has_part(sw_str(again.p), "\"paid\":12500,");
         sw_table_close(t);
@@ -125,7 +126,7 @@ static void test_units_of_refused(void)
 
 #define BILL(number) "P1,2024-03-01,1,," number "\n"
 
-/* What a formula gave where it could not be reckoned is neither a number nor a text. */
+/* A spreadsheet error value is accepted neither as a number nor as text. */
 static void test_errors(void)
 {
     static const char *const errors[] = {"#REF!", "#VALUE!", "########", "#NAME?", "=?"};
@@ -144,7 +145,8 @@ static void test_cut_numbers(void)
     static const struct {
         const char *text, *part;
     } cases[] = {
-        {TITLES BILL("202602030001234000"), "\"paid\":1}"}, /* one alone may be so */
+        /* a single number may end in zeros by chance */
+        {TITLES BILL("202602030001234000"), "\"paid\":1}"},
         {TITLES BILL("202602030001234000") BILL("202602030001235000"), "column 单号: all long"},
         {TITLES BILL("\t202602030001234000") BILL("2026020300012350"), "\"paid\":1}"},
         {TITLES BILL("202602030001234000") BILL("202602030001235001"), "\"paid\":1}"},
@@ -171,7 +173,7 @@ static struct sw_str in_gbk(const char *text, char room[400])
     return (struct sw_str){room, 400 - free_bytes};
 }
 
-/* A few short names: whichever encoding they come in, they are these. */
+/* Short tables must decode to the same names from either encoding. */
 static void test_encodings(void)
 {
     static const char *const texts[] = {
@@ -207,7 +209,7 @@ static void test_encodings(void)
     }
 }
 
-/* Each of the four bytes of these names is one that UTF-8 may have there. */
+/* Tests two-character names whose four GBK bytes also happen to be valid UTF-8. */
 static void test_short_names(void)
 {
     static const char *const families[] = {"谢", "郑", "肖", "袁", "叶", "魏", "姚", "卢",

@@ -1,5 +1,6 @@
-/* A part while the disk takes nothing: what piles up is bounded, and when the disk is well again
- * all of it is in the log, and the log can be read back. */
+/* Tests the service while the disk is full. The backlog must stay bounded, and once the disk
+ * recovers, all of it must be in a log that can be replayed. Also tests implausible clocks and
+ * input from strangers. */
 #include "part_help.h"
 #include "ruleset_help.h"
 #include "store_fixture.h"
@@ -48,7 +49,7 @@ static void open_part(struct sw_service **p, struct sw_ruleset *rules, struct ev
         bail_out(NULL, err.text);
 }
 
-/* Both batches that may be under way are with the writer, which cannot write them. */
+/* Fills the disk and submits inputs until both batch slots are stuck in the writer. */
 static void fill_pipeline(struct sw_service *p)
 {
     struct sw_service_counts counts;
@@ -78,7 +79,7 @@ static void empty_pipeline(struct sw_service *p, struct ev_loop *loop)
 
 /* ---- rules --------------------------------------------------------------------------------- */
 
-/* Of a folder whose only rule counts bills from so many yuan on. */
+/* Builds a ruleset whose only rule counts bills of at least `line` yuan. */
 static struct sw_ruleset *rules_with(int line)
 {
     struct sw_diag diag = {0};
@@ -108,7 +109,8 @@ static void see_activation(void *ctx, const struct sw_activation *a)
                   SW_STR_ARG(a->origin), SW_STR_ARG(a->by), SW_STR_ARG(a->reason));
 }
 
-/* Who had them become active, and why, the newest first; phones are kept nowhere. */
+/* Checks the recorded author and reason of each activation, newest first. Phone numbers must not be
+ * stored. */
 static void check_activations(void)
 {
     struct sw_buf seen = {0};
@@ -126,7 +128,7 @@ static void check_activations(void)
     sw_query_close(q);
 }
 
-/* Whoever tunes numbers saves more than once while nothing can be written. */
+/* Rules are activated several times while nothing can be written. */
 static void test_rules(struct ev_loop *loop)
 {
     struct sw_service *p;
@@ -138,7 +140,7 @@ static void test_rules(struct ev_loop *loop)
         char reason[40];
 
         snprintf(reason, sizeof(reason), "%d元%s", line, line == 4000 ? "，电话13800138000" : "");
-        sw_service_activate(p, rules_with(9000), NULL, NULL); /* regretted at once */
+        sw_service_activate(p, rules_with(9000), NULL, NULL); /* replaced immediately */
         ok(sw_service_activate(p, rules_with(line),
                                &(struct sw_activation){.origin = SW_STR("reload"),
                                                        .by = SW_STR("李主任"),
@@ -158,7 +160,7 @@ static void test_rules(struct ev_loop *loop)
     remove_database();
 }
 
-/* What was written long ago cannot be read any more: somebody is told, and work goes on. */
+/* If old data becomes unreadable, the service reports it and keeps working. */
 static void test_damaged(struct ev_loop *loop)
 {
     struct sw_service *p;
@@ -182,14 +184,13 @@ static void test_damaged(struct ev_loop *loop)
     remove_database();
 }
 
-/* ---- what is refused ------------------------------------------------------------------------ */
+/* ---- refused input --------------------------------------------------------------------------- */
 
 static void on_resume(void *ctx)
 {
     ++*(size_t *)ctx;
 }
 
-/* A door that acknowledges nothing (a subscription), and somebody who sends it rubbish. */
 /* ---- the clock ------------------------------------------------------------------------------ */
 
 static sw_time machine;
@@ -209,7 +210,7 @@ static void on_answer(void *ctx, uint64_t token, const struct sw_ack *a)
     answer = a->kind;
 }
 
-/* A county does not begin on a day that cannot be; nothing is refused for it. */
+/* A new county does not start on an implausible date, and no input is refused because of it. */
 static void test_first_day(void)
 {
     static const struct {
@@ -279,9 +280,9 @@ static void test_refused(struct ev_loop *loop)
     remove_database();
 }
 
-/* ---- what strangers tell ------------------------------------------------------------------- */
+/* ---- input from strangers -------------------------------------------------------------------- */
 
-static char message[64]; /* id of the newest */
+static char message[64]; /* id of the newest message */
 
 static void note_message(void *ctx, const struct sw_outbox_row *m, bool claimed)
 {
@@ -290,7 +291,7 @@ static void note_message(void *ctx, const struct sw_outbox_row *m, bool claimed)
     snprintf(message, sizeof(message), "%.*s", SW_STR_ARG(m->message.id));
 }
 
-/* How much longer the log is for an input of this kind. */
+/* Returns by how much the log grows after an input of this kind. */
 static int64_t grows_by(struct sw_service *p, enum sw_input_kind kind, const char *body)
 {
     struct sw_service_counts before;
@@ -327,7 +328,8 @@ static void see_stranger(void *ctx, struct sw_str name, int64_t count)
         *(int64_t *)ctx = count;
 }
 
-/* Anybody may reach the gateways' way back, and a log is kept for good. */
+/* The gateway callbacks are public and the log is permanent, so strangers must not be able to fill
+ * it. */
 static void test_strangers(void)
 {
     const struct sw_service_conf conf = {

@@ -1,5 +1,5 @@
-/* part_help.h - a part on its own: rules that alert at once, hooks of nobody who sends messages,
- * inputs on a clock that goes a second with each. */
+/* service_help.h - runs a service on its own: rules that alert immediately, hooks that send no
+ * messages, and a clock that advances one second per input. */
 #ifndef TESTS_PART_HELP_H
 #define TESTS_PART_HELP_H
 
@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* Findings go to the test's output; the test ends where there are errors. */
+/* Compiles tests/data/plain. Prints the diagnostics and ends the test if there are errors. */
 static inline struct sw_ruleset *plain_rules(void)
 {
     struct sw_diag diag = {0};
@@ -43,7 +43,7 @@ static inline void keep_change(void *ctx, uint64_t token)
     (void)token;
 }
 
-/* Without a loop: it has caught up with time. */
+/* Opens a service without an event loop and lets it catch up with the clock. */
 static inline struct sw_service *open_part_with(const struct sw_service_conf *conf)
 {
     struct sw_service *p = NULL;
@@ -72,7 +72,7 @@ static inline sw_time tell_clock(void *ctx)
     return clock_now;
 }
 
-/* The test ends where it is turned away. */
+/* Submits one input. Ends the test if the service does not take it. */
 static inline void push(struct sw_service *p, enum sw_input_kind kind, const char *body)
 {
     struct sw_offer o = {.kind = kind, .body = sw_str(body)};
@@ -82,7 +82,7 @@ static inline void push(struct sw_service *p, enum sw_input_kind kind, const cha
         bail_out(NULL, body);
 }
 
-/* An event of its own id. */
+/* Submits an event with a fresh id. */
 static inline void tell(struct sw_service *p, const char *type, const char *subject,
                         const char *data)
 {

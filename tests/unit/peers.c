@@ -1,4 +1,4 @@
-/* Who is remembered at the acknowledged door, whatever the number of them. */
+/* Tests the table of peers of the acknowledged endpoint, including more peers than it can hold. */
 #include "intake/peers.h"
 #include "../tap.h"
 #include <stdio.h>
@@ -8,7 +8,8 @@ static struct peers all = {.key = {1, 2}};
 static struct sw_str name(unsigned int i)
 {
     static char text[PEER_IDENTITY];
-    int n = snprintf(text, sizeof(text), "%c%u", i % 7 == 0 ? '\0' : 'x', i); /* with NULs, too */
+    /* identities may contain NUL */
+    int n = snprintf(text, sizeof(text), "%c%u", i % 7 == 0 ? '\0' : 'x', i);
 
     return (struct sw_str){text, (size_t)n};
 }
@@ -31,7 +32,7 @@ int main(void)
         busy[i] = peers_find(&all, name(tap_below(&random, PEERS_MAX)));
         busy[i]->outstanding = 1;
     }
-    for (; next < 4 * PEERS_MAX; next++) { /* strangers who come and go, and one who stays */
+    for (; next < 4 * PEERS_MAX; next++) { /* many short-lived peers and one permanent peer */
         wrong += peers_greet(&all, name(next)) == NULL;
         wrong += peers_find(&all, name(5)) == NULL;
     }

@@ -1,11 +1,11 @@
-/* Sets of ranges against an array of flags. */
+/* Compares range sets with an array of flags. */
 #include "../tap.h"
 #include <shouwang/base/ranges.h>
 #include <stdlib.h>
 
 enum { N = 200 };
 
-/* How many things are wrong after some numbers were taken out, one handful after the other. */
+/* Removes random numbers in several rounds and returns the number of mismatches. */
 static int thin_out(struct tap_random *random, struct sw_ranges *s)
 {
     struct sw_buf text = {0};

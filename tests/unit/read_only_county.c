@@ -1,6 +1,6 @@
-/* The county as a reader of the database has it, beside the service that owns it: from a snapshot
- * and the rest of the log, from the log alone, from a snapshot that is damaged, foreign or ahead;
- * always the service's own state, and the files stay as they are. */
+/* Loads a county read-only beside the running service: from a snapshot and the rest of the log,
+ * from the log alone, and with a snapshot that is damaged, foreign or ahead of the log. The result
+ * must always equal the service's state, and the files must not change. */
 #include "part_help.h"
 #include "store_fixture.h"
 #include <shouwang/base/file.h>
@@ -36,7 +36,7 @@ static void make_county(struct sw_service *p)
          "{\"area\":\"6109\",\"name\":\"张三\",\"kind\":\"unstable\",\"members_n\":4}");
     tell(p, "registry.person", "person/P1", "{\"household\":\"H1\",\"name\":\"张三\"}");
     bill(p);
-    for (int h = 2; h < HOUSEHOLDS; h++) { /* so many that the snapshot has several blocks */
+    for (int h = 2; h < HOUSEHOLDS; h++) { /* enough for a snapshot of several blocks */
         char subject[40];
 
         snprintf(subject, sizeof(subject), "household/H%d", h);
@@ -56,7 +56,7 @@ static uint64_t bytes_of(const char *path)
     return sum;
 }
 
-/* What a reader has is what the service has; where it stands in the log, too. */
+/* Checks that a reader gets the same state and log position as the service. */
 static void is_same(const struct sw_service *p, const char *what)
 {
     struct sw_query *q;
@@ -111,7 +111,7 @@ static void test_reading(void)
     make_county(p);
     is_same(p, "without a snapshot the log is read");
     sw_service_close(p);
-    p = open_part(NULL); /* the snapshot stays behind from here on */
+    p = open_part(NULL); /* the snapshot is not updated from here on */
     is_same(p, "a snapshot at the log's end");
     bill(p);
     clock_now += 40 * 86400 * SW_SECOND;

@@ -1,17 +1,18 @@
-/* What a text says by the words of cases.yaml alone, without a county: cases, answer, reason,
- * certainty. Hundreds of real-looking ones go through the engine in answers.c. */
+/* Tests the reply parser alone, with the vocabulary of cases.yaml: case numbers, answer, reason and
+ * certainty. answers.c runs hundreds of realistic replies through the engine. */
 #include "engine/replies/reading.h"
 #include "../tap.h"
 #include <shouwang/base/mem.h>
 
-/* Cases 100 to 199 are the writer's. */
+/* Treats cases 100 to 199 as belonging to the sender. */
 static bool is_told(const void *ctx, int64_t number)
 {
     (void)ctx;
     return number >= 100 && number < 200;
 }
 
-/* "101-102 needs_help; 103 not_true(2) 家里有存款?"; ? stands for what is not sure. */
+/* Expected results look like "101-102 needs_help; 103 not_true(2) 家里有存款?", where ? marks an
+ * uncertain reading. */
 static const struct {
     const char *text, *want;
 } texts[] = {
@@ -62,7 +63,7 @@ static void put(const struct sw_said *s, struct sw_buf *out)
         sw_buf_char(out, '?');
 }
 
-/* Whatever is written, what is read out of it makes sense. */
+/* Any random text must parse to a consistent result. */
 static void test_anything(const struct sw_ruleset *rules, struct sw_arena *arena)
 {
     static const char *const pieces[] = {

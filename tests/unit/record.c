@@ -1,6 +1,6 @@
-/* The record of cases: every single changed byte of a stored step is found, and so is what was
- * taken out, added, moved or cut off; the same log gives the same steps, however it is cut into
- * batches; and what steps say can be deleted, with both chains still proved. */
+/* Tests the tamper-evident record of cases. Any changed byte of a stored step is detected, as is
+ * any removed, added, moved or truncated step. The same log gives the same steps however it is
+ * batched. The text of steps can be erased without breaking either hash chain. */
 #include "../../daemon/store/sqlite/sqlite.h"
 #include "part_help.h"
 #include "store_fixture.h"
@@ -83,8 +83,8 @@ static void make_database(void)
          "{\"person\":\"P2\",\"kind\":\"inpatient\",\"self_paid\":7000}");
     fate(p, "accepted");
     fate(p, "delivered");
-    fate(p, "delivered"); /* again: no step */
-    fate(p, "accepted");  /* late: no step */
+    fate(p, "delivered"); /* a repeat adds no step */
+    fate(p, "accepted");  /* a late report adds no step */
     tell(p, "medical.bill", "household/H1",
          "{\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":500}");
     push(p, SW_IN_REPLY,
@@ -92,12 +92,12 @@ static void make_database(void)
     sw_service_close(p);
 }
 
-/* ---- looking ------------------------------------------------------------------------------ */
+/* ---- verifying ------------------------------------------------------------------------------- */
 
 struct found {
     size_t n;
-    size_t blank;             /* of these: steps whose words are gone */
-    int64_t position, number; /* of the first */
+    size_t blank;             /* how many of these are steps with erased text */
+    int64_t position, number; /* location of the first problem */
     char what[200];
 };
 
@@ -139,7 +139,7 @@ static struct sw_query *open_copy(void)
     return q;
 }
 
-/* What verify says of the copy; with `log` what the log says of it. */
+/* Verifies the copy. With `log`, checks it against the log instead. */
 static struct found look(const struct sw_record_head *noted, bool log)
 {
     struct sw_query *q = open_copy();
@@ -161,7 +161,7 @@ static struct sw_record_head head_of(const char *path)
     return head;
 }
 
-static sqlite3 *copy; /* a copy to spoil, open for writing */
+static sqlite3 *copy; /* a writable copy of the database to tamper with */
 
 static void fresh_copy(void)
 {
@@ -200,7 +200,7 @@ static int64_t ask(const char *sql)
 
 /* ---- every byte --------------------------------------------------------------------------- */
 
-/* Puts a value back, or one that differs in a byte. */
+/* Writes a value to one column of a step, either the original or one with a changed byte. */
 static void put_column(int64_t id, const char *column, const unsigned char *bytes, size_t n,
                        int type)
 {
@@ -224,7 +224,7 @@ static void put_column(int64_t id, const char *column, const unsigned char *byte
     sqlite3_finalize(stmt);
 }
 
-/* Each byte of one column of one step, one bit after the other; how many were missed. */
+/* Flips a bit in each byte of one column of one step. Returns the number of undetected changes. */
 static size_t flip_column(struct sw_query *q, int64_t id, const char *column, struct tap_random *r,
                           size_t *tried)
 {
@@ -273,7 +273,7 @@ static size_t flip_column(struct sw_query *q, int64_t id, const char *column, st
     return missed;
 }
 
-/* In MiB, at most so far. */
+/* Returns the peak memory use in MiB. */
 static long memory_used(void)
 {
     struct rusage use;
@@ -313,7 +313,7 @@ static void test_every_byte(void)
 
 static const struct {
     const char *name, *sql;
-    int64_t at; /* the step that is named; 0: not asked */
+    int64_t at; /* the step that must be reported; 0: not checked */
 } whole_steps[] = {
     {"the first taken out", "DELETE FROM step WHERE id = 1", 2},
     {"one in the middle taken out", "DELETE FROM step WHERE id = 4", 5},
@@ -350,7 +350,7 @@ static void test_whole_steps(void)
     }
 }
 
-/* Rows that steps tell of. */
+/* Tampering with the rows that steps describe, such as cases, is detected too. */
 static void test_rows(void)
 {
     static const char *const trials[] = {
@@ -394,9 +394,9 @@ static void test_rows(void)
                  "a case that is gone, and with it the salt of its steps");
 }
 
-/* ---- a chain made anew -------------------------------------------------------------------- */
+/* ---- a forged chain -------------------------------------------------------------------------- */
 
-/* What somebody could do who knows all of this and may write the file. */
+/* Simulates an attacker with write access who knows the format and recomputes the chain. */
 static void test_made_anew(void)
 {
     struct sw_record_head noted = head_of(db_path);
@@ -455,7 +455,7 @@ static bool refold_input(void *ctx, const struct sw_input *in)
 
 #define STEP "id, number, at, kind, actor, text, seq, data"
 
-/* All inputs in one batch, to another database. */
+/* Replays all inputs as one batch into another database. */
 static void test_one_batch(void)
 {
     char sql[700];
@@ -506,9 +506,9 @@ static void test_one_batch(void)
     free(r.at);
 }
 
-/* ---- the form ----------------------------------------------------------------------------- */
+/* ---- the documented format ------------------------------------------------------------------- */
 
-/* What sha256sum makes of these bytes, as printf takes them. */
+/* Returns the output of sha256sum for `bytes`, which is a printf(1) format. */
 static const char *sha256sum(const char *bytes)
 {
     static char hex[65];
@@ -532,7 +532,7 @@ static const char *hex_of(struct sw_seal seal)
 
 #define ZEROS "0000000000000000000000000000000000000000000000000000000000000000"
 
-/* Whoever has only the description comes to the same hashes. */
+/* The hashes can be reproduced from the documentation alone. */
 static void test_form(void)
 {
     static const struct sw_step_row s = {.number = 100,
@@ -571,7 +571,7 @@ static void test_form(void)
 
 /* ---- databases of earlier versions -------------------------------------------------------- */
 
-/* Runs the versions from `from` to `to` on the copy. */
+/* Runs the migrations from `from` to `to` on the copy. */
 static void upgrade(int from, size_t to)
 {
     struct sw_db db;
@@ -587,7 +587,7 @@ static void upgrade(int from, size_t to)
     sqlite3_exec(copy, sql, NULL, NULL, NULL);
 }
 
-/* The copy as version 7 would have it: no salts, and the chain of that time. */
+/* Converts the copy to schema version 7, which has no salts and uses the old chain. */
 static void make_version_7(void)
 {
     struct sw_db db;
@@ -602,7 +602,8 @@ static void make_version_7(void)
                     NULL, NULL, NULL) == SQLITE_OK);
 }
 
-/* A database from before there was a chain: version 3. What later versions added stays in it. */
+/* Tests a database of version 3, which has no chain. Other additions of later versions are left in
+ * place. */
 static void test_version_3(void)
 {
     static const char older[] =
@@ -633,7 +634,7 @@ static struct sw_seal link_of(int64_t position)
     return link;
 }
 
-/* Ends that were noted before steps had salts are met, each of them. */
+/* Every chain head that was noted before steps had salts still verifies after the upgrade. */
 static void test_noted_before(void)
 {
     struct sw_record_head noted[64];
@@ -669,7 +670,7 @@ static void test_noted_before(void)
     is_int_named(look(&noted[2], false).n, 2, "an end behind a deleted step cannot be checked");
 }
 
-/* What was wrong before the upgrade is wrong after it, at the same place. */
+/* Tampering before an upgrade is still reported after it, at the same position. */
 static void test_no_laundering(void)
 {
     static const char *const words[] = {
@@ -700,13 +701,13 @@ static void test_no_laundering(void)
     }
 }
 
-/* ---- forgetting --------------------------------------------------------------------------- */
+/* ---- erasure --------------------------------------------------------------------------------- */
 
 #define FORGET                                                                                     \
     "UPDATE step SET actor = '', text = '', data = '' WHERE number = 100;"                         \
     "UPDATE cases SET salt = x'' WHERE number = 100"
 
-/* All that the steps of a case say is deleted, and its salt: both chains hold. */
+/* Both chains still verify after a case's step texts and salt are deleted. */
 static void test_forget(void)
 {
     struct sw_record_head noted = head_of(db_path);
@@ -732,7 +733,7 @@ static void test_forget(void)
     ok_named(f.n == 1 && f.blank == 0, "half of the words taken away is no deletion");
 }
 
-/* A case whose past was deleted goes on. */
+/* A case can continue after its earlier steps were erased. */
 static void test_go_on(void)
 {
     struct sw_service *p;
@@ -754,8 +755,9 @@ static void test_go_on(void)
     ok_named(f.n == steps && f.blank == steps, "new steps of it are chained with a new salt");
 }
 
-/* Ended between an event over a village and the ticks that judge its households: the start after it
- * does not know whom that left, and looks at everybody. The log must bring about the same. */
+/* The service stops between a village-wide event and the ticks that evaluate its households. The
+ * next start does not know which ones remain and evaluates all. Replaying the log must give the
+ * same steps. */
 static void test_cut_off(void)
 {
     struct ev_loop *loop = ev_default_loop(EVFLAG_AUTO);
@@ -768,7 +770,7 @@ static void test_cut_off(void)
     tell(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
     tell(p, "registry.area", "area/610901", "{\"name\":\"东村\",\"parent\":\"6109\"}");
     tell(p, "registry.area", "area/610902", "{\"name\":\"西村\",\"parent\":\"6109\"}");
-    for (int h = 0; h < 1203; h++) { /* three in the west, last */
+    for (int h = 0; h < 1203; h++) { /* the last three are in the west village */
         snprintf(body, sizeof(body),
                  "{\"area\":\"%s\",\"name\":\"张三\",\"kind\":\"unstable\",\"members_n\":4}",
                  h < 1200 ? "610901" : "610902");

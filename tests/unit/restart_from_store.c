@@ -1,13 +1,13 @@
-/* Whatever befalls a county in whatever order (people, places, rules, silences, storms, answers,
- * dead phones, nights without power), one that is killed and started from the store alone goes on
- * as one that lived on. SEED=n repeats a run, INPUTS=n makes it longer. */
+/* Applies random inputs (people, places, rules, silences, storms, replies, dead phones, outages)
+ * and checks that an engine restarted from the store alone behaves like an uninterrupted one.
+ * SEED=n repeats a run, and INPUTS=n makes it longer. */
 #include "../tap.h"
 #include "year_again.h"
 #include <shouwang/base/mem.h>
 #include <stdarg.h>
 
 enum {
-    LEVEL = 3 /* its rules stay */,
+    LEVEL = 3 /* index of a ruleset that is never replaced once active */,
     HOUSEHOLDS = 60,
     CADRES = 8,
     RULES = 7,
@@ -23,7 +23,7 @@ struct life {
     struct books books;
     struct again again;
     struct sw_ruleset *rules[RULES];
-    char sent[LATELY][32]; /* ids of messages */
+    char sent[LATELY][32]; /* ids of recent messages */
     sw_time now;
     int64_t seq;
     uint32_t serial, accepted, n_sent;
@@ -103,7 +103,7 @@ static const char *village(uint32_t i)
     return codes[i % SW_COUNTOF(codes)];
 }
 
-/* ---- what befalls people ------------------------------------------------------------------ */
+/* ---- events ---------------------------------------------------------------------------------- */
 
 static void bill(struct life *l)
 {
@@ -232,7 +232,7 @@ static void recode(struct life *l)
         village(n), sw_date_format(l->e->today + (sw_day)below(l, 9), from));
 }
 
-/* ---- what people do ----------------------------------------------------------------------- */
+/* ---- actions and replies --------------------------------------------------------------------- */
 
 static uint32_t some_case(struct life *l)
 {
@@ -376,7 +376,7 @@ static void befall(struct life *l)
 
 /* ---- rules -------------------------------------------------------------------------------- */
 
-/* The shipped ones with one word replaced wherever it stands. */
+/* Each variant is the plain rules with one word replaced everywhere. */
 static const char *const words[RULES][2] = {
     {"平川县防返贫", "平川县防返贫"},
     {"med_ytd_other", "med_ytd_anders"},

@@ -1,5 +1,5 @@
-/* What changed from one set of rules to the next, as it is put before those who sign it: nothing
- * that changes what the daemon does is missing, and nothing else is there. */
+/* Tests the comparison of two rulesets that is shown for approval. It must list every change that
+ * affects behaviour, and nothing else. */
 #include "../tap.h"
 #include "ruleset_help.h"
 #include <shouwang/base/mem.h>
@@ -8,7 +8,7 @@
 
 enum { FILES_MAX = 64 };
 
-/* The shipped folder, one file of it with another text. */
+/* Builds the ruleset of bundle `b` with one file's text replaced. */
 static struct sw_ruleset *build_with(const struct sw_bundle *b, struct sw_str file,
                                      struct sw_str text)
 {
@@ -47,7 +47,7 @@ static size_t offset_of(struct sw_str text, struct sw_place at)
     return i;
 }
 
-/* Another digit, or one more character. */
+/* Changes one scalar by altering a digit or adding a character, and checks the comparison. */
 static void change_word(struct walk *w, const struct sw_yaml *y)
 {
     struct sw_str text = w->file->text;
@@ -79,7 +79,8 @@ static void change_word(struct walk *w, const struct sw_yaml *y)
 
 static void walk(struct walk *w, const struct sw_yaml *y)
 {
-    static const char *const idle[] = {"tests", "test_params", "params"}; /* that edition is told */
+    /* keys that do not affect behaviour */
+    static const char *const idle[] = {"tests", "test_params", "params"};
 
     for (size_t i = 0; i < SW_COUNTOF(idle); i++) {
         if (sw_str_is(y->key, idle[i]))
@@ -91,7 +92,7 @@ static void walk(struct walk *w, const struct sw_yaml *y)
         change_word(w, y);
 }
 
-/* EVERY=1 takes a minute. */
+/* Changes a sample of the scalars. EVERY=1 changes all of them, which takes a minute. */
 static void test_words(const struct sw_ruleset *rs)
 {
     const struct sw_bundle *b = sw_ruleset_bundle(rs);
@@ -108,8 +109,7 @@ static void test_words(const struct sw_ruleset *rs)
     is_int_named(w.missed, 0, "each is told");
 }
 
-/* ---- what does not count ----------------------------------------------------------------------
- */
+/* ---- changes that must not be reported ------------------------------------------------------- */
 
 static void test_remarks(const struct sw_ruleset *rs)
 {
@@ -132,7 +132,7 @@ static void test_remarks(const struct sw_ruleset *rs)
     is_int_named(told, 0, "remarks and empty lines are no change");
 }
 
-/* ---- how it reads --------------------------------------------------------------------------- */
+/* ---- wording --------------------------------------------------------------------------------- */
 
 static struct sw_ruleset *small(const char *params, const char *rules)
 {

@@ -1,6 +1,6 @@
-/* Whole rules read back in Chinese. The rules that are shipped must be said in words completely:
- * whoever signs them must not meet an expression. The handbook's twenty example rules, where it
- * lies beside the checkout, must read as the handbook says; it is not part of the project. */
+/* Tests the Chinese read-back of whole rules. The shipped rules must be rendered entirely in words,
+ * so that the approving official never sees an expression. If the handbook is beside the checkout
+ * (it is not part of the project), its twenty example rules must read as it says. */
 #include "../tap.h"
 #include "ruleset_help.h"
 #include <shouwang/base/file.h>
@@ -19,7 +19,7 @@ static struct sw_ruleset *built(struct sw_bundle *b)
     return rs;
 }
 
-/* Every rule is said in words: no expression is left. */
+/* Checks that every rule is rendered in words, with no raw expression left. */
 static void all_in_words(const struct sw_ruleset *rs)
 {
     for (size_t i = 0; rs != NULL && i < sw_ruleset_rules(rs); i++) {
@@ -44,7 +44,7 @@ static void shipped_rules(void)
     sw_ruleset_free(rs);
 }
 
-/* ---- what is told beside the condition ------------------------------------------------------ */
+/* ---- details other than the condition -------------------------------------------------------- */
 
 static const char schema[] =
     "schema: 1\ntimezone: Asia/Shanghai\n"
@@ -152,7 +152,7 @@ static void settings(void)
 /* ---- the language's description
  * --------------------------------------------------------------------- */
 
-/* What stands between "```yaml" behind `name` and the next "```". */
+/* Returns the fenced block that starts with `opening` after `title`. */
 static struct sw_str block_behind(struct sw_str book, const char *title, const char *opening)
 {
     const char *at = strstr(book.p, title);
@@ -191,7 +191,7 @@ static struct sw_bundle *bundle_of(struct sw_str book)
     return b;
 }
 
-/* The read-back whose heading this line is. */
+/* Finds the rule whose read-back starts with `heading` and writes the read-back to `out`. */
 static bool read_by_heading(const struct sw_ruleset *rs, struct sw_str heading, struct sw_buf *out)
 {
     for (size_t i = 0; i < sw_ruleset_rules(rs); i++) {

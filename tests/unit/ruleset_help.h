@@ -1,11 +1,11 @@
-/* ruleset_help.h - rule folders written in a test: files by name, what building them gives. */
+/* ruleset_help.h - builds rulesets from rule files that a test gives as strings. */
 #ifndef TESTS_RULESET_HELP_H
 #define TESTS_RULESET_HELP_H
 
 #include <shouwang/base/json.h>
 #include <shouwang/rules/ruleset.h>
 
-/* A county small enough to write beside a test. */
+/* A minimal schema. */
 static const char small_schema[] =
     "schema: 3\n"
     "timezone: Asia/Shanghai\n"
@@ -18,7 +18,7 @@ static const char small_schema[] =
     "  medical.bill: {label: 医疗费, fields: {person: {type: person}, paid: {type: money}}}\n"
     "  work.lost: {label: 失业, fields: {person: {type: person}}}\n";
 
-/* Uses the parameters line (元), days (天) and share (比例). */
+/* Minimal rules. They use the parameters line (元), days (天) and share (比例). */
 static const char small_rules[] =
     "categories: {health: {label: 因病, cap: 30}}\n"
     "levels: {yellow: {label: 黄色, enter: 10, leave: 5}}\n"
@@ -40,7 +40,7 @@ struct rule_file {
     struct sw_str text;
 };
 
-/* The ruleset of some files, NULL after an error; findings go to `diag`. */
+/* Builds a ruleset from files. Returns NULL on error; diagnostics go to `diag`. */
 static inline struct sw_ruleset *build_rules(const struct rule_file *files, size_t n,
                                              struct sw_diag *diag)
 {

@@ -1,5 +1,5 @@
-/* The JSON Schema of events and the daemon agree: what one refuses for its form, so does the
- * other. Random events of every type, from values that fit and values that do not. */
+/* Checks that the JSON Schema of events and the daemon reject the same malformed events. Uses
+ * random events of every type, with valid and invalid values. */
 #include "json_schema.h"
 #include "model/event_internal.h"
 #include "model_help.h"
@@ -97,7 +97,7 @@ static void put_random_data(struct sw_buf *out, const struct sw_field *field, ui
     sw_buf_cstr(out, "}");
 }
 
-/* A value that fits, so that whole events get through. */
+/* Returns a valid value for the field, so that some events are accepted. */
 static const char *fitting(const struct sw_field *f)
 {
     switch (f->type) {
@@ -127,8 +127,8 @@ static void put_fitting_data(struct sw_buf *out, const struct sw_field *field, u
     sw_buf_cstr(out, "}");
 }
 
-/* Who is registered is not the form's business; where the daemon stops at that, the schema may
- * find more. */
+/* Checks whether a refusal is about the event's form. The other refusals depend on state; the
+ * daemon stops at them, so the schema may find further errors. */
 static bool is_formal(enum sw_refusal r)
 {
     return r != SW_ACCEPTED && r != SW_REFUSED_UNKNOWN_SUBJECT && r != SW_REFUSED_CONFLICT &&
@@ -202,7 +202,7 @@ static void try_any(struct trial *t)
     } else {
         const struct sw_stream *st = &t->c->schema->streams[pick - SW_ENTITIES + 1];
 
-        if (st != t->c->schema->persons) /* told as registry.person */
+        if (st != t->c->schema->persons) /* person facts arrive as registry.person */
             try_event(t, st->name, st->fields, st->n_fields, homes[st->scope]);
     }
     sw_buf_free(&type);

@@ -1,5 +1,5 @@
-/* What the loaders take and refuse, the printed JSON Schemas take and refuse: for the shipped
- * files, for a list of mistakes, and key by key. */
+/* Checks that the printed JSON Schemas accept and reject the same files as the loaders: the shipped
+ * files, a list of mistakes, and every key. */
 #include "json_schema.h"
 #include "ruleset_help.h"
 #include <dirent.h>
@@ -184,7 +184,7 @@ static struct sw_json *schema_of(struct sw_arena *arena, const struct kind *k)
     return schema;
 }
 
-/* As an editor would judge the text. */
+/* Validates the text against the schema, as an editor would. */
 static bool is_valid(const struct kind *k, struct sw_str text)
 {
     struct sw_arena arena = {0};
@@ -217,7 +217,7 @@ static bool ends(const char *name, const char *end)
     return n >= strlen(end) && strcmp(name + n - strlen(end), end) == 0;
 }
 
-/* Every file of a folder; how many there were. */
+/* Checks every file of a folder and returns their number. */
 static size_t check_folder(const char *folder, const char *kind_of_others)
 {
     static const char *const special[] = {"schema",   "params", "areas", "messages",

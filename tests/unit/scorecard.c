@@ -1,5 +1,5 @@
-/* What a county learns of its visits: what people said held against what was found, and whom lots
- * send somebody to. */
+/* Tests the scorecard, which compares informants' votes with the results of visits, and the random
+ * sample of households to visit. */
 #include "../tap.h"
 #include "arrays.h"
 #include <shouwang/report/figures.h>
@@ -7,8 +7,7 @@
 
 #define VILLAGE "522635101201"
 
-/* ---- what people said --------------------------------------------------------------------------
- */
+/* ---- votes ----------------------------------------------------------------------------------- */
 
 #define CASE(number)                                                                               \
     {                                                                                              \
@@ -27,18 +26,18 @@
 
 static const struct sw_cell cases[][SW_CELLS] = {CASE(1), CASE(2), CASE(3), CASE(4)};
 static const struct sw_cell steps[][SW_CELLS] = {
-    /* somebody goes whatever is said; one of two is right, and who could not say is neither */
+    /* a spot check: one of two votes is right, and "unsure" counts as neither */
     RAISED(1), STEP(1, "check", "engine", ""), ASKED(1), STEP(1, "said_needy", "C1", ""), ASKED(1),
     STEP(1, "said_copes", "C2", ""), ASKED(1), STEP(1, "said_unsure", "C3", ""),
     STEP(1, "needs_help", "C9", ""),
-    /* the same, and it copes */
+    /* another spot check; the household copes */
     RAISED(2), STEP(2, "check", "engine", ""), ASKED(2), STEP(2, "said_copes", "C1", ""),
     STEP(2, "not_true", "C9", ""),
-    /* only who is said to need help is visited; C1 thought again before, C2 knew it from the
-       visitor, and C1 again after that */
+    /* visited only because of a "needy" vote; C1 changed the vote before the visit, and the votes
+     * of C2 and C1 after it do not count */
     RAISED(3), ASKED(3), STEP(3, "said_copes", "C1", ""), ASKED(3), STEP(3, "said_needy", "C1", ""),
     STEP(3, "not_true", "C9", ""), STEP(3, "said_copes", "C2", ""), STEP(3, "said_copes", "C1", ""),
-    /* nobody went */
+    /* no visit */
     RAISED(4), ASKED(4), STEP(4, "said_copes", "C1", "")};
 static const struct answer record[] = {
     {QUERY_HOLD, NULL, 0, false},
@@ -79,13 +78,12 @@ static void test_voices(void)
         is_int_named(all[known[i].figure], known[i].want, sw_figure_name(known[i].figure));
 }
 
-/* ---- lots --------------------------------------------------------------------------------------
- */
+/* ---- the random sample ----------------------------------------------------------------------- */
 
 enum { ENDED = 400, MONTH = 1000 };
 
-/* Cases that ended in a month: three of four because people said that they cope, every second of
- * them bearing ten times as much; the others after a visit. */
+/* Cases that ended in one month. Three in four ended on a "copes" vote, and half of those have ten
+ * times the burden. The rest ended after a visit. */
 struct month {
     struct sw_cell cases[ENDED][SW_CELLS], steps[2 * ENDED + 1][SW_CELLS];
     int n;
@@ -142,7 +140,7 @@ static void take(void *ctx, enum sw_sample what, const struct sw_case_row *c)
     d->heavy += what == SW_SAMPLE_VISIT && is_heavy(c->number);
 }
 
-/* C11 makes no array of constants of one that can be written to. */
+/* C11 does not implicitly convert a pointer to an array into a pointer to a const array. */
 #define ROWS(cells) (const struct sw_cell(*)[SW_CELLS])(cells)
 
 static struct drawn draw(struct month *m, const char *id)
@@ -176,7 +174,7 @@ static void test_lots(void)
     first = draw(m, ours);
     ok_named(first.n[SW_SAMPLE_VISIT] == 10 && first.n[SW_SAMPLE_CALL] == 10, "ten of each");
     is_int_named(first.wrong, 0, "those who were visited are telephoned, the others visited");
-    /* what comes of it is no part of the month */
+    /* the visit's result does not change that month's sample */
     add_step(m, first.number[SW_SAMPLE_VISIT][0], MONTH, "needs_help", "{\"state\":\"visited\"}");
     again = draw(m, ours);
     ok_named(memcmp(&first, &again, sizeof(first)) == 0, "the same as often as it is asked for");
@@ -189,7 +187,7 @@ static void test_lots(void)
         heavy += others.heavy;
     }
     ok_named(memcmp(&first, &others, sizeof(first)) != 0, "others in another county");
-    /* 200 of 300 are heavy and weigh ten times as much: 95 of 100 */
+    /* 200 of 300 cases have ten times the weight, so expect 95 in 100 */
     ok_named(heavy >= 88 && heavy < 100, "who bears more is drawn more often");
     free(m);
 }

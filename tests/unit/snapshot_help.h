@@ -1,4 +1,4 @@
-/* snapshot_help.h - an engine's snapshot kept in memory, for tests that stop and go on. */
+/* snapshot_help.h - saves an engine's snapshot in memory, for tests that simulate a restart. */
 #ifndef TESTS_SNAPSHOT_HELP_H
 #define TESTS_SNAPSHOT_HELP_H
 
@@ -9,10 +9,10 @@
 
 struct kept_snapshot {
     struct sw_buf text;
-    size_t at; /* what is before it has been read */
+    size_t at; /* read position */
 };
 
-/* For sw_engine_save() and sw_engine_load(); ctx: struct kept_snapshot. */
+/* Callbacks for sw_engine_save() and sw_engine_load(). `ctx` is a struct kept_snapshot. */
 static bool put_snapshot(void *ctx, const void *bytes, size_t n)
 {
     sw_buf_put(&((struct kept_snapshot *)ctx)->text, bytes, n);
@@ -30,7 +30,7 @@ static bool get_snapshot(void *ctx, void *bytes, size_t n)
     return true;
 }
 
-/* The engine stops, and another goes on from its snapshot. */
+/* Saves and frees the engine, and returns a new one loaded from the snapshot. */
 static inline struct sw_engine *through_snapshot(struct sw_engine *e, struct sw_ruleset *rules,
                                                  int64_t seq)
 {

@@ -1,4 +1,4 @@
-/* The SQLite backend: what is committed comes back, who may write, which files are refused. */
+/* Tests the SQLite backend: reading back commits, write ownership, and rejected files. */
 #include "../../daemon/store/sqlite/sqlite.h"
 #include "store_fixture.h"
 #include <fcntl.h>
@@ -116,7 +116,7 @@ static void test_fence(void)
     remove_database();
 }
 
-/* What only a mistake of ours can bring: the batch is refused wholly. */
+/* A malformed batch, which only a bug could produce, is rejected as a whole. */
 static void test_bad_batches(void)
 {
     static const char *const ids[] = {"4", "x-1", "4-", "-4-1", "4-1048576", "0-1", "4-1-1"};
@@ -217,7 +217,7 @@ static void count_rejected(void *ctx, const struct sw_rejected_row *r)
     int64_t *n = ctx;
 
     n[0]++;
-    n[1] = r->at; /* of the oldest, in the end */
+    n[1] = r->at; /* ends up as the time of the oldest row */
 }
 
 static void see_refusals(void *ctx, struct sw_str name, int64_t count)
@@ -261,7 +261,7 @@ static void test_rejected_are_bounded(void)
     remove_database();
 }
 
-/* Large ones: the newest 64 MiB, also when the store is opened anew between them. */
+/* Only the newest 64 MiB of large rejected inputs are retained, even across reopening. */
 static void test_rejected_bytes(void)
 {
     enum { ROWS = 100, LARGE = 65536, KEPT = (64 << 20) / LARGE };
@@ -326,7 +326,7 @@ static void test_second_instance(void)
     remove_database();
 }
 
-/* A child that holds the database dies without a word. */
+/* The lock is released when a child process that holds it dies. */
 static void test_lock_dies_with_its_owner(void)
 {
     struct sw_lease lease;
@@ -380,7 +380,7 @@ static enum sw_code migrate_with(const struct sw_migration *steps, size_t n, str
 
 enum { STEPS_MAX = 20 };
 
-/* Today's steps and two more; how many. */
+/* Fills `steps` with the current migrations plus two more, and returns their number. */
 static size_t steps_of_later(struct sw_migration steps[STEPS_MAX], const char *const *last)
 {
     size_t n = sw_schema_version;
@@ -401,7 +401,8 @@ static int64_t put_task(void *h, const struct sw_lease *lease, int64_t k, struct
     return sqlite->commit(h, &b.commit, &err);
 }
 
-/* One task is open for a household and rule: asked again it stays one, settled it can come anew. */
+/* A household has one open task per rule. Repeating it adds none, and it can reopen once
+ * resolved. */
 static void test_tasks(void)
 {
     struct sw_task_row t = {.household = SW_STR("H7"), .rule = SW_STR("R7"), .opened = 5};
@@ -425,7 +426,7 @@ static void test_tasks(void)
     remove_database();
 }
 
-/* Today's file is the old one of a later program. */
+/* Migrates a current database as a future version would. */
 static void test_migrations(void)
 {
     struct sw_migration later[STEPS_MAX];
@@ -466,8 +467,8 @@ static void see_due(void *ctx, const struct sw_case_row *c)
     *(sw_time *)ctx = c->due;
 }
 
-/* A file of version 1 with a case: it has no deadline after the upgrade, and gets one when it is
- * written again. */
+/* A case in a version 1 database has no deadline after the upgrade, and gets one when it is next
+ * written. */
 static void test_version_1(void)
 {
     static const char old_case[] =
@@ -506,8 +507,8 @@ static bool same_key(const struct sw_lease *a, const struct sw_lease *b)
     return a->key.k0 == b->key.k0 && a->key.k1 == b->key.k1;
 }
 
-/* The key goes into a file; when the database cannot let go of it both have it, and the next start
- * goes on from there. */
+/* The key moves from the database to a file. If deleting it from the database fails, both have it
+ * and the next start completes the move. */
 static void test_key(void)
 {
     struct sw_lease first;
@@ -584,7 +585,7 @@ static void test_strangers(void)
 
 /* ---- damage --------------------------------------------------------------------------------- */
 
-/* Any page overwritten: either the start refuses the file, or everything it relies on is there. */
+/* If any page is overwritten, the start either rejects the file or finds all the data it needs. */
 static void test_corrupt(void)
 {
     struct sw_lease lease;
@@ -625,7 +626,7 @@ static void test_corrupt(void)
     remove_database();
 }
 
-/* A file too large to be read at each start. */
+/* Corrupts a file that is too large to be checked fully at each start. */
 static void test_corrupt_large(void)
 {
     struct sw_lease lease;
@@ -657,7 +658,8 @@ static void test_corrupt_large(void)
     remove_database();
 }
 
-/* Without a quiet moment the WAL is copied back all the same; a reader in the way puts it off. */
+/* The WAL is checkpointed even without an idle moment. An active reader postpones the
+ * checkpoint. */
 static void test_checkpoints(void)
 {
     struct sw_lease lease;

@@ -1,6 +1,6 @@
-/* The SQLite backend on a disk that fails: every write, every sync, every size of disk, and power
- * cuts. After each the database is opened again on a good disk and must hold every batch that was
- * reported committed, wholly, and of an unreported one nothing, unless the report was "unknown". */
+/* Tests the SQLite backend on a failing disk: every write, every sync, every disk size, and power
+ * cuts. After each fault the database is reopened on a good disk. It must hold every batch reported
+ * as committed in full, and nothing of any other batch unless its result was "unknown". */
 #include "../../daemon/store/sqlite/sqlite.h"
 #include "../crash/fault_vfs.h"
 #include "store_fixture.h"
@@ -11,12 +11,12 @@ static const struct sw_backend *const sqlite = &sw_backend_sqlite;
 
 struct outcome {
     bool opened;
-    int64_t committed; /* batches reported as on disk, before this run too */
-    bool unknown;      /* the next one may be there as well */
+    int64_t committed; /* batches reported as committed, including earlier runs */
+    bool unknown;      /* the next batch may also be present */
     enum sw_code code; /* the first failure */
 };
 
-/* The next batch, now and then with a checkpoint before it. True: go on. */
+/* Commits the next batch, sometimes after a checkpoint. Returns true on success. */
 static bool one_batch(struct sw_store *s, const struct sw_lease *lease, struct outcome *out,
                       size_t filler)
 {
@@ -36,7 +36,7 @@ static bool one_batch(struct sw_store *s, const struct sw_lease *lease, struct o
     return false;
 }
 
-/* Opens what is there and commits batches up to BATCHES, until something fails. */
+/* Opens the existing database and commits batches up to BATCHES, or until the first failure. */
 static struct outcome run(size_t filler)
 {
     struct outcome out = {0};
@@ -54,7 +54,8 @@ static struct outcome run(size_t filler)
     return out;
 }
 
-/* On a good disk: what is promised is there, no more than allowed, and work goes on. */
+/* Reopens on a good disk and checks that exactly the promised batches are there and that commits
+ * work. */
 static bool survives(const struct outcome *out)
 {
     struct sw_lease lease;
@@ -78,7 +79,8 @@ static bool survives(const struct outcome *out)
     return good;
 }
 
-/* `kind` at 1, 2, 3 … until a run sees no fault. Returns how many there were. */
+/* Injects a fault of `kind` at positions first, first + by, … until a run sees none. Returns the
+ * number of faults. */
 static int every(enum sw_fault_kind kind, bool lasting, uint64_t first, uint64_t by,
                  uint32_t wanted, bool *all)
 {
@@ -91,7 +93,7 @@ static int every(enum sw_fault_kind kind, bool lasting, uint64_t first, uint64_t
         out = run(0);
         fired = sw_fault_fired();
         sw_fault_set((struct sw_fault){0});
-        /* A failed checkpoint while closing is nobody's loss. */
+        /* A failed checkpoint while closing loses no data. */
         *all &= survives(&out) && (out.code == SW_OK || (1U << out.code & wanted) != 0) &&
                 (fired || (out.code == SW_OK && out.committed == BATCHES));
         remove_database();
@@ -109,7 +111,7 @@ static void test_every_fault(void)
         enum sw_fault_kind kind;
         bool lasting;
         uint64_t first, by;
-        uint32_t wanted; /* codes a failure may have */
+        uint32_t wanted; /* bit set of acceptable error codes */
     } faults[] = {
         {"write", SW_FAULT_WRITE, false, 1, 1, 1U << SW_EIO},
         {"every write from there on", SW_FAULT_WRITE, true, 1, 3, 1U << SW_EIO},
@@ -128,7 +130,7 @@ static void test_every_fault(void)
     }
 }
 
-/* A full disk keeps the handle usable: the same batch goes through once there is room. */
+/* A full disk leaves the handle usable: the same batch succeeds once there is space. */
 static void test_full_then_room(void)
 {
     struct outcome out = {0};
@@ -155,7 +157,7 @@ static void test_full_then_room(void)
     remove_database();
 }
 
-/* After a failed write nothing touches the disk any more, closing included. */
+/* After a failed write the store never touches the disk again, even when closing. */
 static void test_stopped_is_quiet(void)
 {
     struct sw_lease lease;
@@ -176,8 +178,8 @@ static void test_stopped_is_quiet(void)
     remove_database();
 }
 
-/* Power is cut before the n-th change of the disk, for every n and several fates of what was not
- * synced; then again while the next start recovers from it. */
+/* Cuts power before the n-th disk operation, for every n and several outcomes for unsynced data,
+ * and again while the next start recovers. */
 static void test_power_cuts(struct tap_random *r)
 {
     int cuts = 0;
@@ -198,7 +200,7 @@ static void test_power_cuts(struct tap_random *r)
                 .kind = SW_FAULT_CUT, .n = 1 + tap_below(r, 12), .seed = tap_next(r)});
             out = run(0);
             if (!out.opened)
-                out = before; /* it came to no commit */
+                out = before; /* the run never reached a commit */
             all &= out.committed >= before.committed;
             out.unknown = true;
             before = out;
@@ -236,9 +238,9 @@ static struct outcome run_two_and_cut(uint64_t seed)
     return out;
 }
 
-/* The worst case of a failed sync: the system forgets that the pages never reached the disk. The
- * program ends, a new one starts on what the system still shows, acknowledges more, and then power
- * is cut. */
+/* Tests the worst case of a failed sync, in which the kernel forgets that the pages never reached
+ * the disk. The program exits, a new one starts on the cached data and acknowledges more batches,
+ * and then power is cut. */
 static void test_failed_sync_then_cut(struct tap_random *r)
 {
     int places = 0;

@@ -1,5 +1,5 @@
-/* store_fixture.h - batches with known contents, and the check that a database holds exactly the
- * first so many of them: the log and every row that follows from it. */
+/* store_fixture.h - builds batches with known contents, and checks that a database holds exactly
+ * the first n of them: the log and all derived rows. */
 #ifndef TESTS_STORE_FIXTURE_H
 #define TESTS_STORE_FIXTURE_H
 
@@ -12,7 +12,7 @@
 
 enum { PER_BATCH = 3, T0 = 1700000000 };
 
-/* ---- a folder of the test's own ------------------------------------------------------------- */
+/* ---- the test's temporary folder ------------------------------------------------------------- */
 
 static char folder[512];
 static char db_path[600];
@@ -26,7 +26,8 @@ static inline void remove_folder(void)
         note("%s stays", folder);
 }
 
-/* In memory where there is a place for that: these tests sync thousands of times. */
+/* Creates the folder, on a RAM disk if there is one, because these tests sync thousands of
+ * times. */
 static inline void make_folder(void)
 {
     const char *base = getenv("TMPDIR");
@@ -52,8 +53,8 @@ static inline void remove_database(void)
     }
 }
 
-/* Stands in for the engine's tables. In the first, each batch has a row and drops that of the batch
- * before. The second stays empty; the query for cases reads it. */
+/* A stub for the engine's persisted tables. In the first table, each batch adds a row and deletes
+ * the previous batch's row. The second stays empty; it exists because the case query reads it. */
 __attribute__((weak)) size_t sw_kept_shape(size_t table, struct sw_kept_shape *out)
 {
     static const struct sw_kept_shape shapes[] = {{"thing",
@@ -77,9 +78,9 @@ __attribute__((weak)) size_t sw_kept_shape(size_t table, struct sw_kept_shape *o
 
 /* ---- batches -------------------------------------------------------------------------------- */
 
-/* Batch k: inputs 3k + 1 … 3k + 3; case 100 + k / 2, so each is written twice; a step; a message,
- * and the last word on the message of the batch before; a refused input with every fourth, a task
- * with every fifth, a bundle with the first. */
+/* Batch k holds inputs 3k + 1 … 3k + 3, case 100 + k / 2 (so each case is written twice), a step, a
+ * message, and the final delivery status of the previous batch's message. Every fourth batch adds a
+ * rejected input, every fifth a task, and the first a rule bundle. */
 struct batch {
     struct sw_commit commit;
     struct sw_effects fx;
@@ -96,7 +97,7 @@ struct batch {
     struct sw_bundle_row bundle;
     struct sw_cell cell[4];
     struct sw_kept_row kept[2];
-    char *filler; /* makes the first body longer; free() it */
+    char *filler; /* pads the first body; the caller frees it */
 };
 
 static inline void batch_inputs(struct batch *b, int64_t k, size_t filler)
@@ -184,7 +185,7 @@ static inline void batch_kept(struct batch *b, int64_t k)
 
 #define SET_ROWS(rows, row, count) ((rows).at = (row), (rows).n = (count))
 
-/* The caller keeps `b` where it is. */
+/* Builds batch `k` in `b`. The batch points into itself, so it must not be moved afterwards. */
 static inline void batch_make(struct batch *b, int64_t epoch, int64_t k, size_t filler)
 {
     *b = (struct batch){0};
@@ -219,7 +220,7 @@ static inline enum sw_code batch_commit(void *handle, int64_t epoch, int64_t k, 
     return rc;
 }
 
-/* ---- is it all there? ----------------------------------------------------------------------- */
+/* ---- checking the contents ------------------------------------------------------------------- */
 
 struct census {
     int64_t cases, orange, steps, messages, waiting, rejected, tasks, findings, count;
@@ -259,7 +260,7 @@ static inline void census_step(void *ctx, const struct sw_step_row *s)
 static inline void census_message(void *ctx, const struct sw_queue_row *m)
 {
     struct census *n = ctx;
-    bool is_last = n->messages++ == 0; /* newest first */
+    bool is_last = n->messages++ == 0; /* listed newest first */
 
     n->wrong |= is_last != (m->out.state == SW_OUT_PENDING) || is_last != (m->fate.n == 0) ||
                 (!is_last && (!sw_str_is(m->fate, "delivered") || m->out.attempts != 1));
@@ -291,7 +292,7 @@ static inline void census_finding(void *ctx, struct sw_str finding)
     ((struct census *)ctx)->findings++;
 }
 
-/* The row of the last batch, and no other. */
+/* Checks that the stub table holds only the last batch's row. */
 static inline void census_kept(struct census *n, struct sw_query *q, int64_t batches)
 {
     struct sw_use u = sw_query_use(q, QUERY_KEPT);
@@ -333,8 +334,8 @@ static inline void census_query(struct census *n, int64_t batches)
     sw_query_close(q);
 }
 
-/* The open store holds batches 0 … batches - 1 wholly and nothing else. Quiet unless it does not.
- */
+/* Checks that the open store holds exactly batches 0 … batches - 1. Prints notes only on
+ * failure. */
 static inline bool holds_exactly(void *handle, int64_t batches)
 {
     struct census n = {0};

@@ -1,19 +1,20 @@
-/* The database taken from under the store: removed, renamed, exchanged, copied over, with its
- * folder or only what lies beside it. The next commit is not reported, whatever still is a file is
- * whole, and whatever was put in place opens as what it is. */
+/* Removes, renames, swaps or overwrites the database, its folder or its side files while the store
+ * is open. The next commit must not be reported as done, any surviving file must be intact, and a
+ * replacement must open with its own contents. */
 #include "../../daemon/store/sqlite/sqlite.h"
 #include "store_fixture.h"
 
-enum { BEFORE = 4, BATCHES = 9 }; /* in the backup; when it happens */
+enum { BEFORE = 4, BATCHES = 9 }; /* batches in the backup; batches before the interference */
 
 static const struct sw_backend *const sqlite = &sw_backend_sqlite;
 
-/* In the folder: db the database, old a backup of it, gone where it may go. */
+/* One kind of interference. In the commands, db is the database, old a backup, and gone a free
+ * name. */
 struct way {
     const char *name, *command;
-    const char *told;  /* part of the error; NULL: none, work goes on */
-    const char *whole; /* holds all that was committed; NULL: nothing does */
-    int64_t left;      /* batches under the name at the next start, -1: there is none */
+    const char *told;  /* expected part of the error; NULL: no error */
+    const char *whole; /* the file that holds all commits, or NULL */
+    int64_t left;      /* batches in db at the next start; -1: no database */
 };
 
 static const struct way ways[] = {
@@ -50,7 +51,7 @@ static enum sw_code commit_to(void *h, const struct sw_lease *lease, int64_t fro
     return rc;
 }
 
-/* What a start finds under a name; -1: there is nothing, or it does not open. */
+/* Returns the number of batches in the named file, or -1 if it is missing or does not open. */
 static int64_t batches_in(const char *name)
 {
     struct sw_lease lease;
@@ -95,8 +96,8 @@ static void lose(const struct way *w)
     is_int_named(batches_in("db"), w->left, "a start finds what was put there, and nothing else");
 }
 
-/* Noise in the middle of the file, as a dying disk leaves it: found while nothing else is done, in
- * the end, and nothing stops. */
+/* Garbage in the middle of the file, as from a dying disk, is eventually found by the idle-time
+ * check without stopping the store. */
 static void test_noise(struct tap_random *r)
 {
     struct sw_lease lease;

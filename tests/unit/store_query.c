@@ -1,4 +1,4 @@
-/* Lists read from a database that another process may be writing. */
+/* Tests list queries on a database that another process may be writing. */
 #include "../../daemon/store/sqlite/sqlite.h"
 #include "store_fixture.h"
 #include <fcntl.h>
@@ -8,7 +8,7 @@ enum { BATCHES = 80 };
 
 static const struct sw_backend *const sqlite = &sw_backend_sqlite;
 
-/* Numbers or ids a list gave, in order. */
+/* The case numbers or ids that a list returned, in order. */
 struct seen {
     int64_t number[200];
     char id[200][32];
@@ -181,7 +181,7 @@ static void test_plans(void)
     sw_db_close(&db);
 }
 
-/* A limit that has run out. The list must be long enough for SQLite to look at the clock. */
+/* Tests an expired time limit. The query must be long enough for SQLite to check the clock. */
 static void test_limit(struct sw_query *q)
 {
     struct sw_case_filter f = {.owner = SW_STR("nobody"), .before = 101};
@@ -216,7 +216,7 @@ static void test_limit_stops(void)
     sqlite->close(h);
 }
 
-/* A process writes without pause; lists here see whole batches only and never hold it up. */
+/* While another process writes continuously, lists see only whole batches and never block it. */
 static void test_beside_a_writer(void)
 {
     struct sw_lease lease;
@@ -266,7 +266,7 @@ static void test_beside_a_writer(void)
     remove_database();
 }
 
-/* Somebody who may read the files and nothing else, with and without a service running. */
+/* A user with read-only access can query, with or without a running service. */
 static void test_without_permission(void)
 {
     struct sw_lease lease;

@@ -1,5 +1,5 @@
-/* Snapshots: round trip, damage to any byte, belonging, the child process. The engine here is a
- * stub: a seq and some bytes. */
+/* Tests snapshots: the round trip, damage to any byte, snapshots of another database, and the child
+ * process. The engine is a stub that holds a sequence number and some bytes. */
 #include "../../daemon/store/checksum.h"
 #include "store_fixture.h"
 #include <fcntl.h>
@@ -19,8 +19,8 @@ struct sw_engine {
     uint64_t n;
     unsigned char *bytes;
     size_t piece;    /* saved and loaded in pieces of this size */
-    bool refuses;    /* to be saved */
-    bool never_ends; /* saving it */
+    bool refuses;    /* saving fails */
+    bool never_ends; /* saving hangs */
 };
 
 static size_t load_piece = 1000;
@@ -91,7 +91,7 @@ static struct sw_engine *make_engine(struct tap_random *r, size_t n, size_t piec
     return e;
 }
 
-/* What is in the file is this engine. */
+/* Checks that the snapshot file loads to an engine equal to `e`. */
 static bool loads_same(const struct sw_engine *e, int64_t seq)
 {
     struct sw_err err = {0};
@@ -115,7 +115,7 @@ static void test_checksum(struct tap_random *r)
     bool differ = true;
 
     is_int_named(sw_checksum(0, "", 0) != sw_checksum(1, "", 0), 1, "the seed counts");
-    /* From the definition in checksum.h, written down once more in another language. */
+    /* Computed independently, in another language, from the definition in checksum.h. */
     ok_named(sw_checksum(7, "abcdefghijklmnopqrstuvwxyz0123456789", 36) ==
                  UINT64_C(0x707b40f54001014c),
              "known answer (little endian)");
@@ -143,7 +143,7 @@ static void test_checksum(struct tap_random *r)
     ok_named(differ, "words in another order");
 }
 
-/* Sizes around the block's, saved and loaded in pieces around it. */
+/* Uses sizes and piece sizes close to the block size. */
 static void test_round_trip(struct tap_random *r)
 {
     static const size_t sizes[] = {0,      1,      1000,    262127,  262128, 262129,
@@ -200,7 +200,7 @@ static void test_belonging(struct tap_random *r)
     free_engine(e);
 }
 
-/* Any byte changed, any length: never loaded. */
+/* A snapshot with any byte changed, or truncated to any length, is rejected. */
 static void test_damage(struct tap_random *r)
 {
     struct sw_engine *e = make_engine(r, 3000, 100);
@@ -242,7 +242,7 @@ static void test_damage(struct tap_random *r)
     free_engine(e);
 }
 
-/* Blocks of two snapshots of the same database mixed. */
+/* A file that mixes blocks from two snapshots of the same database is rejected. */
 static void test_mixed(struct tap_random *r)
 {
     struct sw_engine *e = make_engine(r, 1 << 20, 1 << 20);
@@ -263,7 +263,7 @@ static void test_mixed(struct tap_random *r)
     is_int(sw_snapshot_write(path, e, 600, &lease, &err), SW_OK);
     is_int(sw_snapshot_publish(path, &err), SW_OK);
     fd = open(path, O_WRONLY);
-    (void)!pwrite(fd, first + 136, 262152, 136); /* the first block and its sum */
+    (void)!pwrite(fd, first + 136, 262152, 136); /* the first block and its checksum */
     close(fd);
     ok_named(sw_snapshot_load(path, &lease, &rules, &seq, &err) == NULL, "a block of another");
     free(first);
@@ -271,7 +271,7 @@ static void test_mixed(struct tap_random *r)
     free_engine(e);
 }
 
-/* The child writes what was at the fork, holds none of our locks and ends with 0. */
+/* The child writes the state as of the fork, holds none of the parent's locks, and exits with 0. */
 static void test_fork(struct tap_random *r)
 {
     struct sw_engine *e = make_engine(r, 40 << 20, 1 << 20);

@@ -1,4 +1,4 @@
-/* The writer thread: order, retries, stopping. Run under TSan, too. */
+/* Tests the writer thread: ordering, retries and shutdown. Worth running under TSan too. */
 #include "../../daemon/store/sqlite/sqlite.h"
 #include "../crash/fault_vfs.h"
 #include "store_fixture.h"
@@ -7,17 +7,17 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/store/writer.h>
 
-/* ---- a backend that does as it is told ------------------------------------------------------ */
+/* ---- a scripted backend ---------------------------------------------------------------------- */
 
 struct fake {
-    pthread_mutex_t lock; /* guards all: both threads look at it */
+    pthread_mutex_t lock; /* guards all members, since both threads use them */
     int64_t done[1000];   /* new_pos of each commit */
     size_t n_done;
     size_t idles;
     enum sw_code next[16]; /* results of the next commits, then SW_OK */
     size_t n_next, used;
     useconds_t slow;
-    enum sw_code found; /* by housekeeping, once */
+    enum sw_code found; /* returned once by housekeeping */
 };
 
 static enum sw_code fake_commit(void *handle, const struct sw_commit *c, struct sw_err *err)
@@ -62,7 +62,7 @@ static size_t fake_get(struct fake *f, const size_t *what)
     return n;
 }
 
-/* ---- what the loop is told ------------------------------------------------------------------ */
+/* ---- callbacks on the loop ------------------------------------------------------------------- */
 
 struct told {
     struct sw_writer *writer;
@@ -73,8 +73,8 @@ struct told {
     enum sw_code trouble[16];
     char text[64];
     size_t n_troubles;
-    size_t more; /* submit so many from within committed() */
-    bool stays;  /* in there until that is committed, too */
+    size_t more; /* batches to submit from within committed() */
+    bool stays;  /* block in committed() until that batch is committed too */
     size_t begun;
 };
 
@@ -115,7 +115,7 @@ static void on_trouble(void *ctx, enum sw_code code, const char *text)
     snprintf(t->text, sizeof(t->text), "%s", text);
 }
 
-/* On the writer's thread: looked at when that has ended. */
+/* Runs on the writer thread. The count is read only after that thread has ended. */
 static void on_before(void *ctx, void *job)
 {
     struct told *t = ctx;
@@ -138,7 +138,8 @@ static bool in_order(const int64_t *v, size_t n)
     return true;
 }
 
-/* Turns the loop until every batch is committed and reported, or until there are `troubles`. */
+/* Runs the loop until every batch is committed and reported, or until `troubles` errors have
+ * occurred. */
 static void run_until(struct ev_loop *loop, struct told *t, size_t troubles)
 {
     double end = ev_time() + TAP_PATIENCE;
@@ -174,7 +175,7 @@ static void test_order(struct ev_loop *loop)
     is_int(t.n_troubles, 0);
 }
 
-/* Somebody who always brings the next batch in time does not keep the loop from others. */
+/* A producer that always has the next batch ready does not starve the loop's other work. */
 static void test_turns(struct ev_loop *loop)
 {
     struct fake f = {.lock = PTHREAD_MUTEX_INITIALIZER};
@@ -242,7 +243,7 @@ static void test_stop_for_good(struct ev_loop *loop)
     }
 }
 
-/* A disk that stays full does not keep the process from ending. */
+/* A permanently full disk does not prevent shutdown. */
 static void test_end_while_full(struct ev_loop *loop)
 {
     struct fake f = {.lock = PTHREAD_MUTEX_INITIALIZER, .n_next = 16};
@@ -261,7 +262,8 @@ static void test_end_while_full(struct ev_loop *loop)
     ok_named(f.used > tried && f.used <= tried + 2, "after one last attempt");
 }
 
-/* Damage is found while the loop is busy, and a commit succeeds before the loop hears of it. */
+/* Damage is found while the loop is busy, and a commit succeeds before the loop learns of the
+ * damage. */
 static void test_damage(struct ev_loop *loop)
 {
     struct fake f = {.lock = PTHREAD_MUTEX_INITIALIZER, .found = SW_EUNKNOWN};
@@ -293,7 +295,7 @@ static void test_idle(struct ev_loop *loop)
     for (int i = 0; i < TAP_PATIENCE * 1000 && (idles = fake_get(&f, &f.idles)) == 0; i++)
         usleep(1000);
     is_int_named(idles, 1, "housekeeping once it is quiet");
-    usleep(300000); /* nothing may happen: a busy machine cannot make this fail */
+    usleep(300000); /* checks that nothing happens, so a busy machine cannot make it fail */
     is_int_named(fake_get(&f, &f.idles), 1, "and not again while nothing happens");
     submit(&t);
     run_until(loop, &t, 1);
@@ -330,7 +332,7 @@ static void test_synchronous(void)
 
 enum { REAL = 200 };
 
-/* Batches on the thread, a reader beside them, the disk full in between. */
+/* Commits batches on the writer thread beside a reader, with the disk full for a while. */
 static void test_real(struct ev_loop *loop)
 {
     static struct batch b[REAL];

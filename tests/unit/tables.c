@@ -1,5 +1,5 @@
-/* Tables as departments send them: what is found in a file, what each cell becomes, what is told of
- * rows that are wrong; and mutants of a table: nothing crashes, no row is lost in silence. */
+/* Tests the import of departments' tables: layout detection, cell conversion, and the messages for
+ * bad rows. Mutated tables must not crash it or lose a row silently. */
 #include "intake/table_internal.h"
 #include "model_help.h"
 #include <iconv.h>
@@ -62,7 +62,7 @@ static struct sw_table *open_text(struct sw_str text, struct sw_err *err)
     return sw_table_open(&t, layout, text, err) == SW_OK ? t : NULL;
 }
 
-/* What becomes of the only row of a table; the text in `out`. */
+/* Imports a table with one row. Returns the row's result and writes its text to `out`. */
 static enum sw_row one_row(const char *table, struct sw_buf *out)
 {
     struct sw_err err;
@@ -169,7 +169,8 @@ static void test_dates(void)
     }
 }
 
-/* A cell of the column, as JSON; "" when it is refused, "null" when it is blank. */
+/* Converts a cell of the given field to JSON. Returns "" if it is rejected and "null" if it is
+ * blank. */
 static struct sw_str value_of(struct sw_arena *arena, const char *field, const char *cell)
 {
     for (size_t i = 0; i < layout->n_columns; i++) {
@@ -305,7 +306,7 @@ static void test_codes(void)
         {"1.1E+17", NULL, SW_FPERSON},
         {"1.10101E+17", NULL, SW_FSTRING},
         {"6.10999e+11", NULL, SW_FAREA},
-        {"1.10105194912310016E17", NULL, SW_FPERSON}, /* as programs in Java print it */
+        {"1.10105194912310016E17", NULL, SW_FPERSON}, /* as printed by Java programs */
         {"3E12", "3E12", SW_FSTRING},
         {"110101199003077000", NULL, SW_FPERSON}, /* fifteen digits and three zeros */
         {"110101199003077000", "110101199003077000", SW_FSTRING},
@@ -346,7 +347,7 @@ static void test_event(void)
 
 #define HEAD "身份证号,结算日期,类别,自付,结算单号\n"
 
-/* The same row, whatever the file looks like. */
+/* The same row gives the same event in any file format. */
 static void test_same_event(void)
 {
     static const char *const same[] = {
@@ -615,15 +616,15 @@ static void test_encodings(void)
     sw_buf_free(&marked);
 }
 
-/* ---- who the person is -------------------------------------------------------------------- */
+/* ---- identifying the person ------------------------------------------------------------------ */
 
 #define WHO_LAYOUT                                                                                 \
     "feed: 人社局\nevent: cut\nsubject: {idno: 号码}\ntime: 日期\n"                         \
     "who: {name: 姓名, birth: 出生, area: 村}\n"
 #define WHO_HEAD "姓名,号码,出生,村,日期\n"
 
-/* A number that is there goes with what else is told; one that is missing or spoilt gives way to
- * the name with birth or village, in whatever style they are written. */
+/* A valid identity number is sent along with the other details. If it is missing or damaged, the
+ * name with the birth date or village is used instead, in any notation. */
 static void test_who(void)
 {
     static const char by_name[] = "\"subject\":\"person-name/张三\",\"personbirth\":\"1962-03-01\","
@@ -678,8 +679,8 @@ static struct sw_str id_of(struct sw_str event)
     return id == NULL ? SW_STR("") : (struct sw_str){id, 36};
 }
 
-/* Two people without a number are two rows, and one of them is the same in the next list, whether
- * the number is part of the key or all is. */
+/* Two people without identity numbers give distinct rows, and each keeps the same id in the next
+ * list, whether the key includes the number or is the whole row. */
 static void test_who_is_key(void)
 {
     static const char *const keys[] = {"", "key: [号码, 日期]\n"};
@@ -724,8 +725,8 @@ static void test_who_is_key(void)
 #define LIST                                                                                       \
     "feed: 医保局\nevent: ytd\nsubject: {person: a}\ntime: b\nfields: {paid: {header: p}}\n"
 
-/* Rows that replace carry the time of their list, and are told apart by it; one key twice in a list
- * with other figures is refused. */
+/* Replacing rows carry the time of their list, which distinguishes them. A key that appears twice
+ * in one list with different amounts is rejected. */
 static void test_lists(void)
 {
     static const char table[] =
@@ -857,8 +858,9 @@ static void mutate(struct tap_random *r, struct sw_buf *b, bool any)
             sw_buf_free(b);
             *b = out;
         } else if (any || (b->p[at] != '\n' && b->p[at] != ',')) {
-            b->p[at] = any ? (char)tap_next(r)
-                           : (char)('#' + tap_below(r, 88)) /* no quote: it joins rows */;
+            b->p[at] =
+                any ? (char)tap_next(r)
+                    : (char)('#' + tap_below(r, 88)) /* never a quote, which would join rows */;
         }
     }
 }
@@ -873,8 +875,8 @@ static void make_table(struct tap_random *r, struct sw_buf *b)
                       i);
 }
 
-/* Every row is an event or refused with a reason, and the refused ones make a table again with as
- * many rows. */
+/* Checks that every row becomes an event or is rejected with a reason, and that the rejected rows
+ * export as a table of the same length. */
 static bool is_sound(struct sw_table *t, uint64_t *rows)
 {
     struct sw_refused_row refused[ROWS * 40];

@@ -1,10 +1,9 @@
-/* Taking back takes back, as a property. Of two counties that hear the same, one has its rules
- * changed on some day and changed back on another: from then on every household is where it would
- * have been, no case is open that the other does not have, and nobody believes what is not so: who
- * was told something that only the change had brought was told once that it was nothing.
+/* A property test of undoing a rule change. Two counties receive the same events. In one, the rules
+ * are changed on some day and restored on a later one. From then on, every household must be in the
+ * same state in both, and the changed county must have no extra open case. Each person who was
+ * alerted only because of the change must get exactly one correction.
  *
- *     takeback [COUNTIES [SEED]]                                    a few in CI, many in make soak
- */
+ *     rule_rollback [COUNTIES [SEED]]        a few counties in CI, many in make soak */
 #include "../tap.h"
 #include "engine/rooms.h"
 #include <stdlib.h>
@@ -20,7 +19,8 @@ static const char schema_text[] =
     "  refund: {label: 报销, fields: {paid: {type: money}}}\n"
     "  loss: {label: 受损, fields: {worth: {type: money}}}\n";
 
-/* Memory of every kind: a line crossed once, days that must pass, days kept, levels held. */
+/* Rules with every kind of memory: a threshold crossed once, a waiting period, a keep period, and
+ * held levels. */
 static const char rules_text[] =
     "categories: {health: {label: 因病, cap: 40}, harm: {label: 因灾, cap: 60}}\n"
     "levels:\n"
@@ -51,7 +51,7 @@ static const char params_text[] =
 static const char messages_text[] = "quiet: {from: \"21:00\", until: \"07:00\"}\n"
                                     "storm: {factor: 2, least: 3, days: 28}\n";
 
-/* What somebody changes, and takes back. */
+/* The edits that are made and then undone. */
 static const struct {
     int file; /* 0: params, 1: rules */
     const char *old, *now;
@@ -73,8 +73,8 @@ static const struct {
 enum { BEFORE, CHANGED, RULESETS };
 
 struct seen {
-    bool believes[HOUSEHOLDS]; /* who looks after it was told of a risk, and not that it was none */
-    size_t untold, twice;      /* taken back from who had not been told; told, and told again */
+    bool believes[HOUSEHOLDS]; /* the cadre was alerted and has had no correction */
+    size_t untold, twice;      /* corrections without an earlier alert; repeated alerts */
 };
 #include "county_fixture.h"
 
@@ -85,7 +85,7 @@ struct run {
     sw_time now;
     sw_day first, changed, back;
     int64_t seq;
-    char id[KEPT][48]; /* type, household and id of what can be taken back */
+    char id[KEPT][48]; /* type, household and id of events that can be retracted */
     uint32_t n_ids, restarts_differ;
     const char *what;
 };
@@ -123,7 +123,7 @@ static enum sw_verdict feed_one(struct run *r, struct county *c, enum sw_input_k
     return feed(c, kind, body);
 }
 
-/* What is due up to now happens. */
+/* Runs all ticks that are due up to `until`. */
 static void pass(struct run *r, struct county *c, sw_time until)
 {
     char text[SW_RFC3339_SIZE];
@@ -154,7 +154,7 @@ static void tell(struct run *r, const char *text)
     pass_both(r, r->now);
 }
 
-/* ---- both ------------------------------------------------------------------------------------ */
+/* ---- both counties --------------------------------------------------------------------------- */
 
 static struct sw_ruleset *build(size_t change)
 {
@@ -221,7 +221,7 @@ static void begin(struct run *r)
     }
 }
 
-/* Bills come late, losses are reported by the village, some of it is taken back. */
+/* Generates an event: a late bill, a loss reported by the village, or a retraction. */
 static void some_event(struct run *r)
 {
     static const char *const types[] = {"bill", "bill", "bill", "bill", "refund", "loss"};
@@ -262,7 +262,8 @@ static void take_back(struct run *r)
     tell(r, text);
 }
 
-/* One of the two has other rules from now on, as far as it got with the last ones. */
+/* Activates other rules in the changed county, even if it has not finished evaluating the previous
+ * ones. */
 static void change(struct run *r, struct sw_ruleset *rules)
 {
     r->active = rules;
@@ -270,8 +271,7 @@ static void change(struct run *r, struct sw_ruleset *rules)
     feed_one(r, &r->tried, SW_IN_RULES, sw_str(sw_ruleset_digest(rules)));
 }
 
-/* ---- are they the same? -----------------------------------------------------------------------
- */
+/* ---- comparing the counties ------------------------------------------------------------------ */
 
 static bool differ(const struct run *r, uint32_t h, const char *what, int64_t lived, int64_t tried)
 {
@@ -302,7 +302,7 @@ static void show(const struct run *r, uint32_t h)
     }
 }
 
-/* So many corrections at once wait for a word of the county. */
+/* Checks whether a household's correction is held in a storm until the county releases it. */
 static bool is_held(const struct sw_engine *e, uint32_t household)
 {
     for (uint32_t c = 0; c < e->cases.n; c++) {
@@ -341,7 +341,7 @@ static bool is_other(const struct run *r)
                            (int64_t)(r->lived.seen.untold + r->tried.seen.untold));
 }
 
-/* The program ends and starts again: what was written down is read back. */
+/* Restarts the changed county from its snapshot. */
 static void restart(struct run *r)
 {
     uint64_t digest = sw_engine_digest(r->tried.e);
@@ -350,7 +350,7 @@ static void restart(struct run *r)
     r->restarts_differ += sw_engine_digest(r->tried.e) != digest;
 }
 
-/* False: somewhere it came out otherwise. */
+/* Runs both counties. Returns false if they differ at any point. */
 static bool live(struct run *r)
 {
     const struct sw_zone *zone = r->rules[BEFORE]->schema->zone;
@@ -371,7 +371,7 @@ static bool live(struct run *r)
             change(r, r->rules[CHANGED]);
         if (day == r->changed && tap_below(&r->random, 2) == 0)
             pass(r, &r->tried, r->now);
-        if (day == r->back) { /* perhaps one more wrong number on the way */
+        if (day == r->back) { /* sometimes make a second wrong edit first */
             change(r, r->rules[tap_below(&r->random, RULESETS)]);
             change(r, r->rules[BEFORE]);
         }
@@ -379,7 +379,7 @@ static bool live(struct run *r)
     return true;
 }
 
-/* The county that these numbers make; they go on to the next. */
+/* Generates and runs one random county, advancing `random` for the next. */
 static bool comes_out_alike(struct tap_random *random)
 {
     size_t what = tap_below(random, SW_COUNTOF(changes));
@@ -399,7 +399,7 @@ static bool comes_out_alike(struct tap_random *random)
     return alike;
 }
 
-/* Rare counties that once came out otherwise. */
+/* Regression seeds that once failed. */
 static const struct {
     uint64_t seed;
     const char *what;

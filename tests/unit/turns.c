@@ -1,5 +1,5 @@
-/* Whose turn it is, counted in events and not in time: a month end over many connections holds up
- * neither another feed nor another connection, and takes no more than its part of the memory. */
+/* Tests fairness at intake, counted in events rather than time. A month-end flood over many
+ * connections must not delay another feed or connection, or use more than its share of memory. */
 #include "intake/turns.h"
 #include "../tap.h"
 #include "part_help.h"
@@ -39,7 +39,7 @@ static void on_answer(void *ctx, const struct letter *l)
     answered += l->stored;
 }
 
-/* How many events are offered until this peer's were. */
+/* Returns the number of events that are processed before this peer's queue is empty. */
 static uint64_t wait_for(const struct peer *peer)
 {
     uint64_t before = turns.events;

@@ -1,5 +1,5 @@
-/* Lists stop at a time limit; checking, backing up and loading a county do not. A limit that has
- * already run out stands for a county that is too large for it. */
+/* Lists stop at a time limit, but verifying, backing up and loading a county must not. An already
+ * expired limit simulates a county that is too large for it. */
 #include "part_help.h"
 #include "store/query_internal.h"
 #include "store_fixture.h"

@@ -2,9 +2,9 @@
  * and server in one thread.
  *
  * Including this file replaces the clocks of the whole process, libraries included. Time passes
- * while the process computes, and jumps to the next timer when the event loop has nothing to do. It
- * stands still while other processes have the processor. Timeouts and delays can therefore be
- * asserted exactly, and cost almost no real time. */
+ * while the process computes, and jumps to the next timer when the event loop is idle. It does not
+ * advance while other processes have the processor. Timeouts and delays can therefore be asserted
+ * exactly, and cost almost no real time. */
 #ifndef TESTS_UNIT_VIRTUAL_TIME_H
 #define TESTS_UNIT_VIRTUAL_TIME_H
 

@@ -1,4 +1,5 @@
-/* The HTTP server: routes, late answers, limits, and every order in which its two ends can go. */
+/* Tests the HTTP server: routes, deferred responses, limits, and every order in which the two sides
+ * can disconnect. */
 #include "delivery_help.h"
 #include "virtual_time.h"
 #include <arpa/inet.h>
@@ -89,10 +90,11 @@ static void test_routes(void)
     is_str(sw_str(r.retry_after), "7");
     is_str(sw_str(get("/a/bc").body), "a GET /a/bc?  [] ");
     is_str(sw_str(get("/a%20x/%E5%AE%88").body), "root GET /a x/守?  [] ");
-    is_int(get("/late/no").result.status, 200); /* "/late" is no folder: the root has it */
+    /* "/late" is not a prefix route, so the root handles it */
+    is_int(get("/late/no").result.status, 200);
 }
 
-/* Wait until `n` requests are kept. */
+/* Waits until the handler holds `n` unanswered requests. */
 static bool wait_kept(size_t n)
 {
     double until = ev_time() + 5.;
@@ -146,7 +148,7 @@ static void test_body_limit(void)
     free(bytes);
 }
 
-/* ---- a client that speaks by hand ---- */
+/* ---- a raw socket client --------------------------------------------------------------------- */
 
 static int dial(void)
 {
@@ -179,7 +181,7 @@ static void say(int fd, const char *bytes, size_t n)
     }
 }
 
-/* What the server says until it closes, or `seconds` have passed. */
+/* Returns the server's output until it closes the connection or `seconds` have passed. */
 static const char *hear(int fd, double seconds)
 {
     static char text[4096];
@@ -242,7 +244,7 @@ static void test_bad_clients(void)
     is_int_named(get("/").result.status, 200, "still serving");
 }
 
-/* Heads of requests, and the status they get. */
+/* Checks the status returned for various request headers. */
 static void test_heads(void)
 {
     static const struct {
@@ -274,7 +276,7 @@ static void test_heads(void)
         char want[16];
         int fd = dial();
 
-        /* What follows would be a request of its own to who reads the first length. */
+        /* A server that believed the first length would treat the rest as a second request. */
         snprintf(text, sizeof(text),
                  "POST /size HTTP/1.1\r\n%s\r\n\r\n"
                  "GET /a/smuggled HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n",
@@ -358,7 +360,7 @@ static void test_socket(void)
     sw_httpd_stop(first);
     ok_named(access(path, F_OK) != 0, "nothing is left behind");
 
-    close(listen_for_ever(path)); /* as after kill -9 */
+    close(listen_for_ever(path)); /* leaves a stale socket, as after kill -9 */
     is_int_named(sw_httpd_start(&first, loop, sw_str(path), 10, &err), SW_OK, "a dead one's file");
     sw_httpd_stop(first);
     help_write("control", "a file of somebody's\n", 0644);
@@ -373,7 +375,7 @@ static void test_socket(void)
     ok(strstr(err.text, "has at most 107 bytes, this one has 108") != NULL);
 }
 
-/* More clients than there is room for, none of whom says anything: whoever speaks is served. */
+/* An active client is served even when silent clients exceed the connection limit. */
 static void test_silent_crowd(void)
 {
     int fds[100];
@@ -408,7 +410,8 @@ static void test_connection_limit(void)
     sw_httpd_stop(httpd);
 }
 
-/* Three requests are open: one is answered with 503 by the stop, and their owners answer later. */
+/* Stops the server with three requests open. One gets a 503 from the shutdown, and the handlers
+ * answer afterwards. */
 static void test_stop(void)
 {
     static struct help_reply replies[3];

@@ -1,10 +1,10 @@
-/* Nobody is waited for without end: a handler that never answers, whose client gets 504 and whose
- * late answer harms nothing, and clients who send without end or not at all. */
+/* Tests HTTP timeouts. If a handler never answers, the client gets 504 and a late answer is
+ * harmless. Clients that send endlessly or not at all are disconnected. */
 #define PATIENCE 0.3
 #define HURRY    0.3
 #include <ev.h>
 
-static double leap; /* of the wall clock, as the loop tells it */
+static double leap; /* offset added to the wall clock that the loop sees */
 #define ev_now(loop) (ev_now(loop) + leap)
 #include "../../daemon/web/httpd.c"
 
@@ -21,7 +21,7 @@ static void keep(void *ctx, struct sw_exchange *x, const struct sw_http_incoming
     (void)ctx;
     (void)in;
     kept[n_kept++] = x;
-    leap += 3600.; /* is nobody's time */
+    leap += 3600.; /* a clock jump must not count as waiting time */
 }
 
 static struct ev_loop *loop;
@@ -50,7 +50,7 @@ static void test_handler(void)
     sw_exchange_answer(kept[0], 200, "text/plain", SW_STR("too late"));
 }
 
-/* Says `head`, and then `more` again and again, a byte at a time, until it is cut off. */
+/* Sends `head`, then repeats `more` one byte at a time until the server disconnects. */
 static void test_client(const char *head, const char *more, const char *name)
 {
     struct sockaddr_in to = {.sin_family = AF_INET,

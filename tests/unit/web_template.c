@@ -1,4 +1,4 @@
-/* The pages' templates: each kind of tag, and each way to be wrong. */
+/* Tests the page templates: every kind of tag and every kind of error. */
 #include "../tap.h"
 #include "web/pages/template.h"
 

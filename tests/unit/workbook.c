@@ -1,11 +1,10 @@
-/* Workbooks as tables: what is seen in a cell comes out, whatever program wrote it; a damaged or
- * hostile one is refused. */
+/* Tests reading workbooks as tables. Each cell yields its displayed value regardless of the program
+ * that wrote it, and damaged or hostile files are rejected. */
 #include "../tap.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/import/workbook.h>
 
-/* ---- archives that hold their files as they are ------------------------------------------------
- */
+/* ---- building uncompressed zip archives ------------------------------------------------------ */
 
 struct archive {
     struct sw_buf files, list;
@@ -89,7 +88,7 @@ static void make(struct archive *a, const char *properties, const char *rows)
     sw_buf_free(&text);
 }
 
-/* The first sheet, or why there is none. */
+/* Writes the first sheet to `out`, or the error if it cannot be read. */
 static void read(struct sw_str bytes, struct sw_buf *out)
 {
     struct sw_workbook *w;
@@ -165,8 +164,7 @@ static void test_since_1904(void)
     sw_buf_free(&out);
 }
 
-/* ---- strangers ----------------------------------------------------------------------------------
- */
+/* ---- hostile files --------------------------------------------------------------------------- */
 
 static void test_doctype(void)
 {
@@ -182,7 +180,7 @@ static void test_doctype(void)
     sw_buf_free(&out);
 }
 
-/* Bytes changed or missing: whatever comes out, nothing is read that is not there. */
+/* Changed or missing bytes must never cause an out-of-bounds read. */
 static void test_mutants(void)
 {
     struct tap_random r = tap_seed();

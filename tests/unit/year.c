@@ -1,8 +1,8 @@
-/* A year of an invented county under rules that alert at once, on a fake clock, with cadres who
- * answer late, wrongly, twice or never, and an engine that is killed again and again: it comes back
- * from its last snapshot and the log since. After every input each open case has one owner and one
- * clock; none ends without an outcome and its reason; nobody is sent more than the budget but for
- * what is red. SEED=n repeats a run. */
+/* Simulates a year of a synthetic county on a fake clock, with rules that alert immediately. Cadres
+ * answer late, wrongly, twice or never, and the engine is repeatedly restored from its last
+ * snapshot and the log. After every input, each open case must have one owner and one timer, each
+ * closed case must have an outcome and a reason, and only red alerts may exceed a person's budget.
+ * SEED=n repeats a run. */
 #include "../learnt.h"
 #include "../tap.h"
 #include "county_help.h"
@@ -14,20 +14,20 @@
 enum { FILE_MAX = 64 << 20, SAVE_EVERY = 1500, COMPARE_EVERY = 25 * TAP_SLOW, KILL_ONCE_IN = 600 };
 
 static char households[] = "900";
-static const char first_day[] = "2025-11-21"; /* the generator's year before its live day */
+static const char first_day[] = "2025-11-21"; /* one year before the generator's live day */
 static char live_day[] = "2026-11-21";
 
-/* Something a phone will send. */
+/* A reply that a phone will send later. */
 struct answer {
     sw_time at;
-    int64_t number; /* of the case */
+    int64_t number; /* case number */
     char phone[SW_PHONE_SIZE];
 };
 
 struct sent_to {
     char phone[SW_PHONE_SIZE];
     sw_day day;
-    int32_t month, in_day, in_month; /* alerts */
+    int32_t month, in_day, in_month; /* numbers of alerts */
 };
 
 struct year {
@@ -43,7 +43,7 @@ struct year {
     struct learnt learnt;
     struct again again;
     struct kept_snapshot saved;
-    struct sw_input *log; /* since then */
+    struct sw_input *log; /* inputs since the last snapshot */
     struct sw_arena bodies;
     size_t logged, log_cap;
     uint32_t inputs, replies, kills;
@@ -51,9 +51,9 @@ struct year {
     uint32_t unowned, unclocked, nameless, overrun, changed;
 };
 
-/* ---- what must hold ------------------------------------------------------------------------ */
+/* ---- invariants ------------------------------------------------------------------------------ */
 
-/* Something that happens by itself is ahead, or a person has to release it. */
+/* Checks that a case has a future timer or is waiting for a person to release it. */
 static bool has_clock(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases.at[index];
@@ -78,8 +78,8 @@ static void look(struct year *y)
     }
 }
 
-/* What ends a case with an outcome, and whether that step says why in words of its own; re-checks
- * that were passed are the reason themselves. */
+/* The step that ends a case with each outcome, and whether it must give a reason in its text.
+ * Passed re-checks are a reason in themselves. */
 static const struct {
     const char *outcome, *step;
     bool words;
@@ -90,7 +90,7 @@ static const struct {
     {"withdrawn", "replaced", true}, {"withdrawn", "unlisted", true},
 };
 
-/* The step that ended it: of the kind that leads to this outcome, which it carries as proof. */
+/* Checks that a step is of the kind that leads to the case's outcome, and records that outcome. */
 static bool is_end_of(const struct sw_step_row *s, const struct sw_case_row *r,
                       struct sw_arena *arena)
 {
@@ -107,7 +107,7 @@ static bool is_end_of(const struct sw_step_row *s, const struct sw_case_row *r,
            sw_str_eq(sw_json_text(data, "state"), r->state);
 }
 
-/* A case that is over has an outcome, a reason, and the step that brought both. */
+/* Checks that each closed case has an outcome, a reason, and a step that produced both. */
 static void look_at_ends(struct year *y)
 {
     struct sw_arena arena = {0};
@@ -179,7 +179,7 @@ static void count_budget(struct year *y, const struct sw_message_row *m)
 /* ---- cadres --------------------------------------------------------------------------------
  */
 
-/* What is fitting in a state, half of the time. */
+/* A suitable reply for each state, used half of the time. */
 static const struct {
     const char *state, *text;
 } fitting[] = {
@@ -203,7 +203,7 @@ static const char *choose_answer(struct year *y, int64_t number)
     return any[tap_below(&y->dice, SW_COUNTOF(any))];
 }
 
-/* Mostly with the case's number, at times with another one or none. */
+/* Writes a reply, usually with the case's number, sometimes with a wrong number or none. */
 static void write_answer(struct year *y, const struct answer *a, char text[64])
 {
     const char *answer = choose_answer(y, a->number);
@@ -227,7 +227,7 @@ static void plan_answer(struct year *y, sw_time at, const struct sw_message_row 
     sw_heap_push(&y->due, at, y->answers++);
 }
 
-/* Soon, after days, after weeks, twice, or never. */
+/* Schedules the reply to a message: soon, after days, after weeks, twice, or never. */
 static void react(struct year *y, const struct sw_message_row *m)
 {
     static const int64_t seconds[] = {300, 7200, 90000, 600000, 2500000};
@@ -258,7 +258,7 @@ static void take_effects(struct year *y)
     sw_effects_reset(&y->fx);
 }
 
-/* From here on the log is kept. */
+/* Takes a snapshot and starts a new log. */
 static void save(struct year *y)
 {
     sw_buf_clear(&y->saved.text);
@@ -267,7 +267,7 @@ static void save(struct year *y)
     SW_ASSERT(sw_engine_save(y->e, y->seq, put_snapshot, &y->saved));
 }
 
-/* What was in memory is gone: the last snapshot and the log since give the same to the byte. */
+/* Simulates a crash. The last snapshot and the log must reproduce the state byte for byte. */
 static void come_back(struct year *y)
 {
     uint64_t before = sw_engine_digest(y->e);
@@ -283,7 +283,7 @@ static void come_back(struct year *y)
     for (size_t i = 0; i < y->logged; i++) {
         if (sw_engine_apply(y->e, &y->log[i], &y->fx, &why, &err) != SW_VERDICT_ACCEPTED)
             y->changed++;
-        sw_effects_reset(&y->fx); /* told before */
+        sw_effects_reset(&y->fx); /* these effects were already handled */
     }
     y->changed += sw_engine_digest(y->e) != before;
     y->kills++;
@@ -346,7 +346,7 @@ static void give(struct year *y, enum sw_input_kind kind, sw_time now, struct sw
         again_start(&y->again, y->e);
 }
 
-/* The answers of before `now`, each at its time. */
+/* Feeds the replies that are due by `now`, each at its own time. */
 static void hear_answers(struct year *y, sw_time now)
 {
     const struct sw_due *top;
@@ -426,7 +426,7 @@ static void load_table(struct year *y, const char *kind, sw_time now)
     sw_arena_free(&arena);
 }
 
-/* The generator leaves the county's own work team to the county. */
+/* Registers the county-level work team, which the generator does not create. */
 static void add_county_team(struct year *y, sw_time now)
 {
     static const char *const lines[] = {
@@ -444,7 +444,7 @@ static void add_county_team(struct year *y, sw_time now)
     is_int_named(y->refused, 0, "the registry is taken");
 }
 
-/* When the line's source told of it; 0: no line of a good envelope. */
+/* Returns the recordedtime of a line, or 0 if its envelope is invalid. */
 static sw_time told_at(struct sw_str line)
 {
     struct sw_arena arena = {0};
@@ -471,7 +471,7 @@ static void live_through(struct year *y)
         hear_answers(y, at);
         give(y, SW_IN_EVENT, at, line);
     }
-    /* And four months more, in which people only answer. */
+    /* Run four more months with replies but no events. */
     for (int d = 0; d < 120; d++) {
         sw_time at = y->e->came + 86400 * SW_SECOND;
 

@@ -1,6 +1,6 @@
-/* year_again.h - a second county beside the one that lives on: it is killed again and again and
- * started from what the store has, without a snapshot. Whatever comes then, both are the same and
- * say the same. */
+/* year_restart.h - runs a second engine beside an uninterrupted one. It is repeatedly discarded and
+ * reloaded from the store, without a snapshot. After every input, both must have the same state and
+ * produce the same output. */
 #ifndef TESTS_YEAR_AGAIN_H
 #define TESTS_YEAR_AGAIN_H
 
@@ -14,7 +14,7 @@ struct again {
     uint32_t starts, compared, differs;
 };
 
-/* What people get to read of an input. */
+/* Returns a hash of the step texts and message texts that an input produced. */
 static inline uint64_t again_said(const struct sw_effects *fx)
 {
     struct sw_hash_key key = {fx->steps.n, fx->messages.n};
@@ -30,7 +30,7 @@ static inline uint64_t again_said(const struct sw_effects *fx)
     return key.k1;
 }
 
-/* What was decided, a line each. */
+/* Returns the engine's persisted decisions as text, one row per line. */
 static inline struct sw_buf again_rows(struct sw_engine *e)
 {
     struct sw_effects fx = {0};
@@ -58,7 +58,7 @@ static inline struct sw_buf again_rows(struct sw_engine *e)
     return out;
 }
 
-/* The first lines of one that the other has not. */
+/* Prints the first three lines of `rows` that are missing from `other`. */
 static inline void again_tell(const char *whose, struct sw_str rows, struct sw_str other)
 {
     struct sw_str line;
@@ -109,7 +109,8 @@ static inline void again_compare(struct again *a, struct sw_engine *lived,
     again_tell_rows(a, lived);
 }
 
-/* Everybody is looked at on the day of a start, which is to change nothing. */
+/* Reloads the second engine from the store. A start re-evaluates every household, which must change
+ * nothing. */
 static inline void again_start(struct again *a, struct sw_engine *lived)
 {
     struct sw_err err = {.code = SW_OK};
@@ -118,7 +119,7 @@ static inline void again_start(struct again *a, struct sw_engine *lived)
     int64_t pos;
 
     if (sw_engine_next(lived) <= lived->came)
-        return; /* there is more to do now than to look */
+        return; /* the live engine has work due, so the two would differ */
     sw_engine_free(a->e);
     if (sw_query_open(&q, db_path, &err) != SW_OK ||
         sw_query_engine(q, NULL, &a->e, &pos, &err) != SW_OK)

@@ -1,5 +1,5 @@
-/* year_books.h - what a year leaves in a real store, and the figures counted a second way: from
- * what the engine brought about, as it happened. */
+/* year_statistics.h - commits a simulated year to a real store, and counts the statistics
+ * independently from the engine's effects, to compare them with the store's. */
 #ifndef TESTS_YEAR_BOOKS_H
 #define TESTS_YEAR_BOOKS_H
 
@@ -13,16 +13,16 @@
 
 enum { BOOK_FIGURES = 6 };
 
-/* A case as its rows and steps tell of it. */
+/* A case, reconstructed from its rows and steps. */
 struct book_case {
-    int month; /* in which it opened: year * 12 + month; 0: there is no such case */
+    int month; /* opening month as year * 12 + month; 0: no such case */
     bool open, answered, overdue, verified, is_true;
 };
 
 struct books {
     void *handle;
     struct sw_lease lease;
-    struct book_case *at; /* by number of the case */
+    struct book_case *at; /* indexed by case number */
     size_t n, cap;
     size_t differs, rows;
 };
@@ -41,7 +41,7 @@ static inline void books_open(struct books *b)
         books_fail(&err);
 }
 
-/* ---- counting what happens ---------------------------------------------------------------- */
+/* ---- counting effects ------------------------------------------------------------------------ */
 
 static inline struct book_case *book_of(struct books *b, int64_t number)
 {
@@ -88,7 +88,7 @@ static inline void book_effects(struct books *b, const struct sw_engine *e,
         book_step(book_of(b, fx->steps.at[i].number), &fx->steps.at[i]);
 }
 
-/* An input that was accepted, and what came of it. The first makes the rules active. */
+/* Commits an accepted input and its effects. The first input activates the rules. */
 static inline void books_write(struct books *b, const struct sw_engine *e,
                                const struct sw_input *in, const struct sw_effects *fx)
 {
@@ -112,7 +112,7 @@ static inline void books_write(struct books *b, const struct sw_engine *e,
     book_effects(b, e, fx);
 }
 
-/* ---- against the store's figures ----------------------------------------------------------- */
+/* ---- comparing with the store's statistics --------------------------------------------------- */
 
 static inline void books_sum(const struct books *b, const char *month, uint64_t sum[SW_FIGURES])
 {
