@@ -1,14 +1,15 @@
 #!/bin/bash
-# boot.t - the package in a bare Debian under a systemd of its own, by the guide systemd/README.md: its
-# ```sh blocks are run there as they stand, chapter by chapter, and what a county lives through between
-# them is played.
+# boot.t - installs the package in a bare Debian under its own systemd by following
+# systemd/README.md. The guide's ```sh blocks are run verbatim, chapter by chapter, with a county's
+# activity simulated in between.
 [ "$(id -u)" -eq 0 ] || exec sudo --preserve-env=SHOUWANG_BUILD "$0"
 . "$(dirname "$0")/../e2e/lib.sh"
 . "$(dirname "$0")/machine.sh"
 guide=$top/systemd/README.md
 kannel=$top/tests/e2e/kannel.sh
 
-# passes STATUS NAME [OUTPUT]: a test whose failure shows what the command and the services said.
+# passes STATUS NAME [OUTPUT]: a check that, on failure, prints the command's and the services'
+# output.
 passes() {
     ok "$1" "$2"
     [ "$1" -eq 0 ] || {
@@ -17,12 +18,12 @@ passes() {
     } | sed 's/^/#   /'
 }
 
-block() { # block NUMBER: of the chapter on standard input
+block() { # block NUMBER: prints that code block of the chapter on standard input
     awk -v n="$1" '/^```sh$/ { on = 1; at++; next } /^```$/ { on = 0 } on && at == n'
 }
 
 followed=""
-follow() { # follow CHAPTER [BLOCK]: does what the guide tells there; $said is what the last block said
+follow() { # follow CHAPTER [BLOCK]: runs the guide's commands; $said holds the last output
     chapter=$(awk -v title="## $1、" '/^## / { on = index($0, title) == 1 } on' "$guide")
     for n in ${2:-$(seq "$(grep -c '^```sh$' <<<"$chapter")")}; do
         commands=$(block "$n" <<<"$chapter")
@@ -34,7 +35,8 @@ follow() { # follow CHAPTER [BLOCK]: does what the guide tells there; $said is w
 
 # ---- the machine ----------------------------------------------------------------------------------
 
-# The same under an earlier version, whose defaults were others: what the county begins with.
+# Repacks the package as an earlier version with different defaults. The county installs this one
+# first.
 pack_earlier() {
     dpkg-deb -R "$package" "$work/earlier" && cd "$work/earlier" || return 1
     sed -i 's/^Version: .*/Version: 0.0.1/' DEBIAN/control
@@ -49,7 +51,7 @@ package=$(ls -t "$build"/shouwang_*_"$(dpkg --print-architecture)".deb | head -n
 ok $? "a bare Debian boots"
 [ $failed -eq 0 ] || exit 1
 
-# ---- phones: outside of the machine, at the other end of the trial line -----------------------------
+# ---- phones, outside the container, connected to the trial carrier -------------------------------
 
 phones_on() {
     nsenter -t "$init" -n /usr/lib/kannel/test/fakesmsc -H 127.0.0.1 -r 10000 -i 1 -m 0 "1 2 text x" \
@@ -57,7 +59,7 @@ phones_on() {
     phones=$!
     pids="$pids $phones"
 }
-answer() { # answer PHONE TEXT; the line takes one handset at a time
+answer() { # answer PHONE TEXT; the fake carrier accepts one handset at a time
     kill "$phones"
     wait "$phones" 2>/dev/null
     echo 10000 >"$work/reply-port"
@@ -73,7 +75,7 @@ follow 一
 like "$said" "条生效" "it runs, and speaks Chinese"
 is "$(inside 'journalctl -b -q --no-pager -p warning _PID=1 UNIT=shouwangd.service')" "" \
     "systemd has nothing to say against the unit"
-[ $failed -eq 0 ] || exit 1 # without it, nothing else is worth the wait
+[ $failed -eq 0 ] || exit 1 # everything below would only time out
 follow 二
 printf '%s\n' "$said" >"$work/inbox"
 has_text 13800138001 "红色预警.*编号100"
@@ -85,7 +87,7 @@ phones_on
 
 "$build/tests/data/county/county" --seed 7 --households 300 --days 360 --start "$(county_date +%F)" --gateway "" \
     "$work/county" && mv "$work/county" "$home/名册" && mv "$home/名册/history.jsonl" "$home/一年.jsonl"
-collapse() { # collapse NUMBER HOUSEHOLD: its house; nobody is asked before somebody goes there
+collapse() { # collapse NUMBER HOUSEHOLD: reports a collapsed house, which alerts without a vote
     inside "echo '$(event "a$1" house.lost "household/$2" '{"cause":"flood","damage":"collapsed"}')' | shouwang publish -" >/dev/null
 }
 status_is() { [ "$(inside 'shouwang status --json' | jq -r "$1")" = "$2" ]; }
@@ -95,7 +97,7 @@ passes $? "the county is there" "$said"
 collapse 1 610999100201-0001
 wait_for has_text 1 "红色预警.*0001)"
 read -r phone number <<<"$("$kannel" inbox "$work" | sed -n 's/\t.*0001).*编号\([0-9]*\).*/ \1/p')"
-answer "$phone" "$number 1" # several cases may be his
+answer "$phone" "$number 1" # the cadre may have several cases
 wait_for case_is "$number" 属实待帮扶
 passes $? "somebody answers there, too" "$(inside "shouwang cases show $number")"
 
@@ -108,14 +110,14 @@ wait_for test -e "$machine/var/lib/shouwang/inbox/done/医保局3月.csv"
 passes $? "the list in the inbox is worked through" "$(ls -R "$machine/var/lib/shouwang/inbox")"
 like "$(cat "$machine"/var/lib/shouwang/inbox/done/*.report.txt)" "存入 1 条" "its row counts"
 
-# Other accounts of the machine, let in as the guide says.
+# Other accounts on the machine are given access as the guide describes.
 event b1 visit.done household/610999100201-0004 '{}' >"$machine/srv/event"
 as() { inside "setpriv --reuid $1 --regid $1 --init-groups $2"; }
 inside 'useradd -m yibao; useradd zhang'
 like "$(as yibao "shouwang publish --endpoint ipc:///run/shouwang/events /srv/event")" "本账号不能" \
     "not every account may report"
 
-# A department comes to the secured door, with a key of its own.
+# A department publishes to the secured endpoint with its own key.
 door_key=$(inside "$(grep -o 'shouwang keygen /[a-z/.]*' "$guide") 2>/dev/null")
 own_key=$(as yibao 'shouwang keygen ~yibao/key 2>/dev/null')
 config=$machine/etc/shouwang/shouwang.yaml
@@ -153,9 +155,9 @@ mv "$tuned.good" "$tuned"
 inside 'systemctl reload shouwangd'
 passes $? "mended, it is taken"
 
-# ---- bad days ---------------------------------------------------------------------------------------
+# ---- failures ------------------------------------------------------------------------------------
 
-drop_in() { # drop_in LINE…: of the section [Service]
+drop_in() { # drop_in LINE…: adds lines to the [Service] section of the unit
     mkdir -p "$machine/etc/systemd/system/shouwangd.service.d"
     printf '%s\n' '[Service]' "$@" >"$machine/etc/systemd/system/shouwangd.service.d/test.conf"
     inside 'systemctl daemon-reload; systemctl restart shouwangd'
@@ -184,7 +186,7 @@ inside 'systemctl stop shouwangd; mv /var/lib/shouwang/shouwang.key /etc/shouwan
     echo "key_file: secrets/shouwang.key" >>/etc/shouwang/shouwang.yaml; systemctl start shouwangd'
 passes $? "the key may be kept apart from the data"
 
-# Its machine's clock alone leaps: this one's stays as it is.
+# Only the daemon's clock jumps; the host's clock is not touched.
 cp "$build/tests/e2e/clock.so" "$machine/usr/local/lib"
 clock() { perl -e 'print pack("q", $ARGV[0])' "$1" | dd of="$machine/usr/local/lib/clock.off" conv=notrunc status=none; }
 clock 0
@@ -195,9 +197,9 @@ wait_for has_text 1 "红色预警.*0003)"
 passes $? "the clock leaps by two days, and alerts go out" "$(inside 'shouwang status; shouwang queue show')"
 snapshot() { stat -c %i "$machine/var/lib/shouwang/shouwang.snapshot"; }
 has_other_snapshot() { [ "$(snapshot)" != "$before" ]; }
-sleep 11 # no two are written within ten seconds
+sleep 11 # snapshots are at least ten seconds apart
 before=$(snapshot)
-clock $((2 * 86400 + 3600)) # one is due a quarter of an hour after the first commit
+clock $((2 * 86400 + 3600)) # a snapshot is due 15 minutes after the first commit
 collapse 6 610999100201-0006
 wait_for has_other_snapshot
 passes $? "a snapshot is written while it runs"
@@ -208,7 +210,7 @@ follow 七 1
 like "$said" "接下来" "it says what is to be done after a restore"
 is "$(cases)" "$known" "after a restore the county is what it was"
 
-# ---- another version --------------------------------------------------------------------------------
+# ---- upgrade -------------------------------------------------------------------------------------
 
 rm "$home"/shouwang_*.deb
 cp "$package" "$home"
@@ -234,7 +236,7 @@ like "$(inside 'journalctl -u shouwangd -p err --no-pager -n 20')" "版本是 99
 inside 'systemctl stop shouwangd'
 database "=$version"
 
-# ---- the end ----------------------------------------------------------------------------------------
+# ---- removal -------------------------------------------------------------------------------------
 
 inside 'systemctl reset-failed shouwangd; systemctl start shouwangd; systemctl start shouwang-backup'
 known=$(cases)

@@ -1,6 +1,7 @@
 #!/bin/bash
-# Five moody gateways (three channels to phones, two of groups) and kill -9 while messages flow.
-# What the gateways saw is held against the database. MESSAGES=20000 CHAOS_KILLS=50 is `make soak`.
+# Sends messages through five unreliable gateways (three for phones, two for group chats) while the
+# daemon is killed with SIGKILL. The gateways' records are then compared with the database. `make
+# soak` uses MESSAGES=20000 CHAOS_KILLS=50.
 . "$(dirname "$0")/../e2e/lib.sh"
 . "$top/tests/crash/flood.sh"
 
@@ -20,7 +21,8 @@ flood $households east west
 start_daemon
 shouwang import "$work/county"
 
-# Half of them wait, so that red has whom to overtake; the others come between the kills.
+# Half of the messages are queued first, so that red ones have a backlog to overtake. The rest
+# arrive between the kills.
 queue pause sms east west
 head -$((households / 2)) "$work/events" | shouwang publish -
 backlog=$(db "select max(id) from message")
@@ -40,7 +42,7 @@ done
 
 echo "# $kills kills in $SECONDS s"
 
-# Time passes for those without a receipt, a channel at a time.
+# Advance the clock so that messages without a delivery report fall back, one channel at a time.
 touch "$work/calm"
 shouwang reload >/dev/null 2>&1
 no_timer() { [ "$(db "select count(*) from message where channel_until < ($(date +%s) + $ten) * 1000000")" = 0 ]; }
@@ -82,7 +84,8 @@ none "m left join request using (name) where fate in ('accepted', 'delivered') a
 none "request where name not in (select name from m)" "nothing went that was not committed"
 none "request join m using (name) where texts > 1 or n > attempts" "repeats have the same id and text, and are counted"
 none "seen join m using (name) where what = '1' and fate <> 'delivered'" "no acknowledged receipt is lost or undone"
-# One turn in sixteen is the others', and a red one that met a dead gateway waits for its retry.
+# Lower ranks get one turn in sixteen, and a red message that hit a dead gateway waits for its
+# retry.
 for name in sms east west; do
     is "$(ask "with b as (select rank, first from m join request using (name) where gateway = '$name' and id <= $backlog and attempts = 1)
         select count(*) <= $households / 80 + 16 from b where rank > 0 and first < (select max(first) from b where rank = 0)")" 1 "red overtakes on $name"

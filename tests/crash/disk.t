@@ -1,4 +1,4 @@
 #!/bin/sh
-# The same on a disk that is full, that fails to sync, and that reads wrongly now and then.
+# Like kill.t, but on a disk that sometimes fills up or fails to sync or write.
 build=${SHOUWANG_BUILD:-build}
 exec "$build/tests/crash/kill" "$build" "${KILLS:-15}" "${EVENTS:-3000}" faults

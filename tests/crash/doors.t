@@ -1,6 +1,7 @@
 #!/bin/bash
-# EVENTS at full speed through each door, while daemon and publisher are killed KILLS times each. A publisher throws
-# away what was acknowledged, so whatever of that the daemon lost is missing at the end. `make soak`: two million, 20.
+# Publishes EVENTS events at full speed through each endpoint, while the daemon and the publisher
+# are each killed KILLS times. The publisher discards acknowledged events, so any that the daemon
+# loses are missing at the end. `make soak` uses two million events and 20 kills.
 . "$(dirname "$0")/../e2e/lib.sh"
 . "$top/tests/e2e/keys.sh"
 
@@ -16,7 +17,7 @@ more_households $((events / 50))
 through_router() { run "$build/shouwang" publish --spool "$spool" --wait 600; }
 through_secure() { publisher yibao --spool "$spool" --wait 600; }
 through_sub() { publisher yibao --spool "$spool" --wait 600 --pub "$pub"; }
-through_http() { # three requests side by side, a file each
+through_http() { # three parallel requests, one file each
     exec perl -MIO::Socket::INET -e '
         my ($port, $token, $folder) = @ARGV;
         my @files = glob "$folder/*";
@@ -72,7 +73,8 @@ for door in ${DOORS:-router secure sub http}; do
             most=$((held > most ? held : most)) memory=$(($(peak) > memory ? $(peak) : memory))
             stop_daemon KILL
             kill -0 "$sender" 2>/dev/null && in_time=$((in_time + 1))
-            patience=$((patience + events / 2000)) start_daemon || exit 1 # the soak has a long log to read
+            # the soak has a long log to replay
+            patience=$((patience + events / 2000)) start_daemon || exit 1
         fi
     done
     wait "$sender"

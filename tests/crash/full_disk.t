@@ -1,6 +1,6 @@
 #!/bin/bash
-# On a full disk the service waits, says so to everybody who asks, and goes on by itself when there
-# is space: at its first start, while it runs, and at a later start.
+# On a full disk the service waits, reports the problem to every client, and resumes by itself once
+# there is space. Tested at the first start, while running, and at a later start.
 . "$(dirname "$0")/../e2e/lib.sh"
 . "$top/tests/e2e/pages.sh"
 

@@ -1,5 +1,6 @@
 #!/bin/bash
-# As kill.t, on the shipped rules. They depend on the time of day, so it is ten on a Monday morning.
+# Like kill.t, on the shipped rules. They depend on the time of day, so the clock is set to ten on a
+# Monday morning.
 . "$(dirname "$0")/../e2e/lib.sh"
 
 export SEED=${SEED:-$EPOCHSECONDS} # from the real clock

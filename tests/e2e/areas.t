@@ -1,6 +1,6 @@
 #!/bin/bash
-# A village gets another code: lists asked for by either code, or by a town's, show the same cases,
-# those that ended under the old code too. (H08)
+# A village gets a new code. Lists filtered by the old code, the new code or the town show the same
+# cases, including those that closed under the old code. (H08)
 . "$(dirname "$0")/lib.sh"
 
 write_config

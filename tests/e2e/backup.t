@@ -1,10 +1,11 @@
 #!/bin/bash
-# A backup is made while events come in, is whole or none at all, and tells nobody who people are. It takes
-# the database's place only when it and its key are good, and nothing of what was there is lost.
+# Tests backup and restore. A backup made while events arrive is either complete or absent, and
+# identifies no person. A restore replaces the database only if the backup and its key are valid,
+# and preserves the previous files.
 . "$(dirname "$0")/lib.sh"
 
 write_config
-sed -i 's,^rules: rules$,&/,' "$SHOUWANG_CONFIG" # as people write a folder
+sed -i 's,^rules: rules$,&/,' "$SHOUWANG_CONFIG" # with a trailing slash, as users often write it
 small_county
 data=$work/data
 mkdir -p "$work/backups" "$work/secrets" "$work/rules/secrets"
@@ -51,7 +52,7 @@ mkdir "$work/often"
 for _ in 1 2 3; do shouwang backup "$work/often/" >/dev/null; done
 is "$(find "$work/often" -name shouwang.db | wc -l)" 3 "several within a second have names of their own"
 
-# ---- none ----------------------------------------------------------------------------------------
+# ---- failed backups ------------------------------------------------------------------------------
 before=$(backups)
 { (ulimit -c 0 -f 200 && exec "$build/shouwang" backup --keep 1 "$work/backups"); } >/dev/null 2>&1
 [ $? -gt 128 ]
@@ -73,8 +74,8 @@ like "$(shouwang backup "$work/none" 2>&1)" "there is no folder $work/none" "a f
 like "$(flock "$work/backups" "$build/shouwang" backup "$work/backups" 2>&1)" "another backup is being written" \
     "one at a time"
 
-# ---- not restored --------------------------------------------------------------------------------
-refused() { # refused PART NAME ARGUMENT…
+# ---- refused restores ----------------------------------------------------------------------------
+refused() { # refused SUBSTRING NAME ARGUMENT…
     part=$1 name=$2
     shift 2
     was=$(cd "$data" && ls -A -i)
@@ -102,7 +103,7 @@ echo 00112233445566778899aabbccddeeff >"$data/shouwang.key"
 chmod 600 "$data/shouwang.key"
 refused "is that of another database; name the backup's own with --key" "nor with another key" "$first"
 
-# ---- restored ------------------------------------------------------------------------------------
+# ---- a successful restore ------------------------------------------------------------------------
 [ "$(id -u)" -ne 0 ] || chown -R 65534:65534 "$data"
 chmod 750 "$data"
 rm -f "$data/shouwang.db.lock"
@@ -128,7 +129,7 @@ ok $? "the service goes on"
 is "$(db 'select count(*) from cases')" 1 "where the backup ended"
 stop_daemon
 
-# Killed between two names, a restore leaves no database, and perhaps the log of the one before.
+# A restore that is killed between two renames leaves no database, and possibly the old one's WAL.
 mv "$data/shouwang.db" "$work/away.db"
 echo "of another" >"$data/shouwang.db-wal"
 said=$(shouwang restore "$work/backups/")

@@ -1,9 +1,10 @@
 #!/bin/bash
-# A machine without battery: the daemon runs in a wrong year and the clock is put right under it. No
-# alert expires, no event is lost, and it says what is the matter.
+# Simulates a machine with a dead clock battery: the daemon starts in the wrong year and the clock
+# is corrected while it runs. No alert may expire, no event may be lost, and the daemon must report
+# the problem.
 . "$(dirname "$0")/lib.sh"
 
-now_at() { date -u -d "$1 days" +%Y-%m-%dT%H:%M:%SZ; } # the time of the machine so many days from now
+now_at() { date -u -d "$1 days" +%Y-%m-%dT%H:%M:%SZ; } # prints the time N days from now
 start_sink
 echo pw >"$work/password"
 chmod 600 "$work/password"
@@ -11,10 +12,10 @@ gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\
 write_config
 small_county
 clock 0
-up=/-/healthy # it is not ready while its clock is wrong
+up=/-/healthy # the daemon is not ready while its clock is wrong
 sent() { [ "$(wc -l <"$work/sink.jsonl")" -ge "$1" ]; }
 day=86400
-hurt() { # hurt ID HOUSEHOLD [MORE]: somebody dies in an accident; red, so nothing is put off
+hurt() { # hurt ID HOUSEHOLD [MORE]: reports a fatal accident, which is red and never deferred
     event "$1" accident.report "household/$2" "{\"person\":\"P${2#H10042}\",\"outcome\":\"death\"}" "${3:-}" |
         shouwang publish - 2>&1
 }
@@ -31,7 +32,7 @@ ok $? "an alert goes out"
 
 gets() { curl -s "http://127.0.0.1:$http_port$1"; }
 
-# ---- ten days later, with the clock at 1970; then it is put right under the running daemon --------
+# ---- ten days later with the clock at 1970, corrected while the daemon runs ----------------------
 stop_daemon
 is "$daemon_status" 0 "it ends well"
 clock "-$(date +%s)"
@@ -54,7 +55,7 @@ ok $? "it is put right: ten days ahead is not believed at once"
 like "$(shouwang status)" "NOTHING IS SENT" "and status says what that means"
 hurt a2 H100422 >/dev/null
 is "$(shouwang cases list --json | jq -s length)" 3 "an event without a time is taken"
-# A message that may leave gets its first attempt in the commit that stores the event.
+# A message that may be sent gets its first attempt in the commit that stores the event.
 is "$(db "select sum(attempts) from message")" "$n" "nothing is sent meanwhile"
 like "$(shouwang clock confirm)" "$(county_date -d "10 days" +%Y-%m-%d)" "somebody looks at the clock"
 wait_for sent $((n + 2))
@@ -62,7 +63,7 @@ ok $? "the alert that waited goes out"
 is "$(db "select count(*) from message where fate = 'expired' and gateway = 'sms'")" 0 "nothing has expired"
 is "$(gets /-/ready)" ready "ready again"
 
-# ---- a start in a wrong year, put right by events --------------------------------------------------
+# ---- a start in the wrong year, resolved by events -----------------------------------------------
 stop_daemon
 clock $((375 * day))
 before=$(db "select max(now) from event")

@@ -1,5 +1,5 @@
 #!/bin/bash
-# What the county does about its departments' data: rejected, feeds show, tap, compare.
+# Tests the commands for monitoring departments' data: rejected, and feeds show, tap and compare.
 . "$(dirname "$0")/lib.sh"
 . "$(dirname "$0")/departments.sh"
 clock $(($(date -d "$(county_date +%F) 10:00 +0800" +%s) - $(date +%s)))
@@ -79,7 +79,7 @@ is "$(show '.refused[0]')" '{"reason":"bad_field","events":452,"open":450}' "wha
 is "$(show '.types[0] | [.rules, .never_sent, .never_read]')" '[1,["km"],["note"]]' "fields that rules wait for in vain, and those that nobody reads"
 like "$(shouwang feeds show 医保局)" "numbered by yibao: 2 are missing" "gaps, for people"
 sqlite3 "$work/data/shouwang.db" "insert into rejected (id, at, door, reason, text, body) values (200000, 0, '', '', '', x'')"
-many worse 600 unheard # as if it were the end of a flood
+many worse 600 unheard # the high id above simulates the end of a flood
 is "$(ids --feed 水利局) $(db "select count(*) from rejected where feed = '医保局'")" "w1 600" "a feed's flood pushes out its own rows, not another's last"
 
 # ---- compare -------------------------------------------------------------------------------------
@@ -110,7 +110,7 @@ cases=$(db 'select count(*) from cases')
     list 住建局 house.listed 9 1 household/H100421 '{"grade":"D"}'
 } | own
 is "$(db 'select count(*) from cases')" "$cases" "lists alert nobody"
-{ # a single row of a later year is not of that list
+{ # a single row of a later year does not belong to that list
     list 医保局 insured.status 400 1 person/P1 '{"status":"suspended"}'
     event later insured.status person/P1 '{"status":"unpaid"}'
 } | own

@@ -1,5 +1,5 @@
 #!/bin/bash
-# The daemon and the tool as a user meets them: load, publish, look, reload, restart.
+# Tests the daemon and the CLI as a user would use them: import, publish, list, reload and restart.
 . "$(dirname "$0")/lib.sh"
 
 write_config
@@ -8,7 +8,7 @@ start_daemon
 ok $? "the daemon becomes ready"
 is "$(curl -s "http://127.0.0.1:$http_port/-/healthy")" healthy "it says it is healthy"
 
-# ---- tables in -----------------------------------------------------------------------------------
+# ---- importing tables ----------------------------------------------------------------------------
 out=$(shouwang import "$work/county" 2>&1)
 ok $? "a registry loads"
 like "$out" "13 stored, 0 known already, 0 refused" "every row is stored"
@@ -23,7 +23,7 @@ like "$out" 'households-more.csv:4: members_n must be a whole number, not "many"
 like "$out" "households-more.csv:5: a quote is opened and not closed" "a broken row by line"
 is "$(status_of .county.households)" 3 "good rows stay"
 
-# ---- events in -----------------------------------------------------------------------------------
+# ---- publishing events ---------------------------------------------------------------------------
 event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' \
     >"$work/events.jsonl"
 event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' \
@@ -59,7 +59,7 @@ is "$? $(xargs <"$work/answered") $(cat "$work/told")" "0 0 2 stored, 0 known al
 is "$(shouwang rejected list --json | wc -l)" 4 "refused inputs are kept"
 like "$(shouwang rejected list)" unknown_type "with their reason"
 
-# ---- looking -------------------------------------------------------------------------------------
+# ---- listing -------------------------------------------------------------------------------------
 case=$(shouwang cases list --json)
 is "$(echo "$case" | jq -r '.level + " " + .state + " " + .name + " " + .owner')" "orange open 张* C1" \
     "the case"
@@ -79,7 +79,7 @@ is "$(tail -1 "$work/metrics")" "# EOF" "metrics end as OpenMetrics wants"
 like "$(cat "$work/metrics")" "# TYPE shouwang_inputs counter" "and name families so"
 curl -s -D "$work/head" "http://127.0.0.1:$http_port/metrics" >"$work/metrics"
 like "$(cat "$work/head")" "text/plain; version=0.0.4" "who does not ask for it gets the older format"
-# There a family has the name of its samples, and types are the four old ones.
+# In the older format, a metric family has the name of its samples and one of the classic types.
 is "$(awk '/^# TYPE/ { type[$3] = $4; next } /^#/ { next }
     { name = $1; sub(/{.*/, "", name); base = name; sub(/_(sum|count)$/, "", base)
       if (!(name in type) && type[base] != "summary") print name }
@@ -107,7 +107,7 @@ like "$out" "conflict" "and is told"
 shouwang case act 100 not_true --by C1 >/dev/null 2>&1
 is $? 1 "not true needs a reason"
 
-# ---- about people nobody knows -------------------------------------------------------------------
+# ---- events about unregistered people ------------------------------------------------------------
 event u1 accident.report person/P9 '{"outcome":"death"}' | shouwang publish -
 ok $? "an event about a person who is not registered is taken"
 is "$(shouwang parked list --json | jq -r '.subject + " " + .waits_for + " " + (.red | tostring)')" \
@@ -153,7 +153,7 @@ ok $? "and is taken"
 wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | jq -r .rules.digest)\" != $before ]"
 ok $? "at once"
 
-# ---- the numbers as a table, as a Chinese office program saves it ----------------------------------
+# ---- parameters as CSV, as saved by a Chinese office program -------------------------------------
 shouwang params csv >"$work/params.csv"
 ok $? "the parameters as a table"
 shouwang params yaml >"$work/params.yaml"
@@ -180,7 +180,7 @@ event b9 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self
     shouwang publish -
 like "$(shouwang cases show 100)" "参数第8版，第3次启用，石桥村 " "a case remembers by which numbers it came about"
 
-# ---- one owner, clean end, quick start -----------------------------------------------------------
+# ---- exclusive ownership, clean shutdown, fast start ---------------------------------------------
 out=$("$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>&1)
 is $? 1 "a second daemon on the same data ends"
 like "$out" "in use by process $daemon_pid" "and says whose it is"
@@ -202,8 +202,7 @@ is "$(status_of .county.households)" 3 "without the snapshot it reads the log"
 like "$(shouwang cases list --json | jq -r .causes[].rule)" med_ytd_poor "with the same result"
 stop_daemon TERM
 
-# ---- configuration -------------------------------------------------------------------------------
-# As in README: named from where one stands. What it names is beside it, wherever others stand.
+# ---- configuration (a relative path, whose own paths are relative to the file) -------------------
 whole=$SHOUWANG_CONFIG
 sed 's,tcp://127[^"]*,ipc://events,' "$whole" >"$work/near.yaml"
 cd "$work"

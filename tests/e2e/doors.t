@@ -1,10 +1,10 @@
 #!/bin/bash
-# Who may hand us events: on a socket in a folder the members of one group, who can read nothing else of
-# ours; on a port anybody who reaches it, which is said.
+# Tests access to the local endpoint. A Unix socket admits the members of one group, which can read
+# none of our other files. A TCP port admits any client, and check config warns about that.
 . "$(dirname "$0")/lib.sh"
 
 group=$(id -Gn | tr ' ' '\n' | tail -1)
-[ "$(id -u)" -ne 0 ] || group=nogroup # we can give it away and take on another user
+[ "$(id -u)" -ne 0 ] || group=nogroup # root can use any group and switch user
 write_config
 small_county
 door=$(mktemp -d) && chmod 755 "$door"
@@ -17,7 +17,7 @@ bill='{"person":"P1","kind":"inpatient","self_paid":60}'
 # ---- a port --------------------------------------------------------------------------------------
 like "$(shouwang check config)" "whoever reaches tcp://127.0.0.1:$router_port can report as any department" \
     "a port lets in anybody, says check config"
-with() { # with KEY ADDRESS: what check config says then
+with() { # with KEY ADDRESS: prints the output of check config for that setting
     sed "s#$1: \[[^]]*#$1: [\"$2\"#" "$SHOUWANG_CONFIG" >"$work/other.yaml"
     shouwang --config "$work/other.yaml" check config
 }
@@ -32,7 +32,7 @@ like "$(cat "$work/daemon.log")" "whoever reaches tcp://127.0.0.1:$router_port" 
 is "$(shouwang status 2>&1 >/dev/null)" "" "not each command"
 stop_daemon
 
-# ---- a group that is not there -------------------------------------------------------------------
+# ---- a group that does not exist -----------------------------------------------------------------
 listen "ipc://$door/events" nobody-knows
 out=$(shouwang check config)
 is $? 1 "a group that is missing is a mistake"
@@ -51,7 +51,7 @@ is "$(stat -c '%a %G' "$door/events")" "660 $group" "the socket is for us and th
 like "$(shouwang import "$work/county" 2>&1)" "13 stored" "import finds it"
 like "$(event b1 medical.bill household/H100421 "$bill" | shouwang publish - 2>&1)" "1 stored" "so does publish"
 
-as() { # as GROUP COMMAND…: an account with nothing but this group
+as() { # as GROUP COMMAND…: runs the command as an account with only this group
     setpriv --reuid 65533 --regid "$1" --clear-groups "${@:2}" 2>&1
 }
 if [ "$(id -u)" -eq 0 ] && command -v setpriv >/dev/null; then

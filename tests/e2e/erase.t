@@ -1,7 +1,8 @@
 #!/bin/bash
-# A household is erased on request: no file of the service has a byte of it, the figures and the record
-# stay whole, the answer to the person can be handed over. Killed at any moment, it is done or has not
-# begun; an older backup that is put back does not bring anybody back.
+# Tests the erasure of a household on request. No file of the service may retain any trace, the
+# statistics and the record stay intact, and there is a confirmation to hand to the person. If the
+# daemon is killed, the erasure is either complete or not started. Restoring an older backup does
+# not bring the household back.
 . "$(dirname "$0")/lib.sh"
 
 start_sink
@@ -21,7 +22,7 @@ bill() { # bill ID HOUSEHOLD PERSON AMOUNT
 closed() { [ "$(db "select count(*) from cases where number = 100 and outcome = 'not_true'")" = 1 ]; }
 settled() { [ "$(db "select count(*) from message where state <> 2")" = 0 ]; }
 token=欧阳雪梅
-traces() { # the files that have any of them; the marks and the lock are searched, too
+traces() { # lists the files that contain a trace, including the marks and the lock file
     grep -rlaE "欧阳雪梅|H100421|P770001|31415|$token" "$work/data" | sort | tr '\n' ' '
 }
 erase() { shouwang person erase "$@" --by 孙主任 --reason 本人书面申请; }
@@ -38,11 +39,11 @@ call_in mo "id=r2&from=13800138001&text=101%203%20x"
 wait_for closed && wait_for settled
 sqlite3 "$work/data/shouwang.db" ".backup $work/older.db"
 stop_daemon
-start_daemon # so that there is a snapshot that knows them
+start_daemon # so that a snapshot contains the household
 like "$(traces)" "shouwang.db" "they are in the database"
 figures=$(shouwang figures --by village --csv)
 
-# A row that no start could load stands for any fault that an erasure might leave behind.
+# An unloadable row simulates any damage that an erasure might leave behind.
 change_db() { sqlite3 "$work/data/shouwang.db" "$1"; }
 change_db "insert into receiver (cadre) values ('nobody')"
 like "$(erase household/H100421 2>&1)" "nothing was erased" "an erasure after which the county cannot be loaded is refused"
@@ -90,7 +91,7 @@ is "$(traces)" "" "and they are erased again"
 like "$(shouwang verify)" "shouwang" "which verify says, too"
 is "$(shouwang figures --by village --csv)" "$figures" "the figures are still the same"
 
-# Killed in the middle: done, or as if never asked for.
+# If the daemon is killed during an erasure, it is either complete or not started.
 for i in 1 2 3 4 5 6 7 8; do
     id=H88800$i
     printf 'id,area,name,kind,members_n,income_12m,house_lived\n%s,610999101201,赵钱孙,none,3,60000,true\n' \
@@ -101,14 +102,14 @@ for i in 1 2 3 4 5 6 7 8; do
     sleep "0.0$((i * 7 % 10))" # varies the moment of the kill
     stop_daemon KILL
     start_daemon
-    wait "$order" # it sends the order again where it was not answered
+    wait "$order" # the CLI resends an unanswered command
     grep -rqa "$id" "$work/data" && break
 done
 is "$i$(grep -rla H88800 "$work/data")" 8 "killed at any moment, it is done in the end"
 shouwang verify >/dev/null
 ok $? "and the record is whole"
 
-# Earlier versions of the program gave pages back as they stood.
+# Earlier versions freed database pages without zeroing them.
 stop_daemon
 sqlite3 "$work/data/shouwang.db" "pragma secure_delete = off; create table junk (a); insert into junk
     select printf('%.3000c欧阳雪梅', 'x') from event; drop table junk; drop table forgotten; pragma user_version = 11" >/dev/null

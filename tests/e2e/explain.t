@@ -1,6 +1,6 @@
 #!/bin/bash
-# A household's page from the running daemon: what holds and by how much, what is missing, when it
-# changes by itself, on another day; and what is said when it cannot be told.
+# Tests `explain` against the running daemon: which rules hold and by how much, missing facts, the
+# next change by time alone, other dates, and the error messages.
 . "$(dirname "$0")/lib.sh"
 
 write_config
@@ -57,7 +57,7 @@ ok $? "what holds comes first"
 is "$(shouwang explain H100421 --rule med_oop_12m --json | jq '.rules | length')" 1 "one rule alone"
 is "$(status_of .store.position)" "$before" "looking leaves nothing in the log"
 
-# ---- one whose income nobody told ----------------------------------------------------------------
+# ---- a household with unknown income -------------------------------------------------------------
 page=$(shouwang explain H100422 --json)
 is "$(echo "$page" | rule med_burden '.truth + " " + .missing[0]')" "unknown 近12个月家庭总收入" \
     "what is missing, by its label"
@@ -82,7 +82,7 @@ page=$(shouwang explain H100421 --at "$(day '+365 days')" --json)
 is "$(echo "$page" | rule med_oop_12m '.truth + " \(.parts[0].left.value)"')" "false 0" "the day after"
 like "$(shouwang explain H100421 --at "$(day '+365 days')")" "by conditions alone" "which is said"
 
-# ---- what cannot be told -------------------------------------------------------------------------
+# ---- errors --------------------------------------------------------------------------------------
 out=$(shouwang explain H999 2>&1)
 is $? 1 "a household that is not there"
 is "$out" "shouwang: there is no household or area H999" "is named"

@@ -1,9 +1,10 @@
 #!/bin/bash
-# Lists as departments send them: a GB18030 table with title and footer rows and one bad row in a
-# hundred goes in row by row, the bad ones are told by line and kept; the same list again counts
-# once, also when the daemon is killed in the middle; an inbox works through files that are complete,
-# and goes on where it was when it is killed; what a list has paid so far this year replaces what the
-# list before said. (H04, H12)
+# Tests the import of departments' lists (H04, H12):
+#   - a GB18030 table with title and footer rows is imported, and its bad rows (one in a hundred)
+#     are reported by line and saved;
+#   - importing a list again counts once, even if the daemon is killed in the middle;
+#   - the inbox takes only complete files, and resumes after a kill;
+#   - a year-to-date list replaces the previous one.
 . "$(dirname "$0")/lib.sh"
 rows=${ROWS:-20000}
 
@@ -19,7 +20,7 @@ ok $? "the daemon runs"
 shouwang import "$work/county"
 ok $? "a registry loads"
 
-month_end() { # month_end ROWS MARK: a list in UTF-8; every hundredth row is bad
+month_end() { # month_end ROWS MARK: prints a list in UTF-8; every hundredth row is bad
     perl -e '
         my ($rows, $mark) = @ARGV;
         my @bad = (["1.1E+17", "2026/3/5", "500"], ["Q3", "3月", "500"], ["Q3", "2026/3/5", "5x"], ["Q7", "2036/3/5", "5"]);
@@ -76,7 +77,7 @@ like "$(cat "$work/import.txt")" "save it as CSV" "with what to do, not which fe
 shouwang import --feed 医保 "$work/医保局4月.csv" 2>"$work/import.txt"
 like "$(cat "$work/import.txt")" "no feed 医保; there are " "an unknown feed is told with those that there are"
 
-# ---- the example of the page for the county's IT -------------------------------------------------
+# ---- the example in rules/feeds/README.md --------------------------------------------------------
 
 block() { awk -v want="$1" '/^```/ { on = on ? 0 : substr($0, 4) == want && !seen[want]++; next } on' "$top/rules/feeds/README.md"; }
 mkdir "$work/page"
@@ -97,7 +98,7 @@ shouwang --config "$work/page.yaml" import "$work/page/医保局3月.csv" "$work
 is "$(sums "$work/import.txt")" "2 stored, 2 known already, 6 refused" "a batch is no row"
 is "$(db "select json_extract(body, '$.subject'), json_extract(body, '$.data.rows') from event where body like '%feed.batch.closed%'")" "feed/医保局|4" "it is told once, when its rows are in"
 
-# A list that repeats rows of the one before, and one of its own twice, is not short.
+# A list that repeats rows of the previous list, or one of its own rows, is not reported as short.
 { sed '6,$d' "$work/page/医保局3月.csv"; sed -n '5{s/BS002/BS009/;p;p}' "$work/page/医保局3月.csv"; } >"$work/page/医保局4月.csv"
 shouwang --config "$work/page.yaml" import "$work/page/医保局4月.csv" 2>"$work/import.txt"
 is "$(sums "$work/import.txt")" "1 stored, 3 known already, 0 refused" "a list with rows of the one before"
@@ -108,10 +109,10 @@ shouwang check rules "$work/page/rules" >"$work/check.txt"
 is $? 1 "a mistake in a feed's file is found with the rules'"
 like "$(cat "$work/check.txt")" "feeds/医保局.yaml:11:3: error: medical.bill has no field self_payed; did you mean self_paid?" "with its place"
 
-# ---- lists that replace: so far this year, month by month ----------------------------------------
+# ---- replacing lists: monthly year-to-date totals ------------------------------------------------
 
 last=$(($(county_date +%Y) - 1))
-year_list() { # year_list DAY ROW…: what each has paid by then
+year_list() { # year_list DAY ROW…: writes the totals paid up to that day
     printf '证件号码,截止日期,年初至今自付\n' >"$work/page/累计$1.csv"
     for row in "${@:2}"; do echo "${row%,*},$last-$1,${row#*,}" >>"$work/page/累计$1.csv"; done
     shouwang --config "$work/page.yaml" import --feed 累计 "$work/page/累计$1.csv" 2>"$work/import.txt"
@@ -209,7 +210,7 @@ like "$(cat "$work/second.txt")" "another process" "and told why"
 
 month_end "$rows" E >"$work/inbox/.医保局e.csv"
 before=$(db 'select max(seq) from event')
-has_begun() { # the watcher runs only in short steps, so that it cannot finish while we look
+has_begun() { # runs the watcher in short bursts, so that it cannot finish unobserved
     kill -CONT $watcher
     sleep 0.01
     kill -STOP $watcher
@@ -225,9 +226,9 @@ wait_for test -e "$work/inbox/done/医保局e.csv"
 ok $? "and is worked through again"
 is "$(db "select count(*) from event where seq > $before and body like '%table/医保局%'")" $((rows - bad)) "each row counts once"
 
-# A list that grows while it is watched is taken when it has stopped growing.
+# A file that is still growing is imported only once it has stopped.
 month_end 400 F >"$work/f.csv"
-# It grows byte by byte until a complete list that came after it has been taken.
+# The file grows byte by byte until a later, complete file has been imported.
 month_end 10 G >"$work/g.csv"
 perl -e 'my ($work, $inbox) = @ARGV;
     my $rest = do { local $/; <STDIN> };
@@ -244,14 +245,14 @@ month_end 400 F >"$work/inbox/医保局f.csv"
 wait_for test -e "$work/inbox/done/医保局f.csv.2"
 ok $? "the same name again overwrites nothing"
 like "$(cat "$work/inbox/done/医保局f.csv.2.report.txt")" "400 rows: 0 stored, 396 known already, 4 refused" "and counts nothing twice"
-# What cannot be read holds up nobody.
+# An unreadable file does not block the others.
 truncate -s 1025M "$work/inbox/cadres-big.csv"
 printf 'id,name,phone\nC76,李干部,13800138076\n' >"$work/inbox/cadres-small.csv"
 wait_for test -e "$work/inbox/done/cadres-small.csv"
 ok $? "a file behind one that is too large is worked through"
 like "$(cat "$work/inbox/failed/cadres-big.csv.report.txt" 2>&1)" "larger than 1 GiB" "which goes to failed/ with the reason"
 rm -f "$work/inbox/failed/cadres-big.csv"
-# The registry's tables, too, in the order in which one needs the other, whatever their names.
+# Register tables are imported in dependency order, regardless of their names.
 {
     echo "id,household,area,cadre,team,from,until"
     echo "A77,H77,,C77,,2026-01-01,"

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Numbered events: a spool outlives its publisher and the daemon's absence; what PUB/SUB loses is seen, and filled
-# or reported.
+# Tests sequence-numbered events. A spool survives its publisher and the daemon's downtime. Events
+# lost over PUB/SUB are detected, and either refetched or reported.
 . "$(dirname "$0")/lib.sh"
 . "$top/tests/e2e/keys.sh"
 
@@ -57,7 +57,7 @@ rogue lossy "ipc://$work/pub" "ipc://$work/lossy"
 wait_for subscribed 1
 was=$(metric 'feed_skipped_total{feed="医保局"}')
 are_seen() { metric_is 'feed_skipped_total{feed="医保局"}' -ge $((was + 25)); }
-for round in $(seq 20); do # on a busy machine all may go by the router before anybody has subscribed
+for round in $(seq 20); do # on a busy machine, all may go via the router before the subscription
     bills "e$round" 5000 | send yibao --spool "$spool" --pub "ipc://$work/pub" - | sed 's/^/# /'
     are_seen && break
 done
@@ -66,7 +66,7 @@ are_seen
 ok $? "the gaps were seen"
 is "$(gaps)" "0 0" "and filled"
 
-# ---- a publisher that fills nothing --------------------------------------------------------------
+# ---- a publisher that does not fill gaps ---------------------------------------------------------
 bills f 1001 | awk 'NR % 100 { sub(/}$/, ",\"sequence\":\"" sprintf("%020d", NR) "\"}"); print }' >"$work/bus.jsonl"
 event x visit.done household/G1 {} | sed s,e2e,/yibao, >>"$work/bus.jsonl"
 rogue say "ipc://$work/bus" <"$work/bus.jsonl"

@@ -1,6 +1,6 @@
 #!/bin/bash
-# gateway-test.t - a message for trial goes through the real profile, without a daemon and without a case,
-# and what the gateway said is told with what it means.
+# gateway-test.t - `gateways test` sends a trial message through the real profile, without a daemon
+# or a case, and prints the gateway's response with its meaning.
 . "$(dirname "$0")/lib.sh"
 
 start_sink

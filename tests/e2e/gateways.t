@@ -1,6 +1,6 @@
 #!/bin/bash
-# Slow, dead, failing and hanging gateways delay neither scoring nor each other; once they recover,
-# everything pending arrives, each message with one and the same id.
+# Slow, dead, failing and hanging gateways delay neither scoring nor each other. Once they recover,
+# every pending message arrives under its original id.
 . "$(dirname "$0")/lib.sh"
 
 start_sink
@@ -22,7 +22,7 @@ write_config
 sed -i 's/delays_s: \[[^]]*\]/delays_s: [0, 1]/; s/timeout_s: [0-9]*/timeout_s: 5/' "$work/rules/gateways/standard-webhooks.yaml"
 for name in slow error hang busy; do sink_mode $name $name; done
 
-# Six villages, each with a team whose group hangs on another gateway.
+# Six villages, each with a team whose group chat uses a different gateway.
 mkdir -p "$work/county"
 {
     echo "code,name,parent"
@@ -65,7 +65,7 @@ ok $? "the good gateway has its 30 messages while the others are ill"
 becomes 30 "and has taken them" status_of '.gateways[] | select(.name=="good") | .accepted'
 [ "$(status_of '.gateways[] | select(.name=="dead") | .waiting + .in_flight')" -eq 30 ]
 ok $? "the dead one's wait"
-is_down() { # is_down NAME 0|1: what a metric says
+is_down() { # is_down NAME 0|1: checks the metric of that gateway
     curl -fs "http://127.0.0.1:$http_port/metrics" | grep -q -x "shouwang_gateway_down{gateway=\"$1\"} $2"
 }
 wait_for is_down dead 1 && is_down good 0
@@ -74,7 +74,7 @@ like "$(shouwang status | grep '^dead ')" "TAKES NO MESSAGES since $(county_date
 like "$(shouwang status | grep '^dead ')" "connect" "and why"
 like "$(shouwang status | grep '^good ')" "works" "the others work"
 
-# They recover: the dead one begins to listen, the others come to their senses.
+# The gateways recover: the dead one starts listening and the others answer normally.
 for name in slow error hang busy; do sink_mode $name ok; done
 "$build/tests/e2e/sink" "$work/dead.jsonl" "$dead_port" >/dev/null 2>>"$work/sink.log" &
 pids="$pids $!"

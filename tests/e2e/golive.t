@@ -1,6 +1,6 @@
 #!/bin/bash
-# The first morning of a county whose year was told before: whoever looks after open cases is introduced
-# to them, a few a day, before anybody is reminded of one.
+# Tests the first morning after a year's backfill. Each cadre is introduced to their open cases, a
+# few per day, before getting any reminder.
 . "$(dirname "$0")/lib.sh"
 
 big_county 6000

@@ -1,11 +1,11 @@
 #!/bin/bash
-# Hail over a whole county in daytime, by the rules as shipped: everybody who is to know is told, and
-# the service answers all the while. HOUSEHOLDS=100000 is a large county, with 1 GiB of address space.
+# Simulates daytime hail over a whole county. Every case must be notified, and the service must stay
+# responsive. HOUSEHOLDS=100000 tests a large county within 1 GiB of address space.
 . "$(dirname "$0")/lib.sh"
 households=${HOUSEHOLDS:-5000}
 
 big_county "$households"
-[ "$households" -lt 50000 ] || ulimit -Sv 1048576 # not in every run: sanitizers need far more
+[ "$households" -lt 50000 ] || ulimit -Sv 1048576 # large runs only; sanitizers need far more
 start_daemon
 ulimit -Sv unlimited
 shouwang import "$work/county"

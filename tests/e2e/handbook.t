@@ -1,21 +1,21 @@
 #!/bin/bash
-# handbook.t [--renew] - the handbook rules/README.md does what it says: its commands are run in its
-# order, its files are written as it tells, and what it shows is what comes. --renew writes what came
-# into it.
+# handbook.t [--renew] - checks the handbook rules/README.md. Its commands are run and its files are
+# written in order, and the output must match what it shows. --renew writes the actual output into
+# the handbook.
 #
-# A ```console block holds commands behind "$ " and what they print; a line "…" stands for any lines,
-# and how many rules and tests there are may differ. A ```yaml block that begins with "# 新文件 PATH"
-# or "# 追加到 PATH" is that file, or its new end.
+# A ```console block holds commands after "$ " and their output. A line "…" matches any lines, and
+# the numbers of rules and tests may differ. A ```yaml block that begins with "# 新文件 PATH" or "#
+# 追加到 PATH" creates that file or appends to it.
 . "$(dirname "$0")/lib.sh"
 
-# ---- the county that the handbook looks at --------------------------------------------------------
+# ---- the handbook's example county ---------------------------------------------------------------
 
 at() { clock $(($(date -d "2026-11-$1 +0800" +%s) - $(date +%s))); }
 bill() { # bill HOUSEHOLD YUAN
     event "b$1" medical.bill "household/H10042$1" '{"person":"P'"$1"'","kind":"inpatient","self_paid":'"$2}"
 }
 says() { call_in mo "id=r$1&from=$1&text=$(jq -rn --arg t "$2" '$t | @uri')"; }
-are_sent() { # are_sent KIND N: so many texts, and the gateway has all there are
+are_sent() { # are_sent KIND N: N texts exist, and the gateway has received them all
     shouwang queue show --json |
         jq -se --arg kind "$1" --argjson n "$2" \
             'all(.fate == "accepted") and (map(select(.kind == $kind)) | length >= $n)'
@@ -69,7 +69,7 @@ says 13800138002 3
 wait_for are_asking 0
 wait_for are_sent receipt 2
 
-# ---- its commands ---------------------------------------------------------------------------------
+# ---- the handbook's commands ---------------------------------------------------------------------
 
 mkdir "$work/bin"
 printf '#!/bin/sh\nexport CLOCK_OFF=%s LD_PRELOAD=%s ASAN_OPTIONS=verify_asan_link_order=0\nexec %s "$@"\n' \
@@ -89,14 +89,14 @@ perl -e '
     close $in;
     my (@out, $n);
 
-    sub run { # what a command prints
+    sub run { # returns the output of a command
         open my $p, "-|:utf8", "bash", "-c", "$_[0] 2>&1" or die;
         my $text = join "", <$p>;
         close $p;
-        $text =~ s/\r//g; # tables end their lines as spreadsheets do
+        $text =~ s/\r//g; # CSV output uses CRLF
         return $text;
     }
-    sub plain { # without how many rules and tests there are, and what differs from run to run
+    sub plain { # masks the counts of rules and tests, and values that vary between runs
         my ($text) = @_;
         $text =~ s/\b\d\d:\d\d:\d\d\b/N/g;
         $text =~ s/(规则集 |已生效（)[0-9a-f]{12}/$1N/g;
@@ -109,7 +109,7 @@ perl -e '
         my $pattern = join "", map { $_ eq "…\n" ? "(?:.*\n)*?" : quotemeta } plain($want) =~ /.*\n/g;
         return plain($got) =~ /\A$pattern\z/;
     }
-    sub compare { # one command and what the handbook says it prints
+    sub compare { # compares the output of one command with the handbook
         my ($command, $want) = @_;
         my $got = run($command);
         my $good = fits($want, $got);
@@ -117,7 +117,7 @@ perl -e '
         print $good || $renew ? "ok" : "not ok", " $n - \$ $command\n";
         print map({ "#   got: $_" } $got =~ /.*\n?/g), "\n", map({ "#  want: $_" } $want =~ /.*\n/g)
             if !$good && !$renew;
-        if (!$good && $want =~ /^…\n\z/m) { # renewed, it is as long as it was
+        if (!$good && $want =~ /^…\n\z/m) { # when renewing, keep the same number of lines
             my @got = $got =~ /.*\n/g;
             my $shown = () = $want =~ /\n/g;
             $got = join "", @got[0 .. $shown - 2], "…\n" if @got >= $shown;
@@ -125,7 +125,7 @@ perl -e '
         push @out, "\$ $command\n", $good ? $want : $got;
     }
 
-    sub names { # what `pattern` finds in the pack
+    sub names { # returns the matches of `pattern` in the rule files
         my ($pattern, @files) = @_;
         my %found;
         for my $file (@files) {
@@ -134,7 +134,7 @@ perl -e '
         }
         return %found;
     }
-    sub catalogue { # the table names every rule, and only rules and parameters that there are
+    sub catalogue { # the table must list every rule, and only existing rules and parameters
         my ($table) = $_[0] =~ /^## 十、(.*?)^## /ms;
         my %named = map { $_ => 1 } $table =~ /`([a-z][a-z0-9_]*)`/g;
         my %rule = names(qr/^  - rule: ([a-z0-9_]+)/, grep { !/local/ } glob "rules/*.yaml");

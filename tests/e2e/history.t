@@ -1,6 +1,6 @@
 #!/bin/bash
-# A county's past is told before it goes live: nobody is messaged, what is still so afterwards is an
-# open case, live inputs wait, and a past that comes too late is refused.
+# Tests backfill before a county goes live. No messages are sent, risks that still hold become open
+# cases, live inputs wait, and a backfill that comes too late is refused.
 . "$(dirname "$0")/lib.sh"
 
 start_sink

@@ -1,5 +1,6 @@
 #!/bin/bash
-# The HTTP door with curl: three modes, who may, what is answered when, and CAP alerts.
+# Tests the HTTP endpoint with curl: the three CloudEvents modes, authorisation, the timing of
+# responses, and CAP alerts.
 . "$(dirname "$0")/lib.sh"
 . "$(dirname "$0")/departments.sh"
 open_to_departments 8 || exit 1
@@ -28,7 +29,7 @@ is "$(yes {} | head -1001 | batch | post yibao) $(echo 欧阳雪梅,1 | post yib
 is "$(db "select count(*) from rejected where instr(body, '欧阳雪梅')")" 0 "what cannot be read is not kept with its names"
 is "$(seq 1000 | sed "s,.*,$(bill 'm&' | sed 's/,/\\,/g')," | batch | post yibao) $(counts)" "202 [1000,0,0]" "a thousand at once"
 
-# ---- who may -------------------------------------------------------------------------------------
+# ---- authorisation -------------------------------------------------------------------------------
 refused() { # refused TOKEN REASON EVENT
     is "$(echo "$3" | post "$1") $(answer '.errors[0].reason') $(status_of ".. | .rejected_by_reason?.$2 // empty") $(grep -c "reason=$2" "$work/daemon.log")" \
         "403 $2 1 1" "$2 is refused, counted and in the log"
@@ -46,7 +47,7 @@ is "$(logged '"x_"') $(db "select count(*) from rejected where instr(body, 'x4')
 is "$(bill c1 | post '' json "${proxied[@]}")" 202 "the proxy is believed"
 like "$(bill x5 | post bank) $(answer .detail)" "503 the county has to give 银行 a source" "the county's mistake loses nothing"
 
-# ---- a store that does not write -----------------------------------------------------------------
+# ---- a blocked store -----------------------------------------------------------------------------
 mkfifo "$work/sql"
 sqlite3 "$work/data/shouwang.db" <"$work/sql" >/dev/null &
 exec 7>"$work/sql"
@@ -56,7 +57,7 @@ senders=""
 send() { post "$1" json -w '%{http_code}/%header{retry-after}\n' >>"$work/statuses" <<<"$2" 7>&- & senders="$senders $!"; }
 for id in w1 w2 w3; do send yibao "$(bill $id)$(printf %9000s)"; done
 wait_for test -s "$work/statuses"
-send yibao "$(bill w5)" # a small one has room beside its feed's large ones
+send yibao "$(bill w5)" # a small request still fits beside large ones
 send daxi "$(event w4 visit.done household/H100421 {} | from daxi)"
 is "$(cat "$work/statuses")" 429/1 "nothing is acknowledged before the commit, and what finds no room is told when to come again"
 exec 7>&-
@@ -118,7 +119,7 @@ is "$(alert 10 Cancel 08 | cap yibao) $(to_review)" "403 0 2:unmatched" "a depar
 like "$(cap <<<"${first/<alert/<!DOCTYPE a [<!ENTITY x SYSTEM 'file:///etc/passwd'>]><alert}")" "400 XML, line 1: a DOCTYPE" "no entities"
 like "$(shouwang rejected list --feed 气象局 --limit 1 --json)" "<msgType>Alert" "a refused alert is kept"
 
-# ---- from when on to send again ------------------------------------------------------------------
+# ---- where to resume sending ---------------------------------------------------------------------
 last() { curl -s -H 'Authorization: Bearer yibao' "$url/last?source=$1" | jq -rc "$2"; }
 for n in 1 3; do bill s$n outpatient ",\"sequence\":\"$n\""; done | batch | post yibao >/dev/null
 is "$(last yibao '[.restored, .missing]') $(last qixiang .status)" '[null,"2,4-"] 403' "a feed learns what is missing of its own"

@@ -1,6 +1,6 @@
 #!/bin/bash
-# People whose number, name or birth does not fit: the county's list, its word, and what becomes of
-# the events that waited; and no name of them is kept anywhere.
+# Tests people whose identity number, name or birth date does not match the register: the mismatch
+# list, the county's decisions, and the pending events. Their names must not be stored anywhere.
 . "$(dirname "$0")/lib.sh"
 
 write_config
@@ -77,7 +77,7 @@ shouwang parked drop $(shouwang parked list --json | jq -r .handle) --reason 测
 is "$(status_of .county.parked)" 0 "it can be dropped like the others"
 is "$(control -o /dev/null -w '%{http_code}' "http://localhost/api/v1/mismatches?person=P77")" 404 "nobody"
 
-# ---- no name is kept -------------------------------------------------------------------------------
+# ---- no name is stored ---------------------------------------------------------------------------
 printf '张三丰\n欧阳修远\n欧阳·修远\n章三丰\n孙七妹\n' >"$work/names.txt"
 none_in() { cat "$@" | LC_ALL=C grep -a -o -F -f "$work/names.txt" | sort -u | wc -l; }
 state=$(status_of .county)

@@ -1,6 +1,7 @@
 #!/bin/bash
-# Households' ids of 11 digits in a county whose code begins with 13, as all of Hebei's do: they look like
-# phones, and stay ids where ids stand. Phones do not stay anywhere, nor do such numbers elsewhere.
+# In Hebei, county codes begin with 13, so 11-digit household ids look like phone numbers. They must
+# be preserved in id fields, while real phone numbers, and such numbers in other fields, are
+# pseudonymised.
 . "$(dirname "$0")/lib.sh"
 
 write_config

@@ -1,12 +1,12 @@
 #!/bin/sh
-# install.t - an empty machine is told what building takes; make install keeps what a county tuned; the
-# package has what a county needs and no more.
+# install.t - checks that a bare machine gets a list of the missing build packages, that make
+# install preserves the county's edits, and that the package has exactly the files a county needs.
 . "$(dirname "$0")/lib.sh"
 
 root=$work/root
 etc=$root/etc/shouwang
 
-# A tree of which defaults can change: what installing reads, beside programs already built.
+# A copy of the files that the installer reads, so that the test can change the defaults.
 mkdir -p "$work/tree/daemon"
 cp -r "$top/systemd" "$top/rules" "$top/README.md" "$top/LICENSE" "$work/tree"
 cp -r "$top/daemon/intake" "$top/daemon/web" "$work/tree/daemon"
@@ -14,7 +14,7 @@ install_tree() { DESTDIR=$root "$work/tree/systemd/package/install" "$build" 2>&
 
 # ---- an empty machine ----------------------------------------------------------------------------
 
-for tool in dpkg-query rpm dnf apt-get; do # it has them, and they know of nothing
+for tool in dpkg-query rpm dnf apt-get; do # stubs that report every package as missing
     mkdir -p "$work/$tool"
     printf '#!/bin/sh\nexit 1\n' >"$work/$tool/$tool"
     chmod +x "$work/$tool/$tool"
@@ -61,9 +61,9 @@ is "$(cat "$etc/rules/new.yaml" "$etc/rules/local.yaml")" "# new
 is "$(cd "$etc/rules" && ls village.yaml lines.yaml gateways/kannel.vectors.yaml 2>/dev/null)" \
     "lines.yaml" "removed files stay away; defaults that are no more go unless they were tuned"
 
-# ---- documents, another prefix, and away again ---------------------------------------------------
+# ---- documents, another prefix, and uninstalling -------------------------------------------------
 
-documents() { # documents ROOT: those that units name and that are not there
+documents() { # documents ROOT: prints the missing documents that units refer to
     sed -n 's,^Documentation=,,p' "$1"/usr/*/systemd/system/* "$1"/usr/local/*/systemd/system/* \
         2>/dev/null | tr ' ' '\n' | sed -n 's,^file://,,p' | while read -r file; do
         [ -f "$1$file" ] || echo "$file"

@@ -1,9 +1,8 @@
 #!/bin/sh
-# installed.t - the tool as people meet it on a machine: under any prefix, in their language.
+# installed.t - tests the installed CLI under any prefix and in the user's language.
 . "$(dirname "$0")/lib.sh"
 
-# ---- texts ---------------------------------------------------------------------------------------
-# Every Debian has a program /usr/bin/locale.
+# ---- translations (every Debian has a program called /usr/bin/locale) ----------------------------
 mkdir -p "$work/usr/bin" "$work/usr/share"
 cp "$build/shouwang" "$build/shouwangd" "$work/usr/bin"
 cp -r "$build/locale" "$work/usr/share/locale"
@@ -31,7 +30,7 @@ done
 mv "$work/usr" "$work/opt"
 like "$(LANGUAGE=zh_CN "$work/opt/bin/shouwang" --help | head -1)" "用法：" "moved to another prefix, too"
 
-# ---- verbs ---------------------------------------------------------------------------------------
+# ---- commands ------------------------------------------------------------------------------------
 version=$(shouwang version)
 for asked in --version -V; do
     is "$(shouwang $asked)" "$version" "shouwang $asked"
@@ -73,9 +72,8 @@ silences|silences; there is silence list, silence add, silence end
 sing|sing
 END
 
-# ---- the journal ---------------------------------------------------------------------------------
-# Our own file as stderr, named as systemd names the journal's.
-as_service() { # as_service COMMAND…: its lines without priority <3> or <4>
+# ---- the journal (a file as stderr, announced in JOURNAL_STREAM) ---------------------------------
+as_service() { # as_service COMMAND…: prints the log lines that lack priority <3> or <4>
     : >"$work/journal"
     JOURNAL_STREAM=$(stat -c %d:%i "$work/journal") "$@" 2>>"$work/journal" >/dev/null
     grep -v '^<[34]>' "$work/journal"

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Refunds are kept for a year. After it they leave the log of a running service, which goes on
-# meanwhile: its memory and its snapshot forget them, too, and nothing else has changed.
+# Tests retention. Refunds are retained for a year and then purged from the log of the running
+# service, and from its memory and its snapshot. Nothing else may change.
 . "$(dirname "$0")/lib.sh"
 
 write_config
@@ -30,7 +30,7 @@ like "$(refund old-1 1.5)" "1 stored, 0 known already" "an id of theirs is a new
 like "$(refund old-1 1.5)" "1 known already" "once"
 like "$(refund new-1 27182.81)" "1 known already" "what came meanwhile is known"
 is_nowhere() { ! grep -qa 31415 "$work"/data/shouwang.*; }
-wait_for is_nowhere # the snapshot is written anew beside everything else
+wait_for is_nowhere # the snapshot is rewritten in the background
 ok $? "no file has them"
 is "$(status_of '.county | .households, .persons' | tr '\n' ' ')" "2 2 " "everybody is still registered"
 shouwang verify >/dev/null

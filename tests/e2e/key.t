@@ -1,7 +1,7 @@
 #!/bin/bash
-# The key behind the tokens lives in a file of its own: made at the first start, nowhere in the database;
-# taken out of a database that still has it, whenever the process dies meanwhile; and no other key, and
-# none, is ever accepted in its place.
+# Tests the pseudonym key. It is created at the first start in its own file and never stored in the
+# database. A key in an older database is moved out, even if the process dies meanwhile. A different
+# or missing key is always refused.
 . "$(dirname "$0")/lib.sh"
 
 write_config
@@ -19,7 +19,7 @@ is "$(shouwang cases list --json | jq -r .household)" H100421 "somebody is found
 is "$(stat -c '%a %s' "$key")" "600 33" "the first start makes the key's file, for nobody else to read"
 meta() { db "select group_concat(name, ' ') from (select name from meta where name <> 'record_before' order by name)"; }
 is "$(meta)" "id key_print" "the database has only its print"
-places() { # files that hold the key, as bytes or as text
+places() { # lists the files that hold the key, as bytes or as text
     perl -e 'my $hex = shift; my $raw = pack "H*", $hex;
         for (@ARGV) { open my $f, "<:raw", $_ or next; local $/; my $t = <$f> // "";
             print "$_ " if index($t, $raw) >= 0 || index($t, $hex) >= 0 }' "$(cat "$key")" "$@"
@@ -38,12 +38,12 @@ before=$(status_of '.county | del(.judged)')
 stop_daemon
 is "$(places "$work"/data/shouwang*)" "$key " "nor is it in the snapshot"
 
-fails() { # fails PART NAME: the daemon does not start and says why
+fails() { # fails SUBSTRING NAME: checks that the daemon refuses to start and says why
     timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>"$work/fails.log"
     is $? 1 "$2"
     like "$(cat "$work/fails.log")" "$1" "which is told"
 }
-again() { # again NAME: it starts and knows what it knew
+again() { # again NAME: checks that the daemon starts with its previous state
     rm -f "$work"/data/*.snapshot
     start_daemon
     is "$(status_of '.county | del(.judged)')" "$before" "$1"
@@ -66,7 +66,7 @@ fails "everybody may read" "nor with one that everybody may read"
 mv "$work/kept" "$key"
 again "with its own it goes on"
 
-# ---- a database of a version before --------------------------------------------------------------
+# ---- a database of an earlier version ------------------------------------------------------------
 put_key() { sqlite3 "$base" "insert into meta values ('key', x'$1')"; }
 columns() { sqlite3 "$base" "select name from pragma_table_info('cases') where cid >= 15"; } # since version 8
 put_key "$kept" && sqlite3 "$base" "delete from meta where name = 'key_print'; alter table part drop column n_outage;
@@ -89,7 +89,7 @@ is "$(cat "$key") $(meta)" "00112233445566778899aabbccddeeff id key key_print" "
 rm "$key"
 again "out of the way, ours takes its place"
 
-# ---- elsewhere -----------------------------------------------------------------------------------
+# ---- a key in another location -------------------------------------------------------------------
 mkdir "$work/credentials" "$work/etc"
 mv "$key" "$work/etc/county.key"
 echo "key_file: etc/county.key" >>"$SHOUWANG_CONFIG"

@@ -1,6 +1,6 @@
 #!/bin/bash
-# What people look up: words that choose rows are checked, times are the county's, and what is
-# mistyped is told with what was meant.
+# Tests the list commands: filter values are validated, times are shown in the county's zone, and
+# typos get a suggestion.
 . "$(dirname "$0")/lib.sh"
 
 write_config
@@ -13,7 +13,7 @@ case_there() { [ -n "$(shouwang cases list --json)" ]; }
 wait_for case_there
 ok $? "a case"
 shouwang case act 100 needs_help --by C2 >/dev/null 2>&1
-{ # somebody to be visited
+{ # creates a visit task
     event r1 registry.household household/H100422 '{"kind":"out"}'
     event r2 feed.heartbeat feed/乡镇 '{}'
 } | shouwang publish -
@@ -22,15 +22,15 @@ wait_for task_there
 ok $? "a task"
 stop_daemon
 
-# ---- persons by id and name: without the daemon --------------------------------------------------
+# ---- persons by id and name, without the daemon --------------------------------------------------
 out=$(shouwang cases show 100)
 like "$out" "owner C1 王干部; opened" "whose the case is"
 like "$out" "C2 赵队长" "who acted"
 like "$(shouwang case proof 100)" "（C2 赵队长）" "and on the paper"
 like "$(shouwang case proof 100)" "，责任人 C1 王干部" "whose it was then"
 
-# ---- words that choose rows: without the daemon --------------------------------------------------
-refused() { # refused NAME WANT WORD…: exit code 1, and the words there are
+# ---- filters, without the daemon -----------------------------------------------------------------
+refused() { # refused NAME WANT WORD…: expects exit code 1 and a list of the valid values
     name=$1 want=$2
     shift 2
     out=$(shouwang "$@" 2>&1)
@@ -63,7 +63,7 @@ shouwang cases list --state foo >/dev/null 2>&1
 is $? 0 "without rules nobody knows better"
 mv "$work/away" "$work/rules"
 
-# ---- households, in the columns that the county likes -----------------------------------------------
+# ---- households, with the county's chosen columns ------------------------------------------------
 like "$(shouwang households list)" "H100421" "households"
 is "$(shouwang households list --json | jq -r 'select(.household == "H100421") | .town + .village + .level')" \
     "大溪镇石桥村橙色" "where they live and where they stand"
@@ -75,7 +75,7 @@ like "$(shouwang households list --csv 2>&1)" "roll.csv: nothing is called how_m
 printf '户\n{{household}},{{town}}\n' >"$work/rules/roll.csv"
 like "$(shouwang households list 2>&1)" "roll.csv: one line of titles, and one" "one title for two"
 
-# ---- what is to be done, for a village and by village --------------------------------------------
+# ---- tasks, for one village and grouped by village -----------------------------------------------
 is "$(shouwang tasks list --area 610999101201 --rule 已脱贫户该走访了 --csv | cut -d, -f2- | tr -d '\r')" \
     "TOWN,VILLAGE,NAME,HOUSEHOLD,OWNER,RULE,TEXT
 大溪镇,石桥村,李*,H100422,王干部,visit_former,已脱贫户满365天没有人走访或打电话" "whom to visit in a village"
@@ -99,14 +99,14 @@ like "$(TZ=America/New_York shouwang cases list)" "$(TZ=America/New_York date -d
     "the machine's without rules"
 mv "$work/away" "$work/rules"
 
-# ---- the table of a case's life ------------------------------------------------------------------
+# ---- the workflow table --------------------------------------------------------------------------
 sed -i 's/{label: 属实待帮扶, role: cadre, deadline: {days: 10, levels/{label: 属实待帮扶, role: cadre, deadline: {work_hours: 6, levels/' \
     "$work/rules/cases.yaml"
 out=$(shouwang case states)
 like "$out" "visited 属实待帮扶（帮扶责任人，黄色6个工作小时、橙色6个工作小时、红色2个工作日）" "roles and times in words"
 like "$out" "clearance 拟解除（提出人以外的人，" "who it is not, too"
 
-# ---- verbs ---------------------------------------------------------------------------------------
+# ---- unknown commands ----------------------------------------------------------------------------
 out=$(shouwang verfy x 2>&1)
 is $? 2 "no verb"
 is "$out" "shouwang: there is no verb verfy; did you mean verify? (see shouwang help)" "what was meant"
@@ -116,7 +116,7 @@ is "$(shouwang parked 2>&1)" "shouwang: there is no verb parked; there is parked
     "half a verb"
 is "$(shouwang frobnicate 2>&1)" "shouwang: there is no verb frobnicate (see shouwang help)" "and nothing like it"
 
-# ---- a proof that was cut off --------------------------------------------------------------------
+# ---- a truncated proof ---------------------------------------------------------------------------
 shouwang case proof 100 >"$work/proof.txt"
 for part in 90 50 3; do # percent
     head -c $(($(stat -c %s "$work/proof.txt") * part / 100)) "$work/proof.txt" >"$work/cut.txt"

@@ -1,3 +1,3 @@
 #!/bin/bash
-# A hundredth of what `make bench-load` loads: a county's registry and a month-end list with bad rows.
+# Runs `make bench-load` at a hundredth of its size: a register and a month-end list with bad rows.
 exec "$(dirname "$0")/../bench/load" 1060 2156 77 2000

@@ -1,6 +1,7 @@
 #!/bin/bash
-# The database taken from under a running daemon: nothing more is acknowledged, the daemon ends and says
-# what happened, no start begins an empty county in its place, and a backup put there goes on.
+# Removes or replaces the database under a running daemon. The daemon must acknowledge nothing more
+# and exit with an explanation. A restart must not create an empty county, and a backup put in place
+# must work.
 . "$(dirname "$0")/lib.sh"
 
 write_config
@@ -8,11 +9,11 @@ small_county
 data=$work/data
 start_daemon
 shouwang import "$work/county"
-tell() { # tell ID [SECONDS]: what the publisher was told
+tell() { # publish_event ID [SECONDS]: publishes an event and prints the answer
     event "$1" accident.report household/H100421 '{"person":"P1","outcome":"injury"}' >"$work/event"
     shouwang publish --wait "${2:-$patience}" "$work/event" 2>&1
 }
-ends() { # ends NAME: the daemon has ended by itself, and not well
+ends() { # ends NAME: checks that the daemon exits by itself with an error
     wait "$daemon_pid"
     is $? 1 "$1"
 }
@@ -27,7 +28,7 @@ out=$(tell e3 1) # no answer will come
 case $out in *"1 stored"*) ok 1 "the next one is not: $out" ;; *) ok 0 "the next one is not" ;; esac
 ends "the daemon stops"
 like "$(cat "$work/daemon.log")" "was removed or renamed while in use" "and says why"
-for _ in 1 2; do # a service is started again and again
+for _ in 1 2; do # systemd restarts a failed service repeatedly
     timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>"$work/again.log"
     is $? 1 "it does not start with an empty county"
     like "$(cat "$work/again.log")" "shouwang.db is missing, and its key" "and does not blame the key"
@@ -38,7 +39,7 @@ ok $? "put back, it goes on"
 kept=$(db "select count(*) from event where body like '%accident%'")
 ok $([ "$kept" -ge 2 ]; echo $?) "with all that was acknowledged: $kept"
 
-# ---- exchanged -----------------------------------------------------------------------------------
+# ---- replaced ------------------------------------------------------------------------------------
 cp "$work/backup.db" "$data/shouwang.db"
 ends "a backup copied over it, with no event to come: the daemon stops"
 like "$(cat "$work/daemon.log")" "another file was put in its place" "and says why"

@@ -1,7 +1,7 @@
 #!/bin/bash
-# A month's bills come in one night while a storm of alerts waits for the county's word and no gateway
-# answers: nothing is lost, and the service answers all the while. Then the storm is released.
-# HOUSEHOLDS=80000 BILLS=400000 is a large county.
+# A month's bills arrive in one night while a storm of alerts is held and no gateway answers.
+# Nothing may be lost and the service must stay responsive. The storm is then released.
+# HOUSEHOLDS=80000 BILLS=400000 tests a large county.
 . "$(dirname "$0")/lib.sh"
 households=${HOUSEHOLDS:-2000}
 bills=${BILLS:-20000}
@@ -48,7 +48,7 @@ echo "# $((bills * 1000000 / (${EPOCHREALTIME/./} - begun))) a second"
 ask_health
 is "$(db "select count(*) from event where body like '%\"/yibao\"%'")" "$bills" "and all of them are there"
 
-# ---- the county's word ---------------------------------------------------------------------------
+# ---- releasing the storm -------------------------------------------------------------------------
 
 sink_mode sms ok
 sink_mode team ok
@@ -57,5 +57,5 @@ is $? 0 "the storm is released"
 wait_for all_told
 is "$(untold)" 0 "of each of $(status_of .county.open_cases) cases somebody is told, today or in the morning"
 ask_health
-stop_daemon KILL # it would wait for the gateways
+stop_daemon KILL # a clean shutdown would wait for the gateways
 done_testing

@@ -1,13 +1,13 @@
 #!/bin/bash
-# What offices really send, through the tool and a real daemon: read as it was meant, or refused with the
-# reason. Tables' cells are tried in ../unit/offices.c.
+# Imports files as offices really send them, through the CLI and a real daemon. Each is either read
+# as intended or rejected with a reason. Single cells are tested in ../unit/offices.c.
 . "$(dirname "$0")/lib.sh"
 
 write_config
 small_county
 start_daemon
 shouwang import "$work/county"
-take() { shouwang import "$@" 2>&1 | tail -1; } # what became of its rows
+take() { shouwang import "$@" 2>&1 | tail -1; } # imports and prints the summary line
 
 # ---- a short list as Chinese Excel saves it ------------------------------------------------------
 printf 'id,area,name,kind,members_n,income_12m,house_lived\nH9,610999101201,谢伟,unstable,4,60000,true\n' |
@@ -25,7 +25,7 @@ out=$(shouwang publish "$work/null.jsonl" 2>&1)
 like "$out" "2 stored" "null is unset"
 like "$out" "the attribute id is missing" "also where something must stand"
 
-# ---- the registry's tables, opened and saved once in Excel ----------------------------------------
+# ---- register tables that were re-saved in Excel -------------------------------------------------
 printf 'id,household,area,cadre,team,from,until\nA9,H9,,C1,,2026/1/1,2026/12/31\n' >"$work/assignments-9.csv"
 is "$(take "$work/assignments-9.csv")" "1 stored, 0 known already, 0 refused" "dates as Excel rewrites them"
 like "$(db "select body from event where body like '%assignment/A9\"%'")" '"from":"2026-01-01","until":"2026-12-31"' "are those days"
@@ -43,7 +43,7 @@ printf 'id,area,name\n610999101201123000,610999101201,郑一\n610999101201124000
 like "$(shouwang import "$work/households-6.csv" 2>&1)" "households-6.csv: column id: all long numbers end in 0" \
     "nor are numbers that were cut, which others share"
 
-# ---- who people are ------------------------------------------------------------------------------
+# ---- identifying people --------------------------------------------------------------------------
 printf 'id,household,name,idno\nP8,H9,阮氏,953118198501010013\n' >"$work/persons-8.csv"
 is "$(take "$work/persons-8.csv")" "1 stored, 0 known already, 0 refused" "a foreigner's residence card of 2023"
 sed -i -e 's/^# who:/who:/' -e 's/序号, 姓名, /序号, /' "$work/rules/feeds/医保局.yaml"
@@ -62,7 +62,7 @@ printf 'overrides:\n\u00a0\u00a0- area: 大溪镇\n' >"$work/copied/areas.yaml"
 like "$(shouwang check rules "$work/copied")" "areas.yaml:2:1: error: this is no ordinary blank (U+00A0)" \
     "blanks that are none are told where they stand"
 
-# ---- files that nobody reads ---------------------------------------------------------------------
+# ---- files that would be ignored -----------------------------------------------------------------
 printf 'overrides: []\n' >"$work/copied/areas.yaml"
 mkdir "$work/copied/2026"
 touch "$work/copied/"{local.yml,新规则.yaml.txt,params.xlsx,.swp} "$work/copied/feeds/教育局.yml"
@@ -74,8 +74,8 @@ done
 like "$out" "2026: warning: this folder is not read" "so is a folder"
 is "$(grep -c 'is not read' <<<"$out")" 5 "and nothing else"
 
-# ---- secrets that anybody knows ------------------------------------------------------------------
-try_secret() { # try_secret KEY TEXT: what check config says of it
+# ---- well-known secrets --------------------------------------------------------------------------
+try_secret() { # try_secret KEY TEXT: prints the output of check config for that secret
     printf '%s\n' "$2" >"$work/secret" && chmod 600 "$work/secret"
     sed '/^gateways:/,$d' "$SHOUWANG_CONFIG" >"$work/signed.yaml"
     printf 'gateways:\n  hook: {profile: standard-webhooks, params: {url: "http://127.0.0.1:1"}, secrets: {%s}}\n' "$1" \
@@ -95,7 +95,7 @@ is $? 1 "nor is an old one"
 out=$(try_secret "secret_file: secret" $'\xef\xbb\xbf'"$good ")
 is $? 0 "what an editor put around it does not count"
 
-# ---- workbooks, as programs other than ours made them --------------------------------------------
+# ---- workbooks written by other programs ---------------------------------------------------------
 books=$top/tests/data/workbooks
 cp "$top/rules/feeds/医保局.yaml" "$work/rules/feeds/"
 like "$(shouwang import "$books/households.xlsx" "$books/assignments-7.xlsx" 2>&1)" "2 stored" "the registry's tables"
@@ -110,7 +110,7 @@ out=$(shouwang import "$work/医保局3月.xlsx" 2>&1)
 like "$out" "医保局 (medical.bill), sheet 3月结算, titles in line 3" "a department's list is found on its sheet"
 like "$out" "医保局3月.xlsx:8: column 证件号码: Excel has turned a long number into 6.1" "a number that was cut is told by its row"
 like "$out" "4 rows: 3 stored, 0 known already, 1 refused" "the others go in"
-bills() { # time, total and own share of each
+bills() { # prints the time, total and self-paid amount of each bill
     db "select body from event where body like '%table/医保局%' and body like '%\"total\"%' order by seq" |
         sed 's/.*"time":"\([^+]*\).*"total":\([^,]*\),"self_paid":\([^,]*\).*/\1 \2 \3/'
 }

@@ -1,13 +1,13 @@
 #!/bin/bash
-# pasted.t - what a list, a page or a message prints as an id is an id wherever one is taken: with the
-# word in front that it was printed with, what stood around it, and in full-width characters.
+# pasted.t - any id that a list, page or message prints must be accepted wherever an id is expected,
+# even with its label, with surrounding punctuation, or in full-width characters.
 . "$(dirname "$0")/lib.sh"
 
 write_config
 small_county
 start_daemon
 ok $? "the daemon runs"
-# A village's household may be called like a message, another like a case.
+# One household id looks like a message id, and others look like case numbers.
 printf 'id,area,name,kind,members_n\n610999110207-0002,610999101201,王五,none,3\n101,610999101201,赵六,none,2\n3,610999101201,钱七,none,2\n' \
     >"$work/county/households-2.csv"
 shouwang import "$work/county"
@@ -20,8 +20,8 @@ shouwang silence add --area 610999101201 --until "$(county_date -d '5 days' +%F)
 message=$(shouwang queue show --case 100 --json | jq -r .id | tail -1)
 parked=$(shouwang parked list --json | jq -r .handle)
 
-# How ids are pasted must not change what a command says.
-same() { # same COMMAND ID PASTED…: ID in the command stands for where it is pasted
+# The way an id is pasted must not change a command's output.
+same() { # same COMMAND ID PASTED…: the word ID in the command is replaced by each form
     command=$1
     id=$2
     shift 2
@@ -36,7 +36,7 @@ same "cases show ID" 100 "case/100" "case 100" "个案 100" "个案100" "编号1
     "'100'" " 100，" "(100" "100。" "#100" "case／１００"
 same "why ID" H100421 "household/H100421" "(household/H100421)" "《H100421》" "【H100421】" "H100421)" "Ｈ１００４２１"
 
-# Names, as lists and messages have them; of two with one name it is told who they are.
+# Names are accepted as lists and messages print them. An ambiguous name lists the candidates.
 for verb in "cases list" "figures --by village" "silence add --until 2020-01-01 --reason x --by C1 --preview"; do
     same "$verb --area ID" 610999101201 石桥村 大溪镇石桥村 平川县大溪镇石桥村 "（石桥村）"
 done
@@ -54,7 +54,7 @@ like "$(shouwang cases list --owner 王干部 2>&1)" "王干部 may be any of C1
 echo '{"specversion":"1.0","id":"c8","source":"e2e","type":"registry.cadre","subject":"cadre/C8","data":{"name":"王八"}}' |
     shouwang publish -
 
-# The word in front, the id, and where it is pasted.
+# Each line below holds a label, an id, and the command that takes it.
 while IFS='|' read -r word id command; do
     wide=$(printf %s "$id" | sed 'y/0123456789HCP-/０１２３４５６７８９ＨＣＰ－/')
     same "$command" "$id" "$word/$id" "（$wide）" "$word $id，"
@@ -88,7 +88,7 @@ gateway|sms|queue show --gateway ID
 cadre|C1|queue show --to ID
 END
 
-# ---- a cadre calls and says who it is ------------------------------------------------------------
+# ---- identifying a cadre by phone, id or name ----------------------------------------------------
 want=$(shouwang queue show --to 13800138001 --json | jq -r .to | sort | uniq -c | xargs)
 is "$want" "2 13800138001" "messages to a phone"
 same "queue show --to ID" 13800138001 C1 王干部 "138****8001" "王干部（138****8001）" "+86 138-0013-8001" "１３８００１３８００１"
@@ -98,7 +98,7 @@ is "$out" "no such message to 张三" "a name that nothing was sent to"
 shouwang parked drop aaaaaaaaaaaa --reason x >"$work/page" 2>&1
 is "$?$(shouwang parked list --json | wc -l)" 11 "an id that nothing has drops nothing"
 
-# ---- a rule is called by its label ---------------------------------------------------------------
+# ---- naming a rule by its label ------------------------------------------------------------------
 label=$(shouwang rules list --json | jq -r 'select(.rule == "med_stay").label')
 is "$(shouwang rules read "$label")" "$(shouwang rules read med_stay)" "a rule by its label"
 is "$(shouwang explain H100421 --rule "$label")" "$(shouwang explain H100421 --rule med_stay)" "also on a page"
@@ -112,7 +112,7 @@ like "$(shouwang why household/101 2>&1)" "没有个案" "which the word in fron
 out=$(shouwang why 999999-3 2>&1)
 is "$?$out" "1shouwang: there is no message 999999-3" "a message that is not there"
 
-# ---- ids of what has no page ---------------------------------------------------------------------
+# ---- ids that `why` cannot explain ---------------------------------------------------------------
 while IFS='|' read -r id verb; do
     out=$(shouwang why "$id" 2>&1)
     is "$?$out" "1shouwang: ${id#*/} is no case, message, household or area; see shouwang $verb" "why $id"

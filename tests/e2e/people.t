@@ -1,6 +1,6 @@
 #!/bin/bash
-# People: households without a cadre are listed for who runs the county; assignments and leave come as
-# tables and take effect at once; wrong rows are told by line. (S72, S77, S78)
+# Tests staff management. Households without a cadre are listed, assignments and leave are imported
+# as tables and take effect at once, and bad rows are reported by line. (S72, S77, S78)
 . "$(dirname "$0")/lib.sh"
 
 write_config

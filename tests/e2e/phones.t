@@ -1,6 +1,6 @@
 #!/bin/bash
-# Dead numbers: the operator says so twice, the county sees it, the case goes to the team's group too;
-# an answer from the phone makes it good again. (H11)
+# Tests dead phone numbers. After two failed deliveries the number is listed for the county, and the
+# case also goes to the team's group chat. A reply from the phone clears it. (H11)
 . "$(dirname "$0")/lib.sh"
 
 start_sink
@@ -17,7 +17,7 @@ shouwang import "$work/county"
 ok $? "the daemon runs and a registry loads"
 
 # ---- two alerts that never arrive ----------------------------------------------------------------
-alert() { # alert ID HOUSEHOLD PERSON NUMBER AMOUNT: its message's id in $message
+alert() { # alert ID HOUSEHOLD PERSON NUMBER AMOUNT: sets $message to the message id
     event "$1" medical.bill "household/$2" "{\"person\":\"$3\",\"kind\":\"inpatient\",\"self_paid\":$5}" |
         shouwang publish -
     sent() { [ "$(db "select count(*) from message where receiver = '13800138001' and fate is not null")" -eq "$4" ]; }

@@ -1,6 +1,7 @@
 #!/bin/bash
-# rules preview: what a change of rules would bring is shown before it is saved, by the database alone; what
-# it then brings is exactly that. Looking changes nothing and needs no service.
+# Tests `rules preview`. It shows the effect of a rule change from the database alone, and
+# activating the change must have exactly that effect. A preview changes nothing and needs no
+# running service.
 . "$(dirname "$0")/lib.sh"
 
 write_config
@@ -23,7 +24,7 @@ for n in $(seq 10 49); do
 done | shouwang publish -
 is "$(status_of .county.open_cases)" 0 "forty bills of 3000 yuan are below every line"
 
-# What must be as it was: log, record, cases, messages, tasks and the snapshot.
+# Prints the state that a preview must not change: log, record, cases, messages, tasks and snapshot.
 state() {
     db "SELECT pos, n_step, head FROM part; SELECT count(*), max(id) FROM message; SELECT count(*) FROM cases;
         SELECT count(*) FROM bundle; SELECT count(*) FROM task;"
@@ -40,7 +41,7 @@ echo "# 只多一行说明" >>"$work/other/params.yaml"
 like "$(preview "$work/other")" "nothing changes: no household, no place, no message (42 households)" \
     "nor does a remark"
 
-# ---- a line of 20000 written as 2000 ---------------------------------------------------------------
+# ---- a threshold of 20000 mistyped as 2000 -------------------------------------------------------
 sed -i 's/^\(med_line_other.*value: \)20000, min: 5000/\12000, min: 1000/' "$work/other/params.yaml"
 preview --json "$work/other" >"$work/preview.json"
 is $? 0 "a zero less is looked at"
@@ -58,7 +59,7 @@ like "$text" "预警激增，会扣住：40 户，“一般农户有人本年度
 is "$(state)" "$before" "looking changed nothing: no input, no step, no message, no task, no snapshot"
 is "$(status_of .rules.digest)" "$(shown .active)" "and the rules in force are what they were"
 
-# ---- it comes out as it was shown ------------------------------------------------------------------
+# ---- the result matches the preview --------------------------------------------------------------
 cp "$work/other/params.yaml" "$work/rules/params.yaml"
 shouwang reload >/dev/null
 is_held() { [ "$(status_of .county.storms)" = 1 ]; }
@@ -97,7 +98,7 @@ like "$(cat "$work/failures")" "test failed: med_ytd_poor" "with what fails"
 like "$(cat "$work/failures")" "the service does not take these rules" "and that the service refuses them"
 is "$(state)" "$before" "all of it without a change"
 
-# ---- what cannot be ---------------------------------------------------------------------------------
+# ---- errors --------------------------------------------------------------------------------------
 sed -i 's/^med_line_other.*value: 2000,/&x/' "$work/other/params.yaml"
 out=$(preview "$work/other" 2>&1)
 is $? 1 "a folder with an error"

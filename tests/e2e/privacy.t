@@ -1,7 +1,7 @@
 #!/bin/bash
-# Identity numbers and the phones of households come in by every door and in every field, right and
-# wrong, in events that are taken, refused, cut off. Afterwards none of them is anywhere at rest: not in
-# the database, its WAL, the snapshot, the log, what the tool shows, nor in the memory of the daemon.
+# Sends identity numbers and households' phone numbers, valid and invalid, through every endpoint
+# and in every field of accepted, rejected and truncated events. Afterwards none may appear in the
+# database, its WAL, the snapshot, the log, the CLI's output or the daemon's memory.
 . "$(dirname "$0")/lib.sh"
 . "$top/tests/e2e/departments.sh"
 
@@ -18,7 +18,7 @@ ok $? "the daemon runs"
 shouwang import "$work/county"
 ok $? "a corner of a county"
 
-# ---- numbers, some with X, and phones; which are those of nobody in particular ---------------------
+# ---- random identity numbers (some ending in X) and phone numbers --------------------------------
 awk 'BEGIN {
     srand('"${SEED:-7}"')
     split("7 9 10 5 8 4 2 1 6 3 7 9 10 5 8 4 2", w, " ")
@@ -35,7 +35,7 @@ cut -c7-14 "$work/numbers" | paste -d' ' "$work/numbers" - | # the old form: 15 
     awk '{ print substr($1, 1, 6) substr($1, 9, 9) }' >>"$work/secret.txt"
 is "$(grep -c . "$work/secret.txt")" 900 "numbers old and new, and phones"
 
-# ---- every door ------------------------------------------------------------------------------------
+# ---- every endpoint ------------------------------------------------------------------------------
 {
     echo "id,household,name,idno"
     head -150 "$work/numbers" | awk '{ print "N" NR ",H100421,某" NR "," $1 }'
@@ -48,7 +48,7 @@ like "$out" "151 stored, 0 known already, 40 refused" "persons with their number
 like "$out" "idno is no identity number" "wrong ones with a reason"
 printf '%s\n' "$out" >"$work/told.txt"
 
-each() { # each FROM TO: events with number $1 and phone $2 in one place or another
+each() { # each FROM TO: prints events with number $1 and phone $2 in various fields
     sed -n "$1,$2p" "$work/numbers" | while read -r idno phone; do
         i=$((${i:-0} + 1))
         bill="\"kind\":\"inpatient\",\"self_paid\":100"
@@ -81,7 +81,7 @@ is "$(status_of .inputs.accepted)" "$(($(db 'select n_event from part') + $(db '
     "what was taken is in the log"
 ok "$(($(db 'select count(*) from rejected') < 500))" "many were refused and kept"
 
-# A department posts them: one event, a batch, attributes as headers; and somebody who is none.
+# Over HTTP: a single event, a batch, attributes as headers, and an unauthorised sender.
 url=http://127.0.0.1:$http_port/events
 sed -n 261,270p "$work/numbers" | while read -r idno phone; do
     bill='{"kind":"inpatient","self_paid":100}'
@@ -95,8 +95,8 @@ sed -n 261,270p "$work/numbers" | while read -r idno phone; do
 done >"$work/statuses"
 is "$(fold -w3 "$work/statuses" | paste - - - - - | sort -u | xargs)" "202 422 202 422 401" "posts are taken or refused"
 
-# Households answer by phone, with numbers in the text; receipts carry phones too. The texts are of all
-# lengths, so that one does not happen to cover what another has left in memory.
+# Households reply by phone with numbers in the text, and delivery reports carry phone numbers too.
+# The texts vary in length, so that one does not overwrite another's leftovers in memory.
 mo=$(in_url mo)
 sed -n 241,260p "$work/numbers" | while read -r idno phone; do
     more=${more:-}家里有事
@@ -108,8 +108,8 @@ sed -n 241,260p "$work/numbers" | while read -r idno phone; do
 done
 ok "$(($(db 'select n_reply from part') < 20))" "texts from phones are in the log"
 
-# ---- nothing anywhere ------------------------------------------------------------------------------
-none_in() { # none_in FILE… : how many texts with one of the numbers are there; the first are shown
+# ---- no number is stored anywhere ----------------------------------------------------------------
+none_in() { # none_in FILE…: counts the strings that contain a number, and shows the first few
     cat "$@" | LC_ALL=C tr -cs '[:print:]' '\n' | LC_ALL=C grep -F -f "$work/secret.txt" >"$work/found"
     head -5 "$work/found" | cut -c1-200 | sed 's/^/# found: /' >&2
     wc -l <"$work/found"
@@ -125,17 +125,18 @@ is "$(none_in "$work"/told.txt)" 0 "nothing in what the tool tells"
 is "$(none_in "$work"/daemon.log)" 0 "nothing in the log"
 is "$(none_in "$work"/data/shouwang*)" 0 "nothing in the database and its WAL"
 ok "$(($(grep -c 'id~[a-p]*~' "$work/told.txt") == 0))" "but tokens are"
-# Under AddressSanitizer a core is tens of gigabytes of shadow, and freed memory is kept on purpose.
+# Skipped under AddressSanitizer, whose core dump is tens of gigabytes and retains freed memory.
 if ! grep -q __asan_init "${daemon:-$build/shouwangd}" && command -v gcore >/dev/null &&
     gcore -o "$work/core" "$daemon_pid" >/dev/null 2>&1; then
-    # One number cannot be found by grep in a process that holds the patterns; the daemon does not.
+    # The search is meaningful only in a process that does not hold the patterns itself, such as the
+    # daemon.
     is "$(none_in "$work/core.$daemon_pid")" 0 "nothing in a core dump of the daemon"
     rm -f "$work/core.$daemon_pid"
 else
     ok 0 "core dump # SKIP no gcore, not allowed, or an ASan build"
 fi
 
-# ---- and it still works ----------------------------------------------------------------------------
+# ---- matching by identity number still works -----------------------------------------------------
 idno=$(head -1 "$work/numbers" | cut -d' ' -f1)
 before=$(status_of .inputs.accepted)
 event last work.lost "person-idno/$idno" '{"reason":"cut"}' | shouwang publish -

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Operating the queue: a pause outlasts kill -9, texts fall back to the next channel, dead letters
-# are sent again or given up, gateways and passwords change while it runs.
+# Tests operating the message queue: a pause survives kill -9, texts fall back to the next channel,
+# dead letters are retried or dropped, and gateways and passwords change at run time.
 . "$(dirname "$0")/lib.sh"
 
 start_sink
@@ -42,7 +42,7 @@ has_moved() { [ "$(deadline)" != "$1" ]; }
 was=$(deadline)
 clock 1900
 wait_for has_moved "$was"
-ends_with "spare:-" || clock 2300 # a leap is an absence, after which the queue has five minutes
+ends_with "spare:-" || clock 2300 # a clock jump counts as downtime, which adds five minutes
 comes_to "sms:superseded spare:-" "after its minutes it is the next channel's"
 like "$(shouwang queue shape | grep ^spare)" "not configured" "which is named as missing"
 

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Storms and silences through the command line: a line written wrong is held, listed, discarded by
-# name; a silence is shown before it is made, refused when too broad, made, listed and ended.
+# Tests storms and silences through the CLI. The alerts from a mistyped threshold are held, listed
+# and discarded. A silence is previewed, refused if too broad, added, listed and ended.
 . "$(dirname "$0")/lib.sh"
 
 write_config
@@ -21,7 +21,7 @@ shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 } | shouwang publish -
 is "$(status_of .county.open_cases)" 0 "two bills of 3000 yuan are below every line"
 
-# ---- a line of 20000 written as 2000 ----------------------------------------------------------------
+# ---- a threshold of 20000 mistyped as 2000 -------------------------------------------------------
 sed -i 's/^\(med_line_other.*value: \)20000, min: 5000/\12000, min: 1000/' "$work/rules/params.yaml"
 shouwang reload >/dev/null
 is_held() { [ "$(status_of .county.storms)" = 1 ]; }
@@ -51,7 +51,7 @@ is "$(shouwang storm list --json | jq -r '.state + " " + .by + " " + .reason')" 
     "discarded 李主任 少写一个零" "with name and reason"
 is "$(status_of .county.notices)" 0 "nothing waits any more"
 
-# ---- put right, and wrong and right again within a second ---------------------------------------------
+# ---- corrected, mistyped and corrected again within a second -------------------------------------
 write_line() { sed -i "s/^\(med_line_other.*value: \)[0-9]*, min/\1$1, min/" "$work/rules/params.yaml"; }
 for line in 20000 2000 20000; do
     write_line $line

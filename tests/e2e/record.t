@@ -1,6 +1,6 @@
 #!/bin/bash
-# The record of a case: a proof on paper that proves itself, the chain in the database, and one page
-# that says why.
+# Tests the record of a case: the self-verifying printed proof, the hash chain in the database, and
+# the `why` page.
 . "$(dirname "$0")/lib.sh"
 
 start_sink
@@ -65,7 +65,7 @@ sed 's/$/\r/' "$work/proof.txt" >"$work/dos.txt"
 shouwang verify "$work/dos.txt" >/dev/null
 is $? 0 "also with the line ends of another system"
 
-tampered() { # tampered SED NAME: the proof with one passage changed is found out
+tampered() { # tampered SED NAME: checks that a change to the proof is detected
     sed "$1" "$work/proof.txt" >"$work/changed.txt"
     cmp -s "$work/proof.txt" "$work/changed.txt" && { ok 1 "$2 (nothing was changed)"; return; }
     out=$(shouwang verify "$work/changed.txt" 2>&1)
@@ -90,9 +90,9 @@ is $? 1 "there is no proof of a case that is not there"
 shouwang verify "$SHOUWANG_CONFIG" >/dev/null 2>&1
 is $? 1 "another file is no proof"
 
-# ---- by hand -------------------------------------------------------------------------------------
-# by_hand content|words: the proof's hashes as record.h describes them, made with sha256sum alone; words: as
-# proofs had them before there were salts.
+# Independent verification.
+# by_hand content|words: computes the proof's hashes as record.h describes, using only sha256sum.
+# `words` selects the format from before there were salts.
 field() { printf '%s:%s\n' "$(printf %s "$1" | wc -c)" "$1"; }
 sha() { sha256sum | cut -c 1-64; }
 by_hand() {
@@ -148,7 +148,7 @@ like "$(shouwang why H100422)" "服务没有运行" "without the daemon it says 
 cp "$work/data/shouwang.db" "$work/copy.db"
 shouwang verify "$work/copy.db" >/dev/null
 is $? 0 "a copy is as good"
-spoil() { # spoil SQL NAME: found, and the step named
+spoil() { # spoil SQL NAME: checks that the change is detected and the step is named
     cp "$work/data/shouwang.db" "$work/copy.db"
     sqlite3 "$work/copy.db" "$1"
     out=$(shouwang verify "$work/copy.db" 2>&1)

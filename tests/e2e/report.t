@@ -1,6 +1,6 @@
 #!/bin/bash
-# What the county office prints: the month on one page, cases by month, name and cause, towns by their
-# names, villages of which a department says nothing.
+# Tests the county office's reports: the monthly page, cases by month, name and cause, towns by
+# name, and villages for which a department sends no data.
 . "$(dirname "$0")/lib.sh"
 
 write_config
@@ -22,12 +22,12 @@ first=$(case_of H100421) second=$(case_of H100422)
 shouwang case act "$first" needs_help --by C2 >/dev/null 2>&1
 shouwang case act "$first" measure --measure 医疗救助 --by C2 >/dev/null 2>&1
 shouwang case act "$second" not_true --reason 34 --by C2 >/dev/null 2>&1
-# What was withdrawn in the same month never was.
+# A case that is withdrawn in the month it opened is not counted.
 event b4 disaster.loss household/H100423 '{}' ',"reverses":"b3"' | sed 's/"data":{},//' | shouwang publish -
 withdrawn() { [ -z "$(case_of H100423)" ]; }
 wait_for withdrawn
 ok $? "one of them was nothing"
-# Somebody comes to be monitored whom no alert had named.
+# A household becomes monitored without any earlier alert.
 printf 'id,area,monitored\nH100424,610999101201,false\n' >"$work/households-new.csv"
 shouwang import "$work/households-new.csv"
 wait_for_next_second # events of the same second have no certain order

@@ -1,7 +1,7 @@
 #!/bin/bash
-# A restored backup lacks what came after it. Who sends events learns from the daemon from when on to
-# send again: the inbox does so by itself, others are told, and the list of departments shows whose
-# data are missing. What comes again counts once.
+# A restored backup lacks all later events. The daemon gives senders the point from which to resend:
+# the inbox resends by itself, other publishers are informed, and the feed list shows which data is
+# missing. Resent events count once.
 . "$(dirname "$0")/lib.sh"
 
 write_config
@@ -9,7 +9,7 @@ echo "inbox: inbox" >>"$SHOUWANG_CONFIG"
 small_county
 sed -i 's/^subject: .*/subject: {person: 人员编号}/' "$work/rules/feeds/医保局.yaml"
 inbox=$work/inbox
-bills() { # bills NAME MARK: a list of old bills, put into the inbox at once
+bills() { # bills NAME MARK: puts a list of old bills into the inbox atomically
     {
         echo "序号,姓名,人员编号,医疗类别,结算日期,医疗总费用,个人负担,结算单号"
         for n in 1 2 3; do echo "$n,张三,P1,普通住院,2026/3/$n,\"1,200.50\",$n,$2$n"; done

@@ -1,6 +1,6 @@
 #!/bin/bash
-# An older database is put back: no case number and no message id is given twice, nobody is told again
-# what they know, and nothing is sent until somebody says so.
+# Restores an older database. No case number or message id may be reused, no one may be notified
+# twice, and nothing is sent until the messages are released.
 . "$(dirname "$0")/lib.sh"
 
 start_sink
@@ -11,7 +11,7 @@ write_config
 small_county
 rm "$work/county/teams.csv"
 sed -i /T1/d "$work/county/assignments.csv"
-hurt() { # hurt ID HOUSEHOLD: red, so nothing is put off
+hurt() { # hurt ID HOUSEHOLD: reports a red event, which is never deferred
     event "$1" accident.report "household/$2" "{\"person\":\"P${2#H10042}\",\"outcome\":\"death\"}" |
         shouwang publish -
 }
@@ -19,7 +19,7 @@ sent() { [ "$(wc -l <"$work/sink.jsonl")" -ge "$1" ]; }
 cases() { db "select number, household, state, outcome from cases order by number" | tr '\n' ' '; }
 settled() { [ "$(db "select count(*) from message where state <> 2")" = 0 ]; }
 sms_is_held() { [ "$(status_of '.gateways[] | select(.name == "sms") | .waiting > 0 and .in_flight == 0')" = true ]; }
-put_back() { # the backup, by hand
+put_back() { # copies the backup into place by hand
     stop_daemon
     rm "$work"/data/shouwang.db*
     cp "$work/backup.db" "$work/data/shouwang.db"

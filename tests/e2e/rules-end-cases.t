@@ -1,5 +1,6 @@
 #!/bin/bash
-# A change of rules closes orange or red cases only with the code of their list. Shipped rules.
+# A rule change closes orange or red cases only if it is confirmed with the code of their list. Uses
+# the shipped rules.
 . "$(dirname "$0")/lib.sh"
 write_config
 rm -r "$work/rules"

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Rules as people ask for them: which there are, what each says in words, everything about one. In both
-# languages, with the exit codes that scripts rely on.
+# Tests the commands that list rules, read them back in words and show their details, in both
+# languages and with the exit codes that scripts rely on.
 . "$(dirname "$0")/lib.sh"
 write_config
 cd "$work" || exit 1

@@ -1,6 +1,6 @@
 #!/bin/bash
-# What shouwang schema prints is JSON Schema to others too: to jq, and to Python's jsonschema where it
-# is installed (tests/unit/schema_files.c and schema_events.c say what it must mean).
+# Checks that the output of `shouwang schema` is valid for other tools: jq, and Python's jsonschema
+# if it is installed. tests/unit/schema_files.c and schema_events.c check its meaning.
 . "$(dirname "$0")/lib.sh"
 
 shouwang() { "$build/shouwang" "$@"; }
@@ -42,7 +42,8 @@ if [ -z "$python" ]; then
 fi
 
 cat >"$work/validate.py" <<'PYTHON'
-# validate.py SCHEMA FILE…: YAML by 1.2's core rules (as editors read it), or one JSON text a line.
+# validate.py SCHEMA FILE…: reads YAML by the 1.2 core schema, as editors do, or one JSON value per
+# line.
 import json, re, sys, jsonschema.validators, yaml
 
 class Reader(yaml.SafeLoader):

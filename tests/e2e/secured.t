@@ -1,6 +1,6 @@
 #!/bin/bash
-# The secured door: each department gets in with its key and says only what is its own; nobody else gets in, and
-# nobody fills our memory.
+# Tests the CURVE-secured endpoint. Each department connects with its key and may publish only its
+# own events. No one else can connect or exhaust the daemon's memory.
 . "$(dirname "$0")/lib.sh"
 . "$top/tests/e2e/keys.sh"
 
@@ -23,7 +23,7 @@ says() { event "${@:3}" | sed "s,\"e2e\",\"$2\"," | send "$1" --wait "${wait:-60
 bill() { says "$1" "$2" "$3" medical.bill "person/${4:-P1}" "{\"kind\":\"inpatient\",\"self_paid\":${5:-1}}" "${6:-}"; }
 log() { cat "$work/daemon.log"; }
 
-# ---- mistakes of the county ----------------------------------------------------------------------
+# ---- configuration mistakes ----------------------------------------------------------------------
 like "$(shouwang check config)" "county2.key: No such file" "a key that is not there"
 is "$(key county2)" "$(key county2)" "keygen never replaces one"
 like "$(shouwang check config)" "give 残联 a source" "a feed with a key and no source"
@@ -44,7 +44,7 @@ clock 0
 start_daemon
 shouwang import "$work/county"
 
-# ---- who gets in ---------------------------------------------------------------------------------
+# ---- authentication ------------------------------------------------------------------------------
 like "$(bill yibao /yibao YB1 P1 90000)" "1 stored" "a department reports"
 like "$(bill next /yibao YB1 P1 90000)" "1 known already" "with its next key it is the same, and again counts once"
 like "$(secure=$second server_key=$(key county2) bill yibao /yibao/h2 a)" "1 stored" "our next key has a port of its own"
@@ -60,7 +60,7 @@ wait_for metric_is 'door_bad_handshakes_total{door="secure"}' -gt 0
 ok $? "is counted too"
 like "$(echo {} | send yibao --history -)" "at the county's own door" "no feed tells a history"
 
-# ---- what each may say ---------------------------------------------------------------------------
+# ---- authorisation -------------------------------------------------------------------------------
 like "$(says yibao /yibao c registry.cadre cadre/C2 '{"name":"x","phone":"13900000000"}')" "(foreign_type)" "no alerts to one's own phone"
 act='{"act":"not_true","by":"C2","reason":"外出务工有收入"}'
 like "$(says yibao /yibao c case.act case/100 "$act")" "(foreign_type)" "no acting as a cadre"

@@ -1,6 +1,7 @@
 #!/bin/bash
-# Event in, household scored, message out through a real Kannel to a fake phone, receipt back, the
-# cadre's one digit back, case moved.
+# Tests the main path: an event arrives, the household is scored, a message goes through a real
+# Kannel to a fake phone, the delivery report returns, and the cadre's one-digit reply moves the
+# case.
 . "$(dirname "$0")/lib.sh"
 [ -x /usr/lib/kannel/test/fakesmsc ] || skip_all "Kannel is not installed"
 

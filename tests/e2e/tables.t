@@ -1,8 +1,8 @@
 #!/bin/bash
-# Ten thousand spoilt rows: each is stored or refused with its line and a reason, none is lost, and the
-# daemon goes on. Then a table whose quotes are spoilt too, and what the tool's exit codes say. Last,
-# rows whose identity number is missing or spoilt: by name with birth or village they reach the county's
-# list, and once it has said who it is, the household is judged.
+# Imports ten thousand corrupted rows. Each must be stored, or rejected with its line and a reason,
+# and the daemon must keep running. Also tests corrupted quotes and the CLI's exit codes. Finally,
+# rows with a missing or damaged identity number reach the mismatch list by name, and the household
+# is evaluated once the county has matched them.
 . "$(dirname "$0")/lib.sh"
 rows=${ROWS:-10000}
 seed=${SEED:-$RANDOM}
@@ -15,7 +15,7 @@ ok $? "the daemon runs"
 shouwang import "$work/county"
 ok $? "a registry loads"
 
-# The registry's tables in whatever encoding a spreadsheet saves: names come out the same.
+# Register tables give the same names in every encoding that a spreadsheet may use.
 printf 'id,household,name,birth\nP71,H100421,赵一,1949-12-31\nP72 , H100422,钱二,1950-01-01\n' >"$work/persons-utf8.csv"
 iconv -f UTF-8 -t GB18030 "$work/persons-utf8.csv" >"$work/persons-gb.csv"
 shouwang import "$work/persons-gb.csv" 2>"$work/import.txt"
@@ -34,7 +34,7 @@ like "$(cat "$work/publish.txt")" "this is not UTF-8 text" "with the reason, tho
 printf '编号,户,姓名\nP73,H100421,孙三\n' >"$work/persons-zh.csv"
 like "$(shouwang import "$work/persons-zh.csv" 2>&1)" "the first line names no column id" "a table without the column that says who is told as a whole"
 
-spoil() { # spoil MARKS: rows with up to three bytes replaced, left out, doubled or put in
+spoil() { # spoil MARKS: prints rows with up to three bytes replaced, removed, doubled or inserted
     perl -e '
         my ($rows, $seed, $marks) = @ARGV;
         srand $seed;
@@ -56,7 +56,7 @@ spoil() { # spoil MARKS: rows with up to three bytes replaced, left out, doubled
         }' "$rows" "$seed" "$1"
 }
 
-sum_of() { # stored + known + refused, as the last line of the import says
+sum_of() { # prints stored + known + refused from the summary line of the import
     sed -n 's/^\([0-9]*\) stored, \([0-9]*\) known already, \([0-9]*\) refused$/\1 \2 \3/p' "$1" |
         { read -r a b c; echo $((a + b + c)); }
 }
@@ -84,7 +84,7 @@ event after medical.bill household/H100421 '{"person":"P1","kind":"inpatient","s
 ok $? "events go in as before"
 is "$(shouwang cases list --json | jq -r .household)" H100421 "and are judged"
 
-# ---- no number, or a spoilt one ------------------------------------------------------------------
+# ---- missing or damaged identity numbers ---------------------------------------------------------
 cat >"$work/rules/feeds/县医院.yaml" <<END
 feed: 医保局
 event: medical.bill

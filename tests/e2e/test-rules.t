@@ -1,11 +1,11 @@
 #!/bin/bash
-# test rules as technicians and CI use it: a folder with its tests, files of tests of their own, both
-# languages, exit codes, --run, and JUnit's XML; and that the daemon's reload runs the same tests.
+# Tests `test rules` as technicians and CI use it: inline tests, separate test files, both
+# languages, exit codes, --run and JUnit XML. Also checks that a reload runs the same tests.
 . "$(dirname "$0")/lib.sh"
 write_config
 cd "$work" || exit 1
 
-is_xml() { # is_xml FILE: well-formed, by whichever reader is there
+is_xml() { # is_xml FILE: checks well-formedness with any available parser
     if command -v xmllint >/dev/null; then
         xmllint --noout "$1"
     else
@@ -19,7 +19,7 @@ is_xml() { # is_xml FILE: well-formed, by whichever reader is there
     fi
 }
 
-# A small pack: the county's schema and levels, one rule with its tests.
+# A small rule folder: the county's schema and levels, and one rule with its tests.
 mkdir -p pack/tests apart
 cp rules/schema.yaml pack/
 cat >pack/params.yaml <<END
@@ -115,7 +115,7 @@ shouwang test rules --junit "$work/no/such/place.xml" pack >/dev/null 2>place.tx
 is $? 1 "a place that cannot be written"
 like "$(cat place.txt)" "no/such/place.xml: No such file" "is told"
 
-wrong() { # wrong NAME TOLD <file: the file of tests is refused with that
+wrong() { # wrong NAME MESSAGE <file: checks that the test file is rejected with that message
     cat >apart/wrong.yaml
     shouwang test rules --junit wrong.xml pack apart/wrong.yaml >wrong.txt 2>&1
     is $? 1 "$1"

@@ -1,7 +1,8 @@
 #!/bin/bash
-# Another program goes on with a county: numbers, people, deadlines and what was told stay as they were; what it
-# judges otherwise are steps of today that say so, held when they are more than usual. The one before it is refused
-# from then on. The other one is this one with two lines changed: Makefile.
+# Upgrades a county to a program that evaluates differently. Case numbers, people, deadlines and
+# notifications must be preserved. Differences appear as new steps dated today, and are held if
+# there are unusually many. The older program is refused from then on. The Makefile builds the newer
+# program by changing two lines of this one.
 . "$(dirname "$0")/lib.sh"
 
 start_sink
@@ -12,25 +13,25 @@ gateways="  sms: $gateway
   team: $gateway"
 write_config
 echo 'storm: {factor: 2, least: 3, days: 28, local: 0.8}' >>"$work/rules/messages.yaml"
-# The rules' own tests do not hold with the other program.
+# The rules' own tests would fail with the newer program.
 rm -r "$work/rules/tests"
 perl -ni -e '$test = /^ *tests:/ if /^ {0,4}\S/; print unless $test' "$work/rules"/*.yaml
 
-program() { # program FILE: the next daemon is that, on the county's clock
+program() { # program FILE: selects the daemon to start next
     printf '#!/bin/sh\nexec env CLOCK_OFF="%s" LD_PRELOAD="%s" ASAN_OPTIONS="verify_asan_link_order=0:$ASAN_OPTIONS" "%s" "$@"\n' \
         "$work/off" "$build/tests/e2e/clock.so" "$build/$1" >"$work/shouwangd"
     chmod +x "$work/shouwangd"
     daemon=$work/shouwangd
 }
-later() { # later DAYS: than the county's last one
-    clock $((off + 86400 * $1)) # also while one runs
+later() { # later DAYS: sets the clock that many days after the last day of the county
+    clock $((off + 86400 * $1)) # also affects a running daemon
     today=$(county_date +%F -d "$((off + 86400 * $1)) seconds")
 }
-keep() { rm -rf "$work/$1" && cp -r "$work/data" "$work/$1"; } # keep NAME: the county as it is
+keep() { rm -rf "$work/$1" && cp -r "$work/data" "$work/$1"; } # keep NAME: saves the data
 back() { rm -rf "$work/data" && cp -r "$work/$1" "$work/data"; }
-ask() { sqlite3 -readonly "$work/$1/shouwang.db" "$2"; } # ask NAME SQL: of a county that was kept
+ask() { sqlite3 -readonly "$work/$1/shouwang.db" "$2"; } # ask NAME SQL: queries saved data
 judged() { [ "$(db "select program like '% 9.%' and program_since is null and not rules_changed from county")" = 1 ]; }
-passed() { # today is there, with all that was to come before
+passed() { # checks that the engine has caught up with today
     [ "$(status_of .county.judging) $(db "select today = julianday('$today') - 2440587.5 and not outage from county")" = "false 1" ]
 }
 same="number, household, area, state, outcome, owner, opened"
@@ -52,7 +53,7 @@ pos=$(ask ordinary "select pos from part")
 days="select distinct date(at / 1000000, 'unixepoch', '+8 hours'), text like '%程序升级后重新研判%' from step
     where seq > $pos and kind in ('raised', 'risen')"
 
-# ---- what it changes
+# ---- the effects of the upgrade ------------------------------------------------------------------
 
 program tests/e2e/other/shouwangd
 start_daemon
@@ -73,7 +74,7 @@ db "$new" >"$work/new"
 stop_daemon
 keep judged
 
-# ---- however it began
+# ---- the same result without a snapshot and after power cuts -------------------------------------
 
 back ordinary
 rm "$work/data/shouwang.snapshot"
@@ -83,7 +84,7 @@ is "$(db "$new" | diff - "$work/new")" "" "the same without the snapshot that th
 stop_daemon
 
 is_cut_or_judged() { has_ended "$daemon_pid" || judged; }
-for changes in 150 100 200 250 300; do # of the disk, then the power fails
+for changes in 150 100 200 250 300; do # disk operations before the power fails
     back ordinary
     SW_FAULT=cut:$changes start_daemon
     wait_for is_cut_or_judged
@@ -118,7 +119,7 @@ stop_daemon
 later 0
 sed -i 's/^storm: {factor: 3/storm: {factor: 2/' "$work/rules/messages.yaml"
 
-# ---- people go on
+# ---- casework continues --------------------------------------------------------------------------
 
 back judged
 start_daemon
@@ -144,7 +145,7 @@ is "$(db "select number, kind, receiver $told group by 1, 2, 3 having count(*) >
 stop_daemon
 keep released
 
-# ---- by turns
+# ---- alternating between the two programs --------------------------------------------------------
 
 program shouwangd
 : >"$work/daemon.log"

@@ -1,8 +1,8 @@
 #!/bin/bash
-# A county that lived with an earlier build goes on with this one: every case is what it was, every message has
-# its fate, and nobody is told anything twice; also after a backup was restored and departments sent again what
-# they had sent. Where this program would have decided the past otherwise, it does not start, and the older file
-# is there.
+# Opens databases of earlier builds with this one. Every case must be unchanged, every message must
+# keep its delivery status, and no one may be notified twice, even after a restore and resent
+# events. If this program would have decided the past differently, it must refuse to start and leave
+# the old file intact.
 . "$(dirname "$0")/lib.sh"
 
 start_sink
@@ -12,9 +12,9 @@ gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\
   team: {profile: standard-webhooks, params: {url: \"http://127.0.0.1:$sink_port/ok\"}, secrets: {secret: whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw}}"
 lived=$top/tests/data/lived
 
-take() { # take NAME: its database, and the clock a minute after its last input
+take() { # take NAME: installs that database and sets the clock a minute after its last input
     write_config
-    case $1 in # the rules that it lived with, as they are today
+    case $1 in # the current version of the rules that it ran on
     [0-9].*) use_shipped_rules ;;
     *) cp "$plain/messages.yaml" "$work/rules/" ;;
     esac
@@ -33,12 +33,12 @@ cases() {
         from cases where ${1:-1}"
 }
 messages() { db "select id, number, kind, gateway, receiver, fate, fate_at from message where ${1:-1}"; }
-same() { is "$(diff <(echo "$1") <(echo "$2"))" "" "$3"; } # as is, for many lines
+same() { is "$(diff <(echo "$1") <(echo "$2"))" "" "$3"; } # like `is`, for multi-line text
 settled() { [ "$(db "select count(*) from message where state <> 2")" = 0 ]; }
-rested() { # nothing waits longer than it was to
+rested() { # checks that no notice is overdue
     [ "$(db "select count(*) from notice where waits not in ('nothing', 'settled') and until <= (select max(now) from event)")" = 0 ] && settled
 }
-told() { # how many requests gateways got, once all is said
+told() { # prints the number of gateway requests once all messages are finished
     wait_for settled
     wc -l <"$work/sink.jsonl"
 }
@@ -55,7 +55,7 @@ refuses() { # refuses NAME WHY HOW_MANY
         is "$(sqlite3 "$work/data/shouwang.db.v$older" .dump | sha256sum)" "$was" "$1: that database is as it was"
 }
 
-goes_on() { # with the same cases and messages, and tells only what waited
+goes_on() { # checks that cases and messages are unchanged and only waiting ones are sent
     start_daemon
     ok $? "$1: starts"
     is "$(told)" "$waited" "$1: nobody is told anything but what waited"
@@ -63,12 +63,12 @@ goes_on() { # with the same cases and messages, and tells only what waited
     same "$(messages "$sent")" "$fates" "$1: each message its fate"
     is "$(db "select count(*) from message")" "$(($(echo "$fates" | wc -l) + waited))" "$1: and there is no other"
 }
-answer() { # answer NUMBER: helped, says its owner
+answer() { # answer NUMBER: the owner of the case replies "helped"
     phone=$(db "select json_extract(body, '\$.data.phone') from event where kind = 1 and
         body like '%\"registry.cadre\"%\"cadre/' || (select owner from cases where number = $1) || '\"%' order by seq desc limit 1")
     call_in mo "id=u$1&from=$phone&text=$1%202"
 }
-moves() { # moves NAME NUMBER: the case that is answered, and no other
+moves() { # moves NAME NUMBER: checks that a reply moves that case and no other
     others=$(cases "number <> $2")
     answer "$2"
     is "$(db "select state || ' ' || outcome from cases where number = $2")" "helped helped" "$1: an answer moves the case of that number"
@@ -101,13 +101,13 @@ for name in 0.2.0 65e5d55 tables 3f42a21; do
     stop_daemon
     goes_on "$name, with a cache"
     moves "$name" "$1"
-    waited=$(told) # and who answered, that it arrived
+    waited=$(told) # now includes the confirmation of the reply
     stop_daemon
     rm "$work/data/shouwang.snapshot"
     before=$(cases)
     goes_on "$name, without"
 
-    # It lives on after a backup: a house collapses, another case is answered.
+    # After a backup, a house collapses and another case is answered.
     last=$(echo "$before" | tail -n 1 | cut -d '|' -f 1)
     mkdir "$work/backups"
     shouwang backup "$work/backups" >/dev/null
@@ -144,7 +144,8 @@ for name in 0.2.0 65e5d55 tables 3f42a21; do
     rm -r "$work/backups"
 done
 
-# That commit took a bill for valid that was taken back before it came (a491a24.scn): this one has no case for it.
+# That commit treated a bill as valid although it was retracted before it arrived (a491a24.scn).
+# This program would open no case for it.
 take a491a24
 refuses a491a24 "a past that this program would have decided otherwise" "3 of 3"
 take 65e5d55

@@ -1,6 +1,7 @@
 #!/bin/bash
-# Every Chinese gateway against its simulator (./vendors): an alert goes out, receipts and a reply come
-# back; failures that say 200 are failures; and nothing private is left where it should not be.
+# Tests every Chinese gateway against its simulator (./vendors). An alert goes out, and delivery
+# reports and a reply come back. Errors with HTTP status 200 count as failures, and no private data
+# may leak.
 . "$(dirname "$0")/lib.sh"
 
 "$top/tests/e2e/vendors" "$work" >"$work/port" 2>"$work/vendors.log" &
@@ -34,7 +35,7 @@ templates='price: 0.045, templates: [{id: ALERT, text: "${level}预警：${what}
 configure() { printf '%s\nlog: {level: debug}\ngateways:\n  sms: %s\n  team: %s\n' "$head" "$1" "$2" >"$SHOUWANG_CONFIG"; }
 next() { curl -fs "$base/next?vendor=$1&answer=$2" >/dev/null; }
 
-# A village for each round: its cadre is reached, the leader of its team is not.
+# One village per round. Its cadre is reachable and its team leader is not.
 small_county
 for n in 1 2 3 4 5 6 7 8 9; do
     echo "61099910130$n,第$n村,610999101000" >>"$work/county/areas.csv"
@@ -49,13 +50,13 @@ sed -n 's/.*,\(1[0-9]*\)$/\1,u\1/p' "$work/county/cadres.csv" >"$work/users.csv"
 configure "$(entry cloudmas)" "$(entry wecom-robot)"
 start_daemon && shouwang import "$work/county"
 ok $? "a county"
-[ $failed = 0 ] || exit 1 # everything below would wait in vain
+[ $failed = 0 ] || exit 1 # everything below would only time out
 
 fates() { shouwang queue show --case "$case" --json | jq -rs 'map(select(.kind == "alert")) | sort_by(.to) | map(.fate) | join(" ")'; }
 state() { db "select state from cases where number = $case"; }
 waiting() { shouwang queue show --waiting --json; }
 n=0
-alert() { # alert PROFILE MORE ROBOT FATES (of the group, then by number)
+alert() { # alert PROFILE MORE ROBOT STATUSES (the group first, then by phone number)
     n=$((n + 1)) vendor=$1
     case=$((99 + n))
     configure "$(entry "$1" "$2")" "$(entry "$3")"

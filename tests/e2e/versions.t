@@ -1,5 +1,6 @@
 #!/bin/bash
-# Versions of rules: who had them become active, when and why; what is held until somebody releases it.
+# Tests rule versions: the recorded author, time and reason of each activation, and changes that are
+# held until a person releases them.
 . "$(dirname "$0")/lib.sh"
 write_config
 echo 'activation: {households: 10, cases: 10, tasks: 100}' >>"$work/rules/messages.yaml"
@@ -11,7 +12,7 @@ done
 start_daemon
 shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 
-history() { shouwang rules history --json | jq -r "$1"; } # the newest first
+history() { shouwang rules history --json | jq -r "$1"; } # newest first
 line() { sed -i "s/^\(med_line_other.*value: \)[0-9]*, min: [0-9]*/\1$1, min: 1000/" "$work/rules/params.yaml"; }
 active() { status_of .rules.digest; }
 folder() { (cd "$work/rules" && find . -type f -exec sha256sum {} + | sort -k 2 | sha256sum); }
@@ -20,7 +21,7 @@ back() { shouwang rules rollback "$@" --end-cases "$(code_back "$(grep -x "[0-9]
 first=$(active)
 is "$(history '"\(.number) \(.origin) \(.input) \(.preview)"')" "1 start 1 null" "the first rules of a county just begin"
 cp "$work/rules/params.yaml" "$work/params.yaml"
-line 2000 # nobody has a bill yet
+line 2000 # there are no bills yet
 shouwang reload >/dev/null
 cp "$work/params.yaml" "$work/rules/params.yaml"
 shouwang reload >/dev/null
@@ -28,7 +29,7 @@ for n in $(seq 10 49); do
     event "b$n" medical.bill "household/H1005$n" '{"person":"PX'"$n"'","kind":"inpatient","self_paid":3000}'
 done | shouwang publish -
 
-# ---- who and why -----------------------------------------------------------------------------------
+# ---- author and reason ---------------------------------------------------------------------------
 line 19000
 out=$(shouwang reload --by 李主任 2>&1)
 is "$? $(active)" "1 $first" "whoever says who says why, too"
@@ -47,7 +48,7 @@ is_next() { [ "$(history .number | head -1)" = 5 ]; }
 wait_for is_next
 is "$(history '"\(.origin)[\(.by)]"' | head -1)" "reload[]" "after a signal nobody said"
 
-# ---- more than may come unasked ----------------------------------------------------------------------
+# ---- a change too large to activate without approval ---------------------------------------------
 good=$(active)
 line 2000
 out=$(shouwang reload 2>&1)
@@ -69,7 +70,7 @@ stop_daemon
 start_daemon
 is "$(active) $(status_of '.rules.held != ""')" "$good true" "nor does a restart"
 line 17000
-(shouwang reload --by 甲 --reason 一 >/dev/null) & # two in a row, and the files change between them
+(shouwang reload --by 甲 --reason 一 >/dev/null) & # two reloads, with different files
 wait $!
 line 2000
 shouwang reload --release --by 李主任 --reason "按新标准" >"$work/out"
@@ -83,7 +84,7 @@ like "$(shouwang status)" "activation 7, by 李主任: 按新标准" "status nam
 like "$(shouwang cases show 100)" "参数第2版，第7次启用" "a case says by which activation, the files' own number being as before"
 like "$(LC_ALL= LANG=zh_CN.UTF-8 LANGUAGE=zh_CN shouwang rules history)" "新增预警户 40、新开个案 40" "in Chinese, too"
 
-# ---- one page to sign ---------------------------------------------------------------------------------
+# ---- the comparison for approval -----------------------------------------------------------------
 shouwang rules diff 1 7 >"$work/page"
 is $? 0 "two activations are compared"
 page=$(cat "$work/page")
@@ -101,7 +102,7 @@ out=$(shouwang rules diff 99 2>&1)
 is "$? $(grep -c "there is no activation 99" <<<"$out")" "1 1" "what never was is told"
 like "$(shouwang rules preview 1)" "40 of 42 households stand otherwise" "the rules of then can be tried again"
 
-# ---- the way back ------------------------------------------------------------------------------------
+# ---- rollback ------------------------------------------------------------------------------------
 wrong=$(folder)
 out=$(shouwang rules rollback 2>&1)
 is "$? $(grep -c "are wanted" <<<"$out")" "1 1" "whoever takes rules back says who and why"
@@ -140,7 +141,7 @@ back 8 --force >/dev/null 2>&1
 is "$? $(grep -c "value: 16000" "$work"/rules.20*/params.yaml)" "0 1" "but put aside"
 rm -r "$work"/rules.20*
 
-# Killed at any moment the folder is the one or the other, whole.
+# After a kill at any moment, the folder holds either the old or the new rules in full.
 good=$(folder)
 back --release >/dev/null 2>&1
 wrong=$(folder)
@@ -167,7 +168,7 @@ out=$(back --release 2>&1)
 is "$? $(folder)" "1 $before" "without the service nothing changes"
 start_daemon
 
-# ---- a database from before --------------------------------------------------------------------------
+# ---- a database of an earlier version ------------------------------------------------------------
 before=$(history '"\(.number) \(.digest) \(.input) \(.at) \(.version)"')
 stop_daemon
 sqlite3 "$work/data/shouwang.db" "drop table activation; pragma user_version = 11"

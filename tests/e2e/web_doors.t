@@ -1,6 +1,6 @@
 #!/bin/bash
-# Who may do what over HTTP: web pages, strangers behind a proxy and other accounts of the machine
-# can neither see persons nor speak for a phone; silent and slow ones shut nobody out.
+# Tests access control over HTTP. Web pages, strangers behind a proxy and other local accounts can
+# neither read personal data nor forge replies. Silent and slow clients cannot lock others out.
 . "$(dirname "$0")/lib.sh"
 
 start_sink
@@ -35,7 +35,7 @@ is "$(code -H "Host: evil.example:$http_port" "$mo?$reply")" 421 "also with the 
 case_is open
 ok $? "the case is as it was"
 
-# ---- what the port has ---------------------------------------------------------------------------
+# ---- public paths --------------------------------------------------------------------------------
 for path in /-/healthy /-/ready /metrics /api/v1/status; do
     is "$(code "$base$path")" 200 "$path"
 done
@@ -46,7 +46,7 @@ is "$(code -X POST "$base/-/reload")" 404 "nor reload"
 ! curl -s "$base/api/v1/status" | grep -q -E '张|王干部|13800138|H10042'
 ok $? "status names nobody"
 
-# ---- a proxy that somebody put in front, with nothing but proxy_pass -----------------------------
+# ---- a carelessly configured proxy, with only proxy_pass -----------------------------------------
 if command -v nginx >/dev/null; then
     proxy_port=$(free_ports 1)
     cat >"$work/nginx.conf" <<END
@@ -70,7 +70,7 @@ else
     ok 0 "# SKIP nginx is not installed"
 fi
 
-# ---- the tool's socket ---------------------------------------------------------------------------
+# ---- the control socket --------------------------------------------------------------------------
 is "$(stat -c %a "$work/data/control")" 660 "for the service's account and group"
 stop_daemon KILL
 like "$(shouwang reload 2>&1)" "$work/data/control: Connection refused" "after a crash the tool says that nobody is there"
@@ -87,7 +87,7 @@ else
     ok 0 "# SKIP only root can be somebody else"
 fi
 
-# ---- many who want the same -----------------------------------------------------------------------
+# ---- many concurrent reloads ---------------------------------------------------------------------
 loads() { grep -c 'component=rules msg="active"' "$work/daemon.log"; }
 before=$(loads)
 is "$(perl -MIO::Socket::UNIX -e '
@@ -97,20 +97,20 @@ is "$(perl -MIO::Socket::UNIX -e '
 n=$(($(loads) - before))
 ok "$((n < 1 || n >= 40))" "by few that are really made ($n)"
 
-# ---- silent, slow and many -----------------------------------------------------------------------
+# ---- many silent and slow clients ----------------------------------------------------------------
 perl -MIO::Socket::INET -e '
     my ($port, $n) = @ARGV;
     $SIG{PIPE} = "IGNORE";
     my @all = map { IO::Socket::INET->new(PeerAddr => "127.0.0.1", PeerPort => $port) } 1 .. $n;
     $| = 1; print "connected\n";
-    while (1) { # every other one says a byte now and then and never ends its request
+    while (1) { # every second client sends an occasional byte and never finishes its request
         for (0 .. $#all) { $all[$_] and $_ % 2 and syswrite $all[$_], $_ % 4 == 1 ? "GET /" : "G" }
         select undef, undef, undef, 0.5;
     }' "$http_port" 400 >"$work/crowd" 2>/dev/null &
 pids="$pids $!"
 wait_for grep -q connected "$work/crowd"
 ok $? "400 strangers hold connections"
-served=0 # within 5 s: after 10 the server cuts the strangers off, and an answer would prove nothing
+served=0 # within 5 s, since after 10 s the server drops the slow clients anyway
 for _ in $(seq 20); do [ "$(code -m 5 "$base/-/healthy")" = 200 ] && served=$((served + 1)); done
 is $served 20 "health is answered all the same"
 is "$(code -m 5 "$mo?from=13800138001&text=100%201&id=y")" 200 "and a cadre's reply taken"

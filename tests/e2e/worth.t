@@ -1,6 +1,7 @@
 #!/bin/bash
-# A small one of `make worth`: the daemon lives through a year of a county whose truth is known. Of its three dozen
-# families in need each is three points, so the goals are less that noise.
+# A small version of `make worth`: the daemon runs through a year of a simulated county. With only
+# three dozen families in need, each is worth three percentage points, so the goals are lowered by
+# that noise.
 . "$(dirname "$0")/lib.sh"
 
 export HOUSEHOLDS=4000 SEEDS=11 COUNTIES=ledger NEED=life JOBS=1

@@ -1,5 +1,5 @@
-/* cap.c - any bytes as a CAP alert: a refusal with a text, or well-formed events about our places.
- */
+/* cap.c - fuzzes the CAP alert parser. Any input must give either a refusal with a message or
+ * well-formed events about known areas. */
 #include "county.h"
 #include "replay.h"
 #include <shouwang/intake/posted.h>

@@ -1,5 +1,5 @@
 #!/bin/sh
-# What fuzzing found or grew once, through the same targets again, without a fuzzer.
+# Replays the fuzzing corpus through the fuzz targets, without a fuzzer.
 build=${SHOUWANG_BUILD:-build}
 n=0
 for target in tests/fuzz/*.c; do

@@ -1,4 +1,4 @@
-/* county.h - the shipped schema and three places, for targets that read what departments send. */
+/* county.h - the shipped schema and three areas, for fuzz targets that parse departments' data. */
 #ifndef TESTS_FUZZ_COUNTY_H
 #define TESTS_FUZZ_COUNTY_H
 
@@ -40,7 +40,7 @@ static inline void open_county(void)
     sw_diag_free(&diag);
 }
 
-/* The way of every event, up to its history. */
+/* Parses and validates an event, stopping short of adding it to a history. */
 static inline enum sw_refusal read_event(struct sw_str text)
 {
     struct sw_arena arena = {0};

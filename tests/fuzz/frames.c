@@ -1,7 +1,7 @@
-/* Messages at the secured door, from a department that has a key: a line is a message, tabs part
- * its frames. Each gets exactly one answer, nothing of it stays in the door, and the registry,
- * which is not this feed's to change, stays as it was. The door is the real one, on a loopback
- * port. */
+/* Fuzzes the secured endpoint as a department with a valid key. Each input line is a message, with
+ * frames separated by tabs. Each message must get exactly one answer and leave no memory in use.
+ * The register, which this feed may not change, must stay the same. The endpoint is the real one,
+ * on a loopback port. */
 #include "../unit/part_help.h"
 #include "../unit/ruleset_help.h"
 #include "intake/curve.h"
@@ -48,7 +48,7 @@ static void open_part(void)
 
 static void open_door(void)
 {
-    static struct sw_curve key[3]; /* of the two feeds, and ours */
+    static struct sw_curve key[3]; /* the keys of the two feeds and of the server */
     static struct sw_credential known[2];
     static struct sw_credentials all = {.at = known, .n = 2};
     char file[] = "/tmp/shouwang-fuzz-XXXXXX";

@@ -1,8 +1,8 @@
-/* gateway_profile.c - any configuration and any profile: nothing crashes, and a gateway that loads
- * can build a request, judge answers and take calls.
+/* gateway_profile.c - fuzzes gateway configurations and profiles. Nothing may crash, and a gateway
+ * that loads must be able to build a request, classify responses and accept callbacks.
  *
- * Input: the map `gateways:` with every profile named "p", a line "%%", the text of p.yaml.
- * Build with clang -fsanitize=fuzzer -DSW_LIBFUZZER; without, main() replays files. */
+ * Input: the map `gateways:` with every profile named "p", a line "%%", then the text of p.yaml.
+ * Build with clang -fsanitize=fuzzer -DSW_LIBFUZZER; otherwise main() replays files. */
 #include "replay.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/delivery/gateway.h>
@@ -73,7 +73,7 @@ static void use_gateway(const struct sw_gateways *g, const struct sw_gateway *gw
     sw_arena_free(&arena);
 }
 
-/* A key such as password_file would read whatever the fuzzer thinks of. */
+/* Detects keys such as password_file, which would let the fuzzer read arbitrary files. */
 static bool names_a_file(struct sw_str text)
 {
     return text.n > 5 && memmem(text.p, text.n, "_file", 5) != NULL;

@@ -1,8 +1,8 @@
-/* inbound.c - any call to the receipt and reply doors of two gateways: what comes out is a JSON
- * input with a well-formed id and text, or a refusal.
+/* inbound.c - fuzzes the delivery report and reply callbacks of two gateways. The result must be a
+ * refusal, or a JSON input with a well-formed id and text.
  *
- * Input: one byte (path, method), the query, a newline, the body.
- * Build with clang -fsanitize=fuzzer -DSW_LIBFUZZER; without, main() replays files. */
+ * Input: one byte (path, method), the query, a newline, then the body. Build with clang
+ * -fsanitize=fuzzer -DSW_LIBFUZZER; otherwise main() replays files. */
 #include "replay.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>

@@ -1,12 +1,16 @@
-/* lang_expr.c - any text as an expression: nothing crashes, what compiles keeps its promises.
+/* lang_expr.c - fuzzes the expression compiler and evaluator.
  *
- * Input: one letter, then the text. Letters: c plain CEL, u the same unchecked, r a rule's
- * expression, n one that must give a number, t a message; of r, n and t every line but the last is
- * a let of its own, named a, b, c ….
- * Promises: findings or a program, never both and never neither; a value of the kind the checker
- * found; the same value when asked again, and without the checker; and the next change by time is
- * the day on which asking every day anew gives another value for the first time; and it can be read
- * back. Build with clang -fsanitize=fuzzer -DSW_LIBFUZZER; without, main() replays files. */
+ * Input: one letter, then the text. The letter is c (plain CEL), u (plain CEL, unchecked), r (a
+ * rule's expression), n (a numeric one) or t (a message template). For r, n and t, every line but
+ * the last defines a let, named a, b, c ….
+ *
+ * Checks:
+ *   - compiling gives either diagnostics or a program, never both or neither;
+ *   - the value has the checked type, and is the same when re-evaluated or unchecked;
+ *   - the predicted next change is the first day on which daily evaluation differs;
+ *   - the program can be read back in words.
+ *
+ * Build with clang -fsanitize=fuzzer -DSW_LIBFUZZER; otherwise main() replays files. */
 #include "../unit/lang_county.h"
 #include "replay.h"
 #include <shouwang/base/utf8.h>
@@ -75,7 +79,7 @@ static void begin_rules(struct sw_diag *diag)
     county_events_are(&c, events);
 }
 
-/* From the first of April the second rule is active, and the household's income is known. */
+/* Sets up the frame for `day`. From 1 April the second rule is active and the income is known. */
 static void be_on(struct sw_frame *f, sw_day day)
 {
     static const uint32_t income = 8;
@@ -95,7 +99,7 @@ static void at_day(void *ctx, struct sw_frame *f, sw_day day)
     be_on(f, day);
 }
 
-/* ---- promises -------------------------------------------------------------------------------- */
+/* ---- checks ---------------------------------------------------------------------------------- */
 
 static bool is_same(struct sw_value a, struct sw_value b)
 {
@@ -190,7 +194,7 @@ static void on_turn(void *ctx, enum sw_turn turn, struct sw_str source)
     SW_ASSERT(source.n > 0);
 }
 
-/* Whatever compiles can be told. */
+/* Any program that compiles must have a read-back. */
 static void check_words(const struct sw_prog *p, bool is_points)
 {
     const struct sw_reader names = {.value = no_value};
@@ -241,7 +245,7 @@ static void try_rule(char how, struct sw_str text)
     county_end(&c);
 }
 
-/* The value of a text in a session of its own; `l` and `arena` are to be freed by the caller. */
+/* The value of a text in its own session. The caller frees `l` and `arena`. */
 struct cel {
     struct sw_lang *l;
     struct sw_arena arena;
@@ -284,7 +288,7 @@ static void end_cel(struct cel *e)
     sw_lang_free(e->l);
 }
 
-/* What the checker accepts comes to the same without it. */
+/* An expression that passes the checker must have the same value without it. */
 static void try_cel(char how, struct sw_str text)
 {
     struct cel with;

@@ -1,9 +1,8 @@
-/* params_csv.c - any bytes as params.csv (or params.yaml) in a rule folder: nothing crashes, and
- * what loads prints in both forms, loads again from both to equal values, and prints the same
- * again.
+/* params_csv.c - fuzzes params.csv and params.yaml. Nothing may crash. Parameters that load must
+ * print in both forms, reload to equal values, and print identically again.
  *
- * Input: the file as it lies on the disk, in whatever encoding; a first line "%yaml" makes the rest
- * params.yaml. Build with clang -fsanitize=fuzzer -DSW_LIBFUZZER; without, main() replays files. */
+ * Input: the file's bytes in any encoding. A first line "%yaml" makes the rest params.yaml. Build
+ * with clang -fsanitize=fuzzer -DSW_LIBFUZZER; otherwise main() replays files. */
 #include "../unit/ruleset_help.h"
 #include "engine/rooms.h"
 #include "replay.h"
@@ -57,7 +56,7 @@ static void begin(void)
     write_file(names[1], sw_str(rules));
 }
 
-/* The folder with this text as the one file of parameters. */
+/* Loads a rule folder with this text as its only parameter file. */
 static struct sw_ruleset *load(const char *name, struct sw_str text, struct sw_diag *diag)
 {
     struct sw_err err = {.code = SW_OK};
@@ -116,7 +115,7 @@ static void go_round(const struct sw_ruleset *rs, enum sw_params_form form, cons
     sw_buf_free(&again);
 }
 
-/* What is active must come out of the log again. */
+/* Checks that an active ruleset can be rebuilt from its form in the log. */
 static void keep(const struct sw_ruleset *rs)
 {
     struct sw_buf packed = {0};

@@ -1,7 +1,7 @@
-/* posted.c - any headers and body at the HTTP door: events, or a refusal with a text. A batch is
- * cut where the JSON parser would cut it.
+/* posted.c - fuzzes the headers and body of the HTTP endpoint. The result must be events or a
+ * refusal with a message. A batch must be split exactly where the JSON parser would split it.
  *
- * Input: lines NAME:VALUE, an empty line, the body. */
+ * Input: lines NAME:VALUE, an empty line, then the body. */
 #include "county.h"
 #include "replay.h"
 #include <shouwang/intake/posted.h>
@@ -19,7 +19,8 @@ static struct sw_str header(const void *ctx, const char *name)
     return (struct sw_str){NULL, 0};
 }
 
-/* Whatever its headers say: the fuzzer would soon lose the one line that leads here. */
+/* Also tries the body as a batch regardless of its headers, since the fuzzer would soon mutate away
+ * the one header that selects batches. */
 static void check_as_batch(struct sw_post in)
 {
     const struct sw_str headers = SW_STR("Content-Type:application/cloudevents-batch+json");

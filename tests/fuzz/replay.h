@@ -1,5 +1,5 @@
-/* replay.h - what every fuzz target shares: its entry, and a main() that feeds it files where no
- * fuzzer does (tests/fuzz/corpus.t). Included once, by the target. */
+/* replay.h - declares the entry point of every fuzz target, and defines a main() that replays files
+ * when there is no fuzzer (tests/fuzz/corpus.t). Each target includes it once. */
 #ifndef TESTS_FUZZ_REPLAY_H
 #define TESTS_FUZZ_REPLAY_H
 

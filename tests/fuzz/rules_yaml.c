@@ -1,9 +1,11 @@
-/* rules_yaml.c - any text as rule files: nothing crashes, what builds keeps its promises.
+/* rules_yaml.c - fuzzes rule files.
  *
- * Input: rules.yaml, then behind lines of "%%" areas.yaml, messages.yaml and params.yaml, as many
- * as there are. Promises: findings or a ruleset, never both and never neither; a ruleset reads back
- * in words, runs its tests, builds again with explanations, and comes out of the log as it went in.
- * Build with clang -fsanitize=fuzzer -DSW_LIBFUZZER; without, main() replays files. */
+ * Input: rules.yaml, optionally followed by areas.yaml, messages.yaml and params.yaml, separated by
+ * lines of "%%".
+ *
+ * Building must give either diagnostics or a ruleset, never both or neither. A ruleset must read
+ * back in words, run its tests, build again with explanations, and survive being stored in the log.
+ * Build with clang -fsanitize=fuzzer -DSW_LIBFUZZER; otherwise main() replays files. */
 #include "../unit/ruleset_help.h"
 #include "replay.h"
 #include <shouwang/base/mem.h>
@@ -52,8 +54,8 @@ static const char params[] = "params: 7\n"
 
 static const char *const names[] = {"rules.yaml", "areas.yaml", "messages.yaml", "params.yaml"};
 
-/* The input cut at its lines of "%%"; files that are not there are left out, params.yaml is as
- * above then. */
+/* Splits the input at lines of "%%". Missing files are omitted, except that params.yaml gets the
+ * default above. */
 static size_t cut(struct sw_str text, struct rule_file *files)
 {
     size_t n = 0;
@@ -73,7 +75,7 @@ static size_t cut(struct sw_str text, struct rule_file *files)
     return n;
 }
 
-/* Each rule in words and for technicians. */
+/* Prints each rule in words and in technical detail. */
 static void describe(const struct sw_ruleset *rs)
 {
     struct sw_buf out = {0};
@@ -106,7 +108,7 @@ static void run_tests(struct sw_ruleset *rs)
     SW_ASSERT(report.passed + report.failed == TESTS_MAX - left);
 }
 
-/* The log keeps the bundle as one text: what comes back is the same and builds. */
+/* Checks that the bundle, which the log stores as one text, unpacks unchanged and builds. */
 static void keep(const struct sw_ruleset *rs)
 {
     struct sw_buf packed = {0};

@@ -1,5 +1,6 @@
-/* table.c - any bytes as a department's table or workbook, by each shipped layout: every row is an
- * event in JSON or has a reason, and those that have can be written out to be corrected. */
+/* table.c - fuzzes the import of tables and workbooks with each shipped layout. Every row must
+ * become a JSON event or be rejected with a reason, and the rejected rows must be exportable for
+ * correction. */
 #include "county.h"
 #include "replay.h"
 #include <shouwang/import/table.h>

@@ -1,4 +1,4 @@
-/* template.c - any template: nothing crashes, and no value ever brings markup into a page. */
+/* template.c - fuzzes page templates. Nothing may crash, and no value may inject markup. */
 #include "web/pages/template.h"
 #include "replay.h"
 #include <shouwang/base/mem.h>

@@ -1,6 +1,7 @@
-// What each request costs with 100 000 households and 10 000 open cases: `make bench-pages`.
-// "loop" is processor time of the daemon's one loop, which a busy machine does not lengthen; of what a
-// child answers it is the fork, and "child" its own (in steps of 10). "in all" is by the clock.
+// Measures each request with 100 000 households and 10 000 open cases (`make bench-pages`). "loop"
+// is the CPU time of the daemon's event loop, which does not depend on the machine's load. For a
+// request answered by a child process, that is only the fork, and "child" is the child's CPU time
+// (in steps of 10 ms). "in all" is wall-clock time.
 import fs from 'node:fs';
 import { County, OTHER_TOWN, until } from './county.js';
 
@@ -29,7 +30,7 @@ for (const [who, url, form] of [
     const before = [loop(), performance.now(), children()];
     ({ status } = await county.ask(who, url, form));
     times[1].push(performance.now() - before[1]);
-    await new Promise(go => setTimeout(go, 30)); // the kernel counts when the loop sleeps again
+    await new Promise(go => setTimeout(go, 30)); // CPU time is updated when the loop sleeps
     times[0].push(loop() - before[0]);
     times[2].push(children() - before[2]);
   }

@@ -1,4 +1,4 @@
-// browser.js - Chromium, and what every page has to pass.
+// browser.js - starts Chromium and provides the checks that every page must pass.
 import axe from 'axe-core';
 import assert from 'node:assert/strict';
 import { execSync } from 'node:child_process';
@@ -10,9 +10,9 @@ export const browser = await chromium.launch({
   args: ['--disable-gpu', '--ignore-certificate-errors'],
 });
 const heights = { 360: 740, 768: 1024, 1440: 900, 1920: 1080 };
-export const complaints = []; // of all consoles; refusals that tests ask for are none
+export const complaints = []; // console errors, except refusals that tests provoke
 
-// A browser of their own, in a zone where it is another day than in the county.
+// Opens a page in a separate browser context, in a time zone whose date differs from the county's.
 export async function visit(county, who, url, { width = 360, ...options } = {}) {
   const context = await browser.newContext({
     baseURL: county.address, viewport: { width, height: heights[width] }, locale: 'zh-CN', timezoneId: 'America/Los_Angeles', ...options,
@@ -34,7 +34,8 @@ export const tap = (within, name) => within.getByText(name, { exact: true }).fil
 export const sees = (within, text) => within.getByText(text).filter({ visible: true }).first().waitFor();
 export const settled = page => page.waitForFunction(() => document.querySelector('main') && !document.querySelector('[aria-busy=true]'));
 
-// At each width nothing sticks out, and a picture is taken; axe finds nothing; no word is English.
+// At each width, checks for overflow and takes a screenshot. Also checks that axe reports nothing
+// and that no word is English.
 export async function inspect(page, name, widths = Object.keys(heights).map(Number)) {
   const own = page.viewportSize();
   await settled(page);
@@ -51,7 +52,8 @@ export async function inspect(page, name, widths = Object.keys(heights).map(Numb
   assert.deepEqual((await page.innerText('body')).match(/.*([a-z]{3}|NaN|没有取到数据).*/g), null);
 }
 
-// A slow line and a processor six times slower; gives a function that counts what came since.
+// Throttles the network and slows the CPU sixfold. Returns a function that counts the traffic
+// since.
 export async function slowDown(page, kbits, latency) {
   const session = await page.context().newCDPSession(page);
   const seen = { requests: 0, bytes: 0 };

@@ -1,5 +1,5 @@
-// county.js - a real daemon with the shipped rules behind the shipped nginx, on free ports, with a
-// clock of its own: the invented county, and in it one town whose people the tests know.
+// county.js - runs a real daemon with the shipped rules behind the shipped nginx configuration, on
+// free ports and with its own clock. It loads the synthetic county plus one town of known people.
 import { execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -14,7 +14,7 @@ export const COUNTY = '610999000000', TOWN = '610999900000', VILLAGE = '61099990
 export const EVIL = `<script>alert(1)</script>"'&`;
 const TODAY = '2026-11-18';
 
-// id: name, and the place and role of the team that they lead.
+// Maps each id to a name, and to the area and role of the team that the person leads.
 export const people = {
   cadre: ['王建国'], colleague: ['程敬堂'], idle: ['钱多闲'],
   team: ['赵明远', VILLAGE], neighbour: ['李会计', VILLAGE, 'village'],
@@ -49,8 +49,8 @@ function addOwnTown(folder) {
 
 export class County {
   work = fs.mkdtempSync(path.join(os.tmpdir(), 'shouwang-pages-'));
-  texts = []; // that phones got: {to, text}
-  refused = 'nobody'; // the phone for which the gateway takes nothing
+  texts = []; // texts that phones received: {to, text}
+  refused = 'nobody'; // the gateway rejects messages to this phone
   #ahead = 0;
   #events = 0;
   env = {
@@ -120,7 +120,7 @@ gateways:
     if (this.daemon.exitCode !== null) throw new Error(this.read('log'));
   }
 
-  async stop(signal = 'SIGTERM') { // its exit status
+  async stop(signal = 'SIGTERM') { // returns the exit status
     if (this.daemon.kill(signal)) await once(this.daemon, 'exit');
     return this.daemon.exitCode;
   }
@@ -137,12 +137,12 @@ gateways:
     fs.writeFileSync(this.env.CLOCK_OFF, new BigInt64Array([BigInt(this.#ahead)]), { flag: 'r+' });
   }
 
-  tool(...words) { // what it prints
+  tool(...words) { // runs the CLI and returns its output
     return new Promise((good, bad) => execFile(`${build}/shouwang`, words, { env: this.env, maxBuffer: 1e8 },
       (error, out, said) => error ? bad(error) : good(out + said)));
   }
 
-  publish(...events) { // each [type, subject, data, more]
+  publish(...events) { // each event is [type, subject, data, more]
     this.write('events.jsonl', events.map(([type, subject, data, more]) =>
       JSON.stringify({ specversion: '1.0', id: `e${++this.#events}`, source: '测试', type, subject, data, ...more })).join('\n'));
     return this.tool('publish', '--quiet', `${this.work}/events.jsonl`);
@@ -157,14 +157,14 @@ gateways:
   stateOf(number) { return this.sql(`select state from cases where number = ${number}`); }
   stepsOf(number, who) { return this.sql(`select group_concat(kind) from step where number = ${number} and actor = '${who}'`); }
 
-  async collapse(household) { // the number of a red case, for which nobody is asked first
+  async collapse(household) { // opens a red case, which needs no vote, and returns its number
     await this.publish(['house.lost', `household/${household}`, { cause: 'flood', damage: 'collapsed' }]);
     return this.caseOf(household);
   }
 
   bill(n, yuan) { return ['medical.bill', `household/H${n}`, { person: `P${n}`, kind: 'inpatient', self_paid: yuan }]; }
 
-  // Without a browser, and past the proxy. With a form it is a POST.
+  // Sends a request directly to the daemon, without browser or proxy. With a form it is a POST.
   async ask(...request) {
     const answer = await this.askOnce(...request);
     return answer.status === 202 ? this.ask(...request) : answer;
@@ -180,7 +180,7 @@ gateways:
 
   async codeFor(who) { return (await this.tool('login', who)).match(/验证码 (\d{6})/)[1]; }
 
-  async login(who) { // a session, for ask()
+  async login(who) { // returns a session for ask()
     const answer = await this.ask({}, '/login', { phone: phoneOf(who), code: await this.codeFor(who) });
     const headers = { cookie: answer.headers['set-cookie'][0].split(';')[0] };
     return { headers, token: (await this.ask({ headers }, '/my')).text.match(/data-token="(\w+)"/)[1] };

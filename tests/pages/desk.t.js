@@ -1,4 +1,4 @@
-// The workbench and the wall, on a county with a past.
+// Tests the workbench and the wall screen on a county with a history.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { browser, complaints, inspect, sees, settled, slowDown, tap, visit } from './browser.js';

@@ -1,4 +1,5 @@
-// The cadre's page, as a cadre has it: a small screen, a bad line, somebody else at the same time.
+// Tests the cadre's page under real conditions: a small screen, a bad connection, and concurrent
+// changes by other people.
 import { parse } from 'acorn';
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
@@ -30,7 +31,7 @@ await test('message, link, code, tap: the case has moved', async () => {
   await inspect(page, 'code', [360]);
   await page.keyboard.press('Enter');
   await sees(page, '大溪镇石桥村 张德福');
-  await sees(page, /因为.*倒/); // what set the level, though the bill has more points
+  await sees(page, /因为.*倒/); // the cause that set the level, though the bill has more points
   await sees(page, '最晚11月19日 周四');
   await inspect(page, 'phone');
   const button = await page.getByText('去过了：情况不属实').boundingBox();
@@ -68,7 +69,7 @@ await test('in large type: what comes next, the story, the own list, an opinion'
 await test('what is undone is not sent', async () => {
   const own = await visit(county, 'cadre');
   const number = await county.collapse('H1001');
-  await own.clock.install({ time: 0 }); // however slow this machine is, three seconds pass when we say
+  await own.clock.install({ time: 0 }); // a fake clock makes the three-second delay deterministic
   await own.goto(`/c/${number}`);
   await own.clock.pauseAt(3600e3);
   await tap(own, '去过了：已经帮上了');
@@ -92,7 +93,8 @@ await test('without network it is kept, offered as a text, and counts once', asy
   await inspect(page, 'offline', [360]);
   await page.goto('about:blank');
   await page.context().setOffline(false);
-  await page.route(`**/c/${number}`, async route => { // it arrives, and the answer does not
+  // the request arrives but the response is lost
+  await page.route(`**/c/${number}`, async route => {
     await county.ask({ headers: await route.request().allHeaders() }, `/c/${number}`, route.request().postDataJSON());
     await route.abort();
   }, { times: 1 });

@@ -1,4 +1,4 @@
-// tap.js - tests one after the other, told as TAP.
+// tap.js - runs tests in sequence and prints TAP.
 let count = 0, failed = false;
 
 export const note = text => console.log(String(text).replace(/^/gm, '# '));
@@ -10,7 +10,8 @@ export async function test(name, run) {
   failed ||= error !== null;
 }
 
-// `expected`: the line of the log for what the test did on purpose.
+// Stops the daemon, checks its log and prints the plan. `expected` matches an error that the test
+// caused on purpose.
 export async function done(county, expected = '') {
   await test('the daemon stops in good order, and has logged no error', async () => {
     if (await county.stop() !== 0 || /level=error|Sanitizer|runtime error/.test(county.read('log').replace(expected, ''))) throw new Error(county.read('log').slice(-4000));

@@ -1,4 +1,5 @@
-// Numbers that were set on the pages, against everything else that changes rules; and other counties.
+// Tests how parameters tuned on the pages interact with other rule changes, and with other
+// counties.
 import assert from 'node:assert/strict';
 import { COUNTY, County, until } from './county.js';
 import { done, test } from './tap.js';

@@ -1,5 +1,6 @@
 #!/bin/bash
-# A real Alertmanager behind a real nginx with a certificate of its own making, as in a county.
+# Tests a real Alertmanager behind a real nginx with a self-signed certificate, as a county would
+# run it.
 . "$(dirname "$0")/../e2e/lib.sh"
 
 read -r port tls <<<"$(free_ports 2 | xargs)"

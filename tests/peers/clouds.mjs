@@ -1,4 +1,6 @@
-// The vendors' own SDKs sign again what `shouwang gateways test` sends by the shipped profiles.
+// Uses the vendors' own SDKs to re-sign the requests that `shouwang gateways test` sends with the
+// shipped profiles.
+//
 //     node clouds.mjs SHOUWANG RULES FOLDER
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -16,7 +18,7 @@ const { AKSKSigner } = require("@huaweicloud/huaweicloud-sdk-core/auth/AKSKSigne
 
 const [tool, rules, folder] = process.argv.slice(2);
 const secret = "s3+/=cret";
-const sign_name = "平川 *~+&='!()%"; // what encoders disagree about
+const sign_name = "平川 *~+&='!()%"; // characters on which URL encoders disagree
 const hash = (name, body) => createHash(name).update(body).digest("hex");
 
 const aliyun = (variants, check) => [

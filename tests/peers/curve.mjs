@@ -1,4 +1,5 @@
-// A department with keys of its own making, by daemon/intake/protocol.md and npm's `zeromq`. TAP on stdout.
+// A department that generates its own keys, written from daemon/intake/protocol.md with npm's
+// `zeromq`. Prints TAP.
 //
 //     node curve.mjs keygen FILE
 //     node curve.mjs publish FILE ENDPOINT SERVER_KEY BUS

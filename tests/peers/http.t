@@ -1,5 +1,6 @@
 #!/bin/bash
-# Strangers at the HTTP door: npm's cloudevents, and the clients and the proxy of daemon/intake/http.md as they stand there.
+# Tests the HTTP endpoint with third-party clients: npm's cloudevents, and the example clients and
+# proxy of daemon/intake/http.md, taken verbatim.
 . "$(dirname "$0")/../e2e/lib.sh"
 . "$top/tests/e2e/departments.sh"
 [ -d "$top/tests/peers/node_modules" ] || skip_all "run npm ci in tests/peers first"
@@ -35,7 +36,7 @@ done
 
 # ---- certificates --------------------------------------------------------------------------------
 cd "$work" || exit 1
-certificate() { # certificate FILE NAME [OPENSSL'S…]
+certificate() { # certificate FILE NAME [OPENSSL_OPTION…]
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout "$1.key" -out "$1.pem" -subj "/CN=$2" "${@:3}" 2>/dev/null
 }
 certificate departments county

@@ -1,5 +1,6 @@
 #!/bin/bash
-# A real gammu-smsd with its dummy phone, set up by what `shouwang gateways setup` prints.
+# Tests a real gammu-smsd with its dummy phone, configured by the output of `shouwang gateways
+# setup`.
 . "$(dirname "$0")/../e2e/lib.sh"
 
 mkdir "$work"/{phone,inbox,sent,error}

@@ -1,4 +1,5 @@
-// post.mjs URL TOKEN - npm's cloudevents in the three modes of its HTTP binding; a line for each answer.
+// post.mjs URL TOKEN - posts with npm's cloudevents in the three modes of its HTTP binding, and
+// prints one line per response.
 import { CloudEvent, HTTP, Mode, emitterFor, httpTransport } from "cloudevents";
 
 const [url, token] = process.argv.slice(2);
@@ -18,7 +19,7 @@ await emit(Mode.STRUCTURED, bill("n1"));
 await emit(Mode.BINARY, bill("n2", { reverses: "n1" }));
 await emit(Mode.BINARY, bill("n1"));
 
-// The library reads batches and has no sender for them: it checks this one.
+// The library can parse batches but not send them, so it only validates this hand-made one.
 const batch = {
   headers: { ...headers, "content-type": "application/cloudevents-batch+json" },
   body: JSON.stringify([bill("n3"), bill("n4", { source: "qixiang" }), bill("n2", { reverses: "n1" })]),

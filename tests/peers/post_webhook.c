@@ -1,6 +1,6 @@
-/* post_webhook.c - one signed webhook by the shipped profile, for a peer to judge.
+/* post_webhook.c - sends one signed webhook with the shipped profile, for a peer to verify.
  *
- *     post_webhook URL ID SECRET [OLD_SECRET] <body       prints what we make of the answer
+ *     post_webhook URL ID SECRET [OLD_SECRET] <body       prints the class of the response
  *
  * $WEBHOOK_TIME (seconds since 1970) replaces the clock. */
 #include <ev.h>

@@ -1,5 +1,5 @@
-// A stranger's publisher, written from daemon/intake/protocol.md alone: npm's `zeromq` speaks SW1 to the
-// real daemon, npm's `cloudevents` makes the events. TAP on stdout.
+// An independent publisher, written from daemon/intake/protocol.md alone. npm's `zeromq` speaks SW1
+// to the real daemon, and npm's `cloudevents` builds the events. Prints TAP.
 //
 //     node publish.mjs ENDPOINT STATUS_URL
 import { CloudEvent } from "cloudevents";

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Both checks with npm's clients: our signatures verified, our protocol spoken by a stranger.
+# Runs the checks with npm's clients, which verify our signatures and speak our protocol
+# independently.
 . "$(dirname "$0")/../e2e/lib.sh"
 command -v node >/dev/null || skip_all "no node"
 [ -d "$top/tests/peers/node_modules" ] || skip_all "run npm ci in tests/peers first"

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Through a real Kannel to a carrier that speaks SMPP (smsc.mjs): every way a text can end.
+# Sends texts through a real Kannel to an SMPP carrier (smsc.mjs), and tests every final delivery
+# status.
 . "$(dirname "$0")/../e2e/lib.sh"
 
 node "$top/tests/peers/smsc.mjs" >"$work/smsc.log" &

@@ -1,6 +1,6 @@
-// A carrier made of npm's smpp. Prints its port, then "NUMBER TEXT" for every text it is offered.
-// By a number's last digits: 9999 not reached, 1111 refused, 2222 throttled once, 3333 never heard
-// of again, 8001 answers its first text.
+// A fake carrier built on npm's smpp. Prints its port, then "NUMBER TEXT" for every submitted text.
+// The last digits of the number select the behaviour: 9999 unreachable, 1111 refused, 2222
+// throttled once, 3333 no delivery report, 8001 replies to its first text.
 import smpp from "smpp";
 
 const seen = new Set();

@@ -1,5 +1,5 @@
-// The receiver's side of Standard Webhooks by another's hand: npm's `standardwebhooks` verifies what
-// we sign and send. TAP on stdout.
+// An independent Standard Webhooks receiver: npm's `standardwebhooks` verifies our signed requests.
+// Prints TAP.
 //
 //     node standardwebhooks.mjs PROGRAM      PROGRAM: the built tests/peers/post_webhook
 import { spawn } from "node:child_process";

@@ -1,4 +1,4 @@
-/* golden.c - see golden.h. */
+/* golden.c - writes and compares golden records; see golden.h. */
 #include "golden.h"
 #include "../tap.h"
 #include <shouwang/base/file.h>

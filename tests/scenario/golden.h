@@ -1,6 +1,6 @@
 /* golden.h - the result of a scenario as readable text: every case, step, message and task, without
- * anything that depends on how the log is numbered. The expected text of NAME.scn is
- * golden/NAME.txt beside it, so a change in behaviour shows up as a diff. */
+ * anything that depends on how the log is numbered. The expected text of NAME.scn is in
+ * golden/NAME.txt, so a change in behaviour shows up as a diff. */
 #ifndef TESTS_SCENARIO_GOLDEN_H
 #define TESTS_SCENARIO_GOLDEN_H
 

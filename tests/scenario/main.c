@@ -1,5 +1,5 @@
-/* main.c - plays one .scn file three times: as it stands, killed between its lines, and stopped in
- * good order between its lines. Every `expect` line is one TAP check. */
+/* main.c - plays one .scn file three times: without interruption, with a kill between its lines,
+ * and with a clean restart between its lines. Every `expect` line is one TAP check. */
 #include "../tap.h"
 #include "golden.h"
 #include "play.h"
@@ -23,7 +23,7 @@ static void play_file(struct play *p)
     fclose(f);
 }
 
-/* Plays the whole story on a database of its own. */
+/* Plays the whole scenario on a fresh database. */
 static void play_once(const char *file, const char *rules, long crash_every, bool snapshots)
 {
     struct play p = {.file = file, .rules = rules, .crash_every = crash_every};
@@ -43,7 +43,8 @@ static void play_once(const char *file, const char *rules, long crash_every, boo
 int main(int argc, char **argv)
 {
     const char *rules = argc > 2 ? argv[2] : "tests/data/plain";
-    const char *given = getenv("RESTART_EVERY"); /* so many lines; 0: never, which is quick */
+    /* lines between restarts; 0: none, which is fast */
+    const char *given = getenv("RESTART_EVERY");
     long every = given == NULL ? 1 : strtol(given, NULL, 10);
 
     if (argc < 2)

@@ -1,5 +1,5 @@
-/* operations.c - scenario lines for what happens to the service itself: a gateway that answers,
- * backup and restore, upgrades, rollbacks and disk faults. */
+/* operations.c - scenario lines that act on the service itself: the fake gateway, backup and
+ * restore, upgrades, rollbacks and disk faults. */
 #include "../crash/fault_vfs.h"
 #include "play.h"
 #include <shouwang/store/backup.h>

@@ -23,7 +23,7 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-/* ---- the part's hooks --------------------------------------------------------------------- */
+/* ---- the service's hooks --------------------------------------------------------------------- */
 
 static sw_time on_now(void *ctx)
 {
@@ -39,7 +39,7 @@ static void on_message(void *ctx, const struct sw_outbox_row *m, bool claimed)
         return;
     for (size_t i = 0; i < p->n_sent; i++) {
         if (sw_str_is(m->message.id, p->sent[i].id))
-            return; /* told again after a restart: the same message */
+            return; /* the same message, offered again after a restart */
     }
     p->sent = sw_grow(p->sent, &p->cap_sent, p->n_sent + 1, sizeof(*p->sent));
     p->sent[p->n_sent++] = (struct sent){sw_str_dup(m->message.id),
@@ -71,7 +71,7 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *a)
     snprintf(p->ack_text, sizeof(p->ack_text), "%.*s", SW_STR_ARG(a->text));
 }
 
-/* ---- up and down -------------------------------------------------------------------------- */
+/* ---- starting and stopping ------------------------------------------------------------------- */
 
 void bail(struct play *p, const char *why)
 {
@@ -112,7 +112,7 @@ static void load_rules(struct play *p, const char *dir)
     sw_buf_free(&text);
 }
 
-/* ---- offering ----------------------------------------------------------------------------- */
+/* ---- sending inputs -------------------------------------------------------------------------- */
 
 void offer(struct play *p, enum sw_input_kind kind, struct sw_str body)
 {
@@ -136,8 +136,8 @@ static const struct sw_stream *stream_named(const struct play *p, struct sw_str 
                                                  : sw_schema_stream(s, type);
 }
 
-/* Of fields that are not in the schema only feed.batch.closed and case.act have numbers, and only
- * registry.absence a truth. */
+/* Writes a field's value with its JSON type. Outside the schema, only feed.batch.closed and
+ * case.act have numbers, and only registry.absence has a boolean. */
 static void put_value(struct sw_jw *w, const char *type, const struct sw_field *f, struct sw_str v)
 {
     double d;
@@ -165,8 +165,8 @@ static void count_told(struct play *p, const char *type)
     p->told[p->n_told++] = (struct told){sw_strdup(type), 1};
 }
 
-/* TYPE SUBJECT key=value …; on=, at=, id=, reverses=, stated= and what is told of a person belong
- * to the envelope. */
+/* Sends an event built from key=value words. The keys on, at, id, reverses and stated, and those
+ * that identify a person, go into the envelope. */
 static void send_event(struct play *p, const char *type, const char *subject, struct sw_str *word,
                        size_t n)
 {
@@ -261,7 +261,8 @@ static void do_event(struct play *p, struct sw_str *word, size_t n)
     char subject[256];
     bool bare = memchr(word[2].p, '/', word[2].n) == NULL;
 
-    /* The service always knows its snapshot, and deletes it here; a start without it cannot. */
+    /* An erasure must delete the snapshot. A service that was started without it does not know its
+     * path. */
     if (sw_str_is(word[1], "person.erase") && p->snapshot != NULL && !p->is_cached)
         unlink(p->snapshot);
     send_event(p, joined(type, "", word[1]), joined(subject, bare ? "household/" : "", word[2]),
@@ -293,7 +294,7 @@ static void do_register(struct play *p, struct sw_str *word, size_t n)
     must_be_stored(p);
 }
 
-/* "2026-03-01T15:30", with seconds if need be, as the county's clocks show it. */
+/* Parses a local time such as "2026-03-01T15:30", with optional seconds. */
 static bool local_time(const struct play *p, struct sw_str text, sw_time *at)
 {
     char utc[SW_RFC3339_SIZE];
@@ -313,7 +314,8 @@ static void put_list(const struct play *p, const struct sw_county_list *l, struc
     sw_list_put(sw_service_engine(p->service), l, &w);
 }
 
-/* The entry of the county's list about this person, as "zhang" or a number's last four: its id. */
+/* Returns the mismatch entry for a masked name or for the last four digits of an identity
+ * number. */
 static struct sw_json *find_mismatch(struct play *p, struct sw_arena *arena, struct sw_str who)
 {
     struct sw_buf text = {0};
@@ -334,7 +336,7 @@ static struct sw_json *find_mismatch(struct play *p, struct sw_arena *arena, str
     return found;
 }
 
-/* accept WHO PERSON by=… | decline WHO by=… reason=…: what the verbs send */
+/* accept WHO PERSON by=… | decline WHO by=… reason=…: sends the same event as the CLI */
 static void do_decide(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_arena arena = {0};
@@ -357,7 +359,7 @@ static void do_decide(struct play *p, struct sw_str *word, size_t n)
     sw_arena_free(&arena);
 }
 
-/* drop WHO by=… reason=…: all that waits about this person */
+/* drop WHO by=… reason=…: drops all pending events about this person */
 static void do_drop(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_arena arena = {0};
@@ -371,7 +373,7 @@ static void do_drop(struct play *p, struct sw_str *word, size_t n)
     sw_arena_free(&arena);
 }
 
-/* The machine runs: the part looks at the clock whenever something is due. */
+/* Advances the clock to `end`, letting the service run whenever work is due. */
 static void run_until(struct play *p, sw_time end)
 {
     while (p->now < end) {
@@ -525,8 +527,8 @@ static void do_retract(struct play *p, struct sw_str *word, size_t n)
     send_event(p, SW_IMPORT_RETRACT, joined(subject, "import/", sw_str(id)), word + 2, n - 2);
 }
 
-/* import FILE [FOLDER]: a department's table beside the scenario, by the layout that is for it: of
- * the rules, or of another folder. */
+/* import FILE [FOLDER]: imports a table from beside the scenario, using the matching layout of the
+ * active rules or of FOLDER. */
 static void do_import(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_diag diag = {0};
@@ -583,8 +585,8 @@ static void do_table(struct play *p, struct sw_str *word, size_t n)
     sw_buf_free(&text);
 }
 
-/* fate PHONE|GATEWAY STATE [DETAIL] [key=value …]: the gateway's word on the newest message there;
- * "-" for where: it names none. */
+/* `fate` PHONE|GATEWAY STATE [DETAIL] [key=value …]: a delivery report for the newest message to
+ * that recipient. With "-" as the recipient, the report names no message. */
 static void do_fate(struct play *p, struct sw_str *word, size_t n)
 {
     size_t i = p->n_sent;
@@ -614,8 +616,8 @@ static void do_fate(struct play *p, struct sw_str *word, size_t n)
     sw_buf_free(&out);
 }
 
-/* The process dies and is started again: what was committed is there, nothing else; or it ends in
- * good order and goes on from its snapshot. */
+/* Restarts the service, either as after a crash (only committed data survives) or after a clean
+ * shutdown with a snapshot. */
 void do_crash(struct play *p, struct sw_str *word, size_t n)
 {
     uint64_t digest = sw_engine_digest(sw_service_engine(p->service));
@@ -630,8 +632,8 @@ void do_crash(struct play *p, struct sw_str *word, size_t n)
     }
 }
 
-/* The rules become active; what they bring was to be seen before, to the byte, and looking at it
- * changed nothing. */
+/* Activates the rules. The result must match the preview byte for byte, and the preview must not
+ * have changed the state. */
 void activate(struct play *p)
 {
     struct sw_arena arena = {0};
@@ -671,7 +673,7 @@ static void do_reload(struct play *p, struct sw_str *word, size_t n)
     activate(p);
 }
 
-/* down 3d: killed, and started again so much later. */
+/* down 3d: kills the service and restarts it that much later. */
 static void do_down(struct play *p, struct sw_str *word, size_t n)
 {
     sw_time length;
@@ -684,7 +686,7 @@ static void do_down(struct play *p, struct sw_str *word, size_t n)
     open_part(p);
 }
 
-/* confirm: somebody says that the clock is right. */
+/* confirm: confirms that the clock is right. */
 static void do_confirm(struct play *p, struct sw_str *word, size_t n)
 {
     (void)word;
@@ -693,7 +695,7 @@ static void do_confirm(struct play *p, struct sw_str *word, size_t n)
     while (sw_service_pass_time(p->service)) {}
 }
 
-/* back 5h: the machine's clock is put back. */
+/* back 5h: sets the machine's clock back. */
 static void do_back(struct play *p, struct sw_str *word, size_t n)
 {
     sw_time length;
@@ -705,7 +707,7 @@ static void do_back(struct play *p, struct sw_str *word, size_t n)
     while (sw_service_pass_time(p->service)) {}
 }
 
-/* "\\n" in a word is the end of a line. */
+/* Returns a copy of `word` with each backslash-n escape turned into a line break. */
 static struct sw_str with_lines(struct sw_arena *arena, struct sw_str word)
 {
     char *text = memcpy(SW_ARENA_ARRAY(arena, char, word.n + 1), word.p, word.n);
@@ -720,7 +722,7 @@ static struct sw_str with_lines(struct sw_arena *arena, struct sw_str word)
     return (struct sw_str){text, n};
 }
 
-/* The text of a file of the active rules with one passage replaced. */
+/* Returns the text of a rule file with one passage replaced. */
 static struct sw_str amended(struct play *p, struct sw_arena *arena, struct sw_str text,
                              struct sw_str old, struct sw_str now)
 {
@@ -733,7 +735,7 @@ static struct sw_str amended(struct play *p, struct sw_arena *arena, struct sw_s
                            SW_STR_ARG(sw_str_sub(text, before + old.n, text.n)));
 }
 
-/* amend FILE "old" "new": the active rules with one passage replaced become active. */
+/* amend FILE "old" "new": replaces one passage of the active rules and activates the result. */
 static void do_amend(struct play *p, struct sw_str *word, size_t n)
 {
     const struct sw_bundle *active = sw_ruleset_bundle(p->ruleset);
@@ -853,7 +855,8 @@ static bool expect_case(struct play *p, struct sw_str *word, size_t n)
     return f.found && good;
 }
 
-/* expect next H1 2026-03-09T08:30: when somebody is next due to hear about the newest case. */
+/* expect next H1 2026-03-09T08:30: the time of the next notice about the household's newest
+ * case. */
 static bool expect_next(struct play *p, struct sw_str *word, size_t n)
 {
     struct found_case f = find_case(p, word[2]);
@@ -870,7 +873,7 @@ static bool expect_next(struct play *p, struct sw_str *word, size_t n)
     return sw_str_starts(sw_str(text), word[3]);
 }
 
-/* What a clock sends when nobody answers. */
+/* Checks whether a message is a reminder or escalation about an unanswered case. */
 static bool is_reminder(const struct sent *s)
 {
     return strcmp(s->kind, "remind") == 0 || strcmp(s->kind, "escalate") == 0 ||
@@ -882,8 +885,8 @@ static bool is_receipt(const struct sent *s)
     return strcmp(s->kind, "receipt") == 0;
 }
 
-/* What an `expect` line of this name counts; messages are those that neither a clock sends nor
- * whoever answered gets. */
+/* Checks whether an `expect` line of this kind counts the message. Plain `messages` excludes
+ * reminders, confirmations and end notices. */
 static bool is_counted(const struct sent *s, int kind)
 {
     if (strcmp(s->kind, "ended") == 0 || kind == 3)
@@ -893,7 +896,7 @@ static bool is_counted(const struct sent *s, int kind)
                        : is_receipt(s);
 }
 
-/* expect messages N: so many since the last such line; expect reminders N; expect receipts N */
+/* expect messages|reminders|receipts|endings N: the count since the last such line */
 static bool expect_messages(struct play *p, struct sw_str *word, size_t n)
 {
     int kind = sw_str_is(word[1], "reminders")  ? 1
@@ -913,7 +916,7 @@ static bool expect_messages(struct play *p, struct sw_str *word, size_t n)
     return got == want;
 }
 
-/* expect told PHONE|GATEWAY N: so many messages in the whole story */
+/* expect `told` PHONE|GATEWAY N: the number of messages in the whole scenario */
 static bool expect_told(struct play *p, struct sw_str *word, size_t n)
 {
     int64_t got = 0;
@@ -928,7 +931,7 @@ static bool expect_told(struct play *p, struct sw_str *word, size_t n)
     return got == want;
 }
 
-/* The alerts among the messages to phones that are of a case of their own. */
+/* Counts the distinct cases about which a message was sent to a phone. */
 static int64_t cases_told(const struct play *p)
 {
     int64_t n = 0;
@@ -943,7 +946,7 @@ static int64_t cases_told(const struct play *p)
     return n;
 }
 
-/* expect reached N of M TYPE: of M events of departments N cases came to somebody's phone */
+/* expect reached N of M TYPE: M events of the type were stored, and N cases reached a phone */
 static bool expect_reached(struct play *p, struct sw_str *word, size_t n)
 {
     int64_t want, of;
@@ -988,7 +991,7 @@ static void on_step(void *ctx, const struct sw_step_row *r)
         note("it says so at %s", at);
 }
 
-/* expect step H1 "part" [at=2026-03-01T15:30]: some step of the newest case says it, then */
+/* expect step H1 "text" [at=2026-03-01T15:30]: a step of the newest case contains the text */
 static bool expect_step(struct play *p, struct sw_str *word, size_t n)
 {
     struct step_wanted w = {.zone = p->zone, .at = {"", 0}};
@@ -1007,7 +1010,7 @@ static bool expect_step(struct play *p, struct sw_str *word, size_t n)
     return w.found;
 }
 
-/* expect text PHONE|GATEWAY "part": some message to it, not told about yet or ever, contains it */
+/* expect text PHONE|GATEWAY "text": any message sent to that recipient contains the text */
 static bool expect_text(struct play *p, struct sw_str *word, size_t n)
 {
     if (n < 4)
@@ -1024,7 +1027,7 @@ static bool expect_text(struct play *p, struct sw_str *word, size_t n)
     return false;
 }
 
-/* expect refused REASON, expect repeated, expect stored: what the last input met */
+/* expect refused REASON, expect repeated, expect stored: the answer to the last input */
 static bool expect_ack(struct play *p, struct sw_str *word, size_t n)
 {
     static const char *const words[] = {"stored", "repeated", "refused", "later"};
@@ -1054,7 +1057,7 @@ static void on_count(void *ctx, struct sw_str name, int64_t value)
         c->value += value;
 }
 
-/* expect parked N [RED]: so many events wait for who is not registered, so many of them serious */
+/* expect `parked` N [RED]: N events about unregistered subjects are pending, RED of them serious */
 static bool expect_parked(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_engine_counts c;
@@ -1075,9 +1078,8 @@ static bool expect_parked(struct play *p, struct sw_str *word, size_t n)
     return good;
 }
 
-/* expect ownerless H1 H2 | expect ownerless none: exactly these lack somebody who looks after them
- */
-/* The words of an expect line that a household does not fulfil. */
+/* expect ownerless H1 H2 | expect ownerless none: exactly these households have no cadre */
+/* The key=value words of an `expect facts` line, and the state of their comparison. */
 struct facts_wanted {
     struct sw_str *word;
     size_t n;
@@ -1101,7 +1103,7 @@ static void compare_facts(void *ctx, const struct sw_named_text *text, size_t n)
     }
 }
 
-/* expect facts H1 kind=脱贫不稳定户 monitored=是: what is said of the household, in words */
+/* expect facts H1 kind=脱贫不稳定户 monitored=是: the household's facts, as displayed */
 static bool expect_facts(struct play *p, struct sw_str *word, size_t n)
 {
     struct facts_wanted want = {word, n, 0};
@@ -1134,10 +1136,11 @@ static bool expect_ownerless(struct play *p, struct sw_str *word, size_t n)
     return want != 0;
 }
 
-/* expect rows stored=198 repeated=0 refused=2: of the last table. */
+/* expect rows stored=198 repeated=0 refused=2: the result of the last import. */
 static bool expect_rows(struct play *p, struct sw_str *word, size_t n)
 {
-    static const char *const names[] = {"stored", "repeated", "refused"}; /* sw_ack_kind */
+    /* indexed by sw_ack_kind */
+    static const char *const names[] = {"stored", "repeated", "refused"};
     bool good = true;
 
     for (size_t i = 2; i < n; i++) {
@@ -1159,7 +1162,7 @@ static bool expect_rows(struct play *p, struct sw_str *word, size_t n)
     return good;
 }
 
-/* expect row 52 "part": that line was refused, and this was said of it. */
+/* expect row 52 "text": that line was refused, with a reason that contains the text. */
 static bool expect_row(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_str rest = sw_buf_view(&p->bad_rows);
@@ -1179,8 +1182,8 @@ static bool expect_row(struct play *p, struct sw_str *word, size_t n)
     return found;
 }
 
-/* expect storm NUMBER state=… held=… orange.stay=…: by the keys of `storm list --json`; LEVEL.KEY
- * looks into its preview by level. What is not there is 0. */
+/* expect storm NUMBER state=… held=… orange.stay=…: uses the keys of `storm list --json`. LEVEL.KEY
+ * refers to the discard preview for that level. A missing key counts as 0. */
 static bool expect_storm(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_arena arena = {0};
@@ -1211,8 +1214,8 @@ static bool expect_storm(struct play *p, struct sw_str *word, size_t n)
     return good;
 }
 
-/* expect dead N [PART]: so many dead letters; their list says this */
-/* expect warnings N "part": so many warnings wait for review; their list says it */
+/* expect dead N [TEXT]: there are N dead letters, and their list contains the text */
+/* expect warnings N [TEXT]: N warnings wait for review, and their list contains the text */
 static bool expect_warnings(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_arena arena = {0};
@@ -1247,7 +1250,7 @@ static bool expect_dead(struct play *p, struct sw_str *word, size_t n)
     return good;
 }
 
-/* expect listed N [PART]: so many replies wait for a person to read them; their list says this */
+/* expect listed N [TEXT]: there are N unhandled replies, and their list contains the text */
 static bool expect_listed(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_buf text = {0};
@@ -1264,7 +1267,7 @@ static bool expect_listed(struct play *p, struct sw_str *word, size_t n)
     return good;
 }
 
-/* expect phones C1 C2 | expect phones none: exactly these cadres are not reached by phone */
+/* expect phones C1 C2 | expect phones none: exactly these cadres are unreachable by phone */
 static bool expect_phones(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_arena arena = {0};
@@ -1348,7 +1351,7 @@ static bool expect_count(struct play *p, struct sw_str *word, size_t n)
 
 struct figures {
     struct sw_str key;
-    struct sw_figures_row row; /* all 0 while it was not there */
+    struct sw_figures_row row; /* all zero if the row was not found */
 };
 
 static void on_figures(void *ctx, const struct sw_figures_row *r)
@@ -1359,7 +1362,7 @@ static void on_figures(void *ctx, const struct sw_figures_row *r)
         memcpy(f->row.n, r->n, sizeof(r->n));
 }
 
-/* The way to count of which this is a row. */
+/* Returns the grouping that a row key belongs to: total, role, rule, month, town or village. */
 static enum sw_figures_by figures_by(struct sw_str key)
 {
     bool digits = key.n > 0 && key.p[0] >= '0' && key.p[0] <= '9';
@@ -1387,7 +1390,7 @@ static bool figure_is(const struct figures *f, struct sw_str name, struct sw_str
     return false;
 }
 
-/* expect figures all|MONTH|TOWN|VILLAGE|RULE NAME=N …: a row of the figures */
+/* expect figures all|MONTH|TOWN|VILLAGE|RULE NAME=N …: one row of the statistics */
 static bool expect_figures(struct play *p, struct sw_str *word, size_t n)
 {
     struct figures f = {.key = sw_str_is(word[2], "all") ? SW_STR("") : word[2]};
@@ -1412,7 +1415,7 @@ static bool expect_figures(struct play *p, struct sw_str *word, size_t n)
     return good;
 }
 
-/* What lists several cases may take two messages. */
+/* Returns a text's length limit. A list of several cases may use two segments. */
 static size_t room_of(const struct sent *s)
 {
     static const char *const lists[] = {"many",    "digest", "handover",
@@ -1425,7 +1428,7 @@ static size_t room_of(const struct sent *s)
     return 70;
 }
 
-/* expect short: every text fits into one message, lists into two */
+/* expect short: every text fits into one SMS segment, and every list into two */
 static bool expect_short(struct play *p, struct sw_str *word, size_t n)
 {
     bool good = true;
@@ -1442,7 +1445,7 @@ static bool expect_short(struct play *p, struct sw_str *word, size_t n)
     return good;
 }
 
-/* expect feed NAME good | expect feed NAME TROUBLE …: exactly these are wrong with it */
+/* expect feed NAME good | expect feed NAME PROBLEM …: the feed has exactly these problems */
 static bool expect_feed(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_arena arena = {0};
@@ -1468,8 +1471,7 @@ static bool expect_feed(struct play *p, struct sw_str *word, size_t n)
     return known && found == n - 3 && wanted == found;
 }
 
-/* expect calendar YEAR: its holidays are wanted and not there, which is told; 0: nothing is missing
- */
+/* expect calendar YEAR: that year's holidays are reported as missing; 0: none are missing */
 static bool expect_calendar(struct play *p, struct sw_str *word, size_t n)
 {
     int32_t missing =
@@ -1483,7 +1485,7 @@ static bool expect_calendar(struct play *p, struct sw_str *word, size_t n)
     return missing == want;
 }
 
-/* expect clock good|ahead|behind: whether the machine's clock is believed. */
+/* expect clock good|ahead|behind: whether the service trusts the machine's clock. */
 static bool expect_clock(struct play *p, struct sw_str *word, size_t n)
 {
     sw_time off;
@@ -1497,7 +1499,7 @@ static bool expect_clock(struct play *p, struct sw_str *word, size_t n)
     return sw_str_is(word[2], is);
 }
 
-/* The member of an object, or the object in an array that bears the name. */
+/* Returns the member `name` of an object, or the array element with that name. */
 static const struct sw_json *inside(const struct sw_json *v, struct sw_str name)
 {
     const struct sw_json *at = v->first;
@@ -1515,8 +1517,9 @@ static const struct sw_json *inside(const struct sw_json *v, struct sw_str name)
     return NULL;
 }
 
-/* expect preview households.new=1 by_rule.RULE.begins=12 …: what was to be seen before the newest
- * change of rules, and expect ahead …: on the day of its dated numbers. What is not there is 0. */
+/* expect preview households.new=1 by_rule.RULE.begins=12 …: the preview of the newest rule change.
+ * `expect ahead …` checks the preview for the day on which its dated parameters change. A missing
+ * key counts as 0. */
 static bool expect_preview(struct play *p, struct sw_str *word, size_t n)
 {
     const struct sw_buf *text = sw_str_is(word[1], "ahead") ? &p->ahead : &p->preview;
@@ -1544,7 +1547,7 @@ static bool expect_preview(struct play *p, struct sw_str *word, size_t n)
     return good;
 }
 
-/* How often the words stand in a file; one that is not there has none. */
+/* Counts the occurrences of the words in a file. A missing file has none. */
 static size_t count_words(const char *path, const struct sw_str *word, size_t n)
 {
     struct sw_buf bytes = {0};
@@ -1564,8 +1567,8 @@ static size_t count_words(const char *path, const struct sw_str *word, size_t n)
     return found;
 }
 
-/* expect gone WORD …: in no byte of database, write-ahead log, snapshot and of a backup made now;
- * expect there WORD …: in the database or its log */
+/* expect gone WORD …: the words appear nowhere in the database, its write-ahead log, the snapshot
+ * or a fresh backup. expect there WORD …: they appear in the database or its log. */
 static bool expect_gone(struct play *p, struct sw_str *word, size_t n)
 {
     char path[2][300];
@@ -1594,7 +1597,7 @@ static void on_erased(void *ctx, const struct sw_erased_row *r)
                   r->household ? "household" : "person");
 }
 
-/* expect erased "BY REASON household|person" …: exactly these, in their order */
+/* expect erased "BY REASON household|person" …: exactly these erasures, in order */
 static bool expect_erased(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_buf is = {0};
@@ -1617,7 +1620,7 @@ static bool expect_erased(struct play *p, struct sw_str *word, size_t n)
     return good;
 }
 
-/* expect work N: the last batch took at most so many evaluations */
+/* expect work N: the last batch took at most N evaluations */
 static bool expect_work(struct play *p, struct sw_str *word, size_t n)
 {
     int64_t most;
@@ -1692,7 +1695,7 @@ static const struct {
 
 /* ---- lines -------------------------------------------------------------------------------- */
 
-/* Words by spaces; "…" keeps spaces; # begins a comment. */
+/* Splits a line at spaces. Double quotes group words, and # starts a comment. */
 static size_t split_words(char *line, struct sw_str *word)
 {
     size_t n = 0;
@@ -1730,7 +1733,7 @@ void run_command(struct play *p, struct sw_str *word, size_t n)
     bail(p, "unknown command");
 }
 
-/* many N COMMAND …: the command N times, % in a word being 1 … N; many M-N: % being M … N. */
+/* many N COMMAND …: runs the command N times, replacing % by 1 … N. With M-N, % is M … N. */
 static void run_many(struct play *p, const struct sw_str *word, size_t n)
 {
     struct sw_arena arena = {0};
@@ -1832,7 +1835,7 @@ static void on_finding(void *ctx, struct sw_str finding)
     note("%.*s", SW_STR_ARG(finding));
 }
 
-/* Somebody was erased, or the time was over for which events are kept. */
+/* Checks whether any data was removed by erasure or retention. */
 static bool has_forgotten(struct sw_query *q, struct sw_err *err)
 {
     struct sw_use u = sw_query_use(q, QUERY_FORGOTTEN);
@@ -1847,8 +1850,8 @@ static bool has_forgotten(struct sw_query *q, struct sw_err *err)
     return has;
 }
 
-/* The record of cases is whole, and the log brings about every step of it once more, unless it has
- * not everything any more; no row of it is missing for another reason. */
+/* Checks that the record verifies and that replaying the log reproduces every step. The replay is
+ * waived only if erasure or retention has removed data. */
 bool has_proof(struct play *p)
 {
     struct sw_query *q;
@@ -1868,8 +1871,8 @@ bool has_proof(struct play *p)
     return good && n == 0;
 }
 
-/* In memory where there is room (containers have 64 MB): a story ends no machine's power, and
- * waiting for the disk after every line would be most of its time. */
+/* Creates the temporary folder, on a RAM disk if it has enough space (containers have only 64 MB).
+ * Syncing a real disk after every line would take most of the run time. */
 static void make_folder(struct play *p)
 {
     static const char *const places[] = {"/dev/shm", "/tmp"};

@@ -6,7 +6,11 @@
 
 #include <shouwang/service/service.h>
 
-enum { WORDS_MAX = 40, PATH_SIZE = 96, ROOM = 256 << 20 /* bytes free where a story is played */ };
+enum {
+    WORDS_MAX = 40,
+    PATH_SIZE = 96,
+    ROOM = 256 << 20 /* free bytes needed for the temporary folder */
+};
 
 struct sent {
     char *id, *to, *gateway, *body, *kind;
@@ -15,10 +19,10 @@ struct sent {
     bool is_forgotten; /* it was sent after the backup that has been restored since */
 };
 
-/* What the fake gateway reports about each message; a lossy one fails every third. */
+/* The delivery status that the fake gateway reports. A lossy gateway fails every third message. */
 enum gateway_mode { GATEWAY_SILENT, GATEWAY_DELIVERS, GATEWAY_LOSSY, GATEWAY_FAILS };
 
-/* How many events of a type were stored; those that take one back are none. */
+/* The number of stored events of one type, not counting retractions. */
 struct told {
     char *type;
     int64_t n;
@@ -28,34 +32,34 @@ struct play {
     const char *file, *rules;
     char folder[64], database[80], marks[PATH_SIZE];
     char *snapshot;  /* path; NULL: no snapshot is kept, as after kill -9 */
-    unsigned starts; /* each third is without a snapshot, the next has an older one */
-    bool is_cached;  /* the county was opened with the snapshot */
+    unsigned starts; /* every third start ignores the snapshot, so the next finds an older one */
+    bool is_cached;  /* the service was started with the snapshot */
     struct sw_ruleset *ruleset;
     struct sw_ruleset *previous; /* the rules before the last change; NULL: there was none */
     enum gateway_mode gateway;
-    size_t n_reported, n_backed_up; /* of `sent`: reported by the gateway; in the newest backup */
+    size_t n_reported, n_backed_up; /* counts of `sent`: reported; in the newest backup */
     bool is_upgraded;               /* another program has taken over the database */
     bool is_on_faulty_disk;         /* this is the child process of a `fault` line */
     struct sw_service *service;
     const struct sw_zone *zone;
     sw_time now;
     struct sent *sent;                /* every message that reached the disk */
-    size_t n_sent, cap_sent, seen[4]; /* by expect lines: messages, reminders, receipts, endings */
-    struct sw_ack ack;                /* of the last offer */
+    size_t n_sent, cap_sent, seen[4]; /* seen: counted by the four kinds of expect line */
+    struct sw_ack ack;                /* the answer to the last input */
     char ack_text[400];
-    size_t rows[SW_ACK_LATER + 1]; /* of the last table, by what became of them */
-    struct sw_buf bad_rows;        /* its refused ones: "52: the reason", one a line */
-    bool in_batch;                 /* offers share one commit */
-    uint64_t evaluations;          /* that the last batch took */
+    size_t rows[SW_ACK_LATER + 1]; /* row counts of the last import, by result */
+    struct sw_buf bad_rows;        /* its refused rows, one per line: "52: the reason" */
+    bool in_batch;                 /* inputs share one commit */
+    uint64_t evaluations;          /* evaluations that the last batch took */
     unsigned int serial;
     uint32_t line;
-    struct told *told; /* events of departments, by type */
+    struct told *told; /* departments' events, by type */
     size_t n_told, cap_told;
-    struct sw_buf preview; /* of the newest change of rules … */
-    struct sw_buf ahead;   /* … and of the day on which its dated numbers change; may be empty */
-    long crash_every;      /* so many lines; 0: never */
-    bool is_another;       /* a replayed state was not the one that was lost */
-    bool is_surprised;     /* a change of rules came out otherwise than its preview */
+    struct sw_buf preview; /* preview of the newest rule change */
+    struct sw_buf ahead;   /* preview for the day its dated parameters change; may be empty */
+    long crash_every;      /* lines between restarts; 0: none */
+    bool is_another;       /* the state differed after a restart */
+    bool is_surprised;     /* a rule change differed from its preview */
 };
 
 /* Creates the temporary folder and loads `p->rules`. The service starts at the `clock` line. */
@@ -69,7 +73,7 @@ void run_command(struct play *p, struct sw_str *word, size_t n);
 /* Prints the current line's position and `why` as a TAP "Bail out!", and ends the process. */
 _Noreturn void bail(struct play *p, const char *why);
 
-/* Starts the service on the database as it is. */
+/* Starts the service on the existing database. */
 void open_part(struct play *p);
 /* Restarts the service. Sets `p->is_another` if the state differs afterwards. */
 void do_crash(struct play *p, struct sw_str *word, size_t n);
@@ -84,7 +88,7 @@ void remove_folder(const char *path);
 
 /* ---- operations.c ---- */
 
-/* Play the scenario lines of the same names. */
+/* Each of these plays the scenario line of the same name. */
 void do_gateway(struct play *p, struct sw_str *word, size_t n);
 void do_backup(struct play *p, struct sw_str *word, size_t n);
 void do_restore(struct play *p, struct sw_str *word, size_t n);
@@ -94,7 +98,7 @@ void do_rollback(struct play *p, struct sw_str *word, size_t n);
 void do_fault(struct play *p, struct sw_str *word, size_t n);
 /* Lets the fake gateway report the delivery status of all new messages. */
 void report_deliveries(struct play *p);
-/* Ends the child process of a `fault` line, dropping whatever the disk has not synced. */
+/* Ends the child process of a `fault` line, dropping all data that the disk has not synced. */
 _Noreturn void end_by_power_cut(struct play *p);
 /* Writes the path of a file in the temporary folder to `out`, and returns it. */
 const char *play_path(const struct play *p, const char *name, char out[PATH_SIZE]);

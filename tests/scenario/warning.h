@@ -26,7 +26,7 @@ static inline void warning_xml(struct sw_str type, const struct sw_str *word, si
                       SW_STR_ARG(name), SW_STR_ARG(text), SW_STR_ARG(name),
                       is_area ? "</area>" : "");
     }
-    /* Of two elements with one name the first is read. */
+    /* The parser reads the first of two elements with the same name, so these are only defaults. */
     sw_buf_printf(out, "<sender>平川县气象台</sender><sent>%s</sent>",
                   sw_rfc3339_format(now, 0, sent));
     if (info.n > 0)

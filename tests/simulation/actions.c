@@ -1,4 +1,4 @@
-/* actions.c - chooses what happens next in the simulated county, as scenario lines.
+/* actions.c - chooses the next action in the simulated county and emits it as scenario lines.
  *
  * To add an input or a command to the simulation, write a function that emits its line and add a
  * row to `actions` at the end of this file. */
@@ -605,7 +605,7 @@ static void put_clock_back(struct generator *g)
     emit(g, "pass 3h\n");
 }
 
-/* Years pass, and the first night of a month purges what retention no longer keeps. */
+/* Lets years pass. The first night of a month purges the data whose retention has expired. */
 static void pass_years(struct generator *g)
 {
     if (active_line(g, "cases.yaml", "keep: 10y").n > 0)

@@ -1,6 +1,6 @@
-/* invariants.c - what must hold after every step: no family is lost silently, and a restart gives
- * the same state. The checks depend only on the lines played, not on how they were chosen, so a
- * shortened sequence is judged in the same way as the original. */
+/* invariants.c - the invariants that must hold after every step: no family is lost silently, and a
+ * restart gives the same state. The checks depend only on the lines played, not on how they were
+ * chosen, so a shortened sequence is checked in the same way as the original. */
 #include "../unit/part_help.h"
 #include "simulation.h"
 #include <ctype.h>
@@ -77,8 +77,8 @@ static bool has_human_finding(const struct sw_case *c)
     return c->verdict_by != SW_NONE || sw_voices(c, VOICE_COPES) > 0;
 }
 
-/* Returns the day of the household's latest cause. A line on the sum of costs is no new cause while
- * the informants' answer covers the sum; the rules say how much more it takes to ask again. */
+/* Returns the day of the household's latest cause. A rule on the sum of costs is not a new cause
+ * while the informants' answer covers that sum; the rules define the increase that asks again. */
 static sw_day latest_cause(const struct sw_engine *e, uint32_t household)
 {
     size_t n;
@@ -117,8 +117,9 @@ static void check_households(const struct view *v)
     }
 }
 
-/* A rule that is already true does not begin again, so its day misses a second blow of the same
- * kind. Hence a heavy event of today, which is newer than any finding, must leave an open case. */
+/* A rule that is already true keeps its start date, so latest_cause() misses a second event of the
+ * same kind. A heavy event of today, which is newer than any finding, must therefore leave an open
+ * case. */
 static void check_heavy_event(const struct view *v)
 {
     const struct sw_engine *e = v->engine;
@@ -175,8 +176,8 @@ static bool was_asked_since(const struct play *p, struct sw_str phone, sw_time s
     return false;
 }
 
-/* Returns the waiting question about a case that nobody has said copes and that is at least orange,
- * or NULL. The month's budget does not hold such a question back. */
+/* Returns the waiting question about a case that is at least orange and has no "copes" vote, or
+ * NULL. The monthly budget does not hold such a question back. */
 static const struct sw_notice *urgent_question(const struct sw_engine *e, const struct sw_case *c)
 {
     if (c->level < ORANGE || !sw_case_is_asking(e, c) || sw_voices(c, VOICE_COPES) > 0)
@@ -471,7 +472,7 @@ static struct case_memory *memory_of(struct checker *c, uint32_t number)
     return NULL;
 }
 
-/* Compares each case with how it stood before the step, then remembers it. */
+/* Compares each case with its state before the step, then remembers the new state. */
 static void check_cases(const struct view *v)
 {
     for (uint32_t i = 0; i < v->engine->cases.n; i++) {
@@ -513,7 +514,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
         violated(c, "an erasure leaves a county that loads", "%s", p->ack_text);
     check_cases(&v);
     check_rows(&v);
-    if (!v.engine->outage) { /* while the clock is in doubt, time stands still */
+    if (!v.engine->outage) { /* time is frozen while the clock is in doubt */
         check_households(&v);
         check_heavy_event(&v);
         check_open_cases(&v);

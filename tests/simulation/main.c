@@ -16,10 +16,10 @@ enum { STEPS = 70, SCRIPT_MAX = 1 << 17, HANG_SECONDS = 300, TRIALS_MAX = 400 };
 /* Separates the register, which is built without checks and never shortened, from the steps. */
 #define FIRST_STEP "# steps"
 
-/* What a run leaves behind, in memory shared with its process, which may crash. */
+/* The result of a run. It is in shared memory, because the run's process may crash. */
 struct result {
     char folder[64];
-    char invariant[100]; /* that failed; empty: none did */
+    char invariant[100]; /* name of the failed invariant, or empty */
     char detail[400];
     uint64_t digest;         /* of the final state */
     char script[SCRIPT_MAX]; /* the lines played so far */

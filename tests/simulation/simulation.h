@@ -15,7 +15,7 @@
 struct generator {
     struct play *play;
     struct tap_random random;
-    struct sw_buf lines;                /* of the step being chosen, each ended by a newline */
+    struct sw_buf lines;                /* the lines of the current step, each with a newline */
     uint64_t disabled;                  /* one bit for each action that this seed leaves out */
     unsigned events, tables, additions; /* counters for ids */
     struct {
@@ -33,7 +33,7 @@ void generate_step(struct generator *g, unsigned steps_left);
 
 /* ---- invariants.c ---- */
 
-/* What the checks remember about a case between steps. */
+/* The state of a case that the checks remember between steps. */
 struct case_memory {
     uint32_t number;
     uint8_t state, outcome, verdict;
@@ -42,12 +42,12 @@ struct case_memory {
     uint32_t question;   /* id of the notice of an urgent question that waits; 0: none */
     sw_day question_day; /* when it was first seen waiting */
     size_t closed_at;    /* how many messages had been sent before the step that closed it */
-    char closed_by[16];  /* phone of the person who closed it; empty: nobody did */
+    char closed_by[16];  /* phone of the person who closed it, or empty */
 };
 
 struct checker {
     SW_ROWS(struct case_memory) cases;
-    size_t n_sent;         /* before the current step */
+    size_t n_sent;         /* messages sent before the current step */
     const char *invariant; /* name of the first that failed; NULL: all hold */
     char detail[400];
     int64_t restarted_at; /* the last input before the newest restart check */

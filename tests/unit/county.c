@@ -368,7 +368,7 @@ static void test_noise(const struct county *c)
     ok(figure(c, "history", "days_late", "of_99_percent") > 45);
 }
 
-/* Counts a household's unretracted bills since `from`, regardless of the order of arrival. */
+/* Sums a household's unretracted bills since `from`, regardless of the order of arrival. */
 static int64_t live_bills(const struct fold *f, struct sw_str household, sw_day from)
 {
     const struct sw_stream *st = sw_schema_stream(f->schema, SW_STR("medical.bill"));
