@@ -6,25 +6,18 @@
  * aggregate is small, such as count() == 0, sum(f) < limit and !exists(). */
 #include "lang/emit.h"
 
-static const struct node *behind_alias(const struct node *n)
-{
-    while (n->kind == N_ALIAS)
-        n = n->arg[0];
-    return n;
-}
-
 /* Returns the stream that the node aggregates, or NULL if the node is not an aggregate.
  * x.orValue(y) is treated as x. */
 static const struct sw_stream_decl *stream_of(const struct node *n)
 {
-    n = behind_alias(n);
+    n = sw_skip_alias(n);
     while (n->kind == N_CALL && n->is_member && n->n_args > 0 && sw_str_is(n->name, "orValue"))
-        n = behind_alias(n->arg[0]);
+        n = sw_skip_alias(n->arg[0]);
     if ((n->kind != N_CALL && n->kind != N_LOOP) || n->n_args == 0 ||
         (n->arg[0]->type->form != TYPE_STREAM && n->arg[0]->type->form != TYPE_GROUPS))
         return NULL;
     while ((n->kind == N_CALL || n->kind == N_LOOP) && n->n_args > 0)
-        n = behind_alias(n->arg[0]);
+        n = sw_skip_alias(n->arg[0]);
     return n->kind == N_IDENT && n->symbol != NULL ? n->symbol->stream : NULL;
 }
 
@@ -71,7 +64,7 @@ static void add_relation(struct emitter *e, const struct node *n, bool negated)
 
 void sw_collect_absences(struct emitter *e, const struct node *n, bool negated)
 {
-    n = behind_alias(n);
+    n = sw_skip_alias(n);
     if (n->kind != N_CALL)
         return;
     if (n->op == OP_AND || n->op == OP_OR) {

@@ -112,6 +112,14 @@ struct node {
     struct local *local;
 };
 
+/* Returns the node that defines a macro or let, or `n` itself if it is not a use of one. */
+static inline const struct node *sw_skip_alias(const struct node *n)
+{
+    while (n->kind == N_ALIAS)
+        n = n->arg[0];
+    return n;
+}
+
 /* A parsed expression together with its source text. */
 struct tree {
     struct sw_text text;

@@ -176,20 +176,20 @@ static const struct sw_type *variable_type(struct checker *ck, const struct node
     return &sw_error_type;
 }
 
-static void want_bool(struct checker *ck, const struct node *n)
+bool sw_check_bool(struct checker *ck, const struct node *n)
 {
     struct sw_buf word = {0};
 
     if (sw_unify(&ck->u, sw_type_simple(SW_KBOOL), n->type))
-        return;
+        return true;
     if (ck->is_rules) {
-        sw_check_error_at(ck, n->start, _("this must be true or false, it is %.*s"),
-                          SW_STR_ARG(sw_rules_type_name(ck, n)));
-        return;
+        sw_rules_not_bool(ck, n);
+        return false;
     }
     sw_type_put(sw_check_type(ck, n), &word);
     sw_check_error(ck, n, _("expected type 'bool' but found '%s'"), word.p);
     sw_buf_free(&word);
+    return false;
 }
 
 /* Requires the condition of map() or filter() to be a bool. CEL expands these macros to the ?:
@@ -201,7 +201,7 @@ static void want_condition(struct checker *ck, const struct node *loop, const st
 
     if (ck->is_rules || sw_unify(&ck->u, sw_type_simple(SW_KBOOL), n->type)) {
         if (ck->is_rules)
-            want_bool(ck, n);
+            sw_check_bool(ck, n);
         return;
     }
     sw_type_put(sw_unify_apply(&ck->u, n->type, true), &words);
@@ -234,7 +234,7 @@ static const struct sw_type *check_body(struct checker *ck, struct node *n, stru
     for (uint32_t i = 1; i < n->n_args; i++)
         sw_check_in(ck, scope, &n->arg[i]);
     if (n->op == LOOP_ALL || n->op == LOOP_EXISTS || n->op == LOOP_ONE) {
-        want_bool(ck, n->arg[1]);
+        sw_check_bool(ck, n->arg[1]);
         return sw_type_simple(SW_KBOOL);
     }
     element = collected(ck, n);
@@ -324,7 +324,7 @@ static void check_want(struct checker *ck, const struct sw_type *want)
     if (sw_unify(&ck->u, want, root->type))
         return;
     if (sw_type_is(want, SW_KBOOL)) {
-        want_bool(ck, root);
+        sw_check_bool(ck, root);
         return;
     }
     sw_type_put(want, &word);

@@ -75,6 +75,8 @@ void sw_check_error_at(struct checker *ck, uint32_t at, const char *fmt, ...) SW
 /* Reports a warning at a node. */
 void sw_check_warning(struct checker *ck, const struct node *n, const char *fmt, ...)
     SW_PRINTF(3, 4);
+/* Requires a checked node to be a bool. Reports an error and returns false if it is not. */
+bool sw_check_bool(struct checker *ck, const struct node *n);
 /* Sets the node's type to `t` and returns `t`. */
 const struct sw_type *sw_check_set(struct node *n, const struct sw_type *t);
 
@@ -92,9 +94,9 @@ bool sw_qualified_name(struct checker *ck, const struct node *n, struct sw_buf *
 
 /* Returns the record type of one event of the stream, allocated in the session's arena. */
 const struct sw_type *sw_record_of(struct checker *ck, const struct sw_stream_decl *stream);
-/* Returns true if the checker is inside a per-event or per-group expression, such as the argument
- * of where(). */
-bool sw_in_event(const struct checker *ck);
+/* Returns the enclosing per-event or per-group scope, such as that of a where() argument, or NULL
+ * if there is none. */
+const struct scope *sw_event_scope(const struct checker *ck);
 
 /* ---- check_call.c ---------------------------------------------------------------------------- */
 
@@ -121,6 +123,8 @@ const struct sw_type *sw_rules_or_value(struct checker *ck, struct node *n);
 bool sw_rules_convert(struct checker *ck, struct node **slot, const struct sw_type *t);
 /* Converts `n` nodes to a common type and returns that type, or NULL if there is none. */
 const struct sw_type *sw_rules_common(struct checker *ck, struct node **slots, uint32_t n);
+/* Reports that a node is used as a condition but is not a bool. */
+void sw_rules_not_bool(struct checker *ck, const struct node *n);
 /* Reports that an operator cannot be applied to the types or units of its operands. */
 void sw_rules_no_operator(struct checker *ck, const struct node *n);
 /* Returns the node's type in translated plain words for diagnostics, e.g. "amount (yuan)", "days"

@@ -92,19 +92,8 @@ static const struct sw_type *check_logic(struct checker *ck, struct node *n)
 
     n->overloads = 1;
     for (uint32_t i = 0; i < n->n_args && !ck->is_unchecked; i++) {
-        const struct node *arg = n->arg[i];
-        struct sw_buf word = {0};
-
-        if (sw_unify(&ck->u, sw_type_simple(SW_KBOOL), arg->type))
-            continue;
-        t = &sw_error_type;
-        sw_type_put(sw_check_type(ck, arg), &word);
-        if (ck->is_rules)
-            sw_check_error_at(ck, arg->start, _("this must be true or false, it is %.*s"),
-                              SW_STR_ARG(sw_rules_type_name(ck, arg)));
-        else
-            sw_check_error(ck, arg, _("expected type 'bool' but found '%s'"), word.p);
-        sw_buf_free(&word);
+        if (!sw_check_bool(ck, n->arg[i]))
+            t = &sw_error_type;
     }
     return sw_check_set(n, t);
 }

@@ -7,11 +7,6 @@
 #include "lang/check.h"
 #include <shouwang/base/i18n.h>
 
-static bool is_number(const struct sw_type *t)
-{
-    return sw_type_is(t, SW_KINT) || sw_type_is(t, SW_KDOUBLE);
-}
-
 static bool count_is(struct checker *ck, const struct node *n, uint32_t wanted)
 {
     if (n->n_args == wanted)
@@ -46,7 +41,7 @@ static bool asks_by_name(struct checker *ck, const struct node *n, const char *w
         sw_check_error_at(ck, n->arg[0]->start, "%s", what);
         return false;
     }
-    if (sw_in_event(ck)) {
+    if (sw_event_scope(ck) != NULL) {
         sw_check_error(ck, n, _("conditions on events cannot ask whether a rule has fired"));
         return false;
     }
@@ -93,7 +88,7 @@ static const struct sw_type *years_since(struct checker *ck, struct node *n)
                           SW_STR_ARG(sw_rules_type_name(ck, n->arg[0])));
         return &sw_error_type;
     }
-    if (sw_in_event(ck)) {
+    if (sw_event_scope(ck) != NULL) {
         sw_check_error(ck, n,
                        _("conditions on events cannot look at today; "
                          "use within(…), older_than(…) or between(…)"));
@@ -113,7 +108,7 @@ static const struct sw_type *ramp(struct checker *ck, struct node *n)
     if (!arguments(ck, n) || !count_is(ck, n, 5))
         return &sw_error_type;
     t = sw_rules_common(ck, n->arg, 3);
-    if (t == NULL || !(is_number(t) || sw_type_is(t, SW_KMONEY))) {
+    if (t == NULL || !(sw_type_is_number(t) || sw_type_is(t, SW_KMONEY))) {
         sw_check_error(ck, n,
                        _("ramp() compares its first three arguments: %.*s, %.*s and %.*s "
                          "do not go together"),
@@ -123,7 +118,7 @@ static const struct sw_type *ramp(struct checker *ck, struct node *n)
         return &sw_error_type;
     }
     for (uint32_t i = 3; i < 5; i++) {
-        if (!is_number(sw_check_type(ck, n->arg[i]))) {
+        if (!sw_type_is_number(sw_check_type(ck, n->arg[i]))) {
             sw_check_error_at(ck, n->arg[i]->start,
                               _("ramp() gives points: this must be a number, "
                                 "it is %.*s"),
@@ -132,7 +127,7 @@ static const struct sw_type *ramp(struct checker *ck, struct node *n)
         }
     }
     for (uint32_t i = 0; i < 5; i++) {
-        if (is_number(sw_check_type(ck, n->arg[i])))
+        if (sw_type_is_number(sw_check_type(ck, n->arg[i])))
             sw_rules_convert(ck, &n->arg[i], sw_type_simple(SW_KDOUBLE));
     }
     return sw_type_simple(SW_KDOUBLE);
@@ -145,7 +140,7 @@ static const struct sw_type *days(struct checker *ck, struct node *n)
     if (!arguments(ck, n) || !count_is(ck, n, 1))
         return &sw_error_type;
     arg = n->arg[0];
-    if (!is_number(sw_check_type(ck, arg)) ||
+    if (!sw_type_is_number(sw_check_type(ck, arg)) ||
         (arg->unit.n > 0 && !sw_str_is(arg->unit, "天") && !sw_str_is(arg->unit, "日") &&
          !sw_str_is(arg->unit, "days"))) {
         sw_check_error_at(ck, arg->start, _("days() takes a number of days, it is given %.*s"),
@@ -188,7 +183,7 @@ const struct sw_type *sw_rules_least(struct checker *ck, struct node *n)
     t = n->n_args == 0 ? NULL : sw_rules_common(ck, n->arg, n->n_args);
     if (t != NULL && n->n_args == 1 && t->form == TYPE_LIST)
         t = t->param[0];
-    if (t == NULL || !(is_number(t) || sw_type_is(t, SW_KMONEY))) {
+    if (t == NULL || !(sw_type_is_number(t) || sw_type_is(t, SW_KMONEY))) {
         sw_check_error(ck, n, _("%.*s() takes numbers or amounts, not both"), SW_STR_ARG(n->name));
         return sw_check_set(n, &sw_error_type);
     }

@@ -116,15 +116,6 @@ static bool report_stream(struct checker *ck, const struct node *n, struct sw_st
     return true;
 }
 
-static const struct scope *event_scope(const struct checker *ck)
-{
-    const struct scope *s = ck->scope;
-
-    while (s != NULL && s->kind == SCOPE_LOOP)
-        s = s->up;
-    return s;
-}
-
 /* Reports an undeclared identifier inside a condition on events or groups. Suggests a field of the
  * event if one is similar, and otherwise a global name. */
 static void report_in_event(struct checker *ck, const struct node *n, const struct scope *scope,
@@ -150,7 +141,7 @@ static void report_in_event(struct checker *ck, const struct node *n, const stru
 
 void sw_unknown_name(struct checker *ck, const struct node *n, struct sw_str name)
 {
-    const struct scope *scope = event_scope(ck);
+    const struct scope *scope = sw_event_scope(ck);
     bool dotted = name.n > 0 && memchr(name.p, '.', name.n) != NULL;
     struct names list = {.n = 0};
 

@@ -29,17 +29,6 @@ static const struct node *first_name(const struct node *n)
 
 /* ---- local names ----------------------------------------------------------------------------- */
 
-static bool names_field(const struct scope *s, struct sw_str name, uint32_t *index)
-{
-    for (size_t i = 0; i < s->stream->n_fields; i++) {
-        if (sw_str_eq(s->stream->fields[i].name, name)) {
-            *index = (uint32_t)i;
-            return true;
-        }
-    }
-    return false;
-}
-
 const struct sw_type *sw_record_of(struct checker *ck, const struct sw_stream_decl *stream)
 {
     struct sw_type *t = SW_ARENA_NEW(&ck->l->arena, struct sw_type);
@@ -58,7 +47,7 @@ const struct sw_type *sw_record_of(struct checker *ck, const struct sw_stream_de
 static const struct sw_type *find_in_scope(struct checker *ck, struct node *n,
                                            const struct scope *s)
 {
-    uint32_t index;
+    int32_t index;
 
     if (s->kind == SCOPE_LOOP) {
         if (!sw_str_eq(s->local->name, n->name))
@@ -73,12 +62,11 @@ static const struct sw_type *find_in_scope(struct checker *ck, struct node *n,
         n->bind = BIND_EVENT;
         return sw_record_of(ck, s->stream);
     }
-    if (!names_field(s, n->name, &index))
-        return NULL;
-    if (s->kind == SCOPE_GROUP && (int32_t)index != s->key)
+    index = sw_stream_field_index(s->stream, n->name);
+    if (index < 0 || (s->kind == SCOPE_GROUP && index != s->key))
         return NULL;
     n->bind = s->kind == SCOPE_GROUP ? BIND_GROUP : BIND_FIELD;
-    n->index = s->kind == SCOPE_GROUP ? 0 : index; /* Value 0 of a group is its key. */
+    n->index = s->kind == SCOPE_GROUP ? 0 : (uint32_t)index; /* Value 0 of a group is its key. */
     return s->stream->fields[index].type;
 }
 
@@ -109,13 +97,13 @@ static const struct sw_type *find_local(struct checker *ck, struct node *n)
     return t;
 }
 
-bool sw_in_event(const struct checker *ck)
+const struct scope *sw_event_scope(const struct checker *ck)
 {
     const struct scope *s = ck->scope;
 
     while (s != NULL && s->kind == SCOPE_LOOP)
         s = s->up;
-    return s != NULL;
+    return s;
 }
 
 /* ---- declared names -------------------------------------------------------------------------- */
@@ -178,7 +166,7 @@ static const struct sw_type *as_symbol(struct checker *ck, struct node **slot, s
     case SYM_STREAM:
         n->kind = N_IDENT;
         n->bind = BIND_STREAM;
-        if (sw_in_event(ck))
+        if (sw_event_scope(ck) != NULL)
             sw_check_error(ck, n, _("conditions on events cannot look at other events"));
         break;
     case SYM_MACRO: return as_alias(ck, slot, s);
@@ -200,7 +188,7 @@ static const struct sw_type *find_exact(struct checker *ck, struct node **slot, 
     if (sw_str_is(name, "today") && ck->is_rules) {
         (*slot)->bind = BIND_TODAY;
         (*slot)->is_linear = true;
-        if (sw_in_event(ck))
+        if (sw_event_scope(ck) != NULL)
             sw_check_error(ck, *slot,
                            _("conditions on events cannot look at today; "
                              "use within(…), older_than(…) or between(…)"));

@@ -14,11 +14,6 @@
 
 /* ---- type names for diagnostics -------------------------------------------------------------- */
 
-static bool is_number_type(const struct sw_type *t)
-{
-    return sw_type_is(t, SW_KINT) || sw_type_is(t, SW_KDOUBLE);
-}
-
 static bool is_days_unit(struct sw_str unit)
 {
     return sw_str_is(unit, "天") || sw_str_is(unit, "日") || sw_str_is(unit, "days");
@@ -35,11 +30,11 @@ struct sw_str sw_rules_type_name(struct checker *ck, const struct node *n)
     const struct sw_type *t = sw_check_type(ck, n);
     struct sw_buf text = {0};
 
-    if (is_number_type(t) && is_days_unit(n->unit))
+    if (sw_type_is_number(t) && is_days_unit(n->unit))
         return sw_str(_("days"));
-    if (is_number_type(t) && n->unit.n > 0)
+    if (sw_type_is_number(t) && n->unit.n > 0)
         return sw_arena_printf(&ck->l->arena, _("number (%.*s)"), SW_STR_ARG(n->unit));
-    if (is_number_type(t))
+    if (sw_type_is_number(t))
         return sw_str(_("number"));
     if (t->form == TYPE_STREAM || t->form == TYPE_GROUPS)
         return sw_str(t->form == TYPE_STREAM ? _("events") : _("groups of events"));
@@ -54,6 +49,12 @@ struct sw_str sw_rules_type_name(struct checker *ck, const struct node *n)
     }
     sw_type_put(t, &text);
     return sw_buf_move(&text, &ck->l->arena);
+}
+
+void sw_rules_not_bool(struct checker *ck, const struct node *n)
+{
+    sw_check_error_at(ck, n->start, _("this must be true or false, it is %.*s"),
+                      SW_STR_ARG(sw_rules_type_name(ck, n)));
 }
 
 void sw_rules_no_operator(struct checker *ck, const struct node *n)
@@ -79,8 +80,7 @@ void sw_rules_no_operator(struct checker *ck, const struct node *n)
 
 const struct node *sw_literal_of(const struct node *n)
 {
-    while (n->kind == N_ALIAS)
-        n = n->arg[0];
+    n = sw_skip_alias(n);
     return n->kind == N_LITERAL ? n : NULL;
 }
 
@@ -176,6 +176,22 @@ static bool convert_literal(struct checker *ck, struct node **slot, const struct
     return true;
 }
 
+/* Wraps *slot in a node that converts its value to type `t` at run time. */
+static void insert_conversion(struct checker *ck, struct node **slot, const struct sw_type *t)
+{
+    struct node *made = SW_ARENA_NEW(&ck->l->arena, struct node);
+
+    *made = **slot;
+    made->kind = N_CONVERT;
+    made->bind = BIND_NONE;
+    made->is_linear = false;
+    made->arg = SW_ARENA_NEW(&ck->l->arena, struct node *);
+    made->arg[0] = *slot;
+    made->n_args = 1;
+    sw_check_set(made, t);
+    *slot = made;
+}
+
 static bool convert_for(struct checker *ck, struct node **slot, const struct sw_type *t,
                         const struct node *owner);
 
@@ -195,7 +211,6 @@ static bool convert_for(struct checker *ck, struct node **slot, const struct sw_
 {
     struct node *n = *slot;
     const struct sw_type *now = sw_check_type(ck, n);
-    struct node *made;
 
     if (sw_type_same(now, t) || now->form == TYPE_ERROR)
         return true;
@@ -205,34 +220,14 @@ static bool convert_for(struct checker *ck, struct node **slot, const struct sw_
         return convert_branches(ck, n, t, owner);
     if (!sw_type_is(t, SW_KDOUBLE) || !sw_type_is(now, SW_KINT))
         return false;
-    made = SW_ARENA_NEW(&ck->l->arena, struct node);
-    *made = *n;
-    made->kind = N_CONVERT;
-    made->bind = BIND_NONE;
-    made->is_linear = false;
-    made->arg = SW_ARENA_NEW(&ck->l->arena, struct node *);
-    made->arg[0] = n;
-    made->n_args = 1;
-    sw_check_set(made, t);
-    *slot = made;
+    insert_conversion(ck, slot, t);
     return true;
 }
 
 bool sw_rules_convert(struct checker *ck, struct node **slot, const struct sw_type *t)
 {
-    struct node *n = *slot;
-
-    if (sw_type_is(t, SW_KDOUBLE) && sw_type_is(sw_check_type(ck, n), SW_KMONEY)) {
-        struct node *made = SW_ARENA_NEW(&ck->l->arena, struct node);
-
-        *made = *n;
-        made->kind = N_CONVERT;
-        made->bind = BIND_NONE;
-        made->arg = SW_ARENA_NEW(&ck->l->arena, struct node *);
-        made->arg[0] = n;
-        made->n_args = 1;
-        sw_check_set(made, t);
-        *slot = made;
+    if (sw_type_is(t, SW_KDOUBLE) && sw_type_is(sw_check_type(ck, *slot), SW_KMONEY)) {
+        insert_conversion(ck, slot, t);
         return true;
     }
     return convert_for(ck, slot, t, NULL);
@@ -284,7 +279,8 @@ static void inherit_unit(struct node *n, const struct node *a, const struct node
 
 static bool units_differ(const struct node *a, const struct node *b)
 {
-    if (a->unit.n == 0 || b->unit.n == 0 || !is_number_type(a->type) || !is_number_type(b->type))
+    if (a->unit.n == 0 || b->unit.n == 0 || !sw_type_is_number(a->type) ||
+        !sw_type_is_number(b->type))
         return false;
     return !sw_str_eq(a->unit, b->unit) && !(is_days_unit(a->unit) && is_days_unit(b->unit)) &&
            !(is_years_unit(a->unit) && is_years_unit(b->unit));
@@ -293,7 +289,7 @@ static bool units_differ(const struct node *a, const struct node *b)
 /* Converts the two operands of a comparison, sum or difference to their common type. */
 static void unify_operands(struct checker *ck, struct node *n)
 {
-    bool mixed = is_number_type(n->arg[0]->type) && is_number_type(n->arg[1]->type);
+    bool mixed = sw_type_is_number(n->arg[0]->type) && sw_type_is_number(n->arg[1]->type);
     bool ordered = sw_op_precedence(n->op) == 3 && n->op != OP_EQ && n->op != OP_NE;
 
     /* The evaluator orders ints against doubles exactly, so no conversion is needed. */
@@ -342,8 +338,7 @@ static struct node *private_list(struct checker *ck, struct node **slot, const s
     const struct node *n = *slot;
     struct node *list;
 
-    while (n->kind == N_ALIAS)
-        n = n->arg[0];
+    n = sw_skip_alias(n);
     if (n->kind != N_LIST)
         return NULL;
     if (n->symbol != NULL) {
@@ -405,7 +400,7 @@ static bool promote_product(struct checker *ck, struct node *n)
     const struct sw_type *a = sw_check_type(ck, n->arg[0]);
     const struct sw_type *b = sw_check_type(ck, n->arg[1]);
 
-    if (is_number_type(a) && is_number_type(b) && !sw_type_same(a, b))
+    if (sw_type_is_number(a) && sw_type_is_number(b) && !sw_type_same(a, b))
         sw_rules_common(ck, n->arg, 2);
     if (n->op == OP_DIV && sw_type_is(a, SW_KINT) && sw_type_is(b, SW_KINT))
         sw_check_warning(ck, n,
@@ -419,8 +414,7 @@ static bool promote_condition(struct checker *ck, struct node *n)
     const struct sw_type *t;
 
     if (!sw_type_is(sw_check_type(ck, n->arg[0]), SW_KBOOL)) {
-        sw_check_error_at(ck, n->arg[0]->start, _("this must be true or false, it is %.*s"),
-                          SW_STR_ARG(sw_rules_type_name(ck, n->arg[0])));
+        sw_rules_not_bool(ck, n->arg[0]);
         return false;
     }
     t = sw_rules_common(ck, &n->arg[1], 2);

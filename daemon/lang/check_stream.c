@@ -23,19 +23,7 @@ static const struct sw_type *stream_of(const struct node *n)
     return n->arg[0]->type;
 }
 
-static const struct node *behind_alias(const struct node *n)
-{
-    while (n->kind == N_ALIAS)
-        n = n->arg[0];
-    return n;
-}
-
 /* ---- windows --------------------------------------------------------------------------------- */
-
-static bool is_number(const struct sw_type *t)
-{
-    return sw_type_is(t, SW_KINT) || sw_type_is(t, SW_KDOUBLE);
-}
 
 /* Checks that a number is a variable, or a whole-number literal from `least` to `most`. Reports an
  * error and returns false otherwise. */
@@ -44,7 +32,7 @@ static bool is_fixed(struct checker *ck, const struct node *n, int64_t least, in
     const struct node *literal = sw_literal_of(n);
     double d;
 
-    n = behind_alias(n);
+    n = sw_skip_alias(n);
     if (n->kind == N_IDENT && n->bind == BIND_VAR)
         return true;
     if (literal == NULL) {
@@ -61,7 +49,7 @@ static bool is_fixed(struct checker *ck, const struct node *n, int64_t least, in
 
 static bool is_days(struct checker *ck, const struct node *call, const struct node *arg)
 {
-    const struct node *days = behind_alias(arg);
+    const struct node *days = sw_skip_alias(arg);
 
     if (arg->type->form == TYPE_ERROR)
         return false;
@@ -79,8 +67,8 @@ static bool is_days(struct checker *ck, const struct node *call, const struct no
 /* Returns true if between(a, b) has int literals with a >= b, so that no event can match. */
 static bool is_empty(const struct node *n)
 {
-    const struct node *from = sw_literal_of(behind_alias(n->arg[1])->arg[0]);
-    const struct node *to = sw_literal_of(behind_alias(n->arg[2])->arg[0]);
+    const struct node *from = sw_literal_of(sw_skip_alias(n->arg[1])->arg[0]);
+    const struct node *to = sw_literal_of(sw_skip_alias(n->arg[2])->arg[0]);
 
     return from != NULL && to != NULL && from->value.kind == SW_KINT && to->value.kind == SW_KINT &&
            from->value.i >= to->value.i;
@@ -146,8 +134,7 @@ static bool condition(struct checker *ck, struct node **slot, struct scope *scop
         return false;
     if (sw_type_is(sw_check_type(ck, *slot), SW_KBOOL))
         return true;
-    sw_check_error_at(ck, (*slot)->start, _("this must be true or false, it is %.*s"),
-                      SW_STR_ARG(sw_rules_type_name(ck, *slot)));
+    sw_rules_not_bool(ck, *slot);
     return false;
 }
 
@@ -168,12 +155,11 @@ static int32_t key_field(struct checker *ck, const struct node *n,
                          const struct sw_stream_decl *stream)
 {
     if (n->kind == N_IDENT) {
-        for (size_t i = 0; i < stream->n_fields; i++) {
-            if (sw_str_eq(stream->fields[i].name, n->name))
-                return (int32_t)i;
-        }
-        sw_unknown_field(ck, n, sw_record_of(ck, stream), n->name);
-        return -1;
+        int32_t index = sw_stream_field_index(stream, n->name);
+
+        if (index < 0)
+            sw_unknown_field(ck, n, sw_record_of(ck, stream), n->name);
+        return index;
     }
     sw_check_error_at(ck, n->start, _("here stands the name of a field of %.*s"),
                       SW_STR_ARG(stream->name));
@@ -185,12 +171,12 @@ static int32_t key_field(struct checker *ck, const struct node *n,
 static const struct sw_stream_decl *ending_stream(struct checker *ck, struct node **slot)
 {
     const struct sw_type *t = sw_check_node(ck, slot);
-    const struct node *n = behind_alias(*slot);
+    const struct node *n = sw_skip_alias(*slot);
 
     if (t->form == TYPE_ERROR)
         return NULL;
     while (n->kind == N_CALL && n->index == STEP_WHERE && t->form == TYPE_STREAM)
-        n = behind_alias(n->arg[0]);
+        n = sw_skip_alias(n->arg[0]);
     if (t->form == TYPE_STREAM && n->kind == N_IDENT && n->bind == BIND_STREAM)
         return t->stream;
     sw_check_error_at(ck, (*slot)->start,
@@ -259,7 +245,7 @@ static const struct sw_type *by_month(struct checker *ck, struct node *n)
     sw_check_node(ck, &n->arg[1]);
     if (n->arg[1]->type->form == TYPE_ERROR)
         return &sw_error_type;
-    if (!is_number(n->arg[1]->type)) {
+    if (!sw_type_is_number(n->arg[1]->type)) {
         sw_check_error_at(ck, n->arg[1]->start,
                           _("by_month() takes a number of months, it is "
                             "given %.*s"),
@@ -277,7 +263,7 @@ static const struct sw_type *by_month(struct checker *ck, struct node *n)
  * accept that type. */
 static const struct sw_type *fold_type(enum step fold, const struct sw_type *of)
 {
-    bool amount = is_number(of) || sw_type_is(of, SW_KMONEY);
+    bool amount = sw_type_is_number(of) || sw_type_is(of, SW_KMONEY);
 
     switch ((int)fold) {
     case FOLD_SUM: return amount ? of : NULL;
@@ -355,7 +341,7 @@ static const struct sw_type *exists(struct checker *ck, struct node *n)
 
 static const struct sw_type *of_groups(struct checker *ck, struct node *n)
 {
-    const struct node *by_node = behind_alias(n->arg[0]);
+    const struct node *by_node = sw_skip_alias(n->arg[0]);
     struct scope scope = {.kind = SCOPE_GROUP, .stream = stream_of(n)->stream, .key = -1};
 
     if (n->index == FOLD_GROUPS)

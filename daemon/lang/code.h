@@ -27,6 +27,7 @@ struct ins {
 enum space { IN_BANK, IN_REGISTER = SW_BANKS, IN_CONSTANT, IN_EVENT, IN_GROUP };
 
 #define SW_OPERAND(space, index) ((uint16_t)((unsigned)(index) << 3 | (unsigned)(space)))
+#define SW_REGISTER(r)           SW_OPERAND(IN_REGISTER, r)
 #define SW_OPERAND_SPACE(o)      ((o)&7U)
 #define SW_OPERAND_INDEX(o)      ((unsigned)(o) >> 3)
 

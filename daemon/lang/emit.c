@@ -205,11 +205,6 @@ uint32_t sw_emit_source(const struct node *n)
     return n->kind == N_IDENT && n->bind == BIND_LOOP ? n->local->source : 0;
 }
 
-static uint16_t register_operand(uint8_t r)
-{
-    return SW_OPERAND(IN_REGISTER, r);
-}
-
 /* Returns the operand for an identifier. Emits an instruction only for `today` and for variables in
  * yuan, which must be converted to money. */
 static uint16_t ident_operand(struct emitter *e, const struct node *n)
@@ -218,7 +213,7 @@ static uint16_t ident_operand(struct emitter *e, const struct node *n)
     uint8_t r;
 
     switch ((enum binding)n->bind) {
-    case BIND_LOOP: return register_operand(n->local->reg);
+    case BIND_LOOP: return SW_REGISTER(n->local->reg);
     case BIND_FIELD: return SW_OPERAND(IN_EVENT, n->index);
     case BIND_GROUP: return SW_OPERAND(IN_GROUP, n->index);
     case BIND_VAR:
@@ -228,11 +223,11 @@ static uint16_t ident_operand(struct emitter *e, const struct node *n)
             return o;
         r = sw_emit_register(e, 1);
         sw_emit(e, I_TO_MONEY, r, o, 0);
-        return register_operand(r);
+        return SW_REGISTER(r);
     case BIND_TODAY:
         r = sw_emit_register(e, 1);
         sw_emit(e, I_TODAY, r, 0, 0);
-        return register_operand(r);
+        return SW_REGISTER(r);
     case BIND_EVENT: too_large(e, _("the event itself is no value; look at its fields")); break;
     case BIND_NONE:
     case BIND_STREAM:
@@ -253,8 +248,7 @@ uint16_t sw_emit_value(struct emitter *e, const struct node *n)
     struct sw_value v;
     uint8_t r;
 
-    while (n->kind == N_ALIAS)
-        n = n->arg[0];
+    n = sw_skip_alias(n);
     if (sw_emit_folds(e, n, &v))
         return sw_emit_constant(e, v);
     if (n->kind == N_IDENT)
@@ -265,7 +259,7 @@ uint16_t sw_emit_value(struct emitter *e, const struct node *n)
         return SW_OPERAND(IN_GROUP, sw_plan_group_value(e, n));
     r = sw_emit_register(e, 1);
     sw_emit_into(e, n, r);
-    return register_operand(r);
+    return SW_REGISTER(r);
 }
 
 uint16_t sw_emit_plain(struct emitter *e, const struct node *n)
@@ -278,7 +272,7 @@ uint16_t sw_emit_plain(struct emitter *e, const struct node *n)
     e->uses->is_daily = true;
     r = sw_emit_register(e, 1);
     sw_emit(e, I_DAILY, r, o, 0);
-    return register_operand(r);
+    return SW_REGISTER(r);
 }
 
 /* Implements target.name as a native function; the arguments are the target and the name. */
@@ -351,8 +345,7 @@ void sw_emit_into(struct emitter *e, const struct node *n, uint8_t r)
     uint32_t top = e->top;
     struct sw_value v;
 
-    while (n->kind == N_ALIAS)
-        n = n->arg[0];
+    n = sw_skip_alias(n);
     if (sw_emit_folds(e, n, &v)) {
         sw_emit(e, I_MOVE, r, sw_emit_constant(e, v), 0);
         return;
@@ -553,7 +546,7 @@ static uint16_t tagged(struct emitter *e, const struct node *n, uint16_t o)
         return o;
     r = sw_emit_register(e, 1);
     sw_emit(e, I_TAG, r, o, (uint16_t)n->type->number);
-    return register_operand(r);
+    return SW_REGISTER(r);
 }
 
 struct sw_prog *sw_emit_program(struct sw_lang *l, const struct tree *tree, struct sw_diag *diag)
@@ -594,8 +587,8 @@ struct sw_prog *sw_emit_template(struct sw_lang *l, const struct template_part *
         sw_emit(&e, I_PUSH_ANY, list, o, 0);
         e.top = top;
     }
-    sw_emit(&e, I_CALL1, list, register_operand(list), 0)->d = sw_emit_native(&e, sw_fn_text_of);
-    done = finish(&e, register_operand(list), &p->code);
+    sw_emit(&e, I_CALL1, list, SW_REGISTER(list), 0)->d = sw_emit_native(&e, sw_fn_text_of);
+    done = finish(&e, SW_REGISTER(list), &p->code);
     p->l = l;
     p->type = sw_type_simple(SW_KSTRING);
     store_uses(&l->arena, &uses, p);

@@ -82,6 +82,8 @@ uint16_t sw_emit_plain(struct emitter *e, const struct node *n);
 bool sw_emit_folds(struct emitter *e, const struct node *n, struct sw_value *out);
 /* Emits an operator, a function call or a stream read, with the result in register `r`. */
 void sw_emit_call(struct emitter *e, const struct node *n, uint8_t r);
+/* Emits the stream read that ends in the aggregate `n`, with the result in register `r`. */
+void sw_emit_read(struct emitter *e, const struct node *n, uint8_t r);
 /* Emits a chain of && or || terms, with the result in register `r`. */
 void sw_emit_logic(struct emitter *e, const struct node *n, uint8_t r);
 /* Emits one term of an && or || chain that accumulates in register `acc`. The code jumps to

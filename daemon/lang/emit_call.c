@@ -54,14 +54,10 @@ static bool emit_daily(struct emitter *e, const struct node *n, uint8_t r)
         return false;
     left = sw_emit_value(e, n->arg[0]);
     right = sw_emit_value(e, n->arg[1]);
-    sw_emit(e,
-            relation          ? I_DAY_CMP
-            : n->op == OP_ADD ? I_DAY_ADD
-                              : I_DAY_SUB,
-            r, left, right)
-        ->d = n->op;
-    if (!relation)
-        e->ins[e->n_ins - 1].d = 0;
+    if (relation)
+        sw_emit(e, I_DAY_CMP, r, left, right)->d = n->op;
+    else
+        sw_emit(e, n->op == OP_ADD ? I_DAY_ADD : I_DAY_SUB, r, left, right);
     return true;
 }
 
@@ -148,7 +144,7 @@ static bool is_read(const struct node *n)
            (n->arg[0]->type->form == TYPE_STREAM || n->arg[0]->type->form == TYPE_GROUPS);
 }
 
-static void emit_read(struct emitter *e, const struct node *n, uint8_t r)
+void sw_emit_read(struct emitter *e, const struct node *n, uint8_t r)
 {
     uint32_t number = sw_plan_read(e, n);
 
@@ -192,7 +188,7 @@ void sw_emit_call(struct emitter *e, const struct node *n, uint8_t r)
     else if (n->op != OP_NONE)
         emit_operator(e, n, r);
     else if (is_read(n))
-        emit_read(e, n, r);
+        sw_emit_read(e, n, r);
     else if (e->l->mode == SW_LANG_RULES && emit_own(e, n, r))
         return;
     else if (sw_str_is(n->name, "math.least"))

@@ -21,13 +21,6 @@ static bool is_whole(enum sw_kind kind)
            kind == SW_KPERSON;
 }
 
-static const struct node *behind_alias(const struct node *n)
-{
-    while (n->kind == N_ALIAS)
-        n = n->arg[0];
-    return n;
-}
-
 /* Converts a constant list of enum items to a bit mask in *set. Returns false if the list is not
  * constant or an item does not fit in 64 bits. */
 static bool item_set(struct emitter *e, const struct node *list, struct sw_value *set)
@@ -153,14 +146,14 @@ void sw_emit_term(struct emitter *e, const struct node *n, uint8_t acc, bool is_
     const struct node *inner;
     bool is_not;
 
-    n = behind_alias(n);
+    n = sw_skip_alias(n);
     if (is_logic(n) && (n->op == OP_AND) == is_and) {
         sw_emit_term(e, n->arg[0], acc, is_and, decided);
         sw_emit_term(e, n->arg[1], acc, is_and, decided);
         return;
     }
     is_not = n->kind == N_CALL && n->op == OP_NOT;
-    inner = is_not ? behind_alias(n->arg[0]) : n;
+    inner = is_not ? sw_skip_alias(n->arg[0]) : n;
     relation = relation_of(e, inner);
     if (relation.has_op && is_not)
         relation = negated(relation);

@@ -14,11 +14,6 @@ struct loop_state {
     bool binds;    /* True if the element's fields are mapped into IN_GROUP. */
 };
 
-static uint16_t register_operand(uint32_t r)
-{
-    return SW_OPERAND(IN_REGISTER, r);
-}
-
 /* Returns true if the loop can map the fields of its records into IN_GROUP and read them in place.
  * Only one loop at a time can use that space. */
 static bool can_bind(const struct emitter *e, const struct node *n)
@@ -45,7 +40,7 @@ static void open_loop(struct emitter *e, const struct node *n, struct loop_state
     n->local->reg = (uint8_t)(s->first + 2);
     n->local->source = sw_emit_source(n->arg[0]);
     if (n->op == LOOP_MAP || n->op == LOOP_MAP_IF || n->op == LOOP_FILTER)
-        sw_emit(e, I_LIST_LIKE, s->result, register_operand(s->first), 0);
+        sw_emit(e, I_LIST_LIKE, s->result, SW_REGISTER(s->first), 0);
     s->binds = can_bind(e, n);
     if (s->binds)
         e->element = n->local;
@@ -96,7 +91,7 @@ static void emit_body(struct emitter *e, const struct node *n, struct loop_state
         break;
     case LOOP_FILTER:
         emit_choice(e, n, s);
-        emit_push(e, register_operand(s->first + 2U), s);
+        emit_push(e, SW_REGISTER(s->first + 2U), s);
         break;
     }
     e->top = top;
@@ -107,9 +102,7 @@ void sw_emit_loop(struct emitter *e, const struct node *n, uint8_t r)
     struct loop_state s = {.result = r};
 
     if (n->arg[0]->type->form == TYPE_STREAM) {
-        uint32_t number = sw_plan_read(e, n);
-
-        sw_emit(e, I_READ, r, (uint16_t)(number == UINT32_MAX ? 0 : number), 0);
+        sw_emit_read(e, n, r);
         return;
     }
     if (n->op == LOOP_ALL || n->op == LOOP_EXISTS)

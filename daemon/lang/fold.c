@@ -43,20 +43,13 @@ static void keep_best(struct gather *a, struct sw_value v, enum order wanted)
 
 static void note_distinct(struct reading *g, struct gather *a, struct sw_value v)
 {
-    struct sw_value *more;
 
     sw_spend(g->frame, a->n_seen / 16);
     for (size_t i = 0; i < a->n_seen; i++) {
         if (sw_value_equal(a->seen[i], v))
             return;
     }
-    if (a->n_seen == a->cap_seen) {
-        a->cap_seen = a->cap_seen == 0 ? 8 : 2 * a->cap_seen;
-        more = SW_ARENA_ARRAY(&g->reads->arena, struct sw_value, a->cap_seen);
-        if (a->n_seen > 0)
-            memcpy(more, a->seen, a->n_seen * sizeof(*more));
-        a->seen = more;
-    }
+    a->seen = sw_arena_extend(&g->reads->arena, a->seen, a->n_seen, &a->cap_seen, sizeof(v));
     a->seen[a->n_seen++] = v;
 }
 
@@ -160,15 +153,8 @@ static struct group *add_group(struct reading *g, struct sw_value key)
 {
     struct group *group;
 
-    if (g->n_groups == g->cap_groups) {
-        size_t cap = g->cap_groups == 0 ? 4 : 2 * g->cap_groups;
-        struct group *more = SW_ARENA_ARRAY(&g->reads->arena, struct group, cap);
-
-        if (g->n_groups > 0)
-            memcpy(more, g->group, g->n_groups * sizeof(*more));
-        g->group = more;
-        g->cap_groups = cap;
-    }
+    g->group =
+        sw_arena_extend(&g->reads->arena, g->group, g->n_groups, &g->cap_groups, sizeof(*group));
     group = &g->group[g->n_groups++];
     *group = (struct group){.key = key, .doubt = sw_value_bool(true)};
     return group;

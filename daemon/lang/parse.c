@@ -8,6 +8,7 @@
  * The parser enforces the limits on text length, node count, depth and list length
  * (rule-language.md 2.2), so later stages can recurse over the tree safely. */
 #include "lang/parser.h"
+#include "lang/values.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 
@@ -186,7 +187,7 @@ static struct node *climb(struct parser *p, struct node *left, int precedence)
 struct chain {
     struct nodes terms;
     struct token *op;
-    uint32_t cap;
+    size_t cap;
 };
 
 static struct node *balance(struct parser *p, const struct chain *c, uint32_t lo, uint32_t hi)
@@ -200,15 +201,7 @@ static struct node *balance(struct parser *p, const struct chain *c, uint32_t lo
 
 static void chain_op(struct parser *p, struct chain *c)
 {
-    if (c->terms.n > c->cap) {
-        uint32_t cap = c->cap == 0 ? 8 : c->cap * 2;
-        struct token *op = SW_ARENA_ARRAY(p->arena, struct token, cap);
-
-        if (c->cap > 0)
-            memcpy(op, c->op, c->cap * sizeof(*op));
-        c->op = op;
-        c->cap = cap;
-    }
+    c->op = sw_arena_extend(p->arena, c->op, c->terms.n - 1, &c->cap, sizeof(*c->op));
     c->op[c->terms.n - 1] = p->now;
     sw_parse_take(p);
 }

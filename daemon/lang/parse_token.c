@@ -1,6 +1,7 @@
 /* parse_token.c - the parser's primitives: allocating nodes, consuming tokens and reporting syntax
  * errors. See parse.c for the error recovery strategy. */
 #include "lang/parser.h"
+#include "lang/values.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 
@@ -59,15 +60,7 @@ void sw_node_args(struct parser *p, struct node *n, struct node *const *arg, uin
 
 void sw_nodes_add(struct parser *p, struct nodes *list, struct node *n)
 {
-    if (list->n == list->cap) {
-        uint32_t cap = list->cap == 0 ? 4 : list->cap * 2;
-        struct node **at = SW_ARENA_ARRAY(p->arena, struct node *, cap);
-
-        if (list->n > 0)
-            memcpy(at, list->at, list->n * sizeof(*at));
-        list->at = at;
-        list->cap = cap;
-    }
+    list->at = sw_arena_extend(p->arena, list->at, list->n, &list->cap, sizeof(struct node *));
     list->at[list->n++] = n;
 }
 

@@ -29,7 +29,8 @@ struct parser {
 /* A growable array of nodes, allocated in the parser's arena. */
 struct nodes {
     struct node **at;
-    uint32_t n, cap;
+    uint32_t n;
+    size_t cap;
 };
 
 /* Allocates a node at byte offset `at`. Stops the parser if there are too many nodes. */

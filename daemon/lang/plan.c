@@ -9,13 +9,6 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 
-static const struct node *behind_alias(const struct node *n)
-{
-    while (n->kind == N_ALIAS)
-        n = n->arg[0];
-    return n;
-}
-
 static void too_many(struct emitter *e, const char *what, unsigned limit)
 {
     if (!e->failed)
@@ -30,7 +23,7 @@ static struct amount amount_of(struct emitter *e, const struct node *n)
 {
     const struct node *literal = sw_literal_of(n);
 
-    n = behind_alias(n);
+    n = sw_skip_alias(n);
     if (literal != NULL)
         return (struct amount){.value = literal->value.kind == SW_KINT ? (int32_t)literal->value.i
                                                                        : (int32_t)literal->value.d};
@@ -45,7 +38,7 @@ static struct amount amount_of(struct emitter *e, const struct node *n)
 
 static struct amount days_of(struct emitter *e, const struct node *n)
 {
-    return amount_of(e, behind_alias(n)->arg[0]);
+    return amount_of(e, sw_skip_alias(n)->arg[0]);
 }
 
 /* ---- conditions and per-event values --------------------------------------------------------- */
@@ -88,7 +81,7 @@ static struct folding folding_of(struct emitter *e, enum step fold, const struct
 
     if (value == NULL)
         return f;
-    value = behind_alias(value);
+    value = sw_skip_alias(value);
     f.kind = sw_kind_of(value);
     if (value->kind == N_IDENT && value->bind == BIND_FIELD) {
         f.field = (int16_t)value->index;
@@ -101,15 +94,6 @@ static struct folding folding_of(struct emitter *e, enum step fold, const struct
 }
 
 /* ---- steps ----------------------------------------------------------------------------------- */
-
-static int16_t field_number(const struct sw_stream_decl *stream, struct sw_str name)
-{
-    for (size_t i = 0; i < stream->n_fields; i++) {
-        if (sw_str_eq(stream->fields[i].name, name))
-            return (int16_t)i;
-    }
-    return -1;
-}
 
 /* Lowers the read's retention period to that of `stream` if the stream's is shorter. */
 static void note_retention(struct read *r, const struct sw_stream_decl *stream)
@@ -160,7 +144,7 @@ static void check_retention(struct emitter *e, const struct symbol *s, const str
 
 static void add_ending(struct emitter *e, const struct node *n, struct read *r)
 {
-    const struct node *from = behind_alias(n->arg[1]);
+    const struct node *from = sw_skip_alias(n->arg[1]);
     struct ending *ending;
 
     if (r->n_endings == ENDINGS_MAX) {
@@ -171,15 +155,15 @@ static void add_ending(struct emitter *e, const struct node *n, struct read *r)
     ending->key = ending->other_key = -1;
     while (from->kind == N_CALL || from->kind == N_LOOP) {
         add_where(e, from->arg[1], ending->where, &ending->n_wheres, &ending->need);
-        from = behind_alias(from->arg[0]);
+        from = sw_skip_alias(from->arg[0]);
     }
     ending->stream = from->symbol->stream->id;
     ending->source = from->symbol->source;
     note_retention(r, from->symbol->stream);
     sw_set_add(&e->uses->streams, ending->stream);
     if (n->n_args > 2) {
-        ending->key = field_number(n->type->stream, n->arg[2]->name);
-        ending->other_key = field_number(from->symbol->stream, n->arg[2]->name);
+        ending->key = (int16_t)sw_stream_field_index(n->type->stream, n->arg[2]->name);
+        ending->other_key = (int16_t)sw_stream_field_index(from->symbol->stream, n->arg[2]->name);
         /* The type checker verified that both fields exist. */
         SW_ASSERT(ending->key >= 0 && ending->other_key >= 0);
         r->need |= UINT64_C(1) << ending->key;
@@ -237,7 +221,7 @@ static void add_stream(struct emitter *e, const struct symbol *s, struct read *r
 static void add_steps(struct emitter *e, const struct node *n, struct read *r,
                       const struct node **projected)
 {
-    for (n = behind_alias(n); n->kind != N_IDENT && !e->failed; n = behind_alias(n->arg[0])) {
+    for (n = sw_skip_alias(n); n->kind != N_IDENT && !e->failed; n = sw_skip_alias(n->arg[0])) {
         switch ((enum step)n->index) {
         case STEP_WHERE: add_where(e, n->arg[1], r->where, &r->n_wheres, &r->need); break;
         case STEP_UNLESS: add_ending(e, n, r); break;

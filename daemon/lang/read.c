@@ -229,15 +229,7 @@ static bool next_event(struct reading *g, struct sw_cursor *c)
 
 static struct end *add_end(struct reading *g, struct ends *ends)
 {
-    if (ends->n == ends->cap) {
-        struct end *more;
-
-        ends->cap = ends->cap == 0 ? 8 : 2 * ends->cap;
-        more = SW_ARENA_ARRAY(&g->reads->arena, struct end, ends->cap);
-        if (ends->n > 0)
-            memcpy(more, ends->at, ends->n * sizeof(*more));
-        ends->at = more;
-    }
+    ends->at = sw_arena_extend(&g->reads->arena, ends->at, ends->n, &ends->cap, sizeof(*ends->at));
     return &ends->at[ends->n++];
 }
 

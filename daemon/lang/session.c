@@ -391,7 +391,6 @@ void sw_lang_let(struct sw_lang *l, struct sw_str name, struct sw_text text, str
         return;
     }
     s = new_symbol(l, SYM_MACRO, name);
-    s->is_let = true;
     define(l, s, text, diag);
     l->let[l->n_lets++] = s;
 }

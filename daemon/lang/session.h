@@ -26,7 +26,7 @@ struct symbol {
 
     struct tree *tree; /* For SYM_MACRO, which includes lets: the checked definition. */
     struct sw_text text;
-    bool is_let, is_used, is_faulty;
+    bool is_used, is_faulty;
 
     const struct sw_text *entry; /* For SYM_LIST: the texts of the entries. */
     size_t n_entries;

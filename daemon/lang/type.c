@@ -83,6 +83,11 @@ int32_t sw_type_field(const struct sw_type *record, struct sw_str name)
     return -1;
 }
 
+int32_t sw_stream_field_index(const struct sw_stream_decl *stream, struct sw_str name)
+{
+    return sw_type_field(&(struct sw_type){.fields = stream->fields, .n = stream->n_fields}, name);
+}
+
 bool sw_type_same(const struct sw_type *a, const struct sw_type *b)
 {
     if (a == b)
@@ -107,12 +112,7 @@ const struct sw_type *sw_unify_var(struct unify *u)
     t->form = TYPE_VAR;
     t->kind = SW_KERROR;
     t->number = u->n;
-    if (u->n == u->cap) {
-        size_t cap = u->cap;
-
-        u->bound = sw_grow(u->bound, &cap, u->n + 1, sizeof(const struct sw_type *));
-        u->cap = (uint32_t)cap;
-    }
+    u->bound = sw_grow(u->bound, &u->cap, u->n + 1, sizeof(const struct sw_type *));
     u->bound[u->n++] = NULL;
     return t;
 }

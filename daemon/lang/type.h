@@ -47,6 +47,8 @@ const struct sw_type *sw_type_make(struct sw_arena *arena, enum type_form form,
 bool sw_type_same(const struct sw_type *a, const struct sw_type *b);
 /* Returns the index of the record's field with this name, or -1 if there is none. */
 int32_t sw_type_field(const struct sw_type *record, struct sw_str name);
+/* Returns the index of the stream's field with this name, or -1 if there is none. */
+int32_t sw_stream_field_index(const struct sw_stream_decl *stream, struct sw_str name);
 
 /* Looks up a CEL type name such as "int" or "google.protobuf.Duration" and stores its kind in
  * *kind. Returns false if there is no such type. */
@@ -58,6 +60,12 @@ const char *sw_type_denotation(enum sw_kind kind);
 static inline bool sw_type_is(const struct sw_type *t, enum sw_kind kind)
 {
     return t->form == TYPE_SIMPLE && t->kind == kind;
+}
+
+/* Returns true if `t` is int or double. */
+static inline bool sw_type_is_number(const struct sw_type *t)
+{
+    return sw_type_is(t, SW_KINT) || sw_type_is(t, SW_KDOUBLE);
 }
 
 /* Returns true if `t` is compatible with every type, that is, dyn or the error type. */
@@ -72,7 +80,8 @@ struct unify {
     struct sw_arena *arena;
     /* The type bound to each variable, or NULL if it is unbound. */
     const struct sw_type **bound;
-    uint32_t n, cap;
+    uint32_t n;
+    size_t cap;
     struct undo *trail; /* Log of bindings, used to undo a failed unification. */
     size_t n_trail, cap_trail;
 };

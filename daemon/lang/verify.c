@@ -11,9 +11,9 @@
 #include <stdlib.h>
 
 static const struct {
-    const char *name, *operands, *doc;
+    const char *name, *operands;
 } table[] = {
-#define X(name, operands, doc) {#name, operands, doc},
+#define X(name, operands, doc) {#name, operands},
     SW_OPS(X)
 #undef X
 };
