@@ -314,7 +314,7 @@ static void warn_of_empty(struct checker *ck, const struct node *shown)
         n->index == FOLD_LATEST)
         sw_check_warning(ck, n,
                          _("%.*s() is unknown when there are no events; write "
-                           ".orValue(...) behind it"),
+                           ".orValue(...) after it"),
                          SW_STR_ARG(n->name));
 }
 

@@ -143,7 +143,7 @@ static const struct sw_type *where(struct checker *ck, struct node *n)
     struct scope scope = {.kind = SCOPE_EVENT, .stream = stream_of(n)->stream};
 
     if (stream_of(n)->projected != NULL) {
-        sw_check_error(ck, n, _("behind map() there are no events any more to choose from"));
+        sw_check_error(ck, n, _("events cannot be filtered after map()"));
         return &sw_error_type;
     }
     return condition(ck, &n->arg[1], &scope) ? stream_of(n) : &sw_error_type;
@@ -161,7 +161,7 @@ static int32_t key_field(struct checker *ck, const struct node *n,
             sw_unknown_field(ck, n, sw_record_of(ck, stream), n->name);
         return index;
     }
-    sw_check_error_at(ck, n->start, _("here stands the name of a field of %.*s"),
+    sw_check_error_at(ck, n->start, _("expected the name of a field of %.*s"),
                       SW_STR_ARG(stream->name));
     return -1;
 }

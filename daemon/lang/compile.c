@@ -98,7 +98,7 @@ static bool split_template(struct sw_lang *l, const struct sw_text *text,
         if (open == s.n)
             break;
         if (close == s.n) {
-            template_error(diag, text, open, _("{{ without }} behind it"));
+            template_error(diag, text, open, _("{{ without a closing }}"));
             return false;
         }
         parts[*n].tree = parse_placeholder(l, text, open + 2, close, diag);

@@ -228,7 +228,9 @@ static uint16_t ident_operand(struct emitter *e, const struct node *n)
         r = sw_emit_register(e, 1);
         sw_emit(e, I_TODAY, r, 0, 0);
         return SW_REGISTER(r);
-    case BIND_EVENT: too_large(e, _("the event itself is no value; look at its fields")); break;
+    case BIND_EVENT:
+        too_large(e, _("the event itself is not a value; use one of its fields"));
+        break;
     case BIND_NONE:
     case BIND_STREAM:
     case BIND_MISSING: break;

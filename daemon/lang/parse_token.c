@@ -129,7 +129,7 @@ void sw_parse_bad_token(void *ctx, struct token t)
     p->tree->failed = true;
     if (p->rules->rules_mode && sw_utf8_is_blank(sw_utf8_next(t.text, &first)))
         sw_diag_add(p->diag, SW_ERROR, at,
-                    _("syntax error: this blank is no ordinary one; type it anew"));
+                    _("syntax error: this is not an ordinary space; type it again"));
     else if (p->rules->rules_mode && correct_spelling(text) != NULL)
         sw_diag_add(p->diag, SW_ERROR, at, _("syntax error: %.*s is written %s here"),
                     SW_STR_ARG(text), correct_spelling(text));

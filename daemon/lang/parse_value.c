@@ -279,7 +279,7 @@ static struct node *parse_missing_value(struct parser *p, const struct token *af
         p->tree->failed = true;
         p->panic = true;
         sw_diag_add(p->diag, SW_ERROR, sw_text_place(&p->tree->text, after_op->at),
-                    _("syntax error: found %.*s where the value behind %.*s should be"),
+                    _("syntax error: found %.*s where the value after %.*s should be"),
                     SW_STR_ARG(p->now.text), SW_STR_ARG(after_op->text));
     }
     sw_parse_expected(p, _("a value"));

@@ -131,7 +131,7 @@ static void check_retention(struct emitter *e, const struct symbol *s, const str
         return;
     if (back == INT32_MAX)
         sw_diag_add(e->diag, SW_ERROR, sw_text_place(&e->tree->text, e->tree->root->start),
-                    _("this reads all that ever came of %.*s, but events are kept for %d days "
+                    _("this reads the whole history of %.*s, but events are kept for %d days "
                       "(keep: in schema.yaml); add within(days(...)), or keep them longer"),
                     SW_STR_ARG(s->name), r->retention);
     else

@@ -194,7 +194,7 @@ bool sw_vm_put(struct sw_frame *f, struct sw_value *a, const struct sw_value *ke
     else if (!sw_is_key(*key))
         *a = sw_value_error(N_("unsupported key type"));
     else if (!sw_map_put((struct sw_map *)(uintptr_t)a->map, *key, v))
-        *a = sw_value_error(N_("a key stands twice in a map"));
+        *a = sw_value_error(N_("duplicate key in a map"));
     else
         return true;
     return false;

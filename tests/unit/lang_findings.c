@@ -188,7 +188,7 @@ static const struct {
      "53: loops may be nested 2 deep at most"},
     /* syntax */
     {"hh.members_n >", "15: syntax error: found the end but expecting a value"},
-    {"hh.members_n > > 3", "14: syntax error: found > where the value behind > should be"},
+    {"hh.members_n > > 3", "14: syntax error: found > where the value after > should be"},
     {"(hh.members_n > 3", "18: syntax error: found the end but expecting ')'"},
     {"hh.members_n > 3)", "17: syntax error: found ) but expecting the end"},
     {"hh.members_n > 3 hh", "18: syntax error: found hh but expecting the end"},

@@ -35,7 +35,7 @@ static const struct {
     {"let", 6, 84, "event streams have no total()"},
     {"score", 7, 16, "amount (yuan) cannot be compared with days"},
     {"clear", 8, 28, "there is no parameter edu_lien; did you mean edu_line?"},
-    {"bad1", 9, 33, "syntax error: found > where the value behind > should be"},
+    {"bad1", 9, 33, "syntax error: found > where the value after > should be"},
     {"bad2", 10, 63, "outcome has no value \"disable\"; did you mean disabled?"},
     {"bad3", 11, 28, "within() wants a number of days, days(...); it is given number"},
     {"bad4", 12, 41, "there is no rule jobloss; did you mean job_loss?"},

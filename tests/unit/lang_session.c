@@ -101,9 +101,9 @@ static void test_warnings(void)
         const char *text, *warning;
     } cases[] = {
         {"farm.loss.max(amount) > 5",
-         "max() is unknown when there are no events; write .orValue(...) behind it"},
+         "max() is unknown when there are no events; write .orValue(...) after it"},
         {"medical.bill.latest().self_paid > 5",
-         "latest() is unknown when there are no events; write .orValue(...) behind it"},
+         "latest() is unknown when there are no events; write .orValue(...) after it"},
         {"farm.loss.max(amount).orValue(0) > 5", ""},
         {"farm.loss.sum(amount) > 5", ""},
         {"7 / hh.members_n > 1", "whole numbers divide without a remainder: 7 / 2 is 3; write "
@@ -169,7 +169,7 @@ static void test_templates(void)
         {"收入{{hh.income_12m}}元", "收入不详元"},
         {"{{medical.bill.where(kind == \"outpatient\").sum(self_paid)}}", "280"},
         {"a { b } c", "a { b } c"},
-        {"{{", "1: {{ without }} behind it"},
+        {"{{", "1: {{ without a closing }}"},
         {"ab {{hh.nme}} {{p.x}}", "8: there is no household field nme; did you mean name?"},
         {"{{}}", "3: syntax error: found the end but expecting a value"},
         {"{{1 +}} x {{hh.kind", "6: syntax error: found the end but expecting a value"},
