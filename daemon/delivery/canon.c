@@ -1,6 +1,7 @@
-/* canon.c - the canonical forms that clouds sign. They are taken from the request that is being
- * made, so what is signed is what is sent, and one list of steps signs every request of a profile.
- */
+/* canon.c - the canonical query strings and header lists that cloud providers require to be signed.
+ *
+ * They are derived from the request being built. So the signed values are the ones sent, and one
+ * list of steps can sign every request of a profile. */
 #include "eval.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/url.h>
@@ -40,7 +41,8 @@ struct sw_str sw_canon_query(struct eval *e, const struct step *s)
     return sw_buf_move(&out, e->arena);
 }
 
-/* As the Host header will say it: with the port, unless that is the scheme's own. */
+/* Returns the value of the Host header for a URL. It includes the port unless that is the scheme's
+ * default. */
 static struct sw_str host_of(struct sw_str url)
 {
     struct sw_str usual = sw_str_starts(url, SW_STR("https")) ? SW_STR(":443") : SW_STR(":80");

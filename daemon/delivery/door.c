@@ -1,11 +1,12 @@
-/* door.c - `receipts` and `inbound` of a profile, read. inbound.c carries them out. */
+/* inbound_load.c - loads the `receipts` and `inbound` blocks of a profile, which inbound.c
+ * evaluates. */
 #include "load.h"
 #include <shouwang/base/i18n.h>
 
 const char *const sw_state_words[STATES + 1] = {"accepted", "buffered", "failed", "delivered",
                                                 "read"};
 
-/* Only JSON has anything below a name. */
+/* Reports nested paths in a block that is not parsed as JSON, since only JSON has nested values. */
 static void check_flat(struct loader *l, const struct sw_yaml *y)
 {
     if (y->kind == SW_YSCALAR && sw_str_starts(y->text, SW_STR("$.")) &&
@@ -54,7 +55,8 @@ static void load_poll(struct loader *l, const struct sw_yaml *y, struct door *d)
         LOAD_ERROR(l, after->at, _("after_s: expected at least one pause, and only for receipts"));
 }
 
-/* What both have; false: the block says none. */
+/* Loads the keys that `receipts` and `inbound` have in common. Returns false if the block is
+ * "none". */
 static bool load_door(struct loader *l, const struct sw_yaml *y, struct door *d)
 {
     if (y->kind != SW_YMAP)
@@ -71,7 +73,8 @@ static bool load_door(struct loader *l, const struct sw_yaml *y, struct door *d)
     return true;
 }
 
-/* A receipt has to name one message, by something that was known when it was sent. */
+/* Loads `match`, and checks that a delivery report can identify exactly one message by values that
+ * were known when the message was sent. */
 static void load_match(struct loader *l, const struct sw_yaml *y, struct door *d)
 {
     const struct response *r = &l->p->response;
@@ -96,7 +99,7 @@ static void load_receipts(struct loader *l, const struct sw_yaml *y, struct door
     const struct sw_yaml *state = lists == NULL ? sw_load_needed(l, y, "state") : NULL;
     const struct sw_yaml *otherwise = sw_yaml_get(state, "else");
 
-    if (d->how != DOOR_POLLS_EACH) /* else it is the one that was asked about */
+    if (d->how != DOOR_POLLS_EACH) /* a per-message poll needs no matching */
         load_match(l, sw_load_needed(l, y, "match"), d);
     sw_load_path(l, sw_yaml_get(y, "code"), &d->detail);
     sw_load_path(l, sw_yaml_get(state, "from"), &d->state);

@@ -1,100 +1,131 @@
-/* eval.h - carrying out a profile for one request, answer or call. Private to delivery. */
+/* eval.h - evaluates a profile for one request, response or callback. Private to delivery/. */
 #ifndef DELIVERY_EVAL_H
 #define DELIVERY_EVAL_H
 
 #include "profile.h"
 
-/* A step, or the body: evaluated when first needed, and once. */
+/* The cached value of a signing step or of the body, computed on first use. */
 struct lazy {
     enum { LAZY_NEW, LAZY_BEGUN, LAZY_DONE } state;
     struct sw_str value;
 };
 
-/* One request of ours, or one call of the gateway's. */
+/* The state of evaluating one outgoing request or one callback from a gateway. */
 struct eval {
     const struct sw_gateway *gw;
     const struct sw_attempt *attempt;
-    const struct request *request;         /* NULL for a call */
-    const struct sw_inbound_request *call; /* NULL for a request */
+    const struct request *request; /* NULL while a callback is evaluated */
+    /* the callback, or NULL while a request is evaluated */
+    const struct sw_inbound_request *call;
     struct sw_arena *arena;
-    struct sw_err err;         /* the first failure */
-    const struct step *circle; /* it was that this step needs itself */
+    struct sw_err err;         /* the first failure; later ones are ignored */
+    const struct step *circle; /* the step that was found to depend on itself, or NULL */
     struct sw_str input[INPUTS];
     const struct sw_json *event;
     struct sw_rendered shown;
     struct lazy step[STEPS_MAX], body;
 };
 
-/* Returns ABSENT. */
+/* Records a failure in e->err unless there is one already. Returns ABSENT. */
 struct sw_str sw_eval_fail(struct eval *e, const char *fmt, ...) SW_PRINTF(2, 3);
+/* Returns the value of a declared name, evaluating it if it is a step. May return ABSENT. */
 struct sw_str sw_eval_symbol(struct eval *e, const struct symbol *s);
+/* Substitutes the names in a template string. Returns ABSENT if the string was not given or any of
+ * its names is absent. */
 struct sw_str sw_eval_phrase(struct eval *e, const struct phrase *t);
+/* Substitutes a template string that uses only ${gateway}, parameters and secrets. The result is in
+ * `arena` or borrowed from the gateway. */
 struct sw_str sw_eval_constant(const struct sw_gateway *gw, const struct phrase *t,
                                struct sw_arena *arena);
+/* Returns the bytes of a step's operand, or ABSENT if any piece of it is absent. */
 struct sw_str sw_eval_operand(struct eval *e, const struct operand *o);
+/* Returns the value of signing step number `index`, computing it only once. Records a failure if
+ * the step depends on itself. */
 struct sw_str sw_eval_step(struct eval *e, uint32_t index);
 
-/* A list is one string, each item with a NUL behind it. */
+/* Appends an item to a list. A list is stored as one string in which each item ends with a NUL. */
 void sw_list_add(struct sw_buf *list, struct sw_str item);
+/* Takes the first item off the list *rest. Returns false if the list is empty. */
 bool sw_list_next(struct sw_str *rest, struct sw_str *item);
 
-/* message.c: e->input and e->shown from the attempt. */
+/* Fills e->input and e->shown from the attempt's messages, and checks the gateway's length limits.
+ * Failures go to e->err. */
 void sw_eval_inputs(struct eval *e);
-/* Why the gateway cannot address it; NULL: it can. */
+/* Returns the reason why the gateway cannot address the recipient of `m`, or NULL if it can. */
 const char *sw_receiver_fault(const struct sw_gateway *gw, const struct sw_message_row *m);
-/* What the gateway calls the owner of a phone, and back; absent: it does not know them. */
+/* Returns the gateway's user id for a phone number, or ABSENT if `users_file` has none. For a
+ * gateway without user ids, returns the phone number. */
 struct sw_str sw_user_of_phone(const struct sw_gateway *gw, struct sw_str phone);
+/* Returns the phone number for a gateway's user id, or ABSENT if `users_file` has none. For a
+ * gateway without user ids, returns the normalised number. */
 struct sw_str sw_phone_of_user(const struct sw_gateway *gw, struct sw_str receiver);
-/* template.c: the template's inputs for `text`. Returns what the phone will show of it. */
+/* Fits `text` into the best approved SMS template and sets the template inputs in `e`. Returns the
+ * text that the phone will show, or records a failure and returns ABSENT. */
 struct sw_str sw_eval_template(struct eval *e, struct sw_str text);
 
-/* request.c */
+/* Returns the request body, which is serialised only once, or the body of the callback. */
 struct sw_str sw_eval_body(struct eval *e);
-struct sw_str sw_eval_address(struct eval *e); /* without the query */
+/* Returns the request's URL without its query string. */
+struct sw_str sw_eval_address(struct eval *e);
+/* Writes a list (see sw_list_add()) as a JSON array of strings, with `prefix` before each item. */
 void sw_list_json(struct eval *e, struct sw_jw *w, struct sw_str list, struct sw_str prefix);
-/* False: e->err says why not. */
+/* Builds the whole HTTP request in e->arena. Returns false with the reason in e->err. */
 bool sw_eval_request(struct eval *e, struct sw_http_request *out);
-/* canon.c */
+/* Implements the step `canon_query`: returns the request's query or body parameters, sorted by name
+ * and joined. Returns ABSENT for a callback. */
 struct sw_str sw_canon_query(struct eval *e, const struct step *s);
+/* Implements the step `canon_headers`: returns one "name:value" line for each listed header.
+ * Records a failure if the request lacks one of them. Returns ABSENT for a callback. */
 struct sw_str sw_canon_headers(struct eval *e, const struct step *s);
 
-/* response.c: what an answer means that is not what was asked for. */
+/* Classifies a response as a failure by the profile's `classes`, without checking for success. */
 struct sw_outcome sw_judge_failure(const struct sw_gateway *gw, const struct sw_http_result *result,
                                    struct sw_arena *arena);
+/* Checks whether an outcome means that the gateway rejected the access token. */
 bool sw_is_stale_token(const struct sw_outcome *o);
-/* See sw_outcome.ref. `phone` counts where the profile's receipts name it. */
+/* Returns the key for sw_outcome.ref, in `arena`: a hash of the gateway's name and its id for the
+ * message. `phone` is included if the profile's delivery reports name the recipient. */
 struct sw_str sw_message_ref(const struct sw_gateway *gw, struct sw_str gateway_id,
                              struct sw_str phone, struct sw_arena *arena);
 
-/* inbound.c: the answer to a poll, `about` one message or NULL. True: its state is the last that
- * this gateway can tell. */
+/* Converts the response to a poll into engine inputs in *out. `about` is the message that was
+ * polled, or NULL for a poll of all new entries. Returns true if that message has failed or reached
+ * the last state that this gateway can report. */
 bool sw_read_polled(const struct sw_gateway *gw, const struct door *d,
                     const struct sw_message_row *about, const struct sw_http_result *answer,
                     struct sw_arena *arena, struct sw_inbound *out);
 /* Returns an input that the engine refuses, so that `text` is listed among the refused inputs. */
 struct sw_str sw_unread_input(const struct sw_gateway *gw, struct sw_str text,
                               struct sw_arena *arena);
-/* guard.c */
-/* What the call says, if it is signed as the door wants it; else absent. */
+/* Verifies a callback's signature and decrypts it, as far as the endpoint requires. Returns the
+ * NUL-terminated payload, or ABSENT if verification fails. */
 struct sw_str sw_guard_open(struct eval *e, const struct door *d);
-bool sw_guard_has_key(struct eval *e, const struct door *d); /* a good one, or it needs none */
-/* Text of an element that holds no others; absent: there is none. */
+/* Returns true if the endpoint has a usable token and AES key, or does not use encryption. */
+bool sw_guard_has_key(struct eval *e, const struct door *d);
+/* Returns the text of the first XML element called `name`, which must have no children, or ABSENT
+ * if there is none. Handles CDATA but no entities. */
 struct sw_str sw_xml_text(struct sw_str xml, struct sw_str name, struct sw_arena *arena);
 
-/* values.c */
-/* The value at `path` below `root`, NULL: not there. */
+/* Returns the JSON value at `path` below `root`, or NULL if it does not exist. */
 const struct sw_json *sw_path_json(const struct path *path, const struct sw_json *root);
-/* A text, number or truth as text; else absent. */
+/* Returns a JSON string, number or boolean as text. Returns ABSENT for other values and NULL. */
 struct sw_str sw_scalar_text(const struct sw_json *v);
+/* Returns the decoded value of a query or form parameter, in `arena`, or ABSENT if it is
+ * missing. */
 struct sw_str sw_query_text(struct sw_str query, const char *name, struct sw_arena *arena);
-/* `v`: what stands at its path; `body`: the whole, with a NUL behind it. */
+/* Evaluates a condition. `v` is the value at the condition's path, or NULL if there is none. `body`
+ * is the whole NUL-terminated body, which the regular expression is matched against. */
 bool sw_condition_holds(const struct condition *c, const struct sw_json *v, const char *body);
+/* Checks whether any value in the list is written as `text`, regardless of its JSON type. */
 bool sw_scalars_have_text(const struct scalars *list, struct sw_str text);
+/* Checks whether `s` contains an ASCII control character. */
 bool sw_has_control(struct sw_str s);
-/* Not empty, and only ASCII letters, digits and characters of `others`. */
+/* Checks that `s` is not empty and has only ASCII letters, digits and characters of `others`. */
 bool sw_is_made_of(struct sw_str s, const char *others);
+/* Checks whether `s` is a Chinese mobile number: 11 digits, starting with 1. */
 bool sw_is_mobile(struct sw_str s);
-/* "8613800138000", "+86 …", "0086…" to the 11 digits of a mobile; other numbers as they are. */
+/* Strips the country code (86, +86 or 0086) from a Chinese mobile number. Other numbers are only
+ * trimmed. The result points into `number`. */
 struct sw_str sw_phone_plain(struct sw_str number);
 
 #endif

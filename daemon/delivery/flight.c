@@ -1,15 +1,16 @@
-/* flight.c - a request leaves, and what its answer does to each of its messages.
+/* attempt.c - sends one request of the outbox, and applies the response to each of its messages.
  *
- * Retry times are computed from (id, attempt), not stored. */
+ * Retry jitter is computed from the message id and the attempt number, so it needs no stored
+ * state. */
 #include "outbox_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/log.h>
 #include <stdlib.h>
 
-/* ---- ends ---- */
+/* ---- final statuses and retries ---- */
 
-/* The last word: told to the sink, then forgotten. */
+/* Reports the final status of a message to the sink and frees the item. */
 static void finish(struct sw_outbox *o, struct sw_item *it, enum sw_fate fate, struct sw_str detail,
                    struct sw_str ref)
 {
@@ -57,7 +58,8 @@ bool sw_item_expires(struct sw_outbox *o, struct sw_item *it, sw_time now)
     return true;
 }
 
-/* Of this attempt, moved by up to ± jitter; the same for the same message and attempt. */
+/* Returns the delay before the next attempt, with jitter. The same message and attempt always get
+ * the same delay. */
 static sw_time backoff(const struct sw_outbox *o, const struct sw_item *it)
 {
     struct sw_hash_key key = {o->seed, it->attempts};
@@ -84,7 +86,7 @@ static void retry(struct sw_outbox *o, struct sw_item *it, sw_time wait, struct 
     }
 }
 
-/* ---- answers ---- */
+/* ---- responses ---- */
 
 static struct sw_item *item_of(const struct sw_flight *f, size_t i)
 {
@@ -102,8 +104,9 @@ static void count_class(struct sw_lane_counts *counts, const char *class)
     }
 }
 
-/* `is_its_own`: else the answer may be for another number of the request, or for a password that
- * was changed meanwhile, and the message is tried once more by itself. */
+/* Finishes an item or schedules its retry. If `is_its_own` is false, a failure may be due to
+ * another recipient of the batch or to credentials that were reloaded meanwhile, so the message is
+ * retried alone. */
 static void settle(struct sw_outbox *o, struct sw_item *it, const struct sw_outcome *what,
                    bool is_its_own, struct sw_moment now)
 {
@@ -143,7 +146,8 @@ static void on_done(void *ctx, const struct sw_outcome *each)
             best = &each[i];
     }
     sw_lane_end(f->lane);
-    if (is_current && strcmp(best->class, "batch") != 0) /* else it was for one of the numbers */
+    /* a batch error may be due to one recipient */
+    if (is_current && strcmp(best->class, "batch") != 0)
         sw_lane_heard(f->lane, first->m.to.n == 0 ? NULL : &f->lane->lines.at[first->line], best,
                       now.steady);
     for (size_t i = 0; i < f->n; i++)
@@ -153,7 +157,7 @@ static void on_done(void *ctx, const struct sw_outcome *each)
     sw_outbox_wake(o);
 }
 
-/* ---- leaving ---- */
+/* ---- sending ---- */
 
 struct sw_flight *sw_flight_new(struct sw_outbox *o, struct sw_item *first, uint32_t most)
 {
@@ -172,8 +176,8 @@ void sw_flight_add(struct sw_flight *f, struct sw_item *it)
     it->attempts++;
 }
 
-/* While the leases were being written a message may have ended, and the gateway may have gone or
- * become one for fewer numbers. */
+/* While the leases were being written, a message may have become final, and a reload may have
+ * removed the gateway or reduced its batch size. Such items are left out of the request. */
 void sw_flight_send(struct sw_flight *f)
 {
     struct sw_outbox *o = f->outbox;

@@ -1,9 +1,9 @@
-/* gateway.c - the map `gateways:` of the configuration to gateways.
+/* gateway.c - builds the gateways from the `gateways:` map of the configuration.
  *
- * The configuration's tree is copied without its text first: a finding shows the line it is about,
- * and a line of this map may hold a secret. A profile that is not changed is read once, however
- * many gateways use it. At the end every gateway builds a request for trial, so that a wrong
- * address or a secret that is not base64 is found before the first alert and not by it. */
+ * The tree is first copied without its source text, because diagnostics quote the offending line
+ * and a line of this map may hold a secret. An unmodified profile is loaded once and shared by all
+ * its gateways. Finally each gateway builds a trial request, so that a wrong address or a malformed
+ * secret is found before the first alert. */
 #include "eval.h"
 #include "load.h"
 #include <shouwang/base/crypt.h>
@@ -19,7 +19,8 @@ struct sw_gateways {
     struct sw_gateway *at;
     size_t n;
     bool lacks_credentials;
-    struct sw_gateways *self; /* owners are counted through it: all else is immutable */
+    /* lets sw_gateways_hold() count a reference through a const pointer */
+    struct sw_gateways *self;
     size_t other_owners;
 };
 
@@ -90,7 +91,7 @@ static const struct profile *find_profile(struct boot *b, const struct sw_yaml *
 
 /* ---- one gateway ---- */
 
-/* Its name goes into paths, metrics and logs. */
+/* Checks that a gateway's name is safe to use in URL paths, metrics and logs. */
 static bool check_gateway_name(struct boot *b, const struct sw_yaml *entry)
 {
     bool good = entry->key.n > 0 && entry->key.n <= 32;
@@ -120,7 +121,8 @@ static void read_limits(struct boot *b, const struct sw_yaml *entry, struct sw_g
                       : sw_arena_printf(&b->g->arena, "%s %.*s", p->name.p, SW_STR_ARG(account));
 }
 
-/* Two doors must not have one path: whose receipt would it be? */
+/* Computes a callback path and checks that no other endpoint uses it, since callbacks would then be
+ * ambiguous. */
 static void check_path(struct boot *b, const struct sw_yaml *entry, struct sw_gateway *gw,
                        size_t door)
 {
@@ -135,7 +137,8 @@ static void check_path(struct boot *b, const struct sw_yaml *entry, struct sw_ga
     gw->path[door] = path;
 }
 
-/* False: it was told why not. Steps that it does not need may still run in a circle. */
+/* Builds a trial request. Returns false after reporting an error. Also evaluates the steps that the
+ * request does not use, to find circular definitions. */
 static bool try_request(struct boot *b, const struct sw_yaml *entry, struct eval e,
                         const struct request *r)
 {
@@ -234,7 +237,7 @@ static void load_gateway(struct boot *b, const struct sw_yaml *entry)
         try_requests(b, entry, gw);
 }
 
-/* ---- all of them ---- */
+/* ---- the set of gateways ---- */
 
 struct sw_gateways *sw_gateways_load(const struct sw_yaml *config, const char *profiles,
                                      struct sw_diag *diag)
@@ -247,7 +250,8 @@ struct sw_gateways *sw_gateways_load(const struct sw_yaml *config, const char *p
     b.l = (struct loader){.keep = &g->arena, .diag = diag, .patterns = &g->patterns};
     config = config == NULL ? NULL : sw_tree_secret(&g->arena, config);
     if (config != NULL && config->kind != SW_YMAP) {
-        sw_keys_read(&sw_gateways_keys, config, NULL, diag); /* says so */
+        /* reports that a map is expected */
+        sw_keys_read(&sw_gateways_keys, config, NULL, diag);
     } else if (config != NULL) {
         g->at = SW_ARENA_ARRAY(&g->arena, struct sw_gateway, config->count);
         for (const struct sw_yaml *entry = config->first; entry != NULL; entry = entry->next)
@@ -306,7 +310,7 @@ void sw_gateways_free(struct sw_gateways *g)
     free(g);
 }
 
-/* ---- what a gateway is ---- */
+/* ---- accessors ---- */
 
 const struct sw_gateway *sw_gateway_find(const struct sw_gateways *g, struct sw_str name)
 {

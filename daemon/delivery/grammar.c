@@ -1,5 +1,5 @@
-/* grammar.c - what a profile may hold. A file is checked by these tables before anything else reads
- * it, and `shouwang schema gateway` is printed from them. */
+/* grammar.c - the schema of a gateway profile. Each file is checked against these tables before it
+ * is loaded, and `shouwang schema gateway` prints them as JSON Schema. */
 #include "load.h"
 #include <shouwang/base/i18n.h>
 
@@ -12,7 +12,7 @@
 #define SECONDS          SW_INT(1, 86400)
 #define TABLE(name)      static const struct sw_keys name = {SW_TABLE(#name, name##_rows)}
 
-/* ---- names ---- */
+/* ---- secrets, parameters and inputs ---- */
 
 static const struct sw_keys needs = {SW_EACH("needs", WORDS("required", "optional"))};
 static const struct sw_keys phrases = {SW_EACH("phrases", SW_SCALAR)};
@@ -24,7 +24,7 @@ static const struct sw_key param_rows[] = {
 TABLE(param);
 static const struct sw_keys params = {SW_EACH("params", SW_SCALAR, SW_OR(SW_MAP(param)))};
 
-/* ---- sign ---- */
+/* ---- signing steps ---- */
 
 static const struct sw_keys operand;
 static const struct sw_key operand_rows[] = {
@@ -225,7 +225,7 @@ static const struct sw_key retry_rows[] = {
 };
 TABLE(retry);
 
-/* ---- receipts, inbound ---- */
+/* ---- delivery reports and replies ---- */
 
 static const struct sw_key poll_rows[] = {
     {"request", N_("what is sent"), SW_MAP(request), SW_MUST},
@@ -277,7 +277,8 @@ static const struct sw_key state_rows[] = {
 TABLE(state);
 static const struct sw_keys lists = {"lists", state_rows, .n = STATES};
 
-/* Receipts have the first two groups, replies the last two. */
+/* The table below has three groups of rows. `receipts` uses the first two, and `inbound` the last
+ * two. */
 enum { RECEIPT_ROWS = 4, DOOR_ROWS = 8, REPLY_ROWS = 3 };
 static const struct sw_key door_rows[RECEIPT_ROWS + DOOR_ROWS + REPLY_ROWS] = {
     {"match", N_("which message it is about"), SW_MAP(match)},
@@ -302,7 +303,7 @@ static const struct sw_keys receipts = {"receipts", door_rows, .n = RECEIPT_ROWS
 static const struct sw_keys inbound = {"inbound", door_rows + RECEIPT_ROWS,
                                        .n = DOOR_ROWS + REPLY_ROWS};
 
-/* ---- the file ---- */
+/* ---- top-level keys ---- */
 
 static const struct sw_keys variants = {SW_EACH("variants", .kind = SW_KEY_MAP)};
 

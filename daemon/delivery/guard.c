@@ -1,7 +1,9 @@
-/* guard.c - calls that are signed, or signed and encrypted, beyond the secret in their path.
+/* guard.c - verifies callbacks that are signed, or signed and encrypted, in addition to the secret
+ * in their path.
  *
- * `verify` is made of the profile's steps. `envelope` is WeCom's (developer.work.weixin.qq.com,
- * path 90968), which no list of steps could say: SHA-1 over four sorted strings, AES-256-CBC over
+ * `verify` is expressed with the profile's signing steps. `envelope` is the scheme of WeCom
+ * (developer.work.weixin.qq.com, path 90968), which steps cannot express: SHA-1 over four sorted
+ * strings, and AES-256-CBC over
  *
  *     16 random bytes | length, 4 bytes | the message | the receiver | padding to 32 bytes
  *
@@ -12,7 +14,7 @@
 
 enum { SKEW = 3600, RANDOM = 16, HEAD = RANDOM + 4, KEY = 32 };
 
-/* Seconds or milliseconds. */
+/* Checks that a Unix timestamp, in seconds or milliseconds, is within an hour of `now`. */
 static bool is_recent(struct sw_str stamp, sw_time now)
 {
     int64_t at;
@@ -31,9 +33,10 @@ static bool is_signed(struct eval *e, const struct door *d)
            (d->signed_at.at == NULL || is_recent(sw_eval_phrase(e, &d->signed_at), e->call->now));
 }
 
-/* ---- the envelope ---- */
+/* ---- WeCom's encrypted envelope ---- */
 
-/* What stands before `end`; *rest becomes what follows it. Both absent when it never comes. */
+/* Returns the text before the first `end` in *rest, and advances *rest past `end`. If `end` does
+ * not occur, both become absent. */
 static struct sw_str until(struct sw_str *rest, const char *end)
 {
     const char *at = rest->n == 0 ? NULL : memmem(rest->p, rest->n, end, strlen(end));
@@ -43,7 +46,7 @@ static struct sw_str until(struct sw_str *rest, const char *end)
     return before;
 }
 
-/* Texts are in CDATA there and numbers bare: no entity is ever needed. */
+/* WeCom puts strings in CDATA sections and writes numbers bare, so entities never need decoding. */
 struct sw_str sw_xml_text(struct sw_str xml, struct sw_str name, struct sw_arena *arena)
 {
     const struct sw_str cdata = SW_STR("<![CDATA[");
@@ -54,7 +57,8 @@ struct sw_str sw_xml_text(struct sw_str xml, struct sw_str name, struct sw_arena
 
         if (is_it && !sw_str_starts(xml, cdata))
             return until(&xml, "<");
-        while (sw_str_starts(xml, cdata)) { /* what a person wrote is never taken for a tag */
+        /* skip CDATA, so that a user's text is never read as a tag */
+        while (sw_str_starts(xml, cdata)) {
             xml = sw_str_sub(xml, cdata.n, xml.n);
             sw_buf_str(&text, until(&xml, "]]>"));
         }

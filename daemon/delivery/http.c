@@ -1,14 +1,15 @@
-/* http.c - libcurl's multi interface driven by libev.
+/* http.c - an asynchronous HTTP client: libcurl's multi interface driven by libev.
  *
- * curl tells which descriptors and which one timer it wants; everything goes forward through
- * curl_multi_socket_action() called from those watchers, never from inside curl's own callbacks.
- * After each step the finished transfers are drained: their results are copied out before anybody
- * hears of them, so `done` may send again.
+ * curl asks for descriptors to be watched and for one timer. Those watchers call
+ * curl_multi_socket_action(), which is never called from inside curl's own callbacks. After each
+ * call the finished transfers are removed from the multi handle before their `done` callbacks run,
+ * so a callback may send again.
  *
- * Whether a request left is read from the bytes curl wrote, not guessed from the error: none sent
- * means nobody can have received it; anything else without a whole answer is unknown.
+ * Whether a request was sent is determined from the number of bytes curl wrote, not from the error
+ * code. If none were written, the server cannot have received it. Any other failure has an unknown
+ * outcome.
  *
- * Requests are left to run into their own time-out. Removing one early may make curl wait for a
+ * Requests are never cancelled, but left to time out. Removing one early may make curl wait for a
  * resolver thread and stall the loop (curl issue 4852). */
 #include <curl/curl.h>
 #include <ev.h>
@@ -24,29 +25,30 @@
 #define TIMEOUT         (20 * SW_SECOND)
 
 enum {
-    IDLE_HANDLES = 64,     /* easy handles kept for the next request */
-    IDLE_CONNECTIONS = 64, /* kept open by the multi handle */
-    DNS_CACHE = 300,       /* seconds */
+    IDLE_HANDLES = 64,     /* most easy handles cached for reuse */
+    IDLE_CONNECTIONS = 64, /* most connections that the multi handle leaves open */
+    DNS_CACHE = 300,       /* lifetime of a cached DNS entry in seconds */
 };
 
 struct transfer {
-    struct transfer *prev, *next; /* among the active ones */
+    struct transfer *prev, *next; /* links in the list of active transfers */
     CURL *easy;
-    struct curl_slist *headers; /* in `texts`: curl only reads them */
+    /* allocated in `texts`, which is safe because curl only reads them */
+    struct curl_slist *headers;
     struct sw_arena texts;
     struct sw_buf request_body;
     struct sw_buf answer;
     size_t answer_max;
-    int connections;   /* that curl had for it */
-    bool is_cut;       /* the answer was longer than what is kept */
-    bool is_malformed; /* never given to curl */
+    int connections;   /* number of connections on which curl started to send this request */
+    bool is_cut;       /* the response body was longer than `answer_max` */
+    bool is_malformed; /* the request was invalid and was never given to curl */
     char error[CURL_ERROR_SIZE];
     sw_http_done done;
     void *ctx;
     ev_tstamp since;
 };
 
-/* One descriptor curl wants watched. */
+/* The watcher of one descriptor that curl asked to have watched. */
 struct watch {
     ev_io io;
     struct sw_http *http;
@@ -57,8 +59,8 @@ struct sw_http {
     struct ev_loop *loop;
     CURLM *multi;
     char *ca_file;
-    ev_timer timer; /* the one curl asked for */
-    ev_timer soon;  /* tells of malformed requests, outside sw_http_send() */
+    ev_timer timer; /* the timer that curl asked for */
+    ev_timer soon;  /* reports malformed requests after sw_http_send() has returned */
     struct transfer *active;
     size_t n_active;
     struct watch *watches;
@@ -66,7 +68,7 @@ struct sw_http {
     size_t n_idle;
 };
 
-/* ---- ends of a transfer ---- */
+/* ---- finishing a transfer ---- */
 
 static void link_transfer(struct sw_http *h, struct transfer *t)
 {
@@ -93,7 +95,8 @@ static void keep_handle(struct sw_http *h, CURL *easy)
         curl_easy_cleanup(easy);
         return;
     }
-    curl_easy_setopt(easy, CURLOPT_ERRORBUFFER, NULL); /* its transfer's */
+    /* the buffer is freed with the transfer */
+    curl_easy_setopt(easy, CURLOPT_ERRORBUFFER, NULL);
     h->idle[h->n_idle++] = easy;
 }
 
@@ -105,7 +108,8 @@ static void free_transfer(struct transfer *t)
     free(t);
 }
 
-/* Give the result to whoever asked. The easy handle must be out of the multi handle. */
+/* Passes the result to the transfer's callback and frees the transfer. The easy handle must already
+ * be removed from the multi handle. */
 static void deliver(struct sw_http *h, struct transfer *t, struct sw_http_result *r)
 {
     r->took = (sw_time)((ev_time() - t->since) * (double)SW_SECOND);
@@ -123,7 +127,8 @@ static bool nothing_left(CURL *easy)
     return sent == 0;
 }
 
-/* A header in seconds or as a date; curl turns both into seconds from now. */
+/* Returns the Retry-After header as a number of seconds, written into `text`. curl converts both
+ * forms of the header, seconds and date. */
 static struct sw_str read_retry_after(CURL *easy, char *text, size_t size)
 {
     curl_off_t seconds = 0;
@@ -135,7 +140,7 @@ static struct sw_str read_retry_after(CURL *easy, char *text, size_t size)
     return sw_str(text);
 }
 
-/* curl says the transfer is over. */
+/* Builds and delivers the result of a transfer that curl reports as finished. */
 static void finish(struct sw_http *h, struct transfer *t, CURLcode code)
 {
     struct sw_http_result r = {
@@ -173,7 +178,7 @@ static void drain(struct sw_http *h)
     }
 }
 
-/* ---- what curl asks of the loop ---- */
+/* ---- watchers for curl ---- */
 
 static void rebuild(struct sw_http *h);
 
@@ -230,8 +235,8 @@ static struct watch *new_watch(struct sw_http *h, curl_socket_t fd)
     return w;
 }
 
-/* Comes at any time, even from curl_multi_cleanup(), and for descriptors that are no connections
- * (the resolver's). */
+/* Starts, changes or stops the watcher of a descriptor. curl may call this at any time, even from
+ * curl_multi_cleanup(), and also for the resolver's descriptors. */
 static int on_socket(CURL *easy, curl_socket_t fd, int what, void *ctx, void *slot)
 {
     struct sw_http *h = ctx;
@@ -257,7 +262,7 @@ static int on_socket(CURL *easy, curl_socket_t fd, int what, void *ctx, void *sl
     return 0;
 }
 
-/* Only arms the timer, also for 0 ms: curl must not be called from inside its callback. */
+/* Arms the timer, even for 0 ms, because curl must not be called from inside its own callback. */
 static int on_timeout(CURLM *multi, long ms, void *ctx)
 {
     struct sw_http *h = ctx;
@@ -267,7 +272,7 @@ static int on_timeout(CURLM *multi, long ms, void *ctx)
     if (ms < 0)
         return 0;
     if (ms > 0)
-        ev_now_update(h->loop); /* libev's "now" is the beginning of this turn */
+        ev_now_update(h->loop); /* libev's cached time dates from the start of this iteration */
     ev_timer_set(&h->timer, (double)ms / 1000., 0.);
     ev_timer_start(h->loop, &h->timer);
     return 0;
@@ -288,8 +293,8 @@ static CURLM *new_multi(struct sw_http *h)
     return multi;
 }
 
-/* All transfers out of the multi handle, told as unknown; `done` may send again meanwhile, into
- * the new one. */
+/* Removes all transfers from the multi handle `old` and reports their outcome as unknown. Callbacks
+ * may start new requests meanwhile, which go to the new multi handle. */
 static void abandon(struct sw_http *h, CURLM *old, const char *why)
 {
     struct transfer *first = h->active;
@@ -302,12 +307,13 @@ static void abandon(struct sw_http *h, CURLM *old, const char *why)
         struct transfer *t = first;
         struct sw_http_result r = {.end = SW_HTTP_UNKNOWN, .error = why};
 
-        first = t->next; /* new ones are put before the old head, never behind it */
+        first = t->next; /* new transfers are inserted at the head, so this loop skips them */
         deliver(h, t, &r);
     }
 }
 
-/* An error of curl's own makes every transfer uncertain. */
+/* Replaces the multi handle after an internal error of curl, which leaves the outcome of every
+ * transfer unknown. */
 static void rebuild(struct sw_http *h)
 {
     CURLM *old = h->multi;
@@ -330,7 +336,7 @@ static size_t on_body(char *bytes, size_t size, size_t n, void *ctx)
     sw_buf_put(&t->answer, bytes, got < room ? got : room);
     if (got <= room)
         return got;
-    t->is_cut = true; /* the rest is nobody's business: the connection is closed */
+    t->is_cut = true; /* returning 0 makes curl discard the rest and close the connection */
     return 0;
 }
 
@@ -343,7 +349,7 @@ static bool has_control(struct sw_str s)
     return false;
 }
 
-/* In front of the others. */
+/* Adds a header at the front of the transfer's list. */
 static void add_header(struct transfer *t, struct sw_str name, struct sw_str colon,
                        struct sw_str value)
 {
@@ -358,7 +364,7 @@ static void add_header(struct transfer *t, struct sw_str name, struct sw_str col
     t->headers = node;
 }
 
-/* False: a name or value would break the request. */
+/* Adds the request's headers. Returns false if a name or value contains a control character. */
 static bool add_headers(struct transfer *t, const struct sw_http_request *r)
 {
     for (size_t i = r->n_headers; i-- > 0;) {
@@ -366,10 +372,10 @@ static bool add_headers(struct transfer *t, const struct sw_http_request *r)
 
         if (has_control(h->name) || has_control(h->value))
             return false;
-        /* "Name;" is curl's way to send it empty */
+        /* "Name;" is curl's syntax for a header with an empty value. */
         add_header(t, h->name, sw_str(h->value.n > 0 ? ": " : ";"), h->value);
     }
-    /* No waiting for "100 Continue", no type that the caller did not give. */
+    /* Suppress curl's default Content-Type and its "Expect: 100-continue". */
     add_header(t, SW_STR("Content-Type"), SW_STR(":"), SW_STR(""));
     add_header(t, SW_STR("Expect"), SW_STR(":"), SW_STR(""));
     return true;
@@ -383,8 +389,9 @@ static long to_ms(sw_time given, sw_time otherwise)
 }
 
 #if LIBCURL_VERSION_NUM >= 0x075000
-/* When a kept connection dies without an answer, curl sends the request again by itself. The first
- * may have been a text on somebody's phone: repeats are for the caller to make, and to count. */
+/* Aborts a transfer that starts on a second connection. When a reused connection dies without a
+ * response, curl resends the request by itself. The first copy may already have produced an SMS, so
+ * only the caller may retry, and it counts the retry. */
 // NOLINTNEXTLINE(readability-non-const-parameter): curl's signature
 static int on_connected(void *ctx, char *peer, char *local, int peer_port, int local_port)
 {
@@ -398,7 +405,8 @@ static int on_connected(void *ctx, char *peer, char *local, int peer_port, int l
 }
 #endif
 
-/* What every request has in common; nothing here can fail for a reason a caller could mend. */
+/* Creates an easy handle with the options that all requests share. Their results are not checked,
+ * because no caller could correct a failure. */
 static CURL *new_handle(const struct sw_http *h)
 {
     CURL *e = curl_easy_init();
@@ -416,7 +424,7 @@ static CURL *new_handle(const struct sw_http *h)
 #endif
     curl_easy_setopt(e, CURLOPT_FOLLOWLOCATION, 0L);
     curl_easy_setopt(e, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1);
-    curl_easy_setopt(e, CURLOPT_PROXY, ""); /* nor one from the environment */
+    curl_easy_setopt(e, CURLOPT_PROXY, ""); /* also disables proxies from the environment */
     curl_easy_setopt(e, CURLOPT_DNS_CACHE_TIMEOUT, (long)DNS_CACHE);
     curl_easy_setopt(e, CURLOPT_USERAGENT, "shouwang");
     if (h->ca_file != NULL)
@@ -424,7 +432,8 @@ static CURL *new_handle(const struct sw_http *h)
     return e;
 }
 
-/* A key takes the place of chain and name. False: this libcurl cannot, and nothing is sent. */
+/* Pins the server's public key, which replaces the checks of certificate chain and host name. An
+ * empty key restores those checks. Returns false if this libcurl cannot pin keys. */
 static bool set_pin(struct transfer *t, struct sw_str key)
 {
     const char *pin = key.n == 0 ? NULL : sw_arena_str(&t->texts, key).p;
@@ -440,7 +449,8 @@ static void set_method(struct transfer *t, const struct sw_http_request *r)
 
     curl_easy_setopt(e, CURLOPT_CUSTOMREQUEST, sw_arena_str(&t->texts, r->method).p);
     curl_easy_setopt(e, CURLOPT_POSTFIELDS, NULL);
-    curl_easy_setopt(e, CURLOPT_HTTPGET, 1L); /* undoes both of these */
+    /* resets the POST and NOBODY modes of an earlier request */
+    curl_easy_setopt(e, CURLOPT_HTTPGET, 1L);
     if (sw_str_is(r->method, "HEAD")) {
         curl_easy_setopt(e, CURLOPT_NOBODY, 1L);
     } else if (!sw_str_is(r->method, "GET") || r->body.n > 0) {
@@ -450,7 +460,8 @@ static void set_method(struct transfer *t, const struct sw_http_request *r)
     }
 }
 
-/* The handle remembers the request before: what one request sets, every request must. */
+/* Sets the options of one request; returns false if it is malformed. Handles are reused, so any
+ * option that one request sets must be set by every request. */
 static bool set_request(struct transfer *t, const struct sw_http_request *r)
 {
     CURL *e = t->easy;
@@ -510,7 +521,7 @@ static void on_soon(struct ev_loop *loop, ev_timer *timer, int events)
     deliver(h, t,
             &(struct sw_http_result){.end = SW_HTTP_NOT_SENT,
                                      .error = _("the address or a header is malformed")});
-    ev_timer_set(timer, 0., 0.); /* one a turn, until none is left */
+    ev_timer_set(timer, 0., 0.); /* report one malformed request per loop iteration */
     ev_timer_start(loop, timer);
 }
 
@@ -519,13 +530,14 @@ size_t sw_http_active(const struct sw_http *h)
     return h->n_active;
 }
 
-/* ---- life ---- */
+/* ---- creating and freeing ---- */
 
 struct sw_http *sw_http_new(struct ev_loop *loop, const char *ca_file)
 {
     struct sw_http *h = sw_calloc(1, sizeof(*h));
 
-    SW_ASSERT(curl_global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK); /* counted by curl */
+    /* curl counts init and cleanup calls */
+    SW_ASSERT(curl_global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK);
     h->loop = loop;
     h->ca_file = ca_file == NULL ? NULL : sw_strdup(ca_file);
     ev_init(&h->timer, on_timer);
@@ -543,7 +555,8 @@ void sw_http_free(struct sw_http *h)
         curl_easy_cleanup(h->idle[i]);
     curl_multi_cleanup(h->multi);
     while (h->watches != NULL)
-        free_watch(h, h->watches); /* NOLINT(clang-analyzer-unix.Malloc): it moves the head on */
+        /* NOLINT(clang-analyzer-unix.Malloc): it advances the head */
+        free_watch(h, h->watches);
     ev_timer_stop(h->loop, &h->timer);
     ev_timer_stop(h->loop, &h->soon);
     free(h->ca_file);

@@ -1,12 +1,12 @@
-/* inbound.c - what a gateway tells us, by a call or when it is asked, becomes inputs.
+/* inbound.c - converts a gateway's callbacks and poll responses into engine inputs.
  *
- * Who knows the secret last part of the path may call (guard.c asks for more where gateways sign),
- * and what they say is evidence, not truth. Whether a receipt's message exists and whether its
- * state may still move is the engine's business: they may come twice, in any order and for ids
- * nobody knows.
+ * A callback is authenticated by the secret at the end of its path, and by guard.c if the gateway
+ * signs its calls. The content is passed on without further checks. Delivery reports may arrive
+ * twice, out of order or for unknown ids; the engine decides whether the message exists and whether
+ * its status may still change.
  *
- * One bad entry of many does not cost the others. It becomes an input that the engine refuses, and
- * is counted and kept like all such. */
+ * One bad entry does not affect the others. It becomes an input that the engine refuses, and is
+ * counted and stored like any refused input. */
 #include "eval.h"
 #include "load.h"
 #include <shouwang/base/crypt.h>
@@ -22,17 +22,17 @@ enum {
     UNREAD_KEPT = 100
 };
 
-/* What came through a door, and the entry that is being read. */
+/* The state of reading one callback or poll response. */
 struct call {
     const struct sw_gateway *gw;
     const struct door *door;
-    const struct sw_message_row *about; /* what was asked about, or NULL */
+    const struct sw_message_row *about; /* the message that was polled, or NULL */
     struct sw_arena *arena;
     struct sw_inbound *out;
-    struct sw_str text;         /* with a NUL behind it */
-    const struct sw_json *item; /* PARSE_JSON */
-    size_t unread;              /* entries */
-    size_t n_unread_inputs;     /* that stand for them */
+    struct sw_str text;         /* the whole payload, NUL-terminated */
+    const struct sw_json *item; /* the current entry, if the payload is JSON */
+    size_t unread;              /* number of entries that could not be read */
+    size_t n_unread_inputs;     /* number of inputs that were added to report unreadable entries */
     bool is_settled;
 };
 
@@ -42,7 +42,7 @@ static void refuse(struct call *c, int status, const char *why)
         (struct sw_inbound){.kind = SW_INBOUND_REFUSED, .status = status, .body = sw_str(why)};
 }
 
-/* Absent when it is not there or not UTF-8. */
+/* Returns a field of the current entry, or ABSENT if it is missing or not UTF-8. */
 static struct sw_str field(struct call *c, const struct path *path)
 {
     struct sw_str name = path->at[0].name;
@@ -62,9 +62,10 @@ static bool is_plain(struct sw_str s, size_t max)
     return s.n > 0 && s.n <= max && !sw_has_control(s);
 }
 
-/* ---- a reply ---- */
+/* ---- replies ---- */
 
-/* A text from a phone as it may be kept: no controls but line breaks, not endless. */
+/* Returns a reply's text, limited to REPLY_CHARS characters, with all control characters except
+ * newlines replaced by spaces. */
 static struct sw_str clean_text(struct call *c, struct sw_str text)
 {
     struct sw_str s = sw_utf8_prefix(text, REPLY_CHARS);
@@ -79,8 +80,9 @@ static struct sw_str clean_text(struct call *c, struct sw_str text)
     return (struct sw_str){copy, s.n};
 }
 
-/* The gateway's own id of a reply, or one made of several fields; absent when one is missing. A
- * made one is a digest: numbers and texts must not end up in an id. */
+/* Returns the id that deduplicates a reply, or ABSENT if a `dedup` field is missing. A single field
+ * is used as it is. Several fields are hashed, because phone numbers and texts must not appear in
+ * an id. */
 static struct sw_str reply_id(struct call *c)
 {
     const struct paths *dedup = &c->door->dedup;
@@ -118,7 +120,7 @@ static bool put_reply(struct call *c, struct sw_jw *w)
     return true;
 }
 
-/* ---- a receipt ---- */
+/* ---- delivery reports ---- */
 
 static bool is_listed(const struct call *c, const struct paths *lists)
 {
@@ -133,7 +135,8 @@ static bool is_listed(const struct call *c, const struct paths *lists)
     return false;
 }
 
-/* The furthest that the entry says; STATES: none that is known. */
+/* Returns the most advanced delivery state that the entry reports, or STATES if the state is
+ * missing or unknown. */
 static enum state state_of(struct call *c)
 {
     const struct door *d = c->door;
@@ -146,7 +149,8 @@ static enum state state_of(struct call *c)
             (c->about != NULL && is_listed(c, &d->lists[i])))
             return i;
     }
-    return d->state.is_given ? d->otherwise : STATE_ACCEPTED; /* on no list yet */
+    /* the recipient is on no list yet */
+    return d->state.is_given ? d->otherwise : STATE_ACCEPTED;
 }
 
 static bool put_message(struct call *c, struct sw_jw *w)
@@ -226,7 +230,7 @@ static void read_entry(struct call *c)
     struct sw_buf json = {0};
     struct sw_jw w = {.out = &json};
 
-    sw_buf_reserve(&json, 1000); /* growing would leave copies behind */
+    sw_buf_reserve(&json, 1000); /* reallocation would leave copies of personal data */
     sw_jw_object(&w);
     if (c->out->kind == SW_INBOUND_REPLY ? put_reply(c, &w) : put_receipt(c, &w)) {
         sw_jw_end(&w);
@@ -242,7 +246,7 @@ static void read_entry(struct call *c)
     sw_buf_free(&json);
 }
 
-/* Makes space for `n` entries and for one note that the answer was cut. */
+/* Allocates the result for `n` entries and for one note that the response was truncated. */
 static void begin_inputs(struct call *c, size_t n)
 {
     const struct door *d = c->door;
@@ -284,8 +288,8 @@ static void read_entries(struct call *c)
                                       c->unread - UNREAD_KEPT));
 }
 
-/* Returns JSON that was cut off as a whole document that ends with its last complete entry. Entries
- * are inside `depth` brackets. The result is empty if no entry is complete. */
+/* Repairs truncated JSON: returns a complete document that ends with the last complete entry.
+ * Entries are nested inside `depth` brackets. The result is empty if no entry is complete. */
 static struct sw_str complete_entries(struct sw_str s, size_t depth, struct sw_arena *arena)
 {
     char open[PATH_MAX_PARTS + 1] = "";
@@ -313,7 +317,8 @@ static struct sw_str complete_entries(struct sw_str s, size_t depth, struct sw_a
     return sw_arena_printf(arena, "%.*s%s", (int)end, s.p, closing);
 }
 
-/* Takes what arrived whole, and records that the rest is lost: it may not be handed out again. */
+/* Reads the complete entries of a truncated response and records that the rest is lost, since the
+ * gateway may not return them again. */
 static void read_oversized(struct call *c, struct sw_str head)
 {
     c->text = complete_entries(head, c->door->items.n + 1U, c->arena);
@@ -343,7 +348,7 @@ bool sw_read_polled(const struct sw_gateway *gw, const struct door *d,
     return c.is_settled;
 }
 
-/* ---- a call ---- */
+/* ---- callbacks ---- */
 
 static void take_call(struct call *c, const struct sw_inbound_request *r)
 {
@@ -357,7 +362,7 @@ static void take_call(struct call *c, const struct sw_inbound_request *r)
         refuse(c, 405, _("another method is expected\n"));
     else if (c->text.p == NULL)
         refuse(c, 403, _("the signature is missing, wrong or more than an hour off\n"));
-    else if (is_get && parse == PARSE_XML) /* does the address know the key? */
+    else if (is_get && parse == PARSE_XML) /* WeCom's URL check: echo the decrypted text */
         *c->out = (struct sw_inbound){SW_INBOUND_REPLY, .status = 200, .body = c->text};
     else
         read_entries(c);
@@ -369,8 +374,9 @@ static void take_call(struct call *c, const struct sw_inbound_request *r)
     c->out->gateway = c->gw->name;
 }
 
-/* With a wrong secret it may still be for another door, whose path goes on where this one's ends.
- */
+/* Checks whether the request path `asked` is this endpoint's path followed by the right secret. A
+ * wrong secret sets a 403 result, but the search continues, because another endpoint's path may
+ * extend this one. */
 static bool is_for(struct call *c, struct sw_str path, struct sw_str asked)
 {
     if (path.p == NULL || !sw_str_starts(asked, path) ||

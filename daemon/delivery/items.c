@@ -1,11 +1,14 @@
-/* items.c - one allocation a message, a table of slots, and chains by the hash of the id. */
+/* items.c - the outbox's message index: one allocation per message, a table of slots for lookup by
+ * handle, and a chained hash table for lookup by id. */
 #include "items.h"
 #include <shouwang/base/hash.h>
 #include <stdlib.h>
 
-enum { SLOT_BITS = 24, SLOTS = 1 << SLOT_BITS }; /* of a handle; the rest counts arrivals */
+/* The low SLOT_BITS of a handle are its slot. The high bits count arrivals. */
+enum { SLOT_BITS = 24, SLOTS = 1 << SLOT_BITS };
 
-/* We make the ids ourselves: the hash needs no secret. */
+/* Returns the hash bucket of an id. The daemon generates the ids, so the hash needs no secret
+ * key. */
 static struct sw_item **bucket_of(const struct sw_items *all, struct sw_str id)
 {
     return &all->by_id[sw_siphash((struct sw_hash_key){0, 0}, id.p, id.n) & (all->buckets - 1)];

@@ -1,9 +1,9 @@
-/* lane.c - a gateway's window, rates, pauses and circuit breaker.
+/* gateway_queue.c - a gateway's concurrency limit, rate limits, pauses and circuit breaker.
  *
- * After the third failure in a row the whole lane pauses, 1 s at first and doubling to a minute,
- * and only one request is tried after each pause: a dead gateway costs one attempt of one message
- * now and then instead of all attempts of all messages. A gateway that says it is out of order is
- * tried every five minutes, so that mending it is enough. */
+ * After three consecutive failures the whole queue pauses, for 1 s at first and doubling up to a
+ * minute, and only one request is tried after each pause. A dead gateway therefore costs an
+ * occasional attempt of one message instead of all attempts of all messages. A gateway that reports
+ * being out of order is probed every five minutes, so it resumes by itself once it is fixed. */
 #include "lane.h"
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
@@ -14,8 +14,9 @@
 #define PROBE_EVERY (5 * 60 * SW_SECOND)
 #define PAUSE_MAX   (60 * SW_SECOND)
 
-/* One message may be refused for its number or text; several in a row are refused for the account
- * or the address. They are not sent again, so there is nothing to wait for, only to tell. */
+/* The numbers of consecutive failures and permanent rejections after which a gateway is reported as
+ * down. One rejection may be due to the phone number or text, but a run of them points to the
+ * account or URL. Rejected messages are not retried, so they cause no pause. */
 enum { FAILURES_ALLOWED = 2, REFUSALS_ALLOWED = 4 };
 
 void sw_lane_init(struct sw_lane *lane, struct sw_str name, const struct sw_items *items)
@@ -45,7 +46,7 @@ void sw_lane_use(struct sw_lane *lane, const struct sw_gateway *gw, sw_time now)
     sw_lines_flush(lane, now);
 }
 
-/* ---- rates ---- */
+/* ---- rate limits ---- */
 
 sw_time sw_rates_allow(const struct sw_gateway *gw, enum sw_rate_scope scope,
                        const struct sw_begun *b)
@@ -108,7 +109,7 @@ void sw_lane_end(struct sw_lane *lane)
     lane->in_flight--;
 }
 
-/* ---- answers ---- */
+/* ---- outcomes ---- */
 
 sw_time sw_pause_after(uint32_t failures)
 {
@@ -124,7 +125,8 @@ static void slow_down(struct sw_lane *lane, sw_time until)
     lane->paused_until = latest(lane->paused_until, until);
 }
 
-/* The most urgent messages were its probes, and would now be the last to be tried. */
+/* Resets the circuit breaker after a sign that the gateway works. Retry delays are cancelled,
+ * because the most urgent messages served as probes and would otherwise be tried last. */
 static void be_alive(struct sw_lane *lane, sw_time now)
 {
     if (is_broken(lane)) {
@@ -147,8 +149,8 @@ static void remember(struct sw_lane *lane, sw_time now, struct sw_str detail)
              SW_STR_ARG(sw_utf8_prefix(detail, sizeof(lane->why) / 4)));
 }
 
-/* A number that fails again says nothing new of the gateway; nor do requests that were under way
- * when it was paused. */
+/* Counts a failed request. It is not held against the gateway if the recipient was failing already,
+ * or if the request was in flight when the gateway was paused. */
 static void fail(struct sw_lane *lane, const struct sw_line *line, sw_time now)
 {
     lane->failures++;
@@ -177,7 +179,7 @@ void sw_lane_heard(struct sw_lane *lane, const struct sw_line *line, const struc
         lane->refusals = 0;
         be_alive(lane, now);
         break;
-    case SW_ANSWER_UNFIT: /* a template that was revoked, if the gateway says so */
+    case SW_ANSWER_UNFIT: /* if the gateway responded so, a template may have been revoked */
     case SW_ANSWER_PERMANENT:
         if (what->end != SW_HTTP_ANSWERED)
             break;

@@ -1,7 +1,8 @@
-/* lane.h - one gateway's way out: when the next request may begin (lane.c), and whose turn it is
- * then (lines.c).
- * Private to delivery. No I/O and no clock: the time is an argument, of a clock that is never set.
- * Owner: the outbox. */
+/* gateway_queue.h - the queue of one gateway. gateway_queue.c decides when the next request may
+ * start, and recipient_queue.c decides which message goes next.
+ *
+ * Private to delivery/ and owned by the outbox. There is no I/O and no clock here: all times are
+ * arguments, in microseconds of the monotonic clock. */
 #ifndef DELIVERY_LANE_H
 #define DELIVERY_LANE_H
 
@@ -10,100 +11,123 @@
 #include <shouwang/base/intern.h>
 #include <shouwang/delivery/outbox.h>
 
-#define SW_LANE_CLOSED INT64_MAX /* until something happens */
+#define SW_LANE_CLOSED INT64_MAX /* a time meaning "not until the state changes" */
 
-/* When the last requests began: exact over any window, unlike a token bucket, which lets twice the
- * count through within one. */
+/* The start times of recent requests. This enforces a rate limit exactly over any window, whereas a
+ * token bucket can let twice the count through within one window. */
 struct sw_begun {
     SW_ROWS(sw_time) times;
-    uint32_t kept; /* the highest count of any rate that looked at it */
+    uint32_t kept; /* how many times to retain: the highest count of any applicable limit */
 };
 
-/* What waits for one phone. All that goes to a group is one line, which is never held up. */
+/* The messages waiting for one phone number. All messages without a recipient, such as those for a
+ * group chat, share one queue, which failures never pause. */
 struct sw_line {
-    struct sw_heap ready[SW_RANKS]; /* handles, in order of arrival */
+    struct sw_heap ready[SW_RANKS]; /* handles of due items, by urgency, in order of arrival */
     struct sw_begun begun;
     sw_time paused_until;
-    sw_time wakes;    /* its newest entry in the lane's `asleep` */
-    uint64_t request; /* handle of the first item of the last one that it was in */
+    sw_time wakes;    /* time of this queue's newest entry in the `asleep` heap */
+    uint64_t request; /* handle of the first item of the last request to this recipient */
     uint32_t in_flight;
-    uint32_t failures; /* in a row */
+    uint32_t failures; /* consecutive failed attempts */
     bool has_turn[SW_RANKS];
 };
 
 struct sw_lane {
     char *name;
-    uint32_t number;             /* among the outbox's */
-    const struct sw_gateway *gw; /* NULL: none of this name is configured */
+    uint32_t number;             /* index of this queue in the outbox */
+    const struct sw_gateway *gw; /* NULL if no gateway of this name is configured */
 
     const struct sw_items *items;
     struct sw_intern receivers;
-    SW_ROWS(struct sw_line) lines;  /* numbered as `receivers` */
-    struct sw_heap turns[SW_RANKS]; /* (number of the turn, line) */
-    struct sw_heap asleep;          /* (when, line) */
-    struct sw_heap later;           /* (when, handle) */
+    SW_ROWS(struct sw_line) lines; /* indexed by the recipient's number in `receivers` */
+    /* per urgency, the recipients in round-robin order: (turn number, recipient) */
+    struct sw_heap turns[SW_RANKS];
+    struct sw_heap asleep; /* paused or rate-limited recipients: (wake-up time, recipient) */
+    struct sw_heap later;  /* items that are not due yet: (due time, handle) */
     int64_t turns_given, turns_taken;
-    uint64_t newest; /* handle */
+    uint64_t newest; /* handle of the most recently queued untried item */
     size_t waiting;
 
-    uint32_t in_flight; /* requests, leased or under way */
-    uint32_t window;    /* in_flight allowed now: halved by a failure, one more per success */
-    uint32_t failures;  /* in a row */
-    uint32_t strikes;   /* those of them that are held against the gateway */
-    uint32_t refusals;  /* messages refused for good since one was accepted */
+    uint32_t in_flight; /* requests that are leased or in flight */
+    uint32_t window;    /* current limit of `in_flight`; a failure halves it, a success adds one */
+    uint32_t failures;  /* consecutive failed requests */
+    uint32_t strikes;   /* the consecutive failures that count towards the circuit breaker */
+    uint32_t refusals;  /* messages rejected permanently since the last accepted one */
     sw_time paused_until;
-    sw_time failing_since; /* the first of those, or when it was disabled */
-    char why[400];         /* it failed last */
+    sw_time failing_since; /* time of the first of the current failures or rejections */
+    char why[400];         /* description of the last failure */
     bool is_disabled;
     struct sw_begun begun, of_account;
-    struct sw_lane *account; /* the first lane of the same account: its `of_account` counts */
+    /* the first queue of the same account, whose `of_account` is the shared log */
+    struct sw_lane *account;
 
     struct sw_hist taken;
     struct sw_lane_counts counts;
 };
 
-/* ---- lane.c ---- */
+/* ---- gateway_queue.c ---- */
 
+/* Initialises an empty queue that has no gateway yet. `name` is copied and `items` is borrowed. */
 void sw_lane_init(struct sw_lane *lane, struct sw_str name, const struct sw_items *items);
+/* Frees the queue's memory, but neither its items nor the struct itself. */
 void sw_lane_free(struct sw_lane *lane);
-/* Its gateway from now on, or NULL. One that was down is tried at once: it may have been mended. */
+/* Assigns a gateway to the queue, or NULL if it is no longer configured. A gateway that was down is
+ * tried at once, because the new configuration may have fixed it. */
 void sw_lane_use(struct sw_lane *lane, const struct sw_gateway *gw, sw_time now);
-/* The earliest moment at which another request may begin. */
+/* Returns the earliest time at which another request may start, or SW_LANE_CLOSED if the
+ * concurrency limit is reached. */
 sw_time sw_lane_open_at(const struct sw_lane *lane);
+/* Counts a starting request against the concurrency and rate limits. */
 void sw_lane_begin(struct sw_lane *lane, sw_time now);
+/* Releases the concurrency slot of a finished or abandoned request. */
 void sw_lane_end(struct sw_lane *lane);
-/* What came of a request; `line`: of whom it was to, NULL: to a group. */
+/* Updates the concurrency limit, pause and circuit breaker with the outcome of a request.
+ * `recipient` is NULL for a message without a recipient. */
 void sw_lane_heard(struct sw_lane *lane, const struct sw_line *line, const struct sw_outcome *what,
                    sw_time now);
-/* `ahead`: of the lane's clock, the wall clock. */
+/* Fills *out with the queue's statistics, except the ages of its messages. `ahead` is the wall
+ * clock minus the monotonic clock. */
 void sw_lane_count(const struct sw_lane *lane, sw_time ahead, struct sw_lane_counts *out);
 
-/* Of lanes and lines alike: the pause after so many failures in a row; when the gateway's rates of
- * that scope allow another request; that one begins. */
+/* Returns the pause after this many consecutive failures: none for the first two, then 1 s,
+ * doubling up to a minute. */
 sw_time sw_pause_after(uint32_t failures);
+/* Returns the earliest time at which the gateway's rate limits of `scope` allow another request,
+ * given the log `b`. Returns 0 if no limit has been reached. */
 sw_time sw_rates_allow(const struct sw_gateway *gw, enum sw_rate_scope scope,
                        const struct sw_begun *b);
+/* Records the start of a request in the log `b`, if the gateway has a rate limit of `scope`. */
 void sw_rates_note(const struct sw_gateway *gw, enum sw_rate_scope scope, struct sw_begun *b,
                    sw_time now);
 
-/* ---- lines.c ---- */
+/* ---- recipient_queue.c ---- */
 
+/* Returns the index of the queue for `receiver`, creating the queue if necessary. */
 uint32_t sw_line_of(struct sw_lane *lane, struct sw_str receiver);
+/* Returns the earliest time at which a message may be sent to this recipient. Returns
+ * SW_LANE_CLOSED while a request to a failing recipient is in flight. */
 sw_time sw_line_open_at(const struct sw_lane *lane, uint32_t line);
+/* Counts a starting request against the recipient's rate limits. */
 void sw_line_begin(struct sw_lane *lane, uint32_t line, sw_time now);
-/* The item is not under way any more; `what` NULL: it never left. */
+/* Updates the recipient's failure count and pause when the item's request has ended. `outcome` is
+ * NULL if the request was not sent or its result cannot be attributed to this item. */
 void sw_line_end(const struct sw_item *it, const struct sw_outcome *what, sw_time now);
 
-/* The item waits in its lane, and not before `due` for its turn. */
+/* Queues an item, which becomes eligible for sending at `due`. */
 void sw_lines_put(struct sw_item *it, sw_time due, sw_time now);
-/* Whose turn it is; it waits no more. NULL: nobody's. Logarithmic in what waits, amortised. */
+/* Removes and returns the next item to send, or NULL if none is eligible. Takes amortised
+ * logarithmic time in the number of waiting items. */
 struct sw_item *sw_lines_take(struct sw_lane *lane, sw_time now);
-/* Another receiver's that can go in one request with `first`, which was just taken; NULL. */
+/* Removes and returns an item for another recipient that can share a request with `first`, which
+ * was just taken. Returns NULL if there is none. */
 struct sw_item *sw_lines_take_twin(struct sw_item *first, sw_time now);
-/* Nobody's turn comes before then. */
+/* Returns a lower bound for the time at which an item becomes eligible: 0 if one may be eligible
+ * now, or SW_LANE_CLOSED if nothing is scheduled. */
 sw_time sw_lines_due(const struct sw_lane *lane);
-/* What was put off because of failures is ready now. */
+/* Cancels all retry delays and the pauses of failing recipients. */
 void sw_lines_flush(struct sw_lane *lane, sw_time now);
+/* Frees the recipient queues and the heaps of a gateway queue. */
 void sw_lines_free(struct sw_lane *lane);
 
 #endif

@@ -1,11 +1,11 @@
-/* lines.c - whose turn it is in a lane.
+/* recipient_queue.c - chooses the next message within a gateway queue.
  *
- *   later ──(its time)──► ready, in its receiver's line ──(the line's turn)──► taken
+ *   ITEM_LATER ──(due)──► ITEM_READY, in its recipient's queue ──(its turn)──► ITEM_TAKEN
  *
- * Lines take turns, within each rank: a phone with a thousand texts does not go before one with a
- * single text. A line that fails, or has had all that its rates allow, sleeps and takes no turns,
- * whatever waits in it. The most urgent rank goes first, but for one turn in SHARE, so that a flood
- * of red does not let the rest expire. */
+ * Within each urgency rank, recipients take turns, so a phone with a thousand messages does not
+ * delay a phone with one. A recipient that is failing or has reached a rate limit sleeps and takes
+ * no turns. The most urgent rank goes first, except for one turn in SHARE, so that a flood of red
+ * alerts does not make the other messages expire. */
 #include "lane.h"
 #include <stdlib.h>
 
@@ -30,7 +30,8 @@ sw_time sw_line_open_at(const struct sw_lane *lane, uint32_t line)
     return at > l->paused_until ? at : l->paused_until;
 }
 
-/* After anything has changed about a line: it has its turns, or will be woken. */
+/* Puts a recipient with due messages into the rotation, or schedules its wake-up if it is paused.
+ * Must be called after every change to the recipient's queue. */
 static void line_up(struct sw_lane *lane, uint32_t line, sw_time now)
 {
     struct sw_line *l = &lane->lines.at[line];
@@ -62,7 +63,8 @@ void sw_line_end(const struct sw_item *it, const struct sw_outcome *what, sw_tim
     l->in_flight--;
     if (what != NULL && what->answer != SW_ANSWER_ACCEPTED && what->end != SW_HTTP_UNKNOWN &&
         l->begun.times.n > 0)
-        l->begun.times.n--; /* the phone got nothing: probes must not use up its day */
+        /* an undelivered message does not count against the phone's limit */
+        l->begun.times.n--;
     if (what != NULL && what->answer == SW_ANSWER_RETRY && it->m.to.n > 0) {
         if (l->paused_until <= now)
             l->paused_until = now + sw_pause_after(++l->failures);
@@ -74,7 +76,7 @@ void sw_line_end(const struct sw_item *it, const struct sw_outcome *what, sw_tim
     line_up(it->lane, it->line, now);
 }
 
-/* ---- waiting ---- */
+/* ---- queueing ---- */
 
 static void make_ready(struct sw_item *it, sw_time now)
 {
@@ -83,7 +85,8 @@ static void make_ready(struct sw_item *it, sw_time now)
     line_up(it->lane, it->line, now);
 }
 
-/* Who is told of one thing is written to in a row: only the message before is compared. */
+/* Links an item with the previous one if both have the same text, so that they can share a request.
+ * The recipients of one alert are queued consecutively, so no other item is compared. */
 static void find_twin(struct sw_item *it)
 {
     struct sw_item *before = sw_item_find(it->lane->items, it->lane->newest);
@@ -148,7 +151,7 @@ sw_time sw_lines_due(const struct sw_lane *lane)
     return line != NULL && line->when < at ? line->when : at;
 }
 
-/* ---- taking ---- */
+/* ---- dequeueing ---- */
 
 static struct sw_item *take(struct sw_item *it, const struct sw_item *first)
 {
@@ -202,7 +205,8 @@ struct sw_item *sw_lines_take(struct sw_lane *lane, sw_time now)
     return take(it, it);
 }
 
-/* One that cannot come along leaves the ring too, and goes alone: so none is looked at twice. */
+/* An item that cannot join this request leaves the ring too and is sent alone later, so no item is
+ * examined twice. */
 struct sw_item *sw_lines_take_twin(struct sw_item *first, sw_time now)
 {
     const struct sw_lane *lane = first->lane;

@@ -1,9 +1,10 @@
-/* load.h - reading a profile: what the files of the blocks share. Private to delivery.
+/* load.h - the functions that turn a profile's YAML tree into the structs of profile.h. Private to
+ * delivery/.
  *
- * The tree has the shape of grammar.c and lives as long as the gateways: readers borrow its texts.
- * Each adds findings with their place and goes on, so that one run tells all mistakes; what it
- * leaves behind then is never executed. A node that is NULL was not written, and reads as absent.
- */
+ * The tree has been checked against grammar.c and lives as long as the gateways, so loaders borrow
+ * its strings. A loader reports errors with their position and continues, so that one run finds all
+ * mistakes; a profile with errors is never executed. A NULL node stands for a key that was not
+ * written and loads as absent. */
 #ifndef DELIVERY_LOAD_H
 #define DELIVERY_LOAD_H
 
@@ -14,73 +15,102 @@ struct loader {
     struct sw_diag *diag;
     struct pattern **patterns;
     struct profile *p;
-    bool lacks_credentials; /* sw_gateways_lack_credentials() */
+    bool lacks_credentials; /* see sw_gateways_lack_credentials() */
 };
 
 #define LOAD_ERROR(l, at, ...) sw_diag_add((l)->diag, SW_ERROR, at, __VA_ARGS__)
 
-/* Words of the grammar, each in the order of its enum and ended by NULL. */
+/* Keywords of the grammar. Each list is in the order of its enum and ends with NULL. */
 extern const char *const sw_encodings[],
     *const sw_class_words[], *const sw_result_words[], *const sw_state_words[],
                                                            *const sw_rate_scopes[],
                                                                *const sw_parse_words[];
 extern const struct sw_keys sw_rate_keys;
 
-/* tree.c */
+/* Returns the text under `key` in `map`, or ABSENT if the key is missing. */
 struct sw_str sw_tree_text(const struct sw_yaml *map, const char *key);
-/* `key` NULL: of the node itself. */
+/* Returns the integer under `key` in `map`, or `otherwise` if it is missing. If `key` is NULL,
+ * reads the node `map` itself. */
 int64_t sw_tree_int(const struct sw_yaml *map, const char *key, int64_t otherwise);
+/* Checks whether the text under `key` in `map` equals `word`. */
 bool sw_tree_is(const struct sw_yaml *map, const char *key, const char *word);
-/* Where it stands among `words`; absent: 0; not among them: their number. */
+/* Returns the index of the node's text in `words`. Returns 0 for a NULL node, and the number of
+ * words if the text is not in the list. */
 unsigned int sw_tree_word(const struct sw_yaml *y, const char *const *words);
-/* The first of a list's *n entries; what is no list is its own only entry. */
+/* Returns the first entry of a list and stores the number of entries in *n. Any other node is
+ * treated as a list of one entry, and NULL as an empty list. */
 const struct sw_yaml *sw_tree_entries(const struct sw_yaml *y, size_t *n);
-/* A whole copy whose findings show no line: it may hold a secret. */
+/* Returns a deep copy of `y` without its source text, so that diagnostics cannot quote a line that
+ * holds a secret. */
 struct sw_yaml *sw_tree_secret(struct sw_arena *arena, const struct sw_yaml *y);
-/* `base` as `patch` changes it; both stay as they are. */
+/* Returns the result of applying the merge patch `patch` (RFC 7396) to `base`. Neither is modified,
+ * and the result shares nodes with both. */
 struct sw_yaml *sw_tree_patch(struct sw_arena *arena, const struct sw_yaml *base,
                               const struct sw_yaml *patch);
 
-/* profile.c */
-/* Never NULL; `is_broken` when there were error findings. `root` NULL: it could not be read. */
+/* Loads a profile into l->keep. Never returns NULL, but sets `is_broken` if there were errors or if
+ * `root` is NULL because the file could not be read. */
 struct profile *sw_profile_load(struct loader *l, const struct sw_yaml *root, struct sw_str name);
-/* NULL when the name cannot be used; a finding was added. */
+/* Declares a name in the current profile. Reports an error and returns NULL if the name is
+ * malformed, already declared, or one too many. */
 struct symbol *sw_load_declare(struct loader *l, struct sw_str name, struct sw_place at,
                                enum origin from);
-struct symbol *sw_profile_symbol(struct profile *p, struct sw_str name); /* NULL: none */
-/* A finding for every key of `map` that is not among `names`. */
+/* Returns the symbol with this name, or NULL. */
+struct symbol *sw_profile_symbol(struct profile *p, struct sw_str name);
+/* Reports an error for each key of `map` that is not among the `n` names. */
 void sw_load_keys(struct loader *l, const struct sw_yaml *map, const char *const *names, size_t n);
-/* The entry; a finding when it is not there. */
+/* Returns the entry under `key`. Reports an error and returns NULL if it is missing. */
 const struct sw_yaml *sw_load_needed(struct loader *l, const struct sw_yaml *map, const char *key);
+/* Replaces the rate limits in *out with those in `list`, unless `list` is NULL. */
 void sw_load_rates(const struct sw_yaml *list, struct limits *out);
+/* Loads a delay in seconds, or a list of delays. */
 void sw_load_pauses(struct loader *l, const struct sw_yaml *y, struct pauses *out);
 
-/* phrase.c */
+/* Looks up a name that is used at byte `offset` of the node `y`. Reports an error and returns NULL
+ * if the name is not declared. */
 const struct symbol *sw_load_symbol(struct loader *l, const struct sw_yaml *y, struct sw_str name,
                                     size_t offset);
+/* Splits a template string into literals and ${names}. Reports names that are unknown or whose
+ * value is not text. */
 void sw_load_phrase(struct loader *l, const struct sw_yaml *y, struct phrase *out);
-/* One that is the same for every message. */
+/* Loads a template string that must be the same for every message, and so may use only ${gateway},
+ * parameters and secrets. */
 void sw_load_constant(struct loader *l, const struct sw_yaml *y, struct phrase *out);
+/* Loads a map from names to template strings, such as the headers of a request. */
 void sw_load_pairs(struct loader *l, const struct sw_yaml *map, struct pairs *out);
+/* Loads the operand of a signing step: a template string, the body, another step, or a
+ * concatenation of these. */
 void sw_load_operand(struct loader *l, const struct sw_yaml *y, struct operand *out);
 
-/* values.c */
+/* Parses a JSON path such as $.result[0].code. Reports an error if it is malformed. */
 void sw_load_path(struct loader *l, const struct sw_yaml *y, struct path *out);
+/* Loads one JSON path or a non-empty list of them. */
 void sw_load_paths(struct loader *l, const struct sw_yaml *y, struct paths *out);
+/* Loads one scalar or a non-empty list of them, with the JSON type of each. */
 void sw_load_scalars(struct loader *l, const struct sw_yaml *y, struct scalars *out);
+/* Compiles an extended regular expression, which is freed with the gateways. `flags` are added for
+ * regcomp(). Returns NULL if `y` is NULL or after reporting an error. */
 regex_t *sw_load_pattern(struct loader *l, const struct sw_yaml *y, int flags);
+/* Loads one condition on a response or callback. */
 void sw_load_condition(struct loader *l, const struct sw_yaml *map, struct condition *c);
+/* Loads a list of conditions. */
 void sw_load_conditions(struct loader *l, const struct sw_yaml *list, struct conditions *out);
 
-/* sign.c, request.c, response.c, door.c */
+/* Declares and loads the signing steps of the `sign` block. */
 void sw_load_sign(struct loader *l, const struct sw_yaml *list);
+/* Loads a request description: method, URL, query, headers, body and timeouts. */
 void sw_load_request(struct loader *l, const struct sw_yaml *y, struct request *r);
+/* Loads the `response` block, which classifies the gateway's responses. */
 void sw_load_response(struct loader *l, const struct sw_yaml *y);
+/* Loads the `receipts` and `inbound` blocks, which describe how delivery reports and replies
+ * arrive. */
 void sw_load_doors(struct loader *l, const struct sw_yaml *root);
 
-/* Of a gateway's entry in the configuration: settings.c, template.c. */
+/* Loads the parameters, secrets and `users_file` of a gateway's entry in the configuration. */
 void sw_load_settings(struct loader *l, const struct sw_yaml *entry, struct sw_gateway *gw);
+/* Sets the gateway's generated path secret to the first 16 of `bytes`, in hexadecimal. */
 void sw_make_path_token(struct sw_gateway *gw, struct sw_str bytes);
+/* Loads the approved SMS templates of a gateway's entry, if its profile needs them. */
 void sw_load_templates(struct loader *l, const struct sw_yaml *entry, struct sw_gateway *gw);
 
 #endif

@@ -1,9 +1,10 @@
-/* message.c - what a profile is given of a message, and whether its gateway can carry it. */
+/* message.c - derives a profile's inputs from a message, and checks that the gateway can carry
+ * it. */
 #include "eval.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 
-/* ---- receivers ---- */
+/* ---- recipients ---- */
 
 static bool has_users(const struct sw_gateway *gw)
 {
@@ -58,7 +59,8 @@ static void give_receivers(struct eval *e)
 
 /* ---- the text ---- */
 
-/* Parts of a text sent as UCS-2: 70 units alone, 67 each when split; a pair stays together. */
+/* Returns the number of SMS segments of a text in UCS-2: one for up to 70 code units, otherwise 67
+ * units each. A surrogate pair is never split. */
 static size_t count_segments(struct sw_str text)
 {
     size_t units = 0;
@@ -108,7 +110,7 @@ static void give_text(struct eval *e, struct sw_str text)
     e->shown.yuan = (double)e->shown.segments * e->gw->price;
 }
 
-/* An event has its words for people in it. */
+/* Sets the inputs of a webhook message. The human-readable text is the event's `data.text`. */
 static void give_event(struct eval *e, struct sw_str body)
 {
     struct sw_json *event;
@@ -123,7 +125,8 @@ static void give_event(struct eval *e, struct sw_str body)
     e->shown.text = e->gw->profile->input[INPUT_TEXT] != NULL ? e->input[INPUT_TEXT] : body;
 }
 
-/* To the page of its case; where it is about several, to the reader's own. */
+/* Sets the link to the page of the message's case. A message about several cases links to the
+ * recipient's case list instead. */
 static void give_link(struct eval *e, const struct sw_message_row *m)
 {
     struct sw_str pages = e->gw->pages;
@@ -165,7 +168,7 @@ void sw_eval_inputs(struct eval *e)
     e->input[INPUT_MSG_ID] = m->id;
     if (p->is_sms)
         give_receivers(e);
-    if (e->request != &p->request) /* it only asks about the message */
+    if (e->request != &p->request) /* a poll about the message does not need its text */
         return;
     if (sw_utf8_check(m->body) < m->body.n)
         sw_eval_fail(e, _("the text is not UTF-8"));

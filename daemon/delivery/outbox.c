@@ -1,18 +1,20 @@
-/* outbox.c - the scheduler: it asks each lane what is due, or how long to sleep.
+/* outbox.c - the scheduler: starts the requests that are due and sleeps until the next one is.
  *
- * Only the timer's turn takes messages out of the lanes, a bounded number and one from each lane in
- * turn; every other entry point changes state and wakes the timer. So no wake-up is lost, and a
- * lane that is full, paused or dead costs the others nothing.
+ * Only the timer callback takes messages off the gateway queues, a bounded number per run and from
+ * each queue in turn. Every other entry point changes state and wakes the timer. So no wake-up is
+ * lost, and a full, paused or dead gateway does not delay the others.
  *
- * Waits pass by the steady clock; a message is made and expires by the log's. The timer never
- * sleeps longer than TICK, to notice what the sink says of clocks and pauses. */
+ * Delays are measured on the monotonic clock, while creation and expiry use the service's clock.
+ * The timer never sleeps longer than TICK, so that it notices when a gateway is resumed or the
+ * clock is confirmed. */
 #include "outbox_internal.h"
 #include <shouwang/base/clock.h>
 #include <stdlib.h>
 #include <time.h>
 
-#define TICK     SW_SECOND
-#define WAIT_MAX (48 * 3600 * SW_SECOND) /* of a message read back: no retry or lease is longer */
+#define TICK SW_SECOND
+/* Caps the delay of a message loaded at start-up. No retry delay or lease is longer. */
+#define WAIT_MAX (48 * 3600 * SW_SECOND)
 
 enum { STARTS_PER_TURN = 64, EXPIRIES_PER_TURN = 256 };
 
@@ -39,7 +41,7 @@ static struct sw_lane *lane_of(struct sw_outbox *o, struct sw_str gateway)
     return o->lanes.at[i];
 }
 
-/* ---- when ---- */
+/* ---- timing ---- */
 
 static sw_time open_at(const struct sw_outbox *o, const struct sw_lane *lane, struct sw_moment now)
 {
@@ -85,9 +87,10 @@ static sw_time time_to_sleep(const struct sw_outbox *o, struct sw_moment now)
     return wait;
 }
 
-/* ---- a turn ---- */
+/* ---- one run of the scheduler ---- */
 
-/* Only the next process reads a lease: until its end the gateway may still be at work. */
+/* Returns the lease for an attempt. It lasts as long as the request can take, and is read only
+ * after a restart, to avoid resending while the gateway may still be processing the request. */
 static struct sw_outbox_change lease_of(const struct sw_lane *lane, const struct sw_message_row *m,
                                         uint32_t attempts, sw_time now)
 {
@@ -122,10 +125,12 @@ static void start(struct sw_outbox *o, struct sw_item *first, struct sw_moment n
         ask_lease(o, it, 0, now);
     }
     sw_item_twin(first, NULL);
-    ask_lease(o, first, first->handle, now); /* commits keep their order: the last stands for all */
+    /* Commits are ordered, so the token of the last lease confirms all of them. */
+    ask_lease(o, first, first->handle, now);
 }
 
-/* One request of each lane in turn, until none can start or the turn's share is used up. */
+/* Starts one request of each gateway queue in turn, until none can start or STARTS_PER_TURN is
+ * reached. */
 static void start_due(struct sw_outbox *o, struct sw_moment now)
 {
     for (uint32_t left = STARTS_PER_TURN, idle = 0; left > 0 && idle < o->lanes.n;) {
@@ -161,8 +166,9 @@ static void renew_expiry(struct sw_outbox *o)
     }
 }
 
-/* A message under way may still be accepted; if not, it expires in place of a retry. Entries of
- * those that ended in time stay in the heap until they are most of it. */
+/* Ends waiting messages that have expired. A message in flight may still be accepted; otherwise it
+ * expires instead of being retried. The heap is rebuilt when most of its entries belong to finished
+ * messages. */
 static void expire_due(struct sw_outbox *o, sw_time now)
 {
     for (int left = EXPIRIES_PER_TURN; left > 0; left--) {
@@ -196,9 +202,10 @@ static void on_timer(struct ev_loop *loop, ev_timer *timer, int events)
     sleep_for(o, time_to_sleep(o, now));
 }
 
-/* ---- what others call ---- */
+/* ---- public functions ---- */
 
-/* Where a request takes several numbers, the others are made a moment later. */
+/* Gateways that send batches are never claimed, because the messages for the other recipients are
+ * created a moment later and should share the request. */
 bool sw_outbox_claim(struct sw_outbox *o, const struct sw_message_row *m,
                      struct sw_outbox_change *lease)
 {
@@ -321,7 +328,7 @@ sw_time sw_outbox_last_run(const struct sw_outbox *o)
     return o->last_run;
 }
 
-/* ---- life ---- */
+/* ---- creating, reloading and freeing ---- */
 
 static struct sw_lane *first_of_account(const struct sw_outbox *o, struct sw_lane *lane)
 {

@@ -1,7 +1,7 @@
-/* phrase.c - texts with ${names} in them: read, checked and filled in.
+/* template_string.c - parses, checks and substitutes strings that contain ${names}.
  *
- * A text is cut into pieces when the profile is loaded and filled in once; what was put in is never
- * scanned again, so a message that contains "${secret}" stays what it is. */
+ * A string is split into pieces when the profile is loaded. Substituted values are never scanned
+ * again, so a message that contains "${secret}" cannot reveal a secret. */
 #include "eval.h"
 #include "load.h"
 #include <shouwang/base/i18n.h>
@@ -35,7 +35,8 @@ const struct symbol *sw_load_symbol(struct loader *l, const struct sw_yaml *y, s
     return s;
 }
 
-/* Only texts can stand inside a text. */
+/* Checks that a symbol's value is text, which a template string requires. Otherwise reports how the
+ * symbol can be used. */
 static bool is_text(struct loader *l, const struct symbol *s, struct sw_place at)
 {
     struct sw_str name = s->name;
@@ -65,7 +66,8 @@ static void add_piece(struct phrase *t, struct sw_str literal, const struct symb
     t->at[t->n++] = (struct piece){literal, symbol};
 }
 
-/* The name in "${name}" that begins at byte `at`; empty and a finding when it never ends. */
+/* Returns the name of the "${name}" that starts at byte `at`. Reports an error and returns ABSENT
+ * if the closing brace is missing. */
 static struct sw_str name_at(struct loader *l, const struct sw_yaml *y, size_t at)
 {
     const char *end = memchr(y->text.p + at, '}', y->text.n - at);
@@ -168,7 +170,7 @@ void sw_load_operand(struct loader *l, const struct sw_yaml *y, struct operand *
     }
 }
 
-/* ---- running ---- */
+/* ---- evaluation ---- */
 
 struct sw_str sw_eval_fail(struct eval *e, const char *fmt, ...)
 {
@@ -204,7 +206,7 @@ struct sw_str sw_eval_symbol(struct eval *e, const struct symbol *s)
     return ABSENT;
 }
 
-/* The parts behind one another, absent when one of them is. */
+/* Concatenates `n` strings. Returns ABSENT if any of them is absent. */
 static struct sw_str put_together(struct eval *e, const struct sw_str *parts, size_t n)
 {
     struct sw_str whole = ABSENT;
@@ -229,7 +231,7 @@ struct sw_str sw_eval_phrase(struct eval *e, const struct phrase *t)
 {
     struct sw_str *parts = SW_ARENA_ARRAY(e->arena, struct sw_str, t->n);
 
-    if (t->at == NULL) /* it was not written */
+    if (t->at == NULL) /* the profile does not have this key */
         return ABSENT;
     for (size_t i = 0; i < t->n; i++)
         parts[i] = t->at[i].symbol == NULL ? t->at[i].literal : sw_eval_symbol(e, t->at[i].symbol);

@@ -1,19 +1,21 @@
-/* poll.c - asking for receipts and replies where the gateway cannot call us: most counties' servers
- * cannot be reached from outside.
+/* poll.c - polls for delivery reports and replies. Most county servers cannot be reached from
+ * outside, so gateways cannot call them back.
  *
- * One poller for each door that polls, with one request at a time, so a slow gateway holds up only
- * itself. It knows its gateway by name and so outlives a reload. Gateways hand out a receipt once:
- * nothing more is fetched until the last were taken. */
+ * Each polling endpoint has its own poller with one request at a time, so a slow gateway delays
+ * only itself. A poller refers to its gateway by name and therefore survives a reload. Gateways
+ * return each report only once, so a poller fetches nothing more until its previous results have
+ * been taken. */
 #include "talk.h"
 #include <shouwang/base/heap.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* A message that is asked about. Owner: its poller. */
+/* A message whose delivery status is polled individually. Owned by its poller. */
 struct question {
-    struct sw_buf texts; /* a list: its id, its phone, the gateway's id */
-    size_t asked;        /* so often */
+    /* a list (see sw_list_add()) of message id, phone number and gateway's id */
+    struct sw_buf texts;
+    size_t asked; /* number of polls scheduled so far */
 };
 
 struct poller {
@@ -23,12 +25,13 @@ struct poller {
     size_t door;
     ev_timer timer;
     bool is_asking;
-    bool is_garbled;           /* an unreadable answer was recorded, and no good one came since */
-    sw_time rests_until;       /* steady */
-    struct sw_heap questions;  /* by when they are due */
-    struct question *question; /* the one that is being asked */
-    struct sw_inbound heard;   /* and not yet taken */
-    struct sw_arena arena;     /* of that */
+    /* an unreadable response was recorded, and no good one has arrived since */
+    bool is_garbled;
+    sw_time rests_until;       /* monotonic time before which no poll starts */
+    struct sw_heap questions;  /* messages to poll, ordered by due time */
+    struct question *question; /* the message that is being polled, or NULL */
+    struct sw_inbound heard;   /* fetched inputs that the callback has not taken yet */
+    struct sw_arena arena;     /* holds the fetched inputs */
 };
 
 static void wake_at(struct poller *p, sw_time when)
@@ -40,7 +43,7 @@ static void wake_at(struct poller *p, sw_time when)
     ev_timer_start(p->courier->loop, &p->timer);
 }
 
-/* ---- questions ---- */
+/* ---- per-message polls ---- */
 
 static void free_question(struct question *q)
 {
@@ -63,7 +66,7 @@ static struct question *take_question(struct poller *p)
     uintptr_t who = (uintptr_t)sw_heap_top(&p->questions)->who;
 
     sw_heap_pop(&p->questions);
-    return (struct question *)who; /* a heap holds numbers */
+    return (struct question *)who; /* the heap stores the pointer as an integer */
 }
 
 static void put_question(struct talk *t, const struct question *q)
@@ -80,9 +83,10 @@ static void put_question(struct talk *t, const struct question *q)
     t->attempt.n = 1;
 }
 
-/* ---- asking ---- */
+/* ---- polling ---- */
 
-/* False: some are left. */
+/* Passes the fetched inputs to the sender's callback. Returns false if it did not take all of
+ * them. */
 static bool hand_over(struct poller *p)
 {
     enum sw_input_kind kind = p->door == DOOR_REPLIES ? SW_IN_REPLY : SW_IN_FATE;
@@ -95,8 +99,8 @@ static bool hand_over(struct poller *p)
     return true;
 }
 
-/* Lists a successful answer that could not be read among the refused inputs, because it may hold
- * entries that are handed out only once. Of a run of such answers only the first is listed. */
+/* Lists a successful but unreadable response among the refused inputs, because it may hold entries
+ * that the gateway returns only once. Only the first of consecutive such responses is listed. */
 static void record_garbled(struct poller *p, const struct sw_gateway *gw,
                            const struct sw_http_result *result)
 {
@@ -132,7 +136,7 @@ static void on_answer(struct talk *t, const struct sw_http_result *result,
         p->is_garbled = false;
     }
     if (p->heard.n > 1 && rest > SW_SECOND)
-        rest = SW_SECOND; /* there may be more */
+        rest = SW_SECOND; /* poll again soon, since more entries may be waiting */
     if (p->question != NULL && !is_settled)
         ask_later(p, d, p->question);
     else
@@ -175,7 +179,8 @@ static void on_timer(struct ev_loop *loop, ev_timer *timer, int events)
     (void)events;
     if (p->is_asking)
         return;
-    while ((d == NULL || d->how != DOOR_POLLS_EACH) && p->questions.n > 0) /* since a reload */
+    /* a reload ended per-message polls */
+    while ((d == NULL || d->how != DOOR_POLLS_EACH) && p->questions.n > 0)
         free_question(take_question(p));
     if (!hand_over(p))
         wake_at(p, sw_steady_now() + SW_SECOND / 10);
@@ -184,7 +189,7 @@ static void on_timer(struct ev_loop *loop, ev_timer *timer, int events)
         ask_when_due(p, gw, d);
 }
 
-/* ---- what the courier calls ---- */
+/* ---- functions for the sender ---- */
 
 static struct poller *poller_of(struct sw_courier *c, const struct sw_gateway *gw, size_t door)
 {

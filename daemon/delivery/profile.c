@@ -1,15 +1,17 @@
-/* profile.c - a profile's blocks in their order, the names that they share, and the small ones. */
+/* profile.c - loads a profile: declares its names, loads the small blocks (limits, retry, token),
+ * and calls the loaders of the other blocks in order. */
 #include "load.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>
 
 enum { FOR_SMS = 1, FOR_WEBHOOK = 2, FOR_BOTH = 3 };
 
-/* What a request can be given. */
+/* The inputs that a profile can request from a message. */
 static const struct {
     const char *name;
     enum shape shape;
-    unsigned int kinds; /* none: its block declares it */
+    /* profile kinds that may list it under `input`; 0 if another block declares it */
+    unsigned int kinds;
 } inputs[INPUTS] = {
     [INPUT_TEXT] = {"text", SHAPE_TEXT, FOR_BOTH},
     [INPUT_MSG_ID] = {"msg_id", SHAPE_TEXT, FOR_BOTH},
@@ -25,7 +27,7 @@ static const struct {
     [INPUT_GATEWAY_ID] = {"gateway_id", SHAPE_TEXT, 0},
 };
 
-/* ---- shared by the blocks ---- */
+/* ---- helpers for all blocks ---- */
 
 void sw_load_keys(struct loader *l, const struct sw_yaml *map, const char *const *names, size_t n)
 {
@@ -90,7 +92,7 @@ struct symbol *sw_load_declare(struct loader *l, struct sw_str name, struct sw_p
     return &p->symbols[p->n_symbols++];
 }
 
-/* [password] or {secret: required, old_secret: optional} */
+/* Declares the secrets, written as [password] or as {secret: required, old_secret: optional}. */
 static void load_secrets(struct loader *l, const struct sw_yaml *y)
 {
     for (const struct sw_yaml *v = y == NULL ? NULL : y->first; v != NULL; v = v->next) {
@@ -103,7 +105,8 @@ static void load_secrets(struct loader *l, const struct sw_yaml *y)
     }
 }
 
-/* name: default, or name: {required: true}, name: {optional: true} */
+/* Declares the parameters, each written as `name: default`, `name: {required: true}` or `name:
+ * {optional: true}`. */
 static void load_params(struct loader *l, const struct sw_yaml *y)
 {
     for (const struct sw_yaml *v = y == NULL ? NULL : y->first; v != NULL; v = v->next) {
@@ -116,7 +119,7 @@ static void load_params(struct loader *l, const struct sw_yaml *y)
     }
 }
 
-/* `y`: what asks for it, NULL: nothing does. */
+/* Declares an input if `y`, the node that requests it, is not NULL. */
 static void declare_input(struct loader *l, const struct sw_yaml *y, enum input which)
 {
     struct symbol *s =
@@ -151,7 +154,8 @@ static void load_names(struct loader *l, const struct sw_yaml *root)
     sw_load_declare(l, SW_STR("gateway"), root->at, FROM_GATEWAY);
     if (sw_yaml_get(receipts, "path") != NULL ||
         sw_yaml_get(sw_yaml_get(root, "inbound"), "path") != NULL) {
-        /* Whoever calls us has to know it; profiles may put it into what they send. */
+        /* Callbacks must present this secret. A profile may include it in its requests, for example
+         * in a callback URL. */
         struct symbol *s = sw_load_declare(l, SW_STR("path_token"), root->at, FROM_SECRET);
 
         if (s != NULL)
@@ -251,7 +255,7 @@ static void load_token(struct loader *l, const struct sw_yaml *y)
     sw_load_path(l, sw_yaml_get(y, "ttl"), &l->p->token_ttl);
 }
 
-/* ---- the whole ---- */
+/* ---- the whole profile ---- */
 
 static void load_blocks(struct loader *l, const struct sw_yaml *root)
 {

@@ -1,11 +1,11 @@
-/* profile.h - a gateway profile in the form it is executed. Private to delivery.
+/* profile.h - a loaded gateway profile, ready to be evaluated. Private to delivery/.
  *
- * Loading turns every name into a pointer to its symbol, every pattern into a compiled one and
- * every word into a row of a table; what remains at run time cannot meet an unknown name.
+ * Loading resolves every name to a symbol, compiles every regular expression and turns every
+ * keyword into an enum, so evaluation cannot meet an unknown name.
  *
- * A value that is not there (an optional secret, parameter or input that was not given, a step
- * whose `when` is not there) is *absent*: { NULL, 0 }. Whatever refers to an absent value is left
- * out: a query parameter, a header, a member of the body, an item of a join. */
+ * A value can be absent, which is represented as { NULL, 0 }: an optional secret, parameter or
+ * input that was not given, or a step whose `when` is absent. A query parameter, header, body
+ * member or item of a join that refers to an absent value is omitted. */
 #ifndef DELIVERY_PROFILE_H
 #define DELIVERY_PROFILE_H
 
@@ -18,10 +18,11 @@ enum { STEPS_MAX = 32, SYMBOLS_MAX = 96, CLASSES = 9, PATH_MAX_PARTS = 8 };
 
 #define ABSENT ((struct sw_str){NULL, 0})
 
-/* ---- names and texts with names in them ---- */
+/* ---- symbols and template strings ---- */
 
 enum origin { FROM_GATEWAY, FROM_SECRET, FROM_PARAM, FROM_INPUT, FROM_STEP };
-enum shape { SHAPE_TEXT, SHAPE_RAW, SHAPE_LIST, SHAPE_JSON }; /* raw: bytes, never inside a text */
+/* SHAPE_RAW is binary data, which may not appear in a template string. */
+enum shape { SHAPE_TEXT, SHAPE_RAW, SHAPE_LIST, SHAPE_JSON };
 
 enum input {
     INPUT_TEXT,
@@ -44,22 +45,24 @@ struct symbol {
     enum origin from;
     enum shape shape;
     bool is_optional;
-    struct sw_str fallback; /* of a parameter; absent: none */
-    uint32_t index;         /* among those of its origin; enum input */
+    struct sw_str fallback; /* default value of a parameter; absent if it has none */
+    uint32_t index; /* position among the symbols of its origin; for an input, its enum input */
 };
 
 struct piece {
     struct sw_str literal;
-    const struct symbol *symbol; /* NULL: the literal */
+    /* the name to substitute, or NULL if this piece is `literal` */
+    const struct symbol *symbol;
 };
 
-/* "v1,${sig}": substituted once, the result is never looked at again. */
+/* A string such as "v1,${sig}". Names are substituted once, and the result is not scanned again. */
 struct phrase {
     struct piece *at;
     size_t n;
 };
 
-/* What a step works on: a text, the body, another step, or several of them behind one another. */
+/* The input of a signing step: a template string, the body, another step, or a concatenation of
+ * operands. */
 struct operand {
     enum { OPERAND_TEXT, OPERAND_BODY, OPERAND_STEP, OPERAND_CONCAT } kind;
     struct phrase text;
@@ -78,11 +81,12 @@ struct pairs {
     size_t n;
 };
 
-/* "$.result[0].code" */
+/* A JSON path such as "$.result[0].code". */
 struct path {
     bool is_given;
     struct {
-        struct sw_str name; /* NULL: an index */
+        /* object key; if name.p is NULL, `index` selects an array element */
+        struct sw_str name;
         uint32_t index;
     } at[PATH_MAX_PARTS];
     size_t n;
@@ -93,36 +97,41 @@ struct paths {
     size_t n;
 };
 
-/* ---- sign ---- */
+/* ---- signing steps ---- */
 
 enum encoding { OUT_RAW, OUT_HEX, OUT_HEX_UPPER, OUT_BASE64 };
 
 struct step {
     const struct sw_yaml *written;
     const struct primitive *how;
-    struct sw_str word;         /* what stands behind the primitive's name */
-    const struct symbol *when;  /* NULL: always */
-    const struct symbol *input; /* join, json */
+    /* the text written after the primitive's name, such as "unix_s" for `now` */
+    struct sw_str word;
+    /* the step runs only if this symbol has a value; NULL means always */
+    const struct symbol *when;
+    const struct symbol *input; /* the argument of a `join` or `json` step */
     struct operand data, key;
     struct phrase algorithm, otherwise;
     struct pairs values;
     struct path path;
     enum encoding out;
     struct sw_str separator, equals, except;
-    struct sw_str prefix; /* put before (join) or taken away (base64_decode) */
-    int64_t count;        /* bytes of random_hex, of hmac's key at least; seconds added to now */
+    struct sw_str prefix; /* added to each item by `join`, or stripped by `base64_decode` */
+    /* For `random_hex` the number of bytes, for `hmac` the minimum key length in bytes, and for
+     * `now` the seconds to add. */
+    int64_t count;
     bool is_plain, is_lower;
 };
 
 /* ---- request ---- */
 
-/* A JSON body, built as a structure and serialised: text is never pasted into JSON. */
+/* A node of a JSON body. The body is built as a tree and serialised, so message text is always
+ * escaped. */
 struct node {
     enum { NODE_TEXT, NODE_NUMBER, NODE_WORD, NODE_OBJECT, NODE_ARRAY, NODE_LIST, NODE_VALUE } kind;
     struct sw_str key;
-    struct phrase text;         /* of a word: true, false, null or a number, as written */
-    const struct symbol *input; /* list, value */
-    struct sw_str prefix;       /* before each item of a list */
+    struct phrase text; /* the value; for NODE_WORD the literal true, false, null or number */
+    const struct symbol *input; /* the symbol that a NODE_LIST or NODE_VALUE inserts */
+    struct sw_str prefix;       /* added before each item of a NODE_LIST */
     struct node *first, *next;
 };
 
@@ -131,14 +140,15 @@ enum body_kind { BODY_NONE, BODY_JSON, BODY_FORM, BODY_RAW, BODY_JSON_VALUE };
 struct request {
     struct sw_str method;
     struct phrase url, pinned_key;
-    bool is_file; /* `url` is a path */
+    bool is_file; /* the body is written to the file named by `url` instead of being sent */
     struct pairs query, headers;
-    struct pairs members; /* of a form; of JSON the plain ones at its top */
+    struct pairs members; /* the fields of a form, or the top-level members of a JSON body */
     enum body_kind body;
     struct node *json;
     struct phrase raw;
     const struct symbol *value;
-    void (*wrap)(struct sw_buf *out, struct sw_str body); /* NULL: as it is */
+    /* Encodes the finished body as base64 or UTF-16. NULL sends it unchanged. */
+    void (*wrap)(struct sw_buf *out, struct sw_str body);
     sw_time connect_timeout, timeout;
 };
 
@@ -146,7 +156,7 @@ struct request {
 
 enum parse { PARSE_JSON, PARSE_TEXT, PARSE_NONE, PARSE_QUERY, PARSE_FORM, PARSE_XML };
 
-struct scalar { /* as written in the profile; plain numbers and words of JSON keep their kind */
+struct scalar { /* a value written in the profile, with its JSON type */
     enum sw_json_kind kind;
     struct sw_str text;
 };
@@ -160,7 +170,7 @@ struct condition {
     struct path path;
     enum { TEST_IN, TEST_EXISTS, TEST_MISSING } test;
     struct scalars values;
-    regex_t *match; /* on the whole body; NULL: none */
+    regex_t *match; /* must match in the whole body; NULL if there is no pattern */
 };
 
 struct conditions {
@@ -168,7 +178,7 @@ struct conditions {
     size_t n;
 };
 
-struct class_entry { /* all that is given must hold */
+struct class_entry { /* assigns a class if all the criteria that it gives hold */
     struct class_entry *next;
     unsigned int class, words;
     struct scalars codes, statuses;
@@ -176,32 +186,33 @@ struct class_entry { /* all that is given must hold */
     sw_time wait;
 };
 
-struct pick { /* a value of an answer: the first group, or the first path that has one */
+struct pick { /* extracts a value by a regex group, or by the first path that has one */
     regex_t *match;
     struct paths paths;
 };
 
 struct response {
     enum parse parse;
-    struct scalars success; /* statuses */
+    struct scalars success; /* HTTP statuses that can mean success, such as 200 or "2xx" */
     struct conditions all, any, none;
     struct pick code, id;
     struct {
         struct path items, to, id, code;
         struct scalars ok;
     } each;
-    struct class_entry *entries; /* in the order in which they are tried */
-    unsigned int otherwise;      /* class of an unknown code */
+    /* failure classification rules, in the order in which they are tried */
+    struct class_entry *entries;
+    unsigned int otherwise; /* class of a failure that no entry matches */
 };
 
-/* ---- limits, retry, inbound ---- */
+/* ---- limits, retries, delivery reports and replies ---- */
 
 struct limits {
     struct sw_rate rates[SW_RATES_MAX];
     size_t n_rates;
-    sw_time cooldown; /* when rate limited and nobody said for how long */
+    sw_time cooldown; /* pause after a rate limit response that gives no delay */
     size_t max_bytes, max_chars, max_segments, max_body, max_variable;
-    bool allows_links; /* in template variables */
+    bool allows_links; /* template variables may contain links */
     uint32_t concurrency, batch;
     struct phrase account;
 };
@@ -214,12 +225,13 @@ struct pauses {
 enum state { STATE_ACCEPTED, STATE_BUFFERED, STATE_FAILED, STATE_DELIVERED, STATE_READ, STATES };
 enum { DOOR_RECEIPTS, DOOR_REPLIES, DOORS };
 
-/* How receipts, or replies, come in. */
+/* Describes how a gateway's delivery reports, or its replies, arrive: by callback or by polling. */
 struct door {
     enum { DOOR_SHUT, DOOR_CALLED, DOOR_POLLS_ALL, DOOR_POLLS_EACH } how;
-    struct phrase path; /* before its last part, which is the gateway's path_token */
-    struct phrase given, expected, signed_at; /* verify */
-    struct phrase token, key, receiver;       /* envelope */
+    /* callback path, without the final segment that holds the path secret */
+    struct phrase path;
+    struct phrase given, expected, signed_at; /* the signature check of the `verify` block */
+    struct phrase token, key, receiver;       /* the decryption settings of the `envelope` block */
     int status;
     struct sw_str reply;
     struct request poll;
@@ -228,12 +240,13 @@ struct door {
     enum parse parse;
     struct path items;
     struct conditions only;
-    struct path id, gateway_id, to, part, parts, state, detail; /* of a receipt */
+    /* Paths of the fields of a delivery report. */
+    struct path id, gateway_id, to, part, parts, state, detail;
     struct scalars words[STATES];
     struct paths lists[STATES];
-    enum state otherwise;   /* of an unknown word; STATES: refused */
-    enum state last;        /* the furthest that it can tell */
-    struct path from, text; /* of a reply */
+    enum state otherwise;   /* state for an unknown status word; STATES rejects the report */
+    enum state last;        /* the most advanced state that this gateway can report */
+    struct path from, text; /* paths of the sender and the text of a reply */
     struct paths dedup;
 };
 
@@ -241,40 +254,44 @@ struct profile {
     struct profile *next;
     struct sw_str name;
     bool is_broken, is_sms;
-    bool needs_random; /* some step does */
+    bool needs_random; /* the profile has a `random_hex` step */
     struct symbol symbols[SYMBOLS_MAX];
     size_t n_symbols;
-    uint32_t count[FROM_STEP + 1];      /* symbols by origin */
-    const struct symbol *input[INPUTS]; /* NULL: not used */
-    const struct symbol *path_token;    /* NULL: nobody calls us */
+    uint32_t count[FROM_STEP + 1]; /* number of symbols of each origin */
+    /* the symbol of each input, or NULL if the profile does not use it */
+    const struct symbol *input[INPUTS];
+    const struct symbol *path_token; /* NULL if the gateway makes no callbacks */
     struct step steps[STEPS_MAX];
     struct request request, token;
     struct path token_value, token_ttl;
     struct response response;
     struct limits limits;
-    struct pauses retry; /* [0] before the first attempt */
+    /* delay before each attempt; entry 0 is for the first and is always 0 */
+    struct pauses retry;
     double jitter;
     struct door door[DOORS];
     struct phrase signature, setup;
 };
 
-struct pattern { /* every compiled expression, to be freed with the gateways */
+struct pattern { /* a list of all compiled expressions, freed with the gateways */
     struct pattern *next;
     regex_t compiled;
 };
 
 struct sw_gateway {
     struct sw_str name;
-    const struct sw_gateways *all; /* whose it is */
+    const struct sw_gateways *all; /* the set that this gateway belongs to */
     const struct profile *profile;
-    struct sw_str *params, *secrets; /* by index; absent: not given */
-    struct limits limits;            /* the profile's, with what the configuration says */
+    struct sw_str *params, *secrets; /* indexed by symbol.index; absent if not configured */
+    struct limits limits; /* the profile's limits, with overrides from the configuration */
     struct sw_str account, pages;
     struct approved *templates;
-    struct sw_intern phones, users; /* the same number: the same person */
+    /* from `users_file`; equal indexes belong to the same person */
+    struct sw_intern phones, users;
     double price;
-    struct sw_str path[DOORS]; /* absent: none */
-    char made_token[33];       /* path_token when none was given */
+    /* callback paths without the secret; absent if there is no callback */
+    struct sw_str path[DOORS];
+    char made_token[33]; /* the generated path secret, used if the configuration has none */
 };
 
 #endif

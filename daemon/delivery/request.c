@@ -1,8 +1,8 @@
-/* request.c - `request`: how a message becomes one HTTP request.
+/* request.c - loads the `request` block of a profile and builds an HTTP request from it.
  *
- * The bytes signed are the bytes sent: the body is serialised once per attempt and kept. Query
- * values are percent-encoded exactly once; in the address, parameters stand as the site wrote them
- * and everything else is encoded. */
+ * The body is serialised once per attempt and cached, so the bytes that are signed are the bytes
+ * that are sent. Query values are percent-encoded exactly once. In the URL, literals and configured
+ * parameters are inserted unchanged, and all other values are encoded. */
 #include "eval.h"
 #include "load.h"
 #include <shouwang/base/crypt.h>
@@ -31,7 +31,8 @@ static bool is_json_word(struct sw_str s)
 
 static struct node *load_node(struct loader *l, const struct sw_yaml *y);
 
-/* {list: mobiles, prefix: "+86"} or {value: event} */
+/* Loads a JSON node of the form {list: mobiles, prefix: "+86"} or {value: event}. Returns false if
+ * the map is an ordinary object. */
 static bool load_directive(struct loader *l, const struct sw_yaml *y, struct node *node)
 {
     static const char *const keys[] = {"list", "value", "prefix"};
@@ -94,7 +95,7 @@ static void load_json(struct loader *l, const struct sw_yaml *y, struct request 
         r->members.at[r->members.n++] = (struct pair){c->key, c->text};
 }
 
-/* High byte first, behind a mark that says so. */
+/* Appends UTF-8 text as big-endian UTF-16 with a byte order mark. */
 static void put_utf16(struct sw_buf *out, struct sw_str text)
 {
     size_t at = 0;
@@ -178,7 +179,7 @@ void sw_list_json(struct eval *e, struct sw_jw *w, struct sw_str list, struct sw
     sw_jw_end(w);
 }
 
-/* Absent ones are left out, key and all. */
+/* Writes a leaf of the JSON body. An absent value is omitted together with its key. */
 static void put_value(struct eval *e, struct sw_jw *w, const struct node *node)
 {
     struct sw_str value =
@@ -214,7 +215,7 @@ static void put_node(struct eval *e, struct sw_jw *w, const struct node *node)
     put_children(e, w, node);
 }
 
-/* name=value&…; absent values are left out. */
+/* Appends the pairs as percent-encoded name=value&…, omitting absent values. */
 static void put_coded(struct eval *e, const struct pairs *pairs, struct sw_buf *out)
 {
     bool is_first = out->n == 0;
@@ -325,7 +326,7 @@ static void eval_headers(struct eval *e, const struct pairs *pairs, struct sw_ht
     out->headers = headers;
 }
 
-/* ---- the whole ---- */
+/* ---- the whole request ---- */
 
 bool sw_eval_request(struct eval *e, struct sw_http_request *out)
 {

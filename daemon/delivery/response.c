@@ -1,15 +1,16 @@
-/* response.c - `response`: what an answer means.
+/* response.c - loads the `response` block of a profile and classifies responses with it.
  *
- * Success has to be shown: the status and, where answers are read, conditions on the body. An empty
- * body, one that cannot be read and a code nobody declared are never success. What is no success is
- * looked up in the classes, always in the same order, so that "310000 with the word timestamp" can
- * mean a wrong clock and 310000 alone a wrong key. */
+ * A response is a success only if its status matches and, unless the profile has `parse: none`, its
+ * body meets the profile's conditions. An empty or unreadable body and an undeclared code then
+ * never count as success. Failures are matched against the classes in a fixed order, so that
+ * "310000 with the word timestamp" can mean a wrong clock while 310000 alone means a wrong key. */
 #include "eval.h"
 #include "load.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
 
-enum { WAIT_USUAL = 60, WAIT_MAX = 3600 }; /* seconds; asking once an hour harms no gateway */
+/* Default and maximum delay in seconds. One request an hour harms no gateway. */
+enum { WAIT_USUAL = 60, WAIT_MAX = 3600 };
 enum { CODE_SHOWN = 64, ERROR_SHOWN = 160, REF_LETTERS = 16 };
 
 const char *const sw_parse_words[] = {"json", "text", "none", "query", "form", NULL};
@@ -18,7 +19,7 @@ enum { WORD_TIMEOUT = 1, WORD_REFUSED = 2, WORD_EMPTY = 4, WORD_UNREADABLE = 8, 
 const char *const sw_result_words[] = {"timeout",    "refused", "empty_body",
                                        "unreadable", "any",     NULL};
 
-/* Tried in this order. */
+/* The failure classes, in the order in which they are matched. */
 enum {
     STALE_TOKEN,
     RECIPIENT_LIMITED,
@@ -34,12 +35,12 @@ const char *const sw_class_words[CLASSES + 1] = {
     "stale_token", "recipient_limited", "rate_limited", "retry",    "clock",
     "renonce",     "disabled",          "unfit",        "permanent"};
 static const enum sw_answer answers[CLASSES] = {
-    [STALE_TOKEN] = SW_ANSWER_RETRY, /* if a new one is called so too */
+    [STALE_TOKEN] = SW_ANSWER_RETRY, /* applies if a fresh token was rejected too */
     [RECIPIENT_LIMITED] = SW_ANSWER_RECIPIENT_LIMITED,
     [RATE_LIMITED] = SW_ANSWER_RATE_LIMITED,
     [RETRY] = SW_ANSWER_RETRY,
-    [CLOCK] = SW_ANSWER_DISABLED, /* somebody has to set ours */
-    [RENONCE] = SW_ANSWER_RETRY,  /* every attempt has a new one */
+    [CLOCK] = SW_ANSWER_DISABLED, /* an administrator must correct the server's clock */
+    [RENONCE] = SW_ANSWER_RETRY,  /* each attempt uses a new nonce */
     [DISABLED] = SW_ANSWER_DISABLED,
     [UNFIT] = SW_ANSWER_UNFIT,
     [PERMANENT] = SW_ANSWER_PERMANENT,
@@ -128,14 +129,14 @@ void sw_load_response(struct loader *l, const struct sw_yaml *y)
     sw_load_scalars(l, sw_yaml_get(each, "ok"), &r->each.ok);
 }
 
-/* ---- reading an answer ---- */
+/* ---- parsing a response ---- */
 
 struct answer {
     const struct sw_gateway *gw;
     const struct sw_http_result *result;
-    struct sw_json *tree;   /* NULL: not JSON, or not to be read */
-    const char *text;       /* the body with a NUL behind it */
-    struct sw_str code, id; /* empty: none */
+    struct sw_json *tree;   /* NULL if the body is not JSON or the profile does not parse it */
+    const char *text;       /* the body, NUL-terminated */
+    struct sw_str code, id; /* the gateway's result code and message id; empty if missing */
 };
 
 static struct sw_str pick(const struct pick *p, const struct answer *a)
@@ -170,7 +171,7 @@ static struct answer read_answer(const struct sw_gateway *gw, const struct sw_ht
     return a;
 }
 
-/* "200" or "2xx" */
+/* Checks whether the list contains the status, either exactly ("200") or as a class ("2xx"). */
 static bool has_status(const struct scalars *list, int status)
 {
     char digits[] = {(char)('0' + status / 100), (char)('0' + status / 10 % 10),
@@ -194,7 +195,8 @@ static size_t count_holding(const struct conditions *list, const struct answer *
     return n;
 }
 
-/* The words that stand for this kind of result; 0: it is an answer with something in it. */
+/* Returns the WORD_* flags that describe a missing, empty or unreadable response, or 0 for a
+ * response with a usable body. */
 static unsigned int words_of(const struct answer *a)
 {
     if (a->result->end != SW_HTTP_ANSWERED)
@@ -225,7 +227,8 @@ static bool is_entry(const struct class_entry *entry, const struct answer *a)
            holds(&entry->condition, a);
 }
 
-/* `wait`: what the profile says, 0: nothing. */
+/* Returns how long to wait after a failure, in microseconds. `wait` is the profile's `wait_s` for
+ * this failure, or 0. Retry-After overrides it, except for a per-recipient limit. */
 static sw_time wait_for(const struct answer *a, enum sw_answer answer, sw_time wait)
 {
     sw_time cooldown = a->gw->limits.cooldown;
@@ -295,7 +298,8 @@ bool sw_is_stale_token(const struct sw_outcome *o)
     return o->class == sw_class_words[STALE_TOKEN];
 }
 
-/* Letters: what looks like a phone or an identity number is veiled on its way into the log. */
+/* The key consists of letters, because digits that look like a phone or identity number would be
+ * pseudonymised when the input is logged. */
 struct sw_str sw_message_ref(const struct sw_gateway *gw, struct sw_str gateway_id,
                              struct sw_str phone, struct sw_arena *arena)
 {
@@ -324,7 +328,8 @@ static struct sw_outcome accepted(const struct answer *a, struct sw_str phone,
     return o;
 }
 
-/* Where numbers have results of their own, that of `phone` takes the place of the whole's. */
+/* If the response has a result for `phone`, replaces the overall code and id with that result's and
+ * returns true. */
 static bool narrow_to(struct answer *a, struct sw_str phone)
 {
     const struct response *r = &a->gw->profile->response;
@@ -350,12 +355,13 @@ static struct sw_outcome judge_one(struct answer a, struct sw_str phone, bool is
     if (narrow_to(&a, phone))
         return sw_scalars_have_text(&r->each.ok, a.code) ? accepted(&a, phone, arena)
                                                          : failure(&a, arena);
-    if (is_success(r, &a)) /* but it may be silent about this one */
+    if (is_success(r, &a)) /* a recipient missing from per-recipient results is retried */
         return r->each.items.is_given ? outcome(&a, SW_ANSWER_RETRY, "retry", arena)
                                       : accepted(&a, phone, arena);
     o = failure(&a, arena);
     if (!is_alone && (o.answer == SW_ANSWER_PERMANENT || o.answer == SW_ANSWER_RECIPIENT_LIMITED))
-        return outcome(&a, SW_ANSWER_RETRY, "batch", arena); /* it did not say whose fault it is */
+        /* the recipient at fault is unknown */
+        return outcome(&a, SW_ANSWER_RETRY, "batch", arena);
     return o;
 }
 

@@ -1,13 +1,13 @@
-/* sender.c - messages into one request, its answer into an outcome for each. */
+/* sender.c - sends messages in one request and turns the response into one outcome per message. */
 #include "talk.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* In its talk's arena. */
+/* The state of one sw_courier_send() call, allocated in the arena of its exchange. */
 struct errand {
     sw_courier_done done;
     void *ctx;
-    struct sw_outcome *each; /* with a class already: it was left out of the request */
+    struct sw_outcome *each; /* an entry whose class is set early was left out of the request */
     size_t n;
 };
 
@@ -43,7 +43,7 @@ void sw_courier_send(struct sw_courier *c, const struct sw_gateway *gw,
 
     SW_ASSERT(n >= 1 && n <= sw_gateway_batch(gw));
     *errand = (struct errand){done, ctx, SW_ARENA_ARRAY(&t->arena, struct sw_outcome, n), n};
-    for (size_t i = 0; i < n; i++) { /* one bad number does not keep the others back */
+    for (size_t i = 0; i < n; i++) { /* one bad number must not block the others */
         const char *fault = sw_receiver_fault(gw, m[i]);
 
         if (fault == NULL)

@@ -1,4 +1,4 @@
-/* settings.c - what the configuration gives a profile: parameters, secrets, and who is who. */
+/* settings.c - loads a gateway's parameters, secrets and user id table from the configuration. */
 #include "eval.h"
 #include "load.h"
 #include <shouwang/base/cell.h>
@@ -27,7 +27,7 @@ static void read_param(struct loader *l, const struct sw_yaml *map, const struct
     gw->params[s->index] = sw_arena_str(l->keep, value);
 }
 
-/* The service manager shows a unit's credentials only while the unit runs. */
+/* Checks whether a missing file is a systemd credential, which exists only while the unit runs. */
 static bool is_credential_to_come(const char *path, enum sw_code rc)
 {
     return rc == SW_ENOTFOUND && sw_str_starts(sw_str(path), SW_STR("/run/credentials/"));
@@ -44,7 +44,7 @@ static struct sw_str read_secret_file(struct loader *l, const struct sw_yaml *y)
 
     if (!sw_yaml_text(y, &path, l->diag))
         return value;
-    sw_file_beside(y->at.file.p, path, &full); /* places have NUL-terminated names (yaml.c) */
+    sw_file_beside(y->at.file.p, path, &full); /* yaml.c terminates file names with NUL */
     rc = sw_file_secret(full.p, &text, &err);
     if (rc == SW_OK) {
         value = sw_arena_str(l->keep, sw_buf_view(&text));
@@ -82,7 +82,7 @@ static void read_secret(struct loader *l, const struct sw_yaml *map, const struc
         LOAD_ERROR(l, map->at, _("secrets: %s is missing; give %s or %s"), s->name.p, s->name.p,
                    file_key.p);
     if (value.p != NULL)
-        value = sw_cell_trim(value); /* an editor's mark in front, a blank behind */
+        value = sw_cell_trim(value); /* remove a byte order mark and surrounding blanks */
     if (value.p != NULL && value.n == 0)
         LOAD_ERROR(l, y == NULL ? file->at : y->at, _("secrets: %s is empty"), s->name.p);
     gw->secrets[s->index] = value;
@@ -99,7 +99,8 @@ void sw_make_path_token(struct sw_gateway *gw, struct sw_str bytes)
 
 enum { TOKEN_MIN = 16 };
 
-/* One that was not given is random until sw_gateways_seal(): nobody can know it. */
+/* Checks the configured path secret. If there is none, sets a random one, which sw_gateways_seal()
+ * later replaces. */
 static void begin_token(struct loader *l, const struct sw_yaml *map, struct sw_gateway *gw)
 {
     const struct symbol *s = gw->profile->path_token;
@@ -121,7 +122,7 @@ static void begin_token(struct loader *l, const struct sw_yaml *map, struct sw_g
     gw->secrets[s->index] = sw_str(gw->made_token);
 }
 
-/* ---- users ---- */
+/* ---- user ids ---- */
 
 static void add_user(struct loader *l, struct sw_place at, const struct sw_csv_row *row,
                      struct sw_gateway *gw)
@@ -132,9 +133,10 @@ static void add_user(struct loader *l, struct sw_place at, const struct sw_csv_r
 
     at.line = row->line;
     if (row->line == 1 && phone.n > 0 && phone.p[0] != '1')
-        return; /* titles */
+        return; /* skip the header line */
     if (!sw_is_mobile(phone) || !sw_is_made_of(user, "-_.@") ||
-        sw_str_starts(user, SW_STR("@"))) { /* not @all, a|b */
+        /* reject ids such as @all or a|b, which address many */
+        sw_str_starts(user, SW_STR("@"))) {
         LOAD_ERROR(l, at, _("expected a mobile number of 11 digits, a comma, and one user id"));
     } else if (sw_intern_find(&gw->phones, phone) != SW_NONE ||
                sw_intern_find(&gw->users, user) != SW_NONE) {
@@ -166,9 +168,9 @@ static void read_users(struct loader *l, const struct sw_yaml *y, struct sw_gate
     sw_buf_free(&text);
 }
 
-/* ---- all of them ---- */
+/* ---- all settings ---- */
 
-/* Keys of `map` that belong to no symbol of `from`. */
+/* Reports the keys of `map` that are not the name of a symbol with origin `from`. */
 static void check_names(struct loader *l, const struct sw_yaml *map, const struct profile *p,
                         enum origin from)
 {

@@ -1,8 +1,8 @@
-/* sign.c - the steps of `sign`: a table of primitives, each with what it reads from the profile and
- * what it does with it.
+/* sign.c - the primitives that the steps of a profile's `sign` block are built from.
  *
- * A further primitive is one more row. All `now` steps of an attempt read one clock sample and all
- * `random_hex` steps the same bytes, so a date and a time stamp can never disagree. */
+ * Each primitive is one row of a table, with a function to load it and one to run it. All `now`
+ * steps of an attempt use the same clock reading and all `random_hex` steps the same bytes, so a
+ * date and a timestamp can never disagree. */
 #include "eval.h"
 #include "load.h"
 #include <shouwang/base/crypt.h>
@@ -15,12 +15,13 @@ const char *const sw_encodings[] = {"raw", "hex_lower", "hex_upper", "base64", N
 
 struct primitive {
     const char *word;
-    /* `y`: what stands behind the word. NULL: step.word is all. */
+    /* Loads the argument `y` that follows the primitive's name. NULL if step.word is all that the
+     * primitive needs. */
     void (*load)(struct loader *l, struct step *s, const struct sw_yaml *y);
     struct sw_str (*run)(struct eval *e, const struct step *s);
-    const char *keys[4]; /* besides the word and `when` */
-    size_t needed;       /* so many of them, the first */
-    bool gives_bytes;    /* unless `out` says otherwise */
+    const char *keys[4]; /* keys allowed in addition to the primitive's name and `when` */
+    size_t needed;       /* number of leading `keys` that are required */
+    bool gives_bytes;    /* the result is binary unless `out` selects an encoding */
 };
 
 static struct sw_str encode(struct eval *e, enum encoding how, const void *bytes, size_t n)
@@ -93,7 +94,7 @@ static void load_now(struct loader *l, struct step *s, const struct sw_yaml *y)
         LOAD_ERROR(l, y->at, _("now: expected unix_s, unix_ms or a form such as \"%%Y-%%m-%%d\""));
 }
 
-/* strftime() with the six letters that load_now() lets through. */
+/* Formats one of the six strftime() conversions that load_now() allows. */
 static void put_time(struct sw_buf *out, char letter, const struct tm *tm)
 {
     switch (letter) {
@@ -161,7 +162,7 @@ static void put_item(struct sw_buf *out, const struct step *s, struct sw_str ite
     sw_buf_str(out, item);
 }
 
-/* Items that are absent are left out; nothing but absent items is absent itself. */
+/* Joins the items, omitting absent ones. Returns ABSENT if no item remains. */
 static struct sw_str run_join(struct eval *e, const struct step *s)
 {
     struct sw_str list = s->input == NULL ? ABSENT : sw_eval_symbol(e, s->input);
@@ -202,7 +203,8 @@ static struct sw_str run_json(struct eval *e, const struct step *s)
 
 #define NO_SUCH_DIGEST _("no such digest; there are md5, sha1, sha256 and sm3")
 
-/* The name may be a parameter; then the trial request checks it. */
+/* Loads a `digest` or `hmac` step. If the algorithm's name is a parameter, it is checked later by
+ * the trial request. */
 static void load_digest(struct loader *l, struct step *s, const struct sw_yaml *y)
 {
     unsigned char out[SW_DIGEST_MAX];
@@ -226,7 +228,7 @@ static struct sw_str run_digest(struct eval *e, const struct step *s)
 
     if (data.p == NULL || (least > 0 && key.p == NULL))
         return ABSENT;
-    if (key.n < least) /* anybody could sign so */
+    if (key.n < least) /* a short key would make the signature easy to forge */
         return sw_eval_fail(e, _("the secret has %zu bytes; at least %zu are needed"), key.n,
                             least);
     n = least > 0 ? sw_hmac(name, key, data, out) : sw_digest(name, data, out);
@@ -273,7 +275,7 @@ static struct sw_str run_decode(struct eval *e, const struct step *s)
     return text;
 }
 
-/* ---- the table ---- */
+/* ---- the table of primitives ---- */
 
 static const struct primitive primitives[] = {
     {"text", load_data, .run = run_text},
@@ -302,7 +304,7 @@ static void declare_step(struct loader *l, const struct sw_yaml *map)
 
     if (symbol == NULL)
         return;
-    while (sw_yaml_get(map, how->word) == NULL) /* the grammar saw to it that there is one */
+    while (sw_yaml_get(map, how->word) == NULL) /* the grammar guarantees a match */
         how++;
     l->p->steps[symbol->index] = (struct step){
         .written = map,
@@ -340,7 +342,7 @@ static void load_step(struct loader *l, struct step *s)
         how->load(l, s, sw_yaml_get(s->written, how->word));
 }
 
-/* Names first: a step may use one that stands behind it. */
+/* All names are declared before any step is loaded, so that a step may refer to a later one. */
 void sw_load_sign(struct loader *l, const struct sw_yaml *list)
 {
     for (const struct sw_yaml *y = list == NULL ? NULL : list->first; y != NULL; y = y->next) {

@@ -1,12 +1,9 @@
-/* talk.c - one request to a gateway, and the access token before it.
+/* exchange.c - sends one request to a gateway, fetching an access token first if necessary.
  *
- *   begin ──► token there? ──no──► waits; the first to wait fetches it ──failed──► end
- *     ▲            │yes                        │
- *     │            ▼                           │
- *     └─once── "stale" ◄── request ◄───────────┘
- *                             └──► end
- *
- * Gateways limit how often a token is fetched, so all who need it wait for one request. */
+ * 1. If a token is needed and none is valid, the exchange waits. The first one to wait fetches the
+ * token for all, because gateways limit how often tokens may be fetched.
+ * 2. If the fetch fails, all waiting exchanges end with that failure. Otherwise each is sent.
+ * 3. If the gateway rejects the token as stale, the exchange starts again, but only once. */
 #include "talk.h"
 #include <shouwang/base/clock.h>
 #include <shouwang/base/crypt.h>
@@ -15,17 +12,18 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* Bytes of the answer to a batch or a poll. Parsed JSON can take 40 times its size. */
+/* Maximum bytes of the response to a batch or a poll. Parsed JSON can take 40 times its size. */
 enum { ANSWER_MAX = 1 << 20 };
-enum { TTL_MAX = 86400, TTL_MARGIN = 300 }; /* seconds */
+/* Longest token lifetime, and how early a token is renewed, in seconds. */
+enum { TTL_MAX = 86400, TTL_MARGIN = 300 };
 
 struct token {
     LIST_ENTRY(token) all;
     const struct sw_gateway *gw;
     struct sw_gateways *held;
     struct sw_buf value;
-    sw_time until;                      /* steady */
-    STAILQ_HEAD(waiters, talk) waiting; /* not empty: it is being fetched */
+    sw_time until;                      /* monotonic time until which the token is used */
+    STAILQ_HEAD(waiters, talk) waiting; /* not empty while the token is being fetched */
 };
 
 sw_time sw_steady_now(void)
@@ -76,7 +74,8 @@ static void end(struct talk *t, const struct sw_http_result *result,
     free_talk(t);
 }
 
-/* The gateway calls the token stale. It is given up, unless another has taken its place already. */
+/* Checks whether the response rejects the token as stale. If so, invalidates the cached token
+ * unless it has been replaced meanwhile. */
 static bool has_lost_token(struct talk *t, const struct sw_http_result *result)
 {
     struct sw_outcome o = sw_judge_failure(t->gw, result, &t->arena);
@@ -114,7 +113,8 @@ static void on_soon(struct ev_loop *loop, ev_timer *timer, int events)
         end(t, NULL, &t->failure);
 }
 
-/* On the loop, for all its two syncs: a modem takes ten a minute. */
+/* Writes the body to a file for a modem's daemon. The two syncs block the event loop, which is
+ * acceptable because a modem sends only about ten messages a minute. */
 static void write_file(struct talk *t, const struct sw_http_request *r)
 {
     struct sw_err err;
@@ -149,7 +149,7 @@ static void say(struct talk *t, struct sw_str token)
 
 /* ---- the token ---- */
 
-/* Absent: the answer has none. */
+/* Reads the access token from a response and caches it. Returns ABSENT if the response has none. */
 static struct sw_str read_token(struct talk *t, const struct sw_http_result *result,
                                 struct token *token)
 {
@@ -173,7 +173,8 @@ static struct sw_str read_token(struct talk *t, const struct sw_http_result *res
     return value;
 }
 
-/* Whatever the answer was, it is not the fault of a message, and none has left. */
+/* Converts the failure of a token request into the outcome for the waiting messages. None of them
+ * was sent and none is at fault, so the outcome is never permanent. */
 static struct sw_outcome without_token(struct sw_outcome o, struct sw_arena *arena)
 {
     if (o.answer != SW_ANSWER_RETRY && o.answer != SW_ANSWER_RATE_LIMITED) {
@@ -182,7 +183,7 @@ static struct sw_outcome without_token(struct sw_outcome o, struct sw_arena *are
     }
     o.end = SW_HTTP_NOT_SENT;
     o.detail = sw_arena_printf(arena, _("no access token: %.*s"), SW_STR_ARG(o.detail));
-    o.said = ABSENT; /* it may hold one, where the profile does not look */
+    o.said = ABSENT; /* the body may hold a token at a path that the profile does not read */
     return o;
 }
 
@@ -197,7 +198,8 @@ static void on_token(struct talk *t, const struct sw_http_result *result,
     if (value.p == NULL)
         why = without_token(result == NULL ? *failure : sw_judge_failure(t->gw, result, &t->arena),
                             &t->arena);
-    STAILQ_CONCAT(&waiting, &token->waiting); /* whoever is told may send again */
+    /* detach the list, because a callback may send again */
+    STAILQ_CONCAT(&waiting, &token->waiting);
     while (!STAILQ_EMPTY(&waiting)) {
         struct talk *next = STAILQ_FIRST(&waiting);
 
@@ -227,7 +229,7 @@ void sw_talk_begin(struct talk *t)
     STAILQ_INSERT_TAIL(&token->waiting, t, waiting);
 }
 
-/* ---- making and freeing ---- */
+/* ---- creating and freeing ---- */
 
 struct talk *sw_talk_new(struct sw_courier *c, const struct sw_gateway *gw,
                          const struct request *request)

@@ -1,5 +1,5 @@
-/* talk.h - what sender.c and poll.c share: one request to a gateway, with the token that it needs.
- * Private to delivery. */
+/* exchange.h - one HTTP exchange with a gateway, including the access token that it needs. Used by
+ * sender.c and poll.c. Private to delivery/. */
 #ifndef DELIVERY_TALK_H
 #define DELIVERY_TALK_H
 
@@ -20,40 +20,54 @@ struct sw_courier {
     bool is_draining;
 };
 
-/* Owner: itself, from sw_talk_new() until `end` has returned or the courier is freed. */
+/* One request and its response. The exchange frees itself after `end` has returned, or when the
+ * sender is freed. */
 struct talk {
     const struct sw_gateway *gw;
     const struct request *request;
     struct sw_attempt attempt;
-    struct sw_arena arena; /* for whatever is to live as long */
-    /* Later, once. Either the request had a `result`, or it never left because of `failure`. */
+    struct sw_arena arena; /* memory that is freed with the exchange */
+    /* Called once, asynchronously. `result` is the HTTP result, or NULL if the request was never
+     * sent; `failure` then gives the reason. */
     void (*end)(struct talk *t, const struct sw_http_result *result,
                 const struct sw_outcome *failure);
     void *ctx;
 
-    struct sw_courier *courier; /* NULL: it is gone, and libcurl still has the request */
+    /* NULL if the sender was freed while libcurl still had the request */
+    struct sw_courier *courier;
     struct sw_gateways *held;
     LIST_ENTRY(talk) all;
-    STAILQ_ENTRY(talk) waiting; /* for a token */
+    /* link in the queue of exchanges that wait for an access token */
+    STAILQ_ENTRY(talk) waiting;
     bool is_with_curl, had_stale_token;
-    ev_timer soon;             /* tells what was known at once: */
-    struct sw_outcome failure; /* accepted: a file was written */
+    ev_timer soon; /* calls `end` in the next loop iteration if no HTTP request is made */
+    /* the outcome that `soon` reports; SW_ANSWER_ACCEPTED if a file was written */
+    struct sw_outcome failure;
 };
 
-/* talk.c. Between the two the caller fills in the first members. */
+/* Creates an exchange. The caller fills in `attempt`, `end` and `ctx`, and then calls
+ * sw_exchange_begin(). */
 struct talk *sw_talk_new(struct sw_courier *c, const struct sw_gateway *gw,
                          const struct request *request);
+/* Sends the request, after fetching an access token if it needs one and none is valid. */
 void sw_talk_begin(struct talk *t);
+/* Returns the outcome of a message that the gateway cannot carry. `why` is borrowed. */
 struct sw_outcome sw_unfit(struct sw_str why);
+/* Returns the monotonic clock in microseconds. */
 sw_time sw_steady_now(void);
-void sw_tokens_forget(struct sw_courier *c); /* all but those that are being fetched */
+/* Discards the cached access tokens, except those that are being fetched. */
+void sw_tokens_forget(struct sw_courier *c);
+/* Frees all exchanges and tokens without calling `end`. An exchange that libcurl still has is freed
+ * when its request ends. */
 void sw_talks_free(struct sw_courier *c);
 
-/* poll.c */
-void sw_polls_begin(struct sw_courier *c); /* for c->gateways */
-/* `m` was accepted under `gateway_id`: it is asked about if its gateway wants to be asked. */
+/* Starts polling each gateway in c->gateways whose profile polls at an interval. */
+void sw_polls_begin(struct sw_courier *c);
+/* Schedules polls for the delivery status of `m`, which was accepted under `gateway_id`. Does
+ * nothing unless the profile polls each message individually. */
 void sw_polls_follow(struct sw_courier *c, const struct sw_gateway *gw,
                      const struct sw_message_row *m, struct sw_str gateway_id);
+/* Stops and frees all pollers. */
 void sw_polls_free(struct sw_courier *c);
 
 #endif

@@ -1,15 +1,18 @@
-/* template.c - a finished text as one of the templates that the provider approved.
+/* sms_template.c - fits a finished text into one of the templates that the SMS provider has
+ * approved.
  *
- * The configuration has each template as the provider's console shows it, and the text is matched
- * against them: the engine need not know which gateway will carry it, and a message can move to
- * another. Of those that can carry it, the best is taken:
+ * The configuration lists each template as the provider's console shows it, and the text is matched
+ * against them. So the engine need not know which gateway will carry a message, and a message can
+ * move to another gateway. The order of preference is:
  *
- *   1. the text is the template with its variables filled in; the more fixed words the better
- *   2. the template takes `any` text, spread over its variables; best at pauses, and over few
- *   3. as 1, but a variable has to be shortened
+ *   1. The text is the template with its variables filled in. More fixed words are better.
+ *   2. The template takes `any` text, spread over its variables. Splits at punctuation and
+ *      fewer variables are better.
+ *   3. As 1, but a variable has to be shortened.
  *
- * No number is ever cut or dropped: people answer with them. Providers reject a web address in a
- * variable, so a link is left out unless a template has the address among its fixed words. */
+ * Numbers are never split or dropped, because people reply with them. Providers reject a web
+ * address in a variable, so a link is removed unless a template has the address among its fixed
+ * words. */
 #include "eval.h"
 #include "load.h"
 #include <shouwang/base/i18n.h>
@@ -17,17 +20,17 @@
 
 enum { VARIABLES_MAX = 20, TEXT_MAX = 500, WORD_MIN = 3, ELLIPSIS = 0x2026 };
 
-struct chars { /* code points */
+struct chars { /* a string as an array of Unicode code points */
     int32_t *at;
     size_t n;
 };
 
-/* fixed[0] name[0] fixed[1] … name[n - 1] fixed[n] */
+/* An approved template, stored as the sequence fixed[0] name[0] fixed[1] … name[n - 1] fixed[n]. */
 struct approved {
     struct approved *next;
     struct sw_str id;
     bool takes_any;
-    size_t n, n_fixed; /* variables; characters beside them */
+    size_t n, n_fixed; /* number of variables, and number of fixed characters */
     struct sw_str name[VARIABLES_MAX];
     struct chars fixed[VARIABLES_MAX + 1];
 };
@@ -62,7 +65,8 @@ static bool is_named_before(const struct approved *t)
     return false;
 }
 
-/* Variables are ${name} or {1}. Returns what is wrong, NULL: nothing. */
+/* Parses a template whose variables are written ${name} or {1}. Returns an error message, or NULL
+ * on success. */
 static const char *read_template(struct loader *l, struct sw_str rest, bool by_name,
                                  struct approved *t)
 {
@@ -121,19 +125,20 @@ void sw_load_templates(struct loader *l, const struct sw_yaml *entry, struct sw_
 struct fit {
     const struct approved *t;
     struct chars text;
-    size_t max; /* characters of a variable */
+    size_t max; /* maximum number of characters in a variable */
     struct chars value[VARIABLES_MAX];
     bool is_shortened;
-    size_t broken; /* phrases, by spreading */
+    size_t broken; /* number of splits between variables that fall inside a clause */
 };
 
-/* Consoles write ， for , and （ for (. */
+/* Maps a full-width character to ASCII, because providers' consoles write ， for , and （ for (. */
 static int32_t narrow(int32_t c)
 {
     return c > 0xff00 && c < 0xff5f ? c - 0xfee0 : c;
 }
 
-/* Of a number, an address or a mark: it stays as it is. */
+/* Checks for ASCII or its full-width form. Such characters make up numbers, addresses and
+ * punctuation, and are never removed. */
 static bool is_ascii(int32_t c)
 {
     return narrow(c) < 0x80;
@@ -153,7 +158,8 @@ static bool stands_at(struct chars text, size_t at, struct chars part)
     return true;
 }
 
-/* Is the text from `at` on the template from fixed[k] on? `tried` keeps it from trying twice. */
+/* Checks whether the text from position `at` matches the template from fixed[k] on, and records the
+ * values of the variables. `tried` has a bit for each (position, k) that was tried already. */
 static bool matches_from(struct fit *f, size_t k, size_t at, size_t max, uint32_t *tried)
 {
     if ((tried[at] >> k & 1) != 0 || !stands_at(f->text, at, f->t->fixed[k]))
@@ -182,7 +188,9 @@ static bool is_clean_cut(struct chars text, size_t n)
     return n == text.n || is_pause(text.at[n - 1]) || text.at[n - 1] == ' ';
 }
 
-/* Length of the first of `left` pieces: up to a pause if it can be, near an even share; 0: none. */
+/* Returns the length of the first piece when `rest` is split into `left` pieces of at most `max`
+ * characters, or 0 if that is impossible. Prefers to split at punctuation and near an even
+ * share. */
 static size_t first_piece(struct chars rest, size_t left, size_t max)
 {
     size_t share = rest.n / left;
@@ -220,7 +228,8 @@ static bool spreads(struct fit *f)
     return rest.n == 0;
 }
 
-/* The longest runs of words lose their ends, until it is short enough. */
+/* Shortens a value to `max` characters by ending its longest runs of Chinese text with an ellipsis.
+ * Returns false if it is still too long. */
 static bool shorten(struct chars *value, size_t max, struct sw_arena *arena)
 {
     const struct chars whole = *value;
@@ -241,7 +250,8 @@ static bool shorten(struct chars *value, size_t max, struct sw_arena *arena)
     return value->n <= max;
 }
 
-/* How well the template carries the text, by the order above; 0: not at all. */
+/* Scores how well a template carries the text, by the order in the file comment. Higher is better,
+ * and 0 means that the text does not fit. */
 static size_t try_template(struct fit *f, struct sw_arena *arena)
 {
     const size_t rank = TEXT_MAX + 1;
@@ -312,7 +322,7 @@ static bool drop_links(struct chars *text)
     return text->n < before;
 }
 
-/* ---- choosing ---- */
+/* ---- choosing a template ---- */
 
 static struct sw_str fill(struct eval *e, const struct fit *f)
 {
@@ -365,7 +375,7 @@ struct sw_str sw_eval_template(struct eval *e, struct sw_str text)
     struct chars c = chars_of(e->arena, text);
     struct fit best;
 
-    for (size_t i = 0; i < c.n; i++) /* providers take these for a second signature */
+    for (size_t i = 0; i < c.n; i++) /* providers would read 【】 as a second signature */
         c.at[i] = c.at[i] == L'【' ? '(' : c.at[i] == L'】' ? ')' : c.at[i];
     best = best_fit(e, c);
     e->shown.is_link_dropped = best.t == NULL && drop_links(&c);

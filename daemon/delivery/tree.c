@@ -1,8 +1,8 @@
-/* tree.c - YAML trees whose shape has been checked: values out of them, copies, and variants.
+/* tree.c - reads values from validated YAML trees, copies trees, and applies profile variants.
  *
- * A variant is a merge patch (RFC 7396): maps are merged key by key, `null` takes a key away, all
- * else replaces. Steps of `sign` stand in a list and have names: they are replaced by name. Nodes
- * keep their places, so a finding points into the variant that caused it. */
+ * A variant is a merge patch (RFC 7396): maps are merged key by key, `null` removes a key, and any
+ * other value replaces the old one. The steps of `sign` form a list, but are replaced by name.
+ * Nodes retain their source positions, so a diagnostic points into the variant that caused it. */
 #include "load.h"
 #include <shouwang/base/number.h>
 
@@ -47,7 +47,8 @@ const struct sw_yaml *sw_tree_entries(const struct sw_yaml *y, size_t *n)
 
 /* ---- copies ---- */
 
-/* The node without its neighbours; with its entries or without. */
+/* Returns a shallow copy of a node without its siblings. The copy shares the node's children if
+ * `is_whole` is set, and otherwise has none. */
 static struct sw_yaml *alone(struct sw_arena *arena, const struct sw_yaml *y, bool is_whole)
 {
     struct sw_yaml *copy = SW_ARENA_NEW(arena, struct sw_yaml);
@@ -76,7 +77,8 @@ struct sw_yaml *sw_tree_secret(struct sw_arena *arena, const struct sw_yaml *y)
 
 /* ---- variants ---- */
 
-/* What has the name: an entry of a map itself, of a step's `- name: …` the inside. */
+/* Returns the node whose key names an entry: the entry itself in a map, or the inner node of a step
+ * written as `- name: …`. */
 static const struct sw_yaml *named(const struct sw_yaml *parent, const struct sw_yaml *entry)
 {
     return parent->kind == SW_YLIST && entry->first != NULL ? entry->first : entry;

@@ -1,5 +1,5 @@
-/* values.c - values out of answers and callbacks: paths, comparisons, numbers of phones, and what
- * of them may be shown. */
+/* values.c - helpers for responses and callbacks: JSON paths, conditions, phone numbers, and
+ * masking of text that is shown or logged. */
 #include "eval.h"
 #include "load.h"
 #include <shouwang/base/i18n.h>
@@ -16,7 +16,8 @@ static bool is_name_end(char c)
     return c == '.' || c == '[' || c == ']';
 }
 
-/* One part, ".name" or "[3]", from *rest; false: neither. */
+/* Parses one path segment, ".name" or "[3]", from the front of *rest. Returns false if it is
+ * malformed. */
 static bool take_part(struct loader *l, struct sw_str *rest, struct path *out)
 {
     struct sw_str name;
@@ -114,7 +115,7 @@ struct sw_str sw_query_text(struct sw_str query, const char *name, struct sw_are
     return is_there ? value : ABSENT;
 }
 
-/* ---- written values ---- */
+/* ---- scalars in a profile ---- */
 
 static enum sw_json_kind kind_of(const struct sw_yaml *y)
 {
@@ -157,7 +158,8 @@ bool sw_scalars_have_text(const struct scalars *list, struct sw_str text)
 
 /* ---- conditions ---- */
 
-/* Braces are refused: "(a{1,999}){1,999}" compiles into more memory than a machine has. */
+/* Counted repetition is rejected, because "(a{1,999}){1,999}" compiles to more memory than a
+ * machine has. */
 regex_t *sw_load_pattern(struct loader *l, const struct sw_yaml *y, int flags)
 {
     struct pattern *p;
@@ -226,7 +228,7 @@ bool sw_condition_holds(const struct condition *c, const struct sw_json *v, cons
            (c->match == NULL || regexec(c->match, body, 0, NULL, 0) == 0);
 }
 
-/* ---- phones, and what may be shown ---- */
+/* ---- phone numbers and masking ---- */
 
 bool sw_has_control(struct sw_str s)
 {
@@ -276,8 +278,8 @@ struct sw_str sw_phone_plain(struct sw_str number)
     return sw_is_mobile(s) ? s : sw_str_trim(number);
 }
 
-/* Length of the secret that `s` begins with, 0: none. Very short ones would hide half of every
- * text and are not searched for. */
+/* Returns the length of the secret that `s` starts with, or 0. Secrets shorter than three bytes are
+ * ignored, because they would mask much of any text. */
 static size_t secret_at(const struct sw_gateway *gw, struct sw_str s)
 {
     for (uint32_t i = 0; i < gw->profile->count[FROM_SECRET]; i++) {
@@ -287,7 +289,8 @@ static size_t secret_at(const struct sw_gateway *gw, struct sw_str s)
     return 0;
 }
 
-/* Appends one character, or what stands for it; returns the bytes used up. */
+/* Appends the next character of `rest`, or a placeholder for a secret or a long number. Returns the
+ * number of bytes consumed. */
 static size_t put_safe(const struct sw_gateway *gw, struct sw_str rest, struct sw_buf *out)
 {
     size_t secret = secret_at(gw, rest);

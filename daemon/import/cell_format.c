@@ -1,18 +1,19 @@
-/* cell_format.c - how a workbook shows numbers (ECMA-376, 18.8.30 and 18.8.31): whether one is a
- * date or a share, and in which unit it stands there, for that is what whoever typed it read. */
+/* cell_format.c - interprets a workbook's number formats (ECMA-376, 18.8.30 and 18.8.31). The
+ * format determines whether a number is a date, a percentage or an amount in some unit. The
+ * displayed form is imported, because the author of the table saw and meant that form. */
 #include "cell_format.h"
 #include <math.h>
 #include <shouwang/base/date.h>
 #include <shouwang/base/number.h>
 
-/* Numbers that every program knows; 27 to 36 and 50 to 58 are dates in Chinese. */
+/* Checks for the id of a built-in date or time format. 27 to 36 and 50 to 58 are Chinese dates. */
 static bool is_known_date(int64_t id)
 {
     return (id >= 14 && id <= 22) || (id >= 27 && id <= 36) || (id >= 45 && id <= 47) ||
            (id >= 50 && id <= 58);
 }
 
-/* A text in a format that is a unit of money. */
+/* Returns the unit of money that a literal in a format code names, or NULL. */
 static const char *unit_in(struct sw_str text)
 {
     static const char *const units[] = {"万元", "千元", "百元", "亿元", "元", "万", "亿"};
@@ -24,8 +25,9 @@ static const char *unit_in(struct sw_str text)
     return NULL;
 }
 
-/* A text that is shown as it stands begins at *at, which is moved behind it: "…", \x, !x; what is
- * in [ ] is not shown. False: a sign of the format stands there. */
+/* Consumes a literal at *at in a format code and stores its displayed text in *shown. "…", \x and
+ * !x are displayed; […], _x and *x are skipped. Returns false, without advancing, if *at is a
+ * format symbol. */
 static bool take_shown(struct sw_str code, size_t *at, struct sw_str *shown)
 {
     char c = code.p[*at];
@@ -47,8 +49,9 @@ static bool take_shown(struct sw_str code, size_t *at, struct sw_str *shown)
     return true;
 }
 
-/* What the part for positive numbers says. Commas behind the last digit leave out thousands, and a
- * point that is only shown stands for one: 0!.0, shows 12500 as 1.2, which is 万. */
+/* Parses the first section of a format code, which applies to positive numbers. Each comma after
+ * the last digit divides by 1000, and each digit after a literal point divides by 10. For example,
+ * 0!.0, displays 12500 in units of 万. */
 static struct cell_format read_code(struct sw_str code)
 {
     struct cell_format f = {.kind = CELL_NUMBER};
@@ -74,7 +77,8 @@ static struct cell_format read_code(struct sw_str code)
             f.kind = CELL_SHARE;
         } else if (strchr("yYdDhHmMsS", c) != NULL) {
             f.kind = CELL_DATE;
-        } else if ((unsigned char)c >= 0x80 && f.unit == NULL) { /* 万元 without quotes */
+            /* a unit such as 万元 without quotes */
+        } else if ((unsigned char)c >= 0x80 && f.unit == NULL) {
             size_t end = at;
 
             while (end < code.n && (code.p[end] & 0x80) != 0)
@@ -106,7 +110,8 @@ struct cell_format cell_format_of(int64_t id, const struct numbered *own, size_t
 
 static void put_date(double days, bool since_1904, struct sw_buf *out)
 {
-    enum { EPOCH = 25569, LATER = 1462 }; /* 1970 since 1899-12-30; 1904-01-01 */
+    /* Days from Excel's epoch, 1899-12-30, to 1970-01-01 and to 1904-01-01. */
+    enum { EPOCH = 25569, LATER = 1462 };
     int64_t seconds = llround(days * 86400) + (since_1904 ? LATER * 86400LL : 0);
     int64_t day = sw_floor_div(seconds, 86400);
     int of_day = (int)(seconds - day * 86400);
@@ -122,7 +127,7 @@ static void put_date(double days, bool since_1904, struct sw_buf *out)
 void cell_format_put(const struct cell_format *f, struct sw_str text, bool since_1904,
                      struct sw_buf *out)
 {
-    enum { LAST_DAY = 2958465 }; /* 9999-12-31 */
+    enum { LAST_DAY = 2958465 }; /* Excel's day number of 9999-12-31 */
     double d;
 
     if (!sw_double_parse(text, &d)) {
@@ -134,8 +139,8 @@ void cell_format_put(const struct cell_format *f, struct sw_str text, bool since
         return;
     }
     d = f->kind == CELL_SHARE ? d * 100 : d / pow(10, f->shift);
-    /* Fifteen digits are what Excel shows: 1.1 is kept as 1.1000000000000001. Of longer numbers the
-     * rest is lost, and they are to look like it. */
+    /* Print 15 digits, as Excel does: it stores 1.1 as 1.1000000000000001. Longer numbers have lost
+     * digits, and are printed with an exponent so that the loss is detected later. */
     sw_buf_printf(out, fabs(d) >= 1e15 ? "%.14E" : "%.15g", d);
     if (f->kind == CELL_SHARE)
         sw_buf_char(out, '%');

@@ -1,4 +1,4 @@
-/* cell_format.h - how a workbook shows numbers. Private to intake. */
+/* cell_format.h - the number formats of a workbook. Private to import/. */
 #ifndef INTAKE_CELL_FORMAT_H
 #define INTAKE_CELL_FORMAT_H
 
@@ -6,18 +6,23 @@
 
 struct cell_format {
     enum { CELL_NUMBER, CELL_DATE, CELL_SHARE } kind;
-    int shift;        /* shown as a number so many decimal places smaller: 4 where 12500 is 1.25 */
-    const char *unit; /* shown behind it: "万元"; NULL: none */
+    /* the displayed number is the value divided by 10^shift: 4 if 12500 shows as 1.25 */
+    int shift;
+    const char *unit; /* the unit displayed after the number, such as "万元", or NULL */
 };
 
-/* A format of the workbook's own. */
+/* A custom number format that the workbook defines: its id and its format code. */
 struct numbered {
     int64_t id;
     struct sw_str code;
 };
 
+/* Returns the format with this id, from the workbook's `n` custom formats in `own` or else from the
+ * built-in ones. An unknown id yields a plain number. */
 struct cell_format cell_format_of(int64_t id, const struct numbered *own, size_t n);
-/* The number `text` as people see it, but not rounded: 2024-03-01 for 45352, 12.5% for 0.125. */
+/* Appends the number `text` as the spreadsheet displays it, but without rounding: 2024-03-01 for
+ * 45352, or 12.5% for 0.125. `since_1904` selects the 1904 date system. Text that is not a number
+ * is appended unchanged. */
 void cell_format_put(const struct cell_format *f, struct sw_str text, bool since_1904,
                      struct sw_buf *out);
 

@@ -1,7 +1,8 @@
-/* layout.c - rules/feeds/NAME.yaml: which columns of a department's table make which event.
+/* layout.c - loads rules/feeds/NAME.yaml, which maps the columns of a department's table to an
+ * event.
  *
- * Everything is checked against the schema when it is loaded, so that a row can only be wrong by
- * what stands in it. */
+ * The whole layout is checked against the schema at load time, so any later error in a row is due
+ * to the row's content. */
 #include "layout_internal.h"
 #include "table_internal.h"
 #include <fnmatch.h>
@@ -40,7 +41,8 @@ struct sw_str sw_layout_plain(struct sw_arena *arena, struct sw_str text)
     return (struct sw_str){out, n};
 }
 
-/* A text or a list of them. */
+/* Reads a string or a list of strings into an array of *n entries. Normalises them if `plain` is
+ * set. */
 static struct sw_str *texts_of(struct loader *r, const struct sw_yaml *y, bool plain, size_t *n)
 {
     const struct sw_yaml *v = y == NULL ? NULL : y->kind == SW_YLIST ? y->first : y;
@@ -85,7 +87,7 @@ static size_t column_of(struct loader *r, const struct sw_yaml *header)
 static void read_subject(struct loader *r, const struct sw_yaml *map)
 {
     static const char *const names[] = {"idno", "person", "household",
-                                        "area"}; /* sw_layout_subject */
+                                        "area"}; /* in the order of enum sw_layout_subject */
     bool by_area = r->l->stream->scope == SW_AREA;
 
     for (size_t i = 0; i < SW_COUNTOF(names); i++) {
@@ -105,10 +107,11 @@ static void read_subject(struct loader *r, const struct sw_yaml *map)
     }
 }
 
-/* Columns that say who the person is; a table may lack them. */
+/* Reads `who:`, the optional columns with the person's name, date of birth and village. */
 static void read_who(struct loader *r, const struct sw_yaml *map)
 {
-    static const char *const names[] = {"name", "birth", "area"}; /* sw_layout_who */
+    /* in the order of enum sw_layout_who */
+    static const char *const names[] = {"name", "birth", "area"};
 
     for (size_t i = 0; i < SW_COUNTOF(names); i++) {
         size_t c = column_of(r, sw_yaml_get(map, names[i]));
@@ -122,8 +125,8 @@ static void read_who(struct loader *r, const struct sw_yaml *map)
                     _("who: is for rows about a person: subject: {idno: …} or {person: …}"));
 }
 
-/* The columns whose cells together are the key: one already read by one of its titles, or one of
- * its own. */
+/* Reads `key:`, the columns that together identify a row. A title that matches a column already
+ * read refers to that column; any other adds a column. */
 static void read_key(struct loader *r, const struct sw_yaml *list)
 {
     for (const struct sw_yaml *y = list == NULL ? NULL : list->first; y != NULL; y = y->next) {
@@ -181,7 +184,8 @@ static void read_words(struct loader *r, struct sw_layout_column *c, const struc
 
 static void read_unit(struct loader *r, struct sw_layout_column *c, const struct sw_yaml *map)
 {
-    static const int64_t shifts[] = {0, 3, 4, -2}; /* by enum layout_unit */
+    /* powers of ten, indexed by enum layout_unit */
+    static const int64_t shifts[] = {0, 3, 4, -2};
     const struct sw_yaml *y = sw_yaml_get(map, "unit");
     struct layout_field read = {.unit = UNIT_YUAN};
     bool is_money = c->field->type == SW_FMONEY;
@@ -246,7 +250,8 @@ static void read_field(struct loader *r, const struct sw_yaml *y)
         check_constant(r, c, value);
 }
 
-/* Every field that an event must have has a column; the person of a row's subject needs none. */
+/* Checks that each required field of the event has a column. The field `person` needs none if the
+ * row's subject is a person. */
 static void check_fields(struct loader *r, const struct sw_yaml *at)
 {
     const struct sw_stream *st = r->l->stream;
@@ -264,7 +269,7 @@ static void check_fields(struct loader *r, const struct sw_yaml *at)
     }
 }
 
-/* ---- the file ----------------------------------------------------------------------------- */
+/* ---- the whole layout ---- */
 
 static bool find_stream(struct loader *r, const struct sw_yaml *root, struct sw_str event)
 {
@@ -294,7 +299,9 @@ static void check_takes_back(struct loader *r, const struct sw_yaml *y)
                     _("takes_back: goes with a key of exactly one column"));
 }
 
-/* Lists that replace the one before: what is the same row in the next list, and which is next? */
+/* Reads `stated:`, the column with the date of the list. Also checks the requirements of event
+ * types with `replaces:`: they need a key to match rows across lists, and cannot use
+ * `takes_back:`. */
 static void read_stated(struct loader *r, const struct sw_yaml *root)
 {
     const struct sw_yaml *y = sw_yaml_get(root, "stated");
@@ -302,7 +309,8 @@ static void read_stated(struct loader *r, const struct sw_yaml *root)
 
     r->l->stated_column = column_of(r, y);
     if (y != NULL)
-        r->l->column[r->l->stated_column].required = false; /* --as-of says it, too */
+        /* --as-of can supply the date instead */
+        r->l->column[r->l->stated_column].required = false;
     if (r->l->stream->replaces == SW_REPLACES_NONE) {
         if (y != NULL)
             sw_diag_add(
@@ -355,7 +363,8 @@ static void read_all(struct loader *r, const struct sw_yaml *root)
     check_fields(r, root);
 }
 
-/* "医保局-结算" of "rules/feeds/医保局-结算.yaml". */
+/* Returns a file's name without folder and extension: "医保局-结算" for
+ * "rules/feeds/医保局-结算.yaml". */
 static struct sw_str base_name(struct sw_str path)
 {
     size_t from = path.n;
@@ -415,7 +424,7 @@ void sw_layout_free(struct sw_layout *l)
     free(l);
 }
 
-/* ---- all of them -------------------------------------------------------------------------- */
+/* ---- a folder of layouts ---- */
 
 bool sw_layouts_load(const char *folder, const struct sw_schema *schema, struct sw_layouts *out,
                      struct sw_diag *diag)
@@ -454,7 +463,7 @@ void sw_layouts_free(struct sw_layouts *all)
     *all = (struct sw_layouts){0};
 }
 
-/* A workbook is the same list saved otherwise: 医保局*.csv is for 医保局3月.xlsx, too. */
+/* A workbook also matches the patterns for CSV files, so 医保局*.csv covers 医保局3月.xlsx. */
 bool sw_layout_is_for(const struct sw_layout *l, const char *file)
 {
     const char *point = strrchr(file, '.');

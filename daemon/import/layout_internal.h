@@ -1,5 +1,5 @@
-/* layout_internal.h - a file of rules/feeds as it is read, before it is checked. Private to intake.
- */
+/* layout_internal.h - the structs that the tables of layout_keys.c read a layout file into. Private
+ * to import/. */
 #ifndef INTAKE_LAYOUT_INTERNAL_H
 #define INTAKE_LAYOUT_INTERNAL_H
 

@@ -1,4 +1,4 @@
-/* layout_keys.c - what a file of rules/feeds may hold. */
+/* layout_keys.c - the schema of a layout file in rules/feeds. */
 #include "layout_internal.h"
 #include <shouwang/base/i18n.h>
 
@@ -7,7 +7,8 @@
 /* ---- fields ------------------------------------------------------------------------------- */
 
 static const struct sw_keys words = {SW_EACH("words", SW_FILLED)};
-static const char *const units[] = {"元", "千元", "万元", "%", NULL}; /* enum layout_unit */
+/* In the order of enum layout_unit. */
+static const char *const units[] = {"元", "千元", "万元", "%", NULL};
 
 static const struct sw_key field[] = {
     {"header", N_("the column's title, or a list of the spellings it has"), HEADERS, SW_ONE_OF},
@@ -34,7 +35,7 @@ static const struct sw_key subject[] = {
 };
 static const struct sw_keys subject_map = {SW_TABLE("feed_subject", subject)};
 
-/* ---- who the person is -------------------------------------------------------------------- */
+/* ---- identifying a person ---- */
 
 static const struct sw_key who[] = {
     {"name", N_("the column with the person's name; it is compared with the registered one"),
@@ -44,7 +45,7 @@ static const struct sw_key who[] = {
 };
 static const struct sw_keys who_map = {SW_TABLE("feed_who", who)};
 
-/* ---- the file ----------------------------------------------------------------------------- */
+/* ---- top-level keys ---- */
 
 static const struct sw_key file[] = {
     {"feed", N_("the department, as schema.yaml calls it"), SW_FILLED_TO(60),

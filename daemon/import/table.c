@@ -1,4 +1,5 @@
-/* table.c - a department's table from its bytes to rows, and the refused rows back to a table. */
+/* table.c - opens a department's table, iterates over its data rows, and writes the table of
+ * refused rows. */
 #include "table_internal.h"
 #include <shouwang/base/charset.h>
 #include <shouwang/base/i18n.h>
@@ -28,8 +29,8 @@ static enum sw_code open_text(struct sw_table **out, const struct sw_layout *lay
     return rc;
 }
 
-/* The sheet with the titles that the layout wants. Of two nobody says which is meant, and one left
- * out would be missed by nobody. */
+/* Opens the one sheet that has the layout's columns. Two such sheets are an error, because choosing
+ * one would lose the rows of the other unnoticed. */
 static enum sw_code open_sheets(struct sw_table **out, const struct sw_layout *layout,
                                 struct sw_workbook *w, struct sw_err *err)
 {
@@ -99,7 +100,7 @@ const char *sw_table_text(struct sw_str bytes, struct sw_buf *out, struct sw_err
         struct sw_buf text = {0};
 
         if (sw_workbook_csv(w, i, &text, err) != SW_OK)
-            held = SIZE_MAX / 2; /* told */
+            held = SIZE_MAX / 2; /* marks a failure whose message is already in *err */
         else if (sw_str_trim(sw_buf_view(&text)).n > 0 && ++held == 1)
             sw_buf_str(out, sw_buf_view(&text));
         sw_buf_free(&text);
@@ -132,7 +133,7 @@ const struct sw_table_facts *sw_table_facts(const struct sw_table *t)
     return &t->facts;
 }
 
-/* ---- rows of data ------------------------------------------------------------------------- */
+/* ---- data rows ---- */
 
 static bool is_blank_row(const struct sw_csv_row *row)
 {
@@ -161,7 +162,8 @@ static bool is_footer_word(struct sw_table *t, struct sw_str cell)
     return false;
 }
 
-/* A footer begins with such a word and is about nobody; or the header is printed again. */
+/* Checks whether the current row is a repeated header or a footer. A footer starts with a word such
+ * as 合计 and has no subject. */
 static bool is_no_data(struct sw_table *t)
 {
     size_t subject = t->cell[t->facts.layout->subject_column];
@@ -177,8 +179,9 @@ static bool is_no_data(struct sw_table *t)
            is_footer_word(t, t->row.field[first]);
 }
 
-/* Cells without a title are empty, and none is missing: a separator too much or too few moves all
- * that is behind it. */
+/* Returns an error message if the current row is malformed, has undecodable bytes, or has the wrong
+ * number of cells; otherwise NULL. One separator too many or too few would shift all later
+ * cells. */
 static const char *shape_fault(const struct sw_table *t)
 {
     if (t->row.fault != NULL)
@@ -238,7 +241,8 @@ static int by_line(const void *a, const void *b)
     return (x > y) - (x < y);
 }
 
-/* Long numbers get a tab in front, which keeps a spreadsheet from turning them into 1.1E+17. */
+/* Appends a CSV cell. A long number gets a leading tab, which stops a spreadsheet from turning it
+ * into 1.1E+17. */
 static void put_cell(struct sw_buf *out, struct sw_str cell, bool first)
 {
     struct sw_str clean = sw_cell_clean(cell);
@@ -262,8 +266,8 @@ static bool is_own_column(const struct sw_table *t, struct sw_arena *arena, size
     return i < t->head.n && table_is_own_title(sw_layout_plain(arena, t->head.field[i]));
 }
 
-/* The row's cells, as many as there are titles, without the columns added when it was refused
- * before. */
+/* Appends a row, padded to the width of the header. Omits the line and reason columns that an
+ * earlier rejection added. */
 static void put_row(const struct sw_table *t, struct sw_arena *arena, const struct sw_csv_row *row,
                     struct sw_buf *out)
 {
@@ -277,7 +281,7 @@ static void put_row(const struct sw_table *t, struct sw_arena *arena, const stru
     }
 }
 
-/* A row whose cells cannot be told apart: its line as it is. */
+/* Appends a row that could not be split into cells, with its whole line in the first cell. */
 static void put_raw(const struct sw_table *t, const struct sw_csv_row *row, struct sw_buf *out)
 {
     const char *end = t->text.p + t->text.n;
@@ -292,7 +296,7 @@ static void put_raw(const struct sw_table *t, const struct sw_csv_row *row, stru
 
 static void put_header(const struct sw_table *t, struct sw_arena *arena, struct sw_buf *out)
 {
-    sw_buf_cstr(out, "\xef\xbb\xbf"); /* for Excel */
+    sw_buf_cstr(out, "\xef\xbb\xbf"); /* Excel needs a byte order mark to read UTF-8 */
     if (t->unit != NULL && t->facts.is_other_unit)
         sw_buf_printf(out, "单位：%s\r\n", t->unit);
     if (t->upper.n > 0) {

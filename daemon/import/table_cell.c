@@ -1,5 +1,5 @@
-/* table_cell.c - cells as people and spreadsheets write them, exactly: nothing is guessed, and no
- * amount goes through a double. */
+/* table_cell.c - parses cells as people and spreadsheets write them. Ambiguous values are refused
+ * instead of guessed, and amounts of money are never converted to floating point. */
 #include "table_internal.h"
 #include <shouwang/base/cell.h>
 #include <shouwang/base/i18n.h>
@@ -26,7 +26,7 @@ static bool fail(struct sw_err *why, const char *wanted, struct sw_str got)
     return false;
 }
 
-/* ---- any cell ----------------------------------------------------------------------------- */
+/* ---- all cell types ---- */
 
 bool table_is_blank(const struct sw_layout *l, struct sw_arena *arena, struct sw_str cell)
 {
@@ -59,7 +59,7 @@ static bool tell_spoilt(struct sw_err *why, struct sw_str cell)
     return false;
 }
 
-/* ASCII for full-width digits and signs; other characters stay. */
+/* Copies `s` into `buffer`, mapping full-width digits, letters and signs to ASCII. */
 static struct sw_str narrow(struct sw_str s, char *room, size_t size)
 {
     enum { FULL_WIDTH = 0xff01 - '!' };
@@ -77,7 +77,8 @@ static struct sw_str narrow(struct sw_str s, char *room, size_t size)
 
 /* ---- codes -------------------------------------------------------------------------------- */
 
-/* Eighteen digits that a spreadsheet kept fifteen of: the rest became 0. */
+/* Checks for an 18-digit identity number that a spreadsheet rounded to 15 digits: it ends in 000
+ * and its check digit is wrong. */
 static bool is_rounded_id(struct sw_str s)
 {
     if (s.n != 18 || memcmp(s.p + 15, "000", 3) != 0)
@@ -98,7 +99,8 @@ static bool is_decimal(struct sw_str s)
     return good;
 }
 
-/* #REF!, #VALUE!, ######## where the column is too narrow; =? of workbook.c. */
+/* Checks for a spreadsheet error: #REF!, #VALUE!, the ######## of a narrow column, or the "=?" that
+ * workbook.c writes for a formula without a result. */
 static bool is_error(struct sw_str s)
 {
     size_t marks = 0;
@@ -116,7 +118,8 @@ static bool tell_error(struct sw_err *why, struct sw_str cell)
     return false;
 }
 
-/* An identity number in groups, 610999 19500101 0014, and with a capital X. */
+/* Copies an identity number into `buffer` without blanks, as in 610999 19500101 0014, and with a
+ * final x in upper case. */
 static struct sw_str joined(struct sw_str s, char *room)
 {
     size_t n = 0;
@@ -138,7 +141,7 @@ bool table_code(struct sw_arena *arena, enum sw_field_type type, struct sw_str c
 
     if (is_error(s))
         return tell_error(why, s);
-    if (is_decimal(s)) /* 610999101201.0, as programs print a number */
+    if (is_decimal(s)) /* a code that was exported as a float, such as 610999101201.0 */
         s.n -= 2;
     if (sw_cell_is_spoilt(s) || (type == SW_FPERSON && is_rounded_id(s)))
         return tell_spoilt(why, s);
@@ -187,7 +190,8 @@ static bool take_mark(struct sw_str *s)
            take_front(s, "RMB") || take_front(s, "CNY");
 }
 
-/* A unit behind the number counts, whatever the column's. */
+/* Removes a unit from the end of *s and stores its power of ten in *shift, overriding the column's
+ * unit. Returns false if there is none. */
 static bool take_unit(struct sw_str *s, int64_t *shift)
 {
     static const struct {
@@ -205,7 +209,9 @@ static bool take_unit(struct sw_str *s, int64_t *shift)
     return false;
 }
 
-/* The digits of ¥-500, -¥500, (¥500), 500-, 500元: sign, mark, brackets and unit once each. */
+/* Strips the sign, currency symbol, brackets and unit from an amount such as ¥-500, -¥500, (¥500),
+ * 500- or 500元, and records sign and unit in *a. Returns the digits, or an empty string if a
+ * bracket is not closed. */
 static struct sw_str bare_digits(struct sw_str s, struct amount *a)
 {
     bool is_signed = take_front(&s, "-");
@@ -230,8 +236,8 @@ static struct sw_str bare_digits(struct sw_str s, struct amount *a)
     return is_open ? (struct sw_str){NULL, 0} : s;
 }
 
-/* Excel's accounting format has a dash for zero, with blanks on both sides or behind the mark; one
- * that somebody typed may well mean "unknown". */
+/* Checks for the dash that Excel's accounting format shows for zero. It has blanks on both sides or
+ * follows a currency symbol. A bare dash was typed by a person and may mean "unknown". */
 static bool is_accounting_zero(struct sw_str cell)
 {
     struct sw_str s = sw_cell_trim(cell);
@@ -240,7 +246,8 @@ static bool is_accounting_zero(struct sw_str cell)
     return (take_mark(&s) || take_front(&s, "$") || is_padded) && sw_str_is(s, "-");
 }
 
-/* Thousands separators are in their places or it is no number: 1,23 may be 1.23 or 123. */
+/* Appends the digits without thousands separators. Returns false if a separator is misplaced, since
+ * 1,23 could mean 1.23 or 123. */
 static bool put_digits(struct sw_str s, struct amount *a)
 {
     size_t run = 0;
@@ -270,7 +277,8 @@ static bool put_digits(struct sw_str s, struct amount *a)
     return true;
 }
 
-/* The number a cell means, in JSON's grammar: "¥1,234.50", "(500)", "３万元", "12.5%". */
+/* Rewrites a cell such as "¥1,234.50", "(500)", "３万元" or "12.5%" as a JSON number in a->text.
+ * `shift` is the column's unit. Returns false if the cell is not a number. */
 static bool read_amount(struct sw_str cell, int64_t shift, struct amount *a)
 {
     char room[SW_NUMBER_SIZE];
@@ -321,7 +329,7 @@ static bool read_number(struct sw_arena *arena, const struct sw_layout_column *c
     return true;
 }
 
-/* ---- words -------------------------------------------------------------------------------- */
+/* ---- enums and booleans ---- */
 
 static const struct sw_layout_word truths[] = {
     {{"是", 3}, {"true", 4}},     {{"否", 3}, {"false", 5}}, {{"true", 4}, {"true", 4}},
@@ -339,7 +347,7 @@ static struct sw_str find_word(const struct sw_layout_word *w, size_t n, struct 
     return (struct sw_str){NULL, 0};
 }
 
-/* An enum's item by its name or label. */
+/* Returns the name of the enum item whose name or label matches `plain`, or an empty string. */
 static struct sw_str find_item(struct sw_arena *arena, const struct sw_enum *e, struct sw_str plain)
 {
     for (size_t i = 0; i < e->n; i++) {
@@ -431,7 +439,8 @@ bool table_value(struct sw_arena *arena, const struct sw_layout *l,
         c->field->type == SW_FMONEY || c->field->type == SW_FINT || c->field->type == SW_FNUMBER;
     struct sw_value typed;
     bool worded = (c->field->type == SW_FENUM || c->field->type == SW_FBOOL) && cell.n > 0 &&
-                  word_of(arena, c, cell).n > 0; /* 无 may be a word */
+                  /* a word for blank, such as 无, may be a valid value here */
+                  word_of(arena, c, cell).n > 0;
 
     *out = (struct sw_json){.kind = SW_JSTRING};
     cell = is_amount && is_accounting_zero(cell) ? SW_STR("0") : sw_cell_clean(cell);

@@ -1,13 +1,17 @@
-/* table_cut.c - long numbers of which a spreadsheet kept fifteen digits. One alone may really end
- * in zeros; a column in which all do was cut, and rows that had numbers of their own now share one.
- */
+/* table_cut.c - detects long numbers that a spreadsheet has rounded to 15 digits. A single number
+ * may really end in zeros. If all numbers of a column do, the column was rounded, and rows that had
+ * distinct numbers now share one. */
 #include "table_internal.h"
 #include <shouwang/base/i18n.h>
 
-enum { KEPT = 15, LOOKED_THROUGH = 500, SURE = 6 /* zeros: by chance once in a million tables */ };
+enum {
+    KEPT = 15,
+    LOOKED_THROUGH = 500,
+    SURE = 6 /* Six trailing zeros in total occur by chance once in a million tables. */
+};
 
 struct column {
-    bool is_whole; /* a long number ends otherwise */
+    bool is_whole; /* at least one long number in the column was not rounded */
     size_t rows, zeros;
 };
 
@@ -65,7 +69,8 @@ enum sw_code sw_table_check_cut(const struct sw_csv *rest, const struct sw_csv_r
     return SW_OK;
 }
 
-/* Whoever's number is spoilt may be known by name: rows tell that, one by one. */
+/* Checks whether rounding in this column must reject the whole table. The subject column is exempt
+ * if the layout has a name column, because each row can then fall back on the name. */
 static bool is_code(const struct sw_layout *l, size_t column)
 {
     bool found = column == l->takes_back_column;

@@ -1,9 +1,9 @@
-/* table_event.c - one row of a table as a CloudEvent.
+/* table_event.c - converts one row of a table into a CloudEvent.
  *
- * Every reason why a row cannot go in is told, not the first alone. The event's id is made of the
- * key's cells, so that the same row in the next list is a repeat. Of whom the number is missing or
- * spoilt, the name with birth or village says as much as is known: the engine has the county decide
- * who it is. */
+ * All reasons for refusing a row are reported, not only the first. The event's id is a hash of the
+ * key cells, so the same row in a later list counts as a repeat. If a person's number is missing or
+ * damaged, the event carries the name with the date of birth or village, and the engine asks the
+ * county to identify the person. */
 #include "table_internal.h"
 #include <shouwang/base/cell.h>
 #include <shouwang/base/hash.h>
@@ -22,15 +22,17 @@ struct row {
     struct sw_table *t;
     const struct sw_layout *l;
     struct sw_str subject;
-    struct sw_str who[SW_WHO_COLUMNS]; /* empty: not told */
-    bool by_name;                      /* for want of a number */
+    /* name, date of birth and village; each is empty if not given */
+    struct sw_str who[SW_WHO_COLUMNS];
+    bool by_name; /* the number is unusable, so `subject` is the person's name */
     char time[SW_RFC3339_SIZE], recorded[SW_RFC3339_SIZE];
-    sw_time at, stated; /* of a row that replaces */
+    /* the values of `time` and `recorded`; needed for types with `replaces:` */
+    sw_time at, stated;
     char key[ID_SIZE], id[ID_SIZE], takes_back[ID_SIZE];
-    struct sw_buf *why; /* reasons, one behind the other */
+    struct sw_buf *why; /* collects the reasons for refusal, separated by semicolons */
 };
 
-/* The column's title as this table has it. */
+/* Returns the column's title as written in this table, or else the layout's first title. */
 static struct sw_str title_of(const struct row *r, const struct sw_layout_column *c)
 {
     size_t i = r->t->cell[c - r->l->column];
@@ -51,7 +53,8 @@ static void refuse(struct row *r, const struct sw_layout_column *c, const char *
     sw_buf_cstr(r->why, why);
 }
 
-/* The cell of the layout's column, with the blanks around it; empty where the table has none. */
+/* Returns the untrimmed cell of a layout column, or an empty string if the table lacks the
+ * column. */
 static struct sw_str whole_cell(const struct row *r, size_t column)
 {
     size_t i = column == SIZE_MAX ? SIZE_MAX : r->t->cell[column];
@@ -89,7 +92,7 @@ static void read_birth(struct row *r, struct sw_str cell)
         refuse_date(r, c, cell);
 }
 
-/* A code is told as it is registered, a name as it stands. */
+/* Reads the village. An area code is normalised, and a name is passed on unchanged. */
 static void read_village(struct row *r, struct sw_str cell)
 {
     const struct sw_layout_column *c = &r->l->column[r->l->who_column[SW_WHO_AREA]];
@@ -118,7 +121,8 @@ static void read_who(struct row *r)
     }
 }
 
-/* A name alone is not enough: half a village may share it. */
+/* Checks whether the row has a name together with a date of birth or a village. A name alone is too
+ * ambiguous. */
 static bool is_told_by_name(const struct row *r)
 {
     return r->who[SW_WHO_NAME].n > 0 && (r->who[SW_WHO_BIRTH].n > 0 || r->who[SW_WHO_AREA].n > 0);
@@ -202,7 +206,8 @@ static void read_fields(struct row *r)
     sw_jw_object(&w);
     for (size_t i = 0; i < r->l->n_columns; i++) {
         const struct sw_layout_column *c = &r->l->column[i];
-        struct sw_layout_column here = *c; /* with the unit of this table */
+        /* a copy of the column that gets this table's unit */
+        struct sw_layout_column here = *c;
         struct sw_json v;
         struct sw_err why;
 
@@ -237,7 +242,8 @@ static void put_id(const struct row *r, struct sw_str key, char id[ID_SIZE])
     sw_buf_free(&text);
 }
 
-/* Who the row is about; a name however it is written. */
+/* Appends the identity of the row's subject, for hashing: the number, or the normalised name with
+ * date of birth and village. */
 static void put_person(const struct row *r, struct sw_buf *out)
 {
     if (!r->by_name) {
@@ -251,7 +257,8 @@ static void put_person(const struct row *r, struct sw_buf *out)
     }
 }
 
-/* Everything that the row says: two rows with one key must agree in it. */
+/* Appends the row's whole content, for hashing. Two rows with the same key must have the same
+ * content. */
 static void put_content(const struct row *r, struct sw_buf *out)
 {
     put_person(r, out);
@@ -294,9 +301,10 @@ static void read_key(struct row *r)
     if (r->l->n_keys == 0)
         put_content(r, &key);
     if (r->takes_back[0] != '\0')
-        sw_buf_cstr(&key, r->takes_back); /* it may bear the number of what it takes back */
+        /* a reversal may have the same key as the row that it retracts */
+        sw_buf_cstr(&key, r->takes_back);
     put_id(r, sw_buf_view(&key), r->key);
-    if (r->l->stream->replaces != SW_REPLACES_NONE) { /* another list says it anew */
+    if (r->l->stream->replaces != SW_REPLACES_NONE) { /* a row in a new list is a new event */
         sw_buf_cstr(&key, r->recorded);
         put_content(r, &key);
     }
@@ -304,7 +312,8 @@ static void read_key(struct row *r)
     sw_buf_free(&key);
 }
 
-/* The key of one column, of the row that this one takes back. */
+/* Reads the `takes_back:` column, which holds the key of the row to retract, and computes that
+ * row's event id. */
 static void read_takes_back(struct row *r)
 {
     struct sw_str cell = cell_of(r, r->l->takes_back_column);
@@ -348,7 +357,8 @@ static void grow_seen(struct sw_table *t)
     t->seen_size = size;
 }
 
-/* The daemon would take the second of two such rows for a repeat and what it says would be lost. */
+/* Refuses a row that has the key of an earlier row but different content. Both would get the same
+ * id, and the second row's content would be lost. */
 static void check_seen(struct row *r)
 {
     struct sw_table *t = r->t;
@@ -372,11 +382,11 @@ static void check_seen(struct row *r)
                 before->line);
         refuse(r, NULL, why.text);
     } else if (r->l->stream->replaces != SW_REPLACES_NONE) {
-        t->facts.repeats++; /* one statement, however often it stands there */
+        t->facts.repeats++; /* identical rows of a list count once */
     }
 }
 
-/* Whether all rows can be one whole list. */
+/* Updates facts.one_list, which records whether all rows can belong to one complete list. */
 static void check_list(struct row *r)
 {
     struct sw_table_facts *f = &r->t->facts;
@@ -398,7 +408,7 @@ static void check_list(struct row *r)
 static void put_who(const struct row *r, struct sw_jw *w)
 {
     static const char *const names[] = {SW_NAME_KEY, "personbirth",
-                                        "personarea"}; /* sw_layout_who */
+                                        "personarea"}; /* by enum sw_layout_who */
 
     for (size_t i = r->by_name ? SW_WHO_BIRTH : SW_WHO_NAME; i < SW_WHO_COLUMNS; i++) {
         if (r->who[i].n > 0)
@@ -409,7 +419,7 @@ static void put_who(const struct row *r, struct sw_jw *w)
 static void put_event(const struct row *r, struct sw_buf *out)
 {
     static const char *const kinds[] = {SW_IDNO_SUBJECT, "person", "household",
-                                        "area"}; /* sw_layout_subject */
+                                        "area"}; /* by enum sw_layout_subject */
     struct sw_jw w = {.out = out};
     struct sw_arena *arena = &r->t->row_arena;
     struct sw_str source = sw_arena_printf(arena, SW_TABLE_SOURCE "%.*s", SW_STR_ARG(r->l->feed));

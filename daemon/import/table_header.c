@@ -1,5 +1,6 @@
-/* table_header.c - where a table begins: nobody is asked for the separator or for how many lines of
- * title stand above. The first row that has every needed column is the header. */
+/* table_header.c - detects a table's separator and header, so that the user need not specify the
+ * separator or the number of title lines. The header is the first row that has every required
+ * column. */
 #include "table_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -8,12 +9,14 @@
 
 enum { LOOKED_THROUGH = 30 };
 
-/* A header somewhere in the table, and how well it fits. */
+/* A candidate header, and how well it matches the layout. */
 struct found {
-    struct sw_csv rest; /* behind it */
+    struct sw_csv rest; /* CSV reader positioned after the header */
     struct sw_csv_row upper, head;
     size_t cell[SW_LAYOUT_COLUMNS];
-    size_t fits, lacks, twice; /* columns; twice: 1 + the number of one that is there twice */
+    /* `fits` counts the columns found and `lacks` the required ones missing. `twice` is 1 + the
+     * index of a column whose title occurs twice, or 0. */
+    size_t fits, lacks, twice;
 };
 
 /* ---- titles ------------------------------------------------------------------------------- */
@@ -23,9 +26,10 @@ static struct sw_str cell_of(const struct sw_csv_row *row, size_t i)
     return i < row->n ? row->field[i] : SW_STR("");
 }
 
-/* The names a column of the table answers to: 总额, and 医疗费用/总额 under a merged title. Asked
- * from left to right: merged cells leave those to their right empty, and *upper carries the title
- * on. */
+/* Stores the names of table column `i` in `name` and returns their number, at most 2. Under a
+ * merged title these are the full name, such as 医疗费用/总额, and the short one, 总额. Call it for
+ * the columns from left to right: a merged cell leaves the cells to its right empty, so *upper
+ * carries its title along. */
 static size_t names_of(struct sw_arena *arena, const struct found *f, size_t i,
                        struct sw_str *upper, struct sw_str name[2])
 {
@@ -43,7 +47,8 @@ static size_t names_of(struct sw_arena *arena, const struct found *f, size_t i,
     return 2;
 }
 
-/* 2: it is called so; 1: but for the unit, 个人负担(万元) for 个人负担; 0: it is not. */
+/* Returns 2 if `name` is one of the column's titles, 1 if it differs only in the unit, as
+ * 个人负担(万元) does from 个人负担, and otherwise 0. */
 static size_t answers(const struct sw_layout_column *c, struct sw_str name)
 {
     bool is_money = c->field != NULL && c->field->type == SW_FMONEY;
@@ -52,7 +57,7 @@ static size_t answers(const struct sw_layout_column *c, struct sw_str name)
     for (size_t i = 0; i < c->n_headers; i++) {
         if (sw_str_eq(c->header[i], name))
             return 2;
-        /* Units stand at the end, and looking for one is slow. */
+        /* Stripping the unit is slow, so compare the first character beforehand. */
         if (is_money && sw_str_starts(name, sw_utf8_prefix(c->header[i], 1)) &&
             sw_str_eq(table_without_unit(c->header[i]), table_without_unit(name)))
             best = 1;
@@ -65,8 +70,8 @@ static size_t width_of(const struct found *f)
     return f->upper.n > f->head.n ? f->upper.n : f->head.n;
 }
 
-/* How well a title answers to the column: by its full name or by its own line alone, with the unit
- * or without. 0: not at all. */
+/* Scores how well a table column's `n` names match a layout column; 0 means no match. An exact
+ * match beats one that ignores the unit, and the full name beats the short one. */
 static size_t rank_of(const struct sw_layout_column *c, const struct sw_str *name, size_t n)
 {
     size_t best = 0;
@@ -111,7 +116,7 @@ static void place_columns(struct sw_arena *arena, const struct sw_layout *l, str
     }
 }
 
-/* ---- looking through ---------------------------------------------------------------------- */
+/* ---- searching for the header ---- */
 
 static bool is_better(const struct found *a, const struct found *b)
 {
@@ -120,7 +125,8 @@ static bool is_better(const struct found *a, const struct found *b)
     return a->fits > b->fits;
 }
 
-/* The best header with this separator, if it is better than what was found before. */
+/* Searches the first rows for a header with this separator, and updates *best with any better
+ * candidate. `f` is scratch space. */
 static void look_through(struct sw_table *t, char separator, struct found *f, struct found *best)
 {
     struct sw_csv csv = {.rest = sw_buf_view(&t->text), .separator = separator, .guarded = true};

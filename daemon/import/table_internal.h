@@ -1,4 +1,4 @@
-/* table_internal.h - what the files of one table share. Private to intake. */
+/* table_internal.h - the declarations shared by the table*.c files. Private to import/. */
 #ifndef INTAKE_TABLE_INTERNAL_H
 #define INTAKE_TABLE_INTERNAL_H
 
@@ -7,20 +7,26 @@
 #include <shouwang/base/json.h>
 #include <shouwang/import/table.h>
 
-/* ---- cells (table_cell.c): what people and spreadsheets write ------------------------------ */
+/* ---- cells (table_cell.c) ---- */
 
+/* Checks whether a cell is empty or holds a word for "no value", such as "-", "无" or one of the
+ * layout's `blank:` words. */
 bool table_is_blank(const struct sw_layout *l, struct sw_arena *arena, struct sw_str cell);
-/* A person's, household's or area's number as registered; false: *why. */
+/* Normalises the number of a person, household or area to the form used in the register. Returns
+ * false with *why if the cell holds a spreadsheet error, a rounded number or more than 200
+ * bytes. */
 bool table_code(struct sw_arena *arena, enum sw_field_type type, struct sw_str cell,
                 struct sw_str *out, struct sw_err *why);
-/* The JSON value of a cell for the column's field, as in an event's data; false: *why. */
+/* Converts a cell to the JSON value of the column's field. A blank cell of an optional field yields
+ * SW_JNULL. Returns false with the reason in *why. */
 bool table_value(struct sw_arena *arena, const struct sw_layout *l,
                  const struct sw_layout_column *c, struct sw_str cell, struct sw_json *out,
                  struct sw_err *why);
 
-/* ---- a table -------------------------------------------------------------------------------- */
+/* ---- tables ---- */
 
-/* Keys seen: for rows with the same key and other values. Open addressing, a power of two. */
+/* An entry of the hash table that detects rows with the same key but different content. The table
+ * uses open addressing and its size is a power of two. `line` is 0 in a free slot. */
 struct table_seen {
     uint64_t key, content;
     uint32_t line;
@@ -28,37 +34,45 @@ struct table_seen {
 
 struct sw_table {
     struct sw_table_facts facts;
-    struct sw_buf text; /* UTF-8 */
-    struct sw_csv rest; /* behind the header */
+    struct sw_buf text; /* the whole table, converted to UTF-8 */
+    struct sw_csv rest; /* CSV reader positioned at the next row */
     struct sw_arena head_arena, row_arena;
-    struct sw_csv_row upper, head; /* header lines; upper.n == 0: there is one */
-    struct sw_csv_row units;       /* the line of units below them; n == 0: there is none */
+    struct sw_csv_row upper, head; /* the two header lines; upper.n is 0 if there is only one */
+    /* a line of units below the header; units.n is 0 if there is none */
+    struct sw_csv_row units;
     struct sw_csv_row row;
-    size_t width;                     /* cells up to the last title */
-    size_t cell[SW_LAYOUT_COLUMNS];   /* where each column of the layout is, SIZE_MAX: nowhere */
-    int64_t shift[SW_LAYOUT_COLUMNS]; /* from this table's unit to the schema's, as the layout's */
-    const char *unit;                 /* told above the titles: 万元; NULL: nothing is */
+    size_t width; /* number of cells up to the last title */
+    /* position in the table of each layout column, or SIZE_MAX if it is missing */
+    size_t cell[SW_LAYOUT_COLUMNS];
+    /* like sw_layout_column.shift, but for the units that this table declares */
+    int64_t shift[SW_LAYOUT_COLUMNS];
+    const char *unit; /* the unit from a note above or below the table, such as 万元, or NULL */
     struct sw_buf data, unused;
     bool has_as_of;
-    sw_time as_of; /* sw_table_state() */
+    sw_time as_of; /* the time given to sw_table_state() */
     struct table_seen *seen;
     size_t n_seen, seen_size;
 };
 
-/* table_event.c: the row in t->row as an event in `out`, or the reasons why not; false then. */
+/* Replaces `out` with the event for the row in t->row. If the row is refused, puts the reasons
+ * there instead and returns false. */
 bool table_event(struct sw_table *t, struct sw_buf *out);
-/* table_header.c: find it with any separator and fill in what follows from it. */
+/* Finds the separator and the header, and locates the layout's columns. Returns SW_EINVALID if a
+ * required column is missing or a title is ambiguous. */
 enum sw_code table_find_header(struct sw_table *t, struct sw_err *err);
+/* Checks whether a normalised title is one of the two that sw_table_rejected() adds. */
 bool table_is_own_title(struct sw_str plain);
-/* table_unit.c: what amounts count in this table, behind table_find_header(). SW_EINVALID when it
- * says two things. */
+/* Determines the unit of each money column. Must follow table_find_header(). Returns SW_EINVALID if
+ * the table declares two different units or a foreign currency. */
 enum sw_code table_find_units(struct sw_table *t, struct sw_err *err);
-/* table_cut.c: SW_EINVALID when a spreadsheet has cut all long numbers of a column. */
+/* Returns SW_EINVALID if a spreadsheet has rounded all long numbers in a column that identifies
+ * subjects or rows. */
 enum sw_code table_check_codes(struct sw_table *t, struct sw_err *err);
-/* 个人负担 of 个人负担(万元); any other title as it is. */
+/* Strips the unit from a normalised title: 个人负担(万元) becomes 个人负担. Other titles are
+ * returned unchanged. */
 struct sw_str table_without_unit(struct sw_str title);
 
-/* Columns that sw_table_rejected() adds. */
+/* Titles of the columns that sw_table_rejected() adds: original line number and reason. */
 #define TABLE_LINE_TITLE   "原行号"
 #define TABLE_REASON_TITLE "拒收原因"
 

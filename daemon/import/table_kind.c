@@ -1,4 +1,5 @@
-/* table_kind.c - what a file is by what stands in it; names lie (an .xls is often a web page). */
+/* table_kind.c - recognises files that are not readable tables by their content. File names are
+ * unreliable: an .xls file is often a web page. */
 #include "table_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/import/workbook.h>
@@ -21,7 +22,7 @@ static const char *in_zip(struct sw_str s)
     return N_("it is a ZIP archive; unpack it and hand in the CSV files");
 }
 
-/* The start of the text in small ASCII letters. */
+/* Checks whether the text starts like an HTML or XML document, ignoring case. */
 static bool begins_as_page(struct sw_str s)
 {
     char start[512];

@@ -1,12 +1,13 @@
-/* table_unit.c - what a table's amounts count, where the table tells it: in a column's title, in a
- * line of units below the titles, or in a note above or below it all ("单位：万元"). What stands
- * nearest to a number counts, and the layout's `unit:` only where the table tells nothing. */
+/* table_unit.c - finds the unit of a table's amounts. A table can declare it in a line of units
+ * below the header, in a column's title, or in a note above or below the table ("单位：万元"), in
+ * this order of precedence. The layout's `unit:` applies only if the table declares none. */
 #include "table_internal.h"
 #include <shouwang/base/i18n.h>
 
 static const struct unit {
-    const char *word, *bare; /* 万: only behind a word such as 单位 */
-    int64_t shift;           /* decimal places to the yuan */
+    /* `bare`, such as 万, counts as a unit only after a word such as 单位 */
+    const char *word, *bare;
+    int64_t shift; /* power of ten that converts this unit to yuan */
 } units[] = {{"元", "圆", 0},        {"十元", "十", 1},     {"百元", "百", 2},
              {"千元", "千", 3},      {"万元", "万", 4},     {"十万元", "十万", 5},
              {"百万元", "百万", 6},  {"千万元", "千万", 7}, {"亿元", "亿", 8},
@@ -33,7 +34,8 @@ static bool drop_end(struct sw_str *s, const char *word)
     return there;
 }
 
-/* All up to the last `word`; false: it is not there. */
+/* Removes everything up to and including the last `word`. Returns false if `word` does not
+ * occur. */
 static bool drop_to(struct sw_str *s, const char *word)
 {
     bool there = false;
@@ -46,7 +48,8 @@ static bool drop_to(struct sw_str *s, const char *word)
     return there;
 }
 
-/* The text up to the next sign that parts words; *rest is what follows it. */
+/* Returns the text before the next punctuation mark or 和, and advances *rest past that
+ * separator. */
 static struct sw_str next_word(struct sw_str *rest)
 {
     static const char *const signs[] = {"(", ")", "[", "]",  ":",  ",",  ";",  "/",
@@ -64,7 +67,8 @@ static struct sw_str next_word(struct sw_str *rest)
     return all;
 }
 
-/* "单位万元", "金额均以万元为单位": off with the words around the unit. True: there were some. */
+/* Strips the words around a unit, as in "单位万元" or "金额均以万元为单位". Returns true if those
+ * words announce a unit. */
 static bool strip_words(struct sw_str *s)
 {
     static const char *const ends[] = {"为单位", "计", "计算", "计量", "填列", "填报", "列示"};
@@ -109,7 +113,8 @@ static bool is_foreign(struct sw_str word)
 
 /* ---- titles ------------------------------------------------------------------------------- */
 
-/* The unit that a title ends with, which is taken off: 金额(万元), 金额(单位:万元), 金额/万元. */
+/* Removes the unit from the end of a title such as 金额(万元), 金额(单位:万元) or 金额/万元, and
+ * returns it. Returns NULL if there is none. */
 static const struct unit *take_unit(struct sw_str *title)
 {
     struct sw_str rest = *title;
@@ -138,11 +143,11 @@ struct sw_str table_without_unit(struct sw_str title)
     return title;
 }
 
-/* ---- lines -------------------------------------------------------------------------------- */
+/* ---- notes and lines of units ---- */
 
 static enum sw_code read_note(struct sw_table *t, const struct sw_csv_row *row, struct sw_err *err)
 {
-    bool is_said = false; /* "单位：" may be a cell of its own */
+    bool is_said = false; /* the previous word was "单位", possibly in the previous cell */
 
     for (size_t i = 0; i < row->n; i++) {
         struct sw_str rest = sw_layout_plain(&t->head_arena, row->field[i]);
@@ -170,7 +175,8 @@ static enum sw_code read_note(struct sw_table *t, const struct sw_csv_row *row, 
     return SW_OK;
 }
 
-/* What stands below the data: "注：金额单位为万元". Rows of data tell when, notes do not. */
+/* Searches the last lines for a note such as "注：金额单位为万元". A note differs from a data row
+ * by its empty time column. */
 static enum sw_code read_notes_below(struct sw_table *t, struct sw_err *err)
 {
     enum { LINES = 12 };
@@ -191,7 +197,8 @@ static enum sw_code read_notes_below(struct sw_table *t, struct sw_err *err)
     return SW_OK;
 }
 
-/* Below the titles: nothing but units, and one of them is of money. */
+/* Checks whether the row below the header is a line of units: it has no digits, no subject, and at
+ * least one unit of money. */
 static bool is_line_of_units(struct sw_table *t, const struct sw_csv_row *row)
 {
     size_t subject = t->cell[t->facts.layout->subject_column];

@@ -1,7 +1,8 @@
-/* workbook.c - an Excel workbook as tables in CSV; the only file that knows expat.
+/* workbook.c - converts the sheets of an Excel workbook to CSV, using libzip and Expat.
  *
- * A workbook is a ZIP archive of XML: workbook.xml names the sheets, sharedStrings.xml holds all
- * texts once, styles.xml how numbers look. A date is a number that looks like one. */
+ * A workbook is a ZIP archive of XML files. workbook.xml names the sheets, sharedStrings.xml holds
+ * each distinct text once, and styles.xml holds the number formats. A date is a number with a date
+ * format. */
 #include "cell_format.h"
 #include "unzip.h"
 #include <expat.h>
@@ -12,9 +13,9 @@
 #include <shouwang/import/workbook.h>
 #include <stdlib.h>
 
-enum { ROWS_MAX = 1048576, COLUMNS_MAX = 16384 }; /* Excel's own */
+enum { ROWS_MAX = 1048576, COLUMNS_MAX = 16384 }; /* Excel's limits */
 
-struct part { /* a sheet, or a relation from an id to a file */
+struct part { /* a sheet, or a relationship that maps an id to a file in the archive */
     struct sw_str name, id, file;
 };
 
@@ -25,30 +26,31 @@ struct sw_workbook {
     SW_ROWS(struct part) relations;
     SW_ROWS(struct part) sheets;
     SW_ROWS(struct sw_str) texts;
-    SW_ROWS(struct cell_format) formats; /* by number of a cell's style */
-    SW_ROWS(struct numbered) codes;      /* formats of the workbook's own */
+    SW_ROWS(struct cell_format) formats; /* indexed by a cell's style number */
+    SW_ROWS(struct numbered) codes;      /* the custom number formats that the workbook defines */
 };
 
 /* ---- XML ---------------------------------------------------------------------------------- */
 
-/* One file of the archive while it is read. */
+/* The state of parsing one XML file of the archive. */
 struct reading {
     struct sw_workbook *w;
     XML_Parser parser;
-    struct sw_buf text; /* of the element in hand, where it is kept */
-    bool keeps, skips;  /* skips: how a text is spoken */
-    bool in_cells;      /* styles.xml: the list that cells name */
-    /* of a sheet */
+    struct sw_buf text; /* character data collected from the current element */
+    /* inside an element whose text is wanted; inside a phonetic guide (rPh) */
+    bool keeps, skips;
+    bool in_cells; /* inside <cellXfs> of styles.xml, the list of styles that cells refer to */
+    /* The remaining members are used only for sheets. */
     struct sw_buf *out;
-    int64_t row, column; /* written so far, from 1 */
-    int64_t at;          /* the cell in hand */
+    int64_t row, column; /* current position in the CSV output, from 1 */
+    int64_t at;          /* column of the current cell, from 1 */
     enum { NUMBER, SHARED, TEXT, TRUTH } kind;
     size_t style;
     bool has_formula;
     struct sw_buf value;
 };
 
-/* Without the prefix that some programs write: x:row. */
+/* Returns an XML name without its namespace prefix, which some programs write, as in x:row. */
 static const char *plain(const char *name)
 {
     const char *colon = strrchr(name, ':');
@@ -85,7 +87,8 @@ static void XMLCALL on_text(void *ctx, const XML_Char *text, int n)
         sw_buf_put(&r->text, text, (size_t)n);
 }
 
-/* No office program writes one; they are there to make little text much. */
+/* Stops parsing at a DOCTYPE. Office programs never write one, and it could define entities that
+ * expand enormously. */
 static void XMLCALL on_doctype(void *ctx, const XML_Char *name, const XML_Char *system,
                                const XML_Char *public, int has_subset)
 {
@@ -127,7 +130,7 @@ static enum sw_code read_part(struct reading *r, struct sw_str file, XML_StartEl
     return rc;
 }
 
-/* ---- what is in it ------------------------------------------------------------------------ */
+/* ---- sheet names, styles and shared strings ---- */
 
 static void XMLCALL on_relation(void *ctx, const XML_Char *name, const XML_Char **attributes)
 {
@@ -158,7 +161,7 @@ static void XMLCALL on_workbook(void *ctx, const XML_Char *name, const XML_Char 
     sheet = SW_ADD(r->w->sheets);
     *sheet = (struct part){.name = sw_arena_str(&r->w->arena, attribute(attributes, "name"))};
     for (size_t i = 0; attributes[i] != NULL; i += 2) {
-        if (is(attributes[i], "id")) /* r:id, whatever the prefix */
+        if (is(attributes[i], "id")) /* r:id, with any prefix */
             sheet->id = sw_arena_str(&r->w->arena, sw_str(attributes[i + 1]));
     }
     for (size_t i = 0; i < r->w->relations.n; i++) {
@@ -210,7 +213,8 @@ static void XMLCALL on_string_end(void *ctx, const XML_Char *name)
 
 /* ---- a sheet ------------------------------------------------------------------------------ */
 
-/* "AB12": 28; 0: it is none. */
+/* Returns the column number of a cell reference, such as 28 for "AB12", or 0 if it has no
+ * column. */
 static int64_t column_of(struct sw_str cell)
 {
     int64_t column = 0;
@@ -255,7 +259,7 @@ static void XMLCALL on_cell(void *ctx, const XML_Char *name, const XML_Char **at
     r->keeps = is(name, "v") || is(name, "t");
 }
 
-/* What people see there. */
+/* Returns the text of the current cell as a spreadsheet would display it. */
 static struct sw_str seen(struct reading *r)
 {
     static const struct cell_format general = {.kind = CELL_NUMBER};
@@ -264,7 +268,7 @@ static struct sw_str seen(struct reading *r)
     int64_t i;
 
     if (text.n == 0 && r->has_formula)
-        return SW_STR("=?"); /* written by a program that does not reckon */
+        return SW_STR("=?"); /* a formula saved without its result */
     if (r->kind == SHARED)
         return sw_str_int(text, &i) && i >= 0 && (size_t)i < w->texts.n ? w->texts.at[i]
                                                                         : SW_STR("?");
@@ -286,7 +290,7 @@ static void end_cell(struct reading *r)
         return;
     for (; r->column < r->at; r->column++)
         sw_buf_char(r->out, ',');
-    for (size_t i = 0; i < text.n; i++) /* a row stays a line */
+    for (size_t i = 0; i < text.n; i++) /* replace line breaks, so that each row is one line */
         sw_buf_char(&line, text.p[i] == '\n' || text.p[i] == '\r' ? ' ' : text.p[i]);
     sw_csv_put(r->out, sw_buf_view(&line), true);
     sw_buf_free(&line);
@@ -310,7 +314,8 @@ bool sw_workbook_is(struct sw_str bytes)
            memmem(bytes.p, bytes.n, "xl/workbook.xml", 15) != NULL;
 }
 
-/* A workbook of numbers alone has neither texts nor styles. */
+/* Accepts a missing file as well as success, because a workbook of only numbers may have no shared
+ * strings or styles. */
 static bool is_there(enum sw_code rc)
 {
     return rc == SW_OK || rc == SW_ENOTFOUND;

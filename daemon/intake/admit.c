@@ -1,5 +1,5 @@
-/* admit.c - who may connect to a socket in a folder: our user and a group. ZeroMQ makes it with the
- * umask, which gives nobody else the right to write that connecting needs. */
+/* admit.c - lets one Unix group connect to an ipc:// socket. ZeroMQ creates the socket file with
+ * the process's umask, which denies other users the write permission that connecting needs. */
 #include <errno.h>
 #include <grp.h>
 #include <shouwang/base/i18n.h>

@@ -1,10 +1,10 @@
-/* cap.c - an alert of the Common Alerting Protocol 1.2 (OASIS) as events about areas. Which type,
- * and how its fields are filled, stands in schema.yaml under `cap:`.
+/* cap.c - converts an alert of the OASIS Common Alerting Protocol 1.2 into events about areas. The
+ * `cap:` key in schema.yaml selects the event type and maps its fields.
  *
- * An alert is known by its sender and identifier. What it says of an area has the ids NAME-0,
- * NAME-1 … there; so an Update or Cancel, which need not name any area, finds in the areas'
- * histories what it takes back. A reference that is written otherwise is looked up by the engine
- * (engine/warnings.h). */
+ * An alert is identified by its sender and identifier, whose digest is the alert's NAME. Its events
+ * for each area have the ids NAME-0, NAME-1 and so on. An Update or Cancel need not name any area,
+ * so it finds the events to retract by looking for these ids in the areas' histories. The engine
+ * looks up references that are spelled differently (engine/warnings.h). */
 #include "cap_dialect.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/date.h>
@@ -14,16 +14,17 @@
 #include <shouwang/model/cloudevent.h>
 #include <stdio.h>
 
-#define NAMESPACE  "urn:oasis:names:tc:emergency:cap:1.2"
-#define USUAL_LIFE (86400 * SW_SECOND) /* without <expires>, which CAP leaves to the recipient */
+#define NAMESPACE "urn:oasis:names:tc:emergency:cap:1.2"
+/* Validity of an alert without <expires>, which CAP leaves to the recipient. */
+#define USUAL_LIFE (86400 * SW_SECOND)
 
 enum {
     NAME_LETTERS = SW_WARNING_LETTERS,
     ID_SIZE = 64,
     REFERENCES_MAX = 100,
-    REFERENCES_KEPT = 500, /* characters, if they do not match */
-    TITLE_MAX = 40,        /* characters */
-    SHOWN = 40             /* characters of a bad text */
+    REFERENCES_KEPT = 500, /* characters of unmatched references that are stored */
+    TITLE_MAX = 40,        /* characters of a warning's title that are stored */
+    SHOWN = 40             /* characters of a bad value that an error message quotes */
 };
 
 struct reading {
@@ -33,13 +34,14 @@ struct reading {
     const struct xml *alert;
     const struct sw_stream *st;
     sw_time sent;
-    bool has_foreign, has_other; /* codes of other counties; any others */
-    bool has_expired;            /* a part of it was left out for that reason */
+    /* The alert has area codes of other counties, and codes that may be this county's. */
+    bool has_foreign, has_other;
+    bool has_expired; /* an <info> block was skipped because it had expired */
     char name[NAME_LETTERS + 1], full[NAME_LETTERS + 1], identifier[NAME_LETTERS + 1];
     struct {
         uint32_t events;
-        const struct xml *info; /* the last that named it */
-    } * area;                   /* by number */
+        const struct xml *info; /* the last <info> block that named this area */
+    } * area;                   /* indexed by area number */
 };
 
 static enum sw_refusal bad(struct reading *r, const char *element, const char *wanted,
@@ -58,7 +60,8 @@ static enum sw_refusal read_time(struct reading *r, const char *element, struct 
                : bad(r, element, _("a time such as 2026-11-21T09:40:00+08:00"), text);
 }
 
-/* In letters: identifiers are long runs of digits, which would be veiled. */
+/* Hashes a text to lower-case letters. Identifiers contain long runs of digits, which would be
+ * pseudonymised if they were stored as they are. */
 static void digest_of(struct sw_str text, char out[NAME_LETTERS + 1])
 {
     unsigned char digest[SW_DIGEST_MAX];
@@ -125,7 +128,7 @@ static enum sw_refusal put_event(struct reading *r, uint32_t area, struct sw_str
     return end_event(r, &w);
 }
 
-/* ---- what it says ------------------------------------------------------------------------- */
+/* ---- event data ---- */
 
 /* Writes the day of a time element into a date field, or its hour into the field of `end_hour:`. */
 static enum sw_refusal put_time(struct reading *r, const struct xml *info, const char *element,
@@ -136,14 +139,16 @@ static enum sw_refusal put_time(struct reading *r, const struct xml *info, const
     bool is_end = strcmp(element, "expires") == 0;
     sw_time at = r->sent + (is_end ? USUAL_LIFE : 0);
     enum sw_refusal why = text.n == 0 ? SW_ACCEPTED : read_time(r, element, text, &at);
-    sw_day day = sw_zone_day(zone, at - is_end); /* what ends at midnight has none of the new day */
+    /* a warning that ends at midnight belongs to the day before */
+    sw_day day = sw_zone_day(zone, at - is_end);
     int64_t minutes = ((at - sw_zone_midnight(zone, day)) / SW_SECOND + 59) / 60;
-    int64_t hundredths = ((minutes < 1440 ? minutes : 1440) * 100 + 30) / 60; /* of an hour */
+    /* The time of day in hundredths of an hour. */
+    int64_t hundredths = ((minutes < 1440 ? minutes : 1440) * 100 + 30) / 60;
     char date[SW_DATE_SIZE];
 
     if (f->type == SW_FDATE)
         sw_jw_cstr(w, sw_date_format(day, date));
-    else /* two decimals tell every minute apart */
+    else /* two decimals are enough to distinguish minutes */
         sw_jw_double(w, (double)hundredths / 100);
     return why;
 }
@@ -157,7 +162,7 @@ static bool is_over_unnoticed(const struct reading *r, const struct xml *info)
            at <= r->in->now;
 }
 
-/* `how`: the field's entry of `cap:`. */
+/* Writes one field of the event's data. `how` is the field's entry under `cap:` in the schema. */
 static enum sw_refusal put_field(struct reading *r, const struct xml *info,
                                  const struct sw_yaml *how, struct sw_jw *w)
 {
@@ -200,10 +205,10 @@ static enum sw_refusal read_data(struct reading *r, const struct xml *info, stru
     return why;
 }
 
-/* ---- where -------------------------------------------------------------------------------- */
+/* ---- areas ---- */
 
-/* A code of GB/T 2260 up to its last level that says something: province, city, county, township.
- */
+/* Returns a GB/T 2260 area code without the trailing levels that are all zeros. The result ends at
+ * the province, city, county or township level, or is the whole code. */
 static struct sw_str stem_of(struct sw_str code)
 {
     static const size_t ends[] = {2, 4, 6, 9};
@@ -218,7 +223,8 @@ static struct sw_str stem_of(struct sw_str code)
     return code;
 }
 
-/* Codes come with 6, 9 or 12 digits; that of the city or province means the whole county. */
+/* Checks whether a code's stem denotes `area`. Codes have 6, 9 or 12 digits, and the code of the
+ * city or province denotes the whole county. */
 static bool has_code(const struct sw_registry *reg, uint32_t area, struct sw_str stem)
 {
     struct sw_str own = sw_intern_text(&reg->area_code, area);
@@ -227,7 +233,8 @@ static bool has_code(const struct sw_registry *reg, uint32_t area, struct sw_str
            (reg->area[reg->area[area].is].parent == SW_NONE || stem_of(own).n == stem.n);
 }
 
-/* Surely another county's: a code that we merely cannot read must not be passed over in silence. */
+/* Checks whether a code is well-formed and belongs to another county. A malformed code is not
+ * foreign, so that it is not ignored silently. */
 static bool is_foreign(const struct sw_registry *reg, struct sw_str code)
 {
     enum { COUNTY = 6, TOWNSHIP = 9, VILLAGE = 12 };
@@ -242,7 +249,8 @@ static bool is_foreign(const struct sw_registry *reg, struct sw_str code)
            sw_str_int(code, &number);
 }
 
-/* Villages of one name are many: a name counts where it is the only one. */
+/* Returns the only area with this name, or SW_NONE if there is none or several. Many villages share
+ * a name. */
 static uint32_t area_called(const struct sw_registry *reg, struct sw_str name)
 {
     uint32_t found = SW_NONE;
@@ -270,13 +278,15 @@ static void mark_code(struct reading *r, const struct xml *info, struct sw_str c
     }
 }
 
-/* Codes that are not ours are the neighbours'. A place without one might be ours. */
+/* Marks the registered areas that an <area> element names. Unknown codes are skipped, as they
+ * belong to neighbours. An element without codes might mean this county, so it is refused unless
+ * its name matches exactly one area. */
 static enum sw_refusal mark_areas(struct reading *r, const struct xml *info, const struct xml *area)
 {
     const struct sw_registry *reg = r->in->registry;
     uint32_t called;
 
-    XML_EACH(geocode, area, "geocode") { /* the national system writes a bare list */
+    XML_EACH(geocode, area, "geocode") { /* the national system omits <value> */
         struct sw_str codes = geocode->first == NULL ? geocode->text : xml_text(geocode, "value");
         struct sw_str code;
 
@@ -293,7 +303,7 @@ static enum sw_refusal mark_areas(struct reading *r, const struct xml *info, con
     return SW_ACCEPTED;
 }
 
-/* Of a Cancel only where it is about. */
+/* Adds a warning for each area of an <info> block. For a Cancel, only counts the areas. */
 static enum sw_refusal read_info(struct reading *r, const struct xml *info, bool cancels)
 {
     enum sw_refusal why = SW_ACCEPTED;
@@ -320,7 +330,8 @@ static enum sw_refusal read_info(struct reading *r, const struct xml *info, bool
     return why;
 }
 
-/* Those of several languages say the same: the Chinese ones are read, else those of the first. */
+/* Reads the <info> blocks of one language, since the others are translations. Prefers Chinese, and
+ * otherwise takes the language of the first block. */
 static enum sw_refusal read_infos(struct reading *r, bool cancels)
 {
     struct sw_str language = {NULL, 0};
@@ -340,7 +351,7 @@ static enum sw_refusal read_infos(struct reading *r, bool cancels)
     return why;
 }
 
-/* ---- what it takes back ------------------------------------------------------------------- */
+/* ---- retractions ---- */
 
 static bool is_known(const struct reading *r, uint32_t area, struct sw_str id)
 {
@@ -349,8 +360,11 @@ static bool is_known(const struct reading *r, uint32_t area, struct sw_str id)
     return sw_history_has(&reg->area[area].history, sw_event_key(reg, r->in->source, id));
 }
 
-/* Where this one is about, also what has not come yet: it may have been overtaken. Each Update
- * names all before it, which have ended; but one event must wait for the commit that says so. */
+/* Retracts the events of the alert `name` in one area. If the current alert names the area, events
+ * that have not arrived yet are retracted too, since messages can overtake each other.
+ *
+ * Each Update refers to all earlier alerts, so retractions that are already known are skipped. One
+ * event is always submitted, so that the response waits for the commit. */
 static enum sw_refusal take_back(struct reading *r, const char *name, uint32_t area)
 {
     enum sw_refusal why = SW_ACCEPTED;
@@ -494,7 +508,8 @@ static enum sw_refusal read_head(struct reading *r)
     return read_time(r, sent, xml_text(r->alert, sent), &r->sent);
 }
 
-/* The feed's own, else another's: whether it may report that is asked of every event. */
+/* Returns the event type for CAP alerts, preferring one that belongs to `feed`, or NULL if there is
+ * none. The feed's permission to send that type is checked later for each event. */
 static const struct sw_stream *stream_for(const struct sw_schema *s, struct sw_str feed)
 {
     const struct sw_stream *found = NULL;
@@ -523,7 +538,8 @@ enum sw_refusal sw_cap_read(const struct sw_post *in, struct sw_posted *out, str
     if (!sw_str_is(xml_text(r.alert, "status"), "Actual") || is_one_of(kind, "Ack|Error"))
         return SW_ACCEPTED;
     r.area = sw_arena_zalloc(&out->arena, (in->registry->area_code.count + 1) * sizeof(*r.area));
-    why = read_infos(&r, sw_str_is(kind, "Cancel")); /* first, so that no level falls in between */
+    /* Add new warnings before retracting old ones, so that no level drops in between. */
+    why = read_infos(&r, sw_str_is(kind, "Cancel"));
     if (why == SW_ACCEPTED && !sw_str_is(kind, "Alert"))
         why = read_references(&r);
     if (why != SW_ACCEPTED || out->n > 0 || r.has_expired || (r.has_foreign && !r.has_other))

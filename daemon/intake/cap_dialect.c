@@ -1,6 +1,6 @@
-/* cap_dialect.c - how real senders depart from CAP 1.2. The national warning system
- * (国家突发事件预警信息发布系统) writes codes for events and colours for severities, and others put
- * commas and blanks where CAP forbids them. */
+/* cap_dialect.c - handles the ways in which real senders depart from CAP 1.2. The national warning
+ * system (国家突发事件预警信息发布系统) writes codes for events and colours for severities. Other
+ * senders put commas and blanks where CAP forbids them. */
 #include "cap_dialect.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/utf8.h>
@@ -11,7 +11,7 @@ struct synonym {
     const char *theirs, *ours;
 };
 
-/* A county adds further codes to `words:` in schema.yaml. */
+/* The national system's event codes. A county can add more under `words:` in schema.yaml. */
 static const struct synonym events[] = {
     {"11B01", "台风"},     {"11B03", "暴雨"},     {"11B04", "暴雪"}, {"11B05", "寒潮"},
     {"11B06", "大风"},     {"11B07", "沙尘暴"},   {"11B09", "高温"}, {"11B14", "雷电"},
@@ -82,7 +82,7 @@ bool cap_time(struct sw_str text, const struct sw_zone *zone, sw_time *at)
 
 /* ---- references --------------------------------------------------------------------------- */
 
-/* Returns the offset of the first separator at or behind `at`, or the length of the text. */
+/* Returns the offset of the first separator at or after `at`, or the length of the text. */
 static size_t end_of_word(struct sw_str s, size_t at)
 {
     while (at < s.n && strchr(" \t\r\n;", s.p[at]) == NULL)
@@ -124,7 +124,8 @@ struct sw_str cap_next_reference(struct sw_str *rest)
 
     while (s.n > 0 && (end_of_word(s, 0) == 0 || s.p[0] == ','))
         s = sw_str_sub(s, 1, s.n);
-    for (size_t at = 1; at < s.n; at++) { /* a sender may hold commas and blanks; a time ends it */
+    /* a sender may contain commas and blanks, so search for the time */
+    for (size_t at = 1; at < s.n; at++) {
         size_t n = time_length(sw_str_sub(s, at, s.n));
 
         if (n > 0) {
@@ -135,7 +136,8 @@ struct sw_str cap_next_reference(struct sw_str *rest)
     word = sw_str_sub(s, 0, end_of_word(s, 0));
     *rest = sw_str_sub(s, word.n, s.n);
     comma = word.n == 0 ? NULL : memrchr(word.p, ',', word.n);
-    if (comma != NULL && comma != memchr(word.p, ',', word.n)) /* a time in some other form */
+    /* drop a time in an unknown format */
+    if (comma != NULL && comma != memchr(word.p, ',', word.n))
         word.n = (size_t)(comma - word.p);
     return word;
 }
@@ -146,7 +148,7 @@ void cap_put_plain(struct sw_buf *out, struct sw_str text)
         size_t from = at;
         int32_t c = sw_utf8_next(text, &at);
 
-        if (c > 0xff00 && c < 0xff5f) /* full-width ASCII */
+        if (c > 0xff00 && c < 0xff5f) /* map full-width characters to ASCII */
             c -= 0xfee0;
         if (c >= 'A' && c <= 'Z')
             c += 'a' - 'A';

@@ -1,4 +1,5 @@
-/* cap_dialect.h - how real senders depart from CAP 1.2. Private to intake. */
+/* cap_dialect.h - handles the ways in which real senders depart from CAP 1.2. Private to
+ * intake/. */
 #ifndef INTAKE_CAP_DIALECT_H
 #define INTAKE_CAP_DIALECT_H
 
@@ -6,12 +7,14 @@
 #include <shouwang/base/buf.h>
 #include <shouwang/base/zone.h>
 
-/* Returns what `info` says under the name that CAP gives an element. A national event code or a
- * colour is followed by the word that CAP would have. Empty if the element is missing. */
+/* Returns the text of the children of `info` that correspond to the CAP element `element`, in
+ * `arena`. A national event code or a colour is followed by its standard word. Empty if the element
+ * is missing. */
 struct sw_str cap_words(struct sw_arena *arena, const struct xml *info, const char *element);
-/* Returns what the alert calls its hazard, for people. */
+/* Returns a human-readable name of the alert's hazard. */
 struct sw_str cap_title(const struct xml *info);
-/* Parses RFC 3339, also with a blank for the T; a time without an offset is local to `zone`. */
+/* Parses an RFC 3339 time, allowing a blank for the T. A time without an offset is local to `zone`.
+ * Returns false if the text is malformed. */
 bool cap_time(struct sw_str text, const struct sw_zone *zone, sw_time *at);
 /* Takes the next entry off <references> and returns it without its time: "sender,identifier" or an
  * identifier alone. Empty at the end. */

@@ -1,4 +1,5 @@
-/* connections.c - descriptors from the socket's monitor, bytes from TCP_INFO, shutdown() to cut. */
+/* connections.c - limits a socket's connections and their memory. Descriptors come from the
+ * socket's monitor and byte counts from TCP_INFO. Connections are closed with shutdown(). */
 #include "connections.h"
 #include <fcntl.h>
 #include <linux/tcp.h>
@@ -11,15 +12,17 @@
 #include <unistd.h>
 
 enum {
-    SILENT_MAX = 100, /* that have not said anything yet */
+    SILENT_MAX = 100, /* most connections that have not sent a message yet */
     CONNECTIONS_MAX = 1000,
-    FRAME_HEAD = 9, /* at most */
+    FRAME_HEAD = 9, /* most bytes of a ZeroMQ frame header */
     CURVE_HEAD = 33,
-    IN_MEMORY = 2, /* bytes for one from the wire: each buffer has as much for its frames' heads */
+    /* Bytes of memory per byte received. ZeroMQ's buffers reserve as much again for frame
+     * headers. */
+    IN_MEMORY = 2,
     FAILED = ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL
 };
 
-#define LOOK_EVERY 0.02 /* seconds */
+#define LOOK_EVERY 0.02 /* seconds between memory checks */
 
 static struct connection *find(struct connections *c, int fd)
 {
@@ -77,9 +80,9 @@ static void follow_monitor(struct connections *c)
     }
 }
 
-/* The descriptor is the library's, which may close it any moment, and then somebody else gets its
- * number. It tells the monitor before: a copy made before we heard nothing there is the right one.
- */
+/* Closes a connection. ZeroMQ owns the descriptor and may close it at any moment, after which its
+ * number can be reused. But ZeroMQ notifies the monitor first. So the descriptor is duplicated, and
+ * if the monitor then shows no change, the duplicate is the right connection. */
 static void cut(struct connections *c, int fd, const char *why)
 {
     uint64_t serial = c->by_fd.at[fd].serial;
@@ -92,7 +95,8 @@ static void cut(struct connections *c, int fd, const char *why)
         sw_log(SW_LOG_WARN, "intake", "a connection is cut", "from=%s why=\"%s\"",
                address_of(copy, from), why);
         setsockopt(copy, SOL_SOCKET, SO_LINGER, &at_once, sizeof(at_once));
-        shutdown(copy >= 0 ? copy : fd, SHUT_RDWR); /* none is left: that is what this is for */
+        /* works even when descriptors have run out */
+        shutdown(copy >= 0 ? copy : fd, SHUT_RDWR);
         forget(c, fd);
         c->cut++;
     }
@@ -100,9 +104,10 @@ static void cut(struct connections *c, int fd, const char *why)
         close(copy);
 }
 
-/* ---- too many ----------------------------------------------------------------------------- */
+/* ---- limit on connections ---- */
 
-/* If there are more than so many, the oldest of whoever has most; else -1. */
+/* If more than `most` connections have this value of `has_spoken`, returns the descriptor of the
+ * oldest one of the client that has the most. Otherwise returns -1. */
 static int one_too_many(const struct connections *c, bool have_spoken, uint32_t most)
 {
     uint32_t count[UINT8_MAX + 1] = {0};
@@ -140,10 +145,11 @@ static void on_monitor(void *ctx)
     }
 }
 
-/* ---- too much ----------------------------------------------------------------------------- */
+/* ---- limit on memory ---- */
 
-/* Bytes in the library; -1: it is no TCP. Heads are counted generously and heartbeats not at all,
- * so what would be less than nothing is set right, and nobody saves up. */
+/* Returns the bytes that ZeroMQ holds for a connection, or -1 if it is not TCP. The counts
+ * overestimate frame headers and ignore heartbeats, so they are clamped to the kernel's; otherwise
+ * a client could build up credit. */
 static int64_t held_for(struct connection *one, int fd)
 {
     struct tcp_info info = {0};
@@ -196,7 +202,8 @@ void connections_took(struct connections *c, const struct zframes *m)
     struct connection *one = find(c, m->fd);
 
     if (m->fd >= 0 && (one == NULL || !one->has_spoken)) {
-        follow_monitor(c); /* the message may have overtaken the news of its connection */
+        /* the message may arrive before the monitor's notification is read */
+        follow_monitor(c);
         one = find(c, m->fd);
     }
     if (one == NULL)

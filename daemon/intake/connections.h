@@ -1,9 +1,10 @@
-/* connections.h - what ZeroMQ holds for a socket's TCP connections, and an end to who makes it hold
- * too much. Private to intake.
+/* connections.h - estimates how much memory ZeroMQ holds for each TCP connection of a socket, and
+ * closes connections that make it hold too much. Private to intake/.
  *
- * ZeroMQ keeps a message until its last frame has come and an answer until it is read, and bounds
- * neither by bytes. But the kernel counts what went over a connection, and we count what we took
- * from the library and gave to it: the difference lies in there. Looked at every 20 ms. */
+ * ZeroMQ buffers an incoming message until its last frame arrives, and an outgoing one until the
+ * peer reads it, with no limit in bytes. The kernel counts the bytes transferred on a connection,
+ * and this module counts the bytes exchanged with the library. The difference is the amount
+ * buffered. It is checked every 20 ms. */
 #ifndef INTAKE_CONNECTIONS_H
 #define INTAKE_CONNECTIONS_H
 
@@ -12,31 +13,39 @@
 #include <shouwang/base/mem.h>
 
 struct connection {
-    uint64_t serial;      /* rises from one to the next; 0: there is none */
-    int64_t taken, given; /* bytes as on the wire */
-    uint8_t who;          /* a hash of its address, and of its key once it has spoken */
-    bool has_spoken;      /* a message has come: it was let in */
+    uint64_t serial; /* increases with each new connection; 0 marks an unused entry */
+    /* wire size in bytes of the messages received from and given to ZeroMQ */
+    int64_t taken, given;
+    uint8_t who;     /* hash of the client's address or, after its first message, of its key */
+    bool has_spoken; /* a message has arrived, so the client has passed authentication */
 };
 
-/* The door fills in the first members and starts it, before its socket binds or connects. */
+/* The connections of one socket. The endpoint sets `memory` and `is_secured` before
+ * connections_start(). */
 struct connections {
-    size_t memory;   /* bytes that the library may hold for all of them */
-    bool is_secured; /* strangers can reach it, too: their number is bounded */
+    size_t memory; /* most bytes that ZeroMQ may hold for all connections together */
+    /* untrusted clients can connect, so the number of connections is limited */
+    bool is_secured;
 
     void *socket, *monitor;
     struct zwatch watch;
     ev_timer look;
     SW_ROWS(struct connection) by_fd;
-    struct sw_hash_key key; /* of `who` */
+    struct sw_hash_key key; /* secret key of the hash in connection.client */
     uint64_t serial;
     uint32_t n;
-    uint64_t cut, failed; /* connections that we ended; handshakes that were none */
+    uint64_t cut, failed; /* counts of connections closed here and of failed handshakes */
 };
 
+/* Starts monitoring `socket`, which belongs to the ZeroMQ context `ctx`. Must be called before the
+ * socket binds or connects. */
 void connections_start(struct connections *c, struct ev_loop *loop, void *ctx, void *socket);
-/* A message was received; frames of so many bytes were sent over that descriptor. */
+/* Accounts for a message that was received from ZeroMQ. */
 void connections_took(struct connections *c, const struct zframes *m);
+/* Accounts for a message of `frames` frames and `bytes` bytes that was given to ZeroMQ for the
+ * connection `fd`. */
 void connections_gave(struct connections *c, int fd, size_t frames, size_t bytes);
-void connections_stop(struct connections *c); /* before the socket is closed */
+/* Stops monitoring and frees the table. Must be called before the socket is closed. */
+void connections_stop(struct connections *c);
 
 #endif

@@ -1,4 +1,5 @@
-/* credentials.c - whose key, token or certificate this is. */
+/* credentials.c - loads the feeds' keys, tokens and certificate subjects, and authenticates clients
+ * by them. */
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
@@ -78,7 +79,8 @@ struct sw_str sw_credentials_feed(struct sw_credentials *all, const struct sw_se
                                   enum sw_credential_kind kind, struct sw_str shown,
                                   struct sw_str from, struct sw_err *err)
 {
-    char digest[65]; /* how long it takes to compare digests tells nothing of a token */
+    /* Tokens are compared as digests, so the time taken reveals nothing about them. */
+    char digest[65];
     struct sw_str text = kind == SW_TOKEN ? sw_sha256_hex(shown, digest) : shown;
     const struct sw_credential *c = find(all, kind, text);
     char day[SW_DATE_SIZE];

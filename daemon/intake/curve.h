@@ -1,20 +1,25 @@
-/* curve.h - sockets that are encrypted and know their peers. Private to intake.
+/* curve.h - encryption and authentication of ZeroMQ sockets with CURVE. Private to intake/.
  *
- * ZeroMQ asks one socket of its context whom to let in (ZAP, RFC 27), and lets in everybody where
- * there is none: open it before a server is bound, close it after. */
+ * ZeroMQ asks one handler socket per context whether to admit a client (ZAP, RFC 27). Without a
+ * handler it admits every client, so open the handler before binding a server and close it after
+ * the server. */
 #ifndef INTAKE_CURVE_H
 #define INTAKE_CURVE_H
 
 #include <shouwang/intake/credentials.h>
 #include <zmq.h>
 
-/* Each holds for what the socket binds or connects to afterwards. */
+/* Makes the socket a CURVE server with the key pair `own`, for the addresses that it binds
+ * afterwards. */
 void curve_server(void *socket, const struct sw_curve *own);
+/* Makes the socket a CURVE client of the public key `server`, for the addresses that it connects to
+ * afterwards. */
 void curve_client(void *socket, const struct sw_curve *own, const char *server);
 
-/* The socket that is asked; zmq_close() it. */
+/* Opens the context's ZAP handler socket. Close it with zmq_close(). */
 void *curve_zap_open(void *ctx);
-/* Answers some questions that wait: may whoever has proved this key come in? */
+/* Answers a bounded number of pending ZAP requests. `admits` receives the client's proven public
+ * key and its address, and returns whether to admit the client. */
 void curve_zap_answer(void *zap, bool (*admits)(void *ctx, struct sw_str key, struct sw_str from),
                       void *ctx);
 

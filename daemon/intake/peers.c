@@ -1,4 +1,5 @@
-/* peers.c - peers by their identities; a hand goes round and forgets the silent ones. */
+/* peers.c - a hash table of peers by routing identity, with eviction by the clock (second chance)
+ * algorithm. */
 #include "peers.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
@@ -33,7 +34,8 @@ static void unlink_peer(struct peers *p, struct peer *peer)
     *at = peer->next;
 }
 
-/* Whoever was heard since the hand came by last is passed over once. */
+/* Evicts an idle peer and returns its struct for reuse, or NULL if all peers have unanswered
+ * messages. A peer that was active since the last scan is skipped once. */
 static struct peer *forget_one(struct peers *p)
 {
     for (size_t i = 0; i < 2 * p->n; i++) {

@@ -1,47 +1,54 @@
-/* peers.h - who said hello at the acknowledged door. Private to intake.
+/* peers.h - the clients that have sent HELLO to the ROUTER endpoint. Private to intake/.
  *
- * Nobody says goodbye, so they are forgotten when there are too many: first those from whom nothing
- * came for longest, and none that waits for an answer. Who is forgotten and still there is asked to
- * say hello again, and loses nothing. */
+ * The protocol has no goodbye, so peers are evicted when there are too many. Idle peers go first,
+ * and a peer with unanswered messages is never evicted. An evicted peer that is still connected is
+ * asked to send HELLO again and loses nothing. */
 #ifndef INTAKE_PEERS_H
 #define INTAKE_PEERS_H
 
 #include <shouwang/base/hash.h>
 #include <shouwang/base/str.h>
 
-enum { PEERS_MAX = 10000, PEER_IDENTITY = 255, PEERS_LISTS = 4096 /* a power of two */ };
+enum {
+    PEERS_MAX = 10000,
+    PEER_IDENTITY = 255,
+    PEERS_LISTS = 4096 /* hash buckets, a power of two */
+};
 
-/* What it has unanswered, and whether it tells a history. A connection is a peer of its own: after
- * one of us was restarted it must say hello again, and then sends everything unanswered in its old
- * order before anything new. */
+/* The state of one client connection. After either side restarts, the client is a new peer: it must
+ * send HELLO again, and then resend its unanswered messages in order before any new one. */
 struct peer {
-    struct peer *next;           /* in its list */
-    struct peer *behind;         /* in its feed's line (turns.h), while … */
-    struct letter *first, *last; /* … it has letters that are not wholly offered */
-    struct sw_str feed;          /* borrowed; empty: the county's own */
-    uint32_t outstanding;        /* letters without an answer */
+    struct peer *next; /* next peer in the same hash bucket */
+    /* next peer in the feed's queue (fair_queue.h), while `first` is not NULL */
+    struct peer *behind;
+    /* messages that have not been completely submitted to the service */
+    struct letter *first, *last;
+    struct sw_str feed;   /* borrowed; empty for the county's own clients */
+    uint32_t outstanding; /* number of unanswered messages */
     bool history;
-    bool is_put_off; /* a message found no room, and it has not said hello since */
-    bool was_heard;  /* since the last round of who is forgotten */
+    /* a message was deferred for lack of memory, and no HELLO has come since */
+    bool is_put_off;
+    bool was_heard; /* the peer was active since the eviction scan last passed it */
     uint8_t n;
     char identity[PEER_IDENTITY];
 };
 
-/* Zero but for the key is a valid empty set. */
+/* The set of peers. Initialise it to zero and set `key` to random bytes. */
 struct peers {
     struct sw_hash_key key;
     struct peer *list[PEERS_LISTS];
     struct peer **at;
     size_t n, cap;
-    size_t hand; /* whose turn it is to be forgotten */
+    size_t hand; /* position of the eviction scan in `at` */
 };
 
-/* NULL: it has not said hello, or is forgotten. Stays where it is while it has something
- * unanswered.
- */
+/* Returns the peer with this routing identity and marks it as active. Returns NULL if it has not
+ * sent HELLO or was evicted. The pointer stays valid while the peer has unanswered messages. */
 struct peer *peers_find(struct peers *p, struct sw_str identity);
-/* The one it is or a new one; NULL: there are PEERS_MAX and all of them wait for answers. */
+/* Returns the peer with this identity, creating it if necessary. Returns NULL if there are
+ * PEERS_MAX peers and all have unanswered messages. */
 struct peer *peers_greet(struct peers *p, struct sw_str identity);
+/* Frees all peers. */
 void peers_free(struct peers *p);
 
 #endif

@@ -1,4 +1,4 @@
-/* posted.c - the three modes of CloudEvents' HTTP binding 1.0. */
+/* posted.c - reads the structured, batched and binary modes of the CloudEvents HTTP binding 1.0. */
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/url.h>
 #include <shouwang/base/utf8.h>
@@ -15,7 +15,8 @@ enum sw_refusal sw_posted_add(struct sw_posted *p, struct sw_str event, struct s
     return SW_ACCEPTED;
 }
 
-/* Without blanks around it, and the mark that Windows programs put in front. */
+/* Returns the body without surrounding blanks and without the byte order mark that Windows programs
+ * add. */
 static struct sw_str json_of(const struct sw_post *in)
 {
     const struct sw_str mark = SW_STR("\xef\xbb\xbf");
@@ -32,7 +33,8 @@ static enum sw_refusal read_structured(const struct sw_post *in, struct sw_poste
 
 /* ---- batches ------------------------------------------------------------------------------ */
 
-/* The comma or bracket behind the value that begins at `at`; s.n: there is none. */
+/* Returns the offset of the comma or bracket that follows the JSON value starting at `at`, or s.n
+ * if there is none. */
 static size_t end_of_value(struct sw_str s, size_t at)
 {
     for (size_t depth = 0; at < s.n; at++) {
@@ -78,13 +80,14 @@ static enum sw_refusal read_batch(const struct sw_post *in, struct sw_posted *ou
 
 /* ---- binary mode -------------------------------------------------------------------------- */
 
-/* Those that anybody reads (protocol.md). */
+/* The headers that become attributes in binary mode (see protocol.md). Others are ignored. */
 static const char *const headers[] = {
     "ce-specversion", "ce-id",           "ce-source",   "ce-type",       "ce-subject",
     "ce-time",        "ce-recordedtime", "ce-reverses", "ce-personname", "ce-personbirth",
     "ce-personarea",  "ce-sequence",     "ce-publisher"};
 
-/* 3.1.3.2 of the binding: perhaps in quotes, then percent-encoded UTF-8. */
+/* Decodes a header value and writes it as an attribute. By section 3.1.3.2 of the binding, the
+ * value is percent-encoded UTF-8 and may be quoted. Returns false if it is malformed. */
 static bool put_attribute(struct sw_jw *w, const char *name, struct sw_str value)
 {
     bool is_quoted = value.n >= 2 && value.p[0] == '"' && value.p[value.n - 1] == '"';
@@ -95,7 +98,7 @@ static bool put_attribute(struct sw_jw *w, const char *name, struct sw_str value
     value = is_quoted ? sw_str_sub(value, 1, value.n - 2) : value;
     for (size_t i = 0; i < value.n; i++) {
         i += is_quoted && value.p[i] == '\\' && i + 1 < value.n;
-        if (value.p[i] == '+') /* as in +08:00: only in a query it is a blank */
+        if (value.p[i] == '+') /* a literal plus, as in +08:00, not an encoded blank */
             sw_buf_cstr(&coded, "%2B");
         else
             sw_buf_char(&coded, value.p[i]);
@@ -116,7 +119,7 @@ static enum sw_refusal read_binary(const struct sw_post *in, struct sw_posted *o
     struct sw_jw w = {.out = &event};
     struct sw_json *parsed;
 
-    /* One value and no more, or the body could add attributes. */
+    /* The body must be exactly one JSON value, or it could inject attributes. */
     if (data.n > 0 && sw_json_parse(&out->arena, data, &parsed, err) != SW_OK)
         return SW_REFUSED_NOT_JSON;
     sw_jw_object(&w);
@@ -137,9 +140,10 @@ static enum sw_refusal read_binary(const struct sw_post *in, struct sw_posted *o
     return sw_posted_add(out, sw_buf_move(&event, &out->arena), err);
 }
 
-/* ---- which of them ------------------------------------------------------------------------ */
+/* ---- choosing the mode ---- */
 
-/* The binding's binary mode; without its headers, what every HTTP library calls any JSON. */
+/* Reads application/json: binary mode if the CloudEvents headers are present, and otherwise an
+ * event or a batch, because HTTP libraries use this type for any JSON. */
 static enum sw_refusal read_json(const struct sw_post *in, struct sw_posted *out,
                                  struct sw_err *err)
 {
@@ -156,7 +160,7 @@ static const struct {
     {"application/cloudevents+json", read_structured},
     {"application/cloudevents-batch+json", read_batch},
     {"application/json", read_json},
-    {"", read_json}, /* an event without data has no content */
+    {"", read_json}, /* in binary mode, an event without data has no Content-Type */
     {"application/cap+xml", NULL},
     {"application/common-alerting-protocol+xml", NULL},
     {"application/xml", NULL},

@@ -1,5 +1,5 @@
-/* pub.c - a PUB socket: the daemon's, which tells where cases stand, or a department's. Nothing is
- * kept for anybody. */
+/* pub.c - a PUB socket. The daemon publishes changes of cases with it, and a department's publisher
+ * its events. Messages are not stored for absent subscribers. */
 #include "curve.h"
 #include "zframe.h"
 #include <shouwang/base/mem.h>
@@ -45,7 +45,7 @@ void sw_pub_admit(struct sw_pub *p)
 {
     if (p->zap != NULL)
         curve_zap_answer(p->zap, admits, p);
-    zframe_events(p->socket); /* at which it hears of subscriptions */
+    zframe_events(p->socket); /* makes ZeroMQ process pending subscriptions */
 }
 
 void sw_pub_send(struct sw_pub *p, struct sw_str type, struct sw_str body)

@@ -1,10 +1,10 @@
-/* publisher.c - a client of the acknowledged door.
+/* publisher.c - a client of the ROUTER endpoint (protocol SW1, see protocol.md).
  *
- * Batches are kept until they are answered. After a silence, or when the daemon asks who we are, it
- * was restarted or the connection was: we say hello, and when it answers, every unanswered batch
- * goes out again, in order, before anything new. That is safe: the daemon tells repeats apart by
- * the events' own ids. Nothing is queued for a connection that does not stand (ZMQ_IMMEDIATE), or
- * old batches could overtake each other. */
+ * Batches are retained until they are answered. A long silence or a WHO from the daemon means that
+ * the daemon or the connection was restarted. The client then sends HELLO and, once greeted,
+ * resends all unanswered batches in order before any new one. That is safe because the daemon
+ * recognises repeats by their event ids. Nothing is queued while the connection is down
+ * (ZMQ_IMMEDIATE), since old batches could otherwise overtake each other. */
 #include "curve.h"
 #include "zframe.h"
 #include <errno.h>
@@ -23,16 +23,18 @@ enum { DEFAULT_BATCH = 200, BATCH_MAX = 1000, FRAMES_MAX = 4096 };
 enum {
     BATCH_BYTES = 512 << 10,
     UNANSWERED_BYTES = 2 << 20,
-    EVENT_BYTES = ZFRAME_SECURED_MAX - 1024 /* of a larger one so much goes, to be refused */
+    /* On a secured connection, a larger event is truncated to this size, so that the daemon refuses
+     * it instead of disconnecting. */
+    EVENT_BYTES = ZFRAME_SECURED_MAX - 1024
 };
 
 struct batch {
     struct batch *next;
     uint64_t tag;
-    struct sw_str *event; /* bytes owned */
+    struct sw_str *event; /* copies of the events, owned by the batch */
     uint64_t *mark;
     size_t n, cap, cap_mark, bytes;
-    bool is_late; /* the daemon said "later": send again after a pause */
+    bool is_late; /* the daemon answered LATER, so the batch is resent after a pause */
 };
 
 struct sw_publisher {
@@ -41,16 +43,17 @@ struct sw_publisher {
     struct zframes answer;
     struct sw_ranges missing;
     struct batch *filling;
-    struct batch *first, *last; /* sent and unanswered, oldest first */
+    struct batch *first, *last; /* the sent but unanswered batches, oldest first */
     uint64_t next_tag;
     uint64_t credit, outstanding, outstanding_bytes;
     bool greeted, live;
-    sw_time heard; /* last sign of life of the daemon; or since when we have had a question */
-    sw_time asked; /* last HELLO */
+    /* monotonic time of the last response, or of the start of the current wait */
+    sw_time heard;
+    sw_time asked; /* monotonic time of the last HELLO */
     bool told_silence;
-    sw_time restored; /* the newest restore that the daemon told of */
+    sw_time restored; /* time of the latest restore that the daemon has reported */
     struct sw_publisher_counts counts;
-    struct sw_err error; /* what the daemon said is wrong with us */
+    struct sw_err error; /* a fatal error that the daemon reported */
 };
 
 /* ---- batches ------------------------------------------------------------------------------ */
@@ -86,10 +89,10 @@ static void send_batch(struct sw_publisher *p, const struct batch *b)
            zframe_send(p->socket, sw_str(tag), true);
     for (size_t i = 0; i < b->n && sent; i++)
         sent = zframe_send(p->socket, b->event[i], i + 1 < b->n);
-    p->greeted &= sent; /* else hello first, then all again */
+    p->greeted &= sent; /* after a failure, send HELLO and then resend everything */
 }
 
-/* SW1 HELLO mode [publisher oldest] */
+/* Sends: SW1 HELLO mode [publisher oldest] */
 void sw_publisher_ask(struct sw_publisher *p)
 {
     struct sw_str hello[5] = {SW_STR("SW1"), SW_STR("HELLO"),
@@ -103,7 +106,7 @@ void sw_publisher_ask(struct sw_publisher *p)
         hello[n++] = sw_str(oldest);
     }
     p->greeted = false;
-    if (zframe_send_all(p->socket, hello, n)) /* else again as soon as the connection stands */
+    if (zframe_send_all(p->socket, hello, n)) /* otherwise the next turn tries again */
         p->asked = sw_monotonic();
 }
 
@@ -153,7 +156,8 @@ static struct batch *find_batch(struct sw_publisher *p, uint64_t tag)
     return NULL;
 }
 
-/* Refused events by their places, so that the rest can be reported as stored. */
+/* Reports each refused event of an ANSWER to the callback and marks it in `refused`, so that the
+ * other events can be reported as stored. */
 static void tell_refusals(struct sw_publisher *p, const struct batch *b, const struct zframes *f,
                           bool *refused)
 {
@@ -172,21 +176,21 @@ static void tell_refusals(struct sw_publisher *p, const struct batch *b, const s
     free(places.at);
 }
 
-/* SW1 ANSWER tag stored repeated refused (index reason text)* [waiting] */
+/* Handles: SW1 ANSWER tag stored repeated refused (index reason text)* [waiting] */
 static void on_answer(struct sw_publisher *p, const struct zframes *f)
 {
     struct batch *b = find_batch(p, (uint64_t)frame_number(f, 2));
     bool *refused;
 
     if (b == NULL)
-        return; /* answered before: it was sent twice */
+        return; /* the batch was sent twice and is answered already */
     unlink_batch(p, b->tag);
     p->outstanding -= b->n;
     p->outstanding_bytes -= b->bytes;
     p->counts.stored += (uint64_t)frame_number(f, 3);
     p->counts.repeated += (uint64_t)frame_number(f, 4);
     p->counts.refused += (uint64_t)frame_number(f, 5);
-    if (f->n % 3 == 1) /* behind the threes of refusals */
+    if (f->n % 3 == 1) /* the optional frame follows the triples of refusals */
         p->counts.waiting += (uint64_t)frame_number(f, f->n - 1);
     refused = sw_calloc(b->n, sizeof(*refused));
     tell_refusals(p, b, f, refused);
@@ -198,7 +202,7 @@ static void on_answer(struct sw_publisher *p, const struct zframes *f)
     free_batch(b);
 }
 
-/* SW1 CREDIT n [restored from [missing]] */
+/* Handles: SW1 CREDIT n [restored from [missing]] */
 static void on_credit(struct sw_publisher *p, const struct zframes *f)
 {
     bool again = p->greeted;
@@ -220,7 +224,7 @@ static void on_credit(struct sw_publisher *p, const struct zframes *f)
         send_unanswered(p);
 }
 
-/* SW1 LATER tag text */
+/* Handles: SW1 LATER tag text */
 static void on_later(struct sw_publisher *p, const struct zframes *f)
 {
     struct batch *b = find_batch(p, (uint64_t)frame_number(f, 2));
@@ -276,7 +280,8 @@ static void read_answers(struct sw_publisher *p)
                 p->conf.endpoint, p->conf.key->public);
 }
 
-/* Whoever waits may want to look why, long before we give up. */
+/* Returns SW_EUNKNOWN once the daemon has been silent for `patience`. Warns once through the
+ * callback after five intervals of `silence`, so that the user can investigate early. */
 static enum sw_code bear_silence(struct sw_publisher *p, sw_time now, struct sw_err *err)
 {
     bool is_long = now - p->heard >= 5 * p->conf.silence;
@@ -296,7 +301,8 @@ static enum sw_code bear_silence(struct sw_publisher *p, sw_time now, struct sw_
     return SW_OK;
 }
 
-/* Up to `wait` for something from the daemon; says hello again after a silence. */
+/* Waits up to `wait` for responses or for input on `fd`, and handles the responses. Sends HELLO
+ * again after a silence or a LATER. */
 static enum sw_code turn(struct sw_publisher *p, int fd, sw_time wait, struct sw_err *err)
 {
     zmq_pollitem_t items[] = {{p->socket, 0, ZMQ_POLLIN, 0}, {NULL, fd, ZMQ_POLLIN, 0}};
@@ -323,7 +329,8 @@ static enum sw_code turn(struct sw_publisher *p, int fd, sw_time wait, struct sw
 
 /* ---- publishing --------------------------------------------------------------------------- */
 
-/* ZeroMQ would go on trying. A socket that is not there yet may still come. */
+/* Fails early if this user may not write to an ipc:// socket, since ZeroMQ would retry for ever. A
+ * missing socket is no error, because the daemon may still be starting. */
 static enum sw_code check_admission(const char *endpoint, struct sw_err *err)
 {
     if (!sw_door_is_guarded(sw_str(endpoint)) || access(endpoint + strlen("ipc://"), W_OK) == 0 ||
@@ -352,7 +359,8 @@ enum sw_code sw_publisher_open(struct sw_publisher **out, const struct sw_publis
     p->ctx = sw_doors_context();
     p->socket = zframe_socket(p->ctx, ZMQ_DEALER, ZFRAME_MAX);
     zframe_option(p->socket, ZMQ_IMMEDIATE, 1);
-    zframe_option(p->socket, ZMQ_RECONNECT_IVL, conf->key == NULL ? 50 : 250); /* ms */
+    /* milliseconds */
+    zframe_option(p->socket, ZMQ_RECONNECT_IVL, conf->key == NULL ? 50 : 250);
     if (conf->key != NULL) {
         curve_client(p->socket, conf->key, conf->server_key);
         p->monitor = zframe_monitor(p->ctx, p->socket, ZMQ_EVENT_HANDSHAKE_FAILED_AUTH);
@@ -412,7 +420,7 @@ enum sw_code sw_publish(struct sw_publisher *p, struct sw_str event, uint64_t ma
     if (p->filling == NULL) {
         p->filling = sw_calloc(1, sizeof(*p->filling));
         if (p->first == NULL)
-            p->heard = sw_monotonic(); /* who was asked nothing was not silent */
+            p->heard = sw_monotonic(); /* idle time does not count as the daemon's silence */
     }
     add_event(p->filling, sw_str_sub(event, 0, p->conf.key != NULL ? EVENT_BYTES : ZFRAME_MAX),
               mark);

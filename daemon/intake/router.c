@@ -1,8 +1,10 @@
-/* router.c - the acknowledged door: the protocol SW1, one answer for each message after its commit.
+/* router.c - the ROUTER endpoint, which speaks the protocol SW1 (protocol.md) and answers each
+ * message after its events are committed.
  *
- * The socket is always read, whether the part has room or not: ZeroMQ knows no feeds, and one that
- * has to wait would keep all others waiting. What was read waits in turns.c, or is answered LATER.
- * Answers to peers gone are dropped; they send again and are told "repeated". */
+ * The socket is read even when the service is busy. ZeroMQ knows nothing of feeds, so not reading
+ * one feed's messages would block all others. A message waits in fair_queue.c or is answered with
+ * LATER. Answers to disconnected peers are dropped; those peers resend, and the events count as
+ * repeats. */
 #include "connections.h"
 #include "curve.h"
 #include "turns.h"
@@ -12,28 +14,29 @@
 #include <stdlib.h>
 
 enum {
-    EVENTS_MAX = 1000, /* of a message */
+    EVENTS_MAX = 1000, /* most events in one message */
     TAG_MAX = 64,
     FRAMES_PER_TURN = 200,
-    ANSWERS_KEPT = 250, /* for a peer that does not read them; it will send again */
-    MESSAGES_KEPT = 32, /* of a peer, until the loop's next turn */
+    /* most answers queued for a peer; it resends if later ones are dropped */
+    ANSWERS_KEPT = 250,
+    MESSAGES_KEPT = 32, /* most messages of one peer that ZeroMQ queues between reads */
     CONNECTIONS_WAITING = 1000
 };
 
-/* Places of frames: in all messages, in EVENTS, in HELLO. */
+/* Frame positions. The first enum applies to all messages and to EVENTS, the second to HELLO. */
 enum { AT_IDENTITY, AT_VERSION, AT_COMMAND, AT_TAG, AT_EVENTS };
 enum { AT_MODE = AT_TAG, AT_PUBLISHER, AT_OLDEST };
 
 struct sw_router {
     struct sw_door_conf conf;
-    void *socket, *zap; /* zap: of the secured one */
+    void *socket, *zap; /* `zap` is the ZAP handler of a secured router, and otherwise NULL */
     struct zwatch watch, zap_watch;
     struct connections connections;
     struct peers peers;
     struct turns turns;
-    struct zframes message; /* in hand */
+    struct zframes message; /* the message being handled */
     SW_ROWS(struct sw_str) reply;
-    struct sw_arena texts; /* of that */
+    struct sw_arena texts; /* holds the frames of `reply` */
     struct sw_door_counts counts;
 };
 
@@ -49,7 +52,7 @@ static void put_number(struct sw_router *r, uint32_t n)
     put(r, sw_arena_printf(&r->texts, "%u", n));
 }
 
-/* An empty frame for 0. */
+/* Appends a frame with an RFC 3339 time, or an empty frame if `at` is 0. */
 static void put_time(struct sw_router *r, sw_time at)
 {
     char text[SW_RFC3339_SIZE];
@@ -80,7 +83,7 @@ static bool send_reply(struct sw_router *r, const struct zframes *to)
     return true;
 }
 
-/* SW1 ERROR text */
+/* Sends: SW1 ERROR text */
 static void say_error(struct sw_router *r, const struct zframes *to, const char *why)
 {
     begin_reply(r, "ERROR");
@@ -88,7 +91,7 @@ static void say_error(struct sw_router *r, const struct zframes *to, const char 
     send_reply(r, to);
 }
 
-/* SW1 LATER tag text */
+/* Sends: SW1 LATER tag text */
 static void say_later(struct sw_router *r, const struct zframes *to, const char *why)
 {
     begin_reply(r, "LATER");
@@ -97,7 +100,7 @@ static void say_later(struct sw_router *r, const struct zframes *to, const char 
     r->counts.answers += send_reply(r, to);
 }
 
-/* SW1 ANSWER tag stored repeated refused (index reason text)* [waiting] */
+/* Sends: SW1 ANSWER tag stored repeated refused (index reason text)* [waiting] */
 static void say_answer(struct sw_router *r, const struct letter *l)
 {
     struct sw_buf places = {0};
@@ -123,7 +126,7 @@ static void say_answer(struct sw_router *r, const struct letter *l)
     r->counts.answers += send_reply(r, &l->frames);
 }
 
-/* SW1 CREDIT n [restored from [missing]] */
+/* Sends: SW1 CREDIT n [restored from [missing]] */
 static void say_credit(struct sw_router *r, struct sw_str feed, const struct zframes *hello)
 {
     const struct sw_engine *e = sw_service_engine(r->conf.service);
@@ -155,9 +158,10 @@ static void on_answer(void *ctx, const struct letter *l)
         say_answer(ctx, l);
 }
 
-/* ---- commands: each returns what is wrong with the message, NULL: nothing ------------------- */
+/* ---- command handlers: each returns an error message, or NULL ---- */
 
-/* A past can be told only to a county that has not begun to live: it would come too late. */
+/* Checks whether the county has started live operation, after which a backfill is no longer
+ * possible. */
 static bool is_live(const struct sw_router *r)
 {
     const struct sw_engine *e = sw_service_engine(r->conf.service);
@@ -165,14 +169,17 @@ static bool is_live(const struct sw_router *r)
     return sw_engine_day(e) != SW_DAY_NEVER && !sw_engine_in_history(e);
 }
 
-/* While a past is told nobody is alerted and all else waits. */
+/* Returns the error for a feed that tries to start or end a backfill. Only the county may do so,
+ * because a backfill suspends all alerts and live events. */
 static const char *not_for_feeds(void)
 {
     return _("a history is told and ended at the county's own door");
 }
 
-/* HELLO [live|history [publisher [oldest]]]. Behind events that wait it waits too, or they would be
- * sent a second time. Who gets no answer asks again. */
+/* Handles: HELLO [live|history [publisher [oldest]]]
+ *
+ * If the peer has queued events, the greeting is queued behind them, or the peer would send them a
+ * second time. A HELLO that cannot be served is ignored, and the peer repeats it. */
 static const char *on_hello(struct sw_router *r, struct sw_str feed, const struct zframes *m)
 {
     bool history = sw_str_is(zframes_at(m, AT_MODE), "history");
@@ -210,8 +217,10 @@ static const char *on_end(struct sw_router *r, struct sw_str feed, const struct 
     return NULL;
 }
 
-/* EVENTS tag event… Once one found no room, none behind it is taken before a new HELLO: the end of
- * a batch must not overtake its rows. */
+/* Handles: EVENTS tag event…
+ *
+ * After a message is deferred for lack of memory, later ones are not taken until a new HELLO, so
+ * that the end of a batch cannot overtake its rows. */
 static const char *on_events(struct sw_router *r, struct sw_str feed, const struct zframes *m)
 {
     struct peer *peer = peers_find(&r->peers, zframes_at(m, AT_IDENTITY));
@@ -241,7 +250,7 @@ static const char *dispatch(struct sw_router *r, const struct zframes *m, struct
 {
     struct sw_str feed = SW_STR("");
 
-    if (r->zap != NULL) { /* each time: a connection may outlast its key */
+    if (r->zap != NULL) { /* check every message, since a key can expire during a connection */
         feed = sw_credentials_feed(r->conf.credentials, r->conf.service, SW_CURVE_KEY,
                                    sw_str(m->key), SW_STR("-"), err);
         if (feed.n == 0)
@@ -276,7 +285,7 @@ static void on_ready(void *ctx)
     zframes_clear(m);
 }
 
-/* ---- who comes in ------------------------------------------------------------------------- */
+/* ---- authentication ---- */
 
 static bool admits(void *ctx, struct sw_str key, struct sw_str from)
 {
@@ -293,7 +302,7 @@ static void on_asked(void *ctx)
     curve_zap_answer(r->zap, admits, r);
 }
 
-/* ---- life --------------------------------------------------------------------------------- */
+/* ---- opening and closing ---- */
 
 struct sw_router *sw_router_open(const struct sw_door_conf *conf)
 {
@@ -302,7 +311,8 @@ struct sw_router *sw_router_open(const struct sw_door_conf *conf)
 
     r->conf = *conf;
     r->socket = zframe_socket(conf->zmq, ZMQ_ROUTER, is_secured ? ZFRAME_SECURED_MAX : ZFRAME_MAX);
-    zframe_option(r->socket, ZMQ_ROUTER_MANDATORY, 1); /* tells us when a peer is gone */
+    /* sending to a lost peer fails visibly */
+    zframe_option(r->socket, ZMQ_ROUTER_MANDATORY, 1);
     zframe_option(r->socket, ZMQ_LINGER, 1000);
     zframe_option(r->socket, ZMQ_RCVHWM, MESSAGES_KEPT);
     zframe_option(r->socket, ZMQ_SNDHWM, ANSWERS_KEPT);

@@ -1,5 +1,5 @@
-/* spool.c - files that are only appended to and removed. The newest stays even when it is empty:
- * its name is the next number. */
+/* spool.c - a publisher's on-disk queue of events. Files are only appended to and deleted. The
+ * newest file stays even when it is empty, because its name records the next sequence number. */
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -16,16 +16,16 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { FILE_BYTES = 1 << 20 /* then the next is begun */, DIGITS = 16, NAME_LETTERS = 12 };
+enum { FILE_BYTES = 1 << 20 /* size at which a new file starts */, DIGITS = 16, NAME_LETTERS = 12 };
 
 struct sw_spool {
     char *folder;
     struct sw_buf name;
-    int lock, newest;       /* descriptors of the folder and of its newest file */
-    size_t bytes;           /* in that */
-    SW_ROWS(int64_t) files; /* their first numbers, rising */
-    int64_t last, added;    /* on disk, and with … */
-    struct sw_buf lines;    /* … these */
+    int lock, newest;       /* descriptors of the locked folder and of its newest file */
+    size_t bytes;           /* size of the newest file */
+    SW_ROWS(int64_t) files; /* first sequence number of each file, ascending */
+    int64_t last, added;    /* last sequence number on disk, and last one including `lines` */
+    struct sw_buf lines;    /* events that were added but not yet written */
     struct sw_arena arena;
 };
 
@@ -82,8 +82,8 @@ static enum sw_code list_files(struct sw_spool *s, struct sw_err *err)
     return rc;
 }
 
-/* Without files the numbers begin anew, and so must the name. Letters: digits could be taken for
- * somebody's phone. */
+/* Initialises an empty spool. Numbering restarts at 1, so the publisher needs a new name. The name
+ * has only letters, because digits could be mistaken for a phone number. */
 static enum sw_code begin_anew(struct sw_spool *s, const char *name_file, struct sw_err *err)
 {
     unsigned char dice[NAME_LETTERS];
@@ -98,7 +98,8 @@ static enum sw_code begin_anew(struct sw_spool *s, const char *name_file, struct
     return rc == SW_OK ? begin_file(s, err) : rc;
 }
 
-/* A power cut may leave zeros where the last write was to go. */
+/* Reopens an existing spool and truncates the newest file after its last complete line. A power cut
+ * may have left zeros in place of the last write. */
 static enum sw_code go_on(struct sw_spool *s, const char *name_file, struct sw_err *err)
 {
     struct sw_buf text = {0};
@@ -181,7 +182,7 @@ int64_t sw_spool_last(const struct sw_spool *s)
     return s->last;
 }
 
-/* ---- in and out --------------------------------------------------------------------------- */
+/* ---- writing and reading ---- */
 
 bool sw_spool_add(struct sw_spool *s, struct sw_str event, sw_time now, struct sw_err *err)
 {
@@ -205,7 +206,7 @@ bool sw_spool_add(struct sw_spool *s, struct sw_str event, sw_time now, struct s
     sw_jw_member(&w, "publisher", sw_buf_view(&s->name));
     sw_jw_member(&w, "sequence", sw_arena_printf(&s->arena, "%010lld", (long long)s->added + 1));
     sw_jw_end(&w);
-    if (s->lines.n - before > SW_EVENT_BYTES_MAX) { /* its number would never be read */
+    if (s->lines.n - before > SW_EVENT_BYTES_MAX) { /* the daemon would never read its number */
         sw_fail(err, SW_EINVALID, _("%zu bytes are more than the %d an event may have"),
                 s->lines.n - before, SW_EVENT_BYTES_MAX);
         s->lines.n = before;
@@ -243,7 +244,8 @@ enum sw_code sw_spool_trim(struct sw_spool *s, int64_t done, struct sw_err *err)
     return rc;
 }
 
-/* False: the reader's text ends before that line. */
+/* Advances the reader to the event with this number. Returns false if that event is not in the rest
+ * of the reader's current file. */
 static bool read_on(struct sw_spool_reader *r, int64_t number, struct sw_str *event)
 {
     while (r->number <= number && r->at < r->text.n) {

@@ -1,8 +1,8 @@
-/* sub.c - the door without answers: whatever a department publishes, as far as it arrives.
+/* sub.c - the SUB endpoint, which receives a department's events without acknowledging them.
  *
- * PUB/SUB loses messages by design: before the subscription is up, over a full queue, while nobody
- * listens. Where events are numbered that is seen (store/gaps.c), and their publisher brings
- * the missing ones to the router. */
+ * PUB/SUB loses messages by design: before the subscription is established, when a queue is full,
+ * and while the daemon is down. If events are numbered, the service detects the gaps, and the
+ * publisher resends the missing events to the ROUTER endpoint. */
 #include "connections.h"
 #include "curve.h"
 #include "turns.h"
@@ -19,11 +19,12 @@ struct sw_sub {
     struct connections connections;
     struct peer publisher;
     struct turns turns;
-    struct zframes message; /* in hand */
+    struct zframes message; /* the message being handled */
     struct sw_door_counts counts;
 };
 
-/* The event of a message is its last frame; a topic may stand in front. */
+/* Queues the waiting messages. The event is the last frame of a message, and may follow a topic
+ * frame. Reading pauses when the queue is full. */
 static void on_ready(void *ctx)
 {
     struct sw_sub *s = ctx;
@@ -51,7 +52,8 @@ static void on_answer(void *ctx, const struct letter *l)
         zwatch_want(&s->watch, ZMQ_POLLIN);
 }
 
-/* ZeroMQ never calls again where it was refused once, or sent a frame too large. */
+/* Reconnects periodically while there is no connection. ZeroMQ does not reconnect by itself after a
+ * rejected handshake or an oversized frame. */
 static void on_again(struct ev_loop *loop, ev_timer *w, int revents)
 {
     struct sw_sub *s = SW_CONTAINER(w, struct sw_sub, again);
@@ -59,7 +61,9 @@ static void on_again(struct ev_loop *loop, ev_timer *w, int revents)
     (void)revents;
     if (s->connections.n > 0 || (zframe_events(s->socket) & ZMQ_POLLIN) != 0)
         return;
-    connections_stop(&s->connections); /* of one that is just being made no end would be told */
+    /* Restart the monitoring, because ZeroMQ reports no end for a connection that is still being
+     * made. */
+    connections_stop(&s->connections);
     zmq_disconnect(s->socket, s->endpoint);
     connections_start(&s->connections, loop, s->zmq, s->socket);
     zframe_connect(s->socket, s->endpoint, NULL);
@@ -93,7 +97,8 @@ enum sw_code sw_sub_open(struct sw_sub **out, const struct sw_door_conf *conf,
     s->zmq = conf->zmq;
     s->socket = zframe_socket(conf->zmq, ZMQ_SUB, ZFRAME_MAX);
     zframe_option(s->socket, ZMQ_RCVHWM, MESSAGES_KEPT);
-    /* One feed alone gets half of what the turns have. */
+    /* This queue has a single feed, which can use only half of `memory`. The other half goes to
+     * ZeroMQ's buffers below. */
     s->turns = (struct turns){.loop = conf->loop,
                               .service = conf->service,
                               .memory = conf->memory,

@@ -1,4 +1,5 @@
-/* turns.c - round robin over feeds and their connections; one round for each turn of the loop. */
+/* fair_queue.c - submits events in round-robin order over feeds and their connections, one round
+ * per iteration of the event loop. */
 #include "turns.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/engine/hint.h>
@@ -6,9 +7,11 @@
 
 enum {
     EVENTS_PER_TURN = 16,
-    HINT_EVERY = 3,                                /* events between two steps of a hint */
-    HINT_AHEAD = HINT_EVERY * (SW_HINT_STEPS + 1), /* events */
-    INDEX_BITS = 16 /* a token is a letter's number, and in these the event's */
+    HINT_EVERY = 3, /* events submitted between two steps of a prefetch hint */
+    /* how many events ahead prefetching starts */
+    HINT_AHEAD = HINT_EVERY * (SW_HINT_STEPS + 1),
+    /* A token holds the event's index in these low bits, and the message's number above them. */
+    INDEX_BITS = 16
 };
 
 static struct line *line_of(struct turns *t, struct sw_str feed)
@@ -28,7 +31,7 @@ static void line_up(struct line *line, struct peer *peer)
     line->last = peer;
 }
 
-/* ---- letters ------------------------------------------------------------------------------ */
+/* ---- messages ---- */
 
 static size_t size_of(const struct letter *l)
 {
@@ -94,15 +97,16 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *a)
     answer_if_done(t, l);
 }
 
-/* ---- offering ----------------------------------------------------------------------------- */
+/* ---- submitting events ---- */
 
 static struct sw_str event_at(const struct letter *l, uint32_t index)
 {
     return zframes_at(&l->frames, l->frames.n - l->events + index);
 }
 
-/* The next n events; false: the part has no room for all. While one is offered the engine hears of
- * those behind it, so that their households' memory is there in time. */
+/* Submits the next `n` events of a message. Returns false if the service had no capacity for all of
+ * them. The engine gets hints about the following events, so that it can prefetch their households'
+ * memory. */
 static bool offer(struct turns *t, struct letter *l, uint32_t n)
 {
     struct sw_offer o = {
@@ -122,13 +126,15 @@ static bool offer(struct turns *t, struct letter *l, uint32_t n)
         o.body = event_at(l, l->offered);
         if (!sw_service_push(t->service, &o))
             return false;
-        l->offered++; /* only now: an answer from inside the push must not end the letter */
+        /* Increment only after the push, or a result delivered inside it could free the message. */
+        l->offered++;
         t->events++;
     }
     return true;
 }
 
-/* The first in line has a turn and goes to the end; false: the part has no room for this feed. */
+/* Submits up to EVENTS_PER_TURN events of the feed's first peer, and moves that peer to the end of
+ * the queue. Returns false if the service has no capacity for this feed. */
 static bool take_turn(struct turns *t, struct line *line)
 {
     struct peer *peer = line->first;
@@ -147,7 +153,7 @@ static bool take_turn(struct turns *t, struct line *line)
             answer_if_done(t, l);
         }
     }
-    if (has_room || t->events > before) { /* else that was no turn */
+    if (has_room || t->events > before) { /* a peer that submitted nothing stays first */
         line->first = peer->behind;
         if (peer->first != NULL)
             line_up(line, peer);
@@ -188,14 +194,15 @@ static void wake(void *ctx)
         ev_idle_start(t->loop, &t->awake);
 }
 
-/* ---- for doors ---------------------------------------------------------------------------- */
+/* ---- functions for endpoints ---- */
 
 void turns_start(struct turns *t, const char *door)
 {
     t->source = (struct sw_source){door, t, t->is_mute ? NULL : on_ack, wake};
     ev_idle_init(&t->awake, stay_awake);
     ev_check_init(&t->round, on_round);
-    /* Behind the sockets and the writer's word: what has just come or got room is in this round. */
+    /* Run after the sockets and the writer's completions, so that this round sees new messages and
+     * freed capacity. */
     ev_set_priority(&t->round, EV_MINPRI);
     ev_check_start(t->loop, &t->round);
 }

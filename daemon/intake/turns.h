@@ -1,7 +1,9 @@
-/* turns.h - messages that have come to a door and wait for their turn. Private to intake.
+/* fair_queue.h - holds the messages that an endpoint has received, and submits their events to the
+ * service fairly. Private to intake/.
  *
- * Feeds take turns, and within a feed its connections, a few events at a time: a single event waits
- * for one round, not for somebody's month end. What came over one connection stays in its order. */
+ * Feeds take turns, and so do the connections of each feed, a few events at a time. A single event
+ * therefore waits for one round, not for another feed's month-end batch. The events of one
+ * connection stay in order. */
 #ifndef INTAKE_TURNS_H
 #define INTAKE_TURNS_H
 
@@ -12,63 +14,72 @@
 #include <shouwang/base/ranges.h>
 #include <shouwang/service/service.h>
 
-enum { EXPLAINED = 200 }; /* refusals of one letter with their texts: as many as our tool sends */
+/* Most refusals per message that are explained individually. This equals the default batch size of
+ * publisher.c. */
+enum { EXPLAINED = 200 };
 
 struct refusal {
-    uint32_t index; /* among the events, from 0 */
+    uint32_t index; /* position of the event in its message, from 0 */
     const char *reason;
     char *text;
 };
 
-/* One message, from its coming to its answer. Owner: the turns. */
+/* One received message, from its arrival to its answer. Owned by the queue. */
 struct letter {
-    struct letter *next; /* of its peer */
+    struct letter *next; /* next message of the same peer */
     struct peer *peer;
-    struct zframes frames; /* the last `events` of them are offered */
+    struct zframes frames; /* the last `events` frames are the events */
     uint32_t events, offered, answered;
-    uint32_t stored, repeated, refused, waiting; /* waiting: of those stored */
+    /* `waiting` counts the stored events whose subject is not registered yet */
+    uint32_t stored, repeated, refused, waiting;
     SW_ROWS(struct refusal) explained;
     struct sw_ranges unexplained;
-    char *later;     /* why an event of it cannot be taken now; NULL: all were */
-    uint32_t number; /* in turns.letters */
+    char *later;     /* reason why an event cannot be taken now, or NULL if none was deferred */
+    uint32_t number; /* index of this message in fair_queue.messages */
     bool history;
 };
 
-/* A feed's peers that have events to offer. */
+/* The peers of one feed that have events to submit, in round-robin order. */
 struct line {
     struct sw_str feed;
     struct peer *first, *last;
-    size_t bytes; /* of its letters */
+    size_t bytes; /* memory used by the feed's messages */
 };
 
-/* The door fills in the first members and starts it. */
+/* The queue of one endpoint. The endpoint sets the members up to `is_mute` and calls
+ * fair_queue_start(). */
 struct turns {
     struct ev_loop *loop;
     struct sw_service *service;
-    size_t memory; /* bytes for all letters */
-    /* Every event of it has had its last word; one without events has had its turn. */
+    size_t memory; /* most bytes for all messages together */
+    /* Called when every event of a message has a result. For a message without events, called when
+     * its turn comes. */
     void (*answer)(void *ctx, const struct letter *l);
     void *ctx;
-    bool is_mute; /* the door tells nobody: a letter is done with once it is offered */
+    bool is_mute; /* the endpoint sends no answers, so a message is done once it is submitted */
 
     struct sw_source source;
     ev_check round;
-    ev_idle awake; /* while a round can do something */
+    ev_idle awake; /* active while a round can make progress, so that the loop does not sleep */
     SW_ROWS(struct line) lines;
-    SW_ROWS(struct letter *) letters; /* NULL where … */
-    SW_ROWS(uint32_t) unused;         /* … the number is here */
+    SW_ROWS(struct letter *) letters; /* indexed by message number; NULL for unused numbers */
+    SW_ROWS(uint32_t) unused;         /* the unused message numbers */
     size_t bytes;
     uint64_t rounds, events;
 };
 
-/* `door`: as in the table of refused inputs. */
+/* Starts the queue. `endpoint` is the name under which refused inputs are listed, and is
+ * borrowed. */
 void turns_start(struct turns *t, const char *door);
-/* A feed may hold as much as is still free, so that whoever holds little always finds room
- * (Choudhury and Hahne's dynamic threshold). */
+/* Checks whether a feed may queue another message. A feed may hold as much memory as is still free,
+ * so a feed that holds little is never locked out (Choudhury and Hahne's dynamic threshold). */
 bool turns_have_room(struct turns *t, struct sw_str feed);
-/* A copy of the message waits; the peer stays where it is until the answer. */
+/* Queues a copy of `m`, whose last `events` frames are events. `peer` must stay valid until the
+ * message is answered. */
 void turns_add(struct turns *t, struct peer *peer, const struct zframes *m, uint32_t events);
-void turns_stop(struct turns *t); /* nothing more is offered; answers still come */
-void turns_free(struct turns *t); /* after the part was closed */
+/* Stops submitting events. Results of events that were already submitted are still delivered. */
+void turns_stop(struct turns *t);
+/* Frees all messages. Must be called after the service is closed, since results refer to them. */
+void turns_free(struct turns *t);
 
 #endif

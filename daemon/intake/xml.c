@@ -1,5 +1,5 @@
-/* xml.c - Expat's calls into a tree. Workbooks are too large for one: workbook.c reads as it goes.
- */
+/* xml.c - builds a tree from Expat's callbacks. Workbooks are too large for a tree, so
+ * import/workbook.c parses them as a stream instead. */
 #include "xml.h"
 #include <expat.h>
 #include <shouwang/base/charset.h>
@@ -10,14 +10,15 @@ struct reading {
     XML_Parser parser;
     struct sw_arena *arena;
     const char *space;
-    struct sw_str prefix; /* of the root, with its colon */
+    struct sw_str prefix; /* namespace prefix of the root element, including the colon */
     struct xml *open;
     struct sw_buf text;
     bool has_doctype;
 };
 
-/* Only the root's namespace is looked at. Expat's own handling copies a namespace for each
- * attribute that uses it: a gigabyte for one request. */
+/* Returns the root's name, preceded by its namespace if that is not the expected one. Only the
+ * root's namespace is checked. Expat's own namespace processing copies the URI for each attribute
+ * that uses it, which lets one request consume a gigabyte. */
 static struct sw_str root_name(struct reading *r, struct sw_str name, const XML_Char **attributes)
 {
     const char *colon = strchr(name.p, ':');

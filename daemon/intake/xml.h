@@ -1,4 +1,4 @@
-/* xml.h - a small XML document as a tree of elements and their texts. Private to intake. */
+/* xml.h - parses a small XML document into a tree of elements and texts. Private to intake/. */
 #ifndef INTAKE_XML_H
 #define INTAKE_XML_H
 
@@ -6,18 +6,23 @@
 #include <shouwang/base/err.h>
 
 struct xml {
-    struct sw_str name; /* "NAMESPACE NAME" of a root in another one than asked for */
-    struct sw_str text; /* trimmed UTF-8 of an element without children */
+    /* element name; "NAMESPACE NAME" for a root in an unexpected namespace */
+    struct sw_str name;
+    struct sw_str text; /* trimmed UTF-8 content, if the element has no children */
     struct xml *parent, *first, *last, *next;
 };
 
-/* The root of `bytes` (UTF-8, UTF-16 or GB18030, whatever they say of themselves), in `arena`. NULL
- * with the line in *err: not well-formed, or it has a DOCTYPE, by which entities would come in. */
+/* Parses a document and returns its root, allocated in `arena`. `space` is the expected namespace
+ * of the root. The encoding (UTF-8, UTF-16 or GB18030) is detected, and any declared encoding is
+ * ignored.
+ *
+ * Returns NULL with *err if the document is not well-formed or has a DOCTYPE, which could define
+ * entities. */
 const struct xml *xml_read(struct sw_arena *arena, struct sw_str bytes, const char *space,
                            struct sw_err *err);
-/* `x` or the next of its siblings that has this name; NULL: none has. */
+/* Returns the first element called `name` among `x` and its later siblings, or NULL. */
 const struct xml *xml_find(const struct xml *x, const char *name);
-/* The text of the first child of this name; empty: there is none. */
+/* Returns the text of the first child called `name`, or an empty string if there is none. */
 struct sw_str xml_text(const struct xml *x, const char *name);
 
 #define XML_EACH(child, of, name)                                                                  \

@@ -1,4 +1,4 @@
-/* zframe.c - frames in or out; signals do not count. */
+/* zframe.c - sends and receives ZeroMQ frames, retrying calls that a signal interrupts. */
 #include "zframe.h"
 #include <errno.h>
 #include <shouwang/base/crypt.h>
@@ -12,7 +12,7 @@
         (rc) = (call);                                                                             \
     while ((rc) < 0 && errno == EINTR)
 
-/* False: nothing has come, and *m needs no close. */
+/* Receives one frame. Returns false if none is waiting; *m then needs no zmq_msg_close(). */
 static bool receive(void *socket, zmq_msg_t *m)
 {
     int rc;
@@ -60,7 +60,7 @@ static void wipe(struct zframes *m)
 
 static void note_sender(struct zframes *m, const zmq_msg_t *frame)
 {
-    const char *user = zmq_msg_gets(frame, "User-Id"); /* as curve.c has told the library */
+    const char *user = zmq_msg_gets(frame, "User-Id"); /* set by curve_zap_answer() */
 
     m->fd = zmq_msg_get(frame, ZMQ_SRCFD);
     snprintf(m->key, sizeof(m->key), "%s", user == NULL ? "" : user);
@@ -124,8 +124,9 @@ void zframes_free(struct zframes *m)
 
 /* ---- sockets -------------------------------------------------------------------------------- */
 
-/* TCP's keep-alive and not ZeroMQ's heartbeat, which is not read behind a full queue: libzmq 4.3
- * then gives up a connection that is only waiting for us. */
+/* Dead peers are detected by TCP keep-alive instead of ZeroMQ's heartbeat. Heartbeats are not read
+ * while the queue is full, so libzmq 4.3 would drop a connection that is only waiting for the
+ * daemon. */
 void *zframe_socket(void *ctx, int type, int64_t frame_max)
 {
     void *socket = zmq_socket(ctx, type);
@@ -133,10 +134,10 @@ void *zframe_socket(void *ctx, int type, int64_t frame_max)
     SW_ASSERT(socket != NULL);
     SW_ASSERT(zmq_setsockopt(socket, ZMQ_MAXMSGSIZE, &frame_max, sizeof(frame_max)) == 0);
     zframe_option(socket, ZMQ_LINGER, 0);
-    zframe_option(socket, ZMQ_HANDSHAKE_IVL, 10000); /* ms */
+    zframe_option(socket, ZMQ_HANDSHAKE_IVL, 10000); /* milliseconds */
     zframe_option(socket, ZMQ_TCP_MAXRT, 120000);
     zframe_option(socket, ZMQ_TCP_KEEPALIVE, 1);
-    zframe_option(socket, ZMQ_TCP_KEEPALIVE_IDLE, 30); /* s */
+    zframe_option(socket, ZMQ_TCP_KEEPALIVE_IDLE, 30); /* seconds */
     zframe_option(socket, ZMQ_TCP_KEEPALIVE_INTVL, 10);
     return socket;
 }
@@ -176,7 +177,7 @@ void *zframe_monitor(void *ctx, void *socket, int events)
 
     sw_random(&dice, sizeof(dice));
     snprintf(address, sizeof(address), "inproc://monitor-%llx", dice);
-    zframe_option(monitor, ZMQ_RCVHWM, 0); /* else the library's thread would wait for us */
+    zframe_option(monitor, ZMQ_RCVHWM, 0); /* no limit, or ZeroMQ's I/O thread could block */
     AGAIN(rc, zmq_socket_monitor(socket, address, events));
     SW_ASSERT(rc == 0 && zframe_connect(monitor, address, NULL) == SW_OK);
     return monitor;

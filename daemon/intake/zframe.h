@@ -1,58 +1,70 @@
-/* zframe.h - frames in or out, without waiting. Private to intake.
+/* zframe.h - non-blocking sending and receiving of ZeroMQ frames. Private to intake/.
  *
- * Any call into ZeroMQ may end with EINTR before it did anything, when a signal comes at the wrong
- * moment: SIGCHLD when a snapshot is written is enough. Taken for "the peer is gone" or "there is
- * no more" in the middle of a message, that loses an answer, or takes the rest of one message for
- * the beginning of the next. Here such calls are made again. */
+ * Any ZeroMQ call can fail with EINTR when a signal arrives, such as the SIGCHLD at the end of a
+ * snapshot. Mistaking that for a lost peer or the end of a message would lose an answer, or join
+ * the rest of one message to the next. These wrappers retry such calls. */
 #ifndef INTAKE_ZFRAME_H
 #define INTAKE_ZFRAME_H
 
 #include <shouwang/intake/endpoints.h>
 #include <zmq.h>
 
-/* False: there is nobody, or no room. */
+/* Sends one frame; `more` means that further frames follow. Returns false if there is no peer or
+ * its queue is full. */
 bool zframe_send(void *socket, struct sw_str s, bool more);
-bool zframe_send_all(void *socket, const struct sw_str *frame, size_t n); /* as one message */
-/* What of ZMQ_POLLIN and ZMQ_POLLOUT can be done now; 0 when the context is closing. */
+/* Sends `n` frames as one message. Returns false like zframe_send(). */
+bool zframe_send_all(void *socket, const struct sw_str *frame, size_t n);
+/* Returns the socket's current ZMQ_POLLIN and ZMQ_POLLOUT flags, or 0 if the context is closing. */
 int zframe_events(void *socket);
 
-/* A message in memory of our own. It has people's numbers, so it is wiped there and in the library
- * when it is done with. Zero is an empty one. */
+/* A received message, copied out of ZeroMQ. It may contain identity numbers, so both the library's
+ * buffer and this copy are wiped after use. Initialise it to zero. */
 struct zframes {
     struct sw_buf bytes;
-    size_t *end; /* of each frame in them */
+    size_t *end; /* offset in `bytes` of the end of each frame */
     size_t n, cap;
-    size_t dropped;          /* frames behind those */
-    size_t size;             /* bytes of both */
-    int fd;                  /* of the connection it came over, -1: none */
-    char key[SW_CURVE_SIZE]; /* that its sender has proved to a server, else empty */
+    size_t dropped;          /* number of excess frames that were discarded */
+    size_t size;             /* total bytes of all frames, including the discarded ones */
+    int fd;                  /* descriptor of the connection that delivered the message, or -1 */
+    char key[SW_CURVE_SIZE]; /* the sender's authenticated CURVE key, or empty */
 };
 
-/* The next message in place of what *m had; frames beyond `most` are dropped. False: none has come.
- */
+/* Replaces *m with the next message, discarding frames beyond the first `most`. Returns false if no
+ * message is waiting. */
 bool zframes_receive(void *socket, struct zframes *m, size_t most);
-/* Empty where there is no such frame. */
+/* Returns frame `i`, which points into the message, or an empty string if there is no such
+ * frame. */
 struct sw_str zframes_at(const struct zframes *m, size_t i);
-struct zframes zframes_copy(const struct zframes *m); /* no larger than it must be */
-void zframes_clear(struct zframes *m);                /* keeps some room for the next */
+/* Returns a copy of a message with no spare capacity. Free it with zframes_free(). */
+struct zframes zframes_copy(const struct zframes *m);
+/* Wipes a message. Its buffer is retained for reuse unless it is larger than ZFRAME_MAX. */
+void zframes_clear(struct zframes *m);
+/* Frees a message's memory and leaves it empty. */
 void zframes_free(struct zframes *m);
 
 /* ---- sockets -------------------------------------------------------------------------------- */
 
-/* A larger frame ends its connection. ZeroMQ makes room for one as soon as its size is announced,
- * also by a stranger during the handshake. */
+/* Maximum frame sizes; a larger frame closes its connection. ZeroMQ allocates a frame as soon as
+ * its size is announced, even by an unauthenticated client during the handshake. */
 enum { ZFRAME_MAX = 1 << 20, ZFRAME_SECURED_MAX = 80 << 10 };
 
-/* One that does not linger and finds out dead peers. */
+/* Creates a socket that does not linger on close, detects dead peers by TCP keep-alive, and accepts
+ * frames of up to `frame_max` bytes. Never returns NULL. */
 void *zframe_socket(void *ctx, int type, int64_t frame_max);
+/* Sets an integer socket option, and aborts if ZeroMQ rejects it. */
 void zframe_option(void *socket, int option, int value);
-/* `bound` (SW_ENDPOINT_SIZE, or NULL) gets the endpoint with a wild-card port filled in. */
+/* Binds a socket. Unless `bound` is NULL, it must have SW_ENDPOINT_SIZE bytes and receives the
+ * address with a wildcard port resolved. Returns SW_EIO on failure. */
 enum sw_code zframe_bind(void *socket, const char *endpoint, char *bound, struct sw_err *err);
+/* Starts connecting a socket. Returns SW_EINVALID if ZeroMQ rejects the address. */
 enum sw_code zframe_connect(void *socket, const char *endpoint, struct sw_err *err);
 
-/* A socket where these ZMQ_EVENT_… of another are told; the next of them, 0: there is none. */
+/* Returns a monitor socket that receives the given ZMQ_EVENT_* notifications about `socket`. */
 void *zframe_monitor(void *ctx, void *socket, int events);
+/* Returns the monitor's next ZMQ_EVENT_* and stores its value, such as a descriptor, in *value.
+ * Returns 0 if there is none. */
 int zframe_monitored(void *monitor, int *value);
+/* Stops monitoring `socket` and closes the monitor. */
 void zframe_monitor_close(void *socket, void *monitor);
 
 #endif

@@ -1,4 +1,4 @@
-/* zwatch.c - a ZeroMQ socket as a libev watcher. The only file that knows the trick. */
+/* zwatch.c - watches a ZeroMQ socket from a libev loop. zwatch.h explains the technique. */
 #include "zwatch.h"
 #include "zframe.h"
 #include <shouwang/base/mem.h>
@@ -57,7 +57,8 @@ void zwatch_start(struct zwatch *w, struct ev_loop *loop, void *socket, void (*r
     ev_check_init(&w->check, on_check);
     ev_idle_init(&w->idle, on_idle);
     ev_io_init(&w->io, on_io, fd, EV_READ);
-    /* Behind the part's own prepare watcher: what it sends must be seen before the loop sleeps. */
+    /* Run after the service's prepare watcher. That watcher may send on the socket, which can
+     * consume the edge on ZMQ_FD, so readiness must be read afterwards. */
     ev_set_priority(&w->prepare, EV_MINPRI);
     ev_set_priority(&w->check, EV_MAXPRI);
     ev_prepare_start(loop, &w->prepare);

@@ -1,14 +1,15 @@
-/* zwatch.h - a ZeroMQ socket as a libev watcher. Private to intake. */
+/* zwatch.h - watches a ZeroMQ socket from a libev loop. Private to intake/. */
 #ifndef INTAKE_ZWATCH_H
 #define INTAKE_ZWATCH_H
 
 #include <ev.h>
 #include <stdbool.h>
 
-/* ZMQ_FD is edge-triggered and shared with the library's own commands, so an ev_io alone loses
- * wake-ups. prepare looks at ZMQ_EVENTS before the loop sleeps: ready -> idle keeps it awake, else
- * the io watcher waits; check looks again afterwards and calls back. Nothing happens in the io
- * callback. (flux-core's zwatcher and pijyoi's ev_zsock are the sources of this trick.) */
+/* ZMQ_FD is edge-triggered and also signals the library's internal commands, so an ev_io alone
+ * would lose wake-ups. Instead, `prepare` reads ZMQ_EVENTS before the loop sleeps. If the socket is
+ * ready it starts `idle`, which prevents sleeping, and otherwise `io`. After the loop wakes,
+ * `check` reads ZMQ_EVENTS again and calls `ready`. The technique comes from flux-core's zwatcher
+ * and pijyoi's ev_zsock. */
 struct zwatch {
     ev_prepare prepare;
     ev_check check;
@@ -16,16 +17,18 @@ struct zwatch {
     ev_io io;
     struct ev_loop *loop;
     void *socket;
-    short wanted; /* ZMQ_POLLIN, ZMQ_POLLOUT */
+    short wanted; /* the events to watch for: ZMQ_POLLIN, ZMQ_POLLOUT or 0 */
     void (*ready)(void *ctx);
     void *ctx;
 };
 
-/* `ready` is called once per loop turn while the socket is ready; it must do bounded work. */
+/* Starts watching a socket for input. `ready` is called once per loop iteration while the socket is
+ * ready, and must do a bounded amount of work. */
 void zwatch_start(struct zwatch *w, struct ev_loop *loop, void *socket, void (*ready)(void *ctx),
                   void *ctx);
-/* Reading pauses without losing the watcher. */
+/* Sets the events to watch for. 0 pauses the watcher. */
 void zwatch_want(struct zwatch *w, short events);
+/* Stops the watcher. The socket stays open. */
 void zwatch_stop(struct zwatch *w);
 
 #endif

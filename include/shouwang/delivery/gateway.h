@@ -1,10 +1,11 @@
-/* gateway.h - gateways described by YAML profiles, run by one evaluator: no gateway has code.
- * Layer: delivery. Pure apart from reading the profile files: building a request and judging an
- * answer neither send nor wait.
+/* gateway.h - SMS and webhook gateways, each described by a YAML profile instead of code.
  *
- * A profile (rules/gateways/kannel.yaml …) says what goes into a request, how it is signed, which
- * answers mean what, and what the gateway sends back to us (receipts, replies). A gateway is a
- * profile with a name, parameters and secrets from the configuration. */
+ * A profile (such as rules/gateways/kannel.yaml) describes how a request is built and signed, how
+ * responses are classified, and how delivery reports and replies come back. A gateway is a profile
+ * together with a name, parameters and secrets from the configuration.
+ *
+ * Layer: delivery. Only loading reads files. Building a request and classifying a response neither
+ * send nor wait. */
 #ifndef SHOUWANG_DELIVERY_GATEWAY_H
 #define SHOUWANG_DELIVERY_GATEWAY_H
 
@@ -13,153 +14,197 @@
 #include <shouwang/delivery/http.h>
 #include <shouwang/store/backend.h>
 
-struct sw_gateways; /* all configured ones; immutable */
+struct sw_gateways; /* the immutable set of all configured gateways */
 struct sw_gateway;
 
-extern const struct sw_keys sw_gateways_keys; /* what the map `gateways:` holds */
-extern const struct sw_keys sw_profile_keys;  /* what a profile holds */
+extern const struct sw_keys sw_gateways_keys; /* schema of the `gateways:` configuration map */
+extern const struct sw_keys sw_profile_keys;  /* schema of a profile file */
 
-/* `config` is the map `gateways:` of the daemon's configuration (NULL: no gateways):
+/* Loads the gateways in `config`, the `gateways:` map of the daemon's configuration (NULL means no
+ * gateways):
  *
  *     sms:    {profile: kannel, params: {base: "http://127.0.0.1:13013"},
  *              secrets: {password_file: secrets/kannel.password}}
  *     county: {profile: standard-webhooks, params: {url: "https://…"},
  *              secrets: {secret_file: …}, concurrency: 16, rate: [{count: 10, window_s: 1}]}
  *
- * `profiles` is the folder of the profile files. Everything that can be wrong with a gateway before
- * its first message is found here, a request is built for trial too. Findings never show a secret,
- * nor the line it stands in. NULL when there is an error finding. `config` is not needed
- * afterwards. */
+ * `profiles` is the folder of the profile files. Each gateway builds a trial request, so that
+ * configuration errors are found before the first message. Diagnostics never quote a secret or a
+ * line of the configuration.
+ *
+ * Returns NULL if an error was added to `diag`. Release the result with sw_gateways_free().
+ * `config` may be freed after the call. */
 struct sw_gateways *sw_gateways_load(const struct sw_yaml *config, const char *profiles,
                                      struct sw_diag *diag);
-/* One more owner: each frees them once, and the last one does it really. */
+/* Takes another reference to `g` and returns `g`. Release it with sw_gateways_free(). */
 struct sw_gateways *sw_gateways_hold(const struct sw_gateways *g);
+/* Releases one reference, and frees the gateways with the last one. Accepts NULL. */
 void sw_gateways_free(struct sw_gateways *g);
-/* A secret in /run/credentials was not there, which is only a warning: so it is while the service
- * stands still. The service itself cannot send without. */
+/* Checks whether a secret file under /run/credentials was missing at load. That is only a warning,
+ * because systemd provides these files only while the service runs, but the daemon cannot send
+ * without them. */
 bool sw_gateways_lack_credentials(const struct sw_gateways *g);
-/* The paths on which gateways call us end in a secret: the gateway's `path_token`, or else one made
- * from `key` and the gateway's name. Before this call nobody can know the latter. */
+/* Derives the secret that ends each gateway's callback path from `key` and the gateway's name. A
+ * `path_token` in the configuration takes precedence. Until this call the derived secrets are
+ * random, so no callback to such a gateway is accepted. */
 void sw_gateways_seal(struct sw_gateways *g, struct sw_str key);
-/* Where people reach the pages, without a final slash; until it is said messages have no link. */
+/* Sets the base URL of the web pages, without a trailing slash (copied). Until this call, messages
+ * carry no link. */
 void sw_gateways_link(struct sw_gateways *g, struct sw_str pages);
-/* NULL: no gateway of that name. */
+/* Returns the gateway with this name, or NULL. The gateway lives as long as `g`. */
 const struct sw_gateway *sw_gateway_find(const struct sw_gateways *g, struct sw_str name);
+/* Returns the number of gateways. */
 size_t sw_gateways_count(const struct sw_gateways *g);
+/* Returns gateway number `i`, which must be less than sw_gateways_count(). */
 const struct sw_gateway *sw_gateway_at(const struct sw_gateways *g, size_t i);
+/* Returns the gateway's key in the configuration, such as "sms". */
 struct sw_str sw_gateway_name(const struct sw_gateway *gw);
-/* What is to be written into the gateway's own configuration, so that it calls us; may be empty. */
+/* Returns the settings that an administrator must enter on the gateway's side so that it calls the
+ * daemon back. The text is in `arena`, may be empty, and may contain the path secret. */
 struct sw_str sw_gateway_setup(const struct sw_gateway *gw, struct sw_arena *arena);
-/* It takes a text for a person, who is named by their phone; else an event. */
+/* Returns true if the gateway sends a text to a person identified by a phone number, and false if
+ * it is a webhook that takes an event. */
 bool sw_gateway_is_sms(const struct sw_gateway *gw);
-bool sw_gateway_has_receipts(const struct sw_gateway *gw);    /* it can say "delivered" */
-uint32_t sw_gateway_concurrency(const struct sw_gateway *gw); /* requests under way at once */
-uint32_t sw_gateway_batch(const struct sw_gateway *gw); /* most receivers of one request, from 1 */
-/* Gateways for which it is the same share their rates of SW_SCOPE_ACCOUNT. */
+/* Checks whether the gateway can report that a message was delivered. */
+bool sw_gateway_has_receipts(const struct sw_gateway *gw);
+/* Returns the maximum number of requests that may be in flight at once. */
+uint32_t sw_gateway_concurrency(const struct sw_gateway *gw);
+/* Returns the maximum number of recipients in one request, at least 1. */
+uint32_t sw_gateway_batch(const struct sw_gateway *gw);
+/* Returns the key of the provider account. Gateways with equal keys share their rate limits of
+ * scope SW_SCOPE_ACCOUNT. */
 struct sw_str sw_gateway_account(const struct sw_gateway *gw);
 
 enum sw_rate_scope { SW_SCOPE_ENDPOINT, SW_SCOPE_ACCOUNT, SW_SCOPE_RECIPIENT };
 
-/* At most `count` requests begin within any `window` µs. */
+/* A rate limit: at most `count` requests may start within any `window` microseconds. */
 struct sw_rate {
     uint32_t count;
     sw_time window;
     enum sw_rate_scope scope;
 };
 #define SW_RATES_MAX 4
+/* Returns the gateway's rate limits and stores their number in *n. */
 const struct sw_rate *sw_gateway_rates(const struct sw_gateway *gw, size_t *n);
 
-/* All that a request is made of; given so that tests can repeat a signature. */
+/* The inputs of one request. The time and the random bytes are passed in, so that tests can
+ * reproduce a signature. */
 struct sw_attempt {
-    const struct sw_message_row *const *m; /* with the same body; ${msg_id} is the first one's */
+    /* `n` messages with the same body; ${msg_id} is the id of the first */
+    const struct sw_message_row *const *m;
     size_t n;
     sw_time now;
     unsigned char random[16];
-    struct sw_str token, gateway_id; /* where the profile has them */
+    /* values of ${token} and ${gateway_id}, if the profile uses them */
+    struct sw_str token, gateway_id;
 };
 
-/* A message as its reader will see it. */
+/* A message as its recipient will see it. */
 struct sw_rendered {
-    struct sw_str text;              /* with the provider's signature and its template's words */
-    struct sw_str link, template_id; /* empty: none */
-    bool is_link_dropped;            /* the gateway takes no link in a template variable */
-    bool is_shortened;               /* to fit the template */
-    size_t segments;                 /* 0: it is no short message */
-    double yuan;                     /* for one receiver; 0: the gateway has no price */
+    struct sw_str text; /* including the provider's signature and the template's fixed words */
+    struct sw_str link, template_id; /* each is empty if the message has none */
+    bool is_link_dropped; /* a link was removed because template variables may not hold one */
+    bool is_shortened;    /* the text was shortened to fit the template */
+    size_t segments;      /* number of SMS segments; 0 if the message is not an SMS */
+    double yuan;          /* cost for one recipient; 0 if no price is configured */
 };
 
-/* The request of an attempt; sender.h sends it. Strings are in `arena`, or the message's or
- * gateway's. `shown` may be NULL. SW_EINVALID: the profile cannot carry this (no phone, no
- * template, too long). Secrets, numbers and texts never appear in *err. */
+/* Builds the HTTP request for an attempt, without sending it (see sender.h). The strings in *out
+ * are allocated in `arena` or borrowed from the message or the gateway. If `shown` is not NULL, it
+ * receives the rendered message.
+ *
+ * Returns SW_EINVALID if the gateway cannot carry the message, for example because it has no phone
+ * number, fits no template or is too long. *err never contains secrets, phone numbers or the
+ * text. */
 enum sw_code sw_gateway_request(const struct sw_gateway *gw, const struct sw_attempt *attempt,
                                 struct sw_arena *arena, struct sw_http_request *out,
                                 struct sw_rendered *shown, struct sw_err *err);
-/* For a test: `text`, or where no template takes that, one that a template takes. */
+/* Returns a text for a test message: `text` itself if the gateway can carry it, otherwise the
+ * gateway's first template filled with sample values, allocated in `arena`. */
 struct sw_str sw_gateway_sample(const struct sw_gateway *gw, struct sw_str text,
                                 struct sw_arena *arena);
 
 enum sw_answer {
     SW_ANSWER_ACCEPTED,
-    SW_ANSWER_RETRY,             /* later, with backoff, not before `wait` */
-    SW_ANSWER_RATE_LIMITED,      /* the whole gateway waits `wait` */
-    SW_ANSWER_PERMANENT,         /* this message never */
-    SW_ANSWER_DISABLED,          /* the gateway is out of order until somebody mends it */
-    SW_ANSWER_RECIPIENT_LIMITED, /* this receiver waits `wait`, others need not */
-    SW_ANSWER_UNFIT /* no request of this gateway can carry it: says nothing of gateway or phone */
+    SW_ANSWER_RETRY,             /* retry with backoff, but not before `wait` has passed */
+    SW_ANSWER_RATE_LIMITED,      /* pause the whole gateway for `wait` */
+    SW_ANSWER_PERMANENT,         /* this message will never be accepted */
+    SW_ANSWER_DISABLED,          /* the gateway is out of order until an administrator fixes it */
+    SW_ANSWER_RECIPIENT_LIMITED, /* pause only this recipient for `wait` */
+    /* The gateway cannot carry this message. Neither the gateway nor the phone number is at
+     * fault. */
+    SW_ANSWER_UNFIT
 };
 
-/* What came of an attempt for one message. */
+/* The result of an attempt for one message. */
 struct sw_outcome {
     enum sw_answer answer;
-    const char *class;    /* one of a dozen constant words: "accepted", "clock", "unfit" … */
-    enum sw_http_end end; /* SW_HTTP_UNKNOWN: it may have arrived */
-    sw_time wait;         /* 0: none given; at most an hour, for one receiver a day */
+    const char *class;    /* static label for metrics: "accepted", "clock", "unfit" … */
+    enum sw_http_end end; /* if SW_HTTP_UNKNOWN, the message may have arrived */
+    /* Microseconds to wait, or 0 if no delay was given. At most an hour, or a day for a single
+     * recipient. */
+    sw_time wait;
     sw_time took;
-    struct sw_str detail; /* for people: without secrets and numbers */
-    struct sw_str ref; /* 16 letters, for receipts that know only the gateway's id; empty: none */
-    struct sw_str gateway_id, said; /* of the answer, as they came: see sw_safe_text() */
+    struct sw_str detail; /* description for logs, free of secrets and phone numbers */
+    /* A 16-letter key that matches delivery reports carrying only the gateway's own id. Empty if
+     * the profile needs none. */
+    struct sw_str ref;
+    /* The gateway's id for the message and the response body, both unfiltered. Pass them through
+     * sw_safe_text() before showing them. */
+    struct sw_str gateway_id, said;
 };
 
-/* What the answer means for each message of the attempt. When a batch is refused as a whole for
- * what may be one number, all get SW_ANSWER_RETRY of the class "batch", and are to be tried alone.
- */
+/* Classifies the response to an attempt and stores one outcome per message in `each`. Strings are
+ * in `arena` or borrowed from `result`.
+ *
+ * If a batch is rejected as a whole for a reason that may concern only one recipient, every message
+ * gets SW_ANSWER_RETRY with the class "batch" and should be retried alone. */
 void sw_gateway_judge(const struct sw_gateway *gw, const struct sw_attempt *attempt,
                       const struct sw_http_result *result, struct sw_arena *arena,
                       struct sw_outcome *each);
-/* Characters of a text that a gateway gave us, made safe to show: secrets of `gw` and mobile
- * numbers are replaced, controls become spaces, at most `max` characters. */
+/* Returns a copy, in `arena`, of a text from a gateway that is safe to show or log. Secrets of `gw`
+ * and runs of 11 or more digits are masked, control characters become spaces, and the result has at
+ * most `max` characters. */
 struct sw_str sw_safe_text(const struct sw_gateway *gw, struct sw_arena *arena, struct sw_str text,
                            size_t max);
-/* Delay before attempt number `attempt` (1 = the first repeat), without jitter. */
+/* Returns the delay in microseconds before retry number `attempt` (from 1), without jitter. */
 sw_time sw_gateway_backoff(const struct sw_gateway *gw, uint32_t attempt);
-/* How far jitter may move that delay to either side: 0.2 = a fifth. */
+/* Returns the fraction by which a retry delay may vary in either direction; 0.2 means ±20%. */
 double sw_gateway_jitter(const struct sw_gateway *gw);
-/* The longest an attempt may take, connecting and tokens included. */
+/* Returns the longest time in microseconds that one attempt can take, including connecting and
+ * fetching access tokens. */
 sw_time sw_gateway_timeout(const struct sw_gateway *gw);
 
-/* Something a gateway tells us over HTTP. Its paths all begin with "/in/". */
+/* An HTTP callback from a gateway. Callback paths begin with "/in/". */
 struct sw_inbound_request {
-    struct sw_str method, path, query, body; /* query: raw, without '?' */
+    struct sw_str method, path, query, body; /* `query` is not decoded and has no '?' */
     sw_time now;
-    struct sw_str (*header)(const void *ctx, const char *name); /* NULL: it has none */
+    /* Looks up a request header. NULL if the request has no headers. */
+    struct sw_str (*header)(const void *ctx, const char *name);
     const void *ctx;
 };
 
 enum sw_inbound_kind {
-    SW_INBOUND_NONE,    /* no gateway listens on this path: answer 404 */
-    SW_INBOUND_REFUSED, /* secret or format: answer `status` */
-    SW_INBOUND_REPLY,   /* bodies of SW_IN_REPLY: {gateway, id, from, text} */
-    SW_INBOUND_FATE     /* of SW_IN_FATE: {message or ref, state, detail, part, parts} */
+    SW_INBOUND_NONE,    /* no gateway listens on this path; respond with 404 */
+    SW_INBOUND_REFUSED, /* wrong secret, signature or format; respond with `status` */
+    SW_INBOUND_REPLY,   /* the inputs are replies (SW_IN_REPLY): {gateway, id, from, text} */
+    /* The inputs are delivery reports (SW_IN_FATE): {message or ref, state, detail, part,
+     * parts}. */
+    SW_INBOUND_FATE
 };
 
 struct sw_inbound {
     enum sw_inbound_kind kind;
-    struct sw_str gateway; /* whose secret the caller knew; else empty */
-    struct sw_str *input;  /* JSON, each with a NUL behind it */
-    size_t n;              /* may be 0 */
-    int status;            /* what to answer, once all are committed */
+    /* name of the gateway if the path secret was right, otherwise empty */
+    struct sw_str gateway;
+    struct sw_str *input; /* engine inputs as NUL-terminated JSON texts */
+    size_t n;             /* number of inputs, possibly 0 */
+    int status;           /* HTTP status to send, with `body`, once all inputs are committed */
     struct sw_str body;
 };
+/* Finds the gateway that a callback is addressed to, authenticates the callback, and converts it to
+ * engine inputs in *out, allocated in `arena`. Failures are reported in out->kind and
+ * out->status. */
 void sw_gateways_inbound(const struct sw_gateways *g, const struct sw_inbound_request *r,
                          struct sw_arena *arena, struct sw_inbound *out);
 

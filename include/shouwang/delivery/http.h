@@ -1,5 +1,5 @@
-/* http.h - requests out, many at a time, on the loop.
- * Layer: delivery. The only file that knows libcurl. */
+/* http.h - an asynchronous HTTP client that runs many requests at once on the event loop.
+ * Layer: delivery. Only http.c uses libcurl. */
 #ifndef SHOUWANG_DELIVERY_HTTP_H
 #define SHOUWANG_DELIVERY_HTTP_H
 
@@ -10,23 +10,28 @@ struct ev_loop;
 struct sw_http;
 
 struct sw_http_header {
-    struct sw_str name, value; /* no control characters: the request is refused (not sent) else */
+    struct sw_str name, value; /* with a control character in either, the request is not sent */
 };
 
 struct sw_http_request {
     struct sw_str method, url, body;
-    const char *socket; /* path of the unix socket to talk to; NULL: what the url names */
+    const char *socket; /* path of a Unix socket to connect to, or NULL for the URL's host */
     const struct sw_http_header *headers;
     size_t n_headers;
-    sw_time connect_timeout, timeout; /* 0: 5 s, 20 s; timeout is over all, connecting included */
-    struct sw_str pinned_key;         /* "sha256//…" of the server's, instead of a certificate */
-    size_t answer_max;                /* bytes of the answer to keep; 0: SW_HTTP_ANSWER_MAX */
+    /* Microseconds; 0 selects 5 s and 20 s. `timeout` covers the whole request, including
+     * connecting. */
+    sw_time connect_timeout, timeout;
+    /* If not empty, the "sha256//…" hash of the server's public key, which is checked instead of
+     * its certificate. */
+    struct sw_str pinned_key;
+    /* most bytes of the response body to read; 0 selects SW_HTTP_ANSWER_MAX */
+    size_t answer_max;
 };
 
 enum sw_http_end {
-    SW_HTTP_ANSWERED, /* there is a status */
-    SW_HTTP_NOT_SENT, /* name, connection, TLS: the request never left */
-    SW_HTTP_UNKNOWN   /* it left and no (whole) answer came */
+    SW_HTTP_ANSWERED, /* a response with an HTTP status arrived */
+    SW_HTTP_NOT_SENT, /* nothing was sent, for example because DNS, connecting or TLS failed */
+    SW_HTTP_UNKNOWN   /* the request was sent, but no complete response arrived */
 };
 
 #define SW_HTTP_ANSWER_MAX (64U << 10)
@@ -34,23 +39,29 @@ enum sw_http_end {
 struct sw_http_result {
     enum sw_http_end end;
     int status;
-    struct sw_str body;        /* the first answer_max bytes of it */
-    bool is_cut;               /* the answer was longer than that */
-    struct sw_str retry_after; /* in seconds, whichever form the header had; empty: none */
-    const char *error;         /* in words when not answered, else NULL */
+    struct sw_str body; /* the first `answer_max` bytes of the response body */
+    bool is_cut;        /* the body was longer than `answer_max` */
+    /* the Retry-After header converted to seconds; empty if absent */
+    struct sw_str retry_after;
+    const char *error; /* description of the failure, or NULL if a response arrived */
     sw_time took;
 };
 
 typedef void (*sw_http_done)(void *ctx, const struct sw_http_result *result);
 
-/* `ca_file`: trusted certificates instead of the system's, NULL: the system's. */
+/* Creates a client on `loop`. `ca_file` names a file of trusted certificates; NULL selects the
+ * system's. Never fails. Free the client with sw_http_free(). */
 struct sw_http *sw_http_new(struct ev_loop *loop, const char *ca_file);
-/* `done` is called once, later, never from inside this call. Everything in `r` is copied. Only
- * http and https; redirects are not followed; no proxy; connections are kept and used again. */
+/* Starts a request. Everything in `r` is copied. `done` is called exactly once, never from inside
+ * this call, and its result is valid only during the callback.
+ *
+ * Only http and https are allowed. Redirects are not followed, no proxy is used, and connections
+ * are reused. */
 void sw_http_send(struct sw_http *h, const struct sw_http_request *r, sw_http_done done, void *ctx);
+/* Returns the number of requests whose callback has not been called yet. */
 size_t sw_http_active(const struct sw_http *h);
-/* Requests under way end as SW_HTTP_UNKNOWN, told from inside this call; `done` must not send then.
- * Not from inside `done`. */
+/* Frees the client. Accepts NULL. Requests in flight end as SW_HTTP_UNKNOWN; their callbacks run
+ * inside this call and must not send. Must not be called from a callback. */
 void sw_http_free(struct sw_http *h);
 
 #endif

@@ -1,13 +1,16 @@
-/* outbox.h - the scheduler of messages: who is due, which gateway has room, what came of it.
- * Layer: delivery. The durable queue is the store's; this is an index in memory, rebuilt from it.
+/* outbox.h - schedules outgoing messages: picks the next one for each gateway, sends it, and
+ * handles the outcome.
  *
- *   new ──► pending ──► sending (leased) ──► final word as an input: engine/fates.h
+ * Layer: delivery. The durable queue is in the store. This module is an in-memory index that is
+ * rebuilt from the store at start-up.
+ *
+ *   new ──► pending ──► sending (leased) ──► final status, reported to the engine as an input
  *              ▲             │
- *              └── retry ◄───┘ not sent, unknown, rate limited
+ *              └── retry ◄───┘ not sent, outcome unknown, or rate limited
  *
- * A message is leased (committed as `sending`) before its request leaves; a crash in between means
- * the lease runs out and the message is sent again with the same id: at least once, never
- * silently lost. One slow gateway holds up only its own lane, one bad number only its own line. */
+ * A message is leased (committed as `sending`) before its request is sent. After a crash the lease
+ * expires and the message is sent again with the same id, so delivery is at least once. A slow
+ * gateway delays only its own queue, and a bad phone number delays only its own messages. */
 #ifndef SHOUWANG_DELIVERY_OUTBOX_H
 #define SHOUWANG_DELIVERY_OUTBOX_H
 
@@ -17,80 +20,100 @@
 
 struct sw_outbox;
 
-/* How the outbox makes its decisions durable; called on the loop's thread, from its timer and from
- * the ends of requests, never from inside add, claim or committed. Both may call back into the
- * outbox (these three) before they return. */
+/* The callbacks through which the outbox persists its decisions. They run on the event loop's
+ * thread. `change` and the final status are called only from the outbox's timer or at the end of a
+ * request, never from inside sw_outbox_add(), sw_outbox_claim() or sw_outbox_committed(), and may
+ * themselves call those three functions. */
 struct sw_outbox_sink {
     void *ctx;
-    /* Commit `c` (strings are copied); `sw_outbox_committed(o, token)` is called when it is on
-     * disk. token 0: nobody waits. */
+    /* Commits `c`, copying its strings. Unless `token` is 0, the owner must call
+     * sw_outbox_committed(o, token) once the change is on disk. */
     void (*change)(void *ctx, const struct sw_outbox_change *c, uint64_t token);
-    /* The last word on a message: an input {"message","state","detail"} (SW_IN_FATE), and the
-     * change to final with it. */
+    /* Reports the final status of a message. `body` is an SW_IN_FATE input
+     * {"message","state","detail"}, to be committed together with `c`, which marks the row
+     * final. */
     void (*fate)(void *ctx, struct sw_str body, const struct sw_outbox_change *c);
-    /* The time by which messages were made and expire; false: it is in doubt, nothing is sent. */
+    /* Stores the time by which messages are created and expire in *now. Returns false if that clock
+     * is in doubt; nothing is sent then. */
     bool (*clock)(void *ctx, sw_time *now);
-    /* Somebody has stopped this gateway; asked at least once a second. NULL: nobody can. */
+    /* Checks whether an operator has paused the gateway. Called at least once a second. May be
+     * NULL. */
     bool (*is_paused)(void *ctx, struct sw_str gateway);
-    sw_courier_heard heard; /* or NULL */
+    /* receives polled delivery reports and replies; NULL disables polling */
+    sw_courier_heard heard;
 };
 
-/* `http` stays the caller's and must outlive the outbox; `gateways`: as below. `seed` for jitter.
- */
+/* Creates an empty outbox. `http` is borrowed and must outlive it. `gateways` is treated as by
+ * sw_outbox_use(). `seed` determines the retry jitter. Free the outbox with sw_outbox_free(). */
 struct sw_outbox *sw_outbox_new(struct ev_loop *loop, struct sw_http *http,
                                 const struct sw_gateways *gateways, struct sw_outbox_sink sink,
                                 uint64_t seed);
-/* The gateways from now on; the caller may free them. Nothing that waits or is under way is lost,
- * rates go on counting, and what was put off for failures is tried at once. */
+/* Switches to a new set of gateways, for example after a reload. The outbox takes its own
+ * reference. Waiting messages, requests in flight and rate limit counts are preserved. Messages
+ * that were postponed by failures are tried at once. */
 void sw_outbox_use(struct sw_outbox *o, const struct sw_gateways *gateways);
-/* Requests under way are left to end unheard; their leases stay in the store. */
+/* Frees the outbox. Accepts NULL. The results of requests in flight are discarded, and their leases
+ * remain in the store. */
 void sw_outbox_free(struct sw_outbox *o);
 
-/* Before a new message is committed: true when it can be sent as soon as it is on disk. *lease is
- * then to be committed together with it (one commit less before the request leaves), and
- * sw_outbox_add(…, true) must follow: the claim holds a place in the gateway's window. *lease
- * borrows the message's id. */
+/* Tries to reserve a send slot for a new message that is not committed yet. This saves one commit
+ * before the request is sent. Returns false if the message must wait its turn.
+ *
+ * On true, the caller must commit *lease together with the message and then call sw_outbox_add()
+ * with `claimed` set, because the claim counts against the gateway's concurrency. *lease borrows
+ * the message's id. */
 bool sw_outbox_claim(struct sw_outbox *o, const struct sw_message_row *m,
                      struct sw_outbox_change *lease);
-/* A message is on disk (new, or read back at start); copied. `claimed`: by the call above, send it
- * now. A row read back as `sending` waits until its old lease (next_at) has run out. Messages for a
- * gateway that is not configured wait until it is; those whose time is over expire. A row that is
- * `final` takes the message of its id out, and the sink hears no more of it, unless it is under
- * way. */
+/* Adds a committed message, new or loaded at start-up. The row is copied. If `claimed` is set (see
+ * sw_outbox_claim()), the message is sent at once.
+ *
+ * A row in the state `sending` waits until its old lease (next_at) has expired. A message for an
+ * unconfigured gateway waits until the gateway is configured or the message expires. A row in the
+ * state `final` removes the message with that id; the sink is not called for it again unless its
+ * request is already in flight. */
 void sw_outbox_add(struct sw_outbox *o, const struct sw_outbox_row *m, bool claimed);
+/* Reports that the change which the sink received with `token` is on disk, so that the leased
+ * request can be sent. Unknown tokens are ignored. */
 void sw_outbox_committed(struct sw_outbox *o, uint64_t token);
 
-/* Messages made until then end as dropped. */
+/* Ends all messages created at or before `until` with the status "dropped" instead of sending them.
+ * Used after a restore, when they may have been sent already. */
 void sw_outbox_drop(struct sw_outbox *o, sw_time until);
-/* Stop giving out leases; what is leased or under way may finish. */
+/* Prepares for shutdown: stops leasing messages and polling. Requests that are already leased or in
+ * flight may finish. */
 void sw_outbox_drain(struct sw_outbox *o);
-size_t sw_outbox_in_flight(const struct sw_outbox *o); /* leased or under way; polls too */
+/* Returns the number of requests that are leased or in flight, plus one if a poll is unfinished. */
+size_t sw_outbox_in_flight(const struct sw_outbox *o);
 
 enum { SW_AGES = 7, SW_ANSWER_CLASSES = 24 };
-extern const int32_t sw_age_minutes[SW_AGES - 1]; /* where each age but the last ends */
+/* Upper bounds, in minutes, of the buckets of `by_age`. The last bucket has none. */
+extern const int32_t sw_age_minutes[SW_AGES - 1];
 
-struct sw_lane_counts { /* of one gateway, since the start */
+struct sw_lane_counts { /* statistics of one gateway since start-up */
     struct sw_str gateway;
     bool is_configured;
     size_t waiting, by_age[SW_AGES];
-    sw_time oldest;                /* for how long the oldest of them has, µs */
-    size_t in_flight;              /* requests */
-    uint64_t ended[SW_FATE_OTHER]; /* by the outbox's last word */
+    sw_time oldest;                /* age of the oldest waiting message in microseconds */
+    size_t in_flight;              /* requests that are leased or in flight */
+    uint64_t ended[SW_FATE_OTHER]; /* finished messages, by final delivery status */
     uint64_t retried;
-    uint64_t repeated; /* attempts for messages that may have arrived before */
+    uint64_t repeated; /* attempts for messages that may have arrived already */
     struct {
-        const char *class; /* sw_outcome's; NULL: there are no more */
+        const char *class; /* a value of sw_outcome.class; NULL ends the list */
         uint64_t n;
     } answers[SW_ANSWER_CLASSES];
-    sw_time down_since;          /* takes no messages and is tried now and then; 0: it works */
-    struct sw_str why;           /* valid until the next turn of the loop */
-    const struct sw_hist *taken; /* from an event's arrival to the gateway's word of acceptance */
+    sw_time down_since; /* time since which the gateway has been failing; 0 if it works */
+    /* the last error of a failing gateway; valid until the next loop iteration */
+    struct sw_str why;
+    /* latency from the creation of a message to its acceptance by the gateway */
+    const struct sw_hist *taken;
 };
-/* *n entries, to be free()d: the gateways, and names of none for which messages wait or expired.
- * Looks at every message. */
+/* Returns an array of *n statistics, which the caller must free(). It has an entry for each
+ * configured gateway, and for each unconfigured name with waiting or expired messages. Takes time
+ * linear in the number of messages. */
 struct sw_lane_counts *sw_outbox_count(const struct sw_outbox *o, size_t *n);
-/* When the scheduler last ran, by CLOCK_MONOTONIC, at least every second while the loop turns; for
- * the watchdog. */
+/* Returns the CLOCK_MONOTONIC time, in microseconds, at which the scheduler last ran. It runs at
+ * least once a second while the event loop is healthy, which the watchdog checks. */
 sw_time sw_outbox_last_run(const struct sw_outbox *o);
 
 #endif

@@ -1,10 +1,12 @@
-/* sender.h - one attempt to hand messages to a gateway, with all the talking that it takes.
- * Layer: delivery. Who is sent what and when is the outbox's business; what is said, the profile's.
+/* sender.h - makes one attempt to hand messages to a gateway, and polls gateways.
  *
- * The courier fetches the access token where one is needed (once for all who wait, and once more
- * when the gateway calls it stale), sends, and asks gateways that do not call us for receipts and
- * replies. All it knows may be lost: tokens are fetched again, and a message that it was to ask
- * about stays without receipt. */
+ * Layer: delivery. The outbox decides which message is sent and when; the profile decides how the
+ * request looks.
+ *
+ * The sender fetches an access token if the gateway needs one: once for all waiting requests, and
+ * once more if the gateway rejects it as stale. It also polls gateways that cannot call back for
+ * delivery reports and replies. Its state is only in memory. After a restart, tokens are fetched
+ * again, and messages that were still to be polled individually get no delivery report. */
 #ifndef SHOUWANG_DELIVERY_SENDER_H
 #define SHOUWANG_DELIVERY_SENDER_H
 
@@ -12,32 +14,38 @@
 
 struct sw_courier;
 
-/* `each`: one for every message, in their order; valid during the call, which may send again. */
+/* Receives the result of sw_courier_send(). `each` has one outcome per message, in order, and is
+ * valid only during the call. The callback may send again. */
 typedef void (*sw_courier_done)(void *ctx, const struct sw_outcome *each);
-/* A receipt (SW_IN_FATE) or a reply (SW_IN_REPLY) that was fetched. False: not now; it is offered
- * again, and no more are fetched until it is taken. */
+/* Receives a polled delivery report (SW_IN_FATE) or reply (SW_IN_REPLY). Returns false if it cannot
+ * take the input now; the input is then offered again later, and that poller pauses until it is
+ * taken. */
 typedef bool (*sw_courier_heard)(void *ctx, enum sw_input_kind kind, struct sw_str body);
 
-/* `http` must outlive it. `heard` NULL: nothing is fetched. */
+/* Creates a sender. `http` must outlive it. If `heard` is NULL, no gateway is polled. */
 struct sw_courier *sw_courier_new(struct ev_loop *loop, struct sw_http *http,
                                   sw_courier_heard heard, void *ctx);
-/* What is under way ends unheard. Not from inside a callback. */
+/* Frees the sender. Accepts NULL. The callbacks of requests in flight are not called. Must not be
+ * called from a callback. */
 void sw_courier_free(struct sw_courier *c);
-/* The gateways to fetch from. The courier holds them, and those of a request until it has ended:
- * the caller may free either at once. */
+/* Sets the gateways to poll. The sender takes its own references, to `g` and to the gateways of
+ * each request in flight, so the caller may free them at once. */
 void sw_courier_use(struct sw_courier *c, const struct sw_gateways *g);
 
-/* One attempt by `gw` for 1 … sw_gateway_batch() messages with the same body
- * and different receivers. The array is copied, the messages live until `done`. That is called
- * once, within sw_gateway_timeout(), never from inside this call; also for a message that the
- * gateway cannot carry (SW_ANSWER_UNFIT). */
+/* Makes one attempt to send `n` messages through `gw`. They must have the same body and different
+ * recipients, and `n` must be between 1 and sw_gateway_batch(). The array is copied, but the
+ * messages must stay valid until `done` is called.
+ *
+ * `done` is called exactly once, within sw_gateway_timeout() and never from inside this call, even
+ * if the gateway cannot carry a message (SW_ANSWER_UNFIT). */
 void sw_courier_send(struct sw_courier *c, const struct sw_gateway *gw,
                      const struct sw_message_row *const *m, size_t n, sw_courier_done done,
                      void *ctx);
 
-/* Before a stop: nothing more is fetched. What is being fetched is handed out only once, so it is
- * worth waiting until that is over and taken. */
+/* Prepares for shutdown by starting no more polls. Gateways return each report only once, so the
+ * caller should then wait until sw_courier_is_fetching() is false. */
 void sw_courier_drain(struct sw_courier *c);
+/* Checks whether a poll is in flight or has results that were not yet taken. */
 bool sw_courier_is_fetching(const struct sw_courier *c);
 
 #endif

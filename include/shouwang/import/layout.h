@@ -1,5 +1,8 @@
-/* layout.h - what a department's table looks like: rules/feeds/NAME.yaml, one per kind of list.
- * Layer: intake. Immutable after loading; borrows the schema it was checked against. */
+/* layout.h - layouts, which map the columns of a department's table to an event. Each kind of table
+ * has one layout file, rules/feeds/NAME.yaml.
+ *
+ * Layer: import. A layout is immutable after loading, and borrows the schema that it was checked
+ * against. */
 #ifndef SHOUWANG_INTAKE_LAYOUT_H
 #define SHOUWANG_INTAKE_LAYOUT_H
 
@@ -7,71 +10,81 @@
 
 #define SW_LAYOUT_COLUMNS 96
 
-/* What a spelling in the table stands for. */
+/* Maps a word in the table to an enum item, or to "true" or "false". */
 struct sw_layout_word {
     struct sw_str word, item;
 };
 
-/* A column that is read. Two may read the same cell. */
+/* A column that the layout reads. Two columns may read the same cell. */
 struct sw_layout_column {
-    struct sw_str *header; /* its spellings as sw_layout_plain() gives them */
-    size_t n_headers;      /* 0: a constant */
-    struct sw_str label;   /* the first spelling, as written */
+    struct sw_str *header; /* the accepted titles, normalised by sw_layout_plain() */
+    size_t n_headers;      /* 0 if the value is `constant` instead of a cell */
+    struct sw_str label;   /* the first title as written, for error messages */
     struct sw_str constant;
-    const struct sw_field *field; /* NULL: subject, who, time, key and takes_back */
+    /* the event field to fill; NULL for other columns, such as subject, time or key */
+    const struct sw_field *field;
     const struct sw_layout_word *word;
     size_t n_words;
-    int64_t shift; /* decimal places from the table's unit to the schema's: 4 for 万元 */
-    bool required; /* the table must have it */
+    int64_t shift; /* power of ten that converts the table's unit to the schema's: 4 for 万元 */
+    bool required; /* a table without this column is rejected */
 };
 
-/* What a row says of the person beside the number. */
+/* The optional columns that identify a person in addition to the number. */
 enum sw_layout_who { SW_WHO_NAME, SW_WHO_BIRTH, SW_WHO_AREA, SW_WHO_COLUMNS };
 
 enum sw_layout_subject { SW_BY_IDNO, SW_BY_PERSON, SW_BY_HOUSEHOLD, SW_BY_AREA };
 
 struct sw_layout {
     struct sw_arena arena;
-    struct sw_str name; /* of the file, without folder and .yaml */
+    struct sw_str name; /* file name without the folder and ".yaml" */
     struct sw_str path;
     const struct sw_schema *schema;
     const struct sw_stream *stream;
     struct sw_str feed;
     int64_t header_rows;
-    bool batch; /* a file is a whole batch */
+    bool batch; /* each file is a complete batch, to be followed by feed.batch.closed */
     enum sw_layout_subject subject;
     struct sw_layout_column column[SW_LAYOUT_COLUMNS];
     size_t n_columns;
-    size_t subject_column, time_column, takes_back_column, stated_column; /* SIZE_MAX: none */
-    size_t who_column[SW_WHO_COLUMNS];                                    /* SIZE_MAX: none */
+    /* Indexes into `column`; SIZE_MAX if the layout has no such column. */
+    size_t subject_column, time_column, takes_back_column, stated_column;
+    /* Indexes into `column`, by enum sw_layout_who; SIZE_MAX if absent. */
+    size_t who_column[SW_WHO_COLUMNS];
     size_t key_column[SW_LAYOUT_COLUMNS];
-    size_t n_keys; /* 0: the whole row is the key */
+    size_t n_keys; /* number of key columns; if 0, the whole row is the key */
     struct sw_str *ignore, *footer, *blank, *file;
     size_t n_ignore, n_footer, n_blank, n_files;
 };
 
-extern const struct sw_keys sw_layout_keys; /* what the file holds */
+extern const struct sw_keys sw_layout_keys; /* schema of a layout file */
 
-/* NULL when there is any error finding. Free with sw_layout_free(). */
+/* Loads a layout file and checks it against `schema`. Returns NULL if an error was added to `diag`.
+ * Free the result with sw_layout_free(). */
 struct sw_layout *sw_layout_load(const char *path, const struct sw_schema *schema,
                                  struct sw_diag *diag);
+/* Works like sw_layout_load(), but reads the YAML from `text`. `file` gives the layout its name and
+ * appears in diagnostics. */
 struct sw_layout *sw_layout_parse(struct sw_str file, struct sw_str text,
                                   const struct sw_schema *schema, struct sw_diag *diag);
+/* Frees a layout. Accepts NULL. */
 void sw_layout_free(struct sw_layout *l);
 
-/* All of FOLDER/feeds, by name. False when one has an error; the good ones are there. */
+/* The layouts of a rules folder, sorted by file name. */
 struct sw_layouts {
     struct sw_layout **layout;
     size_t n;
 };
+/* Loads every FOLDER/feeds/NAME.yaml. Returns false if any has an error; *out then still holds the
+ * good ones. Free them with sw_layouts_free() in either case. */
 bool sw_layouts_load(const char *folder, const struct sw_schema *schema, struct sw_layouts *out,
                      struct sw_diag *diag);
+/* Frees all layouts and leaves the list empty. */
 void sw_layouts_free(struct sw_layouts *all);
 
-/* Is the layout for a file of this name (without folder)? */
+/* Checks whether a file name, without its folder, matches one of the layout's `files:` patterns. */
 bool sw_layout_is_for(const struct sw_layout *l, const char *file);
-/* A header as it is compared: without blanks, full-width characters as plain ones, small letters.
- */
+/* Normalises a title or word for comparison: removes blanks, and maps full-width characters to
+ * ASCII and ASCII letters to lower case. The result is in `arena`. */
 struct sw_str sw_layout_plain(struct sw_arena *arena, struct sw_str text);
 
 #endif

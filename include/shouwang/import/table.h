@@ -1,5 +1,7 @@
-/* table.h - a department's table (XLSX, CSV, TSV; UTF-8, GB18030, UTF-16) row by row as
- * CloudEvents. Layer: intake. Pure: from bytes to texts. */
+/* table.h - converts a department's table, row by row, into CloudEvents. Reads XLSX, and CSV or TSV
+ * in UTF-8, GB18030 or UTF-16.
+ *
+ * Layer: import. Pure: the caller reads the file and sends the events. */
 #ifndef SHOUWANG_INTAKE_TABLE_H
 #define SHOUWANG_INTAKE_TABLE_H
 
@@ -9,69 +11,80 @@
 
 struct sw_table;
 
-/* NULL when the bytes may be a text or workbook; else what they are and what to do about it, for
- * _(). */
+/* Returns NULL if the bytes may be a text file or an XLSX workbook. Otherwise returns a static
+ * message that names the file type and gives advice; translate it with _(). */
 const char *sw_table_not_a_text(struct sw_str bytes);
 
-/* Any table's text in UTF-8: of a file that an office program saved, or of a workbook's only sheet.
- * Names what it was; NULL: *err. */
+/* Appends the text of a table to `out` in UTF-8, without using a layout. A workbook must have
+ * exactly one sheet with content, which is converted to CSV. Returns the name of the original
+ * encoding or "XLSX", or NULL with *err. */
 const char *sw_table_text(struct sw_str bytes, struct sw_buf *out, struct sw_err *err) SW_MUST_USE;
 
-/* SW_EINVALID, naming the column: a spreadsheet has cut all its long numbers. `rest` begins behind
- * the header. */
+/* Checks for a column in which a spreadsheet has rounded all long numbers to 15 digits. `rest` is
+ * positioned after the header `head`, and is not advanced. Returns SW_EINVALID with the column's
+ * title in *err if there is one. */
 enum sw_code sw_table_check_cut(const struct sw_csv *rest, const struct sw_csv_row *head,
                                 struct sw_err *err) SW_MUST_USE;
 
-/* The JSON value of a cell, as all tables may have it (SW_JNULL: nothing stands there); false:
- * *why. Of the layout the schema and the words for nothing count. */
+/* Converts a cell to the JSON value of field `f`, for tables that have no layout file. Only the
+ * schema and the `blank:` words of `l` are used. A blank cell of an optional field yields SW_JNULL.
+ * Returns false with the reason in *why. The result points into `arena` or `cell`. */
 bool sw_table_value(struct sw_arena *arena, const struct sw_layout *l, const struct sw_field *f,
                     struct sw_str cell, struct sw_json *out, struct sw_err *why);
 
-/* Finds encoding, separator and header. SW_EINVALID with what to do when the bytes are no table
- * (Word, ZIP, PDF …) or have no header as the layout wants it. `bytes` may be freed after.
- */
+/* Opens a table: detects its encoding, separator, header and units. `layout` must outlive the
+ * table, but `bytes` may be freed after the call.
+ *
+ * On failure sets *out to NULL and puts advice in *err. Returns SW_EINVALID if the bytes are not a
+ * table (Word, ZIP, PDF …), lack the layout's columns, have conflicting units or have rounded key
+ * numbers. Other codes come from sw_workbook_open() or mean that the text could not be decoded. */
 enum sw_code sw_table_open(struct sw_table **out, const struct sw_layout *layout,
                            struct sw_str bytes, struct sw_err *err) SW_MUST_USE;
+/* Frees a table. Accepts NULL. */
 void sw_table_close(struct sw_table *t);
-/* Rows that replace were stated then, whatever the table says. Before the first row. */
+/* Sets the time at which the list was drawn up, overriding the table's own column. Affects only
+ * event types with `replaces:` in the schema. Call it before the first row. */
 void sw_table_state(struct sw_table *t, sw_time as_of);
 
 enum sw_row { SW_ROW_END, SW_ROW_EVENT, SW_ROW_REFUSED };
 
-/* The next row of data: its line, and the event it makes or every reason why it makes none, put
- * into `text` in place of what was there. Blank rows, footers and headers printed again are not
- * rows of data. */
+/* Reads the next data row and stores its line number in *line. Replaces `text` with the row's event
+ * (SW_ROW_EVENT) or with all reasons for refusing the row (SW_ROW_REFUSED). Returns SW_ROW_END
+ * after the last row. Blank rows, footers and repeated headers are skipped. */
 enum sw_row sw_table_next(struct sw_table *t, uint32_t *line, struct sw_buf *text);
 
-/* What was found; counts of skipped rows grow with sw_table_next(). */
+/* The detected properties of a table, and counters that sw_table_next() updates. */
 struct sw_table_facts {
     const struct sw_layout *layout;
     const char *encoding;
-    struct sw_str sheet; /* of a workbook; empty: it is none */
+    struct sw_str sheet; /* name of the workbook's sheet; empty for a text file */
     char separator;
-    uint32_t header_line;  /* the last one of the header */
-    uint64_t rows;         /* of data, so far */
-    uint64_t skipped;      /* footers and headers printed again, so far */
-    uint32_t skipped_line; /* of the last one */
-    bool is_other_unit;    /* amounts count something else than the layout says: the table told */
-    bool is_rest;          /* made by sw_table_rejected(): part of a file that came before */
-    /* Of rows that replace, so far: how many stood there twice; when they were stated and the first
-     * happened; false: some were stated at another time, or are about another period. */
+    uint32_t header_line;  /* line number of the last line of the header */
+    uint64_t rows;         /* data rows read so far */
+    uint64_t skipped;      /* footers and repeated headers skipped so far */
+    uint32_t skipped_line; /* line number of the last skipped row */
+    bool is_other_unit;    /* the table declares a different unit of money than the layout */
+    bool is_rest;          /* the table is a file of rejected rows, made by sw_table_rejected() */
+    /* These four apply to event types with `replaces:`. `repeats` counts duplicate rows. `stated`
+     * and `time` are the first row's `recordedtime` and `time`. `one_list` is true if all rows so
+     * far have the same `recordedtime` and are about the same period. */
     uint64_t repeats;
     sw_time stated, time;
     bool one_list;
-    struct sw_str unused; /* headers that nothing reads and `ignore:` does not name */
+    /* titles of the columns that the layout neither reads nor lists under `ignore:` */
+    struct sw_str unused;
 };
+/* Returns the table's properties and counters, which are valid until the table is closed. */
 const struct sw_table_facts *sw_table_facts(const struct sw_table *t);
 
-/* A row that did not go in, here or at the daemon. */
+/* A row that was refused by sw_table_next() or by the daemon. */
 struct sw_refused_row {
     uint32_t line;
     struct sw_str why;
 };
 
-/* The refused rows as a table of their own, with their lines and the reasons as last columns: to be
- * corrected and handed in again. Sorts `rows`. */
+/* Appends the refused rows to `out` as a CSV table that a clerk can correct and import again. Two
+ * extra columns hold the original line number and the reason. Sorts `rows` by line. */
 void sw_table_rejected(const struct sw_table *t, struct sw_refused_row *rows, size_t n,
                        struct sw_buf *out);
 

@@ -1,5 +1,7 @@
-/* endpoints.h - the ZeroMQ doors: how events come in, and where cases are told. The wire protocol
- * is in daemon/intake/protocol.md. Layer: intake. */
+/* endpoints.h - the ZeroMQ endpoints: ROUTER and SUB sockets that receive events, and a PUB socket
+ * that publishes changes of cases. daemon/intake/protocol.md describes the wire protocol.
+ *
+ * Layer: intake. */
 #ifndef SHOUWANG_INTAKE_ENDPOINTS_H
 #define SHOUWANG_INTAKE_ENDPOINTS_H
 
@@ -13,70 +15,95 @@ struct sw_pub;
 
 enum { SW_ENDPOINT_SIZE = 256, SW_TOPICS_MAX = 16 };
 
-/* What it points to outlives the door; but the part is closed first, for it answers through it. */
+/* The settings of a receiving endpoint. Everything they point to must outlive the endpoint. The
+ * service, however, must be closed first, because it sends its last acknowledgements through the
+ * endpoint. */
 struct sw_door_conf {
     struct ev_loop *loop;
-    void *zmq; /* sw_doors_context() */
+    void *zmq; /* a context from sw_doors_context() */
     struct sw_service *service;
-    size_t memory;   /* bytes it may hold of what has come and is not answered */
-    uint32_t credit; /* events that a router's peer is asked not to have more of unanswered */
-    /* A router with these is secured: it speaks CURVE with feeds alone, one to a context. NULL: it
-     * is the county's own, and whoever can connect may say anything. */
+    size_t memory; /* most bytes that the endpoint may hold for unanswered messages */
+    /* number of unanswered events that each peer of a router is asked not to exceed */
+    uint32_t credit;
+    /* If set, the router is secured: it uses CURVE and admits only these feeds. A context can have
+     * only one secured router. If NULL, the router is the county's own, and any client that can
+     * connect may send any event. */
     struct sw_credentials *credentials;
 };
 
 struct sw_door_counts {
     uint64_t messages, events, bad_frames, answers, unreachable;
-    uint64_t no_room;             /* how often a feed had all the memory it may have */
-    uint64_t cut, bad_handshakes; /* connections that we ended, or that did not come about */
-    uint64_t connections, bytes;  /* now: that stand; of messages that are not answered */
+    uint64_t no_room;             /* times that a feed had used up its share of memory */
+    uint64_t cut, bad_handshakes; /* connections closed by the daemon, and failed handshakes */
+    /* gauges: open connections, and bytes of unanswered messages */
+    uint64_t connections, bytes;
 };
 
-/* The acknowledged door: a ROUTER socket, on any number of endpoints. A secured one has a key for
- * each, else `key_file` is NULL. `bound`: the endpoint with a wild-card port filled in. */
+/* Creates the ROUTER endpoint, which acknowledges each message after its commit. `conf` is copied.
+ * Free the router with sw_router_close(). */
 struct sw_router *sw_router_open(const struct sw_door_conf *conf);
+/* Binds the router to one more address. `key_file` names the secret key for this address; it is
+ * required for a secured router and must be NULL otherwise. `bound` receives the address with a
+ * wildcard port resolved. Returns an error of sw_curve_load(), or SW_EIO if binding fails. */
 enum sw_code sw_router_listen(struct sw_router *r, const char *endpoint, const char *key_file,
                               char bound[SW_ENDPOINT_SIZE], struct sw_err *err) SW_MUST_USE;
+/* Stores the router's counters in *out. */
 void sw_router_count(const struct sw_router *r, struct sw_door_counts *out);
-/* No more reading; answers still go out until sw_router_close(). Both do nothing with NULL. */
+/* Stops reading messages. Acknowledgements are still sent until sw_router_close(). Accepts NULL. */
 void sw_router_drain(struct sw_router *r);
+/* Closes the socket and frees the router. Accepts NULL. */
 void sw_router_close(struct sw_router *r);
 
 struct sw_subscription {
     const char *connect;
-    const char *feed;           /* whose publisher it is; NULL: the county's own */
-    const char *key, *key_file; /* its public key and our secret one; NULL: in the clear */
+    /* the feed that the publisher belongs to, or NULL for the county itself */
+    const char *feed;
+    /* the publisher's public key and our secret key file; NULL for no encryption */
+    const char *key, *key_file;
     const char *topic[SW_TOPICS_MAX];
-    size_t n_topics; /* 0: all */
+    size_t n_topics; /* 0 subscribes to all topics */
 };
 
-/* The door without answers: a SUB socket connected to a publisher. `to` outlives it. */
+/* Connects a SUB socket to a publisher. Events received this way are not acknowledged. `to` must
+ * outlive the subscription. On failure, sets *out to NULL and returns an error of sw_curve_load(),
+ * or SW_EINVALID for a bad address. */
 enum sw_code sw_sub_open(struct sw_sub **out, const struct sw_door_conf *conf,
                          const struct sw_subscription *to, struct sw_err *err) SW_MUST_USE;
-void sw_sub_count(const struct sw_sub *s, struct sw_door_counts *sum); /* adds to it */
+/* Adds the subscription's counters to *sum. */
+void sw_sub_count(const struct sw_sub *s, struct sw_door_counts *sum);
+/* Closes the socket and frees the subscription. Accepts NULL. */
 void sw_sub_close(struct sw_sub *s);
 
-/* The way out, best effort: a PUB socket. Frames: type, CloudEvent. With `own` (else NULL) it is
- * secured, for the one `subscriber` of that public key, who is let in by the next sw_pub_admit().
- */
+/* Creates a PUB socket, which publishes without any delivery guarantee. If `own` is not NULL, the
+ * socket uses CURVE with that key pair and admits only the public key `subscriber` (borrowed); the
+ * caller must then call sw_pub_admit() regularly. Free it with sw_pub_close(). */
 struct sw_pub *sw_pub_open(void *ctx, const struct sw_curve *own, const char *subscriber);
+/* Binds the socket to one more address. `bound` receives the address with a wildcard port resolved.
+ * Returns SW_EIO if binding fails. */
 enum sw_code sw_pub_listen(struct sw_pub *p, const char *endpoint, char bound[SW_ENDPOINT_SIZE],
                            struct sw_err *err) SW_MUST_USE;
+/* Answers pending authentication requests and processes new subscriptions. Does not block. */
 void sw_pub_admit(struct sw_pub *p);
-/* Whoever is too slow misses some: nothing waits here. NULL: does nothing. */
+/* Publishes two frames: the event type and the CloudEvent. Never blocks, so a slow subscriber
+ * misses messages. Does nothing if `p` is NULL. */
 void sw_pub_send(struct sw_pub *p, struct sw_str type, struct sw_str body);
+/* Closes and frees the socket. Accepts NULL. */
 void sw_pub_close(struct sw_pub *p);
 
-/* Only whom we admit can connect there: a socket in a folder, and no port. */
+/* Checks whether file permissions control access to an address. That is true of ipc:// paths, but
+ * not of abstract sockets or TCP ports. */
 bool sw_door_is_guarded(struct sw_str endpoint);
-/* The group of that name; none of it: NULL. SW_ENOTFOUND with what to do. */
+/* Looks up the id of a Unix group. A NULL name yields (gid_t)-1. Returns SW_ENOTFOUND, with advice
+ * in *err, if the group does not exist. */
 enum sw_code sw_door_group(const char *name, gid_t *gid, struct sw_err *err) SW_MUST_USE;
-/* Who may connect to a guarded endpoint that is bound: our user and this group, NULL: that of our
- * process. Of others it changes nothing. */
+/* Allows the daemon's user and `group` to connect to a bound ipc:// address, by setting the socket
+ * file's group and mode 0660. A NULL group leaves the file's group unchanged. Does nothing for
+ * other kinds of address. Returns SW_ENOTFOUND for an unknown group, or SW_EIO. */
 enum sw_code sw_door_admit(const char *endpoint, const char *group, struct sw_err *err) SW_MUST_USE;
 
-/* A zmq context for all. */
+/* Creates a ZeroMQ context, which the endpoints of a process share. Never returns NULL. */
 void *sw_doors_context(void);
+/* Terminates a context. Blocks until all its sockets are closed. */
 void sw_doors_context_free(void *ctx);
 
 #endif

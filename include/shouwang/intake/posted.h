@@ -1,27 +1,35 @@
-/* posted.h - what is posted over HTTP, as events in the form that every door offers them in.
- * Layer: intake. Pure: from bytes to texts. What an event says is checked where all are. */
+/* posted.h - converts the body of an HTTP POST into CloudEvents in JSON, the form in which every
+ * endpoint submits events.
+ *
+ * Layer: intake. Pure. The events are validated later, in the same place as those of other
+ * endpoints. */
 #ifndef SHOUWANG_INTAKE_POSTED_H
 #define SHOUWANG_INTAKE_POSTED_H
 
 #include <shouwang/engine/warnings.h>
 #include <shouwang/model/registry.h>
 
-#define SW_POSTED_MAX 1000 /* events of one request */
+#define SW_POSTED_MAX 1000 /* most events in one request */
 
-/* Zero is empty. Texts are in the arena, which is the owner's to free, or point into the body. */
+/* The events of one request. Initialise it to zero. The texts are in `arena`, which the caller must
+ * free, or point into the request body. */
 struct sw_posted {
     struct sw_arena arena;
-    bool is_alert; /* nothing was read: that is sw_cap_read()'s, when those before it were taken */
+    /* The body is a CAP alert and has not been read. The caller must call sw_cap_read() once
+     * earlier requests have been applied, because the alert may refer to them. */
+    bool is_alert;
     size_t n;
     struct sw_str event[SW_POSTED_MAX];
 };
 
-/* A request; all of it is borrowed. */
+/* An HTTP request. All members are borrowed. */
 struct sw_post {
     struct sw_str body;
-    struct sw_str (*header)(const void *ctx, const char *name); /* p NULL: there is none */
+    /* Looks up a request header. The result's `p` is NULL if the header is missing. */
+    struct sw_str (*header)(const void *ctx, const char *name);
     const void *ctx;
-    /* For CAP: who sends it, the `source` that its events get, and the county. */
+    /* The remaining members are needed only for CAP: the sending feed, the `source` to give its
+     * events, and the county's state. */
     struct sw_str feed, source;
     const struct sw_schema *schema;
     const struct sw_registry *registry;
@@ -29,18 +37,25 @@ struct sw_post {
     sw_time now;
 };
 
-/* By its Content-Type: CloudEvents' structured, batched or binary mode, or a CAP 1.2 alert. A
- * refusal, with its text in *err, is of the whole; SW_REFUSED_UNKNOWN_TYPE: we take no such
- * content. A batch is only cut apart, so one bad event spoils no other. */
+/* Splits a request into events according to its Content-Type: the structured, batched or binary
+ * mode of the CloudEvents HTTP binding. For a CAP 1.2 alert it only sets out->is_alert. A batch is
+ * split without parsing its events, so one bad event does not affect the others.
+ *
+ * Any result other than SW_ACCEPTED refuses the whole request, with a message in *err.
+ * SW_REFUSED_UNKNOWN_TYPE means an unsupported content type or encoding. */
 enum sw_refusal sw_post_read(const struct sw_post *in, struct sw_posted *out, struct sw_err *err);
 
-/* A CAP alert: an event for each registered area it names, then one for each that it takes back.
- * One more, SW_WARNING_UNMATCHED, if a reference does not match exactly one warning of this feed.
- * None for drills, acknowledgements and other counties. O(areas of the county) for each alert that
- * it refers to. */
+/* Converts a CAP 1.2 alert into events: one for each registered area that it names, then one for
+ * each warning that it retracts. An SW_WARNING_UNMATCHED event is added if a reference does not
+ * match exactly one warning of this feed. Drills, acknowledgements and alerts for other counties
+ * yield no events.
+ *
+ * Returns SW_ACCEPTED, or a refusal of the whole alert with a message in *err. Each reference takes
+ * time linear in the number of areas. */
 enum sw_refusal sw_cap_read(const struct sw_post *in, struct sw_posted *out, struct sw_err *err);
 
-/* One more; SW_REFUSED_TOO_MANY. */
+/* Appends an event, which is borrowed. Returns SW_REFUSED_TOO_MANY if there are SW_POSTED_MAX
+ * already. */
 enum sw_refusal sw_posted_add(struct sw_posted *p, struct sw_str event, struct sw_err *err);
 
 #endif

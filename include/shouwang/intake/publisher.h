@@ -1,5 +1,6 @@
-/* publisher.h - the other side of the acknowledged door: a client that does not lose events.
- * Layer: intake. Blocking, single-threaded; for the tool, imports and tests. */
+/* publisher.h - a client of the ROUTER endpoint that resends events until they are acknowledged.
+ *
+ * Layer: intake. Blocking and single-threaded; used by the command-line tool, imports and tests. */
 #ifndef SHOUWANG_INTAKE_PUBLISHER_H
 #define SHOUWANG_INTAKE_PUBLISHER_H
 
@@ -11,60 +12,80 @@ struct sw_publisher;
 
 struct sw_publisher_counts {
     uint64_t sent, stored, repeated, refused;
-    uint64_t waiting; /* of those stored, for who is not registered yet */
-    uint64_t resent;  /* batches sent again */
+    uint64_t waiting; /* stored events whose household or person is not registered yet */
+    uint64_t resent;  /* batches that were sent again */
 };
 
 struct sw_publisher_conf {
     const char *endpoint;
-    const struct sw_curve *key; /* ours, for a secured door; NULL: it is the county's own */
-    const char *server_key;     /* with it: the door's public one */
-    struct sw_spool *spool; /* whose events these are: the daemon is asked what it lacks; or NULL */
-    bool history;           /* tell the past: each event counts at its own time */
-    uint32_t batch;         /* events per message, 0: 200 */
-    sw_time patience;       /* give up after this long without any answer, 0: 60 s */
-    sw_time silence;        /* ask whether the daemon is there after this long, 0: 1 s */
+    /* the client's key pair for a secured endpoint, or NULL for no encryption */
+    const struct sw_curve *key;
+    const char *server_key; /* the endpoint's public key; required with `key` */
+    /* If not NULL, the spool that the events come from. The daemon is then asked which of its
+     * sequence numbers are missing. */
+    struct sw_spool *spool;
+    bool history;     /* send a backfill, in which each event counts at its own time */
+    uint32_t batch;   /* events per message; 0 selects 200 */
+    sw_time patience; /* microseconds without any response before giving up; 0 selects 60 s */
+    /* microseconds without a response before sending HELLO again; 0 selects 1 s */
+    sw_time silence;
     void *ctx;
-    /* An event was refused for good; `mark` as given to publish(). */
-    void (*refused)(void *ctx, uint64_t mark, struct sw_str reason, struct sw_str text);
-    /* The daemon cannot take events now or says nothing; they are sent again every `silence`. May
+    /* Called when an event is refused permanently. `mark` is the value given to sw_publish(). May
      * be NULL. */
+    void (*refused)(void *ctx, uint64_t mark, struct sw_str reason, struct sw_str text);
+    /* Called when the daemon cannot take events now or does not respond. Sending is retried at
+     * intervals of `silence`. May be NULL. */
     void (*put_off)(void *ctx, struct sw_str why);
-    /* An event is on the daemon's disk, now or from before. May be NULL. */
+    /* Called when an event is on the daemon's disk, whether new or a repeat. May be NULL. */
     void (*stored)(void *ctx, uint64_t mark);
-    /* At `at` the daemon's database was replaced by a backup: what was sent since `from` is to be
-     * sent again. Told once while open, also of a restore long ago. May be NULL. */
+    /* Called when the daemon reports that its database was restored from a backup at `at`. Events
+     * sent since `from` must be sent again. Called once per restore while the publisher is open,
+     * even for a restore long ago. May be NULL. */
     void (*restored)(void *ctx, sw_time at, sw_time from);
 };
 
+/* Creates a publisher and starts connecting, without waiting for the daemon. `conf` is copied, but
+ * its pointers are borrowed. Returns SW_EINVALID and sets *out to NULL if the address is malformed
+ * or this user may not connect to it. */
 enum sw_code sw_publisher_open(struct sw_publisher **out, const struct sw_publisher_conf *conf,
                                struct sw_err *err) SW_MUST_USE;
-/* Wait until the daemon has greeted us: it has told of a restore by then. SW_EUNKNOWN as below. */
+/* Waits for the daemon's greeting, by which time any restore has been reported. Fails like
+ * sw_publish(). */
 enum sw_code sw_publisher_greet(struct sw_publisher *p, struct sw_err *err) SW_MUST_USE;
-/* Queue one event (copied); waits while the daemon grants no credit. SW_EUNKNOWN: patience ran out
- * (what is unanswered may or may not be stored; sending it again is safe). */
+/* Queues a copy of one event. When a batch is full, waits for credit and sends it. `mark`
+ * identifies the event in the callbacks.
+ *
+ * Returns SW_EUNKNOWN if the daemon does not respond within `patience`. Unanswered events may or
+ * may not be stored then, and resending them is safe. Returns SW_EINVALID if the daemon rejects the
+ * client's key or reports a protocol error. */
 enum sw_code sw_publish(struct sw_publisher *p, struct sw_str event, uint64_t mark,
                         struct sw_err *err) SW_MUST_USE;
-/* Send what is queued and wait until everything is answered. */
+/* Sends the queued events and waits until all are answered. Fails like sw_publish(). */
 enum sw_code sw_publisher_flush(struct sw_publisher *p, struct sw_err *err) SW_MUST_USE;
-/* The history is complete: the daemon goes live. Waits for its answer. */
+/* Flushes, then ends the backfill and waits until the daemon confirms that it is live. Fails like
+ * sw_publish(). */
 enum sw_code sw_publisher_end_history(struct sw_publisher *p, struct sw_err *err) SW_MUST_USE;
+/* Stores the publisher's counters in *out. */
 void sw_publisher_count(const struct sw_publisher *p, struct sw_publisher_counts *out);
+/* Closes the connection and frees the publisher, discarding unanswered events. Accepts NULL. */
 void sw_publisher_close(struct sw_publisher *p);
 
-/* ---- for who must never wait for the daemon -------------------------------------------------- */
+/* ---- for callers that must not block on the daemon ---- */
 
-/* The next sw_publish() returns at once. */
+/* Checks whether the next sw_publish() can return without waiting for credit. */
 bool sw_publisher_has_room(const struct sw_publisher *p);
-/* Send what is queued, and wait at most so long for an answer or something to read at `fd` (-1:
- * none). */
+/* Sends the queued events, then waits at most `most` microseconds for a response or for input on
+ * `fd` (-1 for none). Fails like sw_publish(). */
 enum sw_code sw_publisher_wait(struct sw_publisher *p, int fd, sw_time most,
                                struct sw_err *err) SW_MUST_USE;
-/* The mark of the oldest event without an answer; 0: there is none. */
+/* Returns the mark of the oldest unanswered event, or 0 if there is none. */
 uint64_t sw_publisher_oldest(const struct sw_publisher *p);
-/* The spool's numbers that the daemon lacked when it greeted us last, with an open end; NULL: we
- * are waiting to hear that, as after ask(). */
+/* Returns the spool's sequence numbers that the daemon lacked at its last greeting; the last range
+ * is open-ended. Returns NULL while a greeting is awaited, as after sw_publisher_ask(). The result
+ * belongs to the publisher. */
 const struct sw_ranges *sw_publisher_missing(const struct sw_publisher *p);
+/* Sends HELLO without waiting. When the greeting arrives, the missing numbers are updated and all
+ * unanswered batches are resent. */
 void sw_publisher_ask(struct sw_publisher *p);
 
 #endif

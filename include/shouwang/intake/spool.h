@@ -1,11 +1,13 @@
-/* spool.h - a publisher's events on its own disk until the daemon has them, numbered 1, 2, 3 …
- * Layer: intake. Blocking; one process at a time.
+/* spool.h - stores a publisher's events on its own disk, numbered from 1, until the daemon has
+ * acknowledged them.
  *
- *     FOLDER/name                 of the publisher: random, so a new spool is a new publisher
- *     FOLDER/0000000000000501.jsonl    an event a line, from that number on
+ * Layer: intake. Blocking. Only one process can use a spool at a time.
  *
- * Events lie there as they were given, identity numbers and all: the folder is its owner's alone,
- * and a file goes as soon as all of it was answered. */
+ *     FOLDER/name                      the publisher's name; random, so each spool is distinct
+ *     FOLDER/0000000000000501.jsonl    one event per line, starting at that number
+ *
+ * Events are stored as given, including identity numbers. The folder is therefore accessible only
+ * to its owner, and a file is deleted as soon as all its events are acknowledged. */
 #ifndef SHOUWANG_INTAKE_SPOOL_H
 #define SHOUWANG_INTAKE_SPOOL_H
 
@@ -14,32 +16,41 @@
 
 struct sw_spool;
 
-/* Makes the folder if need be; half a line that a crash left is dropped. SW_EBUSY: it is in use. */
+/* Opens and locks a spool, creating the folder if necessary. An incomplete line left by a crash is
+ * discarded. On failure sets *out to NULL and returns SW_EBUSY if another process has the spool, or
+ * a file error. */
 enum sw_code sw_spool_open(struct sw_spool **out, const char *folder,
                            struct sw_err *err) SW_MUST_USE;
+/* Unlocks and frees the spool, discarding events that were not synced. Accepts NULL. */
 void sw_spool_close(struct sw_spool *s);
+/* Returns the publisher's name, which is valid until the spool is closed. */
 const char *sw_spool_name(const struct sw_spool *s);
-/* It has the numbers from first() to last() on disk; none: last() == first() - 1. */
+/* Returns the sequence number of the oldest event on disk. */
 int64_t sw_spool_first(const struct sw_spool *s);
+/* Returns the sequence number of the newest event on disk, or sw_spool_first() - 1 if the spool is
+ * empty. */
 int64_t sw_spool_last(const struct sw_spool *s);
 
-/* One line, which gets `publisher`, `sequence` and, if it has none, `now` as its `time`. False: it
- * is no CloudEvent or too large, as *err says, and is left out. */
+/* Buffers an event for the next sw_spool_sync(). Sets its `publisher` and `sequence` and, if it has
+ * no `time`, sets that to `now`. Returns false with *err, and skips the event, if it is not a
+ * CloudEvent or is too large. */
 bool sw_spool_add(struct sw_spool *s, struct sw_str event, sw_time now, struct sw_err *err);
-/* What was added is on disk. After a failure the spool is good for closing only. */
+/* Writes the buffered events and syncs them to disk. After a failure the spool may only be
+ * closed. */
 enum sw_code sw_spool_sync(struct sw_spool *s, struct sw_err *err) SW_MUST_USE;
-/* All up to this number may go. */
+/* Deletes the files in which no event has a number above `done`. Returns SW_EIO on failure. */
 enum sw_code sw_spool_trim(struct sw_spool *s, int64_t done, struct sw_err *err) SW_MUST_USE;
 
-/* A place in a spool. Zero is a valid one; sw_buf_free() its text. */
+/* A read position in a spool. Initialise it to zero, and free `text` with sw_buf_free(). */
 struct sw_spool_reader {
-    struct sw_buf text; /* of one file */
+    struct sw_buf text; /* contents of the current file */
     size_t at;
-    int64_t number; /* of the line there */
+    int64_t number; /* sequence number of the line at offset `at` */
 };
 
-/* The event of a number that it has, until the reader's next use. O(1) when read in order.
- * SW_EBAD: somebody has cut or removed a file. */
+/* Reads the event with this number, which must be in the spool. *event is valid until the reader is
+ * used again. Reading in order takes constant time per event. Returns SW_EBAD if a file was
+ * truncated, or an error of sw_file_read(). */
 enum sw_code sw_spool_read(const struct sw_spool *s, struct sw_spool_reader *r, int64_t number,
                            struct sw_str *event, struct sw_err *err) SW_MUST_USE;
 
