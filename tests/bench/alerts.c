@@ -1,9 +1,9 @@
-/* alerts.c - rows 15 and 16: one hail over a whole county, by rules that alert at once.
+/* alerts.c - rows 15 and 16: one hailstorm over a whole county, with rules that alert immediately.
  *
- * Every household is poor and has land, so each gets a case, and somebody is told of each. Measured
- * is all of it, from the event until nobody waits for a word any more, for one alert; beside it the
- * same for a thousand households. What grows with the square of the alerts shows itself here. Times
- * are of the processor. */
+ * Every household is poor and has land, so each gets a case and a notification. The program
+ * measures the CPU time per alert, from the event until no notice is waiting, and compares it with
+ * a county of a thousand households. This exposes any cost that is quadratic in the number of
+ * alerts. */
 #include "bench.h"
 #include "county.h"
 #include "pack.h"
@@ -42,7 +42,7 @@ static void put_household(struct county *c, uint32_t h)
     county_tell(c, "registry.assignment", subject, c->today - 900, data);
 }
 
-/* Seconds an alert; *longest: of them in one piece. */
+/* Returns the CPU seconds per alert, and stores the longest single tick in *longest. */
 static double hail(const char *rules, uint32_t households, double *longest)
 {
     struct sw_engine_counts n;
@@ -88,7 +88,7 @@ int main(int argc, char **argv)
 
     for (size_t i = 0; i < b.rounds; i++) {
         few[i] = hail("tests/data/plain", FEW, &longest[i]);
-        for (int k = 1; k < TRIES; k++) /* so short a time is easily disturbed */
+        for (int k = 1; k < TRIES; k++) /* short runs are noisy, so repeat */
             few[i] = fmin(few[i], hail("tests/data/plain", FEW, &longest[i]));
         many[i] = hail("tests/data/plain", households, &longest[i]);
         longest[i] *= 1e3;

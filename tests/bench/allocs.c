@@ -1,4 +1,4 @@
-/* allocs.c - see allocs.h. The linker sends every call here (and gives the names). */
+/* allocs.c - counts allocations; see allocs.h. The function names are dictated by ld --wrap. */
 #include "allocs.h"
 #include <stdlib.h>
 

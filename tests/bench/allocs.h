@@ -1,10 +1,10 @@
-/* allocs.h - how often memory was asked for. The program is linked with -Wl,--wrap, so that every
- * malloc, calloc and realloc of ours is counted (not those inside shared libraries). */
+/* allocs.h - counts allocations. The program is linked with -Wl,--wrap, so every malloc, calloc and
+ * realloc in our code is counted, but not those inside shared libraries. */
 #ifndef TESTS_BENCH_ALLOCS_H
 #define TESTS_BENCH_ALLOCS_H
 
 #include <shouwang/base/def.h>
 
-uint64_t allocs(void); /* since the program began */
+uint64_t allocs(void); /* Returns the number of allocations since the program started. */
 
 #endif

@@ -1,4 +1,4 @@
-/* bench.c - clocks, medians, results. See bench.h. */
+/* bench.c - clocks, statistics and result output for the benchmarks; see bench.h. */
 #include "bench.h"
 #include <arpa/inet.h>
 #include <errno.h>
@@ -59,7 +59,7 @@ struct bench bench_begin(int argc, char **argv)
     return b;
 }
 
-/* ---- time and quiet ----------------------------------------------------------------------- */
+/* ---- clocks and machine load ----------------------------------------------------------------- */
 
 static double read_clock(clockid_t clock)
 {
@@ -87,7 +87,7 @@ void bench_pause(double seconds)
     while (nanosleep(&ts, &ts) != 0 && errno == EINTR) {}
 }
 
-/* The processors' time since boot: idle or waiting for the disk, and all of it. */
+/* Reads the CPU time since boot: idle (including I/O wait) and total. */
 static void read_processors(double *idle, double *all)
 {
     FILE *f = fopen("/proc/stat", "r");

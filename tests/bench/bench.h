@@ -1,12 +1,12 @@
-/* bench.h - what the programs of tests/bench share: clocks, medians, rounds, results.
+/* bench.h - helpers for the programs of tests/bench: clocks, medians, rounds and results.
  *
- * A program measures one or more rows of the table and prints them as tab-separated lines, which
- * run.c reads:
+ * A program measures one or more rows of the result table and prints them as tab-separated lines,
+ * which run.c reads:
  *
  *     row   NUMBER  MEASURED  REFERENCE  RATIO  MIN  MAX
  *     note  NUMBER  TEXT
  *
- * Anything that fails to run ends the program with status 2. */
+ * Any failure ends the program with status 2. */
 #ifndef TESTS_BENCH_H
 #define TESTS_BENCH_H
 
@@ -14,35 +14,38 @@
 
 enum { BENCH_ROUNDS_MAX = 21 };
 
-/* Where a program works: arguments 1 and 2. */
+/* A program's settings. The two folders are its first and second argument. */
 struct bench {
-    const char *folder; /* to be filled with files; the caller removes it */
-    const char *build;  /* where shouwangd is */
+    const char *folder; /* scratch folder; the caller removes it */
+    const char *build;  /* the folder that holds shouwangd */
     size_t rounds;
 };
 
 struct bench bench_begin(int argc, char **argv);
-/* The variable `name` of the environment; else `full`, or `smoke` when BENCH_SMOKE is set. */
+/* Returns the environment variable `name` as a number. The default is `full`, or `smoke` if
+ * BENCH_SMOKE is set. */
 long bench_number(const char *name, long full, long smoke);
 void bench_must(bool good, const char *fmt, ...) SW_PRINTF(2, 3);
 
-double bench_now(void); /* seconds, steady; the same clock in all processes */
-double bench_cpu(void); /* seconds this process has had of the processor */
+double bench_now(void); /* Returns monotonic time in seconds, comparable between processes. */
+double bench_cpu(void); /* Returns the CPU time of this process in seconds. */
 void bench_pause(double seconds);
-/* Until the machine is three quarters idle for 0.3 s, at most 2 s; what is dirty is written back
- * first. How often that was in vain is told by bench_noise(). */
+/* Flushes dirty pages, then waits up to 2 s for the machine to be three quarters idle for 0.3 s.
+ * bench_noise() reports how often that failed. */
 void bench_wait_quiet(const struct bench *b);
 void bench_noise(void);
 
-double bench_median(const double *v, size_t n); /* leaves v as it is */
+/* Returns the median of `v` without modifying it. */
+double bench_median(const double *v, size_t n);
 double bench_percentile(const double *v, size_t n, double p);
-/* Ratios ours / reference round by round (NULL: ours as they are): their median is the result. */
+/* Prints a result row: the median of the per-round ratios ours / reference, or of `ours` itself if
+ * `reference_values` is NULL. */
 void bench_row(int number, const char *measured, const char *reference, const double *ours,
                const double *reference_values, size_t rounds);
 void bench_note(int number, const char *fmt, ...) SW_PRINTF(2, 3);
 
 double bench_file_size(const char *path);
-void bench_copy(const char *from, const char *to); /* folders */
+void bench_copy(const char *from, const char *to); /* Copies a folder. */
 void bench_remove(const char *folder);
 uint16_t bench_free_port(void);
 

@@ -1,4 +1,4 @@
-/* county.c - a county inside this process. See county.h. */
+/* county.c - an in-process county for benchmarks; see county.h. */
 #include "county.h"
 #include "bench.h"
 #include <math.h>
@@ -99,7 +99,7 @@ void county_villages(struct county *c, uint32_t households)
         put_village(c, v);
 }
 
-/* ---- life ------------------------------------------------------------------------------------ */
+/* ---- opening and closing --------------------------------------------------------------------- */
 
 void county_open(struct county *c, struct sw_ruleset *rules)
 {

@@ -1,5 +1,5 @@
-/* county.h - a county inside this process: an engine that is told events and lets time pass as the
- * store does, but keeps no rows. Villages of two hundred households, ten a township. */
+/* county.h - an in-process county: an engine that is fed events and ticks as by the service, but
+ * stores no rows. It has villages of two hundred households, ten to a township. */
 #ifndef TESTS_BENCH_COUNTY_H
 #define TESTS_BENCH_COUNTY_H
 
@@ -15,23 +15,23 @@ struct county {
     int64_t seq;
     sw_time now;
     sw_day today;
-    double longest; /* seconds of the processor for one tick: nobody else is served meanwhile */
+    double longest; /* CPU seconds of the longest tick, which blocks all other work */
 };
 
-/* On a day in November at noon. The rules are taken over. */
+/* Starts an empty county at noon on a November day. Takes ownership of `rules`. */
 void county_open(struct county *c, struct sw_ruleset *rules);
 void county_close(struct county *c);
-uint32_t county_below(struct county *c, uint32_t n); /* a random number */
+uint32_t county_below(struct county *c, uint32_t n); /* Returns a random number below `n`. */
 
 void county_apply(struct county *c, enum sw_input_kind kind, struct sw_str body);
-/* An event with its data, on a day. */
+/* Applies an event with its data, dated `day`. */
 void county_tell(struct county *c, const char *type, const char *subject, sw_day day,
                  const char *data);
-/* Ticks until nothing is left that is due. */
+/* Ticks until nothing is due. */
 void county_settle(struct county *c);
 
 void county_village_code(char code[24], uint32_t village);
-/* Places and their teams, for that many households. */
+/* Registers enough villages, with their teams, for that many households. */
 void county_villages(struct county *c, uint32_t households);
 
 #endif

@@ -1,5 +1,5 @@
-/* department.c - feed.c at the county's own door, our publisher at the secured one, HTTP by hand.
- */
+/* department.c - sends events to the local endpoint with feed.c, to the secured endpoint with our
+ * publisher, and to the HTTP endpoint with hand-written requests. */
 #include "department.h"
 #include "feed.h"
 #include <arpa/inet.h>
@@ -17,7 +17,7 @@ struct department {
     struct sw_publisher *publisher;
     char endpoint[40];
     struct sw_buf body;
-    FILE *request[REQUESTS]; /* under way, a ring */
+    FILE *request[REQUESTS]; /* ring of requests in progress */
     size_t posts;
 };
 
@@ -128,7 +128,7 @@ void department_close(struct department *d)
     free(d);
 }
 
-/* ---- a slow one --------------------------------------------------------------------------- */
+/* ---- a slow feed ----------------------------------------------------------------------------- */
 
 static struct waited trickle(struct slow *slow, uint32_t most)
 {

@@ -1,4 +1,4 @@
-/* department.h - events through any door of a service, all of which must be stored. */
+/* department.h - sends events to any endpoint of a service. All of them must be stored. */
 #ifndef TESTS_BENCH_DEPARTMENT_H
 #define TESTS_BENCH_DEPARTMENT_H
 
@@ -10,14 +10,14 @@ enum door { DOOR_OWN, DOOR_SECURED, DOOR_HTTP, DOORS };
 
 struct department *department_open(const struct service *s, enum door door, int key);
 void department_send(struct department *d, struct sw_str event);
-void department_flush(struct department *d); /* until all is answered */
+void department_flush(struct department *d); /* Waits until every event is answered. */
 void department_close(struct department *d);
 
 struct waited {
     double p50, p99; /* seconds from sending to the answer */
 };
 
-/* A feed that sends an event now and then: for a while alone, then on a thread until the end. */
+/* A feed that sends an occasional event: first alone, then on a thread during the measurement. */
 struct slow {
     struct department *department;
     pthread_t thread;

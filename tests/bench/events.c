@@ -1,4 +1,4 @@
-/* events.c - the texts. A bill is a template whose places are overwritten, which costs 50 ns. */
+/* events.c - builds the events. A bill is a template with overwritten fields, which takes 50 ns. */
 #include "events.h"
 #include <shouwang/base/date.h>
 #include <stdio.h>
@@ -9,7 +9,7 @@ enum { VILLAGE = 200, VILLAGES_A_TOWN = 10, ID_DIGITS = 10, NUMBER_DIGITS = 7 };
 
 #define COUNTY "610999000000"
 
-/* What snprintf made of an event, `n` letters in `room`. */
+/* Sends an event that snprintf() formatted; `n` is its return value. */
 static void send_text(struct feed *f, const char *text, int n, size_t room)
 {
     bench_must(n > 0 && (size_t)n < room, "room for an event of %d bytes", n);
@@ -30,7 +30,7 @@ static void put(struct feed *f, const char *kind, const char *subject, const cha
     send_text(f, text, n, sizeof(text));
 }
 
-/* Three digits for a town in the county and three for a village in its town. */
+/* Writes a village code: three digits for the town, then three for the village. */
 static void village_code(char code[24], uint32_t village)
 {
     uint32_t town = village / VILLAGES_A_TOWN;
@@ -118,7 +118,7 @@ void events_persons(struct feed *f, uint32_t first, uint32_t n)
 
 /* ---- bills -------------------------------------------------------------------------------- */
 
-/* Attributes the schema does not know are kept in the log and otherwise passed over. */
+/* Attributes that the schema does not know are stored in the log and otherwise ignored. */
 static const char bill[] =
     "{\"specversion\":\"1.0\",\"id\":\"SSSS-0000000000\",\"source\":\"https://ybj.example/settle\","
     "\"type\":\"medical.bill\",\"subject\":\"household/H0000000\","
@@ -133,7 +133,7 @@ static const char *const kinds[] = {"\"inpatient\" ", "\"outpatient\"", "\"chron
 
 enum { NUMBER_LETTERS = 8 };
 
-/* Places in the template, found once: the text is constant. */
+/* Offsets of the fields in the template, computed once. */
 static struct {
     size_t source, id, household, day, person, kind, total, self_paid, n;
 } place;
@@ -179,7 +179,7 @@ struct bills bills_new(const char source[5], uint32_t days)
 
     find_places();
     bench_must(days > 0 && days <= BILL_DAYS_MAX, "%u days", days);
-    b.today = (uint32_t)((time(NULL) + 8 * 3600) / 86400); /* in the county, eight hours east */
+    b.today = (uint32_t)((time(NULL) + 8 * 3600) / 86400); /* the county is at UTC+8 */
     for (uint32_t d = 0; d < BILL_DAYS_MAX; d++)
         sw_date_format((sw_day)(b.today - d), dates[d]);
     return b;
@@ -193,7 +193,7 @@ uint32_t bills_below(struct bills *b, uint32_t n)
     return (uint32_t)((b->dice >> 32) * n >> 32);
 }
 
-/* `amount` in yuan and `cents`, right-aligned in eight places. */
+/* Writes an amount of `yuan` and `cents`, right-aligned in eight characters. */
 static void put_amount(char *p, uint32_t yuan, uint32_t cents)
 {
     char text[16];
@@ -204,7 +204,7 @@ static void put_amount(char *p, uint32_t yuan, uint32_t cents)
 
 static void fill(struct bills *b, char *out, uint32_t household, uint32_t day)
 {
-    memset(out + place.n, ' ', BILL_BYTES - place.n); /* white space behind the object is JSON */
+    memset(out + place.n, ' ', BILL_BYTES - place.n); /* JSON allows trailing spaces */
     memcpy(out, bill, place.n);
     memcpy(out + place.source, b->source, 4);
     put_digits(out + place.id, b->next++, ID_DIGITS);
@@ -225,7 +225,7 @@ void bills_small(struct bills *b, char out[BILL_BYTES], uint32_t household)
     put_digits(out + place.self_paid + 6, paid % 100, 2);
 }
 
-/* The other things a year brings, in the county's proportions (tests/data/county/README.md). */
+/* The kinds follow the proportions in tests/data/county/README.md. */
 void events_other(struct feed *f, struct bills *b, uint32_t pass, uint32_t household)
 {
     static const struct {

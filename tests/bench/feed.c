@@ -1,4 +1,5 @@
-/* feed.c - SW1 (daemon/intake/protocol.md) over ZMTP 3 (rfc.zeromq.org/spec/23), by hand. */
+/* feed.c - a hand-written client for SW1 (daemon/intake/protocol.md) over ZMTP 3
+ * (rfc.zeromq.org/spec/23). */
 #include "feed.h"
 #include <arpa/inet.h>
 #include <errno.h>
@@ -17,7 +18,7 @@ enum {
     EVENT_MAX = 1000,
     OUT_MAX = BATCH * (EVENT_MAX + 9) + 200,
     IN_MAX = 1 << 20,
-    WORDS_MAX = 8, /* frames of a message that are looked at */
+    WORDS_MAX = 8, /* frames of a message that are parsed */
     PATIENCE = 120 /* seconds without an answer */
 };
 
@@ -30,16 +31,16 @@ struct feed {
     int fd;
     struct feed_counts counts;
     uint64_t credit, outstanding, tag;
-    unsigned char *out, *last; /* message in the making; flags of its newest frame */
+    unsigned char *out, *last; /* the message being built; the flags byte of its last frame */
     size_t out_n;
-    uint32_t events; /* in it */
+    uint32_t events; /* events in that message */
     unsigned char *in;
     size_t in_n;
     struct word word[WORDS_MAX]; /* the message being read */
     size_t words;
 };
 
-/* ---- out ---------------------------------------------------------------------------------- */
+/* ---- sending --------------------------------------------------------------------------------- */
 
 static void write_all(struct feed *f, const void *bytes, size_t n)
 {
@@ -56,7 +57,7 @@ static void write_all(struct feed *f, const void *bytes, size_t n)
     }
 }
 
-/* A frame of n bytes at the end of the message; more is to follow. */
+/* Appends a frame of n bytes with the MORE flag, and returns its payload. */
 static unsigned char *put_frame(struct feed *f, size_t n)
 {
     unsigned char *p = f->out + f->out_n;
@@ -104,7 +105,7 @@ static void greet(struct feed *f)
     write_all(f, ready, sizeof(ready) - 1);
 }
 
-/* ---- in ----------------------------------------------------------------------------------- */
+/* ---- receiving ------------------------------------------------------------------------------- */
 
 static uint64_t number(const struct feed *f, size_t i)
 {
@@ -139,7 +140,7 @@ static void take_message(struct feed *f)
     f->outstanding -= answered;
 }
 
-/* The peer's PING wants a PONG with its context, or it ends the connection. */
+/* Answers a PING with a PONG that echoes its context. Otherwise the peer would disconnect. */
 static void take_command(struct feed *f, const unsigned char *p, size_t n)
 {
     unsigned char pong[64] = {COMMAND, 0, 4, 'P', 'O', 'N', 'G'};
@@ -151,7 +152,7 @@ static void take_command(struct feed *f, const unsigned char *p, size_t n)
     write_all(f, pong, 2 + 5 + n - 7);
 }
 
-/* One frame at the beginning of `p`; its length with the head, 0: not all of it is there. */
+/* Parses the frame at `p`. Returns its length including the header, or 0 if it is incomplete. */
 static size_t take_frame(struct feed *f, const unsigned char *p, size_t n)
 {
     size_t head = n > 0 && (p[0] & LONG) != 0 ? 9 : 2;
@@ -172,7 +173,7 @@ static size_t take_frame(struct feed *f, const unsigned char *p, size_t n)
     return head + length;
 }
 
-/* The whole message at the beginning of `p`, read; its length, 0: not all of it is there. */
+/* Parses the message at `p`. Returns its length, or 0 if it is incomplete. */
 static size_t take_frames(struct feed *f, const unsigned char *p, size_t n)
 {
     size_t at = 0;
@@ -193,7 +194,7 @@ static size_t take_frames(struct feed *f, const unsigned char *p, size_t n)
     }
 }
 
-/* What the service has said; waits for something when `wait`. */
+/* Reads the service's answers. With `wait`, blocks until some arrive. */
 static void read_answers(struct feed *f, bool wait)
 {
     ssize_t got = recv(f->fd, f->in + f->in_n, IN_MAX - f->in_n, wait ? 0 : MSG_DONTWAIT);

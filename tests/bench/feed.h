@@ -1,8 +1,8 @@
-/* feed.h - a publisher for the acknowledged door that costs next to nothing.
+/* feed.h - a very cheap publisher for the acknowledged endpoint.
  *
- * A DEALER by hand: ZMTP 3 frames are put into one buffer and written with one call per message, so
- * that on a small machine the processors are left to the service. (sw_publisher through libzmq
- * costs about 1.5 µs an event, this 0.15.) */
+ * It is a hand-written DEALER. ZMTP 3 frames are built in one buffer and written with one call per
+ * message, which leaves a small machine's processors to the service. sw_publisher with libzmq costs
+ * about 1.5 µs per event; this costs 0.15 µs. */
 #ifndef TESTS_BENCH_FEED_H
 #define TESTS_BENCH_FEED_H
 
@@ -12,14 +12,14 @@ struct feed;
 
 struct feed_counts {
     uint64_t sent, stored, repeated, refused;
-    uint64_t bytes; /* of the events sent */
+    uint64_t bytes; /* total size of the events sent */
 };
 
 struct feed *feed_open(uint16_t port);
-/* Room for the next event of n bytes, to be filled before the next call here. Sends what was filled
- * before, when it is a whole message, as soon as there is credit. */
+/* Returns a buffer of n bytes for the next event, which must be filled before the next call. Once a
+ * message is full, sends it as soon as there is credit. */
 char *feed_event(struct feed *f, size_t n);
-/* Everything sent is answered when this returns. */
+/* Sends the remaining events and waits until all are answered. */
 void feed_flush(struct feed *f);
 const struct feed_counts *feed_counts(const struct feed *f);
 void feed_close(struct feed *f);

@@ -1,8 +1,8 @@
-/* ingest.c - rows 1 to 3 and 17 to 19: events through the acknowledged door to the disk.
+/* ingest.c - rows 1 to 3 and 17 to 19: events from the acknowledged endpoint to the disk.
  *
- * A round is: a bare SQLite append loop; as many bills to a service that has the registry and no
- * event; as many to one that holds millions. One bill in a hundred raises an alert whose webhook
- * must have arrived before the clock is stopped. */
+ * Each round runs a bare SQLite append loop, sends as many bills to a service that has only the
+ * register, and sends them again to one that holds millions of events. One bill in a hundred raises
+ * an alert, whose webhook must arrive before the clock stops. */
 #include "department.h"
 #include "events.h"
 #include "receiver.h"
@@ -27,13 +27,13 @@ struct ingest {
     uint32_t households;
     uint64_t events, fill;
     struct service full;
-    double base_bytes; /* of a database with the registry only */
+    double base_bytes; /* size of a database with only the register */
 };
 
-/* One service while it takes the events of one round. */
+/* The measurements of one service in one round. */
 struct run {
-    double rate, bytes; /* events per second; bytes a stored event has more than none */
-    double loop, writer, zmq, publisher, receiver; /* processor µs an event */
+    double rate, bytes; /* events per second; database growth per event */
+    double loop, writer, zmq, publisher, receiver; /* CPU µs per event */
 };
 
 /* ---- the reference ------------------------------------------------------------------------ */
@@ -58,7 +58,7 @@ static void append(sqlite3 *db, sqlite3_stmt *insert, const char *body, uint64_t
     }
 }
 
-/* Rows per second of the least SQLite must do: `rn` of perf.md, 1000 rows a commit. */
+/* Returns the rows per second of a minimal SQLite append loop with 1000 rows per commit. */
 static double run_bare(struct ingest *in)
 {
     struct bills bills = bills_new("BARE", YEAR);
@@ -111,12 +111,12 @@ static void expect_stored(const struct feed *f)
                (unsigned long long)c->repeated, (unsigned long long)c->refused);
 }
 
-/* Bills to everybody below `quiet`; every hundredth to the next household from there on, which is
- * alerted. */
+/* Sends small bills to the households below `quiet`. Every hundredth bill is large and alerts the
+ * next household from `quiet` on. */
 static void publish(struct ingest *in, struct department *d, const char source[5], uint32_t quiet)
 {
-    /* Spread like those that fill the other service, so that rounds do not crowd its newest year.
-     */
+    /* Use the same spread as the pre-filled service, so that rounds do not crowd its newest
+     * year. */
     struct bills bills = bills_new(source, FILL_DAYS);
     uint32_t alerted = quiet;
 
@@ -132,7 +132,7 @@ static void publish(struct ingest *in, struct department *d, const char source[5
     department_flush(d);
 }
 
-/* One round's events to the service `s`; households from `quiet` on have had no alert yet. */
+/* Sends one round's events to `s`. The households from `quiet` on have had no alert yet. */
 static struct run run_service(struct ingest *in, struct service *s, enum door door,
                               const char source[5], uint32_t quiet)
 {
@@ -178,8 +178,8 @@ static void start_registered(struct ingest *in, struct service *s, const char *n
     service_start(s);
 }
 
-/* A service that has the registry and no event yet. `slow` (or NULL) sends meanwhile: to the same,
- * or to `other`. */
+/* Measures a service that has only the register. If `slow` is not NULL, it sends meanwhile, to the
+ * same service or to `other`. */
 static struct run run_empty(struct ingest *in, enum door door, struct slow *slow,
                             const struct service *other)
 {
@@ -199,7 +199,7 @@ static struct run run_empty(struct ingest *in, enum door door, struct slow *slow
     return r;
 }
 
-/* What sharing the machine costs by itself: the slow feed has a service of its own. */
+/* Measures the cost of merely sharing the machine, by giving the slow feed its own service. */
 static void run_apart(struct ingest *in, struct slow *slow)
 {
     struct service own;
@@ -234,7 +234,7 @@ static void register_county(struct ingest *in)
     in->base_bytes = service_stored(&s);
 }
 
-/* A service that holds `fill` events, spread over four years and all households. */
+/* Prepares a service that holds `fill` events, spread over FILL_DAYS and all households. */
 static void fill_service(struct ingest *in)
 {
     struct bills bills = bills_new("FILL", FILL_DAYS);

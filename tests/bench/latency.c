@@ -1,9 +1,10 @@
-/* latency.c - row 4: from sw_publish() of one event to its webhook's arrival, everything idle.
+/* latency.c - row 4: the time from sw_publish() of one event to the arrival of its webhook, on an
+ * idle system.
  *
- * The parts it cannot do without are measured in turn with it and with the same pauses between,
- * because an idle processor takes its time to wake up: half a ZeroMQ round trip over tcp, one
- * SQLite commit of one row, one POST on a standing connection. Back to back all four are measured
- * too, for a note. */
+ * The unavoidable components are half a ZeroMQ round trip over TCP, one SQLite commit of one row,
+ * and one POST on an open connection. They are measured in turn with the whole path and with the
+ * same pauses, because an idle processor is slow to wake up. All four are also measured back to
+ * back, for a note. */
 #include "events.h"
 #include "receiver.h"
 #include "service.h"
@@ -39,9 +40,9 @@ struct latency {
     struct curl_slist *headers;
 };
 
-/* ---- the parts ---------------------------------------------------------------------------- */
+/* ---- the components -------------------------------------------------------------------------- */
 
-/* A ROUTER that sends back what it gets. */
+/* Runs a ROUTER that echoes every message. */
 static void run_echo(const char *endpoint, pid_t parent)
 {
     void *ctx = zmq_ctx_new();
@@ -151,7 +152,7 @@ static double post(struct latency *l)
     return bench_now() - began;
 }
 
-/* ---- the whole ---------------------------------------------------------------------------- */
+/* ---- the whole path -------------------------------------------------------------------------- */
 
 static void register_households(struct latency *l, uint32_t n)
 {
@@ -178,7 +179,8 @@ static void open_service(struct latency *l, uint32_t households)
     bench_must(sw_publisher_open(&l->publisher, &conf, &err) == SW_OK, "%s", err.text);
 }
 
-/* A bill that alerts; the answer is waited for only when the webhook has come. */
+/* Publishes a bill that alerts and returns the time until its webhook. The acknowledgement is
+ * awaited only afterwards. */
 static double event(struct latency *l)
 {
     uint64_t before = receiver_count(l->receiver);
@@ -204,7 +206,7 @@ static const char *const names[WHATS] = {"event to webhook", "half a ping", "com
 
 static double (*cold)[SAMPLES_MAX], (*hot)[SAMPLES_MAX];
 
-/* One of each in turn, 20 to 50 ms apart. */
+/* Takes one sample of each measurement in turn, 20 to 50 ms apart. */
 static void run_cold(struct latency *l, size_t from, size_t samples)
 {
     for (size_t i = from; i < from + samples; i++) {
@@ -296,7 +298,7 @@ int main(int argc, char **argv)
     cold = calloc(WHATS, sizeof(*cold));
     hot = calloc(WHATS, sizeof(*hot));
     bench_must(cold != NULL && hot != NULL, "memory");
-    open_ping(&l); /* forks: before there are threads */
+    open_ping(&l); /* forks, so it must precede any thread */
     l.receiver = receiver_start();
     l.bills = bills_new("LATE", 30);
     bills_small(&l.bills, l.body, 1);
@@ -304,7 +306,7 @@ int main(int argc, char **argv)
     open_post(&l);
     open_service(&l, households);
     for (int w = 0; w < WHATS; w++)
-        (void)measure[w](&l); /* connections are made */
+        (void)measure[w](&l); /* warm up the connections */
     for (size_t i = 0; i < l.b.rounds; i++) {
         bench_wait_quiet(&l.b);
         run_cold(&l, i * samples, samples);

@@ -1,4 +1,4 @@
-/* pack.c - writes out pack/templates.txt, which explains its notation. */
+/* pack.c - expands pack/templates.txt, which documents its own notation, into rule files. */
 #include "pack.h"
 #include "bench.h"
 #include <ctype.h>
@@ -14,7 +14,7 @@
 
 enum { VARIANTS = 15, TEMPLATES = PACK_RULES_MAX / VARIANTS };
 
-/* What the letters of a template stand for. */
+/* The values of a template's variables. */
 struct variant {
     int v, w, s, m, e;
 };
@@ -74,7 +74,7 @@ static int sum(const struct variant *x, const char **at)
     return n;
 }
 
-/* What stands behind a "$"; the place behind it. */
+/* Expands the placeholder after a "$" and returns the position after it. */
 static const char *put_place(const struct variant *x, const char *at, struct sw_buf *out)
 {
     char text[SW_DATE_SIZE];
@@ -93,7 +93,7 @@ static const char *put_place(const struct variant *x, const char *at, struct sw_
     return is_letter ? at : at + 1;
 }
 
-/* One template, lines from `at` up to the next "##", for one variant; where it ends. */
+/* Expands the template from `at` to the next "##" for one variant, and returns its end. */
 static const char *put_template(const struct variant *x, const char *at, struct sw_buf *rules,
                                 struct sw_buf *params)
 {
@@ -151,7 +151,7 @@ static void put_rules(uint32_t n, int edition, struct sw_buf *rules, struct sw_b
 
     for (const char *at = strstr(text.p, "\n##"); at != NULL; at = strstr(at + 1, "\n##")) {
         if (at[3] != '\n')
-            continue; /* in the head */
+            continue; /* part of the file's header */
         bench_must(found < TEMPLATES, "more than %d templates", TEMPLATES);
         begin[found++] = at + 4;
     }

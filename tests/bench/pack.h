@@ -1,4 +1,4 @@
-/* pack.h - a rule pack of any size for measuring: pack/templates.txt written out. */
+/* pack.h - generates a rule folder of any size for benchmarks from pack/templates.txt. */
 #ifndef TESTS_BENCH_PACK_H
 #define TESTS_BENCH_PACK_H
 
@@ -6,11 +6,11 @@
 
 enum { PACK_RULES_MAX = 300, PACK_TESTS_EACH = 3 };
 
-/* Write the pack's schema, parameters and so many rules (0: only what rules refer to) into
- * `folder`, which is made. Its tests are written for edition 0; another has another line for the
- * sum of medical bills. */
+/* Creates `folder` and writes the schema, the parameters and `rules` rules into it (0: only the
+ * shared definitions). The rules' tests are written for edition 0; other editions change the
+ * threshold for medical bills. */
 void pack_write(const char *folder, uint32_t rules, int edition);
-/* Read it back and compile it. */
+/* Loads and compiles a rule folder. */
 struct sw_ruleset *pack_load(const char *folder);
 
 #endif

@@ -1,4 +1,4 @@
-/* receiver.c - the least HTTP server: keep-alive, one buffer per connection, every request a POST
+/* receiver.c - a minimal HTTP server: keep-alive, one buffer per connection, and only POST requests
  * with a Content-Length. */
 #include "receiver.h"
 #include <arpa/inet.h>
@@ -26,12 +26,12 @@ struct receiver {
     int listener, poll;
     uint16_t port;
     _Atomic bool ending;
-    pthread_mutex_t lock; /* guards what follows */
+    pthread_mutex_t lock; /* guards the members below */
     pthread_cond_t came;
     uint64_t count;
     double last;
     double seconds;
-    struct connection connection[CONNECTIONS]; /* the thread's own */
+    struct connection connection[CONNECTIONS]; /* used only by the thread */
 };
 
 static const char answer[] = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok";
@@ -64,7 +64,7 @@ static void accept_one(struct receiver *r)
     close(fd);
 }
 
-/* Length of the whole request at the beginning of the buffer; 0: more is to come. */
+/* Returns the length of the first request in the buffer, or 0 if it is incomplete. */
 static size_t request_length(struct connection *c)
 {
     const char *length;

@@ -1,5 +1,4 @@
-/* receiver.h - the other end of the webhooks: a thread that answers 200 to every POST and notes
- * when it came. */
+/* receiver.h - a webhook receiver: a thread that answers 200 to every POST and records its time. */
 #ifndef TESTS_BENCH_RECEIVER_H
 #define TESTS_BENCH_RECEIVER_H
 
@@ -9,11 +8,12 @@ struct receiver;
 
 struct receiver *receiver_start(void);
 uint16_t receiver_port(const struct receiver *r);
-uint64_t receiver_count(const struct receiver *r); /* POSTs so far */
-/* Until there were `count`, at most `seconds`; bench_now() of the last POST when there were, else
- * 0. */
+uint64_t receiver_count(const struct receiver *r); /* Returns the number of POSTs so far. */
+/* Waits up to `seconds` for a total of `count` POSTs. Returns the bench_now() time of the last one,
+ * or 0 on timeout. */
 double receiver_wait(struct receiver *r, uint64_t count, double seconds);
-double receiver_seconds(const struct receiver *r); /* processor time of the thread */
+/* Returns the CPU time of the thread in seconds. */
+double receiver_seconds(const struct receiver *r);
 void receiver_stop(struct receiver *r);
 
 #endif

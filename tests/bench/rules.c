@@ -1,10 +1,10 @@
-/* rules.c - rows 8 to 11: thirty realistic rules over a thousand households, beside LuaJIT and
- * SQLite in the same run.
+/* rules.c - rows 8 to 11: thirty realistic rules over a thousand households, compared with LuaJIT
+ * and SQLite in the same run.
  *
- * Rules and households are made once from a seed and written in each engine's own syntax; every
- * engine must come to the same sum of points. Each rule is one program, called from C, as the
- * daemon does. Every round lets each engine run for some milliseconds of CPU time; the result is
- * the median of the rounds' ratios, so a busy machine cancels out. */
+ * Rules and households are generated once from a seed and written in each engine's syntax. Every
+ * engine must reach the same sum of points. Each rule is one program called from C, as in the
+ * daemon. Each round runs every engine for some milliseconds of CPU time. The result is the median
+ * of the rounds' ratios, which cancels out the machine's load. */
 #include "allocs.h"
 #include "bench.h"
 #include <lauxlib.h>
@@ -19,7 +19,7 @@
 #include <stdlib.h>
 
 enum { HOUSEHOLDS = 1000, RULES = 30, FIELDS = 32, PARAMS = 12, MEMBERS = 6 };
-enum { AMOUNTS = 14, COUNTS = 10, FLAGS = 6, KINDS = 2 }; /* fields by sort, in this order */
+enum { AMOUNTS = 14, COUNTS = 10, FLAGS = 6, KINDS = 2 }; /* fields of each type, in this order */
 
 /* ---- data ------------------------------------------------------------------------------------ */
 
@@ -28,7 +28,7 @@ struct member {
 };
 
 struct household {
-    struct sw_value field[FIELDS + 1]; /* and the members */
+    struct sw_value field[FIELDS + 1]; /* the last one holds the members */
     struct sw_value record[MEMBERS];
     struct member member[MEMBERS];
     struct sw_list members;
@@ -80,7 +80,8 @@ static void make_households(void)
     }
 }
 
-/* ---- rules: "A12" a field, "P3" a parameter, & | ! and or not; amounts in yuan --------------- */
+/* Rules in a neutral notation: "A12" is a field, "P3" a parameter, and & | ! are the logical
+ * operators. Amounts are in yuan. */
 
 static char rules[RULES][256];
 static int points[RULES];
@@ -111,7 +112,7 @@ static void put_comparison(struct sw_buf *out)
     }
 }
 
-/* Two terms, often a third, sometimes in brackets: 65 comparisons in all. */
+/* Generates rules of two or three terms, some with brackets: 65 comparisons in all. */
 static void make_rules(void)
 {
     for (int i = 0; i < RULES; i++) {
@@ -134,7 +135,7 @@ static void make_rules(void)
     }
 }
 
-/* What stands for each sign of the notation above. */
+/* An engine's spelling of each symbol of the neutral notation. */
 struct syntax {
     const char *field, *param, *and, * or, *not ;
     void (*set)(struct sw_buf *out, const char *field, int kind);
@@ -197,7 +198,7 @@ static void translate(const char *rule, const struct syntax *s, struct sw_buf *o
 
 /* ---- timing ---------------------------------------------------------------------------------- */
 
-/* Who takes part: `once` goes through all households, which are `parts` evaluations. */
+/* One engine under test. `once` evaluates all households, which takes `parts` evaluations. */
 struct runner {
     const char *name;
     int64_t (*once)(void *ctx);
@@ -528,7 +529,7 @@ static int64_t run_sqlite(void *ctx)
 
 enum { OURS, LUAJIT, SQLITE, E1, E1_LUAJIT, E2, E2_LUAJIT, RUNNERS };
 
-/* Every engine comes to the sum of the one it is compared with. */
+/* Checks that every engine reaches the same sum as its reference. */
 static void check_sums(const struct runner *r)
 {
     for (int i = 0; i < RUNNERS; i++)
@@ -547,7 +548,7 @@ static void tell(int row, const struct runner *r, const struct runner *reference
     bench_row(row, measured, theirs, r->took, reference->took, rounds);
 }
 
-/* What evaluating every rule for every household asks for; the first time readies storage. */
+/* Reports the allocations for evaluating every rule for every household, after a warm-up pass. */
 static void tell_allocations(struct engine *e)
 {
     double count;

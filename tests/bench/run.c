@@ -1,9 +1,9 @@
-/* run.c - runs the programs of this folder and prints their results as one table.
+/* run.c - runs the benchmark programs and prints their results as one table.
  *
  *   run BUILD [ROW…]         ROW: 1 to 19, default all
  *
- * The programs work in a folder of their own inside BUILD, which is removed afterwards. The exit
- * status tells whether everything ran and nothing grows with the county, not how fast it was. */
+ * The programs work in a temporary folder inside BUILD. The exit status reports whether everything
+ * ran and no cost grows with the county's size; it does not depend on speed. */
 #include "bench.h"
 #include <curl/curl.h>
 #include <ev.h>
@@ -35,8 +35,8 @@ static const struct {
     const char *program;
     enum better better;
     double acceptable, close;
-    const char *unit; /* of the result: "" for ratios */
-    double never;     /* beyond it something grows with the county; 0: does not apply */
+    const char *unit; /* unit of the result; "" for ratios */
+    double never;     /* above this, a cost grows with the county; 0: no limit */
 } rows[ROWS] = {
     [1] = {"durable ingest over ROUTER, 1 % alerts delivered", "ingest", MORE, 0.30, 0.45, ""},
     [2] = {"the same with millions of events stored", "ingest", MORE, 0.8, 0.95, ""},
@@ -74,7 +74,7 @@ static size_t n_notes;
 static char folder[4096];
 static volatile sig_atomic_t interrupted;
 
-/* ---- reading what programs print ---------------------------------------------------------- */
+/* ---- reading the programs' output ------------------------------------------------------------ */
 
 static void add_note(int row, const char *text)
 {
@@ -84,7 +84,7 @@ static void add_note(int row, const char *text)
     snprintf(notes[n_notes++].text, TEXT_MAX, "%s", text);
 }
 
-/* The part of *line before the next tab. */
+/* Removes and returns the next tab-separated field of *line. */
 static char *next_part(char **line)
 {
     char *part = strsep(line, "\t");
@@ -111,7 +111,8 @@ static void read_line(char *line)
     results[row].max = strtod(next_part(&line), NULL);
 }
 
-/* webhooks.c prints for people: "round 1: bare curl-multi 51022/s, webhooks 31022/s". */
+/* The results of webhooks.c, which prints lines such as "round 1: bare curl-multi 51022/s, webhooks
+ * 31022/s". */
 static struct {
     double bare[BENCH_ROUNDS_MAX], ours[BENCH_ROUNDS_MAX];
     size_t n;
@@ -163,7 +164,7 @@ static void become(const char *build, const char *program, int out)
     _exit(127);
 }
 
-/* True when it ran; webhooks.c ends with 1 when it was slow. */
+/* Returns true if the program ran. webhooks.c exits with 1 if it was merely slow. */
 static bool run_program(const char *build, const char *program)
 {
     bool is_hooks = strcmp(program, "webhooks") == 0;
@@ -197,7 +198,7 @@ static bool run_program(const char *build, const char *program)
 
 /* ---- printing ----------------------------------------------------------------------------- */
 
-/* The text behind `key` in a file of lines "key : value", without spaces around. */
+/* Copies the trimmed value of `key` from a file of "key : value" lines. */
 static void find_line(const char *path, const char *key, char out[128])
 {
     char line[512];
@@ -218,7 +219,7 @@ static void find_line(const char *path, const char *key, char out[128])
         fclose(f);
 }
 
-/* First line of what `command` prints. */
+/* Copies the first line of a command's output. */
 static void ask(const char *command, char out[128])
 {
     FILE *f = popen(command, "r");
@@ -265,7 +266,8 @@ static bool grows(int row)
     return rows[row].never > 0 && results[row].ratio > rows[row].never;
 }
 
-/* The targets are meant for the full sizes: a small run has no verdict but that. */
+/* Returns the verdict for a row. The targets apply only at full size, so a smoke run checks only
+ * growth. */
 static const char *verdict(int row, double ratio)
 {
     double sign = rows[row].better == MORE ? 1 : -1;
@@ -317,11 +319,11 @@ static void print_table(void)
     }
 }
 
-/* ---- life --------------------------------------------------------------------------------- */
+/* ---- start-up and cleanup -------------------------------------------------------------------- */
 
 static void on_signal(int number)
 {
-    interrupted = number; /* the programs get it too, or die with us */
+    interrupted = number; /* the child programs get the signal too, or die with this process */
 }
 
 static void make_folder(const char *build)

@@ -1,9 +1,9 @@
-/* scale.c - rows 6 and 7: a province's worth of households in memory, and starting with them.
+/* scale.c - rows 6 and 7: the memory and start-up time for a province's worth of households.
  *
- * Everything is registered and reported through the acknowledged door; memory is what the service's
- * process holds more afterwards. Then it is stopped (which writes a snapshot) and started again in
- * turn with a bare read of that file into fresh memory; at last it is started without the snapshot,
- * which learns the whole log and reads back what was decided. */
+ * All data is sent through the acknowledged endpoint, and memory is measured as the growth of the
+ * service's process. The service is then stopped, which writes a snapshot, and restarts alternate
+ * with a bare read of that file into fresh memory. Finally it starts without the snapshot, which
+ * replays the whole log and loads the stored decisions. */
 #include "events.h"
 #include "receiver.h"
 #include "service.h"
@@ -21,13 +21,13 @@ struct scale {
     struct service s;
     uint32_t households;
     char snapshot[400], database[400];
-    double facts, persons, events; /* bytes of memory a household */
+    double facts, persons, events; /* bytes of memory per household */
 };
 
 /* ---- row 6 -------------------------------------------------------------------------------- */
 
-/* Every household once a pass, in an order that jumps about: bills, then what else a year brings.
- */
+/* Sends one event per household in each pass, in a scattered order: first bills, then other
+ * events. */
 static void publish_year(struct feed *f, uint32_t households)
 {
     struct bills bills = bills_new("YEAR", YEAR);
@@ -46,7 +46,7 @@ static void publish_year(struct feed *f, uint32_t households)
     feed_flush(f);
 }
 
-/* Caches and queues fill with the first households, which are therefore left out of the count. */
+/* The first households are not measured, because they also fill caches and queues. */
 static void fill(struct scale *sc)
 {
     struct feed *f = feed_open(sc->s.port);
@@ -94,8 +94,8 @@ static void tell_memory(const struct scale *sc)
 
 /* ---- row 7 -------------------------------------------------------------------------------- */
 
-/* Seconds to read the file to memory that was never touched before; `whole` false: piece by piece
- * to the same memory, which only moves the bytes. */
+/* Returns the seconds needed to read the file into fresh memory. If `whole` is false, reuses one
+ * buffer, which measures only the copying. */
 static double read_file(const char *path, bool whole)
 {
     size_t size = (size_t)bench_file_size(path);
@@ -118,7 +118,7 @@ static double read_file(const char *path, bool whole)
     return bench_now() - began;
 }
 
-/* The file's pages leave the cache; clean ones do without a privilege. */
+/* Evicts the file from the page cache. Clean pages need no privilege for that. */
 static void cool(const char *path)
 {
     int fd = open(path, O_RDONLY | O_CLOEXEC);

@@ -16,7 +16,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { START_PATIENCE = 600 }; /* seconds before it is given up */
+enum { START_PATIENCE = 600 }; /* start-up timeout in seconds */
 
 void service_path(const struct service *s, const char *name, char out[400])
 {
@@ -43,7 +43,7 @@ static void write_config(const struct service *s, uint16_t hook_port)
     char digest[65];
     FILE *f;
 
-    /* Nobody is spared here: messages leave at night too, and thousands of them. */
+    /* Remove quiet hours and budgets, since benchmarks send thousands of messages at any hour. */
     service_path(s, "rules", rules);
     snprintf(
         command, sizeof(command),
@@ -89,9 +89,9 @@ void service_configure(struct service *s, const struct bench *b, const char *nam
     write_config(s, hook_port);
 }
 
-/* ---- life --------------------------------------------------------------------------------- */
+/* ---- starting and stopping ------------------------------------------------------------------- */
 
-/* The name of the socket, for NOTIFY_SOCKET: an abstract one needs no file. */
+/* Opens an abstract socket, which needs no file, and writes its name for NOTIFY_SOCKET. */
 static void listen_for_ready(struct service *s, char name[64])
 {
     struct sockaddr_un at = {.sun_family = AF_UNIX};
@@ -144,7 +144,7 @@ static void show_log(const struct service *s)
         fclose(f);
 }
 
-/* True at READY, false when the process ended before: its socket does not tell that. */
+/* Returns true at READY, or false if the process exits first, which the socket cannot show. */
 static bool wait_for_ready(struct service *s)
 {
     double end = bench_now() + START_PATIENCE;
@@ -193,7 +193,7 @@ void service_stop(struct service *s)
     }
 }
 
-/* ---- looking at it ------------------------------------------------------------------------ */
+/* ---- measuring ------------------------------------------------------------------------------- */
 
 double service_stored(const struct service *s)
 {
@@ -257,7 +257,7 @@ struct service_work service_work(const struct service *s)
     bench_must(dir != NULL, "%s", folder);
     while ((entry = readdir(dir)) != NULL) {
         char name[64];
-        char run[64]; /* nanoseconds on a processor, and more */
+        char run[64]; /* schedstat; the first field is CPU nanoseconds */
         double t;
 
         if (entry->d_name[0] == '.' || !read_line(folder, entry->d_name, "comm", name) ||

@@ -1,5 +1,5 @@
-/* service.h - a shouwangd of our own, in a folder of its own, on free ports of 127.0.0.1. It dies
- * with this process. */
+/* service.h - runs a private shouwangd in its own folder on free ports of 127.0.0.1. It dies with
+ * this process. */
 #ifndef TESTS_BENCH_SERVICE_H
 #define TESTS_BENCH_SERVICE_H
 
@@ -8,35 +8,35 @@
 #include <sys/types.h>
 
 enum { KEY_OF_COUNTY, KEY_OF_BILLS, KEY_OF_VISITS, SERVICE_KEYS };
-#define SERVICE_TOKEN "bench" /* of the feed of bills */
+#define SERVICE_TOKEN "bench" /* bearer token of the bills feed */
 
 struct service {
     const struct bench *bench;
     char folder[300];      /* shouwang.yaml, data/, daemon.log */
-    uint16_t port;         /* of the acknowledged door */
+    uint16_t port;         /* the acknowledged endpoint */
     uint16_t secure, http; /* ports for departments */
     struct sw_curve key[SERVICE_KEYS];
     pid_t pid;
-    int notify; /* where it says READY */
+    int notify; /* socket that receives READY */
 };
 
-/* Makes the folder with a configuration: the rules of this tree, one webhook gateway "team" that
- * posts to `hook_port`. A folder that is there keeps its data and gets a new configuration. */
+/* Creates the folder and a configuration with the plain rules and one webhook gateway "team" that
+ * posts to `hook_port`. An existing folder keeps its data and gets a new configuration. */
 void service_configure(struct service *s, const struct bench *b, const char *name,
                        uint16_t hook_port);
-/* Seconds from exec to READY. */
+/* Starts the daemon and returns the seconds from exec to READY. */
 double service_start(struct service *s);
-/* SIGTERM, and the wait for the end. */
+/* Sends SIGTERM and waits for the daemon to exit. */
 void service_stop(struct service *s);
-/* A file of its data: "shouwang.db". */
+/* Writes the path of a file in the data folder, such as "shouwang.db". */
 void service_path(const struct service *s, const char *name, char out[400]);
-/* Bytes of the stopped service's database with its log, after a checkpoint. */
+/* Returns the size in bytes of the stopped service's database and WAL, after a checkpoint. */
 double service_stored(const struct service *s);
 
-/* Resident memory of the process itself, bytes. */
+/* Returns the daemon's resident memory in bytes. */
 double service_memory(const struct service *s);
 
-/* Processor seconds so far, by thread. */
+/* CPU seconds so far, by thread. */
 struct service_work {
     double loop, writer, zmq, all;
 };

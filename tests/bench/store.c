@@ -1,10 +1,10 @@
-/* The store beside the least SQLite must do, and a snapshot beside the least reading must do;
- * ratios inside one run are the result.
+/* Compares the store with a minimal SQLite loop, and loading a snapshot with a plain read. Only
+ * ratios within one run are meaningful.
  *
  *     store [folder [events]]     folder on the disk to be measured; default /var/tmp, 400 000
  *
- * "bare" appends the same 470-byte inputs with a prepared INSERT: WAL, FULL, 1 000 per commit, a
- * checkpoint every 20 000 pages. Variants take turns; medians of ROUNDS. */
+ * "bare" appends the same 470-byte inputs with a prepared INSERT: WAL, FULL, 1 000 per commit, and
+ * a checkpoint every 20 000 pages. The variants alternate; results are medians of ROUNDS. */
 #include <fcntl.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/store/snapshot.h>
@@ -188,7 +188,7 @@ bool sw_engine_save(const struct sw_engine *e, int64_t seq,
     return put(ctx, memory, SNAPSHOT);
 }
 
-/* In pieces of 1 MiB, as the engine's slabs are. */
+/* Loads in pieces of 1 MiB, the size of the engine's slabs. */
 struct sw_engine *sw_engine_load(struct sw_hash_key key, struct sw_ruleset *rules, int64_t *seq,
                                  bool (*get)(void *ctx, void *bytes, size_t n), void *ctx,
                                  struct sw_err *err)

@@ -1,11 +1,11 @@
-/* webhooks.c - signed webhooks through profile, outbox and client, beside a bare curl-multi loop
- * that posts the same bytes, in one run: 16 under way, an nginx of its own on 127.0.0.1 answering
- * 200.
+/* webhooks.c - compares signed webhooks through the profile, outbox and client with a bare
+ * curl-multi loop that posts the same bytes. Both keep 16 requests in progress against a private
+ * nginx on 127.0.0.1 that answers 200.
  *
  *     webhooks [MESSAGES] [ROUNDS]        default 30000, 5; prints medians and their ratio
  *
- * The store is not in it: leases are "committed" at once, so what is measured is all that delivery
- * itself costs (two changes, a signature, scheduling, judging). */
+ * There is no store: leases are "committed" at once. The result is the cost of delivery alone: two
+ * state changes, a signature, scheduling and classifying the response. */
 #include <arpa/inet.h>
 #include <curl/curl.h>
 #include <ev.h>
@@ -118,7 +118,7 @@ static void stop_nginx(void)
         fprintf(stderr, "left behind: %s\n", folder);
 }
 
-/* ---- the reference: sixteen easy handles, used again and again ---- */
+/* ---- the reference: sixteen reused easy handles ---------------------------------------------- */
 
 static size_t drop(char *bytes, size_t size, size_t n, void *ctx)
 {
@@ -142,7 +142,7 @@ static CURL *new_easy(struct curl_slist *headers)
     return e;
 }
 
-/* As many bytes as a signed one has. */
+/* Returns headers of the same size as those of a signed webhook. */
 static struct curl_slist *same_headers(void)
 {
     static const char *const lines[] = {
@@ -156,7 +156,7 @@ static struct curl_slist *same_headers(void)
     return list;
 }
 
-/* The handles that have finished start again; how many finished. */
+/* Restarts the handles that have finished and returns their number. */
 static size_t again(CURLM *multi, size_t *started)
 {
     size_t finished = 0;
@@ -215,7 +215,7 @@ static void change(void *ctx, const struct sw_outbox_change *c, uint64_t token)
 {
     (void)ctx;
     if (c->state != SW_OUT_SENDING)
-        abort(); /* nothing is to be tried again here */
+        abort(); /* retries are not expected here */
     sw_outbox_committed(outbox, token);
 }
 
@@ -223,7 +223,7 @@ static void fate(void *ctx, struct sw_str text, const struct sw_outbox_change *c
 {
     (void)c;
     if (memmem(text.p, text.n, "\"accepted\"", 10) == NULL)
-        abort(); /* what never left would count as very fast */
+        abort(); /* a message that was never sent would look very fast */
     if (++fates == messages)
         ev_break(ctx, EVBREAK_ALL);
 }

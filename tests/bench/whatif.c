@@ -1,11 +1,10 @@
-/* whatif.c - rows 12 to 14: three hundred rules with nine hundred tests, and what they say of a
- * whole county.
+/* whatif.c - rows 12 to 14: three hundred rules with nine hundred tests, applied to a whole county.
  *
- * Row 12 loads, checks and tests the pack, as a reload does, beside a bare pass of libyaml over the
- * same files. Row 13 makes the pack with one number changed active, as a supervisor's "what would
- * happen if" does: every household is judged anew through the real engine. Beside it a bare loop
- * that only reads every history once. Row 14 asks whether a household costs more in a large county
- * when every third gets a case. All times are of the processor, not of the clock. */
+ * Row 12 loads, checks and tests the rules, as a reload does, and compares that with a bare libyaml
+ * pass over the same files. Row 13 activates the rules with one parameter changed, as a preview
+ * does, so that the real engine re-evaluates every household. Its reference is a loop that only
+ * reads every history once. Row 14 checks whether a household costs more in a large county when
+ * every third one gets a case. All times are CPU times. */
 #include "allocs.h"
 #include "bench.h"
 #include "county.h"
@@ -36,7 +35,7 @@ static void on_test(void *ctx, const struct sw_test_case *test, struct sw_str fa
                SW_STR_ARG(failures));
 }
 
-/* Seconds to load and to test the pack. */
+/* Measures the seconds needed to load the rules and to run their tests. */
 static void load(const char *folder, size_t tests, double *loading, double *testing)
 {
     struct sw_test_report report = {.done = on_test};
@@ -128,7 +127,8 @@ static void put_hail(struct county *c, uint32_t village)
     county_tell(c, "disaster.hail", subject, c->today - (sw_day)county_below(c, 365), data);
 }
 
-/* One household in five of a kind that is watched; of one in five the income is not known. */
+/* Registers a household. One in five is of a monitored kind, and one in five has an unknown
+ * income. */
 static void put_household(struct county *c, uint32_t h)
 {
     static const char *const kinds[] = {"out", "unstable", "edge", "sudden"};
@@ -156,13 +156,13 @@ static void put_household(struct county *c, uint32_t h)
     }
 }
 
-/* The proportions of tests/data/county: of a hundred thousand events so many are of a kind. */
+/* The event mix of tests/data/county, as shares of 100 000 events. */
 static const struct {
     uint32_t share;
     const char *type;
     bool of_person;
-    const char *field, *word; /* an enum's field and its value; NULL: none */
-    const char *amount;       /* the number's field, NULL: none */
+    const char *field, *word; /* an enum field and its value, or NULL */
+    const char *amount;       /* the numeric field, or NULL */
     uint32_t from, to;
 } told[] = {
     {7600, "medical.bill", true, "kind", "inpatient", "self_paid", 0, 0},
@@ -216,8 +216,8 @@ static void put_event(struct county *c, uint32_t h)
     sw_buf_free(&data);
 }
 
-/* Households come first and their years after them, in an order that jumps about: so do their
- * pieces of memory. */
+/* Registers all households, then adds their events in a scattered order, which scatters their
+ * memory too. */
 static void fill(struct county *c, uint32_t households)
 {
     uint64_t stride = 2654435761; /* prime */
@@ -233,7 +233,7 @@ static void fill(struct county *c, uint32_t households)
 
 /* ---- row 13 ---------------------------------------------------------------------------------- */
 
-/* The rules become active and every household is judged by them: seconds. */
+/* Activates the rules, evaluates every household, and returns the CPU seconds. */
 static double activate(struct county *c, struct sw_ruleset *rules)
 {
     double began = bench_cpu();
@@ -244,7 +244,7 @@ static double activate(struct county *c, struct sw_ruleset *rules)
     return bench_cpu() - began;
 }
 
-/* Every field of every record once: seconds. */
+/* Reads every field of every record once and returns the CPU seconds. */
 static double read_all(const struct county *c)
 {
     const struct sw_schema *s = sw_ruleset_schema(sw_engine_rules(c->e));
@@ -309,8 +309,8 @@ static void tell_what_if(const struct bench *b, struct county *c, struct sw_rule
 
 /* ---- row 14 ---------------------------------------------------------------------------------- */
 
-/* The rules come and open a case for every third household; then a number changes while those are
- * open: seconds a household. */
+/* Activates rules that open a case for every third household, then changes a parameter while those
+ * are open. Returns the CPU seconds per household. */
 static double judge_twice(struct county *c, struct sw_ruleset *const rules[2])
 {
     double first = activate(c, rules[0]);
@@ -319,7 +319,7 @@ static double judge_twice(struct county *c, struct sw_ruleset *const rules[2])
     return (first + again) / c->e->registry.household_id.count;
 }
 
-/* The best of some tries: so short a time is easily disturbed. */
+/* Returns the best of several tries in a small county, since short runs are noisy. */
 static double judge_few(const char *base, struct sw_ruleset *const rules[2])
 {
     double best = INFINITY;

@@ -1,16 +1,16 @@
 #!/usr/bin/perl
-# load.pl HOUSEHOLDS PERSONS WATCHED ROWS FOLDER - a county to be loaded, and its month-end list.
+# load.pl HOUSEHOLDS PERSONS WATCHED ROWS FOLDER - writes a county to import and its month-end list.
 #
-# Writes the registry's tables, list.csv with ROWS settlements as a department sends them (title,
-# footer), one in a hundred of them bad, and bad.tsv: the line of each bad row and what must be said
-# of it. No dice: the same numbers give the same bytes. Identity numbers are well-formed and
-# nobody's: the region 610998 does not exist.
+# The output is the register's tables; list.csv, with ROWS settlements as a department sends them
+# (with title and footer), one in a hundred of them bad; and bad.tsv, with the line and expected
+# message of each bad row. Nothing is random, so the same arguments give the same bytes. The
+# identity numbers are well-formed but fictitious, since the region 610998 does not exist.
 use strict;
 use warnings;
 use utf8;
 
 my ($households, $persons, $watched, $rows, $dir) = @ARGV;
-my $villages = int(($households + 945) / 946);    # 112 of 106 000
+my $villages = int(($households + 945) / 946);    # 112 villages for 106 000 households
 my @kinds = qw(unstable edge sudden);
 
 sub table {
@@ -20,7 +20,7 @@ sub table {
     close $f or die "$dir/$name: $!\n";
 }
 
-# Person n: born between 1930 and 2019, 27 of one day at most.
+# Returns the identity number of person n, born between 1930 and 2019, with at most 27 per day.
 sub idno {
     my ($n) = @_;
     my $day = $n % 28 + 1;
@@ -73,7 +73,8 @@ table("assignments.csv", "utf8", sub {
     printf $f "B%d,H%d,,C%d,,2026-01-01,\n", $_, $_, $_ % ($villages * 8) for 0 .. $households - 1;
 });
 
-# What is wrong with a bad row, which cell has it (0: the number, 1: kind, 2: day, 3: amount), and what is said.
+# Each kind of bad row: the column (0 number, 1 kind, 2 day, 3 amount), its value, and the expected
+# message.
 my @bad = (
     [0, "1.1E+17", "Excel has turned a long number into 1.1E+17"],
     [0, "610998193001010010", "check digit"],

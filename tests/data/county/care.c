@@ -1,4 +1,5 @@
-/* care.c - what is done about it: reports, visits, aid, and what the registry learns. */
+/* care.c - generates the responses to hardship: reports, visits, aid and changes to the
+ * register. */
 #include "year.h"
 
 static const struct quantile relief[] = {
@@ -9,7 +10,7 @@ static void pay(struct year *y, uint32_t household, sw_day day)
     year_money(y, AID, household, NOBODY, day, dice_tail(&y->dice, relief));
 }
 
-/* A household calls, or somebody calls for it; somebody comes; sometimes money follows. */
+/* A report is usually followed by a visit, and sometimes by a payment. */
 void care_help(struct year *y, uint32_t household, sw_day day, uint8_t report)
 {
     year_trouble(y, household);
@@ -35,7 +36,7 @@ static void tell_reports(struct year *y)
 
 /* ---- aid ---------------------------------------------------------------------------------- */
 
-/* 低保 on the tenth of every month. */
+/* Pays 低保 (the minimum living allowance) on the tenth of every month. */
 static void tell_dibao(struct year *y, uint32_t household)
 {
     const struct household *h = &y->c->household[household];
@@ -66,7 +67,7 @@ static void tell_aid(struct year *y)
 
 /* ---- visits ------------------------------------------------------------------------------- */
 
-/* Monitored households every month, poor ones every season, others when there is a reason. */
+/* Monitored households are visited monthly, poor ones quarterly, and others occasionally. */
 static void tell_visits(struct year *y, uint32_t household)
 {
     const struct household *h = &y->c->household[household];
@@ -75,7 +76,7 @@ static void tell_visits(struct year *y, uint32_t household)
 
     if (step == 0 && dice_chance(&y->dice, 40))
         year_add(y, VISIT, household, NOBODY, year_any_day(y));
-    if (dice_chance(&y->dice, 15)) /* forgotten by those who should come */
+    if (dice_chance(&y->dice, 15)) /* some visits are missed */
         return;
     for (; step > 0 && day < y->end; day += step + dice_between(&y->dice, -4, step / 3))
         year_add(y, VISIT, household, NOBODY, day);
@@ -83,7 +84,7 @@ static void tell_visits(struct year *y, uint32_t household)
 
 /* ---- the registry ------------------------------------------------------------------------- */
 
-/* Who is put on the list: 990 of 100 000 households a year (domain.md 2.7), most for a sudden
+/* Puts 990 of 100 000 households a year on the monitoring list (domain.md 2.7), most for a sudden
  * event. */
 static void tell_listed(struct year *y)
 {

@@ -1,6 +1,6 @@
-/* dice.h - the generator's own random numbers: the same for a seed on every machine.
- * Private to tests/data/county. Whole numbers only; no double can round differently elsewhere. And
- * never two throws in one expression or one list of arguments: C leaves their order open. */
+/* dice.h - the generator's random numbers, identical for a seed on every machine. Private to
+ * tests/data/county. They use only integers, because doubles may round differently elsewhere. Never
+ * draw twice in one expression or argument list, since C leaves the order unspecified. */
 #ifndef COUNTY_DICE_H
 #define COUNTY_DICE_H
 
@@ -10,8 +10,8 @@ struct dice {
     uint64_t state;
 };
 
-/* Each part of the county throws its own dice, so that a change in one part leaves the others'
- * bytes alone. */
+/* Each module of the generator has its own random stream, so that changing one does not alter the
+ * others' output. */
 enum part {
     PART_LAND,
     PART_PEOPLE,
@@ -27,14 +27,16 @@ enum part {
 
 struct dice dice_new(uint64_t seed, enum part part);
 uint64_t dice_next(struct dice *d);
-uint32_t dice_below(struct dice *d, uint32_t n);              /* 0 … n - 1; n > 0 */
-int32_t dice_between(struct dice *d, int32_t lo, int32_t hi); /* both included */
+/* Returns 0 … n - 1. `n` must be positive. */
+uint32_t dice_below(struct dice *d, uint32_t n);
+/* Returns a number from lo to hi, inclusive. */
+int32_t dice_between(struct dice *d, int32_t lo, int32_t hi);
 bool dice_chance(struct dice *d, uint32_t permille);
-/* An index of `weight` (n > 0, not all zero), each as likely as its weight. */
+/* Returns a random index of `weight`, in proportion to the weights. They must not all be zero. */
 uint32_t dice_choose(struct dice *d, const uint16_t *weight, size_t n);
 
-/* A distribution by its quantiles, straight lines between them; the first is 0, the last 1 000 000
- * parts per million. Heavy tails are a steep last piece. */
+/* One point of a distribution that is interpolated linearly between quantiles. The first is at 0
+ * ppm and the last at 1 000 000. A steep last segment gives a heavy tail. */
 struct quantile {
     uint32_t ppm;
     int64_t value;

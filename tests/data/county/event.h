@@ -1,12 +1,12 @@
-/* event.h - what happened: records small enough to keep a year of them, and their lines.
- * Private to tests/data/county. */
+/* event.h - compact records for a year of events, and their JSON lines. Private to
+ * tests/data/county. */
 #ifndef COUNTY_EVENT_H
 #define COUNTY_EVENT_H
 
 #include "county.h"
 #include <shouwang/base/buf.h>
 
-/* Types of rules/schema.yaml, then changes of the registry. */
+/* The event types of rules/schema.yaml, followed by changes to the register. */
 enum type {
     BILL,
     REFUND,
@@ -52,22 +52,22 @@ enum { FOR_ILL, FOR_SCHOOL, FOR_DISABLED, FOR_DISASTER, FOR_JOBLESS, FOR_OTHER }
 
 /* Every line has exactly one role. */
 enum role {
-    GOOD,       /* told once, to be accepted */
+    GOOD,       /* sent once; must be accepted */
     TAKE_BACK,  /* `reverses` without data */
     CORRECTION, /* `reverses` with data */
-    REPEAT,     /* source and id were there before */
-    FAULTY      /* to be refused */
+    REPEAT,     /* repeats an earlier source and id */
+    FAULTY      /* must be refused */
 };
 
 struct event {
-    int64_t at;        /* local seconds since 1970-01-01T00:00:00, when it happened */
-    int64_t recorded;  /* likewise, when the source knew; on the live day: place in the order */
+    int64_t at;        /* when it happened, in local seconds since 1970-01-01 */
+    int64_t recorded;  /* when the source recorded it; on the live day, its position */
     int64_t money;     /* fen */
     int64_t total;     /* fen, 0: none */
     uint32_t subject;  /* household, village or cadre */
     uint32_t person;   /* NOBODY: none */
-    uint32_t serial;   /* of the id */
-    uint32_t reverses; /* index of the event that is taken back, NOBODY: none */
+    uint32_t serial;   /* serial number in the id */
+    uint32_t reverses; /* index of the retracted event, or NOBODY */
     uint16_t count;
     uint8_t type, role, word, fault;
 };
@@ -79,10 +79,10 @@ struct event_list {
     bool live; /* lines carry no recordedtime */
 };
 
-/* The copy in the list; valid until the next one is added. */
+/* Appends a copy of `e` and returns it. The pointer is valid until the next event is added. */
 struct event *event_add(struct event_list *l, struct event e);
 void event_free(struct event_list *l);
-/* The list in the order of `recorded`, equal ones as they were added; free() it. */
+/* Returns the events' indices, stably sorted by `recorded`. The caller frees the array. */
 uint32_t *event_order(const struct event_list *l);
 
 /* ---- lines -------------------------------------------------------------------------------- */
@@ -96,24 +96,24 @@ enum {
     NEEDS_HOUSEHOLD = 32
 };
 
-/* One way in which a line is wrong. Only what is set differs from the right line. */
+/* One kind of fault in a line. Only the members that are set differ from the correct line. */
 struct fault {
     const char *name;
-    const char *reason; /* sw_refusal_name() of what must come of it */
-    uint8_t needs;      /* of the type that is spoilt */
-    uint8_t field;      /* which field below is about: one of NEEDS_…, 0: none */
-    const char *rename; /* the field's name */
-    const char *raw;    /* the field's value, JSON */
-    const char *version, *type, *time, *subject; /* attributes */
+    const char *reason;                          /* the expected sw_refusal_name() */
+    uint8_t needs;                               /* NEEDS_… flags that the event type must have */
+    uint8_t field;                               /* the affected field: one of NEEDS_…, or 0 */
+    const char *rename;                          /* replacement name for the field */
+    const char *raw;                             /* replacement value for the field, as JSON */
+    const char *version, *type, *time, *subject; /* replacement attributes */
     bool cut, array, twice, no_id, no_subject, no_data, no_field, stranger, bulk;
 };
 
 extern const struct fault faults[];
 extern const size_t n_faults;
 
-const char *event_type_name(enum type t); /* also of registry changes: "registry.team" */
-uint8_t event_has(enum type t);           /* the NEEDS_… it fulfils */
-/* Append the line of `e`, without a newline. */
+const char *event_type_name(enum type t); /* Returns a type's name, such as "registry.team". */
+uint8_t event_has(enum type t);           /* Returns the NEEDS_… flags that a type satisfies. */
+/* Appends the JSON line of `e` to `out`, without a newline. */
 void event_write(const struct county *c, const struct event_list *l, const struct event *e,
                  struct sw_buf *out);
 

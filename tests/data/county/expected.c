@@ -1,4 +1,4 @@
-/* expected.c - what the generator itself knows of what it wrote, for tests to hold against. */
+/* expected.c - writes expected.json, the generator's own counts, for tests to compare with. */
 #include "files.h"
 #include <shouwang/base/json.h>
 
@@ -40,7 +40,7 @@ static void put_registry(struct sw_jw *w, const struct county *c)
     sw_jw_end(w);
 }
 
-/* Registry changes of several types of ours may have one name: they are counted together. */
+/* Several internal types of register change share one event name, and are counted together. */
 static void put_types(struct sw_jw *w, const struct tally *t)
 {
     struct sw_str last = {NULL, 0};
@@ -64,7 +64,7 @@ static void put_types(struct sw_jw *w, const struct tally *t)
     sw_jw_end(w);
 }
 
-/* By kind, and added up by the reason of the refusal. */
+/* Writes the fault counts by kind, and summed by refusal reason. */
 static void put_faults(struct sw_jw *w, const struct tally *t)
 {
     sw_jw_key(w, "faulty_by_kind");
@@ -95,7 +95,7 @@ static void put_tally(struct sw_jw *w, const struct tally *t)
     put_faults(w, t);
 }
 
-/* Median and tail of the days between an event and its line, right lines only. */
+/* Writes the median and tail of the days from an event to its recording, for valid lines only. */
 static void put_lateness(struct sw_jw *w, const struct tally *t)
 {
     static const struct {

@@ -1,4 +1,5 @@
-/* faults.c - the ways in which departments' lines are wrong, and the reason each is refused for. */
+/* faults.c - the kinds of faulty line that departments send, and the expected refusal reason for
+ * each. */
 #include "event.h"
 
 const struct fault faults[] = {

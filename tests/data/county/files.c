@@ -1,4 +1,4 @@
-/* files.c - writing the registry's six files and the two of events. */
+/* files.c - writes the six register files and the two event files. */
 #include "files.h"
 #include <errno.h>
 #include <fcntl.h>

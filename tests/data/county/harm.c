@@ -36,13 +36,13 @@ static void tell_houses(struct year *y)
 
 /* ---- weather ------------------------------------------------------------------------------ */
 
-/* Kinds that come over whole villages. Only hail has an event of its own for the village; what the
- * others do is known from the households' losses. */
+/* Kinds of weather that hit whole villages. Only hail has a village event; the others appear only
+ * as households' losses. */
 static const struct weather {
     uint8_t hazard;
-    uint16_t per_100k;   /* storms a year and 100 000 villages */
-    uint8_t villages[2]; /* that one storm reaches, from to */
-    uint8_t hit[2];      /* per cent of households with a loss, from to */
+    uint16_t per_100k;   /* storms per year and 100 000 villages */
+    uint8_t villages[2]; /* villages per storm: min, max */
+    uint8_t hit[2];      /* per cent of households with a loss: min, max */
     uint8_t worse;       /* per cent of the usual loss */
     bool floods;         /* damages houses and wells too */
     uint8_t season[12];
@@ -72,7 +72,7 @@ static void lose(struct year *y, uint32_t household, sw_day day, const struct we
 
 static void dry_up(struct year *y, uint32_t village, sw_day day);
 
-/* What comes over a village is a matter of its poor households at once. */
+/* Marks the village's poor households as troubled, since a village event affects them directly. */
 static void trouble_poor(struct year *y, const struct area *village)
 {
     for (uint32_t h = village->first; h < village->first + village->count; h++) {
@@ -105,8 +105,8 @@ static void strike(struct year *y, uint32_t village, sw_day day, const struct we
     }
 }
 
-/* A storm goes over neighbouring villages of one town. The first of a kind is strong and, if the
- * season allows, falls into the history; the smallest county has hail at least. */
+/* Generates storms over neighbouring villages of one town. The first of each kind is strong and, if
+ * the season allows, falls within the history. Even the smallest county gets hail. */
 static void tell_weather(struct year *y, const struct weather *w)
 {
     uint32_t storms = year_count(y, y->c->villages, w->per_100k);
@@ -154,7 +154,7 @@ static void dry_up(struct year *y, uint32_t village, sw_day day)
     const struct event *back;
 
     year_add_at(y, OUTAGE, village, NOBODY, from);
-    if (dice_chance(&y->dice, 30)) { /* nobody told that it flows again */
+    if (dice_chance(&y->dice, 30)) { /* the end of the outage is never reported */
         y->c->village[village].dry = true;
         return;
     }

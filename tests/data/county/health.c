@@ -1,13 +1,13 @@
-/* health.c - hospital stays, medicine by the month, and what is paid back months later.
+/* health.c - hospital stays, monthly medicine, and refunds months later.
  *
- * Admissions 20 % of the population a year (domain.md E01); ordinary outpatient visits, the bulk of
- * a real feed, are left out on purpose. Bills have a heavy tail, and a large one leads to more: the
- * next stays, work given up, a call for help. */
+ * Admissions are 20 % of the population a year (domain.md E01). Ordinary outpatient visits, the
+ * bulk of a real feed, are deliberately left out. Bills are heavy-tailed, and a large one leads to
+ * further stays, job loss or a request for help. */
 #include "year.h"
 
 enum { YUAN = 100 };
 
-/* What is left to the patient, fen. */
+/* The patient's share of a hospital stay, in fen. */
 static const struct quantile stay[] = {{0, 12000},        {250000, 85000},   {500000, 180000},
                                        {750000, 380000},  {900000, 850000},  {970000, 1900000},
                                        {990000, 4200000}, {998000, 9500000}, {1000000, 26000000}};
@@ -18,7 +18,7 @@ static const struct quantile medicine[] = {
 static const struct quantile visit[] = {
     {0, 8000}, {500000, 24000}, {900000, 90000}, {1000000, 450000}};
 
-/* Weight of an admission by age, from 0, 15, 45, 65. */
+/* Returns the relative likelihood of an admission at the person's age. */
 static uint32_t frailty(const struct person *p, sw_day day)
 {
     static const struct {
@@ -33,13 +33,14 @@ static uint32_t frailty(const struct person *p, sw_day day)
     return ages[i].weight;
 }
 
-/* 大病保险, 医疗救助, 商业保险, 手工报销: each takes its share of what the one before it left. */
+/* Generates refunds by 大病保险, 医疗救助, 商业保险 and 手工报销. Each pays a share of the
+ * remainder. */
 static void pay_back(struct year *y, uint32_t person, sw_day day, int64_t left)
 {
     static const struct {
         int64_t from;       /* fen */
         uint16_t chance[2]; /* per thousand: others, poor */
-        int8_t share[2];    /* per cent, from to */
+        int8_t share[2];    /* per cent: min, max */
         int16_t delay[2];   /* days */
     } rules[] = {
         [SERIOUS] = {12000 * YUAN, {750, 850}, {20, 40}, {40, 120}},
@@ -74,7 +75,7 @@ static void bill(struct year *y, uint32_t person, sw_day day, uint8_t kind, int6
         year_trouble(y, h);
 }
 
-/* A stay of `fen`, and what comes of it if that is much. */
+/* Generates a hospital stay that costs `fen`, and its consequences if the amount is large. */
 static void admit(struct year *y, uint32_t person, sw_day day, int64_t fen)
 {
     uint32_t h = y->c->person[person].household;
@@ -122,7 +123,7 @@ static void tell_stays(struct year *y)
     }
 }
 
-/* The same medicine every month, settled around the same day. */
+/* Generates a monthly bill for the same medicine, on about the same day. */
 static void tell_medicine(struct year *y, uint32_t person)
 {
     int64_t usual = dice_tail(&y->dice, medicine);

@@ -1,7 +1,7 @@
-/* land.c - towns and villages, their codes and sizes; the ids made from them.
+/* land.c - towns and villages with their codes and sizes, and the ids derived from them.
  *
- * The county code is invented (610999); a town has the digits 100 to 399 behind it, a village the
- * digits from 201 on, as the statistics bureaus number 镇, 乡 and 村委会. */
+ * The county code 610999 is invented. Towns are numbered from 100 to 399 and villages from 201, as
+ * the statistics bureaus number 镇, 乡 and 村委会. */
 #include "county.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -44,13 +44,13 @@ static void build_villages(struct county *c, struct dice *d)
         snprintf(a->code, sizeof(a->code), "610999%03u%03u", 100 + t, 201 + v - c->town[t].first);
         names_place(v, "村", a->name);
         a->poverty = (uint8_t)dice_between(d, 1, 6);
-        a->minority = dice_chance(d, 40) || v == c->villages / 2; /* one at least */
+        a->minority = dice_chance(d, 40) || v == c->villages / 2; /* at least one */
         for (size_t i = 0; i < SW_COUNTOF(a->clan); i++)
             a->clan[i] = (uint8_t)names_surname(d);
     }
 }
 
-/* Households to villages in proportion to a drawn weight, so that the sum is exact. */
+/* Distributes the households over the villages by random weights, keeping the total exact. */
 static void settle(struct county *c, struct dice *d)
 {
     uint64_t *upto = sw_calloc(c->villages, sizeof(*upto));
@@ -126,7 +126,7 @@ char *team_id(const struct county *c, uint32_t village, char out[ID_SIZE])
     return out;
 }
 
-/* 7919 is prime to 100 000: no number is given twice, and neighbours do not follow each other. */
+/* 7919 is coprime to 100 000, so the numbers are unique and not consecutive. */
 char *cadre_phone(const struct county *c, uint32_t cadre, char out[ID_SIZE])
 {
     uint32_t n = (uint32_t)(((uint64_t)cadre * 7919 + c->opt.seed % 100000) % 100000);

@@ -1,29 +1,30 @@
-/* live.c - about 400 lines for a minute of watching.
+/* live.c - generates about 400 lines for a one-minute live demonstration.
  *
- * Most are made to change something: each goes to a household of its own that the history left in
- * peace, has a cadre and is not poor by income, and is well over the lines that counties publish,
- * so that it matters whatever the lines are set to. The others must not change anything. Then come
- * bills taken back after they alerted, repeats, and faulty lines.
- * `recorded` is the place in the order here, 0 to 999 999. */
+ * Most lines are meant to have an effect. Each goes to a separate household that has no trouble in
+ * its history, has a cadre and has a good income, and its amount is well over the thresholds that
+ * counties publish. The other lines must change nothing. They are followed by bills that are
+ * retracted after alerting, repeats, and faulty lines. Here `recorded` is the position in the
+ * order, from 0 to 999 999. */
 #include "live.h"
 #include <stdlib.h>
 #include <string.h>
 
 enum { YUAN = 100, DAY = 86400, HOUR = 3600, PLACES = 1000000 };
 
-/* What a scene asks of the household it happens to. */
+/* Requirements that a scene places on its household. */
 enum {
     POOR = 1,
     OTHER = 2,
     PUPIL = 4,    /* a person of 7 to 14 */
-    STUDENT = 8,  /* of 16 to 22 */
-    WORKER = 16,  /* of 18 to 58 */
-    WORKERS = 32, /* two of them */
+    STUDENT = 8,  /* a person of 16 to 22 */
+    WORKER = 16,  /* a person of 18 to 58 */
+    WORKERS = 32, /* two such workers */
     LIVED = 64,   /* lives in its only house */
-    HAILED = 128  /* in the village under hail */
+    HAILED = 128  /* lives in the village hit by hail */
 };
 
-/* The first pupil, worker … (or else grown-up) from person `p` on who is alive; NOBODY. */
+/* Returns the first living member from index `p` on who matches `wants` (by default, any adult), or
+ * NOBODY. */
 static uint32_t find_person(const struct live *l, uint32_t household, uint32_t wants, uint32_t p)
 {
     static const struct {
@@ -72,7 +73,7 @@ static bool fits(const struct live *l, uint32_t household, uint32_t wants)
     return (wants & HAILED) ? h->village == l->hail : !l->hit[h->village];
 }
 
-/* Somebody not chosen yet; a quiet household if there is one. */
+/* Picks an unused household that matches `wants`, preferring one without trouble in its history. */
 static uint32_t pick(struct live *l, uint32_t wants)
 {
     uint32_t from = dice_below(&l->dice, l->c->households);
@@ -91,7 +92,7 @@ static uint32_t pick(struct live *l, uint32_t wants)
     return NOBODY;
 }
 
-/* Something `days` before the live day; today it is before half past nine. */
+/* Adds an event `days` before the live day. Events of the live day itself are before 09:30. */
 static struct event *add(struct live *l, enum type t, uint32_t subject, uint32_t person,
                          int32_t days)
 {
@@ -116,11 +117,11 @@ static int64_t amount(struct live *l, int32_t from, int32_t to)
 
 /* ---- scenes ------------------------------------------------------------------------------- */
 
-/* A scene of one line; `days`, `money` and `count` are from and to. */
+/* A scene of one line. `days`, `money` and `count` are ranges. */
 struct plan {
     const char *name;
     enum effect effect;
-    uint8_t n; /* in a county of 4 000 households and more */
+    uint8_t n; /* occurrences in a county of at least 4 000 households */
     enum type type;
     uint8_t wants, word;
     int16_t days[2], count[2];
@@ -191,14 +192,13 @@ static void play(struct live *l, const struct plan *plan)
         e->count = (uint16_t)dice_between(&l->dice, plan->count[0], plan->count[1]);
         e->money = plan->money[1] > 0 ? amount(l, plan->money[0], plan->money[1]) : 0;
         e->total = plan->type == BILL ? e->money * 5 / 2 : 0;
-        if (plan->wants & HAILED) /* first the hail, then what it did */
+        if (plan->wants & HAILED) /* the loss must arrive after the hail */
             e->recorded += PLACES / 10;
         note_whom(s, h);
     }
 }
 
-/* Pupils who came back within the week: the school's message is there before the list of those who
- * were missed. */
+/* A pupil returns within the week, and the return is reported before the dropout. */
 static void tell_back(struct live *l, uint32_t household)
 {
     uint32_t p = first_person(l, household, PUPIL);
@@ -209,7 +209,7 @@ static void tell_back(struct live *l, uint32_t household)
         missed->recorded = back + 1;
 }
 
-/* Two earners without work for a season; the list comes late. */
+/* Two earners have been out of work for a season, and the report comes late. */
 static void tell_jobless(struct live *l, uint32_t household)
 {
     uint32_t one = first_person(l, household, WORKERS);
@@ -219,7 +219,7 @@ static void tell_jobless(struct live *l, uint32_t household)
     add(l, LOST, household, two, dice_between(&l->dice, 95, 130))->word = LOST_CUT;
 }
 
-/* Two kinds of risk at once. */
+/* A farm loss and a school fee: two kinds of risk at once. */
 static void tell_farm_and_fee(struct live *l, uint32_t household)
 {
     int64_t lost = amount(l, 12000, 60000);
@@ -229,7 +229,7 @@ static void tell_farm_and_fee(struct live *l, uint32_t household)
     add(l, FEE, household, first_person(l, household, STUDENT), 2)->money = fee;
 }
 
-/* Scenes of two lines. */
+/* Generates the scenes that have two lines. */
 static void play_pairs(struct live *l)
 {
     static const struct {
@@ -282,8 +282,8 @@ static uint32_t count_poor(const struct county *c, uint32_t village, int16_t lan
     return n;
 }
 
-/* Hail over the village with most poor farmers; no water where the poor are fewest; elsewhere hail
- * that breaks nothing. A county of few villages has only the hail, and it spares nobody. */
+/* Generates hail over the village with the most poor farmers, a water outage where the poor are
+ * fewest, and harmless hail elsewhere. A county with few villages gets only the heavy hail. */
 static void play_villages(struct live *l)
 {
     const uint32_t few = 8;
@@ -306,7 +306,7 @@ static void play_villages(struct live *l)
     }
 }
 
-/* ---- second thoughts ---------------------------------------------------------------------- */
+/* ---- retractions and corrections ------------------------------------------------------------- */
 
 enum change { AFTERWARDS, TO_LITTLE, IN_FRONT };
 
@@ -332,7 +332,7 @@ static void change_bill(struct live *l, uint32_t index, enum change how)
     l->back[l->backs++] = old.subject;
 }
 
-/* Of the big bills, told from place `from` of the list on, every third or fourth. */
+/* Retracts or corrects every third or fourth large bill from list index `from` on. */
 static void change_bills(struct live *l, uint32_t from)
 {
     static const enum change hows[] = {AFTERWARDS, TO_LITTLE,  AFTERWARDS, AFTERWARDS,
@@ -361,7 +361,7 @@ static void repeat_some(struct live *l)
     }
 }
 
-/* One line of each kind, except the huge ones. */
+/* Adds one faulty line of each kind, except the oversized ones. */
 static void spoil_some(struct live *l)
 {
     uint32_t n = (uint32_t)l->list.n;
@@ -391,7 +391,7 @@ void live_tell(struct live *l, struct county *c)
     *l = (struct live){.c = c, .dice = dice_new(c->opt.seed, PART_LIVE), .list = {.live = true}};
     l->used = sw_calloc(c->households, sizeof(*l->used));
     l->hit = sw_calloc(c->villages, sizeof(*l->hit));
-    play_villages(l); /* first, so that nobody in them is chosen for something else */
+    play_villages(l); /* first, so that their households are not picked for other scenes */
     bills = (uint32_t)l->list.n;
     for (size_t i = 0; i < SW_COUNTOF(plans); i++)
         play(l, &plans[i]);

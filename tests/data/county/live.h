@@ -1,4 +1,4 @@
-/* live.h - the live day: what comes in while people watch. Private to tests/data/county. */
+/* live.h - the events of the live day. Private to tests/data/county. */
 #ifndef COUNTY_LIVE_H
 #define COUNTY_LIVE_H
 
@@ -6,11 +6,10 @@
 
 enum { SCENES = 32 };
 
-/* What a scene is made for: to change nothing, to pass a line that is too small to alert by itself,
- * to be an alert by itself. */
+/* The intended effect of a scene: none, points too few to alert, or an alert. */
 enum effect { NOTHING, POINTS, ALERT };
 
-/* One kind of thing that happens on the live day, and to whom it did. */
+/* One kind of event on the live day, and the subjects that it happened to. */
 struct scene {
     const char *name;
     enum effect effect;
@@ -25,13 +24,13 @@ struct live {
     struct event_list list;
     struct scene scene[SCENES];
     size_t scenes;
-    bool *used;         /* by household */
-    bool *hit;          /* by village */
+    bool *used;         /* indexed by household */
+    bool *hit;          /* indexed by village */
     uint32_t hail;      /* the village under heavy hail */
-    uint32_t with_land; /* its poor households of 2 mu and more */
-    uint32_t unquiet;   /* households chosen though the history had not left them in peace */
-    uint32_t before;    /* reversals in front of what they reverse */
-    uint32_t *back;     /* households whose bill is taken back or corrected to little */
+    uint32_t with_land; /* its poor households with at least 2 mu */
+    uint32_t unquiet;   /* households picked despite trouble in their history */
+    uint32_t before;    /* retractions that arrive before their target */
+    uint32_t *back;     /* households whose bill is retracted or reduced */
     size_t backs, back_cap;
 };
 

@@ -1,8 +1,8 @@
-/* main.c - county: a whole invented county for tests, from one number.
+/* main.c - generates a synthetic county for tests from one seed.
  *
  *     county --seed 7 --start 2026-11-21 --households 18490 OUTDIR
  *
- * README.md beside this file says what is in OUTDIR afterwards and why. */
+ * README.md describes the files in OUTDIR. */
 #include "files.h"
 #include <errno.h>
 #include <getopt.h>
@@ -32,7 +32,7 @@ static bool read_number(const char *text, int64_t lo, int64_t hi, int64_t *out)
     return sw_str_int(sw_str(text), out) && *out >= lo && *out <= hi;
 }
 
-/* "0.1" of a full county; hundredths are enough. */
+/* Converts a scale such as "0.1" (two decimals at most) to a number of households. */
 static bool read_scale(const char *text, int64_t *out)
 {
     int64_t hundredths;
@@ -73,7 +73,7 @@ static bool read_option(struct options *o, int letter, const char *value, bool *
     return good;
 }
 
-/* 0, or the exit code. */
+/* Parses the options. Returns 0 on success, or the exit code. */
 static int read_options(struct options *o, int argc, char **argv)
 {
     static const struct option options[] = {

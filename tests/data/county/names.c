@@ -1,8 +1,9 @@
-/* names.c - invented people and places.
+/* names.c - invented names of people and places.
  *
- * Surnames follow their real frequency roughly (王, 李 and 张 about one in five together), given
- * names the fashion of the year of birth. A few hold characters outside the basic plane or of GB
- * 18030's rarer parts, and a few have the middle dot: both break careless programs. */
+ * Surnames roughly follow their real frequency (王, 李 and 张 make up one in five), and given names
+ * follow the fashion of the birth year. A few names have characters outside the Basic Multilingual
+ * Plane or from the rarer parts of GB 18030, and a few have a middle dot, since both break careless
+ * programs. */
 #include "county.h"
 #include <stdio.h>
 #include <string.h>
@@ -17,7 +18,7 @@ static const char *const surnames[SURNAMES] = {
     "邵", "万", "钱", "严", "覃", "武", "柯", "尚", "纪", "欧阳",
 };
 
-/* Per thousand of the population; the tail is level. */
+/* Frequency per thousand people; the tail is flattened. */
 static const uint16_t surname_weights[SURNAMES] = {
     72, 71, 67, 51, 46, 31, 22, 21, 20, 19, 15, 15, 13, 12, 11, 11, 10, 10, 9, 8, 8, 8, 8, 7, 7,
     6,  6,  6,  6,  6,  6,  5,  5,  5,  5,  5,  5,  4,  4,  4,  4,  4,  4,  4, 4, 4, 4, 4, 4, 4,
@@ -101,8 +102,8 @@ void names_minority(struct dice *d, bool woman, char out[NAME_SIZE])
     snprintf(out, NAME_SIZE, "%s·%s", first, fathers[dice_below(d, SW_COUNTOF(fathers))]);
 }
 
-/* Step 101 has no divisor in common with the 722 pairs: neighbours differ, and the first 722
- * places of a kind have names of their own. */
+/* The step 101 is coprime to the 722 character pairs, so neighbours differ and the first 722 places
+ * of a kind have unique names. */
 void names_place(uint32_t number, const char *ending, char out[NAME_SIZE])
 {
     const uint32_t ends = SW_COUNTOF(place_end);

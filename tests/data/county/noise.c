@@ -1,13 +1,13 @@
-/* noise.c - what happens to lines on their way: taken back, told anew, sent twice, spoilt. */
+/* noise.c - adds noise to the history: retractions, corrections, repeats and faulty lines. */
 #include "year.h"
 
 enum { HOUR = 3600, DAY = 86400, FAULTY_PERMILLE = 3, BULKS = 2 };
 
-/* Per thousand of a type's lines: how many are taken back, and how. 灾损 is told three times (初报,
- * 续报, 核报), so most of its changes are corrections. */
+/* The share of each type's lines that is retracted, per thousand, and in which way. Disaster losses
+ * are reported three times (初报, 续报, 核报), so most of their changes are corrections. */
 static const struct {
     uint16_t changed;
-    uint16_t how[3]; /* weights: only taken back, taken back and told anew, corrected in one line */
+    uint16_t how[3]; /* weights: retracted; retracted and resent; corrected in one line */
 } changes[TYPES] = {
     [BILL] = {14, {3, 5, 2}},    [REFUND] = {10, {2, 1, 2}},  [LOST] = {10, {1, 0, 0}},
     [HIRED] = {12, {1, 0, 0}},   [INCOME] = {12, {1, 1, 4}},  [SPEND] = {8, {1, 1, 2}},
@@ -21,7 +21,8 @@ enum { ONLY_BACK, ANEW, IN_ONE_LINE };
 static const struct quantile second_thoughts[] = {
     {0, 0}, {400000, 3}, {800000, 21}, {1000000, 95}}; /* days */
 
-/* When the taking-back is known; one in eight late lines is overtaken by it. */
+/* Returns the time at which a retraction is recorded. For one in eight late lines, it comes
+ * first. */
 static int64_t change_known(struct year *y, const struct event *old)
 {
     int64_t late = old->recorded - old->at;
@@ -40,12 +41,12 @@ static int64_t other_amount(struct year *y, int64_t fen)
     return other + dice_between(&y->dice, 1, 99);
 }
 
-/* What the line should have said. A death that is corrected was a mistake. */
+/* Turns `e` into its corrected version. A corrected death becomes a lesser outcome. */
 static void revise(struct year *y, struct event *e)
 {
     if (e->money > 0) {
         e->money = other_amount(y, e->money);
-        e->total += e->total > 0 ? e->money : 0; /* never less than what is left to pay */
+        e->total += e->total > 0 ? e->money : 0; /* the total is never below the self-paid amount */
     } else if (e->count > 0) {
         e->count = (uint16_t)(e->count + dice_between(&y->dice, 1, 3));
     } else if (e->type == INSPECT) {
@@ -96,7 +97,7 @@ static void repeat(struct year *y, uint32_t index, int64_t later)
         event_add(&y->list, e);
 }
 
-/* Half of the repeats are the same bytes at the same time, half the same thing days later. */
+/* Half of the repeats are identical copies, and half are recorded days later. */
 static void repeat_some(struct year *y)
 {
     uint32_t n = (uint32_t)y->list.n;
@@ -107,7 +108,7 @@ static void repeat_some(struct year *y)
     }
 }
 
-/* The bank's list of one month, the whole of it, once more after three days. */
+/* Repeats the bank's whole list of one month, three days later. */
 static void repeat_list(struct year *y)
 {
     struct sw_civil month = sw_civil_of(y->end - 100);
@@ -125,9 +126,9 @@ static void repeat_list(struct year *y)
     }
 }
 
-/* ---- spoilt ------------------------------------------------------------------------------- */
+/* ---- faulty lines ---------------------------------------------------------------------------- */
 
-/* A copy of some right line that this fault can happen to. */
+/* Adds a faulty copy of a random valid line to which this fault applies. */
 static void spoil(struct year *y, uint8_t fault, uint32_t n)
 {
     for (int tries = 0; tries < 20000; tries++) {
@@ -153,7 +154,7 @@ static void spoil_some(struct year *y)
     uint32_t bulks = 0;
 
     if (lines < n_faults)
-        lines = (uint32_t)n_faults; /* of every kind one, in the smallest county too */
+        lines = (uint32_t)n_faults; /* at least one of each kind, even in the smallest county */
     for (uint32_t i = 0; i < lines; i++) {
         uint8_t fault = (uint8_t)(i % n_faults);
 

@@ -1,8 +1,8 @@
-/* people.c - households of the right number and kinds, and the persons in them.
+/* people.c - generates the households and their members.
  *
- * First the kinds by exact quota (poor villages get more of the poor), then sizes by kind, bent
- * until the persons' number is exact, then the members by one of the shapes a household of that
- * size has, and last what the county has written down about it. */
+ * Household kinds are assigned by exact quota, with more poor households in poor villages. Sizes
+ * are drawn by kind and adjusted until the number of persons is exact. Members follow one of the
+ * family shapes for that size. The registered facts come last. */
 #include "county.h"
 #include <string.h>
 
@@ -10,15 +10,17 @@ const char *const hh_kind_names[HH_KINDS] = {"none", "out", "unstable", "edge", 
 const char *const relation_names[] = {"户主", "配偶", "儿子", "女儿", "父亲",
                                       "母亲", "儿媳", "孙子", "孙女"};
 
-/* Per 100 000 households. Out of poverty: 4 030 of 18 490 in county D2, the unstable among them;
- * on the lists 2.6 % of households, a third of them for a sudden event (domain.md 2.7). */
+/* Quotas per 100 000 households. In county D2, 4 030 of 18 490 were lifted out of poverty,
+ * including the unstable ones. 2.6 % are on the monitoring lists, a third of them for a sudden
+ * event (domain.md 2.7). */
 static const uint32_t quota[HH_KINDS] = {0, 20876, 920, 1028, 681};
 
-/* Members 1 to 8, per thousand: other households and the poor ones (2.9 on average). */
+/* Frequency per thousand of sizes 1 to 8, for other households and for poor ones (2.9 on
+ * average). */
 static const uint16_t sizes[2][8] = {{330, 350, 160, 100, 40, 15, 4, 1},
                                      {170, 280, 220, 180, 100, 35, 10, 5}};
 
-/* s spouse, k child, y younger child, p parent, w the son's wife, g grandchild */
+/* Family shapes: s spouse, k child, y younger child, p parent, w the son's wife, g grandchild. */
 static const struct {
     uint16_t weight;
     uint8_t members;
@@ -34,7 +36,7 @@ static const struct {
     {50, 7, 54, 70, "skwggy"}, {50, 8, 38, 52, "skyyypp"}, {50, 8, 55, 70, "skwgggy"},
 };
 
-/* Income of a year and head, fen: other, out of poverty, on the lists, sudden. */
+/* Yearly income per head in fen, by kind: other, out of poverty, listed, sudden. */
 static const struct quantile income_other[] = {
     {0, 400000}, {100000, 850000}, {500000, 1650000}, {900000, 3200000}, {1000000, 9000000}};
 static const struct quantile income_out[] = {
@@ -111,7 +113,7 @@ static const struct {
     char letter;
     int8_t from, to; /* added to the head's age */
     uint8_t man, woman;
-    int8_t woman_share; /* per cent; -1: the other sex than the head */
+    int8_t woman_share; /* per cent; -1: opposite sex to the head */
 } roles[] = {
     {'s', -5, 3, SPOUSE, SPOUSE, -1},
     {'k', -30, -22, SON, DAUGHTER, 46},
@@ -195,7 +197,7 @@ static void add_members(struct county *c, struct dice *d, uint32_t household)
         name_person(d, &c->person[p], of_minority, family);
 }
 
-/* ---- what is written down about them ------------------------------------------------------ */
+/* ---- registered facts ------------------------------------------------------------------------ */
 
 static int8_t count_labor(const struct county *c, struct dice *d, const struct household *h)
 {

@@ -1,9 +1,9 @@
-/* posts.c - the cadres, and from when until when each looks after whom.
+/* posts.c - generates the cadres and their dated assignments.
  *
- * A desk is a set of households that changes hands as one. Poor households sit at desks of 3 to 8
- * held by county and town staff; the others at the desks of their village's own cadres, 25 to 40
- * each. Some desks change hands on the usual days of the year, some stay empty for weeks, a few
- * are empty today; a few households never had anybody. */
+ * A desk is a set of households that changes hands as a unit. Poor households form desks of 3 to 8,
+ * held by county and town staff. The others form desks of 25 to 40, held by village cadres. Some
+ * desks change hands on the usual transfer days, some are vacant for weeks, and a few are vacant
+ * today. A few households never had a cadre. */
 #include "county.h"
 #include <stdio.h>
 
@@ -39,7 +39,7 @@ static void add_post(struct county *c, uint32_t subject, struct stint s)
     c->rotated += s.until != SW_DAY_NEVER;
 }
 
-/* 1 March or 1 August of the history: when transfers take effect; else its middle. */
+/* Returns a transfer day: 1 March or 1 August within the history, or else its middle. */
 static sw_day transfer_day(const struct county *c, struct dice *d)
 {
     int32_t month = dice_chance(d, 500) ? 3 : 8;
@@ -50,7 +50,7 @@ static sw_day transfer_day(const struct county *c, struct dice *d)
     return day > c->first ? day : c->first + c->opt.days / 2;
 }
 
-/* Who sits at a desk over the years. `turnover` per thousand. */
+/* Generates the sequence of cadres who hold a desk. `turnover` is per thousand. */
 static struct desk hold_desk(struct county *c, struct dice *d, uint32_t turnover)
 {
     sw_day since = c->first - dice_between(d, 30, 1400);
@@ -64,7 +64,7 @@ static struct desk hold_desk(struct county *c, struct dice *d, uint32_t turnover
     desk.stint[0].until = day - 1;
     if (dice_chance(d, 200))
         gap = dice_between(d, 20, 60);
-    if (dice_chance(d, 120)) /* and nobody yet */
+    if (dice_chance(d, 120)) /* no successor yet */
         return desk;
     desk.stint[1] = (struct stint){add_cadre(c, d), day + gap, SW_DAY_NEVER};
     desk.n = 2;
@@ -100,7 +100,8 @@ static void build_teams(struct county *c, struct dice *d)
 
 /* ---- desks -------------------------------------------------------------------------------- */
 
-/* How many of `left` poor households the next desk takes, so that at least three stay or none. */
+/* Returns the size of the next desk, so that of `left` poor households none or at least three
+ * remain. */
 static uint32_t desk_size(struct dice *d, uint32_t left)
 {
     uint32_t n = (uint32_t)dice_between(d, DESK_MIN, DESK_MAX);
@@ -150,7 +151,7 @@ static void seat_village(struct county *c, struct dice *d, const struct area *vi
         if (of != at)
             desk = hold_desk(c, d, 15);
         at = of;
-        if (!dice_chance(d, 3)) /* else forgotten when the list was made */
+        if (!dice_chance(d, 3)) /* a few households are left unassigned */
             seat(c, &desk, h);
         seated++;
     }

@@ -1,9 +1,9 @@
-/* school.c - fees at the beginning of terms, absences in between, pupils who stop coming. */
+/* school.c - fees at the start of each term, absences, and dropouts. */
 #include "year.h"
 
 static const uint8_t in_term[12] = {70, 15, 100, 100, 100, 90, 5, 0, 100, 90, 100, 100};
 
-/* By age: below 16 board and meals, then tuition. */
+/* Fees by age: board and meals below 16, tuition from then on. */
 static const struct {
     int8_t from, to;
     uint16_t share; /* per thousand that pay */
@@ -14,14 +14,14 @@ static const struct {
     {19, 22, 520, {{0, 250000}, {500000, 520000}, {900000, 850000}, {1000000, 1800000}}},
 };
 
-/* The fees of one pupil in the terms that begin in the time told of. */
+/* Generates one pupil's fees for the terms that start within the simulated period. */
 static void tell_fees(struct year *y, uint32_t person)
 {
     const struct person *p = &y->c->person[person];
 
     for (int32_t year = sw_civil_of(y->early).year; year <= sw_civil_of(y->end).year; year++) {
         sw_day term[] = {sw_day_of(year, 2, 22), sw_day_of(year, 8, 30)};
-        int32_t age = age_on(p, term[1]); /* of both terms: whoever pays, pays twice a year */
+        int32_t age = age_on(p, term[1]); /* one age for both terms, so a payer pays twice a year */
 
         for (size_t i = 0; i < SW_COUNTOF(stages); i++) {
             if (age < stages[i].from || age > stages[i].to ||
@@ -55,7 +55,7 @@ static void miss_days(struct year *y, uint32_t person, sw_day day, int32_t most)
     year_trouble(y, h);
 }
 
-/* Most come back within days or weeks, some are persuaded after months, some never. */
+/* Most dropouts return within days or weeks, some after months, and some never. */
 static void drop_out(struct year *y, uint32_t person, sw_day day)
 {
     static const struct quantile away[] = {{0, 2}, {400000, 6}, {800000, 25}, {1000000, 110}};

@@ -1,4 +1,4 @@
-/* source.c - when a department knows. */
+/* source.c - the delay with which each department records an event. */
 #include "source.h"
 
 const struct source_habit sources[SOURCES] = {

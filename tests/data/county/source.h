@@ -1,5 +1,5 @@
-/* source.h - the departments that report, and how late and in what style each does.
- * Private to tests/data/county. */
+/* source.h - the reporting departments, with their delays and formats. Private to
+ * tests/data/county. */
 #ifndef COUNTY_SOURCE_H
 #define COUNTY_SOURCE_H
 
@@ -18,32 +18,33 @@ enum source {
     NONGYE,    /* 农业农村局, farming */
     YINHANG,   /* 银行, bank */
     MINZHENG,  /* 民政局, civil affairs */
-    HOTLINE,   /* 12317 */
-    XIANGZHEN, /* 乡镇, each town by itself */
-    XIANGCUN,  /* keeps the registry */
+    HOTLINE,   /* the 12317 hotline */
+    XIANGZHEN, /* 乡镇; each town is a separate source */
+    XIANGCUN,  /* maintains the register */
     SOURCES
 };
 
 enum habit {
     AT_ONCE,     /* within the hour */
-    WITHIN_DAYS, /* half of it in two days, some after weeks */
+    WITHIN_DAYS, /* half within two days, some after weeks */
     WEEKLY,      /* a list on Friday afternoon */
     TEN_DAYS,    /* a list in the night before the 1st, 11th and 21st */
     MONTHLY      /* a list on the 5th */
 };
 
 struct source_habit {
-    const char *path;   /* of the `source` attribute, behind /610999/ */
-    const char *prefix; /* of its ids */
+    const char *path;   /* the `source` attribute after /610999/ */
+    const char *prefix; /* prefix of its event ids */
     enum habit habit;
-    uint16_t late; /* per thousand that comes one to five months later than usual */
+    uint16_t late; /* per thousand lines that are one to five months late */
     bool utc, text_amounts, content_type;
 };
 
 extern const struct source_habit sources[SOURCES];
 
 enum source event_source(enum type t);
-/* When the source knew of what happened at `at` (local seconds, both). */
+/* Returns the time at which a source records an event that happened at `at`. Both are local
+ * seconds. */
 int64_t source_knows(struct dice *d, enum source s, int64_t at);
 
 #endif

@@ -1,4 +1,4 @@
-/* work.c - jobs lost and found, notes of income and expense, loans, crops and animals. */
+/* work.c - jobs lost and found, income and expense records, loans, and farm losses. */
 #include "year.h"
 
 enum { YUAN = 100 };
@@ -29,8 +29,8 @@ void work_lose(struct year *y, uint32_t person, sw_day day, uint8_t reason)
         care_help(y, p->household, day + dice_between(&y->dice, 20, 90), FOR_JOBLESS);
 }
 
-/* A third of the losses around Spring Festival, when contracts end and people come home, a quarter
- * in October, when building sites of the north close. */
+/* Draws the day of a job loss. A third fall around Spring Festival, when contracts end, and a
+ * quarter in October, when building sites in the north close. */
 static sw_day loss_day(struct year *y)
 {
     static const uint8_t october[12] = {[9] = 100};
@@ -76,13 +76,15 @@ static void tell_jobs(struct year *y)
         if (p == NOBODY)
             continue;
         year_add(y, HIRED, y->c->person[p].household, p, day);
-        year_trouble(y, y->c->person[p].household); /* no trouble, but it would answer a loss */
+        /* harmless, but it would offset a job loss on the live day */
+        year_trouble(y, y->c->person[p].household);
     }
 }
 
-/* ---- notes -------------------------------------------------------------------------------- */
+/* ---- income and expense records -------------------------------------------------------------- */
 
-/* How many days apart the notes of a household are: monitored, other poor, others; 0: none. */
+/* Returns the days between a household's records, depending on whether it is monitored or poor, or
+ * 0 if it has none. */
 static int32_t note_step(struct year *y, const struct household *h, int32_t monitored, int32_t poor,
                          uint32_t others_permille)
 {
@@ -138,7 +140,7 @@ static void tell_loans(struct year *y)
         uint32_t h = dice_below(&y->dice, y->c->households);
 
         year_add(y, REPAID, h, NOBODY, year_day(y, season));
-        year_trouble(y, h); /* it would answer for an overdue loan of the live day */
+        year_trouble(y, h); /* it would offset an overdue loan on the live day */
     }
     for (; late > 0; late--) {
         uint32_t h = year_household(y);
@@ -157,7 +159,7 @@ static void lose_animals(struct year *y, uint32_t household, sw_day day)
     year_trouble(y, household);
 }
 
-/* Single losses, and sicknesses that go through a village. */
+/* Generates single farm losses, and epidemics that affect a whole village. */
 static void tell_farms(struct year *y)
 {
     uint32_t single = year_count(y, y->c->households, 350);

@@ -1,7 +1,7 @@
-/* write.c - one event as a line of CloudEvents 1.0 JSON, right or spoilt.
+/* write.c - writes one event as a line of CloudEvents 1.0 JSON, valid or faulty.
  *
- * Each source has habits of its own, as real departments have: whom it names as subject, whether
- * amounts are numbers or texts, whether it writes local time or UTC. */
+ * Like real departments, each source has its own habits: the kind of subject it names, whether
+ * amounts are numbers or strings, and whether times are local or UTC. */
 #include "event.h"
 #include "source.h"
 #include <shouwang/base/json.h>
@@ -26,7 +26,7 @@ static const char *const report_kinds[] = {"ill",      "school",  "disabled",
 struct line {
     const struct county *c;
     const struct event *e;
-    struct fault spoilt; /* zero: right */
+    struct fault spoilt; /* all zero for a valid line */
     struct sw_jw w;
 };
 
@@ -103,7 +103,8 @@ uint8_t event_has(enum type t)
 
 /* ---- data --------------------------------------------------------------------------------- */
 
-/* The member `name` with the JSON text `raw`, unless the line's fault is about this field. */
+/* Writes the member `name` with the JSON text `raw`, applying the line's fault if it affects this
+ * field. */
 static void put_field(struct line *l, uint8_t field, const char *name, const char *raw)
 {
     const struct fault *s = &l->spoilt;
@@ -128,7 +129,7 @@ static void put_money(struct line *l, const char *name, int64_t fen)
     put_field(l, NEEDS_MONEY, name, text);
 }
 
-/* The person, or with the fault `other_household` one who lives elsewhere. */
+/* Writes the person or, with the fault `other_household`, a person from another household. */
 static void put_person(struct line *l)
 {
     uint32_t person = l->e->person;
@@ -157,7 +158,7 @@ static void put_unlisted(struct line *l)
     sw_jw_bool(&l->w, false);
 }
 
-/* A number of its own: behind those of all cadres. */
+/* Writes a new phone number that no other cadre has. */
 static void put_phone(struct line *l)
 {
     char phone[ID_SIZE];
@@ -295,7 +296,7 @@ static void put_attributes(struct line *l, const struct event_list *list)
         sw_jw_member(&l->w, "datacontenttype", SW_STR("application/json"));
 }
 
-/* A scan of the receipt where the bureau's clerk put it: into the event. */
+/* Embeds a scanned receipt in the event, which makes it oversized. */
 static void put_bulk(struct line *l)
 {
     struct sw_buf scan = {0};

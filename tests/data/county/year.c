@@ -1,9 +1,9 @@
-/* year.c - days, people and times of day for what happens. */
+/* year.c - draws the days, people and times of day for events. */
 #include "year.h"
 
 enum { HOUR = 3600, DAY = 86400, BEFORE = 160 };
 
-/* Between which hours each source's things happen. */
+/* The hours of the day between which each source's events happen. */
 static const int8_t hours[SOURCES][2] = {
     [YIBAO] = {7, 19},   [RENSHE] = {8, 18},    [RUHU] = {8, 20},     [JIAOYU] = {7, 17},
     [ZHUJIAN] = {9, 17}, [SHUILI] = {0, 24},    [QIXIANG] = {13, 21}, [YINGJI] = {0, 24},
@@ -73,7 +73,7 @@ sw_day year_day(struct year *y, const uint8_t month[12])
 {
     sw_day day;
 
-    /* A short history may have none of the right months: then any day is as good. */
+    /* A short history may contain none of the preferred months. Any day will do then. */
     for (int tries = 0; tries < 200; tries++) {
         day = year_any_day(y);
         if (dice_below(&y->dice, 100) < month[sw_civil_of(day).month - 1])

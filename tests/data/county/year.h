@@ -1,7 +1,7 @@
-/* year.h - the telling of the history. Private to tests/data/county.
+/* year.h - generates the history. Private to tests/data/county.
  *
- * What happened is drawn from five months before the history on, so that its first weeks receive
- * late lines as every other week does; a line is kept when its `recorded` lies in the history. */
+ * Events are drawn from five months before the history starts, so that its first weeks receive late
+ * lines like any other. A line is kept if its `recorded` time falls within the history. */
 #ifndef COUNTY_YEAR_H
 #define COUNTY_YEAR_H
 
@@ -9,34 +9,35 @@
 
 struct year {
     struct county *c;
-    struct dice dice; /* of the part that is being told */
+    struct dice dice; /* the current module's random stream */
     struct event_list list;
-    sw_day early, first, end; /* drawn from, recorded from, recorded before */
-    struct event dropped;     /* where lines outside the history are written */
-    uint32_t before;          /* reversals recorded before what they reverse */
-    uint32_t resettled;       /* bills and the like told anew after being taken back */
+    sw_day early, first, end; /* start of drawing; start and end of recording */
+    struct event dropped;     /* scratch slot for events outside the history */
+    uint32_t before;          /* retractions recorded before their target */
+    uint32_t resettled;       /* events that were resent after a retraction */
     uint32_t listed;          /* lines of a whole list that was sent twice */
 };
 
 void year_tell(struct year *y, struct county *c);
 void year_free(struct year *y);
 
-/* The parts, in this order: who dies in one has no bills in the next. */
+/* These functions each generate one topic. Call them in this order, so that the dead get no later
+ * bills. */
 void harm_tell(struct year *y);
 void health_tell(struct year *y);
 void work_tell(struct year *y);
 void school_tell(struct year *y);
 void care_tell(struct year *y);
-/* Reversals, repeats and faulty lines among what was told. */
+/* Adds retractions, repeats and faulty lines to the generated events. */
 void noise_tell(struct year *y);
 
-/* ---- what the parts share ----------------------------------------------------------------- */
+/* ---- shared helpers -------------------------------------------------------------------------- */
 
-/* Something happened to a household (`person` NOBODY or one of its persons), a village or a cadre
- * on `day`, at a time of day that suits the type. The rest is for the caller to fill in; the place
- * is valid until the next one. */
+/* Adds an event for a household (`person` is a member or NOBODY), a village or a cadre on `day`, at
+ * a time that suits its type. The caller fills in the rest. The pointer is valid until the next
+ * event is added. */
 struct event *year_add(struct year *y, enum type t, uint32_t subject, uint32_t person, sw_day day);
-/* The same at a moment the caller has chosen (local seconds). */
+/* Like year_add(), at a given time in local seconds. */
 struct event *year_add_at(struct year *y, enum type t, uint32_t subject, uint32_t person,
                           int64_t at);
 struct event *year_money(struct year *y, enum type t, uint32_t subject, uint32_t person, sw_day day,
@@ -44,21 +45,21 @@ struct event *year_money(struct year *y, enum type t, uint32_t subject, uint32_t
 struct event *year_word(struct year *y, enum type t, uint32_t subject, uint32_t person, sw_day day,
                         uint8_t word);
 
-/* How often something happens in the time drawn from, given its number per year and 100 000 of
+/* Returns the number of occurrences in the simulated period, for a yearly rate per 100 000 of
  * `base`. */
 uint32_t year_count(const struct year *y, uint32_t base, uint32_t per_100k);
-/* A day of it, as likely as the weight of its month (0 … 100). */
+/* Draws a day of the period, weighted by month (0 … 100). */
 sw_day year_day(struct year *y, const uint8_t month[12]);
 sw_day year_any_day(struct year *y);
-/* A household, the unlucky ones more often; a person of it. */
+/* Draws a household, favouring the unlucky ones. */
 uint32_t year_household(struct year *y);
 uint32_t year_person_of(struct year *y, uint32_t household);
-/* First day of Spring Festival of that year. */
+/* Returns the first day of Spring Festival in that year. */
 sw_day spring_festival(int32_t year);
 bool is_worker(const struct person *p, sw_day day);
 void year_trouble(struct year *y, uint32_t household);
 
-/* Things of one part that another part's misfortune leads to. */
+/* These functions let one topic's misfortune trigger events of another topic. */
 void health_admit(struct year *y, uint32_t person, sw_day day);
 void work_lose(struct year *y, uint32_t person, sw_day day, uint8_t reason);
 void care_help(struct year *y, uint32_t household, sw_day day, uint8_t report);
