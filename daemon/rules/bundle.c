@@ -21,7 +21,7 @@ static void add_file(struct sw_bundle *b, struct sw_str name, struct sw_str text
 
 /* Computes the bundle's digest. File lengths are hashed too, so that moving text from one file to
  * the next changes the digest. */
-static void seal(struct sw_bundle *b)
+static void update_digest(struct sw_bundle *b)
 {
     struct sw_buf all = {0};
 
@@ -97,7 +97,7 @@ bool sw_bundle_reads(const char *path)
 
 /* Removes and frees the paths that do not belong in a bundle, preserving the order. Returns the
  * number left. */
-static size_t choose(char **paths, size_t n)
+static size_t filter_paths(char **paths, size_t n)
 {
     size_t kept = 0;
 
@@ -117,7 +117,7 @@ struct sw_bundle *sw_bundle_load(const char *dir, struct sw_err *err)
     size_t n;
     enum sw_code rc = sw_file_list(dir, "", &paths, &n, err);
 
-    n = choose(paths, n);
+    n = filter_paths(paths, n);
     if (rc == SW_OK && n == 0)
         rc = sw_fail(err, SW_ENOTFOUND, _("%s: no rule files (*.yaml) here"), dir);
     if (rc == SW_OK && n > FILES_MAX)
@@ -131,7 +131,7 @@ struct sw_bundle *sw_bundle_load(const char *dir, struct sw_err *err)
         sw_bundle_free(b);
         return NULL;
     }
-    seal(b);
+    update_digest(b);
     return b;
 }
 
@@ -163,7 +163,7 @@ bool sw_bundle_keep(struct sw_bundle *b, const struct sw_str *names, size_t n,
             b->file[kept++] = b->file[i];
     }
     b->n = kept;
-    seal(b);
+    update_digest(b);
     return true;
 }
 
@@ -184,7 +184,7 @@ struct sw_bundle *sw_bundle_tune(const struct sw_bundle *b, struct sw_str tuned)
     }
     if (tuned.n > 0)
         add_file(copy, SW_STR(SW_TUNED), tuned); /* sw_bundle_tuned() expects this file last */
-    seal(copy);
+    update_digest(copy);
     return copy;
 }
 
@@ -216,7 +216,7 @@ struct sw_bundle *sw_bundle_unpack(struct sw_str packed, struct sw_err *err)
     for (const struct sw_json *f = root->first; f != NULL; f = f->next)
         add_file(b, f->key, f->text);
     sw_arena_free(&arena);
-    seal(b);
+    update_digest(b);
     return b;
 }
 

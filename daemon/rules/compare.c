@@ -73,8 +73,8 @@ static struct sw_str name_of(const struct sw_yaml *y)
 
 /* Returns the child of `in` that has the same key as `y` (or the same name, if `of_list`), or
  * NULL. */
-static const struct sw_yaml *partner(const struct sw_yaml *y, const struct sw_yaml *in,
-                                     bool of_list)
+static const struct sw_yaml *counterpart(const struct sw_yaml *y, const struct sw_yaml *in,
+                                         bool of_list)
 {
     const struct sw_yaml *k = in == NULL ? NULL : in->first;
 
@@ -92,7 +92,7 @@ static bool is_same(const struct sw_yaml *a, const struct sw_yaml *b)
     if (a->kind == SW_YSCALAR)
         return sw_str_eq(a->text, b->text);
     for (const struct sw_yaml *y = a->first; y != NULL; y = y->next) {
-        const struct sw_yaml *other = is_ordered(a) ? k : partner(y, b, false);
+        const struct sw_yaml *other = is_ordered(a) ? k : counterpart(y, b, false);
 
         if (other == NULL || !sw_str_eq(y->key, other->key) || !is_same(y, other))
             return false;
@@ -141,14 +141,14 @@ static void compare_trees(struct changes *c, struct sw_str path, const struct sw
 static bool has_names(const struct sw_yaml *list)
 {
     for (const struct sw_yaml *y = list->first; y != NULL; y = y->next) {
-        if (y->kind != SW_YMAP || partner(y, list, true) != y)
+        if (y->kind != SW_YMAP || counterpart(y, list, true) != y)
             return false;
     }
     return true;
 }
 
 /* Returns true if the entries common to both nodes are in a different order. */
-static bool is_turned(const struct sw_yaml *old, const struct sw_yaml *now)
+static bool is_reordered(const struct sw_yaml *old, const struct sw_yaml *now)
 {
     bool of_list = old->kind == SW_YLIST;
     const struct sw_yaml *at = old->first;
@@ -156,9 +156,9 @@ static bool is_turned(const struct sw_yaml *old, const struct sw_yaml *now)
     for (const struct sw_yaml *y = now->first; y != NULL; y = y->next) {
         const struct sw_yaml *k = at;
 
-        if (partner(y, old, of_list) == NULL)
+        if (counterpart(y, old, of_list) == NULL)
             continue;
-        while (k != NULL && k != partner(y, old, of_list))
+        while (k != NULL && k != counterpart(y, old, of_list))
             k = k->next;
         if (k == NULL)
             return true;
@@ -174,7 +174,7 @@ static void compare_entries(struct changes *c, struct sw_str path, const struct 
 
     for (int from_old = 0; from_old < 2; from_old++) {
         for (const struct sw_yaml *y = (from_old ? old : now)->first; y != NULL; y = y->next) {
-            const struct sw_yaml *k = partner(y, from_old ? now : old, of_list);
+            const struct sw_yaml *k = counterpart(y, from_old ? now : old, of_list);
             struct sw_buf at = {0};
 
             if (from_old && k != NULL)
@@ -188,7 +188,7 @@ static void compare_entries(struct changes *c, struct sw_str path, const struct 
             sw_buf_free(&at);
         }
     }
-    if (is_ordered(now) && is_turned(old, now))
+    if (is_ordered(now) && is_reordered(old, now))
         sw_buf_printf(line(c), "%.*s：先后次序变了\n", SW_STR_ARG(path));
 }
 
@@ -244,26 +244,26 @@ static void compare_value(struct changes *c, const struct sw_param *old, const s
     const struct sw_param *p = now != NULL ? now : old;
     struct sw_str source = source_of(now, n);
     bool has_both = old != NULL && now != NULL && o != NULL && n != NULL;
-    bool is_kept =
+    bool is_unchanged =
         has_both && sw_value_equal(o->value, n->value) && sw_str_eq(old->unit, now->unit);
     struct sw_buf *out;
     char day[SW_DATE_SIZE];
 
-    if (is_kept && sw_str_eq(source_of(old, o), source))
+    if (is_unchanged && sw_str_eq(source_of(old, o), source))
         return;
     out = line(c);
     sw_buf_printf(out, "%.*s（%.*s）：", SW_STR_ARG(p->label.n > 0 ? p->label : p->name),
                   SW_STR_ARG(p->name));
     if (from != INT32_MIN)
         sw_buf_printf(out, "%s起 ", sw_date_format(from, day));
-    if (!is_kept) {
+    if (!is_unchanged) {
         put_value(old, o, out);
         sw_buf_cstr(out, " → ");
     }
     put_value(now, n, out);
     if (has_both && sw_str_eq(source_of(old, o), source))
         sw_buf_printf(out, "；依据没有改：%.*s", SW_STR_ARG(source));
-    else if (is_kept)
+    else if (is_unchanged)
         put_pair(out, "依据", source_of(old, o), source);
     else if (n != NULL)
         sw_buf_printf(out, "；依据：%.*s", SW_STR_ARG(source));
@@ -328,7 +328,7 @@ static void put_overrides(const struct sw_ruleset *rs, struct sw_buf *out)
     }
 }
 
-static void compare_numbers(struct changes *c)
+static void compare_params(struct changes *c)
 {
     struct sw_buf was = {0};
     struct sw_buf is = {0};
@@ -382,11 +382,11 @@ static void compare_rule(struct changes *c, uint32_t old, uint32_t now)
     struct sw_str words[2];
 
     for (const struct sw_yaml *y = is->first; y != NULL; y = y->next) {
-        if (!sw_str_is(y->key, "tests") && !is_same(partner(y, was, false), y))
+        if (!sw_str_is(y->key, "tests") && !is_same(counterpart(y, was, false), y))
             sw_buf_printf(&keys, "%s%.*s", keys.n > 0 ? "、" : "", SW_STR_ARG(y->key));
     }
     for (const struct sw_yaml *y = was->first; y != NULL; y = y->next) {
-        if (!sw_str_is(y->key, "tests") && partner(y, is, false) == NULL)
+        if (!sw_str_is(y->key, "tests") && counterpart(y, is, false) == NULL)
             sw_buf_printf(&keys, "%s%.*s", keys.n > 0 ? "、" : "", SW_STR_ARG(y->key));
     }
     if (c->old->rule[old].is_tuned != c->now->rule[now].is_tuned)
@@ -424,7 +424,7 @@ static void put_rule(struct changes *c, const char *before, const struct sw_rule
 static void compare_rules(struct changes *c)
 {
     uint32_t last = 0;
-    bool turned = false;
+    bool reordered = false;
 
     c->title = "规则";
     for (uint32_t i = 0; i < c->now->n_rules; i++) {
@@ -435,14 +435,14 @@ static void compare_rules(struct changes *c)
             continue;
         }
         compare_rule(c, same, i);
-        turned = turned || same < last;
+        reordered = reordered || same < last;
         last = same;
     }
     for (uint32_t i = 0; i < c->old->n_rules; i++) {
         if (sw_rule_find(c->now, c->old->rule[i].name) == SW_NONE)
             put_rule(c, "取消", c->old, i);
     }
-    if (turned)
+    if (reordered)
         sw_buf_cstr(line(c), "规则的先后次序变了（原因照这个次序写）\n");
     c->found |= c->title == NULL ? SW_CHANGED_RULES : 0;
 }
@@ -459,7 +459,7 @@ static const struct sw_yaml *tree_of(const struct sw_ruleset *rs, struct sw_str 
 }
 
 /* Returns true for a top-level key that is compared elsewhere or concerns only tests. */
-static bool is_told(struct sw_str file, struct sw_str key)
+static bool is_skipped(struct sw_str file, struct sw_str key)
 {
     static const char *const keys[] = {"rules", "tests", "test_params"};
     bool is =
@@ -470,19 +470,19 @@ static bool is_told(struct sw_str file, struct sw_str key)
     return is;
 }
 
-static void compare_file(struct changes *c, struct sw_str file, bool only_gone)
+static void compare_file(struct changes *c, struct sw_str file, bool only_removed)
 {
     const struct sw_yaml *old = tree_of(c->old, file);
     const struct sw_yaml *now = tree_of(c->now, file);
     struct sw_buf path = {0};
 
-    for (int from_old = only_gone; from_old < 2; from_old++) {
+    for (int from_old = only_removed; from_old < 2; from_old++) {
         const struct sw_yaml *tree = from_old ? old : now;
 
         for (const struct sw_yaml *y = tree == NULL ? NULL : tree->first; y != NULL; y = y->next) {
-            const struct sw_yaml *other = partner(y, from_old ? now : old, false);
+            const struct sw_yaml *other = counterpart(y, from_old ? now : old, false);
 
-            if (is_told(file, y->key) || (from_old && other != NULL))
+            if (is_skipped(file, y->key) || (from_old && other != NULL))
                 continue;
             sw_buf_clear(&path);
             sw_buf_printf(&path, "%.*s %.*s", SW_STR_ARG(file), SW_STR_ARG(y->key));
@@ -515,7 +515,7 @@ unsigned int sw_ruleset_compare(const struct sw_ruleset *old, const struct sw_ru
 {
     struct changes c = {.old = old, .now = now, .out = out};
 
-    compare_numbers(&c);
+    compare_params(&c);
     compare_rules(&c);
     compare_files(&c);
     return c.found;

@@ -99,7 +99,7 @@ void sw_term_put(const struct sw_term *t, struct sw_buf *out)
         sw_buf_printf(out, "%d个工作小时", t->work_hours);
 }
 
-void sw_rule_deadline_words(struct sw_ruleset *rs, struct sw_rule *r)
+void sw_rule_default_deadline_text(struct sw_ruleset *rs, struct sw_rule *r)
 {
     struct sw_buf text = {0};
 

@@ -62,6 +62,6 @@ struct sw_until sw_term_end(const struct sw_ruleset *rs, const struct sw_term *t
  * set. */
 void sw_term_put(const struct sw_term *t, struct sw_buf *out);
 /* Generates the message text for a rule's own deadline if the rule file gives none. */
-void sw_rule_deadline_words(struct sw_ruleset *rs, struct sw_rule *r);
+void sw_rule_default_deadline_text(struct sw_ruleset *rs, struct sw_rule *r);
 
 #endif

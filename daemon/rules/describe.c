@@ -16,7 +16,7 @@
 #include <stdlib.h>
 
 /* The state of describing one rule. */
-struct reading {
+struct description {
     const struct sw_ruleset *rs;
     const struct sw_rule *rule;
     struct sw_buf *out;
@@ -71,7 +71,7 @@ static void put_values(const struct sw_param *p, struct sw_buf *out)
 
 static bool on_value(void *ctx, unsigned bank, uint32_t slot, struct sw_buf *out)
 {
-    const struct reading *r = ctx;
+    const struct description *r = ctx;
 
     if (bank != BANK_PARAMS)
         return false;
@@ -81,7 +81,7 @@ static bool on_value(void *ctx, unsigned bank, uint32_t slot, struct sw_buf *out
 
 static void on_rule(void *ctx, uint32_t index, struct sw_buf *out)
 {
-    const struct reading *r = ctx;
+    const struct description *r = ctx;
 
     sw_buf_str(out, r->rs->rule[index].label);
 }
@@ -104,17 +104,17 @@ static void add_line(struct sw_buf *list, struct sw_str text)
 
 static void on_default(void *ctx, struct sw_str text)
 {
-    add_line(&((struct reading *)ctx)->defaults, text);
+    add_line(&((struct description *)ctx)->defaults, text);
 }
 
 static void on_named(void *ctx, struct sw_str text)
 {
-    add_line(&((struct reading *)ctx)->named, text);
+    add_line(&((struct description *)ctx)->named, text);
 }
 
 /* ---- expressions -------------------------------------------------------------------------- */
 
-static void put_condition(struct reading *r, const char *title, const struct sw_prog *p)
+static void put_condition(struct description *r, const char *title, const struct sw_prog *p)
 {
     const struct sw_reader names = {on_value, on_rule, on_default, on_named, r};
 
@@ -125,7 +125,7 @@ static void put_condition(struct reading *r, const char *title, const struct sw_
     sw_buf_char(r->out, '\n');
 }
 
-static void put_points(struct reading *r)
+static void put_points(struct description *r)
 {
     const struct sw_reader names = {on_value, on_rule, on_default, on_named, r};
 
@@ -137,7 +137,7 @@ static void put_points(struct reading *r)
 }
 
 /* Describes how many informants are asked before a visit, and when their answer expires. */
-static void put_asking(struct reading *r)
+static void put_asking(struct description *r)
 {
     const struct sw_reader names = {on_value, on_rule, on_default, on_named, r};
 
@@ -159,7 +159,7 @@ static void put_asking(struct reading *r)
 }
 
 /* Appends the definitions of the named macros that the description has used. */
-static void put_named(struct reading *r)
+static void put_named(struct description *r)
 {
     struct sw_str rest = sw_buf_view(&r->named);
     struct sw_str one;
@@ -168,7 +168,7 @@ static void put_named(struct reading *r)
         sw_buf_printf(r->out, "  其中：%.*s\n", SW_STR_ARG(one));
 }
 
-static void put_defaults(struct reading *r)
+static void put_defaults(struct description *r)
 {
     struct sw_str rest = sw_buf_view(&r->defaults);
     struct sw_str one;
@@ -184,7 +184,7 @@ static void put_defaults(struct reading *r)
 
 /* ---- settings ----------------------------------------------------------------------------- */
 
-static void put_heading(struct reading *r)
+static void put_heading(struct description *r)
 {
     const struct sw_rule *rule = r->rule;
     char cap[SW_DOUBLE_SIZE];
@@ -205,7 +205,7 @@ static void put_heading(struct reading *r)
 }
 
 /* For an area rule, states which kind of area it evaluates. */
-static void put_subject(struct reading *r)
+static void put_subject(struct description *r)
 {
     static const char *const units[] = {"户", "村", "乡镇", "县"};
 
@@ -216,7 +216,7 @@ static void put_subject(struct reading *r)
 }
 
 /* States whether the rule is disabled, and its period of validity. */
-static void put_validity(struct reading *r)
+static void put_validity(struct description *r)
 {
     const struct sw_rule *rule = r->rule;
     bool has_from = rule->from != INT32_MIN;
@@ -239,7 +239,7 @@ static void put_validity(struct reading *r)
     sw_buf_char(r->out, '\n');
 }
 
-static void put_days(struct reading *r, const char *format, int32_t days)
+static void put_days(struct description *r, const char *format, int32_t days)
 {
     struct sw_str rest = sw_str(format);
     struct sw_str front;
@@ -250,7 +250,7 @@ static void put_days(struct reading *r, const char *format, int32_t days)
     sw_buf_printf(r->out, "  %.*s%d%.*s\n", SW_STR_ARG(front), days, SW_STR_ARG(rest));
 }
 
-static void put_unknown(struct reading *r)
+static void put_unknown(struct description *r)
 {
     static const char *const words[] = {
         [SW_UNKNOWN_TASK] = "维持原状，列入待核实",
@@ -307,7 +307,7 @@ static void put_stream(struct sw_buf *out, const struct sw_stream *st)
 
 /* Lists the streams in which missing events make the rule true, and notes that no new hits start
  * while such a feed is silent for longer than its period. */
-static void put_feeds(struct reading *r)
+static void put_feeds(struct description *r)
 {
     bool has[SW_STREAMS_MAX] = {false};
     const char *between = "  依赖：";
@@ -340,7 +340,7 @@ static void put_feeds(struct reading *r)
     sw_buf_char(r->out, '\n');
 }
 
-static void put_partial(struct reading *r)
+static void put_partial(struct description *r)
 {
     bool has[SW_STREAMS_MAX] = {false};
     const char *between = "  数据不全：";
@@ -358,7 +358,7 @@ static void put_partial(struct reading *r)
 }
 
 /* Lists the areas that override a parameter used by the rule. */
-static void put_overrides(struct reading *r)
+static void put_overrides(struct description *r)
 {
     for (size_t i = 0; i < r->rs->n_overrides; i++) {
         const struct sw_override *o = &r->rs->override[i];
@@ -397,7 +397,7 @@ static size_t count_tests(const struct sw_ruleset *rs, size_t rule)
     return n;
 }
 
-static void put_conditions(struct reading *r)
+static void put_conditions(struct description *r)
 {
     put_validity(r);
     put_subject(r);
@@ -410,7 +410,7 @@ static void put_conditions(struct reading *r)
     put_condition(r, "随附名单", r->rule->list);
 }
 
-static void put_data(struct reading *r)
+static void put_data(struct description *r)
 {
     put_unknown(r);
     put_named(r);
@@ -422,7 +422,7 @@ static void put_data(struct reading *r)
 
 bool sw_rule_read(const struct sw_ruleset *rs, size_t rule, struct sw_buf *out)
 {
-    struct reading r = {.rs = rs, .rule = &rs->rule[rule], .out = out, .complete = true};
+    struct description r = {.rs = rs, .rule = &rs->rule[rule], .out = out, .complete = true};
     const struct sw_yaml *source = sw_yaml_get(r.rule->source, "source");
 
     put_heading(&r);
@@ -448,9 +448,9 @@ bool sw_rule_read(const struct sw_ruleset *rs, size_t rule, struct sw_buf *out)
 
 /* ---- fingerprints ------------------------------------------------------------------------- */
 
-static uint64_t print_of(const struct sw_ruleset *rs, size_t rule, struct sw_buf *text)
+static uint64_t fingerprint_of(const struct sw_ruleset *rs, size_t rule, struct sw_buf *text)
 {
-    struct reading r = {.rs = rs, .rule = &rs->rule[rule], .out = text, .complete = true};
+    struct description r = {.rs = rs, .rule = &rs->rule[rule], .out = text, .complete = true};
     const struct sw_category *c = &rs->category[r.rule->category];
 
     sw_buf_clear(text);
@@ -466,19 +466,19 @@ static uint64_t print_of(const struct sw_ruleset *rs, size_t rule, struct sw_buf
 
 /* A fingerprint includes those of the rules referred to with fired(), so it changes when they
  * do. */
-void sw_rules_print(const struct sw_ruleset *rs, uint64_t *print)
+void sw_rules_print(const struct sw_ruleset *rs, uint64_t *fingerprint)
 {
     uint64_t own[RULES_MAX];
     struct sw_buf text = {0};
 
     for (size_t i = 0; i < rs->n_rules; i++)
-        own[i] = print_of(rs, i, &text);
+        own[i] = fingerprint_of(rs, i, &text);
     sw_buf_free(&text);
     for (size_t i = 0; i < rs->n_rules; i++) {
-        print[i] = own[i];
+        fingerprint[i] = own[i];
         for (size_t k = 0; k < rs->n_rules; k++) {
             if (k != i && sw_rules_has(&rs->needs[i], (uint32_t)k))
-                print[i] += own[k] * 3;
+                fingerprint[i] += own[k] * 3;
         }
     }
 }

@@ -149,7 +149,7 @@ static void put_streams(struct detail *d, sw_ids_of *of, const char *what)
 
 /* Returns true if the rule reads the variable at `slot`, in its household expressions or (if
  * `household` is false) its area expressions. */
-static bool looks_at(const struct detail *d, bool household, uint32_t slot)
+static bool reads_variable(const struct detail *d, bool household, uint32_t slot)
 {
     for (size_t p = 0; p < RULE_PROGS; p++) {
         if ((sw_rule_prog_lang(d->rs, d->rule, p) == d->rs->lang) == household &&
@@ -165,24 +165,25 @@ static void put_facts(struct detail *d)
 
     d->has_title = false;
     for (uint32_t i = 0; i < facts->n_fields; i++) {
-        if (!looks_at(d, true, i))
+        if (!reads_variable(d, true, i))
             continue;
         title(d, _("Facts:"));
         sw_buf_printf(d->out, "  hh.%.*s %.*s\n", SW_STR_ARG(facts->fields[i].name),
                       SW_STR_ARG(facts->fields[i].label));
     }
-    if (looks_at(d, true, SW_FIELDS_MAX)) {
+    if (reads_variable(d, true, SW_FIELDS_MAX)) {
         title(d, _("Facts:"));
         sw_buf_cstr(d->out, "  members 家庭成员\n");
     }
-    if (looks_at(d, false, AREA_NAME) || looks_at(d, false, AREA_HOUSEHOLDS)) {
+    if (reads_variable(d, false, AREA_NAME) || reads_variable(d, false, AREA_HOUSEHOLDS)) {
         title(d, _("Facts:"));
         sw_buf_cstr(d->out, "  area.name, area.households 地区、户数\n");
     }
 }
 
 /* Returns true if `rule` refers to `other` with fired(). */
-static bool asks(const struct detail *d, const struct sw_rule *rule, const struct sw_rule *other)
+static bool refers_to(const struct detail *d, const struct sw_rule *rule,
+                      const struct sw_rule *other)
 {
     return names(d, rule, RULE_PROGS, sw_prog_rules, NULL, (uint32_t)(other - d->rs->rule));
 }
@@ -195,7 +196,7 @@ static void put_rules(struct detail *d, bool asked, const char *what)
     for (size_t i = 0; i < d->rs->n_rules; i++) {
         const struct sw_rule *other = &d->rs->rule[i];
 
-        if (asked ? !asks(d, d->rule, other) : !asks(d, other, d->rule))
+        if (asked ? !refers_to(d, d->rule, other) : !refers_to(d, other, d->rule))
             continue;
         title(d, what);
         sw_buf_printf(d->out, "  %.*s %.*s\n", SW_STR_ARG(other->name), SW_STR_ARG(other->label));

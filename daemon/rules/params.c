@@ -13,14 +13,14 @@
 bool sw_param_read(const struct sw_param *p, const struct sw_yaml *y, struct sw_value *out,
                    struct sw_diag *diag)
 {
-    char room[SW_NUMBER_SIZE];
+    char plain[SW_NUMBER_SIZE];
     struct sw_str text;
     int64_t i;
     double d;
 
     if (!sw_yaml_text(y, &text, diag))
         return false;
-    text = sw_number_plain(text, room);
+    text = sw_number_plain(text, plain);
     if (p->kind == SW_KMONEY && sw_fen_parse(text, &i))
         *out = sw_value_money(i);
     else if (p->kind == SW_KINT && sw_str_int(text, &i))
@@ -60,10 +60,10 @@ bool sw_param_in_range(const struct sw_param *p, struct sw_value v, const struct
 
 static bool is_fraction(const struct sw_yaml *y)
 {
-    char room[SW_NUMBER_SIZE];
+    char plain[SW_NUMBER_SIZE];
     int64_t i;
 
-    return y != NULL && y->kind == SW_YSCALAR && !sw_str_int(sw_number_plain(y->text, room), &i);
+    return y != NULL && y->kind == SW_YSCALAR && !sw_str_int(sw_number_plain(y->text, plain), &i);
 }
 
 /* Returns true if any value or limit of the parameter has a fraction. */

@@ -77,7 +77,7 @@ const struct sw_keys sw_people_keys = {SW_TABLE("people", people_file)};
 
 /* ---- roles -------------------------------------------------------------------------------- */
 
-static const struct sw_role usual_roles[] = {
+static const struct sw_role default_roles[] = {
     {.name = {"cadre", 5}, .label = {"帮扶责任人", 15}, .of = OF_HOUSEHOLD},
     {.name = {"team", 4}, .label = {"驻村工作队", 15}, .of = OF_VILLAGE},
     {.name = {"township", 8}, .label = {"乡镇专干", 12}, .of = OF_TOWNSHIP},
@@ -104,8 +104,8 @@ static bool has_county(const struct sw_routing *w)
 
 /* Sets a role's permissions from its `can:` list. Without a list, the first role of each kind gets
  * the default permissions for that kind, and other roles can only answer their cases. */
-static void load_can(const struct sw_routing *w, struct sw_role *r, const struct sw_yaml *list,
-                     struct sw_diag *diag)
+static void load_permissions(const struct sw_routing *w, struct sw_role *r,
+                             const struct sw_yaml *list, struct sw_diag *diag)
 {
     enum { OF_A_PLACE = SW_CAN_DESK | SW_CAN_STEER | SW_CAN_EXPORT };
     static const unsigned int usual[] = {0, SW_CAN_DESK, SW_CAN_DESK | SW_CAN_STEER, SW_CAN_ALL};
@@ -135,16 +135,16 @@ static void load_role(struct sw_routing *w, const struct sw_yaml *y, struct sw_d
         return;
     }
     w->role[w->n_roles] = r;
-    load_can(w, &w->role[w->n_roles++], sw_yaml_get(y, "can"), diag);
+    load_permissions(w, &w->role[w->n_roles++], sw_yaml_get(y, "can"), diag);
 }
 
 static void load_roles(struct sw_routing *w, const struct sw_yaml *map, struct sw_diag *diag)
 {
     if (map == NULL || map->kind != SW_YMAP) {
-        w->n_roles = SW_COUNTOF(usual_roles);
-        memcpy(w->role, usual_roles, sizeof(usual_roles));
+        w->n_roles = SW_COUNTOF(default_roles);
+        memcpy(w->role, default_roles, sizeof(default_roles));
         for (size_t i = 0; i < w->n_roles; i++)
-            load_can(w, &w->role[i], NULL, diag);
+            load_permissions(w, &w->role[i], NULL, diag);
         return;
     }
     for (const struct sw_yaml *y = map->first; y != NULL; y = y->next)
@@ -156,8 +156,8 @@ static void load_roles(struct sw_routing *w, const struct sw_yaml *map, struct s
 
 /* ---- routes ------------------------------------------------------------------------------- */
 
-static void load_rungs(struct sw_ruleset *rs, const struct sw_yaml *list, struct sw_role_list *out,
-                       struct sw_diag *diag)
+static void load_role_list(struct sw_ruleset *rs, const struct sw_yaml *list,
+                           struct sw_role_list *out, struct sw_diag *diag)
 {
     struct sw_str names[ROLES_MAX];
     struct sw_str labels[ROLES_MAX];
@@ -253,7 +253,8 @@ static bool is_for_all(const struct sw_route *r)
 
 /* Fills in a route's default `owner` and notified roles if it has none, and appends the default
  * county role to an owner list that lacks a county role. */
-static void complete(const struct sw_routing *w, struct sw_route *r, bool has_owner, bool has_tell)
+static void complete(const struct sw_routing *w, struct sw_route *r, bool has_owner,
+                     bool has_notify)
 {
     bool county = false;
 
@@ -261,7 +262,7 @@ static void complete(const struct sw_routing *w, struct sw_route *r, bool has_ow
         if (sw_role_is_usual(w, &w->role[i]) && r->owner.n < ROLE_LIST_MAX)
             r->owner.role[r->owner.n++] = (uint8_t)i;
     }
-    for (size_t i = 0; i < w->n_roles && !has_tell; i++) {
+    for (size_t i = 0; i < w->n_roles && !has_notify; i++) {
         if (sw_role_is_usual(w, &w->role[i]) && w->role[i].of <= OF_VILLAGE &&
             r->notify.n < ROLE_LIST_MAX)
             r->notify.role[r->notify.n++] = (uint8_t)i;
@@ -278,7 +279,7 @@ static void load_route(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw
 {
     struct sw_route *r = &rs->routing.route[rs->routing.n_routes];
     const struct sw_yaml *owner = sw_yaml_get(y, "owner");
-    const struct sw_yaml *tell = sw_yaml_get(y, "tell");
+    const struct sw_yaml *notify = sw_yaml_get(y, "tell");
 
     *r = (struct sw_route){.levels = 0};
     if (y->kind != SW_YMAP || !sw_keys_read(&route_keys, y, r, diag))
@@ -287,11 +288,11 @@ static void load_route(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw
     load_causes(rs, sw_yaml_get(y, "categories"), r, add_category, diag);
     load_causes(rs, sw_yaml_get(y, "tags"), r, add_tag, diag);
     load_causes(rs, sw_yaml_get(y, "rules"), r, add_rule, diag);
-    load_rungs(rs, owner, &r->owner, diag);
-    load_rungs(rs, tell, &r->notify, diag);
-    load_rungs(rs, sw_yaml_get(y, "copy"), &r->copy, diag);
-    load_rungs(rs, sw_yaml_get(y, "ask"), &r->ask, diag);
-    complete(&rs->routing, r, owner != NULL, tell != NULL);
+    load_role_list(rs, owner, &r->owner, diag);
+    load_role_list(rs, notify, &r->notify, diag);
+    load_role_list(rs, sw_yaml_get(y, "copy"), &r->copy, diag);
+    load_role_list(rs, sw_yaml_get(y, "ask"), &r->ask, diag);
+    complete(&rs->routing, r, owner != NULL, notify != NULL);
     if (sw_yaml_get(y, "ask") == NULL)
         r->ask = r->notify;
     if (rs->routing.n_routes > 0 && is_for_all(r - 1))
@@ -320,7 +321,7 @@ static void load_routes(struct sw_ruleset *rs, const struct sw_yaml *list, struc
     last->ask = last->notify;
 }
 
-enum { TAKEN_MINUTES = 10 };
+enum { ACCEPT_MINUTES = 10 };
 
 static void load_channels(struct sw_routing *w, const struct sw_yaml *list, struct sw_diag *diag)
 {
@@ -341,7 +342,7 @@ static void load_channels(struct sw_routing *w, const struct sw_yaml *list, stru
         /* An unreachable gateway is retried for days without failing, so fall back if it has not
          * accepted the message in time. */
         if (w->channel[i].minutes == 0)
-            w->channel[i] = (struct sw_channel){w->channel[i].gateway, TAKEN_MINUTES, false};
+            w->channel[i] = (struct sw_channel){w->channel[i].gateway, ACCEPT_MINUTES, false};
     }
     if (w->n_channels == 0)
         w->channel[w->n_channels++] = (struct sw_channel){.gateway = SW_STR("sms")};

@@ -94,7 +94,7 @@ static const struct sw_yaml *map_of(const struct sw_yaml *root, const char *key)
     return y != NULL && y->kind == SW_YMAP ? y : NULL;
 }
 
-void sw_load_rule_heads(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
+void sw_load_declarations(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
     const struct sw_yaml *y;
 
@@ -276,8 +276,8 @@ static void load_rule(struct sw_ruleset *rs, const struct sw_yaml *root, const s
     rs->n_rules++;
     if (!has_subject(y, r))
         return; /* further checks would assume the wrong subject and mislead */
-    sw_bound_rule(rs, root, r, diag);
-    sw_rule_deadline_words(rs, r);
+    sw_clamp_rule_period(rs, root, r, diag);
+    sw_rule_default_deadline_text(rs, r);
     warn_of_points(y, r, diag);
     read_settings(rs, y, r, diag);
     read_expressions(rs, y, r, diag);

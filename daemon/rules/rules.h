@@ -51,7 +51,7 @@ struct sw_dated {
     struct sw_value value;
     struct sw_str source; /* document or decision behind the value; may be empty */
     /* the folder's value if the workbench has replaced it, otherwise NULL */
-    const struct sw_value *filed;
+    const struct sw_value *file_value;
 };
 
 struct sw_param {
@@ -211,7 +211,7 @@ struct sw_routing {
 enum { FACT_NAME, FACT_TOWNSHIP, FACT_VILLAGE, FACT_KIND, FACT_MONITORED, FACT_SINCE, KNOWN_FACTS };
 
 struct sw_ruleset {
-    unsigned int owners;
+    unsigned int refs;
     struct sw_bundle *bundle;
     struct sw_arena arena;
     struct sw_schema *schema;
@@ -336,15 +336,15 @@ int64_t sw_find_category(const struct sw_ruleset *rs, const struct sw_yaml *y,
 uint8_t sw_find_level(const struct sw_ruleset *rs, const struct sw_yaml *y, const char *what,
                       struct sw_diag *diag);
 /* First pass over a rule file: loads its metadata, categories, levels and lists. */
-void sw_load_rule_heads(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
+void sw_load_declarations(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
 /* Second pass over a rule file: loads and compiles its rules. */
 void sw_load_rules(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
 /* Checks the top-level keys of a rule file and appends its metadata to rs->file. */
 void sw_load_rule_file(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
 /* Limits the rule's period to the `effective` period of its file, which has the tree `root`.
  * Reports an error if no day remains. */
-void sw_bound_rule(const struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_rule *r,
-                   struct sw_diag *diag);
+void sw_clamp_rule_period(const struct sw_ruleset *rs, const struct sw_yaml *root,
+                          struct sw_rule *r, struct sw_diag *diag);
 /* Returns true if the program reads the variable at `slot` of `bank`. Returns false if `p` is
  * NULL. */
 bool sw_prog_looks_at(const struct sw_prog *p, unsigned bank, uint32_t slot);

@@ -112,15 +112,15 @@ static void each_rule_file(struct sw_ruleset *rs,
 static void load_macros(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
     const struct sw_yaml *map = sw_yaml_get(root, "macros");
-    struct sw_diag unsaid = {0};
+    struct sw_diag ignored = {0};
 
     if (map == NULL || map->kind != SW_YMAP)
         return;
     for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
         sw_lang_macro(rs->lang, y->key, sw_text_of(y), diag);
-        sw_lang_macro(rs->area_lang, y->key, sw_text_of(y), &unsaid);
+        sw_lang_macro(rs->area_lang, y->key, sw_text_of(y), &ignored);
     }
-    sw_diag_free(&unsaid);
+    sw_diag_free(&ignored);
 }
 
 static void load_names(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
@@ -185,8 +185,8 @@ static void declare_rules(struct sw_ruleset *rs, struct sw_diag *diag)
     rs->rule = SW_ARENA_ARRAY(&rs->arena, struct sw_rule, n + 1);
 }
 
-static void tell_double(const struct sw_rule *here, const struct sw_rule *there,
-                        struct sw_diag *diag)
+static void report_duplicate(const struct sw_rule *here, const struct sw_rule *there,
+                             struct sw_diag *diag)
 {
     struct sw_place at = sw_rule_at(there);
 
@@ -197,13 +197,13 @@ static void tell_double(const struct sw_rule *here, const struct sw_rule *there,
 
 /* Reports duplicate rule names at both definitions, since the files do not show which one is
  * newer. */
-static void check_doubles(struct sw_ruleset *rs, struct sw_diag *diag)
+static void check_duplicates(struct sw_ruleset *rs, struct sw_diag *diag)
 {
     for (size_t i = 0; i < rs->n_rules; i++) {
         for (size_t k = 0; k < i; k++) {
             if (sw_str_eq(rs->rule[i].name, rs->rule[k].name)) {
-                tell_double(&rs->rule[i], &rs->rule[k], diag);
-                tell_double(&rs->rule[k], &rs->rule[i], diag);
+                report_duplicate(&rs->rule[i], &rs->rule[k], diag);
+                report_duplicate(&rs->rule[k], &rs->rule[i], diag);
             }
         }
     }
@@ -286,7 +286,7 @@ static double number_of(struct sw_value v)
 }
 
 /* Returns the largest value of a parameter over all dates and area overrides, and at least 0. */
-static double most_of(const struct sw_ruleset *rs, uint32_t param)
+static double max_value_of(const struct sw_ruleset *rs, uint32_t param)
 {
     const struct sw_param *p = &rs->param[param];
     double most = 0;
@@ -307,7 +307,7 @@ static void declare_params(struct sw_ruleset *rs, struct sw_lang *l)
         struct sw_str name = sw_arena_printf(&rs->arena, "p.%.*s", SW_STR_ARG(p->name));
 
         sw_lang_var(l, name, sw_type_of(l, p->kind), BANK_PARAMS, i, false, p->label, p->unit);
-        sw_lang_most(l, name, most_of(rs, i));
+        sw_lang_most(l, name, max_value_of(rs, i));
     }
 }
 
@@ -366,7 +366,7 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
     rs->level[0] = (struct sw_level){.name = SW_STR("none"), .label = SW_STR("无")};
     sw_declare_names(rs);
     rs->file = SW_ARENA_ARRAY(&rs->arena, struct sw_rule_file, rs->bundle->n + 1);
-    each_rule_file(rs, sw_load_rule_heads, diag);
+    each_rule_file(rs, sw_load_declarations, diag);
     if (rs->n_levels == 0 && diag->errors == 0)
         sw_diag_add(diag, SW_ERROR, (struct sw_place){0}, _("no rule file has levels:"));
     sw_check_decisions(rs, diag);
@@ -379,11 +379,11 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
     each_rule_file(rs, load_macros, diag);
     each_rule_file(rs, load_names, diag);
     each_rule_file(rs, sw_load_rules, diag);
-    check_doubles(rs, diag);
+    check_duplicates(rs, diag);
     sw_tune_rules(rs, tree_of(rs, SW_TUNED), diag);
     sw_load_people(rs, tree_of(rs, "people.yaml"), diag);
     each_rule_file(rs, sw_load_tests, diag);
-    sw_tell_untested(rs, diag);
+    sw_check_untested(rs, diag);
     if (diag->errors > 0)
         return;
     sw_sort_rules(rs, diag);
@@ -402,7 +402,7 @@ static struct sw_ruleset *build_bundle(struct sw_bundle *bundle, const char *dir
     struct sw_ruleset *rs = sw_calloc(1, sizeof(*rs));
     size_t errors = diag->errors;
 
-    rs->owners = 1;
+    rs->refs = 1;
     rs->bundle = bundle;
     rs->dir = sw_arena_str(&rs->arena, sw_str(dir)).p;
     build(rs, explains, diag);
@@ -434,13 +434,13 @@ struct sw_ruleset *sw_ruleset_explained(const struct sw_ruleset *rs)
 
 struct sw_ruleset *sw_ruleset_ref(struct sw_ruleset *rs)
 {
-    rs->owners++;
+    rs->refs++;
     return rs;
 }
 
 void sw_ruleset_free(struct sw_ruleset *rs)
 {
-    if (rs == NULL || --rs->owners > 0)
+    if (rs == NULL || --rs->refs > 0)
         return;
     sw_lang_free(rs->lang);
     sw_lang_free(rs->area_lang);

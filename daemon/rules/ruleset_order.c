@@ -5,7 +5,7 @@
 
 enum mark { UNSEEN, UNDER_WAY, PLACED };
 
-static void asked_rules(const struct sw_rule *r, struct sw_rule_set *out)
+static void referenced_rules(const struct sw_rule *r, struct sw_rule_set *out)
 {
     const struct sw_prog *progs[] = {r->when, r->clear, r->score, r->message};
 
@@ -32,7 +32,7 @@ static void place(struct sw_ruleset *rs, uint32_t rule, enum mark *mark, size_t 
     if (mark[rule] != UNSEEN)
         return;
     mark[rule] = UNDER_WAY;
-    asked_rules(&rs->rule[rule], &asked);
+    referenced_rules(&rs->rule[rule], &asked);
     for (uint32_t k = 0; k < rs->n_rules; k++) {
         if (!sw_rules_has(&asked, k))
             continue;
@@ -54,7 +54,7 @@ static void add_all(struct sw_rule_set *to, const struct sw_rule_set *from)
 
 /* Computes `needs` and `askers`, the transitive closure of fired() references in both directions.
  * Each rule is in its own sets. */
-static void index_asking(struct sw_ruleset *rs)
+static void index_references(struct sw_ruleset *rs)
 {
     rs->needs = SW_ARENA_ARRAY(&rs->arena, struct sw_rule_set, rs->n_rules + 1);
     rs->askers = SW_ARENA_ARRAY(&rs->arena, struct sw_rule_set, rs->n_rules + 1);
@@ -62,7 +62,7 @@ static void index_asking(struct sw_ruleset *rs)
         uint32_t rule = rs->order[k];
         struct sw_rule_set asked = {0};
 
-        asked_rules(&rs->rule[rule], &asked);
+        referenced_rules(&rs->rule[rule], &asked);
         sw_rules_add(&rs->needs[rule], rule);
         for (uint32_t i = 0; i < rs->n_rules; i++) {
             if (sw_rules_has(&asked, i))
@@ -83,7 +83,7 @@ void sw_sort_rules(struct sw_ruleset *rs, struct sw_diag *diag)
     rs->order = SW_ARENA_ARRAY(&rs->arena, uint32_t, rs->n_rules + 1);
     for (uint32_t i = 0; i < rs->n_rules; i++)
         place(rs, i, mark, &n, diag);
-    index_asking(rs);
+    index_references(rs);
 }
 
 /* ---- index from streams to rules ---------------------------------------------------------- */

@@ -12,8 +12,8 @@ enum { MOMENTS_MAX = 500, SPAN_MAX_YEARS = 20 };
 
 /* ---- names -------------------------------------------------------------------------------- */
 
-void sw_test_no_such(struct sw_diag *diag, struct sw_place at, const char *what, struct sw_str word,
-                     const struct sw_str *names, size_t n)
+void sw_test_unknown_name(struct sw_diag *diag, struct sw_place at, const char *what,
+                          struct sw_str word, const struct sw_str *names, size_t n)
 {
     struct sw_buf there = {0};
 
@@ -63,7 +63,7 @@ static void no_field(const struct sw_stream *st, uint32_t first, const struct sw
     for (uint32_t i = first; i < st->n_fields; i++)
         names[i - first] = st->fields[i].name;
     sw_buf_printf(&what, _("field of %.*s"), SW_STR_ARG(st->name));
-    sw_test_no_such(diag, v->key_at, what.p, v->key, names, st->n_fields - first);
+    sw_test_unknown_name(diag, v->key_at, what.p, v->key, names, st->n_fields - first);
     sw_buf_free(&what);
 }
 
@@ -129,15 +129,15 @@ const struct sw_field *sw_test_person_field(const struct sw_schema *s, struct sw
 
 static void no_person_field(struct sw_ruleset *rs, const struct sw_yaml *v, struct sw_diag *diag)
 {
-    const struct sw_stream *kept = rs->schema->persons;
+    const struct sw_stream *persons = rs->schema->persons;
     struct sw_str names[SW_FIELDS_MAX + SW_COUNTOF(common_facts)];
     size_t n = 0;
 
-    for (uint32_t i = SW_FACT_PERSON + 1; kept != NULL && i < kept->n_fields; i++)
-        names[n++] = kept->fields[i].name;
+    for (uint32_t i = SW_FACT_PERSON + 1; persons != NULL && i < persons->n_fields; i++)
+        names[n++] = persons->fields[i].name;
     for (size_t i = 0; i < SW_COUNTOF(common_facts); i++)
         names[n++] = common_facts[i].name;
-    sw_test_no_such(diag, v->key_at, _("fact of a person"), v->key, names, n);
+    sw_test_unknown_name(diag, v->key_at, _("fact of a person"), v->key, names, n);
 }
 
 static void check_members(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
@@ -167,7 +167,7 @@ static void check_stale(struct sw_ruleset *rs, const struct sw_yaml *map, struct
         while (i < s->n_feeds && !sw_str_eq(names[i], y->key))
             i++;
         if (i == s->n_feeds)
-            sw_test_no_such(diag, y->key_at, _("feed"), y->key, names, s->n_feeds);
+            sw_test_unknown_name(diag, y->key_at, _("feed"), y->key, names, s->n_feeds);
         else if (s->feeds[i].period == 0)
             sw_diag_add(diag, SW_ERROR, y->key_at,
                         _("%.*s has no period in the schema's feeds:, so it is never stale"),
@@ -199,7 +199,7 @@ static bool is_key(struct sw_str key)
 
 /* Returns true for the metadata keys of an event entry, such as `on`, `id` and `of`. Any other key
  * is the payload. */
-static bool is_circumstance(struct sw_str key)
+static bool is_metadata_key(struct sw_str key)
 {
     return is_key(key) && !sw_str_is(key, "household") && !sw_str_is(key, "members");
 }
@@ -214,7 +214,7 @@ static void no_stream(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_
         names[n++] = s->streams[i].name;
     for (size_t i = 0; i < sw_event_keys.n; i++)
         names[n++] = sw_str(sw_event_keys.key[i].name);
-    sw_test_no_such(diag, y->key_at, _("event type or key"), y->key, names, n);
+    sw_test_unknown_name(diag, y->key_at, _("event type or key"), y->key, names, n);
 }
 
 static void read_payload(struct sw_ruleset *rs, struct sw_moment *m, const struct sw_yaml *v,
@@ -238,7 +238,7 @@ static void read_payload(struct sw_ruleset *rs, struct sw_moment *m, const struc
 static void read_payloads(struct sw_ruleset *rs, struct sw_moment *m, struct sw_diag *diag)
 {
     for (const struct sw_yaml *v = m->y->first; v != NULL; v = v->next) {
-        if (is_circumstance(v->key))
+        if (is_metadata_key(v->key))
             continue;
         if (m->data != NULL)
             sw_diag_add(diag, SW_ERROR, v->key_at,
@@ -301,7 +301,7 @@ const char *const sw_expectable[EXPECTABLE] = {
     [EXPECT_MESSAGE] = "message", [EXPECT_LISTED] = "listed",
 };
 
-static void form_level(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_diag *diag)
+static void check_level(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_diag *diag)
 {
     struct sw_str names[LEVELS_MAX + 1];
 
@@ -310,11 +310,11 @@ static void form_level(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw
         if (sw_str_eq(y->text, names[i]))
             return;
     }
-    sw_test_no_such(diag, y->at, _("level"), y->text, names, rs->n_levels + 1);
+    sw_test_unknown_name(diag, y->at, _("level"), y->text, names, rs->n_levels + 1);
 }
 
-static void form_entry(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_t rule,
-                       struct sw_diag *diag)
+static void check_entry(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_t rule,
+                        struct sw_diag *diag)
 {
     for (size_t i = 0; i < EXPECTABLE; i++) {
         if (!sw_str_is(y->key, sw_expectable[i]))
@@ -324,18 +324,18 @@ static void form_entry(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_t 
                         _("%s is about a rule, and this test names none with rule:"),
                         sw_expectable[i]);
         else if (i == EXPECT_LEVEL || i == EXPECT_ALERT)
-            form_level(rs, y, diag);
+            check_level(rs, y, diag);
         else if (i == EXPECT_LISTED && sw_yaml_get(rs->rule[rule].source, "list") == NULL)
             sw_diag_add(diag, SW_ERROR, y->key_at, _("%.*s lists no households: it has no list:"),
                         SW_STR_ARG(rs->rule[rule].name));
     }
 }
 
-static void form_one(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_t rule,
-                     struct sw_diag *diag)
+static void check_one(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_t rule,
+                      struct sw_diag *diag)
 {
     for (const struct sw_yaml *v = y->first; v != NULL; v = v->next)
-        form_entry(rs, v, rule, diag);
+        check_entry(rs, v, rule, diag);
     if (y->kind == SW_YSCALAR && rule == SW_NONE)
         sw_diag_add(diag, SW_ERROR, y->at,
                     _("a test without rule: expects {score: …, level: …, alert: …}"));
@@ -347,10 +347,10 @@ static void check_expectation(struct sw_ruleset *rs, const struct sw_yaml *want,
                               struct sw_diag *diag)
 {
     if (want->kind != SW_YLIST)
-        form_one(rs, want, rule, diag);
+        check_one(rs, want, rule, diag);
     for (const struct sw_yaml *y = want->kind == SW_YLIST ? want->first : NULL; y != NULL;
          y = y->next)
-        form_one(rs, y, rule, diag);
+        check_one(rs, y, rule, diag);
 }
 
 /* ---- one test ----------------------------------------------------------------------------- */
@@ -437,7 +437,7 @@ static uint32_t rule_of(struct sw_ruleset *rs, const struct sw_yaml *test, uint3
         names = SW_ARENA_ARRAY(&rs->arena, struct sw_str, rs->n_rules + 1);
         for (size_t i = 0; i < rs->n_rules; i++)
             names[i] = rs->rule[i].name;
-        sw_test_no_such(diag, named->at, _("rule"), named->text, names, rs->n_rules);
+        sw_test_unknown_name(diag, named->at, _("rule"), named->text, names, rs->n_rules);
     } else if (rule != SW_NONE && found != rule) {
         sw_diag_add(diag, SW_ERROR, named->at, _("this test stands in the rule %.*s"),
                     SW_STR_ARG(rs->rule[rule].name));
@@ -480,7 +480,7 @@ void sw_test_check_params(const struct sw_ruleset *rs, const struct sw_yaml *map
         int64_t i = sw_param_find(rs, y->key);
 
         if (i < 0)
-            sw_test_no_such(diag, y->key_at, _("parameter"), y->key, names, rs->n_params);
+            sw_test_unknown_name(diag, y->key_at, _("parameter"), y->key, names, rs->n_params);
         else
             sw_param_read(&rs->param[i], y, &value, diag);
     }

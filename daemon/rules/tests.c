@@ -43,7 +43,7 @@ void sw_load_tests(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_
     sw_read_tests(rs, root, &rs->tests, diag);
 }
 
-void sw_tell_untested(const struct sw_ruleset *rs, struct sw_diag *diag)
+void sw_check_untested(const struct sw_ruleset *rs, struct sw_diag *diag)
 {
     struct sw_rule_set tested = {0};
 

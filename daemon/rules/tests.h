@@ -75,7 +75,7 @@ void sw_read_tests(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_
 /* Parses the tests of a rule file and appends them to rs->tests. */
 void sw_load_tests(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
 /* Warns about each rule that has no test in the rule files. */
-void sw_tell_untested(const struct sw_ruleset *rs, struct sw_diag *diag);
+void sw_check_untested(const struct sw_ruleset *rs, struct sw_diag *diag);
 /* Parses and validates one test, reporting mistakes in `diag`. `rule` is the enclosing rule, or
  * SW_NONE. Returns NULL if the test's own keys are invalid; a test with other mistakes is still
  * returned. */
@@ -90,8 +90,8 @@ void sw_test_check_params(const struct sw_ruleset *rs, const struct sw_yaml *map
 const struct sw_field *sw_test_person_field(const struct sw_schema *s, struct sw_str name);
 /* Reports an unknown name with a suggestion from `names`, such as "no rule med_oop; did you mean
  * med_oop_12m?". `what` is the kind of name. */
-void sw_test_no_such(struct sw_diag *diag, struct sw_place at, const char *what, struct sw_str word,
-                     const struct sw_str *names, size_t n);
+void sw_test_unknown_name(struct sw_diag *diag, struct sw_place at, const char *what,
+                          struct sw_str word, const struct sw_str *names, size_t n);
 /* Converts a YAML scalar to the JSON value that an event would carry in field `f`: a number or
  * boolean if the field's type and the text allow it, and otherwise a string. `f` may be NULL. */
 struct sw_json sw_test_json(struct sw_arena *arena, const struct sw_field *f,

@@ -74,17 +74,17 @@ static const struct sw_life_state *longest_state(const struct sw_life *l, bool a
 
 static void find_longest(const struct sw_ruleset *rs, enum sw_template text, struct longest *l)
 {
-    const struct sw_life *life = rs->workflow;
+    const struct sw_life *workflow = rs->workflow;
     bool of_area = (text >= TEXT_AREA_ALERT && text <= TEXT_AREA_ASK) || text == TEXT_AREA_WHO ||
                    text == TEXT_AREA_QUESTION || text == TEXT_AREA_OVER;
 
-    l->state = longest_state(life, text == TEXT_ASK || text == TEXT_AREA_ASK);
+    l->state = longest_state(workflow, text == TEXT_ASK || text == TEXT_AREA_ASK);
     for (size_t i = 1; i <= rs->n_levels; i++) {
         keep_longer(&l->level, rs->level[i].label);
         keep_longer(&l->deadline, rs->wording.deadline[i].text);
     }
-    for (size_t i = 0; i < life->n_measures; i++) {
-        const struct sw_life_measure *m = &life->measure[i];
+    for (size_t i = 0; i < workflow->n_measures; i++) {
+        const struct sw_life_measure *m = &workflow->measure[i];
 
         if (sw_utf8_length(m->label) + sw_utf8_length(m->how) >
             sw_utf8_length(l->measure) + sw_utf8_length(l->how)) {
@@ -117,11 +117,11 @@ static struct sw_str some_cases(enum sw_template text)
 
 /* Appends a template filled in with long sample values. If the result exceeds one SMS, the
  * township's name is dropped, as it is in real messages. */
-static void put_tried(const struct sw_ruleset *rs, enum sw_template text, struct sw_buf *out)
+static void put_sample(const struct sw_ruleset *rs, enum sw_template text, struct sw_buf *out)
 {
     static const char *const place[] = {TOWN VILLAGE, VILLAGE};
     struct longest l = {.level = SW_STR("")};
-    bool tells_state = memmem(rs->wording.text[text].p, rs->wording.text[text].n, "{{state}}", 9);
+    bool shows_state = memmem(rs->wording.text[text].p, rs->wording.text[text].n, "{{state}}", 9);
     const struct sw_life_move *not_true = &rs->workflow->move[rs->workflow->start][ON_NOT_TRUE];
     size_t before = out->n;
     struct sw_buf reasons = {0};
@@ -140,7 +140,7 @@ static void put_tried(const struct sw_ruleset *rs, enum sw_template text, struct
             {"question", l.question},
             {"deadline", l.deadline},
             {"case", SW_STR("12345")},
-            {"reply", tells_state ? l.state->reply : rs->wording.text[TEXT_REPLY]},
+            {"reply", shows_state ? l.state->reply : rs->wording.text[TEXT_REPLY]},
             {"left", SW_STR("已超时限18个工作小时")},
             {"state", l.state->label},
             {"until", SW_STR("12月31日前")},
@@ -178,7 +178,7 @@ static size_t characters(const struct sw_ruleset *rs, enum sw_template text)
     struct sw_buf out = {0};
     size_t n;
 
-    put_tried(rs, text, &out);
+    put_sample(rs, text, &out);
     n = sw_utf8_length(sw_buf_view(&out));
     sw_buf_free(&out);
     return n;
@@ -194,7 +194,7 @@ void sw_ruleset_texts_put(const struct sw_ruleset *rs, struct sw_buf *out)
 
         sw_buf_printf(out, "%s  %s（%zu字%s）\n    ", key->name, _(key->help), n,
                       n > SMS_CHARACTERS ? "，分两条" : "");
-        put_tried(rs, text, out);
+        put_sample(rs, text, out);
         sw_buf_char(out, '\n');
     }
 }

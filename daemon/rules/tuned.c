@@ -32,36 +32,36 @@ static bool read_value(const struct sw_param *p, const struct sw_yaml *y, struct
 
 /* ---- applying tuned.json ------------------------------------------------------------------ */
 
-static bool says(const struct sw_yaml *entry, const char *key, struct sw_str text)
+static bool has_text(const struct sw_yaml *entry, const char *key, struct sw_str text)
 {
     return sw_yaml_get(entry, key) != NULL && sw_str_eq(sw_yaml_get(entry, key)->text, text);
 }
 
 /* Applies one tuned value to the parameter. Returns false if the folder no longer has the value
  * that it replaced, or if the tuned value is now invalid or out of range. */
-static bool lay_over(struct sw_ruleset *rs, struct sw_param *p, const struct sw_yaml *entry)
+static bool apply_value(struct sw_ruleset *rs, struct sw_param *p, const struct sw_yaml *entry)
 {
-    struct sw_diag unsaid = {0};
+    struct sw_diag ignored = {0};
     char text[SW_DOUBLE_SIZE];
     struct sw_value value;
-    bool is_allowed = read_value(p, sw_yaml_get(entry, "value"), &value, &unsaid);
+    bool is_allowed = read_value(p, sw_yaml_get(entry, "value"), &value, &ignored);
 
-    sw_diag_free(&unsaid);
+    sw_diag_free(&ignored);
     for (struct sw_dated *d = p->value; is_allowed && d < p->value + p->n; d++) {
-        struct sw_value *filed;
+        struct sw_value *file_value;
 
-        if (!says(entry, "from", first_day(d->from, text)) ||
-            !says(entry, "was", number(d->value, text)))
+        if (!has_text(entry, "from", first_day(d->from, text)) ||
+            !has_text(entry, "was", number(d->value, text)))
             continue;
-        filed = SW_ARENA_NEW(&rs->arena, struct sw_value);
-        *filed = d->value;
-        *d = (struct sw_dated){d->from, value, SW_STR("工作台上两人商定"), filed};
+        file_value = SW_ARENA_NEW(&rs->arena, struct sw_value);
+        *file_value = d->value;
+        *d = (struct sw_dated){d->from, value, SW_STR("工作台上两人商定"), file_value};
         return true;
     }
     return false;
 }
 
-static void warn_of_gone(struct sw_str name, struct sw_diag *diag)
+static void warn_removed(struct sw_str name, struct sw_diag *diag)
 {
     sw_diag_add(diag, SW_WARNING, (struct sw_place){0},
                 _("%.*s is gone from the files: what was set for it on the pages holds no more"),
@@ -76,9 +76,9 @@ void sw_tune_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw
         int64_t i = sw_param_find(rs, y->key);
 
         if (i < 0)
-            warn_of_gone(y->key, diag);
+            warn_removed(y->key, diag);
         for (const struct sw_yaml *entry = y->first; entry != NULL; entry = entry->next) {
-            if (i >= 0 && !lay_over(rs, &rs->param[i], entry))
+            if (i >= 0 && !apply_value(rs, &rs->param[i], entry))
                 sw_diag_add(diag, SW_WARNING, rs->param[i].at,
                             _("%.*s was changed here: the number set on the pages holds no more"),
                             SW_STR_ARG(y->key));
@@ -94,7 +94,7 @@ void sw_tune_rules(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_
         uint32_t i = sw_rule_find(rs, y->text);
 
         if (i == SW_NONE) {
-            warn_of_gone(y->text, diag);
+            warn_removed(y->text, diag);
         } else if (rs->rule[i].enabled) {
             rs->rule[i].enabled = false;
             rs->rule[i].is_tuned = true;
@@ -153,7 +153,7 @@ static bool put_values(const struct sw_param *p, const struct sw_dated *changed,
     for (const struct sw_dated *d = p->value; d < p->value + p->n; d++) {
         char text[3][SW_DOUBLE_SIZE];
         struct sw_str value = number(changed != NULL && d == changed ? to : d->value, text[0]);
-        struct sw_str was = number(d->filed == NULL ? d->value : *d->filed, text[1]);
+        struct sw_str was = number(d->file_value == NULL ? d->value : *d->file_value, text[1]);
 
         if (sw_str_eq(value, was))
             continue;
@@ -269,8 +269,8 @@ static void put_param(const struct sw_ruleset *rs, size_t i, sw_day today, struc
     sw_jw_member(w, "min", number(p->min, text));
     sw_jw_member(w, "max", number(p->max, text));
     sw_jw_flag(w, "is_whole", p->kind == SW_KINT);
-    if (d->filed != NULL)
-        sw_jw_member(w, "filed", number(*d->filed, text));
+    if (d->file_value != NULL)
+        sw_jw_member(w, "filed", number(*d->file_value, text));
     put_notes(rs, i, today, w);
     sw_jw_end(w);
 }

@@ -31,8 +31,8 @@ void sw_load_rule_file(struct sw_ruleset *rs, const struct sw_yaml *root, struct
                     _("until lies before from"));
 }
 
-void sw_bound_rule(const struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_rule *r,
-                   struct sw_diag *diag)
+void sw_clamp_rule_period(const struct sw_ruleset *rs, const struct sw_yaml *root,
+                          struct sw_rule *r, struct sw_diag *diag)
 {
     const struct sw_rule_file *f = rs->file;
 
@@ -103,7 +103,7 @@ bool sw_rule_reads(const struct sw_rule *r, uint32_t param)
     return false;
 }
 
-static void see_streams(const struct sw_prog *p, bool read[SW_STREAMS_MAX])
+static void mark_streams(const struct sw_prog *p, bool read[SW_STREAMS_MAX])
 {
     const uint16_t *ids = NULL;
     size_t n = p == NULL ? 0 : sw_prog_streams(p, &ids);
@@ -121,9 +121,9 @@ static void check_events(const struct sw_ruleset *rs, struct sw_diag *diag)
 
     for (size_t i = 0; i < rs->n_rules; i++) {
         sw_rule_streams(&rs->rule[i], sw_prog_streams, read);
-        see_streams(rs->rule[i].message, read);
+        mark_streams(rs->rule[i].message, read);
     }
-    see_streams(rs->routing.needs_owner, read);
+    mark_streams(rs->routing.needs_owner, read);
     for (size_t s = 0; s < rs->schema->n_streams; s++) {
         const struct sw_stream *st = &rs->schema->streams[s];
 
@@ -184,9 +184,9 @@ void sw_check_areas(const struct sw_ruleset *rs, const struct sw_registry *r, st
     for (size_t i = 0; i < rs->n_overrides && r->area_code.count > 0; i++) {
         const struct sw_override *o = &rs->override[i];
         /* One entry yields an override per parameter; warn only once per entry. */
-        bool told = i > 0 && o[-1].source == o->source;
+        bool is_repeat = i > 0 && o[-1].source == o->source;
 
-        if (!told && !is_known(r, o))
+        if (!is_repeat && !is_known(r, o))
             unknown_area(r, o, diag);
     }
 }

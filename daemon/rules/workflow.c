@@ -176,7 +176,8 @@ static void load_answers(struct sw_ruleset *rs, const struct sw_yaml *map, struc
 
 /* Finds the voting state, and checks that it is unique and has a deadline and the transitions that
  * voting needs. */
-static void find_asking(struct sw_ruleset *rs, const struct sw_yaml *states, struct sw_diag *diag)
+static void find_voting_state(struct sw_ruleset *rs, const struct sw_yaml *states,
+                              struct sw_diag *diag)
 {
     struct sw_life *l = rs->workflow;
     uint8_t s = 0;
@@ -463,11 +464,11 @@ static void load_moves(struct sw_ruleset *rs, const struct sw_yaml *list, struct
 static void add_withdrawn(struct sw_life *l)
 {
     const struct sw_life_move *discard = &l->move[l->start][ON_DISCARDED];
-    bool is_told = discard->next == LIFE_REFUSED;
+    bool skip = discard->next == LIFE_REFUSED;
 
     for (size_t s = 0; s < l->n_states; s++)
-        is_told = is_told || l->move[s][ON_WITHDRAWN].next != LIFE_REFUSED;
-    for (size_t s = 0; s < l->n_states && !is_told; s++) {
+        skip = skip || l->move[s][ON_WITHDRAWN].next != LIFE_REFUSED;
+    for (size_t s = 0; s < l->n_states && !skip; s++) {
         if (l->state[s].waits && !l->state[s].asks)
             l->move[s][ON_WITHDRAWN] = *discard;
     }
@@ -575,7 +576,7 @@ static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_di
     load_moves(rs, sw_yaml_get(root, "moves"), diag);
     l->start = state_named(rs, start, diag);
     l->asking = l->confirming = LIFE_REFUSED;
-    find_asking(rs, sw_yaml_get(root, "states"), diag);
+    find_voting_state(rs, sw_yaml_get(root, "states"), diag);
     if (diag->errors > errors)
         return;
     if (l->state[l->start].end)

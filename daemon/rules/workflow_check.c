@@ -20,7 +20,7 @@ static bool leads_on(const struct sw_life *l, size_t state, const bool *good)
 }
 
 /* Sets good[s] for each state from which a final state can be reached. */
-static void find_ways(const struct sw_life *l, bool good[LIFE_STATES])
+static void mark_can_finish(const struct sw_life *l, bool good[LIFE_STATES])
 {
     bool more = true;
 
@@ -66,7 +66,7 @@ void sw_life_check(const struct sw_life *l, const struct sw_yaml *states, struct
     bool good[LIFE_STATES] = {false};
     size_t s = 0;
 
-    find_ways(l, good);
+    mark_can_finish(l, good);
     for (const struct sw_yaml *y = states->first; y != NULL; y = y->next, s++) {
         /* Lists and statistics query the database without the workflow, and recognise finished
          * cases by the state name "closed". */

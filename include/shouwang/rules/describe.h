@@ -37,7 +37,7 @@ bool sw_rule_read(const struct sw_ruleset *rs, size_t rule, struct sw_buf *out);
 /* Stores a fingerprint of each rule in the array, which needs sw_ruleset_rules() elements. Rules
  * with equal fingerprints evaluate identically, even in different rulesets. A rule's name and
  * message do not affect its fingerprint. */
-void sw_rules_print(const struct sw_ruleset *rs, uint64_t *print);
+void sw_rules_print(const struct sw_ruleset *rs, uint64_t *fingerprint);
 /* Appends a technical description of the rule to `out`: the text of sw_rule_read(), the source
  * expressions and bytecode, the data it reads and shares with other rules, its parameter values on
  * `today`, and the days on which its result can change without a new event. */
