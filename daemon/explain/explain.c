@@ -5,6 +5,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/explain/explain.h>
+#include <shouwang/rules/describe.h>
 #include <stdlib.h>
 
 enum { LISTED_MAX = 50 };
@@ -41,8 +42,7 @@ static double put_categories(struct sw_page *p)
     struct sw_jw *w = &p->w;
 
     sum_points(p, sum);
-    sw_jw_key(w, "categories");
-    sw_jw_array(w);
+    sw_jw_list(w, "categories");
     for (size_t c = 0; c < p->view->rules->n_categories; c++) {
         const struct sw_category *category = &p->view->rules->category[c];
         double counted = sum[c] < category->cap ? sum[c] : category->cap;
@@ -185,8 +185,7 @@ static void put_listed(struct sw_page *p, uint32_t rule)
     const uint32_t *household = (const void *)chosen.p;
     struct sw_jw *w = &p->w;
 
-    sw_jw_key(w, "households");
-    sw_jw_array(w);
+    sw_jw_list(w, "households");
     for (size_t i = 0; i < n && i < LISTED_MAX; i++) {
         sw_jw_object(w);
         sw_jw_member(w, "household", sw_intern_text(&p->view->registry.household_id, household[i]));
@@ -205,8 +204,7 @@ static void put_lists(struct sw_page *p)
 {
     if (!sw_is_area(p->subject))
         return;
-    sw_jw_key(&p->w, "lists");
-    sw_jw_array(&p->w);
+    sw_jw_list(&p->w, "lists");
     for (uint32_t i = 0; i < p->view->rules->n_rules; i++) {
         const struct sw_rule *r = &p->view->rules->rule[i];
 
@@ -248,8 +246,7 @@ static void put_page(struct sw_page *p, sw_day today)
     sw_put_day(w, "looked_until", p->looked_until);
     sw_jw_member(w, "ruleset", sw_str(sw_ruleset_digest(p->view->rules)));
     put_subject(p);
-    sw_jw_key(w, "rules");
-    sw_jw_array(w);
+    sw_jw_list(w, "rules");
     for (uint32_t i = 0; i < p->view->rules->n_rules; i++) {
         if (sw_on_page(p, i) && (p->rule == SW_NONE || p->rule == i))
             sw_explain_rule(p, i);
@@ -267,20 +264,12 @@ static void put_page(struct sw_page *p, sw_day today)
 static enum sw_code find_rule(const struct sw_ruleset *rs, struct sw_str name, uint32_t *rule,
                               struct sw_err *err)
 {
-    struct sw_str names[RULES_MAX];
     struct sw_str near;
 
-    *rule = SW_NONE;
-    if (name.n == 0)
+    *rule = sw_rule_find(rs, name);
+    if (name.n == 0 || *rule != SW_NONE)
         return SW_OK;
-    for (uint32_t i = 0; i < rs->n_rules; i++) {
-        names[i] = rs->rule[i].name;
-        if (sw_str_eq(name, names[i])) {
-            *rule = i;
-            return SW_OK;
-        }
-    }
-    near = sw_str_nearest(name, names, rs->n_rules);
+    near = sw_rule_nearest(rs, name);
     if (near.n > 0)
         return sw_fail(err, SW_ENOTFOUND, _("there is no rule %.*s; did you mean %.*s?"),
                        SW_STR_ARG(name), SW_STR_ARG(near));

@@ -201,8 +201,7 @@ static double put_parts(struct sw_page *p, const char *key, const struct sw_prog
 
     for (size_t i = 0; i < n; i++)
         result[i] = evaluate_subexpr(p, &part[i]);
-    sw_jw_key(&p->w, key);
-    sw_jw_array(&p->w);
+    sw_jw_list(&p->w, key);
     for (size_t i = 0; i < n; i++)
         put_part(p, &part[i], &result[i]);
     sw_jw_end(&p->w);
@@ -215,8 +214,7 @@ static double put_parts(struct sw_page *p, const char *key, const struct sw_prog
 
 static void put_missing(struct sw_page *p)
 {
-    sw_jw_key(&p->w, "missing");
-    sw_jw_array(&p->w);
+    sw_jw_list(&p->w, "missing");
     for (uint32_t i = 0; i < p->frame.n_missing && i < SW_MISSING_MAX; i++) {
         bool again = false;
 

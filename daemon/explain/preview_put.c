@@ -189,8 +189,7 @@ static void put_levels(struct comparison *c, const struct total *t)
 {
     const struct sw_ruleset *rs = c->to->rules;
 
-    sw_jw_key(c->w, "levels");
-    sw_jw_array(c->w);
+    sw_jw_list(c->w, "levels");
     for (size_t l = rs->n_levels + 1; l-- > 0;) {
         int64_t before = 0;
         int64_t after = 0;
@@ -245,8 +244,7 @@ static int64_t marked(const struct row *r, unsigned int of, unsigned int are)
 
 static void put_rules(struct comparison *c)
 {
-    sw_jw_key(c->w, "by_rule");
-    sw_jw_array(c->w);
+    sw_jw_list(c->w, "by_rule");
     for (uint32_t i = 0; i < c->n_rows; i++) {
         const struct row *r = &c->row[i];
         int64_t begin = marked(r, COUNT_CHANGES, COUNTS);
@@ -273,8 +271,7 @@ static void put_towns(struct comparison *c)
 {
     const struct sw_registry *r = &c->to->registry;
 
-    sw_jw_key(c->w, "towns");
-    sw_jw_array(c->w);
+    sw_jw_list(c->w, "towns");
     for (uint32_t a = 0; a < c->to->places.n; a++) {
         if (c->town[0][a] + c->town[1][a] == 0)
             continue;
@@ -290,8 +287,7 @@ static void put_towns(struct comparison *c)
 
 static void put_marked(struct comparison *c, const char *key, bool (*is)(uint8_t mark))
 {
-    sw_jw_key(c->w, key);
-    sw_jw_array(c->w);
+    sw_jw_list(c->w, key);
     for (uint32_t i = 0; i < c->n_rows; i++) {
         if (!is(c->mark[i]))
             continue;
@@ -360,8 +356,7 @@ static void put_list(struct comparison *c, uint32_t most)
 {
     if (c->moved.n > 1)
         qsort_r(c->moved.at, c->moved.n, sizeof(*c->moved.at), compare_moved, c);
-    sw_jw_key(c->w, "list");
-    sw_jw_array(c->w);
+    sw_jw_list(c->w, "list");
     for (size_t i = 0; i < c->moved.n && i < most; i++)
         put_moved(c, c->moved.at[i]);
     sw_jw_end(c->w);
@@ -378,8 +373,7 @@ static void count_notices(const struct sw_notices *m, int64_t sign, int64_t wait
 
 static void put_kinds(struct sw_jw *w, const struct sw_count_diff *c)
 {
-    sw_jw_key(w, "kinds");
-    sw_jw_array(w);
+    sw_jw_list(w, "kinds");
     for (uint32_t i = 0; i < c->text.count; i++) {
         if (c->n[i] == 0)
             continue;
@@ -448,8 +442,7 @@ static void put_storms(struct comparison *c)
 {
     const struct sw_engine *e = c->to;
 
-    sw_jw_key(c->w, "storms");
-    sw_jw_array(c->w);
+    sw_jw_list(c->w, "storms");
     for (uint32_t i = c->from->notices.storm.n; i < e->notices.storm.n; i++) {
         const struct sw_storm *s = &e->notices.storm.at[i];
         uint32_t rule = sw_rule_called(e, s->rule);

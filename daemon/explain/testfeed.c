@@ -20,8 +20,7 @@ static void note_tasks(struct sw_trial *t)
 
         if (made->closed != 0)
             continue;
-        t->tasks.at = sw_grow(t->tasks.at, &t->tasks.cap, t->tasks.n + 1, sizeof(*t->tasks.at));
-        t->tasks.at[t->tasks.n++] =
+        *SW_ADD(t->tasks) =
             (struct sw_task_row){.household = sw_arena_str(&t->arena, made->household),
                                  .rule = sw_arena_str(&t->arena, made->rule)};
     }

@@ -27,22 +27,11 @@ struct description {
 
 /* ---- names and values --------------------------------------------------------------------- */
 
-static void put_number(const struct sw_param *p, struct sw_value v, struct sw_buf *out)
-{
-    char number[SW_DOUBLE_SIZE];
-    char money[SW_FEN_SIZE];
-
-    if (p->kind == SW_KMONEY)
-        sw_buf_cstr(out, sw_fen_format(v.i, money));
-    else if (v.kind == SW_KINT)
-        sw_buf_printf(out, "%lld", (long long)v.i);
-    else
-        sw_buf_cstr(out, sw_double_format(v.d, number));
-}
-
 void sw_param_put(const struct sw_param *p, struct sw_value v, struct sw_buf *out)
 {
-    put_number(p, v, out);
+    char text[SW_DOUBLE_SIZE];
+
+    sw_buf_str(out, sw_param_format(v, text));
     sw_buf_str(out, p->unit);
 }
 
@@ -57,6 +46,8 @@ static void put_date(sw_day day, struct sw_buf *out)
  * "2023-01-01起7800、2024-03-14起8800元". */
 static void put_values(const struct sw_param *p, struct sw_buf *out)
 {
+    char text[SW_DOUBLE_SIZE];
+
     for (size_t i = 0; i < p->n; i++) {
         if (i > 0)
             sw_buf_cstr(out, "、");
@@ -64,7 +55,7 @@ static void put_values(const struct sw_param *p, struct sw_buf *out)
             put_date(p->value[i].from, out);
             sw_buf_cstr(out, "起");
         }
-        put_number(p, p->value[i].value, out);
+        sw_buf_str(out, sw_param_format(p->value[i].value, text));
     }
     sw_buf_str(out, p->unit);
 }

@@ -1,10 +1,14 @@
-/* describe_internal.h - helpers for describing rules, defined in describe.c. Private to rules/. */
+/* describe_internal.h - helpers for describing rules and parameters. Private to rules/. */
 #ifndef RULES_DESCRIBE_INTERNAL_H
 #define RULES_DESCRIBE_INTERNAL_H
+
+#include <shouwang/base/number.h>
 
 #include "rules/rules.h"
 #include <shouwang/rules/describe.h>
 
+/* Formats a parameter value without its unit into `out`, and returns that text. */
+struct sw_str sw_param_format(struct sw_value v, char out[SW_DOUBLE_SIZE]);
 /* Appends a parameter value followed by its unit. */
 void sw_param_put(const struct sw_param *p, struct sw_value v, struct sw_buf *out);
 

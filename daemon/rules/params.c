@@ -5,6 +5,7 @@
  * its numbers has a fraction. A value may have a start date. On a given day the override of the
  * nearest enclosing area applies, or else the latest value that has started. */
 #include "rules.h"
+#include "rules/describe_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>
 
@@ -34,6 +35,17 @@ bool sw_param_read(const struct sw_param *p, const struct sw_yaml *y, struct sw_
         return false;
     }
     return true;
+}
+
+struct sw_str sw_param_format(struct sw_value v, char out[SW_DOUBLE_SIZE])
+{
+    if (v.kind == SW_KINT)
+        snprintf(out, SW_DOUBLE_SIZE, "%lld", (long long)v.i);
+    else if (v.kind == SW_KMONEY)
+        sw_fen_format(v.i, out);
+    else
+        sw_double_format(v.d, out);
+    return sw_str(out);
 }
 
 static double as_double(struct sw_value v)

@@ -1,6 +1,7 @@
 /* params_put.c - exports the parameters as CSV or YAML. The output loads back to the same values. A
  * double with a whole value is written with ".0", so that it is not loaded as an integer. */
 #include "rules.h"
+#include "rules/describe_internal.h"
 #include <shouwang/base/csv.h>
 #include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
@@ -11,14 +12,7 @@ static struct sw_str number(const struct sw_param *p, struct sw_value v, char ou
 {
     int64_t whole;
 
-    if (p->kind == SW_KMONEY)
-        return sw_str(sw_fen_format(v.i, out));
-    if (p->kind == SW_KINT) {
-        snprintf(out, NUMBER_SIZE, "%lld", (long long)v.i);
-        return sw_str(out);
-    }
-    sw_double_format(v.d, out);
-    if (sw_str_int(sw_str(out), &whole))
+    if (sw_str_int(sw_param_format(v, out), &whole) && p->kind == SW_KDOUBLE)
         strcat(out, ".0");
     return sw_str(out);
 }

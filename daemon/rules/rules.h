@@ -358,9 +358,6 @@ void sw_check_areas(const struct sw_ruleset *rs, const struct sw_registry *r, st
 /* Checks the streams declared with `feed: engine` and records their ids, and those of
  * measure.logged and visit.done, in the ruleset. */
 void sw_check_decisions(struct sw_ruleset *rs, struct sw_diag *diag);
-/* Declares the streams, facts, parameters and periods to the compiler sessions for household and
- * area rules. */
-void sw_declare_names(struct sw_ruleset *rs);
 
 /* Computes all parameter values for an area (or SW_NONE) on a day. value[i] receives the value of
  * parameter i, and until[i] the next day on which it can change, or SW_DAY_NEVER. Both arrays need

@@ -311,7 +311,8 @@ static void declare_params(struct sw_ruleset *rs, struct sw_lang *l)
     }
 }
 
-void sw_declare_names(struct sw_ruleset *rs)
+/* Declares the streams, facts, parameters and periods to both compiler sessions. */
+static void declare_names(struct sw_ruleset *rs)
 {
     const struct sw_schema *s = rs->schema;
     const struct sw_stream *facts = &s->streams[SW_FACTS];
@@ -364,7 +365,7 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
     }
     rs->level = SW_ARENA_ARRAY(&rs->arena, struct sw_level, LEVELS_MAX + 1);
     rs->level[0] = (struct sw_level){.name = SW_STR("none"), .label = SW_STR("无")};
-    sw_declare_names(rs);
+    declare_names(rs);
     rs->file = SW_ARENA_ARRAY(&rs->arena, struct sw_rule_file, rs->bundle->n + 1);
     each_rule_file(rs, sw_load_declarations, diag);
     if (rs->n_levels == 0 && diag->errors == 0)

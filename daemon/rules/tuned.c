@@ -1,23 +1,13 @@
 /* tuned.c - applies the changes made in the workbench (tuned.json) on top of the rule folder, and
  * writes that file. */
 #include "rules.h"
+#include "rules/describe_internal.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>
 #include <shouwang/rules/describe.h>
 #include <shouwang/rules/tuned.h>
 #include <stdio.h>
-
-static struct sw_str number(struct sw_value v, char out[SW_DOUBLE_SIZE])
-{
-    if (v.kind == SW_KINT)
-        snprintf(out, SW_DOUBLE_SIZE, "%lld", (long long)v.i);
-    else if (v.kind == SW_KMONEY)
-        sw_fen_format(v.i, out);
-    else
-        sw_double_format(v.d, out);
-    return sw_str(out);
-}
 
 static struct sw_str first_day(sw_day day, char out[SW_DATE_SIZE])
 {
@@ -51,7 +41,7 @@ static bool apply_value(struct sw_ruleset *rs, struct sw_param *p, const struct 
         struct sw_value *file_value;
 
         if (!has_text(entry, "from", first_day(d->from, text)) ||
-            !has_text(entry, "was", number(d->value, text)))
+            !has_text(entry, "was", sw_param_format(d->value, text)))
             continue;
         file_value = SW_ARENA_NEW(&rs->arena, struct sw_value);
         *file_value = d->value;
@@ -152,8 +142,10 @@ static bool put_values(const struct sw_param *p, const struct sw_dated *changed,
 
     for (const struct sw_dated *d = p->value; d < p->value + p->n; d++) {
         char text[3][SW_DOUBLE_SIZE];
-        struct sw_str value = number(changed != NULL && d == changed ? to : d->value, text[0]);
-        struct sw_str was = number(d->file_value == NULL ? d->value : *d->file_value, text[1]);
+        struct sw_str value =
+            sw_param_format(changed != NULL && d == changed ? to : d->value, text[0]);
+        struct sw_str was =
+            sw_param_format(d->file_value == NULL ? d->value : *d->file_value, text[1]);
 
         if (sw_str_eq(value, was))
             continue;
@@ -242,13 +234,13 @@ static void put_notes(const struct sw_ruleset *rs, size_t i, sw_day today, struc
     sw_jw_list(w, "notes");
     for (const struct sw_dated *d = value_on(p, today) + 1; d < p->value + p->n; d++)
         sw_jw_str(w, sw_arena_printf(&arena, "%s起是%s", first_day(d->from, text[0]).p,
-                                     number(d->value, text[1]).p));
+                                     sw_param_format(d->value, text[1]).p));
     for (size_t k = 0; k < rs->n_overrides; k++) {
         const struct sw_override *o = &rs->override[k];
 
         if (o->param == i && o->until >= today)
             sw_jw_str(w, sw_arena_printf(&arena, "只在%.*s是%s", SW_STR_ARG(o->area),
-                                         number(o->value, text[0]).p));
+                                         sw_param_format(o->value, text[0]).p));
     }
     sw_jw_end(w);
     sw_arena_free(&arena);
@@ -265,12 +257,12 @@ static void put_param(const struct sw_ruleset *rs, size_t i, sw_day today, struc
     sw_jw_member(w, "label", p->label.n > 0 ? p->label : p->name);
     sw_jw_member(w, "unit", p->unit);
     sw_jw_member(w, "source", d->source);
-    sw_jw_member(w, "value", number(d->value, text));
-    sw_jw_member(w, "min", number(p->min, text));
-    sw_jw_member(w, "max", number(p->max, text));
+    sw_jw_member(w, "value", sw_param_format(d->value, text));
+    sw_jw_member(w, "min", sw_param_format(p->min, text));
+    sw_jw_member(w, "max", sw_param_format(p->max, text));
     sw_jw_flag(w, "is_whole", p->kind == SW_KINT);
     if (d->file_value != NULL)
-        sw_jw_member(w, "filed", number(*d->file_value, text));
+        sw_jw_member(w, "filed", sw_param_format(*d->file_value, text));
     put_notes(rs, i, today, w);
     sw_jw_end(w);
 }

@@ -94,13 +94,7 @@ void sw_ruleset_version_put(const struct sw_ruleset *rs, struct sw_buf *out)
 
 bool sw_rule_reads(const struct sw_rule *r, uint32_t param)
 {
-    const struct sw_prog *progs[] = {r->when, r->clear, r->score, r->again, r->message, r->list};
-
-    for (size_t i = 0; i < SW_COUNTOF(progs); i++) {
-        if (sw_prog_looks_at(progs[i], BANK_PARAMS, param))
-            return true;
-    }
-    return false;
+    return sw_rule_uses_param(r, param) || sw_prog_looks_at(r->message, BANK_PARAMS, param);
 }
 
 static void mark_streams(const struct sw_prog *p, bool read[SW_STREAMS_MAX])
