@@ -329,7 +329,7 @@ enum sw_code sw_engine_explain(const struct sw_engine *e, struct sw_ruleset *exp
         return sw_fail(err, SW_ENOTFOUND, _("the rule %.*s is not about %.*s"),
                        SW_STR_ARG(ask->rule), SW_STR_ARG(ask->household));
     if (e->today == SW_DAY_NEVER)
-        return sw_fail(err, SW_EINVALID, _("no day has begun yet: no input has come so far"));
+        return sw_fail(err, SW_EINVALID, _("the engine has had no input yet"));
     p.day = ask->day == SW_DAY_NEVER ? e->today : ask->day;
     p.is_today = p.day == e->today;
     p.view = sw_view_open(e, explained, p.day);

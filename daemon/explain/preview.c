@@ -252,8 +252,7 @@ enum sw_code sw_engine_preview(const struct sw_engine *e, const struct sw_previe
         return sw_fail(err, SW_EINVALID, _("nothing is known of the county yet"));
     if (e->history)
         return sw_fail(err, SW_EINVALID,
-                       _("the county's history is being told; what rules change can be seen when "
-                         "it has ended"));
+                       _("a backfill is in progress; rules can be previewed after it has ended"));
     sw_intern_init(&c.kinds.text, (struct sw_hash_key){0, 0});
     sw_intern_init(&c.receivers.text, (struct sw_hash_key){0, 0});
     for (c.which = 0; c.which < RUNS && rc == SW_OK; c.which++)

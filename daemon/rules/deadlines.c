@@ -8,10 +8,10 @@
 #include <shouwang/base/i18n.h>
 
 static const struct sw_key deadline[] = {
-    {"text", N_("the words in the message"), SW_FILLED, SW_INTO(sw_term, text), SW_MUST},
+    {"text", N_("the deadline as shown in messages"), SW_FILLED, SW_INTO(sw_term, text), SW_MUST},
     {"days", N_("working days after the day of the alert, by calendar.yaml"),
      SW_INT(1, SW_WORKING_DAYS_MAX), SW_INTO(sw_term, days), SW_ONE_OF},
-    {"hours", N_("hours after the alert, on whatever day"), SW_INT(1, HOURS_MAX),
+    {"hours", N_("clock hours after the alert, including days off"), SW_INT(1, HOURS_MAX),
      SW_INTO(sw_term, hours), SW_ONE_OF},
     {"work_hours", N_("hours of working time after the alert, by calendar.yaml"),
      SW_INT(1, HOURS_MAX), SW_INTO(sw_term, work_hours), SW_ONE_OF},

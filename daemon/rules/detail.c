@@ -42,7 +42,7 @@ static void put_texts(struct detail *d)
     const struct sw_yaml *let = sw_yaml_get(d->rule->source, "let");
 
     d->has_title = false;
-    title(d, _("As it is written:"));
+    title(d, _("Source:"));
     for (const struct sw_yaml *y = let == NULL ? NULL : let->first; y != NULL; y = y->next)
         put_text(d, y);
     for (size_t i = 0; i < SW_COUNTOF(keys); i++)
@@ -54,7 +54,7 @@ static void put_code(struct detail *d)
     for (size_t p = 0; p < RULE_PROGS; p++) {
         if (sw_rule_prog(d->rule, p) == NULL)
             continue;
-        sw_buf_printf(d->out, _("\nCode of %s:\n"), sw_rule_progs[p]);
+        sw_buf_printf(d->out, _("\nBytecode of %s:\n"), sw_rule_progs[p]);
         sw_prog_put(sw_rule_prog(d->rule, p), d->out);
     }
 }
@@ -268,16 +268,16 @@ static void on_turn(void *ctx, enum sw_turn turn, struct sw_str source)
         [SW_TURN_IN_OUT] = N_("the days an event comes in and drops out"),
         [SW_TURN_END] = N_("the days on which events end, or their end comes near"),
         [SW_TURN_YEAR] = N_("1 January"),
-        [SW_TURN_PERIOD] = N_("the day the period begins anew"),
+        [SW_TURN_PERIOD] = N_("the first day of each period"),
         [SW_TURN_MONTH] = N_("the first of a month"),
-        [SW_TURN_TODAY] = N_("the one day the comparison turns; any other use: every day"),
+        [SW_TURN_TODAY] = N_("the day the comparison changes; for any other use, every day"),
         [SW_TURN_BIRTHDAY] = N_("the day on which one more year is complete"),
-        [SW_TURN_SINCE] = N_("the one day the comparison turns; any other use: every day"),
+        [SW_TURN_SINCE] = N_("the day the comparison changes; for any other use, every day"),
     };
     struct detail *d = ctx;
     struct sw_buf line = {0};
 
-    title(d, _("Days on which it can change while nothing happens:"));
+    title(d, _("Days on which it can change without a new event:"));
     sw_buf_printf(&line, "\n  %.*s: %s\n", SW_STR_ARG(source), _(words[turn]));
     /* `when` and `score` often contain the same subexpression; print it only once. */
     if (strstr(d->out->p, line.p) == NULL)
@@ -326,13 +326,13 @@ static void put_turns(struct detail *d)
 
         if (day == SW_DAY_NEVER)
             continue;
-        title(d, _("Days on which it can change while nothing happens:"));
+        title(d, _("Days on which it can change without a new event:"));
         sw_buf_printf(d->out, "  p.%.*s: ", SW_STR_ARG(d->rs->param[i].name));
         put_date(d, day);
         sw_buf_char(d->out, '\n');
     }
     if (is_daily)
-        sw_buf_cstr(d->out, _("It is evaluated anew every day.\n"));
+        sw_buf_cstr(d->out, _("It is evaluated again every day.\n"));
 }
 
 void sw_rule_explain(const struct sw_ruleset *rs, size_t rule, sw_day today, struct sw_buf *out)
@@ -342,15 +342,15 @@ void sw_rule_explain(const struct sw_ruleset *rs, size_t rule, sw_day today, str
 
     sw_buf_printf(out, "%.*s  %.*s:%u\n", SW_STR_ARG(d.rule->name), SW_STR_ARG(at.file), at.line);
     if (!sw_rule_read(rs, rule, out))
-        sw_buf_cstr(out, _("What stands in backquotes has no words or no label.\n"));
+        sw_buf_cstr(out, _("Text in backquotes has no Chinese description or label.\n"));
     put_texts(&d);
     put_reads(&d);
     put_streams(&d, sw_prog_streams, _("Event streams:"));
-    put_streams(&d, sw_prog_absences, _("Their silence makes it true:"));
+    put_streams(&d, sw_prog_absences, _("Missing events of these streams make it true:"));
     put_facts(&d);
     put_params(&d);
-    put_rules(&d, true, _("Asks with fired():"));
-    put_rules(&d, false, _("Asked about by:"));
+    put_rules(&d, true, _("Refers to with fired():"));
+    put_rules(&d, false, _("Referred to by:"));
     put_turns(&d);
     put_code(&d);
 }

@@ -272,7 +272,7 @@ static void load_override(struct sw_ruleset *rs, const struct sw_yaml *y, struct
                     SW_STR_ARG(o.area));
     if (sw_str_trim(sw_override_says(&o, "by")).n == 0)
         sw_diag_add(diag, SW_WARNING, at,
-                    _("%.*s: nobody answers for this; write the meeting or paper, by:"),
+                    _("%.*s: no approval is recorded; name the meeting or document under by:"),
                     SW_STR_ARG(o.area));
     if (o.until < o.from)
         sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "until")->at, _("until lies before from"));

@@ -14,63 +14,65 @@
 const char *const sw_can_words[] = {"desk", "steer", "export", "settle", "tune", "audit", NULL};
 
 static const struct sw_key role[] = {
-    {"label", N_("what people read"), SW_TEXT, SW_INTO(sw_role, label), SW_MUST},
+    {"label", N_("the name shown to users"), SW_TEXT, SW_INTO(sw_role, label), SW_MUST},
     {"of",
-     N_("whom they are assigned to: cadres to a household, teams to a village, township or "
-        "the county"),
+     N_("the unit that the role is assigned to: a household for cadres; a village, township or "
+        "county for teams"),
      SW_WORD(sw_subject_names), SW_INTO(sw_role, of), SW_MUST},
-    {"can", N_("what they may do on the pages beside answering"), SW_LIST(SW_WORD(sw_can_words))},
+    {"can", N_("the role's permissions on the web pages, beyond answering its own cases"),
+     SW_LIST(SW_WORD(sw_can_words))},
 };
 static const struct sw_keys role_keys = {SW_TABLE("role", role)};
 static const struct sw_keys roles_map = {SW_EACH("roles", SW_MAP(role_keys), SW_LATER),
                                          .names = SW_NAMES_ANY};
 
 static const struct sw_key route[] = {
-    {"route", N_("what this way is called"), SW_FILLED, SW_INTO(sw_route, name), SW_MUST},
+    {"route", N_("the name of the route"), SW_FILLED, SW_INTO(sw_route, name), SW_MUST},
     {"levels", N_("only for cases on these levels"), SW_LIST(SW_FILLED)},
-    {"categories", N_("only when a rule of these categories counts"), SW_LIST(SW_FILLED)},
-    {"tags", N_("… or a rule with one of these tags"), SW_LIST(SW_FILLED)},
-    {"rules", N_("… or one of these rules"), SW_LIST(SW_FILLED)},
-    {"areas", N_("only in these places and inside them: codes or names"), SW_LIST(SW_FILLED),
+    {"categories", N_("match only if a rule of one of these categories counts"),
+     SW_LIST(SW_FILLED)},
+    {"tags", N_("also match if a rule with one of these tags counts"), SW_LIST(SW_FILLED)},
+    {"rules", N_("also match if one of these rules counts"), SW_LIST(SW_FILLED)},
+    {"areas", N_("match only within these areas, given by code or name"), SW_LIST(SW_FILLED),
      SW_INTO(sw_route, areas)},
-    {"owner", N_("roles, the nearest first: the case is the first one's that somebody fills"),
+    {"owner", N_("roles in fallback order; the first role that is filled owns the case"),
      SW_LIST(SW_FILLED)},
-    {"tell", N_("roles that are told; where nobody fills one, the next of `owner` above it"),
+    {"tell", N_("roles to notify; a vacant role is replaced by the next higher role in `owner`"),
      SW_LIST(SW_FILLED)},
-    {"ask", N_("roles that know the household: asked in this order before anybody visits"),
-     SW_LIST(SW_FILLED)},
-    {"copy", N_("roles that get a copy, if somebody fills them"), SW_LIST(SW_FILLED)},
+    {"ask", N_("informant roles, asked in this order before a visit"), SW_LIST(SW_FILLED)},
+    {"copy", N_("roles that receive a copy, if they are filled"), SW_LIST(SW_FILLED)},
 };
 static const struct sw_keys route_keys = {SW_TABLE("route", route)};
 
 static const struct sw_key channel[] = {
-    {"gateway", N_("its name in the configuration"), SW_FILLED_TO(64), SW_INTO(sw_channel, gateway),
-     SW_MUST},
-    {"minutes", N_("a text that has not arrived after so long goes by the next channel"),
-     SW_INT(1, 4320), SW_INTO(sw_channel, minutes)},
-    {"receipts", N_("false: the gateway does not say what arrived; that it took a text is enough"),
+    {"gateway", N_("the gateway's name in the configuration"), SW_FILLED_TO(64),
+     SW_INTO(sw_channel, gateway), SW_MUST},
+    {"minutes", N_("minutes to wait for delivery before trying the next channel"), SW_INT(1, 4320),
+     SW_INTO(sw_channel, minutes)},
+    {"receipts",
+     N_("false: the gateway sends no delivery reports, so an accepted message counts as delivered"),
      SW_BOOL, SW_INTO(sw_channel, has_receipts), .usual = "true"},
 };
 static const struct sw_keys channel_keys = {SW_TABLE("channel", channel)};
 
 static const struct sw_key people_file[] = {
-    {"roles", N_("which people there are; all of them, in place of the built-in ones"),
-     SW_MAP(roles_map)},
-    {"routes", N_("ways of cases, the first that fits counts"),
+    {"roles", N_("all roles; replaces the built-in roles"), SW_MAP(roles_map)},
+    {"routes", N_("routes for cases; the first matching route applies"),
      SW_LIST(SW_MAP(route_keys), SW_LATER)},
     {"needs_owner",
-     N_("which households must have somebody in the nearest role: the others are not "
-        "listed as missing one"),
+     N_("condition for the households that must have a cadre; others are not listed as lacking "
+        "one"),
      SW_EXPRESSION},
-    {"bad_number_after", N_("after so many failures in a row a phone counts as not reached"),
+    {"bad_number_after",
+     N_("consecutive delivery failures after which a phone number counts as unreachable"),
      SW_INT(1, 100), SW_INTO(sw_routing, bad_number_after), .usual = "3"},
-    {"channels", N_("gateways to phones, in the order of trying; without it: sms alone"),
+    {"channels", N_("SMS gateways in fallback order; by default only the gateway named sms"),
      SW_LIST_TO(CHANNELS_MAX, SW_MAP(channel_keys), SW_LATER)},
-    {"drill_day", N_("on this day of each month channels and phones are tried"), SW_INT(1, 28),
-     SW_INTO(sw_routing, drill_day)},
+    {"drill_day", N_("day of the month on which test messages check the channels and phones"),
+     SW_INT(1, 28), SW_INTO(sw_routing, drill_day)},
     {"check_until",
-     N_("up to this day those whom one voice would send a visit to are visited "
-        "whatever is said, to see how well people judge"),
+     N_("until this day, households that need one vote for a visit are visited regardless of the "
+        "answers, to measure the informants' accuracy"),
      SW_DATE, SW_INTO(sw_routing, check_until)},
 };
 const struct sw_keys sw_people_keys = {SW_TABLE("people", people_file)};
@@ -151,7 +153,7 @@ static void load_roles(struct sw_routing *w, const struct sw_yaml *map, struct s
         load_role(w, y, diag);
     if (!has_county(w) && diag->errors == 0)
         sw_diag_add(diag, SW_ERROR, map->key_at,
-                    _("no role is of the county: somebody has to be the last"));
+                    _("no role has of: county; one is needed as the last fallback"));
 }
 
 /* ---- routes ------------------------------------------------------------------------------- */
@@ -297,7 +299,7 @@ static void load_route(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw
         r->ask = r->notify;
     if (rs->routing.n_routes > 0 && is_for_all(r - 1))
         sw_diag_add(diag, SW_ERROR, y->at,
-                    _("no case comes this far: the route before it has no conditions"));
+                    _("this route is unreachable: the route before it has no conditions"));
     rs->routing.n_routes++;
 }
 

@@ -221,9 +221,9 @@ static void read_expressions(struct sw_ruleset *rs, const struct sw_yaml *y, str
         sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "daily")->key_at,
                     _("daily: is for rules about an area (subject: village, township or county)"));
     if ((r->question.n > 0) != (r->subject != OF_HOUSEHOLD && r->ask > 0))
-        sw_diag_add(
-            diag, SW_ERROR, sw_yaml_get(y, r->ask > 0 ? "ask" : "question")->key_at,
-            _("of an area's rule ask and question go together; a household's has no question"));
+        sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, r->ask > 0 ? "ask" : "question")->key_at,
+                    _("an area rule needs both ask and question, or neither; a household rule "
+                      "cannot have a question"));
     if (r->question.n > 0 && rs->workflow->asking != LIFE_REFUSED &&
         rs->workflow->move[rs->workflow->asking][ON_HELPED].next == LIFE_REFUSED)
         sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "question")->key_at,

@@ -15,39 +15,38 @@ enum {
 /* ---- keys --------------------------------------------------------------------------------- */
 
 static const struct sw_key county_hours[] = {
-    {"area", N_("the county: its name or its code of 12 digits"), SW_TEXT,
-     SW_INTO(sw_quiet_hours, area), SW_MUST},
-    {"from", N_("from when on nobody is written to"), SW_CLOCK, SW_INTO(sw_quiet_hours, from),
+    {"area", N_("the county's name or 12-digit code"), SW_TEXT, SW_INTO(sw_quiet_hours, area),
      SW_MUST},
-    {"until", N_("until when"), SW_CLOCK, SW_INTO(sw_quiet_hours, until), SW_MUST},
+    {"from", N_("start of the quiet hours"), SW_CLOCK, SW_INTO(sw_quiet_hours, from), SW_MUST},
+    {"until", N_("end of the quiet hours"), SW_CLOCK, SW_INTO(sw_quiet_hours, until), SW_MUST},
 };
 static const struct sw_keys county_hours_keys = {SW_TABLE("county_quiet", county_hours)};
 static const struct sw_keys group_hours_keys = {"group_quiet", &county_hours[1], .n = 2};
 
 static const struct sw_key quiet[] = {
-    {"from", N_("from when on nobody is written to"), SW_CLOCK, SW_INTO(sw_quiet_hours, from),
-     SW_MUST},
-    {"until", N_("until when; what was to be said is said then"), SW_CLOCK,
+    {"from", N_("start of the quiet hours"), SW_CLOCK, SW_INTO(sw_quiet_hours, from), SW_MUST},
+    {"until", N_("end of the quiet hours; deferred messages are sent then"), SW_CLOCK,
      SW_INTO(sw_quiet_hours, until), SW_MUST},
-    {"levels", N_("the levels that wait; without this all but the highest"), SW_LIST(SW_TEXT)},
-    {"groups", N_("the hours of teams' groups; without this they have none"),
-     SW_MAP(group_hours_keys), SW_LATER},
-    {"counties", N_("counties with hours of their own"), SW_LIST(SW_MAP(county_hours_keys)),
+    {"levels", N_("the levels that are deferred; by default all but the highest"),
+     SW_LIST(SW_TEXT)},
+    {"groups", N_("quiet hours for teams' group chats; by default none"), SW_MAP(group_hours_keys),
+     SW_LATER},
+    {"counties", N_("counties that have their own quiet hours"), SW_LIST(SW_MAP(county_hours_keys)),
      SW_LATER},
 };
 const struct sw_keys sw_quiet_keys = {SW_TABLE("quiet", quiet)};
 
 static const struct sw_key budget[] = {
-    {"day", N_("texts to one person a day; the rest goes into the next morning's digest"),
+    {"day",
+     N_("maximum messages per person and day; further ones go into the next morning's digest"),
      SW_INT(1, BUDGET_MAX), SW_INTO(sw_ruleset, sending.per_day), SW_MUST},
-    {"month", N_("the same, of a calendar month"), SW_INT(1, BUDGET_MAX),
+    {"month", N_("maximum messages per person and calendar month"), SW_INT(1, BUDGET_MAX),
      SW_INTO(sw_ruleset, sending.per_month), SW_MUST},
-    {"digest", N_("when the digest of what was too much goes out, and questions do"), SW_CLOCK,
-     SW_INTO(sw_ruleset, sending.digest_at), SW_MUST},
-    {"questions",
-     N_("texts a person and month that questions keep to; only what is heavy goes beyond"),
+    {"digest", N_("time of day at which the digest and the questions to informants are sent"),
+     SW_CLOCK, SW_INTO(sw_ruleset, sending.digest_at), SW_MUST},
+    {"questions", N_("monthly messages per person beyond which only urgent questions are sent"),
      SW_INT(1, BUDGET_MAX), SW_INTO(sw_ruleset, sending.questions)},
-    {"bundle", N_("so many households are asked about in one text"), SW_INT(1, BUNDLE_MAX),
+    {"bundle", N_("maximum number of households in one question"), SW_INT(1, BUNDLE_MAX),
      SW_INTO(sw_ruleset, sending.bundle)},
 };
 const struct sw_keys sw_budget_keys = {SW_TABLE("budget", budget)};
@@ -55,23 +54,28 @@ const struct sw_keys sw_budget_keys = {SW_TABLE("budget", budget)};
 static const char *const firsts[] = {"now", "waits", NULL};
 
 static const struct sw_key group[] = {
-    {"minutes", N_("new cases of one cause in one village within so many minutes make one text"),
+    {"minutes",
+     N_("new cases with the same cause and village within this many minutes share one message"),
      SW_INT(1, GROUP_MINUTES_MAX), SW_INTO(sw_ruleset, sending.group_minutes), SW_MUST},
-    {"first", N_("the first of them goes at once, or waits for the others too; red never waits"),
+    {"first",
+     N_("now: the first case is sent at once; waits: it waits for the others; red cases never "
+        "wait"),
      SW_WORD(firsts), SW_INTO(sw_ruleset, sending.group_first_waits)},
 };
 const struct sw_keys sw_group_keys = {SW_TABLE("group", group)};
 
 static const struct sw_key storm[] = {
-    {"factor", N_("so many times a rule's usual alerts of a day are held for a supervisor"),
+    {"factor",
+     N_("alerts are held for a supervisor when a rule exceeds this multiple of its usual daily "
+        "number"),
      SW_NUMBER(2, 1000), SW_INTO(sw_ruleset, sending.storm_factor), SW_MUST},
-    {"least", N_("so many alerts of a rule a day are never held"), SW_INT(1, STORM_LEAST_MAX),
+    {"least", N_("daily number of alerts per rule that is never held"), SW_INT(1, STORM_LEAST_MAX),
      SW_INTO(sw_ruleset, sending.storm_least), SW_MUST},
-    {"days", N_("of how many days the usual number is learned"), SW_INT(7, STORM_DAYS_MAX),
-     SW_INTO(sw_ruleset, sending.storm_days), .usual = "28"},
+    {"days", N_("number of past days from which the usual number is computed"),
+     SW_INT(7, STORM_DAYS_MAX), SW_INTO(sw_ruleset, sending.storm_days), .usual = "28"},
     {"local",
-     N_("when this share of them lies in one village or township they befell it, and are "
-        "not held"),
+     N_("if this share of the alerts lies in one village or township, they count as a local event "
+        "and are not held"),
      SW_NUMBER(0.5, 1), SW_INTO(sw_ruleset, sending.storm_local), .usual = "0.8"},
 };
 const struct sw_keys sw_storm_keys = {SW_TABLE("storm", storm)};
@@ -87,7 +91,7 @@ static const struct sw_key visit_budget[] = {
 const struct sw_keys sw_visit_budget_keys = {SW_TABLE("visit_budget", visit_budget)};
 
 static const struct sw_key silence[] = {
-    {"share", N_("the largest share of all households that one silence may hush"),
+    {"share", N_("the largest share of all households that one silence may cover"),
      SW_NUMBER(0.001, 1), SW_INTO(sw_ruleset, sending.silence_share), SW_MUST},
     {"longest", N_("how long a silence may last"), SW_DAYS,
      SW_INTO(sw_ruleset, sending.silence_longest), SW_MUST},
@@ -95,12 +99,13 @@ static const struct sw_key silence[] = {
 const struct sw_keys sw_silence_keys = {SW_TABLE("silence", silence)};
 
 static const struct sw_key limits[] = {
-    {"households", N_("new rules wait for a word when more households come to a level or rise"),
+    {"households",
+     N_("new rules need confirmation if more households than this gain a level or rise"),
      SW_INT(1, LIMIT_MAX), SW_INTO(sw_ruleset, sending.limits.households)},
-    {"cases", N_("the same when more cases are opened"), SW_INT(1, LIMIT_MAX),
-     SW_INTO(sw_ruleset, sending.limits.cases)},
-    {"tasks", N_("the same when more tasks come"), SW_INT(1, LIMIT_MAX),
-     SW_INTO(sw_ruleset, sending.limits.tasks)},
+    {"cases", N_("new rules need confirmation if they open more cases than this"),
+     SW_INT(1, LIMIT_MAX), SW_INTO(sw_ruleset, sending.limits.cases)},
+    {"tasks", N_("new rules need confirmation if they open more tasks than this"),
+     SW_INT(1, LIMIT_MAX), SW_INTO(sw_ruleset, sending.limits.tasks)},
 };
 const struct sw_keys sw_limits_keys = {SW_TABLE("activation", limits)};
 
@@ -156,7 +161,7 @@ static void load_budget(struct sw_ruleset *rs, const struct sw_yaml *y, struct s
         sw_diag_add(diag, SW_ERROR, digest->at, _("digest: lies in the quiet hours"));
     if (m->per_month < m->per_day)
         sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "month")->at,
-                    _("month: less than day: allows nobody a full day"));
+                    _("month: must not be less than day:"));
 }
 
 void sw_load_sending(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)

@@ -11,15 +11,16 @@ static const char *const doings[] = {"remind", "escalate", NULL};
 static const char *const vacant[] = {"next", "hold", NULL};
 
 static const struct sw_key stage[] = {
-    {"at", N_("percent of the time that the deadline leaves; 100 is the deadline"),
+    {"at", N_("when the stage is due, in percent of the allowed time; 100 is the deadline"),
      SW_INT(1, AT_MAX), SW_INTO(sw_stage, at), SW_MUST},
-    {"do", N_("remind: the owner once more; escalate: the team of the next area upwards"),
+    {"do", N_("remind: notify the owner again; escalate: notify the team of the next higher area"),
      SW_WORD(doings), SW_INTO(sw_stage, does), SW_MUST},
     {"nobody",
-     N_("escalating to an area without anybody: next goes further up (also when left out), "
-        "hold waits there for the stage after this one"),
+     N_("if the next higher area has no staff: next (the default) escalates further up; hold waits "
+        "for the following stage"),
      SW_WORD(vacant), SW_INTO(sw_stage, vacant)},
-    {"every", N_("of the last stage: again after so many percent more, until somebody answers"),
+    {"every",
+     N_("for the last stage only: repeat at this interval, in percent, until there is an answer"),
      SW_INT(10, AT_MAX), SW_INTO(sw_stage, every)},
 };
 static const struct sw_keys stage_keys = {SW_TABLE("stage", stage)};

@@ -439,7 +439,7 @@ static uint32_t rule_of(struct sw_ruleset *rs, const struct sw_yaml *test, uint3
             names[i] = rs->rule[i].name;
         sw_test_unknown_name(diag, named->at, _("rule"), named->text, names, rs->n_rules);
     } else if (rule != SW_NONE && found != rule) {
-        sw_diag_add(diag, SW_ERROR, named->at, _("this test stands in the rule %.*s"),
+        sw_diag_add(diag, SW_ERROR, named->at, _("this test is inside the rule %.*s"),
                     SW_STR_ARG(rs->rule[rule].name));
     }
     return rule != SW_NONE ? rule : found;

@@ -54,7 +54,7 @@ static bool apply_value(struct sw_ruleset *rs, struct sw_param *p, const struct 
 static void warn_removed(struct sw_str name, struct sw_diag *diag)
 {
     sw_diag_add(diag, SW_WARNING, (struct sw_place){0},
-                _("%.*s is gone from the files: what was set for it on the pages holds no more"),
+                _("%.*s is no longer in the files, so its setting from the workbench is dropped"),
                 SW_STR_ARG(name));
 }
 
@@ -69,9 +69,10 @@ void sw_tune_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw
             warn_removed(y->key, diag);
         for (const struct sw_yaml *entry = y->first; entry != NULL; entry = entry->next) {
             if (i >= 0 && !apply_value(rs, &rs->param[i], entry))
-                sw_diag_add(diag, SW_WARNING, rs->param[i].at,
-                            _("%.*s was changed here: the number set on the pages holds no more"),
-                            SW_STR_ARG(y->key));
+                sw_diag_add(
+                    diag, SW_WARNING, rs->param[i].at,
+                    _("%.*s was changed here, so the value set in the workbench is dropped"),
+                    SW_STR_ARG(y->key));
         }
     }
 }

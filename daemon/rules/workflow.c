@@ -188,9 +188,10 @@ static void find_voting_state(struct sw_ruleset *rs, const struct sw_yaml *state
         if (l->asking != LIFE_REFUSED || l->move[s][ON_DUE].action != DO_ASK_NEXT ||
             l->move[s][ON_NEEDS_HELP].next == LIFE_REFUSED ||
             l->move[s][ON_NOT_TRUE].next == LIFE_REFUSED || l->state[s].clock != CLOCK_COUNTED)
-            sw_diag_add(diag, SW_ERROR, y->key_at,
-                        _("voices: one state alone has it, with a deadline of days or hours, and "
-                          "moves for needs_help, not_true and, with action: ask_next, due"));
+            sw_diag_add(
+                diag, SW_ERROR, y->key_at,
+                _("voices: only one state may have it; that state needs a deadline in days or "
+                  "hours, and moves for needs_help, not_true and due (with action: ask_next)"));
         l->asking = s;
     }
 }
@@ -583,7 +584,7 @@ static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_di
         sw_diag_add(diag, SW_ERROR, start->at, _("no case begins at an end"));
     if (l->asking != LIFE_REFUSED && l->start == l->asking) /* not every rule has `ask` */
         sw_diag_add(diag, SW_ERROR, start->at,
-                    _("start says where an alert begins; rules with ask begin where voices is"));
+                    _("start must not be the state with voices: only rules with ask begin there"));
     sw_life_check(l, sw_yaml_get(root, "states"), diag);
     add_withdrawn(l);
 }

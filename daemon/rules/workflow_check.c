@@ -72,8 +72,8 @@ void sw_life_check(const struct sw_life *l, const struct sw_yaml *states, struct
          * cases by the state name "closed". */
         if (l->state[s].end != sw_str_is(y->key, "closed"))
             sw_diag_add(diag, SW_ERROR, y->key_at,
-                        _("an end is called closed, and nothing else is: lists and figures know by "
-                          "that name what is over"));
+                        _("the final state, and no other, must be called closed: lists and "
+                          "statistics recognise finished cases by that name"));
         if (!good[s])
             sw_diag_add(diag, SW_ERROR, y->key_at, _("no way leads from the state %.*s to an end"),
                         SW_STR_ARG(y->key));

@@ -46,41 +46,41 @@ static const struct sw_keys times_by_level = {
     SW_EACH("times", SW_MAP(sw_life_time_keys), SW_LATER)};
 
 static const struct sw_key deadline_keys[4] = {
-    {"days", N_("working days after the day on which it began, by calendar.yaml"),
+    {"days", N_("working days after the day on which the state was entered, by calendar.yaml"),
      SW_INT(1, SW_WORKING_DAYS_MAX), SW_INTO(sw_term, days), SW_ONE_OF},
-    {"hours", N_("hours after it began, on whatever day"), SW_INT(1, HOURS_MAX),
-     SW_INTO(sw_term, hours), SW_ONE_OF},
-    {"work_hours", N_("hours of working time after it began, by calendar.yaml"),
+    {"hours", N_("clock hours after the state was entered, including days off"),
+     SW_INT(1, HOURS_MAX), SW_INTO(sw_term, hours), SW_ONE_OF},
+    {"work_hours", N_("working hours after the state was entered, by calendar.yaml"),
      SW_INT(1, HOURS_MAX), SW_INTO(sw_term, work_hours), SW_ONE_OF},
-    {"levels", N_("levels that have another time"), SW_MAP(times_by_level)},
+    {"levels", N_("different deadlines for particular levels"), SW_MAP(times_by_level)},
 };
 const struct sw_keys sw_life_deadline_keys = {SW_TABLE("deadline", deadline_keys)};
 
 static const struct sw_key state_keys[] = {
-    {"label", N_("what people read"), SW_FILLED_TO(LABEL_MAX), SW_INTO(sw_life_state, label),
+    {"label", N_("the name shown to users"), SW_FILLED_TO(LABEL_MAX), SW_INTO(sw_life_state, label),
      SW_MUST},
     {"role",
-     N_("whose the next action is: keep whose it was (also when left out); above: the next "
-        "area's upwards; other: who did not propose"),
+     N_("the role that acts next; keep (the default): the current owner; above: the next higher "
+        "area's team; other: a person other than the proposer"),
      SW_WORD(sw_life_roles), SW_INTO(sw_life_state, role)},
     {"deadline",
-     N_("until when: keep as it was (also when left out), alert as messages.yaml says, "
-        "rechecks as listed below, or days or hours"),
+     N_("the deadline on entering the state: keep (the default), alert as in messages.yaml, "
+        "rechecks, or a number of days or hours"),
      SW_WORD(clocks), SW_OR(SW_MAP(sw_life_deadline_keys), SW_LATER),
      SW_INTO(sw_life_state, clock)},
-    {"reply", N_("what the digits mean to who is asked; left out, as messages.yaml says"), SW_TEXT,
-     SW_INTO(sw_life_state, reply)},
-    {"waits", N_("true: nobody has said yet whether it is true"), SW_BOOL,
+    {"reply", N_("the menu of reply digits in this state; by default `reply` of messages.yaml"),
+     SW_TEXT, SW_INTO(sw_life_state, reply)},
+    {"waits", N_("true: the alert has been neither confirmed nor denied yet"), SW_BOOL,
      SW_INTO(sw_life_state, waits)},
     {"voices",
-     N_("true: people who know the household are asked one after the other, and needs_help or "
-        "not_true happens when enough of them say so; for what rules say `ask` of"),
+     N_("true: informants are asked in turn, and enough votes trigger needs_help or not_true; used "
+        "for rules with `ask`"),
      SW_BOOL, SW_INTO(sw_life_state, votes)},
-    {"asks", N_("true: who acts next is told so, and an answer is expected"), SW_BOOL,
+    {"asks", N_("true: the person who acts next is notified and asked to answer"), SW_BOOL,
      SW_INTO(sw_life_state, asks)},
-    {"settled", N_("true: the matter is cleared; what comes now is a relapse"), SW_BOOL,
+    {"settled", N_("true: the risk is cleared, so a new alert is a relapse"), SW_BOOL,
      SW_INTO(sw_life_state, cleared)},
-    {"end", N_("true: the case is over"), SW_BOOL, SW_INTO(sw_life_state, end)},
+    {"end", N_("true: this is the final state"), SW_BOOL, SW_INTO(sw_life_state, end)},
 };
 const struct sw_keys sw_life_state_keys = {SW_TABLE("state", state_keys)};
 static const struct sw_keys states = {SW_EACH("states", SW_MAP(sw_life_state_keys), SW_LATER),
@@ -94,31 +94,35 @@ static const struct sw_keys digits = {SW_EACH("answers", SW_WORD(sw_life_events)
 static const struct sw_keys kinds = {SW_EACH("kinds", SW_TEXT), .names = SW_NAMES_WORDS};
 
 static const struct sw_key measure_keys[] = {
-    {"label", N_("what people read, and may write from a phone"), SW_FILLED_TO(LABEL_MAX),
+    {"label", N_("the name shown to users, also accepted in SMS replies"), SW_FILLED_TO(LABEL_MAX),
      SW_INTO(sw_life_measure, label), SW_MUST},
-    {"how", N_("who may have it, where to ask for it, which papers to bring"),
-     SW_FILLED_TO(HOW_MAX), SW_INTO(sw_life_measure, how)},
-    {"for", N_("the categories of causes it is meant for; left out, for all"), SW_LIST(SW_TEXT)},
+    {"how", N_("eligibility, where to apply and the documents needed"), SW_FILLED_TO(HOW_MAX),
+     SW_INTO(sw_life_measure, how)},
+    {"for", N_("the categories of causes that the measure addresses; by default all"),
+     SW_LIST(SW_TEXT)},
 };
 const struct sw_keys sw_life_measure_keys = {SW_TABLE("measure", measure_keys)};
 static const struct sw_keys measures = {SW_EACH("measures", SW_MAP(sw_life_measure_keys), SW_LATER),
                                         .names = SW_NAMES_WORDS};
 
 static const struct sw_key move_keys[] = {
-    {"state", N_("the state it is in, a list of states, or any: each that is no end"), SW_TEXT,
+    {"state", N_("the current state, a list of states, or any for every non-final state"), SW_TEXT,
      SW_OR(SW_LIST(SW_TEXT)), SW_MUST},
-    {"event", N_("what happens"), SW_WORD(sw_life_events), SW_OR(SW_LIST(SW_WORD(sw_life_events))),
-     SW_MUST},
-    {"next", N_("the state it comes to"), SW_TEXT, SW_MUST},
-    {"last", N_("with next_check and ask_next: the state it comes to when there is no next"),
+    {"event", N_("the event that triggers the transition, or a list of events"),
+     SW_WORD(sw_life_events), SW_OR(SW_LIST(SW_WORD(sw_life_events))), SW_MUST},
+    {"next", N_("the next state, or same"), SW_TEXT, SW_MUST},
+    {"last", N_("with next_check or ask_next: the next state if no recheck or informant is left"),
      SW_TEXT},
-    {"action", N_("what the engine does besides"), SW_WORD(actions), SW_INTO(sw_life_move, action)},
-    {"outcome", N_("the outcome that this settles; none takes it back; left out, it stays"),
-     SW_TEXT},
-    {"by", N_("who alone may; left out, everybody who was told"), SW_LIST(SW_WORD(persons))},
-    {"reason", N_("true: only with a reason"), SW_BOOL, SW_INTO(sw_life_move, reason)},
-    {"other", N_("true: not by who proposed it"), SW_BOOL, SW_INTO(sw_life_move, other)},
-    {"calm", N_("true: only when no level is left"), SW_BOOL, SW_INTO(sw_life_move, calm)},
+    {"action", N_("an additional action that the engine performs"), SW_WORD(actions),
+     SW_INTO(sw_life_move, action)},
+    {"outcome", N_("the case's new outcome; none removes it; by default it is unchanged"), SW_TEXT},
+    {"by", N_("the roles that may make this transition; by default everyone who was notified"),
+     SW_LIST(SW_WORD(persons))},
+    {"reason", N_("true: a reason is required"), SW_BOOL, SW_INTO(sw_life_move, reason)},
+    {"other", N_("true: the proposer may not make this transition"), SW_BOOL,
+     SW_INTO(sw_life_move, other)},
+    {"calm", N_("true: allowed only if the subject no longer has a level"), SW_BOOL,
+     SW_INTO(sw_life_move, calm)},
 };
 const struct sw_keys sw_life_move_keys = {SW_TABLE("move", move_keys)};
 
@@ -126,24 +130,26 @@ static const struct sw_key file_keys[] = {
     {"start", N_("the state in which a case begins"), SW_TEXT, SW_MUST},
     {"states", N_("the states of a case, in the order in which lists show them"), SW_MAP(states),
      SW_MUST},
-    {"outcomes", N_("how a case can turn out, each with the words that people read"),
-     SW_MAP(outcomes), SW_MUST},
-    {"answers", N_("what each digit of a reply from a phone means"), SW_MAP(digits), SW_MUST},
-    {"reasons", N_("reasons why it is not true, by the digit that follows the answer"),
+    {"outcomes", N_("the possible outcomes of a case, each with its label"), SW_MAP(outcomes),
+     SW_MUST},
+    {"answers", N_("the event that each digit in an SMS reply stands for"), SW_MAP(digits),
+     SW_MUST},
+    {"reasons", N_("reasons for denying an alert, by the digit that follows the answer"),
      SW_MAP(reasons)},
     {"words",
-     N_("what people write in place of a digit, by the answer it means; one that ends with ? is "
-        "only asked about"),
+     N_("keywords accepted instead of a digit, by answer; a keyword ending in ? only prompts a "
+        "confirmation"),
      SW_MAP(words)},
-    {"rechecks", N_("how many days after clearance somebody looks again, ascending"),
+    {"rechecks", N_("recheck dates in days after clearance, ascending"),
      SW_LIST_TO(LIFE_CHECKS, SW_DAYS)},
-    {"measures", N_("what can be done, and against which causes"), SW_MAP(measures)},
+    {"measures", N_("the assistance measures and the causes that they address"), SW_MAP(measures)},
     {"kinds",
-     N_("the action monitor: which kind of household (household.kind of schema.yaml) each becomes"),
+     N_("for the action monitor: the new household.kind (see schema.yaml) for each old one"),
      SW_MAP(kinds)},
-    {"keep", N_("how long a case has its words after its end, such as 10y; without it for good"),
+    {"keep",
+     N_("how long the free text of a closed case is retained, such as 10y; by default forever"),
      SW_DAYS, SW_INTO(sw_life, keep)},
-    {"moves", N_("the table: in which state what leads where"),
+    {"moves", N_("the transitions: the next state for each state and event"),
      SW_LIST(SW_MAP(sw_life_move_keys), SW_LATER), SW_LATER, SW_MUST},
 };
 const struct sw_keys sw_cases_keys = {SW_TABLE("cases", file_keys)};
