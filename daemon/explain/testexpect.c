@@ -306,8 +306,8 @@ bool sw_test_is_of_rule(const struct sw_test *test)
 {
     if (test->rule == SW_NONE)
         return false;
-    for (size_t i = 0; i < test->n_moments; i++) {
-        if (test->moment[i].kind == MOMENT_EXPECTATION && is_of_household(test->moment[i].y))
+    for (size_t i = 0; i < test->n_entries; i++) {
+        if (test->entry[i].kind == ENTRY_EXPECTATION && is_of_household(test->entry[i].y))
             return false;
     }
     return true;

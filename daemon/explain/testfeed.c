@@ -166,7 +166,7 @@ static struct sw_str place_of(struct sw_trial *t, const struct sw_yaml *facts)
 }
 
 /* Sends a registry.household event. An empty `area` leaves the household's area unchanged. */
-static void feed_facts(struct sw_trial *t, const struct sw_moment *m, struct sw_str household,
+static void feed_facts(struct sw_trial *t, const struct sw_test_entry *m, struct sw_str household,
                        struct sw_str area)
 {
     const struct sw_stream *facts = &t->e->rules->schema->streams[SW_FACTS];
@@ -222,7 +222,8 @@ static void register_person(struct sw_trial *t, struct sw_str name, struct sw_st
 
 /* Registers the persons and areas that an event refers to, unless they exist. Persons join the
  * event's household, and areas are placed in the main household's township. */
-static void register_named(struct sw_trial *t, const struct sw_moment *m, struct sw_str household)
+static void register_named(struct sw_trial *t, const struct sw_test_entry *m,
+                           struct sw_str household)
 {
     if (m->stream->scope == SW_PERSON)
         register_person(t, m->person->text, household);
@@ -239,7 +240,7 @@ static void register_named(struct sw_trial *t, const struct sw_moment *m, struct
 
 /* ---- events ------------------------------------------------------------------------------- */
 
-static struct sw_str area_of(const struct sw_trial *t, const struct sw_moment *m,
+static struct sw_str area_of(const struct sw_trial *t, const struct sw_test_entry *m,
                              struct sw_str household)
 {
     const struct sw_registry *r = &t->e->registry;
@@ -251,7 +252,7 @@ static struct sw_str area_of(const struct sw_trial *t, const struct sw_moment *m
                                                            : sw_area_code(r, r->household[h].area);
 }
 
-static void feed_event(struct sw_trial *t, const struct sw_moment *m, struct sw_str household)
+static void feed_event(struct sw_trial *t, const struct sw_test_entry *m, struct sw_str household)
 {
 
     register_named(t, m, household);
@@ -278,22 +279,22 @@ static void feed_event(struct sw_trial *t, const struct sw_moment *m, struct sw_
     end_event(t);
 }
 
-static void feed_one(struct sw_trial *t, const struct sw_moment *m, struct sw_str household)
+static void feed_one(struct sw_trial *t, const struct sw_test_entry *m, struct sw_str household)
 {
-    bool moves = m->kind == MOMENT_FACTS && (sw_yaml_get(m->data, "village") != NULL ||
-                                             sw_yaml_get(m->data, "township") != NULL);
+    bool moves = m->kind == ENTRY_FACTS && (sw_yaml_get(m->data, "village") != NULL ||
+                                            sw_yaml_get(m->data, "township") != NULL);
 
-    if (m->kind == MOMENT_EVENT)
+    if (m->kind == ENTRY_EVENT)
         feed_event(t, m, household);
-    else if (m->kind == MOMENT_FACTS)
+    else if (m->kind == ENTRY_FACTS)
         feed_facts(t, m, household, moves ? place_of(t, m->data) : SW_STR(""));
     else
         feed_members(t, m->data, m->on, household);
 }
 
 /* Calls `each` for every household that `of` names: one, or those of a list. */
-static void each_of(struct sw_trial *t, const struct sw_moment *m,
-                    void (*each)(struct sw_trial *, const struct sw_moment *, struct sw_str))
+static void each_of(struct sw_trial *t, const struct sw_test_entry *m,
+                    void (*each)(struct sw_trial *, const struct sw_test_entry *, struct sw_str))
 {
     if (m->of == NULL)
         each(t, m, SW_STR(SW_MAIN_HOUSEHOLD));
@@ -304,14 +305,14 @@ static void each_of(struct sw_trial *t, const struct sw_moment *m,
             each(t, m, y->text);
 }
 
-void sw_trial_feed(struct sw_trial *t, const struct sw_moment *m)
+void sw_trial_feed(struct sw_trial *t, const struct sw_test_entry *m)
 {
     each_of(t, m, feed_one);
 }
 
 /* ---- test setup --------------------------------------------------------------------------- */
 
-static void register_household(struct sw_trial *t, const struct sw_moment *m, struct sw_str id)
+static void register_household(struct sw_trial *t, const struct sw_test_entry *m, struct sw_str id)
 {
     if (sw_registry_household(&t->e->registry, id) == SW_NONE)
         feed_facts(t, m, id, place_of(t, m->data));
@@ -320,14 +321,14 @@ static void register_household(struct sw_trial *t, const struct sw_moment *m, st
 /* Registers a household unless it exists. If `facts` is NULL, only its village is set. */
 static void register_with_facts(struct sw_trial *t, const struct sw_yaml *facts, struct sw_str id)
 {
-    struct sw_moment m = {.kind = MOMENT_FACTS, .y = facts, .data = facts, .on = t->e->today};
+    struct sw_test_entry m = {.kind = ENTRY_FACTS, .y = facts, .data = facts, .on = t->e->today};
 
     if (facts == NULL)
         m.y = t->test->y;
     register_household(t, &m, id);
 }
 
-static void register_mentioned(struct sw_trial *t, const struct sw_moment *m, struct sw_str id)
+static void register_mentioned(struct sw_trial *t, const struct sw_test_entry *m, struct sw_str id)
 {
     (void)m;
     register_with_facts(t, NULL, id);
@@ -356,19 +357,19 @@ void sw_trial_setup(struct sw_trial *t)
     const struct sw_yaml *further = sw_yaml_get(test->y, "households");
 
     setup_feeds(t);
-    tick(t, test->moment[0].day - 1);
+    tick(t, test->entry[0].day - 1);
     t->town = fact_text(main, "township", SW_STR("某镇"));
     register_area(t, SW_STR("某县"), SW_STR("某县"), SW_STR(""));
     t->village = register_village(t, t->town, fact_text(main, "village", SW_STR("某村")));
     register_with_facts(t, main, SW_STR(SW_MAIN_HOUSEHOLD));
     for (const struct sw_yaml *y = further == NULL ? NULL : further->first; y != NULL; y = y->next)
         register_with_facts(t, y, y->key);
-    for (size_t i = 0; i < test->n_moments; i++) {
-        const struct sw_moment *m = &test->moment[i];
+    for (size_t i = 0; i < test->n_entries; i++) {
+        const struct sw_test_entry *m = &test->entry[i];
 
         if (m->area != NULL)
             register_area(t, m->area->text, m->area->text, t->town);
-        if (m->kind != MOMENT_EXPECTATION)
+        if (m->kind != ENTRY_EXPECTATION)
             each_of(t, m, register_mentioned);
     }
     feed_members(t, sw_yaml_get(test->y, "members"), t->e->today, SW_STR(SW_MAIN_HOUSEHOLD));

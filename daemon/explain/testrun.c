@@ -18,16 +18,16 @@ void sw_trial_fail(struct sw_trial *t, const struct sw_yaml *at, const char *fmt
     sw_buf_char(&t->failures, '\n');
 }
 
-static void run_moments(struct sw_trial *t)
+static void run_entries(struct sw_trial *t)
 {
     sw_trial_setup(t);
     if (t->failures.n > 0) /* the setup failed, so the expectations are meaningless */
         return;
-    for (size_t i = 0; i < t->test->n_moments; i++) {
-        const struct sw_moment *m = &t->test->moment[i];
+    for (size_t i = 0; i < t->test->n_entries; i++) {
+        const struct sw_test_entry *m = &t->test->entry[i];
 
         sw_trial_advance_to(t, m->day);
-        if (m->kind == MOMENT_EXPECTATION)
+        if (m->kind == ENTRY_EXPECTATION)
             sw_trial_expect(t, m->y);
         else
             sw_trial_feed(t, m);
@@ -61,7 +61,7 @@ static void run_trial(struct sw_trial *t, struct sw_ruleset *rs, const struct sw
     t->e->only = only;
     t->e->all_enabled = true;  /* disabling a rule must not break its tests */
     t->e->is_sleepless = true; /* pruning rules does not pay with so few households */
-    run_moments(t);
+    run_entries(t);
     free(t->tasks.at);
     sw_buf_free(&t->event);
     sw_effects_free(&t->fx);

@@ -38,7 +38,7 @@ void sw_trial_setup(struct sw_trial *t);
 void sw_trial_advance_to(struct sw_trial *t, sw_day day);
 /* Sends one entry of `events:` to the engine, once for each household that it names. A rejected
  * event is recorded as a failure. */
-void sw_trial_feed(struct sw_trial *t, const struct sw_moment *m);
+void sw_trial_feed(struct sw_trial *t, const struct sw_test_entry *m);
 /* Compares one day's entry of `expect:` with the engine's current state, and records each
  * difference as a failure. */
 void sw_trial_expect(struct sw_trial *t, const struct sw_yaml *want);

@@ -8,7 +8,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 
-enum { MOMENTS_MAX = 500, SPAN_MAX_YEARS = 20 };
+enum { ENTRIES_MAX = 500, SPAN_MAX_YEARS = 20 };
 
 /* ---- names -------------------------------------------------------------------------------- */
 
@@ -217,16 +217,16 @@ static void no_stream(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_
     sw_test_unknown_name(diag, y->key_at, _("event type or key"), y->key, names, n);
 }
 
-static void read_payload(struct sw_ruleset *rs, struct sw_moment *m, const struct sw_yaml *v,
+static void read_payload(struct sw_ruleset *rs, struct sw_test_entry *m, const struct sw_yaml *v,
                          struct sw_diag *diag)
 {
     m->data = v;
     if (sw_str_is(v->key, "household")) {
-        m->kind = MOMENT_FACTS;
+        m->kind = ENTRY_FACTS;
         m->stream = &rs->schema->streams[SW_FACTS];
         check_facts(rs, v, diag);
     } else if (sw_str_is(v->key, "members")) {
-        m->kind = MOMENT_PERSONS;
+        m->kind = ENTRY_PERSONS;
         check_members(rs, v, diag);
     } else {
         m->stream = sw_schema_stream(rs->schema, v->key);
@@ -235,7 +235,7 @@ static void read_payload(struct sw_ruleset *rs, struct sw_moment *m, const struc
     }
 }
 
-static void read_payloads(struct sw_ruleset *rs, struct sw_moment *m, struct sw_diag *diag)
+static void read_payloads(struct sw_ruleset *rs, struct sw_test_entry *m, struct sw_diag *diag)
 {
     for (const struct sw_yaml *v = m->y->first; v != NULL; v = v->next) {
         if (is_metadata_key(v->key))
@@ -251,7 +251,7 @@ static void read_payloads(struct sw_ruleset *rs, struct sw_moment *m, struct sw_
         sw_diag_add(diag, SW_ERROR, m->y->at, _("this event does not say what happened"));
 }
 
-static bool read_event(struct sw_ruleset *rs, struct sw_moment *m, struct sw_diag *diag)
+static bool read_event(struct sw_ruleset *rs, struct sw_test_entry *m, struct sw_diag *diag)
 {
     size_t errors = diag->errors;
 
@@ -273,10 +273,11 @@ static bool read_event(struct sw_ruleset *rs, struct sw_moment *m, struct sw_dia
 
 /* Completes a retraction such as {reverses: b1} with the type and subject of the event that it
  * retracts. */
-static void resolve_reversal(const struct sw_test *test, struct sw_moment *m, struct sw_diag *diag)
+static void resolve_reversal(const struct sw_test *test, struct sw_test_entry *m,
+                             struct sw_diag *diag)
 {
-    for (size_t i = 0; i < test->n_moments; i++) {
-        const struct sw_moment *other = &test->moment[i];
+    for (size_t i = 0; i < test->n_entries; i++) {
+        const struct sw_test_entry *other = &test->entry[i];
 
         if (other->id == NULL || other == m || !sw_str_eq(other->id->text, m->reverses->text))
             continue;
@@ -355,19 +356,19 @@ static void check_expectation(struct sw_ruleset *rs, const struct sw_yaml *want,
 
 /* ---- one test ----------------------------------------------------------------------------- */
 
-static void add_moment(struct sw_test *test, struct sw_moment m)
+static void add_entry(struct sw_test *test, struct sw_test_entry m)
 {
-    size_t i = test->n_moments++;
+    size_t i = test->n_entries++;
 
     for (; i > 0; i--) {
-        const struct sw_moment *before = &test->moment[i - 1];
+        const struct sw_test_entry *before = &test->entry[i - 1];
 
-        if (before->day < m.day || (before->day == m.day && (before->kind == MOMENT_EXPECTATION) <=
-                                                                (m.kind == MOMENT_EXPECTATION)))
+        if (before->day < m.day || (before->day == m.day && (before->kind == ENTRY_EXPECTATION) <=
+                                                                (m.kind == ENTRY_EXPECTATION)))
             break;
-        test->moment[i] = *before;
+        test->entry[i] = *before;
     }
-    test->moment[i] = m;
+    test->entry[i] = m;
 }
 
 static void read_events(struct sw_ruleset *rs, struct sw_test *test, struct sw_diag *diag)
@@ -375,31 +376,31 @@ static void read_events(struct sw_ruleset *rs, struct sw_test *test, struct sw_d
     const struct sw_yaml *events = sw_yaml_get(test->y, "events");
 
     for (const struct sw_yaml *y = events == NULL ? NULL : events->first; y != NULL; y = y->next) {
-        struct sw_moment m = {.y = y};
+        struct sw_test_entry m = {.y = y};
 
         if (read_event(rs, &m, diag))
-            add_moment(test, m);
+            add_entry(test, m);
     }
-    for (size_t i = 0; i < test->n_moments; i++) {
-        if (test->moment[i].reverses != NULL)
-            resolve_reversal(test, &test->moment[i], diag);
+    for (size_t i = 0; i < test->n_entries; i++) {
+        if (test->entry[i].reverses != NULL)
+            resolve_reversal(test, &test->entry[i], diag);
     }
 }
 
 static void read_expectations(struct sw_ruleset *rs, struct sw_test *test, struct sw_diag *diag)
 {
     for (const struct sw_yaml *y = sw_yaml_get(test->y, "expect")->first; y != NULL; y = y->next) {
-        struct sw_moment m = {.kind = MOMENT_EXPECTATION, .y = y};
+        struct sw_test_entry m = {.kind = ENTRY_EXPECTATION, .y = y};
 
         if (!sw_date_parse(y->key, &m.day)) /* the key table check has reported the bad date */
             continue;
         if (test->rule != SW_NONE || sw_yaml_get(test->y, "rule") == NULL)
             check_expectation(rs, y, test->rule, diag);
-        add_moment(test, m);
+        add_entry(test, m);
     }
 }
 
-static void read_moments(struct sw_ruleset *rs, struct sw_test *test, struct sw_diag *diag)
+static void read_entries(struct sw_ruleset *rs, struct sw_test *test, struct sw_diag *diag)
 {
     const struct sw_yaml *events = sw_yaml_get(test->y, "events");
     const struct sw_yaml *expect = sw_yaml_get(test->y, "expect");
@@ -408,16 +409,16 @@ static void read_moments(struct sw_ruleset *rs, struct sw_test *test, struct sw_
     if (expect->count == 0)
         sw_diag_add(diag, SW_ERROR, expect->at,
                     _("a test without expect: {DATE: …} tests nothing"));
-    if (n > MOMENTS_MAX)
+    if (n > ENTRIES_MAX)
         sw_diag_add(diag, SW_ERROR, test->y->at, _("more than %d events and expectations"),
-                    MOMENTS_MAX);
-    if (n == 0 || n > MOMENTS_MAX)
+                    ENTRIES_MAX);
+    if (n == 0 || n > ENTRIES_MAX)
         return;
-    test->moment = SW_ARENA_ARRAY(&rs->arena, struct sw_moment, n);
+    test->entry = SW_ARENA_ARRAY(&rs->arena, struct sw_test_entry, n);
     read_events(rs, test, diag);
     read_expectations(rs, test, diag);
-    if (test->n_moments > 0 &&
-        test->moment[test->n_moments - 1].day - test->moment[0].day > SPAN_MAX_YEARS * 366)
+    if (test->n_entries > 0 &&
+        test->entry[test->n_entries - 1].day - test->entry[0].day > SPAN_MAX_YEARS * 366)
         sw_diag_add(diag, SW_ERROR, test->y->at, _("a test may span %d years"), SPAN_MAX_YEARS);
 }
 
@@ -464,7 +465,7 @@ struct sw_test *sw_test_read(struct sw_ruleset *rs, const struct sw_yaml *y, uin
     check_households(rs, sw_yaml_get(y, "households"), diag);
     check_members(rs, sw_yaml_get(y, "members"), diag);
     check_stale(rs, sw_yaml_get(y, "stale"), diag);
-    read_moments(rs, test, diag);
+    read_entries(rs, test, diag);
     return test;
 }
 

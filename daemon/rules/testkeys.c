@@ -9,17 +9,17 @@ static const struct sw_keys facts = {SW_EACH("test_facts", SW_SCALAR)};
 static const struct sw_keys named = {SW_EACH("test_facts_by_name", SW_MAP(facts))};
 
 static const struct sw_key event[] = {
-    {"on", N_("the day on which the event happened"), SW_DATE, SW_INTO(sw_moment, on), SW_MUST},
+    {"on", N_("the day on which the event happened"), SW_DATE, SW_INTO(sw_test_entry, on), SW_MUST},
     {"recorded", N_("the day on which the event was reported, if later"), SW_DATE,
-     SW_INTO(sw_moment, day)},
+     SW_INTO(sw_test_entry, day)},
     {"id", N_("an id by which a later entry can retract this event"), SW_SCALAR,
-     SW_INTO(sw_moment, id)},
+     SW_INTO(sw_test_entry, id)},
     {"reverses", N_("the id of the event that this entry retracts"), SW_SCALAR,
-     SW_INTO(sw_moment, reverses)},
+     SW_INTO(sw_test_entry, reverses)},
     {"area", N_("the event's area; by default the household's village"), SW_SCALAR,
-     SW_INTO(sw_moment, area)},
+     SW_INTO(sw_test_entry, area)},
     {"of", N_("the household that the event concerns, or a list of households"), SW_SCALAR,
-     SW_OR(SW_LIST(SW_FILLED), SW_INTO(sw_moment, of)), SW_INTO(sw_moment, of)},
+     SW_OR(SW_LIST(SW_FILLED), SW_INTO(sw_test_entry, of)), SW_INTO(sw_test_entry, of)},
     {"household", N_("facts of the household that change on this day"), SW_MAP(facts)},
     {"members", N_("facts of persons that change on this day"), SW_MAP(named)},
 };

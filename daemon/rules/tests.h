@@ -13,13 +13,13 @@
 /* Id of a test's main household, used when an entry has no `of:`. */
 #define SW_MAIN_HOUSEHOLD "T0001"
 
-enum sw_moment_kind { MOMENT_EVENT, MOMENT_FACTS, MOMENT_PERSONS, MOMENT_EXPECTATION };
+enum sw_test_entry_kind { ENTRY_EVENT, ENTRY_FACTS, ENTRY_PERSONS, ENTRY_EXPECTATION };
 
 /* One dated entry of a test: an input for the engine, or an expectation. */
-struct sw_moment {
+struct sw_test_entry {
     sw_day day; /* day on which the entry is sent or checked */
     sw_day on;  /* day on which the event happened */
-    enum sw_moment_kind kind;
+    enum sw_test_entry_kind kind;
     const struct sw_yaml *y;
     /* a household name or a list of names; NULL for the main household */
     const struct sw_yaml *of;
@@ -40,8 +40,8 @@ struct sw_test {
     struct sw_test_case what;
     uint32_t rule;                /* index of the tested rule; SW_NONE for the whole ruleset */
     const struct sw_yaml *params; /* `test_params` of the test's file, or NULL */
-    struct sw_moment *moment;     /* the entries sorted by day; expectations come last in a day */
-    size_t n_moments;
+    struct sw_test_entry *entry;  /* the entries sorted by day; expectations come last in a day */
+    size_t n_entries;
 };
 
 /* A separate test file, parsed as YAML. */
