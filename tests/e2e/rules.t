@@ -39,7 +39,7 @@ is $? 2 "too many words are wrong usage"
 
 shouwang rules explain income_low rules >explain.txt
 is $? 0 "a rule is explained"
-for part in "  rules/" "clear: " "hh.income_12m" "p.monitor_line" "Code of when:" " to 20000元"; do
+for part in "  rules/" "clear: " "hh.income_12m" "p.monitor_line" "Bytecode of when:" " to 20000元"; do
     like "$(cat explain.txt)" "$part" "with $part"
 done
 like "$(shouwang rules explain job_loss)" "work.hired 〔就业登记〕" "and whose silence makes it true"

@@ -121,7 +121,7 @@ wrong() { # wrong NAME MESSAGE <file: checks that the test file is rejected with
     is $? 1 "$1"
     like "$(cat wrong.txt)" "$2" "$2"
 }
-wrong "an interval is refused" "evaluation_interval: rules are judged day by day" <<END
+wrong "an interval is refused" "evaluation_interval: rules are evaluated day by day" <<END
 evaluation_interval: 1m
 tests: []
 END

@@ -336,7 +336,7 @@ static const struct {
     {"tests: [{rule: bills, expect: {2024-03-01: {listed: []}}}]", "bills lists no households"},
     {"tests: [{rule: many, expect: {2024-03-01: {listed: 甲户}}}]", "listed: expected a list"},
     {ONE("interval: 1d"), "interval: days pass one by one"},
-    {ONE("input_series: []"), "input_series: what happens stands under events:"},
+    {ONE("input_series: []"), "input_series: list the input under events:"},
     {"test_params: {lin: 1}", "no parameter lin; did you mean line?"},
     {"test_params: {line: x}", "line: expected a number"},
 };
@@ -513,7 +513,8 @@ static void test_files(void)
     sw_ruleset_free(rs);
     sw_diag_free(&diag);
     sw_buf_free(&text);
-    is_refused("evaluation_interval: 1m\ntests: []\n", "evaluation_interval: rules are judged day");
+    is_refused("evaluation_interval: 1m\ntests: []\n",
+               "evaluation_interval: rules are evaluated day");
     is_refused("fuzzy_compare: true\ntests: []\n", "fuzzy_compare: points are compared");
     is_refused("rules: []\n", "rules: this is a rule file");
     is_refused("rule_file: [..]\ntests: []\n", "did you mean rule_files?");

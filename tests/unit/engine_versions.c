@@ -127,7 +127,7 @@ static const struct {
      "高寒, by: 专班}]\n",
      ""},
     {"overrides: [{area: 青山镇, from: 2024-01-01, set: {line: 4000}}]\n",
-     "areas.yaml:1:13: error: reason is missing (why it differs)"},
+     "areas.yaml:1:13: error: reason is missing (the reason for the override)"},
     {"overrides: [{area: 青山镇, from: 2024-01-02, until: 2024-01-01, set: {line: 4000}, reason: "
      "x, by: y}]\n",
      "areas.yaml:1:50: error: until lies before from"},
@@ -149,7 +149,8 @@ static const struct {
     {"overrides: [{area: 青山镇, set: {line: 4000}, reason: x, by: 专班}]\n",
      "areas.yaml:1:20: warning: 青山镇: this never ends; write its last day, until: 2026-12-31"},
     {"overrides: [{area: 青山镇, until: 2024-12-31, set: {line: 4000}, reason: x}]\n",
-     "areas.yaml:1:20: warning: 青山镇: nobody answers for this; write the meeting or paper, by:"},
+     "areas.yaml:1:20: warning: 青山镇: no approval is recorded; name the meeting or document "
+     "under by:"},
 };
 
 /* ---- events that no rule reads ------------------------------------------------------------ */
