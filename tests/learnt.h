@@ -9,7 +9,7 @@
 
 struct learnt {
     struct sw_engine *e;
-    uint32_t compared, differs;
+    uint32_t compared, differs, unread;
 };
 
 /* Replays an input that the live engine has applied with effects `fx`. For a change of rules, set
@@ -17,7 +17,7 @@ struct learnt {
 static inline void learnt_take(struct learnt *l, const struct sw_input *in,
                                const struct sw_effects *fx)
 {
-    sw_engine_learn(l->e, in);
+    l->unread += !sw_engine_learn(l->e, in);
     for (size_t i = 0; i < fx->kept.n; i++) {
         const struct sw_kept_row *row = &fx->kept.at[i];
 
@@ -32,17 +32,18 @@ static inline void learnt_compare(struct learnt *l, const struct sw_engine *live
 {
     l->compared++;
     if (sw_engine_facts(l->e) != sw_engine_facts(lived) && l->differs++ == 0)
-        note("other facts after input %lld", (long long)lived->seq);
+        note("other facts after input %lld", (long long)lived->ctx.seq);
 }
 
 static inline bool learnt_hits(const struct sw_engine *e)
 {
     bool any = false;
 
-    for (uint32_t h = 0; h < e->households.n; h++)
-        any = any || e->households.at[h].hits != NULL || e->households.at[h].due != SW_DAY_NEVER;
-    for (uint32_t a = 0; a < e->places.n; a++)
-        any = any || e->places.at[a].hits != NULL || e->places.at[a].due != SW_DAY_NEVER;
+    for (uint32_t h = 0; h < sw_household_count(e); h++)
+        any = any || sw_subject_of(e, h)->hits != NULL || sw_subject_of(e, h)->due != SW_DAY_NEVER;
+    for (uint32_t a = 0; a < sw_area_count(e); a++)
+        any = any || sw_subject_of(e, AREA_BIT | a)->hits != NULL ||
+              sw_subject_of(e, AREA_BIT | a)->due != SW_DAY_NEVER;
     return any;
 }
 
@@ -51,15 +52,19 @@ static inline void learnt_end(struct learnt *l)
 {
     const struct sw_engine *e = l->e;
     uint64_t facts = sw_engine_facts(e);
+    struct sw_engine_counts counts;
+    bool is_read;
 
-    ok_named(l->compared > 0 && l->differs == 0 && e->unread == 0,
+    sw_engine_count(e, &counts);
+    ok_named(l->compared > 0 && l->differs == 0 && l->unread == 0,
              "who only learns the log knows the same facts");
-    ok_named(e->judged + e->cases.n + e->notices.n + e->sent.n + e->wakes.n + e->due.n == 0 &&
-                 !learnt_hits(e),
+    ok_named(counts.judged + sw_case_count(e) + e->notices.n + e->sent.n == 0 &&
+                 sw_timer_at(e, 0) == NULL && sw_engine_due(e) == SW_DAY_NEVER && !learnt_hits(e),
              "and has judged nobody");
-    sw_engine_learn(l->e, &(struct sw_input){e->seq + 1, e->came, SW_IN_EVENT, SW_STR("{}")});
-    ok_named(e->unread == 1 && sw_engine_facts(e) == facts,
-             "what cannot be read any more is counted and changes nothing");
+    is_read = sw_engine_learn(
+        l->e, &(struct sw_input){e->ctx.seq + 1, e->ctx.received, SW_IN_EVENT, SW_STR("{}")});
+    ok_named(!is_read && sw_engine_facts(e) == facts,
+             "what cannot be read any more is reported and changes nothing");
     sw_engine_free(l->e);
 }
 

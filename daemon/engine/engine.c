@@ -1,5 +1,5 @@
 /* engine.c - the fold: one input in, effects out; and the log read again for its facts alone. */
-#include "engine/rooms.h"
+#include "engine/pipeline.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -11,11 +11,19 @@ struct sw_engine *sw_engine_new(struct sw_hash_key key, struct sw_ruleset *rules
 
     sw_registry_init(&e->registry, key);
     e->dropped = SW_HISTORY_NONE;
-    e->evaluated = SW_NONE;
-    e->today = e->rules_since = e->spread = e->before.since = SW_DAY_NEVER;
+    e->rules = rules;
+    e->today = SW_DAY_NEVER;
+    e->ctx.dirty = sw_dirty_new(&sw_case_lookup);
+    e->subjects = sw_subjects_new();
+    e->schedule = sw_schedule_new();
+    e->frames = sw_frames_new(rules);
+    e->evaluator = sw_evaluator_new();
+    e->cases = sw_cases_new();
+    e->pipeline = sw_calloc(1, sizeof(*e->pipeline));
+    e->pipeline->evaluated = SW_NONE;
+    e->pipeline->spread = SW_DAY_NEVER;
     e->handover_at = e->count_at = SW_TIME_NEVER;
     sw_program_begin(e);
-    sw_use_ruleset(e, rules);
     sw_seen_begin(e);
     sw_feeds_carry(e, NULL, rules->schema);
     e->phones_at = e->drill_at = e->notices.review_at = SW_TIME_NEVER;
@@ -26,44 +34,28 @@ void sw_engine_free(struct sw_engine *e)
 {
     if (e == NULL)
         return;
-    sw_forget_params(e);
-    free(e->area_params.at);
-    sw_reads_free(e->reads);
-    sw_reads_free(e->area_reads);
     sw_registry_free(&e->registry);
     sw_parked_free(e);
     sw_imports_free(&e->imports);
     sw_notices_free(&e->notices);
-    sw_arena_free(&e->keeping.arena);
-    free(e->keeping.was.at);
-    sw_heap_free(&e->keeping.touched);
-    for (uint32_t h = 0; h < e->households.n && e->households.at != NULL; h++)
-        free(e->households.at[h].hits);
-    for (uint32_t a = 0; a < e->places.n && e->places.at != NULL; a++)
-        free(e->places.at[a].hits);
-    if (e->rules != NULL)
-        sw_seen_free(e);
-    sw_heap_free(&e->due);
-    sw_heap_free(&e->wakes);
     sw_arena_free(&e->arena);
     sw_ruleset_free(e->rules);
-    sw_ruleset_free(e->next_rules);
-    free(e->households.at);
-    free(e->places.at);
+    sw_ruleset_free(e->pipeline->next_rules);
     free(e->feed);
     free(e->warnings.recent.at);
     free(e->amounts);
-    free(e->cases.at);
-    free(e->open.at);
     free(e->sent.at);
     sw_messages_free(&e->out);
     free(e->phones.at);
     free(e->letters.at);
-    free(e->changes.at);
-    free(e->tellings.at);
-    free(e->deferred.at);
-    free(e->fired);
-    sw_before_end(e);
+    free(e->pipeline->deferred.at);
+    free(e->pipeline);
+    sw_cases_free(e->cases);
+    sw_evaluator_free(e->evaluator);
+    sw_frames_free(e->frames);
+    sw_schedule_free(e->schedule);
+    sw_subjects_free(e->subjects);
+    sw_dirty_free(e->ctx.dirty);
     free(e);
 }
 
@@ -90,28 +82,27 @@ enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
 {
     enum sw_verdict verdict;
 
-    SW_ASSERT(is_known(e, in) && in->now >= e->came);
-    e->fx = fx;
-    e->why = SW_ACCEPTED;
-    e->err = err;
-    e->messages = 0;
-    e->happened = SW_DAY_NEVER;
-    e->by_time = false;
+    SW_ASSERT(is_known(e, in) && in->now >= e->ctx.received);
+    e->ctx.fx = fx;
+    e->ctx.why = SW_ACCEPTED;
+    e->ctx.err = err;
+    e->ctx.n_messages = e->ctx.n_own_events = 0;
+    e->ctx.event_day = SW_DAY_NEVER;
+    e->ctx.by_time = false;
     if (in->kind != SW_IN_BATCH)
-        e->evaluated = SW_NONE;
-    sw_keep_begin(e);
+        e->pipeline->evaluated = SW_NONE;
     sw_time_comes(e, in);
     verdict = apply[in->kind](e, in);
     if (verdict == SW_VERDICT_ACCEPTED) {
         sw_note_last(e, in);
         sw_settle_cases(e);
     }
-    sw_publish_cases(e);
+    sw_cases_publish(e, sw_publish_case);
     sw_wakes_settle(e);
     sw_keep_end(e);
     sw_arena_reset(&e->arena);
-    *why = e->why;
-    e->fx = NULL;
+    *why = e->ctx.why;
+    e->ctx.fx = NULL;
     return verdict;
 }
 
@@ -128,15 +119,14 @@ bool sw_engine_learn(struct sw_engine *e, const struct sw_input *in)
 
     if (good) {
         sw_time_comes(e, in);
-        e->learns = true;
-        e->fx = &none;
-        e->err = &err;
+        e->ctx.replaying = true;
+        e->ctx.fx = &none;
+        e->ctx.err = &err;
         good = apply[in->kind](e, in) == SW_VERDICT_ACCEPTED;
-        e->fx = NULL;
-        e->err = NULL;
-        e->learns = false;
+        e->ctx.fx = NULL;
+        e->ctx.err = NULL;
+        e->ctx.replaying = false;
     }
-    e->unread += !good;
     sw_note_last(e, in);
     sw_effects_free(&none);
     sw_arena_reset(&e->arena);
@@ -147,12 +137,12 @@ bool sw_engine_learn(struct sw_engine *e, const struct sw_input *in)
 
 sw_time sw_engine_now(const struct sw_engine *e)
 {
-    return e->came;
+    return e->ctx.received;
 }
 
 uint32_t sw_engine_evaluated(const struct sw_engine *e)
 {
-    return e->evaluated;
+    return e->pipeline->evaluated;
 }
 
 sw_day sw_engine_day(const struct sw_engine *e)
@@ -173,12 +163,12 @@ void sw_engine_check_areas(const struct sw_engine *e, const struct sw_ruleset *r
 
 bool sw_engine_in_history(const struct sw_engine *e)
 {
-    return e->history;
+    return e->ctx.backfill;
 }
 
 bool sw_engine_in_outage(const struct sw_engine *e)
 {
-    return e->outage;
+    return e->ctx.outage;
 }
 
 bool sw_engine_is_cadre(const struct sw_engine *e, struct sw_str phone)
@@ -210,30 +200,29 @@ void sw_engine_count(const struct sw_engine *e, struct sw_engine_counts *out)
         .persons = e->registry.person_id.count,
         .cadres = e->registry.cadre_id.count,
         .teams = e->registry.team_id.count,
-        .judged = e->judged,
-        .rule_errors = e->rule_errors,
-        .open_cases = e->open.n,
+        .open_cases = sw_open_count(e),
         .ownerless = e->ownerless,
         .parked = e->parked.n,
         .parked_red = e->parked_red,
-        .cases = e->cases.n,
+        .cases = sw_case_count(e),
         .judging = sw_engine_due(e) <= e->today,
     };
     for (uint32_t a = 0; a < e->registry.area_code.count; a++)
         out->areas += e->registry.area[a].is == a;
+    sw_evaluator_count(e, out);
     out->notices = sw_notices_waiting(e);
     for (uint32_t i = 0; i < e->notices.storm.n; i++)
         out->storms += e->notices.storm.at[i].state == STORM_HELD;
     for (uint32_t i = 0; i < e->parked.n; i++)
         out->doubtful +=
             e->parked.at[i].doubt > SW_DOUBT_UNKNOWN && sw_parked_is_open(e, &e->parked.at[i]);
-    for (uint32_t i = 0; i < e->open.n; i++) {
-        const struct sw_case *c = &e->cases.at[e->open.at[i]];
+    for (uint32_t i = 0; i < sw_open_count(e); i++) {
+        const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
 
         out->without_owner += c->owner == SW_NONE;
         out->overdue += sw_clock_is_late(c);
         out->paused += c->clock.paused > 0;
     }
     for (size_t l = 0; l <= LEVELS_MAX; l++)
-        out->by_level[l] = e->level_count[l];
+        out->by_level[l] = sw_level_count(e, l);
 }

@@ -3,7 +3,7 @@
  * What is about them is reduced to its kind, what only names them (the household that split from
  * theirs) calls them otherwise. Ids are compared where ids stand; in free words they are looked for
  * as words. */
-#include "engine/rooms.h"
+#include "engine/pipeline.h"
 #include <ctype.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/pseudonym.h>

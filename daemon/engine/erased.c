@@ -1,7 +1,7 @@
 /* erased.c - who was erased stays so: at the door, where they are not named again, and in the log,
  * where they are called otherwise. Whoever is registered anew later is somebody new: what is told
  * of the time before is not taken, so nothing of it comes back. */
-#include "engine/rooms.h"
+#include "engine/pipeline.h"
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/engine/erase.h>
 

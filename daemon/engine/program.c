@@ -5,42 +5,31 @@
  * says so. Today is when the days are gone through on which the machine was off: a deadline does
  * not begin before anybody can know. A program that reads and judges as the one before (its print
  * is the same) has nothing to look at. */
-#include "engine/rooms.h"
+#include "engine/pipeline.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/version.h>
 
 void sw_program_begin(struct sw_engine *e)
 {
-    snprintf(e->program, sizeof(e->program), "%s %s", sw_program, sw_version);
-    e->program_since = SW_DAY_NEVER;
-}
-
-/* Of the days on which the machine was off nobody is judged: everybody is today. */
-static void forget_due(struct sw_subject *st, uint32_t n)
-{
-    for (uint32_t i = 0; i < n; i++)
-        st[i].due = st[i].queued = SW_DAY_NEVER;
+    snprintf(e->pipeline->program, sizeof(e->pipeline->program), "%s %s", sw_program, sw_version);
+    e->ctx.upgrade_day = SW_DAY_NEVER;
 }
 
 void sw_program_rests(struct sw_engine *e)
 {
-    if (e->program_since != PROGRAM_WAITS)
-        return;
-    for (uint32_t a = 0; a < e->places.n; a++)
-        sw_touch_subject(e, AREA_BIT | a);
-    forget_due(e->households.at, e->households.n);
-    forget_due(e->places.at, e->places.n);
-    e->due.n = 0;
+    if (e->ctx.upgrade_day == PROGRAM_WAITS)
+        sw_nothing_due(e);
 }
 
 bool sw_program_waits(const struct sw_engine *e)
 {
-    return e->program_since == PROGRAM_WAITS && !e->outage;
+    return e->ctx.upgrade_day == PROGRAM_WAITS && !e->ctx.outage;
 }
 
 void sw_program_judges(struct sw_engine *e)
 {
-    e->rules_since = e->program_since = e->today;
+    e->ctx.upgrade_day = e->today;
+    sw_rules_begin_today(e);
     e->notices.recheck = true;
     sw_clocks_bound(e);
     sw_all_due(e);
@@ -48,11 +37,11 @@ void sw_program_judges(struct sw_engine *e)
 
 bool sw_engine_is_own(const struct sw_engine *e, const char **version)
 {
-    const char *space = strchr(e->program, ' ');
+    const char *space = strchr(e->pipeline->program, ' ');
 
     *version = space == NULL ? "" : space + 1;
     return strcmp(*version, sw_version) == 0 &&
-           strncmp(e->program, sw_program, strlen(sw_program)) == 0;
+           strncmp(e->pipeline->program, sw_program, strlen(sw_program)) == 0;
 }
 
 enum sw_verdict sw_program_apply(struct sw_engine *e, const struct sw_input *in)
@@ -61,13 +50,14 @@ enum sw_verdict sw_program_apply(struct sw_engine *e, const struct sw_input *in)
     struct sw_str print;
     bool is_same;
 
-    if (in->body.n >= sizeof(e->program) || !sw_str_split(&rest, ' ', &print) || rest.n == 0)
+    if (in->body.n >= sizeof(e->pipeline->program) || !sw_str_split(&rest, ' ', &print) ||
+        rest.n == 0)
         return sw_refuse(e, SW_REFUSED_ENVELOPE, _("a program says its print and its version"));
-    is_same = strncmp(e->program, print.p, print.n) == 0;
-    memset(e->program, 0, sizeof(e->program));
-    memcpy(e->program, in->body.p, in->body.n);
+    is_same = strncmp(e->pipeline->program, print.p, print.n) == 0;
+    memset(e->pipeline->program, 0, sizeof(e->pipeline->program));
+    memcpy(e->pipeline->program, in->body.p, in->body.n);
     if (!is_same && e->today != SW_DAY_NEVER)
-        e->program_since = PROGRAM_WAITS;
+        e->ctx.upgrade_day = PROGRAM_WAITS;
     sw_program_rests(e);
     return SW_VERDICT_ACCEPTED;
 }
@@ -99,6 +89,6 @@ enum sw_verdict sw_restored_apply(struct sw_engine *e, const struct sw_input *in
     now = (struct sw_restored){.at = n[0], .from = n[1], .holds = true};
     sw_feeds_restored(e, &now);
     e->restored = now;
-    e->next_case = (uint32_t)n[2];
+    sw_cases_continue_at(e, (uint32_t)n[2]);
     return SW_VERDICT_ACCEPTED;
 }

@@ -1,24 +1,9 @@
 /* reload.c - a new set of rules: everything that names a rule, level, state or role follows by
  * name; then everybody is due. */
-#include "engine/rooms.h"
+#include "engine/pipeline.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
-
-/* Whoever calls this calls sw_seen_begin() when the histories are those of the new schema. */
-void sw_use_ruleset(struct sw_engine *e, struct sw_ruleset *rules)
-{
-    sw_forget_params(e);
-    sw_reads_free(e->reads);
-    sw_reads_free(e->area_reads);
-    if (e->rules != NULL)
-        sw_seen_free(e);
-    e->rules = rules;
-    e->reads = sw_reads_new(rules->lang);
-    e->area_reads = sw_reads_new(rules->area_lang);
-    free(e->fired);
-    e->fired = sw_calloc(rules->n_rules + 1, 1);
-}
 
 /* Hits follow their rule by name, now[its number before]; those of rules that are gone are
  * dropped. */
@@ -34,7 +19,7 @@ static void carry_hits(struct sw_engine *e, const struct sw_ruleset *old, const 
         uint32_t rule = now[hits[i].rule];
 
         if (rule == SW_NONE) {
-            if (sw_hit_counts(&hits[i]) && !e->learns)
+            if (sw_hit_counts(&hits[i]) && !e->ctx.replaying)
                 st->gone = GONE_RULES;
             if (hits[i].task != TASK_NONE)
                 sw_task_end(e, subject, old->rule[hits[i].rule].name);
@@ -47,20 +32,6 @@ static void carry_hits(struct sw_engine *e, const struct sw_ruleset *old, const 
     st->n_hits = kept;
 }
 
-/* True: there is no level of that name any more. */
-static bool carry_level(struct sw_engine *e, const struct sw_ruleset *old, uint8_t *level)
-{
-    bool had = *level > 0;
-    size_t found = 0;
-
-    for (size_t l = 1; l <= e->rules->n_levels; l++) {
-        if (*level > 0 && sw_str_eq(e->rules->level[l].name, old->level[*level].name))
-            found = l;
-    }
-    *level = (uint8_t)found;
-    return had && found == 0;
-}
-
 static void carry_subject(struct sw_engine *e, const struct sw_ruleset *old, const uint32_t *now,
                           uint32_t subject, struct sw_history *history)
 {
@@ -69,10 +40,8 @@ static void carry_subject(struct sw_engine *e, const struct sw_ruleset *old, con
     if (old->schema->digest != e->rules->schema->digest)
         sw_history_convert(history, old->schema, e->rules->schema);
     carry_hits(e, old, now, subject);
-    if (carry_level(e, old, &st->level))
+    if (sw_level_carry(e, old, &st->level))
         sw_keep_level(e, subject);
-    if (sw_open_case(e, subject) != SW_NONE)
-        e->cases.at[sw_open_case(e, subject)].level = st->level;
     sw_set_due(e, subject, e->today);
 }
 
@@ -83,28 +52,20 @@ static void carry_over(struct sw_engine *e, const struct sw_ruleset *old)
 
     for (size_t i = 0; i < old->n_rules; i++)
         now[i] = sw_rule_find(e->rules, old->rule[i].name);
-    memset(e->level_count, 0, sizeof(e->level_count));
-    for (uint32_t h = 0; h < e->households.n; h++) {
+    for (uint32_t h = 0; h < sw_household_count(e); h++)
         carry_subject(e, old, now, h, &r->household[h].history);
-        e->level_count[e->households.at[h].level]++;
-    }
-    for (uint32_t a = 0; a < e->places.n; a++)
+    for (uint32_t a = 0; a < sw_area_count(e); a++)
         carry_subject(e, old, now, AREA_BIT | a, &r->area[a].history);
-    for (uint32_t i = 0; i < e->cases.n; i++) {
-        if (e->cases.at[i].closed != SW_DAY_NEVER) /* of the open ones: the subject's */
-            carry_level(e, old, &e->cases.at[i].level);
-        if (carry_level(e, old, &e->cases.at[i].told_level))
-            sw_touch_case(e, i);
-    }
+    sw_levels_recount(e);
     for (uint32_t i = 0; i < e->notices.n; i++) {
-        if (carry_level(e, old, &e->notices.at[i].level))
+        if (sw_level_carry(e, old, &e->notices.at[i].level))
             sw_touch_notice(e, &e->notices.at[i]);
     }
     for (uint32_t i = 0; i < e->notices.silence.n; i++) {
         struct sw_silence *s = &e->notices.silence.at[i];
         uint8_t was = s->level;
 
-        if (!carry_level(e, old, &s->level))
+        if (!sw_level_carry(e, old, &s->level))
             continue;
         s->level = was < e->rules->n_levels ? was : (uint8_t)e->rules->n_levels;
         sw_touch(e, KEPT_SILENCE, i);
@@ -121,15 +82,19 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
     struct sw_ruleset *old = e->rules;
     struct sw_engine *was;
 
-    if (e->next_rules == NULL || !sw_str_is(in->body, sw_ruleset_digest(e->next_rules)))
+    if (e->pipeline->next_rules == NULL ||
+        !sw_str_is(in->body, sw_ruleset_digest(e->pipeline->next_rules)))
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("these rules were not made ready"));
-    was = e->learns ? NULL : sw_before_of(e);
-    sw_use_ruleset(e, e->next_rules);
-    e->next_rules = NULL;
-    e->rules_since = e->today;
+    was = e->ctx.replaying ? NULL : sw_before_of(e);
+    sw_forget_params(e);
+    sw_frames_free(e->frames);
+    e->rules = e->pipeline->next_rules;
+    e->frames = sw_frames_new(e->rules);
+    e->pipeline->next_rules = NULL;
+    sw_rules_begin_today(e);
     carry_over(e, old);
     if (was != NULL)
-        sw_before_follow(e, was);
+        sw_before_follow(e, was, sw_case_opened_at);
     sw_program_rests(e);
     sw_clocks_rules(e, old->calendar);
     sw_people_carry(e, old);
@@ -142,6 +107,6 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
 
 void sw_engine_set_rules(struct sw_engine *e, struct sw_ruleset *rules)
 {
-    sw_ruleset_free(e->next_rules);
-    e->next_rules = rules;
+    sw_ruleset_free(e->pipeline->next_rules);
+    e->pipeline->next_rules = rules;
 }

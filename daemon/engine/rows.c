@@ -3,54 +3,81 @@
  *
  * Everything else the engine knows follows from facts, or from these rows: which cases are open,
  * how many households are on a level, what is to happen when. */
-#include "engine/rooms.h"
+#include "engine/pipeline.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
 /* ---- the county --------------------------------------------------------------------------- */
 
-#define COUNTY(name, m, is_) COLUMN(name, struct sw_engine, m, is_)
+#define COUNTY(name, m, is_) COLUMN(name, struct sw_county_row, m, is_)
 static const struct sw_member county_columns[] = {
     WHICH("id", IS_INT),
     COUNTY("today", today, IS_DAY),
     COUNTY("program", program, IS_CHARS),
-    COUNTY("program_since", program_since, IS_DAY),
+    COUNTY("program_since", upgrade_day, IS_DAY),
     COUNTY("rules_since", rules_since, IS_DAY),
-    COUNTY("rules_before", before.rules, IS_CHARS),
-    COUNTY("replaced", before.since, IS_DAY),
+    COUNTY("rules_before", shadow_digest, IS_CHARS),
+    COUNTY("replaced", shadow_since, IS_DAY),
     COUNTY("next_case", next_case, IS_INT),
-    COUNTY("history", history, IS_INT),
+    COUNTY("history", backfill, IS_INT),
     COUNTY("outage", outage, IS_INT),
     COUNTY("restored", restored.at, IS_TIME),
     COUNTY("restored_from", restored.from, IS_TIME),
     COUNTY("restored_holds", restored.holds, IS_INT),
     COUNTY("spread", spread, IS_DAY),
     COUNTY("spread_is_statement", spread_is_statement, IS_INT),
-    COUNTY("alerts_counted", notices.day, IS_DAY),
-    COUNTY("rules_changed", notices.recheck, IS_INT),
-    COUNTY("storm_review", notices.review_at, IS_TIME),
-    COUNTY("storms_reviewed", notices.reviewed, IS_DAY),
+    COUNTY("alerts_counted", alerts_day, IS_DAY),
+    COUNTY("rules_changed", rules_changed, IS_INT),
+    COUNTY("storm_review", storm_review_at, IS_TIME),
+    COUNTY("storms_reviewed", storms_reviewed, IS_DAY),
     COUNTY("newcomers_told", handover_at, IS_TIME),
     COUNTY("owners_counted", count_at, IS_TIME),
     COUNTY("owners_missing", ownerless, IS_INT),
     COUNTY("owners_changed", owners_changed, IS_INT),
     COUNTY("phones_listed", phones_at, IS_TIME),
     COUNTY("drill", drill_at, IS_TIME),
-    COUNTY("last_letter", last_letter, IS_INT),
+    COUNTY("last_letter", last_unhandled_reply, IS_INT),
 };
+
+void sw_county_row_copy(struct sw_engine *e, struct sw_county_row *row, bool is_load)
+{
+    if (!is_load)
+        memset(row, 0, sizeof(*row));
+    COUNTY_COPY(is_load, row->today, e->today);
+    COUNTY_COPY(is_load, row->program, e->pipeline->program);
+    COUNTY_COPY(is_load, row->upgrade_day, e->ctx.upgrade_day);
+    COUNTY_COPY(is_load, row->backfill, e->ctx.backfill);
+    COUNTY_COPY(is_load, row->outage, e->ctx.outage);
+    COUNTY_COPY(is_load, row->restored, e->restored);
+    COUNTY_COPY(is_load, row->spread, e->pipeline->spread);
+    COUNTY_COPY(is_load, row->spread_is_statement, e->pipeline->spread_is_statement);
+    COUNTY_COPY(is_load, row->alerts_day, e->notices.day);
+    COUNTY_COPY(is_load, row->rules_changed, e->notices.recheck);
+    COUNTY_COPY(is_load, row->storm_review_at, e->notices.review_at);
+    COUNTY_COPY(is_load, row->storms_reviewed, e->notices.reviewed);
+    COUNTY_COPY(is_load, row->handover_at, e->handover_at);
+    COUNTY_COPY(is_load, row->count_at, e->count_at);
+    COUNTY_COPY(is_load, row->ownerless, e->ownerless);
+    COUNTY_COPY(is_load, row->owners_changed, e->owners_changed);
+    COUNTY_COPY(is_load, row->phones_at, e->phones_at);
+    COUNTY_COPY(is_load, row->drill_at, e->drill_at);
+    COUNTY_COPY(is_load, row->last_unhandled_reply, e->last_letter);
+    sw_evaluator_county(e->evaluator, row, is_load);
+    sw_cases_county(e->cases, row, is_load);
+}
 
 static void keep_county(struct sw_engine *e, uint64_t which);
 
 static bool take_county(struct sw_engine *e, void *object, uint64_t which)
 {
-    (void)object; /* it is the engine */
     (void)which;
-    e->keeping.county = 0;
+    sw_county_row_copy(e, object, true);
     return true;
 }
 
-static const struct sw_table county_table = {TABLE("county", KEPT_COUNTY, county_columns, 1, 0),
-                                             keep_county, take_county};
+static const struct sw_table county_table = {
+    TABLE("county", KEPT_COUNTY, county_columns, 1, sizeof(struct sw_county_row)), keep_county,
+    take_county};
 
 static const struct sw_table *const tables[KEPT_TABLES] = {
     [KEPT_EVENT] = &sw_event_table,
@@ -94,52 +121,22 @@ static uint64_t print_of(const struct sw_kept_row *row)
     return key.k0;
 }
 
-/* Its row, when it is another than the last one: asked after every input, so the members are looked
- * at and not a row of them. */
+/* Writes the county row if it has changed. Its members are not marked dirty, so this function is
+ * called after every input. */
 static void keep_county(struct sw_engine *e, uint64_t which)
 {
-    struct sw_hash_key print = {0, 0};
+    struct sw_county_row row;
 
-    if (!sw_keeps(e))
-        return;
-    for (size_t i = county_table.keys; i < county_table.n; i++) {
-        const struct sw_member *m = &county_columns[i];
-
-        print.k0 = sw_siphash(print, (const char *)e + m->at, m->size);
-        print.k1 = i;
-    }
-    if (print.k0 == e->keeping.county)
-        return;
-    e->keeping.county = print.k0;
-    sw_put_row(e, &county_table, e, which, false);
+    sw_county_row_copy(e, &row, false);
+    if (sw_keeps(e) && sw_county_row_changed(e, &row))
+        sw_put_row(e, &county_table, &row, which, false);
 }
 
 /* ---- an input ----------------------------------------------------------------------------- */
 
 void sw_keep_now(struct sw_engine *e)
 {
-    struct sw_keeping *k = &e->keeping;
-    struct sw_due last = {-1, 0};
-    const struct sw_due *top;
-
-    for (uint32_t i = 0; i < k->was.n; i++)
-        sw_keep_subject(e, &k->was.at[i]);
-    k->was.n = 0;
-    while ((top = sw_heap_top(&k->touched)) != NULL) {
-        struct sw_due t = *top;
-
-        sw_heap_pop(&k->touched);
-        SW_ASSERT(t.when >= 0 && t.when < KEPT_TABLES);
-        if (t.when != last.when || t.who != last.who)
-            tables[t.when]->keep(e, t.who);
-        last = t;
-    }
-    sw_arena_reset(&k->arena);
-}
-
-void sw_keep_begin(struct sw_engine *e)
-{
-    e->keeping.n_events = 0;
+    sw_dirty_flush(e, sw_keep_subject, tables);
 }
 
 void sw_keep_end(struct sw_engine *e)
@@ -150,15 +147,10 @@ void sw_keep_end(struct sw_engine *e)
 
 /* ---- everything --------------------------------------------------------------------------- */
 
-static void keep_whole_subject(struct sw_engine *e, uint32_t subject)
-{
-    sw_keep_subject(e, &(struct sw_was){.subject = subject, .is = sw_subject_new});
-}
-
-void sw_engine_keep_all(struct sw_engine *e, struct sw_effects *fx)
+static void write_all(struct sw_engine *e)
 {
     const uint32_t n[KEPT_TABLES] = {
-        [KEPT_CASE] = e->cases.n,
+        [KEPT_CASE] = sw_case_count(e),
         [KEPT_NOTICE] = e->notices.n,
         [KEPT_REF] = e->out.ref.n,
         [KEPT_PAUSE] = e->out.pause.n,
@@ -169,11 +161,8 @@ void sw_engine_keep_all(struct sw_engine *e, struct sw_effects *fx)
         [KEPT_FEED] = (uint32_t)e->rules->schema->n_feeds,
     };
 
-    e->fx = fx;
-    for (uint32_t h = 0; h < e->households.n; h++)
-        keep_whole_subject(e, h);
-    for (uint32_t a = 0; a < e->places.n; a++)
-        keep_whole_subject(e, AREA_BIT | a);
+    for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s))
+        sw_keep_subject(e, &(struct sw_was){.subject = s, .is = sw_subject_new});
     sw_keep_before(e);
     for (enum sw_kept table = 0; table < KEPT_TABLES; table++) {
         for (uint32_t i = 0; i < n[table]; i++)
@@ -194,22 +183,27 @@ void sw_engine_keep_all(struct sw_engine *e, struct sw_effects *fx)
     for (uint32_t i = 0; i < e->letters.n; i++)
         sw_letter_table.keep(e, e->letters.at[i].number);
     sw_alerts_keep_all(e);
-    e->keeping.county = 0;
     sw_keep_end(e);
-    e->fx = NULL;
+}
+
+void sw_engine_keep_all(const struct sw_engine *e, struct sw_effects *fx)
+{
+    struct sw_engine copy = *e; /* shares all state, but has a context of its own */
+
+    copy.ctx.fx = fx;
+    copy.ctx.dirty = sw_dirty_new(&sw_case_lookup);
+    write_all(&copy);
+    sw_dirty_free(copy.ctx.dirty);
 }
 
 uint64_t sw_engine_digest(const struct sw_engine *e)
 {
-    struct sw_engine copy = *e; /* rows are only read off it */
     struct sw_effects fx = {0};
     uint64_t digest = sw_engine_facts(e);
 
-    copy.keeping = (struct sw_keeping){.county = 0};
-    sw_engine_keep_all(&copy, &fx);
+    sw_engine_keep_all(e, &fx);
     for (size_t i = 0; i < fx.kept.n; i++)
         digest += fx.kept.at[i].gone ? 0 : print_of(&fx.kept.at[i]); /* in any order */
-    sw_arena_free(&copy.keeping.arena);
     sw_effects_free(&fx);
     return digest;
 }
@@ -243,21 +237,9 @@ size_t sw_kept_shape(size_t table, struct sw_kept_shape *out)
 
 /* ---- read back ---------------------------------------------------------------------------- */
 
-static void forget_subject(struct sw_subject *st)
-{
-    bool monitored = st->monitored; /* a fact */
-
-    free(st->hits);
-    *st = sw_subject_new;
-    st->monitored = monitored;
-}
-
 void sw_engine_forget(struct sw_engine *e)
 {
-    for (uint32_t h = 0; h < e->households.n; h++)
-        forget_subject(&e->households.at[h]);
-    for (uint32_t a = 0; a < e->places.n; a++)
-        forget_subject(&e->places.at[a]);
+    sw_subjects_reset(e);
     for (size_t i = 0; i < e->rules->schema->n_feeds; i++) {
         memset(e->feed[i].trouble, 0, sizeof(e->feed[i].trouble));
         e->feed[i].fresh = 0;
@@ -269,21 +251,24 @@ void sw_engine_forget(struct sw_engine *e)
     sw_messages_free(&e->out);
     sw_notices_free(&e->notices);
     e->notices = (struct sw_notices){.review_at = SW_TIME_NEVER};
-    e->cases.n = e->open.n = e->sent.n = e->phones.n = e->letters.n = 0;
-    e->due.n = e->wakes.n = 0;
+    e->sent.n = e->phones.n = e->letters.n = 0;
+    sw_cases_clear(e->cases);
+    sw_schedule_clear(e->schedule);
 }
 
 bool sw_engine_recall(struct sw_engine *e, size_t table, const struct sw_cell *cell)
 {
     const struct sw_table *t = tables[table];
     bool is_before = t->kept == KEPT_SUBJECT_BEFORE || t->kept == KEPT_HIT_BEFORE;
-    void *object = t->size == 0 ? (void *)e : sw_arena_zalloc(&e->arena, t->size);
+    void *object = sw_arena_zalloc(&e->arena, t->size);
     uint64_t which = 0;
     bool good;
 
-    if (is_before && e->before.judge == NULL)
+    if (is_before && sw_shadow_engine(e) == NULL)
         return true; /* nobody reads those rules any more */
-    e = is_before ? e->before.judge : e;
+    e = is_before ? sw_shadow_engine(e) : e;
+    if (t->kept == KEPT_COUNTY) /* a text column that is NULL keeps its present value */
+        sw_county_row_copy(e, object, false);
     for (size_t i = 0; i < t->n; i++)
         sw_cell_take(e, &t->column[i], object, &which, &cell[i]);
     good = t->take(e, object, which);
@@ -295,22 +280,20 @@ bool sw_engine_recall(struct sw_engine *e, size_t table, const struct sw_cell *c
  */
 static void look_at_all(struct sw_engine *e)
 {
-    memset(e->level_count, 0, sizeof(e->level_count));
-    for (uint32_t h = 0; h < e->households.n; h++)
-        e->level_count[e->households.at[h].level]++;
+    sw_levels_recount(e);
     sw_households_due(e);
-    for (uint32_t a = 0; a < e->places.n; a++) {
-        sw_day due = e->places.at[a].due;
+    for (uint32_t a = 0; a < sw_area_count(e); a++) {
+        sw_day due = sw_subject_of(e, AREA_BIT | a)->due;
 
-        e->places.at[a].due = SW_DAY_NEVER; /* it has no entry in the queue yet */
+        sw_subject_of(e, AREA_BIT | a)->due = SW_DAY_NEVER; /* it has no entry in the queue yet */
         sw_set_due(e, AREA_BIT | a, due);
     }
 }
 
 void sw_engine_recalled(struct sw_engine *e)
 {
-    for (uint32_t i = 0; i < e->open.n; i++)
-        sw_wake_at(e, e->cases.at[e->open.at[i]].wake, SW_WAKE_CASE, e->open.at[i]);
+    for (uint32_t i = 0; i < sw_open_count(e); i++)
+        sw_wake_at(e, sw_case_at(e, sw_open_index(e, i))->wake, SW_WAKE_CASE, sw_open_index(e, i));
     sw_wake_at(e, e->handover_at, SW_WAKE_PEOPLE, PEOPLE_HANDOVER);
     sw_wake_at(e, e->count_at, SW_WAKE_PEOPLE, PEOPLE_COUNT);
     sw_wake_at(e, e->phones_at, SW_WAKE_PHONES, 0);

@@ -1,8 +1,8 @@
 /* take.c - an event or a change of the registry is taken: into a history, then whom it concerns is
  * judged. What concerns many households (an event over an area) only marks them due; ticks then
  * judge a bounded number each, so that no single input takes long. */
+#include "engine/pipeline.h"
 #include "engine/replies/mentions.h"
-#include "engine/rooms.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -14,15 +14,10 @@
  * batches. */
 enum { SHORT_HISTORY = 512 /* bytes: about 25 bills */ };
 
-/* Every household and area has a standing. */
+/* Gives every newly registered household and area its evaluation state. */
 static void grow_subjects(struct sw_engine *e)
 {
-    while (e->households.n < e->registry.household_id.count) {
-        *SW_ADD(e->households) = sw_subject_new;
-        e->level_count[0]++;
-    }
-    while (e->places.n < e->registry.area_code.count)
-        *SW_ADD(e->places) = sw_subject_new;
+    sw_subjects_grow(e, e->registry.household_id.count, e->registry.area_code.count);
 }
 
 /* The identity number of the person a change is about, before it; SW_NONE: none. */
@@ -65,9 +60,9 @@ static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envel
     uint32_t idno = idno_of(e, env);
     struct sw_changed changed;
 
-    e->why =
-        sw_registry_apply(&e->registry, &e->arena, e->rules->schema, env, e->now, &changed, e->err);
-    if (e->why != SW_ACCEPTED)
+    e->ctx.why = sw_registry_apply(&e->registry, &e->arena, e->rules->schema, env, e->now, &changed,
+                                   e->ctx.err);
+    if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     if (changed.repeat)
         return SW_VERDICT_DUPLICATE;
@@ -124,8 +119,8 @@ static bool evaluate(struct sw_engine *e, const struct sw_unevaluated *u)
             rules.word[w] |= e->rules->by_stream[u->stream[i]].word[w];
     }
     is_read = u->all_rules || !is_empty(&rules);
-    e->happened = u->happened;
-    e->is_statement = u->is_statement;
+    e->ctx.event_day = u->happened;
+    e->ctx.is_statement = u->is_statement;
     if (is_read)
         sw_review(e, u->household, &why);
     for (size_t i = 0; i < u->n_streams; i++) {
@@ -153,12 +148,12 @@ static void follow_event(struct sw_engine *e, const struct sw_event *ev,
     struct sw_unevaluated alone = {.household = ev->subject};
     struct sw_unevaluated *u = &alone;
 
-    for (uint32_t i = 0; i < e->deferred.n; i++) {
-        if (e->deferred.at[i].household == ev->subject)
-            u = &e->deferred.at[i];
+    for (uint32_t i = 0; i < e->pipeline->deferred.n; i++) {
+        if (e->pipeline->deferred.at[i].household == ev->subject)
+            u = &e->pipeline->deferred.at[i];
     }
-    u->happened = e->happened;
-    u->is_statement = e->is_statement;
+    u->happened = e->ctx.event_day;
+    u->is_statement = e->ctx.is_statement;
     u->gone = gone != NOT_GONE ? gone : u->gone;
     u->all_rules |= also != NULL && also->facts;
     for (size_t w = 0; gone == NOT_GONE && w < RULE_WORDS; w++)
@@ -168,26 +163,27 @@ static void follow_event(struct sw_engine *e, const struct sw_event *ev,
         add_stream(u, also);
     if (u == &alone && evaluate(e, u) &&
         sw_history_length(&e->registry.household[ev->subject].history) > SHORT_HISTORY)
-        e->evaluated = ev->subject;
+        e->pipeline->evaluated = ev->subject;
 }
 
 enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in)
 {
-    if (e->learns)
+    if (e->ctx.replaying)
         return SW_VERDICT_ACCEPTED;
     if (sw_str_is(in->body, "defer")) {
-        if (e->evaluated != SW_NONE)
-            *SW_ADD(e->deferred) = (struct sw_unevaluated){.household = e->evaluated};
+        if (e->pipeline->evaluated != SW_NONE)
+            *SW_ADD(e->pipeline->deferred) =
+                (struct sw_unevaluated){.household = e->pipeline->evaluated};
         return SW_VERDICT_ACCEPTED;
     }
-    for (uint32_t i = 0; i < e->deferred.n; i++) {
-        if (e->deferred.at[i].n_streams == 0)
+    for (uint32_t i = 0; i < e->pipeline->deferred.n; i++) {
+        if (e->pipeline->deferred.at[i].n_streams == 0)
             continue;
-        evaluate(e, &e->deferred.at[i]);
+        evaluate(e, &e->pipeline->deferred.at[i]);
         sw_tell_all(e);
         sw_arena_reset(&e->arena);
     }
-    e->deferred.n = 0;
+    e->pipeline->deferred.n = 0;
     return SW_VERDICT_ACCEPTED;
 }
 
@@ -195,8 +191,8 @@ enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in
  */
 static void spread(struct sw_engine *e)
 {
-    e->spread = sw_engine_due(e) <= e->today ? e->happened : SW_DAY_NEVER;
-    e->spread_is_statement = e->is_statement;
+    e->pipeline->spread = sw_engine_due(e) <= e->today ? e->ctx.event_day : SW_DAY_NEVER;
+    e->pipeline->spread_is_statement = e->ctx.is_statement;
 }
 
 static void follow_area_event(struct sw_engine *e, const struct sw_envelope *env,
@@ -215,7 +211,7 @@ static void follow_area_event(struct sw_engine *e, const struct sw_envelope *env
 /* Nobody could tell it from a repeat of what was forgotten. */
 static bool is_too_old(const struct sw_engine *e, const struct sw_event *ev)
 {
-    return ev->stream->keep > 0 && !e->learns && !e->registry.lenient &&
+    return ev->stream->keep > 0 && !e->ctx.replaying && !e->registry.lenient &&
            ev->day <= sw_kept_since(e->today, ev->stream->keep);
 }
 
@@ -241,23 +237,25 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
     enum sw_gone gone;
     bool news = true;
 
-    e->why = sw_event_read(&e->arena, e->rules->schema, r, env, e->now, &ev, e->err);
-    if ((e->why == SW_ACCEPTED || ev.missing.n > 0) && is_too_old(e, &ev))
+    e->ctx.why = sw_event_read(&e->arena, e->rules->schema, r, env, e->now, &ev, e->ctx.err);
+    if ((e->ctx.why == SW_ACCEPTED || ev.missing.n > 0) && is_too_old(e, &ev))
         return sw_refuse(e, SW_REFUSED_TOO_OLD,
                          _("events of type %.*s are kept for %d days (keep: in schema.yaml); this "
                            "one is older"),
                          SW_STR_ARG(env->type), ev.stream->keep);
-    if (e->why == SW_REFUSED_UNKNOWN_SUBJECT && may_wait(e, &ev))
+    if (e->ctx.why == SW_REFUSED_UNKNOWN_SUBJECT && may_wait(e, &ev))
         return sw_park(e, body, env, &ev);
-    if (e->why != SW_ACCEPTED)
+    if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     if (!ev.is_area)
-        __builtin_prefetch(&e->households.at[ev.subject]); /* judging comes next */
+        __builtin_prefetch(sw_subject_of(e, ev.subject)); /* judging comes next */
     history = ev.is_area ? &r->area[ev.subject].history : &r->household[ev.subject].history;
     ev.is_row = sw_str_starts(env->source, SW_STR(SW_TABLE_SOURCE));
     switch (sw_history_add(history, &ev)) {
     case SW_RECORDED_REPEAT: return SW_VERDICT_DUPLICATE;
-    case SW_RECORDED_REUSED: e->why = sw_event_reused(env, e->err); return SW_VERDICT_REJECTED;
+    case SW_RECORDED_REUSED:
+        e->ctx.why = sw_event_reused(env, e->ctx.err);
+        return SW_VERDICT_REJECTED;
     case SW_RECORDED_FULL:
         return sw_refuse(e, SW_REFUSED_TOO_MANY, _("the history of %.*s is full"),
                          SW_STR_ARG(env->subject));
@@ -272,8 +270,8 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
         news = sw_replace(e, &ev, history, &gone);
         sw_full_list_row(e, &ev);
     }
-    e->happened = sw_said_on(e, &ev);
-    e->is_statement = ev.stream->replaces != SW_REPLACES_NONE;
+    e->ctx.event_day = sw_said_on(e, &ev);
+    e->ctx.is_statement = ev.stream->replaces != SW_REPLACES_NONE;
     if (ev.is_area) {
         if (news)
             sw_area_due(e, ev.subject, ev.stream->id, gone);
@@ -293,11 +291,11 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
  * restore lost: nothing more. */
 static enum sw_verdict apply_heartbeat(struct sw_engine *e, const struct sw_envelope *env)
 {
-    uint32_t feed = sw_feed_find(e->rules->schema, env, e->err);
+    uint32_t feed = sw_feed_find(e->rules->schema, env, e->ctx.err);
     bool was_missed;
 
     if (feed == SW_NONE) {
-        e->why = SW_REFUSED_UNKNOWN_SUBJECT;
+        e->ctx.why = SW_REFUSED_UNKNOWN_SUBJECT;
         return SW_VERDICT_REJECTED;
     }
     was_missed = e->feed[feed].again != 0;
@@ -315,8 +313,9 @@ static enum sw_verdict apply_batch(struct sw_engine *e, const struct sw_envelope
     struct sw_batch_told told;
     struct sw_full_list before;
 
-    e->why = sw_batch_read(&e->arena, e->rules->schema, &e->registry, env, e->now, &told, e->err);
-    if (e->why != SW_ACCEPTED)
+    e->ctx.why =
+        sw_batch_read(&e->arena, e->rules->schema, &e->registry, env, e->now, &told, e->ctx.err);
+    if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     before = sw_full_list_in_force(&e->registry, e->rules->schema, &told);
     if (!sw_batch_close(e, &told))
@@ -343,19 +342,20 @@ static enum sw_verdict apply_trace(struct sw_engine *e, const struct sw_envelope
     struct sw_str by = sw_json_text(env->data, "by");
     struct sw_buf data = {0};
 
-    if (e->learns)
+    if (e->ctx.replaying)
         return SW_VERDICT_ACCEPTED;
     if (by.n == 0)
         return sw_refuse(e, SW_REFUSED_MISSING_FIELD, _("%.*s: the field %s is missing"),
                          SW_STR_ARG(env->type), "by");
     sw_jw_value(&(struct sw_jw){.out = &data}, env->data);
-    *SW_ADD(e->fx->traces) = (struct sw_trace_row){
-        .seq = e->seq,
+    *SW_ADD(e->ctx.fx->traces) = (struct sw_trace_row){
+        .seq = e->ctx.seq,
         .at = e->now,
-        .kind = sw_arena_str(&e->fx->arena, sw_str_sub(env->type, strlen(SW_PAGE), env->type.n)),
-        .subject = sw_arena_str(&e->fx->arena, env->subject),
-        .by = sw_arena_str(&e->fx->arena, by),
-        .data = sw_buf_move(&data, &e->fx->arena),
+        .kind =
+            sw_arena_str(&e->ctx.fx->arena, sw_str_sub(env->type, strlen(SW_PAGE), env->type.n)),
+        .subject = sw_arena_str(&e->ctx.fx->arena, env->subject),
+        .by = sw_arena_str(&e->ctx.fx->arena, by),
+        .data = sw_buf_move(&data, &e->ctx.fx->arena),
     };
     return SW_VERDICT_ACCEPTED;
 }
@@ -367,7 +367,7 @@ static bool follow_erased(struct sw_engine *e, const struct sw_envelope *env,
 {
     bool erases = sw_str_is(env->type, SW_PERSON_ERASE);
 
-    if (e->learns) {
+    if (e->ctx.replaying) {
         sw_erased_learn(e, env);
         grow_subjects(e);
         *verdict = SW_VERDICT_ACCEPTED;
@@ -447,8 +447,8 @@ static enum sw_verdict apply_command(struct sw_engine *e, const struct handler *
 
     if (sw_came_before(e, &e->registry.keys, env, &verdict))
         return verdict;
-    e->why = sw_act_who(env, &by, &reason, e->err);
-    if (e->why != SW_ACCEPTED)
+    e->ctx.why = sw_act_who(env, &by, &reason, e->ctx.err);
+    if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     verdict = h->apply(e, env);
     if (verdict == SW_VERDICT_ACCEPTED)
@@ -462,17 +462,17 @@ enum sw_verdict sw_text_apply(struct sw_engine *e, const struct sw_input *in)
     struct sw_envelope env;
     enum sw_verdict verdict;
 
-    if (e->learns && in->body.n == 0)
+    if (e->ctx.replaying && in->body.n == 0)
         return SW_VERDICT_ACCEPTED; /* what it said was erased */
-    e->why = sw_envelope_read(&e->arena, in->body, &env, e->err);
-    if (e->why != SW_ACCEPTED)
+    e->ctx.why = sw_envelope_read(&e->arena, in->body, &env, e->ctx.err);
+    if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     if (follow_erased(e, &env, &verdict))
         return verdict;
     h = find_handler(env.type);
     if (h == NULL)
         return apply_event(e, in->body, &env);
-    if (e->learns && (h->flags & IS_DECISION) != 0)
+    if (e->ctx.replaying && (h->flags & IS_DECISION) != 0)
         return record_id(e, &env);
     return h->flags == IS_COMMAND ? apply_command(e, h, &env) : h->apply(e, &env);
 }

@@ -5,7 +5,7 @@
  * clock ticked nor how long the machine was down can be seen in it. At one instant a new day comes
  * first, then the subjects due on it, then the timers. A tick does a bounded amount of work: the
  * rest is due again (sw_engine_next). */
-#include "engine/rooms.h"
+#include "engine/pipeline.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 
@@ -39,9 +39,9 @@ static const struct sw_due *next_timer(struct sw_engine *e)
 {
     const struct sw_due *top;
 
-    while ((top = sw_heap_top(&e->wakes)) != NULL &&
+    while ((top = sw_timer_at(e, 0)) != NULL &&
            timers[top->who >> 32].wanted(e, (uint32_t)top->who) != top->when)
-        sw_heap_pop(&e->wakes);
+        sw_timer_pop(e);
     return top;
 }
 
@@ -54,8 +54,8 @@ void sw_wakes_settle(struct sw_engine *e)
  * too much for one tick. */
 static bool reach(struct sw_engine *e, sw_time when)
 {
-    if (when > e->came)
-        when = e->came;
+    if (when > e->ctx.received)
+        when = e->ctx.received;
     if (when <= e->now)
         return true;
     if (!sw_settle_cases(e))
@@ -79,11 +79,11 @@ static bool fire_before(struct sw_engine *e, sw_time end)
         top = next_timer(e);
         if (top == NULL || top->when != due.when || top->who != due.who)
             continue; /* what was told brought another before it, or stopped it */
-        sw_heap_pop(&e->wakes);
+        sw_timer_pop(e);
         n += due.who >> 32 != SW_WAKE_NOTICE; /* these only have their turn */
         if (day > e->today)                   /* a day on which nothing else was due */
             e->today = day;
-        e->by_time = false; /* whoever else this tick looked at */
+        e->ctx.by_time = false; /* whoever else this tick looked at */
         timers[due.who >> 32].fire(e, (uint32_t)due.who);
         sw_tell_all(e);
         sw_arena_reset(&e->arena);
@@ -94,30 +94,6 @@ static bool fire_before(struct sw_engine *e, sw_time end)
 }
 
 /* ---- days --------------------------------------------------------------------------------- */
-
-/* The next subject to judge today, SW_NONE: none is left. */
-static uint32_t take_due(struct sw_engine *e)
-{
-    const struct sw_due *top;
-
-    while ((top = sw_heap_top(&e->due)) != NULL && top->when <= e->today) {
-        uint32_t subject = (uint32_t)top->who;
-        struct sw_subject *st = sw_subject_of(e, subject);
-        sw_day queued = (sw_day)top->when;
-        sw_day due = st->due;
-
-        sw_heap_pop(&e->due);
-        if (st->queued != queued)
-            continue; /* an earlier entry took its place */
-        if (sw_is_area(subject))
-            sw_touch_subject(e, subject);
-        st->queued = st->due = SW_DAY_NEVER;
-        if (due <= e->today)
-            return subject;
-        sw_set_due(e, subject, due);
-    }
-    return SW_NONE;
-}
 
 static bool begin_day(struct sw_engine *e, sw_day day)
 {
@@ -146,7 +122,7 @@ static bool judge_due(struct sw_engine *e)
 {
     uint32_t subject;
 
-    for (int n = 0; n < DUE_PER_TICK && (subject = take_due(e)) != SW_NONE;
+    for (int n = 0; n < DUE_PER_TICK && (subject = sw_take_due(e)) != SW_NONE;
          n += sw_is_area(subject) ? AREA_WEIGHS : 1) {
         sw_review_due(e, subject);
         sw_tell_all(e);
@@ -166,12 +142,12 @@ static uint64_t print_of(const struct sw_input *in)
 
 void sw_note_last(struct sw_engine *e, const struct sw_input *in)
 {
-    e->last = print_of(in);
+    e->pipeline->last_input = print_of(in);
 }
 
 bool sw_engine_ends_with(const struct sw_engine *e, const struct sw_input *in)
 {
-    return e->last == print_of(in);
+    return e->pipeline->last_input == print_of(in);
 }
 
 /* In a tick time passes step by step. A word on a message comes whenever a gateway has one, perhaps
@@ -181,8 +157,8 @@ void sw_time_comes(struct sw_engine *e, const struct sw_input *in)
 {
     bool any_time = in->kind == SW_IN_FATE || in->kind >= SW_IN_OUTAGE;
 
-    e->seq = in->seq;
-    e->came = in->now;
+    e->ctx.seq = in->seq;
+    e->ctx.received = in->now;
     if (in->kind != SW_IN_TICK && (!any_time || sw_engine_next_moment(e) > in->now))
         e->now = in->now;
 }
@@ -214,7 +190,7 @@ static enum sw_verdict learn_tick(struct sw_engine *e, sw_day day, sw_time when)
         sw_feeds_pass_day(e);
         sw_feeds_tell(e);
     }
-    when = when < e->came ? when : e->came;
+    when = when < e->ctx.received ? when : e->ctx.received;
     e->now = when > e->now ? when : e->now;
     return SW_VERDICT_ACCEPTED;
 }
@@ -227,21 +203,21 @@ enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in)
     if (!read_tick(e, in->body, &day, &when))
         return sw_refuse(e, SW_REFUSED_BAD_DATE,
                          _("a tick must carry today's date or a later one"));
-    if (e->learns)
+    if (e->ctx.replaying)
         return learn_tick(e, day, when);
     if (e->today == SW_DAY_NEVER || day > e->today) {
         if (!fire_before(e, sw_zone_midnight(e->rules->schema->zone, day)) || !begin_day(e, day))
             return SW_VERDICT_ACCEPTED;
-        e->spread = SW_DAY_NEVER;
+        e->pipeline->spread = SW_DAY_NEVER;
     }
     if (sw_program_waits(e))
         sw_program_judges(e);
-    e->happened = e->spread;
-    e->is_statement = e->spread_is_statement;
+    e->ctx.event_day = e->pipeline->spread;
+    e->ctx.is_statement = e->pipeline->spread_is_statement;
     if (judge_due(e)) {
-        e->happened = e->spread = SW_DAY_NEVER;
-        if (e->program_since != PROGRAM_WAITS)
-            e->program_since = SW_DAY_NEVER;
+        e->ctx.event_day = e->pipeline->spread = SW_DAY_NEVER;
+        if (e->ctx.upgrade_day != PROGRAM_WAITS)
+            e->ctx.upgrade_day = SW_DAY_NEVER;
         if (fire_before(e, when + 1))
             reach(e, when);
     }
@@ -262,12 +238,12 @@ enum sw_verdict sw_bound_apply(struct sw_engine *e, const struct sw_input *in)
     if (!begins && !sw_str_is(in->body, "end"))
         return sw_refuse(e, SW_REFUSED_ENVELOPE, _("a history or an outage begins or ends"));
     if (in->kind == SW_IN_OUTAGE) {
-        e->outage = begins;
+        e->ctx.outage = begins;
         if (!begins)
             sw_notices_after_outage(e);
         return SW_VERDICT_ACCEPTED;
     }
-    e->history = begins;
+    e->ctx.backfill = begins;
     if (!begins)
         sw_clocks_live(e);
     sw_feeds_pass_day(e);
@@ -280,7 +256,7 @@ enum sw_verdict sw_bound_apply(struct sw_engine *e, const struct sw_input *in)
 sw_time sw_engine_next(const struct sw_engine *e)
 {
     if (e->today != SW_DAY_NEVER && (sw_engine_due(e) <= e->today || sw_program_waits(e) ||
-                                     (e->notices.turns.n > 0 && !e->outage)))
+                                     (e->notices.turns.n > 0 && !e->ctx.outage)))
         return sw_zone_midnight(e->rules->schema->zone, e->today);
     return sw_engine_next_moment(e);
 }
@@ -288,7 +264,7 @@ sw_time sw_engine_next(const struct sw_engine *e)
 sw_time sw_engine_next_moment(const struct sw_engine *e)
 {
     const struct sw_zone *zone = e->rules->schema->zone;
-    const struct sw_due *top = sw_heap_top(&e->wakes);
+    const struct sw_due *top = sw_timer_at(e, 0);
     sw_time midnight;
 
     if (e->today == SW_DAY_NEVER)
@@ -324,14 +300,14 @@ sw_time sw_engine_case_next_notice(const struct sw_engine *e, int64_t number)
     uint32_t index = sw_case_find(e, number);
     sw_time first = SW_TIME_NEVER;
 
-    if (index == SW_NONE || e->cases.at[index].closed != SW_DAY_NEVER)
+    if (index == SW_NONE || sw_case_at(e, index)->closed != SW_DAY_NEVER)
         return SW_TIME_NEVER;
-    for (uint32_t i = e->cases.at[index].notices; i != SW_NONE; i = e->notices.at[i].next) {
+    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = e->notices.at[i].next) {
         if (e->notices.at[i].waits == WAIT_NOTHING || e->notices.at[i].waits == WAIT_TURN)
             return e->now;
     }
-    for (size_t i = 0; i < e->wakes.n; i++) {
-        sw_time at = notice_by(e, &e->wakes.at[i], index);
+    for (size_t i = 0; sw_timer_at(e, i) != NULL; i++) {
+        sw_time at = notice_by(e, sw_timer_at(e, i), index);
 
         first = at < first ? at : first;
     }

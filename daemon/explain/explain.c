@@ -128,7 +128,7 @@ static void put_case(struct sw_page *p)
 
     if (index == SW_NONE)
         return;
-    c = &p->view->cases.at[index];
+    c = sw_case_at(p->view, index);
     sw_jw_key(w, "case");
     sw_jw_object(w);
     sw_jw_member_int(w, "number", c->number);
@@ -231,7 +231,7 @@ static void restore_day(struct sw_page *p)
     sw_frame_for(p->view, p->subject, &p->frame);
     p->budget = p->frame.budget;
     for (uint32_t i = 0; i < p->view->rules->n_rules; i++)
-        p->view->fired[i] = p->ahead[i].counted ? SW_TRUE : SW_FALSE;
+        sw_frame_set_fired(p->view, i, p->ahead[i].counted);
 }
 
 static void put_page(struct sw_page *p, sw_day today)

@@ -118,7 +118,7 @@ static void step(struct sw_page *p, uint32_t rule)
     v = verdict(p, r, a);
     move_hit(p, rule, taken_as(r, v));
     schedule(a, p->frame.horizon);
-    p->view->fired[rule] = sw_hit_counts(&a->hit) ? SW_TRUE : SW_FALSE;
+    sw_frame_set_fired(p->view, rule, sw_hit_counts(&a->hit));
     if (day == p->day) {
         a->first = v;
         if (!p->is_today)
@@ -195,7 +195,7 @@ static void set_day(struct sw_page *p, sw_day day)
     sw_frame_for(p->view, p->subject, &p->frame);
     p->budget = p->frame.budget;
     for (uint32_t i = 0; i < p->view->rules->n_rules; i++)
-        p->view->fired[i] = sw_hit_counts(&p->ahead[i].hit) ? SW_TRUE : SW_FALSE;
+        sw_frame_set_fired(p->view, i, sw_hit_counts(&p->ahead[i].hit));
 }
 
 static sw_day next_day(const struct sw_page *p)

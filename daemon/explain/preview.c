@@ -38,7 +38,7 @@ static struct sw_engine *copy(const struct sw_engine *e, struct sw_err *err)
     struct sw_engine *c;
     int64_t seq;
 
-    sw_engine_save(e, e->seq, put, &bytes);
+    sw_engine_save(e, e->ctx.seq, put, &bytes);
     rest = sw_buf_view(&bytes);
     c = sw_engine_load(e->registry.key, sw_ruleset_ref(e->rules), &seq, get, &rest, err);
     if (c == NULL)
@@ -93,7 +93,7 @@ static void apply(struct sw_preview_runs *c, enum sw_input_kind kind, sw_time no
                   struct sw_str body)
 {
     struct sw_engine *e = c->e[c->which];
-    struct sw_input in = {e->seq + 1, now, kind, body};
+    struct sw_input in = {e->ctx.seq + 1, now, kind, body};
     struct sw_effects fx = {.tasks = {.n = 0}};
     enum sw_refusal why;
     struct sw_err err;
@@ -136,7 +136,7 @@ static enum sw_code simulate(struct sw_preview_runs *c, const struct sw_engine *
                              struct sw_err *err)
 {
     const struct sw_preview *asked = c->asked;
-    sw_time now = asked->now > from->came ? asked->now : from->came;
+    sw_time now = asked->now > from->ctx.received ? asked->now : from->ctx.received;
     struct sw_engine *e = copy(from, err);
 
     if (e == NULL)
@@ -250,7 +250,7 @@ enum sw_code sw_engine_preview(const struct sw_engine *e, const struct sw_previe
 
     if (e->today == SW_DAY_NEVER)
         return sw_fail(err, SW_EINVALID, _("nothing is known of the county yet"));
-    if (e->history)
+    if (e->ctx.backfill)
         return sw_fail(err, SW_EINVALID,
                        _("a backfill is in progress; rules can be previewed after it has ended"));
     sw_intern_init(&c.kinds.text, (struct sw_hash_key){0, 0});

@@ -11,8 +11,8 @@ uint64_t sw_engine_serious_cases(const struct sw_engine *e)
 {
     uint64_t hash = 0;
 
-    for (uint32_t i = 0; i < e->open.n; i++) {
-        const struct sw_case *c = &e->cases.at[e->open.at[i]];
+    for (uint32_t i = 0; i < sw_open_count(e); i++) {
+        const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
         const double seen[] = {c->number, c->level, c->score};
 
         if (sw_level_is_serious(e, c->level))
@@ -23,7 +23,7 @@ uint64_t sw_engine_serious_cases(const struct sw_engine *e)
 
 static void put_case(struct sw_engine *e, uint32_t index, struct sw_jw *w)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = sw_case_at(e, index);
     uint32_t rule = sw_leading_cause(e, index);
     struct sw_case_row row;
 
@@ -52,15 +52,16 @@ void sw_preview_put_ending(const struct sw_preview_runs *runs, struct sw_jw *w)
     sw_jw_list(w, "list");
     for (uint8_t level = (uint8_t)from->rules->n_levels;
          level > 0 && sw_level_is_serious(from, level); level--) {
-        for (uint32_t i = 0; i < from->open.n; i++) {
-            const struct sw_case *c = &from->cases.at[from->open.at[i]];
+        for (uint32_t i = 0; i < sw_open_count(from); i++) {
+            const struct sw_case *c = sw_case_at(from, sw_open_index(from, i));
             uint32_t then = sw_case_find(to, c->number);
 
             /* A preview of a later day may give new cases other numbers in the two copies. */
-            if (c->level != level || then == SW_NONE || to->cases.at[then].subject != c->subject ||
-                to->cases.at[then].closed == SW_DAY_NEVER)
+            if (c->level != level || then == SW_NONE ||
+                sw_case_at(to, then)->subject != c->subject ||
+                sw_case_at(to, then)->closed == SW_DAY_NEVER)
                 continue;
-            put_case(from, from->open.at[i], w);
+            put_case(from, sw_open_index(from, i), w);
             sw_buf_printf(&listed, "%u %u\n", c->number, level);
             n++;
         }

@@ -173,11 +173,11 @@ static void compare(struct comparison *c)
 {
     const struct sw_registry *r = &c->to->registry;
 
-    for (uint32_t h = 0; h < c->to->households.n; h++) {
+    for (uint32_t h = 0; h < sw_household_count(c->to); h++) {
         if (r->household[h].merged_into == SW_NONE)
             compare_subject(c, h);
     }
-    for (uint32_t a = 0; a < c->to->places.n; a++) {
+    for (uint32_t a = 0; a < sw_area_count(c->to); a++) {
         if (r->area[a].is == a)
             compare_subject(c, AREA_BIT | a);
     }
@@ -272,7 +272,7 @@ static void put_towns(struct comparison *c)
     const struct sw_registry *r = &c->to->registry;
 
     sw_jw_list(c->w, "towns");
-    for (uint32_t a = 0; a < c->to->places.n; a++) {
+    for (uint32_t a = 0; a < sw_area_count(c->to); a++) {
         if (c->town[0][a] + c->town[1][a] == 0)
             continue;
         sw_jw_object(c->w);
@@ -423,9 +423,9 @@ static void put_votes_needed(struct sw_jw *w, const char *key, const struct sw_e
     static const char *const names[] = {"go", "one", "more"};
     int64_t n[SW_COUNTOF(names)] = {0};
 
-    for (uint32_t h = 0; h < e->households.n; h++) {
+    for (uint32_t h = 0; h < sw_household_count(e); h++) {
         const struct sw_case c = {
-            .subject = h, .level = e->households.at[h].level, .earlier = SW_NONE};
+            .subject = h, .level = sw_subject_of(e, h)->level, .earlier = SW_NONE};
         int32_t ask = c.level == 0 ? 0 : sw_ask_of(e, &c);
 
         n[ask < 2 ? ask : 2] += c.level > 0;
@@ -461,8 +461,8 @@ static void put_storms(struct comparison *c)
 
 static void put_work(struct comparison *c, const struct sw_preview_runs *runs)
 {
-    int64_t opened = (int64_t)c->to->cases.n - c->from->cases.n;
-    int64_t open = (int64_t)c->to->open.n - c->from->open.n;
+    int64_t opened = (int64_t)sw_case_count(c->to) - sw_case_count(c->from);
+    int64_t open = (int64_t)sw_open_count(c->to) - sw_open_count(c->from);
 
     sw_jw_key(c->w, "cases");
     sw_jw_object(c->w);
@@ -488,7 +488,7 @@ void sw_preview_put(const struct sw_preview_runs *runs, struct sw_jw *w)
     c->to = runs->e[RUN_NEW];
     c->w = w;
     for (int i = 0; i < 2; i++)
-        c->town[i] = sw_calloc(c->to->places.n + 1, sizeof(*c->town[i]));
+        c->town[i] = sw_calloc(sw_area_count(c->to) + 1, sizeof(*c->town[i]));
     pair_rules(c);
     pair_levels(c);
     compare(c);

@@ -29,7 +29,7 @@ static void note_tasks(struct sw_trial *t)
 
 static void feed(struct sw_trial *t, enum sw_input_kind kind, sw_time now, struct sw_str body)
 {
-    struct sw_input in = {t->e->seq + 1, now, kind, body};
+    struct sw_input in = {t->e->ctx.seq + 1, now, kind, body};
     enum sw_refusal why;
     struct sw_err err = {.code = SW_OK};
 
@@ -49,7 +49,8 @@ static void tick(struct sw_trial *t, sw_day day)
     sw_time noon = noon_of(t, day);
 
     t->at = t->test->y;
-    feed(t, SW_IN_TICK, noon > t->e->came ? noon : t->e->came, sw_str(sw_date_format(day, text)));
+    feed(t, SW_IN_TICK, noon > t->e->ctx.received ? noon : t->e->ctx.received,
+         sw_str(sw_date_format(day, text)));
 }
 
 void sw_trial_advance_to(struct sw_trial *t, sw_day day)
@@ -70,7 +71,7 @@ static void begin_event(struct sw_trial *t, const struct sw_yaml *at, struct sw_
 {
     char made[32];
 
-    snprintf(made, sizeof(made), "auto-%lld", (long long)t->e->seq);
+    snprintf(made, sizeof(made), "auto-%lld", (long long)t->e->ctx.seq);
     t->at = at;
     t->w = (struct sw_jw){.out = &t->event};
     sw_cloudevent_begin(&t->w, id == NULL ? sw_str(made) : id->text, SW_STR("test"), type,
@@ -81,7 +82,7 @@ static void begin_event(struct sw_trial *t, const struct sw_yaml *at, struct sw_
 static void end_event(struct sw_trial *t)
 {
     sw_cloudevent_end(&t->w);
-    feed(t, SW_IN_EVENT, t->e->came, sw_buf_view(&t->event));
+    feed(t, SW_IN_EVENT, t->e->ctx.received, sw_buf_view(&t->event));
     sw_buf_clear(&t->event);
 }
 

@@ -56,11 +56,11 @@ static void run_trial(struct sw_trial *t, struct sw_ruleset *rs, const struct sw
                       const struct sw_rule_set *only)
 {
     t->e = sw_engine_new((struct sw_hash_key){0, 0}, sw_ruleset_ref(rs));
-    t->e->fixed_params = fixed;
+    t->e->ctx.fixed_params = fixed;
     t->e->registry.lenient = true;
-    t->e->only = only;
-    t->e->all_enabled = true;  /* disabling a rule must not break its tests */
-    t->e->is_sleepless = true; /* pruning rules does not pay with so few households */
+    t->e->ctx.only = only;
+    t->e->ctx.all_enabled = true; /* disabling a rule must not break its tests */
+    t->e->ctx.no_pruning = true;  /* pruning rules does not pay with so few households */
     run_entries(t);
     free(t->tasks.at);
     sw_buf_free(&t->event);

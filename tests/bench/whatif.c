@@ -8,6 +8,7 @@
 #include "allocs.h"
 #include "bench.h"
 #include "county.h"
+#include "engine/evaluate/evaluate_internal.h"
 #include "engine/rooms.h"
 #include "pack.h"
 #include <math.h>
@@ -284,7 +285,7 @@ static void tell_what_if(const struct bench *b, struct county *c, struct sw_rule
     double bare[BENCH_ROUNDS_MAX];
     double ratio[BENCH_ROUNDS_MAX];
     uint32_t households = c->e->registry.household_id.count;
-    uint64_t judged = c->e->judged;
+    uint64_t judged = c->e->evaluator->evaluations;
     uint64_t memory = allocs();
     char text[64];
     char reference[64];
@@ -294,7 +295,8 @@ static void tell_what_if(const struct bench *b, struct county *c, struct sw_rule
         bare[i] = read_all(c);
         ratio[i] = ours[i] / bare[i];
     }
-    bench_must(c->e->judged - judged >= b->rounds * households, "every household judged");
+    bench_must(c->e->evaluator->evaluations - judged >= b->rounds * households,
+               "every household judged");
     snprintf(text, sizeof(text), "%.2f s", bench_median(ours, b->rounds));
     snprintf(reference, sizeof(reference), "%.3f s bare read", bench_median(bare, b->rounds));
     bench_row(13, text, reference, ours, NULL, b->rounds);

@@ -189,7 +189,8 @@ static void change_staff(struct generator *g)
 static unsigned household_with_case(struct generator *g)
 {
     const struct sw_engine *e = engine(g);
-    uint32_t subject = e->cases.n == 0 ? AREA_BIT : e->cases.at[below(g, e->cases.n)].subject;
+    uint32_t subject =
+        sw_case_count(e) == 0 ? AREA_BIT : sw_case_at(e, below(g, sw_case_count(e)))->subject;
     struct sw_str id =
         sw_is_area(subject) ? SW_STR("") : sw_intern_text(&e->registry.household_id, subject);
     int64_t number;
@@ -464,12 +465,12 @@ static const struct sw_case *case_to_work_on(struct generator *g)
     const struct sw_engine *e = engine(g);
     uint32_t index = sw_case_find(e, g->last_case);
 
-    if (index == SW_NONE || e->cases.at[index].closed != SW_DAY_NEVER || one_in(g, 4))
-        index = e->open.n == 0 ? SW_NONE : e->open.at[below(g, e->open.n)];
+    if (index == SW_NONE || sw_case_at(e, index)->closed != SW_DAY_NEVER || one_in(g, 4))
+        index = sw_open_count(e) == 0 ? SW_NONE : sw_open_index(e, below(g, sw_open_count(e)));
     if (index == SW_NONE)
         return NULL;
     g->last_case = sw_case_number(e, index);
-    return &e->cases.at[index];
+    return sw_case_at(e, index);
 }
 
 /* Emits what a page or the CLI sends: mostly a move that the state allows, by the case's owner. */

@@ -100,15 +100,15 @@ static void check_households(const struct view *v)
 {
     const struct sw_engine *e = v->engine;
 
-    for (uint32_t h = 0; h < e->households.n; h++) {
-        const struct sw_subject *s = &e->households.at[h];
+    for (uint32_t h = 0; h < sw_household_count(e); h++) {
+        const struct sw_subject *s = sw_subject_of(e, h);
         uint32_t index = s->newest_case;
 
         if (s->level < ORANGE || sw_open_case(e, h) != SW_NONE)
             continue;
-        while (index != SW_NONE && !has_human_finding(&e->cases.at[index]))
-            index = e->cases.at[index].earlier;
-        if (index == SW_NONE || e->cases.at[index].closed < latest_cause(e, h))
+        while (index != SW_NONE && !has_human_finding(sw_case_at(e, index)))
+            index = sw_case_at(e, index)->earlier;
+        if (index == SW_NONE || sw_case_at(e, index)->closed < latest_cause(e, h))
             violated(v->checker, "a household at orange or red has a case or a finding",
                      "%.*s is %.*s without an open case, and %s",
                      SW_STR_ARG(sw_intern_text(&e->registry.household_id, h)),
@@ -133,8 +133,8 @@ static void check_heavy_event(const struct view *v)
         strstr(v->line, " reverses=") != NULL)
         return;
     h = sw_intern_find(&e->registry.household_id, sw_str(id));
-    for (size_t i = 0; h != SW_NONE && i < e->households.at[h].n_hits; i++) {
-        const struct sw_hit *hit = &e->households.at[h].hits[i];
+    for (size_t i = 0; h != SW_NONE && i < sw_subject_of(e, h)->n_hits; i++) {
+        const struct sw_hit *hit = &sw_subject_of(e, h)->hits[i];
         struct sw_str rule = e->rules->rule[hit->rule].name;
         bool is_heavy = (strcmp(type, "house.lost") == 0 && sw_str_is(rule, "house_lost")) ||
                         (strcmp(type, "care.lost") == 0 && sw_str_is(rule, "care_lost")) ||
@@ -152,8 +152,8 @@ static void check_open_cases(const struct view *v)
 {
     const struct sw_engine *e = v->engine;
 
-    for (uint32_t i = 0; i < e->open.n; i++) {
-        const struct sw_case *c = &e->cases.at[e->open.at[i]];
+    for (uint32_t i = 0; i < sw_open_count(e); i++) {
+        const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
         sw_time next = sw_engine_case_next_notice(e, c->number);
 
         if (c->owner == SW_NONE)
@@ -202,7 +202,7 @@ static void check_question(const struct view *v, struct case_memory *m, const st
     if (n == NULL || n->id != m->question || starts(v->line, "restore")) {
         m->question = n == NULL ? 0 : n->id;
         m->question_day = e->today;
-    } else if (m->question_day < e->today && is_daytime && !e->outage &&
+    } else if (m->question_day < e->today && is_daytime && !e->ctx.outage &&
                !was_asked_since(v->play, phone_of(e, n->to), midnight)) {
         violated(v->checker, "no question waits without bound",
                  "%.*s has still not been asked about case %u", SW_STR_ARG(phone_of(e, n->to)),
@@ -359,11 +359,9 @@ static sw_time on_now(void *ctx)
 /* Writes the fingerprint of the facts and every persisted row, one to a line. */
 static void describe_state(const struct sw_engine *e, struct sw_buf *out)
 {
-    struct sw_engine copy = *e;
     struct sw_effects fx = {0};
 
-    copy.keeping = (struct sw_keeping){.county = 0};
-    sw_engine_keep_all(&copy, &fx);
+    sw_engine_keep_all(e, &fx);
     sw_buf_printf(out, "\nfacts %" PRIx64 "\n", sw_engine_facts(e));
     for (const struct sw_kept_row *row = fx.kept.at; row < fx.kept.at + fx.kept.n; row++) {
         struct sw_kept_shape shape;
@@ -382,7 +380,6 @@ static void describe_state(const struct sw_engine *e, struct sw_buf *out)
         }
         sw_buf_cstr(out, "\n");
     }
-    sw_arena_free(&copy.keeping.arena);
     sw_effects_free(&fx);
 }
 
@@ -475,8 +472,8 @@ static struct case_memory *memory_of(struct checker *c, uint32_t number)
 /* Compares each case with its state before the step, then remembers the new state. */
 static void check_cases(const struct view *v)
 {
-    for (uint32_t i = 0; i < v->engine->cases.n; i++) {
-        const struct sw_case *c = &v->engine->cases.at[i];
+    for (uint32_t i = 0; i < sw_case_count(v->engine); i++) {
+        const struct sw_case *c = sw_case_at(v->engine, i);
         struct case_memory *m = memory_of(v->checker, c->number);
 
         if (m == NULL) {
@@ -497,7 +494,7 @@ static void check_cases(const struct view *v)
         m->outcome = c->outcome;
         m->verdict = c->verdict;
         memcpy(m->voice, c->voice, sizeof(m->voice));
-        if (!m->is_open && !v->engine->outage)
+        if (!m->is_open && !v->engine->ctx.outage)
             check_ending(v, i, m);
     }
 }
@@ -514,14 +511,14 @@ bool check_step(struct checker *c, struct play *p, const char *line)
         violated(c, "an erasure leaves a county that loads", "%s", p->ack_text);
     check_cases(&v);
     check_rows(&v);
-    if (!v.engine->outage) { /* time is frozen while the clock is in doubt */
+    if (!v.engine->ctx.outage) { /* time is frozen while the clock is in doubt */
         check_households(&v);
         check_heavy_event(&v);
         check_open_cases(&v);
     }
-    if (!c->skips_restarts && v.engine->seq != c->restarted_at) /* else nothing was stored */
+    if (!c->skips_restarts && v.engine->ctx.seq != c->restarted_at) /* else nothing was stored */
         check_restart(&v);
-    c->restarted_at = v.engine->seq;
+    c->restarted_at = v.engine->ctx.seq;
     c->n_sent = p->n_sent;
     return c->invariant == NULL;
 }

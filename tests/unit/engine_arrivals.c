@@ -16,6 +16,7 @@
  * persist. Facts with the same timestamp keep their arrival order, so each gets a distinct
  * timestamp. */
 #include "../tap.h"
+#include "engine/state/frame_internal.h"
 
 static bool forgets_drops;
 
@@ -714,7 +715,7 @@ static void run(struct run *r, int saves)
         if (r->loses != LOSES_EARLY_REVERSALS || !is_early_reversal(c, i))
             tell(r, c->arrival[i].what);
         for (size_t w = 0; w < RULE_WORDS; w++)
-            r->slept += r->e->base.asleep.word[w] != 0;
+            r->slept += r->e->frames->base.asleep.word[w] != 0;
     }
     pass_to(r, c->last);
 }

@@ -4,6 +4,7 @@
  * snapshot and must equal the first byte for byte. SEED=n repeats a run. */
 #include "../tap.h"
 #include "engine/rooms.h"
+#include "engine/state/frame_internal.h"
 #include "ruleset_help.h"
 #include "snapshot_help.h"
 #include <shouwang/base/mem.h>
@@ -227,18 +228,18 @@ static void compare(struct twins *t)
     t->same &= told_the_same(&t->fx[SERVICE], &t->fx[SLEEPLESS]) &&
                told_the_same(&t->fx[SERVICE], &t->fx[RELOADED]) &&
                sw_engine_digest(t->e[SERVICE]) == sw_engine_digest(t->e[RELOADED]);
-    for (uint32_t h = 0; h < t->e[SERVICE]->households.n && t->same; h++)
+    for (uint32_t h = 0; h < sw_household_count(t->e[SERVICE]) && t->same; h++)
         t->same = stands_the_same(t->e[SERVICE], t->e[SLEEPLESS], h);
     for (size_t i = 0; i < ENGINES; i++)
         sw_effects_reset(&t->fx[i]);
     for (uint32_t r = 0; r < t->rules->n_rules; r++)
-        t->slept += sw_rules_has(&t->e[SERVICE]->base.asleep, r);
+        t->slept += sw_rules_has(&t->e[SERVICE]->frames->base.asleep, r);
     t->inputs++;
 }
 
 static enum sw_verdict apply(struct twins *t, size_t i, enum sw_input_kind kind, struct sw_str body)
 {
-    struct sw_input in = {t->e[i]->seq + 1, t->now, kind, body};
+    struct sw_input in = {t->e[i]->ctx.seq + 1, t->now, kind, body};
     enum sw_refusal why;
     struct sw_err err = {.code = SW_OK};
     enum sw_verdict v = sw_engine_apply(t->e[i], &in, &t->fx[i], &why, &err);
@@ -273,7 +274,7 @@ static void pass_to(struct twins *t, sw_day day)
 
 static void reload(struct twins *t)
 {
-    t->e[RELOADED] = through_snapshot(t->e[RELOADED], t->rules, t->e[RELOADED]->seq);
+    t->e[RELOADED] = through_snapshot(t->e[RELOADED], t->rules, t->e[RELOADED]->ctx.seq);
 }
 
 static void feed(struct twins *t, enum sw_input_kind kind, struct sw_str body)
@@ -382,7 +383,8 @@ static void answer(struct twins *t)
     sw_buf_printf(&body,
                   "{\"gateway\":\"sms\",\"id\":\"r%lld\",\"from\":\"13800138000\",\"text\":\"%u "
                   "%u\"}",
-                  (long long)t->seq, FIRST_CASE + tap_below(t->dice, t->e[SERVICE]->cases.n + 1),
+                  (long long)t->seq,
+                  FIRST_CASE + tap_below(t->dice, sw_case_count(t->e[SERVICE]) + 1),
                   1 + tap_below(t->dice, 4));
     feed(t, SW_IN_REPLY, sw_buf_view(&body));
     sw_buf_free(&body);
@@ -419,7 +421,7 @@ static void begin(struct twins *t)
     sw_date_parse(SW_STR("2024-01-01"), &first);
     for (size_t i = 0; i < ENGINES; i++) {
         t->e[i] = sw_engine_new((struct sw_hash_key){1, 2}, sw_ruleset_ref(t->rules));
-        t->e[i]->is_sleepless = i == SLEEPLESS;
+        t->e[i]->ctx.no_pruning = i == SLEEPLESS;
     }
     pass_to(t, first);
     tell(t, "registry.area", "area/610999000000", 0, "\"name\":\"平川县\"", "");
@@ -463,7 +465,7 @@ int main(void)
         }
         inputs += t.inputs;
         slept += t.slept;
-        cases += t.e[SERVICE]->cases.n;
+        cases += sw_case_count(t.e[SERVICE]);
         for (size_t i = 0; i < ENGINES; i++) {
             sw_effects_free(&t.fx[i]);
             sw_engine_free(t.e[i]);

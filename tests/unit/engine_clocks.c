@@ -196,7 +196,7 @@ static void happen(struct county *c, const struct happening *h)
     char text[200];
 
     if (h->kind == PAUSE || h->kind == RESUME)
-        c->e->now = c->e->came = c->now; /* set the time as a real input would */
+        c->e->now = c->e->ctx.received = c->now; /* set the time as a real input would */
     if (h->kind == BILL) {
         snprintf(text, sizeof(text), "household/H%u\",\"type\":\"bill\",\"data\":{\"paid\":100}",
                  h->who);
@@ -207,9 +207,9 @@ static void happen(struct county *c, const struct happening *h)
             "{\"gateway\":\"sms\",\"id\":\"r%u\",\"from\":\"1380013800%u\",\"text\":\"%u %u\"}",
             ++c->seen.ids, h->what % 3, FIRST_CASE + h->who, h->what / 3);
         feed(c, SW_IN_REPLY, sw_str(text));
-    } else if (h->who < c->e->cases.n && h->kind == PAUSE) {
+    } else if (h->who < sw_case_count(c->e) && h->kind == PAUSE) {
         sw_clock_pause(c->e, h->who, c->now + (sw_time)(h->what + 1) * 7 * 3600 * SW_SECOND);
-    } else if (h->who < c->e->cases.n) {
+    } else if (h->who < sw_case_count(c->e)) {
         sw_clock_resume(c->e, h->who);
     }
 }
@@ -246,19 +246,20 @@ static void make_story(struct happening *h, sw_time begin, struct tap_random *di
  * end. */
 static bool has_next_moments(const struct sw_engine *e, bool has_caught_up)
 {
-    for (uint32_t i = 0; i < e->open.n; i++) {
-        const struct sw_case *c = &e->cases.at[e->open.at[i]];
+    for (uint32_t i = 0; i < sw_open_count(e); i++) {
+        const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
         bool paused = c->clock.paused > 0;
         bool good = c->wake != SW_TIME_NEVER && c->due > 0 && c->clock.runs &&
                     sw_clock_due(c) == (paused ? 0 : c->due) &&
                     (!paused || c->wake == c->clock.until);
 
         if (has_caught_up) /* no timer may still be in the past */
-            good &= c->wake > e->came && (paused || c->clock.late == (c->due <= e->came));
+            good &= c->wake > e->ctx.received &&
+                    (paused || c->clock.late == (c->due <= e->ctx.received));
         if (sw_case_waits(e, c) && !good) {
-            note("case %u: due %lld wake %lld paused %lld now %lld", FIRST_CASE + e->open.at[i],
-                 (long long)c->due, (long long)c->wake, (long long)c->clock.paused,
-                 (long long)e->came);
+            note("case %u: due %lld wake %lld paused %lld now %lld",
+                 FIRST_CASE + sw_open_index(e, i), (long long)c->due, (long long)c->wake,
+                 (long long)c->clock.paused, (long long)e->ctx.received);
             return false;
         }
     }
@@ -341,7 +342,7 @@ static void test_upgrade_sets_last_day(struct sw_ruleset *rules, sw_time begin)
     open_county(&c, rules, begin);
     happen(&c, &bill);
     sw_clock_pause(c.e, 0, SW_TIME_NEVER);
-    c.e->cases.at[0].wake = SW_TIME_NEVER;
+    sw_touch_case(c.e, 0)->wake = SW_TIME_NEVER;
     ok(sw_engine_case_next_notice(c.e, FIRST_CASE) == SW_TIME_NEVER);
     feed(&c, SW_IN_PROGRAM, SW_STR("other 9.9.9"));
     pass_exactly(&c, begin + SW_SECOND, NULL);

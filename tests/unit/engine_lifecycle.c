@@ -171,12 +171,12 @@ static void assign(struct county *c, const char *cadre, const char *const leader
 
 static const char *state_of(const struct county *c, uint32_t index)
 {
-    return c->rules->workflow->state[c->e->cases.at[index].state].name.p;
+    return c->rules->workflow->state[sw_case_at(c->e, index)->state].name.p;
 }
 
 static bool is_state(const struct county *c, const char *state)
 {
-    return sw_str_is(c->rules->workflow->state[c->e->cases.at[0].state].name, state);
+    return sw_str_is(c->rules->workflow->state[sw_case_at(c->e, 0)->state].name, state);
 }
 
 static enum sw_verdict act(struct county *c, const char *act, const char *by, const char *more)
@@ -197,12 +197,12 @@ static void stand_at(struct county *c, uint8_t state)
     open_county(c);
     assign(c, "C0", all);
     feed_event_now(c, "medical.bill", "household/H1", "\"person\":\"P1\",\"paid\":900", "");
-    c->e->households.at[0].level = 0;
-    c->e->cases.at[0].state = state;
-    c->e->cases.at[0].proposer = 1;
-    c->e->cases.at[0].outcome = 1;
+    sw_subject_of(c->e, 0)->level = 0;
+    sw_touch_case(c->e, 0)->state = state;
+    sw_touch_case(c->e, 0)->proposer = 1;
+    sw_touch_case(c->e, 0)->outcome = 1;
     if (c->rules->workflow->state[state].cleared || c->rules->workflow->state[state].end)
-        c->e->cases.at[0].cleared = c->e->today;
+        sw_touch_case(c->e, 0)->cleared = c->e->today;
     if (c->rules->workflow->state[state].end)
         sw_case_close(c->e, 0);
 }
@@ -215,13 +215,13 @@ static void check_person(const char *state, uint8_t s, uint8_t event, const char
     enum sw_verdict v;
 
     stand_at(&c, s);
-    steps = c.e->cases.at[0].steps;
+    steps = sw_case_at(c.e, 0)->steps;
     v = act(&c, sw_case_event_name((enum sw_case_event)event), "C0",
             ",\"reason\":\"看过了\",\"measure\":\"relief\"");
     snprintf(name, sizeof(name), "%s, %s: %s", state, sw_case_event_name((enum sw_case_event)event),
              want == NULL ? "refused" : want);
     ok_named(v == SW_VERDICT_ACCEPTED && is_state(&c, want == NULL ? state : want) &&
-                 c.e->cases.at[0].steps > steps,
+                 sw_case_at(c.e, 0)->steps > steps,
              name);
     if (want == NULL)
         ok_named(sw_str_is(c.fx.steps.at[0].kind, "answer_refused"), "and a step says so");
@@ -241,9 +241,9 @@ static void check_engine(const char *state, uint8_t s, uint8_t event, const char
     if (want == NULL || next == LIFE_REFUSED) {
         ok_named(next == LIFE_REFUSED && want == NULL, name);
     } else {
-        c.e->fx = &c.fx;
+        c.e->ctx.fx = &c.fx;
         sw_case_by_engine(c.e, 0, (enum sw_case_event)event);
-        c.e->fx = NULL;
+        c.e->ctx.fx = NULL;
         ok_named(is_state(&c, want), name);
     }
     county_close(&c);
@@ -283,14 +283,14 @@ static void test_repeats(void)
     feed_event_now(&c, "medical.bill", "household/H1", "\"person\":\"P1\",\"paid\":900", "");
     is_int(feed(&c, SW_IN_EVENT, sw_str(said)), SW_VERDICT_ACCEPTED);
     act(&c, "needs_help", "C2", "");
-    steps = c.e->cases.at[0].steps;
+    steps = sw_case_at(c.e, 0)->steps;
     is_int_named(feed(&c, SW_IN_EVENT, sw_str(said)), SW_VERDICT_DUPLICATE, "said again");
     feed_event_now(&c, "registry.assignment", "assignment/A1",
                    "\"household\":\"H1\",\"cadre\":\"C0\"", "");
     steps += 1; /* the handover adds a step */
     is_int_named(feed(&c, SW_IN_EVENT, sw_str(said)), SW_VERDICT_DUPLICATE,
                  "and again by who does not look after the household any more");
-    is_int_named(c.e->cases.at[0].steps, steps, "nothing came of it");
+    is_int_named(sw_case_at(c.e, 0)->steps, steps, "nothing came of it");
     county_close(&c);
 }
 
@@ -303,7 +303,7 @@ static void test_races(void)
     open_county(&c);
     assign(&c, "C1", each);
     feed_event_now(&c, "medical.bill", "household/H1", "\"person\":\"P1\",\"paid\":900", "");
-    snprintf(more, sizeof(more), ",\"if_step\":%u", c.e->cases.at[0].steps);
+    snprintf(more, sizeof(more), ",\"if_step\":%u", sw_case_at(c.e, 0)->steps);
     is_int(act(&c, "acknowledged", "C1", more), SW_VERDICT_ACCEPTED);
     ok(is_state(&c, "acknowledged"));
     act(&c, "needs_help", "C2", more);
@@ -317,11 +317,11 @@ static void test_races(void)
     is_int(c.why, SW_REFUSED_MISSING_FIELD);
     act(&c, "not_true", "C1", ",\"reason\":\"信息有误\"");
     ok_named(is_state(&c, "disputed"), "two who disagree");
-    is_int_named(c.e->cases.at[0].owner, 3, "the township decides");
+    is_int_named(sw_case_at(c.e, 0)->owner, 3, "the township decides");
     act(&c, "not_true", "C3", ",\"reason\":\"信息有误\"");
     ok(is_state(&c, "closed"));
-    is_int_named(c.e->cases.at[0].reason, 1, "by the list's reason");
-    ok(sw_open_case(c.e, 0) == SW_NONE && c.e->open.n == 0);
+    is_int_named(sw_case_at(c.e, 0)->reason, 1, "by the list's reason");
+    ok(sw_open_case(c.e, 0) == SW_NONE && sw_open_count(c.e) == 0);
     act(&c, "acknowledged", "C1", "");
     is_str(sw_str(c.seen.text), "“收到”未受理：已办结");
     act(&c, "needs_help", "C1", "");
@@ -448,11 +448,11 @@ static void test_state_gone(void)
     change_rules(&c, rules_with_states(states, moves));
     feed_event_now(&c, "medical.bill", "household/H1", "\"person\":\"P1\",\"paid\":900", "");
     feed_event_now(&c, "medical.bill", "household/H2", "\"person\":\"P2\",\"paid\":900", "");
-    due = c.e->cases.at[0].due;
+    due = sw_case_at(c.e, 0)->due;
     act(&c, "passed_up", "C1", "");
     feed_event_now(&c, SW_CASE_ACT, "case/101", "\"act\":\"acknowledged\",\"by\":\"C1\"", "");
-    ok_named(is_state(&c, "higher") && !c.e->cases.at[0].clock.runs, "a state without a time");
-    is_int_named(c.e->cases.at[0].owner, 3, "the township's");
+    ok_named(is_state(&c, "higher") && !sw_case_at(c.e, 0)->clock.runs, "a state without a time");
+    is_int_named(sw_case_at(c.e, 0)->owner, 3, "the township's");
     pass_days(&c, 30);
     change_rules(&c, rules_with_states("", ""));
     for (size_t i = 0; i < 2; i++) {
@@ -460,10 +460,10 @@ static void test_state_gone(void)
 
         ok_named(i < c.fx.cases.n && sw_str_is(row->state, "open"), "begun anew, its row says so");
         ok_named(i < c.fx.cases.n && row->due > due, "with the time of an alert");
-        is_int_named(c.e->cases.at[i].owner, 1, "and the cadre's");
+        is_int_named(sw_case_at(c.e, i)->owner, 1, "and the cadre's");
     }
     pass_days(&c, 10);
-    ok_named(c.e->cases.at[0].clock.late && c.e->cases.at[1].clock.late, "which passes");
+    ok_named(sw_case_at(c.e, 0)->clock.late && sw_case_at(c.e, 1)->clock.late, "which passes");
     county_close(&c);
 }
 
@@ -473,7 +473,7 @@ static void test_state_gone(void)
 /* Picks a random case, usually an open one if there is any. */
 static uint32_t case_at_random(const struct county *c, struct tap_random *r)
 {
-    uint32_t any = tap_below(r, c->e->cases.n == 0 ? 1 : c->e->cases.n);
+    uint32_t any = tap_below(r, sw_case_count(c->e) == 0 ? 1 : sw_case_count(c->e));
     uint32_t open = sw_open_case(c->e, tap_below(r, 2));
 
     return FIRST_CASE + (open == SW_NONE || tap_below(r, 4) == 0 ? any : open);
@@ -525,7 +525,7 @@ static void happen_at_random(struct county *c, struct tap_random *r)
 /* Returns a description of the invariant that a case violates, or NULL. */
 static const char *flaw(const struct county *c, uint32_t index)
 {
-    const struct sw_case *x = &c->e->cases.at[index];
+    const struct sw_case *x = sw_case_at(c->e, index);
     const struct sw_life *l = c->rules->workflow;
     const struct sw_life_state *st = &l->state[x->state];
     bool moves = false;
@@ -567,22 +567,22 @@ static void test_at_random(void)
     for (int i = 0; i < (reached == all ? 6000 : 100000) && wrong == NULL; i++) {
         happen_at_random(&c, &r);
         open = 0;
-        for (uint32_t k = 0; k < c.e->cases.n && wrong == NULL; k++) {
+        for (uint32_t k = 0; k < sw_case_count(c.e) && wrong == NULL; k++) {
             wrong = flaw(&c, k);
-            open += !c.rules->workflow->state[c.e->cases.at[k].state].end;
-            if ((reached >> c.e->cases.at[k].state & 1) == 0)
+            open += !c.rules->workflow->state[sw_case_at(c.e, k)->state].end;
+            if ((reached >> sw_case_at(c.e, k)->state & 1) == 0)
                 last = i;
-            reached |= UINT32_C(1) << c.e->cases.at[k].state;
+            reached |= UINT32_C(1) << sw_case_at(c.e, k)->state;
             if (wrong != NULL)
                 note("case %u, %s: %s", FIRST_CASE + k, state_of(&c, k), wrong);
         }
-        if (wrong == NULL && open != c.e->open.n)
+        if (wrong == NULL && open != sw_open_count(c.e))
             wrong = "the list of open cases";
     }
     ok_named(wrong == NULL,
              wrong == NULL ? "every case has an owner, a way on, and ends rightly" : wrong);
     is_int_named(reached, all, "every state was reached");
-    note("%u cases; every state was reached after %d happenings", c.e->cases.n, last);
+    note("%u cases; every state was reached after %d happenings", sw_case_count(c.e), last);
     county_close(&c);
 }
 

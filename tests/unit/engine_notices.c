@@ -287,14 +287,14 @@ static void take_back(struct county *c)
 static void answer(struct county *c)
 {
     char text[200];
-    uint32_t n = c->e->cases.n;
+    uint32_t n = sw_case_count(c->e);
     uint32_t number = n == 0 ? 0 : tap_below(&c->seen.random, n);
 
-    if (n == 0 || c->e->cases.at[number].owner == SW_NONE)
+    if (n == 0 || sw_case_at(c->e, number)->owner == SW_NONE)
         return;
     snprintf(text, sizeof(text),
              "{\"gateway\":\"sms\",\"id\":\"m%lld\",\"from\":\"1380013800%u\",\"text\":\"%u 3\"}",
-             (long long)c->seq, c->e->cases.at[number].owner, FIRST_CASE + number);
+             (long long)c->seq, sw_case_at(c->e, number)->owner, FIRST_CASE + number);
     feed(c, SW_IN_REPLY, sw_str(text));
     pass_to(c, c->now);
 }
@@ -403,8 +403,8 @@ static size_t lost(const struct county *c)
 {
     size_t n = 0;
 
-    for (uint32_t i = 0; i < c->e->cases.n && i < CASES_MAX; i++) {
-        uint32_t owner = c->e->cases.at[i].owner;
+    for (uint32_t i = 0; i < sw_case_count(c->e) && i < CASES_MAX; i++) {
+        uint32_t owner = sw_case_at(c->e, i)->owner;
         bool fine = owner != SW_NONE &&
                     (c->seen.by_case[i][owner].is_told || c->seen.by_case[i][owner].is_explained);
 
@@ -432,8 +432,8 @@ static void play(struct tap_random *random, size_t happened[HAPPENINGS])
         pass_to(&c, c.now + 86400 * SW_SECOND);
     note("%u cases, %zu messages; %zu put off, %zu held, %zu hushed, %zu grouped, %zu digests, "
          "%zu settled with their correction",
-         c.e->cases.n, c.seen.messages, c.seen.deferred, c.seen.held, c.seen.muted, c.seen.grouped,
-         c.seen.digest, c.seen.neutral);
+         sw_case_count(c.e), c.seen.messages, c.seen.deferred, c.seen.held, c.seen.muted,
+         c.seen.grouped, c.seen.digest, c.seen.neutral);
     is_int_named((int64_t)c.seen.over_day, 0, "nobody gets more a day than the budget but red");
     is_int_named((int64_t)c.seen.over_month, 0, "nor a month");
     is_int_named((int64_t)c.seen.over_digests, 0, "nor more than one digest a day");
@@ -503,7 +503,7 @@ static void test_long_group(void)
         tell(&c, "bill", subject, "\"paid\":200", "");
     }
     last = sw_open_case(c.e, 7);
-    is_int_named(c.e->cases.at[last].level, 2, "the last one is orange");
+    is_int_named(sw_case_at(c.e, last)->level, 2, "the last one is orange");
     pass_to(&c, midnight + 7 * 3600 * SW_SECOND);
     ok_named(c.seen.by_case[last][0].is_told, "named in the morning");
     is_int_named((int64_t)c.seen.grouped, 2, "in one text each for two cadres");

@@ -259,21 +259,21 @@ static bool is_right(const struct county *c)
 {
     bool good = true;
 
-    for (uint32_t i = 0; i < c->e->open.n; i++) {
-        const struct sw_case *x = &c->e->cases.at[c->e->open.at[i]];
+    for (uint32_t i = 0; i < sw_open_count(c->e); i++) {
+        const struct sw_case *x = sw_case_at(c->e, sw_open_index(c->e, i));
         int owner;
         int acting;
 
         expected(c, x, &owner, &acting);
         if (number_of(x->owner) != owner || number_of(x->acting) != acting) {
             note("case %u of H%u, route %u, least %u: owner %d, not %d; acting %d, not %d",
-                 FIRST_CASE + c->e->open.at[i], x->subject, x->route, x->nearest,
+                 FIRST_CASE + sw_open_index(c->e, i), x->subject, x->route, x->nearest,
                  number_of(x->owner), owner, number_of(x->acting), acting);
             good = false;
         }
         if (c->e->handover_at == SW_TIME_NEVER && x->acting != SW_NONE &&
             x->notified != x->acting) {
-            note("case %u: nobody told C%d", FIRST_CASE + c->e->open.at[i], acting);
+            note("case %u: nobody told C%d", FIRST_CASE + sw_open_index(c->e, i), acting);
             good = false;
         }
     }
@@ -282,7 +282,7 @@ static bool is_right(const struct county *c)
 
         if (m->number == 0 || !sw_str_is(m->gateway, "sms"))
             continue;
-        if (!is_one_of(c, (int)c->e->cases.at[m->number - FIRST_CASE].subject, tail(m->to))) {
+        if (!is_one_of(c, (int)sw_case_at(c->e, m->number - FIRST_CASE)->subject, tail(m->to))) {
             note("%.*s of case %lld to C%d", SW_STR_ARG(m->kind), (long long)m->number,
                  tail(m->to));
             good = false;
@@ -402,13 +402,13 @@ static void answer(struct county *c)
     static const int digits[] = {0, 1, 2, 3, 4, 9, 9};
     char text[300];
 
-    if (c->e->cases.n == 0)
+    if (sw_case_count(c->e) == 0)
         return;
     feed(c, SW_IN_REPLY,
          sw_str(say(
              text,
              "{\"gateway\":\"sms\",\"id\":\"r%lld\",\"from\":\"13800138%03d\",\"text\":\"%u %d\"}",
-             (long long)c->seq, rnd(CADRES), FIRST_CASE + (unsigned)rnd((int)c->e->cases.n),
+             (long long)c->seq, rnd(CADRES), FIRST_CASE + (unsigned)rnd((int)sw_case_count(c->e)),
              digits[rnd(SW_COUNTOF(digits))])));
 }
 
@@ -468,15 +468,15 @@ static void test_any_changes(void)
         good = is_right(&c);
         if (n % 40 == 0)
             restart(&c);
-        for (uint32_t i = 0; i < c.e->open.n; i++) {
-            owned += c.e->cases.at[c.e->open.at[i]].owner != SW_NONE;
-            ownerless += c.e->cases.at[c.e->open.at[i]].owner == SW_NONE;
+        for (uint32_t i = 0; i < sw_open_count(c.e); i++) {
+            owned += sw_case_at(c.e, sw_open_index(c.e, i))->owner != SW_NONE;
+            ownerless += sw_case_at(c.e, sw_open_index(c.e, i))->owner == SW_NONE;
         }
         if (!good)
             note("at step %d", n);
     }
     note("%zu steps owned, %zu without owner, %u cases, %zu handovers", owned, ownerless,
-         c.e->cases.n, c.seen.handovers);
+         sw_case_count(c.e), c.seen.handovers);
     ok_named(good, "whatever changes, every open case has the owner it should have");
     ok_named(owned > STEPS / 2 && ownerless > 0, "there were cases with and without owner");
     ok_named(c.seen.handovers > 20, "cases were handed over");
@@ -502,7 +502,7 @@ static void open_rotation(struct county *c)
         if (i < WITH_CASES)
             tell(c, "\"paid\":1", "bill", "household/H", i);
     }
-    is_int_named(c->e->open.n, WITH_CASES, "cases are open");
+    is_int_named(sw_open_count(c->e), WITH_CASES, "cases are open");
     is_int_named((int64_t)c->seen.texts, WITH_CASES, "each told to its cadre");
 }
 
@@ -535,8 +535,8 @@ static void check_rotated(const struct county *c)
         others += i >= WITH_CASES && c->seen.handed[NEWCOMERS + i] > 0;
         leavers += c->seen.handed[i];
     }
-    for (uint32_t i = 0; i < c->e->open.n; i++) {
-        const struct sw_case *x = &c->e->cases.at[c->e->open.at[i]];
+    for (uint32_t i = 0; i < sw_open_count(c->e); i++) {
+        const struct sw_case *x = sw_case_at(c->e, sw_open_index(c->e, i));
 
         theirs +=
             x->owner == x->acting &&
@@ -545,7 +545,7 @@ static void check_rotated(const struct county *c)
     is_int_named(once, WITH_CASES, "each newcomer with a case had exactly one message");
     is_int_named(others, 0, "newcomers without a case had none");
     is_int_named(leavers, 0, "who left had none");
-    is_int_named((int64_t)theirs, c->e->open.n, "every case is a newcomer's");
+    is_int_named((int64_t)theirs, sw_open_count(c->e), "every case is a newcomer's");
 }
 
 static void test_rotation_at_midnight(void)
@@ -628,14 +628,14 @@ static void test_routes(void)
     tell(&c, "\"household\":\"H0\",\"cadre\":\"C5\"", "registry.assignment", "assignment/A", 5);
     tell(&c, "\"paid\":1", "bill", "household/H", 0);
     is_int_named((int64_t)c.seen.texts, 2, "yellow: the cadre and the team");
-    is_int(number_of(c.e->cases.at[0].owner), 5);
+    is_int(number_of(sw_case_at(c.e, 0)->owner), 5);
     tell(&c, "\"paid\":2", "bill", "household/H", 0);
-    is_int_named(number_of(c.e->cases.at[0].owner), 1, "red: the township owns it");
+    is_int_named(number_of(sw_case_at(c.e, 0)->owner), 1, "red: the township owns it");
     is_int_named((int64_t)c.seen.texts, 2 + 4,
                  "the cadre and the team are told, the department has a copy");
     is_int_named(c.seen.alerted[2], 0, "a copy is no alert");
     is_str_named(sw_str(c.seen.last_to), "13800138002", "a department's team has it");
-    ok_named(!sw_has_charge(c.e, &c.e->cases.at[0], 7), "who has no part in it may not answer");
+    ok_named(!sw_has_charge(c.e, sw_case_at(c.e, 0), 7), "who has no part in it may not answer");
     county_close(&c);
 }
 
@@ -662,23 +662,23 @@ static void test_routes_gone(void)
         tell(&c, "\"paid\":1", "bill", "household/H", h);
     }
     tell(&c, "\"paid\":2", "bill", "household/H", 1);
-    is_int_named(number_of(c.e->cases.at[0].owner), 5, "the first is the cadre's");
-    is_int_named(number_of(c.e->cases.at[1].owner), 1, "the red one the township's");
+    is_int_named(number_of(sw_case_at(c.e, 0)->owner), 5, "the first is the cadre's");
+    is_int_named(number_of(sw_case_at(c.e, 1)->owner), 1, "the red one the township's");
     for (int i = 0; i < 2; i++)
         tell(&c, "\"act\":\"not_true\",\"by\":\"C5\",\"reason\":\"误报\"", "case.act", "case/",
              FIRST_CASE + i);
     tell(&c, "\"act\":\"not_true\",\"by\":\"C0\",\"reason\":\"误报\"", "case.act", "case/",
          FIRST_CASE + 1); /* the red one needs a second person */
-    is_int_named(c.e->open.n, 0, "both are over");
+    is_int_named(sw_open_count(c.e), 0, "both are over");
     change_rules(&c, build_rules((struct rule_file[]){{"rules.yaml", sw_str(rules_text)},
                                                       {"schema.yaml", sw_str(schema_text)}},
                                  2, &diag));
     is_int_named((int64_t)c.rules->routing.n_routes, 1, "the new rules have one route");
     tell(&c, "\"act\":\"needs_help\",\"by\":\"C0\"", "case.act", "case/", FIRST_CASE);
     tell(&c, "\"act\":\"needs_help\",\"by\":\"C5\"", "case.act", "case/", FIRST_CASE + 1);
-    is_int_named(c.e->open.n, 2, "contradicted: open again");
-    is_int_named(number_of(c.e->cases.at[0].owner), 1, "the cadre's is the township's now");
-    is_int_named(number_of(c.e->cases.at[1].owner), 2, "the township's the county's");
+    is_int_named(sw_open_count(c.e), 2, "contradicted: open again");
+    is_int_named(number_of(sw_case_at(c.e, 0)->owner), 1, "the cadre's is the township's now");
+    is_int_named(number_of(sw_case_at(c.e, 1)->owner), 2, "the township's the county's");
     sw_diag_free(&diag);
     county_close(&c);
 }

@@ -2,6 +2,7 @@
  * code and a new town keeps its indices, parameters and events under either code. A storm over a
  * township of 20 000 households causes few messages and is evaluated in bounded slices. */
 #include "../tap.h"
+#include "engine/evaluate/evaluate_internal.h"
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
 
@@ -46,9 +47,9 @@ struct seen {
 
 static void observe(struct county *c)
 {
-    if (c->e->judged - c->seen.judged > c->seen.most)
-        c->seen.most = c->e->judged - c->seen.judged;
-    c->seen.judged = c->e->judged;
+    if (c->e->evaluator->evaluations - c->seen.judged > c->seen.most)
+        c->seen.most = c->e->evaluator->evaluations - c->seen.judged;
+    c->seen.judged = c->e->evaluator->evaluations;
     c->seen.inputs++;
     c->seen.texts += c->fx.messages.n;
     c->seen.tasks += c->fx.tasks.n;
@@ -118,7 +119,7 @@ static void test_recode(void)
     is_int_named(c.e->registry.area[place].parent, area(&c, "610999102000"), "in the new town");
     is_int_named((int64_t)line_of(&c, "610999101201", "2024-08-01"), 300, "by the new name");
     is_int_named((int64_t)line_of(&c, "610999101201", "2024-07-31"), 500, "by the old code");
-    is_int_named(c.e->households.at[0].level, 1,
+    is_int_named(sw_subject_of(c.e, 0)->level, 1,
                  "the household was judged by its new line that day");
     is_int_named((int64_t)c.e->registry.recodes, 0, "nothing is still to come");
     sw_engine_count(c.e, &n);
@@ -240,7 +241,7 @@ static void test_storm(void)
     is_int_named((int64_t)c.seen.texts, VILLAGES, "one message a village, to its team");
     is_int_named((int64_t)c.seen.tasks, 2 * VILLAGES * HOUSEHOLDS / POOR_EVERY,
                  "one task a household by the village's list, one by the rule about households");
-    is_int_named((int64_t)c.e->open.n, VILLAGES, "one case a village, none for a household");
+    is_int_named((int64_t)sw_open_count(c.e), VILLAGES, "one case a village, none for a household");
     ok_named(c.seen.most <= DUE_PER_TICK, "no input judges more than its share");
     note("%zu inputs, at most %llu judgements each", c.seen.inputs,
          (unsigned long long)c.seen.most);

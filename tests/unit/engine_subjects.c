@@ -413,19 +413,19 @@ static void test_households(void)
     open_county(&c);
     tell(&c, "severe", "person/P1", "");
     tell(&c, "severe", "person/P2", "");
-    is_int_named((int64_t)c.e->open.n, 2, "two open cases");
+    is_int_named((int64_t)sw_open_count(c.e), 2, "two open cases");
     is_int(tell(&c, "registry.household", "household/H1", "\"into\":\"H9\""), SW_VERDICT_REJECTED);
     is_int(tell(&c, "registry.household", "household/H1", "\"into\":\"H1\""), SW_VERDICT_REJECTED);
     is_int(tell(&c, "registry.household", "household/H1", "\"into\":\"H2\""), SW_VERDICT_ACCEPTED);
     on_are(&c, "sick", "H2");
-    is_int_named((int64_t)c.e->open.n, 1, "one household, one open case");
+    is_int_named((int64_t)sw_open_count(c.e), 1, "one household, one open case");
     is_int_named(tell(&c, "severe", "household/H1", "\"person\":\"P1\""), SW_VERDICT_ACCEPTED,
                  "the old number reaches the new household");
     tell(&c, "severe", "person/P3", "");
     is_int(tell(&c, "registry.household", "household/H3", "\"into\":\"H4\""), SW_VERDICT_ACCEPTED);
     on_are(&c, "sick", "H2 H4");
-    is_int_named((int64_t)c.e->open.n, 2, "the open case went along");
-    is_int(c.e->cases.at[sw_open_case(c.e, 3)].subject, 3);
+    is_int_named((int64_t)sw_open_count(c.e), 2, "the open case went along");
+    is_int(sw_case_at(c.e, sw_open_case(c.e, 3))->subject, 3);
     /* for a household that split from another, the visitor is informed of its origin */
     tell(&c, "registry.household", "household/H5",
          "\"area\":\"610999101201\",\"from\":\"H2\",\"kind\":\"none\"");
@@ -503,13 +503,13 @@ static void test_decisions(void)
     ok(is_on(&c, "sick", "H1"));
     ok_named(!is_on(&c, "relapse", "H1"), "an alert alone is no relapse");
     reply(&c, "34");
-    is_int_named((int64_t)c.e->open.n, 0, "closed as not true");
+    is_int_named((int64_t)sw_open_count(c.e), 0, "closed as not true");
     ok(!is_on(&c, "relapse", "H1"));
     pass_to_date(&c, "2024-05-01");
-    is_int(c.e->households.at[0].level, 0);
+    is_int(sw_subject_of(c.e, 0)->level, 0);
     tell(&c, "severe", "person/P1", "");
     ok_named(is_on(&c, "relapse", "H1"), "an alert after a closed case is one");
-    is_int_named(c.e->households.at[0].level, 2, "and counts on top");
+    is_int_named(sw_subject_of(c.e, 0)->level, 2, "and counts on top");
     close_county(&c);
 }
 

@@ -58,7 +58,7 @@ static void pass(struct life *l, sw_time length)
 
     l->now += length;
     while ((next = sw_engine_next(l->e)) <= l->now)
-        apply(l, SW_IN_TICK, next > l->e->came ? next : l->e->came,
+        apply(l, SW_IN_TICK, next > l->e->ctx.received ? next : l->e->ctx.received,
               sw_engine_tick(l->e, next, text));
 }
 
@@ -238,9 +238,9 @@ static uint32_t some_case(struct life *l)
 {
     const struct sw_engine *e = l->e;
 
-    if (e->open.n == 0 || below(l, 8) == 0)
-        return 100 + below(l, e->cases.n + 1);
-    return sw_case_number(e, e->open.at[below(l, e->open.n)]);
+    if (sw_open_count(e) == 0 || below(l, 8) == 0)
+        return 100 + below(l, sw_case_count(e) + 1);
+    return sw_case_number(e, sw_open_index(e, below(l, sw_open_count(e))));
 }
 
 static void answer(struct life *l)
@@ -326,7 +326,7 @@ static void change_rules(struct life *l)
 static void stand_still(struct life *l)
 {
     enum sw_input_kind kind = below(l, 3) == 0 ? SW_IN_HISTORY : SW_IN_OUTAGE;
-    bool is = kind == SW_IN_HISTORY ? l->e->history : l->e->outage;
+    bool is = kind == SW_IN_HISTORY ? l->e->ctx.backfill : l->e->ctx.outage;
 
     give(l, kind, is ? "end" : "begin");
 }
@@ -479,7 +479,7 @@ int main(void)
         if (below(&l, START_ONCE_IN) == 0)
             again_start(&l.again, l.e);
     }
-    note("%u inputs, %u cases, %u storms, %u silences, %u messages", l.accepted, l.e->cases.n,
+    note("%u inputs, %u cases, %u storms, %u silences, %u messages", l.accepted, sw_case_count(l.e),
          l.e->notices.storm.n, l.e->notices.silence.n, l.n_sent);
     again_end(&l.again);
     sw_backend_sqlite.close(l.books.handle);

@@ -305,8 +305,8 @@ static void show(const struct run *r, uint32_t h)
 /* Checks whether a household's correction is held in a storm until the county releases it. */
 static bool is_held(const struct sw_engine *e, uint32_t household)
 {
-    for (uint32_t c = 0; c < e->cases.n; c++) {
-        uint32_t i = e->cases.at[c].subject == household ? e->cases.at[c].notices : SW_NONE;
+    for (uint32_t c = 0; c < sw_case_count(e); c++) {
+        uint32_t i = sw_case_at(e, c)->subject == household ? sw_case_at(e, c)->notices : SW_NONE;
 
         for (; i != SW_NONE; i = e->notices.at[i].next) {
             if (e->notices.at[i].waits == WAIT_STORM)
@@ -324,7 +324,7 @@ static bool is_other(const struct run *r)
         const struct sw_engine *a = r->lived.e;
         const struct sw_engine *b = r->tried.e;
 
-        other = differ(r, h, "level", a->households.at[h].level, b->households.at[h].level) ||
+        other = differ(r, h, "level", sw_subject_of(a, h)->level, sw_subject_of(b, h)->level) ||
                 differ(r, h, "points", (int64_t)(sw_score(a, h) * 100),
                        (int64_t)(sw_score(b, h) * 100)) ||
                 differ(r, h, "open case", sw_open_case(a, h) != SW_NONE,
@@ -334,9 +334,9 @@ static bool is_other(const struct run *r)
         if (other && getenv("SHOW") != NULL)
             show(r, h);
     }
-    for (uint32_t a = 0; a < r->lived.e->places.n && !other; a++)
-        other = differ(r, AREA_BIT | a, "level", r->lived.e->places.at[a].level,
-                       r->tried.e->places.at[a].level);
+    for (uint32_t a = 0; a < sw_area_count(r->lived.e) && !other; a++)
+        other = differ(r, AREA_BIT | a, "level", sw_subject_of(r->lived.e, AREA_BIT | a)->level,
+                       sw_subject_of(r->tried.e, AREA_BIT | a)->level);
     return other || differ(r, SW_NONE, "corrections of what nobody was told", 0,
                            (int64_t)(r->lived.seen.untold + r->tried.seen.untold));
 }

@@ -56,7 +56,7 @@ struct year {
 /* Checks that a case has a future timer or is waiting for a person to release it. */
 static bool has_clock(const struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = sw_case_at(e, index);
 
     return c->clock.runs &&
            (c->clock.paused == 0 ? c->due > 0
@@ -67,13 +67,13 @@ static void look(struct year *y)
 {
     const struct sw_engine *e = y->e;
 
-    for (uint32_t i = 0; i < e->open.n; i++) {
-        const struct sw_case *c = &e->cases.at[e->open.at[i]];
+    for (uint32_t i = 0; i < sw_open_count(e); i++) {
+        const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
 
         if (c->owner == SW_NONE && y->unowned++ == 0)
-            note("case %u has no owner on day %d", FIRST_CASE + e->open.at[i], e->today);
-        if (!has_clock(e, e->open.at[i]) && y->unclocked++ == 0)
-            note("case %u in state %.*s has no time on day %d", FIRST_CASE + e->open.at[i],
+            note("case %u has no owner on day %d", FIRST_CASE + sw_open_index(e, i), e->today);
+        if (!has_clock(e, sw_open_index(e, i)) && y->unclocked++ == 0)
+            note("case %u in state %.*s has no time on day %d", FIRST_CASE + sw_open_index(e, i),
                  SW_STR_ARG(e->rules->workflow->state[c->state].name), e->today);
     }
 }
@@ -116,7 +116,7 @@ static void look_at_ends(struct year *y)
 
     for (size_t i = 0; i < y->fx.cases.n; i++) {
         const struct sw_case_row *r = &y->fx.cases.at[i];
-        const struct sw_case *c = &y->e->cases.at[r->number - FIRST_CASE];
+        const struct sw_case *c = sw_case_at(y->e, r->number - FIRST_CASE);
         bool said = false;
 
         if (!life->state[sw_life_state(life, r->state)].end)
@@ -170,7 +170,7 @@ static void count_budget(struct year *y, const struct sw_message_row *m)
     const struct sw_sending *bound = &e->rules->sending;
 
     if (!is_alert_kind(m->kind) || m->number == 0 ||
-        sw_level_is_urgent(e, e->cases.at[m->number - FIRST_CASE].level))
+        sw_level_is_urgent(e, sw_case_at(e, m->number - FIRST_CASE)->level))
         return;
     if ((++p->in_day > bound->per_day || ++p->in_month > bound->per_month) && y->overrun++ == 0)
         note("%s: %d alerts on day %d, %d in its month", p->phone, p->in_day, p->day, p->in_month);
@@ -193,7 +193,7 @@ static const char *choose_answer(struct year *y, int64_t number)
     static const char *const any[] = {
         "0", "1",          "1", "2",  "31",   "3 家里能应付", "4",        "9", "5",
         "7", "8 还没落实", "3", "77", "收到", "谢谢",         "6 已稳定", ""};
-    const struct sw_case *c = &y->e->cases.at[number - FIRST_CASE];
+    const struct sw_case *c = sw_case_at(y->e, number - FIRST_CASE);
     struct sw_str state = y->e->rules->workflow->state[c->state].name;
 
     for (size_t i = 0; i < SW_COUNTOF(fitting); i++) {
@@ -326,14 +326,14 @@ static void pass_time(struct year *y, sw_time now)
 
         if (next > now)
             return;
-        apply(y, SW_IN_TICK, next > y->e->came ? next : y->e->came,
+        apply(y, SW_IN_TICK, next > y->e->ctx.received ? next : y->e->ctx.received,
               sw_engine_tick(y->e, next, text));
     }
 }
 
 static void give(struct year *y, enum sw_input_kind kind, sw_time now, struct sw_str body)
 {
-    now = now > y->e->came ? now : y->e->came;
+    now = now > y->e->ctx.received ? now : y->e->ctx.received;
     pass_time(y, now);
     y->refused += !apply(y, kind, now, body);
     if (y->inputs % COMPARE_EVERY == 0)
@@ -467,13 +467,13 @@ static void live_through(struct year *y)
     while (sw_str_split(&rest, '\n', &line)) {
         sw_time at = told_at(line);
 
-        at = at > y->e->came ? at : y->e->came;
+        at = at > y->e->ctx.received ? at : y->e->ctx.received;
         hear_answers(y, at);
         give(y, SW_IN_EVENT, at, line);
     }
     /* Run four more months with replies but no events. */
     for (int d = 0; d < 120; d++) {
-        sw_time at = y->e->came + 86400 * SW_SECOND;
+        sw_time at = y->e->ctx.received + 86400 * SW_SECOND;
 
         hear_answers(y, at);
         pass_time(y, at);
@@ -514,8 +514,9 @@ int main(int argc, char **argv)
     rmdir(tables_at);
     note("%u inputs, %u answers, %u alerts, %u cases of which %u ended, %u cleared, %u "
          "relapses, %u kills",
-         y.inputs, y.replies, y.alerts, y.e->cases.n, y.ended, y.cleared, y.relapsed, y.kills);
-    ok_named(y.e->cases.n > 100 && y.ended > 50, "cases were opened and ended in that year");
+         y.inputs, y.replies, y.alerts, sw_case_count(y.e), y.ended, y.cleared, y.relapsed,
+         y.kills);
+    ok_named(sw_case_count(y.e) > 100 && y.ended > 50, "cases were opened and ended in that year");
     is_int_named(y.unowned, 0, "each open case has one owner at every moment");
     is_int_named(y.unclocked, 0, "each open case has one next deadline, or a pause with an end");
     is_int_named(y.nameless, 0, "no case ends without an outcome and a reason");

@@ -76,18 +76,22 @@ static inline void again_tell_rows(struct again *a, struct sw_engine *lived)
 
     if (sw_engine_facts(a->e) != sw_engine_facts(lived))
         note("the facts are others");
-    for (uint32_t i = 0; i < lived->cases.n && i < a->e->cases.n; i++) {
-        const struct sw_case *x = &lived->cases.at[i];
-        const struct sw_case *y = &a->e->cases.at[i];
+    for (uint32_t i = 0; i < sw_case_count(lived) && i < sw_case_count(a->e); i++) {
+        const struct sw_case *x = sw_case_at(lived, i);
+        const struct sw_case *y = sw_case_at(a->e, i);
 
         if (memcmp(x, y, sizeof(*x)) != 0)
             note("case %u: state %u %u, level %u %u, outcome %u %u, owner %u %u, score %g %g",
                  x->number, x->state, y->state, x->level, y->level, x->outcome, y->outcome,
                  x->owner, y->owner, x->score, y->score);
     }
-    if (lived->open.n != a->e->open.n ||
-        memcmp(lived->open.at, a->e->open.at, lived->open.n * sizeof(*lived->open.at)) != 0)
-        note("other cases are open, or in another order");
+    for (uint32_t i = 0; i < sw_open_count(lived); i++) {
+        if (sw_open_count(lived) != sw_open_count(a->e) ||
+            sw_open_index(lived, i) != sw_open_index(a->e, i)) {
+            note("other cases are open, or in another order");
+            break;
+        }
+    }
     again_tell("lived on", sw_buf_view(&one), sw_buf_view(&other));
     again_tell("started", sw_buf_view(&other), sw_buf_view(&one));
     sw_buf_free(&one);
@@ -105,7 +109,8 @@ static inline void again_compare(struct again *a, struct sw_engine *lived,
         return;
     if (a->differs++ > 0)
         return;
-    note("it is another after input %lld (%s)", (long long)lived->seq, said ? "state" : "words");
+    note("it is another after input %lld (%s)", (long long)lived->ctx.seq,
+         said ? "state" : "words");
     again_tell_rows(a, lived);
 }
 
@@ -118,7 +123,7 @@ static inline void again_start(struct again *a, struct sw_engine *lived)
     struct sw_query *q;
     int64_t pos;
 
-    if (sw_engine_next(lived) <= lived->came)
+    if (sw_engine_next(lived) <= lived->ctx.received)
         return; /* the live engine has work due, so the two would differ */
     sw_engine_free(a->e);
     if (sw_query_open(&q, db_path, &err) != SW_OK ||
@@ -126,9 +131,9 @@ static inline void again_start(struct again *a, struct sw_engine *lived)
         books_fail(&err);
     sw_query_close(q);
     a->starts++;
-    while (sw_engine_next(a->e) <= a->e->came) {
+    while (sw_engine_next(a->e) <= a->e->ctx.received) {
         char text[SW_RFC3339_SIZE];
-        struct sw_input in = {pos, a->e->came, SW_IN_TICK,
+        struct sw_input in = {pos, a->e->ctx.received, SW_IN_TICK,
                               sw_engine_tick(a->e, sw_engine_next(a->e), text)};
 
         sw_effects_reset(&a->fx);

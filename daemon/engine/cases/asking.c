@@ -13,6 +13,7 @@
  * single word decides against another: with three people that is two of three, and a fourth, where
  * there is one, finds most of whom two of them overlooked. When nobody is left, voices for less
  * voices against decide, so that silence about what is heavy means a visit. */
+#include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 
 enum { COPES_ENOUGH = 2, SILENT_DAYS = 30 };
@@ -28,7 +29,7 @@ bool sw_case_ended_asking(const struct sw_engine *e, const struct sw_case *c)
 
     return l->asking != LIFE_REFUSED && c->closed != SW_DAY_NEVER && c->verdict == VERDICT_NONE &&
            !sw_is_area(c->subject) &&
-           sw_subject_of(e, c->subject)->newest_case == (uint32_t)(c - e->cases.at) &&
+           sw_subject_of(e, c->subject)->newest_case == (uint32_t)(c - e->cases->at) &&
            (c->outcome == l->move[l->asking][ON_NOT_TRUE].outcome ||
             c->outcome == l->move[l->asking][ON_DUE].outcome);
 }
@@ -49,7 +50,7 @@ void sw_case_resume(struct sw_engine *e, uint32_t index, uint8_t state)
 
 static const struct sw_case *earlier(const struct sw_engine *e, const struct sw_case *c)
 {
-    return c->earlier == SW_NONE ? NULL : &e->cases.at[c->earlier];
+    return c->earlier == SW_NONE ? NULL : &e->cases->at[c->earlier];
 }
 
 /* The case before found that the household copes, by a visit or by what people said. */
@@ -95,7 +96,7 @@ int32_t sw_ask_of(const struct sw_engine *e, const struct sw_case *c)
 
 int32_t sw_voices_needed(const struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     int32_t ask = sw_ask_of(e, c);
 
     return ask + (ask == 1 && (has_coped(earlier(e, c)) || sw_voices(c, VOICE_COPES) > 0));
@@ -236,7 +237,7 @@ static void end_unanswered(struct sw_engine *e, uint32_t index)
  */
 static bool is_checked(struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     const struct sw_case *was = earlier(e, c);
 
     if (e->today > e->rules->routing.check_until || sw_is_area(c->subject) ||
@@ -249,7 +250,7 @@ static bool is_checked(struct sw_engine *e, uint32_t index)
 /* How many more have to say that it copes. */
 static int32_t copes_lacking(const struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     bool is_doubtful = sw_ask_of(e, c) < 2 || sw_voices(c, VOICE_NEEDY) > 0;
 
     return COPES_ENOUGH + is_doubtful - sw_voices(c, VOICE_COPES);
@@ -259,7 +260,7 @@ static int32_t copes_lacking(const struct sw_engine *e, uint32_t index)
  * place as many are heard as its rule says, whatever they answer. */
 static int32_t lacking(const struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     uint32_t question = sw_open_question(e, c->subject);
     int32_t needed = sw_voices_needed(e, index);
     int32_t needy = sw_voices(c, VOICE_NEEDY);
@@ -273,7 +274,7 @@ static int32_t lacking(const struct sw_engine *e, uint32_t index)
 /* Enough have answered, or nobody is left. */
 static void decide(struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     int32_t needed = sw_voices_needed(e, index);
     int32_t needy = sw_voices(c, VOICE_NEEDY);
     int32_t copes = sw_voices(c, VOICE_COPES);
@@ -316,7 +317,7 @@ static bool ask_one(struct sw_engine *e, uint32_t index)
     c->voice[i] = (struct sw_asked){.cadre = who};
     if (sw_case_is_asking(e, c))
         sw_clock_start(e, index, sw_life_deadline(e->rules, c->state, sw_case_level(c), e->now));
-    if (sw_case_is_asking(e, c) && e->outage) /* the question cannot be sent before it ends */
+    if (sw_case_is_asking(e, c) && e->ctx.outage) /* the question cannot be sent before it ends */
         sw_clock_pause(e, index, SW_TIME_NEVER);
     sw_step(e, index, STEP_QUESTION, "问%.*s",
             SW_STR_ARG(sw_registry_text(&e->registry, e->registry.cadre[who].name)));
@@ -348,7 +349,7 @@ void sw_case_ask_others(struct sw_engine *e, uint32_t index)
 
 void sw_case_pass_over(struct sw_engine *e, uint32_t index, uint32_t cadre)
 {
-    struct sw_case *c = &e->cases.at[index];
+    struct sw_case *c = &e->cases->at[index];
     const struct sw_asked *who = sw_voice_of(c, cadre);
 
     if (who == NULL || who->said != VOICE_NONE || !sw_case_is_asking(e, c))
@@ -410,7 +411,7 @@ bool sw_case_hear(struct sw_engine *e, uint32_t index, const struct sw_act *a)
                                                     [ON_UNREACHED] = VOICE_UNSURE};
     enum sw_voice said = says[a->event];
 
-    if (said == VOICE_NONE || (said == VOICE_NEEDY && sw_is_area(e->cases.at[index].subject)))
+    if (said == VOICE_NONE || (said == VOICE_NEEDY && sw_is_area(e->cases->at[index].subject)))
         return false; /* of a place names are asked for */
     admit_voter(e, index, a->by);
     hear(e, index, a->by, said, a->text);

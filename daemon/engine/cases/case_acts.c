@@ -5,8 +5,25 @@
  * with the reason. Two who look after a household and disagree whether it is true are a matter of
  * its own: the second answer is no answer but a contradiction, and the next area upwards decides.
  */
+#include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 #include <shouwang/base/i18n.h>
+
+/* Makes a measure visible to rules. `measure` is its name in cases.yaml, or empty if unlisted. */
+static void record_measure(struct sw_engine *e, uint32_t index, struct sw_str measure)
+{
+    const struct sw_case *c = &e->cases->at[index];
+
+    sw_record_case_event(e, c->subject, e->rules->measure, measure, c->number, (int32_t)c->steps);
+}
+
+/* Makes a visit visible to rules, at most once a day: a corrected answer is not a second visit. */
+static void record_visit(struct sw_engine *e, uint32_t index)
+{
+    const struct sw_case *c = &e->cases->at[index];
+
+    sw_record_case_event(e, c->subject, e->rules->visit, SW_STR(""), c->number, e->today);
+}
 
 static enum sw_verdict_said verdict_of(enum sw_case_event event)
 {
@@ -67,7 +84,7 @@ static bool hand_up(struct sw_engine *e, uint32_t index)
  * monitor. */
 static void monitor(struct sw_engine *e, uint32_t index, bool on)
 {
-    uint32_t subject = e->cases.at[index].subject;
+    uint32_t subject = e->cases->at[index].subject;
 
     if (!sw_is_area(subject) && sw_monitor(e, subject, on))
         sw_step(e, index, STEP_MONITORED, on ? "登记为监测户" : "不再是监测户");
@@ -216,17 +233,17 @@ static void log_measure(struct sw_engine *e, uint32_t index, struct sw_str named
 
     if (i == SW_NONE)
         sw_step(e, index, STEP_MEASURE_UNLISTED, "“%.*s”不在措施目录里", SW_STR_ARG(named));
-    else if (!sw_measure_fits(e, e->cases.at[index].subject, &l->measure[i]))
+    else if (!sw_measure_fits(e, e->cases->at[index].subject, &l->measure[i]))
         sw_step(e, index, STEP_MEASURE_MISMATCH, "“%.*s”和预警的原因不对应",
                 SW_STR_ARG(l->measure[i].label));
-    sw_keep_measure(e, index, i == SW_NONE ? SW_STR("") : l->measure[i].name);
+    record_measure(e, index, i == SW_NONE ? SW_STR("") : l->measure[i].name);
 }
 
 /* ---- allowed or not ----------------------------------------------------------------------- */
 
 static bool is_newest(const struct sw_engine *e, const struct sw_case *c)
 {
-    return sw_subject_of(e, c->subject)->newest_case == (uint32_t)(c - e->cases.at);
+    return sw_subject_of(e, c->subject)->newest_case == (uint32_t)(c - e->cases->at);
 }
 
 /* A contradiction, where it is one and the table knows of it. */
@@ -290,7 +307,7 @@ static struct sw_str not_in_this_state(struct sw_engine *e, const struct sw_case
 static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct sw_act *a,
                              enum sw_case_event event, uint8_t roles)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     const struct sw_life_move *m = &e->rules->workflow->move[c->state][event];
     const struct sw_subject *st = sw_subject_of(e, c->subject);
 
@@ -329,7 +346,7 @@ static bool is_unsent(const struct sw_engine *e, const struct sw_case *c, const 
 
 bool sw_case_wants_words(const struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     const struct sw_life *l = e->rules->workflow;
     const struct sw_life_move *m = &l->move[is_unsent(e, c, a) ? l->start : c->state][a->event];
 
@@ -341,7 +358,7 @@ bool sw_case_wants_words(const struct sw_engine *e, uint32_t index, const struct
 
 bool sw_case_offers(struct sw_engine *e, uint32_t index, uint32_t cadre, enum sw_case_event event)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     const struct sw_life_move *m = &e->rules->workflow->move[c->state][event];
     const struct sw_act a = {.event = event, .by = cadre, .reason_digit = 1};
     uint8_t roles = sw_case_roles(e, index, cadre);
@@ -417,8 +434,8 @@ static struct sw_str vote(struct sw_engine *e, uint32_t index, const struct sw_a
 {
     if (!sw_case_hear(e, index, a))
         return refuse(e, index, a,
-                      sw_str(sw_is_area(e->cases.at[index].subject) ? "请回户主姓名"
-                                                                    : "请答扛得住还是扛不住"));
+                      sw_str(sw_is_area(e->cases->at[index].subject) ? "请回户主姓名"
+                                                                     : "请答扛得住还是扛不住"));
     sw_case_changed(e, index);
     return SW_STR("");
 }
@@ -464,12 +481,12 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
     sw_case_changed(e, index);
     if (event == ON_NOT_TRUE && !was_voted_closed && sw_needs_confirmation(e, c, a->by, roles)) {
         ask_to_confirm(e, index, a);
-        sw_keep_visit(e, index);
+        record_visit(e, index);
         return SW_STR("");
     }
     note(e, index, a, event);
     if (verdict_of(a->event) != VERDICT_NONE)
-        sw_keep_visit(e, index);
+        record_visit(e, index);
     if (e->rules->workflow->move[c->state][event].action == DO_MEASURE)
         log_measure(e, index, a->measure);
     move(e, index, event, a->by);
@@ -490,26 +507,26 @@ static bool read_act(struct sw_engine *e, const struct sw_act_told *told, struct
     uint8_t event = sw_life_event(told->act);
     uint32_t index = sw_case_find(e, told->number);
 
-    e->why = SW_REFUSED_UNKNOWN_SUBJECT;
+    e->ctx.why = SW_REFUSED_UNKNOWN_SUBJECT;
     if (index == SW_NONE) {
-        sw_fail(e->err, SW_ENOTFOUND, _("no case %lld"), (long long)told->number);
+        sw_fail(e->ctx.err, SW_ENOTFOUND, _("no case %lld"), (long long)told->number);
         return false;
     }
     a->by = sw_intern_find(&e->registry.cadre_id, told->by);
     if (a->by == SW_NONE) {
-        sw_fail(e->err, SW_ENOTFOUND, _("%s: \"%.*s\" is not registered"), "by",
+        sw_fail(e->ctx.err, SW_ENOTFOUND, _("%s: \"%.*s\" is not registered"), "by",
                 SW_STR_ARG(told->by));
         return false;
     }
-    e->why = SW_REFUSED_BAD_FIELD;
+    e->ctx.why = SW_REFUSED_BAD_FIELD;
     if (event >= ON_BY_ENGINE && !is_of_clock(told)) {
-        sw_fail(e->err, SW_EINVALID, _("act: nobody can do \"%.*s\""), SW_STR_ARG(told->act));
+        sw_fail(e->ctx.err, SW_EINVALID, _("act: nobody can do \"%.*s\""), SW_STR_ARG(told->act));
         return false;
     }
     a->event = (enum sw_case_event)event;
-    e->why = SW_REFUSED_CONFLICT;
+    e->ctx.why = SW_REFUSED_CONFLICT;
     if (sw_case_roles(e, index, a->by) == 0) {
-        sw_fail(e->err, SW_EINVALID,
+        sw_fail(e->ctx.err, SW_EINVALID,
                 _("%.*s was not told of this case and does not look after the household or place"),
                 SW_STR_ARG(told->by));
         return false;
@@ -531,13 +548,14 @@ static uint8_t reason_digit(const struct sw_life *l, struct sw_str reason)
 static enum sw_refusal name_household(struct sw_engine *e, uint32_t index, const struct sw_act *a,
                                       struct sw_str id)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     uint32_t household = sw_registry_household(&e->registry, id);
 
     if (a->event != ON_NEEDS_HELP || !sw_is_area(c->subject) || sw_voice_of(c, a->by) == NULL ||
         c->closed < e->today - VOICE_DAYS || household == SW_NONE ||
         !sw_area_within(&e->registry, sw_place_of(e, household), sw_area_of(c->subject))) {
-        sw_fail(e->err, SW_EINVALID, _("only who was asked about a place names its households"));
+        sw_fail(e->ctx.err, SW_EINVALID,
+                _("only who was asked about a place names its households"));
         return SW_REFUSED_CONFLICT;
     }
     sw_decide(e, household, FAMILY_NAMED, 0, SW_STR(""));
@@ -553,7 +571,7 @@ static void read_if_state(const struct sw_engine *e, uint32_t index, struct sw_s
                           struct sw_act *a)
 {
     const struct sw_life *l = e->rules->workflow;
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     bool was_asking = l->asking != LIFE_REFUSED && sw_life_state(l, if_state) == l->asking;
     bool ended_amiss =
         l->state[c->state].end && verdict_of(a->event) == VERDICT_TRUE &&
@@ -572,8 +590,8 @@ enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope 
     enum sw_verdict verdict;
     uint32_t index;
 
-    e->why = sw_case_act_read(&e->arena, &e->registry, env, &told, e->err);
-    if (e->why != SW_ACCEPTED)
+    e->ctx.why = sw_case_act_read(&e->arena, &e->registry, env, &told, e->ctx.err);
+    if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     /* First of all: since it was taken the case may have gone on, and its sender may have left. */
     if (sw_came_before(e, &e->registry.keys, env, &verdict))
@@ -582,9 +600,10 @@ enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope 
         return SW_VERDICT_REJECTED;
     index = sw_case_find(e, told.number);
     if (is_of_clock(&told) || told.household.n > 0) {
-        e->why = is_of_clock(&told) ? sw_clock_act(e, index, &told, sw_case_roles(e, index, a.by))
-                                    : name_household(e, index, &a, told.household);
-        if (e->why != SW_ACCEPTED)
+        e->ctx.why = is_of_clock(&told)
+                         ? sw_clock_act(e, index, &told, sw_case_roles(e, index, a.by))
+                         : name_household(e, index, &a, told.household);
+        if (e->ctx.why != SW_ACCEPTED)
             return SW_VERDICT_REJECTED;
         sw_history_note(&e->registry.keys, told.key, sw_event_content(&e->registry, env));
         return SW_VERDICT_ACCEPTED;
@@ -601,7 +620,7 @@ enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope 
         return sw_refuse(e, SW_REFUSED_MISSING_FIELD, _("%.*s: the field %s is missing"),
                          SW_STR_ARG(env->type), a.event == ON_MEASURE ? "measure" : "reason");
     sw_history_note(&e->registry.keys, told.key, sw_event_content(&e->registry, env));
-    e->why = SW_ACCEPTED;
+    e->ctx.why = SW_ACCEPTED;
     sw_case_act(e, index, &a);
     return SW_VERDICT_ACCEPTED;
 }

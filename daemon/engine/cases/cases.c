@@ -4,6 +4,7 @@
  * A household (or area) has at most one open case; new facts join it. The engine never closes a
  * case: when the risk is gone it says so in a step and waits for a person. (Only inside a told
  * history, which nobody could answer to, a case ends with its risk.) */
+#include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -18,15 +19,15 @@ void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct s
     struct sw_change *c = sw_change_of(e, index);
 
     if (c->step == SW_NONE && kind != STEP_MESSAGE && kind != STEP_RECEIPT)
-        c->step = e->fx->steps.n; /* those have data of their own */
-    e->cases.at[index].steps++;
+        c->step = e->ctx.fx->steps.n; /* those have data of their own */
+    e->cases->at[index].steps++;
     sw_fx_step(e, &(struct sw_step_row){
                       .number = sw_case_number(e, index),
                       .at = e->now,
                       .kind = sw_str(sw_step_kinds[kind].word),
-                      .actor = sw_arena_str(&e->fx->arena, actor),
-                      .text = sw_arena_str(&e->fx->arena, text),
-                      .seq = e->seq,
+                      .actor = sw_arena_str(&e->ctx.fx->arena, actor),
+                      .text = sw_arena_str(&e->ctx.fx->arena, text),
+                      .seq = e->ctx.seq,
                   });
 }
 
@@ -61,7 +62,7 @@ static struct sw_str describe(struct sw_engine *e, uint32_t subject)
         sw_buf_printf(&out, "%s%.*s", between, SW_STR_ARG(r->label));
         between = "、";
     }
-    if (e->by_time && e->program_since == e->today)
+    if (e->ctx.by_time && e->ctx.upgrade_day == e->today)
         sw_buf_cstr(&out, "。程序升级后重新研判");
     return sw_buf_move(&out, &e->arena);
 }
@@ -84,13 +85,13 @@ static struct sw_str describe_late(struct sw_engine *e, struct sw_str what)
 {
     char day[SW_DATE_SIZE];
 
-    if (e->happened == SW_DAY_NEVER || e->happened >= e->today)
+    if (e->ctx.event_day == SW_DAY_NEVER || e->ctx.event_day >= e->today)
         return what;
-    if (e->is_statement)
+    if (e->ctx.is_statement)
         return sw_arena_printf(&e->arena, "%.*s。%s报出的数，%d天后收到", SW_STR_ARG(what),
-                               sw_date_format(e->happened, day), e->today - e->happened);
+                               sw_date_format(e->ctx.event_day, day), e->today - e->ctx.event_day);
     return sw_arena_printf(&e->arena, "%.*s。%s的事，迟到%d天", SW_STR_ARG(what),
-                           sw_date_format(e->happened, day), e->today - e->happened);
+                           sw_date_format(e->ctx.event_day, day), e->today - e->ctx.event_day);
 }
 
 /* An alert also says by which rules and numbers it came about, so that it can be explained years
@@ -110,13 +111,15 @@ static struct sw_str describe_with_versions(struct sw_engine *e, uint32_t subjec
 /* Among the open ones, which are in order. */
 void sw_case_list(struct sw_engine *e, uint32_t index)
 {
-    uint32_t i = e->open.n;
+    struct sw_subject *st = sw_subject_of(e, e->cases->at[index].subject);
+    uint32_t i = e->cases->open.n;
 
-    SW_ADD(e->open);
-    for (; i > 0 && e->open.at[i - 1] > index; i--)
-        e->open.at[i] = e->open.at[i - 1];
-    e->open.at[i] = index;
-    sw_subject_of(e, e->cases.at[index].subject)->newest_case = index;
+    SW_ADD(e->cases->open);
+    for (; i > 0 && e->cases->open.at[i - 1] > index; i--)
+        e->cases->open.at[i] = e->cases->open.at[i - 1];
+    e->cases->open.at[i] = index;
+    st->newest_case = index;
+    st->has_open_case = true;
 }
 
 /* The subject's newest case that was none by mistake, if it was closed within a year. */
@@ -124,10 +127,10 @@ static uint32_t closed_before(const struct sw_engine *e, uint32_t subject)
 {
     uint32_t index = sw_subject_of(e, subject)->newest_case;
 
-    while (index != SW_NONE && sw_case_is_withdrawn(&e->cases.at[index]))
-        index = e->cases.at[index].earlier;
-    return index != SW_NONE && e->today - e->cases.at[index].closed <= RELAPSE_DAYS ? index
-                                                                                    : SW_NONE;
+    while (index != SW_NONE && sw_case_is_withdrawn(&e->cases->at[index]))
+        index = e->cases->at[index].earlier;
+    return index != SW_NONE && e->today - e->cases->at[index].closed <= RELAPSE_DAYS ? index
+                                                                                     : SW_NONE;
 }
 
 /* As on the first day: asked about, or an alert at once. */
@@ -150,28 +153,28 @@ static uint32_t open_case(struct sw_engine *e, uint32_t subject, const struct sw
     if (index != SW_NONE) {
         /* Only a line has moved, there and back: it is the matter that people answered to. */
         bool is_same =
-            (f->is_back || f->by_standard) && e->today - e->cases.at[index].closed <= VOICE_DAYS;
+            (f->is_back || f->by_standard) && e->today - e->cases->at[index].closed <= VOICE_DAYS;
 
         sw_case_revive(e, index);
         begin(e, index, is_same);
         return index;
     }
-    index = e->cases.n;
-    *SW_ADD(e->cases) = (struct sw_case){.opened = e->now,
-                                         .wake = SW_TIME_NEVER,
-                                         .number = number,
-                                         .subject = subject,
-                                         .owner = SW_NONE,
-                                         .acting = SW_NONE,
-                                         .notified = SW_NONE,
-                                         .notices = SW_NONE,
-                                         .earlier = earlier,
-                                         .proposer = SW_NONE,
-                                         .verdict_by = SW_NONE,
-                                         .asked_of = SW_NONE,
-                                         .cleared = SW_DAY_NEVER,
-                                         .closed = SW_DAY_NEVER,
-                                         .state = e->rules->workflow->start};
+    index = e->cases->n;
+    *SW_ADD(*e->cases) = (struct sw_case){.opened = e->now,
+                                          .wake = SW_TIME_NEVER,
+                                          .number = number,
+                                          .subject = subject,
+                                          .owner = SW_NONE,
+                                          .acting = SW_NONE,
+                                          .notified = SW_NONE,
+                                          .notices = SW_NONE,
+                                          .earlier = earlier,
+                                          .proposer = SW_NONE,
+                                          .verdict_by = SW_NONE,
+                                          .asked_of = SW_NONE,
+                                          .cleared = SW_DAY_NEVER,
+                                          .closed = SW_DAY_NEVER,
+                                          .state = e->rules->workflow->start};
     sw_case_list(e, index);
     begin(e, index, false);
     return index;
@@ -179,12 +182,15 @@ static uint32_t open_case(struct sw_engine *e, uint32_t subject, const struct sw
 
 void sw_case_close(struct sw_engine *e, uint32_t index)
 {
-    uint32_t *at = e->open.at;
-    size_t i = sw_first(at, e->open.n, sizeof(*at), 0, sizeof(*at), index);
+    struct sw_subject *st = sw_subject_of(e, e->cases->at[index].subject);
+    uint32_t *at = e->cases->open.at;
+    size_t i = sw_first(at, e->cases->open.n, sizeof(*at), 0, sizeof(*at), index);
 
-    memmove(at + i, at + i + 1, (--e->open.n - i) * sizeof(*at));
+    memmove(at + i, at + i + 1, (--e->cases->open.n - i) * sizeof(*at));
     sw_clock_stop(e, index);
     sw_touch_case(e, index)->closed = e->today;
+    if (st->newest_case == index)
+        st->has_open_case = false;
 }
 
 void sw_case_reopen(struct sw_engine *e, uint32_t index)
@@ -198,8 +204,8 @@ void sw_case_reopen(struct sw_engine *e, uint32_t index)
 /* What came of the earlier case belongs to what is to be looked into now. */
 static void tell_earlier(struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
-    const struct sw_case *was = &e->cases.at[c->earlier];
+    const struct sw_case *c = &e->cases->at[index];
+    const struct sw_case *was = &e->cases->at[c->earlier];
     char day[SW_DATE_SIZE];
 
     sw_step(e, index, STEP_AGAIN, "个案%u于%s办结（%.*s），一年内再次预警",
@@ -230,7 +236,7 @@ void sw_case_mark_told(struct sw_engine *e, uint32_t index, bool alert)
  * had taken away, if nobody heard of that. */
 static bool is_cooling(const struct sw_engine *e, const struct sw_subject *st, bool is_back)
 {
-    const struct sw_case *c = st->newest_case == SW_NONE ? NULL : &e->cases.at[st->newest_case];
+    const struct sw_case *c = st->newest_case == SW_NONE ? NULL : &e->cases->at[st->newest_case];
 
     return c != NULL && c->told_level >= st->level && c->told_at > 0 &&
            (is_back || e->today - sw_zone_day(e->rules->schema->zone, c->told_at) <
@@ -242,7 +248,7 @@ static bool is_cooling(const struct sw_engine *e, const struct sw_subject *st, b
  * that of a level or state. */
 static uint32_t set_deadline(struct sw_engine *e, uint32_t index, uint8_t level_before)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     uint32_t rule;
     struct sw_until due =
         sw_case_deadline(e, c->subject, e->rules->workflow->start, c->level, e->now, &rule);
@@ -259,7 +265,7 @@ static uint32_t set_deadline(struct sw_engine *e, uint32_t index, uint8_t level_
 /* On the same level only a new cause with a time of its own brings the deadline nearer. */
 static uint32_t hasten(struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     uint32_t rule;
     struct sw_until due = sw_news_deadline(e, c->subject, &rule);
 
@@ -283,17 +289,37 @@ static struct sw_str describe_term(struct sw_engine *e, uint32_t rule, struct sw
 /* Cleared, and now there is a level again: it begins anew. */
 static bool relapses(struct sw_engine *e, uint32_t index, bool risen)
 {
-    if (!risen || !e->rules->workflow->state[e->cases.at[index].state].cleared)
+    if (!risen || !e->rules->workflow->state[e->cases->at[index].state].cleared)
         return false;
     sw_step(e, index, STEP_RELAPSED, "解除以后又有预警，重新核实");
     sw_case_by_engine(e, index, ON_RELAPSED);
     return true;
 }
 
+void sw_case_task(struct sw_engine *e, uint32_t index, const char *what)
+{
+    struct sw_case *c = sw_touch_case(e, index);
+
+    if (c->has_task || sw_is_area(c->subject))
+        return;
+    c->has_task = true;
+    sw_task_put(e, c->subject, SW_STR("clearance"),
+                sw_arena_printf(&e->arena, "个案%u的%s", sw_case_number(e, index), what), 0);
+}
+
+void sw_case_task_end(struct sw_engine *e, uint32_t index)
+{
+    struct sw_case *c = sw_touch_case(e, index);
+
+    if (c->has_task)
+        sw_task_end(e, c->subject, SW_STR("clearance"));
+    c->has_task = false;
+}
+
 /* Risk alone never clears a case: whoever helps is asked to propose it. */
 static void propose_clearance(struct sw_engine *e, uint32_t index)
 {
-    if (e->rules->workflow->move[e->cases.at[index].state][ON_PROPOSED].next != LIFE_REFUSED)
+    if (e->rules->workflow->move[e->cases->at[index].state][ON_PROPOSED].next != LIFE_REFUSED)
         sw_case_task(e, index, "风险已消除，请核实后提出解除");
 }
 
@@ -302,7 +328,7 @@ static void follow_question(struct sw_engine *e, uint32_t index, bool is_new)
 {
     if (is_new)
         sw_voices_forget(e, index, false);
-    if (!e->history)
+    if (!e->ctx.backfill)
         sw_case_ask(e, index);
 }
 
@@ -354,12 +380,12 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_j
     bool loud = risen && !is_cooling(e, st, f->is_back);
     bool is_new = sw_open_case(e, subject) == SW_NONE;
     uint32_t index = is_new ? open_case(e, subject, f) : sw_open_case(e, subject);
-    bool is_first = is_new && e->cases.at[index].steps == 0;
+    bool is_first = is_new && e->cases->at[index].steps == 0;
     bool was_borne = sw_answer_holds(e, subject);
     int news = news_of(e, subject);
-    bool is_known = news == NEW_SUM && is_helped(e, &e->cases.at[index]);
-    const char *quiet = is_new ? NULL : why_quiet(e, &e->cases.at[index], f, is_known);
-    bool asks = sw_case_is_asking(e, &e->cases.at[index]) || (news == NEW_QUESTION && !is_new);
+    bool is_known = news == NEW_SUM && is_helped(e, &e->cases->at[index]);
+    const char *quiet = is_new ? NULL : why_quiet(e, &e->cases->at[index], f, is_known);
+    bool asks = sw_case_is_asking(e, &e->cases->at[index]) || (news == NEW_QUESTION && !is_new);
     uint32_t rule = SW_NONE;
     bool again;
 
@@ -382,7 +408,7 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_j
                : risen ? STEP_RISEN
                        : STEP_CAUSE,
                SW_STR("engine"), describe_term(e, rule, describe_with_versions(e, subject)));
-    if (is_first && e->cases.at[index].earlier != SW_NONE)
+    if (is_first && e->cases->at[index].earlier != SW_NONE)
         tell_earlier(e, index);
     if (asks) {
         sw_case_mark_told(e, index, false);
@@ -395,7 +421,7 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_j
                       : loud && !is_known ? NOTICE_RISE
                                           : NOTICE_CAUSE,
                       TELL_ALL, SW_NONE);
-        sw_case_mark_told(e, index, loud || is_new || e->cases.at[index].told_level == 0);
+        sw_case_mark_told(e, index, loud || is_new || e->cases->at[index].told_level == 0);
     } else {
         sw_step(e, index, STEP_NOT_SENT, "已经通知过，不再重复发送");
     }
@@ -421,7 +447,8 @@ bool sw_has_causes(const struct sw_engine *e, uint32_t subject)
 static bool awaits_person(const struct sw_engine *e, const struct sw_case *c,
                           const struct sw_judged *f)
 {
-    return !e->is_legacy && !sw_is_area(c->subject) && sw_level_is_serious(e, f->level_before) &&
+    return !e->ctx.is_legacy && !sw_is_area(c->subject) &&
+           sw_level_is_serious(e, f->level_before) &&
            sw_lost_cause_by_date(e, c->subject, sw_zone_day(e->rules->schema->zone, c->opened));
 }
 
@@ -429,13 +456,13 @@ static bool awaits_person(const struct sw_engine *e, const struct sw_case *c,
  * answer any more when time alone did. A correction ends no risk that was true. */
 static bool is_over(const struct sw_engine *e, const struct sw_case *c, const struct sw_judged *f)
 {
-    bool came = !sw_never_was(f) && (!e->by_time || e->happened != SW_DAY_NEVER);
+    bool came = !sw_never_was(f) && (!e->ctx.by_time || e->ctx.event_day != SW_DAY_NEVER);
     bool is_gone = sw_case_is_asking(e, c)
                        ? c->level == 0 ||
                              (sw_is_area(c->subject) && sw_open_question(e, c->subject) == SW_NONE)
                        : c->level == 0 && came;
 
-    return !e->history && is_gone && sw_case_waits(e, c) && c->verdict_by == SW_NONE &&
+    return !e->ctx.backfill && is_gone && sw_case_waits(e, c) && c->verdict_by == SW_NONE &&
            e->rules->workflow->move[c->state][ON_OVER].next != LIFE_REFUSED &&
            !awaits_person(e, c, f);
 }
@@ -464,7 +491,8 @@ static void follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_j
         sw_case_by_engine(e, index, ON_OVER);
     } else if (c->closed == SW_DAY_NEVER && st->level == 0 && f->level_before > 0)
         propose_clearance(e, index);
-    if (c->closed == SW_DAY_NEVER && e->history && st->level == 0) { /* nobody was told of it */
+    if (c->closed == SW_DAY_NEVER && e->ctx.backfill &&
+        st->level == 0) { /* nobody was told of it */
         sw_step(e, index, STEP_CLOSED, "补录期间风险已消除");
         sw_case_by_engine(e, index, ON_PAST);
     }
@@ -482,7 +510,7 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_judge
     else if (sw_open_case(e, subject) == SW_NONE)
         return;
     else if (st->level < f->level_before || f->lost_cause ||
-             sw_score(e, subject) != e->cases.at[sw_open_case(e, subject)].score)
+             sw_score(e, subject) != e->cases->at[sw_open_case(e, subject)].score)
         follow_fall(e, subject, f);
 }
 
@@ -511,7 +539,7 @@ static void begin_anew(struct sw_engine *e, uint32_t index)
 static void carry_case(struct sw_engine *e, const struct sw_life *old, uint32_t index)
 {
     const struct sw_life *now = e->rules->workflow;
-    struct sw_case *c = &e->cases.at[index]; /* its row has names: most stay */
+    struct sw_case *c = &e->cases->at[index]; /* its row has names: most stay */
     const struct sw_life_state *was = &old->state[c->state];
     uint8_t state = sw_life_state(now, was->name);
     uint8_t outcome = sw_life_outcome(now, old->outcome[c->outcome].name);
@@ -536,6 +564,16 @@ static void carry_case(struct sw_engine *e, const struct sw_life *old, uint32_t 
 
 void sw_case_carry(struct sw_engine *e, const struct sw_ruleset *old)
 {
-    for (uint32_t i = 0; i < e->cases.n; i++)
+    for (uint32_t i = 0; i < e->cases->n; i++) {
+        struct sw_case *c = &e->cases->at[i];
+
+        if (c->closed != SW_DAY_NEVER)
+            sw_level_carry(e, old, &c->level);
+        else if (sw_open_case(e, c->subject) == i)
+            c->level = sw_subject_of(e, c->subject)->level;
+        if (sw_level_carry(e, old, &c->told_level))
+            sw_touch_case(e, i);
+    }
+    for (uint32_t i = 0; i < e->cases->n; i++)
         carry_case(e, old->workflow, i);
 }

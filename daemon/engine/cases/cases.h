@@ -145,6 +145,46 @@ bool sw_dry_run_opens_case(struct sw_engine *copy, uint32_t household);
 /* Frees the copy. `household` is the one that was given to sw_dry_run_open(). */
 void sw_dry_run_close(struct sw_engine *copy, uint32_t household);
 
+/* ---- table.c -------------------------------------------------------------------------------- */
+
+/* In memory a case is identified by its index, which never changes while the engine lives. People
+ * and persisted rows identify it by its number. */
+
+extern const struct sw_case_lookup sw_case_lookup;
+
+/* Creates an empty table of cases. */
+struct sw_cases *sw_cases_new(void);
+/* Frees the table of cases. */
+void sw_cases_free(struct sw_cases *all);
+/* Empties the table before cases are loaded from the database. Deletes no persisted row. */
+void sw_cases_clear(struct sw_cases *all);
+/* Saves the cases to a snapshot, or loads them into a new table. */
+void sw_cases_walk(struct sw_walk *w, struct sw_cases *all);
+/* Copies this stage's members from the county row if `is_load`, and else into the row. */
+void sw_cases_county(struct sw_cases *all, struct sw_county_row *row, bool is_load);
+/* Makes `number` the lowest number for new cases, so that a restore reuses no case number. */
+void sw_cases_continue_at(struct sw_engine *e, uint32_t number);
+/* Returns the number of cases, open or closed. Indexes run from 0 to that number minus one. */
+uint32_t sw_case_count(const struct sw_engine *e);
+/* Returns a case for reading. The pointer is valid until the next case is opened. */
+const struct sw_case *sw_case_at(const struct sw_engine *e, uint32_t index);
+/* Returns a case for changing and marks it dirty, so that its row is written when the input ends.
+ * The pointer is valid until the next case is opened. */
+struct sw_case *sw_touch_case(struct sw_engine *e, uint32_t index);
+/* Returns the head of the case's list of notices, for notify/ to link to. The list is not
+ * persisted, so the case is not marked dirty. */
+uint32_t *sw_case_notice_list(struct sw_engine *e, uint32_t index);
+/* Returns the number of the case with this index. */
+uint32_t sw_case_number(const struct sw_engine *e, uint32_t index);
+/* Returns the instant at which the case with this index was opened. */
+sw_time sw_case_opened_at(const struct sw_engine *e, uint32_t index);
+/* Returns the index of the case with this number, or SW_NONE if there is none. */
+uint32_t sw_case_find(const struct sw_engine *e, int64_t number);
+/* Returns the number of open cases. */
+uint32_t sw_open_count(const struct sw_engine *e);
+/* Returns the index of the i-th open case, oldest first. `i` must be below sw_open_count(). */
+uint32_t sw_open_index(const struct sw_engine *e, uint32_t i);
+
 /* ---- review.c ------------------------------------------------------------------------------- */
 
 /* A subject is judged, and its case follows; one whose day has come; the areas that a household's
@@ -158,6 +198,10 @@ void sw_review_around(struct sw_engine *e, uint32_t household, uint32_t stream, 
 void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_judged *f);
 /* Whoever hears of it now hears of all that counts; `alert`: on its level. */
 void sw_case_mark_told(struct sw_engine *e, uint32_t index, bool alert);
+/* Its task, "个案163的" and what: there is one at most, of households. It is done, or
+ * needless. */
+void sw_case_task(struct sw_engine *e, uint32_t index, const char *what);
+void sw_case_task_end(struct sw_engine *e, uint32_t index);
 /* Some rule counts that is more than a task. */
 bool sw_has_causes(const struct sw_engine *e, uint32_t subject);
 /* It is over; it is not over after all. */
@@ -322,6 +366,14 @@ void sw_case_changed(struct sw_engine *e, uint32_t index);
 struct sw_change *sw_change_of(struct sw_engine *e, uint32_t index);
 /* Then: finds the owner anew, and has a step keep where the case stands, and on which facts. */
 void sw_case_write(struct sw_engine *e, struct sw_change *c);
+/* Calls sw_case_write() for every case that has changed since its row was last written. */
+void sw_cases_write(struct sw_engine *e);
+/* Receives the final row of a changed case, and the step that records that row. */
+typedef void sw_case_publish_fn(struct sw_engine *e, uint32_t index, const struct sw_step_row *step,
+                                const struct sw_case_row *row);
+/* Ends the input: calls `publish` once for each case whose row was written, and forgets the list of
+ * changed cases. */
+void sw_cases_publish(struct sw_engine *e, sw_case_publish_fn *publish);
 
 /* ---- tell.c --------------------------------------------------------------------------------- */
 
@@ -330,6 +382,11 @@ void sw_case_tells(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind
                    uint32_t to);
 struct sw_telling sw_telling_of(const struct sw_engine *e, uint32_t index,
                                 enum sw_notice_kind kind);
+/* Returns the i-th queued notice request, or NULL if there are not that many. The pointer is valid
+ * until the next request is queued. */
+const struct sw_telling *sw_notice_request_at(const struct sw_engine *e, uint32_t i);
+/* Empties the queue of notice requests, after notify/ has handled them. */
+void sw_notice_requests_clear(struct sw_engine *e);
 
 /* ---- basis.c -------------------------------------------------------------------------------- */
 

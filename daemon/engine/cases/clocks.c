@@ -16,6 +16,7 @@
  * the state has no deadline, or the last stage is over), the case has a *last day* instead.
  * Somebody is notified on that day, and again at the same interval for as long as the wait lasts.
  */
+#include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 #include <shouwang/base/i18n.h>
 
@@ -105,9 +106,9 @@ static sw_time last_day(const struct sw_engine *e, const struct sw_case *c, sw_t
 
 void sw_clock_bound(struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
 
-    if (c->wake != SW_TIME_NEVER || c->closed != SW_DAY_NEVER || e->history)
+    if (c->wake != SW_TIME_NEVER || c->closed != SW_DAY_NEVER || e->ctx.backfill)
         return;
     sw_touch_case(e, index)->wake = last_day(e, c, e->now);
     sw_wake_at(e, c->wake, SW_WAKE_CASE, index);
@@ -115,8 +116,8 @@ void sw_clock_bound(struct sw_engine *e, uint32_t index)
 
 void sw_clocks_bound(struct sw_engine *e)
 {
-    for (uint32_t i = 0; i < e->open.n; i++)
-        sw_clock_bound(e, e->open.at[i]);
+    for (uint32_t i = 0; i < e->cases->open.n; i++)
+        sw_clock_bound(e, e->cases->open.at[i]);
 }
 
 static void arm(struct sw_engine *e, uint32_t index)
@@ -142,7 +143,7 @@ void sw_clock_start(struct sw_engine *e, uint32_t index, struct sw_until due)
     c->wake = SW_TIME_NEVER;
     c->clock = (struct sw_clock){
         .began = e->now, .escalated_to = SW_NONE, .runs = c->due > 0, .pace = due.pace};
-    if (c->clock.runs && !e->history)
+    if (c->clock.runs && !e->ctx.backfill)
         arm(e, index);
     sw_clock_bound(e, index);
 }
@@ -158,7 +159,7 @@ void sw_clock_stop(struct sw_engine *e, uint32_t index)
 
 void sw_clock_anew(struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
 
     sw_clock_start(
         e, index,
@@ -203,7 +204,7 @@ static bool is_reached_by(const struct sw_life *l, uint8_t state, enum sw_case_e
  * first did. Nobody gains time by saying the same again. */
 void sw_clock_met(struct sw_engine *e, uint32_t index, enum sw_case_event event)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     const struct sw_life *l = e->rules->workflow;
 
     if (sw_case_waits(e, c) || l->state[c->state].clock <= CLOCK_CHECKS || c->clock.paused > 0)
@@ -250,7 +251,7 @@ static sw_time recounted(const struct sw_engine *e, const struct sw_case *c,
  * is late by that alone. */
 static void recount(struct sw_engine *e, uint32_t index, const struct sw_calendar *was)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     sw_time due = recounted(e, c, was);
     char day[SW_DATE_SIZE];
 
@@ -265,20 +266,20 @@ static void recount(struct sw_engine *e, uint32_t index, const struct sw_calenda
 
 void sw_clocks_rules(struct sw_engine *e, const struct sw_calendar *was)
 {
-    for (uint32_t i = 0; i < e->open.n; i++) {
-        const struct sw_case *c = &e->cases.at[e->open.at[i]];
+    for (uint32_t i = 0; i < e->cases->open.n; i++) {
+        const struct sw_case *c = &e->cases->at[e->cases->open.at[i]];
 
-        if (!c->clock.runs || e->history)
+        if (!c->clock.runs || e->ctx.backfill)
             continue;
-        recount(e, e->open.at[i], was);
+        recount(e, e->cases->open.at[i], was);
         if (c->clock.paused == 0)
-            arm(e, e->open.at[i]);
+            arm(e, e->cases->open.at[i]);
     }
 }
 
 sw_time sw_clock_wanted(const struct sw_engine *e, uint32_t index)
 {
-    return e->cases.at[index].wake;
+    return e->cases->at[index].wake;
 }
 
 sw_time sw_clock_due(const struct sw_case *c)
@@ -314,31 +315,31 @@ static void stand(struct sw_engine *e, uint32_t index, sw_time until)
 
 void sw_clocks_live(struct sw_engine *e)
 {
-    for (uint32_t i = 0; i < e->open.n; i++) {
-        uint32_t index = e->open.at[i];
+    for (uint32_t i = 0; i < e->cases->open.n; i++) {
+        uint32_t index = e->cases->open.at[i];
 
-        if (sw_case_is_asking(e, &e->cases.at[index])) {
+        if (sw_case_is_asking(e, &e->cases->at[index])) {
             sw_case_ask(e, index);
             sw_case_changed(e, index);
-            i -= e->cases.at[index].closed != SW_DAY_NEVER; /* there was nobody to ask */
+            i -= e->cases->at[index].closed != SW_DAY_NEVER; /* there was nobody to ask */
             continue;
         }
-        if (!e->cases.at[e->open.at[i]].clock.runs)
+        if (!e->cases->at[e->cases->open.at[i]].clock.runs)
             continue;
-        sw_clock_anew(e, e->open.at[i]);
-        if (e->cases.at[e->open.at[i]].acting != SW_NONE) { /* who has never heard of it */
-            stand(e, e->open.at[i], SW_TIME_NEVER);
-            sw_touch_case(e, e->open.at[i])->notified = SW_NONE;
+        sw_clock_anew(e, e->cases->open.at[i]);
+        if (e->cases->at[e->cases->open.at[i]].acting != SW_NONE) { /* who has never heard of it */
+            stand(e, e->cases->open.at[i], SW_TIME_NEVER);
+            sw_touch_case(e, e->cases->open.at[i])->notified = SW_NONE;
             sw_handover_at(e, e->now);
         }
-        sw_case_changed(e, e->open.at[i]);
+        sw_case_changed(e, e->cases->open.at[i]);
     }
     sw_clocks_bound(e);
 }
 
 bool sw_clock_pause(struct sw_engine *e, uint32_t index, sw_time until)
 {
-    const struct sw_clock *k = &e->cases.at[index].clock;
+    const struct sw_clock *k = &e->cases->at[index].clock;
 
     if (!k->runs || k->paused > 0 || until <= e->now)
         return false;
@@ -416,7 +417,7 @@ static void go_back(struct sw_engine *e, uint32_t index)
 
 bool sw_clock_told(struct sw_engine *e, uint32_t index, uint8_t notice, bool sent)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     bool is_held = sw_clock_is_held(c);
 
     if (notice == NOTICE_ALERT      ? !sent || c->clock.paused == 0
@@ -435,10 +436,10 @@ bool sw_clock_told(struct sw_engine *e, uint32_t index, uint8_t notice, bool sen
 /* Nobody stops the clock that goes for themselves: the team, the township or the county does. */
 static enum sw_refusal remind_by_hand(struct sw_engine *e, uint32_t index, struct sw_str by)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
 
     if (c->acting == SW_NONE || sw_clock_due(c) == 0 || sw_case_is_asking(e, c)) {
-        sw_fail(e->err, SW_EINVALID, _("this case waits for no owner who could be reminded"));
+        sw_fail(e->ctx.err, SW_EINVALID, _("this case waits for no owner who could be reminded"));
         return SW_REFUSED_CONFLICT;
     }
     sw_case_tells(e, index, NOTICE_REMIND, TELL_CADRE, c->acting);
@@ -455,22 +456,24 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index, const struct s
     if (sw_str_is(told->act, "remind"))
         return remind_by_hand(e, index, told->by);
     if (told->reason.n == 0 || (pauses && told->until == SW_DAY_NEVER)) {
-        sw_fail(e->err, SW_EINVALID, _("%s is missing: a clock stands with a reason and an end"),
+        sw_fail(e->ctx.err, SW_EINVALID,
+                _("%s is missing: a clock stands with a reason and an end"),
                 told->reason.n == 0 ? "reason" : "until");
         return SW_REFUSED_MISSING_FIELD;
     }
     if (pauses && (told->until < e->today || told->until > e->today + PAUSE_MAX)) {
-        sw_fail(e->err, SW_EINVALID, _("until: a pause ends within %d days"), PAUSE_MAX);
+        sw_fail(e->ctx.err, SW_EINVALID, _("until: a pause ends within %d days"), PAUSE_MAX);
         return SW_REFUSED_BAD_DATE;
     }
     if ((roles & (SW_IS(ROLE_TEAM) | SW_IS(ROLE_TOWNSHIP) | SW_IS(ROLE_COUNTY))) == 0) {
-        sw_fail(e->err, SW_EINVALID, _("only the team, the township or the county does this"));
+        sw_fail(e->ctx.err, SW_EINVALID, _("only the team, the township or the county does this"));
         return SW_REFUSED_CONFLICT;
     }
     if (!(pauses
               ? sw_clock_pause(e, index, sw_zone_midnight(e->rules->schema->zone, told->until + 1))
               : sw_clock_resume(e, index))) {
-        sw_fail(e->err, SW_EINVALID, _("the clock of this case does not go, or does not stand"));
+        sw_fail(e->ctx.err, SW_EINVALID,
+                _("the clock of this case does not go, or does not stand"));
         return SW_REFUSED_CONFLICT;
     }
     sw_step_by(e, index, pauses ? STEP_PAUSED : STEP_RESUMED, told->by,
@@ -485,7 +488,7 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index, const struct s
 
 static void remind(struct sw_engine *e, uint32_t index, int32_t percent)
 {
-    uint32_t who = e->cases.at[index].acting;
+    uint32_t who = e->cases->at[index].acting;
     bool told = who != SW_NONE;
 
     if (told)
@@ -548,14 +551,14 @@ static void strike(struct sw_engine *e, uint32_t index, int32_t percent)
 {
     bool notified = false;
 
-    for (const struct sw_stage *s = stages_of(e, &e->cases.at[index]); s->at > 0; s++) {
+    for (const struct sw_stage *s = stages_of(e, &e->cases->at[index]); s->at > 0; s++) {
         if (s->at != percent && !(s[1].at == 0 && percent > s->at))
             continue;
         if (s->does == STAGE_REMINDS)
             remind(e, index, percent);
         notified |= s->does == STAGE_REMINDS || escalate(e, index, s);
     }
-    if (!notified && e->cases.at[index].acting != SW_NONE)
+    if (!notified && e->cases->at[index].acting != SW_NONE)
         remind(e, index, percent);
     sw_touch_case(e, index)->clock.done = percent;
 }
@@ -588,7 +591,7 @@ static bool waits_for_last_day(const struct sw_engine *e, const struct sw_case *
  * not exist, the other is notified. */
 static void report_wait(struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     uint32_t area = area_with_team(e, c, c->acting == SW_NONE ? OF_VILLAGE : OF_TOWNSHIP);
 
     if (area != SW_NONE && (c->clock.runs || c->acting == SW_NONE)) {
@@ -607,7 +610,7 @@ static void report_wait(struct sw_engine *e, uint32_t index)
 
 static void end_pause(struct sw_engine *e, uint32_t index, bool is_withheld)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
 
     sw_clock_resume(e, index);
     sw_step_by(e, index, STEP_RESUMED, SW_STR("engine"), SW_STR("暂停期满，继续计时"));
@@ -618,7 +621,7 @@ static void end_pause(struct sw_engine *e, uint32_t index, bool is_withheld)
 
 sw_time sw_clock_next_notice(const struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     int32_t percent = sw_stages_next(stages_of(e, c), c->clock.done);
 
     if (c->acting == SW_NONE && area_with_team(e, c, OF_VILLAGE) == SW_NONE)
@@ -671,7 +674,7 @@ static struct sw_str left_words(struct sw_engine *e, bool late, int64_t n, const
 
 struct sw_str sw_clock_left(struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     const struct sw_calendar *calendar = e->rules->calendar;
     sw_day day = sw_zone_day(e->rules->schema->zone, c->due);
     bool late = c->due <= e->now;

@@ -3,6 +3,7 @@
  * When nothing else was ever behind it and nobody has answered, the case ends as withdrawn; when
  * the same matter comes after all it is open again, under the number people know. When something
  * else carries it, it stays. Whoever was told hears once what holds. */
+#include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 
 enum { BACK_DAYS = 30 };
@@ -89,7 +90,7 @@ void sw_case_correct(struct sw_engine *e, uint32_t index, enum sw_gone gone)
         if (c->level == 0) /* that risk is over, and nobody has looked into it */
             c->told_level = level;
         sw_case_tells(e, index, NOTICE_CORRECTED, TELL_TOLD, SW_NONE);
-        e->tellings.at[e->tellings.n - 1].is_wrong = was_wrong;
+        e->cases->requests.at[e->cases->requests.n - 1].is_wrong = was_wrong;
         return;
     }
     sw_case_tells(e, index, NOTICE_WITHDRAWN, TELL_TOLD, SW_NONE);
@@ -106,7 +107,7 @@ bool sw_case_is_withdrawn(const struct sw_case *c)
 uint32_t sw_case_withdrawn(const struct sw_engine *e, uint32_t subject)
 {
     uint32_t index = sw_subject_of(e, subject)->newest_case;
-    const struct sw_case *c = index == SW_NONE ? NULL : &e->cases.at[index];
+    const struct sw_case *c = index == SW_NONE ? NULL : &e->cases->at[index];
     size_t n;
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 

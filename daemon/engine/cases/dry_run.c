@@ -14,8 +14,10 @@ struct sw_engine *sw_dry_run_open(const struct sw_engine *e, uint32_t household)
     struct sw_engine *copy = sw_before_of(e);
     struct sw_history *own;
 
-    copy->is_unseen = false;
-    copy->fx = sw_calloc(1, sizeof(*copy->fx));
+    copy->ctx.is_shadow = false;
+    copy->ctx.fx = sw_calloc(1, sizeof(*copy->ctx.fx));
+    copy->ctx.dirty = sw_dirty_new(&sw_case_lookup);
+    copy->schedule = sw_schedule_new();
     copy->registry.household = memcpy(sw_malloc(size), r->household, size);
     own = &copy->registry.household[household].history;
     *own = SW_HISTORY_NONE;
@@ -42,8 +44,9 @@ void sw_dry_run_close(struct sw_engine *copy, uint32_t household)
 {
     sw_history_free(&copy->registry.household[household].history);
     free(copy->registry.household);
-    sw_effects_free(copy->fx);
-    free(copy->fx);
-    sw_heap_free(&copy->due);
+    sw_effects_free(copy->ctx.fx);
+    free(copy->ctx.fx);
+    sw_dirty_free(copy->ctx.dirty);
+    sw_schedule_free(copy->schedule);
     sw_before_free(copy);
 }

@@ -5,6 +5,7 @@
  * rows, old people out and new people in, ends as one message to each newcomer about all the cases
  * they have now. Nobody who left is written to. Assignments and leave begin and end on days: the
  * next of these days is a timer. */
+#include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 
 #define SETTLE (10 * 60 * SW_SECOND)
@@ -48,7 +49,7 @@ static struct sw_str vacancy(struct sw_engine *e, const struct sw_case *c, uint8
 
 static void tell_owner(struct sw_engine *e, uint32_t index, const struct sw_case *now)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     struct sw_str why = now->owner == SW_NONE ? SW_STR("") : vacancy(e, c, now->role);
 
     if (now->owner == SW_NONE)
@@ -90,7 +91,7 @@ void sw_handover_at(struct sw_engine *e, sw_time at)
 /* Steps and messages about a change; nobody is told at the opening: sw_notify() does. */
 static void tell_change(struct sw_engine *e, uint32_t index, const struct sw_case *now)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     bool same_owner = c->is_settled && now->owner == c->owner;
 
     if (!same_owner)
@@ -105,7 +106,7 @@ static void tell_change(struct sw_engine *e, uint32_t index, const struct sw_cas
 
 bool sw_settle_owner(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = &e->cases.at[index]; /* many are looked at, and few change */
+    struct sw_case *c = &e->cases->at[index]; /* many are looked at, and few change */
     struct sw_case now;
 
     if (sw_open_case(e, c->subject) != index)
@@ -142,8 +143,8 @@ static void settle_one(struct sw_engine *e, uint32_t index)
 
 static void settle_all(struct sw_engine *e)
 {
-    for (uint32_t i = 0; i < e->open.n; i++)
-        settle_one(e, e->open.at[i]);
+    for (uint32_t i = 0; i < e->cases->open.n; i++)
+        settle_one(e, e->cases->open.at[i]);
 }
 
 void sw_people_follow(struct sw_engine *e, const struct sw_changed *c)
@@ -184,7 +185,7 @@ void sw_people_pass_day(struct sw_engine *e)
         settle_all(e);
         e->owners_changed = true;
     }
-    if (!e->owners_changed || e->history)
+    if (!e->owners_changed || e->ctx.backfill)
         return;
     e->count_at = sw_zone_midnight(e->rules->schema->zone, e->today) + COUNTED_AT;
     sw_wake_at(e, e->count_at, SW_WAKE_PEOPLE, PEOPLE_COUNT);
@@ -196,8 +197,8 @@ void sw_people_carry(struct sw_engine *e, const struct sw_ruleset *old)
 {
     const struct sw_routing *now = &e->rules->routing;
 
-    for (uint32_t i = 0; i < e->cases.n; i++) {
-        struct sw_case *c = &e->cases.at[i];
+    for (uint32_t i = 0; i < e->cases->n; i++) {
+        struct sw_case *c = &e->cases->at[i];
         uint8_t route = sw_route_named(e->rules, old->routing.route[c->route].name);
         uint8_t role = sw_role_named(e->rules, old->routing.role[c->role].name);
 

@@ -3,6 +3,7 @@
  * The fact `monitored` turning true says so: somebody applied, or was visited. When there was no
  * case in the year before, the engine says what it knew, which is the most that can be learned from
  * a miss. A household that is registered as monitored is stock, not news. */
+#include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 #include <math.h>
 
@@ -10,10 +11,10 @@ enum { CASE_WITHIN_DAYS = 365 };
 
 static bool had_case(const struct sw_engine *e, uint32_t household)
 {
-    uint32_t newest = e->households.at[household].newest_case;
+    uint32_t newest = sw_subject_of(e, household)->newest_case;
 
     return newest != SW_NONE &&
-           e->cases.at[newest].opened >=
+           e->cases->at[newest].opened >=
                sw_zone_midnight(e->rules->schema->zone, e->today - CASE_WITHIN_DAYS);
 }
 
@@ -77,7 +78,7 @@ void sw_monitored_look(struct sw_engine *e, uint32_t household, bool is_new)
 
     sw_touch_subject(e, household);
     st->monitored = sw_is_monitored(e, household);
-    if (e->learns || is_new || was || !st->monitored || had_case(e, household))
+    if (e->ctx.replaying || is_new || was || !st->monitored || had_case(e, household))
         return;
     sw_task_put(
         e, household, SW_STR(SW_TASK_MISSED),

@@ -3,19 +3,16 @@
  * The histories have moved already (model/households.c). A household that became part of another
  * has no standing of its own any more; its open case goes to the other, or ends there when that has
  * one. */
+#include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
 static void drop_subject(struct sw_engine *e, uint32_t household)
 {
-    struct sw_subject *st = &e->households.at[household];
+    struct sw_subject *st = sw_subject_of(e, household);
 
-    sw_touch_subject(e, household);
-    e->level_count[st->level]--;
-    e->level_count[0]++;
-    st->level = 0;
-    st->low_since = SW_DAY_NEVER;
+    sw_level_set(e, household, 0);
     sw_set_due(e, household, SW_DAY_NEVER);
     for (uint32_t i = 0; i < st->n_hits; i++) {
         if (st->hits[i].task != TASK_NONE)
@@ -79,7 +76,7 @@ void sw_follow_recode(struct sw_engine *e, uint32_t area)
     for (uint32_t h = sw_area_next(&e->registry, area, SW_NONE); h != SW_NONE;
          h = sw_area_next(&e->registry, area, h))
         sw_set_due(e, h, e->today);
-    for (uint32_t a = 0; a < e->places.n; a++)
+    for (uint32_t a = 0; a < sw_area_count(e); a++)
         sw_around_due(e, a, NULL, NOT_GONE);
     sw_case_recode(e, area);
 }
@@ -106,16 +103,18 @@ void sw_case_merge(struct sw_engine *e, uint32_t from, uint32_t into)
     if (index == SW_NONE)
         return;
     sw_touch_subject(e, into);
-    if (there != SW_NONE && !sw_case_is_asking(e, &e->cases.at[there])) {
+    if (there != SW_NONE && !sw_case_is_asking(e, &e->cases->at[there])) {
         join(e, index, there, id);
         return;
     }
     if (there != SW_NONE) /* a question does not swallow a visit */
         join(e, there, index, id);
     sw_step(e, index, STEP_MOVED, "并户：个案随户转到 %.*s", SW_STR_ARG(id));
-    e->households.at[from].newest_case = SW_NONE;
+    sw_subject_of(e, from)->newest_case = SW_NONE;
+    sw_subject_of(e, from)->has_open_case = false;
     sw_touch_case(e, index)->subject = into;
-    e->households.at[into].newest_case = index;
+    sw_subject_of(e, into)->newest_case = index;
+    sw_subject_of(e, into)->has_open_case = true;
     sw_case_changed(e, index);
 }
 
@@ -123,7 +122,7 @@ void sw_case_merge(struct sw_engine *e, uint32_t from, uint32_t into)
 
 static void tell_place(struct sw_engine *e, uint32_t index, enum sw_step step, const char *why)
 {
-    uint32_t subject = e->cases.at[index].subject;
+    uint32_t subject = e->cases->at[index].subject;
     struct sw_str code = sw_area_code(&e->registry, sw_place_of(e, subject));
 
     sw_step(e, index, step, "%s：现为%.*s（%.*s）", why,
@@ -133,11 +132,11 @@ static void tell_place(struct sw_engine *e, uint32_t index, enum sw_step step, c
 
 void sw_case_recode(struct sw_engine *e, uint32_t area)
 {
-    for (uint32_t i = 0; i < e->open.n; i++) {
-        uint32_t place = sw_place_of(e, e->cases.at[e->open.at[i]].subject);
+    for (uint32_t i = 0; i < e->cases->open.n; i++) {
+        uint32_t place = sw_place_of(e, e->cases->at[e->cases->open.at[i]].subject);
 
         if (place != SW_NONE && sw_area_within(&e->registry, place, area))
-            tell_place(e, e->open.at[i], STEP_RECODED, "区划调整");
+            tell_place(e, e->cases->open.at[i], STEP_RECODED, "区划调整");
     }
 }
 

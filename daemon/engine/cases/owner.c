@@ -5,6 +5,7 @@
  * township, the county. Who *acts* is the owner, or whoever stands in while the owner is away. Both
  * follow from who is registered today, so they are found anew whenever that may have changed
  * (follow.c); a case has one owner at every moment, or stands on the county's list. */
+#include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 
 enum { STAND_INS_MAX = 4 }; /* who stands in may be away as well */
@@ -174,7 +175,7 @@ static bool is_informant_role(const struct sw_engine *e, const struct sw_case *c
     const struct sw_role *r = sw_role_at(e, role);
     const struct sw_route *route = sw_route_of(e, c);
 
-    return !e->is_legacy && !sw_role_is_usual(&e->rules->routing, r) && r->can == 0 &&
+    return !e->ctx.is_legacy && !sw_role_is_usual(&e->rules->routing, r) && r->can == 0 &&
            !is_listed(&route->owner, role) && !is_listed(&route->notify, role);
 }
 
@@ -185,7 +186,7 @@ bool sw_is_above_village(uint8_t roles)
 
 uint8_t sw_case_roles(const struct sw_engine *e, uint32_t index, uint32_t cadre)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
     uint8_t roles = 0;
 
     for (uint8_t role = 0; role < (uint8_t)e->rules->routing.n_roles; role++) {

@@ -4,6 +4,7 @@
  * However much an input does to a case, its row is written once, when that is done with. One of the
  * steps then keeps, as JSON in its `data`, where the case stood and on which facts, parameters and
  * rules. The store chains the steps; nothing here knows of that. */
+#include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
@@ -13,9 +14,9 @@
 
 int64_t sw_engine_next_case(const struct sw_engine *e)
 {
-    uint32_t next = e->cases.n == 0 ? FIRST_CASE : e->cases.at[e->cases.n - 1].number + 1;
+    uint32_t next = e->cases->n == 0 ? FIRST_CASE : e->cases->at[e->cases->n - 1].number + 1;
 
-    return next > e->next_case ? next : e->next_case;
+    return next > e->cases->min_number ? next : e->cases->min_number;
 }
 
 bool sw_engine_case(const struct sw_engine *e, int64_t number, struct sw_case_row *out)
@@ -28,7 +29,7 @@ bool sw_engine_case(const struct sw_engine *e, int64_t number, struct sw_case_ro
     *out = (struct sw_case_row){0};
     if (index == SW_NONE)
         return false;
-    c = &e->cases.at[index];
+    c = &e->cases->at[index];
     area = sw_place_of(e, c->subject);
     *out = (struct sw_case_row){
         .number = number,
@@ -186,8 +187,8 @@ static struct sw_str causes_json(struct sw_engine *e, uint32_t subject, struct s
 
 static struct sw_case_row row_of(struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
-    struct sw_arena *a = &e->fx->arena;
+    const struct sw_case *c = &e->cases->at[index];
+    struct sw_arena *a = &e->ctx.fx->arena;
     struct sw_case_row is;
 
     sw_engine_case(e, c->number, &is);
@@ -219,11 +220,11 @@ struct sw_change *sw_change_of(struct sw_engine *e, uint32_t index)
     struct sw_case *c = sw_touch_case(e, index);
 
     if (c->change == 0) {
-        *SW_ADD(e->changes) =
+        *SW_ADD(e->cases->changes) =
             (struct sw_change){.index = index, .step = SW_NONE, .kept = SW_NONE, .row = SW_NONE};
-        c->change = e->changes.n;
+        c->change = e->cases->changes.n;
     }
-    return &e->changes.at[c->change - 1];
+    return &e->cases->changes.at[c->change - 1];
 }
 
 void sw_case_changed(struct sw_engine *e, uint32_t index)
@@ -236,11 +237,11 @@ void sw_case_changed(struct sw_engine *e, uint32_t index)
 static struct sw_step_row *keeper(struct sw_engine *e, struct sw_change *c)
 {
     if (c->step == SW_NONE && c->kept == SW_NONE)
-        sw_step(e, c->index, STEP_CHANGED, "现为%.4g分", e->cases.at[c->index].score);
+        sw_step(e, c->index, STEP_CHANGED, "现为%.4g分", e->cases->at[c->index].score);
     if (c->step != SW_NONE)
         c->kept = c->step;
     c->step = SW_NONE;
-    return &e->fx->steps.at[c->kept];
+    return &e->ctx.fx->steps.at[c->kept];
 }
 
 /* What the step proves beside its words: where the case stands and, where the engine found it so,
@@ -252,15 +253,15 @@ static struct sw_str proof_of(struct sw_engine *e, uint32_t index, const struct 
     struct sw_jw w = {.out = &out};
 
     sw_jw_object(&w);
-    put_row(e, &e->cases.at[index], row, &w);
+    put_row(e, &e->cases->at[index], row, &w);
     put_name(e, "actor_name", sw_intern_find(&e->registry.cadre_id, actor), &w);
     if (sw_str_is(actor, "engine")) {
         sw_jw_key(&w, "causes");
         sw_jw_raw(&w, row->causes);
-        put_grounds(e, e->cases.at[index].subject, &w);
+        put_grounds(e, e->cases->at[index].subject, &w);
     }
     sw_jw_end(&w);
-    return sw_buf_move(&out, &e->fx->arena);
+    return sw_buf_move(&out, &e->ctx.fx->arena);
 }
 
 void sw_case_write(struct sw_engine *e, struct sw_change *c)
@@ -269,14 +270,34 @@ void sw_case_write(struct sw_engine *e, struct sw_change *c)
     struct sw_step_row *step;
 
     sw_settle_owner(e, c->index);
-    e->cases.at[c->index].score = sw_score(e, e->cases.at[c->index].subject);
+    e->cases->at[c->index].score = sw_score(e, e->cases->at[c->index].subject);
     row = row_of(e, c->index);
     step = keeper(e, c);
     step->data = proof_of(e, c->index, &row, step->actor);
     if (c->row == SW_NONE) {
-        c->row = e->fx->cases.n;
-        SW_ADD(e->fx->cases);
+        c->row = e->ctx.fx->cases.n;
+        SW_ADD(e->ctx.fx->cases);
     }
-    e->fx->cases.at[c->row] = row;
+    e->ctx.fx->cases.at[c->row] = row;
     c->is_due = false;
+}
+
+void sw_cases_write(struct sw_engine *e)
+{
+    for (uint32_t i = 0; i < e->cases->changes.n; i++) {
+        if (e->cases->changes.at[i].is_due)
+            sw_case_write(e, &e->cases->changes.at[i]);
+    }
+}
+
+void sw_cases_publish(struct sw_engine *e, sw_case_publish_fn *publish)
+{
+    for (uint32_t i = 0; i < e->cases->changes.n; i++) { /* telling departments adds to them */
+        const struct sw_change c = e->cases->changes.at[i];
+
+        e->cases->at[c.index].change = 0;
+        if (c.row != SW_NONE)
+            publish(e, c.index, &e->ctx.fx->steps.at[c.kept], &e->ctx.fx->cases.at[c.row]);
+    }
+    e->cases->changes.n = 0;
 }

@@ -38,7 +38,7 @@ void sw_review_around(struct sw_engine *e, uint32_t household, uint32_t stream, 
     for (; area != SW_NONE; area = e->registry.area[area].parent) {
         if (sw_has_rules(e, area, &now))
             sw_review(e, AREA_BIT | area, &(struct sw_occasion){.rules = &now, .gone = gone});
-        if (e->places.at[area].due > e->today + 1 && sw_has_rules(e, area, &later))
+        if (sw_subject_of(e, AREA_BIT | area)->due > e->today + 1 && sw_has_rules(e, area, &later))
             sw_set_due(e, AREA_BIT | area, e->today + 1);
     }
 }

@@ -1,4 +1,5 @@
 /* rows.c - cases as rows. */
+#include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
 
@@ -59,7 +60,7 @@ static const struct sw_member case_columns[] = {
 
 static void keep_case(struct sw_engine *e, uint64_t index)
 {
-    sw_put_row(e, &sw_case_table, &e->cases.at[index], 0, false);
+    sw_put_row(e, &sw_case_table, &e->cases->at[index], 0, false);
 }
 
 static bool take_case(struct sw_engine *e, void *object, uint64_t which)
@@ -72,12 +73,12 @@ static bool take_case(struct sw_engine *e, void *object, uint64_t which)
         row->due == SW_TIME_NEVER || row->clock.began == SW_TIME_NEVER)
         return false; /* a clock without an end would be wound for ever */
     row->notices = SW_NONE;
-    *SW_ADD(e->cases) = *row;
+    *SW_ADD(*e->cases) = *row;
     newest = sw_subject_of(e, row->subject)->newest_case;
     if (row->closed == SW_DAY_NEVER)
-        sw_case_list(e, e->cases.n - 1);
-    else if (newest == SW_NONE || e->cases.at[newest].closed <= row->closed)
-        sw_subject_of(e, row->subject)->newest_case = e->cases.n - 1;
+        sw_case_list(e, e->cases->n - 1);
+    else if (newest == SW_NONE || e->cases->at[newest].closed <= row->closed)
+        sw_subject_of(e, row->subject)->newest_case = e->cases->n - 1;
     return true;
 }
 

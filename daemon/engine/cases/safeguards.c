@@ -6,6 +6,7 @@
  *     releasing an orange or red     needs the township or the county; so does a "not true" after
  *     household                      help has begun, which is a release by another name
  */
+#include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 
 bool sw_level_is_serious(const struct sw_engine *e, uint8_t level)
@@ -15,17 +16,17 @@ bool sw_level_is_serious(const struct sw_engine *e, uint8_t level)
 
 void sw_engine_set_legacy(struct sw_engine *e, bool is_legacy)
 {
-    e->is_legacy = is_legacy;
+    e->ctx.is_legacy = is_legacy;
 }
 
 static bool is_red(const struct sw_engine *e, const struct sw_case *c)
 {
-    return !e->is_legacy && sw_subject_of(e, c->subject)->level == e->rules->n_levels;
+    return !e->ctx.is_legacy && sw_subject_of(e, c->subject)->level == e->rules->n_levels;
 }
 
 static bool is_serious_household(const struct sw_engine *e, const struct sw_case *c)
 {
-    return !e->is_legacy && !sw_is_area(c->subject) &&
+    return !e->ctx.is_legacy && !sw_is_area(c->subject) &&
            sw_level_is_serious(e, sw_subject_of(e, c->subject)->level);
 }
 
@@ -52,7 +53,7 @@ static bool is_disputed(const struct sw_life *l, uint8_t state)
 
 bool sw_is_bulk_denial(const struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = &e->cases->at[index];
 
     return a->is_bulk && !a->is_voice && a->event == ON_NOT_TRUE && c->closed == SW_DAY_NEVER &&
            is_red(e, c);

@@ -1,11 +1,12 @@
 /* tell.c - what a case has to say to people. Who they are, when they hear of it and in which words
  * is not for it to know: notify/ takes up what is laid down here as soon as the case is done with.
  */
+#include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 
 struct sw_telling sw_telling_of(const struct sw_engine *e, uint32_t index, enum sw_notice_kind kind)
 {
-    uint32_t subject = e->cases.at[index].subject;
+    uint32_t subject = e->cases->at[index].subject;
     uint32_t rule = sw_main_cause(e, subject);
 
     return (struct sw_telling){
@@ -13,8 +14,8 @@ struct sw_telling sw_telling_of(const struct sw_engine *e, uint32_t index, enum 
         .rule = rule,
         .to = SW_NONE,
         .kind = (uint8_t)kind,
-        .by_time = e->by_time,
-        .by_standard = rule != SW_NONE && e->by_time && sw_by_standard(e, subject, rule),
+        .by_time = e->ctx.by_time,
+        .by_standard = rule != SW_NONE && e->ctx.by_time && sw_by_standard(e, subject, rule),
     };
 }
 
@@ -25,5 +26,15 @@ void sw_case_tells(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind
 
     t.whom = (uint8_t)whom;
     t.to = to;
-    *SW_ADD(e->tellings) = t;
+    *SW_ADD(e->cases->requests) = t;
+}
+
+const struct sw_telling *sw_notice_request_at(const struct sw_engine *e, uint32_t i)
+{
+    return i < e->cases->requests.n ? &e->cases->requests.at[i] : NULL;
+}
+
+void sw_notice_requests_clear(struct sw_engine *e)
+{
+    e->cases->requests.n = 0;
 }

@@ -6,6 +6,7 @@
  * are what holds when the old rules come back (reload.c). Only rules that judge otherwise today are
  * judged twice; what the others find is taken over. Rules that read our own decisions
  * (alert.raised) read those that were made. */
+#include "engine/evaluate/evaluate_internal.h"
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/rules/describe.h>
@@ -13,33 +14,17 @@
 
 /* ---- made and ended ------------------------------------------------------------------------ */
 
-static void copy_subjects(const struct sw_subject *from, struct sw_subject *to, uint32_t n)
-{
-    for (uint32_t i = 0; i < n; i++) {
-        to[i] = from[i];
-        to[i].is_touched = false;
-        to[i].gone = NOT_GONE;
-        if (from[i].hits != NULL) {
-            to[i].hits = sw_calloc(from[i].n_hits, sizeof(*to[i].hits));
-            memcpy(to[i].hits, from[i].hits, from[i].n_hits * sizeof(*to[i].hits));
-        }
-    }
-}
-
 static struct sw_engine *begin(const struct sw_engine *e, struct sw_ruleset *rules)
 {
     struct sw_engine *v = sw_view_open(e, rules, e->today);
 
-    v->is_unseen = true;
-    v->is_sleepless = false;
-    v->fx = NULL;
-    v->keeping = (struct sw_keeping){.county = 0};
-    v->before = (struct sw_before){.judge = NULL};
-    v->households.at = NULL;
-    v->places.at = NULL;
-    v->households.n = v->places.n = 0;
-    v->households.cap = v->places.cap = 0;
-    v->due = (struct sw_heap){.n = 0};
+    v->ctx.is_shadow = true;
+    v->ctx.no_pruning = false;
+    v->ctx.fx = NULL;
+    v->ctx.dirty = NULL; /* its rows are written by comparing, see sw_judge_before() */
+    v->subjects = sw_subjects_new();
+    v->evaluator = sw_evaluator_new();
+    v->evaluator->rules_since = e->evaluator->rules_since;
     return v;
 }
 
@@ -48,12 +33,19 @@ struct sw_engine *sw_before_of(const struct sw_engine *e)
 {
     struct sw_engine *v = begin(e, sw_ruleset_ref(e->rules));
 
-    for (uint32_t h = 0; h < e->households.n; h++)
-        SW_ADD(v->households);
-    for (uint32_t a = 0; a < e->places.n; a++)
-        SW_ADD(v->places);
-    copy_subjects(e->households.at, v->households.at, e->households.n);
-    copy_subjects(e->places.at, v->places.at, e->places.n);
+    sw_subjects_grow(v, sw_household_count(e), sw_area_count(e));
+    for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s)) {
+        const struct sw_subject *from = sw_subject_of(e, s);
+        struct sw_subject *to = sw_subject_of(v, s);
+
+        *to = *from;
+        to->is_touched = false;
+        to->gone = NOT_GONE;
+        if (from->hits != NULL) {
+            to->hits = sw_calloc(from->n_hits, sizeof(*to->hits));
+            memcpy(to->hits, from->hits, from->n_hits * sizeof(*to->hits));
+        }
+    }
     return v;
 }
 
@@ -61,15 +53,8 @@ void sw_before_free(struct sw_engine *v)
 {
     if (v == NULL)
         return;
-    for (uint32_t h = 0; h < v->households.n; h++)
-        free(v->households.at[h].hits);
-    for (uint32_t a = 0; a < v->places.n; a++)
-        free(v->places.at[a].hits);
-    free(v->households.at);
-    free(v->places.at);
-    sw_arena_free(&v->keeping.arena);
-    free(v->keeping.was.at);
-    sw_heap_free(&v->keeping.touched);
+    sw_subjects_free(v->subjects);
+    sw_evaluator_free(v->evaluator);
     sw_ruleset_free(v->rules);
     sw_view_close(v);
 }
@@ -123,18 +108,15 @@ static void compare(const struct sw_ruleset *a, const struct sw_ruleset *b, stru
 /* Everybody who is registered has a standing there, too; facts and time are today's. */
 static struct sw_engine *catch_up(const struct sw_engine *e)
 {
-    struct sw_engine *v = e->before.judge;
+    struct sw_engine *v = e->evaluator->before.judge;
 
     v->registry = e->registry;
     v->feed = e->feed;
-    v->seen = e->seen;
+    sw_seen_borrow(v, e);
     v->today = e->today;
     v->now = e->now;
-    v->history = e->history;
-    while (v->households.n < e->households.n)
-        *SW_ADD(v->households) = sw_subject_new;
-    while (v->places.n < e->places.n)
-        *SW_ADD(v->places) = sw_subject_new;
+    v->ctx.backfill = e->ctx.backfill;
+    sw_subjects_grow(v, sw_household_count(e), sw_area_count(e));
     return v;
 }
 
@@ -187,19 +169,19 @@ static void note_correction(struct sw_subject *st, const struct sw_judged *unsee
 
 static void keep(struct sw_engine *e, const struct sw_was *was)
 {
-    struct sw_engine *v = e->before.judge;
+    struct sw_engine *v = e->evaluator->before.judge;
 
     if (!sw_keeps(e))
         return;
-    v->fx = e->fx;
+    v->ctx.fx = e->ctx.fx;
     sw_keep_subject(v, was);
-    v->fx = NULL;
+    v->ctx.fx = NULL;
 }
 
 /* Those it judges itself, of the ones asked for today; what is gone today is asked once a day. */
 static struct sw_rule_set own_rules(const struct sw_engine *e, const struct sw_rule_set *asked)
 {
-    const struct sw_before *b = &e->before;
+    const struct sw_before *b = &e->evaluator->before;
     struct sw_rule_set own = b->own;
 
     for (uint32_t i = 0; asked != NULL && i < b->judge->rules->n_rules; i++) {
@@ -214,7 +196,7 @@ static struct sw_rule_set own_rules(const struct sw_engine *e, const struct sw_r
 void sw_judge_before(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
                      const struct sw_judged *now)
 {
-    struct sw_before *b = &e->before;
+    struct sw_before *b = &e->evaluator->before;
     struct sw_engine *v = b->judge;
     struct sw_rule_set rules;
     struct sw_judged unseen = {.gone = NOT_GONE};
@@ -247,6 +229,7 @@ void sw_judge_before(struct sw_engine *e, uint32_t subject, const struct sw_occa
 /* Today's rules, those they replaced (`was`) and the ones before those (`then`, may be NULL). */
 struct change {
     struct sw_engine *e, *was, *then;
+    sw_case_time_fn *opened_at;
     struct likeness to_was, to_then; /* today's beside them */
     uint32_t back[RULES_MAX];        /* by rule of `then`: today's that judges so again; SW_NONE */
     bool is_back;                    /* all that had been changed since then is taken back */
@@ -338,7 +321,7 @@ static bool has_stray_case(const struct change *c, uint32_t subject)
 
     if (index == SW_NONE || sw_subject_of(c->then, subject)->level > 0)
         return false;
-    opened = sw_zone_day(c->e->rules->schema->zone, c->e->cases.at[index].opened);
+    opened = sw_zone_day(c->e->rules->schema->zone, c->opened_at(c->e, index));
     return sw_level_since(c->was, subject, opened) > 0 &&
            sw_level_since(c->e, subject, opened) == 0;
 }
@@ -363,15 +346,13 @@ static void each_subject(struct sw_engine *e, void (*one)(struct sw_engine *e, u
 {
     const struct sw_engine *v = catch_up(e);
 
-    for (uint32_t h = 0; h < v->households.n; h++)
-        one(e, h);
-    for (uint32_t a = 0; a < v->places.n; a++)
-        one(e, AREA_BIT | a);
+    for (uint32_t s = sw_subject_next(v, SW_NONE); s != SW_NONE; s = sw_subject_next(v, s))
+        one(e, s);
 }
 
 static void drop_rows(struct sw_engine *e, uint32_t subject)
 {
-    struct sw_subject *st = sw_subject_of(e->before.judge, subject);
+    struct sw_subject *st = sw_subject_of(e->evaluator->before.judge, subject);
     const struct sw_was was = {.subject = subject, .is = *st};
 
     *st = sw_subject_new;
@@ -386,13 +367,13 @@ static void keep_rows(struct sw_engine *e, uint32_t subject)
 
 void sw_keep_before(struct sw_engine *e)
 {
-    if (e->before.judge != NULL)
+    if (e->evaluator->before.judge != NULL)
         each_subject(e, keep_rows);
 }
 
 static void settle(struct sw_engine *e, uint32_t subject)
 {
-    leave_own(&e->before, subject);
+    leave_own(&e->evaluator->before, subject);
     keep_rows(e, subject);
 }
 
@@ -405,7 +386,7 @@ static bool look_at_own(struct sw_before *b, const struct sw_ruleset *now)
     compare(now, then, &l);
     memcpy(b->there, l.there, sizeof(b->there));
     b->own = l.others;
-    b->judge->only = &b->own;
+    b->judge->ctx.only = &b->own;
     sw_buf_clear(&b->texts);
     sw_bundle_pack(sw_ruleset_bundle(then), &b->texts);
     for (uint32_t i = 0; i < then->n_rules; i++)
@@ -425,7 +406,7 @@ static void forget(struct sw_before *b)
  * rules before both. */
 static void choose(struct change *c)
 {
-    struct sw_before *b = &c->e->before;
+    struct sw_before *b = &c->e->evaluator->before;
     bool stays = c->to_was.is_same || (c->then != NULL && b->since == c->e->today);
 
     sw_before_free(stays ? c->was : c->then);
@@ -438,9 +419,10 @@ static void choose(struct change *c)
         snprintf(b->rules, sizeof(b->rules), "%s", sw_ruleset_digest(b->judge->rules));
 }
 
-void sw_before_follow(struct sw_engine *e, struct sw_engine *was)
+void sw_before_follow(struct sw_engine *e, struct sw_engine *was, sw_case_time_fn *opened_at)
 {
-    struct change c = {.e = e, .was = was, .then = e->before.judge};
+    struct change c = {
+        .e = e, .was = was, .then = e->evaluator->before.judge, .opened_at = opened_at};
 
     if (was->rules->schema->digest != e->rules->schema->digest) { /* histories are others now */
         sw_before_end(e);
@@ -450,26 +432,23 @@ void sw_before_follow(struct sw_engine *e, struct sw_engine *was)
     compare(e->rules, was->rules, &c.to_was);
     if (c.then != NULL) {
         each_subject(e, drop_rows);
-        for (uint32_t h = 0; h < was->households.n; h++)
-            take_over(was, c.then, e->before.there, h);
-        for (uint32_t a = 0; a < was->places.n; a++)
-            take_over(was, c.then, e->before.there, AREA_BIT | a);
+        for (uint32_t s = sw_subject_next(was, SW_NONE); s != SW_NONE; s = sw_subject_next(was, s))
+            take_over(was, c.then, e->evaluator->before.there, s);
         compare_with_then(&c);
     }
-    for (uint32_t h = 0; h < e->households.n && !c.to_was.is_same; h++)
-        take_up(&c, h);
-    for (uint32_t a = 0; a < e->places.n && !c.to_was.is_same; a++)
-        take_up(&c, AREA_BIT | a);
+    for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE && !c.to_was.is_same;
+         s = sw_subject_next(e, s))
+        take_up(&c, s);
     choose(&c);
-    if (e->before.judge != NULL)
+    if (e->evaluator->before.judge != NULL)
         each_subject(e, settle);
 }
 
 void sw_before_end(struct sw_engine *e)
 {
-    if (e->before.judge != NULL && sw_keeps(e))
+    if (e->evaluator->before.judge != NULL && sw_keeps(e))
         each_subject(e, drop_rows);
-    forget(&e->before);
+    forget(&e->evaluator->before);
 }
 
 /* ---- read back ---------------------------------------------------------------------------------
@@ -477,12 +456,42 @@ void sw_before_end(struct sw_engine *e)
 
 const char *sw_engine_rules_before(const struct sw_engine *e)
 {
-    return e->before.judge == NULL ? e->before.rules : "";
+    return e->evaluator->before.judge == NULL ? e->evaluator->before.rules : "";
 }
 
 void sw_engine_set_before(struct sw_engine *e, struct sw_ruleset *rules)
 {
-    e->before.judge = begin(e, rules);
+    e->evaluator->before.judge = begin(e, rules);
     catch_up(e);
-    look_at_own(&e->before, e->rules);
+    look_at_own(&e->evaluator->before, e->rules);
+}
+
+/* The snapshot contains the shadow's rule files, because the loader has only the active ruleset. */
+static void load_rules(struct sw_walk *w, struct sw_engine *e, struct sw_str packed)
+{
+    struct sw_diag diag = {0};
+    struct sw_bundle *b = sw_bundle_unpack(packed, NULL);
+    struct sw_ruleset *rules = b == NULL ? NULL : sw_ruleset_build(b, "", &diag);
+
+    sw_diag_free(&diag);
+    w->good = rules != NULL;
+    if (w->good)
+        sw_engine_set_before(e, rules);
+}
+
+void sw_shadow_walk(struct sw_walk *w, struct sw_engine *e)
+{
+    uint32_t length = (uint32_t)e->evaluator->before.texts.n;
+    char *packed;
+
+    WALK_FIELD(w, length);
+    if (!w->good || length == 0)
+        return;
+    packed = sw_walk_array(w, e->evaluator->before.texts.p, length, 1, NULL);
+    if (w->put == NULL && w->good)
+        load_rules(w, e, (struct sw_str){packed, length});
+    if (w->put == NULL)
+        free(packed);
+    if (w->good)
+        sw_subjects_walk(w, e->evaluator->before.judge->subjects);
 }

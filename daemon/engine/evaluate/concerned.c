@@ -13,7 +13,7 @@ bool sw_has_rules(const struct sw_engine *e, uint32_t area, const struct sw_rule
 
 void sw_due_today(struct sw_engine *e, uint32_t subject, enum sw_gone gone)
 {
-    if (gone != NOT_GONE && !e->learns) {
+    if (gone != NOT_GONE && !e->ctx.replaying) {
         sw_touch_subject(e, subject);
         sw_subject_of(e, subject)->gone = (uint8_t)gone;
     }
@@ -63,8 +63,8 @@ void sw_expiry_fire(struct sw_engine *e, uint32_t minute)
     const struct sw_due *top;
 
     /* Every area of a warning has set the same timer. */
-    while ((top = sw_heap_top(&e->wakes)) != NULL &&
+    while ((top = sw_timer_at(e, 0)) != NULL &&
            top->who == ((uint64_t)SW_WAKE_EXPIRY << 32 | minute))
-        sw_heap_pop(&e->wakes);
+        sw_timer_pop(e);
     sw_expiries_each(e, due_if_expired);
 }

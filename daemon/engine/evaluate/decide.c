@@ -78,7 +78,7 @@ static bool record(struct sw_engine *e, uint32_t household, const struct sw_stre
     if (sw_history_add(&e->registry.household[household].history, &ev) != SW_RECORDED)
         return false;
     if (st->facts)
-        e->households.at[household].monitored = sw_is_monitored(e, household);
+        sw_subject_of(e, household)->monitored = sw_is_monitored(e, household);
     else
         sw_seen_add(e, st->id, household);
     return true;
@@ -100,8 +100,8 @@ static void keep(struct sw_engine *e, uint32_t household, const struct sw_stream
     row->at = moment_of(e);
     if (!record(e, household, st, row))
         return;
-    row->seq = e->seq;
-    row->n = e->keeping.n_events++;
+    row->seq = e->ctx.seq;
+    row->n = e->ctx.n_own_events++;
     sw_put_row(e, &sw_event_table, row, 0, false);
     sw_set_due(e, household, e->today); /* rules may read it */
     sw_around_due(e, sw_place_of(e, household), &e->rules->area_by_stream[st->id], NOT_GONE);
@@ -179,22 +179,15 @@ void sw_decide_back(struct sw_engine *e, uint32_t subject, uint8_t level)
     }
 }
 
-static void keep_told(struct sw_engine *e, const struct sw_case *c, uint16_t stream,
-                      struct sw_str word, int32_t id)
+void sw_record_case_event(struct sw_engine *e, uint32_t subject, uint16_t stream,
+                          struct sw_str kind, uint32_t number, int32_t serial)
 {
-    struct kept_event row = {.word = word};
+    struct kept_event row = {.word = kind};
 
-    if (stream == 0 || sw_is_area(c->subject))
+    if (stream == 0 || sw_is_area(subject))
         return;
-    row.id = sw_arena_printf(&e->arena, "%u/%d", c->number, id);
-    keep(e, c->subject, &e->rules->schema->streams[stream], &row);
-}
-
-void sw_keep_measure(struct sw_engine *e, uint32_t index, struct sw_str measure)
-{
-    const struct sw_case *c = &e->cases.at[index];
-
-    keep_told(e, c, e->rules->measure, measure, (int32_t)c->steps);
+    row.id = sw_arena_printf(&e->arena, "%u/%d", number, serial);
+    keep(e, subject, &e->rules->schema->streams[stream], &row);
 }
 
 void sw_keep_report(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
@@ -202,14 +195,8 @@ void sw_keep_report(struct sw_engine *e, uint32_t household, const struct sw_str
 {
     struct kept_event row = {.word = kind};
 
-    row.id = sw_arena_printf(&e->arena, "%lld", (long long)e->seq);
+    row.id = sw_arena_printf(&e->arena, "%lld", (long long)e->ctx.seq);
     keep(e, household, st, &row);
-}
-
-/* One a day: who corrects an answer did not go again. */
-void sw_keep_visit(struct sw_engine *e, uint32_t index)
-{
-    keep_told(e, &e->cases.at[index], e->rules->visit, SW_STR(""), e->today);
 }
 
 /* ---- who is monitored ----------------------------------------------------------------------- */
@@ -255,7 +242,7 @@ bool sw_monitor(struct sw_engine *e, uint32_t household, bool on)
 
     if (e->rules->fact[FACT_MONITORED] == SW_NONE || sw_is_monitored(e, household) == on)
         return false;
-    row.id = sw_arena_printf(&e->arena, "%lld", (long long)e->seq);
+    row.id = sw_arena_printf(&e->arena, "%lld", (long long)e->ctx.seq);
     keep(e, household, facts, &row);
     return true;
 }
@@ -269,7 +256,6 @@ void sw_decision_back(struct sw_engine *e, const struct kept_event *row)
         sw_str_eq(row->type, facts->name) ? facts : sw_schema_stream(e->rules->schema, row->type);
 
     /* the very household, though it be part of another now: its case may have ended with that */
-    if (row->household == SW_NONE || st == NULL || st->scope != SW_HOUSEHOLD ||
-        !record(e, row->household, st, row))
-        e->unread++;
+    if (row->household != SW_NONE && st != NULL && st->scope == SW_HOUSEHOLD)
+        record(e, row->household, st, row);
 }

@@ -5,6 +5,7 @@
  * points; it asks for the missing facts. The level rises at once and falls only after the score has
  * stayed below the leave line for the level's hold. The next day on which any of this can change by
  * time alone becomes the subject's due day. */
+#include "engine/evaluate/evaluate_internal.h"
 #include "engine/rooms.h"
 #include <math.h>
 
@@ -34,7 +35,7 @@ static void due_by(struct judging *j, sw_day day)
 void sw_task_put(struct sw_engine *e, uint32_t subject, struct sw_str rule, struct sw_str text,
                  sw_time closed)
 {
-    struct sw_arena *a = &e->fx->arena;
+    struct sw_arena *a = &e->ctx.fx->arena;
     uint32_t area = sw_place_of(e, subject);
 
     if (!sw_is_area(subject))
@@ -55,26 +56,6 @@ void sw_task_end(struct sw_engine *e, uint32_t subject, struct sw_str rule)
     sw_task_put(e, subject, rule, SW_STR(""), e->now);
 }
 
-void sw_case_task(struct sw_engine *e, uint32_t index, const char *what)
-{
-    struct sw_case *c = sw_touch_case(e, index);
-
-    if (c->has_task || sw_is_area(c->subject))
-        return;
-    c->has_task = true;
-    sw_task_put(e, c->subject, SW_STR("clearance"),
-                sw_arena_printf(&e->arena, "个案%u的%s", sw_case_number(e, index), what), 0);
-}
-
-void sw_case_task_end(struct sw_engine *e, uint32_t index)
-{
-    struct sw_case *c = sw_touch_case(e, index);
-
-    if (c->has_task)
-        sw_task_end(e, c->subject, SW_STR("clearance"));
-    c->has_task = false;
-}
-
 static void add_task(struct judging *j, uint32_t subject, uint32_t rule, struct sw_str text)
 {
     struct sw_hit *hit = sw_hit_of(j->e, subject, rule);
@@ -82,17 +63,17 @@ static void add_task(struct judging *j, uint32_t subject, uint32_t rule, struct 
     hit->asked = j->e->today;
     if (hit->task != TASK_OPEN)
         hit->task = j->by_time ? TASK_NEW : TASK_OPEN;
-    j->e->asks_more |= j->by_time;
+    j->e->evaluator->tasks_changed |= j->by_time;
     sw_task_put(j->e, subject, j->e->rules->rule[rule].name, text, 0);
     if (!sw_is_area(subject))
-        j->e->fx->tasks.at[j->e->fx->tasks.n - 1].unseen = hit->task != TASK_OPEN;
+        j->e->ctx.fx->tasks.at[j->e->ctx.fx->tasks.n - 1].unseen = hit->task != TASK_OPEN;
 }
 
 /* What was asked is known now, or need not be done any more. */
 static void end_task(struct judging *j, uint32_t subject, struct sw_hit *hit)
 {
     sw_touch_subject(j->e, subject);
-    j->e->asks_more |= hit->task == TASK_HELD;
+    j->e->evaluator->tasks_changed |= hit->task == TASK_HELD;
     hit->task = TASK_NONE;
     sw_task_end(j->e, subject, j->e->rules->rule[hit->rule].name);
 }
@@ -118,7 +99,7 @@ static struct sw_str question(const struct judging *j, const struct sw_rule *r)
 /* Now, and again as long as nobody knows. */
 static void ask_for_missing(struct judging *j, uint32_t rule)
 {
-    if (j->e->is_unseen)
+    if (j->e->ctx.is_shadow)
         return;
     if (may_ask(j, sw_hit_of(j->e, j->subject, rule), ASK_AGAIN_DAYS))
         add_task(j, j->subject, rule, question(j, &j->e->rules->rule[rule]));
@@ -138,7 +119,7 @@ static bool in_force(struct judging *j, const struct sw_rule *r)
 {
     sw_day today = j->e->today;
 
-    if (!r->enabled && !j->e->all_enabled)
+    if (!r->enabled && !j->e->ctx.all_enabled)
         return false;
     if (today < r->from)
         due_by(j, r->from);
@@ -158,7 +139,7 @@ static enum sw_truth condition(struct judging *j, uint32_t rule)
     j->frame.n_missing = 0;
     t = sw_eval_truth(r->when, &j->frame, &error);
     if (error != NULL) { /* division by zero, overflow: nothing changes, the rule is unwell */
-        j->e->rule_errors++;
+        j->e->evaluator->rule_errors++;
         return SW_TRUTH_UNKNOWN;
     }
     if (t != SW_TRUTH_UNKNOWN)
@@ -188,7 +169,7 @@ static void set_score(struct judging *j, uint32_t rule)
  * collapse would go unnoticed once the case about the first report had been closed. */
 static bool begins_again(const struct judging *j, uint32_t rule)
 {
-    return j->e->rules->rule[rule].each_time && !j->e->is_unseen && j->read_new != NULL &&
+    return j->e->rules->rule[rule].each_time && !j->e->ctx.is_shadow && j->read_new != NULL &&
            sw_rules_has(j->read_new, rule) && sw_open_case(j->e, j->subject) == SW_NONE;
 }
 
@@ -217,7 +198,7 @@ static void turn_on(struct judging *j, uint32_t rule)
         hit->since = j->e->today;
         sw_rules_add(&j->begun, rule);
     }
-    j->e->fired[rule] = SW_TRUE;
+    sw_frame_set_fired(j->e, rule, true);
     set_score(j, rule);
 }
 
@@ -243,7 +224,8 @@ static void turn_off(struct judging *j, uint32_t rule, struct sw_hit *hit)
     }
     if (counted && gone != NOT_GONE) {
         j->found.gone = gone;
-        j->found.lost_alike |= j->e->before.judge != NULL && j->e->before.there[rule] != SW_NONE;
+        j->found.lost_alike |=
+            j->e->evaluator->before.judge != NULL && j->e->evaluator->before.there[rule] != SW_NONE;
     }
     j->found.lost_cause |= counted;
     hit->state = HIT_OFF;
@@ -252,7 +234,7 @@ static void turn_off(struct judging *j, uint32_t rule, struct sw_hit *hit)
         hit->score = 0;
     if (gone != NOT_GONE || hit->told == SW_DAY_NEVER)
         hit->told = 0; /* it never was, or nobody was told: news when it comes */
-    j->e->fired[rule] = SW_FALSE;
+    sw_frame_set_fired(j->e, rule, false);
 }
 
 static void do_task(struct judging *j, uint32_t rule)
@@ -261,7 +243,7 @@ static void do_task(struct judging *j, uint32_t rule)
     struct sw_hit *hit = sw_hit_of(j->e, j->subject, rule);
     int32_t again = r->cooldown > 0 ? r->cooldown : ASK_AGAIN_DAYS;
 
-    if (!sw_hit_counts(hit) || j->e->is_unseen)
+    if (!sw_hit_counts(hit) || j->e->ctx.is_shadow)
         return; /* waiting for its days, or for a feed that is silent */
     if (may_ask(j, hit, again))
         add_task(j, j->subject, rule, message_of(j, r));
@@ -341,7 +323,7 @@ static void note_spent(struct judging *j, const struct sw_occasion *why, int32_t
     struct sw_subject *st = sw_subject_of(j->e, j->subject); /* it was touched */
     double more;
 
-    if (st->borne_on == SW_DAY_NEVER || (j->by_time && j->e->rules_since == j->e->today))
+    if (st->borne_on == SW_DAY_NEVER || (j->by_time && j->e->evaluator->rules_since == j->e->today))
         return;
     more = hundredths(j->e, j->subject) - before;
     if (more > 0 || why->gone != NOT_GONE)
@@ -385,7 +367,8 @@ static void find_news(struct judging *j, bool by_time)
     if (st->level == 0)
         return;
     for (size_t i = 0; i < n; i++) {
-        if ((e->is_legacy && hits[i].told == SW_DAY_NEVER) || !is_news(j, st, &hits[i], is_borne))
+        if ((e->ctx.is_legacy && hits[i].told == SW_DAY_NEVER) ||
+            !is_news(j, st, &hits[i], is_borne))
             continue;
         j->found.new_cause = true;
         real = real || !sw_by_standard(e, j->subject, hits[i].rule);
@@ -500,7 +483,7 @@ static struct sw_rule_set rules_to_ask(const struct sw_engine *e, enum sw_subjec
     struct sw_rule_set ask;
 
     for (size_t w = 0; w < RULE_WORDS; w++)
-        ask.word[w] = e->rules->of[kind].word[w] & e->awake.word[w] &
+        ask.word[w] = e->rules->of[kind].word[w] & sw_frame_candidates(e)->word[w] &
                       (rules == NULL ? UINT64_MAX : rules->word[w]);
     return ask;
 }
@@ -514,17 +497,17 @@ bool sw_judge(struct sw_engine *e, uint32_t subject, const struct sw_occasion *w
     int32_t before = st->borne_on == SW_DAY_NEVER ? 0 : hundredths(e, subject);
     struct sw_rule_set ask;
 
-    if (e->learns)
+    if (e->ctx.replaying)
         return false;
     if (kind == SUBJECT_KINDS)
         return false; /* a place deeper than a village */
     if (!sw_is_area(subject) && e->registry.household[subject].merged_into != SW_NONE)
         return false; /* another household stands for it */
-    e->judged++;
+    e->evaluator->evaluations++;
     sw_touch_subject(e, subject);
     j.found.level_before = st->level;
     j.found.gone = why->gone;
-    j.by_time = why->by_time && e->happened == SW_DAY_NEVER;
+    j.by_time = why->by_time && e->ctx.event_day == SW_DAY_NEVER;
     j.gone = why->gone == GONE_RULES ? NOT_GONE : why->gone;
     j.found.is_back = st->back > 0;
     if (j.found.is_back)
@@ -544,7 +527,7 @@ bool sw_judge(struct sw_engine *e, uint32_t subject, const struct sw_occasion *w
     if (sw_never_was(&j.found) && !j.found.is_back)
         due_by(&j, sw_level_fall(e, subject));
     due_by(&j, j.frame.horizon);
-    if (e->is_unseen) {
+    if (e->ctx.is_shadow) {
         st->due = j.due < st->due ? j.due : st->due;
         *now = j.found;
         return true;
@@ -557,7 +540,7 @@ bool sw_judge(struct sw_engine *e, uint32_t subject, const struct sw_occasion *w
     if (why->rules == NULL || j.due < st->due)
         sw_set_due(e, subject, j.due);
     sw_judge_before(e, subject, why, &j.found);
-    e->by_time = why->by_time;
+    e->ctx.by_time = why->by_time;
     *now = j.found;
     return true;
 }

@@ -67,12 +67,37 @@ struct kept_event {
     bool is_back; /* the one of that type and id never was */
 };
 
+/* Returns an instant of the case with this index. */
+typedef sw_time sw_case_time_fn(const struct sw_engine *e, uint32_t index);
+
+/* ---- evaluator.c ---------------------------------------------------------------------------- */
+
+/* Creates the state of this stage, without a shadow ruleset. */
+struct sw_evaluator *sw_evaluator_new(void);
+/* Frees the state of this stage, including the shadow ruleset. Writes no rows. */
+void sw_evaluator_free(struct sw_evaluator *ev);
+/* Copies this stage's members from the county row if `is_load`, and else into the row. */
+void sw_evaluator_county(struct sw_evaluator *ev, struct sw_county_row *row, bool is_load);
+/* Saves or loads this stage's part of a snapshot. The register and subjects must come first. */
+void sw_evaluator_walk(struct sw_walk *w, struct sw_engine *e);
+/* Fills in the number of evaluations and of rule errors since the engine was created. */
+void sw_evaluator_count(const struct sw_engine *e, struct sw_engine_counts *out);
+/* Returns the day of the last change of rules or upgrade, or SW_DAY_NEVER if there was none. */
+sw_day sw_rules_since(const struct sw_engine *e);
+/* Records that a new ruleset, or a new version of the program, evaluates from today on. */
+void sw_rules_begin_today(struct sw_engine *e);
+/* Asks the storm guard to count the new and held tasks again. */
+void sw_task_recount_request(struct sw_engine *e);
+/* Returns true, once, if a recount of tasks was requested and no subject is due today any more. */
+bool sw_task_recount_take(struct sw_engine *e);
+/* Returns the copy of the engine that evaluates the shadow ruleset, or NULL if there is none. */
+struct sw_engine *sw_shadow_engine(const struct sw_engine *e);
+/* Drops the cached parameter values of the active and the shadow ruleset. Call it when an area is
+ * added, renamed or moved, since overrides are looked up by area. */
+void sw_forget_params(struct sw_engine *e);
+
 /* ---- judge.c -------------------------------------------------------------------------------- */
 
-/* Its task, "个案163的" and what: there is one at most, of households. It is done, or
- * needless. */
-void sw_case_task(struct sw_engine *e, uint32_t index, const char *what);
-void sw_case_task_end(struct sw_engine *e, uint32_t index);
 /* False: there is nobody to judge. */
 bool sw_judge(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
               struct sw_judged *now);
@@ -94,6 +119,9 @@ sw_day sw_level_step(struct sw_engine *e, uint32_t subject);
 sw_day sw_level_fall(struct sw_engine *e, uint32_t subject);
 /* The rules are those before the last ones: it goes on from the level that they had left it on. */
 void sw_level_back(struct sw_engine *e, uint32_t subject);
+/* Converts *level from the ruleset `old` to the level of the same name in the active ruleset.
+ * Returns true, and sets *level to 0, if that name no longer exists. */
+bool sw_level_carry(const struct sw_engine *e, const struct sw_ruleset *old, uint8_t *level);
 /* None, at once, whatever its hold. */
 void sw_level_clear(struct sw_engine *e, uint32_t subject);
 /* The level of all that counts or ended by itself since that day, taken together. */
@@ -106,7 +134,7 @@ struct sw_engine *sw_before_of(const struct sw_engine *e);
 void sw_before_free(struct sw_engine *v);
 /* Other rules are in force than in `was`, which is taken over: who finds what they found before is
  * where they had left it. */
-void sw_before_follow(struct sw_engine *e, struct sw_engine *was);
+void sw_before_follow(struct sw_engine *e, struct sw_engine *was, sw_case_time_fn *opened_at);
 /* Nobody judges by rules before. */
 void sw_before_end(struct sw_engine *e);
 /* All rows of what they find, as they stand. */
@@ -147,13 +175,14 @@ void sw_decide(struct sw_engine *e, uint32_t subject, enum sw_decision what, uin
 /* The household is on no higher level, by mistake and not by time: the alerts above it that were
  * raised since it last eased never were. */
 void sw_decide_back(struct sw_engine *e, uint32_t subject, uint8_t level);
-/* A measure was logged on a case; its name in cases.yaml, empty: it is not listed there. */
-void sw_keep_measure(struct sw_engine *e, uint32_t index, struct sw_str measure);
+/* Records a measure or a visit on the case `number` as an event of `stream` in the household's
+ * history. `kind` fills the field of that name. A second call with the same `number` and `serial`
+ * has no effect, and neither has a call for an area or for stream 0 (not declared). */
+void sw_record_case_event(struct sw_engine *e, uint32_t subject, uint16_t stream,
+                          struct sw_str kind, uint32_t number, int32_t serial);
 /* Records a self-report of this kind, which a clerk made of a listed reply, as an event. */
 void sw_keep_report(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
                     struct sw_str kind);
-/* Somebody was there, and answered on a case what they found. */
-void sw_keep_visit(struct sw_engine *e, uint32_t index);
 /* By the county's word the household is monitored from today on, or not any more: facts that the
  * registry did not send, and that hold until it says otherwise. False: so it was. */
 bool sw_monitor(struct sw_engine *e, uint32_t household, bool on);

@@ -58,13 +58,9 @@ void sw_feed_heard(struct sw_engine *e, uint32_t feed)
     e->feed[feed].trouble[SW_FEED_SILENT] = 0;
     if (!was_stale)
         return;
-    for (uint32_t h = 0; h < e->households.n; h++) {
-        if (is_held(&e->households.at[h]))
-            sw_set_due(e, h, e->today);
-    }
-    for (uint32_t a = 0; a < e->places.n; a++) {
-        if (is_held(&e->places.at[a]))
-            sw_set_due(e, AREA_BIT | a, e->today);
+    for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s)) {
+        if (is_held(sw_subject_of(e, s)))
+            sw_set_due(e, s, e->today);
     }
 }
 

@@ -35,22 +35,9 @@ uint8_t sw_level_since(const struct sw_engine *e, uint32_t subject, sw_day day)
                    (uint8_t)e->rules->n_levels, false);
 }
 
-static void set_level(struct sw_engine *e, uint32_t subject, uint8_t level)
-{
-    struct sw_subject *st = sw_subject_of(e, subject);
-
-    sw_touch_subject(e, subject);
-    if (!sw_is_area(subject)) { /* the counts are of households */
-        e->level_count[st->level]--;
-        e->level_count[level]++;
-    }
-    st->level = level;
-    st->low_since = SW_DAY_NEVER;
-}
-
 void sw_level_clear(struct sw_engine *e, uint32_t subject)
 {
-    set_level(e, subject, 0);
+    sw_level_set(e, subject, 0);
 }
 
 sw_day sw_level_step(struct sw_engine *e, uint32_t subject)
@@ -62,14 +49,14 @@ sw_day sw_level_step(struct sw_engine *e, uint32_t subject)
     uint8_t level = reached(rs, score, hard, (uint8_t)rs->n_levels, false);
 
     if (level >= st->level) {
-        set_level(e, subject, level);
+        sw_level_set(e, subject, level);
     } else if (reached(rs, score, hard, st->level, true) == st->level) {
         st->low_since = SW_DAY_NEVER;
     } else {
         if (st->low_since == SW_DAY_NEVER)
             st->low_since = e->today;
         if (e->today - st->low_since >= rs->level[st->level].hold)
-            set_level(e, subject, reached(rs, score, hard, (uint8_t)(st->level - 1), true));
+            sw_level_set(e, subject, reached(rs, score, hard, (uint8_t)(st->level - 1), true));
         else
             return st->low_since + rs->level[st->level].hold;
     }
@@ -108,7 +95,7 @@ sw_day sw_level_fall(struct sw_engine *e, uint32_t subject)
     }
     if (level == st->level)
         return SW_DAY_NEVER;
-    set_level(e, subject, level);
+    sw_level_set(e, subject, level);
     st->low_since = last_end(e, subject);
     return sw_level_step(e, subject);
 }
@@ -119,7 +106,20 @@ void sw_level_back(struct sw_engine *e, uint32_t subject)
     struct sw_subject *st = sw_subject_of(e, subject);
     sw_day low_since = st->low_since;
 
-    set_level(e, subject, (uint8_t)(st->back - 1));
+    sw_level_set(e, subject, (uint8_t)(st->back - 1));
     st->low_since = low_since;
     st->back = 0;
+}
+
+bool sw_level_carry(const struct sw_engine *e, const struct sw_ruleset *old, uint8_t *level)
+{
+    bool had = *level > 0;
+    size_t found = 0;
+
+    for (size_t l = 1; l <= e->rules->n_levels; l++) {
+        if (*level > 0 && sw_str_eq(e->rules->level[l].name, old->level[*level].name))
+            found = l;
+    }
+    *level = (uint8_t)found;
+    return had && found == 0;
 }

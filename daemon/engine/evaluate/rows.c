@@ -99,12 +99,12 @@ const struct sw_table sw_hit_before_table = {
 
 static const struct sw_table *subjects(const struct sw_engine *e)
 {
-    return e->is_unseen ? &sw_subject_before_table : &sw_subject_table;
+    return e->ctx.is_shadow ? &sw_subject_before_table : &sw_subject_table;
 }
 
 static const struct sw_table *hits_of(const struct sw_engine *e)
 {
-    return e->is_unseen ? &sw_hit_before_table : &sw_hit_table;
+    return e->ctx.is_shadow ? &sw_hit_before_table : &sw_hit_table;
 }
 
 /* How something went counts only where something is to be taken back, and households are too many
@@ -115,7 +115,7 @@ static struct sw_subject row_of(const struct sw_engine *e, const struct sw_subje
     struct sw_subject row = *st;
 
     row.gone = st->hits == NULL ? 0 : st->gone;
-    row.due = sw_is_area(subject) && !e->is_unseen ? st->due : SW_DAY_NEVER;
+    row.due = sw_is_area(subject) && !e->ctx.is_shadow ? st->due : SW_DAY_NEVER;
     return row;
 }
 
@@ -140,9 +140,9 @@ void sw_keep_rule_gone(struct sw_engine *e, uint32_t subject, struct sw_str rule
 
     if (!sw_keeps(e))
         return;
-    cell = SW_ARENA_ARRAY(&e->fx->arena, struct sw_cell, 2);
-    cell[0] = sw_cell_of(e, &hit_columns[0], NULL, subject, &e->fx->arena);
-    cell[1] = (struct sw_cell){.kind = SW_CELL_TEXT, .s = sw_arena_str(&e->fx->arena, rule)};
+    cell = SW_ARENA_ARRAY(&e->ctx.fx->arena, struct sw_cell, 2);
+    cell[0] = sw_cell_of(e, &hit_columns[0], NULL, subject, &e->ctx.fx->arena);
+    cell[1] = (struct sw_cell){.kind = SW_CELL_TEXT, .s = sw_arena_str(&e->ctx.fx->arena, rule)};
     sw_fx_kept(e, &(struct sw_kept_row){.table = KEPT_HIT, .n = 2, .gone = true, .cell = cell});
 }
 

@@ -41,7 +41,7 @@ static bool is_dated(const struct sw_engine *e, uint32_t area, const struct sw_r
 static bool rule_changes(const struct sw_engine *e, uint32_t area, const struct sw_rule *r,
                          sw_day day)
 {
-    return e->rules_since == day || is_dated(e, area, r, day);
+    return sw_rules_since(e) == day || is_dated(e, area, r, day);
 }
 
 bool sw_lost_cause_by_date(const struct sw_engine *e, uint32_t subject, sw_day since)
@@ -68,7 +68,7 @@ bool sw_by_standard(const struct sw_engine *e, uint32_t subject, uint32_t rule)
     const struct sw_ruleset *rs = e->rules;
     uint32_t area = sw_place_of(e, subject);
 
-    if (e->happened != SW_DAY_NEVER)
+    if (e->ctx.event_day != SW_DAY_NEVER)
         return false; /* over a whole place, so that ticks judge whom it concerns */
     for (uint32_t k = 0; k < rs->n_rules; k++) {
         if (sw_rules_has(&rs->needs[rule], k) &&

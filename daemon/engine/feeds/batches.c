@@ -108,7 +108,7 @@ void sw_batch_count(struct sw_engine *e, const struct sw_event *ev)
     struct sw_feed_watch *w = &e->feed[ev->stream->feed_number];
     int64_t fen;
 
-    if (e->history || is_apart(e, ev->stream))
+    if (e->ctx.backfill || is_apart(e, ev->stream))
         return;
     w->rows++;
     if (!amount_of(ev, &fen))
@@ -269,7 +269,7 @@ bool sw_batch_close(struct sw_engine *e, const struct sw_batch_told *told)
         return false;
     if (told->full_list != NULL)
         sw_full_list_told(e, told);
-    if (e->history)
+    if (e->ctx.backfill)
         return true;
     if (told->full_list != NULL)
         count_by_list(e, told, &b);
@@ -301,7 +301,7 @@ void sw_feeds_pass_day(struct sw_engine *e)
 {
     const struct sw_schema *s = e->rules->schema;
 
-    if (e->history || e->today == SW_DAY_NEVER) /* rules come before the first day */
+    if (e->ctx.backfill || e->today == SW_DAY_NEVER) /* rules come before the first day */
         return;
     for (size_t i = 0; i < s->n_feeds; i++) {
         struct sw_feed_watch *w = &e->feed[i];
@@ -443,7 +443,7 @@ void sw_feeds_tell(struct sw_engine *e)
     }
     if (n == 0)
         return;
-    if (!e->learns)
+    if (!e->ctx.replaying)
         sw_notify_county(e, NOTICE_FEED, phone_text(e, first, n), group_text(e));
     for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {
         if (e->feed[i].fresh != 0)

@@ -43,7 +43,7 @@ static void take_effect(struct sw_engine *e, uint32_t number)
                 household_lost(e, h, st->id);
         }
     }
-    if (!e->history)
+    if (!e->ctx.backfill)
         sw_judge_short(e, st->feed_number);
 }
 
@@ -106,7 +106,7 @@ bool sw_full_list_told(struct sw_engine *e, const struct sw_batch_told *told)
 
     if (whole != SW_NONE)
         take_effect(e, whole);
-    else if (!e->history)
+    else if (!e->ctx.backfill)
         sw_judge_short(e, told->feed);
     return news;
 }
@@ -116,8 +116,8 @@ enum sw_verdict sw_difference_settle(struct sw_engine *e, const struct sw_envelo
     enum sw_recorded noted;
     uint64_t which;
 
-    e->why = sw_drop_read(&e->arena, &e->registry, env, &which, e->err);
-    if (e->why != SW_ACCEPTED)
+    e->ctx.why = sw_drop_read(&e->arena, &e->registry, env, &which, e->ctx.err);
+    if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     noted = sw_history_note(&e->dropped, which, 0);
     if (noted == SW_RECORDED_FULL)

@@ -67,7 +67,7 @@ static void delete_details(struct sw_imports *m, uint32_t from, uint32_t to, uin
 static void expire(struct sw_engine *e)
 {
     struct sw_imports *m = &e->imports;
-    sw_time oldest = e->came - (sw_time)IMPORT_DAYS * 86400 * SW_SECOND;
+    sw_time oldest = e->ctx.received - (sw_time)IMPORT_DAYS * 86400 * SW_SECOND;
     uint32_t n = m->file.n == IMPORTS_MAX ? IMPORTS_MAX / 8 : 0;
 
     while (n < m->file.n && m->file.at[n].at < oldest)
@@ -90,7 +90,7 @@ static uint32_t file_of(struct sw_engine *e, const struct sw_envelope *env)
         return i;
     expire(e);
     *SW_ADD(m->file) = (struct sw_import){.id = id,
-                                          .at = e->came,
+                                          .at = e->ctx.received,
                                           .type = sw_intern_add(&e->registry.texts, env->type),
                                           .by = SW_NONE,
                                           .reason = SW_NONE};
@@ -216,11 +216,11 @@ static void undo_list(struct sw_engine *e, const struct sw_import_list *list)
     if (st == NULL ||
         !sw_full_list_retract(&e->registry, st, list->period, list->stated, &list->before))
         return;
-    for (uint32_t i = 0; i < (kind == 0 ? e->households.n : e->places.n); i++) {
+    for (uint32_t i = 0; i < (kind == 0 ? sw_household_count(e) : sw_area_count(e)); i++) {
         if (sw_settle_stream(&e->registry, s, st, history_of(e, kind | i)))
             mark_changed(e, kind | i, st);
     }
-    if (!e->history)
+    if (!e->ctx.backfill)
         sw_judge_short(e, st->feed_number);
 }
 
@@ -246,7 +246,7 @@ static void retract(struct sw_engine *e, uint32_t file)
             undo_list(e, &m->list.at[i]);
     }
     delete_details(m, file, file + 1, 0);
-    if (!e->learns)
+    if (!e->ctx.replaying)
         sw_expiries_plan(e); /* a warning that the file had cancelled is in force again */
 }
 
@@ -261,26 +261,26 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
 
     if (sw_came_before(e, &e->registry.keys, env, &verdict))
         return verdict;
-    e->why = sw_act_who(env, &by, &reason, e->err);
-    if (e->why != SW_ACCEPTED)
+    e->ctx.why = sw_act_who(env, &by, &reason, e->ctx.err);
+    if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     if (sw_str_split(&letters, '/', &kind) && sw_str_is(kind, "import") &&
         sw_match_number(letters, &id))
         i = find(&e->imports, id);
     file = i == SW_NONE ? NULL : &e->imports.file.at[i];
-    if (file == NULL && !e->learns)
+    if (file == NULL && !e->ctx.replaying)
         return sw_refuse(
             e, SW_REFUSED_UNKNOWN_SUBJECT,
             _("no events are on record for this file: it was changed after the import, "
               "brought nothing new, or is older than %d days; see shouwang imports list"),
             IMPORT_DAYS);
-    if (file != NULL && file->retracted != 0 && !e->learns)
+    if (file != NULL && file->retracted != 0 && !e->ctx.replaying)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("this file is retracted already"));
     sw_history_note(&e->registry.keys, sw_event_key(&e->registry, env->source, env->id),
                     sw_event_content(&e->registry, env));
     if (file == NULL)
         return SW_VERDICT_ACCEPTED; /* in a replay: retention has purged its events */
-    file->retracted = e->came;
+    file->retracted = e->ctx.received;
     file->by = sw_intern_add(&e->registry.texts, by);
     file->reason = sw_intern_add(&e->registry.texts, reason);
     sw_parked_retract(e, letters);

@@ -70,9 +70,9 @@ static bool is_red(const struct sw_engine *e, uint32_t stream)
 static void put_task(struct sw_engine *e, const struct sw_envelope *env, struct sw_str text,
                      sw_time closed)
 {
-    sw_fx_task(e, &(struct sw_task_row){.household = sw_arena_str(&e->fx->arena, env->subject),
-                                        .rule = sw_arena_str(&e->fx->arena, env->type),
-                                        .text = sw_arena_str(&e->fx->arena, text),
+    sw_fx_task(e, &(struct sw_task_row){.household = sw_arena_str(&e->ctx.fx->arena, env->subject),
+                                        .rule = sw_arena_str(&e->ctx.fx->arena, env->type),
+                                        .text = sw_arena_str(&e->ctx.fx->arena, text),
                                         .opened = e->now,
                                         .closed = closed});
 }
@@ -111,7 +111,7 @@ static void ask_the_county(struct sw_engine *e, struct sw_parked *p, const struc
     const struct sw_stream *st = ev->stream;
     const struct sw_str name = st->label.n > 0 ? st->label : st->name;
 
-    if (e->learns || e->history || ev->has_data == false || !is_red(e, st->id) ||
+    if (e->ctx.replaying || e->ctx.backfill || ev->has_data == false || !is_red(e, st->id) ||
         (p->told != 0 && !sw_parked_is_open(e, p)))
         return;
     p->task = hash_of(e, env->subject, env->type);
@@ -186,7 +186,7 @@ enum sw_verdict sw_park(struct sw_engine *e, struct sw_str body, const struct sw
 
     p = find(e, ev->key, subject);
     if (p != NULL && !says_same(e, p, env)) {
-        e->why = sw_event_reused(env, e->err);
+        e->ctx.why = sw_event_reused(env, e->ctx.err);
         return SW_VERDICT_REJECTED;
     }
     if (p != NULL || was_dropped(e, ev->key, subject))
@@ -353,8 +353,8 @@ static void judge_late(struct sw_engine *e, const struct unparking *u)
     for (size_t i = 0; i < u->n; i++) {
         if (!is_first(u, i, false))
             continue;
-        e->happened = u->late[i].day;
-        e->is_statement = u->late[i].stream->replaces != SW_REPLACES_NONE;
+        e->ctx.event_day = u->late[i].day;
+        e->ctx.is_statement = u->late[i].stream->replaces != SW_REPLACES_NONE;
         sw_review(e, u->late[i].household, &why);
     }
     for (size_t i = 0; i < u->n; i++) {
@@ -425,8 +425,8 @@ enum sw_verdict sw_parked_drop(struct sw_engine *e, const struct sw_envelope *en
     uint32_t before = e->parked.n;
     enum sw_verdict verdict;
 
-    e->why = sw_drop_read(&e->arena, &e->registry, env, &which, e->err);
-    if (e->why != SW_ACCEPTED)
+    e->ctx.why = sw_drop_read(&e->arena, &e->registry, env, &which, e->ctx.err);
+    if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     if (sw_came_before(e, &e->dropped, env, &verdict))
         return verdict;
@@ -436,18 +436,18 @@ enum sw_verdict sw_parked_drop(struct sw_engine *e, const struct sw_envelope *en
         if (sw_parked_number(e, p) != which && (which == 0 || p->told != which))
             continue; /* 0 is what every event says that is of no person */
         if (sw_history_note(&e->dropped, sw_parked_number(e, p), 0) == SW_RECORDED_FULL) {
-            e->why = SW_REFUSED_TOO_MANY;
+            e->ctx.why = SW_REFUSED_TOO_MANY;
             break;
         }
         discard(e, p);
     }
     close_gaps(e);
-    if (e->parked.n == before && e->why == SW_REFUSED_TOO_MANY)
-        return sw_refuse(e, e->why, _("more events were dropped than can be remembered"));
+    if (e->parked.n == before && e->ctx.why == SW_REFUSED_TOO_MANY)
+        return sw_refuse(e, e->ctx.why, _("more events were dropped than can be remembered"));
     if (e->parked.n == before)
         return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("%.*s: no such event waits"),
                          SW_STR_ARG(env->subject));
-    e->why = SW_ACCEPTED;
+    e->ctx.why = SW_ACCEPTED;
     sw_history_note(&e->dropped, act, sw_event_content(&e->registry, env));
     return SW_VERDICT_ACCEPTED;
 }

@@ -76,7 +76,7 @@ static void notify_county(struct sw_engine *e, const struct sw_warning *w, enum 
     struct sw_webhook hook;
     struct sw_jw *event;
 
-    if (e->learns)
+    if (e->ctx.replaying)
         return;
     event = sw_webhook_begin(e, &hook, "warning.listed");
     sw_jw_member_int(event, "warning", w->number);
@@ -124,7 +124,7 @@ void sw_warning_arrived(struct sw_engine *e, const struct sw_envelope *env,
     struct sw_str labels = SW_STR("");
     struct sw_warning *w;
 
-    if (ev->stream->review != NULL && !e->history && !has_expired(e, ev))
+    if (ev->stream->review != NULL && !e->ctx.backfill && !has_expired(e, ev))
         labels = reviewed_values(e, ev);
     if (name.n == 0 && labels.n == 0)
         return;
@@ -156,16 +156,16 @@ static bool has_unmatched_of_today(const struct sw_engine *e)
 
 static enum sw_verdict apply_unmatched(struct sw_engine *e, const struct sw_envelope *env)
 {
-    uint32_t feed = sw_feed_find(e->rules->schema, env, e->err);
+    uint32_t feed = sw_feed_find(e->rules->schema, env, e->ctx.err);
     const char *change = sw_json_is_true(env->data, "cancels") ? "解除" : "更新";
     bool is_notified = has_unmatched_of_today(e);
     struct sw_warning *w;
 
     if (feed == SW_NONE) {
-        e->why = SW_REFUSED_UNKNOWN_SUBJECT;
+        e->ctx.why = SW_REFUSED_UNKNOWN_SUBJECT;
         return SW_VERDICT_REJECTED;
     }
-    if (e->history)
+    if (e->ctx.backfill)
         return SW_VERDICT_ACCEPTED;
     w = entry_of(e, env->source, env->id);
     add_to_list(
@@ -183,8 +183,9 @@ static enum sw_verdict apply_done(struct sw_engine *e, const struct sw_envelope 
     struct sw_str reason;
     uint32_t index;
 
-    e->why = sw_act_read(env, "warning", e->warnings.last_number, &index, &by, &reason, e->err);
-    if (e->why != SW_ACCEPTED)
+    e->ctx.why =
+        sw_act_read(env, "warning", e->warnings.last_number, &index, &by, &reason, e->ctx.err);
+    if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     for (uint32_t i = 0; i < e->warnings.recent.n; i++) {
         struct sw_warning *w = &e->warnings.recent.at[i];

@@ -87,9 +87,9 @@ static void put(struct sw_engine *e, struct sw_jw *w)
     const struct sw_schema *s = e->rules->schema;
     uint64_t *held = SW_ARENA_ARRAY(&e->arena, uint64_t, s->n_feeds + 1);
 
-    for (uint32_t h = 0; h < e->households.n; h++)
+    for (uint32_t h = 0; h < sw_household_count(e); h++)
         count_held(e, h, held);
-    for (uint32_t a = 0; a < e->places.n; a++)
+    for (uint32_t a = 0; a < sw_area_count(e); a++)
         count_held(e, AREA_BIT | a, held);
     for (uint32_t i = 0; i < s->n_feeds; i++) {
         const struct sw_feed *f = &s->feeds[i];

@@ -87,12 +87,12 @@ static void say_case(struct saying *s, uint32_t household)
 {
     struct sw_engine *e = s->view;
     uint32_t open = sw_open_case(e, household);
-    struct sw_case c = {.subject = household, .level = e->households.at[household].level};
+    struct sw_case c = {.subject = household, .level = sw_subject_of(e, household)->level};
     uint32_t cause = open == SW_NONE ? SW_NONE : sw_leading_cause(e, open);
     struct sw_case charge;
 
     c.route = sw_route_for(e, &c);
-    charge = open != SW_NONE ? e->cases.at[open] : sw_charge_of(e, &c);
+    charge = open != SW_NONE ? *sw_case_at(e, open) : sw_charge_of(e, &c);
     say(s, SW_STR("owner"),
         charge.owner == SW_NONE
             ? SW_STR("")
@@ -111,7 +111,7 @@ void sw_engine_households(const struct sw_engine *e,
     struct saying s = {.view = sw_view_open(e, e->rules, e->today)};
     const struct sw_registry *r = &e->registry;
 
-    for (uint32_t h = 0; h < e->households.n; h++) {
+    for (uint32_t h = 0; h < sw_household_count(e); h++) {
         uint32_t area = sw_place_of(e, h);
 
         if (r->household[h].merged_into != SW_NONE)
@@ -151,7 +151,7 @@ void sw_engine_find_households(const struct sw_engine *e, struct sw_str text, st
     int64_t found = 0;
 
     sw_jw_list(w, "rows");
-    for (uint32_t h = 0; h < e->households.n && text.n > 0; h++) {
+    for (uint32_t h = 0; h < sw_household_count(e) && text.n > 0; h++) {
         if (r->household[h].merged_into != SW_NONE || !matches(e, h, text) || ++found > FOUND_MAX)
             continue;
         s.n = 0;

@@ -36,7 +36,7 @@ static void put_subject(struct sw_engine *e, struct sw_jw *w, uint32_t subject)
 
     c.route = sw_route_for(e, &c);
     if (open != SW_NONE)
-        c = e->cases.at[open];
+        c = *sw_case_at(e, open);
     charge = sw_charge_of(e, &c);
     acting =
         charge.acting == SW_NONE ? SW_STR("") : sw_registry_text(r, r->cadre[charge.acting].name);
@@ -48,13 +48,13 @@ static void put(struct sw_engine *e, struct sw_jw *w)
 {
     uint32_t n = 0;
 
-    for (uint32_t a = 0; a < e->places.n && n < ROWS_MAX; a++) {
+    for (uint32_t a = 0; a < sw_area_count(e) && n < ROWS_MAX; a++) {
         if (sw_is_ownerless(e, AREA_BIT | a)) {
             put_subject(e, w, AREA_BIT | a);
             n++;
         }
     }
-    for (uint32_t h = 0; h < e->households.n && n < ROWS_MAX; h++) {
+    for (uint32_t h = 0; h < sw_household_count(e) && n < ROWS_MAX; h++) {
         if (sw_owner_is_missing(e, h)) {
             put_subject(e, w, h);
             n++;

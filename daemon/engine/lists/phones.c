@@ -20,8 +20,8 @@ static struct sw_cell open_cases(struct sw_engine *e, uint32_t cadre)
     struct sw_jw w = {.out = &out};
 
     sw_jw_array(&w);
-    for (uint32_t i = 0; i < e->open.n; i++) {
-        const struct sw_case *c = &e->cases.at[e->open.at[i]];
+    for (uint32_t i = 0; i < sw_open_count(e); i++) {
+        const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
 
         if (c->owner == cadre || c->acting == cadre)
             sw_jw_int(&w, c->number);

@@ -64,9 +64,9 @@ static void put_preview(const struct sw_engine *e, const struct sw_silence *s, u
 
     sw_jw_key(w, "list");
     sw_jw_array(w);
-    for (uint32_t h = 0; h < e->households.n; h++) {
+    for (uint32_t h = 0; h < sw_household_count(e); h++) {
         uint32_t place = sw_place_of(e, h);
-        uint8_t level = e->households.at[h].level;
+        uint8_t level = sw_subject_of(e, h)->level;
 
         if (sw_silence_hushes(e, s, rule, h) && n++ < SHOWN)
             SW_PUT_ROW(w, sw_hushed_columns, HUSHED);

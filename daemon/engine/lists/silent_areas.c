@@ -17,7 +17,7 @@ static void hear(const struct sw_engine *e, struct heard *h, const struct sw_str
 {
     struct sw_value room[SW_FIELDS_MAX];
 
-    for (uint32_t i = 0; i < e->households.n; i++) {
+    for (uint32_t i = 0; i < sw_household_count(e); i++) {
         struct sw_cursor c = {.stream = st->id, .buffer = room};
         uint32_t area = sw_place_of(e, i);
 

@@ -28,7 +28,7 @@ static const struct sw_role *find_places(const struct sw_engine *e, struct sw_vi
 {
     const struct sw_role *highest = NULL;
 
-    for (uint32_t a = 0; a < e->places.n && v->n_places < SW_VIEWER_PLACES; a++) {
+    for (uint32_t a = 0; a < sw_area_count(e) && v->n_places < SW_VIEWER_PLACES; a++) {
         unsigned int can = 0;
 
         if (e->registry.area[a].assignment == SW_NONE)
@@ -120,7 +120,7 @@ static uint32_t place_called(const struct sw_engine *e, struct sw_str id)
     if (sw_str_is(kind, "household"))
         subject = sw_registry_household(&e->registry, id);
     if (sw_str_is(kind, "case") && sw_case_find(e, n) != SW_NONE)
-        subject = e->cases.at[sw_case_find(e, n)].subject;
+        subject = sw_case_at(e, sw_case_find(e, n))->subject;
     if (sw_str_is(kind, "silence") && n >= 1 && n <= e->notices.silence.n)
         return e->notices.silence.at[n - 1].area;
     return subject == SW_NONE ? SW_NONE : sw_place_of(e, subject);
@@ -164,7 +164,7 @@ enum sw_sight sw_viewer_sight(const struct sw_engine *e, const struct sw_viewer 
 
     if (index == SW_NONE)
         return SW_SEES_NOTHING;
-    c = &e->cases.at[index];
+    c = sw_case_at(e, index);
     for (uint32_t i = sw_number_cadre(e, v->number); i != SW_NONE;
          i = r->cadre[i].next_same_phone) {
         uint8_t theirs = sw_case_roles(e, index, i);

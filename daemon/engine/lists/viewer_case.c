@@ -212,7 +212,7 @@ struct sw_str sw_viewer_case(const struct sw_engine *e, const struct sw_viewer *
                              struct sw_jw *w)
 {
     uint32_t index = sw_case_find(e, number);
-    struct page p = {sw_viewer_view(e, v), &e->cases.at[index], index, SW_NONE, w};
+    struct page p = {sw_viewer_view(e, v), sw_case_at(e, index), index, SW_NONE, w};
     const struct sw_life_state *st = &e->rules->workflow->state[p.c->state];
     uint32_t leading = sw_leading_cause(e, index);
     struct sw_str as = v->id;

@@ -25,7 +25,7 @@ static bool waits_for(const struct sw_engine *e, const struct sw_case *c, enum s
 
 static void put_due(struct sw_engine *e, uint32_t index, struct sw_jw *w)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = sw_case_at(e, index);
     sw_day day = sw_zone_day(e->rules->schema->zone, c->due);
     struct sw_civil date = sw_civil_of(day);
 
@@ -44,7 +44,7 @@ void sw_viewer_row(struct sw_engine *view, uint32_t index, struct sw_jw *w)
 {
     const struct sw_registry *r = &view->registry;
     const struct sw_ruleset *rs = view->rules;
-    const struct sw_case *c = &view->cases.at[index];
+    const struct sw_case *c = sw_case_at(view, index);
     uint32_t rule = sw_leading_cause(view, index);
     uint8_t level = sw_case_level(c);
 
@@ -137,9 +137,9 @@ static uint32_t find(const struct sw_engine *e, const struct sw_viewer *v,
     uint32_t rule = sw_rule_find(e->rules, a->rule);
     uint32_t n = 0;
 
-    for (uint32_t i = closed ? e->cases.n : e->open.n; i-- > 0;) {
-        uint32_t index = closed ? i : e->open.at[i];
-        const struct sw_case *c = &e->cases.at[index];
+    for (uint32_t i = closed ? sw_case_count(e) : sw_open_count(e); i-- > 0;) {
+        uint32_t index = closed ? i : sw_open_index(e, i);
+        const struct sw_case *c = sw_case_at(e, index);
         uint32_t place = sw_place_of(e, c->subject);
 
         if (a->area.n > 0 && (area == SW_NONE || !sw_area_within(&e->registry, place, area)))
@@ -155,7 +155,7 @@ void sw_viewer_cases(const struct sw_engine *e, const struct sw_viewer *v,
                      const struct sw_cases_asked *asked, struct sw_jw *w)
 {
     struct sw_engine *view = sw_viewer_view(e, v);
-    struct found *found = sw_calloc((size_t)e->cases.n + 1, sizeof(*found));
+    struct found *found = sw_calloc((size_t)sw_case_count(e) + 1, sizeof(*found));
     uint32_t n = find(e, v, asked, found);
     uint32_t i = asked->skip;
     int64_t untouched = 0;
@@ -168,7 +168,7 @@ void sw_viewer_cases(const struct sw_engine *e, const struct sw_viewer *v,
         sw_jw_object(w);
         sw_viewer_row(view, found[i].index, w);
         sw_jw_end(w);
-        untouched += e->cases.at[found[i].index].state == e->rules->workflow->start;
+        untouched += sw_case_at(e, found[i].index)->state == e->rules->workflow->start;
     }
     sw_jw_end(w);
     sw_jw_member_int(w, "new", untouched);
@@ -194,13 +194,13 @@ static void add(const struct sw_engine *e, int64_t (*sum)[SUMS], uint32_t subjec
 
 static void count(struct sw_engine *e, int64_t (*sum)[SUMS])
 {
-    for (uint32_t h = 0; h < e->households.n; h++) {
+    for (uint32_t h = 0; h < sw_household_count(e); h++) {
         add(e, sum, h, HOUSEHOLDS, e->registry.household[h].merged_into == SW_NONE);
         add(e, sum, h, OWNERLESS, sw_owner_is_missing(e, h));
         sw_arena_reset(&e->arena);
     }
-    for (uint32_t i = 0; i < e->open.n; i++) {
-        const struct sw_case *c = &e->cases.at[e->open.at[i]];
+    for (uint32_t i = 0; i < sw_open_count(e); i++) {
+        const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
 
         add(e, sum, c->subject, OPEN, true);
         add(e, sum, c->subject, HIGHEST, sw_case_level(c) == e->rules->n_levels);
@@ -214,12 +214,12 @@ void sw_viewer_map(const struct sw_engine *e, const struct sw_viewer *v, struct 
 {
     const struct sw_registry *r = &e->registry;
     struct sw_engine *view = sw_viewer_view(e, v);
-    int64_t(*sum)[SUMS] = sw_calloc((size_t)e->places.n + 1, sizeof(*sum));
+    int64_t(*sum)[SUMS] = sw_calloc((size_t)sw_area_count(e) + 1, sizeof(*sum));
 
     count(view, sum);
     sw_jw_member(w, "highest", e->rules->level[e->rules->n_levels].label);
     sw_jw_list(w, "areas");
-    for (uint32_t a = 0; a < e->places.n; a++) {
+    for (uint32_t a = 0; a < sw_area_count(e); a++) {
         if (r->area[a].is != a || r->area[a].is_part ||
             (sw_viewer_can_in(e, v, a) & SW_CAN_DESK) == 0)
             continue;

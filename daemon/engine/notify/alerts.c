@@ -87,7 +87,7 @@ struct sw_alerts *sw_touch_alerts(struct sw_engine *e, uint32_t rule)
 
 void sw_alerts_count(struct sw_engine *e, const struct sw_telling *t)
 {
-    uint32_t place = sw_place_of(e, e->cases.at[t->index].subject);
+    uint32_t place = sw_place_of(e, sw_case_at(e, t->index)->subject);
     struct sw_alerts here = {.day = e->notices.day};
 
     if (t->rule == SW_NONE || (!t->by_standard && sw_is_disaster(e, place, t->rule)))
@@ -104,8 +104,8 @@ void sw_alerts_count(struct sw_engine *e, const struct sw_telling *t)
 void sw_alerts_take_back(struct sw_engine *e, uint32_t index)
 {
     const struct sw_notice *at = e->notices.at;
-    const uint32_t place = sw_place_of(e, e->cases.at[index].subject);
-    uint32_t i = e->cases.at[index].notices;
+    const uint32_t place = sw_place_of(e, sw_case_at(e, index)->subject);
+    uint32_t i = sw_case_at(e, index)->notices;
     struct sw_alerts here = {.day = e->notices.day};
     struct sw_alerts *counted;
 

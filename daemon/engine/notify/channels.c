@@ -98,10 +98,10 @@ static sw_time held_until(const struct sw_engine *e, const struct sw_unsettled *
 {
     struct sw_notice like = {.index = sw_sent_at(e, u->id, 0)->index, .place = SW_NONE};
 
-    if (e->outage || e->restored.holds)
-        return e->came + GRACE;
+    if (e->ctx.outage || e->restored.holds)
+        return e->ctx.received + GRACE;
     if (like.index != SW_NONE)
-        like.place = sw_place_of(e, e->cases.at[like.index].subject);
+        like.place = sw_place_of(e, sw_case_at(e, like.index)->subject);
     return sw_quiet_until(e, &like);
 }
 
@@ -154,7 +154,7 @@ void sw_channel_fire(struct sw_engine *e, uint32_t index)
 {
     struct sw_unsettled *u = sw_unsettled_find(e, (int64_t)sw_heap_top(&e->out.due)->who);
 
-    if (e->outage || e->restored.holds) {
+    if (e->ctx.outage || e->restored.holds) {
         sw_unsettled_set(e, u, COURSE_UNDER_WAY, held_until(e, u));
     } else {
         if (next_of(e, u) == NULL && !sw_fate_kinds[u->fate].is_lost &&

@@ -121,7 +121,7 @@ static void decide(struct sw_engine *e, struct sw_notice *n)
 /* The area's open case that says the same, SW_NONE: there is none. */
 static uint32_t area_case(const struct sw_engine *e, const struct sw_notice *n)
 {
-    for (uint32_t a = sw_place_of(e, e->cases.at[n->index].subject); a != SW_NONE;
+    for (uint32_t a = sw_place_of(e, sw_case_at(e, n->index)->subject); a != SW_NONE;
          a = e->registry.area[a].parent) {
         uint32_t index = sw_open_case(e, AREA_BIT | a);
         size_t n_hits;
@@ -141,7 +141,7 @@ static bool is_said_of_area(struct sw_engine *e, struct sw_notice *n)
     uint32_t index;
 
     if (n->index == SW_NONE || !n->as_team || !n->of_disaster || n->kind != NOTICE_ALERT ||
-        sw_is_area(e->cases.at[n->index].subject))
+        sw_is_area(sw_case_at(e, n->index)->subject))
         return false;
     index = area_case(e, n);
     if (index == SW_NONE)
@@ -160,7 +160,7 @@ static bool is_said_of_area(struct sw_engine *e, struct sw_notice *n)
 static int64_t turn_of(const struct sw_engine *e, const struct sw_notice *n)
 {
     const int64_t latest = (INT64_C(1) << 56) - 1;
-    sw_time due = n->index == SW_NONE ? 0 : e->cases.at[n->index].due;
+    sw_time due = n->index == SW_NONE ? 0 : sw_case_at(e, n->index)->due;
 
     return ((int64_t)(LEVELS_MAX - sw_notice_level(e, n)) << 56 |
             (due == 0 || due > latest ? latest : due)) -
@@ -232,7 +232,7 @@ bool sw_notices_flush(struct sw_engine *e)
 {
     struct sw_notices *m = &e->notices;
 
-    if (e->outage)
+    if (e->ctx.outage)
         return true;
     if (m->recheck && sw_engine_due(e) > e->today)
         sw_storm_recheck(e);
@@ -272,15 +272,15 @@ void sw_notice_fire(struct sw_engine *e, uint32_t i)
 {
     struct sw_notice *n = &e->notices.at[i];
 
-    if (n->waits == WAIT_BUDGET && !e->outage) {
+    if (n->waits == WAIT_BUDGET && !e->ctx.outage) {
         sw_send_digest(e, n->to);
         return;
     }
-    if (n->waits == WAIT_MORNING && !e->outage) {
+    if (n->waits == WAIT_MORNING && !e->ctx.outage) {
         sw_questions_send(e, n->to);
         return;
     }
-    if (n->waits == WAIT_OVERDUE && !e->outage) {
+    if (n->waits == WAIT_OVERDUE && !e->ctx.outage) {
         sw_overdue_send(e, n->to);
         return;
     }

@@ -42,8 +42,8 @@ static sw_time postponed_until(const struct sw_engine *e)
 {
     const struct sw_notice any = {.index = SW_NONE, .place = SW_NONE};
 
-    if (e->outage)
-        return e->came + RETRY;
+    if (e->ctx.outage)
+        return e->ctx.received + RETRY;
     return e->now == sw_zone_midnight(e->rules->schema->zone, e->today) + DRILL_AT
                ? 0
                : sw_quiet_until(e, &any);
@@ -82,7 +82,7 @@ void sw_drill_fire(struct sw_engine *e, uint32_t index)
 
     (void)index;
     e->drill_at = SW_TIME_NEVER;
-    if (e->history || e->rules->routing.drill_day == 0)
+    if (e->ctx.backfill || e->rules->routing.drill_day == 0)
         return;
     if (postponed_until(e) != 0) {
         e->drill_at = postponed_until(e);

@@ -48,14 +48,14 @@ static bool was_alerted(const struct sw_engine *e, const struct sw_notice *n)
 
 void sw_ending_queue(struct sw_engine *e, struct sw_notice *n)
 {
-    if (e->is_legacy || !was_alerted(e, n))
+    if (e->ctx.is_legacy || !was_alerted(e, n))
         return;
     if (n->waits != SETTLED)
         sw_notice_end(e, n, STEP_NOT_SENT, SW_STR(""));
     sw_notice_news(e, n);
     n->kind = NOTICE_ENDED;
     n->since = e->now;
-    n->by_time = e->by_time;
+    n->by_time = e->ctx.by_time;
     n->waited = n->missed = false;
     sw_notices_recall(e, n->index);
 }
@@ -70,7 +70,7 @@ static bool will_hear(const struct sw_engine *e, uint32_t index, uint32_t cadre)
 {
     const struct sw_notice *at = e->notices.at;
 
-    for (uint32_t i = e->cases.at[index].notices; i != SW_NONE; i = at[i].next) {
+    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
         if (reports_end(&at[i]) && (at[i].to & TEAM_BIT) == 0 &&
             sw_is_same_person(e, at[i].to, cadre))
             return true;
@@ -81,9 +81,9 @@ static bool will_hear(const struct sw_engine *e, uint32_t index, uint32_t cadre)
 void sw_endings_queue(struct sw_engine *e, const struct sw_telling *t)
 {
     struct sw_notice *at = e->notices.at;
-    const bool is_closed = e->cases.at[t->index].closed != SW_DAY_NEVER;
+    const bool is_closed = sw_case_at(e, t->index)->closed != SW_DAY_NEVER;
 
-    for (uint32_t i = e->cases.at[t->index].notices; i != SW_NONE; i = at[i].next) {
+    for (uint32_t i = sw_case_at(e, t->index)->notices; i != SW_NONE; i = at[i].next) {
         uint32_t to = at[i].to;
 
         /* A notice that has not waited leaves unchecked, and would be an alert after the end. */
@@ -110,12 +110,12 @@ static struct sw_notice *member(const struct sw_engine *e, const struct bundle *
 
 static const struct sw_case *case_at(const struct sw_engine *e, const struct bundle *b, size_t i)
 {
-    return &e->cases.at[member(e, b, i)->index];
+    return sw_case_at(e, member(e, b, i)->index);
 }
 
 static bool has_ended(const struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_life_state *st = &e->rules->workflow->state[e->cases.at[n->index].state];
+    const struct sw_life_state *st = &e->rules->workflow->state[sw_case_at(e, n->index)->state];
 
     return st->end || st->cleared;
 }
@@ -137,8 +137,8 @@ static struct bundle gather(struct sw_engine *e, uint32_t to)
     b.at = SW_ARENA_ARRAY(&e->arena, struct sw_due, n);
     for (uint32_t i = first; i != SW_NONE; i = at[i].next_to) {
         if (is_pending(e, &at[i]))
-            b.at[b.n++] =
-                (struct sw_due){(int64_t)e->cases.at[at[i].index].outcome << 32 | at[i].index, i};
+            b.at[b.n++] = (struct sw_due){
+                (int64_t)sw_case_at(e, at[i].index)->outcome << 32 | at[i].index, i};
     }
     qsort(b.at, b.n, sizeof(*b.at), sw_due_order);
     return b;
@@ -223,7 +223,7 @@ static void send_bundle(struct sw_engine *e, uint32_t cadre, bool is_digest)
 
 static bool may_save_visit(struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_case *c = &e->cases.at[n->index];
+    const struct sw_case *c = sw_case_at(e, n->index);
 
     return c->verdict != VERDICT_TRUE &&
            (sw_level_is_urgent(e, sw_case_level(c)) ||
@@ -246,7 +246,7 @@ void sw_ending_decide(struct sw_engine *e, struct sw_notice *n)
 
     if (!has_ended(e, n)) {
         sw_notice_end(e, n, STEP_NOT_SENT, SW_STR(""));
-    } else if (e->history || (!to_group && !n->waited && !may_save_visit(e, n))) {
+    } else if (e->ctx.backfill || (!to_group && !n->waited && !may_save_visit(e, n))) {
         sw_notice_wait(e, n, WAIT_GROUP, next_morning(e), SW_STR(""));
     } else if (quiet != 0) {
         sw_notice_wait(e, n, WAIT_QUIET, quiet, SW_STR(""));

@@ -93,7 +93,7 @@ static bool is_news(const struct sw_engine *e, const struct word *w)
  * says that the gateway will do better. One text that a phone did not get is left to the clock. */
 static void reach_others(struct sw_engine *e, struct sw_sent s, enum sw_fate fate)
 {
-    const struct sw_case *c = &e->cases.at[s.index];
+    const struct sw_case *c = sw_case_at(e, s.index);
     uint32_t cadre = sw_told_by_phone(e, c, s.phone);
     const struct sw_phone *p = sw_phone_find(e, s.phone);
 
@@ -171,10 +171,10 @@ enum sw_verdict sw_fate_apply(struct sw_engine *e, const struct sw_input *in)
     struct sw_json *body;
     struct word w;
 
-    if (e->learns)
+    if (e->ctx.replaying)
         return SW_VERDICT_ACCEPTED; /* nothing of it is a fact */
-    if (sw_json_parse(&e->arena, in->body, &body, e->err) != SW_OK) {
-        e->why = SW_REFUSED_NOT_JSON;
+    if (sw_json_parse(&e->arena, in->body, &body, e->ctx.err) != SW_OK) {
+        e->ctx.why = SW_REFUSED_NOT_JSON;
         return SW_VERDICT_REJECTED;
     }
     if (!read_word(e, body, &w))

@@ -39,13 +39,13 @@ static uint32_t number(const struct sw_engine *e, const struct sw_due *member)
  * is about; the level is what was asked for on it. */
 static uint8_t level_of(const struct sw_engine *e, const struct sw_notice *n)
 {
-    return sw_case_level(&e->cases.at[n->index]);
+    return sw_case_level(sw_case_at(e, n->index));
 }
 
 static int64_t place_in_digest(const struct sw_engine *e, const struct sw_notice *n)
 {
     const int64_t latest = (INT64_C(1) << 56) - 1;
-    sw_time due = e->cases.at[n->index].due;
+    sw_time due = sw_case_at(e, n->index)->due;
 
     return (int64_t)(n->kind == NOTICE_WITHDRAWN) << 60 |
            (int64_t)(LEVELS_MAX - level_of(e, n)) << 56 | (due == 0 || due > latest ? latest : due);
@@ -104,12 +104,12 @@ static struct group gather(struct sw_engine *e, uint32_t to, const struct sw_not
 static void put_case(struct sw_engine *e, struct sw_buf *out, uint32_t index,
                      const struct naming *how, uint32_t before)
 {
-    uint32_t subject = e->cases.at[index].subject;
+    uint32_t subject = sw_case_at(e, index)->subject;
     uint32_t there = sw_place_of(e, subject);
     uint32_t rule = how->causes ? sw_leading_cause(e, index) : SW_NONE;
     struct sw_str name = sw_masked_name(e, subject);
 
-    if (there != (before == SW_NONE ? how->place : sw_place_of(e, e->cases.at[before].subject)))
+    if (there != (before == SW_NONE ? how->place : sw_place_of(e, sw_case_at(e, before)->subject)))
         sw_buf_str(out, sw_place_name(e, subject, false));
     sw_buf_str(out, name);
     if (rule != SW_NONE)
@@ -195,7 +195,7 @@ struct sw_str sw_list_cases(struct sw_engine *e, const uint32_t *index, size_t *
 
 struct sw_str sw_list_households(struct sw_engine *e, const uint32_t *index, size_t n)
 {
-    uint32_t place = sw_place_of(e, e->cases.at[index[0]].subject);
+    uint32_t place = sw_place_of(e, sw_case_at(e, index[0])->subject);
     const struct naming how = {SIZE_MAX, place, n, true};
     struct sw_buf out = {0};
 
@@ -216,10 +216,10 @@ static size_t room_beside(struct sw_engine *e, enum sw_template text, const stru
 /* Of cases of one cause on one level: that of the one that is due first. */
 static struct sw_str deadline_of(const struct sw_engine *e, const struct group *g)
 {
-    const struct sw_case *first = &e->cases.at[member(e, g, 0)->index];
+    const struct sw_case *first = sw_case_at(e, member(e, g, 0)->index);
 
     for (size_t i = 1; i < g->n; i++) {
-        const struct sw_case *c = &e->cases.at[member(e, g, i)->index];
+        const struct sw_case *c = sw_case_at(e, member(e, g, i)->index);
 
         if (c->level == g->level && (first->level < g->level || c->due < first->due))
             first = c;
@@ -336,7 +336,7 @@ static struct sw_str soonest(struct sw_engine *e, const struct group *g)
     sw_time first = 0;
 
     for (size_t i = 0; i < g->n; i++) {
-        sw_time due = sw_clock_end(e, &e->cases.at[member(e, g, i)->index]);
+        sw_time due = sw_clock_end(e, sw_case_at(e, member(e, g, i)->index));
 
         if (member(e, g, i)->kind != NOTICE_WITHDRAWN && due > 0 && (first == 0 || due < first))
             first = due;
@@ -375,7 +375,7 @@ static bool may_be_many(const struct sw_engine *e, const struct sw_notice *n)
 {
     return n->kind == NOTICE_HANDOVER ||
            (n->kind == NOTICE_ALERT && n->rule != SW_NONE && e->rules->sending.group_minutes > 0 &&
-            !sw_is_area(e->cases.at[n->index].subject));
+            !sw_is_area(sw_case_at(e, n->index)->subject));
 }
 
 void sw_send_group(struct sw_engine *e, struct sw_notice *first)

@@ -23,7 +23,7 @@ static size_t choose(struct sw_engine *e, struct sw_due *t, size_t n)
     size_t new = 0;
 
     for (size_t i = 0; i < n; i++) {
-        if (sw_clock_is_held(&e->cases.at[t[i].who]) && ++new > NEW_A_DAY)
+        if (sw_clock_is_held(sw_case_at(e, t[i].who)) && ++new > NEW_A_DAY)
             continue;
         t[kept++] = t[i];
     }
@@ -56,17 +56,17 @@ static void brief(struct sw_engine *e, struct sw_due *t, size_t n)
 static void brief_all(struct sw_engine *e)
 {
     const struct sw_notice many = {.index = SW_NONE, .place = SW_NONE};
-    struct sw_due *t = SW_ARENA_ARRAY(&e->arena, struct sw_due, e->open.n + 1);
+    struct sw_due *t = SW_ARENA_ARRAY(&e->arena, struct sw_due, sw_open_count(e) + 1);
     sw_time quiet = sw_quiet_until(e, &many);
     size_t n = 0;
 
-    for (uint32_t i = 0; i < e->open.n; i++) {
-        const struct sw_case *c = &e->cases.at[e->open.at[i]];
+    for (uint32_t i = 0; i < sw_open_count(e); i++) {
+        const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
 
-        if (c->acting != SW_NONE && c->acting != c->notified && !sw_is_held(e, e->open.at[i]) &&
-            !sw_case_is_asking(e, c))
-            t[n++] =
-                (struct sw_due){(int64_t)c->acting << 8 | (LEVELS_MAX - c->level), e->open.at[i]};
+        if (c->acting != SW_NONE && c->acting != c->notified &&
+            !sw_is_held(e, sw_open_index(e, i)) && !sw_case_is_asking(e, c))
+            t[n++] = (struct sw_due){(int64_t)c->acting << 8 | (LEVELS_MAX - c->level),
+                                     sw_open_index(e, i)};
     }
     qsort(t, n, sizeof(*t), sw_due_order);
     for (size_t i = 0, end; i < n; i = end) {

@@ -47,7 +47,7 @@ struct sw_str sw_receiver_name(const struct sw_engine *e, uint32_t to)
 
 uint8_t sw_notice_level(const struct sw_engine *e, const struct sw_notice *n)
 {
-    return n->index == SW_NONE ? 0 : e->cases.at[n->index].level;
+    return n->index == SW_NONE ? 0 : sw_case_at(e, n->index)->level;
 }
 
 /* ---- where they are looked for -------------------------------------------------------------- */
@@ -65,7 +65,7 @@ struct sw_receiver *sw_receiver_of(struct sw_engine *e, uint32_t to)
 
 static bool matters(const struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_case *c = n->index == SW_NONE ? NULL : &e->cases.at[n->index];
+    const struct sw_case *c = n->index == SW_NONE ? NULL : sw_case_at(e, n->index);
 
     return n->waits != SETTLED ||
            (c != NULL && (c->closed == SW_DAY_NEVER || e->today - c->closed <= REMEMBERED_DAYS));
@@ -102,7 +102,7 @@ static void list_to(struct sw_engine *e, uint32_t i)
 
 void sw_notices_recall(struct sw_engine *e, uint32_t index)
 {
-    for (uint32_t i = e->cases.at[index].notices; i != SW_NONE; i = e->notices.at[i].next)
+    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = e->notices.at[i].next)
         list_to(e, i);
 }
 
@@ -110,7 +110,7 @@ void sw_notices_recall(struct sw_engine *e, uint32_t index)
 static void list(struct sw_engine *e, uint32_t i)
 {
     struct sw_notice *n = &e->notices.at[i];
-    uint32_t *link = n->index == SW_NONE ? NULL : &e->cases.at[n->index].notices;
+    uint32_t *link = n->index == SW_NONE ? NULL : sw_case_notice_list(e, n->index);
 
     n->next_to = UNLISTED;
     list_to(e, i);
@@ -124,7 +124,7 @@ static void list(struct sw_engine *e, uint32_t i)
 struct sw_notice *sw_notice_of(const struct sw_engine *e, uint32_t to, uint32_t index)
 {
     const struct sw_notices *m = &e->notices;
-    uint32_t i = e->cases.at[index].notices;
+    uint32_t i = sw_case_at(e, index)->notices;
 
     while (i != SW_NONE && m->at[i].to != to)
         i = m->at[i].next;
@@ -136,7 +136,7 @@ static bool alert_waits(const struct sw_engine *e, uint32_t index, enum sw_wait 
 {
     const struct sw_notice *at = e->notices.at;
 
-    for (uint32_t i = e->cases.at[index].notices; i != SW_NONE; i = at[i].next) {
+    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
         if (at[i].waits == waits && sw_is_first(at[i].kind))
             return true;
     }
@@ -156,7 +156,7 @@ bool sw_is_withheld(const struct sw_engine *e, uint32_t index)
 bool sw_notice_is_one_of(const struct sw_engine *e, const struct sw_notice *n, enum sw_wait waits)
 {
     const struct sw_notice *at = e->notices.at;
-    uint32_t i = e->cases.at[n->index].notices;
+    uint32_t i = sw_case_at(e, n->index)->notices;
 
     while (i != SW_NONE && (&at[i] == n || at[i].waits != waits || at[i].holder != n->holder))
         i = at[i].next;
@@ -246,9 +246,9 @@ void sw_notice_end(struct sw_engine *e, struct sw_notice *n, enum sw_step step, 
     if (step == STEP_SENT) {
         n->only_asked = n->kind == NOTICE_QUESTION && (n->only_asked || !n->knows);
         n->knows = n->kind != NOTICE_WITHDRAWN &&
-                   !(n->kind == NOTICE_ENDED && sw_case_is_withdrawn(&e->cases.at[n->index]));
+                   !(n->kind == NOTICE_ENDED && sw_case_is_withdrawn(sw_case_at(e, n->index)));
     }
-    if (step == STEP_SENT && !n->knows && sw_case_is_withdrawn(&e->cases.at[n->index]))
+    if (step == STEP_SENT && !n->knows && sw_case_is_withdrawn(sw_case_at(e, n->index)))
         sw_case_forget_told(e, n->index);
     else if (step == STEP_SENT && n->knows)
         note_sent(e, n);
@@ -260,7 +260,7 @@ void sw_notice_end(struct sw_engine *e, struct sw_notice *n, enum sw_step step, 
         sw_case_changed(e, n->index);
     /* A withdrawal that is discarded with its storm must not leave the end unreported. */
     if (step != STEP_SENT && n->kind == NOTICE_WITHDRAWN &&
-        e->cases.at[n->index].closed != SW_DAY_NEVER)
+        sw_case_at(e, n->index)->closed != SW_DAY_NEVER)
         sw_ending_queue(e, n);
     if (n->waits == WAIT_NOTHING) /* new notices were lined up already for this input */
         sw_notice_turn(e, n);
@@ -338,7 +338,7 @@ void sw_notice_answers(struct sw_engine *e, uint32_t cadre, uint32_t index)
 /* What is to be said now, and why. */
 static void say(struct sw_engine *e, struct sw_notice *n, const struct sw_telling *t)
 {
-    uint32_t subject = e->cases.at[n->index].subject;
+    uint32_t subject = sw_case_at(e, n->index)->subject;
 
     sw_touch_notice(e, n);
     n->kind = t->kind;
@@ -346,7 +346,7 @@ static void say(struct sw_engine *e, struct sw_notice *n, const struct sw_tellin
     n->rule = t->rule;
     n->by_time = t->by_time;
     n->as_team = (n->to & TEAM_BIT) != 0 ||
-                 (n->to != e->cases.at[n->index].owner && !looks_after(e, n->to, subject));
+                 (n->to != sw_case_at(e, n->index)->owner && !looks_after(e, n->to, subject));
     n->by_standard = t->by_standard;
     n->of_disaster = n->rule != SW_NONE && !n->by_standard && sw_is_disaster(e, n->place, n->rule);
     if (n->of_disaster && n->as_team)
@@ -369,13 +369,13 @@ static bool is_wrong(const struct sw_engine *e, const struct sw_notice *n,
                      const struct sw_telling *t)
 {
     return n->sent != 0 &&
-           (t->is_wrong || n->alerted == SW_NONE || n->level > e->cases.at[n->index].level);
+           (t->is_wrong || n->alerted == SW_NONE || n->level > sw_case_at(e, n->index)->level);
 }
 
 static bool counts(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_hit *h =
-        n->rule == SW_NONE ? NULL : sw_hit_find(e, e->cases.at[n->index].subject, n->rule);
+        n->rule == SW_NONE ? NULL : sw_hit_find(e, sw_case_at(e, n->index)->subject, n->rule);
 
     return h != NULL && sw_hit_counts(h);
 }
@@ -438,7 +438,7 @@ void sw_notice_ask(struct sw_engine *e, uint32_t to, const struct sw_telling *t)
 {
     struct sw_notice *n = notice_for(e, to, t->index);
 
-    if (e->history || (sw_is_prompt(t->kind) && is_untold(e, to, t->index)))
+    if (e->ctx.backfill || (sw_is_prompt(t->kind) && is_untold(e, to, t->index)))
         return;
     if (n->kind == NOTICE_ENDED && n->waits != SETTLED) /* the case goes on after all */
         sw_notice_end(e, n, STEP_NOT_SENT, SW_STR(""));
@@ -457,7 +457,7 @@ void sw_notice_text(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind, 
 {
     uint32_t i;
 
-    if (e->history)
+    if (e->ctx.backfill)
         return;
     i = add(e, &(struct sw_notice){.since = e->now,
                                    .text = sw_str_dup(text),
@@ -501,5 +501,5 @@ void sw_notices_carry(struct sw_engine *e, const uint32_t *now)
         n->alerted = n->alerted == SW_NONE ? SW_NONE : now[n->alerted];
     }
     m->recheck = true;
-    e->asks_more = true; /* of rules that are gone nothing is held any more */
+    sw_task_recount_request(e); /* of rules that are gone nothing is held any more */
 }

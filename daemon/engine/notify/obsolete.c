@@ -16,7 +16,7 @@ static bool is_answered(const struct sw_case *c)
 
 bool sw_notice_is_overdue(const struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_case *c = &e->cases.at[n->index];
+    const struct sw_case *c = sw_case_at(e, n->index);
 
     return sw_clock_is_late(c) ||
            (n->kind == NOTICE_ESCALATE && sw_clock_is_held(c) && n->since > c->clock.paused);
@@ -25,28 +25,30 @@ bool sw_notice_is_overdue(const struct sw_engine *e, const struct sw_notice *n)
 /* Empty while there is still something to say. */
 static struct sw_str why_unwanted(const struct sw_engine *e, const struct sw_notice *n)
 {
-    uint32_t subject = e->cases.at[n->index].subject;
+    uint32_t subject = sw_case_at(e, n->index)->subject;
 
     if (!n->waited || n->kind == NOTICE_WITHDRAWN)
         return SW_STR("");
     if (sw_open_case(e, subject) != n->index)
         return SW_STR("发送前个案已结束，不再发送");
     if (n->kind == NOTICE_QUESTION &&
-        (!sw_has_charge(e, &e->cases.at[n->index], n->to) || sw_stands_in(e, n->to) != n->to))
+        (!sw_has_charge(e, sw_case_at(e, n->index), n->to) || sw_stands_in(e, n->to) != n->to))
         return SW_STR("发送前已换人或不在岗，不再问他");
     if (n->kind == NOTICE_QUESTION)
-        return sw_case_is_asking(e, &e->cases.at[n->index]) ||
+        return sw_case_is_asking(e, sw_case_at(e, n->index)) ||
                        sw_open_question(e, subject) != SW_NONE
                    ? SW_STR("")
                    : SW_STR("发送前已有结果，不再问");
     if (n->kind == NOTICE_ASK)
-        return n->to == e->cases.at[n->index].acting ? SW_STR("")
-                                                     : SW_STR("发送前已换人负责，不再发给原来的人");
-    if (sw_is_prompt(n->kind) && is_answered(&e->cases.at[n->index]) && !sw_notice_is_overdue(e, n))
+        return n->to == sw_case_at(e, n->index)->acting
+                   ? SW_STR("")
+                   : SW_STR("发送前已换人负责，不再发给原来的人");
+    if (sw_is_prompt(n->kind) && is_answered(sw_case_at(e, n->index)) &&
+        !sw_notice_is_overdue(e, n))
         return SW_STR("发送前已有人办理，不再催");
     if (tells_causes(n->kind) && !sw_has_causes(e, subject))
         return SW_STR("发送前原因已消失，不再发送");
-    if ((n->to & TEAM_BIT) == 0 && !sw_has_charge(e, &e->cases.at[n->index], n->to))
+    if ((n->to & TEAM_BIT) == 0 && !sw_has_charge(e, sw_case_at(e, n->index), n->to))
         return SW_STR("发送前已换人负责，不再发给原来的人");
     return SW_STR("");
 }
@@ -57,7 +59,7 @@ bool sw_notice_is_obsolete(struct sw_engine *e, struct sw_notice *n)
 
     if (why.n == 0)
         return false;
-    if (e->cases.at[n->index].notified == n->to && n->waits != WAIT_OVERDUE)
+    if (sw_case_at(e, n->index)->notified == n->to && n->waits != WAIT_OVERDUE)
         sw_touch_case(e, n->index)->notified = SW_NONE; /* was not told after all */
     sw_notice_end(e, n, STEP_NOT_SENT, why);
     sw_case_pass_over(e, n->index, n->to);

@@ -43,7 +43,7 @@ static struct digest gather(struct sw_engine *e, uint32_t cadre)
     d.at = SW_ARENA_ARRAY(&e->arena, struct sw_due, n);
     for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = at[i].next_to) {
         if (at[i].waits == WAIT_OVERDUE || sw_is_for_overdue_digest(e, &at[i]))
-            d.at[d.n++] = (struct sw_due){urgency(&e->cases.at[at[i].index]), i};
+            d.at[d.n++] = (struct sw_due){urgency(sw_case_at(e, at[i].index)), i};
     }
     qsort(d.at, d.n, sizeof(*d.at), sw_due_order);
     n = d.n;
@@ -66,7 +66,7 @@ static struct sw_str levels_text(struct sw_engine *e, const struct digest *d)
     struct sw_buf out = {0};
 
     for (size_t i = 0; i < d->n; i++)
-        count[sw_case_level(&e->cases.at[entry(e, d, i)->index])]++;
+        count[sw_case_level(sw_case_at(e, entry(e, d, i)->index))]++;
     for (size_t level = e->rules->n_levels; level > 0; level--) {
         if (count[level] > 0)
             sw_buf_printf(&out, "%s%.*s%zu件", out.n > 0 ? "、" : "",
@@ -78,7 +78,7 @@ static struct sw_str levels_text(struct sw_engine *e, const struct digest *d)
 /* Appends one case: "红色石桥村张*因灾101(王干部,已超时限24小时)". */
 static void put_case(struct sw_engine *e, struct sw_buf *out, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = sw_case_at(e, index);
     size_t one = 1;
 
     sw_buf_str(out, e->rules->level[sw_case_level(c)].label);

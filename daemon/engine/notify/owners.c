@@ -17,7 +17,7 @@ bool sw_is_ownerless(const struct sw_engine *e, uint32_t subject)
 {
     uint32_t index = sw_open_case(e, subject);
 
-    return index != SW_NONE && e->cases.at[index].owner == SW_NONE;
+    return index != SW_NONE && sw_case_at(e, index)->owner == SW_NONE;
 }
 
 bool sw_owner_is_missing(struct sw_engine *e, uint32_t household)
@@ -51,8 +51,8 @@ static void tell_county(struct sw_engine *e, uint32_t households)
     uint32_t cases = 0;
     struct sw_str text;
 
-    for (uint32_t i = 0; i < e->open.n; i++)
-        cases += e->cases.at[e->open.at[i]].owner == SW_NONE;
+    for (uint32_t i = 0; i < sw_open_count(e); i++)
+        cases += sw_case_at(e, sw_open_index(e, i))->owner == SW_NONE;
     text = sw_fill(e, e->rules->wording.text[TEXT_OWNERS_MISSING],
                    (const struct sw_pair[]){
                        {"count", sw_arena_printf(&e->arena, "%u", households)},

@@ -94,7 +94,7 @@ static void turn_bad(struct sw_engine *e, uint32_t phone)
         size_t n = 0;
 
         for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = at[i].next_to) {
-            const struct sw_case *c = at[i].index == SW_NONE ? NULL : &e->cases.at[at[i].index];
+            const struct sw_case *c = at[i].index == SW_NONE ? NULL : sw_case_at(e, at[i].index);
 
             if (c == NULL || c->closed != SW_DAY_NEVER || c->acting != cadre ||
                 !sw_case_waits(e, c))

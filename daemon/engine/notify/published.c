@@ -45,7 +45,7 @@ static void put_data(const struct sw_engine *e, uint32_t index, const struct sw_
     sw_jw_key(w, "score");
     sw_jw_double(w, row->score);
     sw_jw_member(w, "area", row->area);
-    put_rules(e, e->cases.at[index].subject, w);
+    put_rules(e, sw_case_at(e, index)->subject, w);
     sw_jw_end(w);
 }
 
@@ -67,7 +67,7 @@ static struct sw_str body_of(struct sw_engine *e, uint32_t index, const struct s
     sw_jw_key(&w, "data");
     put_data(e, index, step, row, &w);
     sw_jw_end(&w);
-    return sw_buf_move(&out, &e->fx->arena);
+    return sw_buf_move(&out, &e->ctx.fx->arena);
 }
 
 /* A rule that counts reads something of this feed. */
@@ -95,14 +95,14 @@ void sw_publish_case(struct sw_engine *e, uint32_t index, const struct sw_step_r
     bool visit = is_visit(step->kind);
     struct sw_published_row said = {.type = visit ? SW_STR(VISIT_RESULT) : SW_STR("case.step")};
 
-    if (e->history)
+    if (e->ctx.backfill)
         return;
-    said.id =
-        sw_arena_printf(&e->fx->arena, "%lld-%lld", (long long)e->seq, (long long)row->number);
+    said.id = sw_arena_printf(&e->ctx.fx->arena, "%lld-%lld", (long long)e->ctx.seq,
+                              (long long)row->number);
     said.body = body_of(e, index, step, row, &said);
     sw_fx_published(e, &said);
     for (uint32_t f = 0; visit && f < schema->n_feeds; f++) {
-        if (schema->feeds[f].answers.n > 0 && is_concerned(e, e->cases.at[index].subject, f))
+        if (schema->feeds[f].answers.n > 0 && is_concerned(e, sw_case_at(e, index)->subject, f))
             sw_send_event(e, index, VISIT_RESULT, schema->feeds[f].answers, said.body);
     }
 }

@@ -23,14 +23,14 @@ static struct sw_notice *notice(const struct sw_engine *e, const struct question
 /* This one voice could send somebody there. */
 static bool may_send(const struct sw_engine *e, const struct sw_notice *n)
 {
-    return sw_voices_needed(e, n->index) - sw_voices(&e->cases.at[n->index], VOICE_NEEDY) < 2;
+    return sw_voices_needed(e, n->index) - sw_voices(sw_case_at(e, n->index), VOICE_NEEDY) < 2;
 }
 
 /* It waits for no budget: it is above the lowest level, and nobody has said that they cope. Once
  * somebody has, or where this voice may send somebody, it waits some days for others to go with. */
 bool sw_question_is_pressing(const struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_case *c = &e->cases.at[n->index];
+    const struct sw_case *c = sw_case_at(e, n->index);
 
     if (e->now - n->since < PATIENCE)
         return c->level > 1 && sw_voices(c, VOICE_COPES) == 0;
@@ -39,7 +39,7 @@ bool sw_question_is_pressing(const struct sw_engine *e, const struct sw_notice *
 
 static int64_t weight(const struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_case *c = &e->cases.at[n->index];
+    const struct sw_case *c = sw_case_at(e, n->index);
     int rank = sw_is_area(c->subject) ? 0 /* about many */
                : may_send(e, n)       ? 1
                                       : 2;
@@ -70,7 +70,7 @@ static size_t choose(struct sw_engine *e, struct questions *q, uint32_t index[BU
                      struct sw_notice *chosen[BUNDLE_MAX])
 {
     const struct sw_notice *first = notice(e, q, 0);
-    bool is_open = sw_is_area(e->cases.at[first->index].subject); /* it asks for names */
+    bool is_open = sw_is_area(sw_case_at(e, first->index)->subject); /* it asks for names */
     size_t bundle = (size_t)e->rules->sending.bundle;
     size_t most = is_open ? 1 : bundle > 0 ? bundle : BUNDLE_MAX;
     size_t kept = 0;
@@ -79,8 +79,8 @@ static size_t choose(struct sw_engine *e, struct questions *q, uint32_t index[BU
     for (size_t i = 0; i < q->n; i++) {
         struct sw_notice *m = notice(e, q, i);
 
-        if (m == first ||
-            (n < most && m->place == first->place && !sw_is_area(e->cases.at[m->index].subject))) {
+        if (m == first || (n < most && m->place == first->place &&
+                           !sw_is_area(sw_case_at(e, m->index)->subject))) {
             index[n] = m->index;
             chosen[n++] = m;
         } else {
@@ -94,7 +94,7 @@ static size_t choose(struct sw_engine *e, struct questions *q, uint32_t index[BU
 /* A flood takes the harvest and the water: two questions go in one text. */
 static struct sw_str open_question(struct sw_engine *e, uint32_t index, uint32_t rule)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = sw_case_at(e, index);
     struct sw_pair pairs[] = {{"cause", sw_rule_cause(e, rule)},
                               {"question", e->rules->rule[rule].question}};
     size_t n;
@@ -117,7 +117,7 @@ static struct sw_str open_question(struct sw_engine *e, uint32_t index, uint32_t
 struct sw_str sw_question_text(struct sw_engine *e, const uint32_t *index, size_t n)
 {
     const struct sw_str *wording = e->rules->wording.text;
-    uint32_t subject = e->cases.at[index[0]].subject;
+    uint32_t subject = sw_case_at(e, index[0])->subject;
     uint32_t rule = sw_open_question(e, subject);
     struct sw_pair pairs[] = {{"place", sw_place_name(e, subject, false)}, {"cases", SW_STR("")}};
 
@@ -147,7 +147,7 @@ static void ask(struct sw_engine *e, uint32_t cadre, struct questions *q)
         chosen[i]->rest_copes =
             n > 1 && sw_has_word(e->rules->wording.text[TEXT_QUESTIONS], "算扛得住");
         sw_notice_end(e, chosen[i], STEP_SENT, SW_STR(""));
-        if (sw_case_is_asking(e, &e->cases.at[index[i]]) && sw_clock_resume(e, index[i]))
+        if (sw_case_is_asking(e, sw_case_at(e, index[i])) && sw_clock_resume(e, index[i]))
             sw_case_changed(e, index[i]);
     }
 }
@@ -156,7 +156,7 @@ static void ask(struct sw_engine *e, uint32_t cadre, struct questions *q)
 void sw_question_wait(struct sw_engine *e, struct sw_notice *n)
 {
     sw_notice_wait(e, n, WAIT_MORNING, sw_daily_text_at(e, n), SW_STR(""));
-    if (sw_case_is_asking(e, &e->cases.at[n->index]) && sw_clock_pause(e, n->index, SW_TIME_NEVER))
+    if (sw_case_is_asking(e, sw_case_at(e, n->index)) && sw_clock_pause(e, n->index, SW_TIME_NEVER))
         sw_case_changed(e, n->index);
 }
 

@@ -84,7 +84,7 @@ static uint8_t nearest_role(const struct sw_engine *e, const struct sw_case *c, 
 
 static void pass_on(struct telling *t, uint32_t cadre)
 {
-    const struct sw_case *c = &t->e->cases.at[t->is.index];
+    const struct sw_case *c = sw_case_at(t->e, t->is.index);
     const struct sw_role_list *roles = &sw_route_of(t->e, c)->owner;
 
     for (uint8_t i = nearest_role(t->e, c, cadre); i < roles->n; i++) {
@@ -110,7 +110,7 @@ static bool told_others(const struct sw_engine *e, const struct sw_case *c, uint
 
 void sw_pass_alert_on(struct sw_engine *e, uint32_t index, uint32_t cadre)
 {
-    sw_pass_on(e, index, told_others(e, &e->cases.at[index], cadre) ? NOTICE_REMIND : NOTICE_ALERT,
+    sw_pass_on(e, index, told_others(e, sw_case_at(e, index), cadre) ? NOTICE_REMIND : NOTICE_ALERT,
                cadre);
 }
 
@@ -130,14 +130,14 @@ static void tell_cadre(struct telling *t, uint32_t cadre)
         sw_notice_answers(t->e, cadre, t->is.index);
     if (is_new(t, t->e->registry.cadre[cadre].phone))
         sw_notice_ask(t->e, cadre, &t->is);
-    if (t->is.kind != NOTICE_COPY && !t->e->history && sw_phone_is_bad(t->e, cadre))
+    if (t->is.kind != NOTICE_COPY && !t->e->ctx.backfill && sw_phone_is_bad(t->e, cadre))
         pass_on(t, cadre);
 }
 
 /* False: nobody fills this role. */
 static bool tell_role(struct telling *t, uint8_t role)
 {
-    struct sw_search s = sw_search_for(t->e, t->e->cases.at[t->is.index].subject, role);
+    struct sw_search s = sw_search_for(t->e, sw_case_at(t->e, t->is.index)->subject, role);
     bool any = false;
 
     while (sw_search_next(t->e, &s)) {
@@ -191,7 +191,7 @@ static void tell_all(struct telling *t)
     c->route = sw_route_for(e, c);
     r = sw_route_of(e, c);
     sw_settle_owner(e, index);
-    if (e->history && c->owner != SW_NONE)
+    if (e->ctx.backfill && c->owner != SW_NONE)
         sw_step(e, index, STEP_NOT_SENT, "补录历史数据，未发送");
     tell_cadre(t, c->acting);
     c->notified = c->acting;
@@ -216,13 +216,13 @@ static void tell_one(struct telling *t)
 static void tell_owner_role(struct telling *t)
 {
     tell_cadre(t, t->is.to);
-    tell_role(t, t->e->cases.at[t->is.index].role);
+    tell_role(t, sw_case_at(t->e, t->is.index)->role);
 }
 
 static void tell_area(struct telling *t)
 {
     const struct sw_registry *r = &t->e->registry;
-    const struct sw_case *c = &t->e->cases.at[t->is.index];
+    const struct sw_case *c = sw_case_at(t->e, t->is.index);
     uint32_t at = r->area[t->is.to].assignment;
     uint32_t team;
 
@@ -241,14 +241,14 @@ static void tell_told(struct telling *t)
 
     if (t->is.kind == NOTICE_WITHDRAWN)
         sw_alerts_take_back(e, t->is.index);
-    for (uint32_t i = e->cases.at[t->is.index].notices; i != SW_NONE; i = next) {
+    for (uint32_t i = sw_case_at(e, t->is.index)->notices; i != SW_NONE; i = next) {
         uint32_t to = e->notices.at[i].to;
-        const struct sw_asked *voice = sw_voice_of(&e->cases.at[t->is.index], to);
+        const struct sw_asked *voice = sw_voice_of(sw_case_at(e, t->is.index), to);
 
         next = e->notices.at[i].next;
         if (voice != NULL && voice->said > VOICE_LATE && e->notices.at[i].kind == NOTICE_QUESTION)
             continue; /* has answered, and was sent nowhere */
-        if ((to & TEAM_BIT) != 0 || (sw_has_charge(e, &e->cases.at[t->is.index], to) &&
+        if ((to & TEAM_BIT) != 0 || (sw_has_charge(e, sw_case_at(e, t->is.index), to) &&
                                      is_new(t, e->registry.cadre[to].phone)))
             sw_notice_ask(e, to, &t->is);
     }
@@ -267,7 +267,7 @@ static void tell_nobody(struct telling *t)
 /* Several people are asked about one household: that is one alert. */
 static bool asks_again(const struct sw_engine *e, uint32_t i)
 {
-    const struct sw_telling *t = &e->tellings.at[i];
+    const struct sw_telling *t = sw_notice_request_at(e, i);
 
     return i > 0 && t->kind == NOTICE_QUESTION && t[-1].kind == NOTICE_QUESTION &&
            t[-1].index == t->index;
@@ -281,20 +281,20 @@ void sw_tell_all(struct sw_engine *e)
         [TELL_ALERTED] = tell_alerted,
     };
 
-    for (uint32_t i = 0; i < e->tellings.n; i++) {
-        struct telling t = {.e = e, .is = e->tellings.at[i]};
+    for (uint32_t i = 0; sw_notice_request_at(e, i) != NULL; i++) {
+        struct telling t = {.e = e, .is = *sw_notice_request_at(e, i)};
 
         if (sw_is_alert(t.is.kind) && !asks_again(e, i))
             sw_alerts_count(e, &t.is);
         tell[t.is.whom](&t);
     }
-    e->tellings.n = 0;
+    sw_notice_requests_clear(e);
 }
 
 uint32_t sw_county_cadre(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_registry *r = &e->registry;
-    uint32_t area = index == SW_NONE ? 0 : sw_place_of(e, e->cases.at[index].subject);
+    uint32_t area = index == SW_NONE ? 0 : sw_place_of(e, sw_case_at(e, index)->subject);
     uint32_t team;
 
     if (area >= r->area_code.count)

@@ -13,7 +13,7 @@ int64_t sw_message_number(const struct sw_engine *e)
 {
     const sw_time since = INT64_C(1767225600) * SW_SECOND; /* 2026 */
 
-    return e->restored.at > since ? e->seq + (e->restored.at - since) / 1000 : e->seq;
+    return e->restored.at > since ? e->ctx.seq + (e->restored.at - since) / 1000 : e->ctx.seq;
 }
 
 int64_t sw_sent_id(struct sw_str id)
@@ -72,7 +72,7 @@ static void message_step(struct sw_engine *e, uint32_t index, const struct sw_me
             : sw_arena_printf(&e->arena, "短信→%.*s（%.*s）：%.*s",
                               SW_STR_ARG(sw_registry_text(r, r->cadre[cadre].name)), SW_STR_ARG(to),
                               SW_STR_ARG(m->body)));
-    e->fx->steps.at[e->fx->steps.n - 1].data = sw_buf_move(&out, &e->fx->arena);
+    e->ctx.fx->steps.at[e->ctx.fx->steps.n - 1].data = sw_buf_move(&out, &e->ctx.fx->arena);
 }
 
 void sw_record_message(struct sw_engine *e, uint32_t index, const struct sw_message_row *m)
@@ -88,8 +88,8 @@ void sw_record_message(struct sw_engine *e, uint32_t index, const struct sw_mess
 
 void sw_record_also(struct sw_engine *e, uint32_t index)
 {
-    if (!e->history && e->fx->messages.n > 0)
-        sw_record_message(e, index, &e->fx->messages.at[e->fx->messages.n - 1]);
+    if (!e->ctx.backfill && e->ctx.fx->messages.n > 0)
+        sw_record_message(e, index, &e->ctx.fx->messages.at[e->ctx.fx->messages.n - 1]);
 }
 
 /* The first of the entries with this id, in ascending order; n_sent: there is none. */
@@ -119,14 +119,14 @@ static void fate_step(struct sw_engine *e, uint32_t index, const struct sw_fate_
                f->detail.n == 0 ? what
                                 : sw_arena_printf(&e->arena, "%.*s：%.*s", SW_STR_ARG(what),
                                                   SW_STR_ARG(f->detail)));
-    e->fx->steps.at[e->fx->steps.n - 1].data = sw_buf_move(&out, &e->fx->arena);
+    e->ctx.fx->steps.at[e->ctx.fx->steps.n - 1].data = sw_buf_move(&out, &e->ctx.fx->arena);
 }
 
 void sw_record_fate(struct sw_engine *e, int64_t id, struct sw_str state, struct sw_str detail,
                     struct sw_str by)
 {
     const struct sw_fate_kind *kind = &sw_fate_kinds[sw_fate_called(state)];
-    struct sw_arena *a = &e->fx->arena;
+    struct sw_arena *a = &e->ctx.fx->arena;
     const struct sw_fate_row f = {sw_sent_name(a, id), sw_arena_str(a, state),
                                   sw_arena_str(a, detail), e->now};
     struct sw_sent *s;

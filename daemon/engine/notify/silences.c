@@ -30,7 +30,7 @@ uint32_t sw_silence_of(const struct sw_engine *e, const struct sw_notice *n)
             sw_level_is_urgent(e, sw_notice_level(e, n)) || n->kind == NOTICE_WITHDRAWN ||
             (s->rule != SW_NONE && (n->rule == SW_NONE || sw_rule_called(e, s->rule) != n->rule)))
             continue;
-        if (concerns(e, s, e->cases.at[n->index].subject))
+        if (concerns(e, s, sw_case_at(e, n->index)->subject))
             return i;
     }
     return SW_NONE;
@@ -59,9 +59,9 @@ uint32_t sw_silence_of_all(const struct sw_engine *e, uint32_t rule)
     uint32_t n = 0;
 
     if (rule == SW_NONE)
-        return e->households.n;
+        return sw_household_count(e);
     for (size_t l = 1; l <= e->rules->n_levels; l++)
-        n += e->level_count[l];
+        n += sw_level_count(e, l);
     return n;
 }
 
@@ -79,7 +79,7 @@ enum sw_refusal sw_silence_check(const struct sw_engine *e, const struct sw_sile
         sw_fail(err, SW_EINVALID, _("a silence over the whole county is too broad"));
         return SW_REFUSED_CONFLICT;
     }
-    for (uint32_t h = 0; h < e->households.n; h++)
+    for (uint32_t h = 0; h < sw_household_count(e); h++)
         n += sw_silence_hushes(e, s, rule, h);
     if (s->household == SW_NONE && share > 0 && n > share * sw_silence_of_all(e, rule)) {
         sw_fail(err, SW_EINVALID,
@@ -95,7 +95,7 @@ enum sw_refusal sw_silence_check(const struct sw_engine *e, const struct sw_sile
 uint8_t sw_silence_level(const struct sw_engine *e, const struct sw_silence *s, uint32_t rule)
 {
     uint8_t level = s->level > 0              ? s->level
-                    : s->household != SW_NONE ? e->households.at[s->household].level
+                    : s->household != SW_NONE ? sw_subject_of(e, s->household)->level
                     : rule != SW_NONE         ? e->rules->rule[rule].hard
                                               : 1;
 
@@ -112,10 +112,10 @@ static enum sw_verdict add(struct sw_engine *e, const struct sw_envelope *env)
     struct sw_silence s;
     uint32_t rule;
 
-    e->why = sw_silence_read(e, env->data, &s, &rule, e->err);
-    if (e->why == SW_ACCEPTED)
-        e->why = sw_silence_check(e, &s, rule, e->err);
-    if (e->why != SW_ACCEPTED)
+    e->ctx.why = sw_silence_read(e, env->data, &s, &rule, e->ctx.err);
+    if (e->ctx.why == SW_ACCEPTED)
+        e->ctx.why = sw_silence_check(e, &s, rule, e->ctx.err);
+    if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     s.at = e->now;
     s.level = sw_silence_level(e, &s, rule);
@@ -160,8 +160,9 @@ enum sw_verdict sw_silence_apply(struct sw_engine *e, const struct sw_envelope *
 
     if (sw_str_is(env->type, SW_SILENCE_ADD))
         return add(e, env);
-    e->why = sw_act_read(env, "silence", e->notices.silence.n, &number, &by, &reason, e->err);
-    if (e->why != SW_ACCEPTED)
+    e->ctx.why =
+        sw_act_read(env, "silence", e->notices.silence.n, &number, &by, &reason, e->ctx.err);
+    if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     if (e->notices.silence.at[number].ended != 0 || e->today > e->notices.silence.at[number].until)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("silence %u has ended already"), number + 1);

@@ -243,7 +243,7 @@ void sw_storm_guard(struct sw_engine *e)
  * counts, it was a mistake: there is no level to hold. */
 static void dismiss(struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = sw_case_at(e, index);
     sw_day last = c->told_at == 0 ? INT32_MIN : sw_zone_day(e->rules->schema->zone, c->told_at);
     size_t n;
     struct sw_hit *hits = sw_hits(e, c->subject, &n);
@@ -261,7 +261,7 @@ static void dismiss(struct sw_engine *e, uint32_t index)
 static void end_case(struct sw_engine *e, uint32_t index, bool discard)
 {
     if (discard &&
-        e->rules->workflow->move[e->cases.at[index].state][ON_DISCARDED].next != LIFE_REFUSED)
+        e->rules->workflow->move[sw_case_at(e, index)->state][ON_DISCARDED].next != LIFE_REFUSED)
         sw_case_by_engine(e, index, ON_DISCARDED);
     else
         sw_clock_resume(e, index);
@@ -326,11 +326,11 @@ static void look_again(struct sw_engine *e, uint32_t index)
     struct sw_notice *at = e->notices.at;
     bool is_unknown = false;
 
-    for (uint32_t i = e->cases.at[index].notices; i != SW_NONE; i = at[i].next) {
+    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
         if (at[i].waits == WAIT_STORM && sw_notice_is_obsolete(e, &at[i]))
             is_unknown = is_unknown || sw_is_first(at[i].kind);
     }
-    if (is_unknown && !sw_has_causes(e, e->cases.at[index].subject))
+    if (is_unknown && !sw_has_causes(e, sw_case_at(e, index)->subject))
         end_case(e, index, true);
 }
 
@@ -339,7 +339,7 @@ void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number)
     struct sw_notice *at = e->notices.at;
     bool is_unknown = false; /* nobody knows of the case */
 
-    for (uint32_t i = e->cases.at[index].notices; i != SW_NONE; i = at[i].next) {
+    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
         if (at[i].waits != WAIT_STORM || at[i].holder != number)
             continue;
         is_unknown = is_unknown || sw_is_first(at[i].kind);
@@ -353,7 +353,7 @@ void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number)
  * a cause still holds, and the storm holds an alert about it. */
 static bool is_spared(const struct sw_engine *e, uint32_t index, uint32_t number)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = sw_case_at(e, index);
     const struct sw_notice *at = e->notices.at;
     uint8_t level = sw_subject_of(e, c->subject)->level;
     uint32_t i = c->notices;
@@ -361,7 +361,7 @@ static bool is_spared(const struct sw_engine *e, uint32_t index, uint32_t number
     while (i != SW_NONE &&
            (at[i].waits != WAIT_STORM || at[i].holder != number || !sw_is_alert(at[i].kind)))
         i = at[i].next;
-    return !e->is_legacy && i != SW_NONE && c->closed == SW_DAY_NEVER &&
+    return !e->ctx.is_legacy && i != SW_NONE && c->closed == SW_DAY_NEVER &&
            (level > 1 || sw_level_is_urgent(e, level)) && sw_has_causes(e, c->subject);
 }
 
@@ -383,7 +383,7 @@ static void discard_case(struct sw_engine *e, uint32_t index, uint32_t number)
     bool is_unknown = false;
 
     note_decision(e, index, number, STEP_DISCARDED, "作废，不再发送");
-    for (uint32_t i = e->cases.at[index].notices; i != SW_NONE; i = at[i].next) {
+    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
         if (at[i].waits != WAIT_STORM || at[i].holder != number)
             continue;
         is_unknown = is_unknown || sw_is_first(at[i].kind);
@@ -392,7 +392,7 @@ static void discard_case(struct sw_engine *e, uint32_t index, uint32_t number)
     }
     sw_touch(e, KEPT_STORM, number);
     e->notices.storm.at[number].discarded++;
-    if (e->cases.at[index].closed == SW_DAY_NEVER)
+    if (sw_case_at(e, index)->closed == SW_DAY_NEVER)
         dismiss(e, index);
     if (is_unknown)
         end_case(e, index, true);
@@ -416,7 +416,7 @@ void sw_storm_look(struct sw_engine *e, const struct sw_notice *n)
 static bool is_first(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_notice *at = e->notices.at;
-    uint32_t i = e->cases.at[n->index].notices;
+    uint32_t i = sw_case_at(e, n->index)->notices;
 
     while (at[i].waits != WAIT_STORM || at[i].holder != n->holder)
         i = at[i].next;
@@ -479,7 +479,7 @@ static bool was_discarded(const struct sw_notice *n, uint32_t number)
 static bool reopen(struct sw_engine *e, const struct sw_notice *first)
 {
     const struct sw_life *l = e->rules->workflow;
-    const struct sw_case *c = &e->cases.at[first->index];
+    const struct sw_case *c = sw_case_at(e, first->index);
     const struct sw_subject *st = sw_subject_of(e, c->subject);
     bool asks = first->kind == NOTICE_QUESTION && l->asking != LIFE_REFUSED;
     uint8_t state = asks ? l->asking : l->start;
@@ -497,10 +497,10 @@ static void restore_case(struct sw_engine *e, const struct sw_notice *first, uin
 {
     struct sw_notice *at = e->notices.at;
     uint32_t index = first->index;
-    bool is_back = e->cases.at[index].closed == SW_DAY_NEVER || first->kind == NOTICE_WITHDRAWN ||
-                   reopen(e, first);
+    bool is_back = sw_case_at(e, index)->closed == SW_DAY_NEVER ||
+                   first->kind == NOTICE_WITHDRAWN || reopen(e, first);
 
-    for (uint32_t i = e->cases.at[index].notices; i != SW_NONE; i = at[i].next) {
+    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
         if (!was_discarded(&at[i], number))
             continue;
         sw_touch_notice(e, &at[i]);
@@ -545,8 +545,8 @@ enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *en
     struct sw_str reason;
     uint32_t number;
 
-    e->why = sw_act_read(env, "storm", e->notices.storm.n, &number, &by, &reason, e->err);
-    if (e->why != SW_ACCEPTED)
+    e->ctx.why = sw_act_read(env, "storm", e->notices.storm.n, &number, &by, &reason, e->ctx.err);
+    if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     s = &e->notices.storm.at[number];
     if (undo && s->discarded == 0)

@@ -31,7 +31,7 @@ void sw_storm_review_plan(struct sw_engine *e)
     struct sw_notices *m = &e->notices;
     sw_time at = m->review_at <= e->now ? m->review_at : SW_TIME_NEVER; /* missed in an outage */
 
-    for (uint32_t i = 0; i < m->storm.n && !e->is_legacy; i++) {
+    for (uint32_t i = 0; i < m->storm.n && !e->ctx.is_legacy; i++) {
         sw_time next = m->storm.at[i].state == STORM_HELD ? sw_storm_next_review(e, &m->storm.at[i])
                                                           : SW_TIME_NEVER;
 
@@ -72,7 +72,7 @@ static uint32_t overdue_holder(const struct sw_engine *e, uint32_t index, const 
 {
     const struct sw_notice *at = e->notices.at;
 
-    for (uint32_t i = e->cases.at[index].notices; i != SW_NONE; i = at[i].next) {
+    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
         if (at[i].waits == WAIT_STORM && overdue[at[i].holder] && sw_is_alert(at[i].kind))
             return at[i].holder;
     }
@@ -81,12 +81,12 @@ static uint32_t overdue_holder(const struct sw_engine *e, uint32_t index, const 
 
 static void release_red(struct sw_engine *e, const bool *overdue)
 {
-    struct candidate *all = SW_ARENA_ARRAY(&e->arena, struct candidate, e->open.n + 1);
+    struct candidate *all = SW_ARENA_ARRAY(&e->arena, struct candidate, sw_open_count(e) + 1);
     size_t n = 0;
 
-    for (uint32_t i = 0; i < e->open.n; i++) {
-        uint32_t index = e->open.at[i];
-        const struct sw_case *c = &e->cases.at[index];
+    for (uint32_t i = 0; i < sw_open_count(e); i++) {
+        uint32_t index = sw_open_index(e, i);
+        const struct sw_case *c = sw_case_at(e, index);
         uint32_t storm =
             sw_level_is_urgent(e, c->level) ? overdue_holder(e, index, overdue) : SW_NONE;
         sw_time due;
@@ -99,7 +99,7 @@ static void release_red(struct sw_engine *e, const bool *overdue)
     }
     qsort(all, n, sizeof(*all), by_urgency);
     for (const struct candidate *c = all; c < all + n; c++) {
-        if (!sw_visit_budget_take(e, e->cases.at[c->index].subject))
+        if (!sw_visit_budget_take(e, sw_case_at(e, c->index)->subject))
             continue;
         for (uint32_t storm = c->storm; storm != SW_NONE;
              storm = overdue_holder(e, c->index, overdue)) {
@@ -118,7 +118,7 @@ static void drop_overtaken(struct sw_engine *e)
 {
     for (uint32_t i = 0; i < e->notices.n; i++) {
         struct sw_notice *n = &e->notices.at[i];
-        const struct sw_case *c = n->waits == WAIT_STORM ? &e->cases.at[n->index] : NULL;
+        const struct sw_case *c = n->waits == WAIT_STORM ? sw_case_at(e, n->index) : NULL;
 
         if (c != NULL &&
             (c->closed != SW_DAY_NEVER || (n->kind == NOTICE_QUESTION && !sw_case_is_asking(e, c))))
@@ -160,7 +160,7 @@ void sw_storm_review_fire(struct sw_engine *e, uint32_t index)
     bool *overdue;
 
     (void)index;
-    if (e->outage)
+    if (e->ctx.outage)
         return; /* it stays due: sw_notices_after_outage() */
     overdue = SW_ARENA_ARRAY(&e->arena, bool, m->storm.n + 1);
     for (uint32_t i = 0; i < m->storm.n; i++)

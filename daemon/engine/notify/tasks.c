@@ -32,9 +32,9 @@ static void each_hit(struct sw_engine *e,
                                  uint32_t *of_rule),
                      uint32_t *of_rule)
 {
-    for (uint32_t h = 0; h < e->households.n; h++) {
-        for (uint16_t i = 0; i < e->households.at[h].n_hits; i++)
-            one(e, &e->households.at[h].hits[i], h, of_rule);
+    for (uint32_t h = 0; h < sw_household_count(e); h++) {
+        for (uint16_t i = 0; i < sw_subject_of(e, h)->n_hits; i++)
+            one(e, &sw_subject_of(e, h)->hits[i], h, of_rule);
     }
 }
 
@@ -59,7 +59,7 @@ static void settle(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, ui
 static void let_go(struct sw_engine *e, uint32_t rule, sw_time since, uint32_t n, sw_time closed)
 {
     sw_fx_task(e, &(struct sw_task_row){
-                      .rule = sw_arena_str(&e->fx->arena, e->rules->rule[rule].name),
+                      .rule = sw_arena_str(&e->ctx.fx->arena, e->rules->rule[rule].name),
                       .opened = sw_zone_midnight(e->rules->schema->zone,
                                                  sw_zone_day(e->rules->schema->zone, since)),
                       .closed = closed,
@@ -100,7 +100,7 @@ void sw_tasks_back(struct sw_engine *e)
 
     each_hit(e, count, n);
     recount(e, n + e->rules->n_rules);
-    e->asks_more = true; /* some may be new */
+    sw_task_recount_request(e); /* some may be new */
 }
 
 void sw_tasks_guard(struct sw_engine *e)
@@ -109,9 +109,8 @@ void sw_tasks_guard(struct sw_engine *e)
     uint32_t *n;
     uint32_t *to;
 
-    if (!e->asks_more || sw_engine_due(e) <= e->today)
+    if (!sw_task_recount_take(e))
         return;
-    e->asks_more = false;
     n = SW_ARENA_ARRAY(&e->arena, uint32_t, 2 * e->rules->n_rules);
     to = SW_ARENA_ARRAY(&e->arena, uint32_t, e->rules->n_rules);
     each_hit(e, count, n);

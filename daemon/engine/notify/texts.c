@@ -89,7 +89,7 @@ static bool is_about_rules(const struct sw_ruleset *rs, uint32_t rule)
  * there, that is. */
 static uint32_t level_setter(const struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = sw_case_at(e, index);
     uint32_t question = sw_open_question(e, c->subject);
     size_t n;
     const struct sw_hit *hits = sw_hits(e, c->subject, &n);
@@ -108,7 +108,7 @@ static uint32_t level_setter(const struct sw_engine *e, uint32_t index)
 
 uint32_t sw_leading_cause(const struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = sw_case_at(e, index);
     uint32_t rule = level_setter(e, index);
 
     return rule != SW_NONE
@@ -120,7 +120,7 @@ uint32_t sw_leading_cause(const struct sw_engine *e, uint32_t index)
 static uint32_t cause_of(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_hit *hit =
-        n->rule == SW_NONE ? NULL : sw_hit_find(e, e->cases.at[n->index].subject, n->rule);
+        n->rule == SW_NONE ? NULL : sw_hit_find(e, sw_case_at(e, n->index)->subject, n->rule);
 
     return hit != NULL && sw_hit_counts(hit) &&
                    (n->kind == NOTICE_CAUSE || level_setter(e, n->index) == SW_NONE)
@@ -158,7 +158,7 @@ static struct sw_str case_text(struct sw_engine *e, uint32_t index, const struct
                                struct sw_str wording, const struct sw_pair *more, size_t n,
                                bool with_town)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = sw_case_at(e, index);
     struct sw_pair pairs[] = {
         {"level", e->rules->level[a->level].label},
         {"place", sw_place_name(e, c->subject, with_town)},
@@ -199,7 +199,7 @@ static struct sw_str fitting(struct sw_engine *e, uint32_t index, const struct t
 struct sw_str sw_case_text(struct sw_engine *e, uint32_t index, struct sw_str wording,
                            const struct sw_pair *more, size_t n)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = sw_case_at(e, index);
     const struct topic a = {sw_leading_cause(e, index), sw_case_level(c), false};
 
     return fitting(e, index, &a, wording, more, n);
@@ -207,7 +207,7 @@ struct sw_str sw_case_text(struct sw_engine *e, uint32_t index, struct sw_str wo
 
 struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_case *c = &e->cases.at[n->index];
+    const struct sw_case *c = sw_case_at(e, n->index);
     /* what is to be done by now was asked for on the level that was told */
     const struct topic a = {
         .cause = cause_of(e, n),
@@ -257,7 +257,7 @@ struct sw_str sw_team_text(struct sw_engine *e, const struct sw_notice *n, size_
         [NOTICE_RISE] = "升级",     [NOTICE_CAUSE] = "新情况",  [NOTICE_CORRECTED] = "更正",
         [NOTICE_REMIND] = "催办",   [NOTICE_ESCALATE] = "督办", [NOTICE_COPY] = "抄送",
         [NOTICE_HANDOVER] = "转办", [NOTICE_ASK] = "待办",      [NOTICE_QUESTION] = "请了解"};
-    const struct sw_case *c = &e->cases.at[n->index];
+    const struct sw_case *c = sw_case_at(e, n->index);
     uint32_t cause = cases > 1 ? n->rule : cause_of(e, n);
     sw_time due = sw_clock_end(e, c);
     const struct sw_pair pairs[] = {
@@ -279,7 +279,7 @@ struct sw_str sw_team_text(struct sw_engine *e, const struct sw_notice *n, size_
 
 static struct sw_str event_text(struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_case *c = &e->cases.at[n->index];
+    const struct sw_case *c = sw_case_at(e, n->index);
     struct sw_webhook hook;
     struct sw_jw *w = sw_webhook_begin(
         e, &hook, sw_arena_printf(&e->arena, "case.%s", sw_notice_kinds[n->kind]).p);
@@ -313,23 +313,23 @@ static enum sw_rank rank_of(const struct sw_engine *e, uint32_t index, struct sw
         if (sw_str_is(kind, later[i]))
             return SW_RANK_REMINDER;
     }
-    return index == SW_NONE || sw_level_is_urgent(e, e->cases.at[index].level) ? SW_RANK_URGENT
-                                                                               : SW_RANK_ALERT;
+    return index == SW_NONE || sw_level_is_urgent(e, sw_case_at(e, index)->level) ? SW_RANK_URGENT
+                                                                                  : SW_RANK_ALERT;
 }
 
 void sw_send(struct sw_engine *e, struct sw_message_row m, sw_time life)
 {
-    struct sw_arena *a = &e->fx->arena;
+    struct sw_arena *a = &e->ctx.fx->arena;
 
-    if (e->history)
+    if (e->ctx.backfill)
         return;
-    m.id = sw_arena_printf(a, "%lld-%u", (long long)sw_message_number(e), e->messages++);
+    m.id = sw_arena_printf(a, "%lld-%u", (long long)sw_message_number(e), e->ctx.n_messages++);
     m.kind = sw_arena_str(a, m.kind);
     m.gateway = sw_arena_str(a, m.gateway);
     m.to = sw_arena_str(a, m.to);
     m.body = sw_arena_str(a, m.body);
-    m.created = e->came;
-    m.expires = e->came + life;
+    m.created = e->ctx.received;
+    m.expires = e->ctx.received + life;
     sw_fx_message(e, &m);
     sw_record_message(e, sw_case_find(e, m.number), &m);
     sw_channel_begin(e, &m);

@@ -24,9 +24,9 @@ struct sw_unsettled *sw_unsettled_find(const struct sw_engine *e, int64_t id)
 
 static enum sw_case_stage stage_of(const struct sw_engine *e, uint32_t index)
 {
-    if (index == SW_NONE || e->cases.at[index].closed != SW_DAY_NEVER)
+    if (index == SW_NONE || sw_case_at(e, index)->closed != SW_DAY_NEVER)
         return CASE_ENDED;
-    return sw_case_waits(e, &e->cases.at[index]) ? CASE_UNANSWERED : CASE_ANSWERED;
+    return sw_case_waits(e, sw_case_at(e, index)) ? CASE_UNANSWERED : CASE_ANSWERED;
 }
 
 struct sw_unsettled *sw_unsettled_add(struct sw_engine *e, const struct sw_message_row *m)
@@ -49,7 +49,7 @@ static bool is_in_charge(const struct sw_engine *e, const struct sw_sent *s)
     uint32_t cadre = sw_number_cadre(e, s->phone);
 
     while (cadre != SW_NONE && s->index != SW_NONE &&
-           !sw_has_charge(e, &e->cases.at[s->index], cadre))
+           !sw_has_charge(e, sw_case_at(e, s->index), cadre))
         cadre = e->registry.cadre[cadre].next_same_phone;
     return cadre != SW_NONE;
 }

@@ -12,7 +12,7 @@ static uint32_t township_of(const struct sw_engine *e, uint32_t subject)
     uint32_t a = sw_place_of(e, subject);
 
     if (a == SW_NONE)
-        return e->places.n > 0 ? 0 : SW_NONE;
+        return sw_area_count(e) > 0 ? 0 : SW_NONE;
     while (area[a].parent != SW_NONE && area[area[a].parent].parent != SW_NONE)
         a = area[a].parent;
     return a;

@@ -41,7 +41,7 @@ static uint32_t family(const struct calling *c, struct sw_str name, bool *severa
 
     *several = false;
     for (size_t i = 0; i < c->told->n; i++) {
-        struct sw_str masked = sw_masked_name(c->e, c->e->cases.at[c->told->index[i]].subject);
+        struct sw_str masked = sw_masked_name(c->e, sw_case_at(c->e, c->told->index[i])->subject);
 
         if (masked.n == 0 || !sw_str_eq(sw_utf8_prefix(masked, 1), name))
             continue;
@@ -110,7 +110,7 @@ static size_t put_tail(struct calling *c, size_t at)
     size_t n = sw_digits_at(c->s, at += words);
 
     for (size_t i = 0; i < c->told->n && n == TAIL_DIGITS; i++) {
-        uint32_t subject = c->e->cases.at[c->told->index[i]].subject;
+        uint32_t subject = sw_case_at(c->e, c->told->index[i])->subject;
         struct sw_str id = sw_is_area(subject)
                                ? SW_STR("")
                                : sw_intern_text(&c->e->registry.household_id, subject);

@@ -89,7 +89,7 @@ static bool has_active_case(const struct sw_engine *e, uint32_t household)
 {
     uint32_t index = sw_open_case(e, household);
 
-    return index != SW_NONE && !e->rules->workflow->state[e->cases.at[index].state].cleared;
+    return index != SW_NONE && !e->rules->workflow->state[sw_case_at(e, index)->state].cleared;
 }
 
 /* Evaluates a household after a report about it, and records the report on its open case. Returns
@@ -180,14 +180,14 @@ static enum sw_refusal check_kind(struct sw_engine *e, const struct sw_stream *s
     struct sw_buf kinds = {0};
 
     if (st == NULL || st->scope != SW_HOUSEHOLD) {
-        sw_fail(e->err, SW_EINVALID, _("schema.yaml has no household event self.report"));
+        sw_fail(e->ctx.err, SW_EINVALID, _("schema.yaml has no household event self.report"));
         return SW_REFUSED_CONFLICT;
     }
     if (f == NULL || f->type != SW_FENUM || sw_enum_find(f->of, kind) >= 0)
         return SW_ACCEPTED;
     for (size_t i = 0; i < f->of->n; i++)
         sw_buf_printf(&kinds, " %.*s", SW_STR_ARG(f->of->items[i].name));
-    sw_fail(e->err, SW_EINVALID, _("kind: %.*s is not one of:%.*s"), SW_STR_ARG(kind),
+    sw_fail(e->ctx.err, SW_EINVALID, _("kind: %.*s is not one of:%.*s"), SW_STR_ARG(kind),
             SW_STR_ARG(sw_buf_view(&kinds)));
     sw_buf_free(&kinds);
     return SW_REFUSED_BAD_FIELD;
@@ -237,12 +237,12 @@ enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *en
         return SW_VERDICT_REJECTED;
     u = &e->letters.at[i];
     if (household == SW_NONE) {
-        sw_fail(e->err, SW_EINVALID, _("no household %.*s"), SW_STR_ARG(id));
-        e->why = SW_REFUSED_UNKNOWN_SUBJECT;
+        sw_fail(e->ctx.err, SW_EINVALID, _("no household %.*s"), SW_STR_ARG(id));
+        e->ctx.why = SW_REFUSED_UNKNOWN_SUBJECT;
         return SW_VERDICT_REJECTED;
     }
     kind = kind.n > 0 ? kind : SW_STR("other");
-    if ((e->why = check_kind(e, st, kind)) != SW_ACCEPTED)
+    if ((e->ctx.why = check_kind(e, st, kind)) != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     report = (struct report){household, sw_letter_is_report(u), st, kind};
     if (!has_active_case(e, household) && !would_open_case(e, &report))

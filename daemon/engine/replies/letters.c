@@ -126,8 +126,8 @@ uint32_t sw_letter_of(struct sw_engine *e, const struct sw_envelope *env)
     struct sw_str reason;
     uint32_t number;
 
-    e->why = sw_act_read(env, "reply", UINT32_MAX, &number, &by, &reason, e->err);
-    if (e->why != SW_ACCEPTED)
+    e->ctx.why = sw_act_read(env, "reply", UINT32_MAX, &number, &by, &reason, e->ctx.err);
+    if (e->ctx.why != SW_ACCEPTED)
         return SW_NONE;
     for (uint32_t i = 0; i < e->letters.n; i++) {
         if (e->letters.at[i].number == number + 1)

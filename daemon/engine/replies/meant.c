@@ -48,7 +48,7 @@ static bool has_heard(const struct sw_engine *e, const struct sw_case *c, uint32
 static bool is_waiting(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
 {
     const struct sw_life_state *st = &e->rules->workflow->state[c->state];
-    uint32_t index = (uint32_t)(c - e->cases.at);
+    uint32_t index = sw_case_find(e, c->number);
 
     if (sw_voice_by_phone(e, index, phone) != NULL)
         return sw_owes_voice(e, index, phone);
@@ -66,7 +66,7 @@ struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone)
          cadre = e->registry.cadre[cadre].next_same_phone) {
         for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = at[i].next_to) {
             uint32_t index = at[i].answers ? at[i].index : SW_NONE;
-            const struct sw_case *c = index == SW_NONE ? NULL : &e->cases.at[index];
+            const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
             bool waits;
 
             if (c == NULL || c->closed != SW_DAY_NEVER || sw_told_by_phone(e, c, phone) != cadre ||
@@ -93,7 +93,7 @@ uint32_t sw_case_of_phone(const struct sw_engine *e, int64_t number, uint32_t ph
 
     if (index == SW_NONE)
         return SW_NONE;
-    return sw_told_by_phone(e, &e->cases.at[index], phone) == SW_NONE ? SW_NONE : index;
+    return sw_told_by_phone(e, sw_case_at(e, index), phone) == SW_NONE ? SW_NONE : index;
 }
 
 /* Answers that end the waiting for one. */
@@ -107,7 +107,7 @@ static bool is_first_word(uint8_t event)
  * this one puts it right. */
 static bool may_answer(const struct sw_engine *e, uint32_t index, uint32_t phone, uint8_t event)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = sw_case_at(e, index);
 
     return sw_told_by_phone(e, c, phone) != SW_NONE &&
            (c->closed == SW_DAY_NEVER ||
@@ -141,7 +141,7 @@ static uint32_t keep_waiting(const struct sw_engine *e, uint32_t phone, uint32_t
     uint32_t kept = 0;
 
     for (uint32_t i = 0; i < n; i++) {
-        if (is_waiting(e, &e->cases.at[index[i]], phone))
+        if (is_waiting(e, sw_case_at(e, index[i]), phone))
             index[kept++] = index[i];
     }
     return kept;
@@ -178,7 +178,7 @@ static uint32_t meant_before(const struct sw_engine *e, const struct sw_said *sa
         said->reason > 0 || said->words.n > 0)
         return 0;
     for (uint32_t i = 0; i < n; i++) {
-        const struct sw_case *c = &e->cases.at[index[i]];
+        const struct sw_case *c = sw_case_at(e, index[i]);
 
         if (is_waiting(e, c, phone) && c->acting != SW_NONE &&
             e->registry.cadre[c->acting].phone == phone && !(said->all && n == 1))
@@ -211,7 +211,7 @@ uint32_t sw_meant(const struct sw_engine *e, const struct sw_said *said, uint32_
         return 0; /* more than that is meant */
     /* it has its answer, and others wait: a second one may be theirs */
     if (n == 1 && is_first_word(said->means) && found->waiting > 0 &&
-        !is_waiting(e, &e->cases.at[index[0]], phone))
+        !is_waiting(e, sw_case_at(e, index[0]), phone))
         return 0;
     return n;
 }

@@ -104,7 +104,7 @@ static struct word word_at(const struct scan *c, size_t at)
 
 static uint32_t subject_of(const struct scan *c, uint32_t i)
 {
-    return c->e->cases.at[c->cases.at[i]].subject;
+    return sw_case_at(c->e, c->cases.at[i])->subject;
 }
 
 static void add_case(struct scan *c, uint32_t index)

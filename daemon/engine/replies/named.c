@@ -25,8 +25,8 @@ static struct sw_str code_at(struct sw_str text, size_t at)
 
 static bool is_open_question(const struct sw_engine *e, uint32_t index)
 {
-    return index != SW_NONE && sw_is_area(e->cases.at[index].subject) &&
-           e->cases.at[index].voice[0].cadre != SW_NONE;
+    return index != SW_NONE && sw_is_area(sw_case_at(e, index)->subject) &&
+           sw_case_at(e, index)->voice[0].cadre != SW_NONE;
 }
 
 /* The last one that the phone was sent, if that was lately; SW_NONE. */
@@ -67,8 +67,8 @@ static uint32_t question_to(const struct sw_engine *e, uint32_t phone, struct sw
 static uint32_t case_of(const struct sw_engine *e, uint32_t phone, uint32_t household)
 {
     uint32_t last[MEANT_MAX];
-    uint32_t index = e->households.at[household].newest_case;
-    const struct sw_case *c = index == SW_NONE ? NULL : &e->cases.at[index];
+    uint32_t index = sw_subject_of(e, household)->newest_case;
+    const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
     uint32_t n = sw_sent_last(e, phone, CASE_EVENTS, last);
 
     if (c == NULL || (n == 1 && is_open_question(e, last[0])))
@@ -95,11 +95,11 @@ bool sw_engine_asks_for_names(const struct sw_engine *e, struct sw_str phone, st
     if (!out->is_open && sw_sent_last(e, out->phone, CASE_EVENTS, index) == 0)
         return false;
     out->is_question = out->is_open || sw_voice_by_phone(e, index[0], out->phone) != NULL;
-    if (!out->is_question && sw_is_area(e->cases.at[index[0]].subject))
+    if (!out->is_question && sw_is_area(sw_case_at(e, index[0])->subject))
         return false; /* the place may be a whole county: too many people to search */
     number = sw_number_at(text, 0, sw_digits_at(text, 0));
     out->is_numbered = out->is_open && number == sw_case_number(e, index[0]);
-    out->area = sw_place_of(e, e->cases.at[index[0]].subject);
+    out->area = sw_place_of(e, sw_case_at(e, index[0])->subject);
     return out->area != SW_NONE;
 }
 
@@ -236,7 +236,7 @@ static bool has_stranger(struct sw_engine *e, struct sw_str text)
 bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
 {
     uint32_t index = text.n == 0 ? SW_NONE : question_to(e, phone, text);
-    uint32_t by = index == SW_NONE ? SW_NONE : sw_told_by_phone(e, &e->cases.at[index], phone);
+    uint32_t by = index == SW_NONE ? SW_NONE : sw_told_by_phone(e, sw_case_at(e, index), phone);
     struct sw_str number = sw_registry_text(&e->registry, phone);
     struct sw_pair count = {.name = "count"};
     uint32_t last[MEANT_MAX];
@@ -246,7 +246,7 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
     if (by == SW_NONE)
         return false;
     is_unclear = memchr(text.p, '*', text.n) != NULL; /* what the door leaves of a shared name */
-    n = look_into(e, sw_area_of(e->cases.at[index].subject), text, &is_unclear);
+    n = look_into(e, sw_area_of(sw_case_at(e, index)->subject), text, &is_unclear);
     if (n == 0 &&
         (!is_unclear || (sw_digits_at(text, 0) == 0 &&
                          sw_sent_last(e, phone, CASE_EVENTS, last) > 0 && last[0] != index)))

@@ -86,7 +86,7 @@ static bool wants_measure(const struct sw_engine *e, const struct sw_case *c)
 /* Whose the next step is decides what there is to say. */
 static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = sw_case_at(e, index);
     const struct sw_registry *r = &e->registry;
     bool is_theirs = c->acting == SW_NONE || r->cadre[c->acting].phone == r->cadre[cadre].phone;
     enum sw_template text = c->closed != SW_DAY_NEVER
@@ -110,7 +110,7 @@ static struct sw_str word_for(const struct sw_engine *e, uint32_t phone, uint32_
     static const char *const said[][2] = {[VOICE_NEEDY] = {"扛不住", "您说的户会有人去看"},
                                           [VOICE_COPES] = {"扛得住", "没有要帮的户"},
                                           [VOICE_UNSURE] = {"说不准", "说不准"}};
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = sw_case_at(e, index);
     const struct sw_asked *voice = sw_voice_by_phone(e, index, phone);
 
     return voice == NULL || voice->said <= VOICE_LATE
@@ -136,7 +136,7 @@ static struct sw_str text_of_many(struct sw_engine *e, uint32_t phone, const uin
         size_t before = cases.n;
 
         sw_buf_printf(&cases, "%s%.*s%u%.*s", i == 0 ? "" : "、",
-                      SW_STR_ARG(sw_masked_name(e, e->cases.at[index[i]].subject)),
+                      SW_STR_ARG(sw_masked_name(e, sw_case_at(e, index[i])->subject)),
                       sw_case_number(e, index[i]), SW_STR_ARG(word_for(e, phone, index[i])));
         if (sw_utf8_length(sw_buf_view(&cases)) > room) {
             cases.n = before;

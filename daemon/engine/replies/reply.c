@@ -130,7 +130,7 @@ static void ask_words(const struct talk *t, uint32_t index, const struct sw_said
                       const struct sw_act *a)
 {
     struct sw_engine *e = t->e;
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = sw_case_at(e, index);
     bool asked = c->asked_of == a->by && c->asked == a->event;
     uint8_t digit = sw_life_digit(e->rules->workflow, (uint8_t)a->event);
     struct sw_buf reasons = {0};
@@ -159,7 +159,7 @@ static uint32_t owed_by(const struct sw_engine *e, uint32_t phone,
     uint32_t owed = SW_NONE;
 
     for (uint32_t i = 0; i < found->waiting + found->others; i++) {
-        const struct sw_case *c = &e->cases.at[sw_answerable_at(found, i)];
+        const struct sw_case *c = sw_case_at(e, sw_answerable_at(found, i));
 
         if (c->asked_of == SW_NONE || e->registry.cadre[c->asked_of].phone != phone)
             continue;
@@ -174,7 +174,7 @@ static uint32_t owed_by(const struct sw_engine *e, uint32_t phone,
  * about the case that was asked about. */
 static bool fill_in(const struct talk *t, uint32_t owed, struct sw_said *said)
 {
-    const struct sw_case *c = owed == SW_NONE ? NULL : &t->e->cases.at[owed];
+    const struct sw_case *c = owed == SW_NONE ? NULL : sw_case_at(t->e, owed);
     struct sw_act bare = {.by = SW_NONE};
 
     if (c == NULL || said->from > 0)
@@ -203,13 +203,13 @@ static bool offer(const struct talk *t, uint32_t index, const struct sw_said *sa
 {
     struct sw_engine *e = t->e;
     const struct sw_life *l = e->rules->workflow;
-    uint32_t by = sw_told_by_phone(e, &e->cases.at[index], t->phone);
+    uint32_t by = sw_told_by_phone(e, sw_case_at(e, index), t->phone);
     struct sw_act bare = {.event = (enum sw_case_event)said->means, .by = by, .text = said->text};
     uint8_t digit = sw_life_digit(l, said->means);
 
     if (said->means >= CASE_EVENTS || digit == NO_DIGIT || stage_of(t) >= TALK_OFFERED ||
         sw_voice_by_phone(e, index, t->phone) != NULL ||
-        l->move[e->cases.at[index].state][said->means].next == LIFE_REFUSED)
+        l->move[sw_case_at(e, index)->state][said->means].next == LIFE_REFUSED)
         return false;
     if (sw_case_wants_words(e, index, &bare)) {
         ask_words(t, index, &(struct sw_said){.sure = false}, &bare);
@@ -228,7 +228,7 @@ static void act(const struct talk *t, uint32_t index, const struct sw_said *said
 {
     struct sw_engine *e = t->e;
     struct sw_act a = {.event = (enum sw_case_event)said->means,
-                       .by = sw_told_by_phone(e, &e->cases.at[index], t->phone),
+                       .by = sw_told_by_phone(e, sw_case_at(e, index), t->phone),
                        .text = said->text,
                        .reason = said->words,
                        .reason_digit = said->reason,
@@ -238,17 +238,17 @@ static void act(const struct talk *t, uint32_t index, const struct sw_said *said
     uint8_t state;
 
     if (said->means == ON_ACKNOWLEDGED && said->digit == NO_DIGIT &&
-        (a.is_voice || !e->rules->workflow->state[e->cases.at[index].state].waits))
+        (a.is_voice || !e->rules->workflow->state[sw_case_at(e, index)->state].waits))
         return; /* a thank you */
     if (sw_case_wants_words(e, index, &a)) {
         ask_words(t, index, said, &a);
         return;
     }
-    state = e->cases.at[index].state;
+    state = sw_case_at(e, index)->state;
     why = sw_case_act(e, index, &a);
     if (why.n == 0 &&
         (said->means != ON_ACKNOWLEDGED || a.is_voice ||
-         (e->cases.at[index].state != state && e->rules->sending.receipts == RECEIPTS_ALL)))
+         (sw_case_at(e, index)->state != state && e->rules->sending.receipts == RECEIPTS_ALL)))
         sw_receipt_owe(e, a.by, index);
     if (why.n > 0 && stage_of(t) < TALK_PASSED_ON)
         text_about(t, TEXT_REFUSED, index, "why", why);
@@ -273,7 +273,7 @@ static void act_on_all(const struct talk *t, const uint32_t *index, uint32_t n,
 
     for (uint32_t i = 0; i < n; i++) {
         const struct sw_act a = {.event = (enum sw_case_event)said->means,
-                                 .by = sw_told_by_phone(e, &e->cases.at[index[i]], t->phone),
+                                 .by = sw_told_by_phone(e, sw_case_at(e, index[i]), t->phone),
                                  .is_voice = sw_is_voice(e, index[i], t->phone, said->text),
                                  .is_bulk = n > 1 || said->to > said->from};
 
@@ -324,7 +324,8 @@ static void answer(const struct talk *t, struct sw_said *said)
     } else if (n > 0 && said->means == WORDS_WHO) {
         for (uint32_t i = 0; i < n && i < WHO_MAX; i++) {
             if (!ask_again(t, index[i]))
-                text_about(t, sw_is_area(e->cases.at[index[i]].subject) ? TEXT_AREA_WHO : TEXT_WHO,
+                text_about(t,
+                           sw_is_area(sw_case_at(e, index[i])->subject) ? TEXT_AREA_WHO : TEXT_WHO,
                            index[i], "", SW_STR(""));
         }
     } else if (n > 0 && said->sure && said->means < CASE_EVENTS) {
@@ -383,7 +384,7 @@ static struct sw_str with_numbers(const struct talk *t, const struct sw_mentions
         index[i] = sw_answerable_at(&found, i);
     for (uint32_t i = sw_sent_last(e, t->phone, CASE_EVENTS, last); i-- > 0;) {
         if (sw_voice_by_phone(e, last[i], t->phone) != NULL &&
-            !sw_case_is_asking(e, &e->cases.at[last[i]]))
+            !sw_case_is_asking(e, sw_case_at(e, last[i])))
             index[n++] = last[i]; /* they do not know that it is decided */
     }
     text = sw_families_called(e, text, &(struct sw_families){index, found.waiting, n}, unsure);
@@ -521,14 +522,14 @@ enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in)
     struct sw_str from;
     uint32_t cadre;
 
-    if (sw_json_parse(&e->arena, in->body, &body, e->err) != SW_OK) {
-        e->why = SW_REFUSED_NOT_JSON;
+    if (sw_json_parse(&e->arena, in->body, &body, e->ctx.err) != SW_OK) {
+        e->ctx.why = SW_REFUSED_NOT_JSON;
         return SW_VERDICT_REJECTED;
     }
     from = sw_json_text(body, "from");
     if (is_repeated(e, body))
         return SW_VERDICT_DUPLICATE;
-    if (e->learns) /* that it came, so that a repeat is one; what it said is in the cases */
+    if (e->ctx.replaying) /* that it came, so that a repeat is one; what it said is in the cases */
         return SW_VERDICT_ACCEPTED;
     cadre = sw_phone_read(from, phone) ? sw_registry_phone(&e->registry, sw_str(phone)) : SW_NONE;
     if (cadre == SW_NONE) { /* a stranger's number is never stored, so there can be no answer */

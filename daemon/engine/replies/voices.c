@@ -12,7 +12,7 @@
 
 const struct sw_asked *sw_voice_by_phone(const struct sw_engine *e, uint32_t index, uint32_t phone)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = sw_case_at(e, index);
     uint32_t cadre = c->voice[0].cadre == SW_NONE ? SW_NONE : sw_told_by_phone(e, c, phone);
     const struct sw_asked *voice = sw_voice_of(c, cadre);
     const struct sw_notice *n = voice == NULL ? NULL : sw_notice_of(e, cadre, index);
@@ -35,7 +35,7 @@ bool sw_owes_voice(const struct sw_engine *e, uint32_t index, uint32_t phone)
 
 bool sw_is_voice(const struct sw_engine *e, uint32_t index, uint32_t phone, struct sw_str text)
 {
-    const struct sw_case *c = &e->cases.at[index];
+    const struct sw_case *c = sw_case_at(e, index);
 
     return sw_voice_by_phone(e, index, phone) != NULL ||
            (sw_voice_of(c, sw_told_by_phone(e, c, phone)) != NULL && c->verdict == VERDICT_NONE &&
@@ -88,7 +88,7 @@ static uint32_t asked_with(const struct sw_engine *e, uint32_t phone, int64_t nu
 
     if (about == SW_NONE || sw_voice_by_phone(e, about, phone) == NULL)
         return 0;
-    opened = sw_zone_day(e->rules->schema->zone, e->cases.at[about].opened);
+    opened = sw_zone_day(e->rules->schema->zone, sw_case_at(e, about)->opened);
     for (uint32_t i = e->sent.n; i-- > 0 && e->sent.at[i].day >= opened;) {
         if (e->sent.at[i].phone == phone && e->sent.at[i].index == about)
             first = i;
@@ -107,7 +107,7 @@ static bool is_named(const struct sw_said *said, size_t n, int64_t number)
  * nothing goes without saying: it is asked back. */
 static struct sw_said unnamed(struct sw_engine *e, uint32_t index, struct sw_str text)
 {
-    struct sw_str surname = sw_utf8_prefix(sw_masked_name(e, e->cases.at[index].subject), 1);
+    struct sw_str surname = sw_utf8_prefix(sw_masked_name(e, sw_case_at(e, index)->subject), 1);
     bool is_left_out = surname.n == 0 || memmem(text.p, text.n, surname.p, surname.n) == NULL;
 
     return (struct sw_said){.from = sw_case_number(e, index),
@@ -122,7 +122,7 @@ static struct sw_said unnamed(struct sw_engine *e, uint32_t index, struct sw_str
 static bool was_warned(const struct sw_engine *e, uint32_t index, uint32_t phone)
 {
     const struct sw_notice *n =
-        sw_notice_of(e, sw_told_by_phone(e, &e->cases.at[index], phone), index);
+        sw_notice_of(e, sw_told_by_phone(e, sw_case_at(e, index), phone), index);
 
     return n != NULL && n->rest_copes;
 }
@@ -208,7 +208,7 @@ struct sw_str sw_voice_in_digits(struct sw_engine *e, uint32_t phone, struct sw_
     else if (!take_end(
                  &rest,
                  "扛得住 抗得住 能扛住 能扛 没事 没问题 没困难 没有困难 还行 还好 还可以 过得去") &&
-             !((n > 1 || sw_is_area(e->cases.at[index[0]].subject)) &&
+             !((n > 1 || sw_is_area(sw_case_at(e, index[0])->subject)) &&
                take_end(&rest, "没有 没得 没有人 没人 无")))
         return text;
     take_end(&rest, "都 全都 全部");

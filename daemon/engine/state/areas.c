@@ -6,6 +6,7 @@
  * at all. The cost of a read is the number of those households; streams that count by area (new
  * severe diseases, lost jobs) are rare ones. */
 #include "engine/rooms.h"
+#include "engine/state/frame_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
@@ -24,8 +25,8 @@ static void note(struct sw_seen *s, uint32_t household)
 
 void sw_seen_add(struct sw_engine *e, uint32_t stream, uint32_t household)
 {
-    if (e->seen[stream].is_kept)
-        note(&e->seen[stream], household);
+    if (e->frames->seen[stream].is_kept)
+        note(&e->frames->seen[stream], household);
 }
 
 static bool has_any(const struct sw_history *h, const struct sw_stream *st)
@@ -42,9 +43,9 @@ void sw_seen_all(struct sw_engine *e, uint32_t household)
     const struct sw_schema *s = e->rules->schema;
 
     for (size_t st = 1; st < s->n_streams; st++) {
-        if (e->seen[st].is_kept &&
+        if (e->frames->seen[st].is_kept &&
             has_any(&e->registry.household[household].history, &s->streams[st]))
-            note(&e->seen[st], household);
+            note(&e->frames->seen[st], household);
     }
 }
 
@@ -52,28 +53,36 @@ void sw_seen_begin(struct sw_engine *e)
 {
     const struct sw_schema *s = e->rules->schema;
 
-    e->seen = sw_calloc(s->n_streams, sizeof(*e->seen));
+    sw_seen_free(e->frames);
+    e->frames->n_seen = s->n_streams;
+    e->frames->seen = sw_calloc(s->n_streams, sizeof(*e->frames->seen));
     for (size_t st = 1; st < s->n_streams; st++) {
         uint64_t any = 0;
 
         for (size_t w = 0; w < RULE_WORDS; w++)
             any |= e->rules->area_by_stream[st].word[w];
-        e->seen[st].is_kept = any != 0 && s->streams[st].scope != SW_AREA;
-        for (uint32_t h = 0; e->seen[st].is_kept && h < e->registry.household_id.count; h++) {
+        e->frames->seen[st].is_kept = any != 0 && s->streams[st].scope != SW_AREA;
+        for (uint32_t h = 0; e->frames->seen[st].is_kept && h < e->registry.household_id.count;
+             h++) {
             if (has_any(&e->registry.household[h].history, &s->streams[st]))
-                note(&e->seen[st], h);
+                note(&e->frames->seen[st], h);
         }
     }
 }
 
-void sw_seen_free(struct sw_engine *e)
+void sw_seen_free(struct sw_frames *f)
 {
-    for (size_t st = 0; e->seen != NULL && st < e->rules->schema->n_streams; st++) {
-        free(e->seen[st].household.at);
-        free(e->seen[st].bit.at);
+    for (size_t st = 0; st < f->n_seen; st++) {
+        free(f->seen[st].household.at);
+        free(f->seen[st].bit.at);
     }
-    free(e->seen);
-    e->seen = NULL;
+    if (f->n_seen > 0)
+        free(f->seen);
+}
+
+void sw_seen_borrow(struct sw_engine *view, const struct sw_engine *e)
+{
+    view->frames->seen = e->frames->seen;
 }
 
 /* From so many on it is shorter to ask a village's own households than all who have events. */
@@ -168,13 +177,13 @@ static void open_area(void *ctx, struct sw_cursor *c)
         gather_inside(g, s->number);
         for (uint32_t a = r->area[s->number].parent; a != SW_NONE; a = r->area[a].parent)
             gather(g, &r->area[a].history, sw_value_unknown(0));
-    } else if (s->e->seen[c->stream].household.n > SEEN_FEW &&
+    } else if (s->e->frames->seen[c->stream].household.n > SEEN_FEW &&
                r->area[s->number].first_child == SW_NONE) {
         for (uint32_t h = r->area[s->number].first_household; h != SW_NONE;
              h = r->household[h].next_in_area)
             gather_household(g, h);
     } else {
-        const struct sw_seen *seen = &s->e->seen[c->stream];
+        const struct sw_seen *seen = &s->e->frames->seen[c->stream];
 
         for (size_t i = 0; i < seen->household.n; i++) {
             if (sw_area_within(r, r->household[seen->household.at[i]].area, s->number))

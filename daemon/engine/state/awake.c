@@ -13,6 +13,7 @@
  * alone: finding out costs as much as judging one household and is done each day, whether it will
  * pay or not. */
 #include "engine/rooms.h"
+#include "engine/state/frame_internal.h"
 #include <shouwang/base/i18n.h>
 
 static void open_nothing(void *ctx, struct sw_cursor *c)
@@ -33,7 +34,7 @@ static const struct sw_host nothing = {open_nothing, next_of_nothing};
 
 static bool is_false(const struct sw_engine *e, const struct sw_rule *r, struct sw_frame *f)
 {
-    if (!r->enabled && !e->all_enabled)
+    if (!r->enabled && !e->ctx.all_enabled)
         return true;
     f->budget = 100000;
     sw_frame_begin(f);
@@ -53,22 +54,22 @@ void sw_put_to_sleep(struct sw_engine *e, struct sw_param_cache *c)
 {
     const struct sw_ruleset *rs = e->rules;
     struct sw_frame f = {
-        .bank = {[BANK_HOUSEHOLD] = e->facts, [BANK_PARAMS] = c->value},
+        .bank = {[BANK_HOUSEHOLD] = e->frames->facts, [BANK_PARAMS] = c->value},
         .until = {[BANK_PARAMS] = c->changes ? c->until : NULL},
-        .fired = e->fired,
+        .fired = e->frames->fired,
         .host = &nothing,
         .zone = rs->schema->zone,
         .today = e->today,
-        .reads = e->reads,
+        .reads = e->frames->reads,
         .arena = &e->arena,
     };
 
     c->asleep = (struct sw_rule_set){{0}};
-    if (e->is_sleepless)
+    if (e->ctx.no_pruning)
         return;
-    for (size_t i = 0; i < SW_COUNTOF(e->facts); i++)
-        e->facts[i] = nobody_knows;
-    memset(e->fired, SW_FALSE, rs->n_rules);
+    for (size_t i = 0; i < SW_COUNTOF(e->frames->facts); i++)
+        e->frames->facts[i] = nobody_knows;
+    memset(e->frames->fired, SW_FALSE, rs->n_rules);
     for (size_t k = 0; k < rs->n_rules; k++) {
         uint32_t rule = rs->order[k];
         struct sw_rule_set would = c->asleep;
@@ -94,13 +95,13 @@ void sw_wake(struct sw_engine *e, uint32_t subject, const struct sw_param_cache 
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
     for (size_t w = 0; w < RULE_WORDS; w++)
-        e->awake.word[w] = sw_is_area(subject) ? UINT64_MAX : ~c->asleep.word[w];
+        e->frames->candidates.word[w] = sw_is_area(subject) ? UINT64_MAX : ~c->asleep.word[w];
     for (size_t st = 1; present != NULL && st < rs->schema->n_streams; st++) {
         if (present[st])
-            wake(&e->awake, &rs->by_stream[st]);
+            wake(&e->frames->candidates, &rs->by_stream[st]);
     }
     for (size_t i = 0; i < n; i++)
-        wake(&e->awake, &rs->askers[hits[i].rule]);
-    for (size_t w = 0; e->only != NULL && w < RULE_WORDS; w++)
-        e->awake.word[w] &= e->only->word[w];
+        wake(&e->frames->candidates, &rs->askers[hits[i].rule]);
+    for (size_t w = 0; e->ctx.only != NULL && w < RULE_WORDS; w++)
+        e->frames->candidates.word[w] &= e->ctx.only->word[w];
 }

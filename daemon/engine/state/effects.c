@@ -32,14 +32,14 @@ static struct sw_str repaired(struct sw_engine *e, struct sw_str text)
 
     if (text.n == 0 || (sw_utf8_check(text) == text.n && memchr(text.p, 0, text.n) == NULL))
         return text;
-    copy = memcpy(sw_arena_zalloc(&e->fx->arena, text.n + 1), text.p, text.n);
+    copy = memcpy(sw_arena_zalloc(&e->ctx.fx->arena, text.n + 1), text.p, text.n);
     sw_utf8_repair(copy, text.n);
     return (struct sw_str){copy, text.n};
 }
 
 void sw_fx_step(struct sw_engine *e, const struct sw_step_row *row)
 {
-    struct sw_step_row *step = SW_ADD(e->fx->steps);
+    struct sw_step_row *step = SW_ADD(e->ctx.fx->steps);
 
     *step = *row;
     step->actor = repaired(e, row->actor);
@@ -48,7 +48,7 @@ void sw_fx_step(struct sw_engine *e, const struct sw_step_row *row)
 
 void sw_fx_message(struct sw_engine *e, const struct sw_message_row *row)
 {
-    struct sw_message_row *message = SW_ADD(e->fx->messages);
+    struct sw_message_row *message = SW_ADD(e->ctx.fx->messages);
 
     *message = *row;
     message->body = repaired(e, row->body);
@@ -56,7 +56,7 @@ void sw_fx_message(struct sw_engine *e, const struct sw_message_row *row)
 
 void sw_fx_task(struct sw_engine *e, const struct sw_task_row *row)
 {
-    struct sw_task_row *task = SW_ADD(e->fx->tasks);
+    struct sw_task_row *task = SW_ADD(e->ctx.fx->tasks);
 
     *task = *row;
     task->text = repaired(e, row->text);
@@ -64,15 +64,15 @@ void sw_fx_task(struct sw_engine *e, const struct sw_task_row *row)
 
 void sw_fx_fate(struct sw_engine *e, const struct sw_fate_row *row)
 {
-    *SW_ADD(e->fx->fates) = *row;
+    *SW_ADD(e->ctx.fx->fates) = *row;
 }
 
 void sw_fx_kept(struct sw_engine *e, const struct sw_kept_row *row)
 {
-    *SW_ADD(e->fx->kept) = *row;
+    *SW_ADD(e->ctx.fx->kept) = *row;
 }
 
 void sw_fx_published(struct sw_engine *e, const struct sw_published_row *row)
 {
-    *SW_ADD(e->fx->published) = *row;
+    *SW_ADD(e->ctx.fx->published) = *row;
 }

@@ -10,7 +10,7 @@ bool sw_came_before(struct sw_engine *e, const struct sw_history *keys,
 
     *verdict = was == SW_RECORDED_REUSED ? SW_VERDICT_REJECTED : SW_VERDICT_DUPLICATE;
     if (was == SW_RECORDED_REUSED)
-        e->why = sw_event_reused(env, e->err);
+        e->ctx.why = sw_event_reused(env, e->ctx.err);
     return was != SW_RECORDED;
 }
 

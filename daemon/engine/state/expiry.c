@@ -31,7 +31,7 @@ void sw_expiry_plan(struct sw_engine *e, const struct sw_stream *st, const struc
 {
     sw_time at = sw_expiry_of(e, st, field);
 
-    if (at > e->now && at / MINUTE <= UINT32_MAX && !e->learns)
+    if (at > e->now && at / MINUTE <= UINT32_MAX && !e->ctx.replaying)
         sw_wake_at(e, at, SW_WAKE_EXPIRY, (uint32_t)(at / MINUTE));
 }
 
@@ -47,7 +47,7 @@ void sw_expiries_each(struct sw_engine *e, sw_expiry_visit *visit)
     struct sw_value field[SW_FIELDS_MAX];
 
     for (const struct sw_stream *st = s->streams; st < s->streams + s->n_streams; st++) {
-        for (uint32_t area = 0; st->end_hour != 0 && area < e->places.n; area++) {
+        for (uint32_t area = 0; st->end_hour != 0 && area < sw_area_count(e); area++) {
             struct sw_cursor c = {.stream = st->id, .need = UINT64_MAX, .buffer = field};
 
             sw_history_open(&e->registry.area[area].history, &c);

@@ -1,6 +1,7 @@
 /* frame.c - a subject as the rule language sees it on one day. A household: its facts, its members,
  * its area's parameters, its streams and those of the areas around it. Areas' streams: areas.c. */
 #include "engine/rooms.h"
+#include "engine/state/frame_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
@@ -15,14 +16,17 @@ static void drop_cache(struct sw_param_cache *c)
     *c = (struct sw_param_cache){.day = SW_DAY_NEVER};
 }
 
-void sw_forget_params(struct sw_engine *e)
+static void drop_caches(struct sw_frames *f)
 {
-    drop_cache(&e->base);
-    for (uint32_t i = 0; i < e->area_params.n; i++)
-        drop_cache(&e->area_params.at[i]);
-    e->area_params.n = 0;
-    if (e->before.judge != NULL)
-        sw_forget_params(e->before.judge);
+    drop_cache(&f->base);
+    for (uint32_t i = 0; i < f->area_params.n; i++)
+        drop_cache(&f->area_params.at[i]);
+    f->area_params.n = 0;
+}
+
+void sw_frames_drop_params(struct sw_engine *e)
+{
+    drop_caches(e->frames);
 }
 
 /* Mostly nothing is dated ahead; then no rule has to ask what is. */
@@ -47,9 +51,9 @@ static void fill_cache(struct sw_engine *e, struct sw_param_cache *c, uint32_t a
         c->until = sw_calloc(n, sizeof(*c->until));
     }
     sw_params_at(e->rules, &e->registry, area, e->today, c->value, c->until);
-    for (size_t i = 0; e->fixed_params != NULL && i < n; i++) {
-        if (e->fixed_params[i].kind != SW_KUNKNOWN) {
-            c->value[i] = e->fixed_params[i];
+    for (size_t i = 0; e->ctx.fixed_params != NULL && i < n; i++) {
+        if (e->ctx.fixed_params[i].kind != SW_KUNKNOWN) {
+            c->value[i] = e->ctx.fixed_params[i];
             c->until[i] = SW_DAY_NEVER;
         }
     }
@@ -63,14 +67,15 @@ static struct sw_param_cache *params_of(struct sw_engine *e, uint32_t area)
 {
     struct sw_param_cache *c;
 
-    while (area != SW_NONE && e->area_params.n <= area && e->rules->n_overrides > 0) {
-        bool own = sw_params_differ(e->rules, &e->registry, e->area_params.n);
+    while (area != SW_NONE && e->frames->area_params.n <= area && e->rules->n_overrides > 0) {
+        bool own = sw_params_differ(e->rules, &e->registry, e->frames->area_params.n);
 
-        *SW_ADD(e->area_params) = (struct sw_param_cache){.day = SW_DAY_NEVER, .own = own};
+        *SW_ADD(e->frames->area_params) = (struct sw_param_cache){.day = SW_DAY_NEVER, .own = own};
     }
-    c = area < e->area_params.n && e->area_params.at[area].own ? &e->area_params.at[area]
-                                                               : &e->base;
-    fill_cache(e, c, c == &e->base ? SW_NONE : area);
+    c = area < e->frames->area_params.n && e->frames->area_params.at[area].own
+            ? &e->frames->area_params.at[area]
+            : &e->frames->base;
+    fill_cache(e, c, c == &e->frames->base ? SW_NONE : area);
     return c;
 }
 
@@ -295,8 +300,8 @@ static void fill_members(struct sw_engine *e, const struct household *h)
 {
     uint32_t household = h->of.number;
     const struct sw_stream *facts = e->rules->schema->persons;
-    struct sw_value *value = &e->facts[SW_FIELDS_MAX];
-    sw_day *until = &e->facts_until[SW_FIELDS_MAX];
+    struct sw_value *value = &e->frames->facts[SW_FIELDS_MAX];
+    sw_day *until = &e->frames->facts_until[SW_FIELDS_MAX];
     struct sw_value room[SW_FIELDS_MAX];
     struct sw_cursor c = {.buffer = room, .need = UINT64_MAX};
     struct sw_value *record;
@@ -333,8 +338,8 @@ static void fill_members(struct sw_engine *e, const struct household *h)
 /* Names of the areas stand in for facts nobody told. */
 static void fill_place(struct sw_engine *e, uint32_t fact, uint32_t area)
 {
-    if (fact != SW_NONE && area != SW_NONE && e->facts[fact].kind == SW_KUNKNOWN)
-        e->facts[fact] = sw_value_str(sw_area_name(&e->registry, area));
+    if (fact != SW_NONE && area != SW_NONE && e->frames->facts[fact].kind == SW_KUNKNOWN)
+        e->frames->facts[fact] = sw_value_str(sw_area_name(&e->registry, area));
 }
 
 /* True when some of them change by time. */
@@ -347,7 +352,7 @@ static bool fill_facts(struct sw_engine *e, const struct household *h)
     uint32_t up = area == SW_NONE ? SW_NONE : r->area[area].parent;
 
     sw_history_facts(&r->household[household].history, &rs->schema->streams[SW_FACTS], e->today,
-                     e->facts, e->facts_until);
+                     e->frames->facts, e->frames->facts_until);
     if (up != SW_NONE && r->area[up].parent != SW_NONE) { /* county, town, village */
         fill_place(e, rs->fact[FACT_VILLAGE], area);
         fill_place(e, rs->fact[FACT_TOWNSHIP], up);
@@ -355,15 +360,15 @@ static bool fill_facts(struct sw_engine *e, const struct household *h)
         fill_place(e, rs->fact[FACT_TOWNSHIP], area);
     }
     fill_members(e, h);
-    return any_change(e->facts_until, rs->schema->streams[SW_FACTS].n_fields) ||
-           e->facts_until[SW_FIELDS_MAX] != SW_DAY_NEVER;
+    return any_change(e->frames->facts_until, rs->schema->streams[SW_FACTS].n_fields) ||
+           e->frames->facts_until[SW_FIELDS_MAX] != SW_DAY_NEVER;
 }
 
 /* area.name, area.households */
 static void fill_area(struct sw_engine *e, uint32_t area)
 {
-    e->facts[AREA_NAME] = sw_value_str(sw_area_name(&e->registry, area));
-    e->facts[AREA_HOUSEHOLDS] = sw_value_int(sw_area_households(&e->registry, area));
+    e->frames->facts[AREA_NAME] = sw_value_str(sw_area_name(&e->registry, area));
+    e->frames->facts[AREA_HOUSEHOLDS] = sw_value_int(sw_area_households(&e->registry, area));
 }
 
 static struct about *area_of(struct sw_engine *e, uint32_t area)
@@ -379,9 +384,9 @@ static void fill_fired(struct sw_engine *e, uint32_t subject)
     size_t n;
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
-    memset(e->fired, SW_FALSE, e->rules->n_rules);
+    memset(e->frames->fired, SW_FALSE, e->rules->n_rules);
     for (size_t i = 0; i < n; i++)
-        e->fired[hits[i].rule] = sw_hit_counts(&hits[i]) ? SW_TRUE : SW_FALSE;
+        e->frames->fired[hits[i].rule] = sw_hit_counts(&hits[i]) ? SW_TRUE : SW_FALSE;
 }
 
 uint32_t sw_place_of(const struct sw_engine *e, uint32_t subject)
@@ -421,17 +426,51 @@ void sw_frame_for(struct sw_engine *e, uint32_t subject, struct sw_frame *f)
     fill_fired(e, subject);
     sw_wake(e, subject, params, is_area ? NULL : h->present);
     *f = (struct sw_frame){
-        .bank = {[BANK_HOUSEHOLD] = e->facts, [BANK_PARAMS] = params->value},
-        .until = {[BANK_HOUSEHOLD] = facts_change ? e->facts_until : NULL,
+        .bank = {[BANK_HOUSEHOLD] = e->frames->facts, [BANK_PARAMS] = params->value},
+        .until = {[BANK_HOUSEHOLD] = facts_change ? e->frames->facts_until : NULL,
                   [BANK_PARAMS] = params->changes ? params->until : NULL},
-        .fired = e->fired,
+        .fired = e->frames->fired,
         .host = is_area ? sw_area_host() : &host,
         .ctx = is_area ? area_of(e, sw_area_of(subject)) : &h->of,
         .zone = e->rules->schema->zone,
         .today = e->today,
         .budget = is_area ? AREA_BUDGET : HOUSEHOLD_BUDGET,
-        .reads = is_area ? e->area_reads : e->reads,
+        .reads = is_area ? e->frames->area_reads : e->frames->reads,
         .arena = &e->arena,
     };
     sw_frame_begin(f);
+}
+
+void sw_frame_set_fired(struct sw_engine *e, uint32_t rule, bool counts)
+{
+    e->frames->fired[rule] = counts ? SW_TRUE : SW_FALSE;
+}
+
+const struct sw_rule_set *sw_frame_candidates(const struct sw_engine *e)
+{
+    return &e->frames->candidates;
+}
+
+/* ---- storage -------------------------------------------------------------------------------- */
+
+struct sw_frames *sw_frames_new(const struct sw_ruleset *rules)
+{
+    struct sw_frames *f = sw_calloc(1, sizeof(*f));
+
+    f->reads = sw_reads_new(rules->lang);
+    f->area_reads = sw_reads_new(rules->area_lang);
+    f->fired = sw_calloc(rules->n_rules + 1, 1);
+    f->base.day = SW_DAY_NEVER;
+    return f;
+}
+
+void sw_frames_free(struct sw_frames *f)
+{
+    drop_caches(f);
+    free(f->area_params.at);
+    sw_reads_free(f->reads);
+    sw_reads_free(f->area_reads);
+    sw_seen_free(f);
+    free(f->fired);
+    free(f);
 }

@@ -3,19 +3,6 @@
 #include <math.h>
 #include <shouwang/base/mem.h>
 
-const struct sw_subject sw_subject_new = {
-    .due = SW_DAY_NEVER,
-    .queued = SW_DAY_NEVER,
-    .low_since = SW_DAY_NEVER,
-    .newest_case = SW_NONE,
-    .borne_on = SW_DAY_NEVER,
-};
-
-struct sw_subject *sw_subject_of(const struct sw_engine *e, uint32_t subject)
-{
-    return sw_is_area(subject) ? &e->places.at[sw_area_of(subject)] : &e->households.at[subject];
-}
-
 struct sw_hit *sw_hits(const struct sw_engine *e, uint32_t subject, size_t *n)
 {
     const struct sw_subject *st = sw_subject_of(e, subject);

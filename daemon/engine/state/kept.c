@@ -5,6 +5,93 @@
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
+#include <stdlib.h>
+
+struct sw_dirty {
+    const struct sw_case_lookup *cases;
+    struct sw_arena arena;       /* holds the hits in `was` */
+    SW_ROWS(struct sw_was) was;  /* the dirty subjects, as they were before the input */
+    struct sw_heap marks;        /* all other dirty rows, as (table, key); may hold repeats */
+    struct sw_county_row county; /* as last written */
+};
+
+/* ---- dirty marks ---------------------------------------------------------------------------- */
+
+struct sw_dirty *sw_dirty_new(const struct sw_case_lookup *cases)
+{
+    struct sw_dirty *d = sw_calloc(1, sizeof(*d));
+
+    d->cases = cases;
+    return d;
+}
+
+void sw_dirty_free(struct sw_dirty *d)
+{
+    sw_arena_free(&d->arena);
+    free(d->was.at);
+    sw_heap_free(&d->marks);
+    free(d);
+}
+
+bool sw_keeps(const struct sw_engine *e)
+{
+    return e->ctx.fx != NULL && !e->ctx.replaying;
+}
+
+void sw_touch_subject(struct sw_engine *e, uint32_t subject)
+{
+    struct sw_dirty *d = e->ctx.dirty;
+    struct sw_subject *st = sw_subject_of(e, subject);
+    struct sw_was was = {.subject = subject, .is = *st};
+
+    if (st->is_touched || !sw_keeps(e))
+        return;
+    if (st->hits != NULL) {
+        was.is.hits = SW_ARENA_ARRAY(&d->arena, struct sw_hit, st->n_hits);
+        memcpy(was.is.hits, st->hits, st->n_hits * sizeof(*st->hits));
+    }
+    st->is_touched = true;
+    *SW_ADD(d->was) = was;
+}
+
+void sw_touch(struct sw_engine *e, enum sw_kept table, uint64_t which)
+{
+    if (sw_keeps(e))
+        sw_heap_push(&e->ctx.dirty->marks, table, which);
+}
+
+void sw_dirty_flush(struct sw_engine *e,
+                    void (*write_subject)(struct sw_engine *e, const struct sw_was *was),
+                    const struct sw_table *const tables[KEPT_TABLES])
+{
+    struct sw_dirty *d = e->ctx.dirty;
+    struct sw_due last = {-1, 0};
+    const struct sw_due *top;
+
+    for (uint32_t i = 0; i < d->was.n; i++)
+        write_subject(e, &d->was.at[i]);
+    d->was.n = 0;
+    while ((top = sw_heap_top(&d->marks)) != NULL) {
+        struct sw_due t = *top;
+
+        sw_heap_pop(&d->marks);
+        SW_ASSERT(t.when >= 0 && t.when < KEPT_TABLES);
+        if (t.when != last.when || t.who != last.who)
+            tables[t.when]->keep(e, t.who);
+        last = t;
+    }
+    sw_arena_reset(&d->arena);
+}
+
+bool sw_county_row_changed(struct sw_engine *e, const struct sw_county_row *row)
+{
+    struct sw_county_row *last = &e->ctx.dirty->county;
+
+    if (memcmp((const void *)last, (const void *)row, sizeof(*row)) == 0)
+        return false;
+    memcpy(last, row, sizeof(*row));
+    return true;
+}
 
 /* ---- names -------------------------------------------------------------------------------- */
 
@@ -17,13 +104,6 @@ static const struct sw_intern *registered(const struct sw_engine *e, enum sw_mem
            : is == IS_CADRE   ? &r->cadre_id
            : is == IS_TEAM    ? &r->team_id
                               : &r->texts;
-}
-
-uint32_t sw_case_find(const struct sw_engine *e, int64_t number)
-{
-    size_t i = SW_FIRST(struct sw_case, number, e->cases.at, e->cases.n, (uint64_t)number);
-
-    return i < e->cases.n && e->cases.at[i].number == number ? (uint32_t)i : SW_NONE;
 }
 
 /* The i-th of a kind; *n: how many there are. */
@@ -177,7 +257,7 @@ struct sw_cell sw_cell_of(const struct sw_engine *e, const struct sw_member *c, 
     if (!is_number(c) && i == nothing(c))
         return (struct sw_cell){.kind = SW_CELL_NULL};
     if (c->is == IS_CASE)
-        i = e->cases.at[i].number;
+        i = e->ctx.dirty->cases->number_of(e, (uint32_t)i);
     if (c->is < IS_NAMED)
         return (struct sw_cell){.kind = SW_CELL_INT, .i = i};
     return text_cell(name_of(e, c, (uint32_t)i, arena));
@@ -206,7 +286,7 @@ void sw_cell_take(struct sw_engine *e, const struct sw_member *c, void *object, 
         if (c->is >= IS_NAMED)
             i = (int32_t)called(e, c, cell->s);
         else if (c->is == IS_CASE)
-            i = (int32_t)sw_case_find(e, i);
+            i = (int32_t)e->ctx.dirty->cases->find(e, i);
         if (c->size == 1 && c->is >= IS_NAMED && c->is != IS_STATE && i == (int32_t)SW_NONE)
             i = 0; /* a name that new rules do not have: as when they came */
         write_int(c, object, which, i);
@@ -223,10 +303,10 @@ void sw_put_row(struct sw_engine *e, const struct sw_table *t, const void *objec
 
     if (!sw_keeps(e))
         return;
-    cell = SW_ARENA_ARRAY(&e->fx->arena, struct sw_cell, n);
+    cell = SW_ARENA_ARRAY(&e->ctx.fx->arena, struct sw_cell, n);
     for (size_t i = 0; i < n; i++) {
         if (!t->column[i].is_there)
-            cell[i] = sw_cell_of(e, &t->column[i], object, which, &e->fx->arena);
+            cell[i] = sw_cell_of(e, &t->column[i], object, which, &e->ctx.fx->arena);
     }
     sw_fx_kept(e, &(struct sw_kept_row){.table = t->kept, .n = n, .gone = gone, .cell = cell});
 }

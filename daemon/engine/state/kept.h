@@ -76,7 +76,7 @@ struct sw_member {
     bool is_there;     /* written with the case's own row */
 };
 
-enum { OF_WHICH = UINT16_MAX };
+enum { OF_WHICH = UINT16_MAX, SW_PROGRAM_MAX = 96 };
 
 #define COLUMN(name, type, m, is)                                                                  \
     {                                                                                              \
@@ -101,7 +101,7 @@ struct sw_table {
     enum sw_kept kept;
     const struct sw_member *column;
     uint16_t n, keys; /* the first `keys` tell a row from the others */
-    uint32_t size;    /* of the object; 0: the engine itself */
+    uint32_t size;    /* of the object */
     /* Writes the rows of what was touched; NULL: they are written at once. */
     void (*keep)(struct sw_engine *e, uint64_t which);
     /* Gives a row back to its room; false: it names who is not registered. */
@@ -116,14 +116,45 @@ struct sw_was {
     uint32_t subject;
 };
 
-/* Working storage, not state. */
-struct sw_keeping {
-    struct sw_arena arena;      /* what was */
-    SW_ROWS(struct sw_was) was; /* of the subjects that were touched */
-    struct sw_heap touched;     /* everything else that was: its table and which */
-    uint64_t county;            /* print of the county's members as last kept */
-    uint32_t n_events;          /* of the input */
+/* Converts between the index of a case in memory and the case number that rows store. Cases are a
+ * later stage of the pipeline, so this module cannot call them directly. */
+struct sw_case_lookup {
+    uint32_t (*number_of)(const struct sw_engine *e, uint32_t index);
+    uint32_t (*find)(const struct sw_engine *e, int64_t number);
 };
+
+/* The single row of the table `county`, which holds the scalar state of all modules. */
+struct sw_county_row {
+    char program[SW_PROGRAM_MAX];
+    char shadow_digest[65];
+    bool backfill, outage, spread_is_statement;
+    sw_day today, upgrade_day, rules_since, shadow_since, spread;
+    uint32_t next_case;
+    struct sw_restored restored;
+    sw_time storm_review_at, handover_at, count_at, phones_at, drill_at;
+    sw_day alerts_day, storms_reviewed;
+    uint32_t ownerless, last_unhandled_reply;
+    bool rules_changed, owners_changed;
+};
+
+/* Copies a member of the county row into a module's member if `is_load`, and else the other way. */
+#define COUNTY_COPY(is_load, in_row, in_module)                                                    \
+    ((void)sizeof(char[sizeof(in_row) == sizeof(in_module) ? 1 : -1]),                             \
+     (is_load) ? memcpy(&(in_module), &(in_row), sizeof(in_row))                                   \
+               : memcpy(&(in_row), &(in_module), sizeof(in_row)))
+
+/* Creates an empty set of dirty marks. `cases` must outlive it. */
+struct sw_dirty *sw_dirty_new(const struct sw_case_lookup *cases);
+/* Frees the dirty marks without writing any row. */
+void sw_dirty_free(struct sw_dirty *d);
+/* Writes the rows of everything that is marked dirty and clears the marks. Subjects come first and
+ * go to `write_subject`; other rows follow once each, ordered by table and key. */
+void sw_dirty_flush(struct sw_engine *e,
+                    void (*write_subject)(struct sw_engine *e, const struct sw_was *was),
+                    const struct sw_table *const tables[KEPT_TABLES]);
+/* Checks whether `row` differs from the row of the previous call, and remembers it. The comparison
+ * is by bytes, so the caller must zero the padding. */
+bool sw_county_row_changed(struct sw_engine *e, const struct sw_county_row *row);
 
 /* What the input in hand changes goes to the store. */
 bool sw_keeps(const struct sw_engine *e);

@@ -5,12 +5,44 @@
  * want: so it is moved or stopped by changing the owner's mind. */
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
+#include <stdlib.h>
+
+struct sw_schedule {
+    struct sw_heap
+        due; /* (day, subject); an entry is valid while it equals the subject's `queued` */
+    struct sw_heap timers; /* (instant, enum sw_wake << 32 | index) */
+};
+
+struct sw_schedule *sw_schedule_new(void)
+{
+    return sw_calloc(1, sizeof(struct sw_schedule));
+}
+
+void sw_schedule_free(struct sw_schedule *s)
+{
+    sw_heap_free(&s->due);
+    sw_heap_free(&s->timers);
+    free(s);
+}
+
+void sw_schedule_clear(struct sw_schedule *s)
+{
+    s->due.n = s->timers.n = 0;
+}
+
+void sw_schedule_walk(struct sw_walk *w, struct sw_schedule *s)
+{
+    sw_walk_heap(w, &s->due);
+    sw_walk_heap(w, &s->timers);
+}
+
+/* ---- subjects that are due ------------------------------------------------------------------ */
 
 void sw_set_due(struct sw_engine *e, uint32_t subject, sw_day day)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
 
-    if (st->due == day || e->learns)
+    if (st->due == day || e->ctx.replaying)
         return;
     if (sw_is_area(subject))
         sw_touch_subject(e, subject);
@@ -18,32 +50,77 @@ void sw_set_due(struct sw_engine *e, uint32_t subject, sw_day day)
     if (day >= st->queued) /* looked at again when its entry comes up */
         return;
     st->queued = day;
-    sw_heap_push(&e->due, day, subject);
+    sw_heap_push(&e->schedule->due, day, subject);
 }
 
 sw_day sw_engine_due(const struct sw_engine *e)
 {
-    const struct sw_due *top = sw_heap_top(&e->due);
+    const struct sw_due *top = sw_heap_top(&e->schedule->due);
 
     return top == NULL ? SW_DAY_NEVER : (sw_day)top->when;
 }
 
-void sw_wake_at(struct sw_engine *e, sw_time when, enum sw_wake what, uint32_t index)
-{
-    SW_ASSERT(what < SW_WAKES);
-    if (when != SW_TIME_NEVER)
-        sw_heap_push(&e->wakes, when, (uint64_t)what << 32 | index);
-}
-
 void sw_households_due(struct sw_engine *e)
 {
-    for (uint32_t h = 0; h < e->households.n; h++)
+    for (uint32_t h = 0; h < sw_household_count(e); h++)
         sw_set_due(e, h, e->today);
 }
 
 void sw_all_due(struct sw_engine *e)
 {
     sw_households_due(e);
-    for (uint32_t a = 0; a < e->places.n; a++)
+    for (uint32_t a = 0; a < sw_area_count(e); a++)
         sw_set_due(e, AREA_BIT | a, e->today);
+}
+
+uint32_t sw_take_due(struct sw_engine *e)
+{
+    const struct sw_due *top;
+
+    while ((top = sw_heap_top(&e->schedule->due)) != NULL && top->when <= e->today) {
+        uint32_t subject = (uint32_t)top->who;
+        struct sw_subject *st = sw_subject_of(e, subject);
+        sw_day queued = (sw_day)top->when;
+        sw_day due = st->due;
+
+        sw_heap_pop(&e->schedule->due);
+        if (st->queued != queued)
+            continue; /* an earlier entry took its place */
+        if (sw_is_area(subject))
+            sw_touch_subject(e, subject);
+        st->queued = st->due = SW_DAY_NEVER;
+        if (due <= e->today)
+            return subject;
+        sw_set_due(e, subject, due);
+    }
+    return SW_NONE;
+}
+
+void sw_nothing_due(struct sw_engine *e)
+{
+    for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s)) {
+        if (sw_is_area(s))
+            sw_touch_subject(e, s);
+        sw_subject_of(e, s)->due = sw_subject_of(e, s)->queued = SW_DAY_NEVER;
+    }
+    e->schedule->due.n = 0;
+}
+
+/* ---- timers --------------------------------------------------------------------------------- */
+
+void sw_wake_at(struct sw_engine *e, sw_time when, enum sw_wake what, uint32_t index)
+{
+    SW_ASSERT(what < SW_WAKES);
+    if (when != SW_TIME_NEVER)
+        sw_heap_push(&e->schedule->timers, when, (uint64_t)what << 32 | index);
+}
+
+const struct sw_due *sw_timer_at(const struct sw_engine *e, size_t i)
+{
+    return i < e->schedule->timers.n ? &e->schedule->timers.at[i] : NULL;
+}
+
+void sw_timer_pop(struct sw_engine *e)
+{
+    sw_heap_pop(&e->schedule->timers);
 }

@@ -5,6 +5,7 @@
 #ifndef ENGINE_STATE_H
 #define ENGINE_STATE_H
 
+#include "engine/state/walk.h"
 #include "rules/rules.h"
 #include <shouwang/base/heap.h>
 #include <shouwang/base/json.h>
@@ -59,8 +60,9 @@ struct sw_subject {
     uint8_t level;
     uint8_t gone; /* enum sw_gone: how something went since it was judged, though not by time */
     uint8_t back; /* rules came back: from this level on (1: none) it goes on; 0: from its own */
-    bool monitored : 1;  /* a monitored household, as far as was looked: missed.c */
-    bool is_touched : 1; /* by the input in hand: touch.c */
+    bool monitored : 1;     /* a monitored household, as far as was looked: missed.c */
+    bool has_open_case : 1; /* `newest_case` is open */
+    bool is_touched : 1;    /* by the input in hand: touch.c */
 };
 
 /* Nothing is known. */
@@ -74,28 +76,6 @@ enum { PEOPLE_HANDOVER, PEOPLE_COUNT };
 struct sw_webhook {
     struct sw_buf body;
     struct sw_jw w;
-};
-
-/* Households that have ever had an event of a stream. */
-struct sw_seen {
-    bool is_kept;
-    SW_ROWS(uint32_t) household;
-    SW_ROWS(uint64_t) bit; /* by household */
-};
-
-/* Whom a frame is about: what hosts get as their context. */
-struct about {
-    struct sw_engine *e;
-    uint32_t number; /* of the household or area */
-};
-
-/* Parameters of one area for one day. */
-struct sw_param_cache {
-    sw_day day;
-    bool own, changes; /* has overrides, else the county's are used; some change by time */
-    struct sw_value *value;
-    sw_day *until;
-    struct sw_rule_set asleep; /* that day; see awake.c */
 };
 
 static inline bool sw_hit_counts(const struct sw_hit *h)
@@ -116,6 +96,36 @@ enum sw_wake {
     SW_WAKES
 };
 
+/* ---- subjects.c ----------------------------------------------------------------------------- */
+
+/* Creates an empty table of subjects. */
+struct sw_subjects *sw_subjects_new(void);
+/* Frees the table and the hits of its subjects. */
+void sw_subjects_free(struct sw_subjects *all);
+/* Saves the subjects and their hits to a snapshot, or replaces them with those of a snapshot. */
+void sw_subjects_walk(struct sw_walk *w, struct sw_subjects *all);
+/* Adds blank subjects until there are this many households and areas. Invalidates pointers. */
+void sw_subjects_grow(struct sw_engine *e, uint32_t households, uint32_t areas);
+/* Makes every subject blank before decisions are loaded. Keeps `monitored`, which is a fact. */
+void sw_subjects_reset(struct sw_engine *e);
+/* Returns the number of households, including those that were merged into others. */
+uint32_t sw_household_count(const struct sw_engine *e);
+/* Returns the number of area codes, including additional codes of a recoded area. */
+uint32_t sw_area_count(const struct sw_engine *e);
+/* Returns the state of a subject. Call sw_touch_subject() before changing a persisted member. */
+struct sw_subject *sw_subject_of(const struct sw_engine *e, uint32_t subject);
+/* Iterates over all households and then all areas. Returns the subject after `subject`, the first
+ * one if `subject` is SW_NONE, and SW_NONE at the end. */
+uint32_t sw_subject_next(const struct sw_engine *e, uint32_t subject);
+/* Returns the index of the subject's open case, or SW_NONE if it has none. */
+uint32_t sw_open_case(const struct sw_engine *e, uint32_t subject);
+/* Sets the subject's level, ends its hold period and marks it dirty. */
+void sw_level_set(struct sw_engine *e, uint32_t subject, uint8_t level);
+/* Returns the number of households on a level. Level 0 counts those without a level. */
+uint32_t sw_level_count(const struct sw_engine *e, size_t level);
+/* Recounts the households on each level, after levels were set without sw_level_set(). */
+void sw_levels_recount(struct sw_engine *e);
+
 /* ---- hits.c --------------------------------------------------------------------------------- */
 
 /* The rule with the most points among the news, or, without news, among all that count; SW_NONE. */
@@ -125,7 +135,6 @@ uint32_t sw_main_cause_since(const struct sw_engine *e, uint32_t subject, sw_day
 /* It is part of a sum that people are asked about: no news by itself, and the cause only when it
  * is the largest. */
 bool sw_is_part(const struct sw_ruleset *rs, uint32_t rule);
-struct sw_subject *sw_subject_of(const struct sw_engine *e, uint32_t subject);
 struct sw_hit *sw_hits(const struct sw_engine *e, uint32_t subject, size_t *n);
 struct sw_hit *sw_hit_find(const struct sw_engine *e, uint32_t subject,
                            uint32_t rule); /* or NULL */
@@ -141,6 +150,25 @@ static inline bool sw_hit_counted(const struct sw_hit *h, sw_day day)
 
 /* ---- queue.c -------------------------------------------------------------------------------- */
 
+/* Creates an empty schedule: no subject is due and no timer is set. */
+struct sw_schedule *sw_schedule_new(void);
+/* Frees the schedule. */
+void sw_schedule_free(struct sw_schedule *s);
+/* Empties both queues before decisions are loaded. Does not reset the subjects' due days. */
+void sw_schedule_clear(struct sw_schedule *s);
+/* Saves both queues to a snapshot, or loads them into a new schedule. */
+void sw_schedule_walk(struct sw_walk *w, struct sw_schedule *s);
+/* Removes and returns the next subject that is due today or earlier, or SW_NONE if there is none.
+ */
+uint32_t sw_take_due(struct sw_engine *e);
+/* Cancels the due day of every subject. */
+void sw_nothing_due(struct sw_engine *e);
+/* Returns the i-th entry of the timer queue, or NULL past the end. Entry 0 is the earliest; the
+ * others are unordered. `who` is the enum sw_wake shifted left by 32 bits, plus the index. An entry
+ * may be stale: see sw_wake_at(). */
+const struct sw_due *sw_timer_at(const struct sw_engine *e, size_t i);
+/* Removes the earliest entry of the timer queue, which must not be empty. */
+void sw_timer_pop(struct sw_engine *e);
 /* Wake the owner then, if it still wants to: it keeps the instant itself, and an entry that is not
  * what the owner wants when its time comes is passed over. SW_TIME_NEVER: nothing to do. */
 void sw_wake_at(struct sw_engine *e, sw_time when, enum sw_wake what, uint32_t index);
@@ -172,25 +200,27 @@ void sw_expiries_each(struct sw_engine *e, sw_expiry_visit *visit);
 /* Ready a frame for evaluating programs about a subject as it stands today. One at a time: the
  * engine's storage for facts is behind it. */
 void sw_frame_for(struct sw_engine *e, uint32_t subject, struct sw_frame *f);
-void sw_forget_params(struct sw_engine *e);
+/* Records in the current frame whether a rule's hit counts, for the rules that refer to it. */
+void sw_frame_set_fired(struct sw_engine *e, uint32_t rule, bool counts);
+/* Returns the rules that have to be evaluated for the subject of the current frame. */
+const struct sw_rule_set *sw_frame_candidates(const struct sw_engine *e);
+/* Creates the storage for frames of this ruleset. Call sw_seen_begin() or sw_seen_borrow() next. */
+struct sw_frames *sw_frames_new(const struct sw_ruleset *rules);
+/* Frees the storage for frames. */
+void sw_frames_free(struct sw_frames *f);
+/* Drops the cached parameter values of this engine alone. See also sw_forget_params(). */
+void sw_frames_drop_params(struct sw_engine *e);
 enum sw_subject_kind sw_subject_kind(const struct sw_engine *e,
                                      uint32_t subject); /* or SUBJECT_KINDS */
 /* The place a subject is, or is in; SW_NONE: not known. */
 uint32_t sw_place_of(const struct sw_engine *e, uint32_t subject);
 
-/* ---- awake.c -------------------------------------------------------------------------------- */
-
-/* Who sleeps under these parameters (uses the storage for facts); who does not for a
- * household with events in the streams of `present` (NULL: an area, whose rules do not sleep). */
-void sw_put_to_sleep(struct sw_engine *e, struct sw_param_cache *c);
-void sw_wake(struct sw_engine *e, uint32_t subject, const struct sw_param_cache *c,
-             const bool *present);
-
 /* ---- areas.c -------------------------------------------------------------------------------- */
 
 /* Which households have events of the streams that rules about areas read. */
 void sw_seen_begin(struct sw_engine *e);
-void sw_seen_free(struct sw_engine *e);
+/* Lets a view use the engine's index, until the engine calls sw_seen_begin() or changes rules. */
+void sw_seen_borrow(struct sw_engine *view, const struct sw_engine *e);
 void sw_seen_add(struct sw_engine *e, uint32_t stream, uint32_t household);
 /* Whether a rule about an area has the household on its list; uses the storage for facts. *until is
  * lowered to the first day on which time alone may change that. */
@@ -254,10 +284,5 @@ struct sw_str sw_webhook_end(struct sw_engine *e, struct sw_webhook *hook);
 /* That body with data.text, which is all that a group robot shows; one that it has, stays. */
 struct sw_str sw_webhook_worded(struct sw_engine *e, struct sw_str body, struct sw_str text);
 void sw_put_time(const struct sw_engine *e, struct sw_jw *w, const char *key, sw_time at);
-
-/* ---- kept.c --------------------------------------------------------------------------------- */
-
-/* The case of that number, SW_NONE: there is none. */
-uint32_t sw_case_find(const struct sw_engine *e, int64_t number);
 
 #endif

@@ -13,23 +13,15 @@ struct sw_engine *sw_view_open(const struct sw_engine *e, struct sw_ruleset *rul
     v->rules = rules;
     v->today = day;
     v->arena = (struct sw_arena){0};
-    v->reads = sw_reads_new(rules->lang);
-    v->area_reads = sw_reads_new(rules->area_lang);
-    v->fired = sw_calloc(rules->n_rules + 1, 1);
-    v->base = (struct sw_param_cache){.day = SW_DAY_NEVER};
-    memset(&v->area_params, 0, sizeof(v->area_params));
-    v->is_sleepless = true; /* judges nothing */
-    v->before.judge = NULL;
+    v->frames = sw_frames_new(rules);
+    sw_seen_borrow(v, e);
+    v->ctx.no_pruning = true;
     return v;
 }
 
 void sw_view_close(struct sw_engine *v)
 {
-    sw_forget_params(v);
-    free(v->area_params.at);
-    sw_reads_free(v->reads);
-    sw_reads_free(v->area_reads);
+    sw_frames_free(v->frames);
     sw_arena_free(&v->arena);
-    free(v->fired);
     free(v);
 }

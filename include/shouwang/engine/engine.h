@@ -242,7 +242,7 @@ struct sw_kept_shape {
 size_t sw_kept_shape(size_t table, struct sw_kept_shape *out);
 
 /* Every row as it stands, into fx->kept. */
-void sw_engine_keep_all(struct sw_engine *e, struct sw_effects *fx);
+void sw_engine_keep_all(const struct sw_engine *e, struct sw_effects *fx);
 enum {
     /* What the engine itself told rules, by seq (the first column) and n: such a row is recalled
      * while the log is learnt, behind the input of its seq. */

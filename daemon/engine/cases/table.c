@@ -1,0 +1,89 @@
+/* table.c - creates and saves the table of cases, and gives other modules access to it. */
+#include "engine/cases/cases_internal.h"
+#include "engine/rooms.h"
+#include <stdlib.h>
+
+const struct sw_case_lookup sw_case_lookup = {sw_case_number, sw_case_find};
+
+struct sw_cases *sw_cases_new(void)
+{
+    return sw_calloc(1, sizeof(struct sw_cases));
+}
+
+void sw_cases_free(struct sw_cases *all)
+{
+    free(all->at);
+    free(all->open.at);
+    free(all->changes.at);
+    free(all->requests.at);
+    free(all);
+}
+
+void sw_cases_clear(struct sw_cases *all)
+{
+    all->n = all->open.n = 0;
+}
+
+void sw_cases_walk(struct sw_walk *w, struct sw_cases *all)
+{
+    WALK_ROWS(w, *all);
+    WALK_ROWS(w, all->open);
+}
+
+void sw_cases_county(struct sw_cases *all, struct sw_county_row *row, bool is_load)
+{
+    COUNTY_COPY(is_load, row->next_case, all->min_number);
+}
+
+void sw_cases_continue_at(struct sw_engine *e, uint32_t number)
+{
+    e->cases->min_number = number;
+}
+
+uint32_t sw_case_count(const struct sw_engine *e)
+{
+    return e->cases->n;
+}
+
+const struct sw_case *sw_case_at(const struct sw_engine *e, uint32_t index)
+{
+    return &e->cases->at[index];
+}
+
+struct sw_case *sw_touch_case(struct sw_engine *e, uint32_t index)
+{
+    sw_touch(e, KEPT_CASE, index);
+    return &e->cases->at[index];
+}
+
+uint32_t *sw_case_notice_list(struct sw_engine *e, uint32_t index)
+{
+    return &e->cases->at[index].notices;
+}
+
+uint32_t sw_case_number(const struct sw_engine *e, uint32_t index)
+{
+    return e->cases->at[index].number;
+}
+
+sw_time sw_case_opened_at(const struct sw_engine *e, uint32_t index)
+{
+    return e->cases->at[index].opened;
+}
+
+uint32_t sw_case_find(const struct sw_engine *e, int64_t number)
+{
+    size_t i = SW_FIRST(struct sw_case, number, e->cases->at, e->cases->n, (uint64_t)number);
+
+    return i < e->cases->n && e->cases->at[i].number == number ? (uint32_t)i : SW_NONE;
+}
+
+uint32_t sw_open_count(const struct sw_engine *e)
+{
+    return e->cases->open.n;
+}
+
+uint32_t sw_open_index(const struct sw_engine *e, uint32_t i)
+{
+    return e->cases->open.at[i];
+}
