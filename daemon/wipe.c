@@ -13,7 +13,7 @@
 #include <string.h>
 
 #if !SW_ASAN
-static void (*next_free)(void *); /* glibc's, or that of an allocator which the machine preloads */
+static void (*next_free)(void *); /* the free() of glibc or of a preloaded allocator */
 
 __attribute__((constructor)) static void find_next_free(void)
 {
@@ -23,7 +23,8 @@ __attribute__((constructor)) static void find_next_free(void)
 /* Not inlined: a compiler that knows the requested size reports the usable size as an overflow. */
 __attribute__((noinline)) void free(void *p)
 {
-    if (p == NULL || next_free == NULL) /* what libraries free while they are loaded is kept */
+    /* memory freed before our constructor has run is leaked */
+    if (p == NULL || next_free == NULL)
         return;
     explicit_bzero(p, malloc_usable_size(p));
     next_free(p);
@@ -38,7 +39,7 @@ __attribute__((noinline)) void *realloc(void *old, size_t size)
         return malloc(size);
     if (size <= had && size > had / 2)
         return old;
-    if (size > 0) { /* else it is free(), as glibc has it */
+    if (size > 0) { /* with size 0, realloc() only frees the block, as in glibc */
         p = malloc(size);
         if (p == NULL)
             return NULL;

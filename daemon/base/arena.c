@@ -1,7 +1,7 @@
-/* arena.c - memory that is given back all at once.
+/* arena.c - an arena allocator that hands out memory from a list of chunks.
  *
- * Chunks grow from 4 KiB to 1 MiB; an object larger than a chunk gets one of its own. With
- * AddressSanitizer every object is its own malloc and the chunk list is a list of objects. */
+ * Chunks double in size from 4 KiB to 1 MiB, and a larger object gets a chunk of its own. Under
+ * AddressSanitizer every object is a separate chunk. */
 #include <shouwang/base/arena.h>
 #include <shouwang/base/mem.h>
 #include <stdarg.h>
@@ -12,7 +12,7 @@ enum { ALIGN = 16, FIRST_CHUNK = 4096, LARGEST_CHUNK = 1 << 20 };
 
 struct sw_chunk {
     struct sw_chunk *older;
-    size_t size; /* of data */
+    size_t size; /* size of `data` in bytes */
     _Alignas(ALIGN) char data[];
 };
 
@@ -68,7 +68,7 @@ struct sw_str sw_arena_str(struct sw_arena *a, struct sw_str s)
 
 struct sw_str sw_arena_printf(struct sw_arena *a, const char *fmt, ...)
 {
-    char small[256]; /* what fits in here is formatted once */
+    char small[256]; /* a result that fits here needs only one formatting pass */
     va_list ap;
     int n;
     char *p;

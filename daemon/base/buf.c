@@ -1,4 +1,4 @@
-/* buf.c - a growing byte buffer. */
+/* buf.c - a byte buffer that grows as needed. */
 #include <shouwang/base/arena.h>
 #include <shouwang/base/buf.h>
 #include <shouwang/base/mem.h>
@@ -13,7 +13,8 @@ void sw_buf_free(struct sw_buf *b)
 
 void sw_buf_reserve(struct sw_buf *b, size_t more)
 {
-    enum { LEAST = 120 }; /* most texts are a line, put in piece by piece */
+    /* minimum capacity; most buffers hold one line, built in small appends */
+    enum { LEAST = 120 };
 
     if (b->cap - b->n <= more)
         b->p = sw_grow(b->p, &b->cap, b->n + more < LEAST ? LEAST : b->n + more + 1, 1);

@@ -1,11 +1,11 @@
-/* cell.c - dates as people, spreadsheets and programs write them: first one way of writing all
- * signs, then the day, then the time behind it. */
+/* cell.c - cleans table cells and parses the many date formats found in them. A date is parsed in
+ * three steps: normalise the characters, read the day, and read the optional time. */
 #include <shouwang/base/cell.h>
 #include <shouwang/base/utf8.h>
 
 enum { SCRATCH_SIZE = 96 };
 
-/* ---- signs -------------------------------------------------------------------------------- */
+/* ---- characters --------------------------------------------------------------------------- */
 
 struct sw_str sw_cell_trim(struct sw_str cell)
 {
@@ -51,7 +51,7 @@ bool sw_cell_is_spoilt(struct sw_str cell)
     if (digits == 0 || n + 2 >= cell.n || (cell.p[n] != 'E' && cell.p[n] != 'e'))
         return false;
     plus = cell.p[n + 1] == '+';
-    if (!plus && digits == n) /* 3E12 may be a code; with a point it is none */
+    if (!plus && digits == n) /* 3E12 may be a real code, but 3.1E12 or 3E+12 is not */
         return false;
     for (n += plus ? 2 : 1; n < cell.n; n++) {
         if (!is_digit(cell.p[n]))
@@ -60,13 +60,14 @@ bool sw_cell_is_spoilt(struct sw_str cell)
     return true;
 }
 
-/* 三 is 3, 十 is 10; -1: no numeral. */
+/* Returns the value of a Chinese numeral, such as 3 for 三 and 10 for 十, or -1 for any other
+ * character. */
 static int32_t numeral(int32_t c)
 {
     static const int32_t signs[] = {0x3007, 0x4e00, 0x4e8c, 0x4e09, 0x56db, 0x4e94,
                                     0x516d, 0x4e03, 0x516b, 0x4e5d, 0x5341};
 
-    if (c == 0x96f6 || c == 0x25cb) /* 零, ○ */
+    if (c == 0x96f6 || c == 0x25cb) /* 零 and ○ also mean zero */
         return 0;
     for (int32_t i = 0; i < (int32_t)SW_COUNTOF(signs); i++) {
         if (c == signs[i])
@@ -75,7 +76,9 @@ static int32_t numeral(int32_t c)
     return -1;
 }
 
-/* 二〇二四 is 2024, 三十一 is 31: 十 stands for itself only where no digit is beside it. */
+/* Writes a Chinese numeral as ASCII digits and returns the new end of the output. 二〇二四 becomes
+ * 2024 and 三十一 becomes 31: 十 yields a 1 only if no digit precedes it, and a 0 only if no
+ * numeral follows in `rest`. */
 static char *put_numeral(char *out, const char *scratch, int32_t value, struct sw_str rest)
 {
     size_t at = 0;
@@ -93,7 +96,8 @@ static char *put_numeral(char *out, const char *scratch, int32_t value, struct s
     return out;
 }
 
-/* ASCII for full-width signs, Chinese numerals and all blanks; small letters. */
+/* Converts full-width characters, Chinese numerals and Unicode spaces to ASCII, and letters to
+ * lower case. The result is trimmed and points into `scratch`. */
 static struct sw_str normalise(struct sw_str s, char scratch[SCRATCH_SIZE])
 {
     enum { FULL_WIDTH = 0xff01 - '!' };
@@ -128,7 +132,8 @@ static void skip(struct sw_str *s, size_t n)
     *s = sw_str_sub(*s, n, s->n);
 }
 
-/* Digits at the front, `most` of them at most; -1: none, or more. */
+/* Consumes the leading digits of *s and returns their value. Returns -1 if there are none or more
+ * than `most`. */
 static int32_t take_number(struct sw_str *s, size_t most)
 {
     size_t n = digits_of(*s);
@@ -151,7 +156,8 @@ static bool take(struct sw_str *s, const char *what)
     return there;
 }
 
-/* The number in a list of the word that stands there; -1: none does. */
+/* Consumes the first of the NULL-terminated `words` that *s starts with, and the spaces around it.
+ * Returns the word's index, or -1 if none matches. */
 static int take_word(struct sw_str *s, const char *const *words)
 {
     *s = sw_str_trim(*s);
@@ -169,7 +175,7 @@ static int take_word(struct sw_str *s, const char *const *words)
 struct timestamp {
     int32_t year, month, day;
     int32_t hour, minute, second;
-    int32_t east; /* seconds; with has_offset */
+    int32_t east; /* UTC offset in seconds east; valid only if has_offset is set */
     bool has_offset;
 };
 
@@ -198,7 +204,8 @@ static bool read_separated(struct sw_str *s, struct timestamp *w)
     return false;
 }
 
-/* 20240301, 202403011015, 20240301101530, 20240301101530123. */
+/* Parses a date without separators: 20240301, 202403011015, 20240301101530 or 20240301101530123.
+ * Leaves the digits of the time in *s. */
 static bool read_compact(struct sw_str *s, struct timestamp *w)
 {
     size_t n = digits_of(*s);
@@ -211,12 +218,13 @@ static bool read_compact(struct sw_str *s, struct timestamp *w)
     w->month = all / 100 % 100;
     w->day = all % 100;
     skip(s, 8);
-    if (n == 17) /* milliseconds */
+    if (n == 17) /* drop the milliseconds */
         *s = sw_str_sub(*s, 0, s->n == 9 ? 6 : 0);
     return n != 17 || s->n == 6;
 }
 
-/* In front of the time or behind it. */
+/* Consumes a four-digit year from the start or the end of *s, since the year may precede or follow
+ * the time. Returns -1 if there is none. */
 static int32_t take_year(struct sw_str *s)
 {
     struct sw_str last = sw_str_sub(*s, s->n < 5 ? 0 : s->n - 4, 4);
@@ -229,8 +237,8 @@ static int32_t take_year(struct sw_str *s)
     return take_number(&last, 4);
 }
 
-/* 01-mar-2024, mar 1, 2024, sun mar 01 10:15:30 cst 2024, as databases and programs write it; the
- * year has four digits. */
+/* Parses a date with an English month name and a four-digit year, as databases and programs write
+ * it: "01-mar-2024", "mar 1, 2024" or "sun mar 01 10:15:30 cst 2024". */
 static bool read_month_name(struct sw_str *s, struct timestamp *w)
 {
     static const char *const months[] = {"jan", "feb", "mar", "apr", "may", "jun", "jul",
@@ -259,7 +267,7 @@ static bool read_month_name(struct sw_str *s, struct timestamp *w)
     return month >= 0 && w->day > 0 && w->year > 0;
 }
 
-/* ---- the time behind it ------------------------------------------------------------------- */
+/* ---- the time of day ---------------------------------------------------------------------- */
 
 static void skip_weekday(struct sw_str *s)
 {
@@ -270,7 +278,7 @@ static void skip_weekday(struct sw_str *s)
     in_brackets = take(s, "(");
     if (take_word(s, words) < 0)
         return;
-    if (digits_of(*s) > 0) /* 六 became 6 */
+    if (digits_of(*s) > 0) /* normalise() turned a weekday numeral such as 六 into a digit */
         skip(s, 1);
     else if (!take(s, "日"))
         take(s, "天");
@@ -278,7 +286,8 @@ static void skip_weekday(struct sw_str *s)
         take(s, ")");
 }
 
-/* 8:30:15, 8时30分15秒, 083015, 8:30:15.5 */
+/* Parses a time of day such as 8:30:15, 8时30分15秒, 083015 or 8:30:15.5. Fractions of a second are
+ * ignored. */
 static bool read_clock(struct sw_str *s, struct timestamp *w)
 {
     static const char *const marks[][4] = {{":", NULL}, {"时", "点", ":", NULL}, {"分", ":", NULL}};
@@ -317,7 +326,9 @@ static void apply_meridiem(struct sw_str *s, struct timestamp *w, int half)
         w->hour = 0;
 }
 
-/* Z, +08:00, +0800, +08, gmt+8; 2024-03-01t08:00+08:00[asia/shanghai]; cst is China's. */
+/* Parses an optional UTC offset (z, +08:00, +0800, +08 or gmt+8) and checks that the text ends
+ * there. A zone name in brackets, such as [asia/shanghai], is ignored. So is "cst", which is taken
+ * to be China Standard Time and thus local time. */
 static bool read_offset(struct sw_str *s, struct timestamp *w)
 {
     static const char *const names[] = {"z", "utc", "gmt", NULL};
@@ -353,13 +364,14 @@ static bool read_time(struct sw_str s, struct timestamp *w)
 {
     static const char *const halves[] = {
         "上午", "下午", "凌晨", "中午", "早上",
-        "晚上", "am",   "pm",   NULL}; /* by turns before and after noon */
+        "晚上", "am",   "pm",   NULL}; /* even indexes mean a.m., odd indexes p.m. */
     int half;
 
     skip_weekday(&s);
     take(&s, "t");
     half = take_word(&s, halves);
-    if (s.n == 0 || s.p[0] == 'z' || s.p[0] == '+') /* a day alone may have an offset, too */
+    /* no time of day, but possibly a UTC offset */
+    if (s.n == 0 || s.p[0] == 'z' || s.p[0] == '+')
         return half < 0 && read_offset(&s, w);
     if (!read_clock(&s, w))
         return false;
@@ -367,13 +379,14 @@ static bool read_time(struct sw_str s, struct timestamp *w)
     return read_offset(&s, w);
 }
 
-/* ---- counted ------------------------------------------------------------------------------ */
+/* ---- dates given as a count of days or seconds -------------------------------------------- */
 
-/* Days since 1899-12-30, the part of a day behind the point: 45352, 45352.354167. Below 3000 it may
- * be a year. */
+/* Parses a spreadsheet serial date, such as 45352 or 45352.354167: days since 1899-12-30, with the
+ * time as a fraction. Rejects values below 3000, which could be years. */
 static bool read_serial_date(struct sw_str s, sw_day *day, sw_time *of_day)
 {
-    enum { EPOCH = 25569, FIRST = 3000, LAST = 73050 }; /* 1970-01-01, 1908, 2099 */
+    /* serial dates of 1970-01-01, 1908 and 2099 */
+    enum { EPOCH = 25569, FIRST = 3000, LAST = 73050 };
     int32_t whole = take_number(&s, 5);
     sw_time unit = 24 * 3600 * SW_SECOND;
 
@@ -389,7 +402,7 @@ static bool read_serial_date(struct sw_str s, sw_day *day, sw_time *of_day)
     return true;
 }
 
-/* Seconds or milliseconds since 1970, from 2001 to 2030. */
+/* Parses a Unix timestamp in seconds or milliseconds. Accepts only the years 2001 to 2030. */
 static bool read_unix(struct sw_str s, const struct sw_zone *zone, sw_day *day, sw_time *of_day)
 {
     sw_time at;

@@ -1,8 +1,9 @@
-/* charset.c - a text as an office program saved it, as UTF-8.
+/* charset.c - detects the encoding of a text file and converts it to UTF-8.
  *
- * Nobody is asked which encoding it is: a mark in front decides, then which reading is the
- * likelier. A long Chinese text in GB18030 is never valid UTF-8 by chance, but names are short: the
- * four bytes of 谢伟 are also л and ΰ, which nobody is called. */
+ * The user is never asked for the encoding. A byte order mark decides if there is one; otherwise
+ * the more likely of UTF-8 and GB18030 is chosen. Validity alone is not enough. A long GB18030 text
+ * is never valid UTF-8 by chance, but a short name can be: the four bytes of 谢伟 are also valid
+ * UTF-8 for a Cyrillic and a Greek letter. */
 #include <errno.h>
 #include <iconv.h>
 #include <shouwang/base/charset.h>
@@ -28,10 +29,11 @@ static enum sw_code fail_encoding(struct sw_str in, size_t at, struct sw_err *er
                    _("line %zu is neither UTF-8 nor GB18030; save the file as UTF-8"), line);
 }
 
-/* The offset of the first byte that `cd` cannot make out; in.n when all of it went to `out`. */
+/* Converts `in` with `cd` and appends the result to `out`. Returns the offset of the first byte
+ * that cannot be converted, or in.n on success. */
 static size_t convert(iconv_t cd, struct sw_str in, struct sw_buf *out)
 {
-    char *from = (char *)(uintptr_t)in.p; /* iconv() does not write there */
+    char *from = (char *)(uintptr_t)in.p; /* iconv() takes a non-const pointer but only reads */
     size_t left = in.n;
 
     while (left > 0) {
@@ -64,7 +66,8 @@ static enum sw_code decode(const char *name, struct sw_str in, struct sw_buf *ou
     return fail_encoding(in, at, err);
 }
 
-/* What the mark in front says, which is taken off; NULL: there is none. */
+/* Removes a byte order mark from *in and returns the name of its encoding, or NULL if there is no
+ * mark. */
 static const char *strip_bom(struct sw_str *in)
 {
     for (size_t i = 0; i < SW_COUNTOF(marks); i++) {
@@ -76,14 +79,15 @@ static const char *strip_bom(struct sw_str *in)
     return NULL;
 }
 
-/* ---- which of the two ---------------------------------------------------------------------- */
+/* ---- choosing between UTF-8 and GB18030 ----------------------------------------------------- */
 
 static bool is_letter(struct sw_str in, size_t at)
 {
     return at < in.n && ((in.p[at] | 0x20) >= 'a' && (in.p[at] | 0x20) <= 'z');
 }
 
-/* Two bytes as one of the 3755 usual characters of GB 2312. */
+/* Checks whether the two bytes at offset `at` encode one of the 3755 common characters of GB
+ * 2312. */
 static bool is_common_hanzi(struct sw_str in, size_t at)
 {
     unsigned char lead = (unsigned char)in.p[at];
@@ -92,13 +96,15 @@ static bool is_common_hanzi(struct sw_str in, size_t at)
     return lead >= 0xb0 && lead <= 0xd7 && trail >= 0xa1;
 }
 
-/* What may stand alone in a text of any language: signs such as · and ², Greek letters. */
+/* Checks whether a character can plausibly occur alone in a text of any language: symbols such as ·
+ * and ², and Greek letters. */
 static bool is_symbol(int32_t c)
 {
     return c < 0xc0 || c == 0xd7 || c == 0xf7 || (c >= 0x391 && c <= 0x3c9);
 }
 
-/* Characters beyond ASCII that follow each other: `good` that speak for UTF-8, `bad` against it. */
+/* Examines the run of non-ASCII bytes at *at and advances past it. Adds the number of characters
+ * that suggest UTF-8 to *good, and the number that suggest GB18030 to *bad. */
 static void weigh_run(struct sw_str in, size_t *at, size_t *good, size_t *bad)
 {
     size_t begin = *at;
@@ -117,14 +123,16 @@ static void weigh_run(struct sw_str in, size_t *at, size_t *good, size_t *bad)
         short_ones &= c > 0 && *at - from == 2;
         usual &= short_ones && is_common_hanzi(in, from);
     }
-    if (chars == 1 && short_ones) /* José, 5², but not 女 */
+    /* One two-byte character is UTF-8 in José or 5², but may be GB18030 for 女 when it is alone. */
+    if (chars == 1 && short_ones)
         usual &= !is_symbol(c) && !is_letter(in, begin - 1) && !is_letter(in, *at);
     *good += usual ? 0 : chars;
     *bad += usual ? chars : spoilt;
 }
 
-/* Chinese in GB18030 makes hardly any character of UTF-8, and those it makes are letters of other
- * languages; a bad byte in UTF-8 leaves all others good. */
+/* Returns "UTF-8" or "GB18030", whichever is more likely. GB18030 text rarely forms valid UTF-8
+ * characters, and those are letters of other scripts. In contrast, one damaged byte in UTF-8 leaves
+ * all other characters valid. */
 static const char *guess_encoding(struct sw_str in)
 {
     size_t good = 0;
@@ -156,7 +164,7 @@ enum sw_code sw_charset_utf8(struct sw_str in, struct sw_buf *out, struct sw_err
 
 /* ---- tables ------------------------------------------------------------------------------- */
 
-/* U+FFFD for what is not UTF-8. */
+/* Appends `in` to `out`, replacing each invalid byte with U+FFFD. */
 static void repair_utf8(struct sw_str in, struct sw_buf *out)
 {
     for (;;) {

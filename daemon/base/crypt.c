@@ -1,5 +1,6 @@
-/* crypt.c - digests, HMAC, base64, random bytes, all from OpenSSL's libcrypto. */
-#define OPENSSL_API_COMPAT 0x10101000L /* what 1.1.1 has, too */
+/* crypt.c - digests, HMAC, AES and base64 through OpenSSL's libcrypto, and random bytes from the
+ * kernel. */
+#define OPENSSL_API_COMPAT 0x10101000L /* use only the API that OpenSSL 1.1.1 also has */
 #include <openssl/crypto.h>
 #include <openssl/evp.h>
 #include <openssl/hmac.h>
@@ -10,7 +11,8 @@
 static const char *const names[] = {"md5", "sha1", "sha256", "sm3"};
 static const EVP_MD *found[SW_COUNTOF(names)];
 
-/* OpenSSL 3 would search for them at each use, which takes longer than to hash a short text. */
+/* Looks up all digest algorithms once. OpenSSL 3 would otherwise search at every use, which takes
+ * longer than hashing a short text. */
 static void find_algorithms(void)
 {
     for (size_t i = 0; i < SW_COUNTOF(names); i++) {

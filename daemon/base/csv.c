@@ -1,4 +1,4 @@
-/* csv.c - RFC 4180 records with the line each began on. */
+/* csv.c - reads and writes CSV (RFC 4180), tracking line numbers. */
 #include <shouwang/base/buf.h>
 #include <shouwang/base/csv.h>
 #include <shouwang/base/i18n.h>
@@ -13,7 +13,7 @@ static void skip(struct sw_csv *c, size_t n)
     c->rest = sw_str_sub(c->rest, n, c->rest.n);
 }
 
-/* LF or CRLF (or a lone CR); counts the line. */
+/* Skips one line ending (LF, CRLF or a lone CR) and counts the line. */
 static void skip_newline(struct sw_csv *c)
 {
     bool crlf = c->rest.n > 1 && c->rest.p[0] == '\r' && c->rest.p[1] == '\n';
@@ -40,7 +40,8 @@ static struct sw_str plain_field(struct sw_csv *c)
     return field;
 }
 
-/* Behind the opening quote: up to the closing one, "" standing for one quote. */
+/* Reads a field that starts with a quote and returns its contents, with "" reduced to one quote.
+ * Sets *fault if the closing quote is missing. */
 static struct sw_str quoted_field(struct sw_csv *c, struct sw_arena *arena, const char **fault)
 {
     char *out = NULL;
@@ -76,7 +77,7 @@ static struct sw_str quoted_field(struct sw_csv *c, struct sw_arena *arena, cons
     return (struct sw_str){out, length};
 }
 
-/* Nothing but ="…", without a quote between. */
+/* Checks whether the field has exactly the form ="…", with no quote inside. */
 static bool is_guarded(struct sw_str field)
 {
     return field.n >= 3 && sw_str_starts(field, SW_STR("=\"")) &&
@@ -118,14 +119,14 @@ static void read_record(struct sw_csv *c, struct sw_arena *arena, struct sw_csv_
             skip_newline(c);
             break;
         }
-        skip(c, 1); /* the separator */
+        skip(c, 1); /* skip the separator */
     }
     if (row->fault == NULL && c->fields > 0 && row->n != c->fields)
         row->fault = N_("more or fewer fields than the first line has");
 }
 
-/* Go on with the line behind the one the bad record began on: a stray quote costs one row, not all
- * rows up to the next quote. */
+/* Resumes reading at the line after the first line of a malformed record. A stray quote then loses
+ * one row, rather than all rows up to the next quote. */
 static void resume_at_next_line(struct sw_csv *c, struct sw_str begin, const struct sw_csv_row *row)
 {
     c->rest = begin;

@@ -1,10 +1,10 @@
-/* date.c - civil days, instants and their texts. */
+/* date.c - calendar arithmetic, and parsing and formatting of dates and timestamps. */
 #include <shouwang/base/date.h>
 #include <stdio.h>
 
 sw_day sw_day_of(int32_t year, int32_t month, int32_t day)
 {
-    /* Years begin in March here, so that the leap day is the last of its year. */
+    /* Count years from March, so that the leap day is the last day of its year. */
     int32_t y = year - (month <= 2);
     int32_t era = (int32_t)sw_floor_div(y, 400);
     int32_t of_era = y - era * 400;
@@ -41,7 +41,7 @@ bool sw_date_valid(int32_t year, int32_t month, int32_t day)
     return day <= days[month - 1] + (month == 2 && leap);
 }
 
-/* `n` decimal digits at s.p[at]; -1 when they are not all there. */
+/* Returns the value of the `n` decimal digits at offset `at`, or -1 if there are not that many. */
 static int32_t digits(struct sw_str s, size_t at, size_t n)
 {
     int32_t value = 0;
@@ -77,13 +77,15 @@ char *sw_date_format(sw_day day, char out[SW_DATE_SIZE])
 {
     struct sw_civil c = sw_civil_of(day);
 
-    /* A compiler that reserves room for every int learns here that months have two digits. */
+    /* "% 100" shows the compiler that month and day have two digits, which avoids a truncation
+     * warning. */
     snprintf(out, SW_DATE_SIZE, "%04d-%02u-%02u", (int)c.year, (unsigned)c.month % 100,
              (unsigned)c.day % 100);
     return out;
 }
 
-/* ".5" at *at as µs, digits beyond the sixth skipped; false when the point has no digit. */
+/* Parses an optional fraction of a second, such as ".5", into microseconds and advances *at.
+ * Ignores digits after the sixth. Returns false if the point has no digit after it. */
 static bool parse_fraction(struct sw_str s, size_t *at, int64_t *micros)
 {
     int64_t unit = 100000;
@@ -99,7 +101,8 @@ static bool parse_fraction(struct sw_str s, size_t *at, int64_t *micros)
     return *at > start;
 }
 
-/* "Z" or "+08:00" up to the end, as seconds east. */
+/* Parses a UTC offset, "Z" or "+08:00", into seconds east. Returns false unless it ends the
+ * string. */
 static bool parse_offset(struct sw_str s, size_t at, int32_t *seconds)
 {
     int32_t hours = digits(s, at + 1, 2);

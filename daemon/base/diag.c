@@ -1,4 +1,4 @@
-/* diag.c - findings about a text somebody wrote. */
+/* diag.c - collects, sorts and prints diagnostics about hand-written files. */
 #include <shouwang/base/diag.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
@@ -51,7 +51,8 @@ void sw_diag_add(struct sw_diag *d, enum sw_severity severity, struct sw_place a
     d->last = f;
 }
 
-/* The line and a caret under the column; a long line is shown from near the column on. */
+/* Appends the source line and a caret under the column. A long line is shortened so that it starts
+ * near the column. */
 static void put_caret_line(const struct sw_place *at, struct sw_buf *out)
 {
     struct sw_str line = at->text;

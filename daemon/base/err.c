@@ -1,4 +1,4 @@
-/* err.c - errors as values. */
+/* err.c - fills in struct sw_err. */
 #include <shouwang/base/err.h>
 #include <shouwang/base/utf8.h>
 #include <stdio.h>
@@ -8,7 +8,7 @@ enum { TEXT_SIZE = sizeof(((struct sw_err *)0)->text) };
 
 enum sw_code sw_vfail(struct sw_err *err, enum sw_code code, const char *fmt, va_list ap)
 {
-    char wide[TEXT_SIZE + 1]; /* one more byte shows whether the last character is whole */
+    char wide[TEXT_SIZE + 1]; /* the extra byte reveals a character split by truncation */
 
     if (err == NULL)
         return code;

@@ -1,4 +1,4 @@
-/* file.c - whole files in and out. */
+/* file.c - reads, writes and renames whole files. */
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -53,7 +53,8 @@ enum sw_code sw_file_read(const char *path, size_t max, struct sw_buf *out, stru
     return rc;
 }
 
-/* What is not there and what is a folder fails well when it is read. */
+/* Missing files and directories pass this check, because reading them fails at once with a clear
+ * error. */
 bool sw_file_is_regular(const char *path)
 {
     struct stat st;

@@ -1,4 +1,4 @@
-/* heap.c - a 4-ary heap of (when, who). */
+/* heap.c - a priority queue of (time, id) pairs, stored as a 4-ary heap. */
 #include <shouwang/base/heap.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

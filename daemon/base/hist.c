@@ -1,4 +1,5 @@
-/* hist.c - log-linear buckets: 0, 1, 2, 3, then four to each power of two. */
+/* hist.c - a log-linear histogram of durations. The values 0 to 3 have a bucket each, and every
+ * higher power of two is divided into four buckets. */
 #include <shouwang/base/hist.h>
 
 static size_t bucket_of(uint64_t us)
@@ -13,7 +14,7 @@ static size_t bucket_of(uint64_t us)
     return at < SW_HIST_BUCKETS ? at : SW_HIST_BUCKETS - 1;
 }
 
-/* The largest value that falls into the bucket. */
+/* Returns the largest value that falls into bucket `at`. */
 static int64_t top_of(size_t at)
 {
     unsigned power = (unsigned)(at / 4) + 1;
@@ -34,7 +35,8 @@ void sw_hist_add(struct sw_hist *h, int64_t us)
 
 int64_t sw_hist_quantile(const struct sw_hist *h, double q)
 {
-    double wanted = q * (double)h->n * (1 - 1e-12); /* rounding up must not reach the next bucket */
+    /* The factor keeps a floating-point rounding error from selecting the next bucket. */
+    double wanted = q * (double)h->n * (1 - 1e-12);
     uint64_t seen = 0;
 
     for (size_t i = 0; i < SW_HIST_BUCKETS && h->n > 0; i++) {

@@ -1,5 +1,6 @@
-/* idno.c - identity numbers: region 6, day of birth 8 (6 in the old ones), sequence 3, check 1.
- * The check character is ISO 7064 MOD 11-2. */
+/* idno.c - validates identity numbers (GB 11643). A number consists of a region (6 digits), a date
+ * of birth (8 digits, or 6 in the old form), a sequence number (3 digits) and a check character,
+ * which follows ISO 7064 MOD 11-2. */
 #include <shouwang/base/idno.h>
 #include <stdio.h>
 
@@ -25,8 +26,9 @@ static int number(const char *p, int n)
     return v;
 }
 
-/* Provinces, and 81 to 83 for residents from Hong Kong, Macao and Taiwan. Foreigners' numbers have
- * a 9, the province and three digits of the country (GA 2102-2023). */
+/* Checks whether the number starts with a province code, or with 81 to 83 for residents of Hong
+ * Kong, Macao and Taiwan. A foreigner's number starts with 9, then the province and a three-digit
+ * country code (GA 2102-2023). */
 static bool is_region(const char *p)
 {
     int two = number(p[0] == '9' ? p + 1 : p, 2);
@@ -50,7 +52,8 @@ static bool all_digits(const char *p, size_t n)
     return true;
 }
 
-/* 15 digits have two of the year; 996 to 999 were kept for those born before 1900. */
+/* Converts a 15-digit number, which has a two-digit year, to 18 characters. The sequence numbers
+ * 996 to 999 were reserved for people born before 1900. */
 static void lengthen(const char *old, char out[SW_IDNO_SIZE])
 {
     bool before_1900 = number(old + 12, 3) >= 996;

@@ -1,5 +1,5 @@
-/* intern.c - a set of strings numbered in order of arrival. Linear probing; the table is rebuilt
- * at twice the size when it gets three quarters full. */
+/* intern.c - string interning with a linear-probing hash table. The table is rebuilt at twice the
+ * size when it is three quarters full. */
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
@@ -24,13 +24,13 @@ struct sw_str sw_intern_text(const struct sw_intern *t, uint32_t id)
     return (struct sw_str){t->text + from, t->end[id] - from};
 }
 
-/* A slot is a string's number + 1 and above it some bits of its hash: most strings that are not the
- * one looked for are told from it without a look at them, which would be two cache misses. */
+/* A slot holds a string's id + 1 in its low 27 bits and a tag from the hash in the rest. The tag
+ * rules out most non-matching strings without reading them, which would cost two cache misses. */
 enum { NUMBER_BITS = 27, NUMBERS = (1 << NUMBER_BITS) - 1 };
 
 static uint32_t number_in(uint32_t slot)
 {
-    return (slot & NUMBERS) - 1; /* an empty slot gives more than there are */
+    return (slot & NUMBERS) - 1; /* an empty slot gives an id that is out of range */
 }
 
 static uint32_t tag_of(uint64_t hash)
@@ -38,7 +38,8 @@ static uint32_t tag_of(uint64_t hash)
     return (uint32_t)(hash >> 32) & ~(uint32_t)NUMBERS;
 }
 
-/* The slot that holds s, or the empty one where it belongs; *tag: what it has above the number. */
+/* Returns the index of the slot that holds `s`, or of the free slot where it belongs. Stores the
+ * hash tag of `s` in *tag. */
 static uint32_t probe(const struct sw_intern *t, struct sw_str s, uint32_t *tag)
 {
     uint64_t hash = sw_siphash(t->key, s.p, s.n);
@@ -87,7 +88,7 @@ uint32_t sw_intern_add(struct sw_intern *t, struct sw_str s)
     if (t->slot[at] != 0)
         return number_in(t->slot[at]);
     SW_ASSERT(s.n < UINT32_MAX - from && t->count < NUMBERS);
-    t->text = sw_grow(t->text, &t->text_cap, from + s.n + 1, 1); /* + 1: never NULL */
+    t->text = sw_grow(t->text, &t->text_cap, from + s.n + 1, 1); /* + 1 keeps it non-NULL */
     t->end = sw_grow(t->end, &t->end_cap, t->count + 1, sizeof(*t->end));
     if (s.n > 0)
         memcpy(t->text + from, s.p, s.n);
@@ -96,7 +97,7 @@ uint32_t sw_intern_add(struct sw_intern *t, struct sw_str s)
     return t->count - 1;
 }
 
-/* ---- ahead of time ------------------------------------------------------------------------ */
+/* ---- prefetching -------------------------------------------------------------------------- */
 
 uint64_t sw_intern_ahead(const struct sw_intern *t, struct sw_str s)
 {

@@ -1,30 +1,31 @@
-/* json.c - strict JSON into a flat tree, and JSON out.
+/* json.c - a strict JSON parser that builds a tree, and a JSON writer.
  *
- * yajl does the grammar and hands numbers over as text. What it lets pass is checked here: before
- * it sees the bytes (UTF-8, lone surrogates, U+0000), while the tree grows (a key twice, nesting)
- * and at the end (a string begun behind the value). */
+ * yajl checks the grammar and passes numbers on as text. This file adds the checks that yajl lacks:
+ * before parsing (UTF-8, unpaired surrogates, U+0000), while building the tree (duplicate keys,
+ * depth) and at the end (an unterminated string after the value). */
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
 #include <yajl/yajl_parse.h>
 
-enum { MEMBERS_MAX = 1024 }; /* of one object: the check for doubles is quadratic */
+enum { MEMBERS_MAX = 1024 }; /* per object, because the check for duplicate keys is quadratic */
 
 struct builder {
     struct sw_arena *arena;
-    struct sw_str text; /* the whole message */
+    struct sw_str text; /* the complete input */
     struct sw_json *root;
-    struct sw_json *open[SW_JSON_DEPTH]; /* containers around the place in hand */
-    struct sw_json *last[SW_JSON_DEPTH]; /* their newest member */
+    struct sw_json *open[SW_JSON_DEPTH]; /* stack of the arrays and objects being parsed */
+    struct sw_json *last[SW_JSON_DEPTH]; /* last child added to each entry of `open` */
     uint32_t depth;
     struct sw_str key;
     const char *fault;
     struct sw_str fault_key;
-    bool allows_nul; /* U+0000 in strings */
+    bool allows_nul; /* accept U+0000 in strings */
 };
 
-/* Strings that yajl did not have to decode lie in the message itself. */
+/* Returns a version of a string from yajl that outlives the callback. A string without escapes
+ * already points into the input; any other is copied into the arena. */
 static struct sw_str retain_string(struct builder *b, const unsigned char *p, size_t n)
 {
     struct sw_str s = {(const char *)p, n};
@@ -160,7 +161,9 @@ static int32_t hex4(struct sw_str s, size_t at)
     return value;
 }
 
-/* The escapes that are good JSON and bad text; wrong escapes are left for yajl to refuse. */
+/* Finds escapes that the JSON grammar allows but that are not valid text: U+0000 and unpaired
+ * surrogates. Returns a message and sets *where to the offset, or returns NULL. Malformed escapes
+ * are left for yajl to reject. */
 static const char *check_escapes(struct sw_str s, bool allows_nul, size_t *where)
 {
     for (size_t at = 0; at + 1 < s.n;) {
@@ -193,7 +196,7 @@ static const char *check_escapes(struct sw_str s, bool allows_nul, size_t *where
     return NULL;
 }
 
-/* yajl's text is "lexical error: invalid char …\n   <context>\n": keep its first line. */
+/* Sets *err to the first line of yajl's error message, and returns SW_EINVALID. */
 static enum sw_code fail_grammar(yajl_handle h, size_t at, struct sw_err *err)
 {
     unsigned char *why = yajl_get_error(h, 0, NULL, 0);
@@ -206,8 +209,8 @@ static enum sw_code fail_grammar(yajl_handle h, size_t at, struct sw_err *err)
     return SW_EINVALID;
 }
 
-/* yajl's own memory: some pieces for each text, which malloc would cost a fifth of the parsing.
- * They come from the arena, with their size in front. */
+/* yajl's working memory comes from the arena, because malloc() would take a fifth of the parsing
+ * time. Each block is preceded by its size, which arena_realloc() needs. */
 enum { SIZE_PREFIX = 16 };
 
 static void *arena_malloc(void *ctx, size_t size)
@@ -252,7 +255,8 @@ static enum sw_code run_yajl(struct builder *b, struct sw_err *err)
     at = status == yajl_status_ok ? b->text.n : yajl_get_bytes_consumed(h);
     if (status == yajl_status_ok)
         status = yajl_complete_parse(h);
-    /* yajl ends a text with a space, which a string begun behind the value swallows. */
+    /* yajl ends the input by feeding itself a space, which an unterminated string after the value
+     * absorbs. A newline is illegal in a string and so exposes this case. */
     if (status == yajl_status_ok)
         status = yajl_parse(h, (const unsigned char *)"\n", 1);
     if (b->fault != NULL && b->fault_key.p != NULL)
@@ -387,7 +391,7 @@ bool sw_json_is_true(const struct sw_json *object, const char *key)
     return m != NULL && m->kind == SW_JTRUE;
 }
 
-/* The comma or nothing before a value or key. */
+/* Writes a comma if one is needed before the next value or key. */
 static void separate(struct sw_jw *w)
 {
     if (w->after_key) {
@@ -542,9 +546,10 @@ void sw_jw_member_int(struct sw_jw *w, const char *key, int64_t i)
     sw_jw_int(w, i);
 }
 
-/* ---- strings that stand in no whole text --------------------------------------------------- */
+/* ---- decoding strings from malformed JSON --------------------------------------------------- */
 
-/* The character that the escape \uXXXX at `at` stands for, or the pair of them; -1: none. */
+/* Decodes the \uXXXX escape or surrogate pair at *at, advances *at and returns the code point.
+ * Returns -1 if the escape is malformed. */
 static int32_t escaped(struct sw_str s, size_t *at)
 {
     int32_t high = hex4(s, *at + 2);

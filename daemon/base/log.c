@@ -1,7 +1,8 @@
-/* log.c - one logfmt line per event on stderr.
+/* log.c - writes logfmt lines to stderr, with rate limiting.
  *
- * Repeats of one (component, msg) beyond BURST a minute are counted and told once the minute is
- * over, so that a failing disk cannot fill the journal. */
+ * Each (component, msg) pair is logged at most BURST times a minute, so that a failing disk cannot
+ * fill the journal. The number of suppressed lines is logged when the pair's slot in the table is
+ * next used in a later minute or by another pair. */
 #include <pthread.h>
 #include <shouwang/base/buf.h>
 #include <shouwang/base/clock.h>
@@ -18,7 +19,7 @@ enum sw_log_level sw_log_level = SW_LOG_INFO;
 
 static const char *const level_names[] = {"debug", "info", "warn", "error"};
 
-/* Guarded by `lock`: the writer thread logs too. */
+/* `lock` protects the rate-limit table, because the writer thread logs too. */
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct repeat {
     const char *component, *msg;
@@ -26,8 +27,8 @@ static struct repeat {
     unsigned int count;
 } repeats[REMEMBERED];
 
-/* stderr is the journal when JOURNAL_STREAM names its device and inode: the variable is inherited
- * by those whose stderr is a file or a terminal, too. */
+/* Checks whether stderr is the systemd journal, by comparing its device and inode with
+ * $JOURNAL_STREAM. The variable alone is not enough, since redirected children inherit it. */
 static bool is_journal(void)
 {
     const char *stream = getenv("JOURNAL_STREAM");
@@ -42,7 +43,7 @@ static bool is_journal(void)
 
 const char *sw_log_priority(enum sw_log_level level)
 {
-    static const char *const priorities[] = {"<7>", "<6>", "<4>", "<3>"}; /* sd-daemon(3) */
+    static const char *const priorities[] = {"<7>", "<6>", "<4>", "<3>"}; /* see sd-daemon(3) */
 
     return is_journal() ? priorities[level] : "";
 }
@@ -62,7 +63,8 @@ void sw_log_text(enum sw_log_level level, struct sw_str text)
 
 static void put_pairs(struct sw_buf *line, const char *pairs, va_list ap) SW_PRINTF(2, 0);
 
-/* A value must not begin a line of its own, nor end before its quote. */
+/* Appends the formatted key=value pairs. Replaces control characters with spaces and escapes the
+ * quoted value, so that a value cannot forge a log line or end its quotes early. */
 static void put_pairs(struct sw_buf *line, const char *pairs, va_list ap)
 {
     struct sw_buf text = {0};
@@ -98,7 +100,8 @@ static void begin_line(struct sw_buf *line, sw_time at, enum sw_log_level level,
     sw_buf_printf(line, "level=%s component=%s msg=\"%s\"", level_names[level], component, msg);
 }
 
-/* True when this line is to be written; tells of the lines left out in the minute before. */
+/* Applies the rate limit and returns true if the message may be logged. If earlier lines were
+ * suppressed and their minute is over, first appends a line with their count. */
 static bool admit(const char *component, const char *msg, sw_time at, struct sw_buf *line)
 {
     struct repeat *r = &repeats[((uintptr_t)component * 31 + (uintptr_t)msg) / 8 % REMEMBERED];

@@ -1,4 +1,4 @@
-/* mem.c - allocation that either succeeds or ends the process. */
+/* mem.c - memory allocation that aborts the process on failure, and small array helpers. */
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
 #include <stdio.h>

@@ -1,11 +1,11 @@
-/* name.c - names of persons as they are compared. */
+/* name.c - normalises personal names for comparison. */
 #include <shouwang/base/name.h>
 #include <shouwang/base/utf8.h>
 
 enum { FULL_WIDTH = 0xff01 - '!' };
 
-/* Blanks, joiners and the dots of 阿卜杜拉·买买提 in all the forms that keyboards and code pages
- * have for them. */
+/* Ranges of code points that are removed from names: spaces, joiners, and every form of the
+ * separator dot in 阿卜杜拉·买买提 that keyboards and code pages produce. */
 static const struct {
     int32_t first, last;
 } ignored[] = {
@@ -19,7 +19,8 @@ static const struct {
     {0xe0100, 0xe01ef},
 };
 
-/* GB18030-2000 had no other place for these; departments still send both. */
+/* Characters that GB18030-2000 mapped to the Private Use Area, with their standard code points.
+ * Departments still send both forms. */
 static const struct {
     int32_t once, now;
 } moved[] = {

@@ -1,4 +1,4 @@
-/* notify.c - telling the service manager how we are. */
+/* notify.c - reports the daemon's state to systemd (sd_notify(3)). */
 #include <shouwang/base/buf.h>
 #include <shouwang/base/notify.h>
 #include <stdlib.h>
@@ -16,7 +16,7 @@ static void send_to(const char *path, struct sw_str text)
         return;
     memcpy(address.sun_path, path, n);
     if (path[0] == '@')
-        address.sun_path[0] = '\0'; /* an abstract socket */
+        address.sun_path[0] = '\0'; /* a leading @ denotes an abstract socket */
     fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     if (fd < 0)
         return;

@@ -1,4 +1,4 @@
-/* number.c - texts to numbers and back, exactly. */
+/* number.c - exact parsing and formatting of numbers and money, and comparison of versions. */
 #include <math.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>
@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* The JSON number grammar: -?int frac? exp?, split into its parts. */
+/* A number in JSON syntax, split into sign, integer digits, fraction digits and exponent. */
 struct decimal {
     bool negative;
     struct sw_str whole, fraction;
@@ -64,7 +64,8 @@ bool sw_fen_parse(struct sw_str s, int64_t *fen)
     const int64_t limit = INT64_C(90000000000000000);
     struct decimal d;
     int64_t value = 0;
-    int64_t place; /* of the digit in hand: 1 = fen, 3 = yuan; 0 and below: parts of a fen */
+    /* position of the current digit: 1 is fen, 3 is yuan, <= 0 is below one fen */
+    int64_t place;
 
     if (s.n > 64 || !parse_decimal(s, &d))
         return false;
@@ -113,7 +114,7 @@ bool sw_double_parse(struct sw_str s, double *out)
     if (text == small && s.n > 0)
         memcpy(small, s.p, s.n);
     text[s.n] = '\0';
-    /* The programs set LC_NUMERIC to C and keep it (sw_i18n_init), so '.' is the point. */
+    /* sw_i18n_init() leaves LC_NUMERIC as "C", so strtod() takes '.' as the decimal point. */
     value = parse_decimal(s, &d) ? strtod(text, NULL) : NAN;
     if (text != small)
         free(text);
@@ -137,11 +138,11 @@ char *sw_double_format(double d, char out[SW_DOUBLE_SIZE])
     return out;
 }
 
-/* ---- as people type them ------------------------------------------------------------------ */
+/* ---- numbers typed by people -------------------------------------------------------------- */
 
 struct sw_str sw_number_plain(struct sw_str text, char scratch[SW_NUMBER_SIZE])
 {
-    enum { FULL_WIDTH = 0xff01 - '!' }; /* U+FF01 … U+FF5E are ASCII's ! … ~ */
+    enum { FULL_WIDTH = 0xff01 - '!' }; /* distance from ASCII to the full-width forms */
     size_t n = 0;
 
     text = sw_str_trim(text);
@@ -176,7 +177,8 @@ const char *sw_number_hint(struct sw_str text, bool is_money)
 
 /* ---- versions ----------------------------------------------------------------------------- */
 
-/* Of "0.10.2" 0, then 10, then 2, then 0 for good. */
+/* Consumes and returns the next component of a dotted version. "0.10.2" gives 0, 10 and 2, and
+ * every further call gives 0. */
 static unsigned long long next_part(const char **s)
 {
     unsigned long long part = 0;
@@ -187,7 +189,8 @@ static unsigned long long next_part(const char **s)
     return part;
 }
 
-/* 1: a is later, -1: b is, 0: they are the same so far. */
+/* Compares the first `n` components of two dotted versions. Returns 1 if `a` is newer, -1 if `b` is
+ * newer and 0 if they are equal. */
 static int compare_parts(const char *a, const char *b, int n)
 {
     while (n-- > 0) {
@@ -202,7 +205,7 @@ static int compare_parts(const char *a, const char *b, int n)
 
 bool sw_version_is_later(const char *version, const char *than)
 {
-    enum { NUMBER = 4, TIME = 2 }; /* parts; behind the time is the commit's name */
+    enum { NUMBER = 4, TIME = 2 }; /* components to compare; the commit hash is ignored */
     int number = compare_parts(version, than, NUMBER);
     const char *a = strchr(version, '+');
     const char *b = strchr(than, '+');

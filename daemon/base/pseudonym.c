@@ -1,12 +1,16 @@
-/* veil.c - one pass over a text that may be JSON, broken JSON or none.
+/* pseudonym.c - replaces personal data with tokens, in one pass over a text that may be JSON,
+ * malformed JSON or plain text.
  *
- * What counts as a number: a run of 15 digits and more (identity numbers, but also bank cards and
- * whatever is as long), a mobile phone's 11 digits with or without +86, also written 138 0013 8000.
- * Digits may be ASCII, full-width or escaped as in JSON (\u0031). The value of a key `idno` and the
- * subject person-idno/… are numbers whatever they look like, so that a mistyped one leaves no trace
- * either. Names are no such runs: they are known by where they stand, as the value of `personname`,
- * of `name` where a person is registered, and behind person-name/. Only the digits behind a JSON
- * number's decimal point are left alone: shares are written with many. */
+ * The following are replaced:
+ *   - Any run of 15 or more digits. This covers identity numbers, and also bank card numbers.
+ *   - An 11-digit mobile number, with or without +86, also if written as 138 0013 8000.
+ *   - The value of the key `idno` and the id in a subject person-idno/…, in any form, so that a
+ *     mistyped number is not stored either.
+ *   - Names, which are recognised by position: the value of `personname`, the value of `name` in a
+ *     person's registration, and the id in a subject person-name/….
+ *
+ * Digits may be ASCII, full-width or JSON escapes (\u0031). Digits after the decimal point of a
+ * JSON number are left unchanged, because ratios often have many. */
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/name.h>
@@ -14,9 +18,9 @@
 #include <shouwang/base/utf8.h>
 
 enum {
-    LONG = 15,       /* digits that are veiled whatever they are */
-    NUMBER_MAX = 40, /* of a number's digits, more are hashed as they stand */
-    HASH = 12,       /* bytes of the HMAC that are kept: 96 bits */
+    LONG = 15,       /* a run of at least this many digits is always replaced */
+    NUMBER_MAX = 40, /* a longer run of digits is hashed as written, without normalising */
+    HASH = 12,       /* bytes of the HMAC used in a token (96 bits) */
     PHONE = 11,
 };
 
@@ -29,21 +33,22 @@ struct scan {
     const struct sw_pseudonymiser *v;
     struct sw_str in;
     struct sw_buf *out;
-    size_t at, copied;       /* [0, copied) is in `out` already */
-    struct sw_str last, key; /* the string read last; the key whose value is read */
-    size_t begin;            /* of the string that is being read */
+    size_t at, copied;       /* read position, and offset up to which the input is in `out` */
+    struct sw_str last, key; /* the most recent JSON string, and the key of the current value */
+    size_t begin;            /* offset at which the current JSON string starts */
     bool in_string;
 };
 
-/* A number as it was met. */
+/* A run of digits found in the text, normalised to ASCII. */
 struct run {
     char digit[NUMBER_MAX + 1];
-    size_t n, end; /* digits; where the text goes on */
+    size_t n, end; /* number of digits, and offset of the first byte after the run */
 };
 
 /* ---- digits ------------------------------------------------------------------------------- */
 
-/* The digit at `at`: its value and length in bytes, or -1. */
+/* Returns the value of the ASCII, full-width or JSON-escaped digit at offset `at`, and stores its
+ * size in bytes in *length. Returns -1 if there is no digit. */
 static int digit_at(struct sw_str s, size_t at, size_t *length)
 {
     const unsigned char *p = (const unsigned char *)s.p + at;
@@ -64,7 +69,8 @@ static int digit_at(struct sw_str s, size_t at, size_t *length)
     return -1;
 }
 
-/* True for an x at `at`: the last character of one number in eleven. */
+/* Checks for an x or X in any encoding at offset `at`, and stores its size in bytes in *length. One
+ * identity number in eleven has X as its check character. */
 static bool x_at(struct sw_str s, size_t at, size_t *length)
 {
     static const char *const written[] = {"x",       "X",      "\xef\xbd\x98", "\xef\xbc\xb8",
@@ -116,7 +122,7 @@ static void put_hash(struct scan *s, const char *kind, struct sw_str number)
     }
 }
 
-/* Put what was read before `from`, and go on at `to`. */
+/* Copies the input up to offset `from` to the output, and skips ahead to offset `to`. */
 static void cut(struct scan *s, size_t from, size_t to)
 {
     sw_buf_put(s->out, s->in.p + s->copied, from - s->copied);
@@ -134,8 +140,8 @@ static void put_idno(struct scan *s, struct sw_str digits, struct sw_str raw)
         sw_buf_printf(s->out, "~%s", number + 14);
 }
 
-/* A number outside a string becomes a string, and takes its decimals with it (spreadsheets write
- * 13800138000.0). */
+/* Replaces the run `r` with a phone token, or with an identity token if `phone` is NULL. A bare
+ * JSON number becomes a string and loses its decimals, since spreadsheets write 13800138000.0. */
 static void replace(struct scan *s, struct run *r, const char *phone)
 {
     size_t from = s->at;
@@ -170,7 +176,8 @@ static bool is_phone(const char *digits, size_t n)
     return n == PHONE && digits[0] == '1' && digits[1] >= '3';
 }
 
-/* The 11 digits in a run, which may have +86, 0086 or 0 in front; NULL: no phone. */
+/* Returns the 11 digits of the mobile number in a run, skipping a prefix of 86, 0086 or 0. Returns
+ * NULL if the run is not a mobile number. */
 static const char *phone_in(const struct run *r)
 {
     static const char *const fronts[] = {"", "0", "86", "0086"};
@@ -185,7 +192,8 @@ static const char *phone_in(const struct run *r)
     return NULL;
 }
 
-/* 138 0013 8000, 138-0013-8000: the groups behind the three digits in `r`. */
+/* Checks whether the three digits in `r` start a mobile number written as 138 0013 8000 or
+ * 138-0013-8000. If they do, extends `r` to the whole number. */
 static bool grouped_phone(const struct scan *s, struct run *r)
 {
     struct run whole = *r;
@@ -210,9 +218,9 @@ static bool grouped_phone(const struct scan *s, struct run *r)
     return true;
 }
 
-/* ---- the pass ----------------------------------------------------------------------------- */
+/* ---- scanning ----------------------------------------------------------------------------- */
 
-/* Digits behind the point of a number that is no text. */
+/* Checks whether the scanner is just after the decimal point of a JSON number. */
 static bool is_fraction(const struct scan *s)
 {
     size_t at = s->at;
@@ -250,7 +258,7 @@ static void take_digits(struct scan *s)
         replace(s, &r, phone);
 }
 
-/* Where the string that begins at `at` ends. */
+/* Returns the offset of the quote that closes the string containing offset `at`, or in.n. */
 static size_t end_of_string(struct sw_str in, size_t at)
 {
     while (at < in.n && in.p[at] != '"')
@@ -258,7 +266,8 @@ static size_t end_of_string(struct sw_str in, size_t at)
     return at < in.n ? at : in.n;
 }
 
-/* A text that should be an identity number, blanks and dashes in it or not. */
+/* Replaces the input from `begin` to `end`, which should be an identity number, with a token.
+ * Spaces and dashes in the number are ignored. An existing token is left unchanged. */
 static void take_idno(struct scan *s, size_t begin, size_t end)
 {
     struct sw_str raw = sw_str_sub(s->in, begin, end - begin);
@@ -289,7 +298,8 @@ static void take_idno(struct scan *s, size_t begin, size_t end)
 
 /* ---- names -------------------------------------------------------------------------------- */
 
-/* The token's letters say nothing of how the name was written: equal names have equal tokens. */
+/* Replaces the name from `begin` to `end` with a token. The name is normalised first, so that
+ * different spellings give the same token. */
 static void take_name(struct scan *s, size_t begin, size_t end)
 {
     struct sw_str raw = sw_str_sub(s->in, begin, end - begin);
@@ -307,7 +317,8 @@ static void take_name(struct scan *s, size_t begin, size_t end)
     sw_buf_cstr(s->out, "name");
     put_hash(s, "name", sw_buf_view(&plain));
     first = sw_utf8_prefix(sw_buf_view(&plain), 1);
-    if (first.n > 1) /* only what needs no escape in JSON, and no digit */
+    /* show the first character only if it is not ASCII, so never a digit or a quote */
+    if (first.n > 1)
         sw_buf_printf(s->out, "~%.*s*", SW_STR_ARG(first));
     else
         sw_buf_cstr(s->out, "~*");
@@ -323,7 +334,7 @@ static bool is_name_key(const struct scan *s)
            (s->v->of_person != NULL && sw_str_is(s->key, "name") && s->v->of_person(s->v->ctx));
 }
 
-/* Subjects that tell a person by number or name; a slash may be escaped. */
+/* Prefixes of subjects that identify a person by number or name. JSON may escape the slash. */
 static const struct {
     struct sw_str begins;
     void (*take)(struct scan *s, size_t begin, size_t end);
@@ -380,7 +391,8 @@ static void take_other(struct scan *s)
     }
 }
 
-/* Bytes that begin no digit and end nothing: most of a text. */
+/* Checks whether the scanner can skip a byte, because it neither starts a digit nor affects the
+ * JSON structure. This is true of most bytes. */
 static bool is_plain(unsigned char c)
 {
     static const bool other[256] = {
@@ -391,16 +403,15 @@ static bool is_plain(unsigned char c)
     return !other[c];
 }
 
-/* ---- the look before --------------------------------------------------------------------------
- */
+/* ---- fast check for texts with nothing to replace ------------------------------------------- */
 
-/* What every phone and identity number written in ASCII is made of. */
+/* Checks whether a byte can occur in a phone or identity number written in ASCII. */
 static bool is_numeric(char c)
 {
     return (c >= '0' && c <= '9') || c == ' ' || c == '-';
 }
 
-/* Is one of the numbers in these numeric bytes to be veiled? */
+/* Checks whether a run of digits, spaces and dashes contains a number that must be replaced. */
 static bool holds_number(struct sw_str bytes)
 {
     const struct scan s = {.in = bytes, .in_string = true};
@@ -414,8 +425,8 @@ static bool holds_number(struct sw_str bytes)
     return false;
 }
 
-/* The words that keys and subjects of numbers and of names contain. Only each fourth byte is looked
- * at: a word of four letters has one of them there. */
+/* Checks whether the text contains "idno" or "name", as every key and subject with personal data
+ * does. Tests only every fourth byte, since a four-letter word must cover one of them. */
 static bool holds_word(struct sw_str text)
 {
     static const char words[2][5] = {"idno", "name"};
@@ -435,7 +446,8 @@ static bool holds_word(struct sw_str text)
     return false;
 }
 
-/* A phone is eleven numeric bytes, all else is longer: each eleventh byte is looked at. */
+/* Checks whether the text contains an ASCII number that must be replaced. Such a number has at
+ * least eleven bytes, so only every eleventh byte is tested. */
 static bool holds_run(struct sw_str text)
 {
     for (size_t at = PHONE - 1; at < text.n; at += PHONE) {
@@ -453,7 +465,8 @@ static bool holds_run(struct sw_str text)
     return false;
 }
 
-/* Full-width digits: their first byte is that of Chinese commas and brackets too. */
+/* Checks whether the text contains a full-width digit. Finding the lead byte 0xef is not enough,
+ * because Chinese commas and brackets share it. */
 static bool holds_wide(struct sw_str text)
 {
     const char *end = text.p + text.n;
@@ -466,11 +479,11 @@ static bool holds_wide(struct sw_str text)
     return false;
 }
 
-/* False when there is surely nothing to replace, which is so of nearly every event; found out
- * without looking at every byte. */
+/* Returns false if the text certainly has nothing to replace, which is true of nearly every event.
+ * This is much faster than the full scan. */
 static bool may_hold(struct sw_str text)
 {
-    return text.n > 0 && (memchr(text.p, '\\', text.n) != NULL || /* escaped digits or words */
+    return text.n > 0 && (memchr(text.p, '\\', text.n) != NULL || /* may hide digits or keys */
                           holds_wide(text) || holds_word(text) || holds_run(text));
 }
 
@@ -495,9 +508,10 @@ bool sw_veil(const struct sw_pseudonymiser *v, struct sw_str text, struct sw_buf
     return true;
 }
 
-/* ---- reading tokens ----------------------------------------------------------------------- */
+/* ---- recognising tokens ------------------------------------------------------------------- */
 
-/* What stands behind the letters of a token that begins like this; false: it is none. */
+/* Checks whether `s` starts with `kind`, '~' and the 24 letters of a hash. If it does, stores the
+ * remainder in *rest. */
 static bool strip_hash(struct sw_str s, const char *kind, struct sw_str *rest)
 {
     struct sw_str head = sw_str(kind);
@@ -513,7 +527,8 @@ static bool strip_hash(struct sw_str s, const char *kind, struct sw_str *rest)
     return true;
 }
 
-/* "~1234", what is told of a number. */
+/* Checks whether `s` has the form "~1234", the token suffix that shows a number's last four
+ * characters. */
 static bool is_tail(struct sw_str s)
 {
     return s.n == 5 && s.p[0] == '~';

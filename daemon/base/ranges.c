@@ -1,4 +1,4 @@
-/* ranges.c - a sorted array of ranges. */
+/* ranges.c - a set of integers, stored as a sorted array of ranges. */
 #include <shouwang/base/mem.h>
 #include <shouwang/base/ranges.h>
 
@@ -10,7 +10,7 @@ void sw_ranges_add(struct sw_ranges *s, int64_t first, int64_t last)
         *SW_ADD(*s) = (struct sw_range){first, last};
 }
 
-/* The first range that does not end before the number. */
+/* Returns the index of the first range that ends at or after `number`, or s->n if there is none. */
 static size_t reaching(const struct sw_ranges *s, int64_t number)
 {
     return SW_FIRST(struct sw_range, last, s->at, s->n, (uint64_t)number);

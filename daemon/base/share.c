@@ -1,8 +1,8 @@
-/* share.c - Wilson's interval: E. B. Wilson, "Probable inference", 1927. */
+/* share.c - the Wilson score interval. Source: E. B. Wilson, "Probable inference", 1927. */
 #include <math.h>
 #include <shouwang/base/share.h>
 
-/* One time of ten a normal variable is more standard deviations than this off its mean. */
+/* The z-score of a two-sided 90% confidence interval. */
 #define NINE_OF_TEN 1.6448536269514722
 
 struct sw_share_span sw_share_span(uint64_t part, uint64_t whole)

@@ -1,4 +1,4 @@
-/* str.c - borrowed strings. */
+/* str.c - operations on borrowed strings (struct sw_str). */
 #include <shouwang/base/mem.h>
 #include <shouwang/base/str.h>
 #include <stdlib.h>
@@ -70,7 +70,7 @@ bool sw_str_int(struct sw_str s, int64_t *out)
 
         if (digit < 0 || digit > 9)
             return false;
-        /* Built up below zero, where int64 has room for one more. */
+        /* Accumulate a negative value, because INT64_MIN has no positive counterpart. */
         if (__builtin_mul_overflow(value, 10, &value) ||
             __builtin_sub_overflow(value, digit, &value))
             return false;
@@ -91,10 +91,11 @@ char *sw_str_dup(struct sw_str s)
     return copy;
 }
 
-/* Edit distance with exchange of neighbours counted as one, over bytes; gives up above `limit`. */
+/* Returns the bytewise edit distance of two strings, counting a swap of adjacent bytes as one edit.
+ * Returns limit + 1 at once if the lengths differ by more than `limit` or exceed 64. */
 static size_t edit_distance(struct sw_str a, struct sw_str b, size_t limit)
 {
-    size_t row[3][65]; /* the last two rows and the one being made */
+    size_t row[3][65]; /* the current row of the distance matrix and the two before it */
 
     if (a.n > 64 || b.n > 64 || (a.n > b.n ? a.n - b.n : b.n - a.n) > limit)
         return limit + 1;

@@ -35,7 +35,8 @@ static int hex_digit(char c)
     return -1;
 }
 
-/* The byte at s.p[*at], decoded, *at moved behind it; -1: a '%' without two digits. */
+/* Decodes the byte or %XX escape at *at and advances *at. Returns -1 for a '%' that is not followed
+ * by two hex digits. */
 static int next_byte(struct sw_str s, size_t *at)
 {
     char c = s.p[(*at)++];
@@ -70,7 +71,7 @@ bool sw_url_decode(struct sw_buf *out, struct sw_str s)
     return true;
 }
 
-/* Names may be encoded too. */
+/* Checks whether the percent-encoded parameter name `coded` decodes to `name`. */
 static bool is_named(struct sw_str coded, const char *name)
 {
     struct sw_str wanted = sw_str(name);

@@ -1,7 +1,8 @@
-/* utf8.c - UTF-8: strict check, code points, columns on a terminal. */
+/* utf8.c - UTF-8 validation, decoding, truncation and display width. */
 #include <shouwang/base/utf8.h>
 
-/* Length of the sequence that begins with this byte and the lowest code point it may carry. */
+/* Returns the length of the multi-byte sequence that starts with `lead`, or 0 if none can. Stores
+ * the byte's payload in *bits and the smallest code point allowed at that length in *lowest. */
 static size_t sequence(unsigned char lead, uint32_t *bits, uint32_t *lowest)
 {
     if (lead >= 0xc2 && lead <= 0xdf) {
@@ -22,7 +23,8 @@ static size_t sequence(unsigned char lead, uint32_t *bits, uint32_t *lowest)
     return 0;
 }
 
-/* Decode the multi-byte character at `at`; its length, or 0 when invalid. */
+/* Decodes the multi-byte character at offset `at` into *cp. Returns its length, or 0 if it is
+ * invalid. */
 static size_t decode(struct sw_str s, size_t at, uint32_t *cp)
 {
     uint32_t lowest;
@@ -171,8 +173,8 @@ void sw_utf8_repair(char *text, size_t n)
     }
 }
 
-/* Blocks of wide (2) and zero-width (0) characters; Unicode 15, EastAsianWidth W and F, joined
- * where only unassigned points lie between. */
+/* Ranges of wide (2 columns) and zero-width characters. The wide ranges follow EastAsianWidth W and
+ * F of Unicode 15, merged where only unassigned code points lie between them. */
 static const struct {
     uint32_t first, last;
     uint8_t width;

@@ -1,4 +1,4 @@
-/* yaml.c - the part of YAML that configuration needs, as a tree with places. */
+/* yaml.c - builds a tree with source positions from libyaml's events. */
 #include "yaml_problem.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/file.h>
@@ -14,7 +14,7 @@ struct reader {
     yaml_parser_t parser;
     struct sw_arena *arena;
     struct sw_diag *diag;
-    struct sw_place whole; /* file and text; line 0 */
+    struct sw_place whole; /* the file's name and contents, with line 0 */
     bool failed;
 };
 
@@ -100,7 +100,8 @@ static void read_list(struct reader *r, struct sw_yaml *list, unsigned int depth
     }
 }
 
-/* Key and value; false at the end of the map or after a failure. */
+/* Reads one key and its value and appends them to `map`. Returns false at the end of the map or
+ * after an error. */
 static bool read_entry(struct reader *r, struct sw_yaml *map, struct sw_yaml **last,
                        unsigned int depth)
 {
@@ -160,7 +161,8 @@ static struct sw_yaml *read_node(struct reader *r, const yaml_event_t *event, un
     return NULL;
 }
 
-/* Events up to the first node: stream start, document start. */
+/* Reads the file's only document and returns its root, which is an empty map for an empty file.
+ * Returns NULL after an error. */
 static struct sw_yaml *read_document(struct reader *r)
 {
     struct sw_yaml *root = NULL;

@@ -1,6 +1,8 @@
-/* yaml_blanks.c - blanks that look like ordinary ones and are none: pages, chats and Word put
- * U+00A0, U+3000 or U+200B into what is copied from them. YAML takes them for letters, and
- * complains of something else lines below, or not at all. Inside a text they are what they are. */
+/* yaml_blanks.c - detects Unicode spaces in places where YAML needs an ASCII space.
+ *
+ * Text copied from web pages, chats and Word often contains U+00A0, U+3000 or U+200B. YAML treats
+ * these as ordinary letters, so it reports an unrelated error several lines later, or none. Such
+ * characters are allowed inside quoted and block scalars. */
 #include "yaml_problem.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
@@ -8,11 +10,12 @@
 struct scan {
     struct sw_str text;
     size_t at;
-    uint32_t line, column; /* of the character in hand */
-    size_t indent;         /* of its line */
-    size_t block;          /* lines indented deeper are a text behind | or >; SIZE_MAX: none are */
-    char quote;            /* 0: outside */
-    bool open;             /* nothing but blanks since the line began, or since : - , [ { */
+    uint32_t line, column; /* position of the current character */
+    size_t indent;         /* indentation of the current line */
+    /* lines indented more than this belong to a | or > scalar; SIZE_MAX if none */
+    size_t block;
+    char quote; /* the quote character that is open, or 0 */
+    bool open;  /* only spaces since the start of the line or since one of : - , [ { ? */
 };
 
 static bool is_odd_blank(int32_t c)
@@ -25,7 +28,8 @@ static bool has_width(int32_t c)
     return c == 0xa0 || c == 0x3000 || (c >= 0x2000 && c <= 0x200a) || c == 0x202f || c == 0x205f;
 }
 
-/* Behind it, YAML would go on with something that a blank belongs in front of. */
+/* Checks whether only spaces separate the scanner from the end of the line or from one of : # ] }.
+ * A Unicode space at such a position would silently become the end of a scalar. */
 static bool ends_something(const struct scan *s)
 {
     int32_t c = ' ';
@@ -60,7 +64,8 @@ static void begin_line(struct scan *s)
         s->block = SIZE_MAX;
 }
 
-/* Outside of quotes; `before` is the character in front. */
+/* Updates the scanner's state for the character `c` outside quotes. `before` is the preceding
+ * character. */
 static void follow(struct scan *s, int32_t c, int32_t before)
 {
     if (c == '#' && (before == '\n' || sw_utf8_is_blank(before))) {

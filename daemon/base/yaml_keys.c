@@ -1,4 +1,4 @@
-/* yaml_keys.c - reading a map of a file by its table. */
+/* yaml_keys.c - validates a YAML map against its key table and stores the values in a struct. */
 #include "yaml_problem.h"
 #include <regex.h>
 #include <shouwang/base/date.h>
@@ -29,7 +29,7 @@ bool sw_is_name(struct sw_str s, bool dots)
     return !start && s.n <= NAME_LENGTH_MAX;
 }
 
-/* ---- one value ---------------------------------------------------------------------------- */
+/* ---- values ------------------------------------------------------------------------------- */
 
 static bool has_bounds(const struct sw_key *k)
 {
@@ -42,7 +42,7 @@ static void put_words(struct sw_buf *out, const char *const *words)
         sw_buf_printf(out, "%s%s", i == 0 ? "" : ", ", words[i]);
 }
 
-/* What a value of this kind is, behind "expected". */
+/* Appends a description of the values that a key accepts, to follow "expected" in an error. */
 static void put_expected(struct sw_buf *out, const struct sw_key *k)
 {
     static const char *const plain[] = {
@@ -94,8 +94,9 @@ static void report_invalid(const struct sw_key *k, const struct sw_yaml *y, stru
         sw_buf_printf(&text, _("%.*s: "), SW_STR_ARG(y->key));
     sw_buf_printf(&text, "%s", _("expected "));
     put_expected(&text, k);
+    /* Do not quote a scalar that was given in place of a map or list: it may be a secret. */
     if (y->kind == SW_YSCALAR && k->kind != SW_KEY_MAP && k->kind != SW_KEY_LIST)
-        sw_buf_printf(&text, _(", got \"%s\""), y->text.p); /* else it may be a secret's place */
+        sw_buf_printf(&text, _(", got \"%s\""), y->text.p);
     if (y->kind == SW_YSCALAR && (k->kind == SW_KEY_NUMBER || k->kind == SW_KEY_INT) &&
         !sw_double_parse(y->text, &number))
         sw_buf_cstr(&text, sw_number_hint(y->text, false));
@@ -136,7 +137,7 @@ static bool read_integer(const struct sw_key *k, struct sw_str text, void *into)
 
 static bool read_days(const struct sw_key *k, struct sw_str text, void *into)
 {
-    const int64_t year = 366; /* never less than one */
+    const int64_t year = 366; /* days per year, rounded up so that "1y" covers any year */
     char unit = text.n > 1 ? text.p[text.n - 1] : '\0';
     int64_t days;
 
@@ -224,7 +225,8 @@ static bool is_shaped(const struct sw_key *k, const struct sw_yaml *y)
                                                 : SW_YSCALAR);
 }
 
-/* False: not a value of this kind. */
+/* Converts a value to the key's type and stores it at `into`, if that is not NULL. Returns false if
+ * the value does not fit the type. */
 static bool read_value(const struct sw_key *k, const struct sw_yaml *y, void *into)
 {
     if (!is_shaped(k, y) || (k->kind == SW_KEY_LIST && has_bounds(k) && y->count > k->hi))
@@ -254,7 +256,7 @@ static bool read_value(const struct sw_key *k, const struct sw_yaml *y, void *in
     return false;
 }
 
-/* What holds where the file says nothing, maps that are absent among them. */
+/* Stores the default of every key that has one, including the keys of nested maps. */
 static void store_defaults(const struct sw_keys *keys, void *into)
 {
     for (size_t i = 0; i < keys->n; i++) {
@@ -268,7 +270,7 @@ static void store_defaults(const struct sw_keys *keys, void *into)
     }
 }
 
-/* What is inside a value of the right shape. */
+/* Validates the entries of a map or list that has already passed the type check. */
 static bool read_inside(const struct sw_key *shape, const struct sw_yaml *y, void *into,
                         struct sw_diag *diag);
 
@@ -302,7 +304,7 @@ static bool read_inside(const struct sw_key *shape, const struct sw_yaml *y, voi
     return good;
 }
 
-/* ---- a map -------------------------------------------------------------------------------- */
+/* ---- maps --------------------------------------------------------------------------------- */
 
 static const struct sw_key *find_key(const struct sw_keys *keys, struct sw_str name)
 {
@@ -335,7 +337,7 @@ static void report_unknown(const struct sw_keys *keys, const struct sw_yaml *y,
         sw_diag_add(diag, SW_ERROR, y->key_at, _("unknown key %.*s"), SW_STR_ARG(y->key));
 }
 
-/* A key the writer chose. */
+/* Checks the syntax of a key that is not in the table, and adds a diagnostic if it is invalid. */
 static bool check_chosen(enum sw_key_names names, const struct sw_yaml *y, struct sw_diag *diag)
 {
     sw_day day;

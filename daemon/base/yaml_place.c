@@ -1,11 +1,13 @@
-/* yaml_place.c - where in the file byte n of a scalar's value was written.
+/* yaml_place.c - maps an offset in a scalar's value back to a position in the YAML file.
  *
- * Walks the value and its raw text side by side, repeating libyaml's unquoting and folding just far
- * enough to count: an error inside an expression must point at the character the author sees. */
+ * An error inside an expression must point at the character that the author sees. This file walks
+ * through the value and the raw text in parallel, repeating as much of libyaml's unquoting and line
+ * folding as is needed to count bytes. */
 #include <shouwang/base/utf8.h>
 #include <shouwang/base/yaml.h>
 
-/* Both texts and the two positions that belong together. */
+/* The file's raw text and the scalar's value, with corresponding offsets `at` (raw) and `done`
+ * (value). */
 struct walk {
     struct sw_str raw, value;
     size_t at, done;
@@ -21,7 +23,8 @@ static bool is_space(char c)
     return c == ' ' || c == '\t' || c == '\n' || c == '\r';
 }
 
-/* A run of white space with a line break in it: one break is a space in the value, k are k - 1. */
+/* Advances over white space that contains a line break, or returns false if it has none. YAML folds
+ * one break into a space, and k breaks into k - 1 newlines. */
 static bool step_fold(struct walk *w)
 {
     size_t end = w->at;
@@ -36,7 +39,7 @@ static bool step_fold(struct walk *w)
     return true;
 }
 
-/* A backslash sequence of a double-quoted scalar. */
+/* Advances over one backslash escape in a double-quoted scalar. */
 static void step_escape(struct walk *w)
 {
     char c = raw_at(w, w->at + 1);
@@ -83,8 +86,8 @@ static size_t spaces_at(const struct walk *w, size_t at)
     return n;
 }
 
-/* Behind the header line of | or >: each line begins at the indent of the first one that is not
- * blank; a line break is one byte of the value. */
+/* Advances to `offset` in a | or > block scalar. Skips the header line and the indentation, which
+ * is that of the first non-empty line. Each line break counts as one byte of the value. */
 static void walk_block(struct walk *w, size_t offset)
 {
     size_t first;

@@ -1,8 +1,9 @@
-/* yaml_problem.c - what libyaml's few messages mean to the writer of a rule file.
+/* yaml_problem.c - turns libyaml's syntax errors into messages that help the author of a file.
  *
- * libyaml tells where it could not go on, often lines behind the mistake: a quote that is not
- * closed ends at the next one, a full-width colon makes a key part of the value. So the lines
- * between where the thing began and where reading stopped are searched for these first. */
+ * libyaml reports where parsing stopped, which is often several lines after the mistake. An
+ * unclosed quote ends only at the next quote, and a full-width colon merges a key into a value.
+ * This file first searches the lines from the start of the failing construct for such common
+ * mistakes, and otherwise rewords libyaml's message. */
 #include "yaml_problem.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -10,7 +11,7 @@
 
 static const struct {
     const char *problem, *text;
-    bool at_beginning; /* of what was being read, not where reading stopped */
+    bool at_beginning; /* report the start of the construct, not where parsing stopped */
 } known[] = {
     {"could not find expected ':'", N_("expected a key with : and a blank behind it"), true},
     {"mapping values are not allowed in this context",
@@ -90,7 +91,7 @@ static bool report_wide_colon(const struct sw_yaml_problem *p, struct sw_diag *d
     return false;
 }
 
-/* Column of the quote in this line that has no partner in it, 0: none. */
+/* Returns the column of a quote that is not closed on this line, or 0 if there is none. */
 static uint32_t open_quote(struct sw_str line)
 {
     char quote = 0;
@@ -150,7 +151,8 @@ static bool report_bracket(const struct sw_yaml_problem *p, struct sw_diag *diag
     return true;
 }
 
-/* "overrides: []" with entries below it: the list is said to be empty and then is not. */
+/* Reports list entries written below an explicitly empty list, such as "overrides: []". Returns
+ * false if the error has another cause. */
 static bool report_empty_list(const struct sw_yaml_problem *p, struct sw_diag *diag)
 {
     struct sw_place at = p->at;

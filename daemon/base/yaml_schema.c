@@ -1,8 +1,9 @@
-/* yaml_schema.c - a table of keys as JSON Schema (draft 2020-12).
+/* yaml_schema.c - generates JSON Schema (draft 2020-12) from a key table.
  *
- * Every table is a definition of its own, so that tables may refer to each other and the text stays
- * flat. Where the reader takes several spellings (a text may look like a number), so does the
- * schema: it judges what an editor's YAML 1.2 reader makes of the same file. */
+ * Every table becomes its own definition under $defs, so tables can refer to each other and the
+ * output stays flat. The schema is applied to the values that an editor's YAML 1.2 parser produces,
+ * so it accepts several JSON types where the loader does; a text may look like a number, for
+ * example. */
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -40,7 +41,8 @@ static void put_bounds(struct printer *p, const struct sw_key *k)
     sw_jw_double(&p->w, k->hi);
 }
 
-/* `true` and `false` among the words are booleans to an editor. */
+/* Writes an enum of the allowed words. "true" and "false" are also listed as booleans, because
+ * editors parse them that way. */
 static void put_words(struct printer *p, const char *const *words)
 {
     sw_jw_key(&p->w, "enum");
@@ -62,7 +64,7 @@ static void put_text(struct printer *p, const struct sw_key *k)
         put_string(p, "pattern", k->pattern);
         return;
     }
-    put_types(p, types, SW_COUNTOF(types) - (k->lo > 0)); /* nothing at all is null */
+    put_types(p, types, SW_COUNTOF(types) - (k->lo > 0)); /* an empty value parses as null */
     if (k->lo > 0)
         sw_jw_member_int(&p->w, "minLength", (int64_t)k->lo);
     if (k->hi > 0)
@@ -180,7 +182,7 @@ static void put_only(struct printer *p, const char *word, const char *name)
     sw_jw_end(&p->w);
 }
 
-/* {"required":[…]} once for each of the keys of which one is given. */
+/* Writes a oneOf constraint that requires exactly one of the keys marked SW_ONE_OF. */
 static void put_choice(struct printer *p, const struct sw_keys *keys)
 {
     bool begun = false;
@@ -201,7 +203,8 @@ static void put_choice(struct printer *p, const struct sw_keys *keys)
         sw_jw_end(&p->w);
 }
 
-/* Either the excuse holds or the key is there. */
+/* Writes an if/else constraint that requires key `k` unless its unless_key has the value
+ * unless_word. */
 static void put_conditional(struct printer *p, const struct sw_key *k)
 {
     sw_jw_object(&p->w);
@@ -241,7 +244,8 @@ static void put_conditionals(struct printer *p, const struct sw_keys *keys)
         sw_jw_end(&p->w);
 }
 
-/* The names of the table, and those of the pattern. */
+/* Writes a schema for key names that accepts the names in the table and any that match
+ * `pattern`. */
 static void put_names(struct printer *p, const struct sw_keys *keys, const char *pattern)
 {
     sw_jw_object(&p->w);
@@ -318,7 +322,7 @@ void sw_keys_schema(const struct sw_keys *keys, const char *title, struct sw_buf
     put_table(&p, keys);
     sw_jw_key(&p.w, "$defs");
     sw_jw_object(&p.w);
-    for (size_t i = 0; i < p.n_seen; i++) /* grows while it is walked */
+    for (size_t i = 0; i < p.n_seen; i++) /* n_seen grows as nested tables are found */
         put_definition(&p, p.seen[i]);
     sw_jw_end(&p.w);
     sw_jw_end(&p.w);

@@ -1,7 +1,7 @@
-/* zone.c - from instants to local days.
+/* zone.c - loads time zones and converts between timestamps and local days.
  *
- * Reads the 64-bit block of a TZif file (RFC 8536). The POSIX rule in its footer is not read:
- * Debian ships files that list every transition up to 2037, after which the last offset stays. */
+ * Reads the 64-bit data block of a TZif file (RFC 8536) and ignores the POSIX rule in its footer.
+ * Debian's files list every transition up to 2037; after that the last offset applies. */
 #include <shouwang/base/file.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/zone.h>
@@ -9,10 +9,10 @@
 
 struct sw_zone {
     char *name;
-    size_t n;        /* transitions */
-    int64_t *at;     /* seconds since 1970, ascending */
-    int32_t *offset; /* offset[i] holds from at[i] on */
-    int32_t first;   /* before at[0]; for ever when n == 0 */
+    size_t n;        /* number of transitions */
+    int64_t *at;     /* transition times in seconds since 1970, ascending */
+    int32_t *offset; /* offset[i] is the UTC offset in seconds from at[i] on */
+    int32_t first;   /* UTC offset before at[0], or at all times if n == 0 */
 };
 
 void sw_zone_free(struct sw_zone *z)
@@ -30,7 +30,7 @@ struct sw_str sw_zone_name(const struct sw_zone *z)
     return z == NULL ? SW_STR("UTC") : sw_str(z->name);
 }
 
-/* "+08:00" or "-05:30" in seconds. */
+/* Parses "UTC" or a fixed offset such as "+08:00" or "-05:30" into seconds east of UTC. */
 static bool parse_fixed(struct sw_str s, int32_t *offset)
 {
     int64_t hours;
@@ -57,7 +57,7 @@ static int64_t big_endian(const char *p, size_t n)
     return (int64_t)v;
 }
 
-/* The counts of one header, and where its data begins. */
+/* The six counts in a TZif header, and the file offset of the data block that follows it. */
 struct block {
     size_t isut, isstd, leap, time, type, chars, data;
 };
@@ -188,6 +188,6 @@ sw_time sw_zone_midnight(const struct sw_zone *z, sw_day day)
     int64_t local = (int64_t)day * 86400;
     sw_time guess = (local - sw_zone_offset(z, local * SW_SECOND)) * SW_SECOND;
 
-    /* Once more with the offset that holds there: the zone may have changed near midnight. */
+    /* Repeat with the offset at the estimated time, in case the offset changes near midnight. */
     return (local - sw_zone_offset(z, guess)) * SW_SECOND;
 }

@@ -1,4 +1,5 @@
-/* act.c - "case.act" about case/NUMBER: somebody who was told of a case acts on it. */
+/* act.c - parses case.act events, with which a person acts on the case named by the subject
+ * case/NUMBER. */
 #include "event_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/registry.h>

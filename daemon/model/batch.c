@@ -1,5 +1,5 @@
-/* batch.c - "feed.batch.closed" about feed/NAME: a department has told all rows of a batch, and
- * says how many there were. */
+/* batch.c - parses feed.batch.closed events, with which the feed named by the subject feed/NAME
+ * announces that it has sent all rows of a batch, and how many. */
 #include "event_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/registry.h>
@@ -36,8 +36,9 @@ uint32_t sw_feed_find(const struct sw_schema *s, const struct sw_envelope *in, s
     return SW_NONE;
 }
 
-/* The stream that a closed batch was a whole list of, into out->full_list: the one that is named,
- * or the only one of a feed that sends nothing but whole lists. */
+/* Sets out->full_list to the stream of which the batch is a full list. This is the stream named in
+ * `list`, or else the only replacing stream of a cumulative feed. For an ordinary batch it is
+ * NULL. */
 static enum sw_refusal find_list_stream(const struct sw_schema *s, struct sw_value list,
                                         struct sw_batch_told *out, struct sw_err *err)
 {
@@ -69,8 +70,8 @@ static enum sw_refusal find_list_stream(const struct sw_schema *s, struct sw_val
     return SW_ACCEPTED;
 }
 
-/* Which period a whole list is about, and when it was drawn up: its rows say the same of
- * themselves. */
+/* Reads the day that a full list is about and the time at which it was drawn up. The list's rows
+ * are recognised by having the same period and time. */
 static enum sw_refusal read_drawn_up(const struct sw_schema *s, const struct sw_envelope *in,
                                      sw_time now, struct sw_batch_told *out, struct sw_err *err)
 {

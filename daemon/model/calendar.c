@@ -1,16 +1,16 @@
-/* calendar.c - working days, from calendar.yaml.
+/* calendar.c - reads calendar.yaml and counts working days.
  *
- * A year's entries stand in the file as the notice of the State Council words them: holidays from
- * day to day, and the weekend days that are worked for them. A notice may reach back into the last
- * days of the year before (2022-12-31 belonged to New Year 2023), never further. Kept is one sorted
- * list of those spans of days; every other day is what its weekday says. A year that the file lacks
- * is provisional and has the statutory holidays (statutory.c). */
+ * The file lists each year as the State Council's notice does: holidays as ranges of days, and the
+ * weekend days that are worked in exchange. A notice may cover the last days of the previous year
+ * (2022-12-31 belonged to New Year 2023), but no earlier ones. All entries are stored in one sorted
+ * list of spans; any other day is a working day unless it is a weekend. A year that is missing from
+ * the file is provisional and uses the statutory holidays (statutory.c). */
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/calendar.h>
 #include <stdlib.h>
 
 enum { YEAR_MIN = 1950, YEAR_MAX = 2199, LONG_HOLIDAY = 12, DECEMBER_DAYS = 7 };
-enum { WORK_BEGINS = 8 * 60 + 30, WORK_ENDS = 17 * 60 + 30 }; /* minutes of the day */
+enum { WORK_BEGINS = 8 * 60 + 30, WORK_ENDS = 17 * 60 + 30 }; /* minutes since midnight */
 
 struct span {
     sw_day from, to;
@@ -20,12 +20,12 @@ struct span {
 
 struct sw_calendar {
     int32_t *year;
-    struct span *span; /* by their first days; none overlap in a calendar without findings */
+    struct span *span; /* sorted by first day; spans do not overlap in a valid calendar */
     size_t n_years, n_spans;
-    int32_t begins, ends; /* minutes of a working day */
+    int32_t begins, ends; /* working hours, in minutes since midnight */
 };
 
-/* ---- what the file holds ------------------------------------------------------------------ */
+/* ---- keys of calendar.yaml ---------------------------------------------------------------- */
 
 struct holiday {
     struct sw_str name;
@@ -78,7 +78,8 @@ struct reading {
     int32_t year;
 };
 
-/* False: told that the day is of another year. */
+/* Checks that a day belongs to the year being read or to the last week of the previous year.
+ * Otherwise adds an error and returns false. */
 static bool check_year(const struct reading *r, sw_day day, struct sw_place at)
 {
     sw_day first = sw_day_of(r->year, 1, 1) - DECEMBER_DAYS;
@@ -196,7 +197,7 @@ static void report_overlaps(const struct reading *r)
     }
 }
 
-/* Entries, in all years. */
+/* Counts the holiday and workday entries of all years. */
 static size_t entries_of(const struct sw_yaml *root)
 {
     size_t n = 0;
@@ -239,7 +240,7 @@ void sw_calendar_hours(const struct sw_calendar *c, sw_time *from, sw_time *to)
     *to = (c == NULL ? WORK_ENDS : c->ends) * 60 * SW_SECOND;
 }
 
-/* ---- asking ------------------------------------------------------------------------------- */
+/* ---- queries ------------------------------------------------------------------------------ */
 
 size_t sw_calendar_years(const struct sw_calendar *c, const int32_t **years)
 {
@@ -275,7 +276,7 @@ bool sw_calendar_is_working(const struct sw_calendar *c, sw_day day)
     size_t low = 0;
     size_t high = c == NULL ? 0 : c->n_spans;
 
-    while (low < high) { /* to the first span that begins later */
+    while (low < high) { /* binary search for the first span that starts after `day` */
         size_t middle = low + (high - low) / 2;
 
         if (c->span[middle].from <= day)

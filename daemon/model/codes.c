@@ -1,17 +1,17 @@
-/* codes.c - areas: their tree, and the codes they have, had and will have.
+/* codes.c - the tree of areas, and changes to their codes.
  *
- * The statistics bureau gives villages new codes, and puts two into one. registry.area with
- * `replaces: OLD, from: DATE` says so:
+ * The statistics bureau sometimes gives a village a new code or merges two villages. A
+ * registry.area event with `replaces: OLD, from: DATE` records this. There are two cases:
  *
- * - The new code is not registered: it becomes one more code of the same place. The place keeps its
- *   number, so households, events, cases and teams stay where they are; both codes lead to it on
- * any day, whatever the date; from the date on it has the new code, name and parent.
- * - The new code is a place already: from the date on the old place is a part of it. Its households
- *   count there, events over the new place reach them, and what still comes with the old code
- *   reaches them alone.
+ *   - The new code is not yet registered. It becomes an additional code of the same area. The area
+ *     retains its index, so its households, events, cases and teams are unaffected. Both codes
+ *     resolve to it on any day. From DATE on it has the new code, name and parent.
+ *   - The new code is already an area. From DATE on, the old area is a subarea of the new one. Its
+ *     households count towards the new area and are affected by the new area's events. An event
+ * that still uses the old code affects only those households.
  *
- * A code that was replaced is not replaced again by another one: which households went there is
- * said by registering them anew. */
+ * A code can be replaced only once. If an area is split, the households that moved must be
+ * registered again. */
 #include "event_internal.h"
 #include "registry_internal.h"
 #include <shouwang/base/i18n.h>
@@ -30,7 +30,8 @@ const struct sw_field sw_area_fields[SW_AREA_FIELDS] = {
 
 /* ---- the tree ------------------------------------------------------------------------------- */
 
-/* 12 digits: county 6, town 3, village 3. A village's parent is its town, a town's its county. */
+/* Returns the parent area that a 12-digit code implies, or SW_NONE. The code has 6 digits for the
+ * county, 3 for the town and 3 for the village. */
 static uint32_t parent_by_code(const struct sw_registry *r, struct sw_str code)
 {
     char parent[13] = "000000000000";
@@ -89,7 +90,8 @@ static void leave_parent(struct sw_registry *r, uint32_t area)
     *link = r->area[area].next_sibling;
 }
 
-/* One more entry: a place of its own, until told otherwise. */
+/* Adds an entry for a new code and returns its index. The entry starts as a separate area without a
+ * parent. */
 static uint32_t add_entry(struct sw_registry *r, struct sw_str code)
 {
     uint32_t n = sw_intern_add(&r->area_code, code);
@@ -112,7 +114,7 @@ static uint32_t add_entry(struct sw_registry *r, struct sw_str code)
 
 /* ---- codes ---------------------------------------------------------------------------------- */
 
-/* The entry whose code a place has on a day: the one with the latest date. */
+/* Returns the entry of the code that an area has on `day`: the newest one that has taken effect. */
 static uint32_t code_on(const struct sw_registry *r, uint32_t place, sw_day day)
 {
     uint32_t best = place;
@@ -127,9 +129,9 @@ static uint32_t code_on(const struct sw_registry *r, uint32_t place, sw_day day)
     return best;
 }
 
-/* True when something is another today than it was. When a change of parent was told it may have
- * been right, and lead in a circle after another that holds since: then the place stays where it
- * is. */
+/* Applies the changes to an area's code and parent that are due by `day`. Returns true if the area
+ * changed. A change of parent that was valid when announced may form a cycle after other changes;
+ * the area then retains its old parent. */
 static bool apply_due_changes(struct sw_registry *r, uint32_t place, sw_day day)
 {
     struct sw_area *a = &r->area[place];
@@ -193,7 +195,8 @@ static enum sw_refusal check_place(struct sw_change *c, uint32_t place, uint32_t
     return SW_ACCEPTED;
 }
 
-/* From its date on, `place` has one code more. */
+/* Registers the event's code as an additional code of the area `place`, effective from the event's
+ * `from` date. */
 static enum sw_refusal add_code(struct sw_change *c, uint32_t place)
 {
     struct sw_registry *r = c->r;
@@ -213,14 +216,14 @@ static enum sw_refusal add_code(struct sw_change *c, uint32_t place)
     return SW_ACCEPTED;
 }
 
-/* Is a part of it, or will be. */
+/* Checks whether the area `place` has been merged into `whole` or is scheduled to be. */
 static bool is_joining(const struct sw_registry *r, uint32_t place, uint32_t whole)
 {
     return r->area[place].next_parent == whole ||
            (r->area[place].is_part && r->area[place].parent == whole);
 }
 
-/* Lies in `place`, or will when everything told so far holds. */
+/* Checks whether `area` will lie within `place` once all announced changes have taken effect. */
 static bool will_lie_in(const struct sw_registry *r, uint32_t area, uint32_t place)
 {
     for (int n = 0; area != SW_NONE && n <= 2 * AREA_DEPTH_MAX; n++) {
@@ -232,7 +235,7 @@ static bool will_lie_in(const struct sw_registry *r, uint32_t area, uint32_t pla
     return false;
 }
 
-/* From its date on, `place` is a part of `whole`. */
+/* Schedules the area `place` to be merged into `whole` on the event's `from` date. */
 static enum sw_refusal join(struct sw_change *c, uint32_t place, uint32_t whole)
 {
     struct sw_area *a = &c->r->area[place];
@@ -247,13 +250,13 @@ static enum sw_refusal join(struct sw_change *c, uint32_t place, uint32_t whole)
     if (rc != SW_ACCEPTED || sw_change_seen(c, &a->history))
         return rc;
     if (is_joining(c->r, place, whole))
-        return SW_ACCEPTED; /* told again by another event */
+        return SW_ACCEPTED; /* an earlier event already announced this merge */
     a->next_parent = whole;
     a->from = from_of(c);
     return SW_ACCEPTED;
 }
 
-/* The code `old` has a successor of a later date than its own already. */
+/* Checks whether the code entry `old` already has a successor, either a later code or a merge. */
 static bool is_replaced(const struct sw_registry *r, uint32_t old)
 {
     uint32_t place = r->area[old].is;
@@ -280,7 +283,8 @@ static enum sw_refusal apply_replacing(struct sw_change *c, uint32_t entry)
     place = r->area[old].is;
     if (entry == old)
         return sw_change_conflict(c, _("an area cannot replace itself"));
-    if (entry != SW_NONE && r->area[entry].is == place) { /* told again: only the name is new */
+    /* already known: update only the name */
+    if (entry != SW_NONE && r->area[entry].is == place) {
         if (!sw_change_seen(c, &r->area[place].history))
             r->area[entry].name = sw_change_text_number(c, AREA_NAME);
     } else if (r->area[old].is != old && from_of(c) <= r->area[old].from) {
@@ -327,7 +331,7 @@ enum sw_refusal sw_apply_area(struct sw_change *c)
     return SW_ACCEPTED;
 }
 
-/* ---- whose codes ---------------------------------------------------------------------------- */
+/* ---- searching by code prefix --------------------------------------------------------------- */
 
 static struct sw_str code_of(const struct sw_registry *r, uint32_t entry)
 {

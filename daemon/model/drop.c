@@ -1,6 +1,6 @@
-/* drop.c - "parked.drop" about parked/ID: somebody has looked at an event that waits, or at all
- * that are about one person, and says that it is to wait no longer. "difference.settle" about
- * difference/ID has the same shape. */
+/* drop.c - parses `parked.drop` events (subject `parked/ID`), with which an operator discards one
+ * pending event or all pending events about one person. Also parses difference.settle events
+ * (subject difference/ID), which have the same fields. */
 #include "event_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/registry.h>

@@ -1,9 +1,9 @@
-/* erased.c - who was erased on request: hashes of what they were called, each with when.
+/* erased.c - records which households and persons were erased on request, and when.
  *
- * The hash is made with the database's key, so nobody can say who it was but whoever comes with the
- * very id. What was decided about a household stays, and needs somebody to be about: a household
- * that is called after the input that erased it, lives nowhere, and is part of itself, so that no
- * rule looks at it. */
+ * Only a hash of the id is stored, keyed with the database's key. The record can therefore be found
+ * only by supplying the exact id. Decisions about an erased household are retained and need a
+ * subject, so they refer to a placeholder household. The placeholder is named after the input that
+ * caused the erasure, has no area, and is merged into itself so that no rule evaluates it. */
 #include "history_internal.h"
 #include "registry_internal.h"
 
@@ -19,7 +19,8 @@ void sw_registry_erase(struct sw_registry *r, uint64_t key, sw_time at)
     unsigned char *before = sw_history_find(&r->erased, key);
 
     if (before != NULL)
-        sw_history_remove(&r->erased, before); /* they came back, and went again */
+        /* erased, registered again, and now erased again */
+        sw_history_remove(&r->erased, before);
     (void)sw_history_note(&r->erased, key, (uint32_t)(at / SW_SECOND));
 }
 

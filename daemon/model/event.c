@@ -1,5 +1,6 @@
-/* event.c - from a CloudEvents 1.0 JSON text to a typed event: the envelope first, without looking
- * anything up, then the data against schema and registry. The first fault found is reported. */
+/* event.c - converts a CloudEvents 1.0 JSON text to a typed event. The envelope is validated first,
+ * without any lookup, and then the data against the schema and the registry. Only the first error
+ * is reported. */
 #include "event_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>
@@ -10,7 +11,8 @@
 
 enum {
     TYPE_MAX = 64,
-    STRINGS_MAX = 2000, /* all of one event, so that a record fits its buffer (history.c) */
+    /* total bytes of strings per event, so that a record fits in RECORD_MAX */
+    STRINGS_MAX = 2000,
 };
 
 static const char *const refusal_names[SW_REFUSALS] = {
@@ -33,7 +35,8 @@ const char *sw_entity_name(enum sw_entity e)
     return entity_names[e];
 }
 
-/* A non-empty string attribute of at most `max` bytes; absent optional ones stay empty. */
+/* Reads an attribute that must be a string of 1 to `max` bytes. An absent optional attribute gives
+ * an empty string. Returns false and sets *err if the attribute is invalid. */
 static bool read_attribute(const struct sw_json *event, const char *name, size_t max, bool required,
                            struct sw_str *out, struct sw_err *err)
 {
@@ -125,7 +128,7 @@ enum sw_refusal sw_envelope_read(struct sw_arena *arena, struct sw_str text,
         sw_fail(err, SW_EINVALID, _("an event is a JSON object"));
         return SW_REFUSED_ENVELOPE;
     }
-    sw_json_drop_nulls(event); /* CloudEvents' JSON format, 2.2: they are unset */
+    sw_json_drop_nulls(event); /* null means unset (CloudEvents JSON format, section 2.2) */
     out->whole = event;
     if (!read_attribute(event, "specversion", 8, true, &version, err) ||
         !read_attribute(event, "id", SW_ID_MAX, true, &out->id, err) ||
@@ -257,7 +260,7 @@ static enum sw_refusal read_reference(const struct sw_field *f, const struct sw_
     return SW_ACCEPTED;
 }
 
-/* <0, 0, >0; both of the field's own kind. */
+/* Compares two numeric values of the same kind and returns -1, 0 or 1. */
 static int compare(struct sw_value a, struct sw_value b)
 {
     if (a.kind == SW_KDOUBLE)
@@ -265,7 +268,7 @@ static int compare(struct sw_value a, struct sw_value b)
     return (a.i > b.i) - (a.i < b.i);
 }
 
-/* As people write it, money in yuan. */
+/* Converts a numeric value to a double for error messages. Money is converted to yuan. */
 static double display_value(struct sw_value v)
 {
     return v.kind == SW_KDOUBLE ? v.d : (double)v.i / (v.kind == SW_KMONEY ? 100 : 1);
@@ -363,7 +366,8 @@ enum sw_refusal sw_event_read_fields(struct sw_arena *arena, const struct sw_str
     return SW_ACCEPTED;
 }
 
-/* Of whoever was erased the log has no more than that something came. */
+/* Checks whether the event's subject is the placeholder of an erased household. The log no longer
+ * has the data of such events. */
 static bool is_erased(const struct sw_envelope *in)
 {
     struct sw_str id;
@@ -417,7 +421,8 @@ static enum sw_refusal find_area(const struct sw_registry *r, struct sw_str subj
     return e->subject == SW_NONE ? not_registered(subject, err) : SW_ACCEPTED;
 }
 
-/* A household by its id, or by one of its persons; *person is SW_NONE then. */
+/* Sets e->subject to the household that the event's subject names, directly or through a member. If
+ * it names a member, stores that person's index in *person. */
 static enum sw_refusal find_household(const struct sw_registry *r, const struct sw_envelope *in,
                                       struct sw_event *e, uint32_t *person, struct sw_err *err)
 {
@@ -444,8 +449,8 @@ static enum sw_refusal find_household(const struct sw_registry *r, const struct 
     return not_registered(subject, err);
 }
 
-/* Persons named in the data belong to the household; one named by the subject fills the field
- * `person` when the data leaves it out. */
+/* Checks that every person named in the data belongs to the event's household. If the subject is a
+ * person and the data omits the field `person`, fills in that field. */
 static enum sw_refusal check_persons(const struct sw_registry *r, struct sw_event *e,
                                      uint32_t person, struct sw_err *err)
 {
@@ -459,7 +464,7 @@ static enum sw_refusal check_persons(const struct sw_registry *r, struct sw_even
             continue;
         if (r->person[e->value[i].i].household != e->subject) {
             if (sw_history_has(&r->household[e->subject].history, e->key))
-                return SW_ACCEPTED; /* a repeat of what came when they lived there */
+                return SW_ACCEPTED; /* a repeat of an event from before the person moved */
             sw_fail(err, SW_EINVALID, _("%.*s: this person is registered in another household"),
                     SW_STR_ARG(e->stream->fields[i].name));
             return SW_REFUSED_CONFLICT;
@@ -468,7 +473,8 @@ static enum sw_refusal check_persons(const struct sw_registry *r, struct sw_even
     return SW_ACCEPTED;
 }
 
-/* What is taken back has moved to another household since, along with a person: so does this. */
+/* Redirects a reversal to another household if the event it reverses has moved there with a
+ * person. */
 static void follow_moved(const struct sw_registry *r, struct sw_event *e)
 {
     const struct sw_history *h = &r->household[e->subject].history;
@@ -478,8 +484,9 @@ static void follow_moved(const struct sw_registry *r, struct sw_event *e)
         e->subject = r->person[person].household;
 }
 
-/* A field of an event whose household or persons are not registered: references to persons may be
- * to anybody, all else must be right. */
+/* Validates one field of an event that refers to an unregistered household or person. A person
+ * field may hold any id; the first unregistered one is stored in e->missing. All other fields are
+ * validated as usual. */
 static enum sw_refusal read_pending_field(struct sw_arena *arena,
                                           const struct sw_registry *registry,
                                           const struct sw_json *m, struct sw_event *e,
@@ -502,8 +509,9 @@ static enum sw_refusal read_pending_field(struct sw_arena *arena,
     return SW_ACCEPTED;
 }
 
-/* Somebody is not registered: SW_REFUSED_UNKNOWN_SUBJECT with what *err says already and whom it
- * waits for, when everything else is right. */
+/* Validates the remaining data of an event that refers to an unregistered household or person. If
+ * the data is valid, returns SW_REFUSED_UNKNOWN_SUBJECT and preserves *err and e->missing, so the
+ * event can become pending. Otherwise clears e->missing and returns the data's error. */
 static enum sw_refusal check_pending(struct sw_arena *arena, const struct sw_registry *registry,
                                      const struct sw_envelope *in, struct sw_event *e,
                                      struct sw_err *err)
@@ -519,7 +527,8 @@ static enum sw_refusal check_pending(struct sw_arena *arena, const struct sw_reg
         r = read_pending_field(arena, registry, m, e, err);
     if (!sw_str_starts(in->subject, SW_STR("household/")) &&
         sw_stream_field(e->stream, SW_STR("person"), &i) != NULL)
-        e->value[i] = (struct sw_value){.kind = SW_KPERSON, .i = SW_NONE}; /* the subject */
+        /* supplied by the subject */
+        e->value[i] = (struct sw_value){.kind = SW_KPERSON, .i = SW_NONE};
     if (r == SW_ACCEPTED && e->has_data && !registry->lenient)
         r = require_fields(e->stream, e->value, err);
     if (r != SW_ACCEPTED) {

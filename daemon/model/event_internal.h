@@ -1,45 +1,54 @@
-/* event_internal.h - what the readers of events and their schema share. Private to model. */
+/* event_internal.h - declarations shared by the event parsers and the JSON Schema generator.
+ * Private to model. */
 #ifndef MODEL_EVENT_INTERNAL_H
 #define MODEL_EVENT_INTERNAL_H
 
 #include <shouwang/model/event.h>
 
-enum { SW_ID_MAX = 256, SW_STRING_MAX = 1000 }; /* bytes */
+enum { SW_ID_MAX = 256, SW_STRING_MAX = 1000 }; /* maximum lengths in bytes */
 
-/* Large enough for any bill, small enough that 50 000 of them fit an int64, and ten digits: a
- * number of eleven is a phone and does not get this far (base/pseudonym.h). */
+/* Limits of money (in fen) and integer fields. They are large enough for any bill, and small enough
+ * that the sum of 50 000 values fits into int64_t. They allow ten digits before the point, because
+ * an 11-digit number is pseudonymised as a phone number (base/pseudonym.h). */
 #define SW_FEN_MAX INT64_C(999999999999)
 #define SW_INT_MAX INT64_C(9999999999)
 
-/* What feed.batch.closed says in its data. */
+/* The data fields of feed.batch.closed. */
 enum { SW_BATCH_FIELDS = 5 };
 extern const struct sw_field sw_batch_fields[SW_BATCH_FIELDS];
 
-/* What case.act says in its data. */
+/* The data fields of case.act. */
 enum { SW_ACT_FIELDS = 8 };
 extern const struct sw_field sw_act_fields[SW_ACT_FIELDS];
-/* And parked.drop. */
+/* The data fields of `parked.drop` and difference.settle. */
 enum { SW_DROP_FIELDS = 2 };
 extern const struct sw_field sw_drop_fields[SW_DROP_FIELDS];
 
-/* `min` of a text that must not be blank. */
+/* As the `min` of a string field, rejects a value that is empty or only white space. */
 #define SW_NOT_BLANK                                                                               \
     {                                                                                              \
         .kind = SW_KINT, .i = 1                                                                    \
     }
 
-/* "household/H1" with kind "household" gives "H1". */
+/* Extracts the id from a subject of the form KIND/ID, such as "H1" from "household/H1". Returns
+ * false if the subject has another kind or no id. */
 bool sw_subject_split(struct sw_str subject, const char *kind, struct sw_str *id);
-/* The person a subject names, however it does (match.c): false when it names none, else *rc. */
+/* Resolves a subject that names a person by id, identity number or name. Returns false if the
+ * subject is of another kind. Otherwise returns true and sets *rc; on SW_ACCEPTED, *person is the
+ * person's index. Records in *e why a match is uncertain. */
 bool sw_find_person(const struct sw_registry *r, const struct sw_envelope *in, struct sw_event *e,
                     uint32_t *person, enum sw_refusal *rc, struct sw_err *err);
-/* Day and moment of an event; refuses days before 1990 and after tomorrow. */
+/* Sets e->day and e->moment from the event's `time`, or from `now` if it has none. Refuses days
+ * before 1990 and after tomorrow. */
 enum sw_refusal sw_event_when(const struct sw_schema *schema, const struct sw_envelope *in,
                               sw_time now, struct sw_event *e, struct sw_err *err);
-/* When it was stated: recordedtime, else time. Refuses what lies ahead. */
+/* Stores the time at which the event was stated, in seconds since 1970: `recordedtime`, or else
+ * `time`, or else `now`. Refuses times before 1970 or more than a day ahead. */
 enum sw_refusal sw_event_stated(const struct sw_envelope *in, sw_time now, uint32_t *stated,
                                 struct sw_err *err);
-/* All members of `data` into value[] by the stream's fields; missing ones stay unknown. */
+/* Converts the members of `data` (which may be NULL) into value[], indexed by the stream's fields.
+ * Absent fields become SW_KUNKNOWN; required fields are not checked here. Refuses unknown fields
+ * and invalid values. */
 enum sw_refusal sw_event_read_fields(struct sw_arena *arena, const struct sw_stream *st,
                                      const struct sw_registry *registry, const struct sw_json *data,
                                      struct sw_value *value, struct sw_err *err);

@@ -1,7 +1,9 @@
-/* event_schema.c - what may be sent, as JSON Schema for the departments: the streams of schema.yaml
- * and the registry's changes. Each type of event is a definition that holds when `type` names it,
- * so that a validator tells what is wrong with this event and not that it is none of forty.
- * Whatever depends on who is registered is left to the daemon. */
+/* event_schema.c - generates the JSON Schema that departments use to validate their events. It
+ * covers the streams of schema.yaml, the registry events and the built-in event types.
+ *
+ * Each event type has its own definition, selected by `type` with if/then. A validator can then
+ * report the actual mistake, instead of saying that the event matches none of forty types. Checks
+ * that depend on the registry are left to the daemon. */
 #include "event_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/pseudonym.h>
@@ -10,7 +12,7 @@
 #define INSTANT                                                                                    \
     "^[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt ][0-9]{2}:[0-9]{2}:[0-9]{2}(\\.[0-9]+)?"                       \
     "([Zz]|[+-][0-9]{2}:[0-9]{2})$"
-#define DECIMAL "[0-9]{1,10}(\\.[0-9]{1,2})?$" /* yuan below SW_FEN_MAX */
+#define DECIMAL "[0-9]{1,10}(\\.[0-9]{1,2})?$" /* an amount in yuan, up to SW_FEN_MAX */
 #define IDNO    "^([0-9]{15}|[0-9]{17}[0-9Xx])$"
 #define PHONE   "^(\\+?([ -]*8[ -]*6)?|[ -]*0[ -]*0[ -]*8[ -]*6)[ -]*1([ -]*[0-9]){10}[ -]*$"
 
@@ -52,7 +54,7 @@ static void put_types(struct sw_jw *w, const char *type, const char *other, bool
     sw_jw_end(w);
 }
 
-/* A bound of the schema's, or the one every field of the type has. */
+/* Returns a field's declared limit (money in yuan), or `otherwise` if it declares none. */
 static double bound_of(struct sw_value v, double otherwise)
 {
     if (v.kind == SW_KMONEY)
@@ -126,7 +128,7 @@ static void put_type(struct sw_jw *w, const struct sw_field *f)
     }
 }
 
-/* The label, and what the words of an enum or a reference mean. */
+/* Writes a field's label as its title, and a description of its unit, reference or enum values. */
 static void put_meaning(struct sw_jw *w, const struct sw_field *f)
 {
     struct sw_buf text = {0};
@@ -150,7 +152,7 @@ static void put_meaning(struct sw_jw *w, const struct sw_field *f)
     sw_buf_free(&text);
 }
 
-/* The one named by the subject need not be named again. */
+/* Checks whether the event's subject can supply this field, so that the data may omit it. */
 static bool is_in_subject(const struct sw_field *f)
 {
     return f->type == SW_FPERSON && sw_str_is(f->name, "person");
@@ -205,7 +207,7 @@ static void put_typed(struct sw_jw *w, const char *name, const char *type)
     sw_jw_end(w);
 }
 
-/* Without data only a taking back makes sense. */
+/* Writes the constraint that an event must have `data` or `reverses`. */
 static void put_data_needed(struct sw_jw *w)
 {
     static const char *const either[][2] = {{"data", NULL}, {"reverses", NULL}};
@@ -222,7 +224,7 @@ static void put_data_needed(struct sw_jw *w)
     sw_jw_end(w);
 }
 
-/* data.person is required unless the subject is person/ID. */
+/* Writes the constraint that data.person is required if the subject is a household. */
 static void put_person_needed(struct sw_jw *w)
 {
     static const char *const person[] = {"person", NULL};
@@ -283,7 +285,7 @@ static const char *const entity_titles[SW_ENTITIES] = {
         N_("the county's word on who somebody is, or that it is nobody who is registered"),
 };
 
-/* What its fields have to do with each other. */
+/* Opens a schema for constraints between the fields of `data`. Close it with close_data_rule(). */
 static void open_data_rule(struct sw_jw *w)
 {
     open_array(w, "allOf");
@@ -298,7 +300,8 @@ static void close_data_rule(struct sw_jw *w)
         sw_jw_end(w);
 }
 
-/* An assignment is a household with a cadre or an area with a team. */
+/* Writes the constraint that an assignment has either a household and a cadre, or an area and a
+ * team. */
 static void put_pairs(struct sw_jw *w)
 {
     static const char *const pairs[][3] = {{"household", "cadre", NULL}, {"area", "team", NULL}};
@@ -334,7 +337,7 @@ static void put_text_fields(struct sw_jw *w, const char *const *names)
     sw_jw_end(w);
 }
 
-/* from: says since when an area stands for the one it replaces. */
+/* Writes the constraint that registry.area may have `from` only together with `replaces`. */
 static void put_recoding(struct sw_jw *w)
 {
     static const char *const given[] = {"from", NULL};
@@ -350,7 +353,7 @@ static void put_recoding(struct sw_jw *w)
     close_data_rule(w);
 }
 
-/* Who it is, or why it is nobody. */
+/* Writes the constraint that registry.match must name a person or give a reason for declining. */
 static void put_either(struct sw_jw *w)
 {
     static const char *const either[][2] = {{"person", NULL}, {"reason", NULL}};
@@ -382,7 +385,7 @@ static void put_entity(struct sw_jw *w, const struct sw_schema *s, enum sw_entit
     open_object(w, "properties");
     put_subject(w, text.p);
     put_data(w, field, n);
-    if (e != SW_EHOUSEHOLD) { /* only facts can be taken back */
+    if (e != SW_EHOUSEHOLD) { /* only household facts can be reversed */
         put_typed(w, "reverses", "null");
     }
     sw_jw_end(w);
@@ -412,7 +415,7 @@ static void put_attribute(struct sw_jw *w, const char *name, const char *help, c
     for (size_t i = 0; required[i] != NULL; i++)
         optional &= strcmp(name, required[i]) != 0;
     open_object(w, name);
-    put_types(w, "string", NULL, optional); /* null: it is absent */
+    put_types(w, "string", NULL, optional); /* null counts as absent */
     put_string(w, "description", _(help));
     sw_jw_member_int(w, "minLength", 1);
     sw_jw_member_int(w, "maxLength", SW_ID_MAX);
@@ -451,8 +454,8 @@ static void put_feed_names(struct sw_jw *w, const struct sw_schema *s)
 static const char *const drop_title =
     N_("an event that waits is to wait no longer, and why; the subject is parked/ID");
 
-/* What is told to this service itself, of a feed unless there is a pattern of subjects; without
- * fields: nothing is said but that. */
+/* Writes the definition of a built-in event type. `subject` is a pattern for the subject; if it is
+ * NULL, the subject must be feed/NAME. If `n` is 0, the type needs no data. */
 static void put_own(struct sw_jw *w, const struct sw_schema *s, const char *type, const char *title,
                     const char *subject, const struct sw_field *fields, uint32_t n)
 {
@@ -475,13 +478,14 @@ static void put_own(struct sw_jw *w, const struct sw_schema *s, const char *type
     sw_jw_end(w);
 }
 
-/* Not what the engine itself makes, nor what stands for facts of persons. */
+/* Checks whether departments can send events of this stream. This excludes streams that the engine
+ * produces and the internal stream of person facts. */
 static bool is_sent(const struct sw_schema *s, const struct sw_stream *st)
 {
     return !st->of_engine && st != s->persons;
 }
 
-/* Calls for every type of event there is. */
+/* Calls `put` with the name and label of every event type in the JSON Schema. */
 static void each_type(struct sw_jw *w, const struct sw_schema *s,
                       void (*put)(struct sw_jw *w, struct sw_str name, struct sw_str label))
 {

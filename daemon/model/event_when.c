@@ -1,4 +1,5 @@
-/* event_when.c - when something happened, and when it was said. */
+/* event_when.c - determines when an event happened and when it was stated, and computes the
+ * retention cutoff. */
 #include "event_internal.h"
 #include <shouwang/base/i18n.h>
 
@@ -36,7 +37,7 @@ enum sw_refusal sw_event_stated(const struct sw_envelope *in, sw_time now, uint3
 {
     sw_time at = in->has_known ? in->known : in->has_time ? in->time : now;
 
-    if (at < 0 || at > now + 86400 * SW_SECOND) { /* clocks differ; a list of next year is wrong */
+    if (at < 0 || at > now + 86400 * SW_SECOND) { /* allow one day for clocks that differ */
         sw_fail(err, SW_EINVALID, _("recordedtime lies more than a day ahead, or before 1970"));
         return at < 0 ? SW_REFUSED_BAD_DATE : SW_REFUSED_NOT_YET;
     }

@@ -1,4 +1,5 @@
-/* history.c - everything known about one subject, packed. The layout is drawn in history.h. */
+/* history.c - stores, reads and converts the packed records of a history. history.h describes the
+ * layout. */
 #include "history_internal.h"
 #include "replace_internal.h"
 #include <shouwang/base/mem.h>
@@ -162,9 +163,9 @@ static void pack_note(unsigned char record[HEADER], uint64_t key, uint32_t conte
 
 /* ---- records ------------------------------------------------------------------------------ */
 
-/* Rooms are such that malloc's pieces are multiples of 32 bytes:
- * what one history outgrew then fits another. Long ones grow in larger steps, since each step
- * copies them to memory nobody has touched for long. */
+/* Returns the allocation size for `length` bytes of records. Sizes are chosen so that malloc's
+ * chunks are multiples of 32 bytes, which lets one history reuse the block that another outgrew.
+ * Long histories grow in larger steps, because each step copies them to uncached memory. */
 static size_t capacity_for(uint32_t length)
 {
     size_t step = length < 512 ? 32 : length < 1024 ? 128 : 256;
@@ -204,7 +205,7 @@ void sw_history_free(struct sw_history *h)
     *h = SW_HISTORY_NONE;
 }
 
-/* Memory nobody touched for long: one line after another costs a tenth of a microsecond each. */
+/* Prefetch limits, in cache lines. Reading uncached lines one at a time costs about 0.1 µs each. */
 enum { LINE = 64, LINES_AHEAD = 4, LINES_MOST = 40 };
 
 void sw_history_prefetch(const struct sw_history *h)
@@ -219,7 +220,7 @@ static void prefetch_rest(const unsigned char *p, uint32_t length)
         __builtin_prefetch(p + at);
 }
 
-/* The record with this key among those from `at` on, NULL: none. */
+/* Searches the records from offset `at` to `length` for a key. Returns the record, or NULL. */
 static unsigned char *find_from(unsigned char *p, uint32_t at, uint32_t length, uint64_t key)
 {
     for (; at < length; at += sw_length_of(p + at)) {
@@ -238,7 +239,7 @@ unsigned char *sw_history_find(const struct sw_history *h, uint64_t key)
     return find_from(p, 0, length, key);
 }
 
-/* Stream, day and moment as one number. */
+/* Returns a record's stream, day and moment combined into one sort key. */
 static uint64_t order_of(const unsigned char *record)
 {
     uint64_t v = sw_get64(record);
@@ -246,8 +247,9 @@ static uint64_t order_of(const unsigned char *record)
     return (v & 0xff) << 32 | (v & 0xffff0000) | (v >> 32 & 0xffff);
 }
 
-/* The order of records: stream, day, moment, key. Of two facts of one moment the one that came
- * later stands behind: who loads a table again means the second one. */
+/* Checks whether the stored record `a` sorts before the new record `b`, by stream, day, moment and
+ * key. A new fact sorts after existing facts of the same moment, so that importing a table again
+ * overrides the earlier import. */
 static bool is_before(const unsigned char *a, const unsigned char *b, bool facts)
 {
     uint64_t x = order_of(a);
@@ -266,7 +268,7 @@ static void insert_at(struct sw_history *h, uint32_t at, const unsigned char *re
     memcpy(p + at, record, length);
 }
 
-/* Where a record belongs, looked for from the record at `at` on. */
+/* Returns the offset at which `record` should be inserted, searching from offset `at`. */
 static uint32_t place_of(const struct sw_history *h, const unsigned char *record, bool facts,
                          uint32_t at)
 {
@@ -287,7 +289,8 @@ bool sw_history_insert(struct sw_history *h, const unsigned char *record, uint32
     return true;
 }
 
-/* The record with this one's key, NULL: none; *place: where this one belongs. */
+/* Returns the stored record with the same key as `record`. If there is none, returns NULL and sets
+ * *place to the offset at which `record` should be inserted. */
 static unsigned char *locate(const struct sw_history *h, const unsigned char *record, bool facts,
                              uint32_t *place)
 {
@@ -345,9 +348,10 @@ uint32_t sw_history_stream_of(const struct sw_history *h, uint64_t key)
     return record == NULL || record[AT_STREAM] == NO_STREAM ? SW_NONE : record[AT_STREAM];
 }
 
-/* Whether two records with one key say the same, as far as can be told: what a type that is gone,
- * or somebody who moved away, left behind says nothing. The day counts in a list's row: a program
- * that sends once more may put down when. */
+/* Checks whether two records with the same key have the same content. Returns true if they cannot
+ * be compared, as for notes without a hash and forwarding records. The last `stated` bytes are
+ * ignored. The day is compared only if `dated` is set (rows of a table), because a program that
+ * resends an event may give it a new time. */
 static bool has_same_content(const unsigned char *old, const unsigned char *now, size_t stated,
                              bool dated)
 {
@@ -387,7 +391,8 @@ enum sw_recorded sw_history_note(struct sw_history *h, uint64_t key, uint32_t co
     return sw_history_insert(h, record, HEADER, false) ? SW_RECORDED : SW_RECORDED_FULL;
 }
 
-/* The event that is taken back dies; one that has not come yet will be dead on arrival. */
+/* Marks the event with this key as dead. If it has not arrived yet, adds a placeholder so that it
+ * will be marked on arrival. Returns false if the history is full. */
 static bool reverse(struct sw_history *h, uint64_t key)
 {
     unsigned char *record = sw_history_find(h, key);
@@ -444,7 +449,7 @@ enum sw_recorded sw_history_add(struct sw_history *h, const struct sw_event *e)
                    : SW_RECORDED_REUSED;
     if (sw_history_length(h) + RECORD_MAX > HISTORY_MAX)
         return SW_RECORDED_FULL;
-    if (old != NULL) { /* its taking-back was here first */
+    if (old != NULL) { /* the event's reversal arrived first */
         sw_history_remove(h, old);
         record[AT_LENGTH] |= DEAD;
         insert_at(h, place_of(h, record, facts, 0), record, length);
@@ -534,9 +539,10 @@ void sw_history_facts(const struct sw_history *h, const struct sw_stream *facts,
     }
 }
 
-/* ---- another schema ----------------------------------------------------------------------- */
+/* ---- conversion to a new schema ----------------------------------------------------------- */
 
-/* The value of a field under its new declaration; unknown when it has no place there. */
+/* Converts a value to the new declaration of its field. Returns an unknown value if the type has
+ * changed or the enum value no longer exists. */
 static struct sw_value convert_value(const struct sw_field *from, const struct sw_field *to,
                                      struct sw_value v)
 {
@@ -556,8 +562,9 @@ static const struct sw_stream *matching_stream(const struct sw_schema *to,
     return st->id == SW_FACTS ? &to->streams[SW_FACTS] : sw_schema_stream(to, st->name);
 }
 
-/* One record of `st` under the schema `to`, into `out`; its length. Events of a type that is gone
- * leave their key, so that a repeat is still a repeat. */
+/* Converts one record to the schema `to`, writes it to `out` and returns its length. Sets *facts if
+ * its stream holds facts. An event of a removed type becomes a note, so that repeats are still
+ * detected. */
 static uint32_t convert_record(const unsigned char *record, const struct sw_schema *from,
                                const struct sw_schema *to, unsigned char *out, bool *facts)
 {
@@ -581,7 +588,7 @@ static uint32_t convert_record(const unsigned char *record, const struct sw_sche
         return HEADER;
     }
     memcpy(live, record, sw_length_of(record));
-    live[AT_LENGTH] &= (unsigned char)~FLAGS; /* reading skips the dead */
+    live[AT_LENGTH] &= (unsigned char)~FLAGS; /* sw_history_next() skips flagged records */
     SW_ASSERT(sw_history_next(st, &c));
     for (uint32_t i = 0; i < e.stream->n_fields; i++) {
         uint32_t there;
@@ -604,7 +611,7 @@ void sw_history_convert(struct sw_history *h, const struct sw_schema *from,
     struct sw_history old = *h;
     const unsigned char *p = sw_history_records(&old);
     uint32_t length = sw_history_length(&old);
-    uint32_t place = 0; /* of the one before: mostly the next belongs behind it */
+    uint32_t place = 0; /* offset of the previous record; the next usually follows it */
 
     *h = SW_HISTORY_NONE;
     for (uint32_t at = 0; at < length; at += sw_length_of(p + at)) {
@@ -619,7 +626,7 @@ void sw_history_convert(struct sw_history *h, const struct sw_schema *from,
         if (place > 0 && !is_before(sw_history_records(h) + place, record, facts))
             place = 0;
         place = place_of(h, record, facts, place);
-        insert_at(h, place, record, n); /* may grow beyond what more may be added to */
+        insert_at(h, place, record, n); /* deliberately not limited to HISTORY_MAX */
     }
     sw_history_free(&old);
     sw_history_resolve_converted(h, from, to);

@@ -1,11 +1,13 @@
-/* history_internal.h - the layout of a history's records, drawn in history.h. Private to model. */
+/* history_internal.h - the byte layout of history records, and accessors for it. history.h gives an
+ * overview. Private to model. */
 #ifndef MODEL_HISTORY_INTERNAL_H
 #define MODEL_HISTORY_INTERNAL_H
 
 #include <shouwang/model/history.h>
 
-/* A record: u8 stream | u8 flags and length | u16 day | u16 moment | 6 bytes of key. A length of 63
- * says that the true one stands in two more bytes behind the key. */
+/* Offsets and limits of a record. The header is: u8 stream | u8 flags and length | u16 day | u16
+ * moment | 6 bytes of key. If the length bits are 63 (LONG), the real length is in two extra bytes
+ * after the key. */
 enum {
     AT_STREAM = 0,
     AT_LENGTH = 1,
@@ -15,15 +17,17 @@ enum {
     HEADER = 12,
     LONG = 63,
     LONG_BYTES = 2,
-    RECORD_MAX = 4096, /* 60 fields of 10 bytes and 2000 bytes of texts (event.c) fit */
+    RECORD_MAX = 4096, /* enough for 60 fields of 10 bytes and 2000 bytes of strings */
     HISTORY_MAX = 1 << 20,
 
-    NO_STREAM = 255, /* notes and waiting reversals, behind every stream */
+    NO_STREAM = 255, /* stream of notes and reversal placeholders; sorts last */
 };
 
-/* In the length's two upper bits. A record is dead when it was taken back, replaced while another
- * stands for it (replace.c); of notes the second bit says that they wait, both that they are what a
- * record that moved along with a person left behind: the person stands where the day would. */
+/* Flags in the two upper bits of the length byte. DEAD marks a reversed record, and REPLACED one
+ * that a newer statement supersedes (replace.c). In a NO_STREAM record the bits have other
+ * meanings. WAITING marks the placeholder of a reversal that arrived before its target. FORWARDING
+ * marks the stub left by a record that moved away with a person; it holds the person's index in
+ * place of the day and moment. */
 enum {
     DEAD = 1 << 6,
     REPLACED = 1 << 7,
@@ -32,14 +36,16 @@ enum {
     FORWARDING = FLAGS
 };
 
-/* The bytes begin with their length. */
+/* A history's allocation starts with a uint32_t length, and the records follow at this offset. */
 enum { AT_RECORDS = sizeof(uint32_t) };
 
+/* Returns a writable pointer to the first record, or NULL if the history is empty. */
 static inline unsigned char *sw_records_of(const struct sw_history *h)
 {
     return h->bytes == NULL ? NULL : h->bytes + AT_RECORDS;
 }
 
+/* Reads an unaligned 16-bit value. */
 static inline uint16_t sw_get16(const unsigned char *p)
 {
     uint16_t v;
@@ -48,6 +54,7 @@ static inline uint16_t sw_get16(const unsigned char *p)
     return v;
 }
 
+/* Writes an unaligned 16-bit value. */
 static inline void sw_put16(unsigned char *p, uint16_t v)
 {
     memcpy(p, &v, sizeof(v));
@@ -56,7 +63,8 @@ static inline void sw_put16(unsigned char *p, uint16_t v)
 _Static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__,
                "records are read as little-endian words");
 
-/* Eight bytes at once: the header is read far more often than anything else. */
+/* Reads an unaligned 64-bit value. Record headers are read very often, and one wide load is the
+ * fastest way. */
 static inline uint64_t sw_get64(const unsigned char *p)
 {
     uint64_t v;
@@ -65,11 +73,13 @@ static inline uint64_t sw_get64(const unsigned char *p)
     return v;
 }
 
+/* Returns a record's 48-bit event key. */
 static inline uint64_t sw_key_of(const unsigned char *record)
 {
     return sw_get64(record + AT_MOMENT) >> 16;
 }
 
+/* Returns a record's length in bytes, including its header. */
 static inline uint32_t sw_length_of(const unsigned char *record)
 {
     uint32_t length = record[AT_LENGTH] & ~(uint32_t)FLAGS;
@@ -77,28 +87,32 @@ static inline uint32_t sw_length_of(const unsigned char *record)
     return length < LONG ? length : sw_get16(record + HEADER);
 }
 
-/* Presence bits and fields. */
+/* Returns a pointer to a record's presence bits, which its fields follow. */
 static inline const unsigned char *sw_content_of(const unsigned char *record)
 {
     return record + HEADER + ((record[AT_LENGTH] & ~FLAGS) < LONG ? 0 : LONG_BYTES);
 }
 
+/* Checks whether any of the bits in `flag` is set in the record. */
 static inline bool sw_has_flag(const unsigned char *record, uint8_t flag)
 {
     return (record[AT_LENGTH] & flag) != 0;
 }
 
+/* Checks whether the record is the placeholder of a reversal that still waits for its target. */
 static inline bool sw_is_waiting(const unsigned char *record)
 {
     return record[AT_STREAM] == NO_STREAM && (record[AT_LENGTH] & FLAGS) == WAITING;
 }
 
+/* Checks whether the record is the stub of a record that moved away with a person. */
 static inline bool sw_is_forwarding(const unsigned char *record)
 {
     return record[AT_STREAM] == NO_STREAM && (record[AT_LENGTH] & FLAGS) == FORWARDING;
 }
 
-/* Of a note: some bits of what it said, 0: not known. Of a trace: the person. */
+/* Returns the 32-bit payload of a NO_STREAM record: a note's content hash (0 if unknown), or the
+ * person's index in a forwarding record. */
 static inline uint32_t sw_note_of(const unsigned char *record)
 {
     uint32_t v;
@@ -107,9 +121,12 @@ static inline uint32_t sw_note_of(const unsigned char *record)
     return v;
 }
 
-/* Of a record of a stream that replaces: its last bytes say when it was stated. */
+/* In a stream with `replaces:`, each record ends with the time it was stated, in this many
+ * bytes. */
 enum { STATED = sizeof(uint32_t) };
 
+/* Returns the time at which a record of a stream with `replaces:` was stated, in seconds since
+ * 1970. */
 static inline uint32_t sw_stated_of(const unsigned char *record)
 {
     uint32_t v;
@@ -118,11 +135,14 @@ static inline uint32_t sw_stated_of(const unsigned char *record)
     return v;
 }
 
-/* The record with this key, NULL: none. */
+/* Returns the record with this key, or NULL. The pointer is valid until the history changes
+ * size. */
 unsigned char *sw_history_find(const struct sw_history *h, uint64_t key);
-/* Put a record where it belongs; `facts` as in its stream. False: the history is full. */
+/* Inserts a copy of a record at its sorted position. `facts` is the flag of the record's stream.
+ * Returns false if the history is full. */
 bool sw_history_insert(struct sw_history *h, const unsigned char *record, uint32_t length,
                        bool facts);
+/* Removes a record, given a pointer into the history. Invalidates all pointers to its records. */
 void sw_history_remove(struct sw_history *h, unsigned char *record);
 
 #endif

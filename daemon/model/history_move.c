@@ -1,15 +1,15 @@
-/* history_move.c - a history follows the person: when somebody moves, dies out of a household or
- * households become one, the records go along, bytes and all.
+/* history_move.c - moves records between histories when a person changes household or two
+ * households merge.
  *
- * Keys, days and what was taken back stay as they are, so repeats and reversals that come later
- * find what they mean in the new place. Who still names the old household finds the way by the
- * trace that each record leaves there. Reversals that came before what they take back do not say
- * whose it is: they wait in both places. */
+ * Records are moved byte for byte. Keys, days and reversal marks are preserved, so later repeats
+ * and reversals find their target in the new history. Each record of a person leaves a forwarding
+ * record behind, for reversals that still name the old household. The placeholder of an early
+ * reversal does not identify a person, so it is copied to the new history and waits in both. */
 #include "history_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* Whether a record is about a person: its first field of that type says whom. */
+/* Checks whether the record's first field of type person refers to `person`. */
 static bool is_about(const unsigned char *record, const struct sw_schema *s, uint32_t person)
 {
     const struct sw_stream *st = &s->streams[record[AT_STREAM]];
@@ -23,7 +23,7 @@ static bool is_about(const unsigned char *record, const struct sw_schema *s, uin
     c.stream = st->id;
     c.need = UINT64_C(1) << field;
     memcpy(live, record, sw_length_of(record));
-    live[AT_LENGTH] &= (unsigned char)~FLAGS; /* reading skips the dead */
+    live[AT_LENGTH] &= (unsigned char)~FLAGS; /* sw_history_next() skips flagged records */
     return sw_history_next(st, &c) && buffer[field].kind == SW_KPERSON && buffer[field].i == person;
 }
 
@@ -34,13 +34,14 @@ static bool is_of_facts(const unsigned char *record, const struct sw_schema *s)
 
 static bool is_moved(const unsigned char *record, const struct sw_schema *s, uint32_t person)
 {
-    if (person == SW_NONE) /* everything but the household's own facts */
+    if (person == SW_NONE) /* a merge moves everything but the household's own facts */
         return record[AT_STREAM] != SW_FACTS;
     return record[AT_STREAM] != SW_FACTS && record[AT_STREAM] != NO_STREAM &&
            is_about(record, s, person);
 }
 
-/* What a record of a person leaves where it was; a history that is full does without. */
+/* Adds a forwarding record that says with which person `record` moved. It is omitted if the history
+ * is full. */
 static void leave_forwarding(struct sw_history *from, const unsigned char *record, uint32_t person)
 {
     unsigned char forwarding[HEADER];
@@ -52,7 +53,9 @@ static void leave_forwarding(struct sw_history *from, const unsigned char *recor
     sw_history_insert(from, forwarding, HEADER, false);
 }
 
-/* A note goes where something may be known of its key; true: then nothing is to be put there. */
+/* Handles moving `note` to a history in which `there` is the record with the same key, or NULL. If
+ * the note is a waiting reversal, applies it to that record. Returns true if the note need not be
+ * inserted. */
 static bool merge_note(unsigned char *there, const unsigned char *note)
 {
     if (there != NULL && sw_is_waiting(note) && there[AT_STREAM] != NO_STREAM)
@@ -71,13 +74,14 @@ static void insert_moved(struct sw_history *to, const unsigned char *record,
         return;
     memcpy(copy, record, n);
     if (there != NULL && sw_is_waiting(there))
-        copy[AT_LENGTH] |= DEAD; /* its taking-back was here first */
+        copy[AT_LENGTH] |= DEAD; /* the record's reversal is already waiting here */
     if (there != NULL && (sw_is_waiting(there) || sw_is_forwarding(there)))
         sw_history_remove(to, there);
     SW_ASSERT(sw_history_insert(to, copy, n, is_of_facts(copy, s)));
 }
 
-/* The records that stay, in their order. */
+/* Rebuilds `from` with those of the `records` that do not move, in their original order. They total
+ * `remaining` bytes. */
 static void keep_rest(struct sw_history *from, const unsigned char *records, uint32_t length,
                       uint32_t remaining, const struct sw_schema *s, uint32_t person)
 {
@@ -108,7 +112,7 @@ bool sw_history_move(struct sw_history *from, struct sw_history *to, const struc
     }
     if (sw_history_length(to) + going + waiting > HISTORY_MAX)
         return false;
-    records = sw_malloc(length + 1); /* resizing moves what is being walked */
+    records = sw_malloc(length + 1); /* work on a copy, because resizing may move the records */
     if (length > 0)
         memcpy(records, p, length);
     keep_rest(from, records, length, length - going, s, person);

@@ -1,16 +1,15 @@
-/* households.c - changes of households and persons: facts, moves, households that split or become
- * one.
+/* households.c - applies registry.household and registry.person events: changes of facts, moves,
+ * splits and merges.
  *
- * A person belongs where the newest change that says so puts them, by when it happened, not by when
- * it was told; what is known of them goes along, so their bills count where they live. A household
- * that became part of another stands for it from then on: what is still sent to the old number
- * reaches the new one. */
+ * A person belongs to the household named by the newest change, ordered by when it happened and not
+ * by when it arrived. The person's records move too, so their bills count in the household where
+ * they live. After a merge, events that use the old household's id go to the new household. */
 #include "registry_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/model/replace.h>
 
-/* ---- where households are ----------------------------------------------------------------- */
+/* ---- the area of a household -------------------------------------------------------------- */
 
 static void leave_area(struct sw_registry *r, uint32_t household)
 {
@@ -34,7 +33,8 @@ static void join_area(struct sw_registry *r, uint32_t household, uint32_t area)
     r->area[area].first_household = household;
 }
 
-/* The area follows from the facts as they stand today, whatever order they came in. */
+/* Sets a household's area from its current facts, and records any change in *changed. The result
+ * does not depend on the order in which the facts arrived. */
 static void update_area(struct sw_registry *r, const struct sw_schema *schema, uint32_t household,
                         sw_time now, struct sw_changed *changed)
 {
@@ -73,7 +73,7 @@ static void leave_household(struct sw_registry *r, uint32_t person)
     *link = r->person[person].next_in_household;
 }
 
-/* Members stand in order of arrival. */
+/* Appends a person to the household's list of members, which is in order of arrival. */
 static void join_household(struct sw_registry *r, uint32_t person, uint32_t household)
 {
     uint32_t *link = &r->household[household].first_person;
@@ -85,7 +85,8 @@ static void join_household(struct sw_registry *r, uint32_t person, uint32_t hous
     r->person[person].next_in_household = SW_NONE;
 }
 
-/* With what is known of the person. False: there is no room for it. */
+/* Moves a person and the person's records to household `to`. Returns false and changes nothing if
+ * that household's history is full. */
 static bool move_person(struct sw_registry *r, const struct sw_schema *schema, uint32_t person,
                         uint32_t to)
 {
@@ -100,7 +101,8 @@ static bool move_person(struct sw_registry *r, const struct sw_schema *schema, u
 
 enum { PERSON_HOUSEHOLD };
 
-/* The declared facts as a record of the household's history; without any, only the key. */
+/* Stores the event's person facts as a record in the household's history. If the schema declares no
+ * person facts, stores only a note. */
 static enum sw_recorded record_person(struct sw_change *c, uint32_t household, uint32_t person)
 {
     struct sw_history *h = &c->r->household[household].history;
@@ -117,7 +119,7 @@ static enum sw_recorded record_person(struct sw_change *c, uint32_t household, u
     return sw_history_add(h, &e);
 }
 
-/* True when the change in hand is no older than what says where the person lives now. */
+/* Checks whether the event is at least as recent as the one that set the person's household. */
 static bool is_newer(const struct sw_change *c, const struct sw_person *p)
 {
     return c->event.day > p->since || (c->event.day == p->since && c->event.moment >= p->moment);
@@ -188,7 +190,8 @@ enum sw_refusal sw_apply_person(struct sw_change *c)
 
 /* ---- households --------------------------------------------------------------------------- */
 
-/* Fields behind the declared facts: schema.c puts them there. */
+/* Returns the index of the field `into`. schema.c puts `into` and `from` after the declared
+ * facts. */
 static uint32_t field_into(const struct sw_change *c)
 {
     return c->schema->streams[SW_FACTS].n_fields;
@@ -199,7 +202,8 @@ static uint32_t field_from(const struct sw_change *c)
     return field_into(c) + 1;
 }
 
-/* The household becomes part of another: everybody and everything but its own facts goes there. */
+/* Merges household `h` into the one named by `into`. Moves its members and all its records except
+ * its own facts. */
 static enum sw_refusal merge(struct sw_change *c, uint32_t h)
 {
     struct sw_registry *r = c->r;

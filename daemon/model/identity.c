@@ -1,7 +1,8 @@
-/* identity.c - identity numbers of persons, which come here as tokens (base/pseudonym.h).
+/* identity.c - indexes persons by identity number. The numbers arrive here as tokens
+ * (base/pseudonym.h).
  *
- * Persons with one number stand in a list of it, in order of arrival: that there are several is for
- * the county to settle, not for us. */
+ * Persons that share a number are linked in a list, in order of arrival. Such a conflict is left
+ * for the county to resolve. */
 #include "registry_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>

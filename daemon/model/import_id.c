@@ -1,4 +1,5 @@
-/* import_id.c - the mark by which the events of one file can be retracted together. */
+/* import_id.c - tags events with the id of the file they were imported from, so that they can be
+ * retracted together. */
 #include <shouwang/base/hash.h>
 #include <shouwang/model/history.h>
 #include <shouwang/model/registry.h>

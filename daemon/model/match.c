@@ -1,11 +1,14 @@
-/* match.c - which person an event is about: by id, by identity number, or by what the county has
- * decided; never by name alone.
+/* match.c - finds the person that an event is about: by id, by identity number or by a match
+ * decision of the county, but never by name alone.
  *
- * What a source says of a person - number, name, birth, village - is told as a whole, and a hash
- * of that whole is what the county decides about (registry.match). A number that the decision names
- * stands for the person from then on, unless somebody is registered with it: so it is all one
- * whether registration, decision or event comes first. Whose name or birth is not what is
- * registered under the number is for the county to look at, and nobody's until it has. */
+ * The personal details in an event (number, name, date of birth and village) are hashed together
+ * into an identity hash. A registry.match event records the county's decision for one such hash. If
+ * the decision also names an identity number, that number refers to the person from then on, unless
+ * exactly one person is registered with it. The result is thus the same whether the registration,
+ * the decision or the event arrives first.
+ *
+ * An event with a name or date of birth that contradicts the registry is not attributed to any
+ * person until the county has decided. */
 #include "event_internal.h"
 #include "registry_internal.h"
 #include <shouwang/base/i18n.h>
@@ -35,14 +38,15 @@ uint64_t sw_told_of(const struct sw_registry *r, struct sw_str subject, const st
     sw_buf_char(&text, '\n');
     sw_buf_str(&text, who->name);
     sw_buf_printf(&text, "\n%d\n", who->has_birth ? who->birth : SW_DAY_NEVER);
-    if (!numbered) /* villages are written in many ways, and a number is enough */
+    if (!numbered) /* village names vary in spelling, and a valid number is enough */
         sw_buf_str(&text, who->area);
     hash = short_hash(r, &text);
     sw_buf_free(&text);
     return hash;
 }
 
-/* What the county decides about a number, whoever tells it. */
+/* Returns the hash under which a decision about an identity number alone is stored. It does not
+ * depend on the other personal details. */
 static uint64_t number_key(const struct sw_registry *r, struct sw_str token)
 {
     struct sw_buf text = {0};
@@ -87,7 +91,8 @@ bool sw_match_number(struct sw_str letters, uint64_t *hash)
 
 /* ---- decisions ---------------------------------------------------------------------------- */
 
-/* Where the decision about `told` is, or would be. */
+/* Returns the index in r->match at which the decision for this hash is stored or would be
+ * inserted. */
 static uint32_t place_of(const struct sw_registry *r, uint64_t identity_hash)
 {
     return (uint32_t)SW_FIRST(struct sw_match, identity_hash, r->match, r->matches, identity_hash);
@@ -105,7 +110,8 @@ const struct sw_match *sw_match_of_number(const struct sw_registry *r, struct sw
     return r->matches == 0 ? NULL : sw_match_find(r, number_key(r, token));
 }
 
-/* The newer decision holds, by when it was made; of one moment the same one in any order. */
+/* Checks whether decision `a` was made later than `b`. Ties are broken by event key, so that the
+ * order of arrival does not matter. */
 static bool is_newer(const struct sw_match *a, const struct sw_match *b)
 {
     if (a->day != b->day)
@@ -170,7 +176,7 @@ enum sw_refusal sw_apply_match(struct sw_change *c)
     return SW_ACCEPTED;
 }
 
-/* ---- the name and birth of who is registered ---------------------------------------------- */
+/* ---- registered names and dates of birth ---------------------------------------------------- */
 
 static bool is_older(const struct sw_change *c, sw_day day, uint16_t moment)
 {
@@ -223,7 +229,8 @@ static bool ends_with(struct sw_str text, struct sw_str end)
     return end.n >= 6 && text.n > end.n && memcmp(text.p + text.n - end.n, end.p, end.n) == 0;
 }
 
-/* A village as its code, its name, or a name with that of its town before it. */
+/* The village may be given as its code, as its name, or as its name preceded by that of its
+ * town. */
 enum sw_fit sw_area_fits(const struct sw_registry *r, uint32_t person, const struct sw_who *who)
 {
     uint32_t area = r->household[r->person[person].household].area;
@@ -237,7 +244,7 @@ enum sw_fit sw_area_fits(const struct sw_registry *r, uint32_t person, const str
     return SW_FIT_NOT;
 }
 
-/* ---- an event's person -------------------------------------------------------------------- */
+/* ---- finding an event's person -------------------------------------------------------------- */
 
 static enum sw_refusal not_registered(struct sw_event *e, const char *kind, struct sw_str id,
                                       struct sw_err *err)
@@ -257,7 +264,8 @@ static enum sw_refusal doubt(struct sw_event *e, enum sw_doubt what, const char 
     return SW_REFUSED_UNKNOWN_SUBJECT;
 }
 
-/* person-idno/NUMBER, of which the token is left: one person, not none and not two. */
+/* Finds the person for a subject person-idno/TOKEN. Succeeds if exactly one person is registered
+ * with the number, or if a match decision links the number to a registered person. */
 static enum sw_refusal find_by_idno(const struct sw_registry *r, struct sw_str token,
                                     const struct sw_who *who, struct sw_event *e, uint32_t *person,
                                     struct sw_err *err)
@@ -289,7 +297,8 @@ static enum sw_refusal find_by_idno(const struct sw_registry *r, struct sw_str t
     return doubt(e, n == 0 ? SW_DOUBT_UNKNOWN : SW_DOUBT_SHARED, SW_IDNO_SUBJECT, token);
 }
 
-/* person-name/NAME, of which the token is left. */
+/* Handles a subject person-name/TOKEN that has no match decision. Always refuses the event, since a
+ * name alone never identifies a person. */
 static enum sw_refusal find_by_name(struct sw_str token, struct sw_event *e, struct sw_err *err)
 {
     struct sw_str shown;
@@ -302,7 +311,8 @@ static enum sw_refusal find_by_name(struct sw_str token, struct sw_event *e, str
     return doubt(e, SW_DOUBT_UNNUMBERED, SW_NAME_SUBJECT, token);
 }
 
-/* Decided already: true with *rc. */
+/* Looks for a match decision that assigns the event's identity hash to a person. If there is one,
+ * sets *person and *rc and returns true. */
 static bool find_decided(const struct sw_registry *r, struct sw_event *e, uint32_t *person,
                          enum sw_refusal *rc, struct sw_err *err)
 {

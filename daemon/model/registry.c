@@ -1,4 +1,4 @@
-/* registry.c - who is who: arrays, numbers and the tree of areas. Changes come in through
+/* registry.c - creation of the registry, event keys and lookups. Changes are applied in
  * registry_apply.c. */
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -57,8 +57,8 @@ uint64_t sw_event_key(const struct sw_registry *r, struct sw_str source, struct 
 
     SW_ASSERT(source.n + id.n + 1 <= sizeof(text));
     memcpy(text, source.p, source.n);
-    text[source.n] = '\0'; /* so that ("a", "bc") and ("ab", "c") differ */
-    if (id.n > 0)          /* an absent id has no bytes to point to */
+    text[source.n] = '\0'; /* a separator, so that ("a", "bc") and ("ab", "c") differ */
+    if (id.n > 0)          /* id.p may be NULL if the id is empty */
         memcpy(text + source.n + 1, id.p, id.n);
     key = sw_siphash(r->key, text, source.n + 1 + id.n) & SW_KEY_MASK;
     return key == 0 ? 1 : key;

@@ -1,8 +1,9 @@
-/* registry_apply.c - changes of the registry: events of the types registry.area … assignment.
+/* registry_apply.c - applies registry.* events, and implements those for cadres, teams, assignments
+ * and absences.
  *
- * Each entity is a row of `entities`: the fields its events may carry and the function that applies
- * them. A function checks everything before it changes anything. The key of an applied event is
- * remembered in the history of the subject it concerns, so that a repeat is recognised. */
+ * Each kind of entity has a row in the table `entities`, with its fields and its handler. A handler
+ * validates everything before it changes anything. The key of an applied event is stored in the
+ * history of its subject, or in sw_registry.keys, so that repeats are detected. */
 #include "event_internal.h"
 #include "registry_internal.h"
 #include <shouwang/base/i18n.h>
@@ -45,7 +46,7 @@ uint32_t sw_change_text_number(struct sw_change *c, uint32_t field)
                                      : SW_NONE;
 }
 
-/* ---- the people who look after them ------------------------------------------------------- */
+/* ---- cadres, teams, assignments and absences ---------------------------------------------- */
 
 enum { CADRE_NAME, CADRE_PHONE };
 
@@ -143,7 +144,8 @@ static const struct sw_field assignment_fields[] = {
     {.name = {"until", 5}, .type = SW_FDATE, .optional = true},
 };
 
-/* A changed text of one assignment replaces the one before: the old entry stays, ended. */
+/* Appends a new version of an assignment and marks the previous version as ended. `newest` points
+ * to the head of the subject's list of assignments. */
 static void add_assignment(struct sw_change *c, struct sw_assignment a, uint32_t *newest)
 {
     struct sw_registry *r = c->r;
@@ -210,7 +212,7 @@ static const struct sw_field absence_fields[] = {
     {.name = {"cancelled", 9}, .type = SW_FBOOL, .optional = true},
 };
 
-/* As with assignments: a changed text of one absence replaces the one before. */
+/* Appends a new version of an absence and marks the previous version as ended. */
 static void add_absence(struct sw_change *c, struct sw_absence a)
 {
     struct sw_registry *r = c->r;
@@ -259,12 +261,12 @@ static enum sw_refusal apply_absence(struct sw_change *c)
     return SW_ACCEPTED;
 }
 
-/* ---- the table ---------------------------------------------------------------------------- */
+/* ---- dispatch ----------------------------------------------------------------------------- */
 
 #define FIELDS(a) .fields = a, .n_fields = SW_COUNTOF(a)
 
 static const struct {
-    const struct sw_field *fields; /* NULL: by the schema */
+    const struct sw_field *fields; /* NULL if the fields come from the schema */
     uint32_t n_fields;
     enum sw_refusal (*apply)(struct sw_change *c);
 } entities[SW_ENTITIES] = {

@@ -1,68 +1,91 @@
-/* registry_internal.h - what the files that change the registry share. Private to model. */
+/* registry_internal.h - declarations shared by the handlers of registry events. Private to
+ * model. */
 #ifndef MODEL_REGISTRY_INTERNAL_H
 #define MODEL_REGISTRY_INTERNAL_H
 
 #include <shouwang/model/registry.h>
 
-/* What a change needs to know of the event in hand. */
+/* The context in which one registry event is applied. */
 struct sw_change {
     struct sw_registry *r;
     struct sw_arena *arena;
     const struct sw_schema *schema;
     const struct sw_envelope *in;
-    struct sw_str id; /* behind the slash of the subject */
+    struct sw_str id; /* the entity's id: the ID in the subject KIND/ID */
     sw_time now;
-    struct sw_event event; /* stream: the entity's fields; day, key, value */
+    struct sw_event event; /* the parsed event; its stream lists the entity's fields */
     struct sw_changed changed;
     struct sw_err *err;
 };
 
 extern const struct sw_changed sw_no_change;
 
+/* Sets the error message to `why` and returns SW_REFUSED_CONFLICT. */
 enum sw_refusal sw_change_conflict(struct sw_change *c, const char *why);
+/* Reports that a required field is absent and returns SW_REFUSED_MISSING_FIELD. */
 enum sw_refusal sw_change_missing(struct sw_change *c, const char *what);
+/* Reports that `field` names an unregistered id and returns SW_REFUSED_UNKNOWN_SUBJECT. */
 enum sw_refusal sw_change_unknown_id(struct sw_change *c, const char *field, struct sw_str id);
-/* True when what came was here before, and is a repeat or uses the id once more. */
+/* Sets c->changed.repeat and c->changed.reused from the result of recording the event. Returns true
+ * if the event's key was already known. */
 bool sw_change_repeats(struct sw_change *c, enum sw_recorded was);
-/* Remember the event's key in `h`; true when it was there, and the event is a repeat. */
+/* Records the event's key as a note in `h`. Returns true if the key was already known, in which
+ * case the handler must change nothing. */
 bool sw_change_seen(struct sw_change *c, struct sw_history *h);
 
+/* Checks whether the event has a value for the field with this index. */
 static inline bool sw_change_given(const struct sw_change *c, uint32_t field)
 {
     return c->event.value[field].kind != SW_KUNKNOWN;
 }
 
-/* Empty when the field is not given. */
+/* Returns the value of a string field, or an empty string if the field is absent. */
 static inline struct sw_str sw_change_text(const struct sw_change *c, uint32_t field)
 {
     return sw_change_given(c, field) ? sw_value_text(c->event.value[field])
                                      : (struct sw_str){NULL, 0};
 }
 
-/* identity.c */
-/* The token of the identity number in the event; empty: none is given. */
+/* ---- identity.c ----------------------------------------------------------------------------- */
+
+/* Stores the token from the event's `idno` field in *token, or an empty string if the field is
+ * absent. Returns SW_REFUSED_BAD_FIELD if the identity number is invalid. */
 enum sw_refusal sw_change_idno(struct sw_change *c, struct sw_str *token);
-/* The number in the event, unless a newer change told another. */
+/* Sets a person's identity number to `token`, unless a more recent event has already set one. */
 void sw_person_update_idno(struct sw_change *c, uint32_t person, struct sw_str token);
 
-/* match.c */
+/* ---- match.c -------------------------------------------------------------------------------- */
+
 enum { SW_MATCH_FIELDS = 4 };
 extern const struct sw_field sw_match_fields[SW_MATCH_FIELDS];
+/* Applies a registry.match event, which records a match decision. Returns SW_ACCEPTED or the reason
+ * for refusal. */
 enum sw_refusal sw_apply_match(struct sw_change *c);
-/* The name and birth in the event, unless a newer change told others. */
+/* Sets a person's name and date of birth from the event, unless a more recent event has already set
+ * them. */
 void sw_person_update_details(struct sw_change *c, uint32_t person);
 
-/* The text's number, SW_NONE when the field is not given. */
+/* Interns the value of a string field and returns its text id, or SW_NONE if the field is
+ * absent. */
 uint32_t sw_change_text_number(struct sw_change *c, uint32_t field);
 
-/* codes.c */
+/* ---- codes.c -------------------------------------------------------------------------------- */
+
 enum { SW_AREA_FIELDS = 4 };
 extern const struct sw_field sw_area_fields[SW_AREA_FIELDS];
+/* Applies a registry.area event, which adds, renames, recodes or merges an area. Returns
+ * SW_ACCEPTED or the reason for refusal. */
 enum sw_refusal sw_apply_area(struct sw_change *c);
 
-/* households.c */
+/* ---- households.c --------------------------------------------------------------------------- */
+
+/* Adds a household without an area or members and returns its index. The id must be new. */
 uint32_t sw_add_household(struct sw_registry *r, struct sw_str id);
+/* Applies a registry.household event, which adds a household, changes its facts or merges it.
+ * Returns SW_ACCEPTED or the reason for refusal. */
 enum sw_refusal sw_apply_household(struct sw_change *c);
+/* Applies a registry.person event, which adds, updates or moves a person. Returns SW_ACCEPTED or
+ * the reason for refusal. */
 enum sw_refusal sw_apply_person(struct sw_change *c);
 
 #endif

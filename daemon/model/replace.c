@@ -1,8 +1,8 @@
-/* replace.c - which of several statements about the same thing stands. What counts is told in
- * replace.h.
+/* replace.c - decides which of several competing statements is in effect, and tracks full lists.
+ * replace.h explains the rules.
  *
- * A history is walked once for each statement that comes: tens of records, and only in streams that
- * replace. */
+ * Each new statement causes a linear scan of its subject's history. That is tens of records, and it
+ * happens only for streams with `replaces:`. */
 #include "history_internal.h"
 #include "replace_internal.h"
 #include <shouwang/base/mem.h>
@@ -35,7 +35,8 @@ sw_day sw_period_start(const struct sw_schema *s, const struct sw_stream *st, sw
 
 /* ---- statements --------------------------------------------------------------------------- */
 
-/* A record with what tells it apart. Its texts lie in `live`. */
+/* A record decoded far enough to find its competitors. String values in `key` point into `live`, a
+ * copy of the record. */
 struct statement {
     unsigned char *record;
     sw_day period;
@@ -55,7 +56,7 @@ static void read_statement(const struct sw_schema *s, const struct sw_stream *st
                           .to = out->live + length};
 
     memcpy(out->live, record, length);
-    out->live[AT_LENGTH] &= (unsigned char)~FLAGS; /* reading skips what does not stand */
+    out->live[AT_LENGTH] &= (unsigned char)~FLAGS; /* sw_history_next() skips flagged records */
     SW_ASSERT(sw_history_next(st, &c));
     out->record = record;
     out->period = sw_period_start(s, st, c.day);
@@ -74,7 +75,8 @@ static bool same_value(struct sw_value a, struct sw_value b)
     }
 }
 
-/* About the same thing: one of them can stand. */
+/* Checks whether two statements have the same period and key fields, so that only one of them can
+ * be in effect. */
 static bool compete(const struct sw_stream *st, const struct statement *a,
                     const struct statement *b)
 {
@@ -85,7 +87,7 @@ static bool compete(const struct sw_stream *st, const struct statement *a,
     return same;
 }
 
-/* Day, moment and key as one number would not fit: the day and moment. */
+/* Returns a record's day and moment combined into one sort key. */
 static uint32_t when_of(const unsigned char *record)
 {
     return (uint32_t)sw_get16(record + AT_DAY) << 16 | sw_get16(record + AT_MOMENT);
@@ -101,7 +103,8 @@ static bool is_newer(const unsigned char *a, const unsigned char *b)
     return when_of(a) != when_of(b) ? when_of(a) > when_of(b) : sw_key_of(a) > sw_key_of(b);
 }
 
-/* The records of a stream, one after the other; NULL at the end. `at` begins with NULL. */
+/* Returns the stream's next record after `at`, or its first if `at` is NULL. Includes flagged
+ * records. Returns NULL at the end. */
 static unsigned char *next_record(const struct sw_history *h, const struct sw_stream *st,
                                   unsigned char *at)
 {
@@ -115,7 +118,8 @@ static unsigned char *next_record(const struct sw_history *h, const struct sw_st
     return NULL;
 }
 
-/* True when it had another mark before. */
+/* Sets or clears a record's REPLACED flag; a dead record never has it set. Returns true if the flag
+ * changed. */
 static bool mark(unsigned char *record, bool replaced)
 {
     uint8_t before = record[AT_LENGTH];
@@ -127,8 +131,8 @@ static bool mark(unsigned char *record, bool replaced)
     return record[AT_LENGTH] != before;
 }
 
-/* The statement that stands among those that compete with `one`; NULL: none, or none that a whole
- * list drawn up at `since` leaves. */
+/* Returns the newest unreversed record among `one` and its competitors, or NULL if there is none.
+ * Also returns NULL if all of them predate the complete list drawn up at `since`. */
 static unsigned char *find_effective(const struct sw_schema *s, const struct sw_stream *st,
                                      const struct sw_history *h, const struct statement *one,
                                      uint32_t since)
@@ -148,7 +152,8 @@ static unsigned char *find_effective(const struct sw_schema *s, const struct sw_
     return listed ? best : NULL;
 }
 
-/* Marks the competitors of `one`; *others: another record's mark changed. */
+/* Updates the REPLACED flags of `one` and its competitors. Returns true if any flag changed, and
+ * sets *others if the flag of a competitor changed. */
 static bool resolve(const struct sw_schema *s, const struct sw_stream *st,
                     const struct sw_history *h, const struct statement *one, uint32_t since,
                     bool *others)
@@ -167,9 +172,9 @@ static bool resolve(const struct sw_schema *s, const struct sw_stream *st,
     return changed;
 }
 
-/* ---- whole lists -------------------------------------------------------------------------- */
+/* ---- full lists --------------------------------------------------------------------------- */
 
-/* Where the list stands or would: by stream, period and time. */
+/* Returns the index in r->full_list at which a list is stored or would be inserted. */
 static uint32_t place_of(const struct sw_registry *r, uint32_t stream, sw_day period,
                          uint32_t stated)
 {
@@ -191,7 +196,7 @@ static bool is_of(const struct sw_full_list *l, uint32_t stream, sw_day period)
     return l->stream == stream && l->period == period;
 }
 
-/* The list itself, SW_NONE: it is not known. */
+/* Returns the index of the list with exactly this stream, period and time, or SW_NONE. */
 static uint32_t find_list(const struct sw_registry *r, uint32_t stream, sw_day period,
                           uint32_t stated)
 {
@@ -203,7 +208,8 @@ static uint32_t find_list(const struct sw_registry *r, uint32_t stream, sw_day p
                : SW_NONE;
 }
 
-/* When the newest whole list of the period was drawn up; 0: there is none. It is the first. */
+/* Returns the time at which the period's complete list was drawn up, or 0 if there is none. A
+ * complete list is always the first entry of its period. */
 static uint32_t listed_since(const struct sw_registry *r, uint32_t stream, sw_day period)
 {
     uint32_t i = place_of(r, stream, period, 0);
@@ -220,7 +226,7 @@ static void remove_lists(struct sw_registry *r, uint32_t from, uint32_t n)
     r->full_lists -= n;
 }
 
-/* A list that is whole takes the place of all that were drawn up before it. */
+/* Marks list `i` as complete, removes the older lists of its period and returns its new index. */
 static uint32_t mark_complete(struct sw_registry *r, uint32_t i)
 {
     uint32_t first = place_of(r, r->full_list[i].stream, r->full_list[i].period, 0);
@@ -258,7 +264,7 @@ static uint32_t count_all(const struct sw_registry *r, const struct sw_schema *s
     return n;
 }
 
-/* A place for a list that was not known. */
+/* Inserts a new list at index `i` of r->full_list. */
 static void insert_list(struct sw_registry *r, uint32_t i, struct sw_full_list full_list)
 {
     r->full_list =
@@ -279,7 +285,7 @@ uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
 
     *news = false;
     if (batch->stated < listed_since(r, st->id, period))
-        return SW_NONE; /* a newer one is whole already */
+        return SW_NONE; /* a newer list is already complete */
     if (i == SW_NONE) {
         i = place_of(r, st->id, period, batch->stated);
         insert_list(
@@ -292,7 +298,7 @@ uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
     }
     l = &r->full_list[i];
     if (needed >= l->needed)
-        return SW_NONE; /* closed again, with as many rows */
+        return SW_NONE; /* closed again without lowering the number of rows needed */
     l->needed = needed;
     l->rows = batch->rows > needed ? batch->rows : needed;
     *news = true;
@@ -383,7 +389,7 @@ const struct sw_full_list *sw_full_list_pending(const struct sw_registry *r,
     return newest;
 }
 
-/* ---- an event ----------------------------------------------------------------------------- */
+/* ---- updating a history after a change ------------------------------------------------------ */
 
 struct sw_settled sw_settle(const struct sw_registry *r, const struct sw_schema *s,
                             struct sw_history *h, const struct sw_event *e)
@@ -426,7 +432,7 @@ bool sw_settle_stream(const struct sw_registry *r, const struct sw_schema *s,
     return changed;
 }
 
-/* ---- another schema ----------------------------------------------------------------------- */
+/* ---- conversion to a new schema ----------------------------------------------------------- */
 
 static const struct sw_stream *stream_in(const struct sw_schema *s, struct sw_str name)
 {

@@ -1,15 +1,19 @@
-/* replace_internal.h - what changing a history's schema needs of replace.c. Private to model. */
+/* replace_internal.h - the functions of replace.c that history.c needs to convert a history to a
+ * new schema. Private to model. */
 #ifndef MODEL_REPLACE_INTERNAL_H
 #define MODEL_REPLACE_INTERNAL_H
 
 #include <shouwang/model/replace.h>
 
-/* Rows of a stream of `from` replace one another in `to` as they did (or neither does). */
+/* Checks whether a stream of schema `from` has the same replacement period and key fields in schema
+ * `to`. Also returns true if the stream has no `replaces:` in either schema. */
 bool sw_replaces_alike(const struct sw_schema *from, const struct sw_schema *to, uint32_t stream);
-/* When a record of `from` was stated, for `to`: when it happened, if it did not say. */
+/* Returns the stated time, in seconds since 1970, to store with a converted record. If the record's
+ * old stream `from` did not store one, uses the time at which the event happened. */
 uint32_t sw_convert_stated(const struct sw_stream *from, const unsigned char *record,
                            const struct sw_schema *to);
-/* Mark anew what stands in streams that replace otherwise than before. */
+/* Recomputes which statements are in effect in streams that have different replacement settings in
+ * the new schema. */
 void sw_history_resolve_converted(struct sw_history *h, const struct sw_schema *from,
                                   const struct sw_schema *to);
 

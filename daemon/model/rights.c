@@ -1,13 +1,13 @@
-/* rights.c - what a feed may say: checked when the schema is loaded, and of each event at a door.
- */
+/* rights.c - validates the permissions of feeds when the schema is loaded, and enforces them on
+ * incoming events. */
 #include "event_internal.h"
 #include "schema_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/registry.h>
 #include <shouwang/model/rights.h>
 
-/* What `types:` may name beside the schema's own. The rest (erasing, storms, silences …) is done at
- * the county's own door alone. */
+/* The built-in event types that a feed can be granted with `types:`. The others (erasure, storms,
+ * silences and so on) are accepted only from the county's own endpoint. */
 static const struct built_in {
     const char *type;
     bool has_by;
@@ -17,7 +17,7 @@ static const struct built_in {
     {"registry.absence", false}, {"registry.match", true},      {SW_CASE_ACT, true},
 };
 
-/* Of the tool, its imports and the pages. */
+/* Sources reserved for Shouwang itself: the command-line tool, its imports and the web pages. */
 static const char *const own_sources[] = {"shouwang", "import", "table", "pages"};
 
 static const struct built_in *find_built_in(struct sw_str type)
@@ -54,9 +54,10 @@ const struct sw_feed *sw_schema_feed(const struct sw_schema *s, struct sw_str na
     return NULL;
 }
 
-/* ---- in the schema -------------------------------------------------------------------------- */
+/* ---- validating the schema ----------------------------------------------------------------- */
 
-/* Who else has the feed's source; empty: nobody. */
+/* Returns the name of another feed that owns this feed's source, or "shouwang" if the source is
+ * reserved. Returns an empty string if there is no conflict. */
 static struct sw_str shares_source(const struct sw_schema *s, const struct sw_feed *f)
 {
     for (size_t i = 0; i < SW_COUNTOF(own_sources); i++) {
@@ -70,7 +71,7 @@ static struct sw_str shares_source(const struct sw_schema *s, const struct sw_fe
     return SW_STR("");
 }
 
-/* Why the feed cannot be given this type; NULL: it can. */
+/* Returns a translated reason why the feed cannot be granted an event type, or NULL if it can. */
 static const char *type_objection(const struct sw_schema *s, const struct sw_feed *f,
                                   struct sw_str type)
 {
@@ -117,7 +118,7 @@ void sw_schema_check_rights(const struct sw_schema *s, const struct sw_yaml *fee
     }
 }
 
-/* ---- at a door ------------------------------------------------------------------------------ */
+/* ---- checking incoming events -------------------------------------------------------------- */
 
 static bool has_type(const struct sw_feed *f, const struct sw_stream *st, struct sw_str type)
 {
@@ -148,7 +149,7 @@ uint32_t sw_feed_behind(const struct sw_schema *s, const struct sw_stream *st, s
     return st->feed_number;
 }
 
-/* SW_NONE: that is not known. */
+/* Returns the index of the household that an event is about, or SW_NONE if it is unknown. */
 static uint32_t household_of(const struct sw_registry *r, const struct sw_envelope *in)
 {
     struct sw_event e = {.doubt = SW_DOUBT_NONE};
@@ -161,7 +162,7 @@ static uint32_t household_of(const struct sw_registry *r, const struct sw_envelo
         return sw_registry_household(r, id);
     if (!sw_find_person(r, in, &e, &person, &found, &err))
         return SW_NONE;
-    if (e.doubt == SW_DOUBT_DIFFERS) /* it will wait for the county's word */
+    if (e.doubt == SW_DOUBT_DIFFERS) /* the event will wait for a match decision */
         return r->person[e.differs_from].household;
     return found == SW_ACCEPTED ? r->person[person].household : SW_NONE;
 }
@@ -177,7 +178,8 @@ static bool has_area(const struct sw_registry *r, const struct sw_feed *f, uint3
     return false;
 }
 
-/* What a feed said of people who have moved away since, it can still repeat and take back. */
+/* Checks whether the event's subject lies within the feed's areas. A feed may also repeat or
+ * reverse its own earlier events about a household that has since moved away. */
 static bool is_in_feed_areas(const struct sw_registry *r, const struct sw_feed *f,
                              const struct sw_envelope *in)
 {
@@ -193,7 +195,8 @@ static bool is_in_feed_areas(const struct sw_registry *r, const struct sw_feed *
             sw_history_has(&r->household[h].history, sw_event_key(r, in->source, id)));
 }
 
-/* A heartbeat, or the end of a batch. A whole list takes away what it has not, anywhere. */
+/* Checks an event that is about the feed itself, such as a heartbeat or the end of a batch. A feed
+ * with `areas:` may not close a full list, because that would remove rows in all areas. */
 static enum sw_refusal check_feed_event(const struct sw_feed *f, const struct sw_envelope *in,
                                         struct sw_err *err)
 {
@@ -235,8 +238,9 @@ enum sw_refusal sw_feed_may(const struct sw_schema *s, const struct sw_registry 
     }
     if (f->areas == NULL || is_in_feed_areas(r, f, in))
         return SW_ACCEPTED;
-    /* Who is not registered is not waited for: they may turn out to live anywhere. One text for
-     * both, so that nobody learns who is registered elsewhere. */
+    /* An event about an unregistered subject is refused, not held as pending, because the subject
+     * may turn out to live elsewhere. The message is the same in both cases, so that it does not
+     * reveal registrations in other areas. */
     sw_fail(err, SW_EINVALID, _("%.*s is not registered in the areas of %.*s"),
             SW_STR_ARG(in->subject), SW_STR_ARG(f->name));
     return SW_REFUSED_FOREIGN_AREA;

@@ -1,7 +1,7 @@
-/* schema.c - rules/schema.yaml to declarations.
+/* schema.c - loads rules/schema.yaml into a struct sw_schema.
  *
- * Whatever a name may be is checked here once; the rest of the program never meets an unknown type
- * word, a field twice or a stream without a number. */
+ * All names are validated here, so the rest of the program never sees an unknown type, a duplicate
+ * field or a stream without an id. */
 #include "schema_internal.h"
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
@@ -17,7 +17,8 @@ struct loader {
     struct sw_diag *diag;
 };
 
-/* A part of the right shape, NULL when it is absent or was told to be wrong. */
+/* Returns the value of `key` if it is a map, and NULL otherwise. The key table has already reported
+ * a value of the wrong type. */
 static const struct sw_yaml *map_of(const struct sw_yaml *map, const char *key)
 {
     const struct sw_yaml *y = sw_yaml_get(map, key);
@@ -54,7 +55,8 @@ static void load_enums(struct loader *l, const struct sw_yaml *y)
     }
 }
 
-/* "enum(bill_kind)"; the other types were read as words. */
+/* Resolves a field type of the form "enum(bill_kind)". The key table has already read all other
+ * types. */
 static void read_enum_type(struct loader *l, const struct sw_yaml *y, struct sw_field *f)
 {
     struct sw_str name;
@@ -87,7 +89,8 @@ static bool read_number(enum sw_field_type type, struct sw_str text, struct sw_v
     return good;
 }
 
-/* min: or max:, a value outside of which is a mistake of whoever sent it. */
+/* Reads a field's `min:` or `max:` limit, as selected by `key`. *out is unknown if the limit is
+ * absent. */
 static void load_bound(struct loader *l, const struct sw_yaml *map, const char *key,
                        const struct sw_field *f, struct sw_value *out)
 {
@@ -116,7 +119,8 @@ static void load_field(struct loader *l, const struct sw_yaml *y, struct sw_stre
     st->n_fields++;
 }
 
-/* Fields of `y`, behind those that are there already. */
+/* Appends the fields declared in the map `y`, which may be NULL, to the stream's existing
+ * fields. */
 static void load_fields(struct loader *l, const struct sw_yaml *y, struct sw_stream *st)
 {
     if (y != NULL && y->count + st->n_fields > SW_FIELDS_MAX)
@@ -144,10 +148,10 @@ static void load_facts(struct loader *l, const struct sw_yaml *y)
     st->n_fields = 1;
     load_fields(l, y, st);
     for (uint32_t i = 0; i < st->n_fields; i++)
-        st->fields[i].optional = true; /* a change of facts names only what changed */
+        st->fields[i].optional = true; /* an event sends only the facts that changed */
 }
 
-/* end: FIELD, the date that is an event's last day. */
+/* Reads `end: FIELD`, which names the date field that holds an event's last day. */
 static void read_end(struct loader *l, const struct sw_yaml *y, struct sw_stream *st)
 {
     const struct sw_field *f;
@@ -173,7 +177,8 @@ static uint32_t feed_number(struct sw_schema *s, struct sw_str name)
     return (uint32_t)s->n_feeds++;
 }
 
-/* Of some events it is a fact of today that they once came. */
+/* Rejects `keep:` for streams with `leaves:` or `replaces:`. Their events affect the present state
+ * however old they are, so they must never be purged. */
 static void check_keep(struct loader *l, const struct sw_stream *st, const struct sw_yaml *y)
 {
     const struct sw_yaml *keep = sw_yaml_get(y, "keep");
@@ -221,7 +226,7 @@ static void load_streams(struct loader *l, const struct sw_yaml *y, const struct
     l->s->streams = SW_ARENA_ARRAY(&l->s->arena, struct sw_stream, n + 2);
     l->s->feeds =
         SW_ARENA_ARRAY(&l->s->arena, struct sw_feed, n + 1 + (feeds == NULL ? 0 : feeds->count));
-    sw_intern_add(&l->s->names, SW_STR("")); /* number 0: the facts, which no event names */
+    sw_intern_add(&l->s->names, SW_STR("")); /* reserve id 0 for the household facts */
     l->s->n_streams = 1;
     for (const struct sw_yaml *e = n == 0 ? NULL : y->first; e != NULL; e = e->next) {
         if (e->kind == SW_YMAP)
@@ -229,17 +234,17 @@ static void load_streams(struct loader *l, const struct sw_yaml *y, const struct
     }
 }
 
-/* What every registry.person may say; what is declared under person: besides, and kept. */
+/* The built-in fields of registry.person. The facts declared under `person:` are added to them. */
 static const struct sw_field person_household = {.name = {"household", 9}, .type = SW_FSTRING};
 static const struct sw_field person_others[] = {
     {.name = {"name", 4}, .type = SW_FSTRING, .optional = true},
     {.name = {"sex", 3}, .type = SW_FSTRING, .optional = true},
     {.name = {"birth", 5}, .type = SW_FDATE, .optional = true},
     {.name = {"relation", 8}, .type = SW_FSTRING, .optional = true},
-    {.name = {"idno", 4}, .type = SW_FSTRING, .optional = true}, /* kept as a token only */
+    {.name = {"idno", 4}, .type = SW_FSTRING, .optional = true}, /* stored only as a token */
 };
 
-/* A household that becomes part of another, or came from one. */
+/* The built-in fields of registry.household: `into` for a merge and `from` for a split. */
 static const struct sw_field household_others[] = {
     {.name = {"into", 4}, .type = SW_FSTRING, .optional = true},
     {.name = {"from", 4}, .type = SW_FSTRING, .optional = true},
@@ -265,7 +270,9 @@ static void list_household_fields(struct loader *l, const struct sw_yaml *declar
     s->n_household_fields = facts->n_fields + (uint32_t)SW_COUNTOF(household_others);
 }
 
-/* Field i of the kept stream is field i here: its field 0, the person, is the subject instead. */
+/* Builds the field list of registry.person. Declared facts have the same index as in the stream of
+ * person facts. Field 0 is the household instead of the person, since the subject names the
+ * person. */
 static void list_person_fields(struct loader *l)
 {
     struct sw_schema *s = l->s;
@@ -287,7 +294,7 @@ static void list_person_fields(struct loader *l)
     s->n_person_fields = n;
 }
 
-/* What is known of persons: a stream of its own in the history of their household. */
+/* Creates the stream of person facts from the `person:` section, if there is one. */
 static void load_persons(struct loader *l, const struct sw_yaml *y)
 {
     struct sw_stream *st = &l->s->streams[l->s->n_streams];
@@ -319,7 +326,7 @@ static void load_feed(struct loader *l, const struct sw_yaml *y)
         sw_diag_add(l->diag, SW_ERROR, y->at, _("batch: say with period: how often one is due"));
 }
 
-/* feeds: {人社局: {period: 7d}} */
+/* Reads the `feeds:` section, such as {人社局: {period: 7d}}. */
 static void load_feeds(struct loader *l, const struct sw_yaml *y)
 {
     for (const struct sw_yaml *v = y == NULL ? NULL : y->first; v != NULL; v = v->next) {

@@ -1,10 +1,12 @@
-/* schema_keys.c - what schema.yaml may hold. */
+/* schema_keys.c - the key tables of schema.yaml, which drive both validation and its JSON
+ * Schema. */
 #include "schema_internal.h"
 #include <shouwang/base/i18n.h>
 
 /* ---- fields ------------------------------------------------------------------------------- */
 
-/* enum sw_field_type, as far as a word names it */
+/* Names of the field types, in the order of enum sw_field_type. SW_FENUM is written as
+ * enum(NAME). */
 static const char *const types[] = {"money",  "int",    "number", "bool", "date",
                                     "string", "person", "area",   NULL};
 
@@ -27,7 +29,8 @@ static const struct sw_keys fields = {SW_EACH("fields", SW_MAP(sw_field_keys), S
 
 /* ---- events ------------------------------------------------------------------------------- */
 
-static const char *const scopes[] = {"household", "person", "area", NULL}; /* enum sw_scope */
+/* order of enum sw_scope */
+static const char *const scopes[] = {"household", "person", "area", NULL};
 static const char *const coverages[] = {"full", "partial", NULL};
 
 static const char *const cap_elements[] = {"category", "event",     "eventCode", "urgency",
@@ -142,7 +145,7 @@ const struct sw_keys sw_feed_keys = {SW_TABLE("feed", feed)};
 
 static const struct sw_keys feeds = {SW_EACH("feeds", SW_MAP(sw_feed_keys), SW_LATER)};
 
-/* ---- the file ----------------------------------------------------------------------------- */
+/* ---- top level ---------------------------------------------------------------------------- */
 
 static const struct sw_keys items = {SW_EACH("items", SW_TEXT)};
 static const struct sw_keys enums = {SW_EACH("enums", SW_MAP(items)), .names = SW_NAMES_WORDS};

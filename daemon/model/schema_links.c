@@ -1,10 +1,10 @@
-/* schema_links.c - how a stream is tied to what lies outside it: CAP alerts that become its events
- * (`cap:`), and the fact of the register that its lists speak of (`compare:`). Shapes were checked
- * by schema_keys.c; here names and values are. */
+/* schema_links.c - reads the stream settings that refer to fields by name: `cap:` (how CAP alerts
+ * become events), `compare:` (the registry fact to compare lists with), `review:` and `end_hour:`.
+ * The tables in schema_keys.c have checked their structure; this file checks names and values. */
 #include "schema_internal.h"
 #include <shouwang/base/i18n.h>
 
-enum { VALUES = 64 }; /* bits of sw_compare.all */
+enum { VALUES = 64 }; /* number of bits in sw_compare.all */
 
 static const struct sw_field *field_named(const struct sw_stream *st, struct sw_str name,
                                           struct sw_place at, uint32_t *index, struct sw_diag *diag)
@@ -23,7 +23,8 @@ static bool is_discrete(const struct sw_field *f)
     return f->type == SW_FENUM || f->type == SW_FINT || f->type == SW_FBOOL;
 }
 
-/* The number of a value of such a field, below `end`; 0 after a finding. */
+/* Converts a value of an enum, bool or int field to an integer from 0 to end - 1. If the value is
+ * invalid, adds an error and returns 0. */
 static int64_t value_named(const struct sw_field *f, const struct sw_yaml *y, int64_t end,
                            struct sw_diag *diag)
 {

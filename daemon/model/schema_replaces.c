@@ -1,9 +1,10 @@
-/* schema_replaces.c - `replaces:` and `key:` of the streams in schema.yaml: what a row of a
- * department's list takes the place of (replace.h). */
+/* schema_replaces.c - reads the `replaces:` and `key:` settings of streams, which determine the
+ * older rows that a new row replaces (see replace.h). */
 #include "schema_internal.h"
 #include <shouwang/base/i18n.h>
 
-static const char *const words[] = {"all", "year", "month", "day"}; /* enum sw_replaces, from 1 */
+/* from SW_REPLACES_ALL on */
+static const char *const words[] = {"all", "year", "month", "day"};
 
 static const struct sw_yaml *entry_of(const struct sw_yaml *map, struct sw_str name)
 {
@@ -81,7 +82,8 @@ static void read_stream(struct sw_schema *s, struct sw_stream *st, const struct 
     }
 }
 
-/* What a whole list has not any more is gone: its rows must say what they replace. */
+/* Checks that every stream of a cumulative feed declares `replaces:`, which full lists depend
+ * on. */
 static void check_feed(const struct sw_schema *s, const struct sw_feed *f, uint32_t number,
                        const struct sw_yaml *mode, struct sw_diag *diag)
 {

@@ -1,14 +1,15 @@
-/* worktime.c - working time: what of a stretch lies within the working hours of working days.
+/* worktime.c - measures time that falls within the working hours of working days.
  *
- * Where a county's clocks are put forward or back, a day's hours are still from its midnight on:
- * nobody works at two in the morning. */
+ * Working hours are counted from local midnight, even on a day when the clocks change for daylight
+ * saving. Such changes happen at night, outside working hours. */
 #include <shouwang/model/calendar.h>
 
 struct hours {
     sw_time from, to;
 };
 
-/* The working hours of a day as instants; false: it is not worked. */
+/* Stores the start and end of a day's working hours as timestamps. Returns false if it is not a
+ * working day. */
 static bool hours_of(const struct sw_calendar *c, const struct sw_zone *zone, sw_day day,
                      struct hours *h)
 {
