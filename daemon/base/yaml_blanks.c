@@ -102,10 +102,11 @@ bool sw_yaml_check_blanks(struct sw_place whole, struct sw_diag *diag)
         } else if (is_odd_blank(c) && (s.open || !has_width(c) || ends_something(&s))) {
             whole.line = s.line;
             whole.column = s.column;
-            sw_diag_add(diag, SW_ERROR, whole,
-                        _("this is no ordinary blank (U+%04X), as copied from a page or chat; type "
-                          "the blanks of this line anew"),
-                        (unsigned)c);
+            sw_diag_add(
+                diag, SW_ERROR, whole,
+                _("this is no ordinary blank (U+%04X), as copied from a page or chat; retype the "
+                  "blanks of this line"),
+                (unsigned)c);
             return false;
         } else {
             follow(&s, c, before);

@@ -63,7 +63,7 @@ enum sw_refusal sw_case_act_read(struct sw_arena *arena, const struct sw_registr
         return SW_REFUSED_ENVELOPE;
     }
     if (in->reverses.n > 0) {
-        sw_fail(err, SW_EINVALID, _("what was done on a case is not taken back; act anew"));
+        sw_fail(err, SW_EINVALID, _("an action on a case cannot be reversed; send a new action"));
         return SW_REFUSED_CONFLICT;
     }
     r = sw_event_read_fields(arena, &st, registry, in->data, value, err);

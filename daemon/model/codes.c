@@ -291,8 +291,9 @@ static enum sw_refusal apply_replacing(struct sw_change *c, uint32_t entry)
         return sw_change_conflict(c, _("from: lies before the date of the code it replaces"));
     } else if (is_replaced(r, old) &&
                !(entry != SW_NONE && is_joining(r, place, r->area[entry].is))) {
-        return sw_change_conflict(c, _("replaces: that code was replaced already; say which "
-                                       "households went here by registering them anew"));
+        return sw_change_conflict(
+            c, _("replaces: that code was replaced already; register the households that moved "
+                 "here again"));
     } else {
         rc = entry == SW_NONE ? add_code(c, place) : join(c, place, r->area[entry].is);
     }

@@ -30,7 +30,7 @@ enum sw_refusal sw_drop_read(struct sw_arena *arena, const struct sw_registry *r
         return SW_REFUSED_ENVELOPE;
     }
     if (in->reverses.n > 0) {
-        sw_fail(err, SW_EINVALID, _("what was dropped is not taken back; send the event anew"));
+        sw_fail(err, SW_EINVALID, _("dropping an event cannot be reversed; send the event again"));
         return SW_REFUSED_CONFLICT;
     }
     rc = sw_event_read_fields(arena, &st, registry, in->data, value, err);

@@ -282,7 +282,8 @@ static const char *const entity_titles[SW_ENTITIES] = {
     [SW_EASSIGNMENT] = N_("who looks after a household or an area"),
     [SW_EABSENCE] = N_("a cadre is away, and who stands in"),
     [SW_EMATCH] =
-        N_("the county's word on who somebody is, or that it is nobody who is registered"),
+        N_("the county's decision to match personal details to a registered person, or to "
+           "decline"),
 };
 
 /* Opens a schema for constraints between the fields of `data`. Close it with close_data_rule(). */
@@ -425,14 +426,14 @@ static void put_attribute(struct sw_jw *w, const char *name, const char *help, c
 }
 
 static const char *const heartbeat_title =
-    N_("a department is there and has nothing to tell; the subject is feed/NAME");
+    N_("a feed is alive but has nothing to report; the subject is feed/NAME");
 
 static const char *const batch_title =
-    N_("a department has told all rows of a batch, and how many there were; the subject is "
+    N_("a feed has sent all rows of a batch, and reports their number; the subject is "
        "feed/NAME");
 
 static const char *const act_title =
-    N_("somebody who was told of a case acts on it; the subject is case/NUMBER");
+    N_("a person who was notified of a case acts on it; the subject is case/NUMBER");
 
 static void put_feed_names(struct sw_jw *w, const struct sw_schema *s)
 {
@@ -452,7 +453,7 @@ static void put_feed_names(struct sw_jw *w, const struct sw_schema *s)
 }
 
 static const char *const drop_title =
-    N_("an event that waits is to wait no longer, and why; the subject is parked/ID");
+    N_("discards a pending event, with a reason; the subject is parked/ID");
 
 /* Writes the definition of a built-in event type. `subject` is a pattern for the subject; if it is
  * NULL, the subject must be feed/NAME. If `n` is 0, the type needs no data. */
@@ -545,7 +546,9 @@ static void put_envelope(struct sw_jw *w, const struct sw_schema *s)
     open_object(w, "specversion");
     put_string(w, "const", "1.0");
     sw_jw_end(w);
-    put_attribute(w, "id", N_("with source: makes a repeat a repeat"), NULL);
+    put_attribute(w, "id",
+                  N_("together with source, identifies the event so that repeats are detected"),
+                  NULL);
     put_attribute(w, "source", N_("who reports"), NULL);
     open_object(w, "type");
     open_array(w, "oneOf");

@@ -57,7 +57,7 @@ static const struct sw_key compare[] = {
      SW_TEXT, SW_MUST},
     {"field", N_("the field of a row that says the same; without it, to be on the list means true"),
      SW_TEXT},
-    {"all", N_("whoever is registered with one of these values must be on the list"),
+    {"all", N_("every subject registered with one of these values must be on the list"),
      SW_LIST(SW_SCALAR)},
     {"unregistered", N_("true: a row also contradicts a register that says nothing"), SW_BOOL,
      SW_INTO(sw_stream, compare.unregistered)},
@@ -80,8 +80,8 @@ static const struct sw_key stream[] = {
         "or all"),
      SW_TEXT},
     {"key",
-     N_("with replaces: further fields whose values tell rows apart, such as kind; persons "
-        "always do"),
+     N_("with replaces: further fields that distinguish rows, such as kind; person "
+        "fields always do"),
      SW_LIST_TO(SW_FIELDS_MAX, SW_TEXT)},
     {"end", N_("the date field that is an event's last day, for open() and ends_within()"),
      SW_TEXT},
@@ -128,8 +128,8 @@ static const struct sw_key feed[] = {
     {"batch", N_("true: it closes a batch within each period, with feed.batch.closed"), SW_BOOL,
      SW_INTO(sw_feed, batch)},
     {"mode",
-     N_("increments: each batch tells what is new; cumulative: it is a whole list, and "
-        "what it has not any more is gone when it is closed"),
+     N_("increments: each batch holds only new rows; cumulative: each batch is a full "
+        "list, and rows that it omits stop counting when it is closed"),
      SW_WORD(modes), SW_INTO(sw_feed, cumulative)},
     {"rows", N_("how many rows a batch has; without it the feed's last batches are the measure"),
      SW_MAP(feed_rows_keys)},
@@ -137,7 +137,7 @@ static const struct sw_key feed[] = {
      N_("the share of a batch's rows that may fail to arrive (refused, lost) before it is "
         "raised, such as 0.01"),
      SW_NUMBER(0, 0.5), SW_INTO(sw_feed, missing)},
-    {"answers", N_("the gateway that tells the department what visits found (visit.result)"),
+    {"answers", N_("the gateway that sends the results of visits to the department (visit.result)"),
      SW_TEXT, SW_INTO(sw_feed, answers)},
     {"label", N_("what people read"), SW_TEXT},
 };
