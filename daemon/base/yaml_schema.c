@@ -24,8 +24,7 @@ static void put_string(struct printer *p, const char *key, const char *text)
 
 static void put_types(struct printer *p, const char *const *types, size_t n)
 {
-    sw_jw_key(&p->w, "type");
-    sw_jw_array(&p->w);
+    sw_jw_list(&p->w, "type");
     for (size_t i = 0; i < n; i++)
         sw_jw_cstr(&p->w, types[i]);
     sw_jw_end(&p->w);
@@ -45,8 +44,7 @@ static void put_bounds(struct printer *p, const struct sw_key *k)
  * editors parse them that way. */
 static void put_words(struct printer *p, const char *const *words)
 {
-    sw_jw_key(&p->w, "enum");
-    sw_jw_array(&p->w);
+    sw_jw_list(&p->w, "enum");
     for (size_t i = 0; words[i] != NULL; i++) {
         sw_jw_cstr(&p->w, words[i]);
         if (strcmp(words[i], "true") == 0 || strcmp(words[i], "false") == 0)
@@ -152,8 +150,7 @@ static void put_shape(struct printer *p, const struct sw_key *k)
         sw_jw_end(&p->w);
         return;
     }
-    sw_jw_key(&p->w, "anyOf");
-    sw_jw_array(&p->w);
+    sw_jw_list(&p->w, "anyOf");
     for (const struct sw_key *shape = k; shape != NULL; shape = shape->or_else) {
         sw_jw_object(&p->w);
         put_one(p, shape);
@@ -165,8 +162,7 @@ static void put_shape(struct printer *p, const struct sw_key *k)
 
 static void put_required(struct printer *p, const struct sw_keys *keys)
 {
-    sw_jw_key(&p->w, "required");
-    sw_jw_array(&p->w);
+    sw_jw_list(&p->w, "required");
     for (size_t i = 0; i < keys->n; i++) {
         if (keys->key[i].required && keys->key[i].unless_key == NULL)
             sw_jw_cstr(&p->w, keys->key[i].name);
@@ -176,8 +172,7 @@ static void put_required(struct printer *p, const struct sw_keys *keys)
 
 static void put_only(struct printer *p, const char *word, const char *name)
 {
-    sw_jw_key(&p->w, word);
-    sw_jw_array(&p->w);
+    sw_jw_list(&p->w, word);
     sw_jw_cstr(&p->w, name);
     sw_jw_end(&p->w);
 }
@@ -190,10 +185,8 @@ static void put_choice(struct printer *p, const struct sw_keys *keys)
     for (size_t i = 0; i < keys->n; i++) {
         if (!keys->key[i].choice)
             continue;
-        if (!begun) {
-            sw_jw_key(&p->w, "oneOf");
-            sw_jw_array(&p->w);
-        }
+        if (!begun)
+            sw_jw_list(&p->w, "oneOf");
         begun = true;
         sw_jw_object(&p->w);
         put_only(p, "required", keys->key[i].name);
@@ -233,10 +226,8 @@ static void put_conditionals(struct printer *p, const struct sw_keys *keys)
     for (size_t i = 0; i < keys->n; i++) {
         if (!keys->key[i].required || keys->key[i].unless_key == NULL)
             continue;
-        if (!begun) {
-            sw_jw_key(&p->w, "allOf");
-            sw_jw_array(&p->w);
-        }
+        if (!begun)
+            sw_jw_list(&p->w, "allOf");
         begun = true;
         put_conditional(p, &keys->key[i]);
     }
@@ -250,11 +241,9 @@ static void put_names(struct printer *p, const struct sw_keys *keys, const char 
 {
     sw_jw_object(&p->w);
     if (keys->n > 0) {
-        sw_jw_key(&p->w, "anyOf");
-        sw_jw_array(&p->w);
+        sw_jw_list(&p->w, "anyOf");
         sw_jw_object(&p->w);
-        sw_jw_key(&p->w, "enum");
-        sw_jw_array(&p->w);
+        sw_jw_list(&p->w, "enum");
         for (size_t i = 0; i < keys->n; i++)
             sw_jw_str(&p->w, sw_str(keys->key[i].name));
         sw_jw_end(&p->w);

@@ -27,15 +27,9 @@ static void open_object(struct sw_jw *w, const char *key)
     sw_jw_object(w);
 }
 
-static void open_array(struct sw_jw *w, const char *key)
-{
-    sw_jw_key(w, key);
-    sw_jw_array(w);
-}
-
 static void put_required(struct sw_jw *w, const char *const *names)
 {
-    open_array(w, "required");
+    sw_jw_list(w, "required");
     for (; *names != NULL; names++)
         sw_jw_cstr(w, *names);
     sw_jw_end(w);
@@ -45,7 +39,7 @@ static void put_required(struct sw_jw *w, const char *const *names)
 
 static void put_types(struct sw_jw *w, const char *type, const char *other, bool optional)
 {
-    open_array(w, "type");
+    sw_jw_list(w, "type");
     sw_jw_cstr(w, type);
     if (other != NULL)
         sw_jw_cstr(w, other);
@@ -79,7 +73,7 @@ static void put_text(struct sw_jw *w, const struct sw_field *f, const char *patt
 
 static void put_enum(struct sw_jw *w, const struct sw_field *f)
 {
-    open_array(w, "enum");
+    sw_jw_list(w, "enum");
     for (size_t i = 0; i < f->of->n; i++)
         sw_jw_str(w, f->of->items[i].name);
     if (f->optional)
@@ -171,7 +165,7 @@ static void put_data(struct sw_jw *w, const struct sw_field *field, uint32_t n)
         sw_jw_end(w);
     }
     sw_jw_end(w);
-    open_array(w, "required");
+    sw_jw_list(w, "required");
     for (uint32_t i = 0; i < n; i++) {
         if (!field[i].optional && !is_in_subject(&field[i]))
             sw_jw_str(w, field[i].name);
@@ -212,7 +206,7 @@ static void put_data_needed(struct sw_jw *w)
 {
     static const char *const either[][2] = {{"data", NULL}, {"reverses", NULL}};
 
-    open_array(w, "anyOf");
+    sw_jw_list(w, "anyOf");
     for (size_t i = 0; i < SW_COUNTOF(either); i++) {
         sw_jw_object(w);
         put_required(w, either[i]);
@@ -289,7 +283,7 @@ static const char *const entity_titles[SW_ENTITIES] = {
 /* Opens a schema for constraints between the fields of `data`. Close it with close_data_rule(). */
 static void open_data_rule(struct sw_jw *w)
 {
-    open_array(w, "allOf");
+    sw_jw_list(w, "allOf");
     sw_jw_object(w);
     open_object(w, "properties");
     open_object(w, "data");
@@ -307,18 +301,14 @@ static void put_pairs(struct sw_jw *w)
 {
     static const char *const pairs[][3] = {{"household", "cadre", NULL}, {"area", "team", NULL}};
 
-    open_array(w, "oneOf");
+    sw_jw_list(w, "oneOf");
     for (size_t i = 0; i < 2; i++) {
         sw_jw_object(w);
         put_required(w, pairs[i]);
         open_object(w, "properties");
         for (size_t k = 0; k < 2; k++) {
-            open_object(w, pairs[i][k]);
-            put_string(w, "type", "string");
-            sw_jw_end(w);
-            open_object(w, pairs[1 - i][k]);
-            put_string(w, "type", "null");
-            sw_jw_end(w);
+            put_typed(w, pairs[i][k], "string");
+            put_typed(w, pairs[1 - i][k], "null");
         }
         sw_jw_end(w);
         sw_jw_end(w);
@@ -330,11 +320,8 @@ static void put_text_fields(struct sw_jw *w, const char *const *names)
 {
     put_required(w, names);
     open_object(w, "properties");
-    for (size_t i = 0; names[i] != NULL; i++) {
-        open_object(w, names[i]);
-        put_string(w, "type", "string");
-        sw_jw_end(w);
-    }
+    for (size_t i = 0; names[i] != NULL; i++)
+        put_typed(w, names[i], "string");
     sw_jw_end(w);
 }
 
@@ -360,7 +347,7 @@ static void put_either(struct sw_jw *w)
     static const char *const either[][2] = {{"person", NULL}, {"reason", NULL}};
 
     open_data_rule(w);
-    open_array(w, "anyOf");
+    sw_jw_list(w, "anyOf");
     for (size_t i = 0; i < SW_COUNTOF(either); i++) {
         sw_jw_object(w);
         put_text_fields(w, either[i]);
@@ -440,7 +427,7 @@ static void put_feed_names(struct sw_jw *w, const struct sw_schema *s)
     struct sw_buf text = {0};
 
     open_object(w, "subject");
-    open_array(w, "enum");
+    sw_jw_list(w, "enum");
     for (size_t i = 0; i < s->n_feeds; i++) {
         sw_buf_clear(&text);
         sw_buf_printf(&text, "feed/%.*s", SW_STR_ARG(s->feeds[i].name));
@@ -551,7 +538,7 @@ static void put_envelope(struct sw_jw *w, const struct sw_schema *s)
                   NULL);
     put_attribute(w, "source", N_("who reports"), NULL);
     open_object(w, "type");
-    open_array(w, "oneOf");
+    sw_jw_list(w, "oneOf");
     each_type(w, s, put_choice);
     sw_jw_end(w);
     sw_jw_end(w);
@@ -587,7 +574,7 @@ void sw_events_schema(const struct sw_schema *schema, struct sw_buf *out)
     put_string(w, "$schema", SW_JSON_SCHEMA);
     put_string(w, "title", _("Shouwang: an event (CloudEvents 1.0, JSON)"));
     put_envelope(w, schema);
-    open_array(w, "allOf");
+    sw_jw_list(w, "allOf");
     each_type(w, schema, put_case);
     sw_jw_end(w);
     open_object(w, "$defs");
