@@ -1,8 +1,9 @@
-/* check.c - the standing check: whom the year's visits reached in time, and what they cost.
+/* check.c - scores a simulated year: which households the visits reached in time, and at what cost.
  *
- * Somebody is warned in time when a visit was ordered within two weeks of the day on which the
- * offices had told enough, or before the family had to go without. A question alone is no warning.
- * Who was in need before the year began, and whom no office ever told of, do not count. */
+ * A household is reached in time if a visit was ordered within two weeks of the day on which the
+ * offices had reported enough, or before the family had to go without. A question alone does not
+ * count. Households that were in need before the year began, or that no office ever reported, are
+ * excluded. */
 #include "live.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,7 +18,7 @@ struct tally {
 
 /* ---- in time --------------------------------------------------------------------------------- */
 
-/* The first time in the year that the household fell into need; NULL: it did not. */
+/* Returns the household's first need in the year, or NULL if there is none that counts. */
 static const struct need *need_of(const struct home *h)
 {
     for (uint32_t i = 0; i < h->needs; i++) {
@@ -32,7 +33,8 @@ static const struct need *need_of(const struct home *h)
     return NULL;
 }
 
-/* When the first visit was ordered that met them in their trouble, or is about to; SW_DAY_NEVER. */
+/* Returns the order date of the first visit that takes place after the trouble began, or
+ * SW_DAY_NEVER. */
 static sw_day reached(const struct life *l, const struct home *h, const struct need *n)
 {
     for (size_t i = 0; i < l->visits.n; i++) {
@@ -65,7 +67,8 @@ static void count(struct tally *t, const struct need *n, sw_day day)
     t->never += day == SW_DAY_NEVER;
 }
 
-/* What people were asked of them while there was time. */
+/* Describes the questions that informants were asked about the household while there was still
+ * time. */
 static const char *was_asked(const struct life *l, const struct home *h, const struct need *n)
 {
     const char *what = "nobody asked";
@@ -82,7 +85,8 @@ static const char *was_asked(const struct life *l, const struct home *h, const s
     return what;
 }
 
-/* For whoever looks into one of them: its steps are in the folder's shouwang.db. */
+/* With MISSED set, prints a missed household for investigation. Its steps are in the folder's
+ * shouwang.db. */
 static void print_missed(const struct life *l, const struct home *h, const struct need *n,
                          sw_day day)
 {
@@ -104,10 +108,10 @@ static void print_tally(const struct tally *t)
            t->needy == 0 ? 0 : 100.0 * t->in_time / t->needy, t->late, t->never);
 }
 
-/* ---- what it cost ---------------------------------------------------------------------------- */
+/* ---- cost ------------------------------------------------------------------------------------ */
 
 struct cost {
-    uint32_t visits, vain, again; /* again: in vain within half a year of one in vain */
+    uint32_t visits, vain, again; /* again: a needless visit within half a year of another */
     uint32_t questions, answered, needy, needy_right, calm, calm_right;
 };
 
@@ -162,7 +166,7 @@ static int by_size(const void *a, const void *b)
     return *(const uint16_t *)a - *(const uint16_t *)b;
 }
 
-/* Texts a person and month: the 95th percentile of a post. */
+/* Returns the 95th percentile of texts per person and month for one post. */
 static uint32_t texts_of(const struct life *l, enum post post, double *mean, uint32_t *most)
 {
     SW_ROWS(uint16_t) all = {0};

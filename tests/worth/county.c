@@ -1,4 +1,4 @@
-/* county.c - see county.h. */
+/* county.c - reads a simulated county's files; see county.h. */
 #include "county.h"
 #include <shouwang/base/buf.h>
 #include <shouwang/base/file.h>

@@ -1,4 +1,4 @@
-/* county.h - a county with known truth as tell.c wrote it down: read back by whoever lives in it.
+/* county.h - reads back the simulated county and its ground truth, as written by generate.c.
  * Private to tests/worth. */
 #ifndef WORTH_COUNTY_H
 #define WORTH_COUNTY_H
@@ -13,7 +13,7 @@ enum { CAUSE_SIZE = 12 };
 struct need {
     double strain;
     sw_day since, without, until;
-    sw_day known; /* SW_DAY_NEVER: never */
+    sw_day known; /* when the offices had reported enough, or SW_DAY_NEVER */
     char cause[CAUSE_SIZE];
 };
 
@@ -22,28 +22,29 @@ struct home {
     uint32_t village;
     struct need *need; /* in order of `since` */
     uint32_t needs;
-    bool is_poor; /* out of poverty, or on one of the lists */
+    bool is_poor; /* lifted out of poverty, or on a monitoring list */
 };
 
 struct county {
     struct sw_arena arena;
     const char *dir;
     SW_ROWS(struct home) homes;
-    SW_ROWS(struct sw_str) villages; /* their codes */
-    struct sw_str events;            /* "2026-04-01 {…}", a line each, in order of days */
+    SW_ROWS(struct sw_str) villages; /* village codes */
+    struct sw_str events;            /* one per line, "2026-04-01 {…}", sorted by day */
 };
 
-/* `official`: by which definition somebody is in need. */
+/* Reads the county in `dir`. `official` selects the official definition of need. */
 void county_read(struct county *c, const char *dir, bool official);
 void county_free(struct county *c);
-/* The household with this id; NULL: there is none. */
+/* Returns the household with this id, or NULL. */
 const struct home *county_home(const struct county *c, struct sw_str id);
-/* What troubles a household most on a day (of that cause, or NULL: any); NULL: nothing does. */
+/* Returns a household's worst trouble on a day, limited to `cause` unless that is NULL. Returns
+ * NULL if there is none. */
 const struct need *home_need(const struct home *h, sw_day day, const char *cause);
 
-/* The text of one of its files; ends the program where there is none. */
+/* Returns the text of one of the county's files. Ends the program if it is missing. */
 struct sw_str county_file(const struct county *c, const char *name);
-/* One line of text, without its end; false: there is none left. */
+/* Takes the next line from `text`, without its newline. Returns false at the end. */
 bool line_next(struct sw_str *text, struct sw_str *line);
 
 #endif

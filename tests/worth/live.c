@@ -1,4 +1,5 @@
-/* live.c - time passes, hour by hour: departments tell in the morning, people answer by day. */
+/* live.c - advances time hour by hour. Departments report in the morning, and people answer during
+ * the day. */
 #include "live.h"
 #include <shouwang/base/buf.h>
 #include <stdarg.h>
@@ -6,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MORNING = 7 }; /* o'clock: departments tell */
+enum { MORNING = 7 }; /* the hour at which departments report */
 
 #define MEANWHILE (54 * DAY + 10 * HOUR) /* after going live */
 
@@ -15,7 +16,7 @@ static sw_time midnight(sw_day day)
     return day * DAY - EAST;
 }
 
-/* Of the past it has to be said when it was told. */
+/* Publishes an event. Backfilled events get a recordedtime. */
 static void tell(const struct life *l, struct sw_str event)
 {
     char now[SW_RFC3339_SIZE];
@@ -47,9 +48,10 @@ void life_event(struct life *l, const char *type, const char *subject, const cha
     sw_buf_free(&b);
 }
 
-/* ---- what the county's files hold ------------------------------------------------------------ */
+/* ---- the county's files ---------------------------------------------------------------------- */
 
-/* A row of a table as the data of an event: numbers and truths as they stand, the rest as texts. */
+/* Converts a CSV row to event data. Numbers and booleans are written bare, and the rest as
+ * strings. */
 static void put_row(struct sw_buf *b, struct sw_str head, struct sw_str row)
 {
     struct sw_str key, value;
@@ -88,7 +90,7 @@ static void register_table(struct life *l, const char *file, const char *entity)
     }
 }
 
-/* Whoever has nothing to report says that he is there. */
+/* Sends a heartbeat for every feed, so that quiet ones do not count as silent. */
 static void greet(struct life *l)
 {
     static const char *const feeds[] = {"feed/医保局", "feed/人社局", "feed/教育局", "feed/住建局",
@@ -98,7 +100,7 @@ static void greet(struct life *l)
         life_event(l, "feed.heartbeat", feeds[i], " ");
 }
 
-/* What is told on a day; `left` begins with its first line. */
+/* Publishes one day's events from the start of `left`, and advances `left` past them. */
 static void tell_day(struct life *l, struct sw_str *left, const char day[SW_DATE_SIZE])
 {
     while (left->n > 11 && memcmp(left->p, day, 10) == 0) {
@@ -112,7 +114,7 @@ static void tell_day(struct life *l, struct sw_str *left, const char day[SW_DATE
 
 /* ---- the year -------------------------------------------------------------------------------- */
 
-/* People read what came, and do what they had planned. */
+/* People read new texts and carry out the plans that are due. */
 static void live_hour(struct life *l)
 {
     service_texts(people_read, l);

@@ -1,11 +1,11 @@
-/* live.h - a county with known truth lives its year under some rules: departments tell, people are
- * written to, answer and visit as people do. Private to tests/worth.
+/* live.h - runs a simulated county through a year under given rules. Departments report events, and
+ * simulated people receive texts, answer and visit. Private to tests/worth.
  *
- *     main.c ──► live.c: time, what departments tell ──► service.c: the daemon
- *                  │ a text to a phone             ▲ answers, from now to days later
- *                  └────────► people.c: who reads it, what they know, whether they go
+ *     main.c ──► live.c: time and departments' events ──► service.c: the daemon
+ *                  │ a text to a phone             ▲ answers, up to days later
+ *                  └────────► people.c: reading, voting, visiting
  *                                │ visits, questions, texts
- *                                └────────► check.c: whom it reached in time, at what cost */
+ *                                └────────► check.c: households reached in time, and the cost */
 #ifndef WORTH_LIVE_H
 #define WORTH_LIVE_H
 
@@ -17,41 +17,43 @@ enum { MONTHS = 24 };
 
 #define HOUR (3600 * SW_SECOND)
 #define DAY  (24 * HOUR)
-#define EAST (8 * HOUR) /* of Greenwich, as the county lies */
+#define EAST (8 * HOUR) /* the county's offset from UTC */
 
-/* How people are; each by a variable of the environment of that name. */
+/* The behaviour of the simulated people. Each value can be set by an environment variable of the
+ * same name. */
 struct manners {
-    double sees;   /* of those in need: how many does who is asked see */
-    double calm;   /* of those who cope: how many does he say so of */
-    double silent; /* answers days later */
-    double edge;   /* errs so many times as often where a family nearly copes, or only just */
-    double unsure; /* cannot say */
-    double early;  /* before they have to go without: sees as many as this of what he sees later */
-    uint32_t informants; /* of a village */
+    double sees;         /* share of needy households that an informant recognises */
+    double calm;         /* share of coping households that an informant says cope */
+    double silent;       /* share of answers that come days late */
+    double edge;         /* error multiplier for families close to the edge */
+    double unsure;       /* share of "cannot say" answers */
+    double early;        /* multiplier on `sees` before the family has to go without */
+    uint32_t informants; /* informants per village */
 };
 
-/* Who has a phone. The number says who: 130, one digit for the post, seven for the place. */
+/* The roles that have a phone. A phone number is 130, one digit for the post and seven for the
+ * person. */
 enum post { INFORMANT, TEAM, CADRE, TOWNSHIP, COUNTY_OFFICE, POSTS };
 
 struct reader {
-    uint16_t texts[MONTHS]; /* those that are no receipts, by month since the beginning */
+    uint16_t texts[MONTHS]; /* texts other than confirmations, by month */
     uint32_t village;
-    const char *cause; /* that the village was last asked about */
+    const char *cause; /* the cause that the village was last asked about */
 };
 
-/* Somebody was to go there, and went. */
+/* A visit that was ordered. */
 struct visit {
     const struct home *home;
-    int64_t number; /* of the case */
+    int64_t number; /* case number */
     sw_day ordered, made;
     bool planned, called_off;
-    bool found; /* in need */
+    bool found; /* the household was found in need */
 };
 
 struct question {
     const struct home *home;
     sw_day day;
-    bool answered, needy, right; /* needy: so it was said */
+    bool answered, needy, right; /* needy: the vote was "cannot cope" */
 };
 
 enum deed { SAY, VISIT, FOLLOW_UP, RELEASE };
@@ -65,13 +67,13 @@ struct plan {
 
 struct life {
     const struct county *county;
-    const char *build, *rules; /* their folders */
-    const char *meanwhile;     /* a command that IT gives in the eighth week; or NULL */
-    sw_day live, end; /* what comes before the one is told as history; the day after the last */
+    const char *build, *rules; /* folders */
+    const char *meanwhile;     /* a shell command to run in the eighth week, or NULL */
+    sw_day live, end;          /* first day after the backfill; the day after the last */
     uint64_t seed;
     struct manners manners;
     sw_time now;
-    struct sw_heap due; /* plans */
+    struct sw_heap due; /* plans by due time */
     SW_ROWS(struct plan) plans;
     SW_ROWS(struct reader) readers[POSTS];
     SW_ROWS(struct visit) visits;
@@ -81,14 +83,14 @@ struct life {
 
 /* ---- live.c */
 void life_live(struct life *l);
-/* An input of the daemon. */
+/* Publishes an event. `data` is a printf format for the members of its data. */
 void life_event(struct life *l, const char *type, const char *subject, const char *data, ...)
     SW_PRINTF(4, 5);
 
 /* ---- people.c */
 void people_register(struct life *l);
 void people_read(void *life, const struct sw_message_row *m);
-/* What somebody had planned for now. */
+/* Carries out a plan that is due now. */
 void people_act(struct life *l, uint32_t plan);
 
 /* ---- check.c */

@@ -1,5 +1,5 @@
-/* main.c - lives one year: `live BUILD COUNTY-FOLDER RULES SEED`, folders from the root.
- * What may differ is said by variables of the environment: README.md. */
+/* main.c - simulates one year: `live BUILD COUNTY-FOLDER RULES SEED`, with absolute paths. Further
+ * options come from the environment; see README.md. */
 #include "live.h"
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,5 @@
-/* people.c - who looks after a county, and what they do with a text: read it, leave it, answer from
- * what they know, go there. Somebody who is wrong about a family is wrong again when asked again.
- */
+/* people.c - the simulated staff and their reactions to texts: reading, ignoring, voting and
+ * visiting. A person who is wrong about a family stays wrong when asked again. */
 #include "live.h"
 #include <math.h>
 #include <shouwang/base/buf.h>
@@ -9,11 +8,11 @@
 #include <string.h>
 
 enum {
-    POOR_A_CADRE = 6, /* households on the lists */
-    LISTED_MAX = 64,  /* cases that one text may name */
+    POOR_A_CADRE = 6, /* poor households per cadre */
+    LISTED_MAX = 64,  /* maximum cases in one text */
 };
 
-/* ---- who there is ---------------------------------------------------------------------------- */
+/* ---- the staff ------------------------------------------------------------------------------- */
 
 static uint64_t phone_of(enum post post, uint32_t n)
 {
@@ -28,7 +27,7 @@ static struct reader *reader_of(struct life *l, uint64_t phone)
     return &l->readers[n / 10000000].at[n % 10000000];
 }
 
-/* Registers somebody with a phone; the number of the post. */
+/* Registers a person with a phone and returns their index within the post. */
 static uint32_t hire(struct life *l, enum post post, uint32_t village)
 {
     uint32_t n = (uint32_t)l->readers[post].n;
@@ -54,7 +53,8 @@ static void post_team(struct life *l, enum post post, uint32_t village, struct s
                SW_STR_ARG(area), post, n);
 }
 
-/* Poor households share a cadre with a few others of their village; the rest is the village's. */
+/* Assigns one cadre to every few poor households of a village. The other households belong to the
+ * village team. */
 static void post_cadres(struct life *l)
 {
     uint32_t village = UINT32_MAX;
@@ -103,7 +103,7 @@ void people_register(struct life *l)
 
 /* ---- chance ---------------------------------------------------------------------------------- */
 
-/* A number from 0 to below 1 that belongs to these three for good. */
+/* Returns a number in [0, 1) that is fixed for the seed and these three values. */
 static double lot(const struct life *l, uint64_t a, uint64_t b, uint64_t c)
 {
     struct tell_dice d = tell_dice(
@@ -117,7 +117,7 @@ static sw_day today(const struct life *l)
     return (sw_day)((l->now + EAST) / DAY);
 }
 
-/* So much later, at an hour at which people write and go about. */
+/* Returns the time after `wait`, moved into waking hours. */
 static sw_time later(const struct life *l, sw_time wait)
 {
     sw_time at = l->now + wait;
@@ -150,9 +150,10 @@ static void say(struct life *l, sw_time wait, uint64_t phone, const char *format
     sw_buf_free(&b);
 }
 
-/* ---- what people know ------------------------------------------------------------------------ */
+/* ---- people's knowledge ---------------------------------------------------------------------- */
 
-/* Whether somebody says that the family cannot cope. Near the edge it is harder to tell. */
+/* Returns whether this person votes that the family cannot cope. Errors are likelier near the
+ * edge. */
 static bool says_needy(const struct life *l, uint64_t phone, const struct home *h,
                        const char *cause)
 {
@@ -188,7 +189,7 @@ static bool is(const char *word, const char *other)
     return strcmp(word, other) == 0;
 }
 
-/* NULL: the case is about a place. */
+/* Returns a case's household, or NULL if the case is about a place. */
 static const struct home *home_of(const struct life *l, int64_t number)
 {
     struct matter m;
@@ -196,7 +197,8 @@ static const struct home *home_of(const struct life *l, int64_t number)
     return service_case(number, &m) ? county_home(l->county, sw_str(m.household)) : NULL;
 }
 
-/* The cases of a text: its own, or those that it lists, "102-104" among them. */
+/* Collects the case numbers in a text, including ranges such as "102-104", and returns their
+ * count. */
 static uint32_t listed(const struct sw_message_row *m, int64_t number[LISTED_MAX])
 {
     uint32_t n = 0;
@@ -219,7 +221,7 @@ static uint32_t listed(const struct sw_message_row *m, int64_t number[LISTED_MAX
 
 /* ---- questions ------------------------------------------------------------------------------- */
 
-/* The digit that somebody has for a family. */
+/* Records a question and returns the digit that this person answers. */
 static int judge(struct life *l, uint64_t phone, int64_t number)
 {
     const struct home *h = home_of(l, number);
@@ -234,7 +236,8 @@ static int judge(struct life *l, uint64_t phone, int64_t number)
     return !q->answered ? 0 : q->needy ? 1 : 3;
 }
 
-/* "哪户扛不住?": the numbers of those who cannot, or a 3; who is unsure of one goes through all. */
+/* Answers "哪户扛不住?" with the numbers of the needy cases, or 3 for none. A person who is unsure
+ * about one case answers each separately. */
 static void answer_many(struct life *l, uint64_t phone, sw_time wait,
                         const struct sw_message_row *m)
 {
@@ -258,8 +261,8 @@ static void answer_many(struct life *l, uint64_t phone, sw_time wait,
     sw_buf_free(&each);
 }
 
-/* "哪些户…?请回姓名": those of the village who cannot help themselves, and now and then another.
- * Who is told that a name is that of several looks up their codes. */
+/* Answers "哪些户…?请回姓名" with the names of the village's needy households, and occasionally a
+ * wrong one. If a name was ambiguous, answers with household codes. */
 static void answer_open(struct life *l, uint64_t phone, sw_time wait,
                         const struct sw_message_row *m)
 {
@@ -300,7 +303,7 @@ static void read_question(struct life *l, const struct sw_message_row *m, uint64
 
 /* ---- visits ---------------------------------------------------------------------------------- */
 
-/* The one that is still to be made; NULL. */
+/* Returns the case's outstanding visit, or NULL. */
 static struct visit *visit_of(const struct life *l, int64_t number)
 {
     for (size_t i = l->visits.n; i-- > 0;) {
@@ -317,14 +320,15 @@ static bool is_escalation(const struct sw_message_row *m)
     return sw_str_is(m->kind, "escalate") || sw_str_is(m->kind, "overdue");
 }
 
-/* Whoever has the case goes there, most of them soon, some only when they are reminded, all when
- * somebody above urges them. What is being helped already gets a word, unless a text says to go. */
+/* Plans the owner's visit. Most go soon, some only after a reminder, and all after an escalation. A
+ * case that is already being helped gets only a reply, unless the text asks for a visit. */
 static void see_to(struct life *l, const struct sw_message_row *m, const struct matter *c,
                    struct plan p)
 {
     const struct home *h = home_of(l, p.number);
     struct visit *v = visit_of(l, p.number);
-    bool wants_visit = is(c->state, "open") || is(c->state, "confirming"); /* a second one */
+    /* confirming needs a second visit */
+    bool wants_visit = is(c->state, "open") || is(c->state, "confirming");
     double days = is(c->level, "red") ? 0.7 : 3.5;
     double u = lot(l, p.phone, (uint64_t)p.number, (uint64_t)today(l));
 
@@ -369,7 +373,7 @@ static void go(struct life *l, struct plan p)
     struct visit *v = visit_of(l, p.number);
 
     if (v == NULL)
-        return; /* they heard that it is over */
+        return; /* they were notified that the case ended */
     v->made = today(l);
     v->found = is_needy(l, v->home);
     say(l, 0, p.phone, "%lld %d", (long long)p.number, v->found ? 1 : 32);
@@ -378,7 +382,7 @@ static void go(struct life *l, struct plan p)
         plan(l, later(l, 6 * DAY), p);
 }
 
-/* Help goes on while there is need; then its end is proposed, and agreed to. */
+/* Continues help while there is need, then proposes its end and agrees to it. */
 static void follow_up(struct life *l, const struct plan *p)
 {
     const struct home *h = home_of(l, p->number);
@@ -399,7 +403,7 @@ static void follow_up(struct life *l, const struct plan *p)
         say(l, 0, p->phone, "%lld %s", (long long)p->number, word);
 }
 
-/* The county looks at what was held as too many: here departments tell the truth. */
+/* Releases a held storm. The departments' data is correct here, so the county always does. */
 static void release(struct life *l, int64_t storm)
 {
     char subject[32];

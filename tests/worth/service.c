@@ -1,4 +1,4 @@
-/* service.c - see service.h. */
+/* service.c - runs the daemon for a simulated county; see service.h. */
 #include "service.h"
 #include <ev.h>
 #include <fcntl.h>
@@ -15,7 +15,7 @@
 
 #define TOKEN "what-only-the-gateway-knows"
 
-enum { PATIENCE = 120 }; /* seconds for one hour of the county */
+enum { PATIENCE = 120 }; /* timeout in seconds for one simulated hour */
 
 static struct {
     const char *folder;
@@ -26,7 +26,7 @@ static struct {
     struct sw_httpd *gateway;
     struct sw_http *http;
     struct sw_publisher *door;
-    const char *port; /* where answers go: a socket */
+    const char *port; /* path of the socket that takes replies */
     sqlite3 *db;
     sqlite3_stmt *texts, *matter;
     int64_t last_text, made, arrived, replies;
@@ -46,7 +46,7 @@ static const char *path_of(const char *name)
     return sw_arena_printf(&s.arena, "%s/%s", s.folder, name).p;
 }
 
-/* ---- in -------------------------------------------------------------------------------------- */
+/* ---- input ----------------------------------------------------------------------------------- */
 
 void service_clock(sw_time now)
 {
@@ -107,12 +107,12 @@ void service_reply(uint64_t phone, const char *text)
         sw_http_send(s.http, &r, on_replied, &status);
         while (status == 0)
             ev_run(s.loop, EVRUN_ONCE);
-    } while (status < 0 || status >= 500); /* as a gateway does, under the same id */
+    } while (status < 0 || status >= 500); /* retry under the same id, as a gateway does */
     must(status == 200, "an answer");
     sw_buf_free(&url);
 }
 
-/* ---- out ------------------------------------------------------------------------------------- */
+/* ---- output ---------------------------------------------------------------------------------- */
 
 static void on_text(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
@@ -135,9 +135,8 @@ static const char *column(sqlite3_stmt *q, int i)
     return (const char *)sqlite3_column_text(q, i);
 }
 
-/* No event is answered before the daemon has caught up with its clock, not even one that it has
- * already. Texts arrive several at a time, in any order: they are read from their rows, so that a
- * seed gives the same year twice. */
+/* The daemon answers no event, not even a repeat, before it has caught up with its clock. Texts
+ * arrive in any order, so they are read from the database to keep runs reproducible. */
 void service_texts(void (*read)(void *ctx, const struct sw_message_row *m), void *ctx)
 {
     must(sw_publisher_flush(s.door, &s.err) == SW_OK, "publishing");
@@ -186,7 +185,7 @@ int64_t service_count(const char *rows)
     return n;
 }
 
-/* ---- life ------------------------------------------------------------------------------------ */
+/* ---- starting and stopping ------------------------------------------------------------------- */
 
 static void configure(const char *rules)
 {

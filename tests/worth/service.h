@@ -1,19 +1,19 @@
-/* service.h - a shouwangd of the county's own, on a clock that stands until it is set: events go
- * in over ZeroMQ, texts come out of its gateway, answers go back as a gateway sends them. Private
- * to tests/worth. One in a process; whatever fails ends the program, and the daemon with it. */
+/* service.h - runs a private shouwangd on a clock that moves only when it is set. Events go in over
+ * ZeroMQ, texts come out through its gateway, and replies go back as gateway callbacks. Private to
+ * tests/worth. There is one per process. Any failure ends both the program and the daemon. */
 #ifndef WORTH_SERVICE_H
 #define WORTH_SERVICE_H
 
 #include <shouwang/engine/effects.h>
 
-/* What whoever is told of a case knows of it, or finds out with one call. */
+/* The facts about a case that a notified person knows or can easily find out. */
 struct matter {
-    char household[40]; /* empty: about a place */
+    char household[40]; /* empty if the case is about a place */
     char state[24], level[24], owner[24];
 };
 
-/* Configuration, data and log stay in `folder`, for the tool to look into. `history`: what comes
- * until service_go_live() is the past. */
+/* Starts the daemon. Its configuration, data and log stay in `folder` for inspection. With
+ * `history`, all events until service_go_live() are a backfill. */
 void service_start(const char *build, const char *folder, const char *rules, sw_time now,
                    bool history);
 void service_go_live(void);
@@ -22,11 +22,13 @@ void service_stop(void);
 void service_clock(sw_time now);
 void service_tell(struct sw_str event);
 void service_reply(uint64_t phone, const char *text);
-/* Waits until all that is due by now is done and sent; the new texts, in the order they were made.
- */
+/* Waits until all due work is done and sent, then calls `read` for each new text in order of
+ * creation. */
 void service_texts(void (*read)(void *ctx, const struct sw_message_row *m), void *ctx);
 
-bool service_case(int64_t number, struct matter *out); /* false: there is none */
-int64_t service_count(const char *rows);               /* "cases where …" */
+/* Looks up a case. Returns false if it does not exist. */
+bool service_case(int64_t number, struct matter *out);
+/* Counts database rows, given an SQL tail such as "cases where …". */
+int64_t service_count(const char *rows);
 
 #endif

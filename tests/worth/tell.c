@@ -1,4 +1,5 @@
-/* tell.c - a county with known truth, written as the files that Shouwang and live.c read. */
+/* generate.c - writes a simulated county and its ground truth as the files that Shouwang and live.c
+ * read. */
 #include "tell.h"
 #include <errno.h>
 #include <inttypes.h>
@@ -13,13 +14,13 @@
 enum { ID_SIZE = 40, COUNTY = 610999, NAMES = 20 * 20 * 20 };
 
 struct place {
-    uint32_t town, serial; /* of a village: its town's number, its own within it */
+    uint32_t town, serial; /* a village's town, and its number within the town */
     uint32_t n;            /* villages of a town, households of a village */
 };
 
 struct house {
     uint32_t village, serial, persons;
-    uint32_t name; /* of its head */
+    uint32_t name; /* the head's name */
 };
 
 struct somebody {
@@ -28,7 +29,7 @@ struct somebody {
 
 struct line {
     sw_day told;
-    uint32_t number; /* order among those of a day, and its id */
+    uint32_t number; /* its id, and its order within a day */
     char *text;
 };
 
@@ -86,7 +87,7 @@ struct tell *tell_open(const char *dir)
     return t;
 }
 
-/* ---- who there is ---------------------------------------------------------------------------- */
+/* ---- the register ---------------------------------------------------------------------------- */
 
 static char *village_code(const struct tell *t, uint32_t village, char out[ID_SIZE])
 {
@@ -114,7 +115,7 @@ static char *person_id(const struct tell *t, uint32_t person, char out[ID_SIZE])
     return out;
 }
 
-/* A name of two characters, different for the first 1600 places. */
+/* Writes a two-character name that is unique for the first 1600 places. */
 static void place_name(FILE *f, uint32_t n, const char *ending)
 {
     static const char *const first[] = {"东", "西", "南", "北", "上", "下", "大", "小", "前", "后",
@@ -180,8 +181,7 @@ static void number(FILE *f, double x, int places)
         fprintf(f, ",%.*f", places, x);
 }
 
-/* members_n stands in the middle of the row but is known at the end: the row waits for its persons.
- */
+/* members_n is in the middle of the row but known only later, so a placeholder is written. */
 uint32_t tell_household(struct tell *t, const struct tell_household *h)
 {
     uint32_t n = (uint32_t)t->houses.n;
@@ -196,7 +196,7 @@ uint32_t tell_household(struct tell *t, const struct tell_household *h)
     word(f, h->kind);
     yes_or_no(f, h->dibao);
     yes_or_no(f, strcmp(h->kind, "none") != 0 && strcmp(h->kind, "out") != 0);
-    fputs(",%", f); /* members_n: tell_close() */
+    fputs(",%", f); /* members_n, filled in by tell_close() */
     number(f, h->labor_n, 0);
     number(f, h->income_12m, 2);
     number(f, h->land_mu, 1);
@@ -235,7 +235,7 @@ uint32_t tell_person(struct tell *t, uint32_t household, const struct tell_perso
     return n;
 }
 
-/* ---- what was told --------------------------------------------------------------------------- */
+/* ---- events ---------------------------------------------------------------------------------- */
 
 static void subject(const struct tell *t, struct sw_buf *b, enum tell_of of, uint32_t who)
 {
@@ -261,7 +261,7 @@ static void subject(const struct tell *t, struct sw_buf *b, enum tell_of of, uin
     }
 }
 
-/* A line that lacks when it was told, which depends on how many are told on that day. */
+/* Adds an empty line that is reported on the given day. */
 static struct line *add(struct tell *t, sw_day told)
 {
     struct line *l = SW_ADD(t->lines);
@@ -335,7 +335,7 @@ static int by_day(const void *a, const void *b)
                               : (x->number > y->number) - (x->number < y->number);
 }
 
-/* Puts in what was not known when a row was written. */
+/* Replaces the members_n placeholders in households.csv. */
 static void fill_members(struct tell *t)
 {
     char path[4096], row[1024];
@@ -370,7 +370,7 @@ void tell_close(struct tell *t)
         if (t->lines.at[i].told >= TELL_FIRST && t->lines.at[i].told < TELL_END) {
             char day[SW_DATE_SIZE];
 
-            /* the day in front, for whoever lives the year; then the event itself */
+            /* each line is the day of the report, then the event */
             fprintf(f, "%s %s", sw_date_format(t->lines.at[i].told, day), t->lines.at[i].text);
         }
         free(t->lines.at[i].text);

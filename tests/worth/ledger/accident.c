@@ -1,5 +1,5 @@
-/* accident.c - accidents, lasting disability, and what a death or a departure means to those left.
- */
+/* accident.c - accidents, lasting disability, and the effects of a death or departure on the
+ * family. */
 #include "county.h"
 #include <math.h>
 
@@ -16,7 +16,8 @@ static const char *yes(bool b)
     return b ? "true" : "false";
 }
 
-/* 600 certificates per 100 000 households and year, many long after the trouble itself. */
+/* There are 600 disability certificates per 100 000 households and year, many issued long after the
+ * injury. */
 void cripple(struct county *c, struct member *m, sw_day day)
 {
     static const char *const kinds[] = {"body", "body", "body", "sight", "hearing", "multiple"};
@@ -39,7 +40,7 @@ void cripple(struct county *c, struct member *m, sw_day day)
     drain(c, DISABLED, day, TELL_END, tell_lognormal(d, grade <= 2 ? 7000 : 1800, .7), told);
 }
 
-/* Where somebody else is to blame or an insurance was bought, money comes, but late. */
+/* Pays compensation from a liable party or an insurer, which arrives late. */
 static void compensation(struct county *c, sw_day day, double loss)
 {
     struct tell_dice *d = &c->dice;
@@ -86,12 +87,12 @@ void live_accidents(struct county *c)
     for (uint32_t i = 0; i < f->n; i++) {
         if (f->m[i].hurt <= f->m[i].gone && f->m[i].hurt != SW_DAY_NEVER)
             accident(c, &f->m[i]);
-        if (happens(c, age_of(&f->m[i], TELL_YEAR) < 45 ? .0011 : .0042)) /* eyes, mind, joints */
+        if (happens(c, age_of(&f->m[i], TELL_YEAR) < 45 ? .0011 : .0042)) /* eyes, mind or joints */
             cripple(c, &f->m[i], some_day(c));
     }
 }
 
-/* Old or small ones whom the dead looked after need somebody else. */
+/* Frail or severely disabled members need a new carer after a death. */
 static void left_behind(struct county *c, const struct member *dead, sw_day day)
 {
     struct family *f = c->now;
@@ -111,7 +112,7 @@ static void leave(struct county *c, struct member *m)
     const char *reason = why[m->woman ? tell_below(&c->dice, 5) : 3 + tell_below(&c->dice, 5)];
     sw_day told = say(c, LEFT, m->id, m->gone, "\"why\":\"%s\"", reason);
 
-    /* The young who leave take their wage along, but had begun to keep it for themselves. */
+    /* Young people who leave take their wage along, though most had already been keeping it. */
     if (!m->stranger && tell_chance(&c->dice, .4))
         lose_earner(c, m, OTHER, m->gone, TELL_END, told);
 }
@@ -140,7 +141,7 @@ void live_endings(struct county *c)
                    causes[m->ending], yes(earns_most(f, m)));
         if (m->stranger || m->gone >= f->gone)
             continue;
-        /* A funeral costs 10 000 to 40 000 yuan, of which guests bring the greater part. */
+        /* A funeral costs 10 000 to 40 000 yuan, most of which the guests contribute. */
         spend_partly(c, cause, m->gone, tell_lognormal(&c->dice, 5000, .6), 0, SW_DAY_NEVER);
         lose_earner(c, m, cause, m->gone, TELL_END, told);
         left_behind(c, m, m->gone);

@@ -1,10 +1,11 @@
-/* county.h - an invented rural county told as the yearly ledgers of its families: what comes in,
- * what cannot wait, what there is to fall back on, and the blows that come. Who is in need follows
- * from the ledger alone (purse.c); the offices tell a part of the blows (office.c).
+/* county.h - a simulated rural county, modelled as its families' yearly ledgers: income,
+ * unavoidable costs, reserves and shocks. Need follows from the ledger alone (purse.c). The offices
+ * report only some of the shocks (office.c).
  *
- * Looked up: wages of migrants (NBS 2024), catastrophic medical costs (18 % of rural households,
- * CFPS 2018). Rates per 100 000 households are the project's own estimates. All other public
- * figures are quoted from memory and rounded; what has no source was set so that the sums fit. */
+ * The wages of migrants (NBS 2024) and catastrophic medical costs (18 % of rural households, CFPS
+ * 2018) were looked up. Rates per 100 000 households are the project's own estimates. All other
+ * public figures are quoted from memory and rounded, and values without a source were chosen to
+ * make the totals fit. */
 #ifndef WORTH_LEDGER_COUNTY_H
 #define WORTH_LEDGER_COUNTY_H
 
@@ -30,28 +31,28 @@ enum ending { STAYS, DIES_OLD, DIES_ILL, DIES_HURT, LEAVES };
 
 enum { MEMBERS = 10, COSTS = 600, LACKS = 32, HAZARDS = 48, DAYS = 460 };
 
-/* How many days are told, at most DAYS. */
+/* The number of simulated days, at most DAYS. */
 #define SPAN (TELL_END - TELL_FIRST)
 
-/* Yuan a year that one has to have: rural food was 6 200 yuan a head in 2024 (NBS, rural spending
- * 19 280, a third of it food); what is left when a family saves wherever it can. */
+/* Minimum living costs in yuan a year, for a family that saves wherever it can. Rural food spending
+ * was 6 200 yuan a head in 2024 (NBS: rural spending 19 280, a third of it on food). */
 #define LIVING_HOME 5200.0
 #define LIVING_AWAY 13000.0
-#define LINE        9000.0 /* official, a head and year, 2025 */
+#define LINE        9000.0 /* official line per head and year, 2025 */
 
 struct member {
     uint32_t id;
     const char *relation;
     bool woman, insured, chronic;
-    bool stranger; /* still registered here, but has long had a household of its own */
+    bool stranger; /* still registered here, but has long lived elsewhere */
     sw_day birth;
     enum study study;
     enum job job;
-    int disabled; /* grade; 0: not */
+    int disabled; /* disability grade; 0: none */
     double frail; /* 0: strong, 1: helpless */
     double wage, pension;
-    double paid[3]; /* own share of hospital bills that insurance counts, by calendar year */
-    /* What will become of the person; SW_DAY_NEVER: nothing. */
+    double paid[3]; /* insurable self-paid hospital costs, by calendar year */
+    /* The days of illness, injury and departure, or SW_DAY_NEVER. */
     sw_day ill, hurt, gone;
     enum ending ending;
 };
@@ -59,43 +60,43 @@ struct member {
 struct family {
     uint32_t id, village, n;
     struct member m[MEMBERS];
-    sw_day gone; /* the day on which the last one died or left */
+    sw_day gone; /* the day on which the last member died or left */
     /* yuan a year */
     double farm, special, business, children, dibao, debts, schooling, drugs;
     double income, needs, spare;
-    /* yuan at once */
+    /* one-off amounts in yuan */
     double savings, goods, relatives, kin, reserve;
-    double extra; /* what a spare worker would earn in a year */
-    double near;  /* hands of children and neighbours who live close by, 1: as good as a member */
+    double extra; /* yearly earnings of a spare worker */
+    double near;  /* help from nearby children and neighbours; 1 equals a member */
     double mu, old_house;
     enum product product;
     bool car, town_house, salary, well, other_roof, listed;
-    double medical;                /* paid in the year, whether told or not */
-    sw_day unpaid_from, unpaid_to; /* no minimum income in this time */
-    bool poor, below;              /* could not live before / was below the official line before */
+    double medical;                /* paid in the year, whether reported or not */
+    sw_day unpaid_from, unpaid_to; /* period without the minimum allowance */
+    bool poor, below;              /* already in need / already below the official line */
 };
 
-/* Money that a blow takes, evenly from `from` to `to`; less than 0: that comes back. */
+/* The cost of a shock, spread evenly from `from` to `to`. A negative cost is a refund. */
 struct cost {
     enum cause cause;
     sw_day from, to, told;
     double life, official;
-    bool wage; /* income that does not come, no expense */
+    bool wage; /* lost income rather than an expense */
 };
 
-/* Something that money does not mend at once: hands, water, a roof, school. */
+/* A lack that money cannot fix at once: care, water, a roof or schooling. */
 struct lack {
     enum cause cause;
     sw_day from, to, told;
     double life, official; /* strain */
-    sw_day since;          /* the trouble came earlier than the lack; 0: with it */
+    sw_day since;          /* start of the trouble, if before the lack; else 0 */
 };
 
 enum trouble { HAIL, FLOOD, DROUGHT, WIND, FROST, DRY_TAP, EPIDEMIC, UNSOLD, PRICE, CLOSED };
 struct hazard {
     enum trouble trouble;
     sw_day from, to, told;
-    double force; /* share of a year's product that is lost; days for DRY_TAP */
+    double force; /* share of a year's product lost; days for DRY_TAP */
     enum product product;
 };
 
@@ -192,17 +193,19 @@ struct sums {
 struct county {
     struct tell *tell;
     struct tell_dice dice;
-    double wealth, blows, silence;                         /* 1: as usual */
-    double blank, off, badly_off, missing_list, strangers; /* how wrong the registry is, shares */
-    sw_day late_from[OFFICES], late_told[OFFICES]; /* a month that an office sent late, in one go */
+    double wealth, blows, silence;                         /* multipliers; 1 is typical */
+    double blank, off, badly_off, missing_list, strangers; /* error rates of the register */
+    /* a month that an office reported late, all at once */
+    sw_day late_from[OFFICES], late_told[OFFICES];
     struct hazard hazards[HAZARDS];
-    uint32_t hazards_n, town_hazards; /* the first ones are those of the whole town */
+    uint32_t hazards_n, town_hazards; /* the town's hazards come first */
     struct family *now;
     struct cost costs[COSTS];
     struct lack lacks[LACKS];
     uint32_t costs_n, lacks_n;
-    sw_day idle_to[MEMBERS]; /* whose wage is already counted as lost, and until when */
-    uint32_t wrong_household, wrong_person; /* of the family before: for mixed-up events */
+    sw_day idle_to[MEMBERS]; /* until when each member's wage is already counted as lost */
+    /* ids from the previous family, for misattributed events */
+    uint32_t wrong_household, wrong_person;
     struct sums sums;
 };
 
@@ -213,7 +216,7 @@ bool able(const struct member *m, sw_day day);
 /* registry.c */
 void draw_registry(struct county *c);
 void register_family(struct county *c);
-/* office.c: the day on which it was told, SW_DAY_NEVER: it was not */
+/* office.c. say() returns the day on which the event was reported, or SW_DAY_NEVER. */
 void draw_offices(struct county *c);
 sw_day say(struct county *c, enum sort sort, uint32_t who, sw_day happened, const char *data, ...)
     SW_PRINTF(5, 6);
@@ -234,12 +237,12 @@ void live_work(struct county *c);
 void live_school(struct county *c);
 void live_house(struct county *c);
 void live_support(struct county *c);
-/* routine.c: what offices tell of everybody, whatever happens */
+/* routine.c: the routine reports about every household */
 void live_routine(struct county *c);
 /* purse.c */
 void spend(struct county *c, enum cause cause, sw_day day, double yuan, sw_day told);
-/* The official sum counts only a part: no journeys, no medicine outside the catalogue, no swindler.
- */
+/* Like spend(), but the official definition counts only `counted` yuan. It excludes travel,
+ * medicine outside the catalogue, and fraud. */
 void spend_partly(struct county *c, enum cause cause, sw_day day, double yuan, double counted,
                   sw_day told);
 void drain(struct county *c, enum cause cause, sw_day from, sw_day to, double yuan_a_year,
@@ -247,13 +250,14 @@ void drain(struct county *c, enum cause cause, sw_day from, sw_day to, double yu
 void lose_earner(struct county *c, const struct member *m, enum cause cause, sw_day from, sw_day to,
                  sw_day told);
 void lack(struct county *c, const struct lack *l);
-double earned(const struct county *c, sw_day from, sw_day to); /* what really came in */
+/* Returns the actual income in a period. */
+double earned(const struct county *c, sw_day from, sw_day to);
 bool broke(const struct county *c, sw_day day);
 void judge(struct county *c);
 
-/* A day of the time told, and a time of some days. */
+/* Draws a day of the simulated period. */
 sw_day some_day(struct county *c);
-sw_day next_day(sw_day from, int month, int day); /* the first such one from `from` on */
+sw_day next_day(sw_day from, int month, int day); /* Returns the first such date from `from` on. */
 sw_day days(struct county *c, double median, double sigma);
 static inline sw_day sooner(sw_day a, sw_day b)
 {

@@ -1,13 +1,13 @@
-/* health.c - who dies or leaves, hospital stays, severe illness, lost self-care. Of residents'
- * stays: about 20 admissions per 100 people and year, 7 700 yuan on average, some 55 to 60 % of it
- * paid by the fund (NHSA, yearbooks 2022-2023, rounded); severe illness newly on the lists: 1 900
- * per 100 000 households. */
+/* health.c - deaths, departures, hospital stays, severe illness and loss of self-care. Insured
+ * residents have about 20 admissions per 100 people and year, costing 7 700 yuan on average, of
+ * which the fund pays 55 to 60 % (NHSA yearbooks 2022-2023, rounded). Newly listed severe illnesses
+ * are 1 900 per 100 000 households. */
 #include "county.h"
 #include <math.h>
 
 static const struct {
     int below;             /* years of age */
-    double stay, ill, die; /* a year; `die` without severe illness and accidents */
+    double stay, ill, die; /* yearly rates; `die` excludes severe illness and accidents */
 } by_age[] = {
     {15, .10, .0004, .0002}, {45, .08, .0014, .0006}, {60, .14, .0065, .002},
     {70, .27, .014, .007},   {80, .38, .018, .025},   {200, .45, .018, .09},
@@ -30,7 +30,7 @@ static void end(struct member *m, sw_day day, enum ending ending)
     }
 }
 
-/* First of all it is settled who will be there until when: nothing else happens to the dead. */
+/* Decides first when each member dies or leaves, so that no later event affects them. */
 void draw_fates(struct county *c)
 {
     struct family *f = c->now;
@@ -62,7 +62,7 @@ void draw_fates(struct county *c)
             f->gone = f->m[i].gone;
 }
 
-/* Serious-illness insurance pays 60 % of what goes beyond about half an average income a year. */
+/* Serious-illness insurance pays 60 % of the costs above about half an average yearly income. */
 static double serious(const struct family *f, double paid)
 {
     return .6 * fmax(0, paid - (f->dibao > 0 ? 7000 : 14000));
@@ -106,24 +106,25 @@ void hospital(struct county *c, struct member *m, sw_day day, double total, enum
                "\"fund\":%.2f,\"serious\":%.2f,\"relief\":%.2f,\"away\":%s",
                total, self - (at_once ? more + relief : 0), m->insured ? "true" : "false", fund,
                at_once ? more : 0, at_once ? relief : 0, away ? "true" : "false");
-    if (m->stranger) /* another family's trouble */
+    if (m->stranger) /* the cost falls on another family */
         return;
     pay(c, cause, day, self - (at_once ? more + relief : 0), .75, told);
-    /* Journeys, food and a bed for who looks after the patient, medicine from outside: whoever
-     * sees the bill can guess it. */
+    /* Travel, the carer's food and bed, and outside medicine. These can be inferred from the
+     * bill. */
     pay(c, cause, day, total * tell_between(d, .02, .12), 0, told);
     if (!at_once) {
         refunds(c, m, day, more, "serious", cause);
         refunds(c, m, day, relief, "relief", cause);
     }
-    /* Who is poor but has no minimum income, or is ruined by the bill, may ask for relief. */
+    /* A poor family without the minimum allowance, or one ruined by the bill, may apply for
+     * relief. */
     if (f->dibao <= 0 && self > (f->spare < 6000 ? 4000 : 25000) && tell_chance(d, .5))
         refunds(c, m, day, (self - more) * tell_between(d, .2, .5), "relief", cause);
     if (tell_chance(d, .09) && self > 1500)
         refunds(c, m, day, (self - more) * tell_between(d, .15, .6), "commercial", cause);
 }
 
-/* Who has nothing left often does without the next stay: no bill then, but the need is there. */
+/* A family without reserves often skips the next stay. There is no bill then, but there is need. */
 static void treatment(struct county *c, struct member *m, sw_day day, double total)
 {
     if (day > m->gone || day >= TELL_END)
@@ -157,7 +158,7 @@ static void severe(struct county *c, struct member *m)
     lose_earner(c, m, HEALTH, m->ill, well, told);
     if (m->wage > 0 && well - m->ill > 60)
         say(c, WORK_LOST, m->id, m->ill + 20, "\"reason\":\"ill\"");
-    /* Medicine that is taken from now on; bills of it are told a few times a year. */
+    /* Long-term medicine, whose bills are reported a few times a year. */
     drain(c, HEALTH, m->ill + 30, sooner(m->gone, TELL_END), tell_lognormal(d, 3000, .8), told);
     if (!m->chronic && m->gone == SW_DAY_NEVER)
         say(c, CHRONIC, m->id, m->ill + 60, "%s", "");
@@ -176,7 +177,7 @@ void live_health(struct county *c)
         struct member *m = &f->m[i];
         double rate = by_age[band(m)].stay * (m->chronic ? 1.5 : .85);
 
-        while (tell_chance(d, rate * .85)) { /* some are often in hospital */
+        while (tell_chance(d, rate * .85)) { /* some people are admitted repeatedly */
             double total =
                 tell_chance(d, .16) ? tell_lognormal(d, 19000, .55) : tell_lognormal(d, 3900, .65);
 
@@ -185,15 +186,15 @@ void live_health(struct county *c)
         }
         if (m->ill != SW_DAY_NEVER)
             severe(c, m);
-        /* 300 per 100 000 households and year cannot look after themselves any more */
+        /* 300 people per 100 000 households and year lose the ability to care for themselves */
         if (age_of(m, TELL_YEAR) >= 68 && !m->stranger && happens(c, .004))
             need_care(c, m, some_day(c), SUPPORT);
     }
 }
 
-/* ---- hands ----------------------------------------------------------------------------------- */
+/* ---- care ------------------------------------------------------------------------------------ */
 
-/* Who can help somebody that cannot wash, eat or get up alone: 1 is one strong person at home. */
+/* Returns the care available for a dependent member. 1 equals one strong person at home. */
 static double hands(const struct family *f, const struct member *whom, sw_day day,
                     const struct member **returns)
 {
@@ -225,13 +226,14 @@ void need_care(struct county *c, struct member *m, sw_day day, enum cause cause)
     if (day >= TELL_END || day > m->gone)
         return;
     told = say(c, CARE_LOST, m->id, day, "%s", "");
-    /* Things one has to buy: nappies, a bed, soft food. */
+    /* Care supplies: nappies, a bed, soft food. */
     drain(c, cause, day, sooner(m->gone, TELL_END), tell_between(&c->dice, 1500, 8000), told);
-    if (has < asks && returns != NULL) { /* someone comes home and earns nothing */
+    if (has < asks && returns != NULL) { /* a member returns home and stops earning */
         lose_earner(c, returns, cause, day, TELL_END, told);
         return;
     }
-    until = day + 40 + days(c, 120, .7); /* until a home, a neighbour or a far child takes over */
+    /* until a care home, a neighbour or a distant child takes over */
+    until = day + 40 + days(c, 120, .7);
     if (until < TELL_END && has < asks)
         say(c, CARE_ARRANGED, m->id, until, "%s", "");
     has += .00001 * fmax(0, f->spare); /* paid help */

@@ -1,6 +1,5 @@
-/* living.c - work, school, house, and support that stops. Rates per 100 000 households and year:
- * 6 000 lose work, 300 houses are inspected, 40 pupils stay away for good, 1 500 benefits change.
- */
+/* living.c - work, school, housing, and support that stops. Per 100 000 households and year, 6 000
+ * lose work, 300 houses are inspected, 40 pupils drop out for good, and 1 500 benefits change. */
 #include "county.h"
 #include <math.h>
 
@@ -13,12 +12,12 @@ static void lose_work(struct county *c, struct member *m)
 
     if (from > m->gone)
         return;
-    if (old && tell_chance(d, .35)) /* nobody hires them any more */
+    if (old && tell_chance(d, .35)) /* too old to be hired again */
         back = TELL_END;
     told = say(c, WORK_LOST, m->id, from, "\"reason\":\"%s\"", why[tell_below(d, 6)]);
     if (!m->stranger) {
         lose_earner(c, m, WORK, from, back, told);
-        if (tell_chance(d, .06)) /* and the last months were not paid */
+        if (tell_chance(d, .06)) /* the last months' wages are unpaid */
             spend(c, WORK, from, m->wage * tell_between(d, .1, .4), SW_DAY_NEVER);
     }
     if (back < TELL_END)
@@ -33,7 +32,7 @@ static void public_post(struct county *c, struct member *m)
 
     say(c, POST, m->id, TELL_FIRST, "\"kind\":\"welfare\",\"until\":\"%s\"",
         sw_date_format(until, text));
-    if (happens(c, .06)) { /* posts are shared out anew */
+    if (happens(c, .06)) { /* public posts are reassigned */
         sw_day day = some_day(c);
 
         told = say(c, STOPPED, c->now->id, day, "\"kind\":\"other\"");
@@ -53,7 +52,7 @@ static void business(struct county *c)
         drain(c, WORK, day, TELL_END, f->business * tell_between(d, .3, 1), SW_DAY_NEVER);
         spend(c, WORK, day, f->business * tell_lognormal(d, .3, .8), SW_DAY_NEVER);
     }
-    /* Swindled, gambled, sued, divorced, somebody's surety: no office keeps a list of it. */
+    /* Fraud, gambling, lawsuits, divorce or standing surety: no office records these. */
     if (happens(c, .006))
         spend_partly(c, OTHER, day, tell_lognormal(d, 14000, 1), 0, SW_DAY_NEVER);
     if (f->special > 0 && happens(c, .014)) {
@@ -90,7 +89,8 @@ void live_work(struct county *c)
 
 /* ---- school ---------------------------------------------------------------------------------- */
 
-/* A pupil stays away: few friends, parents far off, trouble at home. Most come back soon. */
+/* A pupil stays away from school. Distant parents and poverty make it likelier; most return
+ * soon. */
 static void truant(struct county *c, struct member *m)
 {
     struct tell_dice *d = &c->dice;
@@ -109,8 +109,8 @@ static void truant(struct county *c, struct member *m)
         say(c, BACK, m->id, day + gone, "%s", "");
 }
 
-/* The first year of a new school asks for fees, a bed, a telephone, journeys. Nine of ten of the
- * poor students get a grant, and loans pay much of a college's fees. */
+/* The first year at a new school brings fees, boarding, a telephone and travel. Nine in ten poor
+ * students get a grant, and loans cover much of a college's fees. */
 static void new_school(struct county *c, struct member *m, enum study stage)
 {
     static const char *const names[] = {"none", "primary", "senior", "college"};
@@ -126,7 +126,7 @@ static void new_school(struct county *c, struct member *m, enum study stage)
     if (stage < SENIOR)
         return;
     told = say(c, FEE, m->id, day, "\"self_paid\":%.2f", fee);
-    fee = fmax(0, fee - f->schooling * .5); /* the school before is paid no more */
+    fee = fmax(0, fee - f->schooling * .5); /* the previous school's fees end */
     if (stage == COLLEGE && tell_chance(d, f->spare < 15000 ? .6 : .15))
         fee *= .5; /* student loan */
     spend(c, SCHOOL, day, fee, told);
@@ -159,8 +159,8 @@ void live_school(struct county *c)
 
 /* ---- house ----------------------------------------------------------------------------------- */
 
-/* Rain, a slope, a fire or age has made the house unsafe by `harm` (1: nobody should sleep there).
- * The family repairs it, or goes to relatives, or rents; the state pays a part to the poor. */
+/* Makes the house unsafe to degree `harm` (1: uninhabitable). The family repairs it, moves in with
+ * relatives or rents. The state pays part of the cost for the poor. */
 static void unsafe(struct county *c, sw_day day, double harm, sw_day told)
 {
     struct tell_dice *d = &c->dice;
@@ -228,7 +228,7 @@ void live_support(struct county *c)
         told = say(c, UNPAID, f->id, day, "\"kind\":\"dibao\",\"amount\":%.2f", f->dibao / 12);
         drain(c, SUPPORT, day, back, f->dibao, told);
     }
-    /* Children who quarrel, or have troubles of their own, send nothing any more. */
+    /* Grown children stop sending money after a quarrel or troubles of their own. */
     if (f->children > 0 && happens(c, .016)) {
         double part = tell_between(d, .4, 1);
 
@@ -236,7 +236,7 @@ void live_support(struct county *c)
         if (tell_chance(d, .25))
             told = say(c, COMPLAINT, f->id, day + 30, "\"kind\":\"support\"");
         drain(c, SUPPORT, day, back, part * f->children, told);
-        spend(c, SUPPORT, day, part * .5 * f->kin, told); /* nor would they lend */
+        spend(c, SUPPORT, day, part * .5 * f->kin, told); /* they also stop lending */
         if (told != SW_DAY_NEVER && back < TELL_END)
             say(c, SETTLED, f->id, back, "%s", "");
     }

@@ -1,4 +1,5 @@
-/* main.c - `PROGRAM SEED HOUSEHOLDS DIR`: writes a county and says on stderr what it is like. */
+/* main.c - `PROGRAM SEED HOUSEHOLDS DIR`: writes a county and prints its summary statistics on
+ * stderr. */
 #include "county.h"
 #include <inttypes.h>
 #include <math.h>
@@ -31,7 +32,7 @@ static void live(struct county *c, uint32_t village)
     live_routine(c);
     f.medical += f.drugs;
     judge(c);
-    /* Capacity to pay (WHO): what is spent in a year, less food. */
+    /* Capacity to pay, by the World Health Organization's definition: yearly spending less food. */
     can_pay = f.needs - f.drugs + .5 * fmax(0, f.spare) + f.medical - 3000.0 * f.n;
     s->heavy += f.medical > .4 * can_pay;
     s->medical[s->households++] = f.medical;

@@ -1,5 +1,5 @@
-/* office.c - how the offices tell what happened: days or weeks late, some in batches, some never,
- * one in a hundred wrong at first. The delays are guesses after the monthly lists that counties
+/* office.c - how the offices report events: days or weeks late, some in batches, some never, and
+ * one in a hundred wrong at first. The delays are guesses based on the monthly lists that counties
  * exchange (Wangcang 2021: at the end of each month). */
 #include "county.h"
 #include <ctype.h>
@@ -23,7 +23,7 @@ static const struct {
     const char *type;
     enum office office;
     enum tell_of of;
-    double silent; /* share that is never told */
+    double silent; /* share that is never reported */
 } sorts[SORTS] = {
     [BILL] = {"medical.bill", INSURANCE, TELL_PERSON, .02},
     [REFUND] = {"medical.refund", INSURANCE, TELL_PERSON, .08},
@@ -123,7 +123,7 @@ static sw_day told_on(struct county *c, enum office office, sw_day happened)
     const struct habit *h = &habits[office];
     sw_day told = happened + days(c, h->delay, h->sigma), late = c->late_from[office];
 
-    if (told < TELL_FIRST) /* older things that are still so stand on the first list */
+    if (told < TELL_FIRST) /* older facts that still hold appear on the first list */
         told = TELL_FIRST + 2;
     if (h->every > 0) /* offices do not all send on the same day */
         told += h->every - 1 - (told - TELL_FIRST + (sw_day)office) % h->every;
@@ -132,7 +132,7 @@ static sw_day told_on(struct county *c, enum office office, sw_day happened)
     return told;
 }
 
-/* Nothing can happen to those who died or left. */
+/* Checks that the subject had not died or left before the event. */
 static bool there(const struct county *c, enum tell_of of, uint32_t who, sw_day happened)
 {
     if (of == TELL_HOUSEHOLD)
@@ -140,7 +140,7 @@ static bool there(const struct county *c, enum tell_of of, uint32_t who, sw_day 
     return of != TELL_PERSON || happened <= c->now->m[who - c->now->m[0].id].gone;
 }
 
-/* The first digit of the first large amount was misread. */
+/* Corrupts the first digit of the first large amount. */
 static void misread(char *text)
 {
     for (char *s = text; *s != '\0'; s++) {
@@ -154,8 +154,8 @@ static void misread(char *text)
     }
 }
 
-/* Told wrongly (an amount, or of somebody else), taken back weeks later and told anew: only then it
- * is known. */
+/* Reports an event with a wrong amount or subject, then retracts it and reports it again weeks
+ * later. Returns the day of the correct report. */
 static sw_day mistake(struct county *c, enum sort sort, uint32_t who, sw_day happened, sw_day told,
                       const char *text)
 {

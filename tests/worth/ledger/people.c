@@ -1,6 +1,6 @@
-/* people.c - families as they are: who belongs to them, what they earn, what they can fall back on.
- * Shapes give 3.2 registered people a household, a quarter of the households only old people
- * (census 2020, rural: 2.8 and a fifth to a quarter). */
+/* people.c - generates families: members, earnings and reserves. The shapes give 3.2 registered
+ * people per household, and a quarter of households have only old people (2020 census, rural: 2.8,
+ * and a fifth to a quarter). */
 #include "county.h"
 #include <math.h>
 
@@ -34,14 +34,15 @@ static enum study study_at(struct county *c, int age)
         return NO_SCHOOL;
     if (age < 15)
         return PRIMARY;
-    /* nine of ten go on after the nine years, six of ten of those to a college (MOE 2023) */
+    /* nine in ten continue after compulsory school, and six in ten of those go to college (MOE
+     * 2023) */
     return age < 18                    ? tell_chance(&c->dice, .9) ? SENIOR : NO_SCHOOL
            : tell_chance(&c->dice, .5) ? COLLEGE
                                        : NO_SCHOOL;
 }
 
-/* NBS, monitoring of migrant workers 2024: 5 634 yuan a month away, 4 291 near home. Few villagers
- * have work in all months. */
+/* NBS migrant worker survey 2024: 5 634 yuan a month away, 4 291 near home. Few villagers have work
+ * in all months. */
 static void find_work(struct county *c, struct member *m, int age, bool small_children)
 {
     struct tell_dice *d = &c->dice;
@@ -121,7 +122,7 @@ static void gather(struct county *c, struct family *f)
             join(c, f, i == 0 ? "父亲" : "母亲", i == 1, age + 22 + (int)tell_below(d, 8));
     for (uint32_t i = 0; i < f->n; i++)
         find_work(c, &f->m[i], age_of(&f->m[i], TELL_FIRST), small && i < 2);
-    /* A grown child that married or settled elsewhere and stayed in the book. */
+    /* A grown child has married or moved away but is still in the register. */
     if (tell_chance(d, c->strangers) && age > 46 && f->n < MEMBERS) {
         bool girl = tell_chance(d, .6);
 
@@ -132,7 +133,7 @@ static void gather(struct county *c, struct family *f)
     }
 }
 
-/* What the land, animals, a shop and children who live elsewhere bring in. */
+/* Draws the income from land, animals, a shop, and children who live elsewhere. */
 static void other_income(struct county *c, struct family *f)
 {
     struct tell_dice *d = &c->dice;
@@ -142,7 +143,8 @@ static void other_income(struct county *c, struct family *f)
         hands += f->m[i].job == FARM || f->m[i].job == LOCAL;
     f->mu = tell_lognormal(d, 5, .6);
     f->farm =
-        f->mu * tell_between(d, 350, 900) * (hands > 0 ? 1 : .6); /* let out if nobody tills */
+        /* rented out if no member farms */
+        f->mu * tell_between(d, 350, 900) * (hands > 0 ? 1 : .6);
     f->product = (enum product)tell_below(d, PRODUCTS);
     if (hands > 0 && tell_chance(d, .35))
         f->special = tell_lognormal(d, 9000, .8) * c->wealth;
@@ -186,8 +188,8 @@ static void add_up(struct county *c, struct family *f)
         f->debts = tell_between(d, .1, .45) * (f->income - f->needs);
 }
 
-/* Savings follow what is left over in ordinary years; relatives lend to whom they trust to give
- * back. CHFS: a fifth of the villagers have next to no savings, the median is some 20 000 yuan. */
+/* Savings follow the surplus of ordinary years, and relatives lend according to the ability to
+ * repay. CHFS: a fifth of villagers have almost no savings, and the median is about 20 000 yuan. */
 static void fall_back(struct county *c, struct family *f)
 {
     struct tell_dice *d = &c->dice;
@@ -218,8 +220,9 @@ void draw_family(struct county *c, struct family *f, uint32_t village)
     fall_back(c, f);
     for (uint32_t i = 0; i < f->n; i++)
         heads += !f->m[i].stranger;
-    /* Minimum income is paid to 6 to 7 % of villagers, up to about 7 200 yuan a head and year
-     * (Ministry of Civil Affairs, 2024); some who should have it do not, a few the other way. */
+    /* The minimum allowance is paid to 6 to 7 % of villagers, up to about 7 200 yuan a head and
+     * year (Ministry of Civil Affairs, 2024). Some eligible families miss it, and a few ineligible
+     * ones get it. */
     a_head = (f->income - f->schooling - f->drugs) / heads;
     if (tell_chance(d, a_head < 7200 ? .55 : a_head < 9000 ? .08 : .003))
         f->dibao = heads * fmin(5500, fmax(1800, 7200 - a_head));

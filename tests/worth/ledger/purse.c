@@ -1,9 +1,8 @@
-/* purse.c - the truth. Each day a family's blows have eaten a part of what it can fall back on
- * (savings, things to sell, relatives and grown children who lend, in this order; only the sum
- * matters here). What is left of its income when it saves wherever it can fills the hole again, and
- * after some weeks a spare worker goes and earns. Strain is the hole by the whole: above 1 the next
- * meal, medicine or fee cannot be paid. What money does not mend at once has a strain of its own.
- */
+/* purse.c - computes the ground truth. Shocks use up a family's reserves: savings, goods to sell,
+ * and loans from relatives and grown children (only the sum matters here). The income left after
+ * minimal spending refills the gap, and after some weeks a spare worker starts earning. Strain is
+ * the gap divided by the reserves; above 1, the next meal, medicine or fee cannot be paid. A lack
+ * that money cannot fix has its own strain. */
 #include "county.h"
 #include <math.h>
 #include <string.h>
@@ -54,7 +53,8 @@ void drain(struct county *c, enum cause cause, sw_day from, sw_day to, double yu
     book(c, cause, from, to, yuan, yuan, told);
 }
 
-/* Who earns nothing also needs less: nothing when dead, a village's living when back from town. */
+/* Books a lost wage, less the living costs that end: all of them after a death, and the city
+ * premium after a return home. */
 void lose_earner(struct county *c, const struct member *m, enum cause cause, sw_day from, sw_day to,
                  sw_day told)
 {
@@ -91,7 +91,7 @@ void lack(struct county *c, const struct lack *l)
     c->lacks_n += new->to >= new->from;
 }
 
-/* What a cost has taken by the end of `day`. */
+/* Returns the part of a cost that has accrued by the end of `day`. */
 static double taken(const struct cost *k, bool official, sw_day day)
 {
     double yuan = official ? k->official : k->life;
@@ -101,7 +101,7 @@ static double taken(const struct cost *k, bool official, sw_day day)
                           : yuan * (day - k->from + 1) / (k->to - k->from + 1);
 }
 
-/* Roughly, while the year is still being lived: is there nothing left? */
+/* Estimates during the simulation whether the family's reserves are exhausted. */
 bool broke(const struct county *c, sw_day day)
 {
     double hole = 0;
@@ -149,10 +149,10 @@ static void strain_of_life(const struct county *c, double strain[DAYS])
     }
 }
 
-/* Income of 12 months less what cannot wait, against the line. The rules speak of a large expense
- * or a sharp fall of income, here a third of the line a head, or somebody just above the line
- * would be "new" with every cold. What grown children elsewhere give their parents in trouble is
- * income. */
+/* Computes official strain: 12 months' income less unavoidable costs, against the line. The policy
+ * requires a large expense or a sharp fall in income, taken here as a third of the line per head;
+ * otherwise a family just above the line would be newly in need with every cold. Help from grown
+ * children counts as income. */
 static void strain_by_rule(const struct county *c, double strain[DAYS])
 {
     const struct family *f = c->now;
@@ -182,10 +182,10 @@ static const struct lack *hardest(const struct county *c, bool official, sw_day 
     return best;
 }
 
-/* ---- who could know -------------------------------------------------------------------------- */
+/* ---- when the need could be known ------------------------------------------------------------ */
 
-/* The first day on which the lists showed the last blow before the need (if it ever was told), and
- * the greater part of the money that was gone by then, a month's living at least. */
+/* Returns the first day on which the reports showed both the last shock before the need (if it was
+ * ever reported) and most of the money lost by then, at least a month's living. */
 static sw_day seen(const struct county *c, bool official, const struct tell_need *n)
 {
     double all = 0, enough;
@@ -208,7 +208,7 @@ static sw_day seen(const struct county *c, bool official, const struct tell_need
         sw_day day = c->costs[i].told;
         double shown = 0;
 
-        /* If nobody told what tipped them over, only something told later can make one look. */
+        /* If the decisive shock was never reported, only a later report can raise suspicion. */
         if (day == SW_DAY_NEVER || (tip_told == SW_DAY_NEVER && day < n->without))
             continue;
         if (tip_told != SW_DAY_NEVER && day < tip_told)
@@ -235,7 +235,7 @@ static enum cause main_cause(const struct county *c, bool official, sw_day day)
     return best;
 }
 
-/* Since when the trouble was there: the first cost of this kind that went on after the last easy
+/* Returns the start of the trouble: the first cost of this cause that continued past the last easy
  * day. */
 static sw_day began(const struct county *c, bool official, enum cause cause, const double *strain,
                     sw_day without)
@@ -251,8 +251,8 @@ static sw_day began(const struct county *c, bool official, enum cause cause, con
     return first;
 }
 
-/* The need of the time told, or the hardest day of those who cope. A second need of the same
- * family is told as one with the first. */
+/* Finds the family's need in the simulated period, or its hardest day if it copes. A second need is
+ * merged with the first. */
 static bool find(const struct county *c, bool official, struct tell_need *n, enum cause *cause)
 {
     double strain[DAYS], most[DAYS], peak = 0;
@@ -291,7 +291,7 @@ static bool find(const struct county *c, bool official, struct tell_need *n, enu
     return true;
 }
 
-/* ---- families that speak for themselves ------------------------------------------------------ */
+/* ---- self-reports ---------------------------------------------------------------------------- */
 
 static sw_day report(struct county *c, sw_day day, enum cause cause)
 {

@@ -1,5 +1,4 @@
-/* registry.c - what the county's book has of a family on the first day: partly empty, partly wrong.
- */
+/* registry.c - a family's entry in the register on the first day, partly empty and partly wrong. */
 #include "county.h"
 #include <math.h>
 
@@ -8,7 +7,7 @@ static const char *const jobs[] = {"none", "local", "away", "welfare", "farm"};
 static const char *const products[] = {"grain", "vegetable", "fruit",  "tea",
                                        "herb",  "pig",       "cattle", "poultry"};
 
-/* How good the book is differs from county to county. */
+/* Draws the quality of the register, which differs between counties. */
 void draw_registry(struct county *c)
 {
     struct tell_dice *d = &c->dice;
@@ -25,7 +24,7 @@ static int8_t listed(struct county *c, bool has)
     return has && !tell_chance(&c->dice, c->missing_list);
 }
 
-/* A neighbour's guess of savings and what relatives would lend. */
+/* Returns a neighbour's estimate of the savings and of the credit available from relatives. */
 static int8_t cushion(struct county *c, const struct family *f)
 {
     static const double above[] = {7000, 15000, 35000, 75000};
@@ -50,7 +49,7 @@ static double income(struct county *c, const struct family *f)
     return f->income * tell_lognormal(d, .95, tell_chance(d, c->badly_off) ? .7 : c->off);
 }
 
-/* 2 to 3 % are watched already, some 15 % were poor before 2021. */
+/* 2 to 3 % are already monitored, and about 15 % were poor before 2021. */
 static const char *kind(struct county *c, const struct family *f)
 {
     struct tell_dice *d = &c->dice;

@@ -1,5 +1,5 @@
-/* routine.c - what offices tell of everybody, in good years too: lists, monthly payments, accounts
- * of incomes, visits, loans, fees. */
+/* routine.c - the routine reports about every household: lists, monthly payments, income records,
+ * visits, loans and fees. */
 #include "county.h"
 #include <math.h>
 
@@ -8,7 +8,7 @@ static void insurance(struct county *c, struct member *m)
     struct tell_dice *d = &c->dice;
     double a_year = tell_lognormal(d, 1500, .6);
 
-    /* the whole list once, and who has not paid for the next year either */
+    /* the whole list once, and later those still unpaid for the next year */
     say(c, INSURED, m->id, TELL_FIRST, "\"status\":\"%s\"", m->insured ? "paid" : "unpaid");
     if (!m->insured)
         say(c, INSURED, m->id, next_day(TELL_FIRST + 60, 2, 15), "%s", "\"status\":\"unpaid\"");
@@ -83,8 +83,8 @@ static void visits_and_aid(struct county *c)
             measures[tell_below(d, 5)], tell_between(d, 500, 6000));
 }
 
-/* 8 000 small loans per 100 000 households and year, 1.2 % of them overdue. Interest is paid by the
- * state; the family pays back out of what the money earned. */
+/* There are 8 000 small loans per 100 000 households and year, 1.2 % of them overdue. The state
+ * pays the interest, and the family repays from the loan's earnings. */
 static void loans(struct county *c)
 {
     struct tell_dice *d = &c->dice;

@@ -1,6 +1,6 @@
-/* village.c - what comes over whole villages and towns, and what it does to a family there. Of
- * 100 000 households and 500 villages a year: 400 water outages, 500 broken roads or lines, 10 to
- * 40 disasters of several villages each, 50 price slumps, 20 epidemics, 8 closed workshops. */
+/* village.c - events that hit whole villages and towns, and their effect on a family. Per 100 000
+ * households (500 villages) and year: 400 water outages, 500 broken roads or lines, 10 to 40
+ * disasters of several villages each, 50 price slumps, 20 epidemics and 8 closed workshops. */
 #include "county.h"
 #include <math.h>
 
@@ -47,7 +47,7 @@ void live_town(struct county *c, uint32_t town)
 
 static const struct {
     const char *kind;
-    double a_year, force; /* how often in a village; median share of the harvest that is lost */
+    double a_year, force; /* yearly rate per village; median share of the harvest lost */
     int from, to;         /* months */
 } weather[] = {
     [HAIL] = {"hail", .09, .45, 5, 9},       [FLOOD] = {"flood", .07, .45, 6, 9},
@@ -72,7 +72,7 @@ static void disasters(struct county *c, uint32_t village, double size)
         add(c, (enum trouble)t, day, force);
         if (t == HAIL)
             say(c, HAIL_AREA, village, day, "\"severity\":%d", 1 + (int)fmin(4, force * 7));
-        /* first a guess, then the sum */
+        /* first an estimate, then the final sum */
         for (int i = 0; i < 2; i++)
             say(c, AREA_REPORT, village, day,
                 "\"kind\":\"%s\",\"affected\":%d,\"houses\":%d,\"loss\":%.2f", weather[t].kind,
@@ -176,8 +176,8 @@ static void harvest(struct county *c, const struct hazard *h)
     }
 }
 
-/* Water can be stored for some days, then somebody has to carry or fetch it: for weeks if there are
- * strong arms or a car, hardly for one if only the old and frail are at home. */
+/* Stored water lasts some days, after which it must be fetched. Strong members or a car manage that
+ * for weeks, but the old and frail for barely one. */
 static void no_water(struct county *c, const struct hazard *h)
 {
     const struct family *f = c->now;
@@ -198,7 +198,7 @@ static void no_water(struct county *c, const struct hazard *h)
         return;
     holds = (5 + 60 * arms + (f->car ? 60 : 0)) * tell_lognormal(&c->dice, 1, .3);
     from = h->from + (sw_day)fmin(holds, h->force * .9);
-    /* An outage says little; one that goes on does. */
+    /* Only a lasting outage is a sign of need. */
     lack(c, &(struct lack){WATER, from, h->to, h->told > from ? h->told : from, h->force / holds,
                            h->force / (holds + 10), h->from});
 }

@@ -1,4 +1,5 @@
-/* blows.c - lost work, money that stops, sick animals, damaged roofs, dry taps. */
+/* blows.c - shocks: lost work, payments that stop, sick animals, damaged roofs and water
+ * outages. */
 #include "county.h"
 #include <math.h>
 
@@ -43,13 +44,14 @@ static void stop_money(const struct county *c, struct home *h, int month)
 
     if (month < h->stop.until)
         return;
-    if (h->aid > 0 && x < 0.0035 * c->blows) { /* a list compared wrongly, a card expired */
+    if (h->aid > 0 && x < 0.0035 * c->blows) { /* a wrong list match or an expired card */
         if (!tell_chance(d, 0.15 + c->silence))
             told = say(c, h, -1, tell_chance(d, 0.6) ? "aid.stopped" : "aid.unpaid", day, 0,
                        "\"kind\":\"%s\"", h->dibao ? "dibao" : "living");
         h->stop.yuan = h->aid;
         h->stop.cause = OTHER;
-    } else if (h->sent > 0 && x > 1 - 0.0022 * c->blows) { /* the son's own trouble, a quarrel */
+        /* the son has troubles of his own, or a quarrel */
+    } else if (h->sent > 0 && x > 1 - 0.0022 * c->blows) {
         if (tell_chance(d, 0.35))
             told = say(c, h, -1, "complaint", day + 30, 0, "\"kind\":\"support\"");
         h->stop.yuan = h->sent * tell_between(d, 0.4, 1);
@@ -80,11 +82,11 @@ static void lose_animals(const struct county *c, struct home *h, int month)
                    "\"amount\":@,\"kind\":\"animal\",\"share\":%.2f,\"insured\":%s", share,
                    tell_chance(d, 0.4) ? "true" : "false");
     h->stock *= 1 - share;
-    pay(h, month, day, DISASTER, worth * share * 0.8, told); /* new ones must be bought */
+    pay(h, month, day, DISASTER, worth * share * 0.8, told); /* the animals must be replaced */
 }
 
-/* They mend it if they can, live elsewhere if they can; the subsidy for unsafe houses comes within
- * a year. About 300 houses of 100 000 are graded anew each year. */
+/* The family repairs the roof or lives elsewhere if it can. The subsidy for unsafe houses comes
+ * within a year. About 300 houses in 100 000 are regraded each year. */
 static void damage_roof(const struct county *c, struct home *h, int month)
 {
     struct tell_dice *d = &h->d;
@@ -128,7 +130,7 @@ static void damage_roof(const struct county *c, struct home *h, int month)
         say(c, h, -1, "house.repaired", mended, 0, "%s", "");
 }
 
-/* Without tap water: tanks, the neighbour's well, carrying it. */
+/* Without tap water, a family relies on tanks, a neighbour's well and carrying. */
 static void go_dry(struct home *h, int month)
 {
     const struct village *v = h->village;
@@ -145,7 +147,7 @@ static void go_dry(struct home *h, int month)
         if (alive(p, day) && p->job != AWAY && age > 15 && age < 72 && p->care <= 0)
             bears += h->tank * 0.8;
     }
-    bears += h->near * 6; /* and the tank lorry, where somebody can go to it */
+    bears += h->near * 6; /* helpers can also fetch from the tank lorry */
     t = (struct trouble){
         WATER,
         fmin(3, v->dry[month].days / bears),

@@ -1,4 +1,4 @@
-/* care.c - somebody cannot look after himself any more, or an earner is hurt. Who is at home? */
+/* care.c - a member loses self-care or an earner is injured, and the family must find a carer. */
 #include "county.h"
 #include <math.h>
 
@@ -31,14 +31,15 @@ void need_care(const struct county *c, struct home *h, int person, int month, sw
         p->care_until = day + 60 + (sw_day)tell_below(d, 250);
         say(c, h, person, "care.arranged", p->care_until, 0, "%s", "");
     }
-    if (p->wage > 0) /* and he earns no more */
+    if (p->wage > 0) /* the patient stops earning */
         stop_work(p, month, MONTHS, cause, told < p->care_told ? told : p->care_told);
 }
 
-/* Hours a day that those at home can give; `away`: one who would have to come home for it. */
+/* Returns the hours of care per day that members at home can give. Sets *away to a member who could
+ * come home, or -1. */
 static double hands(struct home *h, int month, int *away)
 {
-    static const double at_work[] = {9, 5, 0, 7, 9}; /* enum job */
+    static const double at_work[] = {9, 5, 0, 7, 9}; /* indexed by enum job */
     sw_day day = month_day(month);
     double sum = h->near;
 
@@ -120,7 +121,7 @@ void have_accidents(const struct county *c, struct home *h, int month)
         if (!tell_chance(d, 0.1 + c->silence))
             told = say(c, h, i, "accident.report", day, 0, "\"outcome\":\"%s\",\"kind\":\"%s\"",
                        outcome, kinds[tell_below(d, 6)]);
-        if (told != SW_DAY_NEVER && tell_chance(d, 0.08)) /* the other one is tried for it */
+        if (told != SW_DAY_NEVER && tell_chance(d, 0.08)) /* the other party is prosecuted */
             say(c, h, i, "crime.victim", day, 0, "\"outcome\":\"%s\"", outcome);
         first = bill(c, h, i, day, tell_lognormal(d, 24000, 0.9), ACCIDENT);
         told = first < told ? first : told;

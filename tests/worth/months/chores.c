@@ -1,5 +1,5 @@
-/* chores.c - what offices tell of everybody, in need or not: lists, allowances, loans, visits; and
- * who comes to the counter himself. */
+/* chores.c - routine reports about every household (lists, allowances, loans, visits), and
+ * self-reports. */
 #include "county.h"
 #include <math.h>
 #include <string.h>
@@ -19,8 +19,8 @@ static void list_insured(const struct county *c, struct home *h, int month)
     }
 }
 
-/* Small credits of up to 50 000 yuan for three years go into the farm and come back out of it;
- * about 1.2 of 100 are overdue. */
+/* Small three-year loans of up to 50 000 yuan are invested in the farm and repaid from it. About
+ * 1.2 % become overdue. */
 static void borrow(const struct county *c, struct home *h, int month)
 {
     struct tell_dice *d = &h->d;
@@ -46,8 +46,8 @@ static void borrow(const struct county *c, struct home *h, int month)
     }
 }
 
-/* 100 000 households make 1500 to 3000 reports a year; of 100 callers three are found to be in need
- * (one county's hotline), the others ask, or complain, or feel poor. */
+/* 100 000 households make 1500 to 3000 self-reports a year. Three callers in 100 are found to be in
+ * need (one county's hotline); the others have questions or complaints, or feel poor. */
 static void report(const struct county *c, struct home *h, int month)
 {
     static const char *const kinds[CAUSES] = {"ill",      "disabled", "school",  "other", "other",
@@ -70,7 +70,7 @@ static void report(const struct county *c, struct home *h, int month)
     say(c, h, -1, "report.accepted", day + 1, 0, "%s", "");
     if (needy && told < h->asked)
         h->asked = told;
-    if (needy && tell_chance(d, 0.5)) { /* temporary relief, one to three months of the minimum */
+    if (needy && tell_chance(d, 0.5)) { /* temporary relief of one to three months' allowance */
         double yuan = tell_between(d, 800, 4000);
         int next = month + 1 < MONTHS ? month + 1 : month;
 
@@ -133,11 +133,11 @@ static void move_out(const struct county *c, struct home *h, int month)
             continue;
         say(c, h, i, "person.left", day, 0, "\"why\":\"%s\"", p->woman ? "married" : "moved");
         p->gone = day;
-        p->off_until = 0; /* nobody counts on that wage any more */
+        p->off_until = 0; /* the family no longer counts on that wage */
     }
 }
 
-/* Posts of the village: cleaning, forest guard; a year at a time. */
+/* Assigns public village posts, such as cleaner or forest guard, for a year at a time. */
 static void give_posts(const struct county *c, struct home *h, int month)
 {
     for (int i = 0; i < h->n; i++) {

@@ -1,13 +1,14 @@
-/* county.h - a county that lives month by month: what a household earns, owes, suffers and copes
- * with, and what its offices tell of it. Need comes out of the months; nothing here knows by what
- * rules anybody might look for it. Amounts are yuan. */
+/* county.h - a county simulated month by month: each household's earnings, debts and shocks, and
+ * the offices' reports about them. Need emerges from the simulation, which knows nothing of the
+ * alert rules. Amounts are in yuan. */
 #ifndef MONTHS_COUNTY_H
 #define MONTHS_COUNTY_H
 
 #include "../tell.h"
 #include <shouwang/base/mem.h>
 
-/* The first year is lived but not told: it gives incomes, debts and old troubles a history. */
+/* The first year is simulated but not reported, to give incomes, debts and old troubles a
+ * history. */
 enum { MONTHS = 27, MONTH_TOLD = 12, MONTH_YEAR = 15, PEOPLE = 12, OFFICES_LATE = 8 };
 
 enum cause {
@@ -30,11 +31,11 @@ enum by { LIFE, OFFICIAL, BYS };
 
 extern const char *const cause_names[CAUSES], *const product_names[PRODUCTS];
 
-/* Something that costs a family money, or an income that did not come. */
+/* A cost or a lost income. */
 struct load {
-    sw_day day, told; /* SW_DAY_NEVER: no office told it */
+    sw_day day, told; /* the second is SW_DAY_NEVER if never reported */
     enum cause cause;
-    double yuan; /* below 0: paid back */
+    double yuan; /* negative for a refund */
 };
 
 struct person {
@@ -45,17 +46,17 @@ struct person {
     int disabled;
     enum job job;
     enum stage stage;
-    double wage; /* a month, less what living at the place of work costs */
-    /* does not earn between these months, why, and when it was told */
+    double wage; /* monthly, less living costs at the place of work */
+    /* the months without earnings, their cause, and the day it was reported */
     int off_since, off_until;
     enum cause off_cause;
     sw_day off_told;
-    /* a long illness: months of treatment left, what one costs before insurance */
+    /* a long illness: months of treatment left, and the monthly cost before insurance */
     int ill_left;
     double ill_month;
-    double paid;                                          /* by the patient, since January */
-    double care;                                          /* hours a day somebody has to be there */
-    sw_day care_told, care_shown, care_since, care_until; /* shown: the day that event is about */
+    double paid;                                          /* self-paid since January */
+    double care;                                          /* hours of care needed per day */
+    sw_day care_told, care_shown, care_since, care_until; /* shown: the date of that event */
     enum cause care_cause;
 };
 
@@ -64,7 +65,7 @@ struct village {
     struct weather {
         const char *hazard; /* NULL: an ordinary month */
         sw_day day, told;
-        double crops, houses; /* share lost, chance of a damaged house */
+        double crops, houses; /* share of crops lost; chance of house damage */
     } weather[MONTHS];
     struct {
         sw_day day, told;
@@ -72,7 +73,7 @@ struct village {
     } dry[MONTHS];
     struct {
         sw_day day, told;
-        double share; /* of the local jobs, of the animals */
+        double share; /* share of the local jobs or of the animals */
     } closed[MONTHS], sick[MONTHS];
 };
 
@@ -82,12 +83,12 @@ struct trouble {
     sw_day since, without, until, known;
 };
 
-/* An event that waits until it is clear who was still there. */
+/* An event that is held back until it is known whether its subject was still there. */
 struct said {
     const char *type;
-    int person; /* -1: the household's */
+    int person; /* -1: about the household */
     sw_day happened, told, mended;
-    double yuan, wrong; /* stands for '@' in data */
+    double yuan, wrong; /* replaces '@' in data */
     char data[200];
 };
 
@@ -98,39 +99,39 @@ struct home {
     struct person p[PEOPLE];
     int n;
     double cash, stock, shop, kin, kin_full, loan;
-    double farm, land, sent; /* a year's harvest less costs; what children elsewhere send a month */
-    double heirs;            /* share of the old people's bills that their children pay */
-    double near;             /* hours a day relatives and neighbours can be there */
-    double tank;             /* days without tap water it can bear */
-    double shelter;          /* how good another roof is that it could use */
-    double aid;              /* a month, of the state */
+    double farm, land, sent;  /* yearly net harvest; land; monthly remittances */
+    double heirs;             /* share of the old people's bills that their children pay */
+    double near;              /* hours of care per day from relatives and neighbours */
+    double tank;              /* days it can manage without tap water */
+    double shelter;           /* quality of the alternative housing available */
+    double aid;               /* monthly state aid */
     double usual, usual_must; /* income and unavoidable spending of a normal month */
     enum product product;
     const char *kind;
-    bool dibao, broken, second; /* treatment broken off; one more was sent out to earn */
+    bool dibao, broken, second; /* treatment was broken off; a second earner was sent out */
     struct {
         int until;
         double yuan;
         enum cause cause;
         sw_day told;
-    } stop;             /* an allowance, or the children's money, that does not come */
-    sw_day gone, asked; /* asked: the office wrote down that they cannot go on */
+    } stop;             /* an allowance or remittance that has stopped */
+    sw_day gone, asked; /* asked: the day their request for help was recorded */
     double in[MONTHS], lost[MONTHS], hard[MONTHS], unmet[MONTHS], left[MONTHS], self_paid[MONTHS];
-    double spent[MONTHS], saved[MONTHS]; /* savings at the beginning */
+    double spent[MONTHS], saved[MONTHS]; /* saved: savings at the start of the month */
     double back[MONTHS];                 /* refunds, payouts */
-    double must;                         /* of this month, as far as it has come */
+    double must;                         /* unavoidable spending of this month so far */
     SW_ROWS(struct load) loads;
     SW_ROWS(struct said) said;
     struct trouble worst[BYS], now[BYS];
-    bool old[BYS]; /* in need before the year that counts */
+    bool old[BYS]; /* was in need before the scored year */
 };
 
 struct county {
     struct tell *t;
     struct tell_dice d;
-    double wealth, saving, blows, illness; /* drawn anew for every seed, around 1 */
-    double silence;                        /* share of what offices should tell and do not */
-    double no_income, wrong_income, ghosts, lists, guess; /* the registry */
+    double wealth, saving, blows, illness; /* multipliers around 1, drawn for each seed */
+    double silence;                        /* share of events that offices fail to report */
+    double no_income, wrong_income, ghosts, lists, guess; /* error rates of the register */
     double price[PRODUCTS][MONTHS];
     struct {
         const char *office;
@@ -141,35 +142,37 @@ struct county {
 
 /* places.c */
 void county_found(struct county *c, uint32_t households);
-sw_day month_day(int month);  /* its first day */
-int month_of_year(int month); /* 1 to 12 */
+sw_day month_day(int month);  /* Returns the first day of a simulated month. */
+int month_of_year(int month); /* Returns the calendar month, 1 to 12. */
 sw_day some_day(struct tell_dice *d, int month);
 
 /* people.c */
 void home_found(struct county *c, struct home *h, const struct village *v);
 double age_at(const struct person *p, sw_day day);
 bool alive(const struct person *p, sw_day day);
-double harvest(enum product product, int month); /* share of the year's in this month */
+/* Returns a month's share of the yearly harvest. */
+double harvest(enum product product, int month);
 void reckon_usual(struct home *h, int month);
 
 /* registry.c */
 void register_home(struct county *c, struct home *h);
 
-/* offices.c: both return when it is told well enough to be understood */
+/* offices.c. The first two return the day on which the event is correctly reported. */
 sw_day told_on(const struct county *c, struct tell_dice *d, const char *type, sw_day happened);
 sw_day say(const struct county *c, struct home *h, int person, const char *type, sw_day happened,
            double yuan, const char *data, ...) SW_PRINTF(7, 8);
 void tell_all(const struct county *c, struct home *h);
 
-/* health.c, care.c, blows.c, school.c, chores.c: what happens in a month */
+/* health.c, care.c, blows.c, school.c, chores.c: the events of one month */
 void fall_ill(const struct county *c, struct home *h, int month);
 sw_day bill(const struct county *c, struct home *h, int person, sw_day day, double total,
-            enum cause cause); /* when it is told */
+            enum cause cause); /* returns the day of the report */
 void stop_work(struct person *p, int month, double months, enum cause cause, sw_day told);
 void leave(const struct county *c, struct home *h, int person, sw_day day, enum cause cause,
            sw_day told);
 void need_care(const struct county *c, struct home *h, int person, int month, sw_day day,
-               double hours, enum cause cause, sw_day told); /* told: what caused it */
+               /* the last: when the cause was reported */
+               double hours, enum cause cause, sw_day told);
 void look_after(const struct county *c, struct home *h, int month);
 void have_accidents(const struct county *c, struct home *h, int month);
 void be_struck(const struct county *c, struct home *h, int month);

@@ -1,4 +1,4 @@
-/* health.c - illness, what it costs, who pays it back and when; deaths. */
+/* health.c - illness, its costs and refunds, and deaths. */
 #include "county.h"
 #include <math.h>
 #include <stdio.h>
@@ -12,8 +12,8 @@ static const struct {
 } ages[] = {{6, 0.13, 0.0005, 0.001}, {40, 0.07, 0.0010, 0.0005}, {60, 0.15, 0.0050, 0.0025},
             {70, 0.29, 0.010, 0.010}, {80, 0.37, 0.012, 0.032},   {200, 0.42, 0.010, 0.10}};
 
-/* A stay in the town's, the county's and the city's hospital: share, middle total, spread. The mean
- * stay of the residents' insurance cost some 7700 yuan in 2023. */
+/* Stays in the town, county and city hospital: share, median total and spread. The mean stay under
+ * the residents' insurance cost about 7700 yuan in 2023. */
 static const struct {
     double share, total, spread;
 } hospitals[] = {{0.33, 2200, 0.5}, {0.49, 6200, 0.6}, {0.18, 17000, 0.7}};
@@ -43,8 +43,8 @@ static void refund(const struct county *c, struct home *h, int person, const cha
         say(c, h, person, "medical.refund", day, yuan, "\"payer\":\"%s\",\"amount\":@", payer);
 }
 
-/* Self-paid is a third of a small bill and half of a big one; above a deductible of some 14 000 a
- * year the serious-illness insurance pays 60 % of what is in its catalogue. */
+/* The patient pays a third of a small bill and half of a large one. Above a yearly deductible of
+ * about 14 000, serious-illness insurance pays 60 % of the catalogued costs. */
 sw_day bill(const struct county *c, struct home *h, int person, sw_day day, double total,
             enum cause cause)
 {
@@ -84,7 +84,8 @@ sw_day bill(const struct county *c, struct home *h, int person, sw_day day, doub
     return told;
 }
 
-/* Somebody is gone. What he earned is missed; the funeral costs more than the guests bring. */
+/* A member dies or leaves. Their earnings are lost, and a funeral costs more than the guests
+ * contribute. */
 void leave(const struct county *c, struct home *h, int person, sw_day day, enum cause cause,
            sw_day told)
 {
@@ -125,7 +126,7 @@ static void begin_severe(const struct county *c, struct home *h, int person, int
     first = bill(c, h, person, day, p->ill_month * tell_between(&h->d, 1.5, 3.5), HEALTH);
     told = first < told ? first : told;
     stop_work(p, month, p->ill_left, HEALTH, told);
-    /* somebody has to be with him in the hospital */
+    /* a relative stops working to stay with the patient */
     for (int i = 0; i < h->n; i++) {
         struct person *q = &h->p[i];
 
@@ -142,7 +143,7 @@ static void go_on(const struct county *c, struct home *h, int person, int month)
 
     p->ill_left--;
     if (month > 0 && h->unmet[month - 1] > 0 && tell_chance(&h->d, 0.7)) {
-        h->broken = true; /* no money: the next treatment does not take place */
+        h->broken = true; /* without money, the next treatment is skipped */
         return;
     }
     if (tell_chance(&h->d, 0.8))
@@ -159,7 +160,7 @@ static void see_doctor(const struct county *c, struct home *h, int person, int m
     double x = tell_random(&h->d), total;
     sw_day day = some_day(&h->d, month), told;
 
-    /* the town's doctor, the pharmacy: nobody tells of it */
+    /* the town doctor and the pharmacy are never reported */
     if (tell_chance(&h->d, age < 3 ? 0.2 : 0.45)) {
         double small = tell_lognormal(&h->d, 280, 0.9);
 
@@ -167,7 +168,7 @@ static void see_doctor(const struct county *c, struct home *h, int person, int m
         h->self_paid[month] += small;
     }
     if (p->chronic)
-        h->self_paid[month] += 200; /* needs() */
+        h->self_paid[month] += 200; /* already counted in needs() */
     if (p->chronic && tell_chance(&h->d, 0.2))
         say(c, h, person, "medical.bill", day, tell_lognormal(&h->d, 70, 0.7),
             "\"kind\":\"chronic\",\"self_paid\":@");

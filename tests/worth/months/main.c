@@ -1,9 +1,9 @@
-/* main.c - months SEED HOUSEHOLDS DIR: writes a county that lived through 27 months. */
+/* main.c - months SEED HOUSEHOLDS DIR: simulates a county for 27 months and writes its files. */
 #include "county.h"
 #include <stdio.h>
 #include <stdlib.h>
 
-/* What differs from county to county, within wide ranges. */
+/* Draws the parameters that differ between counties, from wide ranges. */
 static void draw(struct county *c, uint64_t seed)
 {
     static const char *const offices[] = {"medical", "work", "edu",  "farm",
@@ -45,7 +45,7 @@ static void live(struct county *c, struct home *h, const struct village *v)
         live_month(c, h, m);
         judge(h, m);
     }
-    if (h->gone > TELL_FIRST) { /* else nobody was left to be registered */
+    if (h->gone > TELL_FIRST) { /* otherwise no member is left to register */
         tell_all(c, h);
         write_truth(c, h);
         count_home(h);

@@ -1,11 +1,12 @@
-/* offices.c - when and how an office tells what it knows: in batches, late, wrong at first. */
+/* offices.c - when and how offices report events: in batches, late, and sometimes wrong at
+ * first. */
 #include "county.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
-/* Days from the fact to the office, and the days of the month on which it sends what it has: 0 any,
- * 1 the 5th, 2 the 10th and 25th. The first row that fits the beginning of the type counts. */
+/* The delay in days until an office learns of an event, and its sending schedule: 0 daily, 1 on the
+ * 5th, 2 on the 10th and 25th. The first row whose type is a prefix of the event's type applies. */
 static const struct {
     const char *type;
     uint8_t from, to, batch;
@@ -65,7 +66,7 @@ sw_day told_on(const struct county *c, struct tell_dice *d, const char *type, sw
     for (i = 0; i < OFFICES_LATE; i++)
         if (strncmp(type, c->late[i].office, strlen(c->late[i].office)) == 0 &&
             told >= c->late[i].from && told < c->late[i].to)
-            return c->late[i].to; /* the line was down, or the clerk ill: all in one go */
+            return c->late[i].to; /* an outage or a sick clerk: all sent at once */
     return told;
 }
 
@@ -85,7 +86,7 @@ sw_day say(const struct county *c, struct home *h, int person, const char *type,
     vsnprintf(s->data, sizeof(s->data), data, ap);
     va_end(ap);
     clear = told;
-    if (tell_chance(&h->d, 0.01)) { /* a slip of the pen, found later */
+    if (tell_chance(&h->d, 0.01)) { /* a typo that is corrected later */
         s->mended = clear = told + 3 + (sw_day)tell_below(&h->d, 22);
         s->wrong = yuan < 20000 && strcmp(type, "medical.bill") == 0 && tell_chance(&h->d, 0.3)
                        ? yuan * 10
@@ -107,7 +108,7 @@ static uint32_t tell_one(const struct county *c, const struct home *h, const str
                       s->data, yuan, gap + 1);
 }
 
-/* What was announced for somebody who had died or left by then is not told. */
+/* Events about a person who had died or left by then are dropped. */
 void tell_all(const struct county *c, struct home *h)
 {
     for (uint32_t i = 0; i < h->said.n; i++) {
@@ -123,7 +124,8 @@ void tell_all(const struct county *c, struct home *h)
             tell_one(c, h, s, s->mended, s->yuan);
         } else if (s->mended == SW_DAY_NEVER && strncmp(s->type, "person", 6) != 0 &&
                    tell_chance(&h->d, 0.002)) {
-            tell_one(c, h, s, s->told + 1 + (sw_day)tell_below(&h->d, 20), s->yuan); /* twice */
+            /* sent twice */
+            tell_one(c, h, s, s->told + 1 + (sw_day)tell_below(&h->d, 20), s->yuan);
         }
     }
 }

@@ -1,4 +1,4 @@
-/* people.c - who lives in a household, and what they live on in an ordinary month. */
+/* people.c - a household's members, and its income and costs in an ordinary month. */
 #include "county.h"
 #include <math.h>
 #include <string.h>
@@ -7,7 +7,8 @@
  * a fifth are older than 60 (seventh census, rural population). */
 static const struct {
     double share;
-    int old, couple_from, couple_to, children_from, children_to; /* ages of the couple; children */
+    /* the couple's age range; number of children */
+    int old, couple_from, couple_to, children_from, children_to;
 } kinds[] = {
     {0.14, 1, 0, 0, 0, 0},   {0.12, 2, 0, 0, 0, 0},   {0.27, 0, 46, 62, 0, 2},
     {0.22, 0, 25, 46, 1, 3}, {0.14, 2, 28, 50, 1, 2}, {0.08, 1, 28, 52, 1, 2},
@@ -117,7 +118,7 @@ static void populate(const struct county *c, struct home *h, double skill)
     }
 }
 
-/* Months of a year's harvest, from October. */
+/* Each month's share of the yearly harvest, in per cent. */
 double harvest(enum product product, int month)
 {
     static const uint8_t parts[PRODUCTS][12] = {
@@ -130,7 +131,7 @@ double harvest(enum product product, int month)
     return parts[product][month_of_year(month) - 1] / 100.0;
 }
 
-/* What a family counts on a month, averaged over the year. */
+/* Computes a family's expected monthly income and unavoidable costs, averaged over the year. */
 void reckon_usual(struct home *h, int month)
 {
     sw_day day = month_day(month);
@@ -146,7 +147,7 @@ void reckon_usual(struct home *h, int month)
         h->usual += p->wage * 0.94 + (p->pension ? 230 : 0);
         h->usual_must += (p->job == AWAY ? 0 : 330) + (p->chronic ? 200 : 0) + study[p->stage];
     }
-    /* eaten from the own field */
+    /* food from their own field */
     h->usual_must = fmax(200, h->usual_must - fmin(h->land, 6) * 25);
 }
 
@@ -159,7 +160,7 @@ static void settle(const struct county *c, struct home *h, double skill)
     h->land = tell_lognormal(d, 4, 0.6);
     h->product = GRAIN;
     h->farm = h->land * 900 * skill;
-    if (!old && tell_chance(d, 0.22)) { /* lives from more than the field */
+    if (!old && tell_chance(d, 0.22)) { /* has a cash crop or animals */
         h->product = (enum product)(1 + tell_below(d, PRODUCTS - 1));
         h->farm += tell_lognormal(d, 15000, 0.6) * skill;
     }
@@ -167,7 +168,7 @@ static void settle(const struct county *c, struct home *h, double skill)
     h->sent = old ? tell_lognormal(d, 650, 0.5) * c->wealth : 0;
     reckon_usual(h, 0);
     lacking = h->usual_must * 1.25 + 200 - h->usual;
-    for (int i = 0; i < h->n && lacking > 0; i++) { /* whoever can, works */
+    for (int i = 0; i < h->n && lacking > 0; i++) { /* every able member works */
         struct person *p = &h->p[i];
 
         if (!p->able || p->job != FARM)
@@ -177,7 +178,7 @@ static void settle(const struct county *c, struct home *h, double skill)
         lacking -= p->wage;
     }
     if (lacking >
-        0) { /* the state fills some of what lacks (about 5 % get dibao), children the rest */
+        0) { /* the state covers part of the gap (about 5 % get dibao), children the rest */
         h->dibao = tell_chance(d, 0.85);
         h->aid = h->dibao ? fmin(lacking * 1.2, 480 * h->n) : 0;
         h->sent += fmax(0, lacking * tell_between(d, 1, 1.6) - h->aid);
@@ -195,8 +196,8 @@ void home_found(struct county *c, struct home *h, const struct village *v)
     populate(c, h, skill);
     settle(c, h, skill);
     year = h->usual * 12;
-    /* Deposits of rural households: about half a year's income in the middle, very unequal; many
-     * carry debts for a house or a wedding, which have tired their relatives already. */
+    /* Rural deposits have a median of about half a year's income and are very unequal. Many
+     * families have already borrowed from relatives for a house or a wedding. */
     h->cash = year * tell_lognormal(d, 0.67, 0.86) * c->saving + 2000;
     h->stock = tell_chance(d, 0.5) ? tell_lognormal(d, 3500, 0.8) : 0;
     h->kin_full = tell_lognormal(d, 13000, 0.7) * c->saving + 0.06 * year;

@@ -1,12 +1,12 @@
-/* places.c - towns and villages, and what happens to all who live there: weather, water, works that
- * close, sick animals, prices. */
+/* places.c - towns and villages, and the events that affect all residents: weather, water, factory
+ * closures, animal disease and prices. */
 #include "county.h"
 #include <math.h>
 
 const char *const product_names[PRODUCTS] = {"grain", "vegetable", "fruit",  "tea",
                                              "herb",  "pig",       "cattle", "poultry"};
 
-/* The first month told is MONTH_TOLD. Asked for all the time, so reckoned once. */
+/* A cache of each simulated month's dates. Reports start in month MONTH_TOLD. */
 static struct {
     sw_day first;
     int of_year;
@@ -28,7 +28,7 @@ sw_day month_day(int month)
 {
     if (months[0].first == 0)
         reckon_months();
-    /* what is announced for later never happens within the telling */
+    /* later months only date announcements beyond the simulated period */
     return month <= MONTHS ? months[month].first : months[MONTHS].first + 30 * (month - MONTHS);
 }
 
@@ -44,9 +44,10 @@ sw_day some_day(struct tell_dice *d, int month)
     return month_day(month) + (sw_day)tell_below(d, 28);
 }
 
-/* Chance in a month of its season, a year for a village; how much of the crops in the field and how
- * many houses a middling one takes. Orders of magnitude: yearly disaster reports of the ministry of
- * emergency management (about a tenth of the sown area hit, a seventh of that lost). */
+/* For each hazard: its season, the chance per village and month, and the share of crops and houses
+ * that a typical one destroys. The orders of magnitude come from the yearly disaster reports of the
+ * Ministry of Emergency Management (about a tenth of the sown area is hit, and a seventh of that is
+ * lost). */
 static const struct {
     const char *hazard;
     int from, to;
@@ -86,8 +87,8 @@ static void weather(struct county *c, struct village *v, int m)
     }
 }
 
-/* Most are mended within a day or two; the few that last come from dried-up springs and broken
- * mains. Number: about two a village and year. */
+/* Most outages are fixed within a day or two. The few long ones come from dry springs and broken
+ * mains. There are about two per village and year. */
 static void water(struct county *c, struct village *v, int m)
 {
     double kind = tell_random(&c->d);
@@ -118,7 +119,7 @@ static void trade(struct county *c, struct village *v, int m)
     sw_day day = some_day(&c->d, m), told = day + 2 + (sw_day)tell_below(&c->d, 15);
     uint32_t n = tell_below(&c->d, PRODUCTS);
 
-    if (tell_chance(&c->d, 0.006 * c->blows)) { /* a works, a workshop */
+    if (tell_chance(&c->d, 0.006 * c->blows)) { /* a factory or workshop closes */
         v->closed[m].share = tell_between(&c->d, 0.05, 0.5);
         v->closed[m].day = day;
         v->closed[m].told = told;
@@ -149,7 +150,7 @@ static void trade(struct county *c, struct village *v, int m)
     }
 }
 
-/* Prices go their own way over months: pigs most, grain least. */
+/* Prices follow a random walk. Pigs are the most volatile and grain the least. */
 static void prices(struct county *c, uint32_t towns)
 {
     static const double restless[PRODUCTS] = {0.01, 0.07, 0.06, 0.03, 0.06, 0.08, 0.04, 0.05};

@@ -1,4 +1,4 @@
-/* purse.c - a month's money: what comes in, what cannot wait, what is put off, and who lends. */
+/* purse.c - a month's finances: income, unavoidable costs, deferred spending and borrowing. */
 #include "county.h"
 #include <math.h>
 
@@ -7,7 +7,7 @@ static void note(struct home *h, sw_day day, enum cause cause, double yuan, sw_d
     *SW_ADD(h->loads) = (struct load){day, told, cause, yuan};
 }
 
-/* A cost that cannot wait; below 0, money that comes back. */
+/* Books an unavoidable cost, or a refund if negative. */
 void pay(struct home *h, int month, sw_day day, enum cause cause, double yuan, sw_day told)
 {
     if (month >= MONTHS)
@@ -20,7 +20,7 @@ void pay(struct home *h, int month, sw_day day, enum cause cause, double yuan, s
         h->must += yuan;
 }
 
-/* An income that does not come. */
+/* Books a lost income. */
 void lose(struct home *h, int month, sw_day day, enum cause cause, double yuan, sw_day told)
 {
     note(h, day, cause, yuan, told);
@@ -40,7 +40,7 @@ void stop_work(struct person *p, int month, double months, enum cause cause, sw_
     p->off_told = told;
 }
 
-/* `usual` becomes what they can count on while somebody does not earn. */
+/* Returns the month's wages, and lowers `usual` while a member is not earning. */
 static double wages(struct home *h, int month)
 {
     /* after the spring festival many start late */
@@ -52,14 +52,14 @@ static double wages(struct home *h, int month)
     for (int i = 0; i < h->n; i++) {
         struct person *p = &h->p[i];
 
-        if (!alive(p, day)) { /* missed for a year: then a family has found another way */
+        if (!alive(p, day)) { /* missed for a year, after which the family has adapted */
             if (month < p->off_until && p->wage > 330)
                 lose(h, month, day, p->off_cause, p->wage - 330, p->off_told);
             continue;
         }
         if (p->pension)
             sum += 230;
-        if (month < p->off_until) { /* who looks for work long enough takes any */
+        if (month < p->off_until) { /* after a long search, any job is accepted */
             double odd = p->off_cause == WORK && month > p->off_since + 2 ? 0.25 : 0;
 
             lose(h, month, day, p->off_cause, p->wage * season * (1 - odd), p->off_told);
@@ -72,8 +72,8 @@ static double wages(struct home *h, int month)
     return sum;
 }
 
-/* Not every loss gets onto the list. Where half of the harvest of a whole village is gone, those
- * who live from the field are known to be hit without any list. */
+/* Not every loss is reported. If half of a village's harvest is lost, families that live from
+ * farming count as known to be hit anyway. */
 static sw_day report_crops(const struct county *c, struct home *h, const struct weather *w,
                            double share, double yuan)
 {
@@ -100,7 +100,7 @@ static double fields(const struct county *c, struct home *h, int month)
     double due = h->farm * harvest(h->product, month), crops = 0;
     bool animals = h->product >= PIG;
 
-    /* what the weather of the last four months left of it */
+    /* apply the weather damage of the last four months */
     for (int m = month > 3 ? month - 3 : 0; m <= month && !animals; m++) {
         double here = v->weather[m].crops * (m == month ? 0.5 : 1);
 
@@ -123,7 +123,8 @@ static double needs(struct home *h, int month)
 
     for (int i = 0; i < h->n; i++) {
         const struct person *p = &h->p[i];
-        static const double living[] = {0, 110, 750, 950}; /* by stage; fees: school.c */
+        /* by school stage; fees are in school.c */
+        static const double living[] = {0, 110, 750, 950};
 
         if (!alive(p, day))
             continue;
@@ -137,7 +138,7 @@ static double needs(struct home *h, int month)
     return sum;
 }
 
-/* One more goes out to earn when the reserves melt: somebody of working age who only farms. */
+/* When reserves run low, a working-age member who only farms goes out to earn. */
 static void send_out(const struct county *c, struct home *h, int month)
 {
     for (int i = 0; i < h->n && !h->second; i++) {
@@ -157,8 +158,8 @@ static void send_out(const struct county *c, struct home *h, int month)
     }
 }
 
-/* In the order in which people do it: savings, animals, relatives, the shop. What is still lacking
- * is cut. Relatives lend less each time. */
+/* Covers a shortfall from savings, animals, relatives and shop credit, in that order. Any remainder
+ * is cut from spending. Relatives lend less each time. */
 static double cover(struct home *h, double lacking)
 {
     double part;
@@ -200,7 +201,7 @@ void live_month(const struct county *c, struct home *h, int month)
     double months = reserve(h) / fmax(500, h->usual_must);
 
     h->saved[month] = h->cash;
-    /* weddings, presents, a telephone, tobacco: cut last to a fifth, since one needs the others */
+    /* weddings, gifts, telephone and tobacco can be cut to a fifth, but no further */
     want *= fmin(1, fmax(0.2, months / 8));
     if (h->cash > h->usual * 18)
         want *= 1.25;

@@ -1,13 +1,13 @@
-/* registry.c - what the county's registry believes on the first day: partly old, partly guessed. */
+/* registry.c - the register on the first day, partly outdated and partly guessed. */
 #include "county.h"
 #include <math.h>
 #include <string.h>
 
-/* Who died so lately is still on the paper. */
+/* People who died within this many days are still registered. */
 enum { LATE_DEATHS = 45 };
 
-/* About 2.6 of 100 households are on the lists of those watched, 12 were poor by the old standard;
- * most of those who had it hard last year are on them, and many who have it hard no more. */
+/* About 2.6 % of households are monitored, and 12 % were poor by the old standard. The lists
+ * include most that had a hard last year, and many that have recovered. */
 static const char *kind_of(const struct home *h, struct tell_dice *d)
 {
     double left = h->left[MONTH_TOLD - 1] / fmax(1, h->usual_must), x = tell_random(d);
@@ -22,7 +22,7 @@ static const char *kind_of(const struct home *h, struct tell_dice *d)
 
 static int8_t listed(const struct county *c, struct tell_dice *d, bool has)
 {
-    if (tell_chance(d, c->lists)) /* not compared with that list yet */
+    if (tell_chance(d, c->lists)) /* not yet matched against that list */
         return TELL_UNKNOWN;
     return has ? !tell_chance(d, 0.12) : tell_chance(d, 0.005);
 }
@@ -63,7 +63,7 @@ static void register_person(const struct county *c, const struct home *h, struct
     p->registered = true;
 }
 
-/* Grown-up children who have lived elsewhere for years and are still on the paper. */
+/* Registers grown children who have lived elsewhere for years. */
 static void register_ghosts(const struct county *c, const struct home *h, struct tell_dice *d)
 {
     sw_day head = h->p[0].birth;
@@ -97,7 +97,7 @@ void register_home(struct county *c, struct home *h)
         year += h->in[m];
     for (int i = 0; i < h->n; i++)
         known += h->p[i].listed && alive(&h->p[i], TELL_FIRST - LATE_DEATHS);
-    for (int i = 0; i < h->n && known == 0; i++) /* a widow nobody had written down */
+    for (int i = 0; i < h->n && known == 0; i++) /* a widow who was never registered */
         h->p[i].listed = true;
     for (int i = 0; i < h->n; i++)
         able += h->p[i].listed && alive(&h->p[i], TELL_FIRST - LATE_DEATHS) && h->p[i].able &&

@@ -1,4 +1,4 @@
-/* school.c - fees, the next school, and pupils who stay away. */
+/* school.c - fees, moving to the next school, and dropouts. */
 #include "county.h"
 #include <math.h>
 
@@ -28,7 +28,7 @@ static void finish(const struct county *c, struct home *h, int person, sw_day da
     p->wage = tell_lognormal(&h->d, 1900, 0.3) * c->wealth;
 }
 
-/* A term's fee; whoever cannot pay for the university gets a student loan for most of it. */
+/* Pays a term's fee. A poor university student gets a loan for most of it. */
 static void pay_fees(const struct county *c, struct home *h, int person, int month)
 {
     const struct person *p = &h->p[person];
@@ -42,14 +42,15 @@ static void pay_fees(const struct county *c, struct home *h, int person, int mon
         fee *= 0.3;
     pay(h, month, day, SCHOOL, fee, told);
     if (tell_chance(&h->d, poor || h->dibao ? 0.6 : 0.12)) {
-        double aid = p->stage == SENIOR ? 1000 : 1650; /* national grants, a term */
+        double aid = p->stage == SENIOR ? 1000 : 1650; /* national grants per term */
 
         pay(h, month + 1, day + 50, SCHOOL, -aid, SW_DAY_NEVER);
         say(c, h, person, "edu.aid", day + 50, aid, "\"amount\":@");
     }
 }
 
-/* Few leave compulsory school: bored, behind, needed at home, nobody there who insists. */
+/* A few pupils leave compulsory school, if the reasons to leave outweigh the adults at home who
+ * insist. */
 static void stay_away(const struct county *c, struct home *h, int person, int month)
 {
     struct tell_dice *d = &h->d;

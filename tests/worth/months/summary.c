@@ -1,4 +1,4 @@
-/* summary.c - a few figures to hold against public ones. */
+/* summary.c - prints a few statistics to compare with published ones. */
 #include "county.h"
 #include <math.h>
 #include <stdio.h>
@@ -28,8 +28,8 @@ void count_home(const struct home *h)
     sums.income += year;
     *SW_ADD(sums.paid) = paid;
     sums.old += h->old[LIFE];
-    /* as the WHO counts: of all spending after the food an ordinary family of this size buys; 18 %
-     * of rural households in 2018 (China Family Panel Studies) */
+    /* catastrophic spending by the World Health Organization's definition: over 40 % of spending
+     * beyond subsistence food; 18 % of rural households in 2018 (China Family Panel Studies) */
     sums.heavy += paid > 0.4 * fmax(1, spent - 5500 * pow(heads, 0.56));
     for (int by = 0; by < BYS; by++) {
         const struct trouble *t = &h->worst[by];

@@ -1,5 +1,5 @@
-/* truth.c - how near a household is to going without. The measure of both definitions is the same
- * kind of number: the trouble divided by what the household can bear. */
+/* truth.c - computes how close a household is to going without. Under both definitions, strain is
+ * the burden divided by the household's capacity to bear it. */
 #include "county.h"
 #include <math.h>
 
@@ -8,10 +8,10 @@ const char *const cause_names[CAUSES] = {"health",   "disabled", "school", "hous
 
 enum { KNOWN_BY_LOADS = 0 };
 
-/* Yuan per head and year below which the offices call somebody poor, 2025. */
+/* The official poverty line of 2025, in yuan per head and year. */
 static const double line = 9000;
 
-/* Keeps the first need, or the hardest time of those who coped. */
+/* Records a household's first need, or its hardest time if it coped. */
 void suffer(struct home *h, enum by by, const struct trouble *t)
 {
     struct trouble *w = &h->worst[by];
@@ -22,7 +22,7 @@ void suffer(struct home *h, enum by by, const struct trouble *t)
         return;
     if (t->strain >= 1 && w->strain >= 1 && t->without <= w->until + 31) {
         w->until = t->until > w->until ? t->until : w->until;
-        if (t->without < w->without) { /* two at a time: the first is the one that counts */
+        if (t->without < w->without) { /* of two overlapping needs, the first counts */
             sw_day until = w->until;
 
             *w = *t;
@@ -36,7 +36,7 @@ void suffer(struct home *h, enum by by, const struct trouble *t)
     }
 }
 
-/* The first blow of the twelve months that still weighs: what follows was to be seen from it on. */
+/* Returns the day of the first significant shock of this cause in the last twelve months. */
 static sw_day begun(const struct home *h, const struct trouble *t, sw_day end, double least)
 {
     sw_day first = t->without;
@@ -51,7 +51,7 @@ static sw_day begun(const struct home *h, const struct trouble *t, sw_day end, d
     return first;
 }
 
-/* What the blows of the last twelve months have cost, less what came back; the worst of them. */
+/* Returns the net cost of the last twelve months' shocks, and stores their main cause in `t`. */
 static double burden(const struct home *h, sw_day end, struct trouble *t)
 {
     double by[CAUSES] = {0}, sum = 0;
@@ -80,7 +80,7 @@ static double burden(const struct home *h, sw_day end, struct trouble *t)
     return sum;
 }
 
-/* Lengthens what goes on, closes what is over. */
+/* Extends an ongoing need, or closes one that has ended. */
 static void follow(struct home *h, enum by by, const struct trouble *t, bool last)
 {
     struct trouble *now = &h->now[by];
@@ -96,13 +96,13 @@ static void follow(struct home *h, enum by by, const struct trouble *t, bool las
     if (now->strain >= 1 && (last || t->strain < 0.97)) {
         suffer(h, by, now);
         if (by == LIFE && h->broken && now->cause == HEALTH)
-            suffer(h, OFFICIAL, now); /* the guarantee of treatment */
+            suffer(h, OFFICIAL, now); /* breaks the guarantee of medical treatment */
         *now = (struct trouble){0};
     }
 }
 
-/* A year's income and what could not wait, against the line. Whoever is below it in an ordinary
- * year was poor before. */
+/* Computes official strain from a year's income and unavoidable costs. A family below the line in
+ * an ordinary year counts as already poor. */
 static struct trouble by_line(struct home *h, int month, struct trouble t)
 {
     double in = 0, lost = 0, hard = 0, heads = 0, ordinary, margin;
@@ -114,7 +114,7 @@ static struct trouble by_line(struct home *h, int month, struct trouble t)
     }
     for (int i = 0; i < h->n; i++)
         heads += alive(&h->p[i], month_day(month));
-    ordinary = 0.12 * (in + lost); /* small illnesses, some idle weeks: every year has them */
+    ordinary = 0.12 * (in + lost); /* small illnesses and idle weeks occur every year */
     margin = in + lost - ordinary - line * heads;
     if (margin <= 0) {
         h->old[OFFICIAL] = h->old[OFFICIAL] || h->worst[OFFICIAL].strain < 1;
@@ -148,7 +148,7 @@ void judge(struct home *h, int month)
     follow(h, LIFE, &t, last);
 }
 
-/* The day on which half of the burden had been told, and in it what came last. */
+/* Returns the day by which half of the burden, including its latest part, had been reported. */
 static sw_day known(const struct home *h, const struct trouble *t)
 {
     double all = 0, told = 0;
@@ -166,7 +166,7 @@ static sw_day known(const struct home *h, const struct trouble *t)
             last = l;
     }
     if (all < 3 * h->usual_must || all <= 0)
-        return SW_DAY_NEVER; /* nobody would think twice about so little */
+        return SW_DAY_NEVER; /* too small to attract attention */
     if (last != NULL && last->told != SW_DAY_NEVER)
         tip = last->told;
     for (sw_day d = TELL_FIRST; d < TELL_END && day == SW_DAY_NEVER; d++) {
@@ -195,11 +195,11 @@ void write_truth(const struct county *c, struct home *h)
         if (h->asked != SW_DAY_NEVER && h->asked >= t->without && h->asked <= t->until + 30 &&
             h->asked < t->known)
             t->known = h->asked;
-        for (int i = 0; i < h->n; i++) /* what would have shown it came too late for him */
+        for (int i = 0; i < h->n; i++) /* the evidence came too late for this person */
             if (h->p[i].care_told == t->known && h->p[i].care_shown > h->p[i].gone)
                 t->known = SW_DAY_NEVER;
         if (t->strain < 1 && t->strain > 0.99)
-            t->strain = 0.99; /* two places are written: 1.00 would be need */
+            t->strain = 0.99; /* must not be rounded up to 1.00, which means need */
         if (t->until >= TELL_END)
             t->until = TELL_END - 1;
         if (t->until > h->gone)

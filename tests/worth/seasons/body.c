@@ -1,10 +1,10 @@
-/* body.c - illness, accidents, old age and death, and what the insurer leaves to pay. */
+/* body.c - illness, accidents, old age and death, and the costs left after insurance. */
 #include "seasons.h"
 
 static const struct course {
-    const char *illness;           /* NULL: an accident */
-    double yearly, first, further; /* how often; the first bill, each monthly one after it */
-    double treated, off_work, fatal, crippling; /* median days, then chances */
+    const char *illness;                        /* NULL: an accident */
+    double yearly, first, further;              /* yearly rate; first bill; later monthly bills */
+    double treated, off_work, fatal, crippling; /* two medians in days, then two probabilities */
 } courses[] = {
     {"cancer", 0.0025, 34000, 7500, 170, 260, 0.35, 0.03},
     {"heart", 0.004, 22000, 1200, 120, 90, 0.15, 0.2},
@@ -31,7 +31,7 @@ static void bill(struct family *f, struct member *m, sw_day day, const char *kin
         told = news(f, m, INSURER, "medical.bill", day,
                     "'kind':'%s','total':%.2f,'self_paid':%.2f,'insured':%s,'away':%s", kind, total,
                     own, m->insured ? "true" : "false", m->away ? "true" : "false");
-    /* fares, a bed for whoever goes along and drugs from the shop are on no bill */
+    /* travel, the companion's bed and pharmacy drugs appear on no bill */
     pay(f, day, own + total * tell_between(f->dice, 0, 0.15), told);
     if (advanced) {
         day += days(f->dice, 50);
@@ -90,7 +90,7 @@ static void grave(struct family *f, struct member *m, const struct course *c, sw
     }
 }
 
-/* About one admission for five people a year; they wait for the winter if they can. */
+/* There is about one admission per five people and year, mostly in winter. */
 static void everyday(struct family *f, struct member *m)
 {
     sw_day day;
@@ -129,7 +129,7 @@ void body(struct family *f, struct member *m)
             helpless(f, m, day);
     }
     everyday(f, m);
-    /* who is insured where he works looks uninsured at home */
+    /* a migrant insured at the workplace appears uninsured at home */
     if (!m->insured || (m->away && tell_chance(f->dice, 0.05)))
         for (int year = 2026; year <= 2027; year++)
             news(f, m, INSURER, "insured.status", sw_day_of(year, 3, 31), "'status':'unpaid'");

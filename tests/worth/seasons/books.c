@@ -1,7 +1,8 @@
-/* books.c - a family's accounts day by day, and the truth that follows from them. */
+/* books.c - a family's daily accounts, and the ground truth that follows from them. */
 #include "seasons.h"
 
-enum { BARE_LIVING = 7000, RESPITE = 90 }; /* yuan a head and year; easy days that end a spell */
+/* yuan per head and year; easy days that end a hard spell */
+enum { BARE_LIVING = 7000, RESPITE = 90 };
 
 void begin(struct family *f, const char *cause, sw_day since, sw_day herald)
 {
@@ -13,7 +14,7 @@ void pay(struct family *f, sw_day day, double yuan, sw_day told)
     uint32_t last = f->troubles.n - 1;
     struct trouble *t = &f->troubles.at[last];
 
-    if (yuan > 0.2 * f->income) /* so large a sum is itself a sign of more to come */
+    if (yuan > 0.2 * f->income) /* a sum this large signals more costs to come */
         t->herald = earlier(t->herald, told);
     if (day < TELL_END)
         *SW_ADD(f->entries) = (struct entry){last, day, told, yuan};
@@ -28,7 +29,7 @@ void drain(struct family *f, sw_day from, sw_day length, double yearly)
 void idle(struct family *f, struct member *m, sw_day from, sw_day length)
 {
     m->idled = true;
-    drain(f, from, length, 0.7 * m->earns); /* the others work more */
+    drain(f, from, length, 0.7 * m->earns); /* the other members work more */
 }
 
 void lack(struct family *f, sw_day from, sw_day to, double life, double official)
@@ -45,9 +46,10 @@ static int alive(const struct family *f, sw_day day)
     return n;
 }
 
-/* Life: how much of savings and credit is used up. What can be spared comes mostly with the sale
- * and with the migrants at New Year, so the same bill is worse in spring than in winter.
- * Official: how much of the income above the line the last twelve months have taken. */
+/* Computes daily strain. `life` is the share of savings and credit used up. Spare money arrives
+ * mostly with the harvest sale and with migrants at New Year, so a bill hurts more in spring than
+ * in winter. `official` is the share of the income above the line that the last twelve months have
+ * taken. */
 static void strains(const struct family *f, double life[DAYS], double official[DAYS])
 {
     double cost[DAYS] = {0}, hole = 0, year = 0;
@@ -77,7 +79,8 @@ static void strains(const struct family *f, double life[DAYS], double official[D
     }
 }
 
-/* The costs of the year up to `day`, of one trouble or all (NULL), as far as told by `by`. */
+/* Returns the year's costs up to `day` that were reported by `by`, for one trouble or all
+ * (NULL). */
 static double burden(const struct family *f, const struct trouble *only, sw_day day, sw_day by)
 {
     double sum = 0;
@@ -93,8 +96,8 @@ static double burden(const struct family *f, const struct trouble *only, sw_day 
     return sum;
 }
 
-/* The dearest trouble is the cause. It could be suspected once something of it, and half of the
- * whole burden, stood on the lists or could be foreseen from them. */
+/* Fills in the cause of a need, which is the costliest trouble. The need counts as known once part
+ * of that trouble and half of the whole burden were reported or foreseeable. */
 static void explain(const struct family *f, struct tell_need *n, double strain)
 {
     const struct trouble *worst = f->troubles.at;
@@ -120,7 +123,7 @@ static void explain(const struct family *f, struct tell_need *n, double strain)
     n->since = worst->since;
 }
 
-/* A row for each spell of hard days; `asked` is when their own plea was told. */
+/* Writes one row for each spell of hard days. `asked` is the day of the family's self-report. */
 static void spells(const struct family *f, const double strain[DAYS], bool official, sw_day asked)
 {
     for (int i = 0; i < DAYS; i++) {
@@ -141,12 +144,12 @@ static void spells(const struct family *f, const double strain[DAYS], bool offic
         explain(f, &n, strain[n.without - DAWN]);
         if (asked >= n.since && asked <= n.until)
             n.known = earlier(n.known, asked);
-        n.strain = floor(100 * n.strain) / 100; /* not to be rounded up into need */
+        n.strain = floor(100 * n.strain) / 100; /* round down, so that it cannot reach 1 */
         tell_need(f->county->tell, &n);
     }
 }
 
-/* Some ask for help when it gets hard, a few when it is not, and most never. */
+/* Some families ask for help in hard times, a few without need, and most never. */
 static sw_day plead(struct family *f, const double life[DAYS])
 {
     double patience = tell_between(f->dice, 0.5, 1.4);

@@ -1,4 +1,4 @@
-/* county.c - the program: draws a county, founds its families and lets each live. */
+/* county.c - the main program: draws a county, creates its families and simulates each. */
 #include "seasons.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -66,7 +66,7 @@ static void livelihood(struct family *f)
         f->brought_home += m->away ? m->earns / 2 : 0;
         f->income += m->earns + 2600 * m->is.pension + 2500; /* subsidies, rent, the garden */
     }
-    /* Nobody begins below the line: the state or the wider family has made up the difference. */
+    /* No family starts below the line, since the state or relatives have made up the difference. */
     if (f->income < 0.7 * least && tell_chance(d, 0.5))
         f->aid = fmin(least - f->income, 5500 * f->n);
     f->listed = f->aid > 0 || tell_chance(d, f->income < 1.2 * least ? 0.25 : 0.07);
@@ -139,7 +139,7 @@ static long town(struct county *c, long left)
         struct village v = {.id = tell_village(c->tell, id), .product = product};
 
         v.wealth = tell_lognormal(c->dice, c->wealth, 0.15);
-        *SW_ADD(v.bad) = slump; /* always the first: spoil() knows it by that */
+        *SW_ADD(v.bad) = slump; /* spoil() relies on this being first */
         village_years(c, &v);
         for (uint32_t k = 120 + tell_below(c->dice, 260); k > 0 && left > 0; k--, left--)
             family(c, &v);
@@ -160,13 +160,13 @@ int main(int argc, char **argv)
     }
     dice = tell_dice(strtoull(argv[1], NULL, 10), 1);
     c.wealth = tell_between(&dice, 0.95, 1.3);
-    c.savings = tell_between(&dice, 0.3, 0.52); /* with credit, in years of income */
+    c.savings = tell_between(&dice, 0.3, 0.52); /* savings and credit, in years of income */
     c.line = tell_between(&dice, 7800, 9000);
-    c.prices = tell_between(&dice, 0.62, 0.92); /* of treatment */
+    c.prices = tell_between(&dice, 0.62, 0.92); /* cost level of treatment */
     c.weather = tell_between(&dice, 0.5, 1.8);
     c.layoffs = tell_between(&dice, 0.05, 0.11);
-    c.recorded = tell_between(&dice, 0.15, 0.65); /* how full the registry is */
-    c.error = tell_between(&dice, 0.15, 0.45);    /* and how wrong */
+    c.recorded = tell_between(&dice, 0.15, 0.65); /* completeness of the register */
+    c.error = tell_between(&dice, 0.15, 0.45);    /* error rate of the register */
     c.slips = tell_between(&dice, 0.005, 0.03);
     c.outspoken = tell_between(&dice, 0.1, 0.35);
     c.tell = tell_open(argv[3]);

@@ -1,4 +1,4 @@
-/* home.c - work, school, the roof, the tap, and money that stops coming. */
+/* home.c - work, school, housing, water, and payments that stop. */
 #include "seasons.h"
 
 static void work(struct family *f, struct member *m)
@@ -29,7 +29,7 @@ static void fees(struct family *f, struct member *m)
             news(f, m, SCHOOLS, "edu.enrolled", term, "'stage':'%s'",
                  m->age == 18 ? "college" : "senior");
         told = news(f, m, SCHOOLS, "edu.fee", term, "'self_paid':%.0f", fee);
-        begin(f, "school", term - MONTH, told); /* the letter comes in summer */
+        begin(f, "school", term - MONTH, told); /* the admission notice comes in summer */
         pay(f, term, fee, told);
         drain(f, term, 9 * MONTH, 0.6 * fee); /* board */
         if (aided)
@@ -64,7 +64,7 @@ static void wrecked(struct family *f, sw_day day, const char *cause)
 
     begin(f, "disaster", day,
           news(f, NULL, RESCUE, "house.lost", day, "'cause':'%s','damage':'%s'", cause, damage));
-    pay(f, day + 20, 0.6 * loss, SW_DAY_NEVER); /* the rest can wait */
+    pay(f, day + 20, 0.6 * loss, SW_DAY_NEVER); /* the remaining repairs can wait */
     bare_news(f, NULL, CIVIL, "house.repaired", mended);
     if (f->one_roof && loss > 15000)
         lack(f, day, mended, strain, 1.5 * strain);
@@ -104,7 +104,7 @@ static void money_stops(struct family *f)
     if (f->allowance > 0 && befalls(f->dice, 0.02, SLACK, &day)) {
         sw_day length = MONTH + days(f->dice, 220), told = SW_DAY_NEVER;
 
-        if (tell_chance(f->dice, 0.5)) { /* many would not shame their children */
+        if (tell_chance(f->dice, 0.5)) { /* many would not report their own children */
             told = news(f, NULL, CIVIL, "complaint", day + length / 4, "'kind':'support'");
             bare_news(f, NULL, CIVIL, "support.settled", day + length);
         }
@@ -113,7 +113,7 @@ static void money_stops(struct family *f)
     }
     if (f->aid > 0 && befalls(f->dice, 0.04, ANY_TIME, &day)) {
         begin(f, "other", day, news(f, NULL, CIVIL, "aid.stopped", day, "'kind':'dibao'"));
-        if (tell_chance(f->dice, 0.3)) /* mostly it ends because they earn more */
+        if (tell_chance(f->dice, 0.3)) /* usually it ends because they earn more */
             drain(f, day, DAYS, f->aid);
     }
 }
@@ -132,7 +132,7 @@ void home(struct family *f)
     }
     roof(f);
     money_stops(f);
-    /* most have a well, or somebody to carry water when the cistern is empty */
+    /* most families have a well, or a person who can carry water */
     if (v->dry != 0 && tell_chance(f->dice, f->workers == 0 ? 0.06 : 0.005)) {
         begin(f, "water", v->dry, v->dry_told);
         lack(f, v->dry + 7 + days(f->dice, 10), v->wet, 1.1, 0.7);

@@ -1,4 +1,4 @@
-/* land.c - the calendar, the weather and the market, and what they do to a farm. */
+/* land.c - the calendar, weather and market, and their effect on a farm. */
 #include "seasons.h"
 
 const struct product products[PRODUCTS] = {
@@ -13,7 +13,7 @@ sw_day days(struct tell_dice *d, double median)
 
 sw_day day_in(struct tell_dice *d, enum season season)
 {
-    /* how likely in each month from January on, in ninths */
+    /* relative likelihood in each month from January, in ninths */
     static const char *const odds[] = {
         [ANY_TIME] = "999999999999",  [COLD] = "978654554589",  [RAINS] = "000125995100",
         [FIELDWORK] = "446799669964", [SLACK] = "974222332358", [BLOSSOM] = "005961000000",
@@ -43,7 +43,7 @@ static sw_day next_sale(const struct product *p, sw_day day)
     return sw_day_of(year + (sw_day_of(year, p->sold, 15) < day), p->sold, 15);
 }
 
-/* Prices wander all year, but only the last before the sale matters. */
+/* Prices fluctuate all year, but only the last one before the sale matters. */
 struct bad_time market(struct county *c, uint32_t town, const struct product *p)
 {
     struct bad_time slump = {.only = p};
@@ -119,7 +119,7 @@ void village_years(struct county *c, struct village *v)
     }
 }
 
-/* A ruined crop is seen at once, and felt only when it would have been sold. */
+/* A ruined crop is visible at once, but costs money only when it would have been sold. */
 static void spoil(struct family *f, const struct bad_time *b)
 {
     bool price = b->hazard == NULL && b == f->village->bad.at;

@@ -1,4 +1,4 @@
-/* offices.c - what the offices hear of, when they pass it on, and their slips. */
+/* offices.c - which events the offices learn of, when they report them, and their mistakes. */
 #include "seasons.h"
 #include <stdarg.h>
 #include <stdio.h>
@@ -61,7 +61,8 @@ sw_day news(struct family *f, const struct member *m, enum office by, const char
     for (char *quote = text; (quote = strchr(quote, '\'')) != NULL;)
         *quote = '"';
     tell_event(c->tell, type, of, who, day, told, "%s", text);
-    /* Sent again, which is not always noticed, or under a stranger's name, which is. */
+    /* An event may be sent twice, which is not always retracted, or for the wrong person, which
+     * is. */
     if (tell_chance(c->dice, c->slips)) {
         sw_day again = sent(c, by, told);
         uint32_t whose = by == INSURER && who % 2 == 0 ? tell_below(c->dice, who) : who;

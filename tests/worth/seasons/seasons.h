@@ -1,6 +1,6 @@
-/* seasons.h - a county that lives by the farming year: what its files share. */
-/* The weather is made first. Then one family at a time is founded, meets its troubles and has its
- * books reckoned. No trouble is meant to ruin anybody: the books alone say who was in need. */
+/* seasons.h - shared declarations for a county that follows the farming year. */
+/* The weather is generated first. Then each family is created, meets its troubles and has its
+ * accounts computed. No trouble is designed to cause need; the accounts alone decide that. */
 #ifndef WORTH_SEASONS_H
 #define WORTH_SEASONS_H
 
@@ -9,32 +9,32 @@
 #include <shouwang/base/mem.h>
 #include <string.h>
 
-/* Life begins a year before it counts, so that the counted year inherits debts. */
+/* The simulation starts a year before the scored one, so that families begin with debts. */
 enum { YEAR = 365, MONTH = 30, DAYS = 2 * YEAR, MEMBERS = 8, PRODUCTS = 7, DATA_SIZE = 200 };
 #define DAWN          (TELL_END - DAYS)
-#define earlier(a, b) ((sw_day)fmin(a, b)) /* evaluates each once */
+#define earlier(a, b) ((sw_day)fmin(a, b)) /* evaluates each argument once */
 
 enum office { INSURER, HEALTH, CIVIL, LABOUR, SCHOOLS, RESCUE, FARMS, TOWNSHIP, OFFICES };
 enum season { ANY_TIME, COLD, RAINS, FIELDWORK, SLACK, BLOSSOM, TERM };
 
 struct habit {
-    double share, delay;    /* how much an office hears of; median days until it does */
-    sw_day period, phase;   /* it sends in batches */
-    sw_day silent, resumes; /* once it sends nothing for weeks */
+    double share, delay;    /* share of events it learns of; median delay in days */
+    sw_day period, phase;   /* its batch schedule */
+    sw_day silent, resumes; /* one outage of several weeks */
 };
 
 struct product {
     const char *name;
     bool animal;
-    int sold; /* the month in which the year's money comes */
+    int sold; /* the month in which the product is sold */
 };
 
 struct bad_time {
     const char *hazard;         /* NULL: a pest or the market */
-    const struct product *only; /* NULL: whatever grows in the fields */
+    const struct product *only; /* NULL: all field crops */
     sw_day day;
     double force;
-    sw_day told; /* only where the news of the area says enough about each grower */
+    sw_day told; /* set only if the area report implicates each grower */
 };
 
 struct village {
@@ -42,7 +42,7 @@ struct village {
     const struct product *product;
     double wealth;
     SW_ROWS(struct bad_time) bad;
-    sw_day dry, wet, dry_told; /* the tap fails and runs again */
+    sw_day dry, wet, dry_told; /* start and end of a water outage */
 };
 
 struct county {
@@ -64,16 +64,16 @@ struct member {
 struct trouble {
     const char *cause;
     sw_day since;
-    sw_day herald; /* news from which its costs could be foreseen, such as a diagnosis */
+    sw_day herald; /* a report that predicted its costs, such as a diagnosis */
 };
 
-struct entry { /* money spent or not earned; negative where it comes back */
+struct entry { /* money spent or not earned; negative for a refund */
     uint32_t trouble;
     sw_day day, told;
     double yuan;
 };
 
-struct want { /* what is lacking whatever the books say */
+struct want { /* a lack that is independent of the accounts */
     uint32_t trouble;
     sw_day from, to;
     double life, official; /* strain by each definition */
@@ -87,16 +87,17 @@ struct family {
     uint32_t id;
     struct member members[MEMBERS];
     int n, workers;
-    double income, farm, brought_home, aid, allowance; /* of a usual year: the whole, some parts */
-    double reserve;                                    /* savings and credit */
+    /* an ordinary year's total, and parts of it */
+    double income, farm, brought_home, aid, allowance;
+    double reserve; /* savings and credit */
     bool listed, one_roof;
     SW_ROWS(struct trouble) troubles;
     SW_ROWS(struct entry) entries;
     SW_ROWS(struct want) wants;
 };
 
-/* offices.c. News returns the day it was told, SW_DAY_NEVER if it is in no file. A NULL member
- * means the household; `data` may be written with ' for ". */
+/* offices.c. news() returns the day of the report, or SW_DAY_NEVER. A NULL member means the
+ * household. `data` may use ' instead of ". */
 void open_offices(struct county *c);
 sw_day sent(struct county *c, enum office by, sw_day day);
 sw_day on_file(sw_day told);
@@ -117,7 +118,7 @@ void farm(struct family *f);
 void body(struct family *f, struct member *m);
 void home(struct family *f);
 
-/* books.c. Costs and wants belong to the trouble begun last. */
+/* books.c. Costs and lacks belong to the trouble that was begun last. */
 void begin(struct family *f, const char *cause, sw_day since, sw_day herald);
 void pay(struct family *f, sw_day day, double yuan, sw_day told);
 void drain(struct family *f, sw_day from, sw_day length, double yearly);

@@ -1,4 +1,4 @@
-/* blows.c - what befalls a family in a week. Whether it is borne is decided in need.c. */
+/* blows.c - the shocks that hit a family in a week. need.c decides whether it copes. */
 #include "county.h"
 #include <math.h>
 #include <string.h>
@@ -33,7 +33,7 @@ static struct burden *lack(struct family *f, const char *cause, sw_day told, dou
     return b;
 }
 
-/* Odd jobs and the rest of the family make up for a little; no wage is lost twice. */
+/* Odd jobs and other members make up for a little of the lost wage. No wage is lost twice. */
 static void stop_work(struct family *f, struct member *m, const char *cause, sw_day told, int weeks)
 {
     int idle = (later(m->idle_until, f->today) - f->today) / 7;
@@ -44,8 +44,8 @@ static void stop_work(struct family *f, struct member *m, const char *cause, sw_
     m->idle_until = f->today + 7 * weeks;
 }
 
-/* Insurance pays about 60 % of a whole bill (统计公报: 68 % of what is listed); 大病保险 pays 60 %
- * above its threshold, 医疗救助 half of the rest for those on 低保. Fares are on no bill. */
+/* Insurance pays about 60 % of a whole bill (统计公报: 68 % of listed costs). 大病保险 pays 60 %
+ * above its threshold, and 医疗救助 half of the rest for families on 低保. Travel is on no bill. */
 static struct burden *hospital(struct family *f, struct member *m, const char *cause, double median)
 {
     double total = fmin(tell_lognormal(f->dice, median, 0.7), 6e5);
@@ -75,7 +75,7 @@ static void become_helpless(struct family *f, struct member *m)
 {
     sw_day told = say(f, m, CIVIL, 0.5, "care.lost", "%s", "");
     int weeks = from_to(f->dice, 4, 30);
-    bool nursed = tell_chance(f->dice, 0.6); /* by kin from outside the household */
+    bool nursed = tell_chance(f->dice, 0.6); /* by relatives outside the household */
 
     told = earlier(told, say(f, m, CIVIL, 0.3, "disability.granted", "\"grade\":2"));
     m->helpless = true;
@@ -84,7 +84,7 @@ static void become_helpless(struct family *f, struct member *m)
                   strcmp(o->is.job, "away") != 0;
     stop_work(f, m, "disabled", told, WEEKS);
     bear(f, "disabled", told, tell_lognormal(f->dice, 60, 0.6), WEEKS);
-    if (!nursed) /* a year of paid care against their means; care is none of the 三保障 */
+    if (!nursed) /* compare a year of paid care with their means; care is not one of the 三保障 */
         lack(f, "disabled", told, 24000 / f->reserve, 2, weeks)->lack[OFFICIAL] = 0;
     say_over(f, m, CIVIL, told, nursed ? 1 : weeks, "care.arranged");
 }
@@ -99,7 +99,7 @@ static void health(struct family *f, struct member *m)
 
     if (strikes(f, 0.16 * frail * (m->chronic ? 2 : 1)))
         hospital(f, m, "health", 4800);
-    if (m->chronic && m->insured && strikes(f, 4)) /* a part of the standing costs */
+    if (m->chronic && m->insured && strikes(f, 4)) /* part of the recurring costs */
         say(f, m, INSURER, 1, "medical.bill", "\"kind\":\"chronic\",\"self_paid\":%.2f",
             tell_lognormal(f->dice, 280, 0.7));
     if (!m->chronic && strikes(f, 0.012 * frail))
@@ -114,7 +114,7 @@ static void health(struct family *f, struct member *m)
         struct burden *b = hospital(f, m, "health", 10000);
 
         b->since = m->illness.day;
-        b->told = earlier(b->told, m->illness.told); /* the diagnosis foretells the bills */
+        b->told = earlier(b->told, m->illness.told); /* the diagnosis predicts the bills */
         stop_work(f, m, "health", b->told, 7);
         m->stays--;
     }
@@ -139,7 +139,7 @@ static void accident(struct family *f, struct member *m)
         become_helpless(f, m);
 }
 
-/* Few who lose a job register, and most find another within three months. */
+/* Few people register a job loss, and most find another job within three months. */
 static void work(struct family *f, struct member *m)
 {
     bool closed = this_week(f, f->village->closure.day) && strcmp(m->is.job, "local") == 0 &&
@@ -155,7 +155,7 @@ static void work(struct family *f, struct member *m)
     }
 }
 
-/* Only a new stage is a blow: the fees of the old one are among the standing costs. */
+/* Only a new school stage is a shock, since the old fees are among the recurring costs. */
 static void new_school_year(struct family *f, struct member *m)
 {
     double fee = tell_lognormal(f->dice, m->age >= 17 ? 7000 : 2000, 0.6);
@@ -194,7 +194,7 @@ static void school(struct family *f, struct member *m)
     }
 }
 
-/* Who can pay for the repair has it done at once; the others live there until a grant comes. */
+/* A family that can pay has the house repaired at once. Others live in it until a grant comes. */
 static void unsafe_house(struct family *f, const char *cause, sw_day told)
 {
     double cost = tell_lognormal(f->dice, 15000, 0.7);
@@ -203,7 +203,7 @@ static void unsafe_house(struct family *f, const char *cause, sw_day told)
 
     lack(f, cause, told, strain, 2, weeks);
     if (strain < 1)
-        f->reserve -= cost / 2; /* kin bring the labour */
+        f->reserve -= cost / 2; /* relatives supply the labour */
     say_over(f, NULL, WORKS, told, weeks, "house.repaired");
     f->old_house = false;
 }
@@ -225,7 +225,7 @@ static void house_and_land(struct family *f)
         sw_day told = say(f, NULL, FARM, 0.5, "disaster.loss", "\"kind\":\"%s\",\"loss\":%.0f",
                           v->hazard, tell_lognormal(f->dice, loss, 0.4));
 
-        /* The report on the village alone does not point to this family. */
+        /* The village report alone does not identify this family. */
         bear(f, "disaster", told, loss / 12, 12)->since = v->storm.day;
         if (strcmp(v->hazard, "flood") == 0 && tell_chance(f->dice, f->old_house ? 0.15 : 0.01))
             unsafe_house(
@@ -240,7 +240,7 @@ static void house_and_land(struct family *f)
         bear(f, "other", say(f, NULL, FARM, 0.5, "farm.loss", "\"amount\":%.0f", loss), loss / 12,
              12);
     }
-    /* A few have neither a well nor anybody to fetch water. */
+    /* A few families have neither a well nor a person to fetch water. */
     if (this_week(f, v->dry.day) && tell_chance(f->dice, f->member[0].age >= 70 ? 0.08 : 0.01))
         lack(f, "water", v->dry.told, tell_between(f->dice, 0.5, 1.5), 3, v->dry_days / 7)->since =
             v->dry.day;
@@ -254,13 +254,13 @@ static void money(struct family *f)
         sw_day told = say(f, NULL, CIVIL, 1, "aid.stopped", "\"kind\":\"dibao\"");
 
         f->dibao = false;
-        if (tell_chance(f->dice, 0.35)) /* the others do earn more by now */
+        if (tell_chance(f->dice, 0.35)) /* the others really earn more by now */
             bear(f, "other", told, f->benefit / 52, WEEKS);
     }
     if (f->n <= 2 && f->member[0].age >= 68 && strikes(f, 0.01)) /* the children stop paying */
         bear(f, "support", say(f, NULL, CIVIL, 0.3, "complaint", "\"kind\":\"support\""),
              0.7 * (f->income - f->farm - f->benefit) / 52, 40);
-    if (f->loan_due == SW_DAY_NEVER && strikes(f, 0.04)) { /* repaid from what it is put into */
+    if (f->loan_due == SW_DAY_NEVER && strikes(f, 0.04)) { /* repaid from its own earnings */
         f->loan = 10000 * from_to(f->dice, 1, 5);
         f->loan_due = f->today + 182 * from_to(f->dice, 1, 4);
         say(f, NULL, BANK, 1, "loan.issued", "\"amount\":%.0f,\"due\":\"%s\"", f->loan,

@@ -1,4 +1,4 @@
-/* county.c - `county SEED HOUSEHOLDS DIR`: the villages and who lives in them. */
+/* county.c - `county SEED HOUSEHOLDS DIR`: generates the villages and their residents. */
 #include "county.h"
 #include <math.h>
 #include <stdio.h>
@@ -22,15 +22,15 @@ static void add_member(struct family *f, const char *relation, bool woman, int a
     if (m->is.labor) {
         bool hired = tell_chance(d, age < 55 ? 0.7 : 0.3);
 
-        /* 农民工监测调查报告: six in ten work away from home. A weight until the income is drawn.
-         */
+        /* 农民工监测调查报告: six in ten work away from home. `earns` is only a weight until the
+         * income is drawn. */
         m->is.job = !hired ? "farm" : tell_chance(d, 0.6) ? "away" : "local";
         m->earns = tell_lognormal(d, hired ? 3 : 1, 0.3);
     }
     f->standing += 400 + (m->chronic ? 1400 : 0) + (!studies || age < 15 ? 0 : 4000);
 }
 
-/* About three to a household, a quarter of them over sixty (census of 2020, villages). */
+/* Households have about three members, a quarter of them over sixty (2020 census, villages). */
 static void add_members(struct family *f)
 {
     struct tell_dice *d = f->dice;
@@ -49,7 +49,7 @@ static void add_members(struct family *f)
         add_member(f, "母亲", true, age + from_to(d, 21, 30));
 }
 
-/* Since 2020 transfers hold everybody above the line in an ordinary year, some of them barely. */
+/* Since 2020, transfers keep every family above the line in an ordinary year, some only barely. */
 static void add_means(struct family *f)
 {
     struct tell_dice *d = f->dice;
@@ -74,7 +74,8 @@ static void live(struct county *c, const struct village *v)
     const sw_day end = TELL_END;
 
     f.asked = f.loan_due = SW_DAY_NEVER;
-    f.start = TELL_FIRST + from_to(f.dice, 0, 6); /* or all would happen on Wednesdays */
+    /* otherwise all events would fall on Wednesdays */
+    f.start = TELL_FIRST + from_to(f.dice, 0, 6);
     add_members(&f);
     add_means(&f);
     enrol(&f);
@@ -138,7 +139,7 @@ int main(int argc, char **argv)
     c.reserve = tell_between(&c.life, 28000, 68000);
     offices_open(&c);
     for (int i = 0, more = (left + 125) / 250 - 1; left > 0; i++, more--) {
-        /* Each village leaves 200 to 300 households for every one that is still to come. */
+        /* Choose the size so that each remaining village can have 200 to 300 households. */
         int low = (int)fmax(200, left - 300 * more), high = (int)fmin(300, left - 200 * more);
         int size = more <= 0 || low > high ? left : from_to(&c.life, low, high);
         struct village v;

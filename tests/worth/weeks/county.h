@@ -1,7 +1,7 @@
-/* county.h - a county lived week by week. Money is in yuan, rates are for a year.
- * Yearbook figures are rounded and were not checked against the originals; a number without a
- * source is an assumption. The whole is set to about 1 % of households newly in need in a year
- * (保山 2021), with illness behind half of them (国家卫健委: 48 %). */
+/* county.h - a county simulated week by week. Money is in yuan and rates are yearly. Yearbook
+ * figures are rounded and were not checked against the originals; a number without a source is an
+ * assumption. The model is calibrated so that about 1 % of households fall into need each year
+ * (保山 2021), half of them through illness (国家卫健委: 48 %). */
 #ifndef WORTH_WEEKS_COUNTY_H
 #define WORTH_WEEKS_COUNTY_H
 
@@ -9,19 +9,19 @@
 #include <shouwang/base/mem.h>
 
 enum { WEEKS = 66, MEMBERS = 8 };
-enum { LINE = 8500, BARE = 6000 }; /* a head and year: the official line; food, fuel and clothes */
+enum { LINE = 8500, BARE = 6000 }; /* per head and year: the official line; bare subsistence */
 enum definition { LIFE, OFFICIAL, DEFINITIONS };
 enum office { INSURER, HEALTH, CIVIL, LABOUR, SCHOOL, WORKS, POLICE, FARM, BANK, TOWN, OFFICES };
 
 struct county {
     struct tell *tell;
-    struct tell_dice life, paper; /* what happens; what is written down of it */
-    double above_line, reserve;   /* medians: a head's income above the line, a family's means */
-    double blank, wrong, slips;   /* shares: of the registry's cells (two), of rows taken back */
+    struct tell_dice life, paper; /* separate streams for real events and for their reports */
+    double above_line, reserve;   /* medians: income per head above the line; family reserve */
+    double blank, wrong, slips;   /* shares of blank cells, wrong cells and retracted rows */
     struct {
         double share, delay;
         int batch;     /* days between two lists */
-        sw_day silent; /* it sends nothing for six weeks from here */
+        sw_day silent; /* start of a six-week outage */
     } office[OFFICES];
 };
 
@@ -44,15 +44,15 @@ struct member {
     double earns;
     bool gone, insured, chronic, helpless;
     sw_day idle_until;
-    int stays; /* still to come in the course of a grave illness */
+    int stays; /* hospital stays remaining in a grave illness */
     struct news illness;
-    double paid; /* in this calendar year, towards the threshold of 大病保险 */
+    double paid; /* paid this calendar year, towards the 大病保险 threshold */
 };
 
-/* One consequence of a blow: money spent or not earned, or a lack that is not counted in money. */
+/* One consequence of a shock: money spent or not earned, or a non-monetary lack. */
 struct burden {
     const char *cause;
-    sw_day since, told; /* of the blow; when an office gave a sign of this part of it */
+    sw_day since, told; /* the day of the shock; the day this burden was reported */
     int first, weeks;
     double weekly, lack[DEFINITIONS];
 };
@@ -65,17 +65,17 @@ struct family {
     struct member member[MEMBERS];
     int n, week;
     sw_day start, today, loan_due;
-    double income, standing, farm; /* of an ordinary year: in all, what cannot wait, from land */
-    double reserve, spent;         /* savings and what kin would lend; how much of it is gone */
+    double income, standing, farm; /* an ordinary year's income, fixed costs and farm income */
+    double reserve, spent;         /* savings plus credit from relatives; the part used up */
     double benefit, loan;
     bool dibao, old_house;
     SW_ROWS(struct burden) burdens;
     double strain[DEFINITIONS][WEEKS];
-    sw_day asked; /* when their own call for help was passed on */
+    sw_day asked; /* the day their own request for help was reported */
 };
 
-/* offices.c. Both ways of telling return the day of arrival, or SW_DAY_NEVER. `seen` is the share
- * of such things that come before the office at all; without a member the household is meant. */
+/* offices.c. say() and say_village() return the day of the report, or SW_DAY_NEVER. `seen` is the
+ * share of such events that the office learns of. A NULL member means the household. */
 void offices_open(struct county *c);
 sw_day say(struct family *f, const struct member *m, enum office o, double seen, const char *type,
            const char *data, ...) SW_PRINTF(6, 7);

@@ -1,7 +1,7 @@
-/* need.c - the week's accounts, and the truth that is read from them at the end.
- * Strain in life is the share of the reserve that is used up: at 1 nothing is left for food, fees
- * or treatment. Official strain is the share of the year's income above the line that the last 52
- * weeks have taken. A lack (roof, water, school, care) stands for either where it is greater. */
+/* need.c - the weekly accounts, and the ground truth derived from them. LIFE strain is the share of
+ * the reserve that is used up; at 1, nothing is left for food, fees or treatment. OFFICIAL strain
+ * is the share of the year's income above the line that the last 52 weeks have taken. The strain of
+ * a lack (roof, water, school, care) replaces either if it is greater. */
 #include "county.h"
 #include <math.h>
 #include <string.h>
@@ -16,7 +16,7 @@ static double lacking(const struct burden *b, enum definition by, int week)
     return week >= b->first && week < b->first + b->weeks ? b->lack[by] : 0;
 }
 
-/* Few in need ask for help, and some ask who need none. */
+/* Few families in need ask for help, and some ask without need. */
 static void ask_for_help(struct family *f)
 {
     double strain = f->strain[LIFE][f->week];
@@ -46,15 +46,16 @@ void settle_week(struct family *f)
         for (enum definition by = LIFE; by < DEFINITIONS; by++)
             lack[by] = fmax(lack[by], lacking(&f->burdens.at[i], by, f->week));
     }
-    /* Only a part of what is spent above the bare minimum can be cut at short notice. */
+    /* Only part of the spending above subsistence can be cut at short notice. */
     f->spent = fmax(0, f->spent + now - 0.4 * (net - BARE * heads) / 52);
     f->strain[LIFE][f->week] = fmax(lack[LIFE], f->spent / f->reserve);
     f->strain[OFFICIAL][f->week] = fmax(lack[OFFICIAL], year / (net - LINE * heads));
-    f->spent = fmin(f->spent, 1.5 * f->reserve); /* what was gone without is not owed for ever */
+    f->spent = fmin(f->spent, 1.5 * f->reserve); /* forgone spending does not accumulate as debt */
     ask_for_help(f);
 }
 
-/* A burden's part in the strain of a week. In life, what was made good since has no part. */
+/* Returns a burden's share of a week's strain. For LIFE, costs that were since recovered do not
+ * count. */
 static double weight(const struct family *f, const struct burden *b, enum definition by, int week)
 {
     int first = by == LIFE ? week : week - 51;
@@ -67,8 +68,9 @@ static double weight(const struct family *f, const struct burden *b, enum defini
     return cost(b, first, week);
 }
 
-/* The cause is the one that weighs most. It came with its first blow that is no trifle, and could
- * be suspected once signs of half of the whole weight were told, or the family itself had asked. */
+/* Fills in the cause of a need, which is the heaviest one, dated by its first significant shock.
+ * The need counts as known once half of the whole weight was reported, or the family asked for
+ * help. */
 static void explain(const struct family *f, enum definition by, int week, struct tell_need *n)
 {
     const struct burden *first = f->burdens.at, *end = first + f->burdens.n;
@@ -99,10 +101,10 @@ static void explain(const struct family *f, enum definition by, int week, struct
     SW_ASSERT(n->cause != NULL);
     if (f->asked >= n->since)
         n->known = earlier(n->known, f->asked);
-    n->known = later(n->known, n->since); /* older signs cannot tell of what has not yet come */
+    n->known = later(n->known, n->since); /* a need cannot be known before it starts */
 }
 
-/* One row for each unbroken run of hard weeks. */
+/* Writes one row for each unbroken run of hard weeks. */
 void write_truth(const struct family *f, enum definition by)
 {
     const double *strain = f->strain[by];

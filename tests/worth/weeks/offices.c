@@ -1,4 +1,5 @@
-/* offices.c - what reaches paper. No rates of error are published, so they are drawn widely. */
+/* offices.c - the offices' records and reports. No error rates are published, so they are drawn
+ * from wide ranges. */
 #include "county.h"
 #include <stdarg.h>
 #include <stdio.h>
@@ -14,7 +15,8 @@ void offices_open(struct county *c)
         c->office[o].share = tell_between(&c->paper, prompt ? 0.85 : 0.65, 0.99);
         c->office[o].delay = tell_between(&c->paper, 1, prompt ? 8 : 20);
         c->office[o].batch = from_to(&c->paper, 1, prompt ? 14 : 30);
-        c->office[o].silent = TELL_FIRST + from_to(&c->paper, 0, 1200); /* mostly past the end */
+        /* usually after the simulated period */
+        c->office[o].silent = TELL_FIRST + from_to(&c->paper, 0, 1200);
     }
 }
 
@@ -34,7 +36,7 @@ static sw_day send_row(struct county *c, enum office o, const char *type, enum t
     if (told >= TELL_END || !tell_chance(&c->paper, c->office[o].share))
         return SW_DAY_NEVER;
     tell_event(c->tell, type, of, who, day, told, "%s", data);
-    if (tell_chance(&c->paper, c->slips)) { /* entered twice, or also in the line above */
+    if (tell_chance(&c->paper, c->slips)) { /* entered twice, or for the wrong row */
         uint32_t other = who > 0 ? who - tell_below(&c->paper, 2) : who;
         uint32_t slip = tell_event(c->tell, type, of, other, day, told, "%s", data);
 
@@ -70,7 +72,7 @@ sw_day say_village(struct county *c, const struct village *v, enum office o, sw_
     return send_row(c, o, type, TELL_VILLAGE, v->id, day, text);
 }
 
-/* An office tells the end, `weeks` from now, only of something whose beginning it told. */
+/* Reports the end of a condition `weeks` from now, but only if its start was reported. */
 void say_over(struct family *f, const struct member *m, enum office o, sw_day told, int weeks,
               const char *type)
 {
@@ -86,7 +88,7 @@ static double guessed(struct county *c, double amount, double doubt)
                : tell_lognormal(&c->paper, amount, doubt + 2 * c->wrong);
 }
 
-/* The better off own more, but a list also has cars long sold and names lent to a firm. */
+/* Richer families own more, but the lists also hold cars sold long ago and names lent to firms. */
 static int8_t listed(struct family *f, double share)
 {
     struct county *c = f->county;
