@@ -25,9 +25,9 @@ pure = base lang model rules $(stages:%=engine/%) engine explain
 edge = store store/sqlite import delivery service intake config report api web web/pages
 LIBS_pure = -lyaml -lyajl -lcrypto -lm
 LIBS_sqlite = -lsqlite3
-LIBS = -lev -lzmq $(LIBS_sqlite) -lcurl -lmicrohttpd -lexpat -lz $(LIBS_pure) -lpthread -ldl
+LIBS = -lev -lzmq $(LIBS_sqlite) -lcurl -lmicrohttpd -lexpat -lzip $(LIBS_pure) -lpthread -ldl
 headers = ev.h zmq.h store/sqlite/sql.h curl/curl.h microhttpd.h yaml.h yajl/yajl_parse.h openssl/evp.h \
-          expat.h zlib.h
+          expat.h zip.h
 
 src = $(foreach d,$(1),$(wildcard daemon/$(d)/*.c))
 obj = $(patsubst %.c,$(B)/%.o,$(1))

@@ -4,7 +4,6 @@
  * each distinct text once, and styles.xml holds the number formats. A date is a number with a date
  * format. */
 #include "cell_format.h"
-#include "unzip.h"
 #include <expat.h>
 #include <shouwang/base/arena.h>
 #include <shouwang/base/csv.h>
@@ -12,6 +11,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/import/workbook.h>
 #include <stdlib.h>
+#include <zip.h>
 
 enum { ROWS_MAX = 1048576, COLUMNS_MAX = 16384 }; /* Excel's limits */
 
@@ -20,7 +20,7 @@ struct part { /* a sheet, or a relationship that maps an id to a file in the arc
 };
 
 struct sw_workbook {
-    struct sw_str zip;
+    zip_t *archive;
     struct sw_arena arena;
     bool since_1904;
     SW_ROWS(struct part) relations;
@@ -29,6 +29,55 @@ struct sw_workbook {
     SW_ROWS(struct cell_format) formats; /* indexed by a cell's style number */
     SW_ROWS(struct numbered) codes;      /* the custom number formats that the workbook defines */
 };
+
+/* ---- the ZIP archive ---- */
+
+/* Most bytes that one file may unpack to. The limit applies to the bytes actually produced, because
+ * a zip bomb can declare any size. */
+enum { UNPACKED_MAX = 256 << 20 };
+
+static enum sw_code damaged(struct sw_err *err)
+{
+    return sw_fail(err, SW_EBAD, _("the workbook is damaged, or was not copied whole"));
+}
+
+/* Opens an archive in memory, which libzip borrows. Returns NULL if it is damaged. */
+static zip_t *open_archive(struct sw_str bytes)
+{
+    zip_source_t *source = zip_source_buffer_create(bytes.p, bytes.n, 0, NULL);
+    zip_t *archive = source == NULL ? NULL : zip_open_from_source(source, ZIP_RDONLY, NULL);
+
+    if (archive == NULL)
+        zip_source_free(source);
+    return archive;
+}
+
+/* Unpacks a file of the archive into the empty buffer `out`. `name` is matched ignoring case. */
+static enum sw_code unpack(struct sw_workbook *w, struct sw_str name, struct sw_buf *out,
+                           struct sw_err *err)
+{
+    zip_file_t *file =
+        zip_fopen(w->archive, sw_arena_str(&w->arena, name).p, ZIP_FL_NOCASE | ZIP_FL_ENC_RAW);
+    char piece[16384];
+    zip_int64_t n;
+
+    if (file == NULL) {
+        switch (zip_error_code_zip(zip_get_error(w->archive))) {
+        case ZIP_ER_NOENT:
+            return sw_fail(err, SW_ENOTFOUND, _("the workbook lacks %.*s"), SW_STR_ARG(name));
+        case ZIP_ER_NOPASSWD:
+            return sw_fail(err, SW_EINVALID,
+                           _("the workbook is locked by a password; save it without"));
+        default: return damaged(err);
+        }
+    }
+    while ((n = zip_fread(file, piece, sizeof(piece))) > 0 && out->n + (size_t)n <= UNPACKED_MAX)
+        sw_buf_put(out, piece, (size_t)n);
+    zip_fclose(file);
+    if (n > 0)
+        return sw_fail(err, SW_EFULL, _("the workbook holds more than %d MiB"), UNPACKED_MAX >> 20);
+    return n == 0 ? SW_OK : damaged(err);
+}
 
 /* ---- XML ---------------------------------------------------------------------------------- */
 
@@ -106,7 +155,7 @@ static enum sw_code read_part(struct reading *r, struct sw_str file, XML_StartEl
 {
     enum { PIECE = 1 << 20 };
     struct sw_buf bytes = {0};
-    enum sw_code rc = unzip_file(r->w->zip, file, &bytes, err);
+    enum sw_code rc = unpack(r->w, file, &bytes, err);
     enum XML_Status status = XML_STATUS_OK;
 
     if (rc == SW_OK) {
@@ -328,8 +377,10 @@ enum sw_code sw_workbook_open(struct sw_workbook **out, struct sw_str bytes, str
     enum sw_code rc;
 
     *out = NULL;
-    w->zip = bytes;
-    rc = read_part(&r, SW_STR("xl/_rels/workbook.xml.rels"), on_relation, NULL, err);
+    w->archive = open_archive(bytes);
+    rc = w->archive == NULL ? damaged(err) : SW_OK;
+    if (rc == SW_OK)
+        rc = read_part(&r, SW_STR("xl/_rels/workbook.xml.rels"), on_relation, NULL, err);
     if (rc == SW_OK)
         rc = read_part(&r, SW_STR("xl/workbook.xml"), on_workbook, NULL, err);
     if (rc == SW_OK)
@@ -347,6 +398,8 @@ void sw_workbook_close(struct sw_workbook *w)
 {
     if (w == NULL)
         return;
+    if (w->archive != NULL)
+        zip_discard(w->archive);
     free(w->relations.at);
     free(w->sheets.at);
     free(w->texts.at);

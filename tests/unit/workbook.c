@@ -17,17 +17,32 @@ static void put_number(struct sw_buf *out, size_t v, size_t bytes)
         sw_buf_char(out, (char)(v & 0xff));
 }
 
+/* Returns the CRC-32 that ZIP stores for each file. */
+static uint32_t crc_of(const char *text)
+{
+    uint32_t crc = UINT32_MAX;
+
+    for (; *text != '\0'; text++) {
+        crc ^= (unsigned char)*text;
+        for (int bit = 0; bit < 8; bit++)
+            crc = crc >> 1 ^ ((crc & 1) != 0 ? 0xedb88320U : 0);
+    }
+    return ~crc;
+}
+
 static void put_file(struct archive *a, const char *name, const char *text)
 {
     size_t at = a->files.n;
 
-    sw_buf_put(&a->files, "PK\3\4\24\0\0\0\0\0\0\0\0\0\0\0\0\0", 18);
+    sw_buf_put(&a->files, "PK\3\4\24\0\0\0\0\0\0\0\0\0", 14);
+    put_number(&a->files, crc_of(text), 4);
     put_number(&a->files, strlen(text), 4);
     put_number(&a->files, strlen(text), 4);
     put_number(&a->files, strlen(name), 4);
     sw_buf_cstr(&a->files, name);
     sw_buf_cstr(&a->files, text);
-    sw_buf_put(&a->list, "PK\1\2\24\0\24\0\0\0\0\0\0\0\0\0\0\0\0\0", 20);
+    sw_buf_put(&a->list, "PK\1\2\24\0\24\0\0\0\0\0\0\0\0\0", 16);
+    put_number(&a->list, crc_of(text), 4);
     put_number(&a->list, strlen(text), 4);
     put_number(&a->list, strlen(text), 4);
     put_number(&a->list, strlen(name), 14);
@@ -166,6 +181,23 @@ static void test_since_1904(void)
 
 /* ---- hostile files --------------------------------------------------------------------------- */
 
+static void test_checksum(void)
+{
+    struct sw_buf out = {0};
+    struct archive a;
+    char *digits;
+
+    make(&a, "", "<row><c><v>1234</v></c></row>");
+    digits = memmem(a.files.p, a.files.n, "1234", 4);
+    SW_ASSERT(digits != NULL);
+    digits[0] = '9';
+    read(sw_buf_view(&a.files), &out);
+    ok_named(strstr(out.p, "the workbook is damaged") != NULL,
+             "a changed digit fails the checksum");
+    sw_buf_free(&a.files);
+    sw_buf_free(&out);
+}
+
 static void test_doctype(void)
 {
     struct archive a = {.n = 0};
@@ -209,6 +241,7 @@ int main(void)
 {
     test_cells();
     test_since_1904();
+    test_checksum();
     test_doctype();
     test_mutants();
     return done_testing();
