@@ -1,6 +1,6 @@
 /* Tests the import of departments' tables: layout detection, cell conversion, and the messages for
  * bad rows. Mutated tables must not crash it or lose a row silently. */
-#include "intake/table_internal.h"
+#include "import/table_internal.h"
 #include "model_help.h"
 #include <iconv.h>
 #include <shouwang/base/cell.h>
