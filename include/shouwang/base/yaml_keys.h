@@ -60,35 +60,44 @@ struct sw_key {
     size_t into, size; /* offset and size of the destination (SW_INTO); size 0: not stored */
 };
 
-/* Macros for table rows. A row consists of the key's name, its help text, a type, an optional
- * destination (SW_INTO) and flags such as SW_MUST. The comment next to each type gives the C type
- * of the destination. */
-#define SW_TEXT   .kind = SW_KEY_TEXT          /* stored as struct sw_str */
-#define SW_FILLED .kind = SW_KEY_TEXT, .lo = 1 /* a text that is not empty */
-/* a text of 1 to n characters */
-#define SW_FILLED_TO(n)      .kind = SW_KEY_TEXT, .lo = 1, .hi = (n)
+/* Macros for table rows. A row consists of the key's name, its help text, one of the types below,
+ * an optional destination (SW_INTO) and flags such as SW_MUST. */
+
+/* Accepts any text and stores a struct sw_str, as do the next three macros. */
+#define SW_TEXT .kind = SW_KEY_TEXT
+/* Accepts a text that is not empty. */
+#define SW_FILLED .kind = SW_KEY_TEXT, .lo = 1
+/* Accepts a text of 1 to n characters. */
+#define SW_FILLED_TO(n) .kind = SW_KEY_TEXT, .lo = 1, .hi = (n)
+/* Accepts a text that matches the regular expression `re`; `what` describes it in errors. */
 #define SW_PATTERN(re, what) .kind = SW_KEY_TEXT, .pattern = (re), .wanted = (what)
-#define SW_EXPRESSION        .kind = SW_KEY_EXPRESSION /* stored as const struct sw_yaml * */
-/* any scalar; stored as const struct sw_yaml * */
-#define SW_SCALAR           .kind = SW_KEY_SCALAR
-#define SW_ANY_NUMBER       .kind = SW_KEY_NUMBER /* stored as double */
+/* Accepts the source text of an expression and stores its node, a const struct sw_yaml *. */
+#define SW_EXPRESSION .kind = SW_KEY_EXPRESSION
+/* Accepts a text, number or boolean and stores its node, a const struct sw_yaml *. */
+#define SW_SCALAR .kind = SW_KEY_SCALAR
+/* Accepts any number and stores a double. */
+#define SW_ANY_NUMBER .kind = SW_KEY_NUMBER
+/* Accepts a number from `min` to `max` and stores a double. */
 #define SW_NUMBER(min, max) .kind = SW_KEY_NUMBER, .lo = (min), .hi = (max)
-/* to int64_t or int32_t */
+/* Accepts an integer from `min` to `max` and stores an int64_t or int32_t. */
 #define SW_INT(min, max) .kind = SW_KEY_INT, .lo = (min), .hi = (max)
-/* 30d, 30 or 3y; stored as days in an int32_t */
+/* Accepts a duration such as 30d, 30 or 3y and stores the days in an int32_t. */
 #define SW_DAYS .kind = SW_KEY_DAYS
-#define SW_DATE .kind = SW_KEY_DATE /* stored as sw_day */
-/* "21:00"; stored as int32_t minutes since midnight */
+/* Accepts a date such as 2024-03-14 and stores an sw_day. */
+#define SW_DATE .kind = SW_KEY_DATE
+/* Accepts a time such as "21:00" and stores the minutes since midnight in an int32_t. */
 #define SW_CLOCK .kind = SW_KEY_CLOCK
-#define SW_BOOL  .kind = SW_KEY_BOOL /* stored as bool */
-/* One word of `list`; its index is stored in a bool, uint8_t or enum. */
+/* Accepts true or false and stores a bool. */
+#define SW_BOOL .kind = SW_KEY_BOOL
+/* Accepts one word of `list` and stores its index in a bool, uint8_t or enum. */
 #define SW_WORD(list) .kind = SW_KEY_WORD, .words = (list)
-/* stored as const struct sw_yaml * */
+/* Accepts a map with the given key table and stores its node, a const struct sw_yaml *. */
 #define SW_MAP(keys) .kind = SW_KEY_MAP, .of = &(keys)
-/* A list with entries of the given type; stored as const struct sw_yaml *. */
-#define SW_LIST(...)       .kind = SW_KEY_LIST, .item = SW_SHAPE(__VA_ARGS__)
+/* Accepts a list of the given type and stores its node, a const struct sw_yaml *. */
+#define SW_LIST(...) .kind = SW_KEY_LIST, .item = SW_SHAPE(__VA_ARGS__)
+/* Accepts a list like SW_LIST(), with at most `n` entries. */
 #define SW_LIST_TO(n, ...) .kind = SW_KEY_LIST, .item = SW_SHAPE(__VA_ARGS__), .hi = (n)
-/* an alternative type for the value */
+/* Adds an alternative type that the value may have. */
 #define SW_OR(...)    .or_else = SW_SHAPE(__VA_ARGS__)
 #define SW_SHAPE(...) (&(const struct sw_key){__VA_ARGS__})
 

@@ -93,8 +93,8 @@ void sw_history_facts(const struct sw_history *h, const struct sw_stream *facts,
  * large. */
 bool sw_history_move(struct sw_history *from, struct sw_history *to, const struct sw_schema *s,
                      uint32_t person);
-/* Returns the person with whom the record with this key moved to another household, or SW_NONE if
- * the record did not move. */
+/* If the record with this key moved to another household with a person, returns that person.
+ * Otherwise returns SW_NONE. */
 uint32_t sw_history_went(const struct sw_history *h, uint64_t key);
 
 /* Rewrites a history for a new schema. Streams and fields are matched by name. Values that the new
