@@ -6,6 +6,7 @@
  * return each report only once, so a poller fetches nothing more until its previous results have
  * been taken. */
 #include "talk.h"
+#include <shouwang/base/clock.h>
 #include <shouwang/base/heap.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
@@ -36,7 +37,7 @@ struct poller {
 
 static void wake_at(struct poller *p, sw_time when)
 {
-    sw_time wait = when - sw_steady_now();
+    sw_time wait = when - sw_monotonic();
 
     ev_timer_stop(p->courier->loop, &p->timer);
     ev_timer_set(&p->timer, wait > 0 ? (double)wait / (double)SW_SECOND : 0., 0.);
@@ -55,7 +56,7 @@ static void free_question(struct question *q)
 static void ask_later(struct poller *p, const struct door *d, struct question *q)
 {
     if (q->asked < d->pauses.n)
-        sw_heap_push(&p->questions, sw_steady_now() + d->pauses.seconds[q->asked++] * SW_SECOND,
+        sw_heap_push(&p->questions, sw_monotonic() + d->pauses.seconds[q->asked++] * SW_SECOND,
                      (uintptr_t)q);
     else
         free_question(q);
@@ -143,7 +144,7 @@ static void on_answer(struct talk *t, const struct sw_http_result *result,
         free_question(p->question);
     p->question = NULL;
     p->is_asking = false;
-    p->rests_until = sw_steady_now() + rest;
+    p->rests_until = sw_monotonic() + rest;
     hand_over(p);
     wake_at(p, 0);
 }
@@ -154,7 +155,7 @@ static void ask_when_due(struct poller *p, const struct sw_gateway *gw, const st
     sw_time due = first != NULL && first->when > p->rests_until ? first->when : p->rests_until;
     struct talk *t;
 
-    if (due > sw_steady_now()) {
+    if (due > sw_monotonic()) {
         wake_at(p, due);
         return;
     }
@@ -183,7 +184,7 @@ static void on_timer(struct ev_loop *loop, ev_timer *timer, int events)
     while ((d == NULL || d->how != DOOR_POLLS_EACH) && p->questions.n > 0)
         free_question(take_question(p));
     if (!hand_over(p))
-        wake_at(p, sw_steady_now() + SW_SECOND / 10);
+        wake_at(p, sw_monotonic() + SW_SECOND / 10);
     else if (d != NULL && !p->courier->is_draining &&
              (d->how == DOOR_POLLS_ALL || p->questions.n > 0))
         ask_when_due(p, gw, d);

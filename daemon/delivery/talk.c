@@ -26,11 +26,6 @@ struct token {
     STAILQ_HEAD(waiters, talk) waiting; /* not empty while the token is being fetched */
 };
 
-sw_time sw_steady_now(void)
-{
-    return sw_monotonic();
-}
-
 struct sw_outcome sw_unfit(struct sw_str why)
 {
     return (struct sw_outcome){SW_ANSWER_UNFIT, "unfit", SW_HTTP_NOT_SENT, .detail = why};
@@ -167,7 +162,7 @@ static struct sw_str read_token(struct talk *t, const struct sw_http_result *res
     sw_str_int(sw_scalar_text(sw_path_json(&p->token_ttl, tree)), &seconds);
     seconds = seconds < 0 ? 0 : seconds > TTL_MAX ? TTL_MAX : seconds;
     seconds -= seconds / 2 < TTL_MARGIN ? seconds / 2 : TTL_MARGIN;
-    token->until = sw_steady_now() + seconds * SW_SECOND;
+    token->until = sw_monotonic() + seconds * SW_SECOND;
     sw_buf_clear(&token->value);
     sw_buf_str(&token->value, value);
     return value;
@@ -215,7 +210,7 @@ void sw_talk_begin(struct talk *t)
 {
     struct token *token = needs_token(t) ? token_of(t) : NULL;
 
-    if (token == NULL || token->until > sw_steady_now()) {
+    if (token == NULL || token->until > sw_monotonic()) {
         say(t, token == NULL ? ABSENT : sw_buf_view(&token->value));
         return;
     }

@@ -53,8 +53,6 @@ struct talk *sw_talk_new(struct sw_courier *c, const struct sw_gateway *gw,
 void sw_talk_begin(struct talk *t);
 /* Returns the outcome of a message that the gateway cannot carry. `why` is borrowed. */
 struct sw_outcome sw_unfit(struct sw_str why);
-/* Returns the monotonic clock in microseconds. */
-sw_time sw_steady_now(void);
 /* Discards the cached access tokens, except those that are being fetched. */
 void sw_tokens_forget(struct sw_courier *c);
 /* Frees all exchanges and tokens without calling `end`. An exchange that libcurl still has is freed
