@@ -3,7 +3,7 @@
 #include "cli.h"
 #include "service/rulecheck.h"
 #include <shouwang/base/i18n.h>
-#include <shouwang/engine/fates.h>
+#include <shouwang/engine/delivery_status.h>
 #include <shouwang/model/rights.h>
 #include <shouwang/rules/describe.h>
 #include <shouwang/rules/steps.h>

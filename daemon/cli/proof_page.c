@@ -2,7 +2,7 @@
  * is read in the county, and it must come out the same wherever it is checked. */
 #include "proof.h"
 #include <shouwang/base/zone.h>
-#include <shouwang/engine/fates.h>
+#include <shouwang/engine/delivery_status.h>
 #include <shouwang/rules/steps.h>
 #include <stdlib.h>
 

@@ -5,7 +5,7 @@
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/engine/fates.h>
+#include <shouwang/engine/delivery_status.h>
 #include <shouwang/report/figures.h>
 #include <shouwang/rules/steps.h>
 #include <shouwang/store/record.h>

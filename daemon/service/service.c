@@ -10,7 +10,7 @@
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/engine/fates.h>
+#include <shouwang/engine/delivery_status.h>
 #include <shouwang/rules/steps.h>
 #include <stdlib.h>
 

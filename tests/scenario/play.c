@@ -12,7 +12,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/engine/fates.h>
+#include <shouwang/engine/delivery_status.h>
 #include <shouwang/engine/lists.h>
 #include <shouwang/explain/preview.h>
 #include <shouwang/import/table.h>

@@ -9,7 +9,7 @@
 #include "../tap.h"
 #include "engine/rooms.h"
 #include <shouwang/base/file.h>
-#include <shouwang/engine/fates.h>
+#include <shouwang/engine/delivery_status.h>
 
 enum { FIRST = 5155, HOUSEHOLDS = 3, WRITTEN_MAX = 4000 };
 

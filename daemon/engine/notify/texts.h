@@ -3,7 +3,7 @@
 #define ENGINE_TEXTS_H
 
 #include "engine/notify/notices.h"
-#include <shouwang/engine/fates.h>
+#include <shouwang/engine/delivery_status.h>
 
 /* A message about a case or to a phone, and how far its fate has come. */
 struct sw_sent {

@@ -7,9 +7,9 @@
  * open case, so a confirmation that never comes loses nothing. The listed reply is the only state:
  * its household is looked up again on confirmation, after any merger, erasure or change of staff.
  * A digit never confirms, because digits are answers on cases. */
+#include "engine/replies/parse.h"
 #include "engine/rooms.h"
 #include "mentions.h"
-#include "reading.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/utf8.h>

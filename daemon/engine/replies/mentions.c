@@ -6,8 +6,8 @@
  * except a lone character that is not typical of names.
  * Independently, the text is searched for the heads and numbers of registered households. */
 #include "mentions.h"
+#include "engine/replies/parse.h"
 #include "engine/rooms.h"
-#include "reading.h"
 #include <ctype.h>
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>

@@ -9,9 +9,9 @@
  *
  * A reply that may be about another family (mentions.c) reaches no case. Nor does what the sender
  * writes next without naming one of their cases, since it may continue that reply. */
+#include "engine/replies/parse.h"
 #include "engine/rooms.h"
 #include "mentions.h"
-#include "reading.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>

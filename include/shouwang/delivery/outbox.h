@@ -16,7 +16,7 @@
 
 #include <shouwang/base/hist.h>
 #include <shouwang/delivery/sender.h>
-#include <shouwang/engine/fates.h>
+#include <shouwang/engine/delivery_status.h>
 
 struct sw_outbox;
 

@@ -4,7 +4,7 @@
  *
  * Each case gets the answer that stands with it. What contradicts itself, is asked or denied is not
  * sure. Nothing that would end a case is read out of words that only may mean it. */
-#include "reading.h"
+#include "engine/replies/parse.h"
 #include <shouwang/base/utf8.h>
 
 /* Fewer characters give no reason; "1还是2": more make the second a number among words. */

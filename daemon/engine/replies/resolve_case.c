@@ -1,7 +1,7 @@
 /* meant.c - which cases a text from a phone is about: what it names, what the phone was sent last,
  * what alone waits for a word. Nobody answers for what they were not told of. */
+#include "engine/replies/parse.h"
 #include "engine/rooms.h"
-#include "reading.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

@@ -1,5 +1,5 @@
-/* fates.c - words on messages, as engine/fates.h tells them: which message is meant, whether the
- * word is news, and what follows for the number and the case. */
+/* fates.c - words on messages, as engine/delivery_status.h tells them: which message is meant,
+ * whether the word is news, and what follows for the number and the case. */
 #include "engine/rooms.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/pseudonym.h>

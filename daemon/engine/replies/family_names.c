@@ -2,8 +2,8 @@
  * of their household's code, or by how many there are ("三户都"). For who reads it, the numbers of
  * their cases stand there instead. Only families that the writer was told of are looked for, and
  * only in texts that name no case. */
+#include "engine/replies/parse.h"
 #include "engine/rooms.h"
-#include "reading.h"
 #include <shouwang/base/utf8.h>
 
 enum { TAIL_DIGITS = 4 };

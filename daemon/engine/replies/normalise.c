@@ -1,6 +1,6 @@
 /* plain.c - a message from any keyboard in plain characters: half-width, without what cannot be
  * seen, without our own text that it quotes and the telephone's signature. */
-#include "reading.h"
+#include "engine/replies/parse.h"
 #include <shouwang/base/utf8.h>
 
 /* Characters from `first` to `last` stand for `to`, '\0': for nothing; or for `to`, the one after

@@ -6,8 +6,8 @@
  *                               "3", "没有"     all of them cope
  *
  * People answer days later, when others have decided some of it and newer questions have come. */
+#include "engine/replies/parse.h"
 #include "engine/rooms.h"
-#include "reading.h"
 #include <shouwang/base/utf8.h>
 
 const struct sw_asked *sw_voice_by_phone(const struct sw_engine *e, uint32_t index, uint32_t phone)

@@ -4,8 +4,8 @@
  *
  * The door has put the end of a household's code in place of each name (store/names.c): names
  * of people are kept nowhere. */
+#include "engine/replies/parse.h"
 #include "engine/rooms.h"
-#include "reading.h"
 #include <ctype.h>
 #include <shouwang/base/utf8.h>
 

@@ -1,6 +1,6 @@
 /* parts.c - a plain text cut into numbers of cases, digits that answer, words of the table (the
  * longest first), and whatever else people write. */
-#include "reading.h"
+#include "engine/replies/parse.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 

@@ -4,8 +4,8 @@
  *
  * Anybody can write to a gateway, so each kind of text has a capacity of its own and cannot push
  * out another kind. Reports and calls for help stay until a person has dealt with them. */
+#include "engine/replies/parse.h"
 #include "engine/rooms.h"
-#include "reading.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 
