@@ -1,4 +1,5 @@
-/* config.c - the configuration file. One table of keys per map; each key knows how it is read. */
+/* config.c - reads and validates the configuration file. Each YAML mapping has a table of keys,
+ * which gives every key's type, help text and destination. */
 #include "config.h"
 #include "service/rulecheck.h"
 #include <shouwang/base/file.h>
@@ -11,7 +12,8 @@
 
 #define KEY_NAME "shouwang.key"
 
-static const char *const levels[] = {"debug", "info", "warn", "error", NULL}; /* sw_log_level */
+/* in the order of enum sw_log_level */
+static const char *const levels[] = {"debug", "info", "warn", "error", NULL};
 static const struct sw_key log_keys[] = {
     {"level", N_("lines below it are not written"), SW_WORD(levels), SW_INTO(sw_config, log_level),
      .usual = "info"},
@@ -126,7 +128,8 @@ struct loader {
     struct sw_diag *diag;
 };
 
-/* Relative paths begin at the configuration's folder, wherever a program is started. */
+/* Resolves `path` relative to the folder of the configuration file, so that it does not depend on
+ * the working directory. */
 static const char *beside(struct loader *l, struct sw_str path)
 {
     struct sw_buf full = {0};
@@ -138,7 +141,7 @@ static const char *beside(struct loader *l, struct sw_str path)
     return copy;
 }
 
-/* NULL: not given. */
+/* Returns the resolved path under `key`, or NULL if the key is absent. */
 static const char *path_at(struct loader *l, const struct sw_yaml *map, const char *key)
 {
     const struct sw_yaml *y = sw_yaml_get(map, key);
@@ -146,7 +149,7 @@ static const char *path_at(struct loader *l, const struct sw_yaml *map, const ch
     return y == NULL || y->kind != SW_YSCALAR ? NULL : beside(l, y->text);
 }
 
-/* A text, or the address of a socket in a folder. */
+/* Returns `text`. If it is an ipc:// address with a file path, the path is resolved first. */
 static const char *text_at(struct loader *l, struct sw_str text)
 {
     const struct sw_str ipc = SW_STR("ipc://");
@@ -156,7 +159,7 @@ static const char *text_at(struct loader *l, struct sw_str text)
     return sw_arena_printf(&l->c->arena, "ipc://%s", beside(l, sw_str_sub(text, ipc.n, text.n))).p;
 }
 
-/* Entries of a list of texts, at most SW_CONFIG_ENDPOINTS. */
+/* Copies at most SW_CONFIG_ENDPOINTS entries of a list into `out`, and returns their number. */
 static size_t read_texts(struct loader *l, const struct sw_yaml *list, const char **out)
 {
     size_t n = 0;
@@ -167,7 +170,7 @@ static size_t read_texts(struct loader *l, const struct sw_yaml *list, const cha
     return n;
 }
 
-/* A key's text, NULL: not given. */
+/* Returns the text under `key`, or NULL if the key is absent. */
 static const char *text_of(const struct sw_yaml *map, const char *key)
 {
     const struct sw_yaml *y = sw_yaml_get(map, key);
@@ -187,7 +190,8 @@ static bool is_local(struct sw_str endpoint)
     return false;
 }
 
-/* `risk`: what whoever reaches it can do there. */
+/* Reports listening addresses that are not protected: as an error, or as a warning if the
+ * configuration allows them. `risk` describes the harm that an intruder could do there. */
 static void check_bound(struct loader *l, const struct sw_yaml *list, const char *risk)
 {
     for (const struct sw_yaml *y = list == NULL ? NULL : list->first; y != NULL; y = y->next) {
@@ -252,7 +256,9 @@ static void read_secure(struct loader *l, const struct sw_yaml *list)
             (struct sw_config_secure){text_of(y, "listen"), path_at(l, y, "key_file")};
 }
 
-/* It is compared with the Origin that browsers name, letter by letter. */
+/* Validates the public address of the pages and extracts its host name. The address must be in
+ * canonical form, because it is compared byte for byte with the Origin header that browsers
+ * send. */
 static void read_address(struct loader *l, const struct sw_yaml *y)
 {
     bool has_tls = sw_str_starts(y->text, SW_STR("https://"));
@@ -296,7 +302,8 @@ static void read_all(struct loader *l, struct sw_yaml *root)
     struct sw_yaml *gateways = sw_yaml_get(root, "gateways");
 
     if (gateways != NULL)
-        gateways->at.text = (struct sw_str){NULL, 0}; /* its line may hold a secret */
+        /* never quote this line in an error: it may hold a secret */
+        gateways->at.text = (struct sw_str){NULL, 0};
     if (!sw_keys_read(&sw_config_keys, root, l->c, l->diag))
         return;
     l->c->data = path_at(l, root, "data");
@@ -320,7 +327,8 @@ static void read_all(struct loader *l, struct sw_yaml *root)
     l->c->gateways = gateways;
 }
 
-/* What the service manager hands in by LoadCredential=; NULL: nothing. */
+/* Returns the path of a credential that systemd provides through LoadCredential=, or NULL if there
+ * is none. */
 static const char *credential(struct sw_config *c, const char *name)
 {
     const char *folder = getenv("CREDENTIALS_DIRECTORY");
@@ -329,7 +337,7 @@ static const char *credential(struct sw_config *c, const char *name)
     return path != NULL && access(path, F_OK) == 0 ? path : NULL;
 }
 
-/* Paths that follow from others. */
+/* Fills in the paths that are derived from other settings. */
 static void derive(struct sw_config *c)
 {
     c->database = sw_arena_printf(&c->arena, "%s/shouwang.db", c->data).p;

@@ -1,6 +1,7 @@
-/* config.h - the configuration file, for the daemon and the tool. Private to ctl and main.
- * Every key is checked; unknown ones are errors. An example with all keys: systemd/shouwang.yaml.
- */
+/* config.h - the configuration file, shared by the daemon and the CLI.
+ *
+ * Every key is validated, and unknown keys are errors. systemd/shouwang.yaml is an example with all
+ * keys. */
 #ifndef CONFIG_CONFIG_H
 #define CONFIG_CONFIG_H
 
@@ -19,38 +20,41 @@ struct sw_config_secure {
 
 struct sw_config {
     struct sw_arena arena;
-    const char *path;                        /* of the file itself */
+    const char *path;                        /* absolute path of the configuration file */
     const char *data;                        /* folder of the database */
-    const char *database, *snapshot, *marks; /* in that folder */
-    const char *key_file;         /* of the database; in that folder unless said otherwise */
-    const char *rules, *profiles; /* folders */
-    const char *inbox;            /* folder, NULL: none */
-    const char *control;          /* unix socket where the tool asks the daemon */
+    const char *database, *snapshot, *marks; /* paths of these files in `data` */
+    const char *key_file;                    /* path of the database's key; by default in `data` */
+    const char *rules, *profiles; /* folders of the rule files and of the gateway profiles */
+    const char *inbox;            /* folder watched for spreadsheets to import, or NULL */
+    const char *control;          /* Unix socket on which the CLI reaches the daemon */
     enum sw_log_level log_level;
     const char *router[SW_CONFIG_ENDPOINTS];
     const char *pub[SW_CONFIG_ENDPOINTS];
     size_t n_routers, n_pubs;
     int64_t credit;
-    int64_t memory; /* MiB that a door may hold of what has come and is not taken yet */
+    int64_t memory; /* MiB of received input that an endpoint may buffer */
     struct sw_credentials credentials;
     bool allow_plain, allow_remote;
-    const char *group;         /* who may connect to sockets of `router` and `pub`, NULL: our own */
-    struct sw_str http;        /* address to listen on; empty: no HTTP */
-    struct sw_str proxy_token; /* its SHA-256; empty: no proxy is believed */
+    const char *group;         /* Unix group that may use the ipc:// sockets; NULL: the daemon's */
+    struct sw_str http;        /* address of the HTTP server; empty disables it */
+    struct sw_str proxy_token; /* SHA-256 of the proxy's token; empty trusts no proxy */
     struct sw_config_secure secure[SW_CONFIG_ENDPOINTS];
     struct sw_subscription sub[SW_CONFIG_ENDPOINTS];
     size_t n_secure, n_subs;
     int64_t http_connections;
-    const char *http_name[SW_CONFIG_ENDPOINTS + 1]; /* the last is NULL */
-    const char *ca_file;                            /* NULL: the system's certificates */
+    const char *http_name[SW_CONFIG_ENDPOINTS + 1]; /* accepted host names; NULL-terminated */
+    const char *ca_file; /* trusted CA certificates; NULL uses the system's */
     struct sw_pages_conf pages;
     const struct sw_yaml *gateways;
 };
 
-extern const struct sw_keys sw_config_keys; /* what the file holds */
+extern const struct sw_keys sw_config_keys; /* the top-level keys of the file */
 
-/* Relative paths are taken from the file's own folder. NULL when there is an error finding. */
+/* Reads and validates the configuration file at `path`. Relative paths in it are resolved against
+ * the file's folder. Adds errors and warnings to `diag`, and returns NULL if there is an error.
+ * Free the result with sw_config_free(). */
 struct sw_config *sw_config_load(const char *path, struct sw_diag *diag);
+/* Frees the configuration and all its strings. `c` may be NULL. */
 void sw_config_free(struct sw_config *c);
 
 #endif

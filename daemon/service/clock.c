@@ -1,16 +1,16 @@
-/* clock.c - the county's time: which of the machine's clocks' words it believes, and how it
- * gets from the log's last moment to now.
+/* clock.c - the county's time: when the system clock is trusted, and how the engine catches up from
+ * the log's last moment to the present.
  *
- * Days cannot be taken back once they are in the log, and a machine may come up in any year. So one
- * rule holds for a start and for a clock that is set while we run:
+ * Days cannot be undone once they are in the log, and a machine may boot with any date. One rule
+ * therefore applies both at a start and when the clock is set while the service runs:
  *
- *     ──────── log's time ─── AHEAD (a week) ───────────►
- *      behind     │  near          │  far ahead
- *      it stands, │  the clock is  │  it stands, and nothing is sent until an event of that time or
- *      alerts go  │  believed      │  a person says that the clock is right
+ *     ───────────── log's time ──── plus AHEAD (a week) ────────────────────────►
+ *     behind:            │ near:          │ far ahead:
+ *     time stops, but    │ the clock is   │ time stops and no message is sent, until an
+ *     alerts are sent    │ trusted        │ event or a person confirms the clock
  *
- * Where more than GAP of it was missed, the engine is told of an outage first: what fell due in it
- * is told when it is over. */
+ * If the engine has missed more than GAP, an outage is logged first. Notifications that fell due
+ * during the outage are sent when it ends. */
 #include "service_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
@@ -19,16 +19,17 @@
 #define HOUR     (3600 * SW_SECOND)
 #define DAY      (24 * HOUR)
 #define YEAR     (365 * DAY)
-#define AHEAD    (7 * DAY)   /* from the log's last moment */
-#define AT_FIRST (10 * YEAR) /* of an empty log: from the earliest moment there can be */
-#define BEHIND   HOUR        /* less is a clock being trimmed */
+#define AHEAD    (7 * DAY)   /* furthest a trusted clock may be ahead of the log */
+#define AT_FIRST (10 * YEAR) /* the same limit for an empty log, from `conf.earliest` */
+#define BEHIND   HOUR        /* a smaller step back is an ordinary clock adjustment */
 #define GAP      HOUR
 
-/* Seconds of ticks between two looks at the sockets. Their number would not do: one may judge
- * hundreds of households that are well, or alert as many villages. */
+/* The time slice for catching up, in seconds, after which the loop serves its sockets. Counting
+ * ticks would not work, because one tick may cheaply evaluate hundreds of households or may alert
+ * as many villages. */
 #define TURN 0.02
 
-/* ---- the clock ---------------------------------------------------------------------------- */
+/* ---- the clock ------------------------------------------------------------------------------ */
 
 sw_time sw_service_clock(const struct sw_service *p, sw_time *off)
 {
@@ -60,7 +61,8 @@ sw_time sw_service_now(const struct sw_service *p)
     return sw_service_clock(p, &off);
 }
 
-/* An event tells the time, too: its department's clock is another one than ours. */
+/* Returns true if the event confirms a clock that is far ahead: its time, which comes from a
+ * department's independent clock, is within about a day of the system time. */
 static bool is_witness(const struct sw_service *p, const struct sw_envelope *env)
 {
     sw_time off;
@@ -70,7 +72,7 @@ static bool is_witness(const struct sw_service *p, const struct sw_envelope *env
            sw_schema_stream(sw_ruleset_schema(sw_engine_rules(p->engine)), env->type) != NULL;
 }
 
-/* The clock is not believed, and this event's time could be the true one. */
+/* Returns true if the clock is not trusted and the event's time could be the true time. */
 static bool may_be_now(const struct sw_service *p, const struct sw_envelope *env)
 {
     sw_time off;
@@ -80,7 +82,7 @@ static bool may_be_now(const struct sw_service *p, const struct sw_envelope *env
     return off != 0 && said < log + (off > 0 ? off + DAY : YEAR);
 }
 
-/* Said once, when it changes. */
+/* Logs the state of the clock whenever it changes. */
 static void tell_clock(struct sw_service *p, sw_time off)
 {
     static const char *const words[] = {
@@ -99,7 +101,7 @@ static void tell_clock(struct sw_service *p, sw_time off)
            (long long)(off / SW_SECOND));
 }
 
-/* ---- catching up -------------------------------------------------------------------------- */
+/* ---- catching up ---------------------------------------------------------------------------- */
 
 static void tick(struct sw_service *p, sw_time at, sw_time now)
 {
@@ -109,7 +111,8 @@ static void tick(struct sw_service *p, sw_time at, sw_time now)
     sw_service_flush(p);
 }
 
-/* Nobody can be told anything; or again. True: that is news. */
+/* Begins or ends an outage in the engine, as `is_out` says. No notifications are sent during an
+ * outage. Returns true if the state changed. */
 static bool follow_outage(struct sw_service *p, sw_time now, bool is_out)
 {
     if (is_out == sw_engine_in_outage(p->engine) || sw_engine_in_history(p->engine) ||
@@ -142,7 +145,7 @@ bool sw_service_catch_up(struct sw_service *p, sw_time now)
             continue;
         }
         if (follow_outage(p, now, off > 0))
-            continue; /* what waited for its end is told */
+            continue; /* the end of the outage may have made notifications due */
         if (p->next_rules == NULL)
             return true;
         sw_service_activate_waiting(p, now);
@@ -180,10 +183,10 @@ void sw_service_end_history(struct sw_service *p)
     sw_service_touch(p);
 }
 
-/* ---- of an offer -------------------------------------------------------------------------- */
+/* ---- the time of an offer ------------------------------------------------------------------- */
 
-/* The county's time, once the input was heard as a witness of it; false: a county does not begin on
- * a day that cannot be. */
+/* Sets *now to the county's time, after giving the event a chance to confirm the clock. Returns
+ * false, after answering the offer, if a new county would begin on an implausible date. */
 static bool ask_clock(struct sw_service *p, const struct sw_offer *o, sw_time *now)
 {
     struct sw_envelope env;
@@ -235,12 +238,12 @@ bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time 
         return false;
     }
     if (sw_envelope_read(arena, o->body, &env, &refused.err) != SW_ACCEPTED) {
-        *now = p->now; /* it will be refused; that needs no time of its own */
+        *now = p->now; /* it will be rejected, so its time does not matter */
         return true;
     }
     *now = env.has_known ? env.known : env.has_time ? env.time : p->now;
     if (*now > p->conf.hooks.now(p->conf.hooks.ctx)) {
-        /* The county's clock would stand in that future for good. */
+        /* Accepting it would move the county's time into the future permanently. */
         refused.why = SW_REFUSED_BAD_DATE;
         sw_fail(&refused.err, SW_EINVALID,
                 _("a history is told of the past: recordedtime lies ahead"));

@@ -1,15 +1,16 @@
-/* erase.c - somebody is erased on request.
+/* erase.c - erases a person or a household on request.
  *
- * The order waits until everything before it is on disk, and nothing is taken meanwhile. Then one
- * transaction has the order and takes the words out of every row (sqlite/forget.c),. Before it
- * is committed, the county is loaded from it, as at a start without a snapshot: memory knows what
- * the database says and nothing else, so there is nothing in it to be searched. That takes as long
- * as such a start. If loading fails, the transaction is rolled back and the order is refused.
- * Killed before the commit, nothing has happened and the order is sent again; after it, the next
- * start reads what is left.
+ * The order waits until all earlier inputs are on disk, and no input is taken meanwhile. One
+ * transaction then logs the order and redacts every affected row (store/sqlite/erase.c). Before the
+ * commit, a new engine is loaded from that transaction, which takes as long as a start without a
+ * snapshot. Memory then holds only the redacted data, so it does not have to be searched. If
+ * loading fails, the transaction is rolled back and the order is rejected.
  *
- * The snapshot goes first, for it has them, too. Copies of the database as earlier versions of the
- * program left it go as well. */
+ * If the process is killed before the commit, nothing has changed and the order is sent again. If
+ * it is killed afterwards, the next start loads the redacted data.
+ *
+ * The snapshot is deleted first, because it also holds the person's data. So are the copies of the
+ * database that were made before upgrades. */
 #include "service_internal.h"
 #include "store/query_internal.h"
 #include <shouwang/base/file.h>
@@ -20,12 +21,12 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* ---- the engine's answers, as the store asks ------------------------------------------------ */
+/* ---- callbacks for struct sw_forgotten ------------------------------------------------------ */
 
 struct erasing {
     struct sw_service *service;
     struct sw_erasure *erasure;
-    struct sw_engine *loaded; /* the county after the erasure */
+    struct sw_engine *loaded; /* the engine loaded from the redacted database */
 };
 
 static bool left_of_input(void *ctx, const struct sw_input *in, bool told, struct sw_buf *out)
@@ -62,7 +63,7 @@ static enum sw_code load_result(void *ctx, void *reader, struct sw_err *err)
                      "service goes on as before; please report this with the service's log"));
 }
 
-/* ---- texts that have not gone ---------------------------------------------------------------- */
+/* ---- withdrawing unsent messages ------------------------------------------------------------ */
 
 void sw_service_withdraw(struct sw_service *p, struct sw_str message)
 {
@@ -77,7 +78,8 @@ static bool note_waiting(void *ctx, const struct sw_outbox_row *m)
     return true;
 }
 
-/* Delivery has copies of what waits: it is told of those that the commit ends. */
+/* Commits `c`, and withdraws from delivery every message that the commit made final, because
+ * delivery holds its own copies of unsent messages. */
 static enum sw_code commit_and_withdraw(struct sw_service *p, const struct sw_commit *c,
                                         struct sw_err *err)
 {
@@ -89,7 +91,8 @@ static enum sw_code commit_and_withdraw(struct sw_service *p, const struct sw_co
     if (rc == SW_OK)
         rc = b->commit(p->handle, c, err);
     if (rc == SW_OK && b->read_outbox(p->handle, note_waiting, &after, err) != SW_OK)
-        rc = SW_EIO; /* it is done, and cannot be ordered again: the next start goes on */
+        /* already committed, so do not retry: stop and recover at the next start */
+        rc = SW_EIO;
     for (uint32_t i = 0; rc == SW_OK && i < before.count; i++) {
         if (sw_intern_find(&after, sw_intern_text(&before, i)) == SW_NONE)
             sw_service_withdraw(p, sw_intern_text(&before, i));
@@ -99,10 +102,10 @@ static enum sw_code commit_and_withdraw(struct sw_service *p, const struct sw_co
     return rc;
 }
 
-/* ---- carried out ---------------------------------------------------------------------------- */
+/* ---- carrying out an order ------------------------------------------------------------------ */
 
-/* Commits the erasure and switches to the engine loaded from it. The writer must be stopped.
- * `in` is the order, or NULL if the log has it already. */
+/* Commits the erasure and switches to the engine loaded from it. The writer must be stopped. `in`
+ * is the order, or NULL if the log already contains it. */
 static enum sw_code commit(struct sw_service *p, struct sw_erasure *x, const struct sw_input *in,
                            struct sw_err *err)
 {
@@ -134,7 +137,7 @@ static enum sw_code commit(struct sw_service *p, struct sw_erasure *x, const str
     return SW_OK;
 }
 
-/* The county is read without the snapshot, which has what the log does not have any more. */
+/* Deletes the snapshot, which still holds purged data, and reloads the engine from the database. */
 static enum sw_code read_anew(struct sw_service *p, struct sw_err *err)
 {
     struct sw_engine *before = p->engine;
@@ -148,7 +151,8 @@ static enum sw_code read_anew(struct sw_service *p, struct sw_err *err)
     return rc;
 }
 
-/* The order is in the log, and memory as the log has it. */
+/* Deletes the snapshot, commits the erasure order and brings the engine into line with the redacted
+ * log. */
 static enum sw_code forget(struct sw_service *p, struct sw_erasure *x, struct sw_err *err)
 {
     const struct sw_input in = {p->pos + 1, sw_service_now(p), SW_IN_EVENT, sw_erasure_body(x)};
@@ -175,14 +179,15 @@ static void answer(struct sw_service *p, enum sw_ack_kind kind, const char *reas
         o->source->ack(o->source->ctx, o->token, &(struct sw_ack){kind, reason, sw_str(text)});
 }
 
-/* The writer has nothing to do, and is stopped meanwhile. `x` NULL: nobody is erased. */
+/* Stops the idle writer, carries out the erasure `x`, and restarts the writer. If `x` is NULL,
+ * replaces the engine after a purge instead. */
 static enum sw_code stand_still(struct sw_service *p, struct sw_erasure *x, struct sw_err *err)
 {
     enum sw_code rc;
 
     sw_writer_stop(p->writer);
     if (x != NULL)
-        sw_service_end_reading(p); /* it knows them */
+        sw_service_end_reading(p); /* its engine would still hold the erased data */
     rc = x != NULL            ? forget(p, x, err)
          : p->reading != NULL ? sw_service_take_reading(p, err)
                               : read_anew(p, err);
@@ -194,8 +199,9 @@ static enum sw_code stand_still(struct sw_service *p, struct sw_erasure *x, stru
     if (rc == SW_OK) {
         p->gone = 0;
         sw_service_end_marks(p);
-        sw_service_tell(p, SW_IN_OUTAGE, p->now, SW_STR("restart")); /* who is due is not known */
-        p->snapshot_at = 1; /* long ago: with the next commit */
+        /* re-evaluates all households */
+        sw_service_tell(p, SW_IN_OUTAGE, p->now, SW_STR("restart"));
+        p->snapshot_at = 1; /* makes a snapshot due at the next commit */
         sw_service_touch(p);
     }
     return rc;
@@ -247,7 +253,7 @@ void sw_service_erase_soon(struct sw_service *p, const struct sw_offer *o)
     p->order = sw_str_dup(o->body);
 }
 
-/* ---- an older database ---------------------------------------------------------------------- */
+/* ---- repairing an older database ------------------------------------------------------------ */
 
 /* Adds the id of every household that a row of a persisted table names. */
 static enum sw_code collect_households(struct sw_query *q, struct sw_intern *ids,

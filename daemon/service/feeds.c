@@ -1,12 +1,12 @@
-/* feeds.c - the feed behind an offer: whether it may say this, its share of a batch, and what
- * became of its events. Every door passes here, so none has rules of its own. */
+/* feeds.c - per-feed permissions, batch shares and counters. Events from every endpoint pass
+ * through here, so no endpoint needs checks of its own. */
 #include "service_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/model/rights.h>
 
-/* Inputs of one feed that a batch takes however full others have made it. */
+/* The number of inputs that each feed may add to a batch, even if other feeds have filled it. */
 enum { SHARE = 32 };
 
 struct sw_feed_counts *sw_service_feed(struct sw_service *p, struct sw_str name)
@@ -41,7 +41,8 @@ void sw_service_share_anew(struct sw_service *p)
         p->feeds.at[i].in_batch = 0;
 }
 
-/* The county's mistake and not the sender's, who keeps its events until it is mended. */
+/* Answers "later" for a feed that has no source in schema.yaml. The mistake is the county's, so the
+ * sender should keep its events until the schema is fixed. */
 static void put_off_undeclared(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_err err;

@@ -1,6 +1,9 @@
-/* gaps.c - publishers that number their events (CloudEvents' `sequence`), and which numbers
- * have not come. Repeats and refusals have numbers too and are not in the log, so this is no fold
- * of it: a row for each publisher, committed with the events that changed it. */
+/* gaps.c - tracks missing sequence numbers of publishers that number their events (the CloudEvents
+ * `sequence` attribute).
+ *
+ * Duplicates and rejected events also use up numbers but are not in the log, so the gaps cannot be
+ * derived from the log. Each publisher has a row instead, which is committed with the events that
+ * changed it. */
 #include "service_internal.h"
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
@@ -8,12 +11,12 @@
 #include <stdlib.h>
 
 enum {
-    PUBLISHERS_MAX = 1000, /* of one feed; of further ones everything counts as missing */
+    PUBLISHERS_MAX = 1000, /* per feed; all numbers of further publishers count as missing */
     NAME_MAX_BYTES = 256,
-    GAPS_MAX = 4096 /* of one feed; a number that would make one more stays missing */
+    GAPS_MAX = 4096 /* per feed; a number that would split one more gap stays missing */
 };
 
-/* One of eleven digits could be a phone, and none is kept (base/pseudonym.h). */
+/* The largest sequence number. Eleven digits could be a phone number, which must not be stored. */
 #define NUMBER_MAX INT64_C(9999999999)
 
 static struct gaps *find(const struct sw_service *p, struct sw_str feed, struct sw_str publisher)
@@ -48,7 +51,8 @@ void sw_service_gaps_recall(void *service, const struct sw_gaps_row *row)
     sw_ranges_read(&g->missing, row->missing);
 }
 
-/* It will stand in lists and in the log. */
+/* Checks that a publisher's name is safe to show in lists and logs: short, valid UTF-8, and free of
+ * control characters. */
 static bool is_name(struct sw_str s)
 {
     bool good = s.n > 0 && s.n <= NAME_MAX_BYTES && sw_utf8_check(s) == s.n;
@@ -58,7 +62,8 @@ static bool is_name(struct sw_str s)
     return good;
 }
 
-/* NULL: no more can be followed. */
+/* Returns the publisher's gaps, and starts tracking it if it is new. Returns NULL if the name is
+ * invalid or the feed has too many publishers. */
 static struct gaps *follow(struct sw_service *p, struct sw_str feed, struct sw_str publisher)
 {
     struct gaps *g = find(p, feed, publisher);
@@ -86,7 +91,9 @@ static size_t gaps_of(const struct sw_service *p, struct sw_str feed)
     return n;
 }
 
-/* 0: it has none. With many zeros in front it looked like somebody's number and was veiled. */
+/* Returns the event's sequence number, or 0 if it has no valid one. A number with many leading
+ * zeros may have been mistaken for personal data and pseudonymised, so it is then read from the
+ * original body. */
 static int64_t number_of(const struct sw_json *veiled, struct sw_str came)
 {
     struct sw_arena arena = {0};

@@ -1,13 +1,15 @@
-/* marks.c - numbers that were given once are not given again, whatever database is put in
- * place.
+/* marks.c - the high-water marks file, which prevents case numbers from being reused after a
+ * restore.
  *
- * A backup does not know what came after it: the cases that were opened since, whose numbers stand
- * in cadres' phones, and the messages that went out. So a small file beside the database, which no
- * backup has, keeps how often that database was opened, how long its log was when it was last ended
- * in good order, how far case numbers may have gone (they are reserved by the thousand), and who
- * was erased on request. Where the file is ahead, or whoever restored it says so in `meta`, the
- * engine is told: numbers go on behind what may have been given, and nothing is sent until somebody
- * releases it. */
+ * A backup lacks the cases opened after it, whose numbers are already on cadres' phones, and the
+ * messages sent after it. A small file beside the database, which is not part of any backup,
+ * therefore records how often the database has been opened, the length of its log at the last clean
+ * shutdown, the highest case number that may have been used (numbers are reserved a thousand at a
+ * time), and the hashes of erased subjects.
+ *
+ * If the file is ahead of the database, or if the table `meta` says that the database was restored,
+ * the engine is notified. Case numbers then continue above the reserved ones, and no message is
+ * sent until a person releases the queue. */
 #include "service_internal.h"
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
@@ -19,11 +21,12 @@
 enum { RESERVED = 1000, ELSEWHERE = 10000, BYTES_MAX = 1 << 20 };
 
 struct marks {
-    char id[33]; /* of the database */
+    char id[33]; /* id of the database that the marks belong to */
     long long epoch, pos, cases;
 };
 
-/* False: there is none, or that of another county. `text`: all of it. */
+/* Reads the marks file into `text` and parses its first line into *m. Returns false if the file is
+ * missing or belongs to another database. */
 static bool read_marks(const struct sw_service *p, struct marks *m, struct sw_buf *text)
 {
     struct sw_err err;
@@ -33,7 +36,8 @@ static bool read_marks(const struct sw_service *p, struct marks *m, struct sw_bu
            strcmp(m->id, p->lease.id) == 0;
 }
 
-/* Who was erased, as nobody can read it: a backup from before that knows them. */
+/* Appends one line per erased subject: its hash and the time. This allows the erasure to be
+ * repeated on an older backup without storing the subject's identity. */
 static void put_erased(const struct sw_service *p, struct sw_buf *text)
 {
     char letters[SW_MATCH_SIZE];
@@ -59,7 +63,8 @@ enum sw_code sw_service_check_erased(struct sw_service *p, struct sw_err *err)
     return rc;
 }
 
-/* What is read of the part stays as it is while the writer is at work. */
+/* Replaces the marks file, reserving the case numbers below `cases`. It may run on the writer
+ * thread, so it must read only state that does not change while the writer is working. */
 static void put_marks(const struct sw_service *p, int64_t cases)
 {
     struct sw_buf text = {0};
@@ -120,7 +125,8 @@ void sw_service_check_marks(struct sw_service *p)
     sw_buf_free(&text);
     if (has_marks && (m.epoch >= p->lease.epoch || m.pos > p->lease.pos) &&
         restored <= sw_engine_restored(p->engine).at)
-        restored = p->conf.hooks.now(p->conf.hooks.ctx); /* put in place by hand */
+        /* an older file was copied in by hand */
+        restored = p->conf.hooks.now(p->conf.hooks.ctx);
     if (p->pos > 0 && restored > sw_engine_restored(p->engine).at) {
         if (!has_marks)
             m.cases = (next / ELSEWHERE + 1) * ELSEWHERE;

@@ -1,11 +1,13 @@
-/* names.c - whoever was asked for names answers with names. Before anything is kept the end of
- * the household's code stands in the place of each: "张三、李四家" becomes "户号0421、户号0533".
- * Of a household that they were asked about it is the number of its case. In other replies a
- * member is called after the head of the household: "刘翠花" becomes "李四家人". */
+/* names.c - replaces residents' names in a reply before the reply is stored.
+ *
+ * An informant who was asked for names answers with names. Each name is replaced by the end of the
+ * household's code: "张三、李四家" becomes "户号0421、户号0533". For a household that the informant
+ * was asked about, the number of its case is used instead. In other replies, a member is described
+ * by the head of the household: "刘翠花" becomes "李四家人". */
 #include "service_internal.h"
 #include <shouwang/base/utf8.h>
 
-enum { NAME_MIN = 2, NAME_MAX = 16, TEXT_MAX = 500 }; /* characters */
+enum { NAME_MIN = 2, NAME_MAX = 16, TEXT_MAX = 500 }; /* lengths in characters, not bytes */
 
 struct naming {
     struct sw_service *service;
@@ -25,8 +27,9 @@ struct sw_str sw_service_name_token(void *service, struct sw_str name, struct sw
                                                              : SW_STR("");
 }
 
-/* The longest name that begins here; its length, 0: nobody there is called so. Who shares it with
- * others is asked for: only the first letter stays. */
+/* Finds the longest registered name at the start of `rest` and appends its replacement to `out`.
+ * Returns the number of bytes consumed, or 0 if no name matches. A name that several people share
+ * is reduced to its first character, and the sender is asked which person was meant. */
 static size_t put_name(const struct naming *n, struct sw_str rest, struct sw_buf *out)
 {
     size_t end = 0;

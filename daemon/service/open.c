@@ -1,4 +1,4 @@
-/* open.c - taking over a database, and the way back down. */
+/* open.c - opens the service (takes over the database and loads the engine) and shuts it down. */
 #include "service_internal.h"
 #include "store/query_internal.h"
 #include <shouwang/base/i18n.h>
@@ -18,7 +18,7 @@ struct opening {
     uint64_t refused;
 };
 
-/* ---- the county as it is ------------------------------------------------------------------- */
+/* ---- loading the engine --------------------------------------------------------------------- */
 
 static bool on_input(void *ctx, bool accepted, const struct sw_effects *fx)
 {
@@ -48,7 +48,7 @@ enum sw_code sw_service_read_county(struct sw_service *p, bool *lived, struct sw
     p->snapshot_pos = r.from;
     *lived = !r.learns;
     if (p->engine != NULL)
-        p->now = sw_engine_now(p->engine); /* a clock that was put back meanwhile waits for it */
+        p->now = sw_engine_now(p->engine); /* time never goes back, even if the clock did */
     if (o.refused > 0)
         sw_log(SW_LOG_ERROR, "store", "inputs of the log are no longer accepted", "count=%llu",
                (unsigned long long)o.refused);
@@ -86,13 +86,14 @@ static void tell_program(struct sw_service *p)
     sw_buf_free(&body);
 }
 
-/* ---- what was decided ----------------------------------------------------------------------- */
+/* ---- databases from before decisions were stored -------------------------------------------- */
 
-/* The log was read by this program, the cases were decided by one before it perhaps. */
+/* State for comparing the stored cases, which an earlier version may have decided, with the cases
+ * that this version derives from the log. */
 struct comparison {
     const struct sw_engine *engine;
     int64_t cases, other;
-    struct sw_buf first; /* that is not the same */
+    struct sw_buf first; /* description of the first case that differs */
 };
 
 static bool is_same_case(void *ctx, const struct sw_case_row *was)
@@ -114,8 +115,8 @@ static bool is_same_case(void *ctx, const struct sw_case_row *was)
     return true;
 }
 
-/* A cadre's answer names a case by its number: a program that would number them otherwise must not
- * go on with them. */
+/* Returns SW_EBAD unless replaying the log has reproduced the stored cases. Cadres refer to cases
+ * by number, so a version that would number them differently must not continue. */
 static enum sw_code compare_cases(struct sw_service *p, struct sw_err *err)
 {
     struct comparison c = {.engine = p->engine};
@@ -135,7 +136,8 @@ static enum sw_code compare_cases(struct sw_service *p, struct sw_err *err)
     return rc;
 }
 
-/* An engine for an empty log, whose first input makes the rules active. */
+/* Creates the engine if the log is empty, and queues the configured ruleset for activation with the
+ * first input. Otherwise frees that ruleset. */
 static enum sw_code settle_rules(struct sw_service *p, struct sw_err *err)
 {
     struct sw_ruleset *files = p->conf.rules;
@@ -161,7 +163,7 @@ static bool hand_over(void *ctx, const struct sw_outbox_row *m)
     return true;
 }
 
-/* ---- watchers ----------------------------------------------------------------------------- */
+/* ---- watchers ------------------------------------------------------------------------------- */
 
 static void on_prepare(struct ev_loop *loop, ev_prepare *w, int revents)
 {
@@ -219,7 +221,7 @@ static void stop_watchers(struct sw_service *p)
     ev_idle_stop(p->conf.loop, &p->busy);
 }
 
-/* ---- open and close ----------------------------------------------------------------------- */
+/* ---- open and close ------------------------------------------------------------------------- */
 
 static void free_part(struct sw_service *p)
 {
@@ -253,8 +255,9 @@ static enum sw_code take_key(struct sw_service *p, struct sw_err *err)
     return p->conf.backend->move_key(p->handle, p->conf.key_file, &p->lease, err);
 }
 
-/* A key is made with its database. Where it is alone, somebody took the database away: a new one
- * would begin an empty county, and SQLite would throw away what is left of the old one's log. */
+/* Returns SW_ENOTFOUND if the key file exists but the database is missing or empty. The two are
+ * created together, so the database must have been removed. Continuing would start an empty county,
+ * and SQLite would discard the old database's write-ahead log. */
 static enum sw_code miss_database(const struct sw_service_conf *conf, struct sw_err *err)
 {
     struct stat st;
@@ -268,8 +271,9 @@ static enum sw_code miss_database(const struct sw_service_conf *conf, struct sw_
                    conf->where, conf->key_file);
 }
 
-/* Two programs that judge otherwise must not have the county by turns. Asked before anything is
- * written: an earlier one may not know what it would touch. */
+/* Returns SW_EBAD if a later version of the program used this database last. Two versions that
+ * evaluate differently must not take turns on one county. The check comes before any write, because
+ * an earlier version could damage data that it does not know about. */
 static enum sw_code check_program(const struct sw_service_conf *conf, struct sw_err *err)
 {
     struct sw_buf last = {0};
@@ -279,7 +283,7 @@ static enum sw_code check_program(const struct sw_service_conf *conf, struct sw_
 
     if (sw_query_open(&q, conf->where, err) == SW_OK && sw_query_program(q, &last, err) == SW_OK)
         version = last.n == 0 ? NULL : strchr(last.p, ' ');
-    sw_query_close(q); /* what is wrong with it is told by who opens it */
+    sw_query_close(q); /* errors are reported later, when the database is opened */
     if (version != NULL && sw_version_is_later(version + 1, sw_version))
         rc = sw_fail(err, SW_EBAD,
                      _("version %s of the program had this county last, and this is %s: go on with "
@@ -318,7 +322,7 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
         rc = sw_service_check_erased(p, err);
     if (rc == SW_OK)
         rc = conf->backend->read_gaps(p->handle, sw_service_gaps_recall, p, err);
-    *out = p; /* messages that are handed over ask for the time */
+    *out = p; /* the message hook reads the service's clock */
     if (rc == SW_OK)
         rc = conf->backend->read_outbox(p->handle, hand_over, p, err);
     if (rc != SW_OK) {
@@ -330,7 +334,8 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
     p->writer = sw_writer_start(conf->loop, conf->backend, p->handle, sw_service_writer_events(p));
     if (lived)
         sw_engine_keep_all(p->engine, &p->open->fx);
-    else if (p->snapshot_pos < p->applied_pos) /* the snapshot alone knew whom the day had left */
+    /* only a snapshot records which households are still due today */
+    else if (p->snapshot_pos < p->applied_pos)
         sw_service_tell(p, SW_IN_OUTAGE, p->now, SW_STR("restart"));
     sw_service_check_marks(p);
     tell_program(p);
@@ -339,8 +344,8 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
     return SW_OK;
 }
 
-/* Everything offered goes to disk and is answered. A store that cannot write keeps nobody waiting:
- * what is not acknowledged will be offered again. */
+/* Commits and acknowledges all inputs taken so far. Gives up if the store cannot write, since
+ * senders will offer unacknowledged inputs again. */
 static void finish(struct sw_service *p)
 {
     for (;;) {

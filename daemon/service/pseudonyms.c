@@ -1,8 +1,9 @@
-/* pseudonyms.c - what no input keeps: identity numbers, the phones of households, names of persons.
+/* pseudonyms.c - replaces identity numbers, households' phone numbers and persons' names in inputs.
  *
- * Every text from outside passes here before anything else reads it. So the engine, the log and all
- * that follows from them (snapshot, cases, queue, refused inputs, answers, our own log lines) know
- * tokens only (base/pseudonym.h), and replaying the log needs no key and no second look. */
+ * Every text from outside passes through here before any other code reads it. The engine, the log
+ * and all data derived from them (snapshot, cases, outbox, rejected inputs, acknowledgements, log
+ * lines) therefore contain only pseudonyms (base/pseudonym.h), and replaying the log does not have
+ * to pseudonymise again. */
 #include "service_internal.h"
 #include <shouwang/base/crypt.h>
 
@@ -17,9 +18,9 @@ static bool registers(struct sw_str text, const char *type)
     return memmem(text.p, text.n, type, strlen(type)) != NULL;
 }
 
-/* Households' ids of 11 digits that begin with the county's own code look like phones where that
- * code begins with 13 to 19, as in Hebei or Shanxi. They are ids where an id stands and nowhere
- * else. */
+/* Returns true if an apparent phone number is really a household id. An id of 11 digits begins with
+ * the county's code, so it looks like a mobile number where that code begins with 13 to 19, as in
+ * Hebei or Shanxi. It counts as an id only in the fields where a household id is expected. */
 static bool is_household_id(const struct sparing *s, const struct sw_veil_found *f)
 {
     static const char *const keys[] = {"household", "from", "into"};
@@ -65,7 +66,8 @@ struct sw_str sw_service_veiled(struct sw_service *p, enum sw_veil_for what, str
         .key = p->lease.key, .spare = may_stay, .of_person = is_of_person, .ctx = &sparing};
     struct sw_buf out = {0};
 
-    /* In UTC it may be yesterday here, and clocks go wrong: a day more costs nothing. */
+    /* The local date may be a day ahead of UTC, and clocks can be wrong. An extra day does no
+     * harm. */
     veil.today = (sw_day)sw_floor_div(now, 86400 * SW_SECOND) + 1;
     if (sw_veil(&veil, text, &out))
         text = sw_arena_str(arena, sw_buf_view(&out));

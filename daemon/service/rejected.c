@@ -1,8 +1,8 @@
-/* rejected.c - what was refused: kept as a row until it is taken after all or dropped, and
- * watched feed by feed.
+/* rejected.c - stores rejected inputs until they are retried successfully or dropped, and monitors
+ * each feed's rejection rate.
  *
- * Refusals are not in the log, so the engine cannot count them. That a feed's share of them has
- * jumped, and that it is well again, is: once each, by SW_IN_REFUSALS. */
+ * Rejected inputs are not in the log, so the engine cannot count them. Instead, one SW_IN_REFUSALS
+ * input is logged when a feed's rate jumps, and another when it returns to normal. */
 #include "service_internal.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
@@ -10,12 +10,13 @@
 #include <stdio.h>
 
 enum {
-    REFUSED_BYTES = 4096, /* of a refused input that are kept */
+    REFUSED_BYTES = 4096, /* the most bytes of a rejected input that are stored */
     NOTE_BYTES = 40,
-    /* Of a feed's last 64 events. With three bad rows in a hundred, 16 meet once in 10^10. */
+    /* Thresholds for the number of rejections among a feed's last 64 events. With a normal rate of
+     * three per hundred, the chance of reaching 16 is about 1 in 10^10. */
     MANY = 16,
     FEW = 2,
-    ENOUGH = 32 /* events since the start, to say that it is well */
+    ENOUGH = 32 /* events needed since the start before a feed can count as recovered */
 };
 
 static const struct sw_schema *schema_of(const struct sw_service *p)
@@ -23,8 +24,9 @@ static const struct sw_schema *schema_of(const struct sw_service *p)
     return sw_ruleset_schema(sw_engine_rules(p->engine));
 }
 
-/* At the county's own door by its type, which is looked for without parsing: this is asked of every
- * event, broken ones too. */
+/* Returns the feed that an offer belongs to. For an event without an authenticated feed, this is
+ * the feed of its type. The type is found by a plain text search, because this runs for every
+ * event, including malformed ones. */
 static struct sw_str feed_of(const struct sw_service *p, const struct sw_offer *o)
 {
     const struct sw_str key = SW_STR("\"type\"");
@@ -44,9 +46,10 @@ static struct sw_str feed_of(const struct sw_service *p, const struct sw_offer *
     return st == NULL || st->of_engine ? o->feed : st->feed;
 }
 
-/* ---- rows --------------------------------------------------------------------------------- */
+/* ---- rows ----------------------------------------------------------------------------------- */
 
-/* The beginning of a long text, not up to the middle of a character, and how long it was. */
+/* Copies `text` into `arena`. A long text is cut at a character boundary, and its original length
+ * is appended. */
 static struct sw_str shorten(struct sw_arena *arena, struct sw_str text)
 {
     struct sw_str head = sw_utf8_cut(text, REFUSED_BYTES);
@@ -72,16 +75,17 @@ struct sw_str sw_service_keep_refused(struct sw_service *p, const struct sw_offe
         .text = sw_arena_str(
             arena, sw_service_veiled(p, SW_VEIL_WHOLLY, sw_str(refused->err.text), arena)),
     };
-    if (o->rejected != 0) /* it has its row, and was counted */
+    if (o->rejected != 0) /* a retry: the row exists and was already counted */
         return row->text;
     row->at = sw_service_now(p);
     row->door = sw_str(o->source == NULL ? "" : o->source->name);
     row->sender = sw_arena_str(arena, o->feed);
     row->feed = sw_arena_str(arena, feed_of(p, o));
-    row->body = refused->why == SW_REFUSED_ERASED /* it names them */
+    row->body = refused->why == SW_REFUSED_ERASED /* the body names an erased person */
                     ? SW_STR("")
                     : shorten(arena, sw_service_veiled(p, SW_VEIL_WHOLLY, o->body, arena));
-    /* Bytes that were no text may have become a token, which is one. */
+    /* Invalid UTF-8 may have been replaced by a valid pseudonym, so such a body is never
+     * retried. */
     row->is_whole = o->kind == SW_IN_EVENT && refused->why != SW_REFUSED_NOT_JSON &&
                     sw_str_eq(row->body, o->body);
     p->counts.rejected++;
@@ -90,7 +94,7 @@ struct sw_str sw_service_keep_refused(struct sw_service *p, const struct sw_offe
     return row->text;
 }
 
-/* ---- how many ----------------------------------------------------------------------------- */
+/* ---- rejection rates ------------------------------------------------------------------------ */
 
 static struct lately *lately_of(struct sw_service *p, struct sw_str feed)
 {
@@ -118,7 +122,7 @@ void sw_service_note_verdict(struct sw_service *p, const struct sw_offer *o, enu
     l->has_jumped |= is_refused && __builtin_popcountll(l->refused) >= MANY;
 }
 
-/* It is well again on a later day at the earliest: so the county hears of it once a day at most. */
+/* A feed recovers on a later day at the earliest, so the county is notified at most once a day. */
 void sw_service_tell_refusals(struct sw_service *p, sw_time now)
 {
     for (size_t i = 0; i < p->lately.n; i++) {

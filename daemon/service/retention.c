@@ -1,10 +1,10 @@
-/* retention.c - what is older than it is kept (keep: in schema.yaml, and of cases in cases.yaml) is
- * forgotten, once a month.
+/* retention.c - the monthly purge of data whose retention period has ended (`keep:` in schema.yaml
+ * for events, and in cases.yaml for cases).
  *
- * From the first midnight of a month on, and after each start, old rows leave the log in bites of a
- * thousand, each a commit of its own between those of other work. When some are gone the county is
- * read anew, so that memory has what the log has. Nobody can see the difference: rules that look
- * further back than events are kept are refused, and so are events that are older. */
+ * A purge begins at the first midnight of each month and after each start. It deletes up to a
+ * thousand log rows per commit, interleaved with other work. If any rows were deleted, the engine
+ * is then rebuilt so that memory matches the log. This changes no result, because rules may not
+ * look further back than the retention period, and older events are rejected. */
 #include "service_internal.h"
 #include "store/query_internal.h"
 #include <pthread.h>
@@ -16,16 +16,17 @@
 #include <stdlib.h>
 #include <sys/resource.h>
 
-/* ---- read anew ------------------------------------------------------------------------------ */
+/* ---- rebuilding the engine ------------------------------------------------------------------ */
 
-/* The log is read beside everything else, for it takes seconds; what came meanwhile and what was
- * decided follows when it is done, in the moment in which the engines change places. */
+/* A rebuild of the engine in the background. A thread replays the log, which takes seconds. The
+ * inputs that arrived meanwhile and the stored decisions are loaded on the loop's thread, at the
+ * moment when the engines are swapped. */
 struct sw_reading {
     struct sw_replay replay;
     struct sw_err err;
     pthread_t thread;
     enum sw_code rc;
-    atomic_bool ends, ended; /* it is to; it has */
+    atomic_bool ends, ended; /* the thread is asked to stop; the thread has finished */
 };
 
 static bool goes_on(void *ctx, bool accepted, const struct sw_effects *fx)
@@ -41,7 +42,7 @@ static void *read_facts(void *ctx)
 {
     struct sw_reading *r = ctx;
 
-    setpriority(PRIO_PROCESS, 0, 10); /* of this thread */
+    setpriority(PRIO_PROCESS, 0, 10); /* on Linux this affects only the calling thread */
     r->rc = sw_replay_facts(&r->replay);
     atomic_store(&r->ended, true);
     return NULL;
@@ -71,7 +72,7 @@ static void begin_reading(struct sw_service *p)
     }
     r->replay.q->key_file = p->conf.key_file;
     sigfillset(&all);
-    pthread_sigmask(SIG_SETMASK, &all, &before); /* signals belong to the loop's thread */
+    pthread_sigmask(SIG_SETMASK, &all, &before); /* only the loop's thread handles signals */
     rc = pthread_create(&r->thread, NULL, read_facts, r);
     pthread_sigmask(SIG_SETMASK, &before, NULL);
     SW_ASSERT(rc == 0);
@@ -110,7 +111,7 @@ enum sw_code sw_service_take_reading(struct sw_service *p, struct sw_err *err)
     return rc;
 }
 
-/* ---- old rows ------------------------------------------------------------------------------- */
+/* ---- purging old rows ----------------------------------------------------------------------- */
 
 static struct sw_str month_text(sw_day today, struct sw_arena *arena)
 {
@@ -124,7 +125,8 @@ static void rest_of(struct sw_str json, struct sw_buf *out)
     sw_erased_rest(0, json, out);
 }
 
-/* What people did about cases, and what became of messages, goes with the cases. */
+/* Adds the next purge slice to the batch. Inputs about cases and messages, such as replies, actions
+ * and delivery reports, have the same retention period as cases. */
 static void put_sweep(struct sw_service *p, struct batch *b)
 {
     static const char *const of_cases[] = {"reply", "fate",      "tick",        "outage",
@@ -159,10 +161,10 @@ bool sw_service_forget_old(struct sw_service *p)
     sw_day today = sw_engine_day(p->engine);
 
     if (p->reading != NULL && atomic_load(&p->reading->ended))
-        p->reads_anew = true; /* as soon as nothing is under way */
+        p->reads_anew = true; /* swap the engines once no batch is outstanding */
     if (today == SW_DAY_NEVER || sw_engine_in_history(p->engine) || p->reads_anew ||
         p->reading != NULL || sw_kept_since(today, 0) == p->swept || p->with_writer > 0)
-        return false; /* a commit that ends says that there is more to do */
+        return false; /* the end of a commit triggers another call */
     put_sweep(p, p->open);
     if (!p->open->sweeps) {
         p->swept = sw_kept_since(today, 0);

@@ -1,4 +1,4 @@
-/* rulecheck.c - rule files as the daemon takes them. */
+/* rulecheck.c - compiles a folder of rule files and runs its tests. */
 #include "rulecheck.h"
 #include <glob.h>
 #include <shouwang/base/file.h>
@@ -24,7 +24,9 @@ static bool ends(const char *path, const char *end)
     return strlen(path) > strlen(end) && strcmp(path + strlen(path) - strlen(end), end) == 0;
 }
 
-/* A rule in local.yml or 新规则.yaml.txt would silently be none. `within`: of the folder's own. */
+/* Warns about files that the daemon does not read, because a rule in local.yml or 新规则.yaml.txt
+ * would otherwise be ignored silently. `within` names the subfolder of `dir` to check; NULL checks
+ * `dir` and its known subfolders. */
 static void name_unread(const char *dir, const char *within, struct sw_diag *diag)
 {
     static const char *const folders[] = {"tests", "feeds", "gateways"};
@@ -80,9 +82,10 @@ struct sw_ruleset *sw_rules_compile(const char *dir, struct sw_diag *diag)
     return sw_rules_tuned(dir, SW_STR(""), diag);
 }
 
-/* ---- what a file of tests names ----------------------------------------------------------- */
+/* ---- the rules that a test file names ------------------------------------------------------- */
 
-/* Every path that rule_files: names, relative to the file of tests, patterns filled in. */
+/* Expands the glob patterns under `rule_files:`, relative to the test file, into `found`. Returns
+ * false if a pattern matches nothing. */
 static bool named_paths(const struct sw_test_file *tests, glob_t *found, struct sw_diag *diag)
 {
     const char *entry;
@@ -101,7 +104,8 @@ static bool named_paths(const struct sw_test_file *tests, glob_t *found, struct 
     return good;
 }
 
-/* Rule files by name, with the schema, parameters … that lie beside them. */
+/* Compiles only the named rule files of `dir`, together with the schema, parameters and other
+ * supporting files of that folder. */
 static struct sw_ruleset *compile_some(const struct sw_test_file *tests, const char *dir,
                                        const struct sw_str *names, size_t n, struct sw_diag *diag)
 {
@@ -122,7 +126,7 @@ static struct sw_ruleset *compile_some(const struct sw_test_file *tests, const c
     return sw_ruleset_build(bundle, dir, diag);
 }
 
-/* The folder a path lies in, without the slash; appended to `out`. */
+/* Appends the folder of `path` to `out`, without a trailing slash. */
 static void folder_of(const char *path, struct sw_buf *out)
 {
     const char *slash = strrchr(path, '/');
@@ -176,7 +180,7 @@ struct sw_ruleset *sw_rules_compile_for(const struct sw_test_file *tests, struct
     return rs;
 }
 
-/* ---- a folder with its tests -------------------------------------------------------------- */
+/* ---- a folder with its tests ---------------------------------------------------------------- */
 
 bool sw_rules_test_files(const char *dir, char ***paths, size_t *n, struct sw_diag *diag)
 {

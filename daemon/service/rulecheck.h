@@ -1,25 +1,30 @@
-/* rulecheck.h - rule files as the daemon takes them: they compile and every test of them passes,
- * those in the files and those in the folder's own folder tests/.
- * Private to ctl and main. */
+/* rulecheck.h - loads and checks rule files for the daemon and the CLI. The daemon accepts a folder
+ * of rules only if it compiles and all its tests pass, both those inside the rule files and those
+ * in its subfolder tests/.
+ *
+ * The caller owns each ruleset that is returned, and frees it with sw_ruleset_free(). */
 #ifndef CLI_RULECHECK_H
 #define CLI_RULECHECK_H
 
 #include <shouwang/explain/ruletest.h>
 
-/* The files of `dir`, compiled. Findings go to `diag`; NULL when there is an error. */
+/* Compiles the rule files in `dir`. Adds errors and warnings to `diag`, and returns NULL if there
+ * is an error. */
 struct sw_ruleset *sw_rules_compile(const char *dir, struct sw_diag *diag);
-/* The same with what was tuned on the pages (rules/tuned.h). */
+/* Compiles like sw_rules_compile(), and also applies the values that were tuned in the workbench
+ * (rules/tuned.h). */
 struct sw_ruleset *sw_rules_tuned(const char *dir, struct sw_str tuned, struct sw_diag *diag);
-/* What a file of tests names under rule_files: one folder, or files of one folder. */
+/* Compiles the rules that a test file names under `rule_files:`, which must be one folder or files
+ * of one folder. Returns NULL on error, with the reason in `diag`. */
 struct sw_ruleset *sw_rules_compile_for(const struct sw_test_file *tests, struct sw_diag *diag);
-/* The files of tests that belong to `dir`: every *.yaml in its folder tests, sorted; free each and
- * the array. */
+/* Lists the files *.yaml in the subfolder tests/ of `dir`, sorted. The caller frees each path and
+ * the array. Returns false, with the reason in `diag`, if the folder cannot be read. */
 bool sw_rules_test_files(const char *dir, char ***paths, size_t *n, struct sw_diag *diag);
-/* How many tests of `dir` fail with its rules, or cannot be run; `text` gets what people are told.
- */
+/* Runs the tests inside `rs` and the test files of `dir`. Returns the number of tests that fail or
+ * cannot be run, and appends a report for people to `text`. */
 size_t sw_rules_fail(const char *dir, struct sw_ruleset *rs, struct sw_buf *text);
-/* sw_rules_compile(), and NULL too when a test fails. `text` gets findings and failures for people.
- */
+/* Compiles the rules in `dir` and runs their tests. Returns NULL if there is an error or a test
+ * fails. Appends the diagnostics and failures to `text`. */
 struct sw_ruleset *sw_rules_load(const char *dir, struct sw_buf *text);
 
 #endif

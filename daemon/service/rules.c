@@ -1,4 +1,5 @@
-/* rules.c - other rules become active: with the next input, and who wanted them is kept. */
+/* rules.c - activates a new ruleset before the next input, and records the person and the
+ * reason. */
 #include "service_internal.h"
 #include <shouwang/base/mem.h>
 
@@ -9,7 +10,7 @@ bool sw_service_activate(struct sw_service *p, struct sw_ruleset *rules,
     const char *active = sw_ruleset_digest(sw_engine_rules(p->engine));
     struct sw_arena *a = &p->next_texts;
 
-    sw_ruleset_free(p->next_rules); /* they were wanted before, and others are now */
+    sw_ruleset_free(p->next_rules); /* this request replaces one that is still waiting */
     p->next_rules = NULL;
     if (p->applied_pos > 0 && strcmp(sw_ruleset_digest(rules), active) == 0) {
         sw_ruleset_free(rules);
@@ -23,12 +24,13 @@ bool sw_service_activate(struct sw_service *p, struct sw_ruleset *rules,
     p->next.by = sw_arena_str(a, sw_service_veiled(p, SW_VEIL_WHOLLY, p->next.by, a));
     p->next.reason = sw_arena_str(a, sw_service_veiled(p, SW_VEIL_WHOLLY, p->next.reason, a));
     p->next.preview = sw_arena_str(a, p->next.preview);
-    /* A county nobody has told anything yet takes them with its first input. */
+    /* A county with an empty log activates the ruleset only with its first input. */
     sw_service_more_to_do(p);
     return true;
 }
 
-/* Why the ruleset that waits became active, with the next input. */
+/* Adds the activation record of the waiting ruleset to the open batch, and queues its
+ * acknowledgement. */
 static void keep_activation(struct sw_service *p, struct sw_str digest, sw_time now)
 {
     struct batch *b = p->open;
@@ -51,8 +53,8 @@ static void keep_activation(struct sw_service *p, struct sw_str digest, sw_time 
         *SW_ADD(b->waiters) = (struct waiter){p->next_told, 0, {SW_ACK_STORED, "", SW_STR("")}};
 }
 
-/* A ruleset that waits becomes active before the next input, at that input's time: when the days
- * are gone through that were missed, for nobody is judged by it on them. */
+/* Callers first catch up with any missed days, so that the new ruleset is not applied to the
+ * past. */
 void sw_service_activate_waiting(struct sw_service *p, sw_time now)
 {
     struct sw_buf packed = {0};

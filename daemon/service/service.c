@@ -1,10 +1,11 @@
-/* service.c - inputs in, batches out, acknowledgements after the commit.
+/* service.c - applies inputs, collects them into batches, and acknowledges them after the commit.
  *
- * One batch is open at any time; at most PIPELINE more are with the writer, so that it never waits
- * for us and we never run far ahead of the disk. When the store refuses to write (disk full), the
- * writer keeps its batches and tries again; the open batch fills up and pushes are turned away:
- * nothing is lost and nothing is acknowledged. Memory is then ahead of the disk by those batches,
- * which is harmless: whoever is told anything is told after the commit. */
+ * One batch is open at any time, and at most PIPELINE more are with the writer, so that the writer
+ * never waits for work and memory never runs far ahead of the disk. When the store cannot write
+ * (disk full), the writer keeps its batches and retries. The open batch then fills up and further
+ * offers are turned away, so no input is lost and none is acknowledged. It is harmless that memory
+ * is ahead of the disk meanwhile, because acknowledgements and messages leave only after the
+ * commit. */
 #include "service_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
@@ -14,7 +15,7 @@
 #include <shouwang/rules/steps.h>
 #include <stdlib.h>
 
-/* ---- batches ------------------------------------------------------------------------------ */
+/* ---- batches -------------------------------------------------------------------------------- */
 
 static struct batch *take_batch(struct sw_service *p)
 {
@@ -59,7 +60,8 @@ static bool has_rows(const struct batch *b)
     return b->inputs.n + b->outbox.n + b->rejected.n > 0 || b->sweeps || b->has_gaps;
 }
 
-/* Nobody may be waiting for what was refused: those rows fill a batch, too. */
+/* Returns true if the batch has reached its size limit. Rejected rows count too, since they may
+ * have no waiter. */
 static bool is_full(const struct batch *b)
 {
     return b->inputs.n + b->waiters.n + b->rejected.n >= SW_BATCH_INPUTS;
@@ -70,7 +72,6 @@ bool sw_service_has_open(const struct sw_service *p)
     return has_rows(p->open) || p->open->waiters.n > 0;
 }
 
-/* Without a loop nobody else hands batches over. */
 void sw_service_touch(struct sw_service *p)
 {
     if (p->conf.loop == NULL)
@@ -98,8 +99,8 @@ static void acknowledge(struct batch *b)
     }
 }
 
-/* Repeats only: there is nothing to write; what they repeat is on disk once no batch is under way.
- */
+/* Acknowledges an open batch that holds only duplicates and so has nothing to write. This waits
+ * until the writer is idle, because only then are the originals certain to be on disk. */
 static void answer_repeats(struct sw_service *p)
 {
     struct batch *b = p->open;
@@ -143,15 +144,15 @@ void sw_service_flush(struct sw_service *p)
     sw_writer_submit(p->writer, &b->commit, b);
 }
 
-/* A batch that waited in the writer's queue would be one more commit ahead of whoever comes next.
- */
+/* Delaying the flush keeps latency low: a small batch in the writer's queue would be one more
+ * commit for the next input to wait for. */
 void sw_service_flush_in_turn(struct sw_service *p)
 {
     if (p->with_writer == 0 || is_full(p->open))
         sw_service_flush(p);
 }
 
-/* ---- after the commit --------------------------------------------------------------------- */
+/* ---- after the commit ----------------------------------------------------------------------- */
 
 static void hand_over_messages(struct sw_service *p, struct batch *b)
 {
@@ -170,7 +171,7 @@ static void hand_over_messages(struct sw_service *p, struct batch *b)
         p->conf.hooks.said(p->conf.hooks.ctx, &b->fx.published.at[i]);
 }
 
-/* A source that is resumed may be turned away again at once: the list is taken first. */
+/* A resumed source may be turned away again at once, so the list is detached before the calls. */
 void sw_service_resume_sources(struct sw_service *p)
 {
     size_t n = p->turned_away.n;
@@ -207,7 +208,7 @@ static void on_committed(void *ctx, void *job, sw_time took)
     sw_service_flush_in_turn(p);
     sw_service_resume_sources(p);
     if (p->conf.loop != NULL && !p->closing)
-        sw_service_more_to_do(p); /* it may have waited for the writer */
+        sw_service_more_to_do(p); /* due work may have been waiting for the writer */
 }
 
 static void on_trouble(void *ctx, enum sw_code code, const char *text)
@@ -230,9 +231,10 @@ static void on_trouble(void *ctx, enum sw_code code, const char *text)
     }
 }
 
-/* ---- applying ----------------------------------------------------------------------------- */
+/* ---- applying ------------------------------------------------------------------------------- */
 
-/* Leases for the messages the last input made; they go into the same commit. */
+/* Lets delivery lease the batch's messages from index `from` on, so that the leases go into the
+ * same commit as the messages. */
 static void claim_messages(struct sw_service *p, size_t from)
 {
     struct batch *b = p->open;
@@ -256,7 +258,7 @@ enum sw_verdict sw_service_apply(struct sw_service *p, enum sw_input_kind kind, 
     size_t messages;
 
     if (kind != SW_IN_EVENT && kind != SW_IN_BATCH)
-        sw_service_evaluate_deferred(p); /* time, rules and replies meet evaluated households */
+        sw_service_evaluate_deferred(p); /* other inputs need up-to-date households */
     in.seq = p->applied_pos + 1;
     messages = b->fx.messages.n;
     verdict = sw_engine_apply(p->engine, &in, &b->fx, &refused->why, &refused->err);
@@ -277,7 +279,7 @@ void sw_service_tell(struct sw_service *p, enum sw_input_kind kind, sw_time now,
     SW_ASSERT(sw_service_apply(p, kind, now, body, &refused) == SW_VERDICT_ACCEPTED);
 }
 
-/* ---- many events of one household ---------------------------------------------------------- */
+/* ---- many events of one household ----------------------------------------------------------- */
 
 /* Defers a household when it has been evaluated for the second time in the open batch. Waiting for
  * the second time keeps ordinary traffic free of extra log rows. A backfill is never deferred,
@@ -307,7 +309,7 @@ void sw_service_evaluate_deferred(struct sw_service *p)
     sw_service_tell(p, SW_IN_BATCH, p->now, SW_STR("evaluate"));
 }
 
-/* ---- offers ------------------------------------------------------------------------------- */
+/* ---- offers --------------------------------------------------------------------------------- */
 
 static void wait_for_commit(struct sw_service *p, const struct sw_offer *o, enum sw_ack_kind kind,
                             const char *reason, struct sw_str text)
@@ -327,9 +329,9 @@ void sw_service_reject(struct sw_service *p, const struct sw_offer *o,
     wait_for_commit(p, o, SW_ACK_REFUSED, sw_refusal_name(refused->why), text);
 }
 
-/* What a gateway tells goes into the log only where it can change something: a log is kept for
- * good, and anybody may know the way of receipts and replies. Whoever told it is content all the
- * same. True: it is answered. */
+/* Answers a reply or delivery report without logging it, if it cannot change any state. The log is
+ * permanent and a stranger may know the URL for such inputs, so only effective ones may make it
+ * grow. The gateway is acknowledged as for a duplicate. Returns true if the offer was answered. */
 static bool is_idle(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_refused refused = {.why = SW_ACCEPTED};
@@ -356,7 +358,8 @@ static void turn_away(struct sw_service *p, const struct sw_source *s)
         *ADD(p->turned_away) = s;
 }
 
-/* Its sender hears nothing of what became of it. */
+/* Returns true for an event whose sender never learns the outcome, such as one from a
+ * subscription. */
 static bool is_unanswered(const struct sw_offer *o)
 {
     return o->kind == SW_IN_EVENT && o->source != NULL && o->source->ack == NULL;
@@ -364,7 +367,7 @@ static bool is_unanswered(const struct sw_offer *o)
 
 void sw_service_later(struct sw_service *p, const struct sw_offer *o, const char *why)
 {
-    if (is_unanswered(o)) { /* nobody would send it again: kept, to be retried */
+    if (is_unanswered(o)) { /* it would never be resent, so store it for a retry */
         struct sw_refused refused = {.why = SW_REFUSED_NOT_YET};
 
         sw_fail(&refused.err, SW_EINVALID, "%s", why);
@@ -377,7 +380,7 @@ void sw_service_later(struct sw_service *p, const struct sw_offer *o, const char
         o->source->ack(o->source->ctx, o->token, &(struct sw_ack){SW_ACK_LATER, "", sw_str(why)});
 }
 
-/* Returns why a case did not accept the action just applied, or an empty text. */
+/* Returns the reason why a case did not accept the action just applied, or an empty text. */
 static struct sw_str action_refusal(const struct sw_service *p)
 {
     const struct sw_effects *fx = &p->open->fx;
@@ -389,7 +392,8 @@ static struct sw_str action_refusal(const struct sw_service *p)
     return SW_STR("");
 }
 
-/* An offer without identity numbers, at its time. */
+/* Brings the engine up to the time of a pseudonymised offer, applies the offer and queues its
+ * answer. Returns false if it was turned away because the engine is still catching up. */
 static bool take(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_refused refused = {.why = SW_ACCEPTED};
@@ -400,7 +404,7 @@ static bool take(struct sw_service *p, const struct sw_offer *o)
     if (!sw_service_time_of(p, o, &now))
         return true;
     if (sw_engine_day(p->engine) == SW_DAY_NEVER)
-        sw_service_activate_waiting(p, now); /* with which the log begins */
+        sw_service_activate_waiting(p, now); /* a log begins with its first ruleset */
     if (o->history && !sw_engine_in_history(p->engine))
         sw_service_tell(p, SW_IN_HISTORY, now, SW_STR("begin"));
     if (!sw_service_catch_up(p, now)) {
@@ -435,18 +439,21 @@ static bool take(struct sw_service *p, const struct sw_offer *o)
     return true;
 }
 
-/* A name that is no text became a token, which is one: the bytes that came decide. */
+/* Checks the original bytes for valid UTF-8 if pseudonymising changed the body. A name with invalid
+ * bytes becomes a valid pseudonym, which would hide the error. */
 static bool is_text(const struct sw_offer *came, const struct sw_offer *veiled)
 {
     return veiled->body.p == came->body.p || sw_utf8_check(came->body) == came->body.n;
 }
 
-/* From the bytes that came to the open batch; false: it was turned away. */
+/* Pseudonymises, authorises and applies an offer, and records its sequence number. Returns false if
+ * the offer was turned away. */
 static bool look_at(struct sw_service *p, const struct sw_offer *o, struct sw_arena *arena)
 {
     struct sw_envelope env = {.whole = NULL};
     struct sw_offer veiled = *o;
-    /* Its number stays missing until it is taken, or its sender has heard why it never will be. */
+    /* The event's sequence number stays missing until the event is accepted or its sender has been
+     * given a permanent rejection. If this counter rises, neither has happened. */
     const uint64_t *unsettled = is_unanswered(o) ? &p->counts.rejected : &p->counts.later;
     uint64_t before = *unsettled;
 
@@ -495,7 +502,7 @@ static void end_offer(struct sw_service *p, const struct sw_offer *o)
 
 bool sw_service_push(struct sw_service *p, const struct sw_offer *o)
 {
-    struct sw_arena arena = p->offer; /* taken out: whoever is answered meanwhile may push, too */
+    struct sw_arena arena = p->offer; /* detached, because a callback may push another offer */
     bool taken;
 
     if (!has_room(p, o))
@@ -559,7 +566,7 @@ void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, u
     sw_service_touch(p);
 }
 
-/* ---- life --------------------------------------------------------------------------------- */
+/* ---- set-up and accessors ------------------------------------------------------------------- */
 
 struct sw_writer_events sw_service_writer_events(struct sw_service *p)
 {

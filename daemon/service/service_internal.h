@@ -1,4 +1,5 @@
-/* service_internal.h - what service.c, open.c and snapshot.c share. Private to store. */
+/* service_internal.h - the state of the service, and the functions that its files share. Private to
+ * service/. */
 #ifndef STORE_PART_INTERNAL_H
 #define STORE_PART_INTERNAL_H
 
@@ -7,7 +8,7 @@
 #include <shouwang/base/ranges.h>
 #include <shouwang/service/service.h>
 
-enum { PIPELINE = 2 }; /* batches with the writer: one being committed, one waiting its turn */
+enum { PIPELINE = 2 }; /* batches the writer may hold: one being committed and one queued */
 
 #define ROWS(type)                                                                                 \
     struct {                                                                                       \
@@ -21,92 +22,98 @@ struct waiter {
     struct sw_ack ack;
 };
 
-/* One transaction in the making, then with the writer, then spare. Owner: the loop's thread; the
- * writer's thread only reads `commit` and what it points to. */
+/* The contents of one transaction. A batch is first open, then with the writer, and then spare
+ * until it is reused. It belongs to the loop's thread; the writer thread only reads `commit` and
+ * the data it points to. */
 struct batch {
     struct sw_service *service;
-    struct batch *next; /* in the list of spare ones */
+    struct batch *next; /* next batch in the list of spare batches */
     struct sw_commit commit;
-    struct sw_arena arena; /* bodies and texts below */
+    struct sw_arena arena; /* holds the strings of the rows below */
     struct sw_effects fx;
     ROWS(struct sw_input) inputs;
     ROWS(struct sw_outbox_change) outbox;
     ROWS(struct sw_rejected_row) rejected;
     ROWS(struct waiter) waiters;
     ROWS(uint64_t) tokens;
-    ROWS(uint32_t) evaluated; /* households, by its events */
-    bool defers;              /* some of them wait for the end of the batch */
-    ROWS(bool) claimed;       /* one per message in fx */
+    ROWS(uint32_t) evaluated; /* households that events of this batch have evaluated */
+    bool defers;              /* some households are to be evaluated when the batch ends */
+    ROWS(bool) claimed;       /* per message in `fx`: delivery has already leased it */
     ROWS(struct sw_bundle_row) bundles;
     struct sw_sweep sweep;
     bool sweeps;
     ROWS(struct sw_activation) activations;
-    ROWS(struct sw_gaps_row) gaps; /* made when it is handed over, … */
-    bool has_gaps;                 /* … if any have changed */
+    ROWS(struct sw_gaps_row) gaps; /* filled in when the batch goes to the writer */
+    bool has_gaps;                 /* the gaps of some publisher changed in this batch */
     int64_t
-        reserves; /* case numbers below this one are marked as given before it, 0: no new ones */
+        /* If not 0, case numbers below this one are reserved in the marks file before the
+         * commit. */
+        reserves;
 };
 
-/* Of one publisher. */
+/* The missing sequence numbers of one publisher. */
 struct gaps {
-    struct sw_gaps_row row; /* as it is on disk, with `text` behind it */
+    struct sw_gaps_row row; /* the committed state; `row.missing` points into `text` */
     struct sw_buf text;
-    struct sw_ranges missing; /* and with the batches under way */
+    struct sw_ranges missing; /* the current state, including uncommitted batches */
     int64_t lost;
-    bool is_changed; /* by the open one */
+    bool is_changed; /* the open batch has changed `missing` */
 };
 
-/* How a feed's events fared since the start. */
+/* Tracks how many of a feed's recent events were rejected. */
 struct lately {
     struct sw_str feed;
     uint64_t events;
-    uint64_t refused; /* of the last 64, a bit each */
-    bool has_jumped;  /* many were, since time passed last */
+    uint64_t refused; /* one bit for each of the last 64 events, set if it was rejected */
+    bool has_jumped;  /* the rejections reached the threshold since the last check */
 };
 
 struct sw_service {
     struct sw_service_conf conf;
-    void *handle; /* of the backend */
+    void *handle; /* the backend's handle of the open database */
     struct sw_lease lease;
     struct sw_writer *writer;
     struct sw_engine *engine;
-    struct sw_ruleset *next_rules; /* to become active with the next input */
-    struct sw_activation next;     /* why */
+    struct sw_ruleset *next_rules; /* ruleset to activate before the next input, or NULL */
+    struct sw_activation next;     /* the activation record for `next_rules` */
     const struct sw_source *next_told;
-    struct sw_arena next_texts; /* of that */
+    struct sw_arena next_texts; /* holds the strings of `next` */
     struct batch *open, *spare;
     size_t with_writer;
-    int64_t applied_pos, handed_pos, pos; /* in memory, handed to the writer, on disk */
-    sw_time now;        /* of the last input; or of a clock that is to be believed */
-    int64_t marked_pos; /* as last written to the marks */
-    int64_t reserved;   /* case numbers below this one may have been given */
-    int clock_is;       /* as last told: behind the log's time (-1), right, far ahead of it (1) */
+    /* Log positions: of the last input applied in memory, handed to the writer, and on disk. */
+    int64_t applied_pos, handed_pos, pos;
+    sw_time now;        /* time of the last input, or of a later confirmation of the clock */
+    int64_t marked_pos; /* log position that is written to the marks file */
+    int64_t reserved;   /* case numbers below this one are reserved in the marks file */
+    int clock_is;       /* clock state as last logged: behind (-1), correct (0), far ahead (1) */
     bool closing, dead;
-    sw_day swept;     /* the month whose old rows are gone, by its first day; 0: none yet */
-    int64_t swept_to; /* of this month: up to where */
-    int64_t gone;     /* rows that the log does not have any more, and memory does */
-    struct sw_reading *reading; /* of the county anew, beside everything else; NULL: none */
-    bool reads_anew;            /* the log has less than memory, as soon as nothing is under way */
-    char *order;                /* to erase somebody, NULL: none; who gave it: */
+    sw_day swept;     /* first day of the month whose purge is complete; 0 before the first purge */
+    int64_t swept_to; /* log position that the current purge has reached */
+    int64_t gone;     /* rows purged from the database that the engine still holds */
+    struct sw_reading *reading; /* the background rebuild of the engine, or NULL */
+    bool reads_anew;            /* replace the engine as soon as no batch is outstanding */
+    char *order;                /* body of the erasure order that is waiting, or NULL */
     struct sw_offer ordered;
     ROWS(const struct sw_source *) turned_away;
     struct sw_service_counts counts;
     ROWS(struct lately) lately;
     ROWS(struct sw_feed_counts) feeds;
     ROWS(struct gaps) gaps;
-    struct sw_arena names; /* of both */
-    struct sw_arena offer; /* what is made of the offer in hand */
+    /* holds the names of feeds and publishers in the three arrays above */
+    struct sw_arena names;
+    struct sw_arena offer; /* scratch memory for the offer being processed */
 
-    /* snapshots */
-    int child; /* pid, 0: none */
+    /* State of the snapshot writer (snapshot.c). */
+    int child; /* pid of the process that is writing a snapshot, or 0 */
     int64_t child_pos, snapshot_pos;
-    bool child_done; /* the file is complete; waits for the log to reach child_pos */
+    /* the file is complete, and is published when the log reaches `child_pos` */
+    bool child_done;
     sw_time snapshot_at;
-    int64_t snapshot_began; /* seconds of the steady clock */
+    int64_t snapshot_began; /* start of the last snapshot, in seconds of CLOCK_MONOTONIC */
 
-    ev_prepare prepare; /* hand over the open batch before the loop sleeps */
-    ev_timer second;    /* let time pass */
-    ev_idle busy;       /* more due households: do not sleep */
+    ev_prepare prepare; /* flushes the open batch before the loop sleeps */
+    ev_timer second;    /* advances the county's time once a second */
+    ev_idle busy;       /* stops the loop from sleeping while work is due */
     ev_child reaper;
 };
 
@@ -115,143 +122,192 @@ struct sw_refused {
     struct sw_err err;
 };
 
-/* ---- clock.c -------------------------------------------------------------------------- */
+/* ---- clock.c -------------------------------------------------------------------------------- */
 
-/* The county's time now: see sw_service_clock(). */
+/* Returns the county's time, as sw_service_clock() does. */
 sw_time sw_service_now(const struct sw_service *p);
-/* The time an input counts at; false: it cannot be taken now (and was answered). */
+/* Sets *now to the time at which the offer is to be applied. Returns false, after answering the
+ * offer, if it cannot be applied. */
 bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time *now);
-/* It says a day that is still to come here, which may well be today. */
+/* Returns true if the event was rejected only for lying in the county's future, while the clock is
+ * in doubt and the event's time may be the true one. Such an event is to be offered again later. */
 bool sw_service_is_ahead(struct sw_service *p, const struct sw_offer *o, enum sw_refusal why);
-/* Bring the engine to `now`: each midnight and each timer before it, in order, until nothing is due
- * any more. So an input always meets a county that has caught up, and what comes of it does not
- * depend on how fast the clock ticked. False: there is more to do, after a look at the sockets. */
+/* Advances the engine to `now` by running each midnight and timer in order, and then activates a
+ * waiting ruleset. Every input thus meets an up-to-date county, and its result does not depend on
+ * how often the clock was polled. Returns false if the time slice ran out; call it again after the
+ * loop has served its sockets. */
 bool sw_service_catch_up(struct sw_service *p, sw_time now);
 
-/* ---- feeds.c ------------------------------------------------------------------------- */
+/* ---- feeds.c -------------------------------------------------------------------------------- */
 
+/* Returns the counters of the feed `name`, adding them if needed. The pointer is valid until
+ * another feed is added. */
 struct sw_feed_counts *sw_service_feed(struct sw_service *p, struct sw_str name);
-/* The open batch takes another of its inputs, full or not; and another batch is opened. */
+/* Returns true if the feed has not used up its guaranteed share of the open batch. */
 bool sw_service_has_share(const struct sw_feed_counts *f);
+/* Resets every feed's share. Called when a new batch is opened. */
 void sw_service_share_anew(struct sw_service *p);
-/* False: its feed may not say this, and was answered. The body may become another, in `arena`; *env
- * is filled where there is a feed or a number. */
+/* Checks that the offer's feed is permitted to send this event. Returns false, after answering the
+ * offer, if it is not. The offer's body may be replaced by a copy in `arena` (see sw_feed_signs()).
+ * *env is filled in if the event has a feed or a sequence number. */
 bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_envelope *env,
                        struct sw_arena *arena);
 
-/* ---- gaps.c -------------------------------------------------------------------------- */
+/* ---- gaps.c --------------------------------------------------------------------------------- */
 
-/* The open batch has the last word on this offer, which may have a number; `event`: it, veiled. */
+/* Marks the event's sequence number, if it has one, as received. Call it once the open batch holds
+ * the final outcome of the offer. `event` is the parsed, pseudonymised body. */
 void sw_service_gaps_note(struct sw_service *p, const struct sw_offer *o,
                           const struct sw_json *event);
-void sw_service_gaps_put(struct sw_service *p, struct batch *b); /* before it is handed over */
+/* Adds a row to the batch for each publisher whose gaps have changed. Call it just before the batch
+ * goes to the writer. */
+void sw_service_gaps_put(struct sw_service *p, struct batch *b);
+/* Makes the gaps in a committed batch visible to sw_service_gaps() and sw_service_missing(). */
 void sw_service_gaps_committed(struct sw_service *p, const struct batch *b);
+/* Starts tracking a publisher from its stored row. This is the callback for
+ * sw_backend.read_gaps. */
 void sw_service_gaps_recall(void *service, const struct sw_gaps_row *row);
+/* Frees the gaps of all publishers. */
 void sw_service_gaps_free(struct sw_service *p);
 
-/* ---- rejected.c ----------------------------------------------------------------------- */
+/* ---- rejected.c ----------------------------------------------------------------------------- */
 
-/* Counted, and a row of the open batch; returns its text for people. */
+/* Counts a rejected offer and adds its row to the open batch. Returns the pseudonymised
+ * explanation, which belongs to the batch. */
 struct sw_str sw_service_keep_refused(struct sw_service *p, const struct sw_offer *o,
                                       const struct sw_refused *refused);
-/* The last word on an offer. */
+/* Records the final outcome of an offer. A successful retry closes its rejected row, and a live
+ * event updates its feed's rejection rate. */
 void sw_service_note_verdict(struct sw_service *p, const struct sw_offer *o, enum sw_ack_kind kind);
-/* The engine has caught up with `now`: it hears of which feeds much is refused, or little again. */
+/* Logs an SW_IN_REFUSALS input for each feed whose rejection rate has become high or has returned
+ * to normal. The engine must have caught up with `now`. */
 void sw_service_tell_refusals(struct sw_service *p, sw_time now);
 
-/* ---- marks.c ------------------------------------------------------------------------- */
+/* ---- marks.c -------------------------------------------------------------------------------- */
 
-/* After the log was read: an older database may have been put back. */
+/* Compares the database with the marks file after loading, notifies the engine if an older database
+ * has been restored, and rewrites the file. */
 void sw_service_check_marks(struct sw_service *p);
-void sw_service_end_marks(struct sw_service *p); /* everything is on disk */
-/* Numbers of new cases are marked as given before they are committed: by the writer, for it takes
- * until the file is on disk. */
+/* Rewrites the marks file with the current log position and erasures. No batch may be with the
+ * writer. */
+void sw_service_end_marks(struct sw_service *p);
+/* Notes in the batch that more case numbers must be reserved, if the engine has used up the
+ * reserved ones. The writer thread then does this, because it has to wait for the disk. */
 void sw_service_reserve(struct sw_service *p, struct batch *b);
+/* Writes the reservation of the batch `job`, if it has one, to the marks file. This is the writer's
+ * `before` callback. */
 void sw_service_before_commit(void *ctx, void *job);
 
-/* Whom an older database knows that was put back, though they were erased, is erased again. */
+/* Repeats the erasures that the marks file lists but the database lacks, as happens after an older
+ * backup has been restored. Returns the backend's error if a commit fails. */
 enum sw_code sw_service_check_erased(struct sw_service *p, struct sw_err *err);
 
-/* ---- erase.c ------------------------------------------------------------------------- */
+/* ---- erase.c -------------------------------------------------------------------------------- */
 
-/* An order that can be carried out, as soon as everything before it is on disk. */
+/* Queues a valid erasure order. sw_service_when_still() carries it out once all earlier inputs are
+ * on disk. */
 void sw_service_erase_soon(struct sw_service *p, const struct sw_offer *o);
-/* What waits for nothing to be under way, if nothing is: that order, or another engine. None that
- * was asked for before may be used afterwards. */
+/* Carries out a queued erasure or engine replacement, if no batch is outstanding. Both invalidate
+ * all pointers to the previous engine. */
 void sw_service_when_still(struct sw_service *p);
-/* Delivery is told that the message is final on disk. */
+/* Notifies delivery that the message is final on disk and must not be sent. */
 void sw_service_withdraw(struct sw_service *p, struct sw_str message);
 /* Repairs a database in which version 0.2.0 left rows of an erased household, and loads the county.
  * p->engine holds the facts that a failed load has read. Returns SW_EBAD, with *err as it was, if
  * that is not the damage. */
 enum sw_code sw_service_finish_erasure(struct sw_service *p, struct sw_err *err);
-/* `marked`: a line each, hash and seconds since 1970. Before there is a writer. */
+/* Carries out each erasure in `marked` that the engine does not know of. Each line of `marked`
+ * holds the subject's hash and the time in seconds since 1970. Call it before the writer is
+ * started. Returns the backend's error if a commit fails. */
 enum sw_code sw_service_erase_again(struct sw_service *p, struct sw_str marked, struct sw_err *err);
 
-/* ---- retention.c -------------------------------------------------------------------------- */
+/* ---- retention.c ---------------------------------------------------------------------------- */
 
-/* Old rows of the log go, some at a time; true: call again. */
+/* Submits the next slice of the monthly purge, if one is due. Returns true if the caller should
+ * call again at once. */
 bool sw_service_forget_old(struct sw_service *p);
+/* Records the progress of a committed purge slice. After the last slice, starts rebuilding the
+ * engine if any rows were deleted. */
 void sw_service_swept(struct sw_service *p, const struct sw_sweep *w);
-/* The engine that was read meanwhile takes the place of the one there is. */
+/* Completes the background rebuild and replaces the engine with the result. On failure, returns the
+ * replay's error and leaves the old engine in place. */
 enum sw_code sw_service_take_reading(struct sw_service *p, struct sw_err *err);
-void sw_service_end_reading(struct sw_service *p); /* nobody wants it any more */
+/* Cancels the background rebuild, if there is one, and waits for its thread. */
+void sw_service_end_reading(struct sw_service *p);
 
-/* ---- open.c -------------------------------------------------------------------------- */
+/* ---- open.c --------------------------------------------------------------------------------- */
 
-/* The engine, as the database has the county. *lived: decisions were not kept yet, and were made
- * once more. */
+/* Loads p->engine from the snapshot and the database. Sets *lived if the database predates stored
+ * decisions, so that they had to be made again from the log. After a failure, p->engine may be
+ * partly loaded. */
 enum sw_code sw_service_read_county(struct sw_service *p, bool *lived, struct sw_err *err);
-/* Loads the county from the backend's `reader` into a new engine, without a snapshot. *out is NULL
- * on failure. */
+/* Loads the county from the backend's `reader` into a new engine, without a snapshot. The caller
+ * owns *out, which is NULL on failure. */
 enum sw_code sw_service_load(struct sw_service *p, void *reader, struct sw_engine **out,
                              struct sw_err *err);
 
-/* ---- service.c ------------------------------------------------------------------------------- */
+/* ---- service.c ------------------------------------------------------------------------------ */
 
-/* Without a loop nobody else hands batches over. */
+/* Flushes the open batch in synchronous mode, where there is no event loop to do so. */
 void sw_service_touch(struct sw_service *p);
-void sw_service_flush_in_turn(
-    struct sw_service *p); /* once the writer is free, or the batch full */
-/* A ruleset that waits becomes active before the next input, at that input's time. */
+/* Flushes the open batch if the writer is idle or the batch is full. */
+void sw_service_flush_in_turn(struct sw_service *p);
+/* Activates the waiting ruleset, if there is one, at time `now`. */
 void sw_service_activate_waiting(struct sw_service *p, sw_time now);
-/* Evaluates the households that wait for the end of the open batch, if there are any. */
+/* Evaluates the households whose evaluation was deferred to the end of the open batch. */
 void sw_service_evaluate_deferred(struct sw_service *p);
-/* Answers to an offer: never, and not now. */
+/* Rejects an offer permanently: stores it as a rejected input, and answers it after the commit. */
 void sw_service_reject(struct sw_service *p, const struct sw_offer *o,
                        const struct sw_refused *refused);
+/* Answers an offer with SW_ACK_LATER and the explanation `why`. An event whose source cannot
+ * acknowledge would never be resent, so it is stored as a rejected input instead. */
 void sw_service_later(struct sw_service *p, const struct sw_offer *o, const char *why);
-/* Who was turned away may come again. */
+/* Calls resume() on every source whose offer was turned away. */
 void sw_service_resume_sources(struct sw_service *p);
+/* Applies an input to the engine at time `now` and returns the engine's verdict. An accepted input
+ * and its effects join the open batch. For a rejected input, *refused gives the reason. */
 enum sw_verdict sw_service_apply(struct sw_service *p, enum sw_input_kind kind, sw_time now,
                                  struct sw_str body, struct sw_refused *refused);
-/* The same of what we say ourselves, which is never refused. */
+/* Applies an input that the service itself has generated. Aborts if the engine does not accept
+ * it. */
 void sw_service_tell(struct sw_service *p, enum sw_input_kind kind, sw_time now,
                      struct sw_str body);
-/* What stays in a text beside what is no identity number and no phone. */
+/* The kind of text to pseudonymise, which decides the exceptions. SW_VEIL_WHOLLY makes none. */
 enum sw_veil_for {
     SW_VEIL_WHOLLY,
-    SW_VEIL_EVENT, /* the phone of a cadre who is being registered, and households' ids */
-    SW_VEIL_ID,    /* a household's id alone */
-    SW_VEIL_REPLY  /* the phone a registered cadre wrote from */
+    SW_VEIL_EVENT, /* an event: keeps household ids and the phone of a cadre being registered */
+    SW_VEIL_ID,    /* a household id on its own: keeps it even if it looks like a phone number */
+    SW_VEIL_REPLY  /* a reply: keeps the sender's phone if it belongs to a registered cadre */
 };
-/* Without identity numbers, phones of households and names of persons; lives as `text` or `arena`.
- */
+/* Returns `text` with identity numbers, phone numbers and persons' names replaced by pseudonyms.
+ * The result is `text` itself or is allocated in `arena`. */
 struct sw_str sw_service_veiled(struct sw_service *p, enum sw_veil_for what, struct sw_str text,
                                 struct sw_arena *arena);
-/* Returns the token under which the registry would hold a person's name. */
+/* Returns the pseudonym under which the register would hold a person's name, allocated in `arena`.
+ * Returns an empty string if the name is not valid inside a JSON string. */
 struct sw_str sw_service_name_token(void *service, struct sw_str name, struct sw_arena *arena);
-/* A veiled reply in which codes of households stand for the names that were asked for. */
+/* Returns the pseudonymised reply with the names of residents in its text replaced by references to
+ * their households (see names.c). The result is `reply` itself or is allocated in `arena`. */
 struct sw_str sw_service_unnamed(struct sw_service *p, struct sw_str reply, struct sw_arena *arena);
+/* Returns the service's callbacks for sw_writer_start(). */
 struct sw_writer_events sw_service_writer_events(struct sw_service *p);
+/* Returns an empty batch, reusing a spare one if possible, and resets the feeds' shares. */
 struct batch *sw_service_first_batch(struct sw_service *p);
+/* Frees a batch. `b` may be NULL. */
 void sw_batch_free(struct batch *b);
-void sw_service_more_to_do(struct sw_service *p);     /* let time pass as soon as the loop turns */
-bool sw_service_has_open(const struct sw_service *p); /* something waits in the open batch */
-/* After a commit: start, publish or leave alone. */
+/* Schedules sw_service_pass_time() for the next loop iteration, or calls it at once in synchronous
+ * mode. */
+void sw_service_more_to_do(struct sw_service *p);
+/* Returns true if the open batch has rows to write or offers to acknowledge. */
+bool sw_service_has_open(const struct sw_service *p);
+/* Publishes a finished snapshot once the log has reached it, and starts a new one if it is due.
+ * Called after each commit. */
 void sw_service_snapshot_step(struct sw_service *p);
+/* Kills the snapshot child, if any, and writes a final snapshot at shutdown if the engine matches
+ * the log on disk. A failure is only logged. */
 void sw_service_snapshot_end(struct sw_service *p);
-/* There is none any more, nor one under way, also after a power cut. */
+/* Kills the snapshot child, if any, and durably deletes the snapshot and its temporary file.
+ * Returns SW_EIO on failure. */
 enum sw_code sw_service_snapshot_drop(struct sw_service *p, struct sw_err *err);
 
 #endif

@@ -1,5 +1,5 @@
-/* snapshot.c - when to write a snapshot. A child process writes it; it is published once the
- * log on disk has reached its position, so that a snapshot never knows more than the log. */
+/* snapshot.c - decides when to write a snapshot. A child process writes it, and it is published
+ * only when the log on disk has reached its position, so a snapshot is never ahead of the log. */
 #include "service_internal.h"
 #include <errno.h>
 #include <shouwang/base/clock.h>
@@ -9,13 +9,15 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-/* Ten seconds of learning after a crash (3.5 us an input); each costs the loop copies of the pages
- * it writes. */
+/* The number of inputs between snapshots. This limits replay after a crash to ten seconds (3.5 µs
+ * per input). More frequent snapshots would slow the loop, which pays for copy-on-write while the
+ * child runs. */
 enum { EVERY_INPUTS = 3000000 };
 
 #define EVERY_TIME (15 * 60 * SW_SECOND)
 
-/* While a past is told, or missed days are caught up with, quarters of an hour pass in no time. */
+/* The minimum real time between periodic snapshots. EVERY_TIME is measured in the county's time,
+ * which runs very fast during backfill and while catching up. */
 enum { APART_SECONDS = 10 };
 
 static void publish(struct sw_service *p)

@@ -1,11 +1,11 @@
-/* checksum.c - four independent lanes keep the multiplier busy: one multiplication depends only on
- * the one 32 bytes before. */
+/* checksum.c - a fast 64-bit checksum. Four independent accumulators keep the CPU's multiplier
+ * busy, because each multiplication depends only on the one 32 bytes earlier. */
 #include "checksum.h"
 #include <string.h>
 
 enum { LANES = 4, STRIDE = LANES * 8 };
 
-/* Odd, with no pattern in their bits: the golden ratio and splitmix64's constants. */
+/* Odd constants with no pattern in their bits: the golden ratio and the constants of splitmix64. */
 #define ODD UINT64_C(0x9e3779b97f4a7c15)
 static const uint64_t start[LANES] = {UINT64_C(0xbf58476d1ce4e5b9), UINT64_C(0x94d049bb133111eb),
                                       UINT64_C(0x2545f4914f6cdd1d), UINT64_C(0xd1342543de82ef95)};
@@ -47,5 +47,5 @@ uint64_t sw_checksum(uint64_t seed, const void *bytes, size_t n)
     b = step(b, word_at(tail + 8));
     c = step(c, word_at(tail + 16));
     d = step(d, word_at(tail + 24));
-    return step(step(step(step(step(seed, a), b), c), d), n); /* n: zeros at the end count */
+    return step(step(step(step(step(seed, a), b), c), d), n); /* n makes trailing zeros count */
 }

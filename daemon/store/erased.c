@@ -1,10 +1,11 @@
-/* erased.c - who was erased on request, as the log has it: nobody is named. */
+/* erased.c - lists the erasures that the log records. The logged orders do not identify the erased
+ * person. */
 #include "query_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/engine/erase.h>
 #include <shouwang/store/record.h>
 
-/* False: it only has the word in it. */
+/* Parses an erasure order into *out. Returns false if the input is not an erasure order. */
 static bool read_row(struct sw_arena *arena, const struct sw_input *in, struct sw_erased_row *out)
 {
     struct sw_json *body;

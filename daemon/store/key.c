@@ -1,8 +1,9 @@
-/* key.c - the key that makes tokens of numbers and names, in a file of its own.
+/* key.c - stores the key for pseudonyms in a file of its own.
  *
- * An identity number has little that cannot be guessed: who has the tokens and the key finds it by
- * trying. So the key does not stay where the tokens are. The database only keeps a print of it, an
- * HMAC of a fixed text, from which the key cannot be had. The file is text: 32 hex digits. */
+ * Identity numbers have little entropy, so an attacker with both the pseudonyms and the key could
+ * recover them by brute force. The key is therefore stored apart from the database, which holds
+ * only its fingerprint: an HMAC of a fixed text that does not reveal the key. The file contains 32
+ * hex digits. */
 #include "key.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -32,9 +33,10 @@ void sw_key_print(const struct sw_hash_key *key, char print[SW_KEY_PRINT])
     sw_buf_free(&hex);
 }
 
-/* ---- the file ----------------------------------------------------------------------------- */
+/* ---- the file ------------------------------------------------------------------------------- */
 
-/* SW_ENOTFOUND: there is no file. */
+/* Reads the key and checks it against the fingerprint. Returns SW_ENOTFOUND if the file does not
+ * exist, and SW_EBAD if it is malformed or holds another key. */
 static enum sw_code read_file(const char *file, const char print[SW_KEY_PRINT],
                               struct sw_hash_key *key, struct sw_err *err)
 {
@@ -86,7 +88,7 @@ static enum sw_code write_file(const char *path, struct sw_str text, struct sw_e
 
     if (fd < 0)
         return fail_errno(path, err);
-    if (fchmod(fd, 0600) != 0) /* one that was left half written */
+    if (fchmod(fd, 0600) != 0) /* a leftover file may have other permissions */
         rc = fail_errno(path, err);
     if (rc == SW_OK)
         rc = sw_file_write_all(fd, text.p, text.n, err);

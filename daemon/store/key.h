@@ -1,5 +1,5 @@
-/* key.h - the key behind all tokens, in a file of its own. The database keeps a print of it, which
- * tells whether a key is its own. Private to store. */
+/* key.h - the file that holds the key for pseudonyms. The database stores a fingerprint of the key,
+ * by which a wrong key file is detected. Private to store/. */
 #ifndef STORE_KEY_H
 #define STORE_KEY_H
 
@@ -8,11 +8,14 @@
 
 enum { SW_KEY_PRINT = 32 };
 #define SW_KEY_PRINT_NAME "key_print"
+/* Writes the key's fingerprint as SW_KEY_PRINT hex digits, without a NUL. */
 void sw_key_print(const struct sw_hash_key *key, char print[SW_KEY_PRINT]);
-/* SW_EBAD: the file is missing, holds another key, or is NULL. */
+/* Reads *key from `file` and checks it against the fingerprint. `database` is used only in error
+ * messages. Returns SW_EBAD if `file` is NULL, missing or malformed, or holds another key. */
 enum sw_code sw_key_read(const char *file, const char print[SW_KEY_PRINT], const char *database,
                          struct sw_hash_key *key, struct sw_err *err);
-/* The key is in the file and on disk; SW_EBAD: another one is there, and stays. */
+/* Stores the key durably in `file` with mode 0600, unless it is already there. Returns SW_EBAD, and
+ * leaves the file unchanged, if it holds another key. */
 enum sw_code sw_key_keep(const char *file, const char print[SW_KEY_PRINT],
                          const struct sw_hash_key *key, struct sw_err *err);
 

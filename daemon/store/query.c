@@ -1,7 +1,7 @@
-/* query.c - lists for the command-line tool, from a reader beside the store's owner.
+/* query.c - the lists of store/query.h, read through a read-only connection.
  *
- * Each list is one consistent view that never holds up the writer, but a backend keeps what the
- * writer replaces while a view is open: therefore every list is limited in rows and in time. */
+ * Each list sees one consistent view and never blocks the writer. However, the backend must retain
+ * replaced data for as long as a view is open, so lists are limited in rows and in time. */
 #include "query_internal.h"
 #include <shouwang/base/buf.h>
 #include <shouwang/base/clock.h>
@@ -290,7 +290,7 @@ enum sw_code sw_query_message(struct sw_query *q, struct sw_str id,
                : rc;
 }
 
-/* ---- the log ------------------------------------------------------------------------------- */
+/* ---- the log -------------------------------------------------------------------------------- */
 
 enum sw_code sw_query_input(struct sw_query *q, int64_t seq,
                             void (*row)(void *ctx, const struct sw_input *in), void *ctx,
@@ -387,7 +387,7 @@ enum sw_code sw_query_traces(struct sw_query *q, const struct sw_trace_row *like
     return sw_use_end(&u, err);
 }
 
-/* ---- the rest ------------------------------------------------------------------------------- */
+/* ---- rejected inputs, tasks and totals ------------------------------------------------------ */
 
 enum sw_code sw_query_rejected(struct sw_query *q, const struct sw_rejected_filter *f,
                                void (*row)(void *ctx, const struct sw_rejected_row *r), void *ctx,

@@ -1,5 +1,4 @@
-/* question.c - the values a question takes and gives, and rows that are read in more than one
- * place. */
+/* cursor.c - binds parameters, reads columns, and decodes the rows that several files need. */
 #include "question.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -56,7 +55,7 @@ bool sw_use_row(struct sw_use *u)
 enum sw_code sw_use_end(struct sw_use *u, struct sw_err *err)
 {
     if (u->in_force != NULL)
-        *u->in_force = 0; /* a copy that follows has no limit */
+        *u->in_force = 0; /* a later backup on this connection must not time out */
     return u->backend->end(u, err);
 }
 
@@ -94,7 +93,7 @@ struct sw_str sw_get_str(struct sw_use *u)
     return v->kind == SW_CELL_TEXT || v->kind == SW_CELL_BYTES ? v->s : SW_STR("");
 }
 
-/* ---- rows with names ------------------------------------------------------------------------ */
+/* ---- common rows ---------------------------------------------------------------------------- */
 
 int64_t sw_message_rowid(struct sw_str id)
 {

@@ -1,127 +1,149 @@
-/* question.h - what readers ask of a store, and the answer row by row. Private to store: whoever
- * reads beside the owner (query.c, figures.c, verify.c …) asks, the backend's folder answers.
+/* cursor.h - the queries that every backend must answer, and the cursor that reads their rows.
+ *
+ * Layer: store. This is the low-level interface under store/query.h, for code that needs the
+ * columns themselves.
  *
  *     struct sw_use u = sw_query_use(q, QUERY_CASE);
- *     sw_put_int(&u, number);                 parameters in order
+ *     sw_put_int(&u, number);            bind the parameters, in order
  *     while (sw_use_row(&u))
- *         … sw_get_str(&u) …                  columns in order
- *     rc = sw_use_end(&u, err);               always
+ *         … sw_get_str(&u) …             read the columns, in order
+ *     rc = sw_use_end(&u, err);          always end the cursor
  *
- * An error ends the rows and is told at the end. */
+ * An error ends the rows early, and sw_use_end() reports it. */
 #ifndef STORE_QUESTION_H
 #define STORE_QUESTION_H
 
 #include <shouwang/store/backend.h>
 
-/* `parameters → columns`. Where columns have a name they are read by: case sw_query_get_case(),
- * step sw_get_step(), message sw_query_get_message(), task sw_query_get_task(), input
- * sw_get_input(). `seal`: SW_SEAL_SIZE bytes. */
+/* The queries, each described as "parameters → columns". These names mean groups of columns, which
+ * the given function reads: case (sw_query_get_case), step (sw_get_step), message
+ * (sw_query_get_message), task (sw_query_get_task) and input (sw_get_input). A hash has
+ * SW_SEAL_SIZE bytes. */
 enum sw_question {
-    /* number below, state, level, area, owner, how many, subject, due before, codes, opened from,
-     * opened before, name, rules, outcome → case and its owner's name, the newest first:
-     * struct sw_case_filter. Of any state; of those that are not closed. */
+    /* The members of struct sw_case_filter (before, state, level, area, owner, limit, subject,
+     * due_before, codes, from, until, name, rules, outcome) → case, owner's name, whether a storm
+     * holds it; newest first. The second query leaves out closed cases. */
     QUERY_CASES,
     QUERY_CASES_OPEN,
-    QUERY_CASE,         /* number → case */
-    QUERY_STEPS,        /* number → step, the oldest first */
-    QUERY_STEPS_NEWEST, /* number, how many → step, the newest first */
-    /* id below, gateway, fate, number of a case, waiting only, how many, to → message, the newest
-     * first: struct sw_queue_filter. The same four times; a backend may be quicker with the last
-     * three, where the case, `waiting only` or the fate is given. */
+    QUERY_CASE,         /* case number → case */
+    QUERY_STEPS,        /* case number → the case's steps, oldest first */
+    QUERY_STEPS_NEWEST, /* case number, limit → the case's steps, newest first */
+    /* The members of struct sw_queue_filter (before, gateway, status, number, waiting_only, limit,
+     * to) → message, newest first. All four queries give the same result. The last three let a
+     * backend use an index when the case, `waiting_only` or the status is given. */
     QUERY_QUEUE,
     QUERY_QUEUE_CASE,
     QUERY_QUEUE_WAITING,
     QUERY_QUEUE_FATE,
-    /* how many, first and last id, feed, reason, since, open only → struct sw_rejected_row, the
-       newest first */
+    /* limit, lowest id, highest id, feed, reason, since, open only → the members of struct
+     * sw_rejected_row, newest first */
     QUERY_REJECTED,
-    QUERY_TASKS,  /* how many, those that ended too → task, the newest first */
-    QUERY_MISSED, /* → task, of SW_TASK_MISSED, the oldest first */
-    /* → name, count: sw_query_counts() */
+    QUERY_TASKS,  /* limit, whether to include closed tasks → task, newest first */
+    QUERY_MISSED, /* → the tasks of rule SW_TASK_MISSED, oldest first */
+    /* The next six queries → name, count; see sw_query_counts(). */
     QUERY_INPUTS,
     QUERY_REFUSALS,
     QUERY_CASE_STATES,
     QUERY_FATES,
     QUERY_WAITING,
     QUERY_TASK_COUNT,
-    QUERY_RECORD,      /* → position, step, seal hash, seal link, in order */
-    QUERY_RECORD_CASE, /* number → the same of one case */
-    QUERY_RECORD_HEAD, /* → how many steps, seal link */
-    QUERY_ROWS,        /* → case, by number */
-    QUERY_MESSAGE,     /* id → message */
-    QUERY_LOG,         /* seq → input, those behind it in order */
-    QUERY_INPUT,       /* seq → input */
-    QUERY_ERASURES,    /* seq → input, those behind it that erased somebody, and perhaps some that
-                          only have the word in them */
-    QUERY_FORGOTTEN,   /* → seq of the newest input when rows last left the log, 0: none did */
-    QUERY_BUNDLE,      /* digest → packed rules */
-    QUERY_ACTIVATIONS, /* number below, how many → number, seq, at, digest, version, origin, by,
-                          reason, preview, the newest first */
-    QUERY_ACTIVATION,  /* seq → the number of the activation by which it was judged */
-    QUERY_TRACES, /* kind, subject, seq below, how many → trace, the newest first; of any … */
-    QUERY_TRACES_OF, /* … and of that subject */
-    QUERY_META,      /* "id", "key", "key_print" → what the database says of itself */
-    QUERY_END,       /* → seq of the newest input, 0: none */
-    QUERY_HOLD,      /* what is asked until QUERY_RELEASE sees one and the same commit */
+    QUERY_RECORD,      /* → position, step, hash, link, content hash, salt; in order */
+    QUERY_RECORD_CASE, /* case number → the columns of QUERY_RECORD for that case */
+    QUERY_RECORD_HEAD, /* → number of steps in the record, newest link */
+    QUERY_ROWS,        /* → every case, in order of number */
+    QUERY_MESSAGE,     /* row id of a message → message */
+    QUERY_LOG,         /* log position → the inputs after it, in order */
+    QUERY_INPUT,       /* log position → the input at that position */
+    /* log position → the erasure orders after it, and possibly other inputs that merely contain the
+     * name of that event type */
+    QUERY_ERASURES,
+    QUERY_FORGOTTEN, /* → the log's last position when rows were last purged; 0 if never */
+    QUERY_BUNDLE,    /* digest → the packed rule files */
+    /* upper bound of the number, limit → the members of struct sw_activation, newest first */
+    QUERY_ACTIVATIONS,
+    QUERY_ACTIVATION, /* log position → number of the activation in force at that position */
+    /* kind, subject (ignored), upper bound of seq, limit → audit record, newest first */
+    QUERY_TRACES,
+    QUERY_TRACES_OF, /* like QUERY_TRACES, but only the records of the given subject */
+    QUERY_META,      /* name, such as "id", "key" or "key_print" → its value in `meta` */
+    QUERY_END,       /* → position of the newest input; 0 if the log is empty */
+    QUERY_HOLD,      /* starts a read transaction, which QUERY_RELEASE ends */
     QUERY_RELEASE,
-    /* → text: what is wrong with pages, rows and references, all of them read; of a database that
-     * an earlier version wrote */
+    /* → one text for each problem found by checking all pages, rows and foreign keys. The second
+     * query is for a database of an earlier version. */
     QUERY_FINDINGS,
     QUERY_FINDINGS_EARLIER,
-    /* From here on → the columns of table 0, 1 … of sw_kept_shape(), by its keys. */
+    /* QUERY_KEPT + t → all rows of persisted table t (see sw_kept_shape()), ordered by its key. */
     QUERY_KEPT
 };
 
-/* In `meta`: where the record ended before that. */
+/* The name in `meta` of the record's head as it was before the migration to version 8. */
 #define SW_RECORD_BEFORE "record_before"
 
-enum { SW_CELLS = 64 }; /* parameters or columns, at most; a case has 55 */
+enum { SW_CELLS = 64 }; /* the most parameters or columns of a query; a case has 55 */
 
 struct sw_use {
     const struct sw_backend *backend;
     void *reader;
     int question;
-    /* Each use has its own time limit, so that uses can nest. It is copied to *in_force, where the
-     * backend looks, before each row. CLOCK_MONOTONIC; 0: no limit. */
+    /* The cursor's own deadline (CLOCK_MONOTONIC; 0 for none), so that cursors can nest. Before
+     * each row it is copied to *in_force, which the backend polls. */
     sw_time deadline;
-    sw_time *in_force;             /* NULL: the backend has no time limit */
-    void *answer;                  /* the backend's, NULL before the first row */
-    int result;                    /* the backend's, 0 at first */
-    size_t n, next;                /* cells there are; the next one to be read */
-    struct sw_cell cell[SW_CELLS]; /* parameters, then the columns of the row in hand */
+    sw_time *in_force;             /* the deadline that the backend polls, or NULL */
+    void *answer;                  /* the backend's statement; NULL before the first row */
+    int result;                    /* the backend's last result code; initially 0 */
+    size_t n, next;                /* number of cells in use; index of the next cell to read */
+    struct sw_cell cell[SW_CELLS]; /* first the parameters, then the current row */
 };
 
+/* Binds `c` as the next parameter. Bind all parameters before the first sw_use_row(). */
 void sw_put_cell(struct sw_use *u, struct sw_cell c);
+/* Binds an integer as the next parameter. */
 void sw_put_int(struct sw_use *u, int64_t i);
+/* Binds a floating-point number as the next parameter. */
 void sw_put_real(struct sw_use *u, double d);
-void sw_put_str(struct sw_use *u, struct sw_str s); /* borrowed until the end of the use */
+/* Binds a text as the next parameter. `s` is borrowed until the cursor ends. */
+void sw_put_str(struct sw_use *u, struct sw_str s);
+/* Binds raw bytes as the next parameter. `s` is borrowed until the cursor ends. */
 void sw_put_blob(struct sw_use *u, struct sw_str s);
-/* NULL when the number is 0 or the text is empty. */
+/* Binds an integer as the next parameter, or SQL NULL if it is 0. */
 void sw_put_int_or_null(struct sw_use *u, int64_t i);
+/* Binds a text like sw_put_str(), or SQL NULL if it is empty. */
 void sw_put_str_or_null(struct sw_use *u, struct sw_str s);
-/* True: the next row is there. False: no more rows, or an error. */
+/* Fetches the next row. Returns false if there are no more rows or if an error occurred. */
 bool sw_use_row(struct sw_use *u);
-/* Of another kind, or NULL: 0 or empty. */
+/* Reads the next column as an integer. Returns 0 if it is NULL or has another type. */
 int64_t sw_get_int(struct sw_use *u);
+/* Reads the next column as a floating-point number. Returns 0 if it is NULL or has another type. */
 double sw_get_real(struct sw_use *u);
-struct sw_str sw_get_str(struct sw_use *u); /* text or bytes, valid until the next row or the end */
+/* Reads the next column as text or bytes. Returns an empty string if it is NULL or a number. The
+ * result is valid until the cursor moves or ends. */
+struct sw_str sw_get_str(struct sw_use *u);
+/* Ends the cursor and returns the first error that occurred on it, or SW_OK. `err` may be NULL. */
 enum sw_code sw_use_end(struct sw_use *u, struct sw_err *err);
-/* A use that gives no rows, from the parameters to the end. */
+/* Runs the statement to completion, ignoring any rows, and ends the cursor like sw_use_end(). */
 enum sw_code sw_use_run(struct sw_use *u, struct sw_err *err);
 
-/* "seq-n" <-> the number by which messages are kept, (seq << 20) + n. 0: malformed. */
+/* The message "seq-n" is stored under the row id (seq << MESSAGE_ID_BITS) + n. */
 enum { MESSAGE_ID_BITS = 20, MESSAGE_ID_SIZE = 40 };
+/* Returns the row id of the message id "seq-n", or 0 if the id is malformed. */
 int64_t sw_message_rowid(struct sw_str id);
+/* Formats a row id as the message id "seq-n" in `out`, and returns that text. */
 struct sw_str sw_message_id(int64_t rowid, char out[MESSAGE_ID_SIZE]);
 
-/* The same columns, whoever reads them: of an input; of a step (`number` to `data`); of a message,
- * `id` holding its text; the rules with this digest, the only parameter of `u`. */
+/* Reads the next four columns as an input: seq, time, kind and body. */
 struct sw_input sw_get_input(struct sw_use *u);
+/* Reads the next seven columns as a step, from `number` to `data`. */
 struct sw_step_row sw_get_step(struct sw_use *u);
+/* Reads the next columns as a message with its outbox state. The message's id is formatted into
+ * `id`. */
 struct sw_outbox_row sw_get_outbox(struct sw_use *u, char id[MESSAGE_ID_SIZE]);
+/* Runs a new cursor for a bundle query with `digest`, appends the packed rules to `out` and ends
+ * the cursor. Returns SW_ENOTFOUND if there is no such bundle. */
 enum sw_code sw_use_bundle(struct sw_use *u, struct sw_str digest, struct sw_buf *out,
                            struct sw_err *err);
-/* What the database says of itself under a name; *found: it does, in so many bytes. */
+/* Runs a new cursor for a `meta` query with `name`, and ends it. Sets *found, and copies the value
+ * to `out`, if the value exists and has exactly `size` bytes. */
 enum sw_code sw_use_meta(struct sw_use *u, const char *name, void *out, size_t size, bool *found,
                          struct sw_err *err);
 

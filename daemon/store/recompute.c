@@ -1,5 +1,5 @@
-/* recompute.c - the log once more, from its first input, through this program's engine: does it
- * bring about the steps that are stored? Reads only; nothing is sent and nothing written. */
+/* recompute.c - replays the log from its first input through this program's engine, and checks that
+ * it produces the stored steps. It writes nothing and sends nothing. */
 #include "query_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/version.h>
@@ -8,7 +8,7 @@
 struct recompute {
     void (*row)(void *ctx, const struct sw_wrong *w);
     void *ctx;
-    struct sw_use stored; /* the record, read beside the log */
+    struct sw_use stored; /* cursor over the stored steps, advanced along with the log */
     bool stop;
 };
 
@@ -18,7 +18,7 @@ static void wrong(struct recompute *r, int64_t position, int64_t number, const c
     r->stop = true;
 }
 
-/* ---- what was stored ---------------------------------------------------------------------- */
+/* ---- the stored steps ----------------------------------------------------------------------- */
 
 static bool next_stored(struct recompute *r, int64_t *position, struct sw_step_row *s)
 {
@@ -44,9 +44,10 @@ static void compare(struct recompute *r, const struct sw_step_row *made)
         wrong(r, position, s.number, _("the log brings about another step here"));
 }
 
-/* ---- whose it is ---------------------------------------------------------------------------- */
+/* ---- whether a comparison is possible ------------------------------------------------------- */
 
-/* What another program decided stays decided, and this one may say otherwise. */
+/* Returns SW_ENOTFOUND if another version of the program has run this county. Its decisions remain
+ * valid, but this version might decide differently. */
 static enum sw_code check_programs(struct sw_query *q, struct sw_err *err)
 {
     struct sw_use u = sw_query_scan(q, QUERY_INPUTS);
@@ -94,9 +95,10 @@ static enum sw_code check_whole(struct sw_query *q, struct sw_err *err)
     return rc;
 }
 
-/* ---- the log ------------------------------------------------------------------------------ */
+/* ---- the log -------------------------------------------------------------------------------- */
 
-/* Whoever is told of an input says whether there is to be a next one. */
+/* Compares the steps that one input produced with the stored ones. Returns false to stop the replay
+ * at the first difference. */
 static bool on_input(void *ctx, bool accepted, const struct sw_effects *fx)
 {
     struct recompute *r = ctx;

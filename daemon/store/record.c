@@ -1,5 +1,5 @@
-/* record.c - the hashes that bind steps to one another. The form is in record.h: it is fixed for
- * good, since every proof ever printed is checked by it. */
+/* record.c - computes the hashes that chain steps together. The format is described in
+ * store/record.h and must never change, because every proof that was ever printed depends on it. */
 #include <shouwang/base/buf.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/store/record.h>
@@ -28,7 +28,7 @@ static struct sw_seal seal_of(struct sw_buf *bytes)
     return seal;
 }
 
-/* Who did what, in words. */
+/* Appends the fields of a step that may later be deleted: actor, text and data. */
 static void put_words(struct sw_buf *out, const struct sw_step_row *step)
 {
     put_field(out, step->actor);
@@ -36,7 +36,8 @@ static void put_words(struct sw_buf *out, const struct sw_step_row *step)
     put_field(out, step->data);
 }
 
-/* What is known of a step without its words. */
+/* Appends the previous hash and the permanent fields of a step: case, time, log position and
+ * kind. */
 static void put_frame(struct sw_buf *out, const struct sw_seal *before,
                       const struct sw_step_row *step)
 {

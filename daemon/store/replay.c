@@ -1,9 +1,9 @@
-/* replay.c - from a database to an engine in memory. Reads only, for the owner's start and for
- * whoever asks beside it.
+/* replay.c - builds an engine from a database, for the service's start and for read-only tools. It
+ * never writes to the database.
  *
- * Facts are learnt from the log; the snapshot is a cache of them. What was decided is read back
- * from its tables, whatever this program would say of it today. Only a database from before there
- * were such tables is lived through once more. */
+ * Facts are replayed from the log, for which the snapshot is a cache. Decisions are loaded from
+ * their tables, even if this version would decide differently today. They are made again from the
+ * log only for a database that predates those tables. */
 #include "query_internal.h"
 #include "stored.h"
 #include <shouwang/base/i18n.h>
@@ -11,9 +11,9 @@
 #include <shouwang/store/record.h>
 #include <shouwang/store/snapshot.h>
 
-enum { LOOKS = 3 }; /* at a snapshot that is replaced while it is read */
+enum { LOOKS = 3 }; /* attempts to load a snapshot that keeps being replaced meanwhile */
 
-/* ---- what the database says of itself ----------------------------------------------------- */
+/* ---- metadata, key and rules ---------------------------------------------------------------- */
 
 static enum sw_code read_meta(struct sw_query *q, const char *name, void *out, size_t size,
                               bool *found, struct sw_err *err)
@@ -28,7 +28,7 @@ static enum sw_code fail_meta(const struct sw_query *q, const char *name, struct
     return sw_fail(err, SW_EBAD, _("database %s is damaged: meta has no proper %s"), q->path, name);
 }
 
-/* From the file of its own, or the database where it has not been taken out. */
+/* Reads the key from the database if it is still there, and otherwise from the key file. */
 static enum sw_code read_key(struct sw_query *q, struct sw_hash_key *key, struct sw_err *err)
 {
     char print[SW_KEY_PRINT];
@@ -58,7 +58,7 @@ static enum sw_code read_rules(struct sw_query *q, struct sw_str digest, struct 
     return rc == SW_OK && *out == NULL ? err->code : rc;
 }
 
-/* As which activation they judge the input `seq`. */
+/* Gives `rules` the number of the activation that was in force at log position `seq`. */
 static enum sw_code number_rules(struct sw_query *q, struct sw_ruleset *rules, int64_t seq,
                                  struct sw_err *err)
 {
@@ -70,7 +70,7 @@ static enum sw_code number_rules(struct sw_query *q, struct sw_ruleset *rules, i
     return sw_use_end(&u, err);
 }
 
-/* ---- the log ------------------------------------------------------------------------------ */
+/* ---- the log -------------------------------------------------------------------------------- */
 
 static enum sw_code take_rules(struct sw_replay *r, const struct sw_input *in)
 {
@@ -92,7 +92,8 @@ static enum sw_code take_rules(struct sw_replay *r, const struct sw_input *in)
     return SW_OK;
 }
 
-/* What the engine itself told rules with the input of this number, or before. */
+/* Loads the events that the engine itself added to histories with input `seq`, and skips those of
+ * earlier inputs. */
 static void recall_events(struct sw_replay *r, int64_t seq)
 {
     while (r->has_event && r->events.cell[0].i <= seq) {
@@ -154,7 +155,7 @@ enum sw_code sw_replay_run(struct sw_replay *r)
     return rc;
 }
 
-/* ---- what was decided ----------------------------------------------------------------------- */
+/* ---- stored decisions ----------------------------------------------------------------------- */
 
 static enum sw_code recall_table(struct sw_replay *r, size_t table, const char *name)
 {
@@ -173,7 +174,8 @@ static enum sw_code recall_table(struct sw_replay *r, size_t table, const char *
     return rc;
 }
 
-/* Texts that this program does not read any more are no rules to go back to. */
+/* Loads the previous ruleset as the shadow ruleset. It is skipped if this version can no longer
+ * compile it. */
 static void recall_rules_before(struct sw_replay *r)
 {
     struct sw_str digest = sw_str(sw_engine_rules_before(r->engine));
@@ -199,7 +201,8 @@ static enum sw_code recall(struct sw_replay *r)
     return rc;
 }
 
-/* Whether decisions were kept from the first input on. */
+/* Sets *is to whether the database stores decisions, which is so if the table `county` has a
+ * row. */
 static enum sw_code ask_kept(struct sw_replay *r, bool *is)
 {
     struct sw_use u = sw_query_scan(r->q, (enum sw_question)(QUERY_KEPT + SW_KEPT_COUNTY));
@@ -222,10 +225,11 @@ enum sw_code sw_query_program(struct sw_query *q, struct sw_buf *out, struct sw_
     return sw_use_end(&u, err);
 }
 
-/* ---- the county as it is ------------------------------------------------------------------ */
+/* ---- loading the county --------------------------------------------------------------------- */
 
-/* The snapshot's engine and position. The lease is nobody's: it knows of no end of the log, which
- * is read later and must then reach as far. SW_EBUSY: it was just replaced by another. */
+/* Loads the snapshot into r->engine and sets r->pos. The snapshot's position is checked against the
+ * log only later, so the lease used here has no upper bound. Returns SW_EBUSY if loading fails
+ * after the header was accepted, as happens when the file has just been replaced. */
 static enum sw_code load_snapshot(struct sw_replay *r, const char *path)
 {
     struct sw_lease lease = {.pos = INT64_MAX};
@@ -257,7 +261,8 @@ static enum sw_code load_snapshot(struct sw_replay *r, const char *path)
     return SW_OK;
 }
 
-/* Rows left the log since: the snapshot knows what they said. */
+/* Clears *is_ours if rows were purged from the log after the snapshot was made, because the
+ * snapshot still holds their data. */
 static enum sw_code ask_forgotten(struct sw_replay *r, bool *is_ours)
 {
     struct sw_use u = sw_query_scan(r->q, QUERY_FORGOTTEN);
@@ -275,8 +280,9 @@ static void on_erased(void *ctx, const struct sw_erased_row *r)
     *(bool *)ctx = false;
 }
 
-/* Where the log ends; and whether the snapshot is of this log: an older database that was put back
- * grows on with another story, and a snapshot from before somebody was erased knows them. */
+/* Sets *end to the log's last position, and discards the loaded snapshot unless it matches this
+ * log. A snapshot does not match if an older database was restored and has since received different
+ * inputs, or if it predates a purge or an erasure. */
 static enum sw_code ask_end(struct sw_replay *r, int64_t *end)
 {
     struct sw_use u = sw_query_scan(r->q, QUERY_END);
@@ -318,7 +324,7 @@ static enum sw_code read_on(struct sw_replay *r)
     if (rc == SW_OK)
         rc = ask_kept(r, &r->learns);
     if (rc != SW_OK || (r->engine != NULL && r->pos == end))
-        return rc; /* a snapshot of this very moment has everything */
+        return rc; /* a snapshot at the end of the log is complete */
     if (r->engine != NULL && r->learns)
         sw_engine_forget(r->engine);
     r->is_legacy = !r->learns;
@@ -355,7 +361,7 @@ enum sw_code sw_replay_decisions(struct sw_replay *r)
     enum sw_code rc = sw_query_begin(r->q, r->err);
 
     if (rc == SW_OK)
-        rc = sw_replay_run(r); /* what came since */
+        rc = sw_replay_run(r); /* the inputs added since sw_replay_facts() */
     if (rc == SW_OK)
         rc = recall(r);
     sw_query_end(r->q);

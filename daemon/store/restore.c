@@ -1,7 +1,7 @@
-/* restore.c - is a backup whole, and may it take the database's place?
+/* restore.c - checks a backup, and puts it in place of the database.
  *
- * Everything that can be wrong is found before anything is changed; what was in use is only
- * renamed. */
+ * All checks come before the first change, and the old database and key are only renamed, never
+ * deleted. */
 #include "query_internal.h"
 #include <errno.h>
 #include <shouwang/base/file.h>
@@ -11,7 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
-/* ---- a backup ------------------------------------------------------------------------------- */
+/* ---- checking a backup ---------------------------------------------------------------------- */
 
 static void keep_first(void *ctx, struct sw_str finding)
 {
@@ -44,8 +44,9 @@ static enum sw_code read_until(struct sw_query *q, sw_time *until, struct sw_err
     return rc == SW_OK && end > 0 ? sw_query_input(q, end, take_time, until, err) : rc;
 }
 
-/* One made by an earlier version has the record as that version wrote it; its next start reads it.
- */
+/* Checks the backup's pages and its record of steps, and sets *until to the time of its newest
+ * input. The record of a backup from an earlier version is not checked, because it is still in that
+ * version's format. */
 static enum sw_code check(struct sw_query *q, sw_time *until, struct sw_err *err)
 {
     struct sw_buf first = {0};
@@ -73,9 +74,10 @@ enum sw_code sw_backup_check(const char *path, sw_time *until, struct sw_err *er
     return rc;
 }
 
-/* ---- its key -------------------------------------------------------------------------------- */
+/* ---- the backup's key ----------------------------------------------------------------------- */
 
-/* Versions before 6 hold the key itself. */
+/* Reads the fingerprint of the backup's key. A database before version 6 holds the key itself; then
+ * *holds_key is set and the fingerprint is computed. */
 static enum sw_code read_print(struct sw_query *q, char print[SW_KEY_PRINT], bool *holds_key,
                                struct sw_err *err)
 {
@@ -101,7 +103,7 @@ struct restoring {
     const struct sw_restore *r;
     struct sw_restore_done *out;
     char print[SW_KEY_PRINT];
-    struct sw_hash_key key; /* with r->key */
+    struct sw_hash_key key; /* the key that was read from the file r->key, if one was given */
 };
 
 static enum sw_code find_key(struct restoring *s, struct sw_query *q, struct sw_err *err)
@@ -125,7 +127,7 @@ static enum sw_code find_key(struct restoring *s, struct sw_query *q, struct sw_
                        : sw_fail(err, rc, _("%s; name the backup's own with --key FILE"), why.text);
 }
 
-/* ---- putting things in their place ---------------------------------------------------------- */
+/* ---- replacing the files -------------------------------------------------------------------- */
 
 static enum sw_code put_key(struct restoring *s, struct sw_err *err)
 {
@@ -146,7 +148,8 @@ static enum sw_code put_key(struct restoring *s, struct sw_err *err)
     return rc == SW_OK ? sw_file_give(r->key_file, 0600, r->database, err) : rc;
 }
 
-/* The key comes last: the database that is there does not start with another's. */
+/* Checks the backup, copies it to `copy`, deletes the snapshot and installs the key. The key comes
+ * last, because the current database cannot start once its key has been replaced. */
 static enum sw_code make(void *ctx, const char *copy, struct sw_err *err)
 {
     struct restoring *s = ctx;

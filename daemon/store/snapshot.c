@@ -1,10 +1,11 @@
-/* snapshot.c - the engine's state in a file.
+/* snapshot.c - the format of the snapshot file, and how it is written and read.
  *
- *     head | block | sum | block | sum | …            blocks of BLOCK bytes, the last one shorter
+ *     header | block | sum | block | sum | …       each block has BLOCK bytes; the last is shorter
  *
- * Each block's sum is seeded with the one before it and the first with the head's, so blocks of
- * another snapshot or in another order do not pass. The head is written last and holds the length.
- * A block fits the processor's cache, so summing it after reading it costs no trip to memory. */
+ * Each block's checksum is seeded with the previous one, and the first with the header's database
+ * id and position. Blocks from another snapshot or in another order therefore fail the check. The
+ * header is written last and holds the length. A block fits in the CPU's cache, so checksumming it
+ * right after reading it needs no extra memory access. */
 #include "checksum.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -24,17 +25,17 @@ enum {
     VERSION = 1,
     BLOCK = 256 << 10,
     SUM = sizeof(uint64_t),
-    WRITE_BEHIND = 32, /* blocks handed to the disk at a time */
+    WRITE_BEHIND = 32, /* number of blocks after which writeback to disk is started */
 };
 
-/* As in the file; no padding. Everything up to `sum` is under it. */
+/* The file's header, exactly as on disk, without padding. `sum` covers all members before it. */
 struct head {
     char magic[8];
     uint32_t version, block;
     int64_t seq;
-    uint64_t length;   /* of the content */
-    char database[32]; /* lease's id */
-    char rules[64];    /* digest */
+    uint64_t length;   /* bytes of content, without the header and the checksums */
+    char database[32]; /* id of the database (sw_lease.id) */
+    char rules[64];    /* digest of the active ruleset */
     uint64_t sum;
 };
 _Static_assert(sizeof(struct head) == 136, "the head is written as it is");
@@ -46,8 +47,8 @@ static uint64_t head_sum(const struct head *h)
     return sw_checksum(VERSION, h, offsetof(struct head, sum));
 }
 
-/* What the first block's sum begins with; the head's own sum is not known yet when it is written.
- */
+/* Returns the seed of the first block's checksum. The header's own checksum cannot be used, because
+ * it is not yet known when that block is written. */
 static uint64_t first_seed(const struct head *h)
 {
     return sw_checksum((uint64_t)h->seq, h->database, sizeof(h->database));
@@ -76,13 +77,13 @@ static enum sw_code fail_errno(const char *path, struct sw_err *err)
 
 struct sink {
     int fd;
-    unsigned char *block; /* BLOCK + SUM bytes */
-    size_t n;             /* bytes in it */
+    unsigned char *block; /* buffer of BLOCK + SUM bytes */
+    size_t n;             /* bytes used in `block` */
     uint64_t length, sum;
-    off_t at;     /* in the file */
-    off_t synced; /* up to here the disk has begun */
+    off_t at;     /* current offset in the file */
+    off_t synced; /* offset up to which writeback has been started */
     enum sw_code rc;
-    struct sw_err *err; /* NULL in a child */
+    struct sw_err *err; /* NULL in a forked child, which must not format messages */
 };
 
 static bool write_block(struct sink *s)
@@ -97,7 +98,8 @@ static bool write_block(struct sink *s)
     s->length += s->n;
     s->at += (off_t)(s->n + SUM);
     s->n = 0;
-    /* Little by little, so that the fsync at the end does not hold up the log's own for seconds. */
+    /* Start writeback early, so that the final fsync does not delay the log's own fsync for
+     * seconds. */
     if (s->at - s->synced >= (off_t)WRITE_BEHIND * BLOCK) {
         sync_file_range(s->fd, s->synced, s->at - s->synced, SYNC_FILE_RANGE_WRITE);
         s->synced = s->at;
@@ -134,7 +136,8 @@ static void make_head(struct head *h, const struct sw_engine *e, int64_t seq,
     memcpy(h->rules, rules, strnlen(rules, sizeof(h->rules)));
 }
 
-/* Everything into the open file `s->fd`. Allocates nothing: it may run in a forked child. */
+/* Writes the whole snapshot to the open file `s->fd` and syncs it. Does not allocate, because it
+ * may run in a forked child. */
 static enum sw_code write_to(struct sink *s, struct head *h, const struct sw_engine *e)
 {
     s->at = s->synced = (off_t)sizeof(*h);
@@ -150,7 +153,8 @@ static enum sw_code write_to(struct sink *s, struct head *h, const struct sw_eng
     return fsync(s->fd) == 0 ? SW_OK : fail_errno("fsync", s->err);
 }
 
-/* Whoever may read the database may read what is made of it. */
+/* Creates the temporary file, with the same permissions as the database, and allocates the
+ * buffer. */
 static enum sw_code open_sink(struct sink *s, const char *tmp, struct sw_err *err)
 {
     *s = (struct sink){.fd = open(tmp, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0640), .err = err};
@@ -185,7 +189,7 @@ enum sw_code sw_snapshot_write(const char *path, const struct sw_engine *e, int6
 
 static void close_from(int first)
 {
-#ifdef CLOSE_RANGE_UNSHARE /* glibc 2.34 */
+#ifdef CLOSE_RANGE_UNSHARE /* close_range() needs glibc 2.34 */
     if (close_range((unsigned)first, ~0U, 0) == 0)
         return;
 #endif
@@ -198,9 +202,10 @@ void sw_leave_parent(int *fd, pid_t parent)
     sigset_t none;
 
     prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (getppid() != parent) /* it died before the line above */
+    if (getppid() != parent) /* the parent died before prctl() took effect */
         _exit(SW_EBUSY);
-    for (int sig = 1; sig < NSIG; sig++) /* handlers are the loop's */
+    /* the inherited handlers belong to the parent's loop */
+    for (int sig = 1; sig < NSIG; sig++)
         signal(sig, SIG_DFL);
     sigemptyset(&none);
     sigprocmask(SIG_SETMASK, &none, NULL);
@@ -252,9 +257,9 @@ enum sw_code sw_snapshot_publish(const char *path, struct sw_err *err)
 
 struct source {
     int fd;
-    unsigned char *block; /* BLOCK + SUM bytes */
-    size_t n, at;         /* bytes in it, of these handed on */
-    uint64_t left;        /* content not yet read from the file */
+    unsigned char *block; /* buffer of BLOCK + SUM bytes */
+    size_t n, at;         /* bytes in `block`, and how many of them have been consumed */
+    uint64_t left;        /* bytes of content not yet read from the file */
     uint64_t sum;
     bool damaged;
 };
@@ -274,7 +279,8 @@ static bool read_all(int fd, unsigned char *p, size_t n)
     return true;
 }
 
-/* The next block of n bytes and its sum to `to`; the sum goes behind the block in the buffer. */
+/* Reads the next block of `n` bytes into `to`, and its checksum into the end of `s->block`. Returns
+ * false if reading fails or the checksum is wrong. */
 static bool read_block(struct source *s, unsigned char *to, size_t n)
 {
     struct iovec part[2] = {{to, n}, {s->block + BLOCK, SUM}};
@@ -282,7 +288,7 @@ static bool read_block(struct source *s, unsigned char *to, size_t n)
     size_t done = got < 0 ? 0 : (size_t)got;
     uint64_t sum;
 
-    /* Short reads are rare: finish them plainly. */
+    /* Short reads are rare, so plain reads finish them. */
     if (done < n && !read_all(s->fd, to + done, n - done))
         return false;
     done = done > n ? done - n : 0;
@@ -299,7 +305,8 @@ static size_t next_length(const struct source *s)
     return s->left < BLOCK ? (size_t)s->left : BLOCK;
 }
 
-/* A whole block that is wanted goes straight to where it is wanted. */
+/* Supplies `n` verified bytes to the engine's loader. Whole blocks are read directly into the
+ * destination, without a copy. Returns false if the file is damaged or too short. */
 static bool get(void *ctx, void *bytes, size_t n)
 {
     struct source *s = ctx;
@@ -333,7 +340,7 @@ static enum sw_code fail_unusable(const char *path, const char *why, struct sw_e
     return sw_fail(err, SW_EBAD, _("snapshot %s cannot be used: %s"), path, why);
 }
 
-/* The length a file with this head has. */
+/* Returns the size in bytes that a file with this header must have. */
 static uint64_t file_length(const struct head *h)
 {
     return sizeof(*h) + h->length + (h->length + BLOCK - 1) / BLOCK * SUM;

@@ -1,6 +1,6 @@
-/* verify.c - is the record as it was written? What the file itself can tell: both chains, their
- * end, the messages and the rules that steps tell of, the rows of cases. One read transaction, so
- * that a running daemon's commits do not come between. */
+/* verify.c - checks that the record of cases has not been changed, as far as the database alone can
+ * show: both hash chains, the head, the messages and rulesets that steps refer to, and the rows of
+ * cases. It uses one read transaction, so commits of a running daemon do not interfere. */
 #include "query_internal.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
@@ -13,15 +13,16 @@
 #include <shouwang/store/record.h>
 #include <stdlib.h>
 
-/* A case has a step before the next one is opened, so its number is never far ahead of the steps.
- * One that is was changed, and must not cost memory for all the cases that are not there. */
+/* The furthest that a case number may be ahead of its step's position. Every case gets a step
+ * before the next case is opened, so a larger number has been tampered with. The limit stops such a
+ * number from causing a huge allocation. */
 enum { AHEAD_MAX = 10000 };
 
-/* What is known of a case by its steps so far. */
+/* The state of one case after the steps verified so far. */
 struct known {
-    struct sw_seal hash;   /* of its last step */
-    struct sw_seal hash_1; /* the same as before version 8; only for an end noted then */
-    char row[65];          /* digest of its row, empty: from before rows were kept */
+    struct sw_seal hash;   /* hash of the case's latest step */
+    struct sw_seal hash_1; /* that hash in the format before version 8, to check an old head */
+    char row[65];          /* digest of the case's row in its latest step; empty if unknown */
 };
 
 struct verify {
@@ -29,17 +30,17 @@ struct verify {
     const struct sw_record_head *noted;
     void (*row)(void *ctx, const struct sw_wrong *w);
     void *ctx;
-    struct known *known; /* by number of the case */
+    struct known *known; /* indexed by case number */
     size_t cases, cap;
-    struct sw_record_head head; /* as far as it was read */
-    /* Of the chain before version 8: where it ended (0: there was none), and as far as it was made
-     * once more from what steps say. */
+    struct sw_record_head head; /* head of the steps verified so far */
+    /* The chain from before version 8: its stored head (0 steps if there was none), and its latest
+     * link as recomputed from the steps. */
     struct sw_record_head before;
     struct sw_seal link_1;
-    bool blank;              /* a step did not say anything any more */
-    SW_ROWS(int64_t) erased; /* inputs that erased somebody */
-    struct sw_intern rules;  /* digests of rules that steps name; their texts were looked at */
-    struct sw_arena arena;   /* one step */
+    bool blank;              /* a step of the old chain has had its content deleted */
+    SW_ROWS(int64_t) erased; /* log positions of erasure orders; 0 denotes a purge */
+    struct sw_intern rules;  /* digests of the rulesets that have already been checked */
+    struct sw_arena arena;   /* scratch memory for the current step */
     enum sw_code rc;
     struct sw_err *err;
 };
@@ -59,7 +60,7 @@ static void wrong(struct verify *v, int64_t position, int64_t number, const char
     sw_buf_free(&text);
 }
 
-/* ---- the record's rows -------------------------------------------------------------------- */
+/* ---- reading the record --------------------------------------------------------------------- */
 
 enum sw_code sw_query_record(struct sw_query *q, int64_t number,
                              void (*row)(void *ctx, const struct sw_sealed_step *s), void *ctx,
@@ -110,7 +111,7 @@ enum sw_code sw_query_record_head(struct sw_query *q, struct sw_record_head *out
     return sw_use_end(&u, err);
 }
 
-/* ---- messages ----------------------------------------------------------------------------- */
+/* ---- messages ------------------------------------------------------------------------------- */
 
 static bool is_masked(struct sw_str to, struct sw_str masked)
 {
@@ -120,7 +121,8 @@ static bool is_masked(struct sw_str to, struct sw_str masked)
                           sw_str_eq(sw_utf8_suffix(to, 4), sw_utf8_suffix(masked, 4));
 }
 
-/* The words went with somebody who was erased by this input; 0: the time was over for them. */
+/* Returns true if the input at `seq` was an erasure order or, for a `seq` of 0, if a retention
+ * purge has taken place. */
 static bool was_erased(const struct verify *v, int64_t seq)
 {
     for (uint32_t i = 0; i < v->erased.n; i++) {
@@ -148,10 +150,12 @@ static void on_erased(void *ctx, const struct sw_erased_row *r)
     *SW_ADD(v->erased) = r->seq;
 }
 
-/* The row of a message against what its step says of it; NULL: they agree. */
+/* Compares a stored message with the data of the step that recorded it. Returns a description of
+ * the difference, or NULL if they agree. */
 static const char *message_fault(const struct sw_queue_row *r, const struct sw_json *data)
 {
-    const struct sw_json *number = sw_json_get(data, "case"); /* the first it is about */
+    /* the first case of the message */
+    const struct sw_json *number = sw_json_get(data, "case");
     int64_t first = 0;
     const struct sw_message_row *m = &r->out.message;
     unsigned char hash[SW_DIGEST_MAX];
@@ -197,9 +201,9 @@ static void check_message(struct verify *v, const struct sw_sealed_step *s,
         wrong(v, s->position, s->step.number, _("message %.*s %s"), SW_STR_ARG(id), _(fault));
 }
 
-/* ---- rules -------------------------------------------------------------------------------- */
+/* ---- rules ---------------------------------------------------------------------------------- */
 
-/* Whether the log has them, and as they were. */
+/* Returns true if the ruleset with this digest is stored and its files still match the digest. */
 static bool are_rules(struct verify *v, struct sw_str digest)
 {
     struct sw_buf packed = {0};
@@ -217,7 +221,8 @@ static bool are_rules(struct verify *v, struct sw_str digest)
     return good;
 }
 
-/* The texts that decided are kept under their digest, which the step has; each is read once. */
+/* Checks that the ruleset whose digest the step records is still stored unchanged. Each ruleset is
+ * checked only once. */
 static void check_rules(struct verify *v, const struct sw_sealed_step *s,
                         const struct sw_json *data)
 {
@@ -231,7 +236,7 @@ static void check_rules(struct verify *v, const struct sw_sealed_step *s,
               SW_STR_ARG(sw_str_sub(digest, 0, 12)));
 }
 
-/* ---- steps -------------------------------------------------------------------------------- */
+/* ---- steps ---------------------------------------------------------------------------------- */
 
 static struct known *known_of(struct verify *v, int64_t number, int64_t position)
 {
@@ -245,7 +250,8 @@ static struct known *known_of(struct verify *v, int64_t number, int64_t position
     return &v->known[number];
 }
 
-/* By its own seals, and what it says by its content. */
+/* Checks the step's hash against the chain of its case, and its actor, text and data against its
+ * content hash. */
 static void check_hash(struct verify *v, const struct sw_sealed_step *s, const struct known *k)
 {
     struct sw_seal content = seal_of(s->content);
@@ -268,7 +274,8 @@ static void check_hash(struct verify *v, const struct sw_sealed_step *s, const s
               _("what it said was deleted; its place, time and kind are as they were written"));
 }
 
-/* What the step keeps beside its words. */
+/* Checks the message and the ruleset that the step's JSON data refers to, and remembers the digest
+ * of the case's row. */
 static void check_data(struct verify *v, const struct sw_sealed_step *s, struct known *k)
 {
     struct sw_json *data = NULL;
@@ -276,7 +283,7 @@ static void check_data(struct verify *v, const struct sw_sealed_step *s, struct 
     struct sw_str row;
 
     if (sw_step_is_blank(&s->step)) {
-        k->row[0] = '\0'; /* how it left the case is not known any more */
+        k->row[0] = '\0'; /* the digest of the row was deleted with the content */
         return;
     }
     if (s->step.data.n == 0)
@@ -294,7 +301,7 @@ static void check_data(struct verify *v, const struct sw_sealed_step *s, struct 
     check_rules(v, s, data);
 }
 
-/* ---- an end that was noted ---------------------------------------------------------------- */
+/* ---- a head that was noted earlier ---------------------------------------------------------- */
 
 static enum sw_code read_before(struct verify *v)
 {
@@ -306,7 +313,8 @@ static enum sw_code read_before(struct verify *v)
     return sw_use_end(&u, v->err);
 }
 
-/* Of the old chain nothing but its end is kept: it is made again, from what the steps say today. */
+/* Extends the chain in the format before version 8 by one step. Only the head of that chain is
+ * stored, so it is recomputed from the steps. */
 static void chain_before(struct verify *v, const struct sw_sealed_step *s, struct known *k)
 {
     k->hash_1 = sw_step_hash_1(&k->hash_1, &s->step);
@@ -314,7 +322,8 @@ static void chain_before(struct verify *v, const struct sw_sealed_step *s, struc
     v->blank = v->blank || sw_step_is_blank(&s->step);
 }
 
-/* What speaks against the end that was noted at this step; NULL: nothing. */
+/* Compares the noted head with the step at its position. Returns a description of the mismatch, or
+ * NULL if they agree. */
 static const char *noted_fault(const struct verify *v, const struct sw_sealed_step *s)
 {
     const struct sw_record_head *noted = v->noted;
@@ -331,7 +340,7 @@ static const char *noted_fault(const struct verify *v, const struct sw_sealed_st
     return N_("up to here the record is another than when its end was noted");
 }
 
-/* ---- one step after the other ------------------------------------------------------------- */
+/* ---- checking each step --------------------------------------------------------------------- */
 
 static void check_step(struct verify *v, const struct sw_sealed_step *s)
 {
@@ -388,7 +397,7 @@ static void check_head(struct verify *v)
               (long long)v->noted->steps);
 }
 
-/* ---- rows of cases ------------------------------------------------------------------------ */
+/* ---- rows of cases -------------------------------------------------------------------------- */
 
 static void check_case(struct verify *v, const struct sw_case_row *c)
 {
@@ -403,7 +412,7 @@ static void check_case(struct verify *v, const struct sw_case_row *c)
     sw_case_row_digest(c, digest);
     if (k->row[0] != '\0' && memcmp(k->row, digest, 64) != 0)
         wrong(v, 0, c->number, _("the case is not as its last step left it"));
-    k->row[64] = 'x'; /* seen */
+    k->row[64] = 'x'; /* marks that the case's row exists */
 }
 
 static void check_cases(struct verify *v)
@@ -423,7 +432,7 @@ static void check_cases(struct verify *v)
     }
 }
 
-/* ---- the whole ---------------------------------------------------------------------------- */
+/* ---- entry point ---------------------------------------------------------------------------- */
 
 enum sw_code sw_query_verify(struct sw_query *q, const struct sw_record_head *noted,
                              void (*row)(void *ctx, const struct sw_wrong *w), void *ctx,

@@ -1,9 +1,9 @@
-/* writer.c - one thread that commits batches in order.
+/* writer.c - the thread that commits batches, in order.
  *
- * A ring of batches with three counters that only grow: told <= committed <= submitted. The loop's
- * thread moves `submitted` and `told`, the writer's thread `committed`; `lock` guards them all and
- * is never held while the backend works or a callback runs. Without a loop the same steps run
- * inside submit(). */
+ * Batches wait in a ring with three counters that only grow: reported <= committed <= submitted.
+ * The loop's thread advances `submitted` and `reported`, and the writer thread advances
+ * `committed`. `lock` guards all three, and is never held while the backend works or a callback
+ * runs. In synchronous mode the same steps run inside sw_writer_submit(). */
 #include <errno.h>
 #include <ev.h>
 #include <pthread.h>
@@ -17,8 +17,9 @@
 
 #define RETRY_FIRST SW_SECOND
 #define RETRY_LAST  (30 * SW_SECOND)
-#define IDLE_AFTER  (SW_SECOND / 5)  /* quiet for so long: housekeeping does not delay a batch */
-#define IDLE_AGAIN  (10 * SW_SECOND) /* is the database still there? */
+/* idle time before housekeeping, so as not to delay a batch */
+#define IDLE_AFTER (SW_SECOND / 5)
+#define IDLE_AGAIN (10 * SW_SECOND) /* interval of further housekeeping while idle */
 
 struct entry {
     const struct sw_commit *commit;
@@ -26,28 +27,29 @@ struct entry {
     sw_time since, took;
 };
 
-/* Owner: the loop's thread; the rest of it as said in writer.h. */
+/* A writer. It belongs to the loop's thread; the writer thread shares the members after `lock`. */
 struct sw_writer {
-    struct ev_loop *loop; /* NULL: synchronous */
+    struct ev_loop *loop; /* NULL in synchronous mode */
     const struct sw_backend *backend;
     void *handle;
     struct sw_writer_events events;
     ev_async async;
     pthread_t thread;
-    bool draining; /* synchronous: submit() is at work further up the stack */
+    bool draining; /* synchronous mode: an outer sw_writer_submit() is already committing */
 
-    pthread_mutex_t lock; /* guards what follows */
-    pthread_cond_t wake;  /* something to do for the writer's thread */
+    pthread_mutex_t lock; /* guards all members below */
+    pthread_cond_t wake;  /* signals the writer thread that there is work */
     struct entry ring[SW_WRITER_MAX];
     uint64_t submitted, committed, told;
     bool ending;
-    bool stopped;     /* for good */
-    bool idled;       /* nothing was committed since the last housekeeping */
-    sw_time retry_at; /* monotonic; 0: nothing failed */
+    bool stopped;     /* the writer has failed and will commit nothing more */
+    bool idled;       /* housekeeping has run since the last commit */
+    sw_time retry_at; /* next attempt after a failed commit (CLOCK_MONOTONIC), or 0 */
     sw_time retry_gap;
-    struct sw_err state; /* how the store is, SW_OK or not */
-    bool state_is_new;   /* not yet told */
-    struct sw_err found; /* by housekeeping and not yet told; a commit does not mend it */
+    struct sw_err state; /* current condition of the store: SW_OK or the last error */
+    bool state_is_new;   /* `state` has not been reported to the loop yet */
+    /* unreported damage found by housekeeping; a commit does not clear it */
+    struct sw_err found;
 };
 
 static bool has_work(const struct sw_writer *w)
@@ -55,7 +57,7 @@ static bool has_work(const struct sw_writer *w)
     return !w->stopped && w->committed < w->submitted;
 }
 
-/* ---- on the writer's thread, with the lock -------------------------------------------------- */
+/* ---- on the writer thread, with the lock held ----------------------------------------------- */
 
 static void tell(struct sw_writer *w)
 {
@@ -66,7 +68,7 @@ static void tell(struct sw_writer *w)
 static void set_state(struct sw_writer *w, enum sw_code code, const struct sw_err *err)
 {
     if (code == w->state.code && (code == SW_OK || strcmp(err->text, w->state.text) == 0))
-        return; /* told already */
+        return; /* unchanged, so there is nothing to report */
     w->state = (struct sw_err){.code = code};
     if (code != SW_OK)
         memcpy(w->state.text, err->text, sizeof(w->state.text));
@@ -76,7 +78,7 @@ static void set_state(struct sw_writer *w, enum sw_code code, const struct sw_er
 
 static void retry_later(struct sw_writer *w, const struct sw_err *err)
 {
-    if (w->ending) { /* the last try; what waits is not acknowledged and will be sent again */
+    if (w->ending) { /* the last attempt; senders will resend the unacknowledged inputs */
         w->stopped = true;
         set_state(w, SW_EFULL, err);
         return;
@@ -134,11 +136,12 @@ static void keep_house(struct sw_writer *w)
         w->found = err;
         tell(w);
     } else if (rc != SW_OK && rc != SW_EFULL && rc != SW_EBUSY) {
-        stop_for_good(w, rc, &err); /* those: again after the next commit */
+        stop_for_good(w, rc, &err); /* a full or busy store is retried later instead */
     }
 }
 
-/* Until woken or until the monotonic time `until` (0: no limit). False: that time has come. */
+/* Waits until the thread is signalled or until the time `until` (CLOCK_MONOTONIC; 0 for no limit).
+ * Returns false on timeout. */
 static bool wait_until(struct sw_writer *w, sw_time until)
 {
     struct timespec ts = {.tv_sec = until / SW_SECOND, .tv_nsec = until % SW_SECOND * 1000};
@@ -186,9 +189,9 @@ static void tell_state(struct sw_writer *w)
     pthread_mutex_lock(&w->lock);
 }
 
-/* What has happened since the last time: commits in order, then how the store is. Whoever hears of
- * a commit may bring the next batch at once; what is committed meanwhile wakes the loop again,
- * which has others to look after. */
+/* Runs the callbacks for new commits, in order, and then reports changes in the store's condition.
+ * A callback may submit the next batch at once. Batches committed during this call are left for the
+ * next wake-up, so that the loop can serve its other watchers. */
 static void deliver(struct sw_writer *w)
 {
     uint64_t committed;
@@ -214,7 +217,8 @@ static void on_async(struct ev_loop *loop, ev_async *watcher, int revents)
     deliver(SW_CONTAINER(watcher, struct sw_writer, async));
 }
 
-/* Synchronous mode: everything submitted, by callbacks too, before it returns. */
+/* Commits all submitted batches in synchronous mode, including those that callbacks submit
+ * meanwhile. */
 static void drain(struct sw_writer *w)
 {
     w->draining = true;
@@ -233,7 +237,8 @@ static void drain(struct sw_writer *w)
     w->draining = false;
 }
 
-/* Signals belong to the loop's thread. */
+/* Starts the writer thread with all signals blocked, because only the loop's thread handles
+ * signals. */
 static void start_thread(struct sw_writer *w)
 {
     sigset_t all;
@@ -285,7 +290,7 @@ void sw_writer_submit(struct sw_writer *w, const struct sw_commit *c, void *job)
 
 size_t sw_writer_pending(const struct sw_writer *w)
 {
-    return (size_t)(w->submitted - w->told); /* both are moved by this thread only */
+    return (size_t)(w->submitted - w->told); /* only this thread changes these counters */
 }
 
 sw_time sw_writer_busy_since(struct sw_writer *w)

@@ -1,10 +1,10 @@
-/* check.c - is the file whole?
+/* check.c - checks the integrity of the database at a start.
  *
- * SQLite's quick_check reads every page: right for a small file at each start, but 12 M events are
- * 6 GB and more than ten seconds. Above CHECK_ALL bytes a start therefore checks the small tables
- * wholly and, of the log, what this start relies on: that it ends where `part` says and that its
- * newest rows are there one by one. Reading the log back checks the rest as it goes, and the
- * command-line tool can check everything at any time (QUERY_FINDINGS). */
+ * SQLite's quick_check reads every page. That is fine for a small file, but 12 million events take
+ * 6 GB and more than ten seconds. Above CHECK_ALL bytes, a start therefore checks only the small
+ * tables, that the log ends at the position stored in the table `part`, and that its newest rows
+ * have no gaps. Replay finds damage in the rows that it reads, and the CLI can check the whole file
+ * at any time (QUERY_FINDINGS). */
 #include "sqlite.h"
 #include <shouwang/base/buf.h>
 #include <shouwang/base/i18n.h>
@@ -18,8 +18,8 @@ static void add_finding(struct sw_buf *out, struct sw_str finding)
         sw_buf_char(out, finding.p[i] == '\n' ? ' ' : finding.p[i]);
 }
 
-/* quick_check gives rows of text, a single "ok" when it finds nothing: without reading them a
- * damaged file would pass. */
+/* Runs a quick_check pragma and appends the problems it reports to `out`. The pragma succeeds even
+ * on a damaged file: it returns the problems as rows, or a single row "ok". */
 static enum sw_code read_findings(struct sw_db *db, const char *pragma, struct sw_buf *out,
                                   struct sw_err *err)
 {

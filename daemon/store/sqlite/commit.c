@@ -1,15 +1,18 @@
-/* commit.c - one batch, one transaction: the fence first, then the log, then what is rare.
+/* commit.c - writes one batch in one transaction: first the fence, then the log, then the rarer
+ * rows.
  *
- * Whatever fails, the transaction is rolled back. Only a full disk and somebody else's lock leave
- * the store usable; after anything else it is unknown what a power cut would leave, so the handle
- * refuses further work until it is opened anew. */
+ * Any failure rolls the transaction back. The store remains usable after a full disk, another
+ * process's lock or a failed erasure check. After any other error it is unknown which data would
+ * survive a power cut, so the handle refuses to write until the database is reopened. */
 #include "sqlite.h"
 #include <shouwang/base/i18n.h>
 
 enum {
     REJECTED_BYTES = 64 << 20,
     REJECTED_BODY = 65536,
-    DROPS_MORE = 1000, /* than rows come: a database from before may have gigabytes of them */
+    /* Rejected rows that a commit may delete beyond the number it adds. This bounds the commit's
+     * work on an old database with gigabytes of them. */
+    DROPS_MORE = 1000,
 };
 
 /* ---- message ids ---------------------------------------------------------------------------- */
@@ -22,7 +25,7 @@ static enum sw_code find_rowid(struct sw_str id, int64_t *rowid, struct sw_err *
                                  SW_STR_ARG(id));
 }
 
-/* ---- one row each --------------------------------------------------------------------------- */
+/* ---- writing single rows -------------------------------------------------------------------- */
 
 static enum sw_code add_event(struct sw_db *db, const struct sw_input *in, struct sw_err *err)
 {
@@ -112,8 +115,8 @@ static enum sw_code add_task(struct sw_db *db, const struct sw_task_row *t, stru
     return sw_use_run(&u, err);
 }
 
-/* A word about a message that is not here is kept in the log like any input and changes nothing:
- * it comes from outside and must not stop the service. */
+/* Stores a message's delivery status. A status for an unknown message changes nothing and is not an
+ * error, because it comes from outside and must not stop the service. */
 static enum sw_code add_fate(struct sw_db *db, const struct sw_fate_row *f, struct sw_err *err)
 {
     struct sw_use u = sw_use(db, TEXT_FATE);
@@ -284,7 +287,7 @@ static enum sw_code pass_fence(struct sw_db *db, const struct sw_commit *c, stru
     sw_put_int(&u, c->old_pos);
     sw_put_int(&u, c->new_pos);
     for (size_t kind = SW_IN_EVENT; kind < SW_INPUTS; kind++) {
-        if (kind != SW_IN_BATCH) /* not counted: it says nothing about the county */
+        if (kind != SW_IN_BATCH) /* batch markers are internal and have no counter */
             sw_put_int(&u, count[kind]);
     }
     rc = sw_use_run(&u, err);
@@ -293,7 +296,7 @@ static enum sw_code pass_fence(struct sw_db *db, const struct sw_commit *c, stru
     return rc;
 }
 
-/* Every row of a view through its function, until one fails. */
+/* Calls `add` for each element of `rows`, and stops at the first error. */
 #define EACH(rc, db, rows, add, err)                                                               \
     for (size_t i_ = 0; (rc) == SW_OK && i_ < (rows).n; i_++)                                      \
     (rc) = add((db), &(rows).at[i_], (err))
@@ -302,7 +305,7 @@ static enum sw_code put_effects(struct sw_db *db, const struct sw_effects *fx, s
 {
     enum sw_code rc = SW_OK;
 
-    EACH(rc, db, fx->cases, add_case, err); /* first: steps and messages refer to them */
+    EACH(rc, db, fx->cases, add_case, err); /* first, since steps and messages refer to cases */
     if (rc == SW_OK)
         rc = sw_store_add_steps(db, fx->steps.at, fx->steps.n, err);
     EACH(rc, db, fx->messages, add_message, err);
@@ -313,7 +316,7 @@ static enum sw_code put_effects(struct sw_db *db, const struct sw_effects *fx, s
     return rc;
 }
 
-/* Rows go, the oldest first. */
+/* Runs a statement that deletes old rejected inputs, and subtracts their size from the total. */
 static enum sw_code drop_rejected(struct sw_store *s, int text, struct sw_err *err)
 {
     struct sw_use u = sw_use(&s->db, text);
@@ -323,7 +326,8 @@ static enum sw_code drop_rejected(struct sw_store *s, int text, struct sw_err *e
     return sw_use_end(&u, err);
 }
 
-/* Not more than so many, nor so many bytes: whoever sends garbage fills no disk. */
+/* Limits the number and total size of rejected inputs, so that a sender of garbage cannot fill the
+ * disk. */
 static enum sw_code trim_rejected(struct sw_store *s, size_t added, struct sw_err *err)
 {
     enum sw_code rc = SW_OK;
@@ -355,7 +359,7 @@ static enum sw_code put_all(struct sw_store *s, const struct sw_commit *c, struc
     EACH(rc, db, c->bundles, add_bundle, err);
     if (rc == SW_OK && c->forgotten != NULL) {
         rc = sw_store_forget(db, c->forgotten, err);
-        s->rejected = -1; /* some are gone */
+        s->rejected = -1; /* rows may have been deleted, so recount */
     }
     if (rc == SW_OK && c->sweep != NULL) {
         rc = sw_store_sweep(db, c->sweep, err);
@@ -366,7 +370,7 @@ static enum sw_code put_all(struct sw_store *s, const struct sw_commit *c, struc
     return rc;
 }
 
-/* One batch inside a transaction. */
+/* Writes the batch in one transaction, and rolls it back on failure. */
 static enum sw_code transact(struct sw_store *s, const struct sw_commit *c, struct sw_err *err)
 {
     struct sw_db *db = &s->db;
@@ -377,8 +381,8 @@ static enum sw_code transact(struct sw_store *s, const struct sw_commit *c, stru
     if (rc == SW_OK)
         rc = simple(db, TEXT_COMMIT, err);
     if (rc != SW_OK)
-        s->rejected = -1; /* what is kept is what was before */
-    if (rc == SW_OK || sqlite3_get_autocommit(db->handle) != 0) /* SQLite has taken it back */
+        s->rejected = -1; /* the rollback invalidates the running total */
+    if (rc == SW_OK || sqlite3_get_autocommit(db->handle) != 0) /* no transaction is open */
         return rc;
     if (simple(db, TEXT_ROLLBACK, NULL) != SW_OK)
         rc = sw_fail(err, SW_EIO, _("database %s: a failed batch cannot be taken back"), db->path);
@@ -394,7 +398,8 @@ enum sw_code sw_store_commit(void *handle, const struct sw_commit *c, struct sw_
         rc = sw_fail(err, SW_EIO, _("database %s has failed before; open it anew"), s->db.path);
     if (rc == SW_OK && s->wal >= s->checkpoint_at)
         rc = sw_store_checkpoint(s, err);
-    if (rc == SW_OK || rc == SW_EFULL) /* no room to copy into; perhaps there is in the WAL */
+    /* the WAL may have space even if the checkpoint had none */
+    if (rc == SW_OK || rc == SW_EFULL)
         rc = transact(s, c, err);
     if (rc == SW_OK && (c->forgotten != NULL || (c->sweep != NULL && c->sweep->done))) {
         s->remembers = true;

@@ -1,5 +1,5 @@
-/* copy.c - a whole copy of the last commit beside a database that goes on. It holds what people
- * told: only its owner may read it. */
+/* copy.c - makes a complete copy of the last commit while the database stays in use. The copy holds
+ * personal data, so only its owner may read it. */
 #include "sqlite.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -17,7 +17,7 @@ static enum sw_code copy_into(struct sw_db *db, const char *to, struct sw_err *e
     enum sw_code rc = sw_db_exec(db, sql, err);
 
     sqlite3_free(sql);
-    if (rc == SW_EFULL) /* not the one that the database is on */
+    if (rc == SW_EFULL) /* the full disk is the destination's, not the database's */
         return sw_fail(err, rc, _("there is no room for %s; make some, or take another disk"), to);
     return rc;
 }

@@ -1,8 +1,9 @@
-/* forget.c - somebody is erased: every table whose rows may tell of them is gone through once, in
- * the transaction of the order. The record's seals stay, so both chains hold without the words.
+/* erase.c - redacts an erased person or household. Every table that may mention them is scanned
+ * once, in the transaction that logs the order. The hashes of steps stay, so both chains remain
+ * valid without the content.
  *
- * About half a second for a year of a county of 100 000 households, most of it for the log: nobody
- * looks for a person so often that an index would be worth its writes. */
+ * This takes about half a second for a year of a county with 100 000 households, mostly for the
+ * log. Erasures are too rare to justify the write cost of an index. */
 #include "sqlite.h"
 #include <stdlib.h>
 #include <unistd.h>
@@ -34,10 +35,11 @@ enum forgetting {
 
 static const char *const forgetting[FORGETTING_TEXTS] = {
     [LOG] = "SELECT seq, now, kind, body, seq IN (SELECT seq FROM step WHERE number IN " THEIR_CASES
-            ") FROM event WHERE kind <= 2 ORDER BY seq", /* events and replies */
+            ") FROM event WHERE kind <= 2 ORDER BY seq", /* kinds 1 and 2: events and replies */
     [LOG_SET] = "UPDATE event SET body = ?2 WHERE seq = ?1",
-    /* What was told of them together with others stands in the others' steps, too. Which messages
-     * those are is looked up with the first row: before any row is changed. */
+    /* A message about several households also appears in the steps of the other households' cases.
+     * SQLite evaluates the subquery for those messages with the first row, before any row has been
+     * changed. */
     [STEPS] = "SELECT id, text, data, " ITS_MESSAGE " IN (SELECT " ITS_MESSAGE " FROM step"
               " WHERE kind = 'message' AND number IN " THEIR_CASES ") OR number IN " THEIR_CASES
               ", " ITS_MESSAGE " FROM step ORDER BY id",
@@ -56,18 +58,18 @@ static const char *const forgetting[FORGETTING_TEXTS] = {
     [LETTERS] = "SELECT number, json_object('text', text) FROM letter",
     [LETTER_SET] = "UPDATE letter SET text = ?2 WHERE number = ?1",
     [NOTICES] = "UPDATE notice SET text = '' WHERE number IN " THEIR_CASES,
-    /* without it nobody can try what a step may have said */
+    /* Without the salt, a step's deleted content cannot be guessed from its hash. */
     [SALTS] = "UPDATE cases SET salt = x'' WHERE household IN " THEIR_IDS,
 };
 
 struct forgetter {
-    struct sw_db db; /* the connection, with statements of this file */
+    struct sw_db db; /* the store's connection, with this file's statements */
     const struct sw_forgotten *f;
     struct sw_buf rest;
     struct sw_err *err;
 };
 
-/* One row changes: its number, and what is left of its text. */
+/* Runs the statement `text` on the row `id`, with `left` as the row's redacted text. */
 static enum sw_code set(struct forgetter *g, enum forgetting text, int64_t id, struct sw_str left)
 {
     struct sw_use u = sw_use(&g->db, (int)text);
@@ -86,7 +88,7 @@ static enum sw_code set_rest(struct forgetter *g, enum forgetting text, int64_t 
     return set(g, text, id, sw_buf_view(&g->rest));
 }
 
-/* ---- what a row becomes ------------------------------------------------------------------- */
+/* ---- redacting single rows ------------------------------------------------------------------ */
 
 static enum sw_code forget_input(struct forgetter *g, struct sw_use *u)
 {
@@ -99,7 +101,9 @@ static enum sw_code forget_input(struct forgetter *g, struct sw_use *u)
                : SW_OK;
 }
 
-/* A message that several families are in has its row with one of them. */
+/* Redacts a step, and the message it records, if the step belongs to or mentions the erased
+ * subject. The message is found through the step, because the row of a message about several
+ * households refers to only one of their cases. */
 static enum sw_code forget_step(struct forgetter *g, struct sw_use *u)
 {
     int64_t id = sw_get_int(u);
@@ -125,7 +129,8 @@ static enum sw_code forget_message(struct forgetter *g, struct sw_use *u)
                                                               : SW_OK;
 }
 
-/* The step that keeps how the row was says so no more: the row is another now. */
+/* Redacts the case's latest step that holds a digest of the case's row. The row has just been
+ * redacted, so the digest would no longer match. */
 static enum sw_code forget_last(struct forgetter *g, int64_t number)
 {
     struct sw_use u = sw_use(&g->db, CASE_LAST);
@@ -175,7 +180,7 @@ static enum sw_code forget_refused(struct forgetter *g, struct sw_use *u)
                : SW_OK;
 }
 
-/* A listed reply loses its text exactly when the same reply in the log does. */
+/* Redacts an unhandled reply exactly when the same reply is redacted in the log. */
 static enum sw_code forget_letter(struct forgetter *g, struct sw_use *u)
 {
     int64_t number = sw_get_int(u);
@@ -186,7 +191,8 @@ static enum sw_code forget_letter(struct forgetter *g, struct sw_use *u)
                                                         : SW_OK;
 }
 
-/* Rows of cases come last: by them it is known which are theirs. */
+/* The tables to scan, in order. Cases come last, because the other scans use them to find the
+ * household's rows. */
 static const struct {
     enum forgetting rows;
     enum sw_code (*forget)(struct forgetter *g, struct sw_use *u);
@@ -211,9 +217,10 @@ static enum sw_code go_through(struct forgetter *g, size_t table)
     return rc == SW_OK ? end : rc;
 }
 
-/* ---- what was decided ----------------------------------------------------------------------- */
+/* ---- persisted decisions -------------------------------------------------------------------- */
 
-/* Runs one statement with ?1 the erased ids, ?2 their new name and ?3 the prefix of both. */
+/* Runs one statement, binding the erased ids to ?1, their new name to ?2, and the prefix of both to
+ * ?3. */
 static enum sw_code run_on_households(struct forgetter *g, const char *sql, const char *prefix)
 {
     const struct sw_str value[] = {g->f->households, g->f->renamed, sw_str(prefix)};
@@ -232,8 +239,8 @@ static enum sw_code run_on_households(struct forgetter *g, const char *sql, cons
 
 #define PREFIXED_IDS "(SELECT ?3 || value FROM json_each(?1))"
 
-/* Deletes the rows whose key column names an erased household, or renames the household if the
- * column is no key. */
+/* Deletes the rows whose column `i` names an erased household if that column is part of the key,
+ * and otherwise renames the household in them. */
 static enum sw_code forget_in_column(struct forgetter *g, const struct sw_kept_shape *s, size_t i)
 {
     const char *column = s->column[i].name;
@@ -284,7 +291,8 @@ static enum sw_code forget_household(struct forgetter *g)
     return rc == SW_OK ? forget_ids(g) : rc;
 }
 
-/* What earlier versions of the program left (migrate.c) knows everybody. */
+/* Deletes the copies of the database that were made before upgrades (migrate.c), since they still
+ * hold the erased data. */
 static void drop_older(const struct sw_db *db)
 {
     for (size_t version = 1; version < sw_schema_version; version++) {

@@ -1,13 +1,15 @@
-/* kept.c - tables of what was decided, as the engine describes them (sw_kept_shape()): made,
- * written and read by their names, so that a column is told once. */
+/* persisted.c - the tables that hold the engine's decisions. Their SQL is generated from the
+ * engine's description (sw_kept_shape()), so each column is declared only once. */
 #include "sqlite.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* ---- texts ---------------------------------------------------------------------------------- */
+/* ---- generating SQL ------------------------------------------------------------------------- */
 
-/* Columns from..n, each as `one` says ("%s"), with `between`. */
+/* Appends the template `one` for each column in [from, n), separated by `between`. In the template,
+ * '@' becomes the column's name and '?' its numbered parameter. Columns that other code writes
+ * (`is_there`) are skipped unless `there` is true. */
 static void each(struct sw_buf *out, const struct sw_kept_shape *s, size_t from, size_t n,
                  bool there, const char *one, const char *between)
 {
@@ -30,7 +32,8 @@ static void each(struct sw_buf *out, const struct sw_kept_shape *s, size_t from,
     }
 }
 
-/* A row of another table is there already, and gets its columns. */
+/* Returns true if the description only adds columns to a table whose rows other code inserts, as
+ * for `cases` and `message`. */
 static bool is_beside(const struct sw_kept_shape *s)
 {
     bool there = false;
@@ -100,7 +103,7 @@ char **sw_kept_texts(const char *const *texts, size_t n, bool to_write, size_t *
     return all;
 }
 
-/* ---- made ----------------------------------------------------------------------------------- */
+/* ---- creating and migrating tables ---------------------------------------------------------- */
 
 static enum sw_code has_column(struct sw_db *db, const char *table, const char *column, bool *has,
                                struct sw_err *err)
@@ -117,7 +120,8 @@ static enum sw_code has_column(struct sw_db *db, const char *table, const char *
     return rc;
 }
 
-/* NULL in a row that was written before its column was there: not known. */
+/* Adds the described columns that the table lacks. Existing rows get NULL in them, meaning
+ * unknown. */
 static enum sw_code add_columns(struct sw_db *db, const struct sw_kept_shape *s, struct sw_err *err)
 {
     static const char *const types[] = {"ANY", "INTEGER", "REAL", "TEXT"};
@@ -130,7 +134,8 @@ static enum sw_code add_columns(struct sw_db *db, const struct sw_kept_shape *s,
         rc = has_column(db, s->name, s->column[i].name, &has, err);
         sw_buf_printf(&sql, "ALTER TABLE %s ADD COLUMN %s %s", s->name, s->column[i].name,
                       types[s->column[i].kind]);
-        if (rc == SW_OK && !has && !s->column[i].is_there) /* a step of its own makes that */
+        /* a migration creates those columns */
+        if (rc == SW_OK && !has && !s->column[i].is_there)
             rc = sw_db_exec(db, sql.p, err);
         sw_buf_free(&sql);
     }
@@ -168,8 +173,8 @@ enum sw_code sw_store_make_kept(struct sw_db *db, struct sw_err *err)
     return rc;
 }
 
-/* Version 9 had a list in each case of who was told, and of notices those that had not gone; now
- * there is one for whoever was told of a case. */
+/* Version 9 stored a list of notified cadres in each case, and had notices only for unsent
+ * messages. This SQL creates a notice for every notified cadre and drops the old columns. */
 static const char told_to_notices[] =
     "UPDATE notice SET notice = kind WHERE text <> '';"
     "UPDATE notice SET sent = 0, answers = number IS NOT NULL AND notice <> 'copy' AND "
@@ -217,7 +222,7 @@ enum sw_code sw_store_keep_knowing(struct sw_db *db, struct sw_err *err)
                : rc;
 }
 
-/* ---- written -------------------------------------------------------------------------------- */
+/* ---- writing rows --------------------------------------------------------------------------- */
 
 enum sw_code sw_store_put_kept(struct sw_db *db, const struct sw_kept_row *row, struct sw_err *err)
 {

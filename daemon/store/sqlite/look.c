@@ -1,9 +1,8 @@
-/* look.c - SQLite for whoever reads beside the owner: a connection that can only read, and the
- * statement behind each question.
+/* reader.c - read-only connections, and the SQL of each query in store/cursor.h.
  *
- * WAL gives each answer one consistent view and never holds up the writer, but the writer cannot
- * reuse its WAL while a view is open. Filters are parameters of fixed statements; where one is
- * selective there is a statement whose text lets SQLite use an index. */
+ * WAL mode gives each query a consistent view without blocking the writer, but the writer cannot
+ * reuse the WAL while a view is open. Filters are parameters of fixed statements. A selective
+ * filter has a separate statement, written so that SQLite can use an index. */
 #include "sqlite.h"
 #include <errno.h>
 #include <shouwang/base/buf.h>
@@ -13,10 +12,10 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-enum { OPS_PER_LOOK = 1000 }; /* at the clock */
+enum { OPS_PER_LOOK = 1000 }; /* SQLite instructions between checks of the deadline */
 
 struct reader {
-    struct sw_db db; /* first: questions are asked of it */
+    struct sw_db db; /* must be first: cursors treat a reader as a struct sw_db */
     const sw_time *deadline;
 };
 
@@ -24,7 +23,8 @@ struct reader {
     "SELECT number, household, area, place, name, state, level, outcome, owner, causes, rules,"    \
     " score, opened, updated, due"
 #define CASE_COLUMNS CASE_MEMBERS " FROM cases WHERE "
-/* As a step named them: the registry is not in the database. */
+/* SQL for the name of a case's owner. It is taken from the latest step that names the owner,
+ * because the register is not stored in tables. */
 #define OWNER_NAME                                                                                 \
     ", coalesce((SELECT json_extract(data, '$.owner_name') FROM step WHERE number = cases.number"  \
     " AND CASE data WHEN '' THEN '' ELSE json_extract(data, '$.owner') END = cases.owner"          \
@@ -45,7 +45,8 @@ struct reader {
 #define MESSAGE_COLUMNS                                                                            \
     "SELECT id, number, kind, gateway, receiver, body, created, expires, state, attempts,"         \
     " next_at, fate, detail, fate_at FROM message WHERE "
-/* A cadre is named in the steps that tell of messages; "17-2" is the message (17 << 20) + 2. */
+/* SQL for the phone numbers of the cadre whose id or name is ?7, found through the steps that
+ * record messages. The message id "17-2" has the row id (17 << 20) + 2. */
 #define PHONES_OF                                                                                  \
     "SELECT m.receiver FROM (SELECT json_extract(data, '$.message') AS id FROM step"               \
     " WHERE kind = 'message' AND (json_extract(data, '$.cadre') = ?7"                              \
@@ -67,7 +68,8 @@ struct reader {
     " (SELECT salt FROM cases WHERE cases.number = step.number) FROM step WHERE " which            \
     " ORDER BY id"
 
-/* `forgotten`: how many rows left the log, and up to where. */
+/* SQL that checks pages, foreign keys and the log's length. The subquery `forgotten` gives the
+ * number of purged rows (`gone`) and the last position that a purge has reached (`until`). */
 #define FINDINGS(forgotten)                                                                        \
     "SELECT integrity_check FROM pragma_integrity_check WHERE integrity_check <> 'ok'"             \
     " UNION ALL SELECT format('%s row %d: refers to a missing row of %s', \"table\", rowid,"       \
@@ -138,7 +140,7 @@ static const char *const texts[QUERY_KEPT] = {
     [QUERY_END] = "SELECT pos FROM part WHERE part = 0",
 };
 
-/* Not 0: SQLite gives up with SQLITE_INTERRUPT. */
+/* Returns nonzero once the deadline has passed, which makes SQLite stop with SQLITE_INTERRUPT. */
 static int on_progress(void *ctx)
 {
     const struct reader *r = ctx;
@@ -213,7 +215,8 @@ enum sw_code sw_store_check_forgotten(struct sw_db *db, const struct sw_forgotte
     return rc == SW_OK ? rc : SW_EINVALID;
 }
 
-/* Whoever owns the copy next learns that others know more than it does. */
+/* Records the time of the restore in the copy, so that its next owner knows that later cases and
+ * messages may be missing. */
 static enum sw_code mark(const char *copy, sw_time restored, struct sw_err *err)
 {
     struct sw_db db;

@@ -1,22 +1,25 @@
-/* lost.c - is what we write to still the database?
+/* file_check.c - detects that the open database has been removed, renamed or overwritten.
  *
- * A file that is open can be removed, renamed or copied over, and writing to it goes on without an
- * error; at the next start all of it would be missing. So after a commit, before anybody is told,
- * the names are looked up and the head of the file is read.
+ * Writes to such a file still succeed, but their data would be missing at the next start. So after
+ * each commit, and before it is acknowledged, the file names are looked up again and the database
+ * header is read.
  *
- * What was committed is then copied into the file that is open, wherever it lies by now: a file
- * that was moved away is whole. And the write-ahead log does not stay beside a file it does not
- * belong to, for the next start would put the pages of one into the other. */
+ * If the check fails, the WAL is checkpointed into the open file, so that a file that was merely
+ * moved is complete. The WAL must not stay beside a different database, because the next start
+ * would apply its pages to that one. */
 #include "sqlite.h"
 #include <shouwang/base/i18n.h>
 #include <stdio.h>
 #include <sys/stat.h>
 
-enum { NAME = 4096, CHANGES_AT = 24, COOKIE_AT = 40, NUMBER = 4 }; /* of SQLite's file format */
+/* Size of a path buffer; then, from SQLite's file format, the header offsets of the change counter
+ * and the schema cookie, and the size of each in bytes. */
+enum { NAME = 4096, CHANGES_AT = 24, COOKIE_AT = 40, NUMBER = 4 };
 
 static const char *const suffix[STORE_FILES] = {"", "-wal", "-shm"};
 
-/* What has the name now; false: nothing has. */
+/* Looks up the file that currently has the name of database file `i`. Returns false if there is
+ * none. */
 static bool look_up(const struct sw_store *s, size_t i, struct sw_store_file *out)
 {
     char name[NAME];
@@ -36,8 +39,9 @@ static bool is_ours(const struct sw_store *s, size_t i)
     return look_up(s, i, &f) && f.device == s->file[i].device && f.number == s->file[i].number;
 }
 
-/* By SQLite's own descriptor: to close another one of the same file would give up its locks. What a
- * file that is too short lacks reads as zeros. False: the disk does not say. */
+/* Reads the database header through SQLite's own descriptor, because closing a second descriptor of
+ * the file would release SQLite's locks. Bytes missing from a short file read as zeros. Returns
+ * false on an I/O error. */
 static bool read_head(const struct sw_store *s, unsigned char head[STORE_HEAD])
 {
     sqlite3_file *f = NULL;
@@ -50,7 +54,8 @@ static bool read_head(const struct sw_store *s, unsigned char head[STORE_HEAD])
     return rc == SQLITE_OK || rc == SQLITE_IOERR_SHORT_READ;
 }
 
-/* The count of changes only grows, and tables are made at a start only. */
+/* Returns true if another database has been copied over the open file. In normal operation the
+ * change counter only grows, and the schema cookie changes only at a start. */
 static bool is_copied_over(const struct sw_store *s)
 {
     unsigned char head[STORE_HEAD];
@@ -71,8 +76,8 @@ void sw_store_note_files(struct sw_store *s)
         memcpy(s->head, head, STORE_HEAD);
 }
 
-/* The log goes into the file that is open; where another database has the name, it goes out of the
- * way. */
+/* Checkpoints the WAL into the open file, unless that was overwritten. If this is impossible and
+ * another database now has the name, renames the WAL out of the way. */
 static void settle_log(struct sw_store *s, bool is_copied_over, bool is_replaced)
 {
     char from[NAME];

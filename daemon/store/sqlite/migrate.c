@@ -1,33 +1,35 @@
-/* migrate.c - the file's versions: an ordered list of steps, each one transaction that ends by
- * setting PRAGMA user_version, so that a step is done wholly or not at all.
+/* migrate.c - the versions of the database, as an ordered list of migrations. Each migration is one
+ * transaction that ends by setting PRAGMA user_version, so it is applied completely or not at all.
+ * schema.sql shows the result.
  *
- * A released step is never changed; what comes later is a step of its own. Test upgrades with files
- * made by the steps before. A file that is newer than the program is refused: an older program
- * would not know what it breaks. */
+ * Never change a migration that has been released; add a new one, and test it on a file made by the
+ * earlier ones. A file that is newer than the program is refused, because an older program could
+ * corrupt data that it does not know about. */
 #include "sqlite.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
 #include <unistd.h>
 
-/* schema.sql, one string per line. */
+/* The lines of migration_1.sql, which the Makefile turns into C strings. */
 static const char *const schema_1[] = {
 #include "schema.inc"
     NULL};
 
 static const char *const deadlines_2[] = {
-    "ALTER TABLE cases ADD COLUMN due INTEGER NOT NULL DEFAULT 0;", /* 0: not said */
+    "ALTER TABLE cases ADD COLUMN due INTEGER NOT NULL DEFAULT 0;", /* 0 means no deadline */
     NULL};
 
-/* Tasks end; one is open for a household and rule at a time. */
+/* Tasks can be closed, and only one may be open per household and rule. */
 static const char *const tasks_3[] = {
     "ALTER TABLE task ADD COLUMN closed INTEGER;\n",
     "DELETE FROM task WHERE id NOT IN (SELECT max(id) FROM task GROUP BY household, rule);\n",
     "CREATE UNIQUE INDEX task_open ON task(household, rule) WHERE closed IS NULL;\n", NULL};
 
-/* Steps carry what they prove, and are chained: record.h. */
+/* Steps get their evidence (`data`) and are chained by hashes; see store/record.h. */
 static const char *const record_4[] = {
-    "ALTER TABLE step ADD COLUMN seq INTEGER NOT NULL DEFAULT 0;\n", /* 0: not known */
+    /* 0 for steps that predate this version */
+    "ALTER TABLE step ADD COLUMN seq INTEGER NOT NULL DEFAULT 0;\n",
     "ALTER TABLE step ADD COLUMN data TEXT NOT NULL DEFAULT '';\n",
     "ALTER TABLE step ADD COLUMN hash BLOB NOT NULL DEFAULT x'';\n",
     "ALTER TABLE step ADD COLUMN link BLOB NOT NULL DEFAULT x'';\n",
@@ -36,40 +38,44 @@ static const char *const record_4[] = {
     NULL};
 
 static const char *const tasks_5[] = {
-    "ALTER TABLE task ADD COLUMN area TEXT NOT NULL DEFAULT '';\n", /* code; empty: not known */
-    NULL};
+    /* area code; empty if unknown */
+    "ALTER TABLE task ADD COLUMN area TEXT NOT NULL DEFAULT '';\n", NULL};
 
-/* Older programs look for the key in meta: they are to refuse the file by its version. */
+/* The key may now be in a separate file. Older programs expect it in `meta`, so the new version
+ * number makes them refuse the database. */
 static const char *const key_6[] = {"-- the key may be in a file of its own: key.c\n", NULL};
 
-/* New kinds of input: older programs would not know what they do. */
+/* Adds counters for two new kinds of input, which older programs would not understand. */
 static const char *const outage_7[] = {
     "ALTER TABLE part ADD COLUMN n_outage INTEGER NOT NULL DEFAULT 0;\n",
     "ALTER TABLE part ADD COLUMN n_restored INTEGER NOT NULL DEFAULT 0;\n", NULL};
 
-/* What steps say can be deleted, and the record still holds: salt.c. */
+/* Adds salts and content hashes, so that a step's content can be deleted without breaking the
+ * chains; see salt.c. */
 static const char *const salts_8[] = {
     "ALTER TABLE cases ADD COLUMN salt BLOB NOT NULL DEFAULT x'';\n",
     "ALTER TABLE step ADD COLUMN content BLOB NOT NULL DEFAULT x'';\n", NULL};
 
-/* What was decided is kept in tables: kept.c. The part fills them. */
+/* Decisions are now stored in tables (persisted.c). The service fills them at its next start. */
 static const char *const kept_9[] = {
     "ALTER TABLE part ADD COLUMN n_program INTEGER NOT NULL DEFAULT 0;\n", NULL};
 
 static const char *const told_10[] = {"-- who was told of a case: kept.c\n", NULL};
 
-/* What never was is taken back from who was told; tasks by the thousand are held. */
+/* Supports sending a correction to each person notified of a retracted alert, and holding back
+ * floods of tasks. */
 static const char *const taken_back_11[] = {
     "ALTER TABLE task ADD COLUMN unseen INTEGER NOT NULL DEFAULT 0;\n",
     "ALTER TABLE message ADD COLUMN rank INTEGER NOT NULL DEFAULT 1;\n", NULL};
 
-/* What the log does not have any more: sweep.c. */
+/* Counts the rows that retention has purged from the log; see purge.c. */
 static const char *const forgotten_12[] = {
     "CREATE TABLE IF NOT EXISTS forgotten (month TEXT PRIMARY KEY, until INTEGER NOT NULL,"
     " n INTEGER NOT NULL, pos INTEGER NOT NULL) STRICT, WITHOUT ROWID;\n",
     NULL};
 
-/* Who had rules become active, and why; before that the log says when. */
+/* Records the person and the reason for each ruleset activation. Earlier activations get only their
+ * time and digest, from the log. */
 static const char *const activations_13[] = {
     "CREATE TABLE IF NOT EXISTS activation (\n",
     "    number INTEGER PRIMARY KEY, seq INTEGER NOT NULL, at INTEGER NOT NULL,\n",
@@ -99,7 +105,7 @@ static enum sw_code put_meta(struct sw_db *db, const char *name, struct sw_str v
     return rc == SQLITE_DONE ? SW_OK : sw_db_fail(db, rc, err);
 }
 
-/* What is particular to this file. */
+/* Gives a new database its random id and key, and its row in the table `part`. */
 static enum sw_code make_identity(struct sw_db *db, struct sw_err *err)
 {
     unsigned char bytes[32];
@@ -120,7 +126,7 @@ static enum sw_code make_identity(struct sw_db *db, struct sw_err *err)
 static const char *const voices_14[] = {"-- who was asked, and what they said: kept.c\n", NULL};
 
 static const char *const live_15[] = {
-    "CREATE TABLE IF NOT EXISTS trace (\n", /* of the pages: sw_trace_row */
+    "CREATE TABLE IF NOT EXISTS trace (\n", /* audit records of the pages: sw_trace_row */
     "    seq INTEGER PRIMARY KEY, at INTEGER NOT NULL, kind TEXT NOT NULL,\n",
     "    subject TEXT NOT NULL, person TEXT NOT NULL, data TEXT NOT NULL) STRICT;\n",
     "CREATE INDEX IF NOT EXISTS trace_kind ON trace(kind);\n",
@@ -132,7 +138,8 @@ static const char *const live_15[] = {
     NULL,
 };
 
-/* Refused inputs are worked on. SQLite has no ADD COLUMN IF NOT EXISTS. */
+/* Adds the columns for retrying and dropping rejected inputs, and those for following unconfirmed
+ * messages. It checks for the columns first, because SQLite has no ADD COLUMN IF NOT EXISTS. */
 static enum sw_code add_columns_15(struct sw_db *db, struct sw_err *err)
 {
     int64_t has = 0;
@@ -155,7 +162,7 @@ static enum sw_code add_columns_15(struct sw_db *db, struct sw_err *err)
         rc =
             sw_db_ask(db, "SELECT count(*) FROM pragma_table_info('message') WHERE name = 'course'",
                       &has, err);
-    if (rc == SW_OK && has > 0) /* what waits is followed like what is made from now on */
+    if (rc == SW_OK && has > 0) /* follow waiting messages in the same way as new ones */
         rc = sw_db_exec(db,
                         "UPDATE message SET course = 'under_way', case_stage = iif(number IS NULL, "
                         "'ended', 'answered') WHERE state <> 2 AND course IS NULL",
@@ -218,7 +225,8 @@ static enum sw_code fail_newer(const struct sw_db *db, int64_t version, size_t n
                    db->path, (long long)version, n);
 }
 
-/* The file's version, at most n; 0: nothing in it yet. */
+/* Reads the database's version, which is 0 for an empty file. Returns SW_EBAD if the file belongs
+ * to another program or its version is above `n`. */
 static enum sw_code read_version(struct sw_db *db, int64_t *version, size_t n, struct sw_err *err)
 {
     int64_t application = 0;
@@ -236,8 +244,9 @@ static enum sw_code read_version(struct sw_db *db, int64_t *version, size_t n, s
     return *version >= 0 && (size_t)*version <= n ? SW_OK : fail_newer(db, *version, n, err);
 }
 
-/* Whoever has to go back to the older program needs the file as that one left it. Before version 6
- * it held its own key, which is to lie nowhere beside the data: none is kept of those. */
+/* Copies the database to "<path>.v<version>" before an upgrade, so that the older program can be
+ * reinstalled. No copy is made before version 6, because those files hold the key, which must not
+ * be stored beside the data. */
 static enum sw_code keep_older(struct sw_db *db, int64_t version, struct sw_err *err)
 {
     struct sw_buf to = {0};
@@ -246,7 +255,7 @@ static enum sw_code keep_older(struct sw_db *db, int64_t version, struct sw_err 
     if (version < 6)
         return SW_OK;
     sw_buf_printf(&to, "%s.v%lld", db->path, (long long)version);
-    unlink(to.p); /* of an upgrade before, or of one that was interrupted */
+    unlink(to.p); /* left by an earlier or interrupted upgrade */
     rc = sw_db_copy(db, to.p, err);
     if (rc == SW_OK)
         sw_log(SW_LOG_INFO, "store", "a new version of the database; as it was before", "file=%s",

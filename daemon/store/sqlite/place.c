@@ -1,9 +1,9 @@
-/* place.c - where a database may lie and who may own it.
+/* directory.c - checks the database's directory, and takes the lock that makes a process the owner.
  *
- * A directory that cannot be fsynced cannot keep a new file's name through a power cut, and WAL
- * needs memory shared between processes, which network file systems do not give. The lock is
- * flock() on a file of its own: it vanishes with its process however that dies, and it does not
- * keep readers out as SQLite's exclusive mode would. */
+ * The directory must support fsync, or a new file's name may be lost in a power cut. It must be
+ * local, because WAL mode needs shared memory, which network file systems do not provide. The lock
+ * is flock() on a separate file. It is released however the process dies, and unlike SQLite's
+ * exclusive mode it does not block readers. */
 #include "sqlite.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -26,7 +26,7 @@ static void put_directory(struct sw_buf *out, const char *path)
         sw_buf_put(out, path, (size_t)(slash - path));
 }
 
-/* statfs(2) */
+/* Returns true if `fd` is on a network file system, going by the magic numbers in statfs(2). */
 static bool is_remote(int fd)
 {
     static const uint32_t remote[] = {
@@ -91,7 +91,7 @@ enum sw_code sw_place_sync(const char *path, struct sw_err *err)
 
 bool sw_place_is_full(const char *path)
 {
-    const uint64_t little = 256 << 10; /* bytes */
+    const uint64_t little = 256 << 10; /* free bytes below which a disk counts as full */
     struct sw_buf dir = {0};
     struct statfs fs;
     bool is_full;
@@ -114,7 +114,8 @@ static enum sw_code fail_locked(int fd, const char *path, struct sw_err *err)
                    n > 0 ? owner : "?");
 }
 
-/* For the text above; the lock holds without it. */
+/* Writes this process's id into the lock file, for the message of fail_locked(). The lock works
+ * even if this fails. */
 static void write_owner(int fd)
 {
     char owner[24];

@@ -1,4 +1,5 @@
-/* read.c - what a start reads back: the log's tail, the messages under way, a bundle. */
+/* read.c - the reads on the owner's connection at a start: the end of the log, cases, unsent
+ * messages, gaps and rule bundles. */
 #include "sqlite.h"
 #include <shouwang/base/i18n.h>
 
@@ -18,7 +19,7 @@ enum sw_code sw_store_read_log(void *handle, int64_t after,
     struct sw_store *s = handle;
     struct sw_use u = sw_use(&s->db, TEXT_READ_LOG);
     int64_t next = after + 1;
-    int64_t until = 0; /* up to there rows were forgotten */
+    int64_t until = 0; /* purges may have left gaps up to this position */
     struct sw_input in;
     bool dense = true;
     enum sw_code rc = sw_db_ask(&s->db, "SELECT max(until) FROM forgotten", &until, err);

@@ -1,7 +1,7 @@
-/* replace.c - another database in the place of one.
+/* replace.c - puts another database file in place of the current one.
  *
- * What was in use is only renamed. Killed between two renames, there is no database: no start takes
- * that for an empty county (open.c), and restoring once more puts it there. */
+ * The old files are only renamed. A crash between two renames leaves no database. The service does
+ * not mistake that for an empty county (service/open.c), and repeating the restore completes it. */
 #include "sqlite.h"
 #include <errno.h>
 #include <shouwang/base/buf.h>
@@ -9,7 +9,8 @@
 #include <stdio.h>
 #include <unistd.h>
 
-/* Root may restore; the service goes on under its own account. */
+/* Checks the directory and takes the lock. The lock file is given to the directory's owner, because
+ * root may run the restore while the service has its own account. */
 static enum sw_code take_place(const char *where, int *lock, struct sw_err *err)
 {
     struct sw_buf path = {0};
@@ -24,8 +25,8 @@ static enum sw_code take_place(const char *where, int *lock, struct sw_err *err)
     return rc;
 }
 
-/* "NAME" becomes "NAME.SUFFIX", and its log, which may have what was committed last,
- * "NAME.SUFFIX-wal". */
+/* Renames "<where><of>" to "<where>.<suffix><of>", and sets *was if the file existed. `of` is ""
+ * for the database, or "-wal" for its WAL, which may hold the latest commits. */
 static enum sw_code set_aside(const char *where, const char *suffix, const char *of, bool *was,
                               struct sw_err *err)
 {
@@ -67,7 +68,7 @@ enum sw_code sw_store_replace(const char *where, const char *suffix,
 
     sw_buf_printf(&copy, "%s.restoring", where);
     if (rc == SW_OK) {
-        unlink(copy.p); /* of one that was killed */
+        unlink(copy.p); /* left by an interrupted restore */
         rc = make(ctx, copy.p, err);
         if (rc == SW_OK)
             rc = sw_file_give(copy.p, 0640, where, err);

@@ -1,9 +1,9 @@
-/* salt.c - version 8 of the file: each case gets a salt, and the record is chained anew with it
- * (record.h).
+/* salt.c - the migration to version 8, which gives each case a salt and chains the record again
+ * with it (store/record.h).
  *
- * The old chain is checked on the way, and only what it proves gets a new seal. A step, a link or
- * an end that was not as it was written keeps its old one, with which nothing agrees any more:
- * verify names it afterwards as it did before. */
+ * The old chain is verified on the way, and only hashes that pass are replaced. A hash, link or
+ * head that was tampered with keeps its old value, which matches nothing in the new chain, so
+ * verification still reports it. */
 #include "sqlite.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
@@ -23,7 +23,7 @@ static const char *const salting[SALTING_TEXTS] = {
     [SALT_END_SET] = "UPDATE part SET head = ?1 WHERE part = 0",
 };
 
-/* The newest seal of a chain, as it was and as it is now. */
+/* The latest hash of a chain, in the old format and in the new one. */
 struct turn {
     struct sw_seal old, now;
 };
@@ -35,12 +35,12 @@ struct salted {
 };
 
 struct salter {
-    struct sw_db db;      /* the connection, with statements of this file */
-    struct salted *cases; /* by number */
+    struct sw_db db;      /* the store's connection, with this file's statements */
+    struct salted *cases; /* sorted by case number */
     size_t n, cap;
     struct turn link;
-    int64_t id;     /* of the newest step */
-    int64_t spoilt; /* seals that did not hold */
+    int64_t id;     /* id of the last step processed */
+    int64_t spoilt; /* number of stored hashes that failed verification */
     struct sw_err *err;
 };
 
@@ -77,7 +77,9 @@ static int by_number(const void *key, const void *item)
     return (number > c->number) - (number < c->number);
 }
 
-/* The chain goes on with `now` where it held: `stored` is what `old` would be. */
+/* Advances a chain by one step. If the `stored` hash equals the recomputed `old` one, the new chain
+ * continues with `now`. Otherwise it continues with the stored hash, and the mismatch is
+ * counted. */
 static void go_on(struct salter *s, struct turn *chain, const struct sw_seal *stored,
                   const struct sw_seal *old, const struct sw_seal *now)
 {
@@ -87,7 +89,8 @@ static void go_on(struct salter *s, struct turn *chain, const struct sw_seal *st
     s->spoilt += !holds;
 }
 
-/* The step in hand into both chains. */
+/* Adds a step to the chain of its case and to the overall chain. `stored` holds the step's old hash
+ * and old link. */
 static void chain_step(struct salter *s, struct salted *c, const struct sw_step_row *step,
                        const struct sw_seal *content, const struct sw_seal stored[2])
 {
@@ -100,11 +103,11 @@ static void chain_step(struct salter *s, struct salted *c, const struct sw_step_
     go_on(s, &s->link, &stored[1], &old, &now);
 }
 
-/* *more: there was another step. */
+/* Rewrites the hashes of the next step. Sets *more to false if no step was left. */
 static enum sw_code salt_next(struct salter *s, bool *more)
 {
     struct sw_use u = sw_use(&s->db, SALT_NEXT);
-    struct salted nobody = {0}; /* a step of a case that is not there */
+    struct salted nobody = {0}; /* used for a step whose case is missing */
     struct salted *c = &nobody;
     struct sw_seal content = {{0}};
     struct sw_seal stored[2];
@@ -135,7 +138,8 @@ static enum sw_code salt_next(struct salter *s, bool *more)
     return sw_use_run(&u, s->err);
 }
 
-/* The end that is kept beside the record; the old one stays for those who noted it. */
+/* Rewrites the head of the record. The old head is saved in `meta`, so that heads noted before the
+ * migration can still be verified. */
 static enum sw_code salt_end(struct salter *s)
 {
     struct sw_use u = sw_use(&s->db, SALT_END);

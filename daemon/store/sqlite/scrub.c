@@ -1,16 +1,16 @@
-/* scrub.c - reading what nobody reads.
+/* scrub.c - reads old rows in the background to detect damage early.
  *
- * Disks lose old pages as well as new ones, and a service that lives in memory does not notice: not
- * before the whole log is wanted, when the backups are as bad. So whenever there is nothing else to
- * do some more rows are read, table after table and then from the beginning. Found are pages that
- * cannot be read or make no sense, texts that are none, and gaps in the log. What the service
- * writes is none the worse for it: it goes on, and somebody is told. */
+ * Disks lose old pages as well as new ones. A service that works from memory would not notice until
+ * it needs the whole log, and by then the backups would be damaged too. So whenever the writer is
+ * idle, it reads a few more rows, cycling through the tables. This finds unreadable or corrupt
+ * pages, invalid UTF-8, and gaps in the log. Damage is reported, but the service continues, since
+ * new writes are not affected. */
 #include "sqlite.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 #include <stdio.h>
 
-/* The row's pages were read for its values; of these the texts are to be texts. */
+/* Returns true if all text columns of the current row are valid UTF-8. */
 static bool makes_sense(const struct sw_use *u)
 {
     bool good = true;
@@ -23,7 +23,7 @@ static bool makes_sense(const struct sw_use *u)
     return good;
 }
 
-/* Moves on to the next table of the file, or back to the first. */
+/* Moves on to the next table of the database, or from the last back to the first. */
 static enum sw_code next_table(struct sw_store *s, struct sw_err *err)
 {
     struct sw_use u = sw_use(&s->db, TEXT_SCRUB_NEXT);
@@ -42,8 +42,9 @@ static enum sw_code next_table(struct sw_store *s, struct sw_err *err)
     return rc;
 }
 
-/* Reads the next rows of the current table and sets *n to their number. Only the log must be
- * without gaps, and only after the part that retention has been through. */
+/* Reads the next rows of the current table and sets *n to their number. Returns SW_EBAD if they are
+ * damaged. Only the log must be free of gaps, and only beyond the position that purges have
+ * reached. */
 static enum sw_code read_some(struct sw_store *s, int *n, struct sw_err *err)
 {
     char *sql = sqlite3_mprintf("SELECT rowid, * FROM \"%w\" WHERE rowid > ?1 ORDER BY 1 LIMIT %d",

@@ -1,4 +1,5 @@
-/* sql.c - SQLite as this folder uses it: statements, parameters, columns, results as codes. */
+/* sql.c - a thin wrapper around SQLite: connections, cached statements, parameters, columns and
+ * error codes. */
 #include "sql.h"
 #include <errno.h>
 #include <shouwang/base/i18n.h>
@@ -7,9 +8,10 @@
 
 /* ---- results as codes ----------------------------------------------------------------------- */
 
-/* Everything that is not named here is a bug of ours or a damaged file: SW_EBAD. */
+/* Maps SQLite's results to error codes and messages. Any other result means a bug or a damaged
+ * file, and gives SW_EBAD. */
 static const struct outcome {
-    int rc; /* primary code */
+    int rc; /* SQLite's primary result code */
     enum sw_code code;
     const char *text;
 } outcomes[] = {
@@ -30,8 +32,9 @@ static const struct outcome *outcome_of(const struct sw_db *db, int rc)
 {
     static const struct outcome other = {0, SW_EBAD, N_("this should not happen; report it")};
 
-    /* A quota shows as a failed write (SQLite knows ENOSPC only). Other failures of that kind, a
-     * sync above all, leave open what is on disk and stay SW_EIO. */
+    /* SQLite recognises only ENOSPC as a full disk, and reports an exceeded quota as a failed
+     * write. Other I/O errors, above all a failed sync, leave the disk in an unknown state and
+     * remain SW_EIO. */
     if (rc == SQLITE_IOERR_WRITE && sqlite3_system_errno(db->handle) == EDQUOT)
         return &outcomes[0];
     for (size_t i = 0; i < SW_COUNTOF(outcomes); i++) {
@@ -110,14 +113,15 @@ enum sw_code sw_db_ask(struct sw_db *db, const char *sql, int64_t *out, struct s
     return rc == SQLITE_OK ? SW_OK : sw_db_fail(db, rc, err);
 }
 
-/* ---- one use of a statement ----------------------------------------------------------------- */
+/* ---- cursors -------------------------------------------------------------------------------- */
 
 struct sw_use sw_use(struct sw_db *db, int id)
 {
     return (struct sw_use){.backend = &sw_backend_sqlite, .reader = db, .question = id};
 }
 
-/* A NULL pointer would bind SQL's NULL. */
+/* Returns a non-NULL pointer to the text, because a NULL pointer would bind SQL NULL instead of an
+ * empty string. */
 static const char *start_of(struct sw_str s)
 {
     return s.n == 0 ? "" : s.p;
@@ -162,7 +166,7 @@ static struct sw_cell column(sqlite3_stmt *stmt, int at)
         return (struct sw_cell){.kind = SW_CELL_REAL, .d = sqlite3_column_double(stmt, at)};
     if (type == SQLITE_NULL)
         return (struct sw_cell){.kind = SW_CELL_NULL};
-    v.s.p = sqlite3_column_blob(stmt, at); /* unlike text, never copied for a NUL */
+    v.s.p = sqlite3_column_blob(stmt, at); /* avoids the copy that adding a NUL may need */
     v.s.n = (size_t)sqlite3_column_bytes(stmt, at);
     return v;
 }
@@ -187,7 +191,7 @@ enum sw_code sw_db_end(struct sw_use *u, struct sw_err *err)
     if (u->result != SQLITE_OK && u->result != SQLITE_ROW && u->result != SQLITE_DONE)
         code = sw_db_fail(u->reader, u->result, err);
     if (u->answer != NULL) {
-        sqlite3_reset(u->answer); /* repeats the error that is told already */
+        sqlite3_reset(u->answer); /* its result only repeats the error handled above */
         sqlite3_clear_bindings(u->answer);
     }
     return code;

@@ -1,45 +1,53 @@
-/* sql.h - SQLite as this folder uses it: one table of statements per connection, and results as
- * codes. Private to store.
+/* sql.h - a thin wrapper around an SQLite connection, with a table of statements and with results
+ * as enum sw_code. Private to store/sqlite/.
  *
- * A statement is prepared when it is first used and kept. */
+ * Each statement is prepared on first use and then cached. */
 #ifndef STORE_SQL_H
 #define STORE_SQL_H
 
 #include "store/question.h"
 #include <sqlite3.h>
 
-#define SQLITE_NEEDED 3037000 /* tables that are STRICT */
+#define SQLITE_NEEDED 3037000 /* the first version with STRICT tables */
 #if defined SQLITE_VERSION_NUMBER && SQLITE_VERSION_NUMBER < SQLITE_NEEDED
 #error "SQLite 3.37 or later is needed. make SQLITE=folder takes the sqlite3.c of that folder."
 #endif
 
-/* "SWdb" in the file's header: tells our files from other people's. */
+/* The application id in the file's header, "SWdb" in ASCII. It marks the file as a Shouwang
+ * database. */
 #define SW_APPLICATION_ID 0x53576462
 
 struct sw_db {
     sqlite3 *handle;
     char *path;
-    const char *const *text; /* SQL by id */
-    char **own;              /* the same, to be freed */
+    const char *const *text; /* the SQL of each statement, indexed by id */
+    char **own;              /* the same array as `text` if it must be freed, else NULL */
     sqlite3_stmt **stmt;
     size_t n;
 };
 
-/* `text`: n statements, taken over. On failure *db is closed. */
+/* Opens a connection with the flags of sqlite3_open_v2(), and takes ownership of `text`, an array
+ * of `n` SQL statements. On failure, *db is left closed. Returns SW_EBAD if the SQLite library is
+ * too old. */
 enum sw_code sw_db_open(struct sw_db *db, const char *path, int flags, char **text, size_t n,
                         struct sw_err *err);
+/* Finalises the statements, closes the connection and zeroes *db. */
 void sw_db_close(struct sw_db *db);
-/* Statements without rows, from a text that is used once. */
+/* Runs SQL statements once, ignoring any rows. */
 enum sw_code sw_db_exec(struct sw_db *db, const char *sql, struct sw_err *err);
-/* The first column of the first row of a text that is used once. */
+/* Runs a query once, and sets *out to the integer in the first column of its first row. A query
+ * without rows is an error. */
 enum sw_code sw_db_ask(struct sw_db *db, const char *sql, int64_t *out, struct sw_err *err);
-/* SQLite's result `rc` of the last call on this connection as a code and a text. */
+/* Converts the result `rc` of the connection's last SQLite call into a message in *err, and returns
+ * its code: SW_EFULL for a full disk or quota, SW_EBUSY for a lock or timeout, SW_EIO for an I/O,
+ * permission or memory error, and SW_EBAD otherwise. */
 enum sw_code sw_db_fail(const struct sw_db *db, int rc, struct sw_err *err);
 
-/* A use of the statement: question.h. */
+/* Returns a cursor (store/cursor.h) for the statement with this id. */
 struct sw_use sw_use(struct sw_db *db, int id);
-/* The backend's row() and end(). */
+/* Implements sw_backend.row. */
 bool sw_db_row(struct sw_use *u);
+/* Implements sw_backend.end: resets the statement and returns the cursor's error, if any. */
 enum sw_code sw_db_end(struct sw_use *u, struct sw_err *err);
 
 #endif

@@ -1,10 +1,12 @@
-/* sqlite.c - the store in one SQLite file: opening, taking over, checkpoints, closing.
+/* sqlite.c - the SQLite backend: opening a database, becoming its owner, checkpoints and closing.
  *
- * WAL with synchronous=FULL: what commit() has returned is on disk. The WAL is copied back here and
- * nowhere else (SQLite's own checkpoints are off): when nothing is to be done, and before a commit
- * that finds it WAL_LONG pages long, so that sustained load cannot put it off for ever and the
- * batch before is acknowledged without waiting for it. Short, because everybody waits for the
- * copy: at 40 MB it was the slowest hundredth of all answers beside a flood (bench row 19). */
+ * The database uses WAL with synchronous=FULL, so a commit is durable when it returns. SQLite's
+ * automatic checkpoints are off. The WAL is checkpointed when the writer is idle, and before a
+ * commit that finds it WAL_LONG pages long. Sustained load thus cannot postpone a checkpoint for
+ * ever, and the previous batch is acknowledged without waiting for it.
+ *
+ * The WAL is limited to a few megabytes because all inputs wait during a checkpoint. With 40 MB,
+ * checkpoints caused the slowest 1% of acknowledgements under heavy load (benchmark row 19). */
 #include "sqlite.h"
 #include <fcntl.h>
 #include <shouwang/base/i18n.h>
@@ -12,19 +14,21 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* Pages of 8 KiB: 16 events each; a fifth faster than SQLite's 4 KiB both ways (measured). */
+/* A page of 8 KiB holds about 16 events. Both reading and writing were measured to be a fifth
+ * faster than with SQLite's default of 4 KiB. */
 #define PAGE_SIZE_PRAGMA "PRAGMA page_size = 8192;"
 
 enum {
     PAGE = 8192,
-    WAL_LONG = (4 << 20) / PAGE, /* copy before the next commit */
-    WAL_IDLE = (1 << 20) / PAGE, /* copy when there is nothing else to do */
-    WAL_AGAIN = WAL_LONG / 4,    /* something was in the way: try after this many more pages */
+    WAL_LONG = (4 << 20) / PAGE, /* WAL pages that trigger a checkpoint before a commit */
+    WAL_IDLE = (1 << 20) / PAGE, /* WAL pages that trigger a checkpoint when idle */
+    WAL_AGAIN = WAL_LONG / 4,    /* further pages before an incomplete checkpoint is retried */
     BUSY_MS = 2000,
 };
 
-/* The newest 500 refused inputs of each feed stay, whatever others send. From feed to feed by the
- * index: this is asked in every commit that has a refusal. */
+/* SQL prefix that finds, for each feed, the id above which rejected inputs are exempt from
+ * trimming. The newest 500 of each feed stay, however many other feeds cause. It skips from feed to
+ * feed through the index, because it runs in every commit with a rejected input. */
 #define SPARED                                                                                     \
     "WITH RECURSIVE feeds(name) AS (SELECT min(feed) FROM rejected UNION ALL SELECT"               \
     " (SELECT min(feed) FROM rejected WHERE feed > name) FROM feeds WHERE name NOT NULL),"         \
@@ -90,8 +94,8 @@ static const char *const texts[STORE_TEXTS] = {
                " WHERE feed = name)) FROM spared WHERE above NOT NULL) RETURNING length(body)",
     [TEXT_TAKE_OVER] = "UPDATE part SET epoch = epoch + 1 WHERE part = 0 RETURNING epoch, pos",
     [TEXT_META] = "SELECT value FROM meta WHERE name = ?1",
-    /* Tables without rowid are left out, because each start reads the large ones. So are refused
-     * inputs, which need not be valid text. */
+    /* Selects the next table to scrub. Tables without rowid are left out, because each start reads
+     * the large ones. So are rejected inputs, which need not be valid text. */
     [TEXT_SCRUB_NEXT] = "SELECT name FROM pragma_table_list WHERE schema = 'main' AND NOT wr"
                         " AND type = 'table' AND name NOT LIKE 'sqlite%' AND name <> 'rejected'"
                         " ORDER BY name <= ?1, name LIMIT 1",
@@ -114,7 +118,7 @@ static int note_wal(void *ctx, sqlite3 *handle, const char *schema, int pages)
 
     (void)handle;
     (void)schema;
-    if (pages < s->wal) { /* it was copied wholly and begins anew */
+    if (pages < s->wal) { /* the WAL was fully checkpointed and has restarted */
         s->copied = 0;
         s->checkpoint_at = WAL_LONG;
     }
@@ -129,7 +133,7 @@ enum sw_code sw_store_checkpoint(struct sw_store *s, struct sw_err *err)
 
     if (there != SW_OK)
         return there;
-    /* PASSIVE never waits for readers: it copies up to the oldest one's view. */
+    /* PASSIVE never waits for readers: it copies only up to the oldest reader's view. */
     rc = sqlite3_wal_checkpoint_v2(s->db.handle, NULL, SQLITE_CHECKPOINT_PASSIVE, &s->wal,
                                    &s->copied);
     s->checkpoint_at = s->wal + (s->copied == s->wal ? WAL_LONG : WAL_AGAIN);
@@ -146,7 +150,7 @@ enum sw_code sw_store_settle(struct sw_store *s, bool waits, struct sw_err *err)
     sqlite3_busy_timeout(s->db.handle, BUSY_MS);
     sw_store_note_files(s);
     s->remembers = s->remembers && rc != SQLITE_OK;
-    if (rc == SQLITE_OK || rc == SQLITE_BUSY) /* busy: a reader; it will be done in its time */
+    if (rc == SQLITE_OK || rc == SQLITE_BUSY) /* if a reader is in the way, idle() retries */
         return s->in_memory ? SW_OK : sw_place_sync(s->db.path, err);
     return sw_db_fail(&s->db, rc, err);
 }
@@ -158,7 +162,7 @@ enum sw_code sw_store_note(struct sw_store *s, enum sw_code rc)
     if (rc == SW_OK || rc == SW_EFULL || rc == SW_EBUSY || rc == SW_EINVALID || s->stopped)
         return rc;
     s->stopped = true;
-    /* Closing must not write either. */
+    /* Prevent the checkpoint that closing would otherwise write. */
     sqlite3_db_config(s->db.handle, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, on, NULL);
     return rc;
 }
@@ -176,7 +180,7 @@ static enum sw_code idle(void *handle, struct sw_err *err)
     return rc == SW_OK ? sw_store_scrub(s, err) : sw_store_note(s, rc);
 }
 
-/* ---- opening: these in order ---------------------------------------------------------------- */
+/* ---- the steps of opening, in order --------------------------------------------------------- */
 
 static enum sw_code find_place(struct sw_store *s, const char *where, struct sw_err *err)
 {
@@ -190,8 +194,8 @@ static enum sw_code find_place(struct sw_store *s, const char *where, struct sw_
         rc = sw_place_lock(where, &s->lock, err);
     if (rc != SW_OK)
         return rc;
-    /* Made here and not by SQLite for its permissions; the WAL follows them. A failure is better
-     * told by SQLite. */
+    /* Create the file here to set its permissions, which the WAL inherits. A failure is ignored,
+     * because SQLite reports it better. */
     fd = open(where, O_RDWR | O_CREAT | O_CLOEXEC, 0640);
     if (fd >= 0)
         close(fd);
@@ -217,7 +221,8 @@ static enum sw_code look_first(struct sw_store *s, const char *where, struct sw_
     return rc == SW_OK ? sw_check_ours(&s->db, err) : rc;
 }
 
-/* SQLite keeps the old journal mode without an error when it cannot change it: ask. */
+/* Switches to WAL mode and checks the result, because SQLite silently stays in the old mode if it
+ * cannot change it. */
 static enum sw_code begin_wal(struct sw_store *s, const char *where, struct sw_err *err)
 {
     int64_t is_wal = 0;
@@ -234,11 +239,11 @@ static enum sw_code begin_wal(struct sw_store *s, const char *where, struct sw_e
 
 static enum sw_code configure(struct sw_store *s, const char *where, struct sw_err *err)
 {
-    int keep_wal = 1; /* the file stays, so that a reader without write permission can open it */
+    int keep_wal = 1; /* the WAL file must exist for readers without write permission */
 
     (void)where;
     sqlite3_file_control(s->db.handle, "main", SQLITE_FCNTL_PERSIST_WAL, &keep_wal);
-    sqlite3_wal_hook(s->db.handle, note_wal, s); /* also ends SQLite's own checkpoints */
+    sqlite3_wal_hook(s->db.handle, note_wal, s); /* also disables automatic checkpoints */
     return sw_db_exec(&s->db,
                       "PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON;"
                       "PRAGMA secure_delete = ON; PRAGMA cache_size = -16384;"
@@ -246,9 +251,9 @@ static enum sw_code configure(struct sw_store *s, const char *where, struct sw_e
                       err);
 }
 
-/* Before version 12 pages were given back as they stood, with whatever they said of people: once,
- * the file is written without them. Where there is no room for that, they are used again in time.
- */
+/* Migrates the database to the current version. Before version 12, freed pages were not zeroed and
+ * could still hold personal data, so such a file is vacuumed once. If the disk is too full for
+ * that, the pages are overwritten as they are reused. */
 static enum sw_code bring_up_to_date(struct sw_store *s, const char *where, struct sw_err *err)
 {
     const int64_t wipes = 12;
@@ -270,15 +275,16 @@ static enum sw_code check(struct sw_store *s, const char *where, struct sw_err *
     return sw_store_check(s, err);
 }
 
-/* What the last owner left in the WAL goes into the database now. Were it ended by a failed sync,
- * pages may be in the system's memory only and count as clean: copied, they are written anew. */
+/* Checkpoints the WAL that the previous owner left. If that owner stopped after a failed fsync,
+ * some pages may exist only in the page cache although they count as clean. The checkpoint writes
+ * them again. */
 static enum sw_code settle(struct sw_store *s, const char *where, struct sw_err *err)
 {
     (void)where;
     return sw_store_settle(s, true, err);
 }
 
-/* Steps of open(), each relying on those before. */
+/* The steps of opening a database. Each relies on the previous ones. */
 static enum sw_code (*const opening[])(struct sw_store *s, const char *where,
                                        struct sw_err *err) = {
     find_place, connect_to, look_first, begin_wal, configure, bring_up_to_date, check, settle,
@@ -295,7 +301,7 @@ static enum sw_code read_meta(struct sw_store *s, const char *name, void *out, s
 static enum sw_code read_identity(struct sw_store *s, struct sw_lease *lease, struct sw_err *err)
 {
     char print[SW_KEY_PRINT];
-    char restored[16]; /* µs since 1970 */
+    char restored[16]; /* decimal microseconds since 1970 */
     bool has_restored = false;
     bool has_id;
     bool has_print = false;
@@ -315,7 +321,7 @@ static enum sw_code read_identity(struct sw_store *s, struct sw_lease *lease, st
     return rc;
 }
 
-/* The database has the print in place of the key. */
+/* Replaces the key in `meta` with its fingerprint. */
 static enum sw_code forget_key(struct sw_db *db, const char print[SW_KEY_PRINT], struct sw_err *err)
 {
     struct sw_buf sql = {0};
@@ -332,7 +338,8 @@ static enum sw_code forget_key(struct sw_db *db, const char print[SW_KEY_PRINT],
     return rc;
 }
 
-/* Into the file first: a kill between the two leaves both, and they are the same. */
+/* Implements sw_backend.move_key. The key file is written before the key leaves the database, so a
+ * crash in between leaves two identical copies. */
 static enum sw_code move_key(void *handle, const char *file, struct sw_lease *lease,
                              struct sw_err *err)
 {
@@ -377,7 +384,8 @@ static void close_store(void *handle)
 {
     struct sw_store *s = handle;
 
-    if (!s->stopped) /* it copies the log back for the last time */
+    /* closing checkpoints the WAL, so first check that the files are still ours */
+    if (!s->stopped)
         (void)sw_store_note(s, sw_store_check_files(s, NULL));
     sw_db_close(&s->db);
     if (s->lock >= 0)

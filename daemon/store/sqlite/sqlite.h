@@ -1,4 +1,8 @@
-/* sqlite.h - what the files of the SQLite backend share. Private to store. */
+/* sqlite.h - the state and functions that the files of the SQLite backend share. Private to
+ * store/sqlite/.
+ *
+ * Unless its comment says otherwise, a function that returns enum sw_code fails with the codes of
+ * sw_db_fail(). */
 #ifndef STORE_SQLITE_H
 #define STORE_SQLITE_H
 
@@ -8,36 +12,37 @@
 #include <shouwang/store/record.h>
 #include <sys/types.h>
 
-/* The database and what SQLite keeps beside it. */
+/* The files of a database: the main file, the write-ahead log and the shared-memory index. */
 enum { STORE_MAIN, STORE_WAL, STORE_SHM, STORE_FILES };
 enum { STORE_HEAD = 100 };
 
 struct sw_store_file {
     dev_t device;
-    ino_t number; /* 0: not known yet */
+    ino_t number; /* inode number; 0 until it has been recorded */
 };
 
-/* Owner: one thread at a time, normally the writer's. */
+/* The owner's handle of a database. Only one thread at a time may use it, normally the writer
+ * thread. */
 struct sw_store {
     struct sw_db db;
-    bool in_memory; /* ":memory:", for tests and backtests */
-    bool stopped;   /* a failure left open what is on disk: only a new open() can tell */
-    int lock;       /* descriptor of the lock file, -1 */
-    /* Pages: in the WAL, of these already copied to the database, and how many are to be in it
-     * before a commit copies the next time. */
+    bool in_memory; /* the database is ":memory:", as in tests and backtests */
+    bool stopped;   /* a failure left the disk in an unknown state, so writes are refused */
+    int lock;       /* descriptor of the lock file, or -1 */
+    /* Page counts: the length of the WAL, the pages already checkpointed, and the length at which
+     * the next commit checkpoints first. */
     int wal, copied, checkpoint_at;
-    bool remembers;   /* the WAL has what was erased since */
-    int64_t rejected; /* bytes of the refused inputs that are kept, -1: not counted yet */
+    bool remembers;   /* the WAL may still hold erased or purged data */
+    int64_t rejected; /* total bytes of stored rejected inputs; -1 if it must be recounted */
     struct {
-        char table[64]; /* empty: none yet */
-        int64_t row;    /* the last that was read */
-        bool found;     /* damage: told once */
+        char table[64]; /* the table being scrubbed; empty before the first */
+        int64_t row;    /* rowid of the last row checked */
+        bool found;     /* damage has been reported, so scrubbing has stopped */
     } scrub;
-    struct sw_store_file file[STORE_FILES]; /* those that are open */
-    unsigned char head[STORE_HEAD];         /* of the database, as we left it */
+    struct sw_store_file file[STORE_FILES]; /* identities of the files that are open */
+    unsigned char head[STORE_HEAD];         /* the database header after the last checkpoint */
 };
 
-/* Statements of the backend. */
+/* Ids of the owner's prepared statements. Their SQL is in sqlite.c. */
 enum sw_store_text {
     TEXT_BEGIN,
     TEXT_COMMIT,
@@ -77,98 +82,129 @@ enum sw_store_text {
     STORE_TEXTS
 };
 
-/* place.c: a directory that can be synced, on a local disk; its lock; its sync. */
+/* Checks that the directory of `path` is on a local disk and can be synced. Returns SW_EIO
+ * otherwise. */
 enum sw_code sw_place_check(const char *path, struct sw_err *err);
+/* Locks "<path>.lock" exclusively and sets *lock to its descriptor, which the caller closes to
+ * unlock. Returns SW_EBUSY if another process holds the lock, or SW_EIO. */
 enum sw_code sw_place_lock(const char *path, int *lock, struct sw_err *err);
-/* Checks whether the disk of `path` has next to no space or no free inodes. */
+/* Returns true if the disk of `path` has almost no free space or no free inodes. */
 bool sw_place_is_full(const char *path);
-/* fsync of the directory `path` lies in. */
+/* Calls fsync() on the directory of `path`. Returns SW_EIO on failure. */
 enum sw_code sw_place_sync(const char *path, struct sw_err *err);
 
-/* migrate.c: ordered steps from one version of the file to the next. */
+/* One migration, from a version of the database to the next (migrate.c). */
 struct sw_migration {
-    const char *const *lines; /* SQL, NULL at the end */
-    enum sw_code (*then)(struct sw_db *db,
-                         struct sw_err *err); /* in the same transaction; or NULL */
+    const char *const *lines; /* the SQL to run, as strings that end with NULL */
+    /* Runs after the SQL, in the same transaction. May be NULL. */
+    enum sw_code (*then)(struct sw_db *db, struct sw_err *err);
 };
-/* Brings the file to version n, one transaction per step. steps[i] leads to version i + 1. SW_EBAD:
- * not ours, or newer than n. */
-/* copy.c: SW_EINVALID: `to` exists. */
+/* Writes a complete, durable copy of the database to the new file `to`, with mode 0600. Returns
+ * SW_EINVALID if `to` exists. */
 enum sw_code sw_db_copy(struct sw_db *db, const char *to, struct sw_err *err);
+/* Migrates the database to version `n`, with one transaction per step; steps[i] leads to version i
+ * + 1. A database of version 6 or later is first copied to "<path>.v<version>". Returns SW_EBAD if
+ * the file belongs to another program or is newer than `n`. */
 enum sw_code sw_migrate(struct sw_db *db, const struct sw_migration *steps, size_t n,
                         struct sw_err *err);
+/* All migrations in order, and their number, which is the current version of the database. */
 extern const struct sw_migration sw_migrations[];
 extern const size_t sw_schema_version;
-/* Before anything is changed in it: the file is empty, or ours and not newer than this program. */
+/* Returns SW_EBAD unless the file is empty, or is a Shouwang database no newer than this program.
+ * Call it before the first write. */
 enum sw_code sw_check_ours(struct sw_db *db, struct sw_err *err);
-/* For reading: ours and of exactly this program's version. */
+/* Returns SW_EBAD unless the file is a Shouwang database of exactly this program's version. */
 enum sw_code sw_check_version(struct sw_db *db, struct sw_err *err);
 
-/* check.c: is the file whole? Bounded: a large one is checked at its ends only. */
+/* Checks the file's integrity at a start, and returns SW_EBAD if it is damaged. To bound the time,
+ * a large file is checked only in part (see check.c). */
 enum sw_code sw_store_check(struct sw_store *s, struct sw_err *err);
 
-/* commit.c, read.c: the backend's functions, see backend.h. */
+/* Implements sw_backend.commit. */
 enum sw_code sw_store_commit(void *handle, const struct sw_commit *c, struct sw_err *err);
+/* Implements sw_backend.read_log. */
 enum sw_code sw_store_read_log(void *handle, int64_t after,
                                bool (*row)(void *ctx, const struct sw_input *in), void *ctx,
                                struct sw_err *err);
+/* Implements sw_backend.read_cases. */
 enum sw_code sw_store_read_cases(void *handle, bool (*row)(void *ctx, const struct sw_case_row *c),
                                  void *ctx, struct sw_err *err);
+/* Implements sw_backend.read_outbox. */
 enum sw_code sw_store_read_outbox(void *handle,
                                   bool (*row)(void *ctx, const struct sw_outbox_row *m), void *ctx,
                                   struct sw_err *err);
+/* Implements sw_backend.read_bundle. */
 enum sw_code sw_store_read_bundle(void *handle, struct sw_str digest, struct sw_buf *out,
                                   struct sw_err *err);
+/* Implements sw_backend.read_gaps: passes the row of every publisher to `row`. */
 enum sw_code sw_store_read_gaps(void *handle, void (*row)(void *ctx, const struct sw_gaps_row *g),
                                 void *ctx, struct sw_err *err);
-/* look.c */
+/* Implements sw_backend.open_reader. */
 enum sw_code sw_store_look(void **reader, const char *where, const sw_time *deadline, bool *earlier,
                            struct sw_err *err);
+/* Implements sw_backend.copy. */
 enum sw_code sw_store_copy(void *reader, const char *to, sw_time restored, struct sw_err *err);
+/* Implements sw_backend.close_reader: closes the connection and frees the reader. */
 void sw_store_leave(void *reader);
 /* Calls f->check with a reader inside the open transaction. Returns SW_EINVALID if it fails. */
 enum sw_code sw_store_check_forgotten(struct sw_db *db, const struct sw_forgotten *f,
                                       struct sw_err *err);
-/* replace.c */
+/* Implements sw_backend.replace. */
 enum sw_code sw_store_replace(const char *where, const char *suffix,
                               enum sw_code (*make)(void *ctx, const char *copy, struct sw_err *err),
                               void *ctx, bool *kept, struct sw_err *err);
-/* steps.c: append steps to the record. */
+/* Appends `n` steps to the record, extends both hash chains and stores the new head. Call it inside
+ * a transaction. */
 enum sw_code sw_store_add_steps(struct sw_db *db, const struct sw_step_row *at, size_t n,
                                 struct sw_err *err);
-/* A seal as it is stored; another length is somebody's work and reads as nothing. */
+/* Reads the next column as a hash. A value of the wrong length has been tampered with, and reads as
+ * all zeros. */
 void sw_get_seal(struct sw_use *u, struct sw_seal *out);
+/* Binds a hash as the next parameter. `seal` is borrowed until the cursor ends. */
 void sw_put_seal(struct sw_use *u, const struct sw_seal *seal);
-/* Chain the steps of a database that has none chained, as before version 8. */
+/* Chains the existing steps in the unsalted format. Part of the migration to version 4. */
 enum sw_code sw_store_seal_steps(struct sw_db *db, struct sw_err *err);
-/* salt.c: draw the cases' salts and chain their steps with them, as far as the old chain holds. */
+/* Gives each case a salt and chains its steps again with it, wherever the old chain is intact. Part
+ * of the migration to version 8. */
 enum sw_code sw_store_salt_steps(struct sw_db *db, struct sw_err *err);
-/* kept.c: tables of what was decided. Their statements, to write or to read them, stand behind the
- * n others; all *out_n are the caller's, free() each and the array. */
+/* Returns copies of the `n` statements in `texts`, followed by generated statements for each
+ * persisted table: an upsert and a delete if `to_write` is true, otherwise a select. Sets *out_n to
+ * the total. The caller frees each string and the array. */
 char **sw_kept_texts(const char *const *texts, size_t n, bool to_write, size_t *out_n);
-/* Tables and columns that are not there yet. */
+/* Creates the persisted tables and columns that sw_kept_shape() describes and the database
+ * lacks. */
 enum sw_code sw_store_make_kept(struct sw_db *db, struct sw_err *err);
-/* Who was told of a case has a notice. */
+/* Converts each case's list of notified cadres into notices. Part of the migration to version
+ * 10. */
 enum sw_code sw_store_keep_told(struct sw_db *db, struct sw_err *err);
+/* Fills in the column `knows` of existing notices. Part of the migration to version 11. */
 enum sw_code sw_store_keep_knowing(struct sw_db *db, struct sw_err *err);
+/* Writes or deletes one row of a persisted table. */
 enum sw_code sw_store_put_kept(struct sw_db *db, const struct sw_kept_row *row, struct sw_err *err);
-/* forget.c: somebody is erased, within the transaction. */
+/* Redacts all rows that mention the erased subject, inside the open transaction, and deletes the
+ * copies made before upgrades. Returns SW_EINVALID if f->check fails. */
 enum sw_code sw_store_forget(struct sw_db *db, const struct sw_forgotten *f, struct sw_err *err);
-/* sweep.c: some rows of the log that are kept no more. */
+/* Runs one slice of a retention purge inside the open transaction, and updates the progress in
+ * *w. */
 enum sw_code sw_store_sweep(struct sw_db *db, struct sw_sweep *w, struct sw_err *err);
-/* lost.c: after each checkpoint; and before anybody is told of a commit. SW_EIO: the files are not
- * there any more, or are others. */
+/* Records the identities of the database's files and the current header, for
+ * sw_store_check_files(). Call it after each checkpoint. */
 void sw_store_note_files(struct sw_store *s);
+/* Returns SW_EIO if the database's files have been removed, renamed or overwritten since they were
+ * opened. Call it before a commit is acknowledged. */
 enum sw_code sw_store_check_files(struct sw_store *s, struct sw_err *err);
-/* scrub.c: some more rows are read and found good; SW_EUNKNOWN, once: they are not. */
+/* The number of rows that one call of sw_store_scrub() reads. */
 enum { SCRUB_ROWS = 1000 };
+/* Reads the next few old rows to detect damage. Returns SW_EUNKNOWN the first time it finds any,
+ * and does nothing from then on. */
 enum sw_code sw_store_scrub(struct sw_store *s, struct sw_err *err);
-/* sqlite.c: copy the WAL into the database, as far as readers allow. */
+/* Copies the WAL into the database as far as open readers allow, without waiting for them. */
 enum sw_code sw_store_checkpoint(struct sw_store *s, struct sw_err *err);
-/* The same, and nothing stays in the WAL, unless a reader needs it (`waits`: for two
- * seconds): then idle() does it. */
+/* Checkpoints and truncates the WAL, so that no old data remains in it. If `waits` is true, waits
+ * up to two seconds for readers. A reader that is still in the way is not an error; after an
+ * erasure or purge, the backend tries again when idle. */
 enum sw_code sw_store_settle(struct sw_store *s, bool waits, struct sw_err *err);
-/* Stops the store for good when `rc` leaves open what is on disk. Returns rc. */
+/* Stops all further writes if the error `rc` leaves the disk in an unknown state. Returns `rc`. */
 enum sw_code sw_store_note(struct sw_store *s, enum sw_code rc);
 
 #endif

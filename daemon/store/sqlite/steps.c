@@ -1,8 +1,8 @@
-/* steps.c - steps into the database, chained. The one place that makes hashes of steps:
- * what is chained is what is on disk, in the order in which it came there. A replay writes nothing,
- * so a later version of the program that would word a step otherwise cannot break the chain of what
- * was said then. Salts are drawn here, by chance: two databases with the same steps have different
- * chains. */
+/* steps.c - appends steps to the database and chains them.
+ *
+ * Hashes are computed as steps are written, so the chain covers exactly the stored steps, in their
+ * stored order. A replay writes nothing, so a later version that words a step differently cannot
+ * break the chain. Salts are random, so two databases with the same steps have different chains. */
 #include "sqlite.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
@@ -34,7 +34,7 @@ static enum sw_code read_head(struct sw_db *db, struct sw_record_head *head, str
     return sw_use_end(&u, err);
 }
 
-/* What a step's hash needs of its case. */
+/* The data that a new step's hash needs from its case: the previous step's hash, and the salt. */
 struct chained {
     struct sw_seal before;
     unsigned char salt[SW_SALT_SIZE];
@@ -59,7 +59,7 @@ static enum sw_code read_chained(struct sw_db *db, int64_t number, struct chaine
     return sw_use_end(&u, err);
 }
 
-/* With the case's first step, in the transaction that made its row. */
+/* Generates and stores a random salt for a case that has none, normally with its first step. */
 static enum sw_code make_salt(struct sw_db *db, int64_t number, unsigned char salt[SW_SALT_SIZE],
                               struct sw_err *err)
 {
@@ -122,7 +122,7 @@ enum sw_code sw_store_add_steps(struct sw_db *db, const struct sw_step_row *at, 
     return rc == SW_OK && n > 0 ? put_head(db, &head, err) : rc;
 }
 
-/* ---- databases from before there was a chain ---------------------------------------------- */
+/* ---- migrating databases that have no chain ------------------------------------------------- */
 
 enum sealing { SEAL_NEXT, SEAL_BEFORE, SEAL_SET, SEAL_HEAD, SEALING_TEXTS };
 
@@ -147,7 +147,7 @@ static enum sw_code hash_before(struct sw_db *db, int64_t number, int64_t id,
     return sw_use_end(&u, err);
 }
 
-/* The step behind `*id`, sealed; *id = 0: there is none. */
+/* Chains the step after `*id` and sets *id to that step's id, or to 0 if no step was left. */
 static enum sw_code seal_next(struct sw_db *db, int64_t *id, struct sw_record_head *head,
                               struct sw_err *err)
 {
@@ -181,7 +181,7 @@ static enum sw_code seal_next(struct sw_db *db, int64_t *id, struct sw_record_he
 
 enum sw_code sw_store_seal_steps(struct sw_db *db, struct sw_err *err)
 {
-    struct sw_db own = *db; /* the connection, with statements of this file */
+    struct sw_db own = *db; /* the store's connection, with this file's statements */
     struct sw_record_head head = {0};
     sqlite3_stmt *stmt[SEALING_TEXTS] = {NULL};
     struct sw_use u;

@@ -1,11 +1,12 @@
-/* sweep.c - events that are older than they are kept leave the log, and cases that ended long ago
- * lose their words, so many rows at a time that a commit stays short. Their pages are used again:
- * the file stops growing.
+/* purge.c - deletes expired events from the log, and redacts cases that were closed long ago. It
+ * works in small slices, so that each commit stays short. Freed pages are reused, so the file stops
+ * growing.
  *
- * Rows lie in the order in which they came, so the oldest are read first and the first that is too
- * young ends it. `forgotten` has a row a month with how many went up to where: whoever checks the
- * log knows how many rows are missing, and that none is behind that; whoever has a snapshot from
- * before `pos`, that it knows too much. */
+ * Log rows are in order of arrival, so the scan starts with the oldest and ends at the first row
+ * that is too recent to expire. The table `forgotten` has one row per month, with the number of
+ * deleted rows and the position reached. An integrity check can thus account for the missing rows
+ * and require that later ones have no gaps. A snapshot from before the row's `pos` still holds
+ * purged data and must be discarded. */
 #include "sqlite.h"
 
 enum sweeping {
@@ -38,7 +39,7 @@ static const char *const sweeping[SWEEPING_TEXTS] = {
             " END FROM event WHERE seq > ?1 ORDER BY seq LIMIT ?2",
     [DROP] = "DELETE FROM event WHERE seq = ?1",
     [DROP_OWN] = "DELETE FROM own_event WHERE type = ?1 AND at < ?2",
-    [DROP_REFUSED] = "DELETE FROM rejected WHERE at < ?1", /* too old by now to be corrected */
+    [DROP_REFUSED] = "DELETE FROM rejected WHERE at < ?1", /* too old by now to be retried */
     [DROP_LOOKS] = "DELETE FROM trace WHERE kind = 'viewed' AND at < ?1",
     [COUNT] = add_forgotten,
     [CASES] = closed_cases,
@@ -65,7 +66,7 @@ static enum sw_code drop(struct sw_db *db, int64_t seq, struct sw_err *err)
     return sw_use_run(&u, err);
 }
 
-/* What came later is all kept. */
+/* Returns the latest cut-off time of any type. No input that arrived after it has expired. */
 static sw_time newest_of(const struct sw_sweep *w)
 {
     sw_time newest = 0;
@@ -106,7 +107,7 @@ static enum sw_code bite(struct sw_db *db, struct sw_sweep *w, struct sw_err *er
     return rc == SW_OK ? end : rc;
 }
 
-/* ---- cases ----------------------------------------------------------------------------------- */
+/* ---- cases ---------------------------------------------------------------------------------- */
 
 static enum sw_code set_rest(struct sw_db *db, const struct sw_sweep *w, enum sweeping text,
                              int64_t id, struct sw_str json, struct sw_err *err)
@@ -123,7 +124,8 @@ static enum sw_code set_rest(struct sw_db *db, const struct sw_sweep *w, enum sw
     return rc;
 }
 
-/* Its seals stay, and what figures are made of. */
+/* Deletes the texts of a case's messages and steps. The hashes stay, and so does the data that
+ * statistics need. */
 static enum sw_code blank_case(struct sw_db *db, const struct sw_sweep *w, int64_t number,
                                struct sw_err *err)
 {
@@ -166,9 +168,10 @@ static enum sw_code bite_cases(struct sw_db *db, struct sw_sweep *w, struct sw_e
     return rc == SW_OK ? end : rc;
 }
 
-/* ---- the whole ------------------------------------------------------------------------------- */
+/* ---- one slice ------------------------------------------------------------------------------ */
 
-/* What the engine told rules itself, refused inputs, looks at pages: no part of the log. */
+/* Deletes expired rows outside the log: rejected inputs, the engine's own events, and audit records
+ * of page views. */
 static enum sw_code drop_others(struct sw_db *db, struct sw_sweep *w, struct sw_err *err)
 {
     struct sw_use u = sw_use(db, DROP_REFUSED);

@@ -1,14 +1,16 @@
-/* part.h - the one part of the county this process owns: an engine in memory and its log on disk.
- * Layer: store.
+/* service.h - the running county: an engine in memory, and its log on disk.
  *
- *   doors ──push──► part ──► engine ──► open batch ──► writer ──► disk
- *     ▲                                                   │
- *     └── verdict, after the commit ◄──────────────────────┘──► messages to delivery
+ * Layer: service.
  *
- * An input is applied in memory at once and joins the open batch. A batch is handed to the writer
- * when the writer has room, so batches are as large as the disk is slow (group commit), at most
- * SW_BATCH_INPUTS inputs. Nobody is told anything before the commit. A duplicate waits for the
- * batch that is open when it comes: the input it repeats is in that batch or an earlier one.
+ *     endpoints ──push──► service ──► engine ──► open batch ──► writer ──► disk
+ *         ▲                                                       │
+ *         └── acknowledgement, after the commit ◄─────────────────┴──► messages to delivery
+ *
+ * An input is applied in memory at once and joins the open batch. The batch goes to the writer when
+ * the writer can take it, so a slower disk gives larger batches (group commit), up to about
+ * SW_BATCH_INPUTS inputs. No acknowledgement or message leaves before the commit. A duplicate is
+ * acknowledged with the batch that is open when it arrives, because the original is in that batch
+ * or an earlier one.
  *
  * A household with a long history that gets many events in one batch is evaluated for the first
  * two, and then once for all the others when the batch ends. The log records this (SW_IN_BATCH), so
@@ -23,168 +25,214 @@
 
 struct sw_service;
 
-/* What became of an offered input. */
+/* The outcome of an offered input. */
 enum sw_ack_kind {
     SW_ACK_STORED,
-    SW_ACK_REPEATED, /* was stored before */
-    SW_ACK_REFUSED,  /* for good; kept in the table of refused inputs */
-    SW_ACK_LATER     /* not now: nothing was kept, offer it again */
+    SW_ACK_REPEATED, /* a duplicate of an input that is already stored */
+    SW_ACK_REFUSED,  /* rejected permanently, and stored in the table of rejected inputs */
+    SW_ACK_LATER     /* not accepted now; nothing was stored, so the sender must offer it again */
 };
 
 struct sw_ack {
     enum sw_ack_kind kind;
-    const char *reason; /* sw_refusal_name() of a refusal, or of why a stored one waits; else "" */
-    /* For people; valid during the call. With SW_ACK_STORED it is empty unless the input was an
-     * action that its case did not accept; then it says why. */
+    /* The sw_refusal_name() of the reason why the input was rejected, or why a stored event is
+     * pending. Otherwise "". */
+    const char *reason;
+    /* An explanation for people, valid during the callback. With SW_ACK_STORED it is empty, unless
+     * the input was an action that its case did not accept; then it gives the reason. */
     struct sw_str text;
 };
 
-/* Somebody who offers inputs: a door. */
+/* A producer of inputs, usually an endpoint, with the callbacks through which it is answered. */
 struct sw_source {
-    const char *name; /* "zmq-router" … as in the table of refused inputs */
+    const char *name; /* recorded with rejected inputs, such as "zmq-router" */
     void *ctx;
-    /* Told once per offer, after the commit; NULL: nobody waits. */
+    /* Called once per offer with the offer's token: after the commit, or at once for SW_ACK_LATER.
+     * NULL if the source cannot acknowledge inputs to its senders. */
     void (*ack)(void *ctx, uint64_t token, const struct sw_ack *a);
-    /* A push was turned away; there is room again. NULL: nobody waits. */
+    /* Called when the service can take inputs again after sw_service_push() returned false. May be
+     * NULL. */
     void (*resume)(void *ctx);
 };
 
+/* An input that a source offers to the service. `token` is passed back with the answer. */
 struct sw_offer {
-    const struct sw_source *source; /* must outlive the acknowledgement; NULL: nobody is told */
+    const struct sw_source *source; /* must outlive the acknowledgement; may be NULL */
     uint64_t token;
-    enum sw_input_kind kind; /* event, reply or fate */
-    struct sw_str body;      /* copied */
-    bool history;            /* part of a told history: its own time is the time */
-    bool more;               /* without a loop: the batch stays open for the next offer */
-    /* Whose event it is, as the door has made sure: it is taken if that feed of the schema may say
-     * it (model/rights.h). Empty: the county's own, which may say anything. */
+    enum sw_input_kind kind; /* SW_IN_EVENT, SW_IN_REPLY or SW_IN_FATE */
+    struct sw_str body;      /* the text of the input; the service copies it */
+    bool history; /* a backfill event, applied at its own time instead of the current time */
+    bool more;    /* in synchronous mode, leave the batch open for the next offer */
+    /* The feed that the endpoint has authenticated. The event is accepted only if the schema
+     * permits this feed to send it (model/rights.h). Empty means the county itself, which may send
+     * any event. */
     struct sw_str feed;
     int64_t
-        rejected; /* the refused input that is tried again: its row says what came of it; or 0 */
+        /* For a retry, the id of the rejected input, whose row is updated with the outcome.
+         * Otherwise 0. */
+        rejected;
 };
 
+/* The callbacks through which the service reaches the clock, delivery and subscribers. */
 struct sw_service_hooks {
     void *ctx;
-    sw_time (*now)(void *ctx); /* wall clock, µs */
-    /* A new message, before it is committed: true when it will be sent at once, with the lease to
-     * commit. */
+    sw_time (*now)(void *ctx); /* returns the wall clock time in microseconds */
+    /* Called for each new message before it is committed. Returns true if delivery will send the
+     * message at once; the lease that it puts in *lease then goes into the same commit. */
     bool (*claim)(void *ctx, const struct sw_message_row *m, struct sw_outbox_change *lease);
-    /* A message is on disk: new ones after the commit, old ones while opening. As
-     * SW_OUT_FINAL, with its id alone: it has a fate, and is not to be sent any more. */
+    /* Hands a stored message to delivery: a new message after its commit, and every unsent message
+     * during sw_service_open(). A row with only an id and the state SW_OUT_FINAL withdraws that
+     * message, which must not be sent any more. */
     void (*message)(void *ctx, const struct sw_outbox_row *m, bool claimed);
-    /* A change asked for with a token is on disk. */
+    /* Called when the change that sw_service_outbox() was given with this token is durable. */
     void (*changed)(void *ctx, uint64_t token);
-    /* What a case came to is on disk: for whoever subscribed. NULL: nobody can. */
+    /* Called after the commit for each case update that is to be published to subscribers. May be
+     * NULL. */
     void (*said)(void *ctx, const struct sw_published_row *s);
-    /* The store cannot go on: end the process without acknowledging anything more. */
+    /* Called when the store has failed permanently. The process must exit without acknowledging any
+     * more inputs. */
     void (*fatal)(void *ctx, const char *why);
 };
 
 struct sw_service_conf {
-    struct ev_loop *loop; /* NULL: synchronous, for tests and tools */
+    struct ev_loop *loop; /* NULL selects synchronous mode, for tests and tools */
     const struct sw_backend *backend;
     const char *where;    /* path of the database */
-    const char *snapshot; /* path of the snapshot, NULL: none is kept */
-    const char *marks;    /* what was given is marked there (marks.c); NULL: nowhere */
-    const char *key_file; /* where the key is kept; NULL: in the database, for tests */
+    const char *snapshot; /* path of the snapshot; NULL disables snapshots */
+    const char *marks;    /* path of the high-water marks file (see marks.c), or NULL */
+    /* path of the key file; NULL leaves the key in the database (tests) */
+    const char *key_file;
     struct sw_service_hooks hooks;
-    sw_time earliest; /* a clock that says less is wrong; 0: any may be right */
-    /* The ruleset to begin with when the log is empty, else it is not wanted; taken over. NULL:
-     * there is a log. */
+    /* a new county distrusts a clock that is earlier than this; 0 trusts any clock */
+    sw_time earliest;
+    /* The initial ruleset, used only if the log is empty. The service takes ownership of it in any
+     * case. May be NULL if the log is not empty. */
     struct sw_ruleset *rules;
-    /* Told while the log is read at start: inputs read, of how many (for sd_notify). */
+    /* Called periodically while the log is replayed, with the number of inputs read and the length
+     * of the log, for sd_notify. May be NULL. */
     void (*progress)(void *ctx, int64_t done, int64_t total);
 };
 
-/* Opens the database, brings memory up to it (snapshot, then the rest of the log), hands over the
- * unsent messages. */
+/* Opens the database, loads the engine from the snapshot and the rest of the log, and hands the
+ * unsent messages to delivery. Close *out with sw_service_close().
+ *
+ * Returns the errors of sw_backend.open; SW_ENOTFOUND if the key file exists but the database does
+ * not; SW_EINVALID if a new database has no rules; SW_EBAD if a later version of the program has
+ * used the database. *out is NULL on failure. */
 enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_conf *conf,
                              struct sw_err *err) SW_MUST_USE;
-/* False: no room, or days to catch up with first; source->resume() tells when to try again. A feed
- * has room for a few events in each batch, whatever others send. */
+/* Offers an input. The outcome is reported through source->ack(). Returns false, without taking the
+ * input, if the service is at capacity or must first catch up with the clock; source->resume() is
+ * then called when it is time to retry. Each feed can add a few events to every batch, however much
+ * the other feeds send. */
 bool sw_service_push(struct sw_service *p, const struct sw_offer *offer);
-/* The same of what the door itself found wrong: counted, kept and answered like any refusal. */
+/* Records an input that the endpoint itself has rejected. It is counted, stored and answered like
+ * any other rejected input. Returns false as sw_service_push() does. */
 bool sw_service_refuse(struct sw_service *p, const struct sw_offer *offer, enum sw_refusal why,
                        const char *text);
-/* Nothing more is to be done about offer->rejected; the body says who decided that, and why. */
+/* Closes the rejected input `offer->rejected` without retrying it. The offer's body names the
+ * person who decided this and the reason. Returns false as sw_service_push() does. */
 bool sw_service_drop(struct sw_service *p, const struct sw_offer *offer);
-/* Delivery's upkeep of the outbox; `token` 0: nobody waits. With `fate` (the body of an SW_IN_FATE
- * input, may be empty) both are in one commit. */
+/* Adds an outbox update from delivery to the open batch. hooks.changed() is called after the commit
+ * unless `token` is 0. If `status` is not empty, it is applied as the body of an SW_IN_FATE input
+ * in the same commit. */
 void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, uint64_t token,
                        struct sw_str fate);
-/* Make another ruleset active, from the next input on; taken over. `why`: its origin, by, reason
- * and preview are kept; NULL: nobody said. `told` (or NULL) hears SW_ACK_STORED when it is on disk.
- * False: it is active already, and no other will be; nobody is told. */
+/* Makes `rules` the active ruleset before the next input, and takes ownership of it. The members
+ * `origin`, `by`, `reason` and `preview` of `why` are stored with the activation. `source` gets
+ * SW_ACK_STORED once the activation is durable. Both may be NULL.
+ *
+ * Returns false, without an acknowledgement, if this ruleset is already active. In either case an
+ * earlier activation that is still waiting is cancelled. */
 bool sw_service_activate(struct sw_service *p, struct sw_ruleset *rules,
                          const struct sw_activation *why, const struct sw_source *told);
-/* The county's time: the machine's clock, or where the log stands while that is not believed. Then
- * *off tells how far the clock is from it, else it is 0: behind (< 0) time stands and all else goes
- * on; more than a week ahead (> 0) nothing may be sent either, until an event of that time or
- * somebody confirms it. */
+/* Returns the county's time in microseconds. This is the system clock, with *off set to 0, as long
+ * as the clock is plausible. Otherwise it is the time of the log, and *off is the clock's distance
+ * from it:
+ *     *off < 0   The clock is behind. The county's time stops, and all other work continues.
+ *     *off > 0   The clock is more than a week ahead. No message may be sent either, until
+ *                an event with a matching time arrives or a person confirms the clock.
+ */
 sw_time sw_service_clock(const struct sw_service *p, sw_time *off);
-/* Somebody looked: the machine's clock is right. What was missed is gone through now. */
+/* Accepts the system clock as correct, on a person's confirmation, and starts catching up with
+ * it. */
 void sw_service_confirm_clock(struct sw_service *p);
-/* After a restore: what waits may be sent. */
+/* Allows messages to be sent again after a restore. Does nothing if they are not being held. */
 void sw_service_release(struct sw_service *p);
-/* A told history is complete: from here on the wall clock counts. */
+/* Ends backfill, so that the county follows the system clock from now on. Does nothing outside
+ * backfill. */
 void sw_service_end_history(struct sw_service *p);
-/* Let time pass: call at least every few seconds and after the system woke up. Goes through days
- * and due households in steps; true when there is more to do now. */
+/* Advances the county's time, and processes a bounded share of the days and households that have
+ * become due. Call it every few seconds and after the system has resumed from sleep. Returns true
+ * if more work is due now. */
 bool sw_service_pass_time(struct sw_service *p);
-/* Hand the open batch to the writer now if it has room (the loop does so before it sleeps). */
+/* Hands the open batch to the writer, unless the writer's queue is full. The event loop does this
+ * by itself before it sleeps. */
 void sw_service_flush(struct sw_service *p);
-/* Stop taking inputs; everything offered is committed and answered before this returns, and a
- * snapshot is written. Then free. */
+/* Stops taking inputs, commits and acknowledges all inputs already taken, writes a snapshot and
+ * frees the service. `p` may be NULL. */
 void sw_service_close(struct sw_service *p);
 
-/* A text from outside as this part would keep it: without identity numbers and phones. The ids of
- * who is registered may be such texts. */
+/* Returns `text` with identity numbers and phone numbers replaced by pseudonyms, as the service
+ * would store it. Use it before looking up an id that came from outside, since registered ids may
+ * be pseudonyms. The result is `text` itself or is allocated in `arena`. */
 struct sw_str sw_service_veil(struct sw_service *p, struct sw_str text, struct sw_arena *arena);
-/* The same of a household's id that somebody asks for. */
+/* Pseudonymises a household id from a request like sw_service_veil(), but leaves unchanged an id
+ * that merely looks like a phone number. */
 struct sw_str sw_service_veil_household(struct sw_service *p, struct sw_str id,
                                         struct sw_arena *arena);
-/* 64 hex digits that belong to `purpose` and to the key behind this part's tokens. */
+/* Derives a secret for `purpose` from the database's key with HMAC-SHA-256, and writes it to `out`
+ * as 64 hex digits and a NUL. */
 void sw_service_secret(const struct sw_service *p, const char *purpose, char out[65]);
+/* Returns the engine. Do not store the pointer, because an erasure or a retention purge replaces
+ * the engine. */
 const struct sw_engine *sw_service_engine(const struct sw_service *p);
 
 struct sw_service_counts {
     uint64_t accepted, duplicates, rejected, later;
     uint64_t by_reason[SW_REFUSALS];
-    uint64_t commits, inputs;        /* batches and inputs committed since start */
-    sw_time commit_last, commit_max; /* how long the newest and the slowest commit took */
-    int64_t pos;                     /* last input on disk */
-    int64_t snapshot_pos;            /* 0: none */
-    size_t waiting;                  /* batches not yet on disk */
-    bool store_full;                 /* the store refuses to write at the moment */
-    bool store_damaged;              /* something old in it cannot be read any more */
-    sw_time clock_off;               /* sw_service_clock() */
-    sw_time oldest_batch; /* when the oldest batch not on disk was handed over (CLOCK_MONOTONIC), 0:
-                             none */
+    uint64_t commits, inputs;        /* batches and inputs committed since the start */
+    sw_time commit_last, commit_max; /* durations of the latest and the slowest commit, in µs */
+    int64_t pos;                     /* position of the last input on disk */
+    int64_t snapshot_pos;            /* log position of the snapshot; 0 if there is none */
+    size_t waiting;                  /* batches that the writer has not committed yet */
+    bool store_full;                 /* the store cannot write at the moment */
+    bool store_damaged;              /* old data in the store is unreadable */
+    sw_time clock_off;               /* the offset that sw_service_clock() reports */
+    /* The time (CLOCK_MONOTONIC) at which the oldest uncommitted batch went to the writer, or 0 if
+     * there is none. */
+    sw_time oldest_batch;
 };
+/* Fills in *out with the service's counters and current condition. */
 void sw_service_count(const struct sw_service *p, struct sw_service_counts *out);
 
-/* ---- feeds and their publishers -------------------------------------------------------------- */
+/* ---- feeds and their publishers ------------------------------------------------------------- */
 
-/* Of sw_offer.feed, since the start. */
+/* The counters of one feed (sw_offer.feed) since the service started. */
 struct sw_feed_counts {
     struct sw_str name;
     uint64_t accepted, duplicates, rejected, later;
-    uint64_t waits;    /* how often there was no room */
-    uint64_t skipped;  /* numbers that had not come when a later one did */
-    uint32_t in_batch; /* offers that the open batch has taken */
+    uint64_t waits;    /* offers that had to wait because there was no capacity */
+    uint64_t skipped;  /* sequence numbers that were missing when a later one arrived */
+    uint32_t in_batch; /* offers taken into the open batch */
 };
-/* A door had no room for something of this feed: counted among its `waits`. */
+/* Counts a wait for `feed`. An endpoint calls this when it has no capacity for the feed's
+ * events. */
 void sw_service_put_off(struct sw_service *p, struct sw_str feed);
-/* All that have offered anything; valid until the next offer. */
+/* Returns the counters of all feeds seen so far, and sets *n to their number. The array is valid
+ * until the next offer. */
 const struct sw_feed_counts *sw_service_feeds(const struct sw_service *p, size_t *n);
 
-/* Publisher 0, 1 … of those that number their events, as it is on disk; NULL: there are no more. A
- * publisher is an event's `publisher`, else its `source`. Valid until the next offer or commit. */
+/* Returns the committed gaps of publisher `i` (from 0), or NULL if there are no more publishers
+ * that number their events. A publisher is named by an event's `publisher` attribute, or else by
+ * its `source`. The row is valid until the next offer or commit. */
 const struct sw_gaps_row *sw_service_gaps(const struct sw_service *p, size_t i);
-/* That row's `missing`; all numbers, of whom nothing has come. */
+/* Returns the committed ranges of missing sequence numbers of a publisher, in the format of
+ * sw_gaps_row.missing. An unknown publisher gives "1-". */
 struct sw_str sw_service_missing(const struct sw_service *p, struct sw_str feed,
                                  struct sw_str publisher);
-/* What is missing below this number will never come: it is counted and logged as lost. */
+/* Stops waiting for the publisher's missing sequence numbers below `before`. They are counted and
+ * logged as lost. */
 void sw_service_give_up(struct sw_service *p, struct sw_str feed, struct sw_str publisher,
                         int64_t before);
 

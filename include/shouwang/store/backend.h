@@ -1,34 +1,37 @@
-/* backend.h - the contract of a store's backend.
- * Layer: store. Backends are blocking functions called on the writer thread (or on the caller's
- * thread in synchronous mode); they touch only their arguments, never log and never abort.
+/* backend.h - the interface that a database backend implements, and the rows that it stores.
  *
- * Three facts keep it small: the log is a table; the daemon's writer thread may block; one process
- * owns the part it folds. A commit carries a fence (epoch, old position -> new position), so a
- * second owner cannot write even if a lock failed. One part and one backend (SQLite) exist; a
- * second backend is one more table of these functions. */
+ * Layer: store. Backend functions block. They are called on the writer thread, or on the caller's
+ * thread in synchronous mode. They use only their arguments, and they report failures instead of
+ * logging them or aborting.
+ *
+ * Three facts keep the interface small: the log is a table, the writer thread may block, and one
+ * process owns the database. Every commit carries a fence (the owner's epoch and the log position
+ * before and after the commit), so a second owner cannot write even if the lock has failed. SQLite
+ * is the only backend so far; another backend is one more struct sw_backend. */
 #ifndef SHOUWANG_STORE_BACKEND_H
 #define SHOUWANG_STORE_BACKEND_H
 
 #include <shouwang/base/hash.h>
 #include <shouwang/engine/engine.h>
 
-/* What becomes of a message between "to be sent" and its last word. Only delivery moves these;
- * receipts and last words come as inputs (SW_IN_FATE) and are effects' fates. */
+/* The state of a message in the outbox. Only delivery moves a message between pending and sending.
+ * Delivery reports and final results arrive as inputs (SW_IN_FATE), and the engine turns them into
+ * delivery status rows. */
 enum sw_outbox_state {
-    SW_OUT_PENDING, /* to be sent at next_at */
-    SW_OUT_SENDING, /* leased until lease_until: a request may be under way */
-    SW_OUT_FINAL    /* it has a fate, from delivery or anybody else; for good */
+    SW_OUT_PENDING, /* due to be sent at `next_at` */
+    SW_OUT_SENDING, /* leased to a sender until `next_at`; a request may be in progress */
+    SW_OUT_FINAL    /* has a delivery status and is never sent again */
 };
 
 struct sw_outbox_change {
-    struct sw_str message; /* id */
+    struct sw_str message; /* message id, "seq-n" */
     enum sw_outbox_state state;
     uint32_t attempts;
-    sw_time next_at;      /* pending: when to try again; sending: end of the lease */
-    struct sw_str detail; /* last error in words; empty: keep the one before */
+    sw_time next_at;      /* time of the next attempt if pending, end of the lease if sending */
+    struct sw_str detail; /* text of the last error; empty keeps the stored text */
 };
 
-/* A message as the outbox has it. */
+/* A message together with its state in the outbox. */
 struct sw_outbox_row {
     struct sw_message_row message;
     enum sw_outbox_state state;
@@ -36,182 +39,220 @@ struct sw_outbox_row {
     sw_time next_at;
 };
 
-/* An input that was refused: kept so that somebody can look at it. */
+/* A rejected input. It is stored so that a person can inspect it, and then retry or drop it. */
 struct sw_rejected_row {
     sw_time at;
-    struct sw_str door;   /* "zmq-router", "zmq-sub", "http" … */
-    struct sw_str reason; /* sw_refusal_name() */
-    struct sw_str text;   /* for people */
-    struct sw_str body;   /* as it came, at most 64 KiB, perhaps not UTF-8 */
-    struct sw_str sender; /* as sw_offer.feed */
-    struct sw_str feed;   /* whose it is: the sender's, else by its type; may be empty */
-    bool is_whole;        /* `body` is an event as it was offered, and can be again */
-    /* 1, 2, 3 … In a commit 0 is a new one; of another, reason and text (unless empty) and the two
-     * below are written anew. */
+    struct sw_str door;   /* endpoint that received it: "zmq-router", "zmq-sub", "http" … */
+    struct sw_str reason; /* code of the reason, from sw_refusal_name() */
+    struct sw_str text;   /* the reason as a sentence for people */
+    struct sw_str body;   /* the input's text, at most 64 KiB; may be invalid UTF-8 */
+    struct sw_str sender; /* the authenticated feed that sent it, as in sw_offer.feed */
+    struct sw_str feed;   /* `sender`, or else the feed of the event's type; may be empty */
+    bool is_whole;        /* `body` is the complete, unchanged event, so it can be retried */
+    /* Row number, from 1. In a commit, 0 inserts a new row. Any other id updates `ended` and `note`
+     * of that row, and also `reason` and `text` unless they are empty. */
     int64_t id;
-    sw_time ended;      /* when it was taken after all, or dropped; 0: it is open */
-    struct sw_str note; /* who dropped it, and why; empty: nobody did */
+    sw_time ended;      /* time of the successful retry or of the drop; 0 while it is open */
+    struct sw_str note; /* the person who dropped it and the reason; otherwise empty */
 };
 
-/* Rules that became active with the batch, packed. */
+/* The packed rule files of a ruleset that becomes active with the batch, and their digest. */
 struct sw_bundle_row {
     struct sw_str digest, packed;
 };
 
-/* Of a publisher that numbers its events 1, 2, 3 …: which have not come. */
+/* The sequence numbers that are missing from a publisher that numbers its events 1, 2, 3 … */
 struct sw_gaps_row {
     struct sw_str feed, publisher;
-    struct sw_str missing; /* "3,17-19,501-" (base/ranges.h); the open end is still to come */
-    int64_t open, lost;    /* how many are missing before that end; how many were given up */
+    /* Ranges of missing numbers in the format of base/ranges.h, such as "3,17-19,501-". The final
+     * open range holds the numbers that have not been used yet. */
+    struct sw_str missing;
+    /* count of missing numbers below the open range; count of those given up */
+    int64_t open, lost;
 };
 
-/* Rules became active: who wanted it, why, and what their preview said. */
+/* The record of one activation of a ruleset. `version` and all later members may be empty. */
 struct sw_activation {
-    int64_t number; /* 1, 2, 3 … */
-    int64_t seq;    /* of the input that made them so */
+    int64_t number; /* number of the activation, from 1 */
+    int64_t seq;    /* log position of the input that activated the ruleset */
     sw_time at;
-    struct sw_str digest;     /* of the bundle */
-    struct sw_str version;    /* what they call themselves; may be empty, as all below */
-    struct sw_str origin;     /* "start", "reload", "rollback" */
-    struct sw_str by, reason; /* as somebody said */
-    struct sw_str preview;    /* explain/preview.h: the totals of one */
+    struct sw_str digest;     /* digest of the ruleset's bundle */
+    struct sw_str version;    /* the version that the rule files declare */
+    struct sw_str origin;     /* "start", "reload" or "rollback" */
+    struct sw_str by, reason; /* the person responsible and the reason, as entered */
+    struct sw_str preview;    /* the totals of the preview (explain/preview.h) */
 };
 
+/* A borrowed array of `n` elements. */
 #define SW_VIEW(type)                                                                              \
     struct {                                                                                       \
         const type *at;                                                                            \
         size_t n;                                                                                  \
     }
 
+/* A retention limit: inputs of this type that arrived before the time `before` have expired. */
 struct sw_kept_type {
     struct sw_str type;
     sw_time before;
 };
 
-/* Somebody is forgotten with the batch, as engine/erase.h says it. In the same transaction every
- * text that has them gives way to what is left of it, and no byte of it stays in the file. */
+/* Describes the erasure of a person or a household (see engine/erase.h). In the transaction of the
+ * batch, the backend redacts every text that mentions them, and leaves no byte of the old text in
+ * the file. */
 struct sw_forgotten {
     void *ctx;
-    struct sw_str households; /* a JSON array of ids: their cases lose their words */
-    struct sw_str renamed;    /* what it is called from now on; empty: it stays, without a person */
-    struct sw_str mark;       /* in place of a text that is gone */
-    /* False: all of it is left. `told`: a case of theirs has a step that came of it. */
+    /* JSON array of the ids of the households whose cases are redacted */
+    struct sw_str households;
+    /* new id of an erased household; empty if only one person is erased */
+    struct sw_str renamed;
+    struct sw_str mark; /* placeholder that replaces a deleted text */
+    /* Writes the redacted body of a logged input to `out` and returns true, or returns false if the
+     * input stays unchanged. `has_step` says that the input caused a step in a case of one of the
+     * households. */
     bool (*input)(void *ctx, const struct sw_input *in, bool told, struct sw_buf *out);
+    /* Returns true if `text` mentions the erased person or household. */
     bool (*names)(void *ctx, struct sw_str text);
-    void (*rest)(void *ctx, struct sw_str json, struct sw_buf *out); /* data of steps, causes */
-    /* Called just before the commit, with a reader (see `row` and `end`) that sees the changes.
-     * If it fails, nothing is committed and the commit returns SW_EINVALID. NULL: no check. */
+    /* redacts step data or causes */
+    void (*rest)(void *ctx, struct sw_str json, struct sw_buf *out);
+    /* Called just before the commit, with a reader (see `row` and `end` of sw_backend) that sees
+     * the changes. If it fails, nothing is committed and the commit returns SW_EINVALID. May be
+     * NULL. */
     enum sw_code (*check)(void *ctx, void *reader, struct sw_err *err);
 };
 
-/* What is older than it is kept goes, some rows at a time. */
+/* One slice of a retention purge. The caller fills in the limits, and the backend deletes a bounded
+ * number of expired rows and reports its progress in the last three members. */
 struct sw_sweep {
-    /* Events of these; `before`: by when they came. Also "reply", "fate", "outage", "batch" and
-     * "tick", but for the first of these. */
+    /* The event types to purge, each with the arrival time before which its events expire. The
+     * names "reply", "fate", "outage", "batch" and "tick" select those kinds of input. The log's
+     * first tick is never purged. */
     SW_VIEW(struct sw_kept_type) types;
-    sw_time cases; /* the words of cases that ended before; 0: of none */
-    void (*rest)(struct sw_str json, struct sw_buf *out); /* as in sw_forgotten */
-    struct sw_str month; /* 2026-11: what goes is counted under it */
-    int64_t after;       /* rows behind this one; then: up to where it came */
-    int64_t gone;        /* then: so many */
-    bool done;           /* then: there are no more */
+    sw_time cases; /* redact closed cases last updated before this time; 0 redacts none */
+    void (*rest)(struct sw_str json, struct sw_buf *out); /* redacts step data or causes */
+    struct sw_str month; /* month under which deleted rows are counted, such as "2026-11" */
+    int64_t after;       /* in: log position to continue after; out: last position examined */
+    int64_t gone;        /* out: number of rows deleted */
+    bool done;           /* out: no expired rows remain */
 };
 
-/* One transaction. Everything in it is borrowed for the call. */
+/* The contents of one transaction. All pointers are borrowed for the duration of the call. */
 struct sw_commit {
-    int64_t epoch, old_pos, new_pos; /* fence; new_pos == old_pos: no input, only upkeep */
-    SW_VIEW(struct sw_input) inputs; /* appended to the log: seq old_pos + 1 … new_pos, dense */
-    /* NULL: none. Written in the order cases, steps, messages, tasks, fates: a step's or message's
-     * case must be in the store or in `cases`. Message ids are "seq-n" with n < 2^20. A fate of a
-     * message that is not in the store changes nothing. */
+    /* The fence: the commit fails unless the database has this epoch and its log ends at `old_pos`.
+     * A commit without inputs has `new_pos` equal to `old_pos`. */
+    int64_t epoch, old_pos, new_pos;
+    /* Inputs to append to the log, numbered from `old_pos` + 1 to `new_pos` without gaps. */
+    SW_VIEW(struct sw_input) inputs;
+    /* The rows that the engine produced, or NULL. They are written in the order cases, steps,
+     * messages, tasks, delivery statuses. The case of a step or message must already be stored or
+     * be in `cases`. Message ids are "seq-n" with n < 2^20. A delivery status for an unknown
+     * message changes nothing. */
     const struct sw_effects *fx;
-    /* Applied after fx's new messages (inserted pending, due when created). Each message must be
-     * there. */
+    /* Outbox updates. They are applied after the new messages of `fx`, which are inserted as
+     * pending and due at their creation time. Each message must exist. */
     SW_VIEW(struct sw_outbox_change) outbox;
-    SW_VIEW(struct sw_rejected_row) rejected; /* the newest 100 000 or 64 MiB are kept */
-    SW_VIEW(struct sw_bundle_row) bundles;    /* one that is known already is kept as it is */
-    const struct sw_forgotten *forgotten;     /* NULL: nobody */
-    struct sw_sweep *sweep;                   /* NULL: nothing is too old */
+    /* Rejected inputs to insert or update. The store retains the newest 100 000 rows, up to 64
+     * MiB. */
+    SW_VIEW(struct sw_rejected_row) rejected;
+    SW_VIEW(struct sw_bundle_row) bundles; /* bundles that are already stored are skipped */
+    const struct sw_forgotten *forgotten;  /* the erasure to carry out, or NULL */
+    struct sw_sweep *sweep;                /* the purge slice to run, or NULL */
     SW_VIEW(struct sw_activation) activations;
-    SW_VIEW(struct sw_gaps_row) gaps; /* each in place of that of its feed and publisher */
+    SW_VIEW(struct sw_gaps_row) gaps; /* each replaces the row of its feed and publisher */
 };
 
-/* What a store knows when it is opened. */
+/* The identity and position of a database, returned to the process that becomes its owner. */
 struct sw_lease {
-    int64_t epoch;          /* one more than the last owner's */
-    int64_t pos;            /* seq of the last input in the log, 0: empty */
-    struct sw_hash_key key; /* random, made with the database */
-    bool has_key;           /* false: it is in a file of its own, see move_key */
-    char id[33];            /* random hex, made with the database: ties a snapshot to it */
-    sw_time restored;       /* when this copy was put in place of what was there; 0: never */
+    int64_t epoch;          /* the previous owner's epoch plus one */
+    int64_t pos;            /* position of the last input in the log; 0 if it is empty */
+    struct sw_hash_key key; /* secret key for pseudonyms, generated with the database */
+    bool has_key;           /* the database holds the key; if false, call move_key() to read it */
+    char id[33];            /* random hex id of the database; ties a snapshot to it */
+    sw_time restored;       /* time at which this file was restored from a backup; 0 if never */
 };
 
 struct sw_use;
 
+/* The functions of one database backend. `handle` is the owner's connection. */
 struct sw_backend {
     const char *name;
-    /* Opens or creates the database at `where` (a path; ":memory:" for tests and backtests), checks
-     * its schema, brings an older one up to date, and becomes its only owner. SW_EBUSY: another
-     * process owns it. SW_EBAD: damaged, of another program, or written by a newer one. SW_EIO (the
-     * directory cannot be synced, too), SW_EFULL as they are. */
+    /* Opens or creates the database at `where` (a path, or ":memory:" for tests and backtests),
+     * checks it, migrates it to the current version and becomes its only owner.
+     *
+     * Returns SW_EBUSY if another process owns it; SW_EBAD if it is damaged, belongs to another
+     * program or was written by a newer version; SW_EIO for an I/O error, including a directory
+     * that cannot be synced; SW_EFULL if the disk is full. */
     enum sw_code (*open)(void **handle, const char *where, struct sw_lease *out,
                          struct sw_err *err);
-    /* After open: the key is taken out of the database into this file, or read from it (NULL:
-     * none). SW_EBAD: it is another database's, or missing; nothing has changed. */
+    /* Moves the key from the database into `file`, or reads it from `file` into the lease if it was
+     * moved earlier. Call it after open(). Returns SW_EBAD and changes nothing if the file holds
+     * another database's key, or if it is needed but missing or NULL. */
     enum sw_code (*move_key)(void *handle, const char *file, struct sw_lease *lease,
                              struct sw_err *err);
-    /* All or nothing, on disk when it returns SW_OK. SW_EFENCED: not the owner any more.
-     * SW_EFULL: nothing written, try again later. SW_EBUSY: nothing written, try again.
-     * SW_EIO and SW_EBAD: stop; what is on disk is unknown until it is opened again: all of the
-     * batch or nothing of it. After these and SW_EFENCED the handle refuses to write (SW_EIO). */
+    /* Commits the batch atomically. The batch is durable when this returns SW_OK.
+     *
+     * SW_EFULL and SW_EBUSY mean that nothing was written and that the caller may try again.
+     * SW_EFENCED means that another process has become the owner. After SW_EIO or SW_EBAD, the disk
+     * holds either all of the batch or none of it, and only reopening shows which. After any of
+     * these last three errors the handle refuses to write, with SW_EIO. */
     enum sw_code (*commit)(void *handle, const struct sw_commit *c, struct sw_err *err);
-    /* Inputs with seq > after in order until `row` returns false. SW_EBAD: one is missing. */
+    /* Passes the inputs with seq > `after` to `row` in order, until `row` returns false. Returns
+     * SW_EBAD if an input is missing from the log. */
     enum sw_code (*read_log)(void *handle, int64_t after,
                              bool (*row)(void *ctx, const struct sw_input *in), void *ctx,
                              struct sw_err *err);
-    /* Number, household, area and state of every case, by number, until `row` returns false. */
+    /* Passes the number, household, area and state of every case to `row` in order of number, until
+     * `row` returns false. */
     enum sw_code (*read_cases)(void *handle, bool (*row)(void *ctx, const struct sw_case_row *c),
                                void *ctx, struct sw_err *err);
-    /* Messages that are not final, by (seq, n) of their ids. */
+    /* Passes the messages that are not final to `row` in order of id, until `row` returns false. */
     enum sw_code (*read_outbox)(void *handle, bool (*row)(void *ctx, const struct sw_outbox_row *m),
                                 void *ctx, struct sw_err *err);
+    /* Passes the stored gaps of every publisher to `row`. */
     enum sw_code (*read_gaps)(void *handle, void (*row)(void *ctx, const struct sw_gaps_row *g),
                               void *ctx, struct sw_err *err);
-    /* The packed bundle, appended to `out`; SW_ENOTFOUND. */
+    /* Appends the packed bundle with this digest to `out`. Returns SW_ENOTFOUND if there is
+     * none. */
     enum sw_code (*read_bundle)(void *handle, struct sw_str digest, struct sw_buf *out,
                                 struct sw_err *err);
-    /* Housekeeping when there is nothing else to do (checkpoint the WAL, read old rows …); bounded
-     * work. SW_EUNKNOWN: what was written long ago is damaged, and work can go on. */
+    /* Does a bounded amount of housekeeping, such as checkpointing the WAL or checking old rows.
+     * The writer calls it when idle. Returns SW_EUNKNOWN if old data is damaged but writing can
+     * continue. */
     enum sw_code (*idle)(void *handle, struct sw_err *err);
+    /* Closes the database, gives up its ownership and frees the handle. */
     void (*close)(void *handle);
 
-    /* ---- for readers beside the owner: any number, none holds it up ---- */
+    /* ---- readers: any number may run beside the owner, and none blocks it ------------------- */
 
-    /* The last commit of the database at `where`. SW_ENOTFOUND: there is none. SW_EBAD: it is
-     * another program's, a newer version's or, when `earlier` is NULL, an earlier one's: such a one
-     * does not answer every question. What takes until *deadline (CLOCK_MONOTONIC; 0: never) ends
-     * with SW_EBUSY. */
+    /* Opens a read-only connection that sees the last commit of the database at `where`.
+     *
+     * Returns SW_ENOTFOUND if there is no database, and SW_EBAD if it belongs to another program or
+     * to a newer version. A database of an earlier version cannot answer every query: it gives
+     * SW_EBAD if `earlier` is NULL, and sets *earlier otherwise. A query that is still running at
+     * *deadline (CLOCK_MONOTONIC; 0 for no limit) ends with SW_EBUSY. */
     enum sw_code (*look)(void **reader, const char *where, const sw_time *deadline, bool *earlier,
                          struct sw_err *err);
-    /* The next row of an answer, asked for by the first call; what went wrong, and the end of it:
-     * daemon/store/question.h. */
+    /* Implement sw_use_row() and sw_use_end() of store/cursor.h. The first call of `row` starts the
+     * query. */
     bool (*row)(struct sw_use *u);
     enum sw_code (*end)(struct sw_use *u, struct sw_err *err);
-    /* A whole copy that can be looked at, on disk when it returns. SW_EINVALID: `to` exists.
-     * `restored`: see sw_lease. */
+    /* Writes a complete, durable copy of the database to `to`. A nonzero `restored` is recorded in
+     * the copy (see sw_lease). Returns SW_EINVALID if `to` exists. */
     enum sw_code (*copy)(void *reader, const char *to, sw_time restored, struct sw_err *err);
+    /* Closes a read-only connection and frees it. */
     void (*leave)(void *reader);
 
-    /* A copy in the place of the database at `where`, which nobody owns meanwhile (SW_EBUSY:
-     * somebody does). `make` puts it at `copy` and does whatever else may fail; then what was there
-     * (*kept) is kept beside it, `suffix` behind its name. */
+    /* Replaces the database at `where` while holding its lock. `make` creates the new database at
+     * `copy` and does all other work that can fail. The old database is then renamed by appending
+     * `suffix`, and *kept is set if there was one. Returns SW_EBUSY if another process owns the
+     * database. */
     enum sw_code (*replace)(const char *where, const char *suffix,
                             enum sw_code (*make)(void *ctx, const char *copy, struct sw_err *err),
                             void *ctx, bool *kept, struct sw_err *err);
 };
 
 extern const struct sw_backend sw_backend_sqlite;
-/* The one this program is built with. Nothing else outside its folder names it. */
+/* The backend that this program is built with. No other code outside the backend's folder names
+ * it. */
 #define SW_BACKEND (&sw_backend_sqlite)
 
 #endif

@@ -1,30 +1,34 @@
-/* backup.h - copies of a store that can be relied on, and the way back.
- * Layer: store. sw_query_backup() makes a copy. */
+/* backup.h - checks a backup and restores it. Backups are made by sw_query_backup().
+ *
+ * Layer: store. */
 #ifndef SHOUWANG_STORE_BACKUP_H
 #define SHOUWANG_STORE_BACKUP_H
 
 #include <shouwang/store/query.h>
 
-/* Every page, row and step of a copy. SW_EBAD: something is not as it was written; the text is the
- * first of it. *until: the time of its newest input; what came later is not in it. */
+/* Checks every page, row and step of the backup at `path`, and sets *until to the time of its
+ * newest input. Returns SW_EBAD, with the first problem in *err, if the backup is damaged. */
 enum sw_code sw_backup_check(const char *path, sw_time *until, struct sw_err *err) SW_MUST_USE;
 
 struct sw_restore {
-    const char *backup;              /* the copy; stays as it is */
-    const char *database, *snapshot; /* in one folder, whose owner gets what is put there */
-    const char *key_file;            /* where the service looks for the key */
-    const char *key;                 /* a file with the backup's, to be put there; NULL: none */
-    const char *suffix;              /* what is there now is kept beside it, this behind its name */
+    const char *backup;              /* path of the backup, which is not modified */
+    const char *database, *snapshot; /* paths in one folder; its owner gets the new files */
+    const char *key_file;            /* path at which the service expects the key */
+    const char *key;                 /* file with the backup's key, copied to `key_file`; or NULL */
+    const char *suffix;              /* appended to the names of the files that are replaced */
     sw_time now;
 };
 
 struct sw_restore_done {
-    sw_time until;               /* as above */
-    bool kept, kept_key, no_key; /* a database was there; another key was; none is there */
+    sw_time until; /* time of the backup's newest input */
+    /* Whether an old database was renamed, whether an old key file was renamed, and whether the key
+     * file that the restored database needs is missing. */
+    bool kept, kept_key, no_key;
 };
 
-/* The backup in the place of the database, marked as restored. SW_EBUSY: a service is using that;
- * SW_EBAD: the backup is damaged, or the key is not its own; then all is as it was. */
+/* Replaces the database with the backup, marks it as restored and deletes the snapshot. Returns
+ * SW_EBUSY if a service is using the database, and SW_EBAD if the backup is damaged or the key
+ * belongs to another database. Nothing has changed after either error. */
 enum sw_code sw_restore(const struct sw_restore *r, struct sw_restore_done *out,
                         struct sw_err *err) SW_MUST_USE;
 

@@ -1,6 +1,8 @@
-/* query.h - reading a store that another process may be writing: the tool's lists.
- * Layer: store. Read-only connections see the last commit and never hold up the writer; each list
- * is paged and bounded. */
+/* query.h - read-only queries on a database that another process may be writing.
+ *
+ * Layer: store. A connection sees the last commit and never blocks the writer. Lists are paged and
+ * have a time limit. Each query passes its rows to a callback; the strings in a row are valid only
+ * during that call. An empty result is SW_OK unless the function's comment says otherwise. */
 #ifndef SHOUWANG_STORE_QUERY_H
 #define SHOUWANG_STORE_QUERY_H
 
@@ -8,134 +10,161 @@
 
 struct sw_query;
 
-/* SW_ENOTFOUND: no such file. SW_EBAD: no store, or of another version. Permission to read suffices
- * (files and directory). */
+/* Opens the database at `path` for reading. Read permission on the files and the directory is
+ * enough. Close *out with sw_query_close(). Returns SW_ENOTFOUND if the file does not exist, and
+ * SW_EBAD if it is not a Shouwang database or has another version. */
 enum sw_code sw_query_open(struct sw_query **out, const char *path, struct sw_err *err) SW_MUST_USE;
+/* Closes the connection and frees `q`, which may be NULL. */
 void sw_query_close(struct sw_query *q);
-/* How long one list may take before it is stopped with SW_EBUSY; at first 30 s. In a loop: 50 ms.
- */
+/* Sets how long one list may run, in microseconds, before it fails with SW_EBUSY. The default is 30
+ * s. Callers on the event loop use 50 ms. */
 void sw_query_limit(struct sw_query *q, sw_time limit);
-/* Where the database's key is, for sw_query_recompute(). Borrowed. */
+/* Sets the path of the database's key file, which is needed to replay the log. `path` is
+ * borrowed. */
 void sw_query_key_file(struct sw_query *q, const char *path);
 
 struct sw_case_filter {
-    struct sw_str state, outcome, level, area, owner; /* empty: any; area: prefix of the code */
-    struct sw_str codes;   /* beside those of `area`, these too: a JSON array; empty: none */
-    struct sw_str subject; /* id of a household, or code of an area; empty: any */
-    bool open_only;        /* every state but "closed" */
-    sw_time due_before;    /* those whose time was over then; 0: any */
-    sw_time from, until;   /* opened in [from, until); until 0: any */
-    struct sw_str name;    /* how the masked name begins; empty: any */
-    struct sw_str rules;   /* one of these is a cause: a JSON array of names; empty: any */
-    int64_t before;        /* case numbers below this one, 0: from the newest */
-    uint32_t limit;        /* 0: 100 */
+    /* Values to match; an empty value matches all cases. `area` is a prefix of the area code. */
+    struct sw_str state, outcome, level, area, owner;
+    /* JSON array of area codes that match in addition to `area`; may be empty */
+    struct sw_str codes;
+    struct sw_str subject; /* household id or area code; empty matches all */
+    bool open_only;        /* exclude cases in the state "closed" */
+    sw_time due_before;    /* only cases with a deadline before this time; 0 matches all */
+    sw_time from, until;   /* opened in [from, until); an `until` of 0 means no upper bound */
+    struct sw_str name;    /* prefix of the masked name; empty matches all */
+    /* JSON array of rule names, one of which must be a cause; may be empty */
+    struct sw_str rules;
+    int64_t before; /* for paging: only case numbers below this; 0 starts at the newest */
+    uint32_t limit; /* maximum number of rows; 0 means 100 */
 };
 
-/* Rows newest first; strings are valid during the call. Each returns SW_OK also for no rows. */
+/* Lists the cases that match the filter, newest first. */
 enum sw_code sw_query_cases(struct sw_query *q, const struct sw_case_filter *f,
                             void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
                             struct sw_err *err);
+/* Reads one case. Returns SW_ENOTFOUND if there is no case with this number. */
 enum sw_code sw_query_case(struct sw_query *q, int64_t number,
                            void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
-                           struct sw_err *err); /* SW_ENOTFOUND */
+                           struct sw_err *err);
+/* Lists the steps of case `number`, oldest first. */
 enum sw_code sw_query_steps(struct sw_query *q, int64_t number,
                             void (*row)(void *ctx, const struct sw_step_row *s), void *ctx,
-                            struct sw_err *err); /* oldest first */
-/* Reads at most `most` steps of a case, the newest first. */
+                            struct sw_err *err);
+/* Lists at most `most` steps of case `number`, newest first. */
 enum sw_code sw_query_newest_steps(struct sw_query *q, int64_t number, uint32_t most,
                                    void (*row)(void *ctx, const struct sw_step_row *s), void *ctx,
                                    struct sw_err *err);
 
 struct sw_queue_row {
     struct sw_outbox_row out;
-    struct sw_str fate;   /* empty: none yet */
-    struct sw_str detail; /* newest word of gateway or receipt */
-    sw_time fate_at;      /* 0: no fate yet */
+    struct sw_str fate;   /* delivery status; empty if there is none yet */
+    struct sw_str detail; /* latest text from the gateway or from a delivery report */
+    sw_time fate_at;      /* time of the delivery status; 0 if there is none yet */
 };
 
 struct sw_queue_filter {
-    struct sw_str gateway; /* empty: any */
-    struct sw_str fate;    /* empty: any */
-    int64_t number;        /* of a case, 0: any */
-    bool waiting_only;     /* not final */
-    struct sw_str to;      /* a phone, whole or as lists show it (138****8001), or a cadre by id or
-                              name: all to their phone; empty: any */
-    uint32_t limit;        /* 0: 100 */
-    struct sw_str before;  /* messages older than this id, empty: from the newest */
+    struct sw_str gateway; /* gateway name; empty matches all */
+    struct sw_str fate;    /* delivery status; empty matches all */
+    int64_t number;        /* case number; 0 matches all */
+    bool waiting_only;     /* only messages that are not final */
+    /* The recipient: a full phone number, a masked one as lists show it (138****8001), or a cadre's
+     * id or name, which selects all messages to that cadre's phone. Empty matches all. */
+    struct sw_str to;
+    uint32_t limit;       /* maximum number of rows; 0 means 100 */
+    struct sw_str before; /* for paging: only messages older than this id; may be empty */
 };
+/* Lists the messages that match the filter, newest first. Returns SW_EINVALID if `f->before` is not
+ * a message id. */
 enum sw_code sw_query_queue(struct sw_query *q, const struct sw_queue_filter *f,
                             void (*row)(void *ctx, const struct sw_queue_row *m), void *ctx,
-                            struct sw_err *err); /* newest first */
+                            struct sw_err *err);
 
 struct sw_rejected_filter {
-    struct sw_str feed, reason; /* empty: any */
-    int64_t id;                 /* 0: any */
+    struct sw_str feed, reason; /* an empty value matches all rows */
+    int64_t id;                 /* row number; 0 matches all */
     sw_time since;
     bool open_only;
-    uint32_t limit; /* 0: 100 */
+    uint32_t limit; /* maximum number of rows; 0 means 100 */
 };
+/* Lists the rejected inputs that match the filter, newest first. */
 enum sw_code sw_query_rejected(struct sw_query *q, const struct sw_rejected_filter *f,
                                void (*row)(void *ctx, const struct sw_rejected_row *r), void *ctx,
-                               struct sw_err *err); /* newest first */
+                               struct sw_err *err);
 
+/* Lists at most `limit` tasks (0 means 100), newest first. Closed tasks are included only if `all`
+ * is true. */
 enum sw_code sw_query_tasks(struct sw_query *q, bool all, uint32_t limit,
                             void (*row)(void *ctx, const struct sw_task_row *t), void *ctx,
-                            struct sw_err *err); /* newest first */
+                            struct sw_err *err);
 
-/* Totals by name for `status` and the demo's summary: "inputs.event" … (by kind, all that ever
- * were accepted), "rejected.bad_field" … (all that ever were), "cases.open" … (by state),
- * "messages.delivered" … (by newest fate), "messages.waiting" (not final), "tasks". */
+/* Lists named totals, for `shouwang status` and the demo's summary:
+ *     inputs.KIND       inputs ever accepted, such as "inputs.event"
+ *     rejected.REASON   inputs ever rejected, such as "rejected.bad_field"
+ *     cases.STATE       cases in each state
+ *     messages.STATUS   messages by their latest delivery status
+ *     messages.waiting  messages that are not final
+ *     tasks             open tasks
+ */
 enum sw_code sw_query_counts(struct sw_query *q,
                              void (*row)(void *ctx, struct sw_str name, int64_t count), void *ctx,
                              struct sw_err *err);
 
-/* The packed texts of a set of rules that was once active, appended to `out`; SW_ENOTFOUND. */
+/* Appends to `out` the packed rule files of a ruleset that is or was active. Returns SW_ENOTFOUND
+ * if the digest is unknown. */
 enum sw_code sw_query_bundle(struct sw_query *q, struct sw_str digest, struct sw_buf *out,
                              struct sw_err *err);
-/* Rules as they became active, the newest first: those before number `before` (0: all), at most
- * `limit` (0: 100). */
+/* Lists at most `limit` ruleset activations (0 means 100), newest first. If `before` is not 0, only
+ * activations with a lower number are listed. */
 enum sw_code sw_query_activations(struct sw_query *q, int64_t before, uint32_t limit,
                                   void (*row)(void *ctx, const struct sw_activation *a), void *ctx,
                                   struct sw_err *err);
-/* Traces of the kind and the subject (empty: any) of `like`, before its seq (0: all), the newest
- * first. By an index: quick enough for the loop. */
+/* Lists at most `limit` audit records (0 means 100), newest first. They have the kind of `like`,
+ * its subject unless that is empty, and a seq below that of `like` unless that is 0. The query uses
+ * an index and is fast enough for the event loop. */
 enum sw_code sw_query_traces(struct sw_query *q, const struct sw_trace_row *like, uint32_t limit,
                              void (*row)(void *ctx, const struct sw_trace_row *t), void *ctx,
                              struct sw_err *err);
-/* An input of the log; SW_ENOTFOUND. */
+/* Reads the input at log position `seq`. Returns SW_ENOTFOUND if there is none. */
 enum sw_code sw_query_input(struct sw_query *q, int64_t seq,
                             void (*row)(void *ctx, const struct sw_input *in), void *ctx,
                             struct sw_err *err);
-/* The inputs behind seq `after`, in order, for as long as it takes: a second for some millions. */
+/* Lists the inputs after log position `after`, in order. There is no time limit; a few million
+ * inputs take about a second. */
 enum sw_code sw_query_log(struct sw_query *q, int64_t after,
                           void (*row)(void *ctx, const struct sw_input *in), void *ctx,
                           struct sw_err *err);
-/* The seq of the newest input, 0: there is none. */
+/* Sets *pos to the position of the newest input in the log, or to 0 if the log is empty. */
 enum sw_code sw_query_pos(struct sw_query *q, int64_t *pos, struct sw_err *err);
-/* One message; SW_ENOTFOUND. */
+/* Reads the message with this id. Returns SW_ENOTFOUND if there is none. */
 enum sw_code sw_query_message(struct sw_query *q, struct sw_str id,
                               void (*row)(void *ctx, const struct sw_queue_row *m), void *ctx,
                               struct sw_err *err);
-/* What is asked between these two sees one and the same commit. */
+/* Starts a read transaction: all queries until sw_query_end() see the same commit. Transactions may
+ * be nested. */
 enum sw_code sw_query_begin(struct sw_query *q, struct sw_err *err);
+/* Ends the read transaction that sw_query_begin() started. */
 void sw_query_end(struct sw_query *q);
 
-/* The county as the log has it: the newest snapshot in that file, or none, and the rest of the log.
- * An engine of the caller's own, and the position it has reached. Seconds after a good snapshot,
- * minutes for a whole year. SW_ENOTFOUND: the log is empty. */
+/* Builds an engine with the county's current state, from the file `snapshot` (if it is usable; may
+ * be NULL) and the rest of the log. The caller owns *out, and *pos is the log position it has
+ * reached. This takes seconds with a snapshot, and minutes for a year's log without one. Returns
+ * SW_ENOTFOUND if the log is empty. */
 enum sw_code sw_query_engine(struct sw_query *q, const char *snapshot, struct sw_engine **out,
                              int64_t *pos, struct sw_err *err);
 
-/* Loads the county the way a start without a snapshot does, and returns what that start would.
- * Without a key file (sw_query_key_file) a stand-in key is used, which finds the same faults in the
- * database. */
+/* Loads the county as a start without a snapshot would, discards the result, and returns the error
+ * that such a start would give. If no key file was set with sw_query_key_file(), a dummy key is
+ * used, which finds the same faults in the database. */
 enum sw_code sw_query_try_start(struct sw_query *q, struct sw_err *err);
 
-/* Every page, row and reference; one text per finding, SW_OK also when there are some. As long as
- * it takes: minutes for a year of a province. */
+/* Checks every page, row and foreign key, and passes a description of each problem to `row`.
+ * Returns SW_OK even if there are problems. There is no time limit; a province's data for one year
+ * takes minutes. */
 enum sw_code sw_query_check(struct sw_query *q, void (*row)(void *ctx, struct sw_str finding),
                             void *ctx, struct sw_err *err);
-/* A whole copy of the last commit at `to`, on disk when it returns. SW_EINVALID: `to` exists. */
+/* Writes a complete, durable copy of the last commit to the file `to`. Returns SW_EINVALID if that
+ * file exists. */
 enum sw_code sw_query_backup(struct sw_query *q, const char *to, struct sw_err *err);
 
 #endif

@@ -1,25 +1,31 @@
-/* record.h - the record of cases: append-only steps, each bound to those before by a hash.
- * Layer: store. Two chains over the same rows:
+/* record.h - the tamper-evident record of cases: append-only steps, chained by SHA-256 hashes.
  *
- *   hash   over the case's step before and everything in this one: a case proves itself, alone
- *   link   over the link before and this step's hash: one chain over all steps of the database,
- * whose length and end are kept beside it, so that a step cannot be missing, added or moved
+ * Layer: store. There are two chains over the same rows:
  *
- * Canonical bytes, SHA-256 of them; `N:` is the length in bytes of the text behind it:
+ *     hash   covers this step and the previous step of the same case, so that a case can be
+ *            verified on its own
+ *     link   covers the previous link and this step's hash, forming one chain over all steps.
+ *            Its length and last link (the head) are stored separately, so a step cannot be
+ *            removed, added or moved unnoticed
+ *
+ * Each value is the SHA-256 of the bytes below, where `N:` is the length in bytes of the text that
+ * follows:
  *
  *   content: "shouwang content 1\n" salt "\n" N:actor "\n" N:text "\n" N:data "\n"
  *   hash:    "shouwang step 2\n" before "\n" case "\n" at "\n" seq "\n" N:kind "\n" content "\n"
  *   link:    "shouwang link 1\n" before "\n" position "\n" hash "\n"
  *
- * `salt`, `content`, `before` and `hash` in hex, 64 zeros before the first; numbers in decimal (at:
- * µs since 1970 UTC); position: 1 for the first step of the database. So a proof on paper can be
- * checked with sha256sum, and by whoever has no program of ours.
+ * `salt`, `content`, `before` and `hash` are in hex. `before` is the previous value of the chain,
+ * or 64 zeros at its start. Numbers are decimal: `at` is in µs since 1970 UTC, and `position` is 1
+ * for the first step of the database. A printed proof can therefore be checked with sha256sum
+ * alone.
  *
- * The salt is random, one for each case, and known to the database only. Without it nobody can try
- * what a step may have said: actor, text, data and salt can be deleted, and both chains still hold.
+ * Each case has a random salt that is stored only in the database. Without the salt, a step's
+ * content cannot be guessed from its hash. Actor, text, data and salt can thus be deleted while
+ * both chains remain valid.
  *
- * Before version 8 of the database there was neither salt nor content, and proofs of that time are
- * still checked:
+ * Before version 8 of the database there was no salt and no content hash. Proofs from that time can
+ * still be checked:
  *
  *   hash:    "shouwang step 1\n" before "\n" case "\n" at "\n" seq "\n"
  *            N:kind "\n" N:actor "\n" N:text "\n" N:data "\n" */
@@ -33,74 +39,92 @@
 #define SW_SALT_SIZE 16
 
 struct sw_seal {
-    unsigned char byte[SW_SEAL_SIZE]; /* all 0: before the first */
+    unsigned char byte[SW_SEAL_SIZE]; /* a SHA-256 value; all zeros at the start of a chain */
 };
 
+/* Returns the salted hash of the step's actor, text and data. */
 struct sw_seal sw_step_content(struct sw_str salt, const struct sw_step_row *step);
+/* Returns the step's hash in the chain of its case. `before` is the hash of the case's previous
+ * step, and `content` comes from sw_step_content(). */
 struct sw_seal sw_step_hash(const struct sw_seal *before, const struct sw_step_row *step,
                             const struct sw_seal *content);
-/* As it was before version 8. */
+/* Returns the step's hash in the unsalted format that was used before database version 8. */
 struct sw_seal sw_step_hash_1(const struct sw_seal *before, const struct sw_step_row *step);
+/* Returns the link of the step at `position` (from 1) in the chain over all steps. `before` is the
+ * previous link. */
 struct sw_seal sw_step_link(const struct sw_seal *before, int64_t position,
                             const struct sw_seal *hash);
+/* Writes the hash to `out` as 64 lower-case hex digits and a NUL. */
 void sw_seal_hex(const struct sw_seal *seal, char out[2 * SW_SEAL_SIZE + 1]);
-bool sw_seal_read(struct sw_str hex, struct sw_seal *out); /* false: no 64 hex digits */
+/* Parses a hash. Returns false unless `hex` consists of exactly 64 hex digits. */
+bool sw_seal_read(struct sw_str hex, struct sw_seal *out);
 
-/* Nothing is left of what it said: actor, text and data are empty, or the data says which input
- * erased it. No step is written so. */
+/* Returns true if the step's content has been deleted: its text is empty, and either actor and data
+ * are empty too, or the data names the input that erased it. No step is blank when it is first
+ * written. */
 bool sw_step_is_blank(const struct sw_step_row *step);
 
-/* A step as it is stored. */
+/* A step together with its position in the record and its stored hashes. */
 struct sw_sealed_step {
     int64_t position;
     struct sw_step_row step;
-    struct sw_str hash, link, content; /* SW_SEAL_SIZE bytes when nobody touched them */
-    struct sw_str salt;                /* of its case */
+    /* each has SW_SEAL_SIZE bytes unless it was tampered with */
+    struct sw_str hash, link, content;
+    struct sw_str salt; /* the salt of the step's case */
 };
-/* Somebody was erased on request: with this input (behind `after`), then, by whom and why. `name`:
- * "~412", which is what they are called since. */
+/* One erasure on request: its log position and time, the person who ordered it and the reason.
+ * `name` is the placeholder id, such as "~412", by which the erased subject has been known
+ * since. */
 struct sw_erased_row {
     int64_t seq;
     sw_time at;
     struct sw_str by, reason, name;
-    bool household; /* all of it, not one person */
+    bool household; /* a whole household was erased, not only one person */
 };
+/* Lists the erasures after log position `after`, oldest first. */
 enum sw_code sw_query_erased(struct sw_query *q, int64_t after,
                              void (*row)(void *ctx, const struct sw_erased_row *r), void *ctx,
                              struct sw_err *err);
 
-/* The steps of a case in order, or (0) of all cases. */
+/* Lists the steps of case `number` in order, with their hashes. If `number` is 0, lists the steps
+ * of all cases, without a time limit. */
 enum sw_code sw_query_record(struct sw_query *q, int64_t number,
                              void (*row)(void *ctx, const struct sw_sealed_step *s), void *ctx,
                              struct sw_err *err);
 
-/* How long the record is, and its newest link. Whoever notes it down (on paper, elsewhere) can say
- * later that nothing before was changed, whatever was done to the database. */
+/* The length of the record and its newest link. A head that was noted outside the database, for
+ * example on paper, later proves that no earlier step has been changed. */
 struct sw_record_head {
     int64_t steps;
     struct sw_seal link;
 };
-/* "120:9f86…", as it is printed. */
+/* Parses a head in its printed form "STEPS:LINK", such as "120:9f86…". Returns false if the text is
+ * malformed. */
 bool sw_record_head_read(struct sw_str text, struct sw_record_head *out);
+/* Reads the current head of the record into *out. */
 enum sw_code sw_query_record_head(struct sw_query *q, struct sw_record_head *out,
                                   struct sw_err *err);
 
-/* Something that is not as it was written. */
+/* A discrepancy found by sw_query_verify() or sw_query_recompute(). */
 struct sw_wrong {
-    int64_t position; /* of the step, 0: none in particular */
-    int64_t number;   /* of the case, 0: none in particular */
+    int64_t position; /* position of the step concerned; 0 if there is none */
+    int64_t number;   /* number of the case concerned; 0 if there is none */
     struct sw_str what;
 };
-/* Everything that can be checked in the file itself: both chains and their end, the messages that
- * steps tell of, the rows of cases. A blank step is told, and proved by the rest of it. `noted`: a
- * head of before that must still be met, also one from before version 8; NULL: none.
- * The first wrong thing first; SW_OK also when there are some. */
+/* Verifies the record against the rest of the database: both hash chains and the head, the messages
+ * and rulesets that steps refer to, and the rows of cases. A blank step is reported unless an
+ * erasure or retention explains it; its position, time and kind are still verified. If `noted` is
+ * not NULL, the record must also pass through that head, which may date from before version 8.
+ *
+ * Passes each discrepancy to `row`, earliest first. Returns SW_OK even if there are
+ * discrepancies. */
 enum sw_code sw_query_verify(struct sw_query *q, const struct sw_record_head *noted,
                              void (*row)(void *ctx, const struct sw_wrong *w), void *ctx,
                              struct sw_err *err);
-/* The log once more through this program's engine: each step must come out of it as it is stored.
- * Stops at the first difference. SW_ENOTFOUND: another version of the program decided some of them,
- * or somebody was erased, so nothing was compared. */
+/* Replays the whole log through this program's engine, and checks that it produces exactly the
+ * stored steps. Passes the first difference to `row` and stops. Returns SW_ENOTFOUND without
+ * comparing if another version of the program made some of the decisions, or if erasure or
+ * retention has removed data from the log. */
 enum sw_code sw_query_recompute(struct sw_query *q,
                                 void (*row)(void *ctx, const struct sw_wrong *w), void *ctx,
                                 struct sw_err *err);

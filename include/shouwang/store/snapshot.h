@@ -1,44 +1,49 @@
-/* snapshot.h - the engine's state in a file beside the database, so that a restart reads the tail
- * of the log instead of all of it. The file is a cache: anything wrong with it means a full replay.
- * Layer: store.
+/* snapshot.h - saves the engine's state in a file beside the database, so that a restart replays
+ * only the end of the log. The file is a cache: if it is unusable, the whole log is replayed.
  *
- * Writing forks: the child writes the memory as it was at the fork while the loop goes on, into a
- * temporary file, and fsyncs it; the caller renames it once the log on disk has reached the
- * snapshot's position (a snapshot may never be ahead of its log).
+ * Layer: store. A forked child writes the state as it was at the fork to a temporary file and
+ * fsyncs it, while the event loop continues. The caller renames the file once the log on disk has
+ * reached the snapshot's position, because a snapshot must never be ahead of its log.
  *
- * Every byte of the file is covered by a checksum that no change of up to eight bytes in a row
- * passes, and the engine is given no byte before its checksum was right. A snapshot that is found
- * ahead of its log (an older database was put back) is removed, since the log will grow past it
- * with another story. */
+ * Every byte of the file is covered by a checksum that detects any change of up to eight
+ * consecutive bytes, and the engine receives no byte before its checksum has been verified. A
+ * snapshot that is ahead of its log (because an older database was restored) is deleted, since the
+ * log will grow past that position with different inputs. */
 #ifndef SHOUWANG_STORE_SNAPSHOT_H
 #define SHOUWANG_STORE_SNAPSHOT_H
 
 #include <shouwang/store/backend.h>
 #include <sys/types.h>
 
-/* Start writing "<path>.tmp" in a child process: its pid, or -1 with *err. The child ends with
- * status 0 when the file is complete and on disk, else with an enum sw_code. It holds none of this
- * process's descriptors and dies with the thread that forked it. `path` as for load. */
+/* Starts a child process that writes the engine, which is at log position `seq`, to "<path>.tmp".
+ * Returns the child's pid, or -1 with *err set. The child exits with status 0 once the file is
+ * complete and durable, and with an enum sw_code otherwise. It holds none of this process's
+ * descriptors, and is killed when the thread that forked it ends. */
 pid_t sw_snapshot_fork(const char *path, const struct sw_engine *e, int64_t seq,
                        const struct sw_lease *lease, struct sw_err *err);
-/* The same without a child, for clean shutdown and tests. */
+/* Writes "<path>.tmp" like sw_snapshot_fork(), but in this process. Used at shutdown and in tests.
+ * Returns SW_EFULL if the disk is full, or another code for other I/O errors. */
 enum sw_code sw_snapshot_write(const char *path, const struct sw_engine *e, int64_t seq,
                                const struct sw_lease *lease, struct sw_err *err);
-/* Make the finished temporary file the snapshot. */
+/* Renames the finished "<path>.tmp" to `path` and syncs the folder. Returns SW_ENOTFOUND if there
+ * is no temporary file. */
 enum sw_code sw_snapshot_publish(const char *path, struct sw_err *err);
-/* The digest of the ruleset the snapshot was made with and its position, without loading it.
- * SW_ENOTFOUND: no snapshot; SW_EBAD: unusable (damaged head, other version, other database,
- * ahead of the log). */
+/* Reads the snapshot's ruleset digest and log position from its header, without loading it. Returns
+ * SW_ENOTFOUND if there is no snapshot. Returns SW_EBAD if the header is damaged, or if the
+ * snapshot has another version, belongs to another database or is ahead of the log. */
 enum sw_code sw_snapshot_peek(const char *path, const struct sw_lease *lease, char digest[65],
                               int64_t *seq, struct sw_err *err);
-/* NULL with *err: no usable snapshot. `rules` is taken over on success only. */
+/* Loads a snapshot into a new engine, which the caller owns, and sets *seq to its log position.
+ * `rules` must be the ruleset that sw_snapshot_peek() named, and the engine takes ownership of it
+ * on success only. Returns NULL with *err set if there is no usable snapshot. */
 struct sw_engine *sw_snapshot_load(const char *path, const struct sw_lease *lease,
                                    struct sw_ruleset *rules, int64_t *seq, struct sw_err *err);
 
-/* What a forked child of `parent` does first: of its descriptors it keeps *fd, under another
- * number, and the standard ones; the database's lock would outlive the owner in it. It dies with
- * whoever forked it, and goes last. It must wait for no lock that a thread of the parent may have
- * held, as gettext's. */
+/* Prepares a newly forked child of process `parent`; call it first after fork(). It resets signal
+ * handling, lowers the child's priority, and arranges for the child to be killed when the parent
+ * dies. It closes all descriptors except the standard ones and *fd, which gets a new number;
+ * otherwise the child could hold the database's lock after the owner has exited. The child must not
+ * wait for any lock that a thread of the parent may have held, such as gettext's. */
 void sw_leave_parent(int *fd, pid_t parent);
 
 #endif
