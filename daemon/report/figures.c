@@ -1,5 +1,4 @@
 /* figures.c - a fold over the record: what happened to each case, then the cases added up. */
-#include "store/query_internal.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/intern.h>
 #include <shouwang/base/json.h>
@@ -8,6 +7,7 @@
 #include <shouwang/engine/delivery_status.h>
 #include <shouwang/report/figures.h>
 #include <shouwang/rules/steps.h>
+#include <shouwang/store/query.h>
 #include <shouwang/store/record.h>
 #include <stdlib.h>
 

@@ -1,9 +1,9 @@
 /* happened.c - a fold over the record: what happened to each family, month by month. */
-#include "store/query_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/report/happened.h>
 #include <shouwang/rules/steps.h>
+#include <shouwang/store/query.h>
 #include <shouwang/store/record.h>
 #include <stdlib.h>
 

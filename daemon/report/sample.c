@@ -1,5 +1,4 @@
 /* sample.c - a fold over the record up to the end of a month, and a lot for each case. */
-#include "store/query_internal.h"
 #include <math.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/json.h>
@@ -8,6 +7,7 @@
 #include <shouwang/model/registry.h>
 #include <shouwang/report/sample.h>
 #include <shouwang/rules/steps.h>
+#include <shouwang/store/cursor.h>
 #include <shouwang/store/record.h>
 #include <stdlib.h>
 

@@ -1,11 +1,11 @@
 /* open.c - opens the service (takes over the database and loads the engine) and shuts it down. */
 #include "service_internal.h"
-#include "store/query_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/number.h>
 #include <shouwang/base/version.h>
+#include <shouwang/store/replay.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -40,7 +40,7 @@ enum sw_code sw_service_read_county(struct sw_service *p, bool *lived, struct sw
 
     if (rc != SW_OK)
         return rc;
-    r.q->key_file = p->conf.key_file;
+    sw_query_key_file(r.q, p->conf.key_file);
     rc = sw_replay_county(&r, p->conf.snapshot);
     sw_query_close(r.q);
     p->engine = r.engine;
@@ -58,15 +58,11 @@ enum sw_code sw_service_read_county(struct sw_service *p, bool *lived, struct sw
 enum sw_code sw_service_load(struct sw_service *p, void *reader, struct sw_engine **out,
                              struct sw_err *err)
 {
-    struct sw_query q = {.backend = p->conf.backend,
-                         .reader = reader,
-                         .path = sw_strdup(p->conf.where),
-                         .key_file = p->conf.key_file};
     struct opening o = {.p = p};
-    struct sw_replay r = {.q = &q, .err = err, .each = on_input, .ctx = &o};
-    enum sw_code rc = sw_replay_county(&r, NULL);
+    struct sw_replay r = {.err = err, .each = on_input, .ctx = &o};
+    enum sw_code rc =
+        sw_replay_reader(&r, p->conf.backend, reader, p->conf.where, p->conf.key_file);
 
-    free(q.path);
     if (rc != SW_OK)
         sw_engine_free(r.engine);
     *out = rc == SW_OK ? r.engine : NULL;

@@ -6,11 +6,11 @@
  * is then rebuilt so that memory matches the log. This changes no result, because rules may not
  * look further back than the retention period, and older events are rejected. */
 #include "service_internal.h"
-#include "store/query_internal.h"
 #include <pthread.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/erase.h>
+#include <shouwang/store/replay.h>
 #include <signal.h>
 #include <stdatomic.h>
 #include <stdlib.h>
@@ -70,7 +70,7 @@ static void begin_reading(struct sw_service *p)
         free_reading(r);
         return;
     }
-    r->replay.q->key_file = p->conf.key_file;
+    sw_query_key_file(r->replay.q, p->conf.key_file);
     sigfillset(&all);
     pthread_sigmask(SIG_SETMASK, &all, &before); /* only the loop's thread handles signals */
     rc = pthread_create(&r->thread, NULL, read_facts, r);

@@ -3,8 +3,8 @@
  * in its subfolder tests/.
  *
  * The caller owns each ruleset that is returned, and frees it with sw_ruleset_free(). */
-#ifndef CLI_RULECHECK_H
-#define CLI_RULECHECK_H
+#ifndef SERVICE_RULECHECK_H
+#define SERVICE_RULECHECK_H
 
 #include <shouwang/explain/ruletest.h>
 

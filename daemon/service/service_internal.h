@@ -1,7 +1,7 @@
 /* service_internal.h - the state of the service, and the functions that its files share. Private to
  * service/. */
-#ifndef STORE_PART_INTERNAL_H
-#define STORE_PART_INTERNAL_H
+#ifndef SERVICE_INTERNAL_H
+#define SERVICE_INTERNAL_H
 
 #include <ev.h>
 #include <shouwang/base/pseudonym.h>

@@ -5,11 +5,11 @@
  * their tables, even if this version would decide differently today. They are made again from the
  * log only for a database that predates those tables. */
 #include "query_internal.h"
-#include "stored.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/store/record.h>
 #include <shouwang/store/snapshot.h>
+#include <stdlib.h>
 
 enum { LOOKS = 3 }; /* attempts to load a snapshot that keeps being replaced meanwhile */
 
@@ -47,13 +47,30 @@ static enum sw_code read_key(struct sw_query *q, struct sw_hash_key *key, struct
     return sw_key_read(q->key_file, print, q->path, key, err);
 }
 
+/* Compiles a stored bundle. Returns NULL with *err set if it is damaged or no longer compiles. */
+static struct sw_ruleset *compile_bundle(struct sw_str packed, struct sw_err *err)
+{
+    struct sw_diag diag = {0};
+    struct sw_bundle *bundle = sw_bundle_unpack(packed, err);
+    struct sw_ruleset *rules = NULL;
+
+    if (bundle == NULL)
+        return NULL;
+    rules = sw_ruleset_build(bundle, "", &diag);
+    if (rules == NULL)
+        sw_fail(err, SW_EBAD, _("rules stored earlier no longer compile: %.*s"),
+                SW_STR_ARG(diag.first->message));
+    sw_diag_free(&diag);
+    return rules;
+}
+
 static enum sw_code read_rules(struct sw_query *q, struct sw_str digest, struct sw_ruleset **out,
                                struct sw_err *err)
 {
     struct sw_buf packed = {0};
     enum sw_code rc = sw_query_bundle(q, digest, &packed, err);
 
-    *out = rc == SW_OK ? sw_stored_rules(sw_buf_view(&packed), err) : NULL;
+    *out = rc == SW_OK ? compile_bundle(sw_buf_view(&packed), err) : NULL;
     sw_buf_free(&packed);
     return rc == SW_OK && *out == NULL ? err->code : rc;
 }
@@ -342,6 +359,20 @@ enum sw_code sw_replay_county(struct sw_replay *r, const char *snapshot)
     if (rc == SW_OK)
         rc = read_on(r);
     sw_query_end(r->q);
+    return rc;
+}
+
+enum sw_code sw_replay_reader(struct sw_replay *r, const struct sw_backend *backend, void *reader,
+                              const char *path, const char *key_file)
+{
+    struct sw_query q = {
+        .backend = backend, .reader = reader, .path = sw_strdup(path), .key_file = key_file};
+    enum sw_code rc;
+
+    r->q = &q;
+    rc = sw_replay_county(r, NULL);
+    r->q = NULL;
+    free(q.path);
     return rc;
 }
 

@@ -13,7 +13,7 @@
 
 /* The lines of migration_1.sql, which the Makefile turns into C strings. */
 static const char *const schema_1[] = {
-#include "schema.inc"
+#include "migration_1.inc"
     NULL};
 
 static const char *const deadlines_2[] = {

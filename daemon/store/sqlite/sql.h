@@ -5,7 +5,7 @@
 #ifndef STORE_SQL_H
 #define STORE_SQL_H
 
-#include "store/question.h"
+#include <shouwang/store/cursor.h>
 #include <sqlite3.h>
 
 #define SQLITE_NEEDED 3037000 /* the first version with STRICT tables */

@@ -15,8 +15,8 @@
  * A household with a long history that gets many events in one batch is evaluated for the first
  * two, and then once for all the others when the batch ends. The log records this (SW_IN_BATCH), so
  * replaying it gives the same decisions. */
-#ifndef SHOUWANG_STORE_PART_H
-#define SHOUWANG_STORE_PART_H
+#ifndef SHOUWANG_SERVICE_SERVICE_H
+#define SHOUWANG_SERVICE_SERVICE_H
 
 #include <shouwang/store/snapshot.h>
 #include <shouwang/store/writer.h>

@@ -1,7 +1,7 @@
 /* cursor.c - binds parameters, reads columns, and decodes the rows that several files need. */
-#include "question.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/store/cursor.h>
 #include <stdio.h>
 
 /* ---- parameters ----------------------------------------------------------------------------- */

@@ -1,14 +1,12 @@
--- The database of version 1 (PRAGMA user_version). Later versions are steps of their own in
--- migrate.c. Times are µs since 1970 UTC. Only what is rare has indexes: see README.md.
+-- migration_1.sql - the first migration, which creates version 1 of the database. It has been
+-- released, so its statements must not change. The later migrations are in migrate.c. To learn the
+-- current tables and the meaning of their columns, read schema.sql.
 
--- Facts about the file: id (32 hex digits), key (16 random bytes for hashing event ids).
 CREATE TABLE meta (
     name  TEXT PRIMARY KEY,
     value ANY NOT NULL
 ) STRICT, WITHOUT ROWID;
 
--- Who folds the log and how far it goes. Every commit moves pos under the condition that epoch
--- and pos are what its author believes them to be. The counts by kind ride on the same row.
 CREATE TABLE part (
     part      INTEGER PRIMARY KEY,
     epoch     INTEGER NOT NULL,
@@ -21,7 +19,6 @@ CREATE TABLE part (
     n_history INTEGER NOT NULL DEFAULT 0
 ) STRICT;
 
--- The log: every input that was accepted, dense by seq. Append only.
 CREATE TABLE event (
     seq  INTEGER PRIMARY KEY,
     now  INTEGER NOT NULL,
@@ -29,7 +26,6 @@ CREATE TABLE event (
     body TEXT NOT NULL
 ) STRICT;
 
--- Every set of rule files that was ever active, packed.
 CREATE TABLE bundle (
     digest TEXT PRIMARY KEY,
     body   TEXT NOT NULL
@@ -63,7 +59,6 @@ CREATE TABLE step (
 ) STRICT;
 CREATE INDEX step_case ON step(number);
 
--- id is (seq << 20) + n for the message "seq-n", so new ones are appended.
 CREATE TABLE message (
     id       INTEGER PRIMARY KEY,
     number   INTEGER REFERENCES cases(number),
@@ -92,7 +87,6 @@ CREATE TABLE task (
     opened    INTEGER NOT NULL
 ) STRICT;
 
--- The newest 100 000 inputs that were refused, and how many there ever were by reason.
 CREATE TABLE rejected (
     id     INTEGER PRIMARY KEY,
     at     INTEGER NOT NULL,

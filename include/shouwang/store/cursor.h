@@ -10,10 +10,10 @@
  *     rc = sw_use_end(&u, err);          always end the cursor
  *
  * An error ends the rows early, and sw_use_end() reports it. */
-#ifndef STORE_QUESTION_H
-#define STORE_QUESTION_H
+#ifndef SHOUWANG_STORE_CURSOR_H
+#define SHOUWANG_STORE_CURSOR_H
 
-#include <shouwang/store/backend.h>
+#include <shouwang/store/query.h>
 
 /* The queries, each described as "parameters → columns". These names mean groups of columns, which
  * the given function reads: case (sw_query_get_case), step (sw_get_step), message
@@ -82,6 +82,7 @@ enum sw_question {
 
 enum { SW_CELLS = 64 }; /* the most parameters or columns of a query; a case has 55 */
 
+/* A cursor: one run of one query. It lives on the caller's stack. */
 struct sw_use {
     const struct sw_backend *backend;
     void *reader;
@@ -146,5 +147,17 @@ enum sw_code sw_use_bundle(struct sw_use *u, struct sw_str digest, struct sw_buf
  * to `out`, if the value exists and has exactly `size` bytes. */
 enum sw_code sw_use_meta(struct sw_use *u, const char *name, void *out, size_t size, bool *found,
                          struct sw_err *err);
+
+/* Returns a cursor for the query. The connection's time limit starts to run now. */
+struct sw_use sw_query_use(struct sw_query *q, enum sw_question question);
+/* Returns a cursor without a time limit, for reading a whole table. */
+struct sw_use sw_query_scan(struct sw_query *q, enum sw_question question);
+/* Reads the next columns as a case, from `number` to `due`. */
+struct sw_case_row sw_query_get_case(struct sw_use *u);
+/* Reads the next columns as a task. */
+struct sw_task_row sw_query_get_task(struct sw_use *u);
+/* Reads the next columns into *r as a message with its delivery status. The message's id is
+ * formatted into `id`. */
+void sw_query_get_message(struct sw_use *u, char id[MESSAGE_ID_SIZE], struct sw_queue_row *r);
 
 #endif

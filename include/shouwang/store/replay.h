@@ -1,0 +1,53 @@
+/* replay.h - builds an engine from a database, with control over each stage. Most callers need only
+ * sw_query_engine() of store/query.h.
+ *
+ * Layer: store. */
+#ifndef SHOUWANG_STORE_REPLAY_H
+#define SHOUWANG_STORE_REPLAY_H
+
+#include <shouwang/store/cursor.h>
+
+/* The state of one replay. The caller zeroes it and sets `q`, `err`, and optionally `each` and
+ * `ctx`. If `engine` is NULL, it is created from the log's first ruleset. The caller owns the
+ * engine, even after a failure. `pos` is the position of the last input replayed. */
+struct sw_replay {
+    struct sw_query *q;
+    struct sw_engine *engine;
+    int64_t pos;
+    /* Called with the effects of each input; returns false to stop the replay. May be NULL. */
+    bool (*each)(void *ctx, bool accepted, const struct sw_effects *fx);
+    void *ctx;
+    struct sw_err *err;
+    bool learns;          /* replay only facts and the engine's own events, and decide nothing */
+    bool is_legacy;       /* the log dates from before decisions were stored */
+    int64_t from;         /* position of the snapshot that was used; 0 if none was */
+    struct sw_effects fx; /* effects of the current input */
+    struct sw_use events;
+    bool has_event;
+};
+/* Replays the inputs after `r->pos` through the engine. Returns SW_EBAD if the log does not begin
+ * with a ruleset, a stored ruleset no longer compiles, or the key is unavailable. */
+enum sw_code sw_replay_run(struct sw_replay *r);
+/* Replays the facts of the log. This is the slow first half of sw_replay_county() without a
+ * snapshot, and may run on any thread while the owner writes. */
+enum sw_code sw_replay_facts(struct sw_replay *r);
+/* Completes sw_replay_facts(): replays the inputs added since, and loads the stored decisions.
+ * Returns SW_EBAD if a stored row refers to an unknown object. */
+enum sw_code sw_replay_decisions(struct sw_replay *r);
+/* Appends to `out` the fingerprint and the version of the program that last ran the county,
+ * separated by a space. Appends nothing if the database predates stored decisions. */
+enum sw_code sw_query_program(struct sw_query *q, struct sw_buf *out, struct sw_err *err);
+/* Loads the county's state at the end of the log, within one read transaction. `snapshot` is the
+ * path of a snapshot to start from if it is usable, or NULL.
+ *
+ * Afterwards `r->engine` is NULL if the log is empty. `r->learns` is false if the database predates
+ * stored decisions, in which case they were made again from the log. Returns the errors of
+ * sw_replay_run() and sw_replay_decisions(). */
+enum sw_code sw_replay_county(struct sw_replay *r, const char *snapshot);
+/* Loads the county like sw_replay_county() without a snapshot, but through an open `reader` of
+ * `backend` instead of `r->q`. This lets an erasure be checked before it is committed. `path` is
+ * used only in error messages. */
+enum sw_code sw_replay_reader(struct sw_replay *r, const struct sw_backend *backend, void *reader,
+                              const char *path, const char *key_file);
+
+#endif
