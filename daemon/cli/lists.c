@@ -193,9 +193,9 @@ int cli_cases_list(struct cli *c, int argc, char **argv)
     COLUMN("attempts", sw_cell_int(m->out.attempts), "次数", "TRIES", SW_FORMAT_NUMBER)            \
     COLUMN("created_us", sw_cell_int(r->created), "生成时间", "MADE", SW_FORMAT_CLOCK)             \
     COLUMN("expires_us", sw_cell_int(r->expires), NULL)                                            \
-    COLUMN("fate", sw_cell_text(m->fate), NULL)                                                    \
+    COLUMN("fate", sw_cell_text(m->status), NULL)                                                  \
     COLUMN("detail", sw_cell_text(m->detail), "说明", "DETAIL")                                    \
-    COLUMN("fate_at_us", sw_cell_int(m->fate_at), NULL)
+    COLUMN("fate_at_us", sw_cell_int(m->status_at), NULL)
 
 void cli_mask_phone(struct sw_str to, char out[16])
 {
@@ -255,9 +255,9 @@ int cli_queue_show(struct cli *c, int argc, char **argv)
 
     f.gateway = sw_str(cli_id(c, "gateway", cli_option(&argc, argv, "--gateway")));
     f.to = sw_str(cli_phone(c, cli_option(&argc, argv, "--to")));
-    f.fate = sw_str(cli_option(&argc, argv, "--fate"));
+    f.status = sw_str(cli_option(&argc, argv, "--fate"));
     f.waiting_only = cli_flag(&argc, argv, "--waiting");
-    if (!cli_is_fate(&f.fate))
+    if (!cli_is_fate(&f.status))
         return CLI_FAILED;
     if (number != NULL && !cli_number(c, "case", number, &f.number))
         return CLI_USAGE;

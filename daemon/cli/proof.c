@@ -124,8 +124,8 @@ static void on_message(void *ctx, const struct sw_queue_row *r)
     sw_jw_member(w, "to", sw_str(to));
     sw_jw_member(w, "body", m->body);
     sw_jw_member_int(w, "created_us", m->created);
-    sw_jw_member(w, "fate", r->fate);
-    sw_jw_member_int(w, "fate_at_us", r->fate_at);
+    sw_jw_member(w, "fate", r->status);
+    sw_jw_member_int(w, "fate_at_us", r->status_at);
     sw_jw_end(w);
 }
 

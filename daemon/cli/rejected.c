@@ -17,7 +17,7 @@ enum { AT_ONCE = 200, PAUSE_US = 100000, PAUSES = 300 /* while the daemon has no
     COLUMN("number", sw_cell_int(r->id), "序号", "NUMBER", SW_FORMAT_NUMBER)                       \
     COLUMN("at_us", sw_cell_int(r->at), "时间", "TIME", SW_FORMAT_CLOCK)                           \
     COLUMN("feed", sw_cell_text(r->feed), "部门", "FEED")                                          \
-    COLUMN("door", sw_cell_text(r->door), "入口", "DOOR")                                          \
+    COLUMN("door", sw_cell_text(r->endpoint), "入口", "DOOR")                                      \
     COLUMN("type", sw_cell_text(sw_json_text(event, "type")), "事件", "EVENT")                     \
     COLUMN("id", sw_cell_text(sw_json_text(event, "id")), "部门的编号", "ITS ID")                  \
     COLUMN("reason", sw_cell_text(r->reason), "原因", "REASON")                                    \

@@ -349,14 +349,14 @@ static void keep_message(void *ctx, const struct sw_queue_row *r)
     cli_mask_phone(m->to, to);
     if (y->w != NULL) {
         sw_jw_member(y->w, "message", m->id);
-        sw_jw_member(y->w, "fate", r->fate);
+        sw_jw_member(y->w, "fate", r->status);
         return;
     }
     sw_buf_printf(y->out, "消息 %.*s（%s，%.*s %s，%s）\n   %.*s\n", SW_STR_ARG(m->id),
                   cli_label(m->kind), SW_STR_ARG(m->gateway), to, cli_when(m->created, when),
                   SW_STR_ARG(m->body));
     sw_buf_printf(y->out, "   %s %.*s（试发%u次）\n",
-                  r->fate.n > 0 ? cli_label(r->fate) : "尚无回执", SW_STR_ARG(r->detail),
+                  r->status.n > 0 ? cli_label(r->status) : "尚无回执", SW_STR_ARG(r->detail),
                   r->out.attempts);
 }
 

@@ -110,7 +110,7 @@ static struct sw_str event_at(const struct letter *l, uint32_t index)
 static bool offer(struct turns *t, struct letter *l, uint32_t n)
 {
     struct sw_offer o = {
-        .source = &t->source, .kind = SW_IN_EVENT, .history = l->history, .feed = l->peer->feed};
+        .source = &t->source, .kind = SW_IN_EVENT, .backfill = l->history, .feed = l->peer->feed};
     struct sw_hint hint[EVENTS_PER_TURN];
     const uint32_t from = l->offered;
     uint32_t begun = 1;

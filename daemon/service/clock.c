@@ -63,7 +63,7 @@ sw_time sw_service_now(const struct sw_service *p)
 
 /* Returns true if the event confirms a clock that is far ahead: its time, which comes from a
  * department's independent clock, is within about a day of the system time. */
-static bool is_witness(const struct sw_service *p, const struct sw_envelope *env)
+static bool confirms_clock(const struct sw_service *p, const struct sw_envelope *env)
 {
     sw_time off;
     sw_time wall = sw_service_clock(p, &off) + off;
@@ -77,13 +77,13 @@ static bool may_be_now(const struct sw_service *p, const struct sw_envelope *env
 {
     sw_time off;
     sw_time log = sw_service_clock(p, &off);
-    sw_time said = env->has_known && env->known > env->time ? env->known : env->time;
+    sw_time event_time = env->has_known && env->known > env->time ? env->known : env->time;
 
-    return off != 0 && said < log + (off > 0 ? off + DAY : YEAR);
+    return off != 0 && event_time < log + (off > 0 ? off + DAY : YEAR);
 }
 
 /* Logs the state of the clock whenever it changes. */
-static void tell_clock(struct sw_service *p, sw_time off)
+static void log_clock_state(struct sw_service *p, sw_time off)
 {
     static const char *const words[] = {
         "the clock is behind the log's time, which waits for it",
@@ -94,9 +94,9 @@ static void tell_clock(struct sw_service *p, sw_time off)
     };
     int is = (off > 0) - (off < 0);
 
-    if (is == p->clock_is)
+    if (is == p->clock_state)
         return;
-    p->clock_is = is;
+    p->clock_state = is;
     sw_log(is == 0 ? SW_LOG_INFO : SW_LOG_ERROR, "store", words[is + 1], "seconds=%lld",
            (long long)(off / SW_SECOND));
 }
@@ -107,7 +107,7 @@ static void tick(struct sw_service *p, sw_time at, sw_time now)
 {
     char text[SW_RFC3339_SIZE];
 
-    sw_service_tell(p, SW_IN_TICK, now, sw_engine_tick(p->engine, at, text));
+    sw_service_apply_own(p, SW_IN_TICK, now, sw_engine_tick(p->engine, at, text));
     sw_service_flush(p);
 }
 
@@ -118,7 +118,7 @@ static bool follow_outage(struct sw_service *p, sw_time now, bool is_out)
     if (is_out == sw_engine_in_outage(p->engine) || sw_engine_in_history(p->engine) ||
         sw_engine_day(p->engine) == SW_DAY_NEVER)
         return false;
-    sw_service_tell(p, SW_IN_OUTAGE, now, is_out ? SW_STR("begin") : SW_STR("end"));
+    sw_service_apply_own(p, SW_IN_OUTAGE, now, is_out ? SW_STR("begin") : SW_STR("end"));
     return true;
 }
 
@@ -158,29 +158,29 @@ bool sw_service_pass_time(struct sw_service *p)
     sw_time now;
 
     if (p->conf.loop == NULL)
-        sw_service_when_still(p);
-    if (p->closing || p->dead || p->order != NULL || p->reads_anew ||
+        sw_service_run_exclusive(p);
+    if (p->closing || p->dead || p->erase_order != NULL || p->must_reload ||
         sw_engine_in_history(p->engine))
         return false;
     now = sw_service_clock(p, &off);
-    tell_clock(p, off);
+    log_clock_state(p, off);
     if (sw_engine_day(p->engine) == SW_DAY_NEVER || p->with_writer >= PIPELINE)
         return false;
     if (!sw_service_catch_up(p, now))
         return true;
-    sw_service_tell_refusals(p, now);
+    sw_service_report_reject_rates(p, now);
     sw_service_flush(p);
     sw_service_resume_sources(p);
-    return sw_service_forget_old(p);
+    return sw_service_purge(p);
 }
 
 void sw_service_end_history(struct sw_service *p)
 {
     if (!sw_engine_in_history(p->engine))
         return;
-    sw_service_tell(p, SW_IN_HISTORY, sw_service_now(p), SW_STR("end"));
+    sw_service_apply_own(p, SW_IN_HISTORY, sw_service_now(p), SW_STR("end"));
     while (sw_service_pass_time(p)) {}
-    sw_service_touch(p);
+    sw_service_flush_if_sync(p);
 }
 
 /* ---- the time of an offer ------------------------------------------------------------------- */
@@ -201,7 +201,7 @@ static bool ask_clock(struct sw_service *p, const struct sw_offer *o, sw_time *n
     }
     if (off > 0 && o->kind == SW_IN_EVENT &&
         sw_envelope_read(&p->open->arena, o->body, &env, &err) == SW_ACCEPTED &&
-        is_witness(p, &env)) {
+        confirms_clock(p, &env)) {
         sw_service_confirm_clock(p);
         *now = sw_service_now(p);
     }
@@ -224,14 +224,14 @@ bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time 
     struct sw_arena *arena = &p->open->arena;
     struct sw_envelope env;
 
-    if (!o->history && sw_engine_in_history(p->engine)) {
+    if (!o->backfill && sw_engine_in_history(p->engine)) {
         sw_service_later(
             p, o, _("the county's history is being told; live inputs are taken when it has ended"));
         return false;
     }
     if (!ask_clock(p, o, now))
         return false;
-    if (!o->history)
+    if (!o->backfill)
         return true;
     if (!sw_engine_in_history(p->engine) && sw_engine_day(p->engine) != SW_DAY_NEVER) {
         sw_service_later(p, o, _("history can only be told to a county that has not gone live"));

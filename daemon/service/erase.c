@@ -21,7 +21,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* ---- callbacks for struct sw_forgotten ------------------------------------------------------ */
+/* ---- callbacks for struct sw_store_erasure ------------------------------------------------------
+ */
 
 struct erasing {
     struct sw_service *service;
@@ -29,21 +30,21 @@ struct erasing {
     struct sw_engine *loaded; /* the engine loaded from the redacted database */
 };
 
-static bool left_of_input(void *ctx, const struct sw_input *in, bool told, struct sw_buf *out)
+static bool redact_input(void *ctx, const struct sw_input *in, bool has_step, struct sw_buf *out)
 {
     const struct erasing *g = ctx;
 
-    return sw_erasure_input(g->erasure, in, told, out);
+    return sw_erasure_input(g->erasure, in, has_step, out);
 }
 
-static bool names_them(void *ctx, struct sw_str text)
+static bool mentions_subject(void *ctx, struct sw_str text)
 {
     const struct erasing *g = ctx;
 
     return sw_erasure_names(g->erasure, text);
 }
 
-static void rest_of(void *ctx, struct sw_str json, struct sw_buf *out)
+static void redact_json(void *ctx, struct sw_str json, struct sw_buf *out)
 {
     const struct erasing *g = ctx;
 
@@ -110,22 +111,22 @@ static enum sw_code commit(struct sw_service *p, struct sw_erasure *x, const str
                            struct sw_err *err)
 {
     struct erasing g = {p, x, NULL};
-    const struct sw_forgotten f = {.ctx = &g,
-                                   .households = sw_erasure_households(x),
-                                   .renamed = sw_erasure_renamed(x),
-                                   .mark = sw_erasure_mark(x),
-                                   .input = left_of_input,
-                                   .names = names_them,
-                                   .rest = rest_of,
-                                   .check = load_result};
+    const struct sw_store_erasure f = {.ctx = &g,
+                                       .households = sw_erasure_households(x),
+                                       .renamed = sw_erasure_renamed(x),
+                                       .mark = sw_erasure_mark(x),
+                                       .input = redact_input,
+                                       .mentions = mentions_subject,
+                                       .redact = redact_json,
+                                       .check = load_result};
     const struct sw_commit c = {.epoch = p->lease.epoch,
                                 .old_pos = p->pos,
                                 .new_pos = p->pos + (in != NULL),
                                 .inputs = {in, in != NULL},
-                                .forgotten = f.households.n > 0 ? &f : NULL};
+                                .erasure = f.households.n > 0 ? &f : NULL};
     enum sw_code rc;
 
-    sw_erasure_set_tokens(x, sw_service_name_token, p);
+    sw_erasure_set_tokens(x, sw_service_name_pseudonym, p);
     rc = commit_and_withdraw(p, &c, err);
     if (rc != SW_OK || g.loaded == NULL) {
         sw_engine_free(g.loaded);
@@ -138,32 +139,33 @@ static enum sw_code commit(struct sw_service *p, struct sw_erasure *x, const str
 }
 
 /* Deletes the snapshot, which still holds purged data, and reloads the engine from the database. */
-static enum sw_code read_anew(struct sw_service *p, struct sw_err *err)
+static enum sw_code reload_engine(struct sw_service *p, struct sw_err *err)
 {
     struct sw_engine *before = p->engine;
-    bool lived;
+    bool redecided;
     enum sw_code rc = sw_service_snapshot_drop(p, err);
 
     if (rc != SW_OK)
         return rc;
-    rc = sw_service_read_county(p, &lived, err);
+    rc = sw_service_read_county(p, &redecided, err);
     sw_engine_free(before);
     return rc;
 }
 
 /* Deletes the snapshot, commits the erasure order and brings the engine into line with the redacted
  * log. */
-static enum sw_code forget(struct sw_service *p, struct sw_erasure *x, struct sw_err *err)
+static enum sw_code carry_out_erasure(struct sw_service *p, struct sw_erasure *x,
+                                      struct sw_err *err)
 {
     const struct sw_input in = {p->pos + 1, sw_service_now(p), SW_IN_EVENT, sw_erasure_body(x)};
-    bool is_there = sw_erasure_households(x).n > 0;
-    enum sw_code rc = is_there ? sw_service_snapshot_drop(p, err) : SW_OK;
+    bool is_registered = sw_erasure_households(x).n > 0;
+    enum sw_code rc = is_registered ? sw_service_snapshot_drop(p, err) : SW_OK;
 
     if (rc == SW_OK)
         rc = commit(p, x, &in, err);
     if (rc != SW_OK)
         return rc;
-    if (!is_there)
+    if (!is_registered)
         SW_ASSERT(sw_engine_learn(p->engine, &in));
     p->pos = p->handed_pos = p->applied_pos = in.seq;
     sw_log(SW_LOG_INFO, "store", "somebody was erased", "input=%lld", (long long)in.seq);
@@ -173,7 +175,7 @@ static enum sw_code forget(struct sw_service *p, struct sw_erasure *x, struct sw
 static void answer(struct sw_service *p, enum sw_ack_kind kind, const char *reason,
                    const char *text)
 {
-    const struct sw_offer *o = &p->ordered;
+    const struct sw_offer *o = &p->erase_offer;
 
     if (o->source != NULL && o->source->ack != NULL)
         o->source->ack(o->source->ctx, o->token, &(struct sw_ack){kind, reason, sw_str(text)});
@@ -181,41 +183,42 @@ static void answer(struct sw_service *p, enum sw_ack_kind kind, const char *reas
 
 /* Stops the idle writer, carries out the erasure `x`, and restarts the writer. If `x` is NULL,
  * replaces the engine after a purge instead. */
-static enum sw_code stand_still(struct sw_service *p, struct sw_erasure *x, struct sw_err *err)
+static enum sw_code with_writer_stopped(struct sw_service *p, struct sw_erasure *x,
+                                        struct sw_err *err)
 {
     enum sw_code rc;
 
     sw_writer_stop(p->writer);
     if (x != NULL)
-        sw_service_end_reading(p); /* its engine would still hold the erased data */
-    rc = x != NULL            ? forget(p, x, err)
-         : p->reading != NULL ? sw_service_take_reading(p, err)
-                              : read_anew(p, err);
+        sw_service_cancel_rebuild(p); /* its engine would still hold the erased data */
+    rc = x != NULL            ? carry_out_erasure(p, x, err)
+         : p->rebuild != NULL ? sw_service_finish_rebuild(p, err)
+                              : reload_engine(p, err);
     p->writer =
         sw_writer_start(p->conf.loop, p->conf.backend, p->handle, sw_service_writer_events(p));
     if (rc == SW_OK && x == NULL)
         sw_log(SW_LOG_INFO, "store", "what is kept no more is forgotten", "rows=%lld",
-               (long long)p->gone);
+               (long long)p->purged_rows);
     if (rc == SW_OK) {
-        p->gone = 0;
-        sw_service_end_marks(p);
+        p->purged_rows = 0;
+        sw_service_save_marks(p);
         /* re-evaluates all households */
-        sw_service_tell(p, SW_IN_OUTAGE, p->now, SW_STR("restart"));
+        sw_service_apply_own(p, SW_IN_OUTAGE, p->now, SW_STR("restart"));
         p->snapshot_at = 1; /* makes a snapshot due at the next commit */
-        sw_service_touch(p);
+        sw_service_flush_if_sync(p);
     }
     return rc;
 }
 
 static enum sw_code carry_out_order(struct sw_service *p, struct sw_err *err)
 {
-    char *order = p->order;
-    struct sw_input in = {p->pos + 1, sw_service_now(p), SW_IN_EVENT, sw_str(order)};
+    char *erase_order = p->erase_order;
+    struct sw_input in = {p->pos + 1, sw_service_now(p), SW_IN_EVENT, sw_str(erase_order)};
     enum sw_refusal why;
     struct sw_erasure *x = sw_erasure_new(p->engine, &in, &why, err);
-    enum sw_code rc = x == NULL ? SW_OK : stand_still(p, x, err);
+    enum sw_code rc = x == NULL ? SW_OK : with_writer_stopped(p, x, err);
 
-    p->order = NULL;
+    p->erase_order = NULL;
     if (x == NULL)
         answer(p, SW_ACK_REFUSED, sw_refusal_name(why), err->text);
     else if (rc == SW_OK)
@@ -225,20 +228,20 @@ static enum sw_code carry_out_order(struct sw_service *p, struct sw_err *err)
     else if (rc == SW_EFULL || rc == SW_EBUSY)
         answer(p, SW_ACK_LATER, "", err->text);
     sw_erasure_free(x);
-    free(order);
+    free(erase_order);
     return rc == SW_EINVALID ? SW_OK : rc;
 }
 
-void sw_service_when_still(struct sw_service *p)
+void sw_service_run_exclusive(struct sw_service *p)
 {
     struct sw_err err = {.code = SW_OK};
     enum sw_code rc;
 
-    if ((p->order == NULL && !p->reads_anew) || p->with_writer > 0 || sw_service_has_open(p) ||
-        p->closing || p->dead)
+    if ((p->erase_order == NULL && !p->must_reload) || p->with_writer > 0 ||
+        sw_service_has_open(p) || p->closing || p->dead)
         return;
-    rc = p->order != NULL ? carry_out_order(p, &err) : stand_still(p, NULL, &err);
-    p->reads_anew = false;
+    rc = p->erase_order != NULL ? carry_out_order(p, &err) : with_writer_stopped(p, NULL, &err);
+    p->must_reload = false;
     if (rc != SW_OK && rc != SW_EFULL && rc != SW_EBUSY) {
         p->dead = true;
         p->conf.hooks.fatal(p->conf.hooks.ctx, err.text);
@@ -249,8 +252,8 @@ void sw_service_when_still(struct sw_service *p)
 
 void sw_service_erase_soon(struct sw_service *p, const struct sw_offer *o)
 {
-    p->ordered = *o;
-    p->order = sw_str_dup(o->body);
+    p->erase_offer = *o;
+    p->erase_order = sw_str_dup(o->body);
 }
 
 /* ---- repairing an older database ------------------------------------------------------------ */
@@ -263,7 +266,7 @@ static enum sw_code collect_households(struct sw_query *q, struct sw_intern *ids
     enum sw_code rc = SW_OK;
 
     for (size_t t = 0; rc == SW_OK && sw_kept_shape(t, &s) > 0; t++) {
-        struct sw_use u = sw_query_scan(q, (enum sw_question)(QUERY_KEPT + t));
+        struct sw_use u = sw_query_scan(q, (enum sw_query_id)(QUERY_KEPT + t));
 
         while (sw_use_row(&u)) {
             for (size_t i = 0; i < s.n; i++) {
@@ -340,7 +343,7 @@ enum sw_code sw_service_erase_again(struct sw_service *p, struct sw_str marked, 
             !sw_str_int(line, &at) || is_known(p, key, at * SW_SECOND))
             continue;
         x = sw_erasure_again(p->engine, p->pos + 1, key, at * SW_SECOND);
-        rc = forget(p, x, err);
+        rc = carry_out_erasure(p, x, err);
         sw_erasure_free(x);
     }
     return rc;

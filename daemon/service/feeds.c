@@ -35,7 +35,7 @@ bool sw_service_has_share(const struct sw_feed_counts *f)
     return f->in_batch < SHARE;
 }
 
-void sw_service_share_anew(struct sw_service *p)
+void sw_service_reset_shares(struct sw_service *p)
 {
     for (size_t i = 0; i < p->feeds.n; i++)
         p->feeds.at[i].in_batch = 0;
@@ -43,7 +43,7 @@ void sw_service_share_anew(struct sw_service *p)
 
 /* Answers "later" for a feed that has no source in schema.yaml. The mistake is the county's, so the
  * sender should keep its events until the schema is fixed. */
-static void put_off_undeclared(struct sw_service *p, const struct sw_offer *o)
+static void defer_undeclared(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_err err;
 
@@ -71,7 +71,7 @@ bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_envel
     if (o->feed.n == 0)
         return true;
     if (feed == NULL || feed->source.n == 0) {
-        put_off_undeclared(p, o);
+        defer_undeclared(p, o);
         return false;
     }
     if (why == SW_ACCEPTED)

@@ -30,7 +30,7 @@ static struct gaps *find(const struct sw_service *p, struct sw_str feed, struct 
     return NULL;
 }
 
-static void note_kept(struct gaps *g, const struct sw_gaps_row *row)
+static void set_committed(struct gaps *g, const struct sw_gaps_row *row)
 {
     sw_buf_clear(&g->text);
     sw_buf_str(&g->text, row->missing);
@@ -39,7 +39,7 @@ static void note_kept(struct gaps *g, const struct sw_gaps_row *row)
     g->row.lost = row->lost;
 }
 
-void sw_service_gaps_recall(void *service, const struct sw_gaps_row *row)
+void sw_service_gaps_load(void *service, const struct sw_gaps_row *row)
 {
     struct sw_service *p = service;
     struct gaps *g = SW_ADD(p->gaps);
@@ -47,7 +47,7 @@ void sw_service_gaps_recall(void *service, const struct sw_gaps_row *row)
     *g = (struct gaps){.row = {.feed = sw_service_feed(p, row->feed)->name,
                                .publisher = sw_arena_str(&p->names, row->publisher)},
                        .lost = row->lost};
-    note_kept(g, row);
+    set_committed(g, row);
     sw_ranges_read(&g->missing, row->missing);
 }
 
@@ -78,7 +78,7 @@ static struct gaps *follow(struct sw_service *p, struct sw_str feed, struct sw_s
                SW_STR_ARG(feed));
         return NULL;
     }
-    sw_service_gaps_recall(p, &(struct sw_gaps_row){feed, publisher, SW_STR("1-"), 0, 0});
+    sw_service_gaps_load(p, &(struct sw_gaps_row){feed, publisher, SW_STR("1-"), 0, 0});
     return &p->gaps.at[p->gaps.n - 1];
 }
 
@@ -94,15 +94,16 @@ static size_t gaps_of(const struct sw_service *p, struct sw_str feed)
 /* Returns the event's sequence number, or 0 if it has no valid one. A number with many leading
  * zeros may have been mistaken for personal data and pseudonymised, so it is then read from the
  * original body. */
-static int64_t number_of(const struct sw_json *veiled, struct sw_str came)
+static int64_t number_of(const struct sw_json *pseudonymised, struct sw_str original)
 {
     struct sw_arena arena = {0};
-    struct sw_str text = sw_json_word(veiled, "sequence");
+    struct sw_str text = sw_json_word(pseudonymised, "sequence");
     struct sw_json *event;
     struct sw_err err;
     int64_t n = 0;
 
-    if (text.n > 0 && !sw_str_int(text, &n) && sw_json_parse(&arena, came, &event, &err) == SW_OK)
+    if (text.n > 0 && !sw_str_int(text, &n) &&
+        sw_json_parse(&arena, original, &event, &err) == SW_OK)
         sw_str_int(sw_json_word(event, "sequence"), &n);
     sw_arena_free(&arena);
     return n > 0 && n <= NUMBER_MAX ? n : 0;
@@ -145,7 +146,7 @@ void sw_service_give_up(struct sw_service *p, struct sw_str feed, struct sw_str 
            SW_STR_ARG(feed), (long long)n, g->row.publisher.p);
     g->lost += n;
     g->is_changed = p->open->has_gaps = true;
-    sw_service_touch(p);
+    sw_service_flush_if_sync(p);
 }
 
 void sw_service_gaps_put(struct sw_service *p, struct batch *b)
@@ -170,7 +171,7 @@ void sw_service_gaps_committed(struct sw_service *p, const struct batch *b)
         struct gaps *g = find(p, b->gaps.at[i].feed, b->gaps.at[i].publisher);
 
         SW_ASSERT(g != NULL);
-        note_kept(g, &b->gaps.at[i]);
+        set_committed(g, &b->gaps.at[i]);
     }
 }
 

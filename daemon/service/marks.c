@@ -102,13 +102,13 @@ void sw_service_before_commit(void *ctx, void *job)
         put_marks(ctx, b->reserves);
 }
 
-static void tell_engine(struct sw_service *p, sw_time at, int64_t first)
+static void log_restore(struct sw_service *p, sw_time at, int64_t first)
 {
     char body[80];
 
     snprintf(body, sizeof(body), "%lld %lld %lld", (long long)at, (long long)p->now,
              (long long)first);
-    sw_service_tell(p, SW_IN_RESTORED, sw_service_now(p), sw_str(body));
+    sw_service_apply_own(p, SW_IN_RESTORED, sw_service_now(p), sw_str(body));
     sw_log(SW_LOG_WARN, "store",
            "a backup was restored; nothing is sent until `shouwang queue release`",
            "next_case=%lld", (long long)first);
@@ -131,13 +131,13 @@ void sw_service_check_marks(struct sw_service *p)
         if (!has_marks)
             m.cases = (next / ELSEWHERE + 1) * ELSEWHERE;
         next = m.cases > next ? m.cases : next;
-        tell_engine(p, restored, next);
+        log_restore(p, restored, next);
     }
     p->marked_pos = p->pos;
     write_marks(p, (has_marks && m.cases > next ? m.cases : next) + (has_marks ? 0 : RESERVED));
 }
 
-void sw_service_end_marks(struct sw_service *p)
+void sw_service_save_marks(struct sw_service *p)
 {
     p->marked_pos = p->pos;
     write_marks(p, p->reserved);
@@ -147,6 +147,6 @@ void sw_service_release(struct sw_service *p)
 {
     if (!sw_engine_restored(p->engine).holds)
         return;
-    sw_service_tell(p, SW_IN_RESTORED, sw_service_now(p), SW_STR("release"));
-    sw_service_touch(p);
+    sw_service_apply_own(p, SW_IN_RESTORED, sw_service_now(p), SW_STR("release"));
+    sw_service_flush_if_sync(p);
 }

@@ -15,14 +15,14 @@ struct naming {
     struct sw_names_asked asked;
 };
 
-struct sw_str sw_service_name_token(void *service, struct sw_str name, struct sw_arena *arena)
+struct sw_str sw_service_name_pseudonym(void *service, struct sw_str name, struct sw_arena *arena)
 {
     struct sw_str event =
         sw_arena_printf(arena, "{\"" SW_NAME_KEY "\":\"%.*s\"}", SW_STR_ARG(name));
     struct sw_json *root;
     struct sw_err err;
 
-    event = sw_service_veiled(service, SW_VEIL_WHOLLY, event, arena);
+    event = sw_service_pseudonymise_as(service, SW_TEXT_PLAIN, event, arena);
     return sw_json_parse(arena, event, &root, &err) == SW_OK ? sw_json_text(root, SW_NAME_KEY)
                                                              : SW_STR("");
 }
@@ -44,7 +44,7 @@ static size_t put_name(const struct naming *n, struct sw_str rest, struct sw_buf
         size_t before = out->n;
 
         if (sw_engine_put_called(sw_service_engine(n->service), &n->asked, name,
-                                 sw_service_name_token(n->service, name, n->arena), out) == 0)
+                                 sw_service_name_pseudonym(n->service, name, n->arena), out) == 0)
             continue;
         if (sw_str_eq(sw_str_sub(sw_buf_view(out), before, out->n), name))
             return name.n; /* a head's name stays as it is */
@@ -69,7 +69,8 @@ static struct sw_str without_names(const struct naming *n, struct sw_str text)
     return sw_buf_move(&out, n->arena);
 }
 
-struct sw_str sw_service_unnamed(struct sw_service *p, struct sw_str reply, struct sw_arena *arena)
+struct sw_str sw_service_replace_names(struct sw_service *p, struct sw_str reply,
+                                       struct sw_arena *arena)
 {
     struct naming n = {.service = p, .arena = arena};
     struct sw_buf out = {0};

@@ -32,7 +32,7 @@ static bool on_input(void *ctx, bool accepted, const struct sw_effects *fx)
     return true;
 }
 
-enum sw_code sw_service_read_county(struct sw_service *p, bool *lived, struct sw_err *err)
+enum sw_code sw_service_read_county(struct sw_service *p, bool *redecided, struct sw_err *err)
 {
     struct opening o = {.p = p};
     struct sw_replay r = {.err = err, .each = on_input, .ctx = &o};
@@ -46,7 +46,7 @@ enum sw_code sw_service_read_county(struct sw_service *p, bool *lived, struct sw
     p->engine = r.engine;
     p->applied_pos = r.pos;
     p->snapshot_pos = r.from;
-    *lived = !r.learns;
+    *redecided = !r.facts_only;
     if (p->engine != NULL)
         p->now = sw_engine_now(p->engine); /* time never goes back, even if the clock did */
     if (o.refused > 0)
@@ -69,7 +69,7 @@ enum sw_code sw_service_load(struct sw_service *p, void *reader, struct sw_engin
     return rc;
 }
 
-static void tell_program(struct sw_service *p)
+static void log_upgrade(struct sw_service *p)
 {
     struct sw_buf body = {0};
     const char *last;
@@ -78,7 +78,7 @@ static void tell_program(struct sw_service *p)
         return;
     sw_buf_printf(&body, "%s %s", sw_program, sw_version);
     sw_log(SW_LOG_INFO, "store", "another program goes on", "before=%s now=%s", last, sw_version);
-    sw_service_tell(p, SW_IN_PROGRAM, sw_service_now(p), sw_buf_view(&body));
+    sw_service_apply_own(p, SW_IN_PROGRAM, sw_service_now(p), sw_buf_view(&body));
     sw_buf_free(&body);
 }
 
@@ -134,7 +134,7 @@ static enum sw_code compare_cases(struct sw_service *p, struct sw_err *err)
 
 /* Creates the engine if the log is empty, and queues the configured ruleset for activation with the
  * first input. Otherwise frees that ruleset. */
-static enum sw_code settle_rules(struct sw_service *p, struct sw_err *err)
+static enum sw_code use_initial_rules(struct sw_service *p, struct sw_err *err)
 {
     struct sw_ruleset *files = p->conf.rules;
 
@@ -166,7 +166,7 @@ static void on_prepare(struct ev_loop *loop, ev_prepare *w, int revents)
     (void)loop;
     (void)revents;
     sw_service_flush_in_turn(w->data);
-    sw_service_when_still(w->data);
+    sw_service_run_exclusive(w->data);
 }
 
 static void pass(struct sw_service *p)
@@ -219,7 +219,7 @@ static void stop_watchers(struct sw_service *p)
 
 /* ---- open and close ------------------------------------------------------------------------- */
 
-static void free_part(struct sw_service *p)
+static void free_service(struct sw_service *p)
 {
     sw_engine_free(p->engine);
     sw_ruleset_free(p->next_rules);
@@ -239,8 +239,8 @@ static void free_part(struct sw_service *p)
     sw_arena_free(&p->names);
     sw_arena_free(&p->offer);
     free(p->turned_away.at);
-    free(p->lately.at);
-    free(p->order);
+    free(p->reject_rates.at);
+    free(p->erase_order);
     free(p);
 }
 
@@ -254,7 +254,7 @@ static enum sw_code take_key(struct sw_service *p, struct sw_err *err)
 /* Returns SW_ENOTFOUND if the key file exists but the database is missing or empty. The two are
  * created together, so the database must have been removed. Continuing would start an empty county,
  * and SQLite would discard the old database's write-ahead log. */
-static enum sw_code miss_database(const struct sw_service_conf *conf, struct sw_err *err)
+static enum sw_code check_not_missing(const struct sw_service_conf *conf, struct sw_err *err)
 {
     struct stat st;
 
@@ -293,12 +293,12 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
                              struct sw_err *err)
 {
     struct sw_service *p = sw_calloc(1, sizeof(*p));
-    bool lived = false;
+    bool redecided = false;
     enum sw_code rc;
 
     *out = NULL;
     p->conf = *conf;
-    rc = miss_database(conf, err);
+    rc = check_not_missing(conf, err);
     if (rc == SW_OK)
         rc = check_program(conf, err);
     if (rc == SW_OK)
@@ -306,35 +306,35 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
     if (rc == SW_OK)
         rc = take_key(p, err);
     if (rc == SW_OK && p->lease.pos > 0)
-        rc = sw_service_read_county(p, &lived, err);
-    if (rc == SW_EBAD && p->engine != NULL && !lived && p->applied_pos == p->lease.pos)
+        rc = sw_service_read_county(p, &redecided, err);
+    if (rc == SW_EBAD && p->engine != NULL && !redecided && p->applied_pos == p->lease.pos)
         rc = sw_service_finish_erasure(p, err);
-    if (rc == SW_OK && lived)
+    if (rc == SW_OK && redecided)
         rc = compare_cases(p, err);
     if (rc == SW_OK)
-        rc = settle_rules(p, err);
+        rc = use_initial_rules(p, err);
     p->pos = p->handed_pos = p->applied_pos;
     if (rc == SW_OK)
         rc = sw_service_check_erased(p, err);
     if (rc == SW_OK)
-        rc = conf->backend->read_gaps(p->handle, sw_service_gaps_recall, p, err);
+        rc = conf->backend->read_gaps(p->handle, sw_service_gaps_load, p, err);
     *out = p; /* the message hook reads the service's clock */
     if (rc == SW_OK)
         rc = conf->backend->read_outbox(p->handle, hand_over, p, err);
     if (rc != SW_OK) {
         *out = NULL;
-        free_part(p);
+        free_service(p);
         return rc;
     }
-    p->open = sw_service_first_batch(p);
+    p->open = sw_service_new_batch(p);
     p->writer = sw_writer_start(conf->loop, conf->backend, p->handle, sw_service_writer_events(p));
-    if (lived)
+    if (redecided)
         sw_engine_keep_all(p->engine, &p->open->fx);
     /* only a snapshot records which households are still due today */
     else if (p->snapshot_pos < p->applied_pos)
-        sw_service_tell(p, SW_IN_OUTAGE, p->now, SW_STR("restart"));
+        sw_service_apply_own(p, SW_IN_OUTAGE, p->now, SW_STR("restart"));
     sw_service_check_marks(p);
-    tell_program(p);
+    log_upgrade(p);
     if (conf->loop != NULL)
         start_watchers(p);
     return SW_OK;
@@ -358,12 +358,12 @@ void sw_service_close(struct sw_service *p)
     if (p == NULL)
         return;
     p->closing = true;
-    sw_service_end_reading(p);
+    sw_service_cancel_rebuild(p);
     if (p->conf.loop != NULL)
         stop_watchers(p);
     finish(p);
     sw_writer_stop(p->writer);
-    sw_service_end_marks(p);
+    sw_service_save_marks(p);
     sw_service_snapshot_end(p);
-    free_part(p);
+    free_service(p);
 }

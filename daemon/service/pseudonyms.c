@@ -7,9 +7,9 @@
 #include "service_internal.h"
 #include <shouwang/base/crypt.h>
 
-struct sparing {
+struct exceptions {
     const struct sw_service *service;
-    enum sw_veil_for what;
+    enum sw_text_kind what;
     struct sw_str text;
 };
 
@@ -21,49 +21,49 @@ static bool registers(struct sw_str text, const char *type)
 /* Returns true if an apparent phone number is really a household id. An id of 11 digits begins with
  * the county's code, so it looks like a mobile number where that code begins with 13 to 19, as in
  * Hebei or Shanxi. It counts as an id only in the fields where a household id is expected. */
-static bool is_household_id(const struct sparing *s, const struct sw_veil_found *f)
+static bool is_household_id(const struct exceptions *s, const struct sw_veil_found *f)
 {
     static const char *const keys[] = {"household", "from", "into"};
-    bool stands = s->what == SW_VEIL_ID && f->before.p == NULL && f->key.n == 0;
+    bool is_id_field = s->what == SW_TEXT_HOUSEHOLD_ID && f->before.p == NULL && f->key.n == 0;
 
     if (f->before.p != NULL && sw_str_is(f->key, "subject"))
-        stands = sw_str_is(f->before, "household/");
+        is_id_field = sw_str_is(f->before, "household/");
     for (size_t i = 0; i < SW_COUNTOF(keys) && f->before.p != NULL && f->before.n == 0; i++)
-        stands |= sw_str_is(f->key, keys[i]);
-    return stands && f->is_bare && f->is_last &&
+        is_id_field |= sw_str_is(f->key, keys[i]);
+    return is_id_field && f->is_bare && f->is_last &&
            sw_engine_is_own_code(s->service->engine, sw_str_sub(f->phone, 0, 6));
 }
 
 static bool may_stay(void *ctx, const struct sw_veil_found *f)
 {
-    const struct sparing *s = ctx;
+    const struct exceptions *s = ctx;
 
     switch (s->what) {
-    case SW_VEIL_EVENT:
+    case SW_TEXT_EVENT:
         return (sw_str_is(f->key, "phone") && registers(s->text, "\"registry.cadre\"")) ||
                is_household_id(s, f);
-    case SW_VEIL_ID: return is_household_id(s, f);
-    case SW_VEIL_REPLY:
+    case SW_TEXT_HOUSEHOLD_ID: return is_household_id(s, f);
+    case SW_TEXT_REPLY:
         return sw_str_is(f->key, "from") && sw_engine_is_cadre(s->service->engine, f->phone);
-    case SW_VEIL_WHOLLY: break;
+    case SW_TEXT_PLAIN: break;
     }
     return false;
 }
 
 static bool is_of_person(void *ctx)
 {
-    const struct sparing *s = ctx;
+    const struct exceptions *s = ctx;
 
-    return s->what == SW_VEIL_EVENT && registers(s->text, "\"registry.person\"");
+    return s->what == SW_TEXT_EVENT && registers(s->text, "\"registry.person\"");
 }
 
-struct sw_str sw_service_veiled(struct sw_service *p, enum sw_veil_for what, struct sw_str text,
-                                struct sw_arena *arena)
+struct sw_str sw_service_pseudonymise_as(struct sw_service *p, enum sw_text_kind what,
+                                         struct sw_str text, struct sw_arena *arena)
 {
-    struct sparing sparing = {p, what, text};
+    struct exceptions exceptions = {p, what, text};
     sw_time now = p->conf.hooks.now(p->conf.hooks.ctx);
     struct sw_pseudonymiser veil = {
-        .key = p->lease.key, .spare = may_stay, .of_person = is_of_person, .ctx = &sparing};
+        .key = p->lease.key, .spare = may_stay, .of_person = is_of_person, .ctx = &exceptions};
     struct sw_buf out = {0};
 
     /* The local date may be a day ahead of UTC, and clocks can be wrong. An extra day does no
@@ -77,13 +77,13 @@ struct sw_str sw_service_veiled(struct sw_service *p, enum sw_veil_for what, str
 
 struct sw_str sw_service_veil(struct sw_service *p, struct sw_str text, struct sw_arena *arena)
 {
-    return sw_service_veiled(p, SW_VEIL_WHOLLY, text, arena);
+    return sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, text, arena);
 }
 
 struct sw_str sw_service_veil_household(struct sw_service *p, struct sw_str id,
                                         struct sw_arena *arena)
 {
-    return sw_service_veiled(p, SW_VEIL_ID, id, arena);
+    return sw_service_pseudonymise_as(p, SW_TEXT_HOUSEHOLD_ID, id, arena);
 }
 
 void sw_service_secret(const struct sw_service *p, const char *purpose, char out[65])

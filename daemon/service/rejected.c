@@ -63,8 +63,8 @@ static struct sw_str shorten(struct sw_arena *arena, struct sw_str text)
     return (struct sw_str){p, head.n};
 }
 
-struct sw_str sw_service_keep_refused(struct sw_service *p, const struct sw_offer *o,
-                                      const struct sw_refused *refused)
+struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_offer *o,
+                                        const struct sw_refused *refused)
 {
     struct sw_arena *arena = &p->open->arena;
     struct sw_rejected_row *row = SW_ADD(p->open->rejected);
@@ -73,17 +73,17 @@ struct sw_str sw_service_keep_refused(struct sw_service *p, const struct sw_offe
         .id = o->rejected,
         .reason = sw_str(sw_refusal_name(refused->why)),
         .text = sw_arena_str(
-            arena, sw_service_veiled(p, SW_VEIL_WHOLLY, sw_str(refused->err.text), arena)),
+            arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, sw_str(refused->err.text), arena)),
     };
     if (o->rejected != 0) /* a retry: the row exists and was already counted */
         return row->text;
     row->at = sw_service_now(p);
-    row->door = sw_str(o->source == NULL ? "" : o->source->name);
+    row->endpoint = sw_str(o->source == NULL ? "" : o->source->name);
     row->sender = sw_arena_str(arena, o->feed);
     row->feed = sw_arena_str(arena, feed_of(p, o));
     row->body = refused->why == SW_REFUSED_ERASED /* the body names an erased person */
                     ? SW_STR("")
-                    : shorten(arena, sw_service_veiled(p, SW_VEIL_WHOLLY, o->body, arena));
+                    : shorten(arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, o->body, arena));
     /* Invalid UTF-8 may have been replaced by a valid pseudonym, so such a body is never
      * retried. */
     row->is_whole = o->kind == SW_IN_EVENT && refused->why != SW_REFUSED_NOT_JSON &&
@@ -96,44 +96,44 @@ struct sw_str sw_service_keep_refused(struct sw_service *p, const struct sw_offe
 
 /* ---- rejection rates ------------------------------------------------------------------------ */
 
-static struct lately *lately_of(struct sw_service *p, struct sw_str feed)
+static struct reject_rate *reject_rate_of(struct sw_service *p, struct sw_str feed)
 {
-    for (size_t i = 0; i < p->lately.n; i++) {
-        if (sw_str_eq(p->lately.at[i].feed, feed))
-            return &p->lately.at[i];
+    for (size_t i = 0; i < p->reject_rates.n; i++) {
+        if (sw_str_eq(p->reject_rates.at[i].feed, feed))
+            return &p->reject_rates.at[i];
     }
-    *SW_ADD(p->lately) = (struct lately){.feed = sw_arena_str(&p->names, feed)};
-    return &p->lately.at[p->lately.n - 1];
+    *SW_ADD(p->reject_rates) = (struct reject_rate){.feed = sw_arena_str(&p->names, feed)};
+    return &p->reject_rates.at[p->reject_rates.n - 1];
 }
 
 void sw_service_note_verdict(struct sw_service *p, const struct sw_offer *o, enum sw_ack_kind kind)
 {
     bool is_refused = kind == SW_ACK_REFUSED;
-    struct lately *l;
+    struct reject_rate *l;
 
     if (o->rejected != 0 && !is_refused)
         *SW_ADD(p->open->rejected) =
             (struct sw_rejected_row){.id = o->rejected, .ended = sw_service_now(p)};
-    if (o->rejected != 0 || o->history)
+    if (o->rejected != 0 || o->backfill)
         return;
-    l = lately_of(p, feed_of(p, o));
+    l = reject_rate_of(p, feed_of(p, o));
     l->events++;
     l->refused = l->refused << 1 | is_refused;
     l->has_jumped |= is_refused && __builtin_popcountll(l->refused) >= MANY;
 }
 
 /* A feed recovers on a later day at the earliest, so the county is notified at most once a day. */
-void sw_service_tell_refusals(struct sw_service *p, sw_time now)
+void sw_service_report_reject_rates(struct sw_service *p, sw_time now)
 {
-    for (size_t i = 0; i < p->lately.n; i++) {
-        struct lately *l = &p->lately.at[i];
+    for (size_t i = 0; i < p->reject_rates.n; i++) {
+        struct reject_rate *l = &p->reject_rates.at[i];
         const struct sw_feed *f = sw_schema_feed(schema_of(p), l->feed);
         sw_day since = f == NULL ? 0 : sw_engine_trouble(p->engine, f, SW_FEED_REFUSED);
         bool is_well =
             !l->has_jumped && l->events >= ENOUGH && __builtin_popcountll(l->refused) <= FEW;
 
         if (f != NULL && (since == 0 ? l->has_jumped : is_well && since < sw_engine_day(p->engine)))
-            sw_service_tell(
+            sw_service_apply_own(
                 p, SW_IN_REFUSALS, now,
                 sw_arena_printf(&p->open->arena, "%s %s", since == 0 ? "many" : "few", l->feed.p));
         l->has_jumped = false;

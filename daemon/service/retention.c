@@ -21,53 +21,53 @@
 /* A rebuild of the engine in the background. A thread replays the log, which takes seconds. The
  * inputs that arrived meanwhile and the stored decisions are loaded on the loop's thread, at the
  * moment when the engines are swapped. */
-struct sw_reading {
+struct sw_rebuild {
     struct sw_replay replay;
     struct sw_err err;
     pthread_t thread;
     enum sw_code rc;
-    atomic_bool ends, ended; /* the thread is asked to stop; the thread has finished */
+    atomic_bool cancelled, finished; /* the thread is asked to stop; the thread has finished */
 };
 
-static bool goes_on(void *ctx, bool accepted, const struct sw_effects *fx)
+static bool should_continue(void *ctx, bool accepted, const struct sw_effects *fx)
 {
-    struct sw_reading *r = ctx;
+    struct sw_rebuild *r = ctx;
 
     (void)accepted;
     (void)fx;
-    return !atomic_load_explicit(&r->ends, memory_order_relaxed);
+    return !atomic_load_explicit(&r->cancelled, memory_order_relaxed);
 }
 
 static void *read_facts(void *ctx)
 {
-    struct sw_reading *r = ctx;
+    struct sw_rebuild *r = ctx;
 
     setpriority(PRIO_PROCESS, 0, 10); /* on Linux this affects only the calling thread */
     r->rc = sw_replay_facts(&r->replay);
-    atomic_store(&r->ended, true);
+    atomic_store(&r->finished, true);
     return NULL;
 }
 
-static void free_reading(struct sw_reading *r)
+static void free_rebuild(struct sw_rebuild *r)
 {
     sw_engine_free(r->replay.engine);
     sw_query_close(r->replay.q);
     free(r);
 }
 
-static void begin_reading(struct sw_service *p)
+static void begin_rebuild(struct sw_service *p)
 {
-    struct sw_reading *r = sw_calloc(1, sizeof(*r));
+    struct sw_rebuild *r = sw_calloc(1, sizeof(*r));
     sigset_t all;
     sigset_t before;
     int rc;
 
-    r->replay = (struct sw_replay){.err = &r->err, .each = goes_on, .ctx = r};
+    r->replay = (struct sw_replay){.err = &r->err, .each = should_continue, .ctx = r};
     r->rc = sw_query_open(&r->replay.q, p->conf.where, &r->err);
     if (r->rc != SW_OK) {
         sw_log(SW_LOG_WARN, "store", "memory keeps what the log forgot", "error=\"%s\"",
                r->err.text);
-        free_reading(r);
+        free_rebuild(r);
         return;
     }
     sw_query_key_file(r->replay.q, p->conf.key_file);
@@ -76,26 +76,26 @@ static void begin_reading(struct sw_service *p)
     rc = pthread_create(&r->thread, NULL, read_facts, r);
     pthread_sigmask(SIG_SETMASK, &before, NULL);
     SW_ASSERT(rc == 0);
-    p->reading = r;
+    p->rebuild = r;
 }
 
-void sw_service_end_reading(struct sw_service *p)
+void sw_service_cancel_rebuild(struct sw_service *p)
 {
-    if (p->reading == NULL)
+    if (p->rebuild == NULL)
         return;
-    atomic_store(&p->reading->ends, true);
-    pthread_join(p->reading->thread, NULL);
-    free_reading(p->reading);
-    p->reading = NULL;
+    atomic_store(&p->rebuild->cancelled, true);
+    pthread_join(p->rebuild->thread, NULL);
+    free_rebuild(p->rebuild);
+    p->rebuild = NULL;
 }
 
-enum sw_code sw_service_take_reading(struct sw_service *p, struct sw_err *err)
+enum sw_code sw_service_finish_rebuild(struct sw_service *p, struct sw_err *err)
 {
-    struct sw_reading *r = p->reading;
+    struct sw_rebuild *r = p->rebuild;
     enum sw_code rc;
 
     pthread_join(r->thread, NULL);
-    p->reading = NULL;
+    p->rebuild = NULL;
     rc = r->rc == SW_OK ? sw_replay_decisions(&r->replay) : r->rc;
     if (rc == SW_OK) {
         struct sw_engine *before = p->engine;
@@ -107,7 +107,7 @@ enum sw_code sw_service_take_reading(struct sw_service *p, struct sw_err *err)
     } else {
         *err = r->err;
     }
-    free_reading(r);
+    free_rebuild(r);
     return rc;
 }
 
@@ -120,14 +120,14 @@ static struct sw_str month_text(sw_day today, struct sw_arena *arena)
     return sw_arena_printf(arena, "%04d-%02d", c.year, c.month);
 }
 
-static void rest_of(struct sw_str json, struct sw_buf *out)
+static void redact_json(struct sw_str json, struct sw_buf *out)
 {
     sw_erased_rest(0, json, out);
 }
 
 /* Adds the next purge slice to the batch. Inputs about cases and messages, such as replies, actions
  * and delivery reports, have the same retention period as cases. */
-static void put_sweep(struct sw_service *p, struct batch *b)
+static void add_purge(struct sw_service *p, struct batch *b)
 {
     static const char *const of_cases[] = {"reply", "fate",      "tick",        "outage",
                                            "batch", SW_CASE_ACT, "page.viewed", SW_HEARTBEAT};
@@ -135,55 +135,55 @@ static void put_sweep(struct sw_service *p, struct batch *b)
     const struct sw_schema *s = sw_ruleset_schema(rules);
     sw_day today = sw_engine_day(p->engine);
     int32_t keep = sw_ruleset_keeps_cases(rules);
-    struct sw_kept_type *types =
-        SW_ARENA_ARRAY(&b->arena, struct sw_kept_type, s->n_streams + SW_COUNTOF(of_cases));
+    struct sw_retention_limit *types =
+        SW_ARENA_ARRAY(&b->arena, struct sw_retention_limit, s->n_streams + SW_COUNTOF(of_cases));
     size_t n = 0;
 
-    b->sweep = (struct sw_sweep){
-        .month = month_text(today, &b->arena), .after = p->swept_to, .rest = rest_of};
+    b->purge = (struct sw_purge){
+        .month = month_text(today, &b->arena), .after = p->purged_to, .redact = redact_json};
     if (keep > 0)
-        b->sweep.cases = sw_zone_midnight(s->zone, sw_kept_since(today, keep));
+        b->purge.cases = sw_zone_midnight(s->zone, sw_kept_since(today, keep));
     for (size_t i = 0; i < SW_COUNTOF(of_cases) && keep > 0; i++)
-        types[n++] = (struct sw_kept_type){sw_str(of_cases[i]), b->sweep.cases};
+        types[n++] = (struct sw_retention_limit){sw_str(of_cases[i]), b->purge.cases};
     for (size_t i = 1; i < s->n_streams; i++) {
         if (s->streams[i].keep > 0)
-            types[n++] = (struct sw_kept_type){
+            types[n++] = (struct sw_retention_limit){
                 sw_arena_str(&b->arena, s->streams[i].name),
                 sw_zone_midnight(s->zone, sw_kept_since(today, s->streams[i].keep))};
     }
-    b->sweep.types.at = types;
-    b->sweep.types.n = n;
-    b->sweeps = n > 0;
+    b->purge.types.at = types;
+    b->purge.types.n = n;
+    b->purges = n > 0;
 }
 
-bool sw_service_forget_old(struct sw_service *p)
+bool sw_service_purge(struct sw_service *p)
 {
     sw_day today = sw_engine_day(p->engine);
 
-    if (p->reading != NULL && atomic_load(&p->reading->ended))
-        p->reads_anew = true; /* swap the engines once no batch is outstanding */
-    if (today == SW_DAY_NEVER || sw_engine_in_history(p->engine) || p->reads_anew ||
-        p->reading != NULL || sw_kept_since(today, 0) == p->swept || p->with_writer > 0)
+    if (p->rebuild != NULL && atomic_load(&p->rebuild->finished))
+        p->must_reload = true; /* swap the engines once no batch is outstanding */
+    if (today == SW_DAY_NEVER || sw_engine_in_history(p->engine) || p->must_reload ||
+        p->rebuild != NULL || sw_kept_since(today, 0) == p->purged_month || p->with_writer > 0)
         return false; /* the end of a commit triggers another call */
-    put_sweep(p, p->open);
-    if (!p->open->sweeps) {
-        p->swept = sw_kept_since(today, 0);
+    add_purge(p, p->open);
+    if (!p->open->purges) {
+        p->purged_month = sw_kept_since(today, 0);
         return false;
     }
     sw_service_flush(p);
     return p->conf.loop == NULL;
 }
 
-void sw_service_swept(struct sw_service *p, const struct sw_sweep *w)
+void sw_service_purge_committed(struct sw_service *p, const struct sw_purge *w)
 {
-    p->swept_to = w->after;
-    p->gone += w->gone;
+    p->purged_to = w->after;
+    p->purged_rows += w->deleted;
     if (!w->done)
         return;
-    p->swept = sw_kept_since(sw_engine_day(p->engine), 0);
-    p->swept_to = 0;
-    if (p->gone > 0 && p->conf.loop != NULL)
-        begin_reading(p);
+    p->purged_month = sw_kept_since(sw_engine_day(p->engine), 0);
+    p->purged_to = 0;
+    if (p->purged_rows > 0 && p->conf.loop != NULL)
+        begin_rebuild(p);
     else
-        p->reads_anew = p->gone > 0;
+        p->must_reload = p->purged_rows > 0;
 }

@@ -27,7 +27,7 @@ static bool ends(const char *path, const char *end)
 /* Warns about files that the daemon does not read, because a rule in local.yml or 新规则.yaml.txt
  * would otherwise be ignored silently. `within` names the subfolder of `dir` to check; NULL checks
  * `dir` and its known subfolders. */
-static void name_unread(const char *dir, const char *within, struct sw_diag *diag)
+static void warn_unread(const char *dir, const char *within, struct sw_diag *diag)
 {
     static const char *const folders[] = {"tests", "feeds", "gateways"};
     struct sw_buf folder = {0};
@@ -57,7 +57,7 @@ static void name_unread(const char *dir, const char *within, struct sw_diag *dia
         free(paths);
     sw_buf_free(&folder);
     for (size_t k = 0; k < SW_COUNTOF(folders) && within == NULL; k++)
-        name_unread(dir, folders[k], diag);
+        warn_unread(dir, folders[k], diag);
 }
 
 struct sw_ruleset *sw_rules_tuned(const char *dir, struct sw_str tuned, struct sw_diag *diag)
@@ -66,7 +66,7 @@ struct sw_ruleset *sw_rules_tuned(const char *dir, struct sw_str tuned, struct s
     struct sw_err err;
     struct sw_bundle *bundle = sw_bundle_load(dir, &err);
 
-    name_unread(dir, NULL, diag);
+    warn_unread(dir, NULL, diag);
 
     if (bundle == NULL) {
         complain(diag, dir, err.text);

@@ -4,9 +4,9 @@
 #include <shouwang/base/mem.h>
 
 bool sw_service_activate(struct sw_service *p, struct sw_ruleset *rules,
-                         const struct sw_activation *why, const struct sw_source *told)
+                         const struct sw_activation *why, const struct sw_source *source)
 {
-    static const struct sw_activation nobody = {0};
+    static const struct sw_activation unattributed = {0};
     const char *active = sw_ruleset_digest(sw_engine_rules(p->engine));
     struct sw_arena *a = &p->next_texts;
 
@@ -17,12 +17,13 @@ bool sw_service_activate(struct sw_service *p, struct sw_ruleset *rules,
         return false;
     }
     p->next_rules = rules;
-    p->next_told = told;
+    p->next_source = source;
     sw_arena_reset(a);
-    p->next = why == NULL ? nobody : *why;
+    p->next = why == NULL ? unattributed : *why;
     p->next.origin = sw_arena_str(a, p->next.origin);
-    p->next.by = sw_arena_str(a, sw_service_veiled(p, SW_VEIL_WHOLLY, p->next.by, a));
-    p->next.reason = sw_arena_str(a, sw_service_veiled(p, SW_VEIL_WHOLLY, p->next.reason, a));
+    p->next.by = sw_arena_str(a, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, p->next.by, a));
+    p->next.reason =
+        sw_arena_str(a, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, p->next.reason, a));
     p->next.preview = sw_arena_str(a, p->next.preview);
     /* A county with an empty log activates the ruleset only with its first input. */
     sw_service_more_to_do(p);
@@ -31,7 +32,7 @@ bool sw_service_activate(struct sw_service *p, struct sw_ruleset *rules,
 
 /* Adds the activation record of the waiting ruleset to the open batch, and queues its
  * acknowledgement. */
-static void keep_activation(struct sw_service *p, struct sw_str digest, sw_time now)
+static void add_activation(struct sw_service *p, struct sw_str digest, sw_time now)
 {
     struct batch *b = p->open;
     struct sw_activation *a = SW_ADD(b->activations);
@@ -49,8 +50,8 @@ static void keep_activation(struct sw_service *p, struct sw_str digest, sw_time 
     a->by = sw_arena_str(&b->arena, a->by);
     a->reason = sw_arena_str(&b->arena, a->reason);
     a->preview = sw_arena_str(&b->arena, a->preview);
-    if (p->next_told != NULL)
-        *SW_ADD(b->waiters) = (struct waiter){p->next_told, 0, {SW_ACK_STORED, "", SW_STR("")}};
+    if (p->next_source != NULL)
+        *SW_ADD(b->waiters) = (struct waiter){p->next_source, 0, {SW_ACK_STORED, "", SW_STR("")}};
 }
 
 /* Callers first catch up with any missed days, so that the new ruleset is not applied to the
@@ -71,8 +72,8 @@ void sw_service_activate_waiting(struct sw_service *p, sw_time now)
     };
     *SW_ADD(b->bundles) = row;
     sw_buf_free(&packed);
-    keep_activation(p, row.digest, now);
+    add_activation(p, row.digest, now);
     sw_engine_set_rules(p->engine, p->next_rules);
     p->next_rules = NULL;
-    sw_service_tell(p, SW_IN_RULES, now, row.digest);
+    sw_service_apply_own(p, SW_IN_RULES, now, row.digest);
 }

@@ -21,7 +21,7 @@ static struct batch *take_batch(struct sw_service *p)
 {
     struct batch *b = p->spare;
 
-    sw_service_share_anew(p);
+    sw_service_reset_shares(p);
     if (b == NULL) {
         b = sw_calloc(1, sizeof(*b));
         b->service = p;
@@ -57,7 +57,7 @@ void sw_batch_free(struct batch *b)
 
 static bool has_rows(const struct batch *b)
 {
-    return b->inputs.n + b->outbox.n + b->rejected.n > 0 || b->sweeps || b->has_gaps;
+    return b->inputs.n + b->outbox.n + b->rejected.n > 0 || b->purges || b->has_gaps;
 }
 
 /* Returns true if the batch has reached its size limit. Rejected rows count too, since they may
@@ -72,20 +72,20 @@ bool sw_service_has_open(const struct sw_service *p)
     return has_rows(p->open) || p->open->waiters.n > 0;
 }
 
-void sw_service_touch(struct sw_service *p)
+void sw_service_flush_if_sync(struct sw_service *p)
 {
     if (p->conf.loop == NULL)
         sw_service_flush(p);
 }
 
-static void give_back(struct sw_service *p, struct batch *b)
+static void recycle_batch(struct sw_service *p, struct batch *b)
 {
     sw_arena_reset(&b->arena);
     sw_effects_reset(&b->fx);
     b->inputs.n = b->outbox.n = b->rejected.n = b->waiters.n = b->tokens.n = b->claimed.n = 0;
     b->bundles.n = b->activations.n = b->gaps.n = b->evaluated.n = 0;
     b->reserves = 0;
-    b->sweeps = b->has_gaps = false;
+    b->purges = b->has_gaps = false;
     b->next = p->spare;
     p->spare = b;
 }
@@ -109,7 +109,7 @@ static void answer_repeats(struct sw_service *p)
         return;
     p->open = take_batch(p);
     acknowledge(b);
-    give_back(p, b);
+    recycle_batch(p, b);
 }
 
 void sw_service_flush(struct sw_service *p)
@@ -134,7 +134,7 @@ void sw_service_flush(struct sw_service *p)
         .outbox = {b->outbox.at, b->outbox.n},
         .rejected = {b->rejected.at, b->rejected.n},
         .bundles = {b->bundles.at, b->bundles.n},
-        .sweep = b->sweeps ? &b->sweep : NULL,
+        .purge = b->purges ? &b->purge : NULL,
         .activations = {b->activations.at, b->activations.n},
         .gaps = {b->gaps.at, b->gaps.n},
     };
@@ -167,8 +167,8 @@ static void hand_over_messages(struct sw_service *p, struct batch *b)
         sw_service_withdraw(p, b->fx.fates.at[i].message);
     for (size_t i = 0; i < b->tokens.n; i++)
         p->conf.hooks.changed(p->conf.hooks.ctx, b->tokens.at[i]);
-    for (size_t i = 0; i < b->fx.published.n && p->conf.hooks.said != NULL; i++)
-        p->conf.hooks.said(p->conf.hooks.ctx, &b->fx.published.at[i]);
+    for (size_t i = 0; i < b->fx.published.n && p->conf.hooks.published != NULL; i++)
+        p->conf.hooks.published(p->conf.hooks.ctx, &b->fx.published.at[i]);
 }
 
 /* A resumed source may be turned away again at once, so the list is detached before the calls. */
@@ -201,9 +201,9 @@ static void on_committed(void *ctx, void *job, sw_time took)
     sw_service_gaps_committed(p, b);
     acknowledge(b);
     hand_over_messages(p, b);
-    if (b->sweeps)
-        sw_service_swept(p, &b->sweep);
-    give_back(p, b);
+    if (b->purges)
+        sw_service_purge_committed(p, &b->purge);
+    recycle_batch(p, b);
     sw_service_snapshot_step(p);
     sw_service_flush_in_turn(p);
     sw_service_resume_sources(p);
@@ -272,7 +272,8 @@ enum sw_verdict sw_service_apply(struct sw_service *p, enum sw_input_kind kind, 
     return verdict;
 }
 
-void sw_service_tell(struct sw_service *p, enum sw_input_kind kind, sw_time now, struct sw_str body)
+void sw_service_apply_own(struct sw_service *p, enum sw_input_kind kind, sw_time now,
+                          struct sw_str body)
 {
     struct sw_refused refused;
 
@@ -293,7 +294,7 @@ static void defer_if_repeated(struct sw_service *p)
         return;
     for (size_t i = 0; i < b->evaluated.n; i++) {
         if (b->evaluated.at[i] == household) {
-            sw_service_tell(p, SW_IN_BATCH, p->now, SW_STR("defer"));
+            sw_service_apply_own(p, SW_IN_BATCH, p->now, SW_STR("defer"));
             b->defers = true;
             return;
         }
@@ -306,7 +307,7 @@ void sw_service_evaluate_deferred(struct sw_service *p)
     if (!p->open->defers)
         return;
     p->open->defers = false;
-    sw_service_tell(p, SW_IN_BATCH, p->now, SW_STR("evaluate"));
+    sw_service_apply_own(p, SW_IN_BATCH, p->now, SW_STR("evaluate"));
 }
 
 /* ---- offers --------------------------------------------------------------------------------- */
@@ -324,7 +325,7 @@ static void wait_for_commit(struct sw_service *p, const struct sw_offer *o, enum
 void sw_service_reject(struct sw_service *p, const struct sw_offer *o,
                        const struct sw_refused *refused)
 {
-    struct sw_str text = sw_service_keep_refused(p, o, refused);
+    struct sw_str text = sw_service_store_rejected(p, o, refused);
 
     wait_for_commit(p, o, SW_ACK_REFUSED, sw_refusal_name(refused->why), text);
 }
@@ -332,7 +333,7 @@ void sw_service_reject(struct sw_service *p, const struct sw_offer *o,
 /* Answers a reply or delivery report without logging it, if it cannot change any state. The log is
  * permanent and a stranger may know the URL for such inputs, so only effective ones may make it
  * grow. The gateway is acknowledged as for a duplicate. Returns true if the offer was answered. */
-static bool is_idle(struct sw_service *p, const struct sw_offer *o)
+static bool answer_if_ineffective(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_refused refused = {.why = SW_ACCEPTED};
 
@@ -342,7 +343,7 @@ static bool is_idle(struct sw_service *p, const struct sw_offer *o)
     case SW_VERDICT_ERASES:
     case SW_VERDICT_ACCEPTED: return false;
     case SW_VERDICT_DUPLICATE: p->counts.duplicates++; break;
-    case SW_VERDICT_REJECTED: sw_service_keep_refused(p, o, &refused); break;
+    case SW_VERDICT_REJECTED: sw_service_store_rejected(p, o, &refused); break;
     }
     wait_for_commit(p, o, SW_ACK_REPEATED, "", SW_STR(""));
     return true;
@@ -360,14 +361,14 @@ static void turn_away(struct sw_service *p, const struct sw_source *s)
 
 /* Returns true for an event whose sender never learns the outcome, such as one from a
  * subscription. */
-static bool is_unanswered(const struct sw_offer *o)
+static bool has_no_ack(const struct sw_offer *o)
 {
     return o->kind == SW_IN_EVENT && o->source != NULL && o->source->ack == NULL;
 }
 
 void sw_service_later(struct sw_service *p, const struct sw_offer *o, const char *why)
 {
-    if (is_unanswered(o)) { /* it would never be resent, so store it for a retry */
+    if (has_no_ack(o)) { /* it would never be resent, so store it for a retry */
         struct sw_refused refused = {.why = SW_REFUSED_NOT_YET};
 
         sw_fail(&refused.err, SW_EINVALID, "%s", why);
@@ -405,8 +406,8 @@ static bool take(struct sw_service *p, const struct sw_offer *o)
         return true;
     if (sw_engine_day(p->engine) == SW_DAY_NEVER)
         sw_service_activate_waiting(p, now); /* a log begins with its first ruleset */
-    if (o->history && !sw_engine_in_history(p->engine))
-        sw_service_tell(p, SW_IN_HISTORY, now, SW_STR("begin"));
+    if (o->backfill && !sw_engine_in_history(p->engine))
+        sw_service_apply_own(p, SW_IN_HISTORY, now, SW_STR("begin"));
     if (!sw_service_catch_up(p, now)) {
         turn_away(p, o->source);
         sw_service_more_to_do(p);
@@ -441,45 +442,47 @@ static bool take(struct sw_service *p, const struct sw_offer *o)
 
 /* Checks the original bytes for valid UTF-8 if pseudonymising changed the body. A name with invalid
  * bytes becomes a valid pseudonym, which would hide the error. */
-static bool is_text(const struct sw_offer *came, const struct sw_offer *veiled)
+static bool is_text(const struct sw_offer *original, const struct sw_offer *pseudonymised)
 {
-    return veiled->body.p == came->body.p || sw_utf8_check(came->body) == came->body.n;
+    return pseudonymised->body.p == original->body.p ||
+           sw_utf8_check(original->body) == original->body.n;
 }
 
 /* Pseudonymises, authorises and applies an offer, and records its sequence number. Returns false if
  * the offer was turned away. */
-static bool look_at(struct sw_service *p, const struct sw_offer *o, struct sw_arena *arena)
+static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct sw_arena *arena)
 {
     struct sw_envelope env = {.whole = NULL};
-    struct sw_offer veiled = *o;
+    struct sw_offer pseudonymised = *o;
     /* The event's sequence number stays missing until the event is accepted or its sender has been
      * given a permanent rejection. If this counter rises, neither has happened. */
-    const uint64_t *unsettled = is_unanswered(o) ? &p->counts.rejected : &p->counts.later;
-    uint64_t before = *unsettled;
+    const uint64_t *unresolved = has_no_ack(o) ? &p->counts.rejected : &p->counts.later;
+    uint64_t before = *unresolved;
 
-    veiled.body = sw_service_veiled(p, o->kind == SW_IN_REPLY ? SW_VEIL_REPLY : SW_VEIL_EVENT,
-                                    o->body, arena);
-    if (!is_text(o, &veiled)) {
+    pseudonymised.body = sw_service_pseudonymise_as(
+        p, o->kind == SW_IN_REPLY ? SW_TEXT_REPLY : SW_TEXT_EVENT, o->body, arena);
+    if (!is_text(o, &pseudonymised)) {
         struct sw_refused refused = {.why = SW_REFUSED_NOT_JSON};
 
         sw_fail(&refused.err, SW_EINVALID, _("this is not UTF-8 text"));
-        sw_service_reject(p, &veiled, &refused);
+        sw_service_reject(p, &pseudonymised, &refused);
         return true;
     }
     if (o->kind == SW_IN_REPLY)
-        veiled.body = sw_service_unnamed(p, veiled.body, arena);
-    if (sw_service_admits(p, &veiled, &env, arena) && !is_idle(p, &veiled) && !take(p, &veiled))
+        pseudonymised.body = sw_service_replace_names(p, pseudonymised.body, arena);
+    if (sw_service_admits(p, &pseudonymised, &env, arena) &&
+        !answer_if_ineffective(p, &pseudonymised) && !take(p, &pseudonymised))
         return false;
-    if (env.whole != NULL && *unsettled == before)
+    if (env.whole != NULL && *unresolved == before)
         sw_service_gaps_note(p, o, env.whole);
     return true;
 }
 
-static bool has_room(struct sw_service *p, const struct sw_offer *o)
+static bool has_capacity(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_feed_counts *feed = sw_service_feed(p, o->feed);
 
-    if (p->closing || p->dead || p->order != NULL || p->reads_anew ||
+    if (p->closing || p->dead || p->erase_order != NULL || p->must_reload ||
         (is_full(p->open) && p->with_writer >= PIPELINE && !sw_service_has_share(feed))) {
         feed->waits++;
         turn_away(p, o->source);
@@ -495,9 +498,9 @@ static void end_offer(struct sw_service *p, const struct sw_offer *o)
         sw_service_flush(p);
     if (o->more)
         return;
-    sw_service_touch(p);
+    sw_service_flush_if_sync(p);
     if (p->conf.loop == NULL)
-        sw_service_when_still(p);
+        sw_service_run_exclusive(p);
 }
 
 bool sw_service_push(struct sw_service *p, const struct sw_offer *o)
@@ -505,10 +508,10 @@ bool sw_service_push(struct sw_service *p, const struct sw_offer *o)
     struct sw_arena arena = p->offer; /* detached, because a callback may push another offer */
     bool taken;
 
-    if (!has_room(p, o))
+    if (!has_capacity(p, o))
         return false;
     p->offer = (struct sw_arena){0};
-    taken = look_at(p, o, &arena);
+    taken = process_offer(p, o, &arena);
     sw_arena_reset(&arena);
     sw_arena_free(&p->offer);
     p->offer = arena;
@@ -521,7 +524,7 @@ bool sw_service_refuse(struct sw_service *p, const struct sw_offer *o, enum sw_r
 {
     struct sw_refused refused = {.why = why};
 
-    if (!has_room(p, o))
+    if (!has_capacity(p, o))
         return false;
     sw_fail(&refused.err, SW_EINVALID, "%s", text);
     sw_service_reject(p, o, &refused);
@@ -533,37 +536,38 @@ bool sw_service_drop(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_arena *arena = &p->open->arena;
 
-    if (!has_room(p, o))
+    if (!has_capacity(p, o))
         return false;
     *ADD(p->open->rejected) = (struct sw_rejected_row){
         .id = o->rejected,
         .ended = sw_service_now(p),
-        .note = sw_arena_str(arena, sw_service_veiled(p, SW_VEIL_WHOLLY, o->body, arena))};
+        .note = sw_arena_str(arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, o->body, arena))};
     *ADD(p->open->waiters) = (struct waiter){o->source, o->token, {SW_ACK_STORED, "", SW_STR("")}};
     end_offer(p, o);
     return true;
 }
 
 void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, uint64_t token,
-                       struct sw_str fate)
+                       struct sw_str status)
 {
     struct batch *b = p->open;
     struct sw_outbox_change *row;
     struct sw_refused refused;
 
-    if (fate.n > 0 && !p->dead) {
+    if (status.n > 0 && !p->dead) {
         sw_service_apply(p, SW_IN_FATE, sw_service_now(p),
-                         sw_service_veiled(p, SW_VEIL_WHOLLY, fate, &p->open->arena), &refused);
+                         sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, status, &p->open->arena),
+                         &refused);
         b = p->open;
     }
     row = ADD(b->outbox);
     *row = *c;
     row->message = sw_arena_str(&b->arena, c->message);
     row->detail =
-        sw_arena_str(&b->arena, sw_service_veiled(p, SW_VEIL_WHOLLY, c->detail, &b->arena));
+        sw_arena_str(&b->arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, c->detail, &b->arena));
     if (token != 0)
         *ADD(b->tokens) = token;
-    sw_service_touch(p);
+    sw_service_flush_if_sync(p);
 }
 
 /* ---- set-up and accessors ------------------------------------------------------------------- */
@@ -573,7 +577,7 @@ struct sw_writer_events sw_service_writer_events(struct sw_service *p)
     return (struct sw_writer_events){p, on_committed, on_trouble, sw_service_before_commit};
 }
 
-struct batch *sw_service_first_batch(struct sw_service *p)
+struct batch *sw_service_new_batch(struct sw_service *p)
 {
     return take_batch(p);
 }

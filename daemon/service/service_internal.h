@@ -40,8 +40,8 @@ struct batch {
     bool defers;              /* some households are to be evaluated when the batch ends */
     ROWS(bool) claimed;       /* per message in `fx`: delivery has already leased it */
     ROWS(struct sw_bundle_row) bundles;
-    struct sw_sweep sweep;
-    bool sweeps;
+    struct sw_purge purge;
+    bool purges;
     ROWS(struct sw_activation) activations;
     ROWS(struct sw_gaps_row) gaps; /* filled in when the batch goes to the writer */
     bool has_gaps;                 /* the gaps of some publisher changed in this batch */
@@ -61,7 +61,7 @@ struct gaps {
 };
 
 /* Tracks how many of a feed's recent events were rejected. */
-struct lately {
+struct reject_rate {
     struct sw_str feed;
     uint64_t events;
     uint64_t refused; /* one bit for each of the last 64 events, set if it was rejected */
@@ -76,7 +76,7 @@ struct sw_service {
     struct sw_engine *engine;
     struct sw_ruleset *next_rules; /* ruleset to activate before the next input, or NULL */
     struct sw_activation next;     /* the activation record for `next_rules` */
-    const struct sw_source *next_told;
+    const struct sw_source *next_source;
     struct sw_arena next_texts; /* holds the strings of `next` */
     struct batch *open, *spare;
     size_t with_writer;
@@ -85,18 +85,19 @@ struct sw_service {
     sw_time now;        /* time of the last input, or of a later confirmation of the clock */
     int64_t marked_pos; /* log position that is written to the marks file */
     int64_t reserved;   /* case numbers below this one are reserved in the marks file */
-    int clock_is;       /* clock state as last logged: behind (-1), correct (0), far ahead (1) */
+    int clock_state;    /* clock state as last logged: behind (-1), correct (0), far ahead (1) */
     bool closing, dead;
-    sw_day swept;     /* first day of the month whose purge is complete; 0 before the first purge */
-    int64_t swept_to; /* log position that the current purge has reached */
-    int64_t gone;     /* rows purged from the database that the engine still holds */
-    struct sw_reading *reading; /* the background rebuild of the engine, or NULL */
-    bool reads_anew;            /* replace the engine as soon as no batch is outstanding */
-    char *order;                /* body of the erasure order that is waiting, or NULL */
-    struct sw_offer ordered;
+    sw_day
+        purged_month; /* first day of the month whose purge is complete; 0 before the first purge */
+    int64_t purged_to;          /* log position that the current purge has reached */
+    int64_t purged_rows;        /* rows purged from the database that the engine still holds */
+    struct sw_rebuild *rebuild; /* the background rebuild of the engine, or NULL */
+    bool must_reload;           /* replace the engine as soon as no batch is outstanding */
+    char *erase_order;          /* body of the erasure order that is waiting, or NULL */
+    struct sw_offer erase_offer;
     ROWS(const struct sw_source *) turned_away;
     struct sw_service_counts counts;
-    ROWS(struct lately) lately;
+    ROWS(struct reject_rate) reject_rates;
     ROWS(struct sw_feed_counts) feeds;
     ROWS(struct gaps) gaps;
     /* holds the names of feeds and publishers in the three arrays above */
@@ -146,7 +147,7 @@ struct sw_feed_counts *sw_service_feed(struct sw_service *p, struct sw_str name)
 /* Returns true if the feed has not used up its guaranteed share of the open batch. */
 bool sw_service_has_share(const struct sw_feed_counts *f);
 /* Resets every feed's share. Called when a new batch is opened. */
-void sw_service_share_anew(struct sw_service *p);
+void sw_service_reset_shares(struct sw_service *p);
 /* Checks that the offer's feed is permitted to send this event. Returns false, after answering the
  * offer, if it is not. The offer's body may be replaced by a copy in `arena` (see sw_feed_signs()).
  * *env is filled in if the event has a feed or a sequence number. */
@@ -166,7 +167,7 @@ void sw_service_gaps_put(struct sw_service *p, struct batch *b);
 void sw_service_gaps_committed(struct sw_service *p, const struct batch *b);
 /* Starts tracking a publisher from its stored row. This is the callback for
  * sw_backend.read_gaps. */
-void sw_service_gaps_recall(void *service, const struct sw_gaps_row *row);
+void sw_service_gaps_load(void *service, const struct sw_gaps_row *row);
 /* Frees the gaps of all publishers. */
 void sw_service_gaps_free(struct sw_service *p);
 
@@ -174,14 +175,14 @@ void sw_service_gaps_free(struct sw_service *p);
 
 /* Counts a rejected offer and adds its row to the open batch. Returns the pseudonymised
  * explanation, which belongs to the batch. */
-struct sw_str sw_service_keep_refused(struct sw_service *p, const struct sw_offer *o,
-                                      const struct sw_refused *refused);
+struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_offer *o,
+                                        const struct sw_refused *refused);
 /* Records the final outcome of an offer. A successful retry closes its rejected row, and a live
  * event updates its feed's rejection rate. */
 void sw_service_note_verdict(struct sw_service *p, const struct sw_offer *o, enum sw_ack_kind kind);
 /* Logs an SW_IN_REFUSALS input for each feed whose rejection rate has become high or has returned
  * to normal. The engine must have caught up with `now`. */
-void sw_service_tell_refusals(struct sw_service *p, sw_time now);
+void sw_service_report_reject_rates(struct sw_service *p, sw_time now);
 
 /* ---- marks.c -------------------------------------------------------------------------------- */
 
@@ -190,7 +191,7 @@ void sw_service_tell_refusals(struct sw_service *p, sw_time now);
 void sw_service_check_marks(struct sw_service *p);
 /* Rewrites the marks file with the current log position and erasures. No batch may be with the
  * writer. */
-void sw_service_end_marks(struct sw_service *p);
+void sw_service_save_marks(struct sw_service *p);
 /* Notes in the batch that more case numbers must be reserved, if the engine has used up the
  * reserved ones. The writer thread then does this, because it has to wait for the disk. */
 void sw_service_reserve(struct sw_service *p, struct batch *b);
@@ -204,12 +205,12 @@ enum sw_code sw_service_check_erased(struct sw_service *p, struct sw_err *err);
 
 /* ---- erase.c -------------------------------------------------------------------------------- */
 
-/* Queues a valid erasure order. sw_service_when_still() carries it out once all earlier inputs are
- * on disk. */
+/* Queues a valid erasure order. sw_service_run_exclusive() carries it out once all earlier inputs
+ * are on disk. */
 void sw_service_erase_soon(struct sw_service *p, const struct sw_offer *o);
 /* Carries out a queued erasure or engine replacement, if no batch is outstanding. Both invalidate
  * all pointers to the previous engine. */
-void sw_service_when_still(struct sw_service *p);
+void sw_service_run_exclusive(struct sw_service *p);
 /* Notifies delivery that the message is final on disk and must not be sent. */
 void sw_service_withdraw(struct sw_service *p, struct sw_str message);
 /* Repairs a database in which version 0.2.0 left rows of an erased household, and loads the county.
@@ -225,22 +226,22 @@ enum sw_code sw_service_erase_again(struct sw_service *p, struct sw_str marked, 
 
 /* Submits the next slice of the monthly purge, if one is due. Returns true if the caller should
  * call again at once. */
-bool sw_service_forget_old(struct sw_service *p);
+bool sw_service_purge(struct sw_service *p);
 /* Records the progress of a committed purge slice. After the last slice, starts rebuilding the
  * engine if any rows were deleted. */
-void sw_service_swept(struct sw_service *p, const struct sw_sweep *w);
+void sw_service_purge_committed(struct sw_service *p, const struct sw_purge *w);
 /* Completes the background rebuild and replaces the engine with the result. On failure, returns the
  * replay's error and leaves the old engine in place. */
-enum sw_code sw_service_take_reading(struct sw_service *p, struct sw_err *err);
+enum sw_code sw_service_finish_rebuild(struct sw_service *p, struct sw_err *err);
 /* Cancels the background rebuild, if there is one, and waits for its thread. */
-void sw_service_end_reading(struct sw_service *p);
+void sw_service_cancel_rebuild(struct sw_service *p);
 
 /* ---- open.c --------------------------------------------------------------------------------- */
 
-/* Loads p->engine from the snapshot and the database. Sets *lived if the database predates stored
- * decisions, so that they had to be made again from the log. After a failure, p->engine may be
- * partly loaded. */
-enum sw_code sw_service_read_county(struct sw_service *p, bool *lived, struct sw_err *err);
+/* Loads p->engine from the snapshot and the database. Sets *redecided if the database predates
+ * stored decisions, so that they had to be made again from the log. After a failure, p->engine may
+ * be partly loaded. */
+enum sw_code sw_service_read_county(struct sw_service *p, bool *redecided, struct sw_err *err);
 /* Loads the county from the backend's `reader` into a new engine, without a snapshot. The caller
  * owns *out, which is NULL on failure. */
 enum sw_code sw_service_load(struct sw_service *p, void *reader, struct sw_engine **out,
@@ -249,7 +250,7 @@ enum sw_code sw_service_load(struct sw_service *p, void *reader, struct sw_engin
 /* ---- service.c ------------------------------------------------------------------------------ */
 
 /* Flushes the open batch in synchronous mode, where there is no event loop to do so. */
-void sw_service_touch(struct sw_service *p);
+void sw_service_flush_if_sync(struct sw_service *p);
 /* Flushes the open batch if the writer is idle or the batch is full. */
 void sw_service_flush_in_turn(struct sw_service *p);
 /* Activates the waiting ruleset, if there is one, at time `now`. */
@@ -270,29 +271,31 @@ enum sw_verdict sw_service_apply(struct sw_service *p, enum sw_input_kind kind, 
                                  struct sw_str body, struct sw_refused *refused);
 /* Applies an input that the service itself has generated. Aborts if the engine does not accept
  * it. */
-void sw_service_tell(struct sw_service *p, enum sw_input_kind kind, sw_time now,
-                     struct sw_str body);
-/* The kind of text to pseudonymise, which decides the exceptions. SW_VEIL_WHOLLY makes none. */
-enum sw_veil_for {
-    SW_VEIL_WHOLLY,
-    SW_VEIL_EVENT, /* an event: keeps household ids and the phone of a cadre being registered */
-    SW_VEIL_ID,    /* a household id on its own: keeps it even if it looks like a phone number */
-    SW_VEIL_REPLY  /* a reply: keeps the sender's phone if it belongs to a registered cadre */
+void sw_service_apply_own(struct sw_service *p, enum sw_input_kind kind, sw_time now,
+                          struct sw_str body);
+/* The kind of text to pseudonymise, which decides the exceptions. SW_TEXT_PLAIN makes none. */
+enum sw_text_kind {
+    SW_TEXT_PLAIN,
+    SW_TEXT_EVENT, /* an event: keeps household ids and the phone of a cadre being registered */
+    SW_TEXT_HOUSEHOLD_ID, /* a household id on its own: keeps it even if it looks like a phone
+                             number */
+    SW_TEXT_REPLY /* a reply: keeps the sender's phone if it belongs to a registered cadre */
 };
 /* Returns `text` with identity numbers, phone numbers and persons' names replaced by pseudonyms.
  * The result is `text` itself or is allocated in `arena`. */
-struct sw_str sw_service_veiled(struct sw_service *p, enum sw_veil_for what, struct sw_str text,
-                                struct sw_arena *arena);
+struct sw_str sw_service_pseudonymise_as(struct sw_service *p, enum sw_text_kind what,
+                                         struct sw_str text, struct sw_arena *arena);
 /* Returns the pseudonym under which the register would hold a person's name, allocated in `arena`.
  * Returns an empty string if the name is not valid inside a JSON string. */
-struct sw_str sw_service_name_token(void *service, struct sw_str name, struct sw_arena *arena);
+struct sw_str sw_service_name_pseudonym(void *service, struct sw_str name, struct sw_arena *arena);
 /* Returns the pseudonymised reply with the names of residents in its text replaced by references to
  * their households (see names.c). The result is `reply` itself or is allocated in `arena`. */
-struct sw_str sw_service_unnamed(struct sw_service *p, struct sw_str reply, struct sw_arena *arena);
+struct sw_str sw_service_replace_names(struct sw_service *p, struct sw_str reply,
+                                       struct sw_arena *arena);
 /* Returns the service's callbacks for sw_writer_start(). */
 struct sw_writer_events sw_service_writer_events(struct sw_service *p);
 /* Returns an empty batch, reusing a spare one if possible, and resets the feeds' shares. */
-struct batch *sw_service_first_batch(struct sw_service *p);
+struct batch *sw_service_new_batch(struct sw_service *p);
 /* Frees a batch. `b` may be NULL. */
 void sw_batch_free(struct batch *b);
 /* Schedules sw_service_pass_time() for the next loop iteration, or calls it at once in synchronous

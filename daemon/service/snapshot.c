@@ -66,7 +66,7 @@ void sw_service_snapshot_step(struct sw_service *p)
 {
     int64_t behind = p->applied_pos - p->snapshot_pos;
 
-    if (p->conf.snapshot == NULL || p->conf.loop == NULL || p->gone > 0)
+    if (p->conf.snapshot == NULL || p->conf.loop == NULL || p->purged_rows > 0)
         return;
     if (p->child_done && p->pos >= p->child_pos)
         publish(p);
@@ -114,7 +114,7 @@ void sw_service_snapshot_end(struct sw_service *p)
     if (p->conf.snapshot == NULL)
         return;
     end_child(p);
-    if (p->dead || p->gone > 0 || p->pos != p->applied_pos || p->pos == p->snapshot_pos)
+    if (p->dead || p->purged_rows > 0 || p->pos != p->applied_pos || p->pos == p->snapshot_pos)
         return;
     if (sw_snapshot_write(p->conf.snapshot, p->engine, p->pos, &p->lease, &err) != SW_OK ||
         sw_snapshot_publish(p->conf.snapshot, &err) != SW_OK)

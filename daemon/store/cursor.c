@@ -47,19 +47,19 @@ void sw_put_str_or_null(struct sw_use *u, struct sw_str s)
 bool sw_use_row(struct sw_use *u)
 {
     u->next = 0;
-    if (u->in_force != NULL)
-        *u->in_force = u->deadline;
+    if (u->active_deadline != NULL)
+        *u->active_deadline = u->deadline;
     return u->backend->row(u);
 }
 
 enum sw_code sw_use_end(struct sw_use *u, struct sw_err *err)
 {
-    if (u->in_force != NULL)
-        *u->in_force = 0; /* a later backup on this connection must not time out */
+    if (u->active_deadline != NULL)
+        *u->active_deadline = 0; /* a later backup on this connection must not time out */
     return u->backend->end(u, err);
 }
 
-enum sw_code sw_use_run(struct sw_use *u, struct sw_err *err)
+enum sw_code sw_cursor_run(struct sw_use *u, struct sw_err *err)
 {
     while (sw_use_row(u)) {}
     return sw_use_end(u, err);
@@ -163,8 +163,8 @@ struct sw_outbox_row sw_get_outbox(struct sw_use *u, char id[MESSAGE_ID_SIZE])
     return r;
 }
 
-enum sw_code sw_use_bundle(struct sw_use *u, struct sw_str digest, struct sw_buf *out,
-                           struct sw_err *err)
+enum sw_code sw_cursor_read_bundle(struct sw_use *u, struct sw_str digest, struct sw_buf *out,
+                                   struct sw_err *err)
 {
     bool found;
     enum sw_code rc;

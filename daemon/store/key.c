@@ -22,14 +22,14 @@ static struct sw_str bytes_of(const struct sw_hash_key *key)
     return (struct sw_str){(const char *)key, sizeof(*key)};
 }
 
-void sw_key_print(const struct sw_hash_key *key, char print[SW_KEY_PRINT])
+void sw_key_fingerprint(const struct sw_hash_key *key, char fingerprint[SW_FINGERPRINT_SIZE])
 {
     unsigned char digest[SW_DIGEST_MAX];
     struct sw_buf hex = {0};
 
     sw_hmac("sha256", bytes_of(key), SW_STR("the key of a database of shouwang"), digest);
-    sw_hex_put(&hex, (struct sw_str){(const char *)digest, SW_KEY_PRINT / 2});
-    memcpy(print, hex.p, SW_KEY_PRINT);
+    sw_hex_put(&hex, (struct sw_str){(const char *)digest, SW_FINGERPRINT_SIZE / 2});
+    memcpy(fingerprint, hex.p, SW_FINGERPRINT_SIZE);
     sw_buf_free(&hex);
 }
 
@@ -37,10 +37,10 @@ void sw_key_print(const struct sw_hash_key *key, char print[SW_KEY_PRINT])
 
 /* Reads the key and checks it against the fingerprint. Returns SW_ENOTFOUND if the file does not
  * exist, and SW_EBAD if it is malformed or holds another key. */
-static enum sw_code read_file(const char *file, const char print[SW_KEY_PRINT],
+static enum sw_code read_file(const char *file, const char fingerprint[SW_FINGERPRINT_SIZE],
                               struct sw_hash_key *key, struct sw_err *err)
 {
-    char found[SW_KEY_PRINT];
+    char found[SW_FINGERPRINT_SIZE];
     struct sw_buf text = {0};
     enum sw_code rc = sw_file_secret(file, &text, err);
 
@@ -48,16 +48,16 @@ static enum sw_code read_file(const char *file, const char print[SW_KEY_PRINT],
         rc = sw_fail(err, SW_EBAD, _("key file %s is damaged: it should hold %d hex digits"), file,
                      (int)HEX);
     if (rc == SW_OK) {
-        sw_key_print(key, found);
-        if (memcmp(found, print, SW_KEY_PRINT) != 0)
+        sw_key_fingerprint(key, found);
+        if (memcmp(found, fingerprint, SW_FINGERPRINT_SIZE) != 0)
             rc = sw_fail(err, SW_EBAD, _("key file %s is that of another database"), file);
     }
     sw_buf_free(&text);
     return rc;
 }
 
-enum sw_code sw_key_read(const char *file, const char print[SW_KEY_PRINT], const char *database,
-                         struct sw_hash_key *key, struct sw_err *err)
+enum sw_code sw_key_read(const char *file, const char fingerprint[SW_FINGERPRINT_SIZE],
+                         const char *database, struct sw_hash_key *key, struct sw_err *err)
 {
     enum sw_code rc;
 
@@ -66,7 +66,7 @@ enum sw_code sw_key_read(const char *file, const char print[SW_KEY_PRINT], const
             err, SW_EBAD,
             _("the key of database %s is in a file of its own, and it is not said which"),
             database);
-    rc = read_file(file, print, key, err);
+    rc = read_file(file, fingerprint, key, err);
     if (rc != SW_ENOTFOUND)
         return rc;
     return sw_fail(err, SW_EBAD,
@@ -98,26 +98,26 @@ static enum sw_code write_file(const char *path, struct sw_str text, struct sw_e
     return rc;
 }
 
-enum sw_code sw_key_keep(const char *file, const char print[SW_KEY_PRINT],
-                         const struct sw_hash_key *key, struct sw_err *err)
+enum sw_code sw_key_store(const char *file, const char fingerprint[SW_FINGERPRINT_SIZE],
+                          const struct sw_hash_key *key, struct sw_err *err)
 {
     struct sw_hash_key there;
     struct sw_buf text = {0};
-    struct sw_buf part = {0};
-    enum sw_code rc = read_file(file, print, &there, err);
+    struct sw_buf temporary = {0};
+    enum sw_code rc = read_file(file, fingerprint, &there, err);
 
     explicit_bzero(&there, sizeof(there));
     if (rc != SW_ENOTFOUND)
         return rc == SW_OK ? sw_file_sync_folder(file, err) : rc;
     sw_hex_put(&text, bytes_of(key));
     sw_buf_char(&text, '\n');
-    sw_buf_printf(&part, "%s.new", file);
-    rc = write_file(part.p, sw_buf_view(&text), err);
-    if (rc == SW_OK && rename(part.p, file) != 0)
+    sw_buf_printf(&temporary, "%s.new", file);
+    rc = write_file(temporary.p, sw_buf_view(&text), err);
+    if (rc == SW_OK && rename(temporary.p, file) != 0)
         rc = fail_errno(file, err);
     if (rc == SW_OK)
         rc = sw_file_sync_folder(file, err);
     sw_buf_free(&text);
-    sw_buf_free(&part);
+    sw_buf_free(&temporary);
     return rc;
 }

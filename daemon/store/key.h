@@ -6,17 +6,17 @@
 #include <shouwang/base/err.h>
 #include <shouwang/base/hash.h>
 
-enum { SW_KEY_PRINT = 32 };
-#define SW_KEY_PRINT_NAME "key_print"
-/* Writes the key's fingerprint as SW_KEY_PRINT hex digits, without a NUL. */
-void sw_key_print(const struct sw_hash_key *key, char print[SW_KEY_PRINT]);
+enum { SW_FINGERPRINT_SIZE = 32 };
+#define SW_FINGERPRINT_NAME "key_print"
+/* Writes the key's fingerprint as SW_FINGERPRINT_SIZE hex digits, without a NUL. */
+void sw_key_fingerprint(const struct sw_hash_key *key, char fingerprint[SW_FINGERPRINT_SIZE]);
 /* Reads *key from `file` and checks it against the fingerprint. `database` is used only in error
  * messages. Returns SW_EBAD if `file` is NULL, missing or malformed, or holds another key. */
-enum sw_code sw_key_read(const char *file, const char print[SW_KEY_PRINT], const char *database,
-                         struct sw_hash_key *key, struct sw_err *err);
+enum sw_code sw_key_read(const char *file, const char fingerprint[SW_FINGERPRINT_SIZE],
+                         const char *database, struct sw_hash_key *key, struct sw_err *err);
 /* Stores the key durably in `file` with mode 0600, unless it is already there. Returns SW_EBAD, and
  * leaves the file unchanged, if it holds another key. */
-enum sw_code sw_key_keep(const char *file, const char print[SW_KEY_PRINT],
-                         const struct sw_hash_key *key, struct sw_err *err);
+enum sw_code sw_key_store(const char *file, const char fingerprint[SW_FINGERPRINT_SIZE],
+                          const struct sw_hash_key *key, struct sw_err *err);
 
 #endif

@@ -21,7 +21,7 @@ static enum sw_code open_at(struct sw_query **out, const char *path, bool any, s
     q->backend = SW_BACKEND;
     q->path = sw_strdup(path);
     q->limit = 30 * SW_SECOND;
-    rc = q->backend->look(&q->reader, path, &q->deadline, any ? &q->is_earlier : NULL, err);
+    rc = q->backend->open_reader(&q->reader, path, &q->deadline, any ? &q->is_earlier : NULL, err);
     if (rc != SW_OK) {
         sw_query_close(q);
         q = NULL;
@@ -45,7 +45,7 @@ void sw_query_close(struct sw_query *q)
     if (q == NULL)
         return;
     if (q->reader != NULL)
-        q->backend->leave(q->reader);
+        q->backend->close_reader(q->reader);
     free(q->path);
     free(q);
 }
@@ -54,14 +54,14 @@ enum sw_code sw_query_begin(struct sw_query *q, struct sw_err *err)
 {
     struct sw_use u = sw_query_use(q, QUERY_HOLD);
 
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
 void sw_query_end(struct sw_query *q)
 {
     struct sw_use u = sw_query_use(q, QUERY_RELEASE);
 
-    (void)sw_use_run(&u, NULL);
+    (void)sw_cursor_run(&u, NULL);
 }
 
 void sw_query_key_file(struct sw_query *q, const char *path)
@@ -74,17 +74,17 @@ void sw_query_limit(struct sw_query *q, sw_time limit)
     q->limit = limit;
 }
 
-struct sw_use sw_query_scan(struct sw_query *q, enum sw_question question)
+struct sw_use sw_query_scan(struct sw_query *q, enum sw_query_id query)
 {
     return (struct sw_use){.backend = q->backend,
                            .reader = q->reader,
-                           .question = (int)question,
-                           .in_force = &q->deadline};
+                           .query = (int)query,
+                           .active_deadline = &q->deadline};
 }
 
-struct sw_use sw_query_use(struct sw_query *q, enum sw_question question)
+struct sw_use sw_query_use(struct sw_query *q, enum sw_query_id query)
 {
-    struct sw_use u = sw_query_scan(q, question);
+    struct sw_use u = sw_query_scan(q, query);
 
     u.deadline = sw_monotonic() + q->limit;
     return u;
@@ -224,21 +224,21 @@ enum sw_code sw_query_newest_steps(struct sw_query *q, int64_t number, uint32_t 
 
 /* ---- messages ------------------------------------------------------------------------------- */
 
-static enum sw_question queue_text(const struct sw_queue_filter *f)
+static enum sw_query_id queue_text(const struct sw_queue_filter *f)
 {
     if (f->number != 0)
         return QUERY_QUEUE_CASE;
     if (f->waiting_only)
         return QUERY_QUEUE_WAITING;
-    return f->fate.n > 0 ? QUERY_QUEUE_FATE : QUERY_QUEUE;
+    return f->status.n > 0 ? QUERY_QUEUE_STATUS : QUERY_QUEUE;
 }
 
 void sw_query_get_message(struct sw_use *u, char id[MESSAGE_ID_SIZE], struct sw_queue_row *r)
 {
     r->out = sw_get_outbox(u, id);
-    r->fate = sw_get_str(u);
+    r->status = sw_get_str(u);
     r->detail = sw_get_str(u);
-    r->fate_at = sw_get_int(u);
+    r->status_at = sw_get_int(u);
 }
 
 enum sw_code sw_query_queue(struct sw_query *q, const struct sw_queue_filter *f,
@@ -256,7 +256,7 @@ enum sw_code sw_query_queue(struct sw_query *q, const struct sw_queue_filter *f,
     u = sw_query_use(q, queue_text(f));
     sw_put_int(&u, before);
     sw_put_str(&u, f->gateway);
-    sw_put_str(&u, f->fate);
+    sw_put_str(&u, f->status);
     sw_put_int(&u, f->number);
     sw_put_int(&u, f->waiting_only);
     sw_put_int(&u, rows_of(f->limit));
@@ -273,14 +273,14 @@ enum sw_code sw_query_message(struct sw_query *q, struct sw_str id,
                               struct sw_err *err)
 {
     struct sw_use u = sw_query_use(q, QUERY_MESSAGE);
-    char room[MESSAGE_ID_SIZE];
+    char id_buffer[MESSAGE_ID_SIZE];
     struct sw_queue_row r;
     bool found = false;
     enum sw_code rc;
 
     sw_put_int(&u, sw_message_rowid(id));
     while (sw_use_row(&u)) {
-        sw_query_get_message(&u, room, &r);
+        sw_query_get_message(&u, id_buffer, &r);
         found = true;
         row(ctx, &r);
     }
@@ -341,7 +341,7 @@ enum sw_code sw_query_bundle(struct sw_query *q, struct sw_str digest, struct sw
 {
     struct sw_use u = sw_query_use(q, QUERY_BUNDLE);
 
-    return sw_use_bundle(&u, digest, out, err);
+    return sw_cursor_read_bundle(&u, digest, out, err);
 }
 
 enum sw_code sw_query_activations(struct sw_query *q, int64_t before, uint32_t limit,
@@ -369,7 +369,7 @@ enum sw_code sw_query_traces(struct sw_query *q, const struct sw_trace_row *like
                              void (*row)(void *ctx, const struct sw_trace_row *t), void *ctx,
                              struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, like->subject.n == 0 ? QUERY_TRACES : QUERY_TRACES_OF);
+    struct sw_use u = sw_query_use(q, like->subject.n == 0 ? QUERY_AUDIT : QUERY_AUDIT_OF);
     struct sw_trace_row t;
     struct sw_str *const text[] = {&t.kind, &t.subject, &t.by, &t.data};
 
@@ -405,7 +405,7 @@ enum sw_code sw_query_rejected(struct sw_query *q, const struct sw_rejected_filt
     sw_put_int(&u, f->open_only);
     while (sw_use_row(&u)) {
         r.at = sw_get_int(&u);
-        r.door = sw_get_str(&u);
+        r.endpoint = sw_get_str(&u);
         r.reason = sw_get_str(&u);
         r.text = sw_get_str(&u);
         r.body = sw_get_str(&u);
@@ -453,8 +453,8 @@ enum sw_code sw_query_counts(struct sw_query *q,
                              void (*row)(void *ctx, struct sw_str name, int64_t count), void *ctx,
                              struct sw_err *err)
 {
-    static const enum sw_question counts[] = {QUERY_INPUTS, QUERY_REFUSALS, QUERY_CASE_STATES,
-                                              QUERY_FATES,  QUERY_WAITING,  QUERY_TASK_COUNT};
+    static const enum sw_query_id counts[] = {QUERY_INPUTS,   QUERY_REFUSALS, QUERY_CASE_STATES,
+                                              QUERY_STATUSES, QUERY_WAITING,  QUERY_TASK_COUNT};
     enum sw_code rc = SW_OK;
 
     for (size_t i = 0; rc == SW_OK && i < SW_COUNTOF(counts); i++) {
@@ -475,7 +475,7 @@ enum sw_code sw_query_counts(struct sw_query *q,
 enum sw_code sw_query_check(struct sw_query *q, void (*row)(void *ctx, struct sw_str finding),
                             void *ctx, struct sw_err *err)
 {
-    struct sw_use u = sw_query_scan(q, q->is_earlier ? QUERY_FINDINGS_EARLIER : QUERY_FINDINGS);
+    struct sw_use u = sw_query_scan(q, q->is_earlier ? QUERY_INTEGRITY_EARLIER : QUERY_INTEGRITY);
 
     while (sw_use_row(&u))
         row(ctx, sw_get_str(&u));

@@ -29,7 +29,7 @@ static struct sw_seal seal_of(struct sw_buf *bytes)
 }
 
 /* Appends the fields of a step that may later be deleted: actor, text and data. */
-static void put_words(struct sw_buf *out, const struct sw_step_row *step)
+static void put_content(struct sw_buf *out, const struct sw_step_row *step)
 {
     put_field(out, step->actor);
     put_field(out, step->text);
@@ -54,7 +54,7 @@ struct sw_seal sw_step_content(struct sw_str salt, const struct sw_step_row *ste
     sw_buf_cstr(&bytes, "shouwang content 1\n");
     sw_hex_put(&bytes, salt);
     sw_buf_char(&bytes, '\n');
-    put_words(&bytes, step);
+    put_content(&bytes, step);
     return seal_of(&bytes);
 }
 
@@ -75,7 +75,7 @@ struct sw_seal sw_step_hash_1(const struct sw_seal *before, const struct sw_step
 
     sw_buf_cstr(&bytes, "shouwang step 1\n");
     put_frame(&bytes, before, step);
-    put_words(&bytes, step);
+    put_content(&bytes, step);
     return seal_of(&bytes);
 }
 

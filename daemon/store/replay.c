@@ -11,7 +11,9 @@
 #include <shouwang/store/snapshot.h>
 #include <stdlib.h>
 
-enum { LOOKS = 3 }; /* attempts to load a snapshot that keeps being replaced meanwhile */
+enum {
+    SNAPSHOT_ATTEMPTS = 3
+}; /* attempts to load a snapshot that keeps being replaced meanwhile */
 
 /* ---- metadata, key and rules ---------------------------------------------------------------- */
 
@@ -31,20 +33,20 @@ static enum sw_code fail_meta(const struct sw_query *q, const char *name, struct
 /* Reads the key from the database if it is still there, and otherwise from the key file. */
 static enum sw_code read_key(struct sw_query *q, struct sw_hash_key *key, struct sw_err *err)
 {
-    char print[SW_KEY_PRINT];
+    char fingerprint[SW_FINGERPRINT_SIZE];
     bool found;
     enum sw_code rc = read_meta(q, "key", key, sizeof(*key), &found, err);
 
     if (rc != SW_OK || found)
         return rc;
-    rc = read_meta(q, SW_KEY_PRINT_NAME, print, sizeof(print), &found, err);
+    rc = read_meta(q, SW_FINGERPRINT_NAME, fingerprint, sizeof(fingerprint), &found, err);
     if (rc != SW_OK)
         return rc;
     if (!found)
         return fail_meta(q, "key", err);
     if (q->ignores_key)
         return SW_OK;
-    return sw_key_read(q->key_file, print, q->path, key, err);
+    return sw_key_read(q->key_file, fingerprint, q->path, key, err);
 }
 
 /* Compiles a stored bundle. Returns NULL with *err set if it is damaged or no longer compiles. */
@@ -111,7 +113,7 @@ static enum sw_code take_rules(struct sw_replay *r, const struct sw_input *in)
 
 /* Loads the events that the engine itself added to histories with input `seq`, and skips those of
  * earlier inputs. */
-static void recall_events(struct sw_replay *r, int64_t seq)
+static void load_own_events(struct sw_replay *r, int64_t seq)
 {
     while (r->has_event && r->events.cell[0].i <= seq) {
         if (r->events.cell[0].i == seq)
@@ -131,9 +133,9 @@ static enum sw_code apply(struct sw_replay *r, const struct sw_input *in, bool *
         return rc;
     if (r->engine == NULL)
         return sw_fail(r->err, SW_EBAD, _("the log does not begin with a ruleset"));
-    if (r->learns) {
+    if (r->facts_only) {
         accepted = sw_engine_learn(r->engine, in);
-        recall_events(r, in->seq);
+        load_own_events(r, in->seq);
     } else {
         sw_engine_set_legacy(r->engine, r->is_legacy);
         accepted = sw_engine_apply(r->engine, in, &r->fx, &why, &refused) == SW_VERDICT_ACCEPTED;
@@ -154,8 +156,8 @@ enum sw_code sw_replay_run(struct sw_replay *r)
     struct sw_input in;
 
     sw_put_int(&u, r->pos);
-    if (r->learns) {
-        r->events = sw_query_scan(r->q, (enum sw_question)(QUERY_KEPT + SW_KEPT_EVENTS));
+    if (r->facts_only) {
+        r->events = sw_query_scan(r->q, (enum sw_query_id)(QUERY_KEPT + SW_KEPT_EVENTS));
         r->has_event = sw_use_row(&r->events);
     }
     while (rc == SW_OK && more && sw_use_row(&u)) {
@@ -164,7 +166,7 @@ enum sw_code sw_replay_run(struct sw_replay *r)
     }
     end = sw_use_end(&u, rc == SW_OK ? r->err : NULL);
     rc = rc == SW_OK ? end : rc;
-    if (r->learns) {
+    if (r->facts_only) {
         end = sw_use_end(&r->events, rc == SW_OK ? r->err : NULL);
         rc = rc == SW_OK ? end : rc;
     }
@@ -174,26 +176,26 @@ enum sw_code sw_replay_run(struct sw_replay *r)
 
 /* ---- stored decisions ----------------------------------------------------------------------- */
 
-static enum sw_code recall_table(struct sw_replay *r, size_t table, const char *name)
+static enum sw_code load_table(struct sw_replay *r, size_t table, const char *name)
 {
-    struct sw_use u = sw_query_scan(r->q, (enum sw_question)(QUERY_KEPT + table));
-    int64_t strange = 0;
+    struct sw_use u = sw_query_scan(r->q, (enum sw_query_id)(QUERY_KEPT + table));
+    int64_t unknown = 0;
     enum sw_code rc;
 
     while (sw_use_row(&u))
-        strange += !sw_engine_recall(r->engine, table, u.cell);
+        unknown += !sw_engine_recall(r->engine, table, u.cell);
     rc = sw_use_end(&u, r->err);
-    if (rc == SW_OK && strange > 0)
+    if (rc == SW_OK && unknown > 0)
         rc = sw_fail(r->err, SW_EBAD,
                      _("database %s is damaged: %lld rows of the table %s name somebody "
                        "or something that is unknown; restore a backup"),
-                     r->q->path, (long long)strange, name);
+                     r->q->path, (long long)unknown, name);
     return rc;
 }
 
 /* Loads the previous ruleset as the shadow ruleset. It is skipped if this version can no longer
  * compile it. */
-static void recall_rules_before(struct sw_replay *r)
+static void load_shadow_rules(struct sw_replay *r)
 {
     struct sw_str digest = sw_str(sw_engine_rules_before(r->engine));
     struct sw_ruleset *rules = NULL;
@@ -203,15 +205,15 @@ static void recall_rules_before(struct sw_replay *r)
         sw_engine_set_before(r->engine, rules);
 }
 
-static enum sw_code recall(struct sw_replay *r)
+static enum sw_code load_decisions(struct sw_replay *r)
 {
     struct sw_kept_shape shape;
     enum sw_code rc = SW_OK;
 
     for (size_t t = SW_KEPT_EVENTS + 1; rc == SW_OK && sw_kept_shape(t, &shape) > 0; t++) {
-        rc = recall_table(r, t, shape.name);
+        rc = load_table(r, t, shape.name);
         if (rc == SW_OK && t == SW_KEPT_COUNTY)
-            recall_rules_before(r);
+            load_shadow_rules(r);
     }
     if (rc == SW_OK)
         sw_engine_recalled(r->engine);
@@ -220,9 +222,9 @@ static enum sw_code recall(struct sw_replay *r)
 
 /* Sets *is to whether the database stores decisions, which is so if the table `county` has a
  * row. */
-static enum sw_code ask_kept(struct sw_replay *r, bool *is)
+static enum sw_code has_stored_decisions(struct sw_replay *r, bool *is)
 {
-    struct sw_use u = sw_query_scan(r->q, (enum sw_question)(QUERY_KEPT + SW_KEPT_COUNTY));
+    struct sw_use u = sw_query_scan(r->q, (enum sw_query_id)(QUERY_KEPT + SW_KEPT_COUNTY));
 
     *is = sw_use_row(&u);
     return sw_use_end(&u, r->err);
@@ -230,7 +232,7 @@ static enum sw_code ask_kept(struct sw_replay *r, bool *is)
 
 enum sw_code sw_query_program(struct sw_query *q, struct sw_buf *out, struct sw_err *err)
 {
-    struct sw_use u = sw_query_scan(q, (enum sw_question)(QUERY_KEPT + SW_KEPT_COUNTY));
+    struct sw_use u = sw_query_scan(q, (enum sw_query_id)(QUERY_KEPT + SW_KEPT_COUNTY));
     struct sw_kept_shape s;
     size_t n = sw_kept_shape(SW_KEPT_COUNTY, &s);
     size_t column = 0;
@@ -280,7 +282,7 @@ static enum sw_code load_snapshot(struct sw_replay *r, const char *path)
 
 /* Clears *is_ours if rows were purged from the log after the snapshot was made, because the
  * snapshot still holds their data. */
-static enum sw_code ask_forgotten(struct sw_replay *r, bool *is_ours)
+static enum sw_code check_not_purged(struct sw_replay *r, bool *is_ours)
 {
     struct sw_use u = sw_query_scan(r->q, QUERY_FORGOTTEN);
     int64_t pos = 0;
@@ -300,7 +302,7 @@ static void on_erased(void *ctx, const struct sw_erased_row *r)
 /* Sets *end to the log's last position, and discards the loaded snapshot unless it matches this
  * log. A snapshot does not match if an older database was restored and has since received different
  * inputs, or if it predates a purge or an erasure. */
-static enum sw_code ask_end(struct sw_replay *r, int64_t *end)
+static enum sw_code check_snapshot(struct sw_replay *r, int64_t *end)
 {
     struct sw_use u = sw_query_scan(r->q, QUERY_END);
     bool is_ours = false;
@@ -321,7 +323,7 @@ static enum sw_code ask_end(struct sw_replay *r, int64_t *end)
     }
     rc = sw_use_end(&u, r->err);
     if (rc == SW_OK)
-        rc = ask_forgotten(r, &is_ours);
+        rc = check_not_purged(r, &is_ours);
     if (rc == SW_OK && is_ours)
         rc = sw_query_erased(r->q, r->pos, on_erased, &is_ours, r->err);
     if (!is_ours) {
@@ -332,32 +334,32 @@ static enum sw_code ask_end(struct sw_replay *r, int64_t *end)
     return rc;
 }
 
-static enum sw_code read_on(struct sw_replay *r)
+static enum sw_code replay_to_end(struct sw_replay *r)
 {
     int64_t end;
-    enum sw_code rc = ask_end(r, &end);
+    enum sw_code rc = check_snapshot(r, &end);
 
     r->from = r->pos;
     if (rc == SW_OK)
-        rc = ask_kept(r, &r->learns);
+        rc = has_stored_decisions(r, &r->facts_only);
     if (rc != SW_OK || (r->engine != NULL && r->pos == end))
         return rc; /* a snapshot at the end of the log is complete */
-    if (r->engine != NULL && r->learns)
+    if (r->engine != NULL && r->facts_only)
         sw_engine_forget(r->engine);
-    r->is_legacy = !r->learns;
+    r->is_legacy = !r->facts_only;
     rc = sw_replay_run(r);
-    return rc == SW_OK && r->learns && r->engine != NULL ? recall(r) : rc;
+    return rc == SW_OK && r->facts_only && r->engine != NULL ? load_decisions(r) : rc;
 }
 
 enum sw_code sw_replay_county(struct sw_replay *r, const char *snapshot)
 {
     enum sw_code rc = SW_EBUSY;
 
-    for (int i = 0; i < LOOKS && rc == SW_EBUSY && snapshot != NULL; i++)
+    for (int i = 0; i < SNAPSHOT_ATTEMPTS && rc == SW_EBUSY && snapshot != NULL; i++)
         rc = load_snapshot(r, snapshot);
     rc = sw_query_begin(r->q, r->err);
     if (rc == SW_OK)
-        rc = read_on(r);
+        rc = replay_to_end(r);
     sw_query_end(r->q);
     return rc;
 }
@@ -380,7 +382,7 @@ enum sw_code sw_replay_facts(struct sw_replay *r)
 {
     enum sw_code rc = sw_query_begin(r->q, r->err);
 
-    r->learns = true;
+    r->facts_only = true;
     if (rc == SW_OK)
         rc = sw_replay_run(r);
     sw_query_end(r->q);
@@ -394,7 +396,7 @@ enum sw_code sw_replay_decisions(struct sw_replay *r)
     if (rc == SW_OK)
         rc = sw_replay_run(r); /* the inputs added since sw_replay_facts() */
     if (rc == SW_OK)
-        rc = recall(r);
+        rc = load_decisions(r);
     sw_query_end(r->q);
     return rc;
 }

@@ -13,12 +13,12 @@
 
 /* ---- checking a backup ---------------------------------------------------------------------- */
 
-static void keep_first(void *ctx, struct sw_str finding)
+static void keep_first(void *ctx, struct sw_str problem)
 {
     struct sw_buf *first = ctx;
 
     if (first->n == 0)
-        sw_buf_str(first, finding);
+        sw_buf_str(first, problem);
 }
 
 static void keep_first_wrong(void *ctx, const struct sw_wrong *wrong)
@@ -78,8 +78,8 @@ enum sw_code sw_backup_check(const char *path, sw_time *until, struct sw_err *er
 
 /* Reads the fingerprint of the backup's key. A database before version 6 holds the key itself; then
  * *holds_key is set and the fingerprint is computed. */
-static enum sw_code read_print(struct sw_query *q, char print[SW_KEY_PRINT], bool *holds_key,
-                               struct sw_err *err)
+static enum sw_code read_fingerprint(struct sw_query *q, char fingerprint[SW_FINGERPRINT_SIZE],
+                                     bool *holds_key, struct sw_err *err)
 {
     struct sw_use u = sw_query_use(q, QUERY_META);
     struct sw_hash_key key;
@@ -87,10 +87,10 @@ static enum sw_code read_print(struct sw_query *q, char print[SW_KEY_PRINT], boo
     enum sw_code rc = sw_use_meta(&u, "key", &key, sizeof(key), holds_key, err);
 
     if (rc == SW_OK && *holds_key) {
-        sw_key_print(&key, print);
+        sw_key_fingerprint(&key, fingerprint);
     } else if (rc == SW_OK) {
         u = sw_query_use(q, QUERY_META);
-        rc = sw_use_meta(&u, SW_KEY_PRINT_NAME, print, SW_KEY_PRINT, &found, err);
+        rc = sw_use_meta(&u, SW_FINGERPRINT_NAME, fingerprint, SW_FINGERPRINT_SIZE, &found, err);
         if (rc == SW_OK && !found)
             rc = sw_fail(err, SW_EBAD, _("database %s is damaged: meta has no proper %s"), q->path,
                          "key");
@@ -102,7 +102,7 @@ static enum sw_code read_print(struct sw_query *q, char print[SW_KEY_PRINT], boo
 struct restoring {
     const struct sw_restore *r;
     struct sw_restore_done *out;
-    char print[SW_KEY_PRINT];
+    char fingerprint[SW_FINGERPRINT_SIZE];
     struct sw_hash_key key; /* the key that was read from the file r->key, if one was given */
 };
 
@@ -111,17 +111,17 @@ static enum sw_code find_key(struct restoring *s, struct sw_query *q, struct sw_
     const struct sw_restore *r = s->r;
     struct sw_err why;
     bool holds_key = false;
-    enum sw_code rc = read_print(q, s->print, &holds_key, err);
+    enum sw_code rc = read_fingerprint(q, s->fingerprint, &holds_key, err);
 
     if (rc != SW_OK)
         return rc;
     if (r->key != NULL)
-        return sw_key_read(r->key, s->print, r->backup, &s->key, err);
+        return sw_key_read(r->key, s->fingerprint, r->backup, &s->key, err);
     if (access(r->key_file, F_OK) != 0 && errno == ENOENT) {
         s->out->no_key = !holds_key;
         return SW_OK;
     }
-    rc = sw_key_read(r->key_file, s->print, r->backup, &s->key, &why);
+    rc = sw_key_read(r->key_file, s->fingerprint, r->backup, &s->key, &why);
     explicit_bzero(&s->key, sizeof(s->key));
     return rc == SW_OK ? rc
                        : sw_fail(err, rc, _("%s; name the backup's own with --key FILE"), why.text);
@@ -139,12 +139,12 @@ static enum sw_code put_key(struct restoring *s, struct sw_err *err)
     if (r->key == NULL)
         return SW_OK;
     sw_buf_printf(&aside, "%s.%s", r->key_file, r->suffix);
-    if (sw_key_read(r->key_file, s->print, r->backup, &there, NULL) != SW_OK)
+    if (sw_key_read(r->key_file, s->fingerprint, r->backup, &there, NULL) != SW_OK)
         rc = sw_file_set_aside(r->key_file, aside.p, &s->out->kept_key, err);
     explicit_bzero(&there, sizeof(there));
     sw_buf_free(&aside);
     if (rc == SW_OK)
-        rc = sw_key_keep(r->key_file, s->print, &s->key, err);
+        rc = sw_key_store(r->key_file, s->fingerprint, &s->key, err);
     return rc == SW_OK ? sw_file_give(r->key_file, 0600, r->database, err) : rc;
 }
 

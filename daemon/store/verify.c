@@ -19,7 +19,7 @@
 enum { AHEAD_MAX = 10000 };
 
 /* The state of one case after the steps verified so far. */
-struct known {
+struct case_state {
     struct sw_seal hash;   /* hash of the case's latest step */
     struct sw_seal hash_1; /* that hash in the format before version 8, to check an old head */
     char row[65];          /* digest of the case's row in its latest step; empty if unknown */
@@ -30,7 +30,7 @@ struct verify {
     const struct sw_record_head *noted;
     void (*row)(void *ctx, const struct sw_wrong *w);
     void *ctx;
-    struct known *known; /* indexed by case number */
+    struct case_state *case_state; /* indexed by case number */
     size_t cases, cap;
     struct sw_record_head head; /* head of the steps verified so far */
     /* The chain from before version 8: its stored head (0 steps if there was none), and its latest
@@ -132,7 +132,7 @@ static bool was_erased(const struct verify *v, int64_t seq)
     return false;
 }
 
-static enum sw_code ask_forgotten(struct verify *v)
+static enum sw_code note_purges(struct verify *v)
 {
     struct sw_use u = sw_query_scan(v->q, QUERY_FORGOTTEN);
 
@@ -179,7 +179,7 @@ static void check_message(struct verify *v, const struct sw_sealed_step *s,
 {
     struct sw_str id = sw_json_text(data, "message");
     struct sw_use u = sw_query_scan(v->q, QUERY_MESSAGE);
-    char room[MESSAGE_ID_SIZE];
+    char id_buffer[MESSAGE_ID_SIZE];
     struct sw_queue_row r;
     const char *fault = N_("is gone");
 
@@ -188,7 +188,7 @@ static void check_message(struct verify *v, const struct sw_sealed_step *s,
         struct sw_str left;
         int64_t seq = 0;
 
-        sw_query_get_message(&u, room, &r);
+        sw_query_get_message(&u, id_buffer, &r);
         left = r.out.message.body;
         fault = sw_str_starts(left, SW_STR("~")) && sw_str_int(sw_str_sub(left, 1, left.n), &seq) &&
                         was_erased(v, seq)
@@ -204,7 +204,7 @@ static void check_message(struct verify *v, const struct sw_sealed_step *s,
 /* ---- rules ---------------------------------------------------------------------------------- */
 
 /* Returns true if the ruleset with this digest is stored and its files still match the digest. */
-static bool are_rules(struct verify *v, struct sw_str digest)
+static bool is_ruleset_intact(struct verify *v, struct sw_str digest)
 {
     struct sw_buf packed = {0};
     struct sw_bundle *b = NULL;
@@ -231,28 +231,29 @@ static void check_rules(struct verify *v, const struct sw_sealed_step *s,
     if (digest.n == 0 || sw_intern_find(&v->rules, digest) != SW_NONE)
         return;
     sw_intern_add(&v->rules, digest);
-    if (!are_rules(v, digest) && v->rc == SW_OK)
+    if (!is_ruleset_intact(v, digest) && v->rc == SW_OK)
         wrong(v, s->position, s->step.number, _("the rules %.*s are gone, or other than they were"),
               SW_STR_ARG(sw_str_sub(digest, 0, 12)));
 }
 
 /* ---- steps ---------------------------------------------------------------------------------- */
 
-static struct known *known_of(struct verify *v, int64_t number, int64_t position)
+static struct case_state *case_state_of(struct verify *v, int64_t number, int64_t position)
 {
     if (number < 1 || number - position > AHEAD_MAX)
         return NULL;
     if ((size_t)number >= v->cases) {
-        v->known = sw_grow(v->known, &v->cap, (size_t)number + 1, sizeof(*v->known));
-        memset(v->known + v->cases, 0, ((size_t)number + 1 - v->cases) * sizeof(*v->known));
+        v->case_state = sw_grow(v->case_state, &v->cap, (size_t)number + 1, sizeof(*v->case_state));
+        memset(v->case_state + v->cases, 0,
+               ((size_t)number + 1 - v->cases) * sizeof(*v->case_state));
         v->cases = (size_t)number + 1;
     }
-    return &v->known[number];
+    return &v->case_state[number];
 }
 
 /* Checks the step's hash against the chain of its case, and its actor, text and data against its
  * content hash. */
-static void check_hash(struct verify *v, const struct sw_sealed_step *s, const struct known *k)
+static void check_hash(struct verify *v, const struct sw_sealed_step *s, const struct case_state *k)
 {
     struct sw_seal content = seal_of(s->content);
     struct sw_seal want = sw_step_hash(&k->hash, &s->step, &content);
@@ -276,7 +277,7 @@ static void check_hash(struct verify *v, const struct sw_sealed_step *s, const s
 
 /* Checks the message and the ruleset that the step's JSON data refers to, and remembers the digest
  * of the case's row. */
-static void check_data(struct verify *v, const struct sw_sealed_step *s, struct known *k)
+static void check_data(struct verify *v, const struct sw_sealed_step *s, struct case_state *k)
 {
     struct sw_json *data = NULL;
     struct sw_err err;
@@ -315,7 +316,7 @@ static enum sw_code read_before(struct verify *v)
 
 /* Extends the chain in the format before version 8 by one step. Only the head of that chain is
  * stored, so it is recomputed from the steps. */
-static void chain_before(struct verify *v, const struct sw_sealed_step *s, struct known *k)
+static void chain_before(struct verify *v, const struct sw_sealed_step *s, struct case_state *k)
 {
     k->hash_1 = sw_step_hash_1(&k->hash_1, &s->step);
     v->link_1 = sw_step_link(&v->link_1, s->position, &k->hash_1);
@@ -344,7 +345,7 @@ static const char *noted_fault(const struct verify *v, const struct sw_sealed_st
 
 static void check_step(struct verify *v, const struct sw_sealed_step *s)
 {
-    struct known *k = known_of(v, s->step.number, s->position);
+    struct case_state *k = case_state_of(v, s->step.number, s->position);
     struct sw_seal hash = seal_of(s->hash);
     bool gap = s->position != v->head.steps + 1;
     const char *fault;
@@ -401,7 +402,8 @@ static void check_head(struct verify *v)
 
 static void check_case(struct verify *v, const struct sw_case_row *c)
 {
-    struct known *k = c->number > 0 && c->number < (int64_t)v->cases ? &v->known[c->number] : NULL;
+    struct case_state *k =
+        c->number > 0 && c->number < (int64_t)v->cases ? &v->case_state[c->number] : NULL;
     static const struct sw_seal none = {{0}};
     char digest[65];
 
@@ -427,7 +429,7 @@ static void check_cases(struct verify *v)
     if (sw_use_end(&u, v->rc == SW_OK ? v->err : NULL) != SW_OK && v->rc == SW_OK)
         v->rc = v->err->code;
     for (size_t i = 0; v->rc == SW_OK && i < v->cases; i++) {
-        if (v->known[i].row[0] != '\0' && v->known[i].row[64] == '\0')
+        if (v->case_state[i].row[0] != '\0' && v->case_state[i].row[64] == '\0')
             wrong(v, 0, (int64_t)i, _("the case is gone"));
     }
 }
@@ -448,7 +450,7 @@ enum sw_code sw_query_verify(struct sw_query *q, const struct sw_record_head *no
     if (v.rc == SW_OK)
         v.rc = sw_query_erased(q, 0, on_erased, &v, err);
     if (v.rc == SW_OK)
-        v.rc = ask_forgotten(&v);
+        v.rc = note_purges(&v);
     if (v.rc == SW_OK)
         rc = sw_query_record(q, 0, on_step, &v, err);
     v.rc = v.rc == SW_OK ? rc : v.rc;
@@ -458,7 +460,7 @@ enum sw_code sw_query_verify(struct sw_query *q, const struct sw_record_head *no
     sw_query_end(q);
     sw_intern_free(&v.rules);
     sw_arena_free(&v.arena);
-    free(v.known);
+    free(v.case_state);
     free(v.erased.at);
     return v.rc;
 }

@@ -40,7 +40,7 @@ struct sw_writer {
     pthread_mutex_t lock; /* guards all members below */
     pthread_cond_t wake;  /* signals the writer thread that there is work */
     struct entry ring[SW_WRITER_MAX];
-    uint64_t submitted, committed, told;
+    uint64_t submitted, committed, reported;
     bool ending;
     bool stopped;     /* the writer has failed and will commit nothing more */
     bool idled;       /* housekeeping has run since the last commit */
@@ -59,7 +59,7 @@ static bool has_work(const struct sw_writer *w)
 
 /* ---- on the writer thread, with the lock held ----------------------------------------------- */
 
-static void tell(struct sw_writer *w)
+static void wake_loop(struct sw_writer *w)
 {
     if (w->loop != NULL)
         ev_async_send(w->loop, &w->async);
@@ -73,7 +73,7 @@ static void set_state(struct sw_writer *w, enum sw_code code, const struct sw_er
     if (code != SW_OK)
         memcpy(w->state.text, err->text, sizeof(w->state.text));
     w->state_is_new = true;
-    tell(w);
+    wake_loop(w);
 }
 
 static void retry_later(struct sw_writer *w, const struct sw_err *err)
@@ -90,7 +90,7 @@ static void retry_later(struct sw_writer *w, const struct sw_err *err)
     set_state(w, SW_EFULL, err);
 }
 
-static void stop_for_good(struct sw_writer *w, enum sw_code code, const struct sw_err *err)
+static void stop_permanently(struct sw_writer *w, enum sw_code code, const struct sw_err *err)
 {
     w->stopped = true;
     set_state(w, code, err);
@@ -113,17 +113,17 @@ static void commit_next(struct sw_writer *w)
     if (rc == SW_EFULL || rc == SW_EBUSY) {
         retry_later(w, &err);
     } else if (rc != SW_OK) {
-        stop_for_good(w, rc, &err);
+        stop_permanently(w, rc, &err);
     } else {
         e->took = sw_monotonic() - start;
         w->retry_gap = 0;
         w->committed++;
         set_state(w, SW_OK, NULL);
-        tell(w);
+        wake_loop(w);
     }
 }
 
-static void keep_house(struct sw_writer *w)
+static void do_housekeeping(struct sw_writer *w)
 {
     struct sw_err err = {0};
     enum sw_code rc;
@@ -134,9 +134,9 @@ static void keep_house(struct sw_writer *w)
     pthread_mutex_lock(&w->lock);
     if (rc == SW_EUNKNOWN) {
         w->found = err;
-        tell(w);
+        wake_loop(w);
     } else if (rc != SW_OK && rc != SW_EFULL && rc != SW_EBUSY) {
-        stop_for_good(w, rc, &err); /* a full or busy store is retried later instead */
+        stop_permanently(w, rc, &err); /* a full or busy store is retried later instead */
     }
 }
 
@@ -168,7 +168,7 @@ static void *run(void *arg)
         else if (w->stopped)
             wait_until(w, 0);
         else if (!wait_until(w, now + (w->idled ? IDLE_AGAIN : IDLE_AFTER)) && !has_work(w))
-            keep_house(w);
+            do_housekeeping(w);
     }
     pthread_mutex_unlock(&w->lock);
     return NULL;
@@ -176,7 +176,7 @@ static void *run(void *arg)
 
 /* ---- on the loop's thread ------------------------------------------------------------------- */
 
-static void tell_state(struct sw_writer *w)
+static void report_state(struct sw_writer *w)
 {
     struct sw_err state = w->found.code != SW_OK ? w->found : w->state;
 
@@ -198,15 +198,15 @@ static void deliver(struct sw_writer *w)
 
     pthread_mutex_lock(&w->lock);
     committed = w->committed;
-    while (w->told < committed) {
-        struct entry e = w->ring[w->told++ % SW_WRITER_MAX];
+    while (w->reported < committed) {
+        struct entry e = w->ring[w->reported++ % SW_WRITER_MAX];
 
         pthread_mutex_unlock(&w->lock);
         w->events.committed(w->events.ctx, e.job, e.took);
         pthread_mutex_lock(&w->lock);
     }
-    while (w->told == w->committed && (w->state_is_new || w->found.code != SW_OK))
-        tell_state(w);
+    while (w->reported == w->committed && (w->state_is_new || w->found.code != SW_OK))
+        report_state(w);
     pthread_mutex_unlock(&w->lock);
 }
 
@@ -279,7 +279,7 @@ struct sw_writer *sw_writer_start(struct ev_loop *loop, const struct sw_backend 
 void sw_writer_submit(struct sw_writer *w, const struct sw_commit *c, void *job)
 {
     pthread_mutex_lock(&w->lock);
-    SW_ASSERT(w->submitted - w->told < SW_WRITER_MAX);
+    SW_ASSERT(w->submitted - w->reported < SW_WRITER_MAX);
     w->ring[w->submitted++ % SW_WRITER_MAX] =
         (struct entry){.commit = c, .job = job, .since = sw_monotonic()};
     pthread_cond_signal(&w->wake);
@@ -290,7 +290,7 @@ void sw_writer_submit(struct sw_writer *w, const struct sw_commit *c, void *job)
 
 size_t sw_writer_pending(const struct sw_writer *w)
 {
-    return (size_t)(w->submitted - w->told); /* only this thread changes these counters */
+    return (size_t)(w->submitted - w->reported); /* only this thread changes these counters */
 }
 
 sw_time sw_writer_busy_since(struct sw_writer *w)

@@ -262,8 +262,8 @@ static inline void census_message(void *ctx, const struct sw_queue_row *m)
     struct census *n = ctx;
     bool is_last = n->messages++ == 0; /* listed newest first */
 
-    n->wrong |= is_last != (m->out.state == SW_OUT_PENDING) || is_last != (m->fate.n == 0) ||
-                (!is_last && (!sw_str_is(m->fate, "delivered") || m->out.attempts != 1));
+    n->wrong |= is_last != (m->out.state == SW_OUT_PENDING) || is_last != (m->status.n == 0) ||
+                (!is_last && (!sw_str_is(m->status, "delivered") || m->out.attempts != 1));
 }
 
 static inline bool census_waiting(void *ctx, const struct sw_outbox_row *m)

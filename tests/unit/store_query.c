@@ -40,7 +40,7 @@ static void see_message(void *ctx, const struct sw_queue_row *m)
 
     snprintf(s->id[s->n], sizeof(s->id[0]), "%.*s", SW_STR_ARG(m->out.message.id));
     s->number[s->n++] = m->out.message.number;
-    snprintf(s->text, sizeof(s->text), "%d %.*s %.*s", (int)m->out.state, SW_STR_ARG(m->fate),
+    snprintf(s->text, sizeof(s->text), "%d %.*s %.*s", (int)m->out.state, SW_STR_ARG(m->status),
              SW_STR_ARG(m->detail));
 }
 
@@ -121,8 +121,8 @@ static void test_queue(struct sw_query *q)
     s = queue(q, (struct sw_queue_filter){.number = 110});
     ok_named(s.n == 2 && s.number[0] == 110 && strcmp(s.id[1], "61-0") == 0, "of a case");
     is_int(queue(q, (struct sw_queue_filter){.gateway = SW_STR("sms")}).n, 40);
-    is_int(queue(q, (struct sw_queue_filter){.fate = SW_STR("delivered")}).n, 79);
-    is_int(queue(q, (struct sw_queue_filter){.fate = SW_STR("failed")}).n, 0);
+    is_int(queue(q, (struct sw_queue_filter){.status = SW_STR("delivered")}).n, 79);
+    is_int(queue(q, (struct sw_queue_filter){.status = SW_STR("failed")}).n, 0);
     s = queue(q, (struct sw_queue_filter){.before = SW_STR("31-0"), .limit = 2});
     ok_named(s.n == 2 && strcmp(s.id[0], "28-0") == 0 && strcmp(s.id[1], "25-0") == 0, "pages");
     is_int(sw_query_queue(q, &bad, see_message, &s, &err), SW_EINVALID);

@@ -4,23 +4,23 @@
  * 6 GB and more than ten seconds. Above CHECK_ALL bytes, a start therefore checks only the small
  * tables, that the log ends at the position stored in the table `part`, and that its newest rows
  * have no gaps. Replay finds damage in the rows that it reads, and the CLI can check the whole file
- * at any time (QUERY_FINDINGS). */
+ * at any time (QUERY_INTEGRITY). */
 #include "sqlite.h"
 #include <shouwang/base/buf.h>
 #include <shouwang/base/i18n.h>
 
 enum { CHECK_ALL = 64 << 20, NEWEST = 1000 };
 
-static void add_finding(struct sw_buf *out, struct sw_str finding)
+static void add_problem(struct sw_buf *out, struct sw_str problem)
 {
     sw_buf_cstr(out, out->n == 0 ? "" : "; ");
-    for (size_t i = 0; i < finding.n; i++)
-        sw_buf_char(out, finding.p[i] == '\n' ? ' ' : finding.p[i]);
+    for (size_t i = 0; i < problem.n; i++)
+        sw_buf_char(out, problem.p[i] == '\n' ? ' ' : problem.p[i]);
 }
 
 /* Runs a quick_check pragma and appends the problems it reports to `out`. The pragma succeeds even
  * on a damaged file: it returns the problems as rows, or a single row "ok". */
-static enum sw_code read_findings(struct sw_db *db, const char *pragma, struct sw_buf *out,
+static enum sw_code read_problems(struct sw_db *db, const char *pragma, struct sw_buf *out,
                                   struct sw_err *err)
 {
     sqlite3_stmt *stmt = NULL;
@@ -30,7 +30,7 @@ static enum sw_code read_findings(struct sw_db *db, const char *pragma, struct s
         struct sw_str text = sw_str((const char *)sqlite3_column_text(stmt, 0));
 
         if (!sw_str_is(text, "ok"))
-            add_finding(out, text);
+            add_problem(out, text);
         rc = SQLITE_OK;
     }
     sqlite3_finalize(stmt);
@@ -39,13 +39,13 @@ static enum sw_code read_findings(struct sw_db *db, const char *pragma, struct s
 
 static enum sw_code quick_check(struct sw_db *db, const char *pragma, struct sw_err *err)
 {
-    struct sw_buf findings = {0};
-    enum sw_code rc = read_findings(db, pragma, &findings, err);
+    struct sw_buf problems = {0};
+    enum sw_code rc = read_problems(db, pragma, &problems, err);
 
-    if (rc == SW_OK && findings.n > 0)
+    if (rc == SW_OK && problems.n > 0)
         rc = sw_fail(err, SW_EBAD, _("database %s is damaged; restore a backup (%s)"), db->path,
-                     findings.p);
-    sw_buf_free(&findings);
+                     problems.p);
+    sw_buf_free(&problems);
     return rc;
 }
 

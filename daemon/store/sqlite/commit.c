@@ -29,13 +29,13 @@ static enum sw_code find_rowid(struct sw_str id, int64_t *rowid, struct sw_err *
 
 static enum sw_code add_event(struct sw_db *db, const struct sw_input *in, struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, TEXT_EVENT);
+    struct sw_use u = sw_db_cursor(db, TEXT_EVENT);
 
     sw_put_int(&u, in->seq);
     sw_put_int(&u, in->now);
     sw_put_int(&u, in->kind);
     sw_put_str(&u, in->body);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
 static enum sw_code add_case(struct sw_db *db, const struct sw_case_row *c, struct sw_err *err)
@@ -43,7 +43,7 @@ static enum sw_code add_case(struct sw_db *db, const struct sw_case_row *c, stru
     const struct sw_str *const text[] = {&c->household, &c->area,  &c->place,   &c->name,
                                          &c->state,     &c->level, &c->outcome, &c->owner,
                                          &c->causes,    &c->rules};
-    struct sw_use u = sw_use(db, TEXT_CASE);
+    struct sw_use u = sw_db_cursor(db, TEXT_CASE);
 
     sw_put_int(&u, c->number);
     for (size_t i = 0; i < SW_COUNTOF(text); i++)
@@ -52,7 +52,7 @@ static enum sw_code add_case(struct sw_db *db, const struct sw_case_row *c, stru
     sw_put_int(&u, c->opened);
     sw_put_int(&u, c->updated);
     sw_put_int(&u, c->due);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
 static enum sw_code add_message(struct sw_db *db, const struct sw_message_row *m,
@@ -64,7 +64,7 @@ static enum sw_code add_message(struct sw_db *db, const struct sw_message_row *m
 
     if (rc != SW_OK)
         return rc;
-    u = sw_use(db, TEXT_MESSAGE);
+    u = sw_db_cursor(db, TEXT_MESSAGE);
     sw_put_int(&u, rowid);
     sw_put_int_or_null(&u, m->number);
     sw_put_str(&u, m->kind);
@@ -74,27 +74,28 @@ static enum sw_code add_message(struct sw_db *db, const struct sw_message_row *m
     sw_put_int(&u, m->created);
     sw_put_int(&u, m->expires);
     sw_put_int(&u, m->rank);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
 static enum sw_code end_task(struct sw_db *db, const struct sw_task_row *t, struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, TEXT_TASK_END);
+    struct sw_use u = sw_db_cursor(db, TEXT_TASK_END);
 
     sw_put_str(&u, t->household);
     sw_put_str(&u, t->rule);
     sw_put_int(&u, t->closed);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
-static enum sw_code let_tasks_go(struct sw_db *db, const struct sw_task_row *t, struct sw_err *err)
+static enum sw_code update_unseen_tasks(struct sw_db *db, const struct sw_task_row *t,
+                                        struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, TEXT_TASKS_SEEN);
+    struct sw_use u = sw_db_cursor(db, TEXT_TASKS_SEEN);
 
     sw_put_str(&u, t->rule);
     sw_put_int(&u, t->opened);
     sw_put_int(&u, t->closed);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
 static enum sw_code add_task(struct sw_db *db, const struct sw_task_row *t, struct sw_err *err)
@@ -102,30 +103,30 @@ static enum sw_code add_task(struct sw_db *db, const struct sw_task_row *t, stru
     struct sw_use u;
 
     if (t->household.n == 0)
-        return let_tasks_go(db, t, err);
+        return update_unseen_tasks(db, t, err);
     if (t->closed != 0)
         return end_task(db, t, err);
-    u = sw_use(db, TEXT_TASK);
+    u = sw_db_cursor(db, TEXT_TASK);
     sw_put_str(&u, t->household);
     sw_put_str(&u, t->area);
     sw_put_str(&u, t->rule);
     sw_put_str(&u, t->text);
     sw_put_int(&u, t->opened);
     sw_put_int(&u, t->unseen);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
 /* Stores a message's delivery status. A status for an unknown message changes nothing and is not an
  * error, because it comes from outside and must not stop the service. */
-static enum sw_code add_fate(struct sw_db *db, const struct sw_fate_row *f, struct sw_err *err)
+static enum sw_code add_status(struct sw_db *db, const struct sw_fate_row *f, struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, TEXT_FATE);
+    struct sw_use u = sw_db_cursor(db, TEXT_STATUS);
 
     sw_put_int(&u, sw_message_rowid(f->message));
     sw_put_str_or_null(&u, f->state);
     sw_put_str(&u, f->detail);
     sw_put_int(&u, f->at);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
 static enum sw_code change_outbox(struct sw_db *db, const struct sw_outbox_change *c,
@@ -137,13 +138,13 @@ static enum sw_code change_outbox(struct sw_db *db, const struct sw_outbox_chang
 
     if (rc != SW_OK)
         return rc;
-    u = sw_use(db, TEXT_OUTBOX);
+    u = sw_db_cursor(db, TEXT_OUTBOX);
     sw_put_int(&u, rowid);
     sw_put_int(&u, c->state);
     sw_put_int(&u, c->attempts);
     sw_put_int(&u, c->next_at);
     sw_put_str_or_null(&u, c->detail);
-    rc = sw_use_run(&u, err);
+    rc = sw_cursor_run(&u, err);
     if (rc == SW_OK && sqlite3_changes(db->handle) != 1)
         rc = sw_fail(err, SW_EBAD, _("there is no message %.*s in the outbox"),
                      SW_STR_ARG(c->message));
@@ -153,23 +154,23 @@ static enum sw_code change_outbox(struct sw_db *db, const struct sw_outbox_chang
 static enum sw_code add_rejected(struct sw_db *db, const struct sw_rejected_row *r,
                                  struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, TEXT_REJECTED);
+    struct sw_use u = sw_db_cursor(db, TEXT_REJECTED);
     enum sw_code rc;
 
     sw_put_int(&u, r->at);
-    sw_put_str(&u, r->door);
+    sw_put_str(&u, r->endpoint);
     sw_put_str(&u, r->reason);
     sw_put_str(&u, r->text);
     sw_put_blob(&u, sw_str_sub(r->body, 0, REJECTED_BODY));
     sw_put_str(&u, r->sender);
     sw_put_str(&u, r->feed);
     sw_put_int(&u, r->is_whole);
-    rc = sw_use_run(&u, err);
+    rc = sw_cursor_run(&u, err);
     if (rc != SW_OK)
         return rc;
-    u = sw_use(db, TEXT_REFUSAL);
+    u = sw_db_cursor(db, TEXT_REFUSAL);
     sw_put_str(&u, r->reason);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
 static enum sw_code put_rejected(struct sw_db *db, const struct sw_rejected_row *r,
@@ -179,34 +180,34 @@ static enum sw_code put_rejected(struct sw_db *db, const struct sw_rejected_row 
 
     if (r->id == 0)
         return add_rejected(db, r, err);
-    u = sw_use(db, TEXT_CHANGE_REJECTED);
+    u = sw_db_cursor(db, TEXT_CHANGE_REJECTED);
     sw_put_int(&u, r->id);
     sw_put_str_or_null(&u, r->reason);
     sw_put_str_or_null(&u, r->text);
     sw_put_int(&u, r->ended);
     sw_put_str(&u, r->note);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
 static enum sw_code add_bundle(struct sw_db *db, const struct sw_bundle_row *b, struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, TEXT_BUNDLE);
+    struct sw_use u = sw_db_cursor(db, TEXT_BUNDLE);
 
     sw_put_str(&u, b->digest);
     sw_put_str(&u, b->packed);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
 static enum sw_code put_gaps(struct sw_db *db, const struct sw_gaps_row *g, struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, TEXT_GAPS);
+    struct sw_use u = sw_db_cursor(db, TEXT_GAPS);
 
     sw_put_str(&u, g->feed);
     sw_put_str(&u, g->publisher);
     sw_put_str(&u, g->missing);
     sw_put_int(&u, g->open);
     sw_put_int(&u, g->lost);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
 static enum sw_code add_activation(struct sw_db *db, const struct sw_activation *a,
@@ -214,35 +215,36 @@ static enum sw_code add_activation(struct sw_db *db, const struct sw_activation 
 {
     const struct sw_str *const text[] = {&a->digest, &a->version, &a->origin,
                                          &a->by,     &a->reason,  &a->preview};
-    struct sw_use u = sw_use(db, TEXT_ACTIVATION);
+    struct sw_use u = sw_db_cursor(db, TEXT_ACTIVATION);
 
     sw_put_int(&u, a->number);
     sw_put_int(&u, a->seq);
     sw_put_int(&u, a->at);
     for (size_t i = 0; i < SW_COUNTOF(text); i++)
         sw_put_str(&u, *text[i]);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
-static enum sw_code add_trace(struct sw_db *db, const struct sw_trace_row *t, struct sw_err *err)
+static enum sw_code add_audit_record(struct sw_db *db, const struct sw_trace_row *t,
+                                     struct sw_err *err)
 {
     const struct sw_str *const text[] = {&t->kind, &t->subject, &t->by, &t->data};
-    struct sw_use u = sw_use(db, TEXT_TRACE);
+    struct sw_use u = sw_db_cursor(db, TEXT_AUDIT);
 
     sw_put_int(&u, t->seq);
     sw_put_int(&u, t->at);
     for (size_t i = 0; i < SW_COUNTOF(text); i++)
         sw_put_str(&u, *text[i]);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
 /* ---- the transaction ------------------------------------------------------------------------ */
 
 static enum sw_code simple(struct sw_db *db, int text, struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, text);
+    struct sw_use u = sw_db_cursor(db, text);
 
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
 static enum sw_code check_commit(const struct sw_commit *c, struct sw_err *err)
@@ -260,7 +262,7 @@ static enum sw_code check_commit(const struct sw_commit *c, struct sw_err *err)
 
 static enum sw_code fail_fenced(struct sw_db *db, const struct sw_commit *c, struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, TEXT_OWNER);
+    struct sw_use u = sw_db_cursor(db, TEXT_OWNER);
     int64_t epoch = 0;
     int64_t pos = 0;
 
@@ -277,7 +279,7 @@ static enum sw_code fail_fenced(struct sw_db *db, const struct sw_commit *c, str
 
 static enum sw_code pass_fence(struct sw_db *db, const struct sw_commit *c, struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, TEXT_FENCE);
+    struct sw_use u = sw_db_cursor(db, TEXT_FENCE);
     int64_t count[SW_INPUTS] = {0};
     enum sw_code rc;
 
@@ -290,7 +292,7 @@ static enum sw_code pass_fence(struct sw_db *db, const struct sw_commit *c, stru
         if (kind != SW_IN_BATCH) /* batch markers are internal and have no counter */
             sw_put_int(&u, count[kind]);
     }
-    rc = sw_use_run(&u, err);
+    rc = sw_cursor_run(&u, err);
     if (rc == SW_OK && sqlite3_changes(db->handle) != 1)
         rc = fail_fenced(db, c, err);
     return rc;
@@ -310,16 +312,16 @@ static enum sw_code put_effects(struct sw_db *db, const struct sw_effects *fx, s
         rc = sw_store_add_steps(db, fx->steps.at, fx->steps.n, err);
     EACH(rc, db, fx->messages, add_message, err);
     EACH(rc, db, fx->tasks, add_task, err);
-    EACH(rc, db, fx->fates, add_fate, err);
-    EACH(rc, db, fx->kept, sw_store_put_kept, err);
-    EACH(rc, db, fx->traces, add_trace, err);
+    EACH(rc, db, fx->fates, add_status, err);
+    EACH(rc, db, fx->kept, sw_store_put_persisted, err);
+    EACH(rc, db, fx->traces, add_audit_record, err);
     return rc;
 }
 
 /* Runs a statement that deletes old rejected inputs, and subtracts their size from the total. */
 static enum sw_code drop_rejected(struct sw_store *s, int text, struct sw_err *err)
 {
-    struct sw_use u = sw_use(&s->db, text);
+    struct sw_use u = sw_db_cursor(&s->db, text);
 
     while (sw_use_row(&u))
         s->rejected -= sw_get_int(&u);
@@ -357,12 +359,12 @@ static enum sw_code put_all(struct sw_store *s, const struct sw_commit *c, struc
     if (rc == SW_OK && c->rejected.n > 0)
         rc = trim_rejected(s, c->rejected.n, err);
     EACH(rc, db, c->bundles, add_bundle, err);
-    if (rc == SW_OK && c->forgotten != NULL) {
-        rc = sw_store_forget(db, c->forgotten, err);
+    if (rc == SW_OK && c->erasure != NULL) {
+        rc = sw_store_erase(db, c->erasure, err);
         s->rejected = -1; /* rows may have been deleted, so recount */
     }
-    if (rc == SW_OK && c->sweep != NULL) {
-        rc = sw_store_sweep(db, c->sweep, err);
+    if (rc == SW_OK && c->purge != NULL) {
+        rc = sw_store_purge(db, c->purge, err);
         s->rejected = -1;
     }
     EACH(rc, db, c->activations, add_activation, err);
@@ -401,11 +403,11 @@ enum sw_code sw_store_commit(void *handle, const struct sw_commit *c, struct sw_
     /* the WAL may have space even if the checkpoint had none */
     if (rc == SW_OK || rc == SW_EFULL)
         rc = transact(s, c, err);
-    if (rc == SW_OK && (c->forgotten != NULL || (c->sweep != NULL && c->sweep->done))) {
-        s->remembers = true;
-        rc = sw_store_settle(s, c->forgotten != NULL, err);
+    if (rc == SW_OK && (c->erasure != NULL || (c->purge != NULL && c->purge->done))) {
+        s->wal_has_erased = true;
+        rc = sw_store_truncate_wal(s, c->erasure != NULL, err);
     } else if (rc == SW_OK) {
         rc = sw_store_check_files(s, err);
     }
-    return sw_store_note(s, rc);
+    return sw_store_stop_on_error(s, rc);
 }

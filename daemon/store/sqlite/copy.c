@@ -36,7 +36,7 @@ enum sw_code sw_db_copy(struct sw_db *db, const char *to, struct sw_err *err)
     if (rc == SW_OK && fsync(fd) != 0) /* SQLite does not sync the copy */
         rc = fail_errno(to, err);
     if (rc == SW_OK)
-        rc = sw_place_sync(to, err);
+        rc = sw_directory_sync(to, err);
     if (rc != SW_OK)
         unlink(to);
     close(fd);

@@ -79,17 +79,17 @@ static enum sw_code sync_place(const char *path, bool refuse_remote, struct sw_e
     return rc;
 }
 
-enum sw_code sw_place_check(const char *path, struct sw_err *err)
+enum sw_code sw_directory_check(const char *path, struct sw_err *err)
 {
     return sync_place(path, true, err);
 }
 
-enum sw_code sw_place_sync(const char *path, struct sw_err *err)
+enum sw_code sw_directory_sync(const char *path, struct sw_err *err)
 {
     return sync_place(path, false, err);
 }
 
-bool sw_place_is_full(const char *path)
+bool sw_directory_is_full(const char *path)
 {
     const uint64_t little = 256 << 10; /* free bytes below which a disk counts as full */
     struct sw_buf dir = {0};
@@ -126,7 +126,7 @@ static void write_owner(int fd)
     (void)!ftruncate(fd, 0);
 }
 
-enum sw_code sw_place_lock(const char *path, int *lock, struct sw_err *err)
+enum sw_code sw_directory_lock(const char *path, int *lock, struct sw_err *err)
 {
     struct sw_buf name = {0};
     enum sw_code rc = SW_OK;

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-enum forgetting {
+enum statements {
     LOG,
     LOG_SET,
     STEPS,
@@ -22,18 +22,18 @@ enum forgetting {
     TASK_SET,
     REFUSED,
     REFUSED_DROP,
-    LETTERS,
-    LETTER_SET,
+    REPLIES,
+    REPLY_SET,
     NOTICES,
     SALTS,
-    FORGETTING_TEXTS
+    STATEMENTS
 };
 
 #define THEIR_IDS   "(SELECT value FROM json_each(?1))"
 #define THEIR_CASES "(SELECT number FROM cases WHERE household IN " THEIR_IDS ")"
 #define ITS_MESSAGE "CASE kind WHEN 'message' THEN json_extract(data, '$.message') ELSE '' END"
 
-static const char *const forgetting[FORGETTING_TEXTS] = {
+static const char *const statements[STATEMENTS] = {
     [LOG] = "SELECT seq, now, kind, body, seq IN (SELECT seq FROM step WHERE number IN " THEIR_CASES
             ") FROM event WHERE kind <= 2 ORDER BY seq", /* kinds 1 and 2: events and replies */
     [LOG_SET] = "UPDATE event SET body = ?2 WHERE seq = ?1",
@@ -55,48 +55,48 @@ static const char *const forgetting[FORGETTING_TEXTS] = {
                  " WHERE id = ?1",
     [REFUSED] = "SELECT id, text, body FROM rejected",
     [REFUSED_DROP] = "DELETE FROM rejected WHERE id = ?1",
-    [LETTERS] = "SELECT number, json_object('text', text) FROM letter",
-    [LETTER_SET] = "UPDATE letter SET text = ?2 WHERE number = ?1",
+    [REPLIES] = "SELECT number, json_object('text', text) FROM letter",
+    [REPLY_SET] = "UPDATE letter SET text = ?2 WHERE number = ?1",
     [NOTICES] = "UPDATE notice SET text = '' WHERE number IN " THEIR_CASES,
     /* Without the salt, a step's deleted content cannot be guessed from its hash. */
     [SALTS] = "UPDATE cases SET salt = x'' WHERE household IN " THEIR_IDS,
 };
 
-struct forgetter {
+struct eraser {
     struct sw_db db; /* the store's connection, with this file's statements */
-    const struct sw_forgotten *f;
+    const struct sw_store_erasure *f;
     struct sw_buf rest;
     struct sw_err *err;
 };
 
-/* Runs the statement `text` on the row `id`, with `left` as the row's redacted text. */
-static enum sw_code set(struct forgetter *g, enum forgetting text, int64_t id, struct sw_str left)
+/* Runs the statement `text` on the row `id`, with `redacted` as the row's redacted text. */
+static enum sw_code set(struct eraser *g, enum statements text, int64_t id, struct sw_str redacted)
 {
-    struct sw_use u = sw_use(&g->db, (int)text);
+    struct sw_use u = sw_db_cursor(&g->db, (int)text);
 
     sw_put_int(&u, id);
     if (text != REFUSED_DROP)
-        sw_put_str(&u, left);
-    return sw_use_run(&u, g->err);
+        sw_put_str(&u, redacted);
+    return sw_cursor_run(&u, g->err);
 }
 
-static enum sw_code set_rest(struct forgetter *g, enum forgetting text, int64_t id,
-                             struct sw_str json)
+static enum sw_code set_redacted(struct eraser *g, enum statements text, int64_t id,
+                                 struct sw_str json)
 {
     sw_buf_clear(&g->rest);
-    g->f->rest(g->f->ctx, json, &g->rest);
+    g->f->redact(g->f->ctx, json, &g->rest);
     return set(g, text, id, sw_buf_view(&g->rest));
 }
 
 /* ---- redacting single rows ------------------------------------------------------------------ */
 
-static enum sw_code forget_input(struct forgetter *g, struct sw_use *u)
+static enum sw_code redact_input(struct eraser *g, struct sw_use *u)
 {
     struct sw_input in = sw_get_input(u);
-    bool told = sw_get_int(u) != 0;
+    bool has_step = sw_get_int(u) != 0;
 
     sw_buf_clear(&g->rest);
-    return g->f->input(g->f->ctx, &in, told, &g->rest)
+    return g->f->input(g->f->ctx, &in, has_step, &g->rest)
                ? set(g, LOG_SET, in.seq, sw_buf_view(&g->rest))
                : SW_OK;
 }
@@ -104,7 +104,7 @@ static enum sw_code forget_input(struct forgetter *g, struct sw_use *u)
 /* Redacts a step, and the message it records, if the step belongs to or mentions the erased
  * subject. The message is found through the step, because the row of a message about several
  * households refers to only one of their cases. */
-static enum sw_code forget_step(struct forgetter *g, struct sw_use *u)
+static enum sw_code redact_step(struct eraser *g, struct sw_use *u)
 {
     int64_t id = sw_get_int(u);
     struct sw_str text = sw_get_str(u);
@@ -113,27 +113,28 @@ static enum sw_code forget_step(struct forgetter *g, struct sw_use *u)
     struct sw_str message = sw_get_str(u);
     enum sw_code rc = SW_OK;
 
-    if (!theirs && !g->f->names(g->f->ctx, text) && !g->f->names(g->f->ctx, data))
+    if (!theirs && !g->f->mentions(g->f->ctx, text) && !g->f->mentions(g->f->ctx, data))
         return SW_OK;
     if (message.n > 0)
         rc = set(g, MESSAGE_SET, sw_message_rowid(message), g->f->mark);
-    return rc == SW_OK ? set_rest(g, STEP_SET, id, data) : rc;
+    return rc == SW_OK ? set_redacted(g, STEP_SET, id, data) : rc;
 }
 
-static enum sw_code forget_message(struct forgetter *g, struct sw_use *u)
+static enum sw_code redact_message(struct eraser *g, struct sw_use *u)
 {
     int64_t id = sw_get_int(u);
     struct sw_str body = sw_get_str(u);
 
-    return sw_get_int(u) != 0 || g->f->names(g->f->ctx, body) ? set(g, MESSAGE_SET, id, g->f->mark)
-                                                              : SW_OK;
+    return sw_get_int(u) != 0 || g->f->mentions(g->f->ctx, body)
+               ? set(g, MESSAGE_SET, id, g->f->mark)
+               : SW_OK;
 }
 
 /* Redacts the case's latest step that holds a digest of the case's row. The row has just been
  * redacted, so the digest would no longer match. */
-static enum sw_code forget_last(struct forgetter *g, int64_t number)
+static enum sw_code redact_row_digest(struct eraser *g, int64_t number)
 {
-    struct sw_use u = sw_use(&g->db, CASE_LAST);
+    struct sw_use u = sw_db_cursor(&g->db, CASE_LAST);
     enum sw_code rc = SW_OK;
     enum sw_code end;
 
@@ -141,78 +142,78 @@ static enum sw_code forget_last(struct forgetter *g, int64_t number)
     if (sw_use_row(&u)) {
         int64_t id = sw_get_int(&u);
 
-        rc = set_rest(g, STEP_SET, id, sw_get_str(&u));
+        rc = set_redacted(g, STEP_SET, id, sw_get_str(&u));
     }
     end = sw_use_end(&u, rc == SW_OK ? g->err : NULL);
     return rc == SW_OK ? end : rc;
 }
 
-static enum sw_code forget_case(struct forgetter *g, struct sw_use *u)
+static enum sw_code redact_case(struct eraser *g, struct sw_use *u)
 {
     int64_t number = sw_get_int(u);
     struct sw_str causes = sw_get_str(u);
     bool theirs = sw_get_int(u) != 0;
     enum sw_code rc;
 
-    if (!theirs && !g->f->names(g->f->ctx, causes))
+    if (!theirs && !g->f->mentions(g->f->ctx, causes))
         return SW_OK;
-    rc = set_rest(g, CASE_SET, number, causes);
-    return rc == SW_OK ? forget_last(g, number) : rc;
+    rc = set_redacted(g, CASE_SET, number, causes);
+    return rc == SW_OK ? redact_row_digest(g, number) : rc;
 }
 
-static enum sw_code forget_task(struct forgetter *g, struct sw_use *u)
+static enum sw_code redact_task(struct eraser *g, struct sw_use *u)
 {
     int64_t id = sw_get_int(u);
     struct sw_str household = sw_get_str(u);
 
-    return g->f->names(g->f->ctx, household) || g->f->names(g->f->ctx, sw_get_str(u))
+    return g->f->mentions(g->f->ctx, household) || g->f->mentions(g->f->ctx, sw_get_str(u))
                ? set(g, TASK_SET, id, g->f->mark)
                : SW_OK;
 }
 
-static enum sw_code forget_refused(struct forgetter *g, struct sw_use *u)
+static enum sw_code drop_rejected(struct eraser *g, struct sw_use *u)
 {
     int64_t id = sw_get_int(u);
     struct sw_str text = sw_get_str(u);
 
-    return g->f->names(g->f->ctx, text) || g->f->names(g->f->ctx, sw_get_str(u))
+    return g->f->mentions(g->f->ctx, text) || g->f->mentions(g->f->ctx, sw_get_str(u))
                ? set(g, REFUSED_DROP, id, SW_STR(""))
                : SW_OK;
 }
 
 /* Redacts an unhandled reply exactly when the same reply is redacted in the log. */
-static enum sw_code forget_letter(struct forgetter *g, struct sw_use *u)
+static enum sw_code redact_reply(struct eraser *g, struct sw_use *u)
 {
     int64_t number = sw_get_int(u);
     const struct sw_input in = {.kind = SW_IN_REPLY, .body = sw_get_str(u)};
 
     sw_buf_clear(&g->rest);
-    return g->f->input(g->f->ctx, &in, false, &g->rest) ? set(g, LETTER_SET, number, g->f->mark)
+    return g->f->input(g->f->ctx, &in, false, &g->rest) ? set(g, REPLY_SET, number, g->f->mark)
                                                         : SW_OK;
 }
 
 /* The tables to scan, in order. Cases come last, because the other scans use them to find the
  * household's rows. */
 static const struct {
-    enum forgetting rows;
-    enum sw_code (*forget)(struct forgetter *g, struct sw_use *u);
+    enum statements rows;
+    enum sw_code (*redact)(struct eraser *g, struct sw_use *u);
 } tables[] = {
-    {LOG, forget_input},  {STEPS, forget_step},      {MESSAGES, forget_message},
-    {TASKS, forget_task}, {REFUSED, forget_refused}, {LETTERS, forget_letter},
-    {CASES, forget_case},
+    {LOG, redact_input},  {STEPS, redact_step},     {MESSAGES, redact_message},
+    {TASKS, redact_task}, {REFUSED, drop_rejected}, {REPLIES, redact_reply},
+    {CASES, redact_case},
 };
 
-static enum sw_code go_through(struct forgetter *g, size_t table)
+static enum sw_code scan_table(struct eraser *g, size_t table)
 {
-    struct sw_use u = sw_use(&g->db, (int)tables[table].rows);
+    struct sw_use u = sw_db_cursor(&g->db, (int)tables[table].rows);
     enum sw_code rc = SW_OK;
     enum sw_code end;
 
     if (tables[table].rows != TASKS && tables[table].rows != REFUSED &&
-        tables[table].rows != LETTERS)
+        tables[table].rows != REPLIES)
         sw_put_str(&u, g->f->households);
     while (rc == SW_OK && sw_use_row(&u))
-        rc = tables[table].forget(g, &u);
+        rc = tables[table].redact(g, &u);
     end = sw_use_end(&u, rc == SW_OK ? g->err : NULL);
     return rc == SW_OK ? end : rc;
 }
@@ -221,7 +222,7 @@ static enum sw_code go_through(struct forgetter *g, size_t table)
 
 /* Runs one statement, binding the erased ids to ?1, their new name to ?2, and the prefix of both to
  * ?3. */
-static enum sw_code run_on_households(struct forgetter *g, const char *sql, const char *prefix)
+static enum sw_code run_on_households(struct eraser *g, const char *sql, const char *prefix)
 {
     const struct sw_str value[] = {g->f->households, g->f->renamed, sw_str(prefix)};
     sqlite3_stmt *stmt = NULL;
@@ -241,7 +242,7 @@ static enum sw_code run_on_households(struct forgetter *g, const char *sql, cons
 
 /* Deletes the rows whose column `i` names an erased household if that column is part of the key,
  * and otherwise renames the household in them. */
-static enum sw_code forget_in_column(struct forgetter *g, const struct sw_kept_shape *s, size_t i)
+static enum sw_code erase_in_column(struct eraser *g, const struct sw_kept_shape *s, size_t i)
 {
     const char *column = s->column[i].name;
     struct sw_buf sql = {0};
@@ -259,7 +260,7 @@ static enum sw_code forget_in_column(struct forgetter *g, const struct sw_kept_s
 
 /* Removes the erased ids from the tables that the engine loads at a start. The tables' own
  * description says which columns name households, so a new table needs no change here. */
-static enum sw_code forget_ids(struct forgetter *g)
+static enum sw_code erase_ids(struct eraser *g)
 {
     struct sw_kept_shape s;
     enum sw_code rc = SW_OK;
@@ -267,15 +268,15 @@ static enum sw_code forget_ids(struct forgetter *g)
     for (size_t t = 0; sw_kept_shape(t, &s) > 0; t++) {
         for (size_t i = 0; rc == SW_OK && i < s.n; i++) {
             if (s.column[i].household_prefix != NULL)
-                rc = forget_in_column(g, &s, i);
+                rc = erase_in_column(g, &s, i);
         }
     }
     return rc;
 }
 
 /* Erases whole households. Only their cases, all closed, and their silences remain, under the new
- * name. The statements here are for tables that need more than forget_ids() does. */
-static enum sw_code forget_household(struct forgetter *g)
+ * name. The statements here are for tables that need more than erase_ids() does. */
+static enum sw_code erase_household(struct eraser *g)
 {
     static const char *const sql[] = {
         "DELETE FROM own_event WHERE household IN " THEIR_IDS,
@@ -288,7 +289,7 @@ static enum sw_code forget_household(struct forgetter *g)
 
     for (size_t i = 0; rc == SW_OK && i < SW_COUNTOF(sql); i++)
         rc = run_on_households(g, sql[i], "");
-    return rc == SW_OK ? forget_ids(g) : rc;
+    return rc == SW_OK ? erase_ids(g) : rc;
 }
 
 /* Deletes the copies of the database that were made before upgrades (migrate.c), since they still
@@ -304,30 +305,30 @@ static void drop_older(const struct sw_db *db)
     }
 }
 
-enum sw_code sw_store_forget(struct sw_db *db, const struct sw_forgotten *f, struct sw_err *err)
+enum sw_code sw_store_erase(struct sw_db *db, const struct sw_store_erasure *f, struct sw_err *err)
 {
-    sqlite3_stmt *stmt[FORGETTING_TEXTS] = {NULL};
-    struct forgetter g = {.db = *db, .f = f, .err = err};
+    sqlite3_stmt *stmt[STATEMENTS] = {NULL};
+    struct eraser g = {.db = *db, .f = f, .err = err};
     enum sw_code rc = SW_OK;
 
-    g.db.text = forgetting;
+    g.db.text = statements;
     g.db.stmt = stmt;
-    g.db.n = FORGETTING_TEXTS;
+    g.db.n = STATEMENTS;
     for (int text = NOTICES; rc == SW_OK && text <= SALTS; text++) {
-        struct sw_use u = sw_use(&g.db, text);
+        struct sw_use u = sw_db_cursor(&g.db, text);
 
         sw_put_str(&u, f->households);
-        rc = sw_use_run(&u, err);
+        rc = sw_cursor_run(&u, err);
     }
     for (size_t t = 0; rc == SW_OK && t < SW_COUNTOF(tables); t++)
-        rc = go_through(&g, t);
+        rc = scan_table(&g, t);
     if (rc == SW_OK && f->renamed.n > 0)
-        rc = forget_household(&g);
+        rc = erase_household(&g);
     if (rc == SW_OK && f->check != NULL)
-        rc = sw_store_check_forgotten(db, f, err);
+        rc = sw_store_check_erasure(db, f, err);
     if (rc == SW_OK)
         drop_older(db);
-    for (size_t i = 0; i < FORGETTING_TEXTS; i++)
+    for (size_t i = 0; i < STATEMENTS; i++)
         sqlite3_finalize(stmt[i]);
     sw_buf_free(&g.rest);
     return rc;

@@ -78,7 +78,7 @@ void sw_store_note_files(struct sw_store *s)
 
 /* Checkpoints the WAL into the open file, unless that was overwritten. If this is impossible and
  * another database now has the name, renames the WAL out of the way. */
-static void settle_log(struct sw_store *s, bool is_copied_over, bool is_replaced)
+static void save_wal(struct sw_store *s, bool is_copied_over, bool is_replaced)
 {
     char from[NAME];
     char to[NAME];
@@ -106,7 +106,7 @@ enum sw_code sw_store_check_files(struct sw_store *s, struct sw_err *err)
     if (ours && !copied_over && is_ours(s, STORE_WAL) && is_ours(s, STORE_SHM))
         return SW_OK;
     replaced = !ours && look_up(s, STORE_MAIN, &other);
-    settle_log(s, copied_over, replaced);
+    save_wal(s, copied_over, replaced);
     if (copied_over || replaced)
         what = N_("another file was put in its place while it was in use, which lacks what was "
                   "acknowledged since it was made");

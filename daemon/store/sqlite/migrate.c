@@ -57,19 +57,19 @@ static const char *const salts_8[] = {
     "ALTER TABLE step ADD COLUMN content BLOB NOT NULL DEFAULT x'';\n", NULL};
 
 /* Decisions are now stored in tables (persisted.c). The service fills them at its next start. */
-static const char *const kept_9[] = {
+static const char *const decisions_9[] = {
     "ALTER TABLE part ADD COLUMN n_program INTEGER NOT NULL DEFAULT 0;\n", NULL};
 
-static const char *const told_10[] = {"-- who was told of a case: kept.c\n", NULL};
+static const char *const notices_10[] = {"-- who was told of a case: kept.c\n", NULL};
 
 /* Supports sending a correction to each person notified of a retracted alert, and holding back
  * floods of tasks. */
-static const char *const taken_back_11[] = {
+static const char *const retractions_11[] = {
     "ALTER TABLE task ADD COLUMN unseen INTEGER NOT NULL DEFAULT 0;\n",
     "ALTER TABLE message ADD COLUMN rank INTEGER NOT NULL DEFAULT 1;\n", NULL};
 
 /* Counts the rows that retention has purged from the log; see purge.c. */
-static const char *const forgotten_12[] = {
+static const char *const retention_12[] = {
     "CREATE TABLE IF NOT EXISTS forgotten (month TEXT PRIMARY KEY, until INTEGER NOT NULL,"
     " n INTEGER NOT NULL, pos INTEGER NOT NULL) STRICT, WITHOUT ROWID;\n",
     NULL};
@@ -123,7 +123,7 @@ static enum sw_code make_identity(struct sw_db *db, struct sw_err *err)
     return rc;
 }
 
-static const char *const voices_14[] = {"-- who was asked, and what they said: kept.c\n", NULL};
+static const char *const votes_14[] = {"-- who was asked, and what they said: kept.c\n", NULL};
 
 static const char *const live_15[] = {
     "CREATE TABLE IF NOT EXISTS trace (\n", /* audit records of the pages: sw_trace_row */
@@ -157,7 +157,7 @@ static enum sw_code add_columns_15(struct sw_db *db, struct sw_err *err)
                         "ALTER TABLE part ADD COLUMN n_refusals INTEGER NOT NULL DEFAULT 0;",
                         err);
     if (rc == SW_OK)
-        rc = sw_store_make_kept(db, err);
+        rc = sw_store_create_persisted(db, err);
     if (rc == SW_OK)
         rc =
             sw_db_ask(db, "SELECT count(*) FROM pragma_table_info('message') WHERE name = 'course'",
@@ -181,14 +181,14 @@ const struct sw_migration sw_migrations[] = {
     {key_6, NULL},
     {outage_7, NULL},
     {salts_8, sw_store_salt_steps},
-    {kept_9, sw_store_make_kept},
-    {told_10, sw_store_keep_told},
-    {taken_back_11, sw_store_keep_knowing},
-    {forgotten_12, NULL},
+    {decisions_9, sw_store_create_persisted},
+    {notices_10, sw_store_migrate_notices},
+    {retractions_11, sw_store_migrate_knows},
+    {retention_12, NULL},
     {activations_13, NULL},
-    {voices_14, sw_store_make_kept},
+    {votes_14, sw_store_create_persisted},
     {live_15, add_columns_15},
-    {safeguards_16, sw_store_make_kept},
+    {safeguards_16, sw_store_create_persisted},
 };
 const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
 
@@ -247,7 +247,7 @@ static enum sw_code read_version(struct sw_db *db, int64_t *version, size_t n, s
 /* Copies the database to "<path>.v<version>" before an upgrade, so that the older program can be
  * reinstalled. No copy is made before version 6, because those files hold the key, which must not
  * be stored beside the data. */
-static enum sw_code keep_older(struct sw_db *db, int64_t version, struct sw_err *err)
+static enum sw_code back_up_before_upgrade(struct sw_db *db, int64_t version, struct sw_err *err)
 {
     struct sw_buf to = {0};
     enum sw_code rc;
@@ -271,7 +271,7 @@ enum sw_code sw_migrate(struct sw_db *db, const struct sw_migration *steps, size
     enum sw_code rc = read_version(db, &version, n, err);
 
     if (rc == SW_OK && version > 0 && (size_t)version < n)
-        rc = keep_older(db, version, err);
+        rc = back_up_before_upgrade(db, version, err);
     for (size_t v = (size_t)version; rc == SW_OK && v < n; v++)
         rc = run_step(db, &steps[v], v + 1, err);
     return rc;

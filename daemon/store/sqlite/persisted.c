@@ -34,7 +34,7 @@ static void each(struct sw_buf *out, const struct sw_kept_shape *s, size_t from,
 
 /* Returns true if the description only adds columns to a table whose rows other code inserts, as
  * for `cases` and `message`. */
-static bool is_beside(const struct sw_kept_shape *s)
+static bool extends_table(const struct sw_kept_shape *s)
 {
     bool there = false;
 
@@ -45,7 +45,7 @@ static bool is_beside(const struct sw_kept_shape *s)
 
 static void put_text(struct sw_buf *out, const struct sw_kept_shape *s)
 {
-    if (is_beside(s)) {
+    if (extends_table(s)) {
         sw_buf_printf(out, "UPDATE %s SET ", s->name);
         each(out, s, s->keys, s->n, false, "@ = ?", ", ");
         sw_buf_cstr(out, " WHERE ");
@@ -74,7 +74,7 @@ static void read_text(struct sw_buf *out, const struct sw_kept_shape *s)
     each(out, s, 0, s->keys, false, "@", ", ");
 }
 
-char **sw_kept_texts(const char *const *texts, size_t n, bool to_write, size_t *out_n)
+char **sw_persisted_statements(const char *const *texts, size_t n, bool to_write, size_t *out_n)
 {
     static void (*const kinds[])(struct sw_buf *,
                                  const struct sw_kept_shape *) = {put_text, drop_text, read_text};
@@ -159,13 +159,13 @@ static enum sw_code make_table(struct sw_db *db, const struct sw_kept_shape *s, 
     return rc;
 }
 
-enum sw_code sw_store_make_kept(struct sw_db *db, struct sw_err *err)
+enum sw_code sw_store_create_persisted(struct sw_db *db, struct sw_err *err)
 {
     struct sw_kept_shape s;
     enum sw_code rc = SW_OK;
 
     for (size_t t = 0; rc == SW_OK && sw_kept_shape(t, &s) > 0; t++) {
-        if (!is_beside(&s))
+        if (!extends_table(&s))
             rc = make_table(db, &s, err);
         if (rc == SW_OK)
             rc = add_columns(db, &s, err);
@@ -175,7 +175,7 @@ enum sw_code sw_store_make_kept(struct sw_db *db, struct sw_err *err)
 
 /* Version 9 stored a list of notified cadres in each case, and had notices only for unsent
  * messages. This SQL creates a notice for every notified cadre and drops the old columns. */
-static const char told_to_notices[] =
+static const char notified_to_notices[] =
     "UPDATE notice SET notice = kind WHERE text <> '';"
     "UPDATE notice SET sent = 0, answers = number IS NOT NULL AND notice <> 'copy' AND "
     "receiver LIKE 'cadre/%';"
@@ -199,19 +199,19 @@ static const char told_to_notices[] =
     "ALTER TABLE notice DROP COLUMN released;"
     "DROP TABLE recent;";
 
-enum sw_code sw_store_keep_told(struct sw_db *db, struct sw_err *err)
+enum sw_code sw_store_migrate_notices(struct sw_db *db, struct sw_err *err)
 {
-    enum sw_code rc = sw_store_make_kept(db, err);
+    enum sw_code rc = sw_store_create_persisted(db, err);
     bool is_old = false;
 
     if (rc == SW_OK)
         rc = has_column(db, "cases", "told", &is_old, err);
-    return rc == SW_OK && is_old ? sw_db_exec(db, told_to_notices, err) : rc;
+    return rc == SW_OK && is_old ? sw_db_exec(db, notified_to_notices, err) : rc;
 }
 
-enum sw_code sw_store_keep_knowing(struct sw_db *db, struct sw_err *err)
+enum sw_code sw_store_migrate_knows(struct sw_db *db, struct sw_err *err)
 {
-    enum sw_code rc = sw_store_make_kept(db, err);
+    enum sw_code rc = sw_store_create_persisted(db, err);
     bool is_there = false;
 
     if (rc == SW_OK)
@@ -224,11 +224,12 @@ enum sw_code sw_store_keep_knowing(struct sw_db *db, struct sw_err *err)
 
 /* ---- writing rows --------------------------------------------------------------------------- */
 
-enum sw_code sw_store_put_kept(struct sw_db *db, const struct sw_kept_row *row, struct sw_err *err)
+enum sw_code sw_store_put_persisted(struct sw_db *db, const struct sw_kept_row *row,
+                                    struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, STORE_TEXTS + (int)row->table * 2 + row->gone);
+    struct sw_use u = sw_db_cursor(db, STORE_TEXTS + (int)row->table * 2 + row->gone);
 
     for (size_t i = 0; i < row->n; i++)
         sw_put_cell(&u, row->cell[i]);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }

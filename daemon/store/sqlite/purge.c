@@ -9,29 +9,29 @@
  * purged data and must be discarded. */
 #include "sqlite.h"
 
-enum sweeping {
+enum statements {
     OLD,
     DROP,
     DROP_OWN,
     DROP_REFUSED,
-    DROP_LOOKS,
+    DROP_VIEWS,
     COUNT,
     CASES,
     CASE_SET,
     STEPS,
     STEP_SET,
     MESSAGES_SET,
-    SWEEPING_TEXTS
+    STATEMENTS
 };
-enum { BITE = 1000, BITE_CASES = 50 };
+enum { SLICE = 1000, SLICE_CASES = 50 };
 
-static const char add_forgotten[] =
+static const char count_purged[] =
     "INSERT INTO forgotten (month, until, n, pos) SELECT ?1, ?2, ?3, pos FROM part WHERE part = 0"
     " ON CONFLICT (month) DO UPDATE SET until = max(until, ?2), n = n + ?3, pos = excluded.pos";
 static const char closed_cases[] =
     "SELECT number, causes FROM cases WHERE state = 'closed' AND updated < ?1"
     " AND length(salt) > 0 ORDER BY number LIMIT ?2";
-static const char *const sweeping[SWEEPING_TEXTS] = {
+static const char *const statements[STATEMENTS] = {
     [OLD] = "SELECT seq, now, CASE WHEN kind = 1 AND body <> '' THEN json_extract(body, '$.type')"
             " WHEN kind = 2 THEN 'reply' WHEN kind = 3 THEN 'fate' WHEN kind = 4 AND seq <>"
             " (SELECT seq FROM event WHERE kind = 4 ORDER BY seq LIMIT 1) THEN 'tick'"
@@ -40,8 +40,8 @@ static const char *const sweeping[SWEEPING_TEXTS] = {
     [DROP] = "DELETE FROM event WHERE seq = ?1",
     [DROP_OWN] = "DELETE FROM own_event WHERE type = ?1 AND at < ?2",
     [DROP_REFUSED] = "DELETE FROM rejected WHERE at < ?1", /* too old by now to be retried */
-    [DROP_LOOKS] = "DELETE FROM trace WHERE kind = 'viewed' AND at < ?1",
-    [COUNT] = add_forgotten,
+    [DROP_VIEWS] = "DELETE FROM trace WHERE kind = 'viewed' AND at < ?1",
+    [COUNT] = count_purged,
     [CASES] = closed_cases,
     [CASE_SET] = "UPDATE cases SET name = '', causes = ?2, salt = x'' WHERE number = ?1",
     [STEPS] = "SELECT id, data FROM step WHERE number = ?1 ORDER BY id",
@@ -49,7 +49,7 @@ static const char *const sweeping[SWEEPING_TEXTS] = {
     [MESSAGES_SET] = "UPDATE message SET body = '~0', detail = '' WHERE number = ?1",
 };
 
-static sw_time kept_since(const struct sw_sweep *w, struct sw_str type)
+static sw_time cutoff_of(const struct sw_purge *w, struct sw_str type)
 {
     for (size_t i = 0; i < w->types.n; i++) {
         if (sw_str_eq(w->types.at[i].type, type))
@@ -60,14 +60,14 @@ static sw_time kept_since(const struct sw_sweep *w, struct sw_str type)
 
 static enum sw_code drop(struct sw_db *db, int64_t seq, struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, DROP);
+    struct sw_use u = sw_db_cursor(db, DROP);
 
     sw_put_int(&u, seq);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
 /* Returns the latest cut-off time of any type. No input that arrived after it has expired. */
-static sw_time newest_of(const struct sw_sweep *w)
+static sw_time newest_of(const struct sw_purge *w)
 {
     sw_time newest = 0;
 
@@ -76,16 +76,16 @@ static sw_time newest_of(const struct sw_sweep *w)
     return newest;
 }
 
-static enum sw_code bite(struct sw_db *db, struct sw_sweep *w, struct sw_err *err)
+static enum sw_code purge_log(struct sw_db *db, struct sw_purge *w, struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, OLD);
+    struct sw_use u = sw_db_cursor(db, OLD);
     sw_time newest = newest_of(w);
     enum sw_code rc = SW_OK;
     enum sw_code end;
     int n = 0;
 
     sw_put_int(&u, w->after);
-    sw_put_int(&u, BITE);
+    sw_put_int(&u, SLICE);
     w->done = true;
     while (rc == SW_OK && sw_use_row(&u)) {
         int64_t seq = sw_get_int(&u);
@@ -97,73 +97,73 @@ static enum sw_code bite(struct sw_db *db, struct sw_sweep *w, struct sw_err *er
         }
         w->after = seq;
         n++;
-        if (now < kept_since(w, sw_get_str(&u))) {
+        if (now < cutoff_of(w, sw_get_str(&u))) {
             rc = drop(db, seq, err);
-            w->gone++;
+            w->deleted++;
         }
     }
-    w->done = n < BITE;
+    w->done = n < SLICE;
     end = sw_use_end(&u, rc == SW_OK ? err : NULL);
     return rc == SW_OK ? end : rc;
 }
 
 /* ---- cases ---------------------------------------------------------------------------------- */
 
-static enum sw_code set_rest(struct sw_db *db, const struct sw_sweep *w, enum sweeping text,
-                             int64_t id, struct sw_str json, struct sw_err *err)
+static enum sw_code set_redacted(struct sw_db *db, const struct sw_purge *w, enum statements text,
+                                 int64_t id, struct sw_str json, struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, (int)text);
+    struct sw_use u = sw_db_cursor(db, (int)text);
     struct sw_buf rest = {0};
     enum sw_code rc;
 
-    w->rest(json, &rest);
+    w->redact(json, &rest);
     sw_put_int(&u, id);
     sw_put_str(&u, sw_buf_view(&rest));
-    rc = sw_use_run(&u, err);
+    rc = sw_cursor_run(&u, err);
     sw_buf_free(&rest);
     return rc;
 }
 
 /* Deletes the texts of a case's messages and steps. The hashes stay, and so does the data that
  * statistics need. */
-static enum sw_code blank_case(struct sw_db *db, const struct sw_sweep *w, int64_t number,
+static enum sw_code blank_case(struct sw_db *db, const struct sw_purge *w, int64_t number,
                                struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, MESSAGES_SET);
+    struct sw_use u = sw_db_cursor(db, MESSAGES_SET);
     enum sw_code rc;
     enum sw_code end;
 
     sw_put_int(&u, number);
-    rc = sw_use_run(&u, err);
-    u = sw_use(db, STEPS);
+    rc = sw_cursor_run(&u, err);
+    u = sw_db_cursor(db, STEPS);
     sw_put_int(&u, number);
     while (rc == SW_OK && sw_use_row(&u)) {
         int64_t id = sw_get_int(&u);
 
-        rc = set_rest(db, w, STEP_SET, id, sw_get_str(&u), err);
+        rc = set_redacted(db, w, STEP_SET, id, sw_get_str(&u), err);
     }
     end = sw_use_end(&u, rc == SW_OK ? err : NULL);
     return rc == SW_OK ? end : rc;
 }
 
-static enum sw_code bite_cases(struct sw_db *db, struct sw_sweep *w, struct sw_err *err)
+static enum sw_code redact_cases(struct sw_db *db, struct sw_purge *w, struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, CASES);
+    struct sw_use u = sw_db_cursor(db, CASES);
     enum sw_code rc = SW_OK;
     enum sw_code end;
     int n = 0;
 
     sw_put_int(&u, w->cases);
-    sw_put_int(&u, BITE_CASES);
+    sw_put_int(&u, SLICE_CASES);
     while (rc == SW_OK && sw_use_row(&u)) {
         int64_t number = sw_get_int(&u);
 
         n++;
         rc = blank_case(db, w, number, err);
         if (rc == SW_OK)
-            rc = set_rest(db, w, CASE_SET, number, sw_get_str(&u), err);
+            rc = set_redacted(db, w, CASE_SET, number, sw_get_str(&u), err);
     }
-    w->done = n < BITE_CASES;
+    w->done = n < SLICE_CASES;
     end = sw_use_end(&u, rc == SW_OK ? err : NULL);
     return rc == SW_OK ? end : rc;
 }
@@ -172,53 +172,53 @@ static enum sw_code bite_cases(struct sw_db *db, struct sw_sweep *w, struct sw_e
 
 /* Deletes expired rows outside the log: rejected inputs, the engine's own events, and audit records
  * of page views. */
-static enum sw_code drop_others(struct sw_db *db, struct sw_sweep *w, struct sw_err *err)
+static enum sw_code drop_others(struct sw_db *db, struct sw_purge *w, struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, DROP_REFUSED);
+    struct sw_use u = sw_db_cursor(db, DROP_REFUSED);
     enum sw_code rc;
 
     sw_put_int(&u, newest_of(w));
-    rc = sw_use_run(&u, err);
+    rc = sw_cursor_run(&u, err);
     for (size_t i = 0; rc == SW_OK && i < w->types.n; i++) {
-        u = sw_use(db, DROP_OWN);
+        u = sw_db_cursor(db, DROP_OWN);
         sw_put_str(&u, w->types.at[i].type);
         sw_put_int(&u, w->types.at[i].before);
-        rc = sw_use_run(&u, err);
-        w->gone += sqlite3_changes(db->handle); /* memory and the snapshot hold these too */
+        rc = sw_cursor_run(&u, err);
+        w->deleted += sqlite3_changes(db->handle); /* memory and the snapshot hold these too */
     }
     if (rc != SW_OK)
         return rc;
-    u = sw_use(db, DROP_LOOKS);
+    u = sw_db_cursor(db, DROP_VIEWS);
     sw_put_int(&u, w->cases);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
-enum sw_code sw_store_sweep(struct sw_db *db, struct sw_sweep *w, struct sw_err *err)
+enum sw_code sw_store_purge(struct sw_db *db, struct sw_purge *w, struct sw_err *err)
 {
-    sqlite3_stmt *stmt[SWEEPING_TEXTS] = {NULL};
+    sqlite3_stmt *stmt[STATEMENTS] = {NULL};
     struct sw_db own = *db;
     int64_t from_log;
     enum sw_code rc;
 
-    own.text = sweeping;
+    own.text = statements;
     own.stmt = stmt;
-    own.n = SWEEPING_TEXTS;
-    w->gone = 0;
-    rc = bite(&own, w, err);
-    from_log = w->gone;
+    own.n = STATEMENTS;
+    w->deleted = 0;
+    rc = purge_log(&own, w, err);
+    from_log = w->deleted;
     if (rc == SW_OK && w->done)
         rc = drop_others(&own, w, err);
-    if (rc == SW_OK && w->gone > 0) {
-        struct sw_use u = sw_use(&own, COUNT);
+    if (rc == SW_OK && w->deleted > 0) {
+        struct sw_use u = sw_db_cursor(&own, COUNT);
 
         sw_put_str(&u, w->month);
         sw_put_int(&u, w->after);
         sw_put_int(&u, from_log);
-        rc = sw_use_run(&u, err);
+        rc = sw_cursor_run(&u, err);
     }
     if (rc == SW_OK && w->done && w->cases != 0)
-        rc = bite_cases(&own, w, err);
-    for (size_t i = 0; i < SWEEPING_TEXTS; i++)
+        rc = redact_cases(&own, w, err);
+    for (size_t i = 0; i < STATEMENTS; i++)
         sqlite3_finalize(stmt[i]);
     return rc;
 }

@@ -17,7 +17,7 @@ enum sw_code sw_store_read_log(void *handle, int64_t after,
                                struct sw_err *err)
 {
     struct sw_store *s = handle;
-    struct sw_use u = sw_use(&s->db, TEXT_READ_LOG);
+    struct sw_use u = sw_db_cursor(&s->db, TEXT_READ_LOG);
     int64_t next = after + 1;
     int64_t until = 0; /* purges may have left gaps up to this position */
     struct sw_input in;
@@ -42,7 +42,7 @@ enum sw_code sw_store_read_cases(void *handle, bool (*row)(void *ctx, const stru
                                  void *ctx, struct sw_err *err)
 {
     struct sw_store *s = handle;
-    struct sw_use u = sw_use(&s->db, TEXT_READ_CASES);
+    struct sw_use u = sw_db_cursor(&s->db, TEXT_READ_CASES);
     bool more = true;
 
     while (more && sw_use_row(&u)) {
@@ -61,7 +61,7 @@ enum sw_code sw_store_read_outbox(void *handle,
                                   struct sw_err *err)
 {
     struct sw_store *s = handle;
-    struct sw_use u = sw_use(&s->db, TEXT_READ_OUTBOX);
+    struct sw_use u = sw_db_cursor(&s->db, TEXT_READ_OUTBOX);
     char id[MESSAGE_ID_SIZE];
     struct sw_outbox_row m;
 
@@ -81,7 +81,7 @@ enum sw_code sw_store_read_gaps(void *handle, void (*row)(void *ctx, const struc
                                 void *ctx, struct sw_err *err)
 {
     struct sw_store *s = handle;
-    struct sw_use u = sw_use(&s->db, TEXT_READ_GAPS);
+    struct sw_use u = sw_db_cursor(&s->db, TEXT_READ_GAPS);
 
     while (sw_use_row(&u)) {
         struct sw_gaps_row g = {.feed = sw_get_str(&u)};
@@ -99,7 +99,7 @@ enum sw_code sw_store_read_bundle(void *handle, struct sw_str digest, struct sw_
                                   struct sw_err *err)
 {
     struct sw_store *s = handle;
-    struct sw_use u = sw_use(&s->db, TEXT_READ_BUNDLE);
+    struct sw_use u = sw_db_cursor(&s->db, TEXT_READ_BUNDLE);
 
-    return sw_use_bundle(&u, digest, out, err);
+    return sw_cursor_read_bundle(&u, digest, out, err);
 }

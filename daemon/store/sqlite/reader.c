@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-enum { OPS_PER_LOOK = 1000 }; /* SQLite instructions between checks of the deadline */
+enum { OPS_PER_CHECK = 1000 }; /* SQLite instructions between checks of the deadline */
 
 struct reader {
     struct sw_db db; /* must be first: cursors treat a reader as a struct sw_db */
@@ -60,7 +60,7 @@ struct reader {
                           " AND (?7 = '' OR receiver GLOB ?7 OR receiver IN (" PHONES_OF "))"      \
                           " ORDER BY id DESC LIMIT ?6"
 #define TASK_COLUMNS "SELECT household, area, rule, text, opened, closed FROM task"
-#define TRACES(which)                                                                              \
+#define AUDIT(which)                                                                               \
     "SELECT seq, at, kind, subject, person, data FROM trace WHERE kind = ?1 AND " which            \
     " AND seq < ?3 ORDER BY seq DESC LIMIT ?4"
 #define RECORD(which)                                                                              \
@@ -70,7 +70,7 @@ struct reader {
 
 /* SQL that checks pages, foreign keys and the log's length. The subquery `forgotten` gives the
  * number of purged rows (`gone`) and the last position that a purge has reached (`until`). */
-#define FINDINGS(forgotten)                                                                        \
+#define PROBLEMS(forgotten)                                                                        \
     "SELECT integrity_check FROM pragma_integrity_check WHERE integrity_check <> 'ok'"             \
     " UNION ALL SELECT format('%s row %d: refers to a missing row of %s', \"table\", rowid,"       \
     " parent) FROM pragma_foreign_key_check"                                                       \
@@ -90,7 +90,7 @@ static const char *const texts[QUERY_KEPT] = {
     [QUERY_QUEUE] = QUEUE("1"),
     [QUERY_QUEUE_CASE] = QUEUE("number = ?4"),
     [QUERY_QUEUE_WAITING] = QUEUE("state <> 2"),
-    [QUERY_QUEUE_FATE] = QUEUE("fate = ?3"),
+    [QUERY_QUEUE_STATUS] = QUEUE("fate = ?3"),
     [QUERY_REJECTED] =
         "SELECT at, door, reason, text, body, sender, feed, is_whole, id, ended, note FROM rejected"
         " WHERE id BETWEEN ?2 AND ?3 AND (?4 = '' OR feed = ?4) AND (?5 = '' OR reason = ?5)"
@@ -111,8 +111,8 @@ static const char *const texts[QUERY_KEPT] = {
     [QUERY_REFUSALS] = "SELECT 'rejected.' || reason, n FROM refusal ORDER BY reason",
     [QUERY_CASE_STATES] =
         "SELECT 'cases.' || state, count(*) FROM cases GROUP BY state ORDER BY state",
-    [QUERY_FATES] = ("SELECT 'messages.' || fate, count(*) FROM message WHERE fate IS NOT NULL"
-                     " GROUP BY fate ORDER BY fate"),
+    [QUERY_STATUSES] = ("SELECT 'messages.' || fate, count(*) FROM message WHERE fate IS NOT NULL"
+                        " GROUP BY fate ORDER BY fate"),
     [QUERY_WAITING] = "SELECT 'messages.waiting', count(*) FROM message WHERE state <> 2",
     [QUERY_TASK_COUNT] = "SELECT 'tasks', count(*) FROM task WHERE closed IS NULL AND NOT unseen",
     [QUERY_RECORD] = RECORD("1"),
@@ -129,14 +129,14 @@ static const char *const texts[QUERY_KEPT] = {
     [QUERY_ACTIVATIONS] = "SELECT number, seq, at, digest, version, origin, person, reason, preview"
                           " FROM activation WHERE number < ?1 ORDER BY number DESC LIMIT ?2",
     [QUERY_ACTIVATION] = "SELECT coalesce(max(number), 0) FROM activation WHERE seq <= ?1",
-    [QUERY_TRACES] = TRACES("1"),
-    [QUERY_TRACES_OF] = TRACES("subject = ?2"),
+    [QUERY_AUDIT] = AUDIT("1"),
+    [QUERY_AUDIT_OF] = AUDIT("subject = ?2"),
     [QUERY_META] = "SELECT value FROM meta WHERE name = ?1",
     [QUERY_HOLD] = "SAVEPOINT look",
     [QUERY_RELEASE] = "RELEASE look",
-    [QUERY_FINDINGS] = FINDINGS("(SELECT coalesce(sum(n), 0) AS gone, coalesce(max(until), 0) AS"
-                                " until FROM forgotten)"),
-    [QUERY_FINDINGS_EARLIER] = FINDINGS("(SELECT 0 AS gone, 0 AS until)"),
+    [QUERY_INTEGRITY] = PROBLEMS("(SELECT coalesce(sum(n), 0) AS gone, coalesce(max(until), 0) AS"
+                                 " until FROM forgotten)"),
+    [QUERY_INTEGRITY_EARLIER] = PROBLEMS("(SELECT 0 AS gone, 0 AS until)"),
     [QUERY_END] = "SELECT pos FROM part WHERE part = 0",
 };
 
@@ -162,7 +162,7 @@ static enum sw_code check_version(struct sw_db *db, bool *earlier, struct sw_err
     return rc;
 }
 
-void sw_store_leave(void *reader)
+void sw_store_close_reader(void *reader)
 {
     struct reader *r = reader;
 
@@ -170,8 +170,8 @@ void sw_store_leave(void *reader)
     free(r);
 }
 
-enum sw_code sw_store_look(void **reader, const char *where, const sw_time *deadline, bool *earlier,
-                           struct sw_err *err)
+enum sw_code sw_store_open_reader(void **reader, const char *where, const sw_time *deadline,
+                                  bool *earlier, struct sw_err *err)
 {
     struct reader *r;
     char **text;
@@ -185,28 +185,28 @@ enum sw_code sw_store_look(void **reader, const char *where, const sw_time *dead
                        where);
     r = sw_calloc(1, sizeof(*r));
     r->deadline = deadline;
-    text = sw_kept_texts(texts, QUERY_KEPT, false, &n);
+    text = sw_persisted_statements(texts, QUERY_KEPT, false, &n);
     rc = sw_db_open(&r->db, where, SQLITE_OPEN_READONLY, text, n, err);
     if (rc == SW_OK)
         rc = sw_db_exec(&r->db, "PRAGMA busy_timeout = 2000; PRAGMA trusted_schema = OFF;", err);
     if (rc == SW_OK)
         rc = check_version(&r->db, earlier, err);
     if (rc != SW_OK) {
-        sw_store_leave(r);
+        sw_store_close_reader(r);
         return rc;
     }
-    sqlite3_progress_handler(r->db.handle, OPS_PER_LOOK, on_progress, r);
+    sqlite3_progress_handler(r->db.handle, OPS_PER_CHECK, on_progress, r);
     *reader = r;
     return SW_OK;
 }
 
-enum sw_code sw_store_check_forgotten(struct sw_db *db, const struct sw_forgotten *f,
-                                      struct sw_err *err)
+enum sw_code sw_store_check_erasure(struct sw_db *db, const struct sw_store_erasure *f,
+                                    struct sw_err *err)
 {
     struct sw_db view = {.handle = db->handle, .path = sw_strdup(db->path)};
     enum sw_code rc;
 
-    view.own = sw_kept_texts(texts, QUERY_KEPT, false, &view.n);
+    view.own = sw_persisted_statements(texts, QUERY_KEPT, false, &view.n);
     view.text = (const char *const *)view.own;
     view.stmt = sw_calloc(view.n, sizeof(*view.stmt));
     rc = f->check(f->ctx, &view, err);

@@ -14,11 +14,11 @@
 static enum sw_code take_place(const char *where, int *lock, struct sw_err *err)
 {
     struct sw_buf path = {0};
-    enum sw_code rc = sw_place_check(where, err);
+    enum sw_code rc = sw_directory_check(where, err);
 
     sw_buf_printf(&path, "%s.lock", where);
     if (rc == SW_OK)
-        rc = sw_place_lock(where, lock, err);
+        rc = sw_directory_lock(where, lock, err);
     if (rc == SW_OK)
         rc = sw_file_give(path.p, 0640, where, err);
     sw_buf_free(&path);
@@ -55,7 +55,7 @@ static enum sw_code put(const char *copy, const char *where, const char *suffix,
     if (rc == SW_OK && ((unlink(shm.p) != 0 && errno != ENOENT) || rename(copy, where) != 0))
         rc = sw_fail(err, SW_EIO, "%s: %s", where, strerror(errno));
     sw_buf_free(&shm);
-    return rc == SW_OK ? sw_place_sync(where, err) : rc;
+    return rc == SW_OK ? sw_directory_sync(where, err) : rc;
 }
 
 enum sw_code sw_store_replace(const char *where, const char *suffix,

@@ -24,23 +24,23 @@ static const char *const salting[SALTING_TEXTS] = {
 };
 
 /* The latest hash of a chain, in the old format and in the new one. */
-struct turn {
+struct hash_pair {
     struct sw_seal old, now;
 };
 
 struct salted {
     int64_t number;
     unsigned char salt[SW_SALT_SIZE];
-    struct turn hash;
+    struct hash_pair hash;
 };
 
 struct salter {
     struct sw_db db;      /* the store's connection, with this file's statements */
     struct salted *cases; /* sorted by case number */
     size_t n, cap;
-    struct turn link;
-    int64_t id;     /* id of the last step processed */
-    int64_t spoilt; /* number of stored hashes that failed verification */
+    struct hash_pair link;
+    int64_t id;         /* id of the last step processed */
+    int64_t mismatches; /* number of stored hashes that failed verification */
     struct sw_err *err;
 };
 
@@ -51,7 +51,7 @@ static struct sw_str salt_view(const struct salted *c)
 
 static enum sw_code salt_cases(struct salter *s)
 {
-    struct sw_use u = sw_use(&s->db, SALT_CASES);
+    struct sw_use u = sw_db_cursor(&s->db, SALT_CASES);
     enum sw_code rc;
 
     while (sw_use_row(&u)) {
@@ -61,10 +61,10 @@ static enum sw_code salt_cases(struct salter *s)
     }
     rc = sw_use_end(&u, s->err);
     for (size_t i = 0; rc == SW_OK && i < s->n; i++) {
-        u = sw_use(&s->db, SALT_SET);
+        u = sw_db_cursor(&s->db, SALT_SET);
         sw_put_int(&u, s->cases[i].number);
         sw_put_blob(&u, salt_view(&s->cases[i]));
-        rc = sw_use_run(&u, s->err);
+        rc = sw_cursor_run(&u, s->err);
     }
     return rc;
 }
@@ -80,13 +80,13 @@ static int by_number(const void *key, const void *item)
 /* Advances a chain by one step. If the `stored` hash equals the recomputed `old` one, the new chain
  * continues with `now`. Otherwise it continues with the stored hash, and the mismatch is
  * counted. */
-static void go_on(struct salter *s, struct turn *chain, const struct sw_seal *stored,
-                  const struct sw_seal *old, const struct sw_seal *now)
+static void advance_chain(struct salter *s, struct hash_pair *chain, const struct sw_seal *stored,
+                          const struct sw_seal *old, const struct sw_seal *now)
 {
     bool holds = memcmp(stored, old, sizeof(*old)) == 0;
 
-    *chain = (struct turn){*stored, holds ? *now : *stored};
-    s->spoilt += !holds;
+    *chain = (struct hash_pair){*stored, holds ? *now : *stored};
+    s->mismatches += !holds;
 }
 
 /* Adds a step to the chain of its case and to the overall chain. `stored` holds the step's old hash
@@ -97,18 +97,18 @@ static void chain_step(struct salter *s, struct salted *c, const struct sw_step_
     struct sw_seal old = sw_step_hash_1(&c->hash.old, step);
     struct sw_seal now = sw_step_hash(&c->hash.now, step, content);
 
-    go_on(s, &c->hash, &stored[0], &old, &now);
+    advance_chain(s, &c->hash, &stored[0], &old, &now);
     old = sw_step_link(&s->link.old, s->id, &c->hash.old);
     now = sw_step_link(&s->link.now, s->id, &c->hash.now);
-    go_on(s, &s->link, &stored[1], &old, &now);
+    advance_chain(s, &s->link, &stored[1], &old, &now);
 }
 
 /* Rewrites the hashes of the next step. Sets *more to false if no step was left. */
 static enum sw_code salt_next(struct salter *s, bool *more)
 {
-    struct sw_use u = sw_use(&s->db, SALT_NEXT);
-    struct salted nobody = {0}; /* used for a step whose case is missing */
-    struct salted *c = &nobody;
+    struct sw_use u = sw_db_cursor(&s->db, SALT_NEXT);
+    struct salted no_case = {0}; /* used for a step whose case is missing */
+    struct salted *c = &no_case;
     struct sw_seal content = {{0}};
     struct sw_seal stored[2];
     struct sw_step_row step;
@@ -123,28 +123,28 @@ static enum sw_code salt_next(struct salter *s, bool *more)
         sw_get_seal(&u, &stored[1]);
         if (s->n > 0)
             c = bsearch(&step.number, s->cases, s->n, sizeof(*s->cases), by_number);
-        c = c == NULL ? &nobody : c;
+        c = c == NULL ? &no_case : c;
         content = sw_step_content(salt_view(c), &step);
         chain_step(s, c, &step, &content, stored);
     }
     rc = sw_use_end(&u, s->err);
     if (rc != SW_OK || !*more)
         return rc;
-    u = sw_use(&s->db, SALT_SEAL);
+    u = sw_db_cursor(&s->db, SALT_SEAL);
     sw_put_int(&u, s->id);
     sw_put_seal(&u, &content);
     sw_put_seal(&u, &c->hash.now);
     sw_put_seal(&u, &s->link.now);
-    return sw_use_run(&u, s->err);
+    return sw_cursor_run(&u, s->err);
 }
 
 /* Rewrites the head of the record. The old head is saved in `meta`, so that heads noted before the
  * migration can still be verified. */
 static enum sw_code salt_end(struct salter *s)
 {
-    struct sw_use u = sw_use(&s->db, SALT_END);
+    struct sw_use u = sw_db_cursor(&s->db, SALT_END);
     struct sw_record_head head = {0};
-    struct turn end = s->link;
+    struct hash_pair end = s->link;
     char link[2 * SW_SEAL_SIZE + 1];
     struct sw_buf sql = {0};
     enum sw_code rc;
@@ -156,10 +156,10 @@ static enum sw_code salt_end(struct salter *s)
     rc = sw_use_end(&u, s->err);
     if (rc != SW_OK || head.steps == 0)
         return rc;
-    go_on(s, &end, &head.link, &s->link.old, &s->link.now);
-    u = sw_use(&s->db, SALT_END_SET);
+    advance_chain(s, &end, &head.link, &s->link.old, &s->link.now);
+    u = sw_db_cursor(&s->db, SALT_END_SET);
     sw_put_seal(&u, &end.now);
-    rc = sw_use_run(&u, s->err);
+    rc = sw_cursor_run(&u, s->err);
     sw_seal_hex(&head.link, link);
     sw_buf_printf(&sql, "INSERT OR REPLACE INTO meta VALUES ('" SW_RECORD_BEFORE "', '%lld:%s')",
                   (long long)head.steps, link);
@@ -184,10 +184,10 @@ enum sw_code sw_store_salt_steps(struct sw_db *db, struct sw_err *err)
         rc = salt_next(&s, &more);
     if (rc == SW_OK)
         rc = salt_end(&s);
-    if (rc == SW_OK && s.spoilt > 0)
+    if (rc == SW_OK && s.mismatches > 0)
         sw_log(SW_LOG_WARN, "store",
                "the record of cases was not as it was written: shouwang verify names the steps",
-               "seals=%lld", (long long)s.spoilt);
+               "seals=%lld", (long long)s.mismatches);
     for (size_t i = 0; i < SALTING_TEXTS; i++)
         sqlite3_finalize(stmt[i]);
     free(s.cases);

@@ -26,7 +26,7 @@ static bool makes_sense(const struct sw_use *u)
 /* Moves on to the next table of the database, or from the last back to the first. */
 static enum sw_code next_table(struct sw_store *s, struct sw_err *err)
 {
-    struct sw_use u = sw_use(&s->db, TEXT_SCRUB_NEXT);
+    struct sw_use u = sw_db_cursor(&s->db, TEXT_SCRUB_NEXT);
     char name[sizeof(s->scrub.table)] = "";
     enum sw_code rc;
 
@@ -52,7 +52,7 @@ static enum sw_code read_some(struct sw_store *s, int *n, struct sw_err *err)
     const char *text = sql;
     sqlite3_stmt *stmt = NULL;
     struct sw_db db = {s->db.handle, s->db.path, &text, NULL, &stmt, 1};
-    struct sw_use u = sw_use(&db, 0);
+    struct sw_use u = sw_db_cursor(&db, 0);
     int64_t gaps_until = INT64_MAX;
     bool good = true;
     enum sw_code rc = SW_OK;

@@ -115,9 +115,9 @@ enum sw_code sw_db_ask(struct sw_db *db, const char *sql, int64_t *out, struct s
 
 /* ---- cursors -------------------------------------------------------------------------------- */
 
-struct sw_use sw_use(struct sw_db *db, int id)
+struct sw_use sw_db_cursor(struct sw_db *db, int id)
 {
-    return (struct sw_use){.backend = &sw_backend_sqlite, .reader = db, .question = id};
+    return (struct sw_use){.backend = &sw_backend_sqlite, .reader = db, .query = id};
 }
 
 /* Returns a non-NULL pointer to the text, because a NULL pointer would bind SQL NULL instead of an
@@ -143,12 +143,12 @@ static int bind(sqlite3_stmt *stmt, int at, const struct sw_cell *v)
 static int begin(struct sw_use *u)
 {
     struct sw_db *db = u->reader;
-    sqlite3_stmt **stmt = &db->stmt[u->question];
+    sqlite3_stmt **stmt = &db->stmt[u->query];
     int rc = SQLITE_OK;
 
     if (*stmt == NULL)
-        rc = sqlite3_prepare_v3(db->handle, db->text[u->question], -1, SQLITE_PREPARE_PERSISTENT,
-                                stmt, NULL);
+        rc = sqlite3_prepare_v3(db->handle, db->text[u->query], -1, SQLITE_PREPARE_PERSISTENT, stmt,
+                                NULL);
     u->answer = *stmt;
     for (size_t i = 0; rc == SQLITE_OK && i < u->n; i++)
         rc = bind(*stmt, (int)i + 1, &u->cell[i]);

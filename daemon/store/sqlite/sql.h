@@ -44,7 +44,7 @@ enum sw_code sw_db_ask(struct sw_db *db, const char *sql, int64_t *out, struct s
 enum sw_code sw_db_fail(const struct sw_db *db, int rc, struct sw_err *err);
 
 /* Returns a cursor (store/cursor.h) for the statement with this id. */
-struct sw_use sw_use(struct sw_db *db, int id);
+struct sw_use sw_db_cursor(struct sw_db *db, int id);
 /* Implements sw_backend.row. */
 bool sw_db_row(struct sw_use *u);
 /* Implements sw_backend.end: resets the statement and returns the cursor's error, if any. */

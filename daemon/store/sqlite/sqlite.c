@@ -49,7 +49,7 @@ static const char *const texts[STORE_TEXTS] = {
     [TEXT_BUNDLE] = "INSERT INTO bundle (digest, body) VALUES (?1, ?2) ON CONFLICT DO NOTHING",
     [TEXT_ACTIVATION] = "INSERT INTO activation (number, seq, at, digest, version, origin, person,"
                         " reason, preview) VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)",
-    [TEXT_TRACE] = "INSERT INTO trace VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
+    [TEXT_AUDIT] = "INSERT INTO trace VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
     [TEXT_CASE] =
         "INSERT INTO cases (number, household, area, place, name, state, level, outcome, owner,"
         " causes, rules, score, opened, updated, due)"
@@ -74,7 +74,7 @@ static const char *const texts[STORE_TEXTS] = {
                       " AND closed IS NULL",
     [TEXT_TASKS_SEEN] = "UPDATE task SET unseen = 0, closed = nullif(?3, 0) WHERE rule = ?1"
                         " AND opened >= ?2 AND unseen AND closed IS NULL",
-    [TEXT_FATE] =
+    [TEXT_STATUS] =
         "UPDATE message SET state = 2, fate = ?2, detail = ?3, fate_at = ?4 WHERE id = ?1",
     [TEXT_OUTBOX] = "UPDATE message SET state = iif(state = 2, 2, ?2), attempts = ?3, next_at = ?4,"
                     " detail = iif(state = 2, detail, coalesce(?5, detail)) WHERE id = ?1",
@@ -141,7 +141,7 @@ enum sw_code sw_store_checkpoint(struct sw_store *s, struct sw_err *err)
     return rc == SQLITE_OK || rc == SQLITE_BUSY ? SW_OK : sw_db_fail(&s->db, rc, err);
 }
 
-enum sw_code sw_store_settle(struct sw_store *s, bool waits, struct sw_err *err)
+enum sw_code sw_store_truncate_wal(struct sw_store *s, bool waits, struct sw_err *err)
 {
     int rc;
 
@@ -149,13 +149,13 @@ enum sw_code sw_store_settle(struct sw_store *s, bool waits, struct sw_err *err)
     rc = sqlite3_wal_checkpoint_v2(s->db.handle, NULL, SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
     sqlite3_busy_timeout(s->db.handle, BUSY_MS);
     sw_store_note_files(s);
-    s->remembers = s->remembers && rc != SQLITE_OK;
+    s->wal_has_erased = s->wal_has_erased && rc != SQLITE_OK;
     if (rc == SQLITE_OK || rc == SQLITE_BUSY) /* if a reader is in the way, idle() retries */
-        return s->in_memory ? SW_OK : sw_place_sync(s->db.path, err);
+        return s->in_memory ? SW_OK : sw_directory_sync(s->db.path, err);
     return sw_db_fail(&s->db, rc, err);
 }
 
-enum sw_code sw_store_note(struct sw_store *s, enum sw_code rc)
+enum sw_code sw_store_stop_on_error(struct sw_store *s, enum sw_code rc)
 {
     int on = 1;
 
@@ -174,24 +174,24 @@ static enum sw_code idle(void *handle, struct sw_err *err)
 
     if (s->stopped)
         return SW_OK;
-    rc = s->remembers                    ? sw_store_settle(s, false, err)
+    rc = s->wal_has_erased               ? sw_store_truncate_wal(s, false, err)
          : s->wal - s->copied < WAL_IDLE ? sw_store_check_files(s, err)
                                          : sw_store_checkpoint(s, err);
-    return rc == SW_OK ? sw_store_scrub(s, err) : sw_store_note(s, rc);
+    return rc == SW_OK ? sw_store_scrub(s, err) : sw_store_stop_on_error(s, rc);
 }
 
 /* ---- the steps of opening, in order --------------------------------------------------------- */
 
-static enum sw_code find_place(struct sw_store *s, const char *where, struct sw_err *err)
+static enum sw_code lock_directory(struct sw_store *s, const char *where, struct sw_err *err)
 {
     enum sw_code rc;
     int fd;
 
     if (s->in_memory)
         return SW_OK;
-    rc = sw_place_check(where, err);
+    rc = sw_directory_check(where, err);
     if (rc == SW_OK)
-        rc = sw_place_lock(where, &s->lock, err);
+        rc = sw_directory_lock(where, &s->lock, err);
     if (rc != SW_OK)
         return rc;
     /* Create the file here to set its permissions, which the WAL inherits. A failure is ignored,
@@ -207,12 +207,12 @@ static enum sw_code connect_to(struct sw_store *s, const char *where, struct sw_
     int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE;
 
     size_t n;
-    char **all = sw_kept_texts(texts, STORE_TEXTS, true, &n);
+    char **all = sw_persisted_statements(texts, STORE_TEXTS, true, &n);
 
     return sw_db_open(&s->db, where, flags, all, n, err);
 }
 
-static enum sw_code look_first(struct sw_store *s, const char *where, struct sw_err *err)
+static enum sw_code check_owner_program(struct sw_store *s, const char *where, struct sw_err *err)
 {
     enum sw_code rc =
         sw_db_exec(&s->db, "PRAGMA busy_timeout = 2000; PRAGMA trusted_schema = OFF;", err);
@@ -278,33 +278,34 @@ static enum sw_code check(struct sw_store *s, const char *where, struct sw_err *
 /* Checkpoints the WAL that the previous owner left. If that owner stopped after a failed fsync,
  * some pages may exist only in the page cache although they count as clean. The checkpoint writes
  * them again. */
-static enum sw_code settle(struct sw_store *s, const char *where, struct sw_err *err)
+static enum sw_code flush_old_wal(struct sw_store *s, const char *where, struct sw_err *err)
 {
     (void)where;
-    return sw_store_settle(s, true, err);
+    return sw_store_truncate_wal(s, true, err);
 }
 
 /* The steps of opening a database. Each relies on the previous ones. */
 static enum sw_code (*const opening[])(struct sw_store *s, const char *where,
                                        struct sw_err *err) = {
-    find_place, connect_to, look_first, begin_wal, configure, bring_up_to_date, check, settle,
+    lock_directory,   connect_to, check_owner_program, begin_wal, configure,
+    bring_up_to_date, check,      flush_old_wal,
 };
 
 static enum sw_code read_meta(struct sw_store *s, const char *name, void *out, size_t size,
                               bool *found, struct sw_err *err)
 {
-    struct sw_use u = sw_use(&s->db, TEXT_META);
+    struct sw_use u = sw_db_cursor(&s->db, TEXT_META);
 
     return sw_use_meta(&u, name, out, size, found, err);
 }
 
 static enum sw_code read_identity(struct sw_store *s, struct sw_lease *lease, struct sw_err *err)
 {
-    char print[SW_KEY_PRINT];
+    char fingerprint[SW_FINGERPRINT_SIZE];
     char restored[16]; /* decimal microseconds since 1970 */
     bool has_restored = false;
     bool has_id;
-    bool has_print = false;
+    bool has_fingerprint = false;
     enum sw_code rc = read_meta(s, "id", lease->id, sizeof(lease->id) - 1, &has_id, err);
 
     if (rc == SW_OK)
@@ -314,23 +315,26 @@ static enum sw_code read_identity(struct sw_store *s, struct sw_lease *lease, st
     if (rc == SW_OK)
         rc = read_meta(s, "key", &lease->key, sizeof(lease->key), &lease->has_key, err);
     if (rc == SW_OK && !lease->has_key)
-        rc = read_meta(s, SW_KEY_PRINT_NAME, print, sizeof(print), &has_print, err);
-    if (rc == SW_OK && (!has_id || (!lease->has_key && !has_print)))
+        rc = read_meta(s, SW_FINGERPRINT_NAME, fingerprint, sizeof(fingerprint), &has_fingerprint,
+                       err);
+    if (rc == SW_OK && (!has_id || (!lease->has_key && !has_fingerprint)))
         rc = sw_fail(err, SW_EBAD, _("database %s is damaged: meta has no proper %s"), s->db.path,
                      has_id ? "key" : "id");
     return rc;
 }
 
 /* Replaces the key in `meta` with its fingerprint. */
-static enum sw_code forget_key(struct sw_db *db, const char print[SW_KEY_PRINT], struct sw_err *err)
+static enum sw_code replace_key_by_fingerprint(struct sw_db *db,
+                                               const char fingerprint[SW_FINGERPRINT_SIZE],
+                                               struct sw_err *err)
 {
     struct sw_buf sql = {0};
     enum sw_code rc;
 
     sw_buf_printf(&sql,
-                  "BEGIN IMMEDIATE; INSERT OR REPLACE INTO meta VALUES ('" SW_KEY_PRINT_NAME
+                  "BEGIN IMMEDIATE; INSERT OR REPLACE INTO meta VALUES ('" SW_FINGERPRINT_NAME
                   "', '%.*s'); DELETE FROM meta WHERE name = 'key'; COMMIT",
-                  SW_KEY_PRINT, print);
+                  SW_FINGERPRINT_SIZE, fingerprint);
     rc = sw_db_exec(db, sql.p, err);
     if (rc != SW_OK)
         (void)sw_db_exec(db, "ROLLBACK", NULL);
@@ -344,20 +348,21 @@ static enum sw_code move_key(void *handle, const char *file, struct sw_lease *le
                              struct sw_err *err)
 {
     struct sw_store *s = handle;
-    char print[SW_KEY_PRINT];
-    bool has_print;
+    char fingerprint[SW_FINGERPRINT_SIZE];
+    bool has_fingerprint;
     enum sw_code rc;
 
     if (!lease->has_key) {
-        rc = read_meta(s, SW_KEY_PRINT_NAME, print, sizeof(print), &has_print, err);
-        return rc == SW_OK ? sw_key_read(file, print, s->db.path, &lease->key, err) : rc;
+        rc = read_meta(s, SW_FINGERPRINT_NAME, fingerprint, sizeof(fingerprint), &has_fingerprint,
+                       err);
+        return rc == SW_OK ? sw_key_read(file, fingerprint, s->db.path, &lease->key, err) : rc;
     }
-    sw_key_print(&lease->key, print);
-    rc = sw_key_keep(file, print, &lease->key, err);
+    sw_key_fingerprint(&lease->key, fingerprint);
+    rc = sw_key_store(file, fingerprint, &lease->key, err);
     if (rc == SW_OK)
-        rc = forget_key(&s->db, print, err);
+        rc = replace_key_by_fingerprint(&s->db, fingerprint, err);
     lease->has_key = rc != SW_OK;
-    return rc == SW_OK ? sw_store_settle(s, true, err) : rc;
+    return rc == SW_OK ? sw_store_truncate_wal(s, true, err) : rc;
 }
 
 static enum sw_code take_over(struct sw_store *s, struct sw_lease *out, struct sw_err *err)
@@ -368,7 +373,7 @@ static enum sw_code take_over(struct sw_store *s, struct sw_lease *out, struct s
 
     if (rc != SW_OK)
         return rc;
-    u = sw_use(&s->db, TEXT_TAKE_OVER);
+    u = sw_db_cursor(&s->db, TEXT_TAKE_OVER);
     while (sw_use_row(&u)) {
         lease.epoch = sw_get_int(&u);
         lease.pos = sw_get_int(&u);
@@ -386,7 +391,7 @@ static void close_store(void *handle)
 
     /* closing checkpoints the WAL, so first check that the files are still ours */
     if (!s->stopped)
-        (void)sw_store_note(s, sw_store_check_files(s, NULL));
+        (void)sw_store_stop_on_error(s, sw_store_check_files(s, NULL));
     sw_db_close(&s->db);
     if (s->lock >= 0)
         close(s->lock);
@@ -408,7 +413,7 @@ static enum sw_code open_store(void **handle, const char *where, struct sw_lease
     if (rc == SW_OK)
         rc = take_over(s, out, err);
     /* SQLite reports a plain I/O error when it cannot create or extend its side files. */
-    if (rc == SW_EIO && !s->in_memory && sw_place_is_full(where))
+    if (rc == SW_EIO && !s->in_memory && sw_directory_is_full(where))
         rc = sw_fail(err, SW_EFULL, _("database %s: the disk is full; make room on it"), where);
     if (rc == SW_OK)
         *handle = s;
@@ -429,10 +434,10 @@ const struct sw_backend sw_backend_sqlite = {
     .read_bundle = sw_store_read_bundle,
     .idle = idle,
     .close = close_store,
-    .look = sw_store_look,
+    .open_reader = sw_store_open_reader,
     .row = sw_db_row,
     .end = sw_db_end,
     .copy = sw_store_copy,
-    .leave = sw_store_leave,
+    .close_reader = sw_store_close_reader,
     .replace = sw_store_replace,
 };

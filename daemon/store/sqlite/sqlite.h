@@ -31,8 +31,8 @@ struct sw_store {
     /* Page counts: the length of the WAL, the pages already checkpointed, and the length at which
      * the next commit checkpoints first. */
     int wal, copied, checkpoint_at;
-    bool remembers;   /* the WAL may still hold erased or purged data */
-    int64_t rejected; /* total bytes of stored rejected inputs; -1 if it must be recounted */
+    bool wal_has_erased; /* the WAL may still hold erased or purged data */
+    int64_t rejected;    /* total bytes of stored rejected inputs; -1 if it must be recounted */
     struct {
         char table[64]; /* the table being scrubbed; empty before the first */
         int64_t row;    /* rowid of the last row checked */
@@ -52,7 +52,7 @@ enum sw_store_text {
     TEXT_EVENT,
     TEXT_BUNDLE,
     TEXT_ACTIVATION,
-    TEXT_TRACE,
+    TEXT_AUDIT,
     TEXT_CASE,
     TEXT_STEP,
     TEXT_STEP_BEFORE,
@@ -63,7 +63,7 @@ enum sw_store_text {
     TEXT_TASK,
     TEXT_TASK_END,
     TEXT_TASKS_SEEN,
-    TEXT_FATE,
+    TEXT_STATUS,
     TEXT_OUTBOX,
     TEXT_REJECTED,
     TEXT_CHANGE_REJECTED,
@@ -84,14 +84,14 @@ enum sw_store_text {
 
 /* Checks that the directory of `path` is on a local disk and can be synced. Returns SW_EIO
  * otherwise. */
-enum sw_code sw_place_check(const char *path, struct sw_err *err);
+enum sw_code sw_directory_check(const char *path, struct sw_err *err);
 /* Locks "<path>.lock" exclusively and sets *lock to its descriptor, which the caller closes to
  * unlock. Returns SW_EBUSY if another process holds the lock, or SW_EIO. */
-enum sw_code sw_place_lock(const char *path, int *lock, struct sw_err *err);
+enum sw_code sw_directory_lock(const char *path, int *lock, struct sw_err *err);
 /* Returns true if the disk of `path` has almost no free space or no free inodes. */
-bool sw_place_is_full(const char *path);
+bool sw_directory_is_full(const char *path);
 /* Calls fsync() on the directory of `path`. Returns SW_EIO on failure. */
-enum sw_code sw_place_sync(const char *path, struct sw_err *err);
+enum sw_code sw_directory_sync(const char *path, struct sw_err *err);
 
 /* One migration, from a version of the database to the next (migrate.c). */
 struct sw_migration {
@@ -140,15 +140,15 @@ enum sw_code sw_store_read_bundle(void *handle, struct sw_str digest, struct sw_
 enum sw_code sw_store_read_gaps(void *handle, void (*row)(void *ctx, const struct sw_gaps_row *g),
                                 void *ctx, struct sw_err *err);
 /* Implements sw_backend.open_reader. */
-enum sw_code sw_store_look(void **reader, const char *where, const sw_time *deadline, bool *earlier,
-                           struct sw_err *err);
+enum sw_code sw_store_open_reader(void **reader, const char *where, const sw_time *deadline,
+                                  bool *earlier, struct sw_err *err);
 /* Implements sw_backend.copy. */
 enum sw_code sw_store_copy(void *reader, const char *to, sw_time restored, struct sw_err *err);
 /* Implements sw_backend.close_reader: closes the connection and frees the reader. */
-void sw_store_leave(void *reader);
+void sw_store_close_reader(void *reader);
 /* Calls f->check with a reader inside the open transaction. Returns SW_EINVALID if it fails. */
-enum sw_code sw_store_check_forgotten(struct sw_db *db, const struct sw_forgotten *f,
-                                      struct sw_err *err);
+enum sw_code sw_store_check_erasure(struct sw_db *db, const struct sw_store_erasure *f,
+                                    struct sw_err *err);
 /* Implements sw_backend.replace. */
 enum sw_code sw_store_replace(const char *where, const char *suffix,
                               enum sw_code (*make)(void *ctx, const char *copy, struct sw_err *err),
@@ -170,23 +170,24 @@ enum sw_code sw_store_salt_steps(struct sw_db *db, struct sw_err *err);
 /* Returns copies of the `n` statements in `texts`, followed by generated statements for each
  * persisted table: an upsert and a delete if `to_write` is true, otherwise a select. Sets *out_n to
  * the total. The caller frees each string and the array. */
-char **sw_kept_texts(const char *const *texts, size_t n, bool to_write, size_t *out_n);
+char **sw_persisted_statements(const char *const *texts, size_t n, bool to_write, size_t *out_n);
 /* Creates the persisted tables and columns that sw_kept_shape() describes and the database
  * lacks. */
-enum sw_code sw_store_make_kept(struct sw_db *db, struct sw_err *err);
+enum sw_code sw_store_create_persisted(struct sw_db *db, struct sw_err *err);
 /* Converts each case's list of notified cadres into notices. Part of the migration to version
  * 10. */
-enum sw_code sw_store_keep_told(struct sw_db *db, struct sw_err *err);
+enum sw_code sw_store_migrate_notices(struct sw_db *db, struct sw_err *err);
 /* Fills in the column `knows` of existing notices. Part of the migration to version 11. */
-enum sw_code sw_store_keep_knowing(struct sw_db *db, struct sw_err *err);
+enum sw_code sw_store_migrate_knows(struct sw_db *db, struct sw_err *err);
 /* Writes or deletes one row of a persisted table. */
-enum sw_code sw_store_put_kept(struct sw_db *db, const struct sw_kept_row *row, struct sw_err *err);
+enum sw_code sw_store_put_persisted(struct sw_db *db, const struct sw_kept_row *row,
+                                    struct sw_err *err);
 /* Redacts all rows that mention the erased subject, inside the open transaction, and deletes the
  * copies made before upgrades. Returns SW_EINVALID if f->check fails. */
-enum sw_code sw_store_forget(struct sw_db *db, const struct sw_forgotten *f, struct sw_err *err);
+enum sw_code sw_store_erase(struct sw_db *db, const struct sw_store_erasure *f, struct sw_err *err);
 /* Runs one slice of a retention purge inside the open transaction, and updates the progress in
  * *w. */
-enum sw_code sw_store_sweep(struct sw_db *db, struct sw_sweep *w, struct sw_err *err);
+enum sw_code sw_store_purge(struct sw_db *db, struct sw_purge *w, struct sw_err *err);
 /* Records the identities of the database's files and the current header, for
  * sw_store_check_files(). Call it after each checkpoint. */
 void sw_store_note_files(struct sw_store *s);
@@ -203,8 +204,8 @@ enum sw_code sw_store_checkpoint(struct sw_store *s, struct sw_err *err);
 /* Checkpoints and truncates the WAL, so that no old data remains in it. If `waits` is true, waits
  * up to two seconds for readers. A reader that is still in the way is not an error; after an
  * erasure or purge, the backend tries again when idle. */
-enum sw_code sw_store_settle(struct sw_store *s, bool waits, struct sw_err *err);
+enum sw_code sw_store_truncate_wal(struct sw_store *s, bool waits, struct sw_err *err);
 /* Stops all further writes if the error `rc` leaves the disk in an unknown state. Returns `rc`. */
-enum sw_code sw_store_note(struct sw_store *s, enum sw_code rc);
+enum sw_code sw_store_stop_on_error(struct sw_store *s, enum sw_code rc);
 
 #endif

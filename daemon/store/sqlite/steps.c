@@ -24,7 +24,7 @@ void sw_put_seal(struct sw_use *u, const struct sw_seal *seal)
 
 static enum sw_code read_head(struct sw_db *db, struct sw_record_head *head, struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, TEXT_HEAD);
+    struct sw_use u = sw_db_cursor(db, TEXT_HEAD);
 
     *head = (struct sw_record_head){0};
     if (sw_use_row(&u)) {
@@ -44,7 +44,7 @@ struct chained {
 static enum sw_code read_chained(struct sw_db *db, int64_t number, struct chained *c,
                                  struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, TEXT_STEP_BEFORE);
+    struct sw_use u = sw_db_cursor(db, TEXT_STEP_BEFORE);
     struct sw_str salt;
 
     *c = (struct chained){.has_salt = false};
@@ -63,12 +63,12 @@ static enum sw_code read_chained(struct sw_db *db, int64_t number, struct chaine
 static enum sw_code make_salt(struct sw_db *db, int64_t number, unsigned char salt[SW_SALT_SIZE],
                               struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, TEXT_SALT);
+    struct sw_use u = sw_db_cursor(db, TEXT_SALT);
 
     sw_random(salt, SW_SALT_SIZE);
     sw_put_int(&u, number);
     sw_put_blob(&u, (struct sw_str){(const char *)salt, SW_SALT_SIZE});
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
 static enum sw_code add_step(struct sw_db *db, const struct sw_step_row *s,
@@ -87,7 +87,7 @@ static enum sw_code add_step(struct sw_db *db, const struct sw_step_row *s,
     content = sw_step_content((struct sw_str){(const char *)c.salt, SW_SALT_SIZE}, s);
     hash = sw_step_hash(&c.before, s, &content);
     head->link = sw_step_link(&head->link, ++head->steps, &hash);
-    u = sw_use(db, TEXT_STEP);
+    u = sw_db_cursor(db, TEXT_STEP);
     sw_put_int(&u, s->number);
     sw_put_int(&u, s->at);
     sw_put_str(&u, s->kind);
@@ -98,17 +98,17 @@ static enum sw_code add_step(struct sw_db *db, const struct sw_step_row *s,
     sw_put_seal(&u, &content);
     sw_put_seal(&u, &hash);
     sw_put_seal(&u, &head->link);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
 static enum sw_code put_head(struct sw_db *db, const struct sw_record_head *head,
                              struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, TEXT_HEAD_SET);
+    struct sw_use u = sw_db_cursor(db, TEXT_HEAD_SET);
 
     sw_put_int(&u, head->steps);
     sw_put_seal(&u, &head->link);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
 enum sw_code sw_store_add_steps(struct sw_db *db, const struct sw_step_row *at, size_t n,
@@ -137,7 +137,7 @@ static const char *const sealing[SEALING_TEXTS] = {
 static enum sw_code hash_before(struct sw_db *db, int64_t number, int64_t id,
                                 struct sw_seal *before, struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, SEAL_BEFORE);
+    struct sw_use u = sw_db_cursor(db, SEAL_BEFORE);
 
     *before = (struct sw_seal){{0}};
     sw_put_int(&u, number);
@@ -151,7 +151,7 @@ static enum sw_code hash_before(struct sw_db *db, int64_t number, int64_t id,
 static enum sw_code seal_next(struct sw_db *db, int64_t *id, struct sw_record_head *head,
                               struct sw_err *err)
 {
-    struct sw_use u = sw_use(db, SEAL_NEXT);
+    struct sw_use u = sw_db_cursor(db, SEAL_NEXT);
     struct sw_seal hash = {{0}};
     struct sw_step_row s;
     enum sw_code rc;
@@ -172,11 +172,11 @@ static enum sw_code seal_next(struct sw_db *db, int64_t *id, struct sw_record_he
     if (rc != SW_OK || *id == 0)
         return rc;
     head->link = sw_step_link(&head->link, ++head->steps, &hash);
-    u = sw_use(db, SEAL_SET);
+    u = sw_db_cursor(db, SEAL_SET);
     sw_put_int(&u, *id);
     sw_put_seal(&u, &hash);
     sw_put_seal(&u, &head->link);
-    return sw_use_run(&u, err);
+    return sw_cursor_run(&u, err);
 }
 
 enum sw_code sw_store_seal_steps(struct sw_db *db, struct sw_err *err)
@@ -195,10 +195,10 @@ enum sw_code sw_store_seal_steps(struct sw_db *db, struct sw_err *err)
         rc = seal_next(&own, &id, &head, err);
     } while (rc == SW_OK && id != 0);
     if (rc == SW_OK) {
-        u = sw_use(&own, SEAL_HEAD);
+        u = sw_db_cursor(&own, SEAL_HEAD);
         sw_put_int(&u, head.steps);
         sw_put_seal(&u, &head.link);
-        rc = sw_use_run(&u, err);
+        rc = sw_cursor_run(&u, err);
     }
     for (size_t i = 0; i < SEALING_TEXTS; i++)
         sqlite3_finalize(stmt[i]);

@@ -61,8 +61,8 @@ struct sw_offer {
     uint64_t token;
     enum sw_input_kind kind; /* SW_IN_EVENT, SW_IN_REPLY or SW_IN_FATE */
     struct sw_str body;      /* the text of the input; the service copies it */
-    bool history; /* a backfill event, applied at its own time instead of the current time */
-    bool more;    /* in synchronous mode, leave the batch open for the next offer */
+    bool backfill; /* a backfill event, applied at its own time instead of the current time */
+    bool more;     /* in synchronous mode, leave the batch open for the next offer */
     /* The feed that the endpoint has authenticated. The event is accepted only if the schema
      * permits this feed to send it (model/rights.h). Empty means the county itself, which may send
      * any event. */
@@ -88,7 +88,7 @@ struct sw_service_hooks {
     void (*changed)(void *ctx, uint64_t token);
     /* Called after the commit for each case update that is to be published to subscribers. May be
      * NULL. */
-    void (*said)(void *ctx, const struct sw_published_row *s);
+    void (*published)(void *ctx, const struct sw_published_row *s);
     /* Called when the store has failed permanently. The process must exit without acknowledging any
      * more inputs. */
     void (*fatal)(void *ctx, const char *why);
@@ -137,7 +137,7 @@ bool sw_service_drop(struct sw_service *p, const struct sw_offer *offer);
  * unless `token` is 0. If `status` is not empty, it is applied as the body of an SW_IN_FATE input
  * in the same commit. */
 void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, uint64_t token,
-                       struct sw_str fate);
+                       struct sw_str status);
 /* Makes `rules` the active ruleset before the next input, and takes ownership of it. The members
  * `origin`, `by`, `reason` and `preview` of `why` are stored with the activation. `source` gets
  * SW_ACK_STORED once the activation is durable. Both may be NULL.
@@ -145,7 +145,7 @@ void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, u
  * Returns false, without an acknowledgement, if this ruleset is already active. In either case an
  * earlier activation that is still waiting is cancelled. */
 bool sw_service_activate(struct sw_service *p, struct sw_ruleset *rules,
-                         const struct sw_activation *why, const struct sw_source *told);
+                         const struct sw_activation *why, const struct sw_source *source);
 /* Returns the county's time in microseconds. This is the system clock, with *off set to 0, as long
  * as the clock is plausible. Otherwise it is the time of the log, and *off is the clock's distance
  * from it:

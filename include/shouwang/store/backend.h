@@ -42,13 +42,13 @@ struct sw_outbox_row {
 /* A rejected input. It is stored so that a person can inspect it, and then retry or drop it. */
 struct sw_rejected_row {
     sw_time at;
-    struct sw_str door;   /* endpoint that received it: "zmq-router", "zmq-sub", "http" … */
-    struct sw_str reason; /* code of the reason, from sw_refusal_name() */
-    struct sw_str text;   /* the reason as a sentence for people */
-    struct sw_str body;   /* the input's text, at most 64 KiB; may be invalid UTF-8 */
-    struct sw_str sender; /* the authenticated feed that sent it, as in sw_offer.feed */
-    struct sw_str feed;   /* `sender`, or else the feed of the event's type; may be empty */
-    bool is_whole;        /* `body` is the complete, unchanged event, so it can be retried */
+    struct sw_str endpoint; /* endpoint that received it: "zmq-router", "zmq-sub", "http" … */
+    struct sw_str reason;   /* code of the reason, from sw_refusal_name() */
+    struct sw_str text;     /* the reason as a sentence for people */
+    struct sw_str body;     /* the input's text, at most 64 KiB; may be invalid UTF-8 */
+    struct sw_str sender;   /* the authenticated feed that sent it, as in sw_offer.feed */
+    struct sw_str feed;     /* `sender`, or else the feed of the event's type; may be empty */
+    bool is_whole;          /* `body` is the complete, unchanged event, so it can be retried */
     /* Row number, from 1. In a commit, 0 inserts a new row. Any other id updates `ended` and `note`
      * of that row, and also `reason` and `text` unless they are empty. */
     int64_t id;
@@ -91,7 +91,7 @@ struct sw_activation {
     }
 
 /* A retention limit: inputs of this type that arrived before the time `before` have expired. */
-struct sw_kept_type {
+struct sw_retention_limit {
     struct sw_str type;
     sw_time before;
 };
@@ -99,7 +99,7 @@ struct sw_kept_type {
 /* Describes the erasure of a person or a household (see engine/erase.h). In the transaction of the
  * batch, the backend redacts every text that mentions them, and leaves no byte of the old text in
  * the file. */
-struct sw_forgotten {
+struct sw_store_erasure {
     void *ctx;
     /* JSON array of the ids of the households whose cases are redacted */
     struct sw_str households;
@@ -109,11 +109,11 @@ struct sw_forgotten {
     /* Writes the redacted body of a logged input to `out` and returns true, or returns false if the
      * input stays unchanged. `has_step` says that the input caused a step in a case of one of the
      * households. */
-    bool (*input)(void *ctx, const struct sw_input *in, bool told, struct sw_buf *out);
+    bool (*input)(void *ctx, const struct sw_input *in, bool has_step, struct sw_buf *out);
     /* Returns true if `text` mentions the erased person or household. */
-    bool (*names)(void *ctx, struct sw_str text);
+    bool (*mentions)(void *ctx, struct sw_str text);
     /* redacts step data or causes */
-    void (*rest)(void *ctx, struct sw_str json, struct sw_buf *out);
+    void (*redact)(void *ctx, struct sw_str json, struct sw_buf *out);
     /* Called just before the commit, with a reader (see `row` and `end` of sw_backend) that sees
      * the changes. If it fails, nothing is committed and the commit returns SW_EINVALID. May be
      * NULL. */
@@ -122,16 +122,16 @@ struct sw_forgotten {
 
 /* One slice of a retention purge. The caller fills in the limits, and the backend deletes a bounded
  * number of expired rows and reports its progress in the last three members. */
-struct sw_sweep {
+struct sw_purge {
     /* The event types to purge, each with the arrival time before which its events expire. The
      * names "reply", "fate", "outage", "batch" and "tick" select those kinds of input. The log's
      * first tick is never purged. */
-    SW_VIEW(struct sw_kept_type) types;
+    SW_VIEW(struct sw_retention_limit) types;
     sw_time cases; /* redact closed cases last updated before this time; 0 redacts none */
-    void (*rest)(struct sw_str json, struct sw_buf *out); /* redacts step data or causes */
+    void (*redact)(struct sw_str json, struct sw_buf *out); /* redacts step data or causes */
     struct sw_str month; /* month under which deleted rows are counted, such as "2026-11" */
     int64_t after;       /* in: log position to continue after; out: last position examined */
-    int64_t gone;        /* out: number of rows deleted */
+    int64_t deleted;     /* out: number of rows deleted */
     bool done;           /* out: no expired rows remain */
 };
 
@@ -153,9 +153,9 @@ struct sw_commit {
     /* Rejected inputs to insert or update. The store retains the newest 100 000 rows, up to 64
      * MiB. */
     SW_VIEW(struct sw_rejected_row) rejected;
-    SW_VIEW(struct sw_bundle_row) bundles; /* bundles that are already stored are skipped */
-    const struct sw_forgotten *forgotten;  /* the erasure to carry out, or NULL */
-    struct sw_sweep *sweep;                /* the purge slice to run, or NULL */
+    SW_VIEW(struct sw_bundle_row) bundles;  /* bundles that are already stored are skipped */
+    const struct sw_store_erasure *erasure; /* the erasure to carry out, or NULL */
+    struct sw_purge *purge;                 /* the purge slice to run, or NULL */
     SW_VIEW(struct sw_activation) activations;
     SW_VIEW(struct sw_gaps_row) gaps; /* each replaces the row of its feed and publisher */
 };
@@ -229,8 +229,8 @@ struct sw_backend {
      * to a newer version. A database of an earlier version cannot answer every query: it gives
      * SW_EBAD if `earlier` is NULL, and sets *earlier otherwise. A query that is still running at
      * *deadline (CLOCK_MONOTONIC; 0 for no limit) ends with SW_EBUSY. */
-    enum sw_code (*look)(void **reader, const char *where, const sw_time *deadline, bool *earlier,
-                         struct sw_err *err);
+    enum sw_code (*open_reader)(void **reader, const char *where, const sw_time *deadline,
+                                bool *earlier, struct sw_err *err);
     /* Implement sw_use_row() and sw_use_end() of store/cursor.h. The first call of `row` starts the
      * query. */
     bool (*row)(struct sw_use *u);
@@ -239,7 +239,7 @@ struct sw_backend {
      * the copy (see sw_lease). Returns SW_EINVALID if `to` exists. */
     enum sw_code (*copy)(void *reader, const char *to, sw_time restored, struct sw_err *err);
     /* Closes a read-only connection and frees it. */
-    void (*leave)(void *reader);
+    void (*close_reader)(void *reader);
 
     /* Replaces the database at `where` while holding its lock. `make` creates the new database at
      * `copy` and does all other work that can fail. The old database is then renamed by appending

@@ -19,7 +19,7 @@
  * the given function reads: case (sw_query_get_case), step (sw_get_step), message
  * (sw_query_get_message), task (sw_query_get_task) and input (sw_get_input). A hash has
  * SW_SEAL_SIZE bytes. */
-enum sw_question {
+enum sw_query_id {
     /* The members of struct sw_case_filter (before, state, level, area, owner, limit, subject,
      * due_before, codes, from, until, name, rules, outcome) → case, owner's name, whether a storm
      * holds it; newest first. The second query leaves out closed cases. */
@@ -34,7 +34,7 @@ enum sw_question {
     QUERY_QUEUE,
     QUERY_QUEUE_CASE,
     QUERY_QUEUE_WAITING,
-    QUERY_QUEUE_FATE,
+    QUERY_QUEUE_STATUS,
     /* limit, lowest id, highest id, feed, reason, since, open only → the members of struct
      * sw_rejected_row, newest first */
     QUERY_REJECTED,
@@ -44,7 +44,7 @@ enum sw_question {
     QUERY_INPUTS,
     QUERY_REFUSALS,
     QUERY_CASE_STATES,
-    QUERY_FATES,
+    QUERY_STATUSES,
     QUERY_WAITING,
     QUERY_TASK_COUNT,
     QUERY_RECORD,      /* → position, step, hash, link, content hash, salt; in order */
@@ -63,16 +63,16 @@ enum sw_question {
     QUERY_ACTIVATIONS,
     QUERY_ACTIVATION, /* log position → number of the activation in force at that position */
     /* kind, subject (ignored), upper bound of seq, limit → audit record, newest first */
-    QUERY_TRACES,
-    QUERY_TRACES_OF, /* like QUERY_TRACES, but only the records of the given subject */
-    QUERY_META,      /* name, such as "id", "key" or "key_print" → its value in `meta` */
-    QUERY_END,       /* → position of the newest input; 0 if the log is empty */
-    QUERY_HOLD,      /* starts a read transaction, which QUERY_RELEASE ends */
+    QUERY_AUDIT,
+    QUERY_AUDIT_OF, /* like QUERY_AUDIT, but only the records of the given subject */
+    QUERY_META,     /* name, such as "id", "key" or "key_print" → its value in `meta` */
+    QUERY_END,      /* → position of the newest input; 0 if the log is empty */
+    QUERY_HOLD,     /* starts a read transaction, which QUERY_RELEASE ends */
     QUERY_RELEASE,
     /* → one text for each problem found by checking all pages, rows and foreign keys. The second
      * query is for a database of an earlier version. */
-    QUERY_FINDINGS,
-    QUERY_FINDINGS_EARLIER,
+    QUERY_INTEGRITY,
+    QUERY_INTEGRITY_EARLIER,
     /* QUERY_KEPT + t → all rows of persisted table t (see sw_kept_shape()), ordered by its key. */
     QUERY_KEPT
 };
@@ -86,11 +86,11 @@ enum { SW_CELLS = 64 }; /* the most parameters or columns of a query; a case has
 struct sw_use {
     const struct sw_backend *backend;
     void *reader;
-    int question;
+    int query;
     /* The cursor's own deadline (CLOCK_MONOTONIC; 0 for none), so that cursors can nest. Before
-     * each row it is copied to *in_force, which the backend polls. */
+     * each row it is copied to *active_deadline, which the backend polls. */
     sw_time deadline;
-    sw_time *in_force;             /* the deadline that the backend polls, or NULL */
+    sw_time *active_deadline;      /* the deadline that the backend polls, or NULL */
     void *answer;                  /* the backend's statement; NULL before the first row */
     int result;                    /* the backend's last result code; initially 0 */
     size_t n, next;                /* number of cells in use; index of the next cell to read */
@@ -123,7 +123,7 @@ struct sw_str sw_get_str(struct sw_use *u);
 /* Ends the cursor and returns the first error that occurred on it, or SW_OK. `err` may be NULL. */
 enum sw_code sw_use_end(struct sw_use *u, struct sw_err *err);
 /* Runs the statement to completion, ignoring any rows, and ends the cursor like sw_use_end(). */
-enum sw_code sw_use_run(struct sw_use *u, struct sw_err *err);
+enum sw_code sw_cursor_run(struct sw_use *u, struct sw_err *err);
 
 /* The message "seq-n" is stored under the row id (seq << MESSAGE_ID_BITS) + n. */
 enum { MESSAGE_ID_BITS = 20, MESSAGE_ID_SIZE = 40 };
@@ -141,17 +141,17 @@ struct sw_step_row sw_get_step(struct sw_use *u);
 struct sw_outbox_row sw_get_outbox(struct sw_use *u, char id[MESSAGE_ID_SIZE]);
 /* Runs a new cursor for a bundle query with `digest`, appends the packed rules to `out` and ends
  * the cursor. Returns SW_ENOTFOUND if there is no such bundle. */
-enum sw_code sw_use_bundle(struct sw_use *u, struct sw_str digest, struct sw_buf *out,
-                           struct sw_err *err);
+enum sw_code sw_cursor_read_bundle(struct sw_use *u, struct sw_str digest, struct sw_buf *out,
+                                   struct sw_err *err);
 /* Runs a new cursor for a `meta` query with `name`, and ends it. Sets *found, and copies the value
  * to `out`, if the value exists and has exactly `size` bytes. */
 enum sw_code sw_use_meta(struct sw_use *u, const char *name, void *out, size_t size, bool *found,
                          struct sw_err *err);
 
 /* Returns a cursor for the query. The connection's time limit starts to run now. */
-struct sw_use sw_query_use(struct sw_query *q, enum sw_question question);
+struct sw_use sw_query_use(struct sw_query *q, enum sw_query_id query);
 /* Returns a cursor without a time limit, for reading a whole table. */
-struct sw_use sw_query_scan(struct sw_query *q, enum sw_question question);
+struct sw_use sw_query_scan(struct sw_query *q, enum sw_query_id query);
 /* Reads the next columns as a case, from `number` to `due`. */
 struct sw_case_row sw_query_get_case(struct sw_use *u);
 /* Reads the next columns as a task. */

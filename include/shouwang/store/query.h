@@ -69,14 +69,14 @@ enum sw_code sw_query_all_missed(struct sw_query *q,
 /* A message with its outbox state and delivery status. */
 struct sw_queue_row {
     struct sw_outbox_row out;
-    struct sw_str fate;   /* delivery status; empty if there is none yet */
+    struct sw_str status; /* delivery status; empty if there is none yet */
     struct sw_str detail; /* latest text from the gateway or from a delivery report */
-    sw_time fate_at;      /* time of the delivery status; 0 if there is none yet */
+    sw_time status_at;    /* time of the delivery status; 0 if there is none yet */
 };
 
 struct sw_queue_filter {
     struct sw_str gateway; /* gateway name; empty matches all */
-    struct sw_str fate;    /* delivery status; empty matches all */
+    struct sw_str status;  /* delivery status; empty matches all */
     int64_t number;        /* case number; 0 matches all */
     bool waiting_only;     /* only messages that are not final */
     /* The recipient: a full phone number, a masked one as lists show it (138****8001), or a cadre's

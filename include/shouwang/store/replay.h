@@ -18,7 +18,7 @@ struct sw_replay {
     bool (*each)(void *ctx, bool accepted, const struct sw_effects *fx);
     void *ctx;
     struct sw_err *err;
-    bool learns;          /* replay only facts and the engine's own events, and decide nothing */
+    bool facts_only;      /* replay only facts and the engine's own events, and decide nothing */
     bool is_legacy;       /* the log dates from before decisions were stored */
     int64_t from;         /* position of the snapshot that was used; 0 if none was */
     struct sw_effects fx; /* effects of the current input */
@@ -40,8 +40,8 @@ enum sw_code sw_query_program(struct sw_query *q, struct sw_buf *out, struct sw_
 /* Loads the county's state at the end of the log, within one read transaction. `snapshot` is the
  * path of a snapshot to start from if it is usable, or NULL.
  *
- * Afterwards `r->engine` is NULL if the log is empty. `r->learns` is false if the database predates
- * stored decisions, in which case they were made again from the log. Returns the errors of
+ * Afterwards `r->engine` is NULL if the log is empty. `r->facts_only` is false if the database
+ * predates stored decisions, in which case they were made again from the log. Returns the errors of
  * sw_replay_run() and sw_replay_decisions(). */
 enum sw_code sw_replay_county(struct sw_replay *r, const char *snapshot);
 /* Loads the county like sw_replay_county() without a snapshot, but through an open `reader` of
