@@ -1,0 +1,548 @@
+-- schema.sql - the current database, for reading.
+--
+-- The program does not run this file. It builds the database by the migrations in migrate.c, and
+-- generates the tables of decisions from the engine's description of them (persisted.c).
+-- tests/unit/schema_sql.c fails if this file differs from the result. A database that was upgraded
+-- from an older version may have its columns in another order.
+--
+-- Times are microseconds since 1970 UTC, and days are counted from 1970-01-01 in the county's time
+-- zone. A flag is 0 or 1. In the engine's columns, NULL means "never" or "none", or that the row is
+-- older than the column. Some names are older than the project's vocabulary; the comments give the
+-- current terms. The log has no index, because every index would slow down ingestion.
+
+-- ---- The log and the database itself ------------------------------------------------------------
+
+-- Facts about this file, as name and value. `id` is 32 random hex digits and ties snapshots and the
+-- marks file to the database. `key_print` is the fingerprint of the pseudonym key; `key` is the key
+-- itself, until it has been moved to its own file. `restored` is the time at which this file was
+-- restored from a backup. `record_before` is the head of the record of steps before the migration
+-- to version 8.
+CREATE TABLE meta (
+    name  TEXT PRIMARY KEY,
+    value ANY NOT NULL
+) STRICT, WITHOUT ROWID;
+
+-- A single row with the database's owner and the end of the log. Every commit updates it on the
+-- condition that `epoch` and `pos` have the expected values. This is the fence that stops a former
+-- owner from writing. The n_ columns other than `n_step` count the inputs ever accepted, by kind.
+CREATE TABLE part (
+    part       INTEGER PRIMARY KEY,       -- always 0
+    epoch      INTEGER NOT NULL, -- rises by one whenever a process opens the database as its owner
+    pos        INTEGER NOT NULL,          -- seq of the last input in the log
+    n_event    INTEGER NOT NULL DEFAULT 0,
+    n_reply    INTEGER NOT NULL DEFAULT 0,
+    n_fate     INTEGER NOT NULL DEFAULT 0, -- delivery reports
+    n_tick     INTEGER NOT NULL DEFAULT 0,
+    n_rules    INTEGER NOT NULL DEFAULT 0,
+    n_history  INTEGER NOT NULL DEFAULT 0, -- starts and ends of backfill
+    n_step     INTEGER NOT NULL DEFAULT 0, -- number of steps in the record
+    head       BLOB NOT NULL DEFAULT x'', -- `link` of the newest step
+    n_outage   INTEGER NOT NULL DEFAULT 0,
+    n_restored INTEGER NOT NULL DEFAULT 0,
+    n_program  INTEGER NOT NULL DEFAULT 0, -- program upgrades
+    n_refusals INTEGER NOT NULL DEFAULT 0 -- changes in a feed's rejection rate
+) STRICT;
+
+-- The log: every accepted input, in order. Rows are only appended, except that retention deletes
+-- old ones and an erasure redacts bodies.
+CREATE TABLE event (
+    seq  INTEGER PRIMARY KEY, -- position in the log, from 1
+    now  INTEGER NOT NULL,    -- the county's time at which the input was applied
+    kind INTEGER NOT NULL,    -- enum sw_input_kind, which also describes `body`
+    body TEXT NOT NULL        -- pseudonymised text
+) STRICT;
+
+-- The retention purges, one row per month in which rows were deleted. It accounts for the gaps in
+-- the log.
+CREATE TABLE forgotten (
+    month TEXT PRIMARY KEY, -- such as 2026-11
+    until INTEGER NOT NULL, -- the log may have gaps up to this seq
+    n     INTEGER NOT NULL, -- log rows deleted
+    pos   INTEGER NOT NULL  -- end of the log at the purge; snapshots up to here are invalid
+) STRICT, WITHOUT ROWID;
+
+-- The packed rule files of every ruleset that was ever active, by digest.
+CREATE TABLE bundle (
+    digest TEXT PRIMARY KEY,
+    body   TEXT NOT NULL
+) STRICT;
+
+-- One row for each time that a ruleset became active.
+CREATE TABLE activation (
+    number  INTEGER PRIMARY KEY,
+    seq     INTEGER NOT NULL,         -- the input that activated the ruleset
+    at      INTEGER NOT NULL,
+    digest  TEXT NOT NULL,            -- refers to `bundle`
+    version TEXT NOT NULL DEFAULT '', -- as declared by the rule files
+    origin  TEXT NOT NULL DEFAULT '', -- start, reload or rollback
+    person  TEXT NOT NULL DEFAULT '', -- the person responsible
+    reason  TEXT NOT NULL DEFAULT '',
+    preview TEXT NOT NULL DEFAULT ''  -- totals of the preview
+) STRICT;
+
+-- A single row with the engine's county-wide state.
+CREATE TABLE county (
+    id                  INTEGER NOT NULL,
+    today               INTEGER, -- the engine's current day
+    program             TEXT,    -- fingerprint and version of the program that decided last
+    program_since       INTEGER, -- day on which an upgrade re-evaluates all households
+    rules_since         INTEGER, -- day on which the active ruleset was activated
+    rules_before        TEXT,    -- digest of the previous (shadow) ruleset
+    replaced            INTEGER, -- day on which that ruleset was replaced
+    next_case           INTEGER, -- lower bound of the next case number
+    history             INTEGER, -- flag: backfill is in progress
+    outage              INTEGER, -- flag: an outage is in progress, so no notifications are sent
+    restored            INTEGER, -- time of the latest restore
+    restored_from       INTEGER, -- inputs after this time were lost by the restore
+    restored_holds      INTEGER, -- flag: messages are held until a person releases them
+    spread              INTEGER, -- day of an area event whose households are still being evaluated
+    spread_is_statement INTEGER, -- flag: that event is a statement
+    alerts_counted      INTEGER, -- day for which `alert_count` is being counted
+    rules_changed       INTEGER, -- flag: held notices must be checked against new rules
+    storm_review        INTEGER, -- time of the next review of held storms
+    storms_reviewed     INTEGER, -- day of the last such review
+    newcomers_told      INTEGER, -- time at which new owners are to be notified of their cases
+    owners_counted      INTEGER, -- time at which households without an owner are to be counted
+    owners_missing      INTEGER, -- result of the last such count
+    owners_changed      INTEGER, -- flag: owners have changed since that count
+    phones_listed       INTEGER, -- time at which the county is to be notified of failing phones
+    drill               INTEGER, -- time of today's drill
+    last_letter         INTEGER, -- number of the newest unhandled reply
+    PRIMARY KEY (id)
+) STRICT, WITHOUT ROWID;
+
+-- ---- Intake -------------------------------------------------------------------------------------
+
+-- Rejected inputs, stored so that a person can inspect, retry or drop them. The table is limited to
+-- the newest 100 000 rows and 64 MiB, but always retains the newest 500 rows of each feed.
+CREATE TABLE rejected (
+    id       INTEGER PRIMARY KEY,
+    at       INTEGER NOT NULL,
+    door     TEXT NOT NULL,              -- the endpoint that received the input
+    reason   TEXT NOT NULL,              -- reason code
+    text     TEXT NOT NULL,              -- explanation for people
+    body     BLOB NOT NULL,              -- the pseudonymised input, possibly shortened
+    sender   TEXT NOT NULL DEFAULT '',   -- the authenticated feed, if any
+    feed     TEXT NOT NULL DEFAULT '',   -- the sender, or else the feed of the event's type
+    is_whole INTEGER NOT NULL DEFAULT 0, -- flag: `body` is complete and can be retried
+    ended    INTEGER NOT NULL DEFAULT 0, -- time of the successful retry or the drop; 0 while open
+    note     TEXT NOT NULL DEFAULT ''    -- the person who dropped it, and the reason
+) STRICT;
+CREATE INDEX rejected_feed ON rejected(feed);
+
+-- The number of inputs ever rejected, by reason code.
+CREATE TABLE refusal (
+    reason TEXT PRIMARY KEY,
+    n      INTEGER NOT NULL
+) STRICT, WITHOUT ROWID;
+
+-- The missing sequence numbers of each publisher that numbers its events.
+CREATE TABLE gaps (
+    feed      TEXT NOT NULL,
+    publisher TEXT NOT NULL,
+    missing   TEXT NOT NULL,    -- ranges, such as 3,17-19,501-
+    open      INTEGER NOT NULL, -- count of missing numbers below the final open range
+    lost      INTEGER NOT NULL, -- count of numbers that were given up
+    PRIMARY KEY (feed, publisher)
+) STRICT, WITHOUT ROWID;
+
+-- The decisions about pending events, which wait for their subject to be registered. The events
+-- themselves are replayed from the log.
+CREATE TABLE asked (
+    event INTEGER NOT NULL, -- identifies the pending event
+    task  INTEGER,          -- hash of subject and type, if a task was opened about the event
+    PRIMARY KEY (event)
+) STRICT, WITHOUT ROWID;
+
+-- The problems of each feed. A column from `silent` to `amounts`, or `refused`, holds the day on
+-- which that problem began, or 0.
+CREATE TABLE feed (
+    feed    TEXT NOT NULL,
+    silent  INTEGER, -- no events for one and a half periods
+    late    INTEGER, -- no batch was closed within the period
+    short   INTEGER, -- a batch has fewer rows than it declared
+    long    INTEGER, -- a batch has more rows than it declared
+    sum     INTEGER, -- a batch's amounts differ from its declared sum
+    many    INTEGER, -- far more rows than usual
+    few     INTEGER, -- far fewer rows than usual
+    amounts INTEGER, -- amounts are at least ten times the usual, or a tenth
+    times   INTEGER, -- the factor of that deviation
+    is_less INTEGER, -- flag: the amounts are smaller, not larger
+    untold  INTEGER, -- bit set of the problems not yet reported to the county
+    refused INTEGER, -- a quarter or more of recent events were rejected
+    PRIMARY KEY (feed)
+) STRICT, WITHOUT ROWID;
+
+-- ---- Evaluation ---------------------------------------------------------------------------------
+
+-- The evaluation state of households and areas.
+CREATE TABLE subject (
+    id          TEXT NOT NULL, -- household/ID or area/CODE
+    due         INTEGER,       -- next day on which time alone can change the result
+    level       TEXT,
+    below_since INTEGER,       -- first day with a score below the level's exit threshold
+    gone        TEXT,          -- how a cause was retracted since the last evaluation, if one was
+    back        INTEGER,       -- level to continue from after a rollback of rules; 0 for its own
+    borne_on    INTEGER,       -- day on which people reported that the household copes
+    spent       INTEGER,       -- hundredths of points that have been added since that day
+    PRIMARY KEY (id)
+) STRICT, WITHOUT ROWID;
+
+-- The state of one rule for one subject. There is no row if the rule never mattered.
+CREATE TABLE hit (
+    subject TEXT NOT NULL,
+    rule    TEXT NOT NULL,
+    n       INTEGER, -- order among the subject's hits
+    state   TEXT,    -- off, waiting, on, kept, held or carried
+    points  REAL,
+    since   INTEGER, -- day on which the condition became true, or became a hit
+    gone    INTEGER, -- day on which the condition became false, or the hit ended
+    asked   INTEGER, -- day of the last task for this hit; 0 if never
+    told    INTEGER, -- day on which the case recorded this cause; 0 if never
+    task    INTEGER, -- enum sw_hit_task
+    named   INTEGER, -- flag: a notification has named this cause
+    PRIMARY KEY (subject, rule)
+) STRICT, WITHOUT ROWID;
+
+-- The same as `subject`, for the previous (shadow) ruleset.
+CREATE TABLE subject_before (
+    id          TEXT NOT NULL,
+    due         INTEGER,
+    level       TEXT,
+    below_since INTEGER,
+    gone        TEXT,
+    back        INTEGER,
+    borne_on    INTEGER,
+    spent       INTEGER,
+    PRIMARY KEY (id)
+) STRICT, WITHOUT ROWID;
+
+-- The same as `hit`, for the previous (shadow) ruleset.
+CREATE TABLE hit_before (
+    subject TEXT NOT NULL,
+    rule    TEXT NOT NULL,
+    n       INTEGER,
+    state   TEXT,
+    points  REAL,
+    since   INTEGER,
+    gone    INTEGER,
+    asked   INTEGER,
+    told    INTEGER,
+    task    INTEGER,
+    named   INTEGER,
+    PRIMARY KEY (subject, rule)
+) STRICT, WITHOUT ROWID;
+
+-- Events that the engine itself added to a household's history, where rules can read them. They are
+-- decisions, so they are loaded from here and not derived from the log.
+CREATE TABLE own_event (
+    seq        INTEGER NOT NULL, -- the input that caused the event
+    n          INTEGER NOT NULL, -- order within that input
+    household  TEXT,
+    type       TEXT,             -- such as alert.raised, case.cleared or measure.logged
+    id         TEXT,             -- distinguishes events of one type
+    word       TEXT,             -- the level, outcome, measure or kind of household
+    score      REAL,
+    at         INTEGER,
+    taken_back INTEGER,          -- flag: retracts the event with this type and id
+    PRIMARY KEY (seq, n)
+) STRICT, WITHOUT ROWID;
+
+-- Requests for a person to verify a household's situation or to act on it. At most one is open per
+-- household and rule.
+CREATE TABLE task (
+    id        INTEGER PRIMARY KEY,
+    household TEXT NOT NULL,
+    rule      TEXT NOT NULL,
+    text      TEXT NOT NULL,
+    opened    INTEGER NOT NULL,
+    closed    INTEGER,                   -- NULL while the task is open
+    area      TEXT NOT NULL DEFAULT '',  -- area code; empty if unknown
+    -- flag: hidden from lists, as one of a possible flood of tasks
+    unseen    INTEGER NOT NULL DEFAULT 0
+) STRICT;
+CREATE UNIQUE INDEX task_open ON task(household, rule) WHERE closed IS NULL;
+
+-- ---- Cases --------------------------------------------------------------------------------------
+
+-- The current state of every case. The columns up to `due` are for lists and reports. The engine
+-- loads those after `salt`, and some of the first group, at a start.
+CREATE TABLE cases (
+    number       INTEGER PRIMARY KEY, -- the number by which people refer to the case
+    household    TEXT NOT NULL,       -- household id; empty for a case about an area
+    area         TEXT NOT NULL,       -- area code
+    place        TEXT NOT NULL,       -- name of the place, for lists
+    name         TEXT NOT NULL,       -- masked name, for lists
+    state        TEXT NOT NULL,
+    level        TEXT NOT NULL,
+    outcome      TEXT NOT NULL,
+    owner        TEXT NOT NULL,       -- cadre id; empty if there is no owner
+    causes       TEXT NOT NULL,       -- JSON array of {rule, label, points, text}
+    rules        TEXT NOT NULL,       -- digest of the ruleset that evaluated it last
+    score        REAL NOT NULL,
+    opened       INTEGER NOT NULL,
+    updated      INTEGER NOT NULL,
+    due          INTEGER NOT NULL DEFAULT 0, -- the deadline shown in lists; 0 if there is none
+    -- for the content hashes of its steps; deleted with their content
+    salt         BLOB NOT NULL DEFAULT x'',
+    subject      TEXT,                -- household/ID or area/CODE
+    deadline     INTEGER,             -- the engine's own copy of the deadline
+    wakes        INTEGER,             -- next time at which the case's timer fires
+    clock_began  INTEGER, -- time at which the deadline was set, or resumed after a pause
+    clock_spent  INTEGER,             -- time already used before `clock_began`
+    clock_paused INTEGER,             -- start of the current pause; 0 if not paused
+    clock_until  INTEGER,             -- time at which the pause ends by itself
+    clock_runs   INTEGER,             -- flag: a person must act before the deadline
+    clock_pace   TEXT,                -- how time is counted: days, wall or work
+    stages_done  INTEGER,             -- percentage up to which the deadline's stages have run
+    escalated_to TEXT,                -- area to which the case was last escalated
+    late         INTEGER,             -- flag: the case is overdue
+    acting       TEXT,                -- cadre doing the owner's work: the owner or a substitute
+    acting_told  TEXT,                -- cadre last notified of being the acting one
+    told_level   TEXT,                -- level of the last alert
+    told_at      INTEGER,             -- time of the last alert; 0 if none, or if it was retracted
+    steps        INTEGER,             -- number of steps
+    previous     INTEGER,             -- number of the case of which this one is a relapse
+    proposer     TEXT,                -- cadre who proposed clearance
+    verdict      TEXT,                -- result of the visit: true, false or empty
+    verdict_by   TEXT,                -- cadre who reported that result
+    asked_of     TEXT,                -- cadre who was asked to explain a one-digit reply
+    asked        INTEGER,             -- the workflow event of that digit
+    cleared      INTEGER,             -- day of clearance
+    closed       INTEGER,             -- day of closing
+    checks       INTEGER,             -- follow-up checks passed since clearance
+    reason       INTEGER,             -- index of the reason in the workflow
+    task         INTEGER,             -- flag: a task has suggested proposing clearance
+    route        TEXT,                -- the case's route in people.yaml
+    role         TEXT,                -- the owner's role
+    nearest      TEXT,                -- roles of a lower level than this cannot own the case
+    has_owner    INTEGER,             -- flag: an owner has been searched for
+    asked1       TEXT,                -- first of up to five informants asked
+    voice1       TEXT,                -- that informant's vote
+    asked2       TEXT,
+    voice2       TEXT,
+    asked3       TEXT,
+    voice3       TEXT,
+    asked4       TEXT,
+    voice4       TEXT,
+    asked5       TEXT,
+    voice5       TEXT
+) STRICT;
+CREATE INDEX cases_open ON cases(number) WHERE state <> 'closed';
+
+-- The append-only record of decisions in cases, chained by SHA-256 hashes. The hashes are defined
+-- in include/shouwang/store/record.h.
+CREATE TABLE step (
+    id      INTEGER PRIMARY KEY,        -- position in the record, from 1
+    number  INTEGER NOT NULL REFERENCES cases(number),
+    at      INTEGER NOT NULL,
+    kind    TEXT NOT NULL,              -- such as raised, risen, eased or replied
+    actor   TEXT NOT NULL,              -- cadre, feed or "engine"
+    text    TEXT NOT NULL,
+    seq     INTEGER NOT NULL DEFAULT 0, -- the input that caused the step; 0 if unknown
+    data    TEXT NOT NULL DEFAULT '',   -- evidence as a JSON object; may be empty
+    hash    BLOB NOT NULL DEFAULT x'',  -- chains the steps of one case
+    link    BLOB NOT NULL DEFAULT x'',  -- chains all steps
+    content BLOB NOT NULL DEFAULT x''   -- salted hash of actor, text and data
+) STRICT;
+CREATE INDEX step_case ON step(number);
+
+-- The number of visits assigned to each township in the current budget period.
+CREATE TABLE visit_count (
+    township TEXT NOT NULL,
+    day      INTEGER, -- a day within that period
+    n        INTEGER,
+    PRIMARY KEY (township)
+) STRICT, WITHOUT ROWID;
+
+-- Audit records of actions on the web pages that do not change the county, such as viewing a case.
+CREATE TABLE trace (
+    seq     INTEGER PRIMARY KEY, -- the input that recorded the action
+    at      INTEGER NOT NULL,
+    kind    TEXT NOT NULL,       -- KIND of the event type page.KIND
+    subject TEXT NOT NULL,
+    person  TEXT NOT NULL,       -- the user
+    data    TEXT NOT NULL        -- a JSON object
+) STRICT;
+CREATE INDEX trace_kind ON trace(kind);
+CREATE INDEX trace_subject ON trace(kind, subject);
+
+-- ---- Notifications ------------------------------------------------------------------------------
+
+-- A decision that one receiver is to be notified, usually about a case. The row remains after
+-- sending, and records that the receiver knows of the case.
+CREATE TABLE notice (
+    id          INTEGER NOT NULL,
+    number      INTEGER, -- case number; NULL if it is about no case
+    receiver    TEXT,    -- cadre/ID or team/ID
+    notice      TEXT,    -- kind of notice, such as alert or copy
+    waits       TEXT,    -- the reason for waiting, such as quiet, budget, storm or silence
+    since       INTEGER, -- time of the decision
+    sent        INTEGER, -- time at which the alert was sent; 0 if never
+    level       TEXT,    -- level at which the receiver was notified
+    answers     INTEGER, -- flag: a reply was requested, so this is not just a copy
+    until       INTEGER, -- end of the wait; NULL if a person must end it
+    holder      INTEGER, -- number of the storm or silence that holds it
+    rule        TEXT,    -- the cause to be named
+    sent_rule   TEXT,    -- the cause that was named in the alert
+    place       TEXT,    -- notices with one cause and place are merged into one message
+    text        TEXT,    -- the text of a notice that is about no case
+    by_time     INTEGER, -- flag: caused by time passing or a rule change, not an event
+    by_standard INTEGER, -- flag: caused by a change of parameters
+    of_disaster INTEGER, -- flag: caused by an event over an area
+    as_team     INTEGER, -- flag: the receiver is notified as the area's work team
+    waited      INTEGER, -- flag: it was delayed, so it may be out of date
+    missed      INTEGER, -- flag: it fell due during an outage
+    discarded   INTEGER, -- flag: it was discarded with the storm `holder`
+    knows       INTEGER, -- flag: the receiver was notified, and this was not retracted
+    rest_copes  INTEGER, -- flag: the question said that families not named count as coping
+    replied     INTEGER, -- flag: the receiver replied and is owed a confirmation
+    only_asked  INTEGER, -- flag: the receiver was sent only questions about the case
+    PRIMARY KEY (id)
+) STRICT, WITHOUT ROWID;
+
+-- The message counters of each cadre, for daily and monthly limits.
+CREATE TABLE receiver (
+    cadre         TEXT NOT NULL,
+    day           INTEGER, -- the day that the daily counters refer to
+    month         INTEGER, -- the month that `in_month` refers to
+    in_day        INTEGER, -- messages on that day
+    in_month      INTEGER, -- messages in that month
+    digests       INTEGER, -- digests on that day
+    had_questions INTEGER, -- flag: was sent questions that day
+    had_overdue   INTEGER, -- flag: was sent the digest of overdue cases that day
+    asked_back    INTEGER, -- consecutive replies that were not understood
+    PRIMARY KEY (cadre)
+) STRICT, WITHOUT ROWID;
+
+-- The number of alerts per day, rule and place, by which storms are detected.
+CREATE TABLE alert_count (
+    day      INTEGER NOT NULL,
+    rule     TEXT NOT NULL, -- rule name, or * for all
+    place    TEXT NOT NULL, -- area code, or * for all
+    n        INTEGER,
+    held     INTEGER,       -- alerts that a storm holds back
+    released INTEGER,       -- flag: a person has confirmed these alerts
+    PRIMARY KEY (day, rule, place)
+) STRICT, WITHOUT ROWID;
+
+-- An unusual flood of alerts, which is held until a person releases or discards it.
+CREATE TABLE storm (
+    number    INTEGER NOT NULL,
+    at        INTEGER,
+    ended     INTEGER,
+    rule      TEXT,    -- NULL for a storm over all rules
+    by        TEXT,    -- the person who ended it
+    reason    TEXT,
+    usual     INTEGER, -- alerts on a usual day
+    bound     INTEGER, -- alerts that would have been sent without review
+    held      INTEGER, -- cases held
+    red       INTEGER, -- held cases at the highest level
+    discarded INTEGER, -- cases whose alerts were discarded
+    state     TEXT,
+    PRIMARY KEY (number)
+) STRICT, WITHOUT ROWID;
+
+-- A person's order to hold back the notices that match a rule, area or household. NULL in one of
+-- those columns matches all.
+CREATE TABLE silence (
+    number    INTEGER NOT NULL,
+    at        INTEGER,
+    ended     INTEGER, -- 0 while the silence is in force
+    rule      TEXT,
+    area      TEXT,
+    household TEXT,
+    by        TEXT,    -- the person who added it
+    reason    TEXT,
+    ended_by  TEXT,
+    hushed    INTEGER, -- notices held back so far
+    until     INTEGER, -- last day
+    level     TEXT,    -- highest level that it holds back
+    PRIMARY KEY (number)
+) STRICT, WITHOUT ROWID;
+
+-- ---- Messages and replies -----------------------------------------------------------------------
+
+-- The outbox and its history: one text to one recipient through one gateway. The engine loads
+-- `course`, `case_stage`, `lost` and `channel_until` to follow unconfirmed messages.
+CREATE TABLE message (
+    id            INTEGER PRIMARY KEY, -- (seq << 20) + n for the message "seq-n"
+    number        INTEGER REFERENCES cases(number), -- the first case that it is about, or NULL
+    kind          TEXT NOT NULL,       -- such as alert, rise or withdrawn
+    gateway       TEXT NOT NULL,
+    receiver      TEXT NOT NULL,       -- phone number; empty for a webhook
+    body          TEXT NOT NULL,       -- text, or a webhook's JSON; "~N" once redacted
+    created       INTEGER NOT NULL,
+    expires       INTEGER NOT NULL,
+    -- 0 pending, 1 sending, 2 final
+    state         INTEGER NOT NULL DEFAULT 0 CHECK (state IN (0, 1, 2)),
+    attempts      INTEGER NOT NULL DEFAULT 0,
+    next_at       INTEGER NOT NULL,    -- time of the next attempt, or end of the lease
+    detail        TEXT NOT NULL DEFAULT '', -- latest text from the gateway or a delivery report
+    fate          TEXT,                -- delivery status; NULL if there is none yet
+    fate_at       INTEGER,             -- time of that status
+    course        TEXT,                -- under_way, settled or dead (a dead letter)
+    case_stage    TEXT, -- state of its case at creation: unanswered, answered or ended
+    lost          TEXT,                -- the delivery status with which it failed
+    channel_until INTEGER,             -- time at which this channel is given up
+    rank          INTEGER NOT NULL DEFAULT 1 -- 0 urgent, 1 alert, 2 reminder
+) STRICT;
+CREATE INDEX message_case ON message(number) WHERE number IS NOT NULL;
+CREATE INDEX message_fate ON message(fate) WHERE fate IS NOT NULL;
+CREATE INDEX message_waiting ON message(id) WHERE state <> 2;
+
+-- The engine's index of sent messages, which links delivery reports to cases and phones. A message
+-- about several cases has one row for each.
+CREATE TABLE sent (
+    message  INTEGER NOT NULL, -- refers to `message`
+    n        INTEGER NOT NULL, -- order of the rows of one message
+    number   INTEGER,          -- case number, or NULL
+    phone    TEXT,
+    day      INTEGER,
+    rank     INTEGER,          -- how far its delivery status has advanced; 0 if not yet sent
+    segments INTEGER,          -- bit set of the SMS segments that have arrived
+    PRIMARY KEY (message, n)
+) STRICT, WITHOUT ROWID;
+
+-- A gateway's own id for a message. A delivery report can arrive before the gateway's response has
+-- linked that id to a message; the report then waits here.
+CREATE TABLE message_ref (
+    name     TEXT NOT NULL, -- the gateway's id
+    message  INTEGER,       -- refers to `message`; 0 if not known yet
+    day      INTEGER,
+    segments INTEGER,       -- bit set of the segments reported meanwhile
+    fate     TEXT,          -- delivery status reported meanwhile
+    detail   TEXT,
+    PRIMARY KEY (name)
+) STRICT, WITHOUT ROWID;
+
+-- The gateways that a person has paused, with the time and the reason.
+CREATE TABLE gateway_pause (
+    gateway TEXT NOT NULL,
+    since   INTEGER,
+    by      TEXT,
+    reason  TEXT,
+    PRIMARY KEY (gateway)
+) STRICT, WITHOUT ROWID;
+
+-- The reachability of cadres' phone numbers.
+CREATE TABLE phone (
+    phone     TEXT NOT NULL,
+    since     INTEGER, -- time of the first of the consecutive failures; 0 if none
+    failures  INTEGER, -- consecutive delivery failures
+    reached   INTEGER, -- flag: a message has ever been delivered or answered
+    word      TEXT,    -- the carrier's code for the latest failure
+    delivered INTEGER, -- time of the latest delivery; 0 if never
+    answered  INTEGER, -- time of the latest reply; 0 if never
+    PRIMARY KEY (phone)
+) STRICT, WITHOUT ROWID;
+
+-- Unhandled replies: texts from phones that a person must read.
+CREATE TABLE letter (
+    number INTEGER NOT NULL,
+    at     INTEGER,
+    phone  TEXT, -- a cadre's number, or the pseudonym of any other number
+    text   TEXT,
+    why    TEXT, -- the reason why the reply was not handled automatically
+    PRIMARY KEY (number)
+) STRICT, WITHOUT ROWID;
