@@ -90,5 +90,5 @@ int main(void)
         unlink(path);
     }
     rmdir(folder);
-    return tap_done();
+    return done_testing();
 }

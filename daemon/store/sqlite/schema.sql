@@ -26,9 +26,9 @@ CREATE TABLE meta (
 -- condition that `epoch` and `pos` have the expected values. This is the fence that stops a former
 -- owner from writing. The n_ columns other than `n_step` count the inputs ever accepted, by kind.
 CREATE TABLE part (
-    part       INTEGER PRIMARY KEY,       -- always 0
-    epoch      INTEGER NOT NULL, -- rises by one whenever a process opens the database as its owner
-    pos        INTEGER NOT NULL,          -- seq of the last input in the log
+    part       INTEGER PRIMARY KEY,        -- always 0
+    epoch      INTEGER NOT NULL,           -- rises each time an owner opens the database
+    pos        INTEGER NOT NULL,           -- seq of the last input in the log
     n_event    INTEGER NOT NULL DEFAULT 0,
     n_reply    INTEGER NOT NULL DEFAULT 0,
     n_fate     INTEGER NOT NULL DEFAULT 0, -- delivery reports
@@ -36,11 +36,11 @@ CREATE TABLE part (
     n_rules    INTEGER NOT NULL DEFAULT 0,
     n_history  INTEGER NOT NULL DEFAULT 0, -- starts and ends of backfill
     n_step     INTEGER NOT NULL DEFAULT 0, -- number of steps in the record
-    head       BLOB NOT NULL DEFAULT x'', -- `link` of the newest step
+    head       BLOB NOT NULL DEFAULT x'',  -- `link` of the newest step
     n_outage   INTEGER NOT NULL DEFAULT 0,
     n_restored INTEGER NOT NULL DEFAULT 0,
     n_program  INTEGER NOT NULL DEFAULT 0, -- program upgrades
-    n_refusals INTEGER NOT NULL DEFAULT 0 -- changes in a feed's rejection rate
+    n_refusals INTEGER NOT NULL DEFAULT 0  -- changes in a feed's rejection rate
 ) STRICT;
 
 -- The log: every accepted input, in order. Rows are only appended, except that retention deletes
@@ -268,57 +268,57 @@ CREATE UNIQUE INDEX task_open ON task(household, rule) WHERE closed IS NULL;
 -- The current state of every case. The columns up to `due` are for lists and reports. The engine
 -- loads those after `salt`, and some of the first group, at a start.
 CREATE TABLE cases (
-    number       INTEGER PRIMARY KEY, -- the number by which people refer to the case
-    household    TEXT NOT NULL,       -- household id; empty for a case about an area
-    area         TEXT NOT NULL,       -- area code
-    place        TEXT NOT NULL,       -- name of the place, for lists
-    name         TEXT NOT NULL,       -- masked name, for lists
+    number       INTEGER PRIMARY KEY,        -- the number by which people refer to the case
+    household    TEXT NOT NULL,              -- household id; empty for a case about an area
+    area         TEXT NOT NULL,              -- area code
+    place        TEXT NOT NULL,              -- name of the place, for lists
+    name         TEXT NOT NULL,              -- masked name, for lists
     state        TEXT NOT NULL,
     level        TEXT NOT NULL,
     outcome      TEXT NOT NULL,
-    owner        TEXT NOT NULL,       -- cadre id; empty if there is no owner
-    causes       TEXT NOT NULL,       -- JSON array of {rule, label, points, text}
-    rules        TEXT NOT NULL,       -- digest of the ruleset that evaluated it last
+    owner        TEXT NOT NULL,              -- cadre id; empty if there is no owner
+    causes       TEXT NOT NULL,              -- JSON array of {rule, label, points, text}
+    rules        TEXT NOT NULL,              -- digest of the ruleset that evaluated it last
     score        REAL NOT NULL,
     opened       INTEGER NOT NULL,
     updated      INTEGER NOT NULL,
     due          INTEGER NOT NULL DEFAULT 0, -- the deadline shown in lists; 0 if there is none
     -- for the content hashes of its steps; deleted with their content
     salt         BLOB NOT NULL DEFAULT x'',
-    subject      TEXT,                -- household/ID or area/CODE
-    deadline     INTEGER,             -- the engine's own copy of the deadline
-    wakes        INTEGER,             -- next time at which the case's timer fires
+    subject      TEXT,                       -- household/ID or area/CODE
+    deadline     INTEGER,                    -- the engine's own copy of the deadline
+    wakes        INTEGER,                    -- next time at which the case's timer fires
     clock_began  INTEGER, -- time at which the deadline was set, or resumed after a pause
-    clock_spent  INTEGER,             -- time already used before `clock_began`
-    clock_paused INTEGER,             -- start of the current pause; 0 if not paused
-    clock_until  INTEGER,             -- time at which the pause ends by itself
-    clock_runs   INTEGER,             -- flag: a person must act before the deadline
-    clock_pace   TEXT,                -- how time is counted: days, wall or work
-    stages_done  INTEGER,             -- percentage up to which the deadline's stages have run
-    escalated_to TEXT,                -- area to which the case was last escalated
-    late         INTEGER,             -- flag: the case is overdue
-    acting       TEXT,                -- cadre doing the owner's work: the owner or a substitute
-    acting_told  TEXT,                -- cadre last notified of being the acting one
-    told_level   TEXT,                -- level of the last alert
-    told_at      INTEGER,             -- time of the last alert; 0 if none, or if it was retracted
-    steps        INTEGER,             -- number of steps
-    previous     INTEGER,             -- number of the case of which this one is a relapse
-    proposer     TEXT,                -- cadre who proposed clearance
-    verdict      TEXT,                -- result of the visit: true, false or empty
-    verdict_by   TEXT,                -- cadre who reported that result
-    asked_of     TEXT,                -- cadre who was asked to explain a one-digit reply
-    asked        INTEGER,             -- the workflow event of that digit
-    cleared      INTEGER,             -- day of clearance
-    closed       INTEGER,             -- day of closing
-    checks       INTEGER,             -- follow-up checks passed since clearance
-    reason       INTEGER,             -- index of the reason in the workflow
-    task         INTEGER,             -- flag: a task has suggested proposing clearance
-    route        TEXT,                -- the case's route in people.yaml
-    role         TEXT,                -- the owner's role
-    nearest      TEXT,                -- roles of a lower level than this cannot own the case
-    has_owner    INTEGER,             -- flag: an owner has been searched for
-    asked1       TEXT,                -- first of up to five informants asked
-    voice1       TEXT,                -- that informant's vote
+    clock_spent  INTEGER,                    -- time already used before `clock_began`
+    clock_paused INTEGER,                    -- start of the current pause; 0 if not paused
+    clock_until  INTEGER,                    -- time at which the pause ends by itself
+    clock_runs   INTEGER,                    -- flag: a person must act before the deadline
+    clock_pace   TEXT,                       -- how time is counted: days, wall or work
+    stages_done  INTEGER, -- percentage up to which the deadline's stages have run
+    escalated_to TEXT,                       -- area to which the case was last escalated
+    late         INTEGER,                    -- flag: the case is overdue
+    acting       TEXT, -- cadre doing the owner's work: the owner or a substitute
+    acting_told  TEXT,                       -- cadre last notified of being the acting one
+    told_level   TEXT,                       -- level of the last alert
+    told_at      INTEGER, -- time of the last alert; 0 if none, or if it was retracted
+    steps        INTEGER,                    -- number of steps
+    previous     INTEGER,                    -- number of the case of which this one is a relapse
+    proposer     TEXT,                       -- cadre who proposed clearance
+    verdict      TEXT,                       -- result of the visit: true, false or empty
+    verdict_by   TEXT,                       -- cadre who reported that result
+    asked_of     TEXT,                       -- cadre who was asked to explain a one-digit reply
+    asked        INTEGER,                    -- the workflow event of that digit
+    cleared      INTEGER,                    -- day of clearance
+    closed       INTEGER,                    -- day of closing
+    checks       INTEGER,                    -- follow-up checks passed since clearance
+    reason       INTEGER,                    -- index of the reason in the workflow
+    task         INTEGER,                    -- flag: a task has suggested proposing clearance
+    route        TEXT,                       -- the case's route in people.yaml
+    role         TEXT,                       -- the owner's role
+    nearest      TEXT,                       -- roles of a lower level than this cannot own the case
+    has_owner    INTEGER,                    -- flag: an owner has been searched for
+    asked1       TEXT,                       -- first of up to five informants asked
+    voice1       TEXT,                       -- that informant's vote
     asked2       TEXT,
     voice2       TEXT,
     asked3       TEXT,
@@ -466,25 +466,25 @@ CREATE TABLE silence (
 -- The outbox and its history: one text to one recipient through one gateway. The engine loads
 -- `course`, `case_stage`, `lost` and `channel_until` to follow unconfirmed messages.
 CREATE TABLE message (
-    id            INTEGER PRIMARY KEY, -- (seq << 20) + n for the message "seq-n"
+    id            INTEGER PRIMARY KEY,       -- (seq << 20) + n for the message "seq-n"
     number        INTEGER REFERENCES cases(number), -- the first case that it is about, or NULL
-    kind          TEXT NOT NULL,       -- such as alert, rise or withdrawn
+    kind          TEXT NOT NULL,             -- such as alert, rise or withdrawn
     gateway       TEXT NOT NULL,
-    receiver      TEXT NOT NULL,       -- phone number; empty for a webhook
-    body          TEXT NOT NULL,       -- text, or a webhook's JSON; "~N" once redacted
+    receiver      TEXT NOT NULL,             -- phone number; empty for a webhook
+    body          TEXT NOT NULL,             -- text, or a webhook's JSON; "~N" once redacted
     created       INTEGER NOT NULL,
     expires       INTEGER NOT NULL,
     -- 0 pending, 1 sending, 2 final
     state         INTEGER NOT NULL DEFAULT 0 CHECK (state IN (0, 1, 2)),
     attempts      INTEGER NOT NULL DEFAULT 0,
-    next_at       INTEGER NOT NULL,    -- time of the next attempt, or end of the lease
-    detail        TEXT NOT NULL DEFAULT '', -- latest text from the gateway or a delivery report
-    fate          TEXT,                -- delivery status; NULL if there is none yet
-    fate_at       INTEGER,             -- time of that status
-    course        TEXT,                -- under_way, settled or dead (a dead letter)
+    next_at       INTEGER NOT NULL,          -- time of the next attempt, or end of the lease
+    detail        TEXT NOT NULL DEFAULT '',  -- latest text from the gateway or a delivery report
+    fate          TEXT,                      -- delivery status; NULL if there is none yet
+    fate_at       INTEGER,                   -- time of that status
+    course        TEXT,                      -- under_way, settled or dead (a dead letter)
     case_stage    TEXT, -- state of its case at creation: unanswered, answered or ended
-    lost          TEXT,                -- the delivery status with which it failed
-    channel_until INTEGER,             -- time at which this channel is given up
+    lost          TEXT,                      -- the delivery status with which it failed
+    channel_until INTEGER,                   -- time at which this channel is given up
     rank          INTEGER NOT NULL DEFAULT 1 -- 0 urgent, 1 alert, 2 reminder
 ) STRICT;
 CREATE INDEX message_case ON message(number) WHERE number IS NOT NULL;
