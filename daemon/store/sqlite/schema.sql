@@ -146,11 +146,11 @@ CREATE TABLE gaps (
     PRIMARY KEY (feed, publisher)
 ) STRICT, WITHOUT ROWID;
 
--- The decisions about pending events, which wait for their subject to be registered. The events
--- themselves are replayed from the log.
+-- The pending events (those waiting for their subject to be registered) for which a task has asked
+-- a person to investigate. The events themselves are replayed from the log.
 CREATE TABLE asked (
     event INTEGER NOT NULL, -- identifies the pending event
-    task  INTEGER,          -- hash of subject and type, if a task was opened about the event
+    task  INTEGER,          -- hash of the subject and the event type
     PRIMARY KEY (event)
 ) STRICT, WITHOUT ROWID;
 
