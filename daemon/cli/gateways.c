@@ -65,7 +65,7 @@ static void on_done(void *ctx, const struct sw_outcome *o)
 {
     struct trial *t = ctx;
     struct sw_arena arena = {0};
-    struct sw_str said = sw_str_trim(sw_safe_text(t->gw, &arena, o->said, ANSWER_SHOWN));
+    struct sw_str said = sw_str_trim(sw_safe_text(t->gw, &arena, o->response_body, ANSWER_SHOWN));
 
     printf("%.*s%s%.*s\n%s\n", SW_STR_ARG(o->detail), said.n > 0 ? ": " : "", SW_STR_ARG(said),
            meaning(o->answer));

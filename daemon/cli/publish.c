@@ -61,7 +61,8 @@ static void on_restored(void *ctx, sw_time at, sw_time from)
 
 int feeding_begin(struct feeding *f, struct cli *c, const char *endpoint, bool history)
 {
-    return feeding_open(f, c, (struct sw_publisher_conf){.endpoint = endpoint, .history = history});
+    return feeding_open(f, c,
+                        (struct sw_publisher_conf){.endpoint = endpoint, .backfill = history});
 }
 
 int feeding_open(struct feeding *f, struct cli *c, struct sw_publisher_conf conf)
@@ -70,7 +71,7 @@ int feeding_open(struct feeding *f, struct cli *c, struct sw_publisher_conf conf
 
     conf.ctx = f;
     conf.refused = on_refused;
-    conf.put_off = on_put_off;
+    conf.deferred = on_put_off;
     conf.stored = on_stored;
     conf.restored = on_restored;
     if (conf.endpoint == NULL) {
@@ -248,7 +249,7 @@ static bool read_options(struct publishing *p, int argc, char **argv)
     p->key_file = cli_option(&argc, argv, "--key");
     p->spool = cli_option(&argc, argv, "--spool");
     p->pub = cli_option(&argc, argv, "--pub");
-    p->conf.history = cli_flag(&argc, argv, "--history");
+    p->conf.backfill = cli_flag(&argc, argv, "--history");
     p->quiet = cli_flag(&argc, argv, "--quiet");
     p->in.name = argc == 2 ? argv[1] : "/dev/null";
     if (cli_unknown_options(argc, argv) || (wait != NULL && (!sw_str_int(sw_str(wait), &p->wait) ||
@@ -257,7 +258,7 @@ static bool read_options(struct publishing *p, int argc, char **argv)
     if (p->key_file == NULL ? p->conf.server_key != NULL
                             : p->conf.server_key == NULL || p->conf.endpoint == NULL)
         return false;
-    return p->spool == NULL ? argc == 2 && p->pub == NULL : argc <= 2 && !p->conf.history;
+    return p->spool == NULL ? argc == 2 && p->pub == NULL : argc <= 2 && !p->conf.backfill;
 }
 
 static enum sw_code open_files(struct publishing *p, struct sw_err *err)
@@ -293,7 +294,7 @@ int cli_publish(struct cli *c, int argc, char **argv)
         f.file = p.in.name;
         f.quiet = p.quiet;
         status = p.spool != NULL ? feeding_spooled(&f, &p.conf, &p.in, p.pub, p.wait * SW_SECOND)
-                                 : publish_lines(&f, &p.in, p.conf.history);
+                                 : publish_lines(&f, &p.in, p.conf.backfill);
         if (feeding_end(&f) != CLI_GOOD)
             status = CLI_FAILED;
     }

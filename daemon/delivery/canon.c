@@ -28,7 +28,7 @@ struct sw_str sw_canon_query(struct eval *e, const struct step *s)
         sorted[i] = given->at[i];
     qsort(sorted, given->n, sizeof(*sorted), by_name);
     for (const struct pair *p = sorted; p < sorted + given->n; p++) {
-        struct sw_str value = sw_str_eq(p->name, s->except) ? ABSENT : sw_eval_phrase(e, &p->value);
+        struct sw_str value = sw_str_eq(p->name, s->except) ? ABSENT : sw_eval_string(e, &p->value);
 
         if (value.p == NULL)
             continue;
@@ -62,7 +62,7 @@ static struct sw_str header_of(struct eval *e, struct sw_str name)
     for (size_t i = 0; i < headers->n; i++) {
         if (headers->at[i].name.n == name.n &&
             strncasecmp(headers->at[i].name.p, name.p, name.n) == 0)
-            return sw_eval_phrase(e, &headers->at[i].value);
+            return sw_eval_string(e, &headers->at[i].value);
     }
     return sw_str_is(name, "host") ? host_of(sw_eval_address(e)) : ABSENT;
 }

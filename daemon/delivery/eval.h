@@ -18,8 +18,8 @@ struct eval {
     /* the callback, or NULL while a request is evaluated */
     const struct sw_inbound_request *call;
     struct sw_arena *arena;
-    struct sw_err err;         /* the first failure; later ones are ignored */
-    const struct step *circle; /* the step that was found to depend on itself, or NULL */
+    struct sw_err err;                /* the first failure; later ones are ignored */
+    const struct step *circular_step; /* the step that was found to depend on itself, or NULL */
     struct sw_str input[INPUTS];
     const struct sw_json *event;
     struct sw_rendered shown;
@@ -32,10 +32,10 @@ struct sw_str sw_eval_fail(struct eval *e, const char *fmt, ...) SW_PRINTF(2, 3)
 struct sw_str sw_eval_symbol(struct eval *e, const struct symbol *s);
 /* Substitutes the names in a template string. Returns ABSENT if the string was not given or any of
  * its names is absent. */
-struct sw_str sw_eval_phrase(struct eval *e, const struct phrase *t);
+struct sw_str sw_eval_string(struct eval *e, const struct template_string *t);
 /* Substitutes a template string that uses only ${gateway}, parameters and secrets. The result is in
  * `arena` or borrowed from the gateway. */
-struct sw_str sw_eval_constant(const struct sw_gateway *gw, const struct phrase *t,
+struct sw_str sw_eval_constant(const struct sw_gateway *gw, const struct template_string *t,
                                struct sw_arena *arena);
 /* Returns the bytes of a step's operand, or ABSENT if any piece of it is absent. */
 struct sw_str sw_eval_operand(struct eval *e, const struct operand *o);
@@ -52,7 +52,7 @@ bool sw_list_next(struct sw_str *rest, struct sw_str *item);
  * Failures go to e->err. */
 void sw_eval_inputs(struct eval *e);
 /* Returns the reason why the gateway cannot address the recipient of `m`, or NULL if it can. */
-const char *sw_receiver_fault(const struct sw_gateway *gw, const struct sw_message_row *m);
+const char *sw_recipient_error(const struct sw_gateway *gw, const struct sw_message_row *m);
 /* Returns the gateway's user id for a phone number, or ABSENT if `users_file` has none. For a
  * gateway without user ids, returns the phone number. */
 struct sw_str sw_user_of_phone(const struct sw_gateway *gw, struct sw_str phone);
@@ -79,8 +79,8 @@ struct sw_str sw_canon_query(struct eval *e, const struct step *s);
 struct sw_str sw_canon_headers(struct eval *e, const struct step *s);
 
 /* Classifies a response as a failure by the profile's `classes`, without checking for success. */
-struct sw_outcome sw_judge_failure(const struct sw_gateway *gw, const struct sw_http_result *result,
-                                   struct sw_arena *arena);
+struct sw_outcome sw_classify_failure(const struct sw_gateway *gw,
+                                      const struct sw_http_result *result, struct sw_arena *arena);
 /* Checks whether an outcome means that the gateway rejected the access token. */
 bool sw_is_stale_token(const struct sw_outcome *o);
 /* Returns the key for sw_outcome.ref, in `arena`: a hash of the gateway's name and its id for the
@@ -91,7 +91,7 @@ struct sw_str sw_message_ref(const struct sw_gateway *gw, struct sw_str gateway_
 /* Converts the response to a poll into engine inputs in *out. `about` is the message that was
  * polled, or NULL for a poll of all new entries. Returns true if that message has failed or reached
  * the last state that this gateway can report. */
-bool sw_read_polled(const struct sw_gateway *gw, const struct door *d,
+bool sw_read_polled(const struct sw_gateway *gw, const struct inbound_endpoint *d,
                     const struct sw_message_row *about, const struct sw_http_result *answer,
                     struct sw_arena *arena, struct sw_inbound *out);
 /* Returns an input that the engine refuses, so that `text` is listed among the refused inputs. */
@@ -99,9 +99,9 @@ struct sw_str sw_unread_input(const struct sw_gateway *gw, struct sw_str text,
                               struct sw_arena *arena);
 /* Verifies a callback's signature and decrypts it, as far as the endpoint requires. Returns the
  * NUL-terminated payload, or ABSENT if verification fails. */
-struct sw_str sw_guard_open(struct eval *e, const struct door *d);
+struct sw_str sw_guard_open(struct eval *e, const struct inbound_endpoint *d);
 /* Returns true if the endpoint has a usable token and AES key, or does not use encryption. */
-bool sw_guard_has_key(struct eval *e, const struct door *d);
+bool sw_guard_has_key(struct eval *e, const struct inbound_endpoint *d);
 /* Returns the text of the first XML element called `name`, which must have no children, or ABSENT
  * if there is none. Handles CDATA but no entities. */
 struct sw_str sw_xml_text(struct sw_str xml, struct sw_str name, struct sw_arena *arena);

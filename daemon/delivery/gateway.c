@@ -24,15 +24,15 @@ struct sw_gateways {
     size_t other_owners;
 };
 
-struct boot {
-    struct loader l;
+struct gateways_loader {
+    struct profile_loader l;
     struct sw_gateways *g;
     const char *folder;
 };
 
 /* ---- profiles ---- */
 
-static struct sw_yaml *with_variants(struct boot *b, struct sw_yaml *root,
+static struct sw_yaml *with_variants(struct gateways_loader *b, struct sw_yaml *root,
                                      const struct sw_yaml *chosen)
 {
     const struct sw_yaml *all = sw_yaml_get(root, "variants");
@@ -56,7 +56,7 @@ static struct sw_yaml *with_variants(struct boot *b, struct sw_yaml *root,
     return root;
 }
 
-static const struct profile *find_profile(struct boot *b, const struct sw_yaml *entry)
+static const struct profile *find_profile(struct gateways_loader *b, const struct sw_yaml *entry)
 {
     const struct sw_yaml *name = sw_yaml_get(entry, "profile");
     const struct sw_yaml *variants = sw_yaml_get(entry, "variants");
@@ -92,7 +92,7 @@ static const struct profile *find_profile(struct boot *b, const struct sw_yaml *
 /* ---- one gateway ---- */
 
 /* Checks that a gateway's name is safe to use in URL paths, metrics and logs. */
-static bool check_gateway_name(struct boot *b, const struct sw_yaml *entry)
+static bool check_gateway_name(struct gateways_loader *b, const struct sw_yaml *entry)
 {
     bool good = entry->key.n > 0 && entry->key.n <= 32;
 
@@ -107,7 +107,8 @@ static bool check_gateway_name(struct boot *b, const struct sw_yaml *entry)
     return good;
 }
 
-static void read_limits(struct boot *b, const struct sw_yaml *entry, struct sw_gateway *gw)
+static void read_limits(struct gateways_loader *b, const struct sw_yaml *entry,
+                        struct sw_gateway *gw)
 {
     const struct profile *p = gw->profile;
     struct sw_str account = sw_eval_constant(gw, &p->limits.account, &b->g->arena);
@@ -123,23 +124,23 @@ static void read_limits(struct boot *b, const struct sw_yaml *entry, struct sw_g
 
 /* Computes a callback path and checks that no other endpoint uses it, since callbacks would then be
  * ambiguous. */
-static void check_path(struct boot *b, const struct sw_yaml *entry, struct sw_gateway *gw,
-                       size_t door)
+static void check_path(struct gateways_loader *b, const struct sw_yaml *entry,
+                       struct sw_gateway *gw, size_t endpoint)
 {
-    struct sw_str path = sw_eval_constant(gw, &gw->profile->door[door].path, &b->g->arena);
+    struct sw_str path = sw_eval_constant(gw, &gw->profile->endpoint[endpoint].path, &b->g->arena);
 
     for (const struct sw_gateway *other = b->g->at; path.p != NULL && other <= gw; other++) {
-        if (sw_str_eq(path, other->path[DOOR_RECEIPTS]) ||
-            sw_str_eq(path, other->path[DOOR_REPLIES]))
+        if (sw_str_eq(path, other->path[ENDPOINT_RECEIPTS]) ||
+            sw_str_eq(path, other->path[ENDPOINT_REPLIES]))
             LOAD_ERROR(&b->l, entry->key_at, _("%.*s and %.*s would both listen on %.*s"),
                        SW_STR_ARG(gw->name), SW_STR_ARG(other->name), SW_STR_ARG(path));
     }
-    gw->path[door] = path;
+    gw->path[endpoint] = path;
 }
 
 /* Builds a trial request. Returns false after reporting an error. Also evaluates the steps that the
  * request does not use, to find circular definitions. */
-static bool try_request(struct boot *b, const struct sw_yaml *entry, struct eval e,
+static bool try_request(struct gateways_loader *b, const struct sw_yaml *entry, struct eval e,
                         const struct request *r)
 {
     struct sw_http_request request;
@@ -149,19 +150,20 @@ static bool try_request(struct boot *b, const struct sw_yaml *entry, struct eval
     is_good = sw_eval_request(&e, &request);
     for (uint32_t i = 0; i < e.gw->profile->count[FROM_STEP]; i++)
         sw_eval_step(&e, i);
-    if (e.circle != NULL)
-        LOAD_ERROR(&b->l, e.circle->written->key_at, "%s", e.err.text);
+    if (e.circular_step != NULL)
+        LOAD_ERROR(&b->l, e.circular_step->written->key_at, "%s", e.err.text);
     else if (!is_good)
         LOAD_ERROR(&b->l, entry->key_at, _("%.*s cannot send: %s"), SW_STR_ARG(e.gw->name),
                    e.err.text);
-    return is_good && e.circle == NULL;
+    return is_good && e.circular_step == NULL;
 }
 
-static void try_requests(struct boot *b, const struct sw_yaml *entry, const struct sw_gateway *gw)
+static void try_requests(struct gateways_loader *b, const struct sw_yaml *entry,
+                         const struct sw_gateway *gw)
 {
     const struct profile *p = gw->profile;
-    const struct request *all[] = {&p->request, &p->token, &p->door[DOOR_RECEIPTS].poll,
-                                   &p->door[DOOR_REPLIES].poll};
+    const struct request *all[] = {&p->request, &p->token, &p->endpoint[ENDPOINT_RECEIPTS].poll,
+                                   &p->endpoint[ENDPOINT_REPLIES].poll};
     struct sw_arena arena = {0};
     const struct sw_message_row *m = &(struct sw_message_row){
         .id = SW_STR("trial"),
@@ -176,8 +178,8 @@ static void try_requests(struct boot *b, const struct sw_yaml *entry, const stru
         if (all[i]->url.at != NULL && !try_request(b, entry, e, all[i]))
             break;
     }
-    if (!sw_guard_has_key(&e, &p->door[DOOR_RECEIPTS]) ||
-        !sw_guard_has_key(&e, &p->door[DOOR_REPLIES]))
+    if (!sw_guard_has_key(&e, &p->endpoint[ENDPOINT_RECEIPTS]) ||
+        !sw_guard_has_key(&e, &p->endpoint[ENDPOINT_REPLIES]))
         LOAD_ERROR(
             &b->l, entry->key_at,
             _("encrypted calls need a token and a key of 43 letters and digits (EncodingAESKey)"));
@@ -214,7 +216,7 @@ static const struct sw_key keys[] = {
 static const struct sw_keys gateway_keys = {SW_TABLE("gateway", keys)};
 const struct sw_keys sw_gateways_keys = {SW_EACH("gateways", SW_MAP(gateway_keys))};
 
-static void load_gateway(struct boot *b, const struct sw_yaml *entry)
+static void load_gateway(struct gateways_loader *b, const struct sw_yaml *entry)
 {
     struct sw_gateway *gw = &b->g->at[b->g->n++];
     size_t errors = b->l.diag->errors;
@@ -231,8 +233,8 @@ static void load_gateway(struct boot *b, const struct sw_yaml *entry)
     read_limits(b, entry, gw);
     if (b->l.diag->errors > errors)
         return;
-    for (size_t door = 0; door < DOORS; door++)
-        check_path(b, entry, gw, door);
+    for (size_t endpoint = 0; endpoint < ENDPOINTS; endpoint++)
+        check_path(b, entry, gw, endpoint);
     if (!b->l.lacks_credentials)
         try_requests(b, entry, gw);
 }
@@ -243,12 +245,12 @@ struct sw_gateways *sw_gateways_load(const struct sw_yaml *config, const char *p
                                      struct sw_diag *diag)
 {
     struct sw_gateways *g = sw_calloc(1, sizeof(*g));
-    struct boot b = {.g = g, .folder = profiles};
+    struct gateways_loader b = {.g = g, .folder = profiles};
     size_t errors = diag->errors;
 
     g->self = g;
-    b.l = (struct loader){.keep = &g->arena, .diag = diag, .patterns = &g->patterns};
-    config = config == NULL ? NULL : sw_tree_secret(&g->arena, config);
+    b.l = (struct profile_loader){.keep = &g->arena, .diag = diag, .patterns = &g->patterns};
+    config = config == NULL ? NULL : sw_tree_copy_secret(&g->arena, config);
     if (config != NULL && config->kind != SW_YMAP) {
         /* reports that a map is expected */
         sw_keys_read(&sw_gateways_keys, config, NULL, diag);
@@ -353,7 +355,7 @@ bool sw_gateway_is_sms(const struct sw_gateway *gw)
 
 bool sw_gateway_has_receipts(const struct sw_gateway *gw)
 {
-    return gw->profile->door[DOOR_RECEIPTS].last >= STATE_DELIVERED;
+    return gw->profile->endpoint[ENDPOINT_RECEIPTS].last >= STATE_DELIVERED;
 }
 
 uint32_t sw_gateway_batch(const struct sw_gateway *gw)

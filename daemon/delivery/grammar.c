@@ -279,8 +279,8 @@ static const struct sw_keys lists = {"lists", state_rows, .n = STATES};
 
 /* The table below has three groups of rows. `receipts` uses the first two, and `inbound` the last
  * two. */
-enum { RECEIPT_ROWS = 4, DOOR_ROWS = 8, REPLY_ROWS = 3 };
-static const struct sw_key door_rows[RECEIPT_ROWS + DOOR_ROWS + REPLY_ROWS] = {
+enum { RECEIPT_ROWS = 4, ENDPOINT_ROWS = 8, REPLY_ROWS = 3 };
+static const struct sw_key endpoint_rows[RECEIPT_ROWS + ENDPOINT_ROWS + REPLY_ROWS] = {
     {"match", N_("which message it is about"), SW_MAP(match)},
     {"state", N_("which word means which state"), SW_MAP(state)},
     {"lists", N_("by state, paths of lists of receivers"), SW_MAP(lists)},
@@ -299,9 +299,10 @@ static const struct sw_key door_rows[RECEIPT_ROWS + DOOR_ROWS + REPLY_ROWS] = {
     {"text", N_("path of what they wrote"), PATH, SW_MUST},
     {"dedup", N_("paths that together name a reply"), ONE_OR_MORE(PATH), SW_MUST},
 };
-static const struct sw_keys receipts = {"receipts", door_rows, .n = RECEIPT_ROWS + DOOR_ROWS};
-static const struct sw_keys inbound = {"inbound", door_rows + RECEIPT_ROWS,
-                                       .n = DOOR_ROWS + REPLY_ROWS};
+static const struct sw_keys receipts = {"receipts", endpoint_rows,
+                                        .n = RECEIPT_ROWS + ENDPOINT_ROWS};
+static const struct sw_keys inbound = {"inbound", endpoint_rows + RECEIPT_ROWS,
+                                       .n = ENDPOINT_ROWS + REPLY_ROWS};
 
 /* ---- top-level keys ---- */
 

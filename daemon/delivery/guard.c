@@ -25,12 +25,12 @@ static bool is_recent(struct sw_str stamp, sw_time now)
     return llabs(at - now / SW_SECOND) <= SKEW;
 }
 
-static bool is_signed(struct eval *e, const struct door *d)
+static bool is_signed(struct eval *e, const struct inbound_endpoint *d)
 {
-    struct sw_str expected = sw_eval_phrase(e, &d->expected);
+    struct sw_str expected = sw_eval_string(e, &d->expected);
 
-    return sw_is_same_secret(sw_eval_phrase(e, &d->given), expected) &&
-           (d->signed_at.at == NULL || is_recent(sw_eval_phrase(e, &d->signed_at), e->call->now));
+    return sw_is_same_secret(sw_eval_string(e, &d->given), expected) &&
+           (d->signed_at.at == NULL || is_recent(sw_eval_string(e, &d->signed_at), e->call->now));
 }
 
 /* ---- WeCom's encrypted envelope ---- */
@@ -82,11 +82,11 @@ static int by_bytes(const void *a, const void *b)
     return sw_str_cmp(*(const struct sw_str *)a, *(const struct sw_str *)b);
 }
 
-static bool is_sealed(struct eval *e, const struct door *d, struct sw_str cipher)
+static bool is_sealed(struct eval *e, const struct inbound_endpoint *d, struct sw_str cipher)
 {
     struct sw_str query = e->call->query;
     struct sw_str stamp = sw_query_text(query, "timestamp", e->arena);
-    struct sw_str parts[] = {sw_eval_phrase(e, &d->token), stamp,
+    struct sw_str parts[] = {sw_eval_string(e, &d->token), stamp,
                              sw_query_text(query, "nonce", e->arena), cipher};
     unsigned char digest[SW_DIGEST_MAX];
     struct sw_buf text = {0};
@@ -102,13 +102,13 @@ static bool is_sealed(struct eval *e, const struct door *d, struct sw_str cipher
            is_recent(stamp, e->call->now);
 }
 
-static struct sw_str open_envelope(struct eval *e, const struct door *d)
+static struct sw_str open_envelope(struct eval *e, const struct inbound_endpoint *d)
 {
     struct sw_str cipher = sw_str_is(e->call->method, "GET")
                                ? sw_query_text(e->call->query, "echostr", e->arena)
                                : sw_xml_text(e->call->body, SW_STR("Encrypt"), e->arena);
-    struct sw_str key = from_base64(sw_eval_phrase(e, &d->key), e->arena);
-    struct sw_str receiver = sw_eval_phrase(e, &d->receiver);
+    struct sw_str key = from_base64(sw_eval_string(e, &d->key), e->arena);
+    struct sw_str receiver = sw_eval_string(e, &d->receiver);
     unsigned char *plain;
     uint64_t length = 0;
 
@@ -126,13 +126,13 @@ static struct sw_str open_envelope(struct eval *e, const struct door *d)
     return sw_arena_str(e->arena, (struct sw_str){(const char *)plain + HEAD, length});
 }
 
-bool sw_guard_has_key(struct eval *e, const struct door *d)
+bool sw_guard_has_key(struct eval *e, const struct inbound_endpoint *d)
 {
-    return d->parse != PARSE_XML || (from_base64(sw_eval_phrase(e, &d->key), e->arena).n == KEY &&
-                                     sw_eval_phrase(e, &d->token).n > 0);
+    return d->parse != PARSE_XML || (from_base64(sw_eval_string(e, &d->key), e->arena).n == KEY &&
+                                     sw_eval_string(e, &d->token).n > 0);
 }
 
-struct sw_str sw_guard_open(struct eval *e, const struct door *d)
+struct sw_str sw_guard_open(struct eval *e, const struct inbound_endpoint *d)
 {
     if (d->expected.at != NULL && !is_signed(e, d))
         return ABSENT;

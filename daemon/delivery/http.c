@@ -87,7 +87,7 @@ static void unlink_transfer(struct sw_http *h, struct transfer *t)
     h->n_active--;
 }
 
-static void keep_handle(struct sw_http *h, CURL *easy)
+static void cache_handle(struct sw_http *h, CURL *easy)
 {
     if (easy == NULL)
         return;
@@ -114,12 +114,12 @@ static void deliver(struct sw_http *h, struct transfer *t, struct sw_http_result
 {
     r->took = (sw_time)((ev_time() - t->since) * (double)SW_SECOND);
     unlink_transfer(h, t);
-    keep_handle(h, t->easy);
+    cache_handle(h, t->easy);
     t->done(t->ctx, r);
     free_transfer(t);
 }
 
-static bool nothing_left(CURL *easy)
+static bool nothing_sent(CURL *easy)
 {
     long sent = 0;
 
@@ -152,7 +152,7 @@ static void finish(struct sw_http *h, struct transfer *t, CURLcode code)
     r.status = (int)status;
     r.retry_after = read_retry_after(t->easy, retry_after, sizeof(retry_after));
     if ((code != CURLE_OK && !t->is_cut) || status == 0) {
-        r.end = t->connections < 2 && nothing_left(t->easy) ? SW_HTTP_NOT_SENT : SW_HTTP_UNKNOWN;
+        r.end = t->connections < 2 && nothing_sent(t->easy) ? SW_HTTP_NOT_SENT : SW_HTTP_UNKNOWN;
         r.status = 0;
         r.error = t->error[0] != '\0' ? t->error : curl_easy_strerror(code);
         if (t->connections > 1)
@@ -330,11 +330,11 @@ static void rebuild(struct sw_http *h)
 static size_t on_body(char *bytes, size_t size, size_t n, void *ctx)
 {
     struct transfer *t = ctx;
-    size_t room = t->answer_max - t->answer.n;
+    size_t space = t->answer_max - t->answer.n;
     size_t got = size * n;
 
-    sw_buf_put(&t->answer, bytes, got < room ? got : room);
-    if (got <= room)
+    sw_buf_put(&t->answer, bytes, got < space ? got : space);
+    if (got <= space)
         return got;
     t->is_cut = true; /* returning 0 makes curl discard the rest and close the connection */
     return 0;

@@ -19,13 +19,13 @@ enum {
     REPLY_CHARS = 1000,
     DETAIL_CHARS = 64,
     PARTS_MAX = 32,
-    UNREAD_KEPT = 100
+    UNREAD_MAX = 100
 };
 
 /* The state of reading one callback or poll response. */
 struct call {
     const struct sw_gateway *gw;
-    const struct door *door;
+    const struct inbound_endpoint *endpoint;
     const struct sw_message_row *about; /* the message that was polled, or NULL */
     struct sw_arena *arena;
     struct sw_inbound *out;
@@ -33,7 +33,7 @@ struct call {
     const struct sw_json *item; /* the current entry, if the payload is JSON */
     size_t unread;              /* number of entries that could not be read */
     size_t n_unread_inputs;     /* number of inputs that were added to report unreadable entries */
-    bool is_settled;
+    bool is_final;
 };
 
 static void refuse(struct call *c, int status, const char *why)
@@ -48,12 +48,12 @@ static struct sw_str field(struct call *c, const struct path *path)
     struct sw_str name = path->at[0].name;
     struct sw_str value;
 
-    if (c->door->parse == PARSE_JSON)
+    if (c->endpoint->parse == PARSE_JSON)
         return sw_scalar_text(sw_path_json(path, c->item));
     if (name.p == NULL)
         return ABSENT;
-    value = c->door->parse == PARSE_XML ? sw_xml_text(c->text, name, c->arena)
-                                        : sw_query_text(c->text, name.p, c->arena);
+    value = c->endpoint->parse == PARSE_XML ? sw_xml_text(c->text, name, c->arena)
+                                            : sw_query_text(c->text, name.p, c->arena);
     return sw_utf8_check(value) == value.n ? value : ABSENT;
 }
 
@@ -85,7 +85,7 @@ static struct sw_str clean_text(struct call *c, struct sw_str text)
  * an id. */
 static struct sw_str reply_id(struct call *c)
 {
-    const struct paths *dedup = &c->door->dedup;
+    const struct paths *dedup = &c->endpoint->dedup;
     unsigned char digest[SW_DIGEST_MAX];
     struct sw_buf text = {0};
     bool is_whole = true;
@@ -107,8 +107,8 @@ static struct sw_str reply_id(struct call *c)
 
 static bool put_reply(struct call *c, struct sw_jw *w)
 {
-    struct sw_str from = sw_phone_of_user(c->gw, field(c, &c->door->from));
-    struct sw_str text = field(c, &c->door->text);
+    struct sw_str from = sw_phone_of_user(c->gw, field(c, &c->endpoint->from));
+    struct sw_str text = field(c, &c->endpoint->text);
     struct sw_str id = reply_id(c);
 
     if (!is_plain(id, ID_MAX) || !is_plain(from, FROM_MAX) || text.p == NULL)
@@ -139,7 +139,7 @@ static bool is_listed(const struct call *c, const struct paths *lists)
  * missing or unknown. */
 static enum state state_of(struct call *c)
 {
-    const struct door *d = c->door;
+    const struct inbound_endpoint *d = c->endpoint;
     struct sw_str word = field(c, &d->state);
 
     if (d->state.is_given && word.p == NULL)
@@ -155,13 +155,13 @@ static enum state state_of(struct call *c)
 
 static bool put_message(struct call *c, struct sw_jw *w)
 {
-    struct sw_str ours = c->about != NULL ? c->about->id : field(c, &c->door->id);
-    struct sw_str theirs = field(c, &c->door->gateway_id);
-    struct sw_str to = field(c, &c->door->to);
+    struct sw_str ours = c->about != NULL ? c->about->id : field(c, &c->endpoint->id);
+    struct sw_str theirs = field(c, &c->endpoint->gateway_id);
+    struct sw_str to = field(c, &c->endpoint->to);
 
     if (sw_is_made_of(ours, "._:-") && ours.n <= ID_MAX)
         sw_jw_member(w, "message", ours);
-    else if (theirs.n > 0 && (to.n > 0 || !c->door->to.is_given))
+    else if (theirs.n > 0 && (to.n > 0 || !c->endpoint->to.is_given))
         sw_jw_member(w, "ref", sw_message_ref(c->gw, theirs, to, c->arena));
     else
         return false;
@@ -174,18 +174,18 @@ static bool put_receipt(struct call *c, struct sw_jw *w)
     int64_t part = 1;
     int64_t parts = 1;
 
-    if (sw_str_int(field(c, &c->door->parts), &parts))
-        sw_str_int(field(c, &c->door->part), &part);
+    if (sw_str_int(field(c, &c->endpoint->parts), &parts))
+        sw_str_int(field(c, &c->endpoint->part), &part);
     if (state == STATES || part < 1 || part > parts || parts > PARTS_MAX || !put_message(c, w))
         return false;
     sw_jw_member(w, "state", sw_str(sw_state_words[state]));
     sw_jw_member(w, "detail",
-                 sw_safe_text(c->gw, c->arena, field(c, &c->door->detail), DETAIL_CHARS));
+                 sw_safe_text(c->gw, c->arena, field(c, &c->endpoint->detail), DETAIL_CHARS));
     if (parts > 1) {
         sw_jw_member_int(w, "part", part);
         sw_jw_member_int(w, "parts", parts);
     }
-    c->is_settled |= state == STATE_FAILED || state == c->door->last;
+    c->is_final |= state == STATE_FAILED || state == c->endpoint->last;
     return true;
 }
 
@@ -193,8 +193,8 @@ static bool put_receipt(struct call *c, struct sw_jw *w)
 
 static bool is_wanted(struct call *c)
 {
-    for (size_t i = 0; i < c->door->only.n; i++) {
-        const struct condition *only = &c->door->only.at[i];
+    for (size_t i = 0; i < c->endpoint->only.n; i++) {
+        const struct condition *only = &c->endpoint->only.at[i];
         const struct sw_json flat = {.kind = SW_JSTRING, .text = field(c, &only->path)};
         const struct sw_json *v =
             c->item == NULL && flat.text.p != NULL ? &flat : sw_path_json(&only->path, c->item);
@@ -237,7 +237,7 @@ static void read_entry(struct call *c)
         c->out->input[c->out->n++] = sw_buf_move(&json, c->arena);
         return;
     }
-    if (c->unread++ < UNREAD_KEPT) {
+    if (c->unread++ < UNREAD_MAX) {
         sw_buf_clear(&json);
         if (c->item != NULL)
             sw_jw_value(&(struct sw_jw){.out = &json}, c->item);
@@ -249,10 +249,11 @@ static void read_entry(struct call *c)
 /* Allocates the result for `n` entries and for one note that the response was truncated. */
 static void begin_inputs(struct call *c, size_t n)
 {
-    const struct door *d = c->door;
+    const struct inbound_endpoint *d = c->endpoint;
 
     *c->out = (struct sw_inbound){
-        .kind = d == &c->gw->profile->door[DOOR_REPLIES] ? SW_INBOUND_REPLY : SW_INBOUND_FATE,
+        .kind =
+            d == &c->gw->profile->endpoint[ENDPOINT_REPLIES] ? SW_INBOUND_REPLY : SW_INBOUND_FATE,
         .input = SW_ARENA_ARRAY(c->arena, struct sw_str, n + 1),
         .status = d->status,
         .body = d->reply,
@@ -261,7 +262,7 @@ static void begin_inputs(struct call *c, size_t n)
 
 static void read_entries(struct call *c)
 {
-    const struct door *d = c->door;
+    const struct inbound_endpoint *d = c->endpoint;
     struct sw_json *tree = NULL;
     size_t n = 1;
 
@@ -283,9 +284,9 @@ static void read_entries(struct call *c)
         if (is_wanted(c))
             read_entry(c);
     }
-    if (c->unread > UNREAD_KEPT)
+    if (c->unread > UNREAD_MAX)
         add_unread(c, sw_arena_printf(c->arena, _("%zu more entries could not be read"),
-                                      c->unread - UNREAD_KEPT));
+                                      c->unread - UNREAD_MAX));
 }
 
 /* Repairs truncated JSON: returns a complete document that ends with the last complete entry.
@@ -321,8 +322,8 @@ static struct sw_str complete_entries(struct sw_str s, size_t depth, struct sw_a
  * gateway may not return them again. */
 static void read_oversized(struct call *c, struct sw_str head)
 {
-    c->text = complete_entries(head, c->door->items.n + 1U, c->arena);
-    if (c->door->parse == PARSE_JSON)
+    c->text = complete_entries(head, c->endpoint->items.n + 1U, c->arena);
+    if (c->endpoint->parse == PARSE_JSON)
         read_entries(c);
     if (c->out->input == NULL)
         begin_inputs(c, 0);
@@ -332,7 +333,7 @@ static void read_oversized(struct call *c, struct sw_str head)
                                   head.n >> 10, c->out->n - c->n_unread_inputs));
 }
 
-bool sw_read_polled(const struct sw_gateway *gw, const struct door *d,
+bool sw_read_polled(const struct sw_gateway *gw, const struct inbound_endpoint *d,
                     const struct sw_message_row *about, const struct sw_http_result *answer,
                     struct sw_arena *arena, struct sw_inbound *out)
 {
@@ -345,7 +346,7 @@ bool sw_read_polled(const struct sw_gateway *gw, const struct door *d,
         c.text = sw_arena_str(arena, answer->body);
         read_entries(&c);
     }
-    return c.is_settled;
+    return c.is_final;
 }
 
 /* ---- callbacks ---- */
@@ -354,10 +355,10 @@ static void take_call(struct call *c, const struct sw_inbound_request *r)
 {
     const struct sw_attempt attempt = {.now = r->now};
     struct eval e = {c->gw, &attempt, .call = r, .arena = c->arena};
-    enum parse parse = c->door->parse;
+    enum parse parse = c->endpoint->parse;
     bool is_get = sw_str_is(r->method, "GET") && (parse == PARSE_QUERY || parse == PARSE_XML);
 
-    c->text = sw_guard_open(&e, c->door);
+    c->text = sw_guard_open(&e, c->endpoint);
     if (!is_get && !sw_str_is(r->method, "POST"))
         refuse(c, 405, _("another method is expected\n"));
     else if (c->text.p == NULL)
@@ -395,11 +396,11 @@ void sw_gateways_inbound(const struct sw_gateways *g, const struct sw_inbound_re
                          struct sw_arena *arena, struct sw_inbound *out)
 {
     *out = (struct sw_inbound){.kind = SW_INBOUND_NONE, .status = 404};
-    for (size_t i = 0; i < sw_gateways_count(g) * DOORS; i++) {
-        const struct sw_gateway *gw = sw_gateway_at(g, i / DOORS);
-        struct call c = {gw, &gw->profile->door[i % DOORS], .arena = arena, .out = out};
+    for (size_t i = 0; i < sw_gateways_count(g) * ENDPOINTS; i++) {
+        const struct sw_gateway *gw = sw_gateway_at(g, i / ENDPOINTS);
+        struct call c = {gw, &gw->profile->endpoint[i % ENDPOINTS], .arena = arena, .out = out};
 
-        if (is_for(&c, gw->path[i % DOORS], r->path)) {
+        if (is_for(&c, gw->path[i % ENDPOINTS], r->path)) {
             take_call(&c, r);
             return;
         }

@@ -99,7 +99,7 @@ struct sw_item *sw_item_find(const struct sw_items *all, uint64_t handle)
     return it != NULL && it->handle == handle ? it : NULL;
 }
 
-struct sw_item *sw_item_called(const struct sw_items *all, struct sw_str id)
+struct sw_item *sw_item_find_by_id(const struct sw_items *all, struct sw_str id)
 {
     struct sw_item *it = all->n == 0 ? NULL : *bucket_of(all, id);
 

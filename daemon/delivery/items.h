@@ -17,13 +17,13 @@ enum sw_item_state {
 struct sw_item {
     struct sw_message_row m; /* its strings are in the same allocation, after the struct */
     uint64_t handle;         /* never 0; increases in order of arrival */
-    struct sw_lane *lane;
-    struct sw_flight *flight; /* the attempt that this item is in, or NULL */
+    struct sw_gateway_queue *queue;
+    struct sw_outbox_attempt *attempt; /* the attempt that this item is in, or NULL */
     struct sw_item *next_by_id;
     struct sw_item *twin,
         /* a ring of untried items with the same text, which may share a request */
         *twin_before;
-    uint32_t line; /* index of the item's recipient queue in its gateway queue */
+    uint32_t recipient; /* index of the item's recipient queue in its gateway queue */
     uint32_t attempts;
     uint8_t state;
     bool may_have_arrived; /* an earlier request was sent but got no response */
@@ -46,7 +46,7 @@ void sw_item_free(struct sw_items *all, struct sw_item *it);
 /* Returns the item with this handle, or NULL if it has been freed. */
 struct sw_item *sw_item_find(const struct sw_items *all, uint64_t handle);
 /* Returns the item with this message id, or NULL. */
-struct sw_item *sw_item_called(const struct sw_items *all, struct sw_str id);
+struct sw_item *sw_item_find_by_id(const struct sw_items *all, struct sw_str id);
 /* Moves an item out of its ring and, unless `other` is NULL, into the ring of `other`. */
 void sw_item_twin(struct sw_item *it, struct sw_item *other);
 /* Frees all items and the indexes. */

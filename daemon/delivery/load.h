@@ -10,7 +10,7 @@
 
 #include "profile.h"
 
-struct loader {
+struct profile_loader {
     struct sw_arena *keep;
     struct sw_diag *diag;
     struct pattern **patterns;
@@ -42,7 +42,7 @@ unsigned int sw_tree_word(const struct sw_yaml *y, const char *const *words);
 const struct sw_yaml *sw_tree_entries(const struct sw_yaml *y, size_t *n);
 /* Returns a deep copy of `y` without its source text, so that diagnostics cannot quote a line that
  * holds a secret. */
-struct sw_yaml *sw_tree_secret(struct sw_arena *arena, const struct sw_yaml *y);
+struct sw_yaml *sw_tree_copy_secret(struct sw_arena *arena, const struct sw_yaml *y);
 /* Returns the result of applying the merge patch `patch` (RFC 7396) to `base`. Neither is modified,
  * and the result shares nodes with both. */
 struct sw_yaml *sw_tree_patch(struct sw_arena *arena, const struct sw_yaml *base,
@@ -50,67 +50,73 @@ struct sw_yaml *sw_tree_patch(struct sw_arena *arena, const struct sw_yaml *base
 
 /* Loads a profile into l->keep. Never returns NULL, but sets `is_broken` if there were errors or if
  * `root` is NULL because the file could not be read. */
-struct profile *sw_profile_load(struct loader *l, const struct sw_yaml *root, struct sw_str name);
+struct profile *sw_profile_load(struct profile_loader *l, const struct sw_yaml *root,
+                                struct sw_str name);
 /* Declares a name in the current profile. Reports an error and returns NULL if the name is
  * malformed, already declared, or one too many. */
-struct symbol *sw_load_declare(struct loader *l, struct sw_str name, struct sw_place at,
+struct symbol *sw_load_declare(struct profile_loader *l, struct sw_str name, struct sw_place at,
                                enum origin from);
 /* Returns the symbol with this name, or NULL. */
 struct symbol *sw_profile_symbol(struct profile *p, struct sw_str name);
 /* Reports an error for each key of `map` that is not among the `n` names. */
-void sw_load_keys(struct loader *l, const struct sw_yaml *map, const char *const *names, size_t n);
+void sw_load_keys(struct profile_loader *l, const struct sw_yaml *map, const char *const *names,
+                  size_t n);
 /* Returns the entry under `key`. Reports an error and returns NULL if it is missing. */
-const struct sw_yaml *sw_load_needed(struct loader *l, const struct sw_yaml *map, const char *key);
+const struct sw_yaml *sw_load_needed(struct profile_loader *l, const struct sw_yaml *map,
+                                     const char *key);
 /* Replaces the rate limits in *out with those in `list`, unless `list` is NULL. */
 void sw_load_rates(const struct sw_yaml *list, struct limits *out);
 /* Loads a delay in seconds, or a list of delays. */
-void sw_load_pauses(struct loader *l, const struct sw_yaml *y, struct pauses *out);
+void sw_load_pauses(struct profile_loader *l, const struct sw_yaml *y, struct pauses *out);
 
 /* Looks up a name that is used at byte `offset` of the node `y`. Reports an error and returns NULL
  * if the name is not declared. */
-const struct symbol *sw_load_symbol(struct loader *l, const struct sw_yaml *y, struct sw_str name,
-                                    size_t offset);
+const struct symbol *sw_load_symbol(struct profile_loader *l, const struct sw_yaml *y,
+                                    struct sw_str name, size_t offset);
 /* Splits a template string into literals and ${names}. Reports names that are unknown or whose
  * value is not text. */
-void sw_load_phrase(struct loader *l, const struct sw_yaml *y, struct phrase *out);
+void sw_load_string(struct profile_loader *l, const struct sw_yaml *y, struct template_string *out);
 /* Loads a template string that must be the same for every message, and so may use only ${gateway},
  * parameters and secrets. */
-void sw_load_constant(struct loader *l, const struct sw_yaml *y, struct phrase *out);
+void sw_load_constant(struct profile_loader *l, const struct sw_yaml *y,
+                      struct template_string *out);
 /* Loads a map from names to template strings, such as the headers of a request. */
-void sw_load_pairs(struct loader *l, const struct sw_yaml *map, struct pairs *out);
+void sw_load_pairs(struct profile_loader *l, const struct sw_yaml *map, struct pairs *out);
 /* Loads the operand of a signing step: a template string, the body, another step, or a
  * concatenation of these. */
-void sw_load_operand(struct loader *l, const struct sw_yaml *y, struct operand *out);
+void sw_load_operand(struct profile_loader *l, const struct sw_yaml *y, struct operand *out);
 
 /* Parses a JSON path such as $.result[0].code. Reports an error if it is malformed. */
-void sw_load_path(struct loader *l, const struct sw_yaml *y, struct path *out);
+void sw_load_path(struct profile_loader *l, const struct sw_yaml *y, struct path *out);
 /* Loads one JSON path or a non-empty list of them. */
-void sw_load_paths(struct loader *l, const struct sw_yaml *y, struct paths *out);
+void sw_load_paths(struct profile_loader *l, const struct sw_yaml *y, struct paths *out);
 /* Loads one scalar or a non-empty list of them, with the JSON type of each. */
-void sw_load_scalars(struct loader *l, const struct sw_yaml *y, struct scalars *out);
+void sw_load_scalars(struct profile_loader *l, const struct sw_yaml *y, struct scalars *out);
 /* Compiles an extended regular expression, which is freed with the gateways. `flags` are added for
  * regcomp(). Returns NULL if `y` is NULL or after reporting an error. */
-regex_t *sw_load_pattern(struct loader *l, const struct sw_yaml *y, int flags);
+regex_t *sw_load_pattern(struct profile_loader *l, const struct sw_yaml *y, int flags);
 /* Loads one condition on a response or callback. */
-void sw_load_condition(struct loader *l, const struct sw_yaml *map, struct condition *c);
+void sw_load_condition(struct profile_loader *l, const struct sw_yaml *map, struct condition *c);
 /* Loads a list of conditions. */
-void sw_load_conditions(struct loader *l, const struct sw_yaml *list, struct conditions *out);
+void sw_load_conditions(struct profile_loader *l, const struct sw_yaml *list,
+                        struct conditions *out);
 
 /* Declares and loads the signing steps of the `sign` block. */
-void sw_load_sign(struct loader *l, const struct sw_yaml *list);
+void sw_load_sign(struct profile_loader *l, const struct sw_yaml *list);
 /* Loads a request description: method, URL, query, headers, body and timeouts. */
-void sw_load_request(struct loader *l, const struct sw_yaml *y, struct request *r);
+void sw_load_request(struct profile_loader *l, const struct sw_yaml *y, struct request *r);
 /* Loads the `response` block, which classifies the gateway's responses. */
-void sw_load_response(struct loader *l, const struct sw_yaml *y);
+void sw_load_response(struct profile_loader *l, const struct sw_yaml *y);
 /* Loads the `receipts` and `inbound` blocks, which describe how delivery reports and replies
  * arrive. */
-void sw_load_doors(struct loader *l, const struct sw_yaml *root);
+void sw_load_inbound(struct profile_loader *l, const struct sw_yaml *root);
 
 /* Loads the parameters, secrets and `users_file` of a gateway's entry in the configuration. */
-void sw_load_settings(struct loader *l, const struct sw_yaml *entry, struct sw_gateway *gw);
+void sw_load_settings(struct profile_loader *l, const struct sw_yaml *entry, struct sw_gateway *gw);
 /* Sets the gateway's generated path secret to the first 16 of `bytes`, in hexadecimal. */
 void sw_make_path_token(struct sw_gateway *gw, struct sw_str bytes);
 /* Loads the approved SMS templates of a gateway's entry, if its profile needs them. */
-void sw_load_templates(struct loader *l, const struct sw_yaml *entry, struct sw_gateway *gw);
+void sw_load_templates(struct profile_loader *l, const struct sw_yaml *entry,
+                       struct sw_gateway *gw);
 
 #endif

@@ -29,7 +29,7 @@ struct sw_str sw_phone_of_user(const struct sw_gateway *gw, struct sw_str receiv
     return has_users(gw) ? look_up(&gw->users, &gw->phones, receiver) : sw_phone_plain(receiver);
 }
 
-const char *sw_receiver_fault(const struct sw_gateway *gw, const struct sw_message_row *m)
+const char *sw_recipient_error(const struct sw_gateway *gw, const struct sw_message_row *m)
 {
     if (!gw->profile->is_sms)
         return NULL;
@@ -46,7 +46,7 @@ static void give_receivers(struct eval *e)
     struct sw_buf all = {0};
 
     for (size_t i = 0; i < a->n; i++) {
-        const char *fault = sw_receiver_fault(e->gw, a->m[i]);
+        const char *fault = sw_recipient_error(e->gw, a->m[i]);
 
         if (fault != NULL)
             sw_eval_fail(e, "%s", fault);
@@ -93,7 +93,7 @@ static struct sw_str without_signature(struct sw_str text)
 static void give_text(struct eval *e, struct sw_str text)
 {
     const struct profile *p = e->gw->profile;
-    struct sw_str signature = sw_eval_phrase(e, &p->signature);
+    struct sw_str signature = sw_eval_string(e, &p->signature);
     bool has_templates = p->input[INPUT_TEMPLATE_ID] != NULL;
 
     if (signature.p != NULL || has_templates)

@@ -20,42 +20,43 @@ enum { STARTS_PER_TURN = 64, EXPIRIES_PER_TURN = 256 };
 
 const int32_t sw_age_minutes[SW_AGES - 1] = {1, 5, 20, 60, 6 * 60, 24 * 60};
 
-struct sw_moment sw_outbox_clocks(const struct sw_outbox *o)
+struct sw_outbox_time sw_outbox_clocks(const struct sw_outbox *o)
 {
-    struct sw_moment now;
+    struct sw_outbox_time now;
 
     now.steady = sw_monotonic();
     now.is_certain = o->sink.clock(o->sink.ctx, &now.log);
     return now;
 }
 
-static struct sw_lane *lane_of(struct sw_outbox *o, struct sw_str gateway)
+static struct sw_gateway_queue *queue_of(struct sw_outbox *o, struct sw_str gateway)
 {
     uint32_t i = sw_intern_add(&o->names, gateway);
 
-    if (i == o->lanes.n) {
-        *SW_ADD(o->lanes) = sw_malloc(sizeof(struct sw_lane));
-        sw_lane_init(o->lanes.at[i], gateway, &o->items);
-        o->lanes.at[i]->number = i;
+    if (i == o->queues.n) {
+        *SW_ADD(o->queues) = sw_malloc(sizeof(struct sw_gateway_queue));
+        sw_gateway_queue_init(o->queues.at[i], gateway, &o->items);
+        o->queues.at[i]->number = i;
     }
-    return o->lanes.at[i];
+    return o->queues.at[i];
 }
 
 /* ---- timing ---- */
 
-static sw_time open_at(const struct sw_outbox *o, const struct sw_lane *lane, struct sw_moment now)
+static sw_time open_at(const struct sw_outbox *o, const struct sw_gateway_queue *queue,
+                       struct sw_outbox_time now)
 {
     if (o->is_draining || !now.is_certain ||
-        (o->sink.is_paused != NULL && o->sink.is_paused(o->sink.ctx, sw_str(lane->name))))
-        return SW_LANE_CLOSED;
-    return sw_lane_open_at(lane);
+        (o->sink.is_paused != NULL && o->sink.is_paused(o->sink.ctx, sw_str(queue->name))))
+        return SW_QUEUE_CLOSED;
+    return sw_gateway_queue_open_at(queue);
 }
 
-static sw_time starts_at(const struct sw_outbox *o, const struct sw_lane *lane,
-                         struct sw_moment now)
+static sw_time starts_at(const struct sw_outbox *o, const struct sw_gateway_queue *queue,
+                         struct sw_outbox_time now)
 {
-    sw_time due = sw_lines_due(lane);
-    sw_time open = due == SW_LANE_CLOSED ? due : open_at(o, lane, now);
+    sw_time due = sw_gateway_queue_due(queue);
+    sw_time open = due == SW_QUEUE_CLOSED ? due : open_at(o, queue, now);
 
     return due > open ? due : open;
 }
@@ -74,13 +75,13 @@ void sw_outbox_wake(struct sw_outbox *o)
         sleep_for(o, 0);
 }
 
-static sw_time time_to_sleep(const struct sw_outbox *o, struct sw_moment now)
+static sw_time time_to_sleep(const struct sw_outbox *o, struct sw_outbox_time now)
 {
     const struct sw_due *expiry = sw_heap_top(&o->expiry);
     sw_time wait = expiry != NULL && expiry->when < now.log + TICK ? expiry->when - now.log : TICK;
 
-    for (uint32_t i = 0; i < o->lanes.n; i++) {
-        sw_time in = starts_at(o, o->lanes.at[i], now) - now.steady;
+    for (uint32_t i = 0; i < o->queues.n; i++) {
+        sw_time in = starts_at(o, o->queues.at[i], now) - now.steady;
 
         wait = in < wait ? in : wait;
     }
@@ -91,37 +92,38 @@ static sw_time time_to_sleep(const struct sw_outbox *o, struct sw_moment now)
 
 /* Returns the lease for an attempt. It lasts as long as the request can take, and is read only
  * after a restart, to avoid resending while the gateway may still be processing the request. */
-static struct sw_outbox_change lease_of(const struct sw_lane *lane, const struct sw_message_row *m,
-                                        uint32_t attempts, sw_time now)
+static struct sw_outbox_change lease_of(const struct sw_gateway_queue *queue,
+                                        const struct sw_message_row *m, uint32_t attempts,
+                                        sw_time now)
 {
     return (struct sw_outbox_change){
         .message = m->id,
         .state = SW_OUT_SENDING,
         .attempts = attempts,
-        .next_at = now + sw_gateway_timeout(lane->gw),
+        .next_at = now + sw_gateway_timeout(queue->gw),
     };
 }
 
 static void ask_lease(struct sw_outbox *o, const struct sw_item *it, uint64_t token,
-                      struct sw_moment now)
+                      struct sw_outbox_time now)
 {
-    struct sw_outbox_change c = lease_of(it->lane, &it->m, it->attempts, now.log);
+    struct sw_outbox_change c = lease_of(it->queue, &it->m, it->attempts, now.log);
 
-    sw_line_begin(it->lane, it->line, now.steady);
+    sw_recipient_begin(it->queue, it->recipient, now.steady);
     o->sink.change(o->sink.ctx, &c, token);
 }
 
-static void start(struct sw_outbox *o, struct sw_item *first, struct sw_moment now)
+static void start(struct sw_outbox *o, struct sw_item *first, struct sw_outbox_time now)
 {
-    uint32_t most = first->twin == first ? 1 : sw_gateway_batch(first->lane->gw);
-    struct sw_flight *f = sw_flight_new(o, first, most);
+    uint32_t most = first->twin == first ? 1 : sw_gateway_batch(first->queue->gw);
+    struct sw_outbox_attempt *attempt = sw_outbox_attempt_new(o, first, most);
     struct sw_item *it;
 
-    sw_lane_begin(first->lane, now.steady);
-    while (f->n < most && (it = sw_lines_take_twin(first, now.steady)) != NULL) {
-        if (sw_item_expires(o, it, now.log))
+    sw_gateway_queue_begin(first->queue, now.steady);
+    while (attempt->n < most && (it = sw_gateway_queue_take_twin(first, now.steady)) != NULL) {
+        if (sw_item_expire_if_due(o, it, now.log))
             continue;
-        sw_flight_add(f, it);
+        sw_outbox_attempt_add(attempt, it);
         ask_lease(o, it, 0, now);
     }
     sw_item_twin(first, NULL);
@@ -131,18 +133,18 @@ static void start(struct sw_outbox *o, struct sw_item *first, struct sw_moment n
 
 /* Starts one request of each gateway queue in turn, until none can start or STARTS_PER_TURN is
  * reached. */
-static void start_due(struct sw_outbox *o, struct sw_moment now)
+static void start_due(struct sw_outbox *o, struct sw_outbox_time now)
 {
-    for (uint32_t left = STARTS_PER_TURN, idle = 0; left > 0 && idle < o->lanes.n;) {
-        struct sw_lane *lane = o->lanes.at[o->turn++ % o->lanes.n];
+    for (uint32_t left = STARTS_PER_TURN, idle = 0; left > 0 && idle < o->queues.n;) {
+        struct sw_gateway_queue *queue = o->queues.at[o->turn++ % o->queues.n];
         struct sw_item *it =
-            starts_at(o, lane, now) > now.steady ? NULL : sw_lines_take(lane, now.steady);
+            starts_at(o, queue, now) > now.steady ? NULL : sw_gateway_queue_take(queue, now.steady);
 
         if (it == NULL) {
             idle++;
             continue;
         }
-        if (!sw_item_expires(o, it, now.log))
+        if (!sw_item_expire_if_due(o, it, now.log))
             start(o, it, now);
         idle = 0;
         left--;
@@ -151,7 +153,7 @@ static void start_due(struct sw_outbox *o, struct sw_moment now)
 
 static void watch_expiry(struct sw_outbox *o, const struct sw_item *it)
 {
-    if (sw_message_is_over(o, &it->m, 0))
+    if (sw_message_is_expired(o, &it->m, 0))
         sw_heap_push(&o->expiry, 0, it->handle);
     else if (it->m.expires > 0)
         sw_heap_push(&o->expiry, it->m.expires, it->handle);
@@ -182,8 +184,8 @@ static void expire_due(struct sw_outbox *o, sw_time now)
         if (it == NULL || it->state == ITEM_TAKEN)
             continue;
         it->state = ITEM_TAKEN;
-        it->lane->waiting--;
-        sw_item_expires(o, it, now);
+        it->queue->waiting--;
+        sw_item_expire_if_due(o, it, now);
     }
     if (o->expiry.n > 2 * (size_t)o->items.slot.n)
         renew_expiry(o);
@@ -192,7 +194,7 @@ static void expire_due(struct sw_outbox *o, sw_time now)
 static void on_timer(struct ev_loop *loop, ev_timer *timer, int events)
 {
     struct sw_outbox *o = SW_CONTAINER(timer, struct sw_outbox, timer);
-    struct sw_moment now = sw_outbox_clocks(o);
+    struct sw_outbox_time now = sw_outbox_clocks(o);
 
     (void)loop;
     (void)events;
@@ -209,35 +211,35 @@ static void on_timer(struct ev_loop *loop, ev_timer *timer, int events)
 bool sw_outbox_claim(struct sw_outbox *o, const struct sw_message_row *m,
                      struct sw_outbox_change *lease)
 {
-    struct sw_lane *lane = lane_of(o, m->gateway);
-    struct sw_moment now = sw_outbox_clocks(o);
-    uint32_t line = sw_line_of(lane, m->to);
+    struct sw_gateway_queue *queue = queue_of(o, m->gateway);
+    struct sw_outbox_time now = sw_outbox_clocks(o);
+    uint32_t recipient = sw_recipient_index(queue, m->to);
 
-    if (open_at(o, lane, now) > now.steady || sw_lines_due(lane) <= now.steady ||
-        sw_line_open_at(lane, line) > now.steady || sw_gateway_batch(lane->gw) > 1 ||
-        sw_message_is_over(o, m, now.log))
+    if (open_at(o, queue, now) > now.steady || sw_gateway_queue_due(queue) <= now.steady ||
+        sw_recipient_open_at(queue, recipient) > now.steady || sw_gateway_batch(queue->gw) > 1 ||
+        sw_message_is_expired(o, m, now.log))
         return false;
-    sw_lane_begin(lane, now.steady);
-    sw_line_begin(lane, line, now.steady);
-    *lease = lease_of(lane, m, 1, now.log);
+    sw_gateway_queue_begin(queue, now.steady);
+    sw_recipient_begin(queue, recipient, now.steady);
+    *lease = lease_of(queue, m, 1, now.log);
     return true;
 }
 
 static void withdraw(struct sw_outbox *o, struct sw_str id)
 {
-    struct sw_item *it = sw_item_called(&o->items, id);
+    struct sw_item *it = sw_item_find_by_id(&o->items, id);
 
     if (it != NULL && it->state == ITEM_TAKEN) {
         it->is_ended = true;
     } else if (it != NULL) {
-        it->lane->waiting--;
+        it->queue->waiting--;
         sw_item_free(&o->items, it);
     }
 }
 
 void sw_outbox_add(struct sw_outbox *o, const struct sw_outbox_row *m, bool claimed)
 {
-    struct sw_moment now;
+    struct sw_outbox_time now;
     struct sw_item *it;
     sw_time wait;
 
@@ -246,18 +248,18 @@ void sw_outbox_add(struct sw_outbox *o, const struct sw_outbox_row *m, bool clai
         return;
     }
     it = sw_item_new(&o->items, &m->message);
-    it->lane = lane_of(o, it->m.gateway);
-    it->line = sw_line_of(it->lane, it->m.to);
+    it->queue = queue_of(o, it->m.gateway);
+    it->recipient = sw_recipient_index(it->queue, it->m.to);
     watch_expiry(o, it);
     if (claimed) {
-        sw_flight_send(sw_flight_new(o, it, 1));
+        sw_outbox_attempt_send(sw_outbox_attempt_new(o, it, 1));
         return;
     }
     now = sw_outbox_clocks(o);
     wait = m->next_at - now.log;
     it->attempts = m->attempts;
     it->may_have_arrived = m->state == SW_OUT_SENDING;
-    sw_lines_put(it, now.steady + (wait > WAIT_MAX ? WAIT_MAX : wait), now.steady);
+    sw_gateway_queue_put(it, now.steady + (wait > WAIT_MAX ? WAIT_MAX : wait), now.steady);
     sw_outbox_wake(o);
 }
 
@@ -265,8 +267,8 @@ void sw_outbox_committed(struct sw_outbox *o, uint64_t token)
 {
     struct sw_item *it = sw_item_find(&o->items, token);
 
-    if (it != NULL && it->flight != NULL)
-        sw_flight_send(it->flight);
+    if (it != NULL && it->attempt != NULL)
+        sw_outbox_attempt_send(it->attempt);
 }
 
 void sw_outbox_drop(struct sw_outbox *o, sw_time until)
@@ -279,15 +281,15 @@ void sw_outbox_drop(struct sw_outbox *o, sw_time until)
 void sw_outbox_drain(struct sw_outbox *o)
 {
     o->is_draining = true;
-    sw_courier_drain(o->courier);
+    sw_courier_drain(o->sender);
 }
 
 size_t sw_outbox_in_flight(const struct sw_outbox *o)
 {
-    size_t n = sw_courier_is_fetching(o->courier);
+    size_t n = sw_courier_is_fetching(o->sender);
 
-    for (uint32_t i = 0; i < o->lanes.n; i++)
-        n += o->lanes.at[i]->in_flight;
+    for (uint32_t i = 0; i < o->queues.n; i++)
+        n += o->queues.at[i]->in_flight;
     return n;
 }
 
@@ -304,19 +306,19 @@ static void count_age(struct sw_lane_counts *c, sw_time created, sw_time now)
 
 struct sw_lane_counts *sw_outbox_count(const struct sw_outbox *o, size_t *n)
 {
-    struct sw_lane_counts *out = sw_calloc((size_t)o->lanes.n + 1, sizeof(*out));
-    struct sw_moment now = sw_outbox_clocks(o);
+    struct sw_lane_counts *out = sw_calloc((size_t)o->queues.n + 1, sizeof(*out));
+    struct sw_outbox_time now = sw_outbox_clocks(o);
 
-    for (uint32_t i = 0; i < o->lanes.n; i++)
-        sw_lane_count(o->lanes.at[i], now.log - now.steady, &out[i]);
+    for (uint32_t i = 0; i < o->queues.n; i++)
+        sw_gateway_queue_count(o->queues.at[i], now.log - now.steady, &out[i]);
     for (uint32_t i = 0; i < o->items.slot.n; i++) {
         const struct sw_item *it = o->items.slot.at[i];
 
         if (it != NULL && it->state != ITEM_TAKEN)
-            count_age(&out[it->lane->number], it->m.created, now.log);
+            count_age(&out[it->queue->number], it->m.created, now.log);
     }
     *n = 0;
-    for (uint32_t i = 0; i < o->lanes.n; i++) {
+    for (uint32_t i = 0; i < o->queues.n; i++) {
         if (out[i].is_configured || out[i].waiting + out[i].ended[SW_FATE_EXPIRED] > 0)
             out[(*n)++] = out[i];
     }
@@ -330,15 +332,16 @@ sw_time sw_outbox_last_run(const struct sw_outbox *o)
 
 /* ---- creating, reloading and freeing ---- */
 
-static struct sw_lane *first_of_account(const struct sw_outbox *o, struct sw_lane *lane)
+static struct sw_gateway_queue *first_of_account(const struct sw_outbox *o,
+                                                 struct sw_gateway_queue *queue)
 {
-    for (uint32_t i = 0; i < lane->number && lane->gw != NULL; i++) {
-        const struct sw_gateway *other = o->lanes.at[i]->gw;
+    for (uint32_t i = 0; i < queue->number && queue->gw != NULL; i++) {
+        const struct sw_gateway *other = o->queues.at[i]->gw;
 
-        if (other != NULL && sw_str_eq(sw_gateway_account(other), sw_gateway_account(lane->gw)))
-            return o->lanes.at[i];
+        if (other != NULL && sw_str_eq(sw_gateway_account(other), sw_gateway_account(queue->gw)))
+            return o->queues.at[i];
     }
-    return lane;
+    return queue;
 }
 
 void sw_outbox_use(struct sw_outbox *o, const struct sw_gateways *gateways)
@@ -346,14 +349,14 @@ void sw_outbox_use(struct sw_outbox *o, const struct sw_gateways *gateways)
     sw_time now = sw_outbox_clocks(o).steady;
 
     o->uses++;
-    sw_courier_use(o->courier, gateways);
+    sw_courier_use(o->sender, gateways);
     for (size_t i = 0; i < sw_gateways_count(gateways); i++)
-        lane_of(o, sw_gateway_name(sw_gateway_at(gateways, i)));
-    for (uint32_t i = 0; i < o->lanes.n; i++) {
-        struct sw_lane *lane = o->lanes.at[i];
+        queue_of(o, sw_gateway_name(sw_gateway_at(gateways, i)));
+    for (uint32_t i = 0; i < o->queues.n; i++) {
+        struct sw_gateway_queue *queue = o->queues.at[i];
 
-        sw_lane_use(lane, sw_gateway_find(gateways, sw_str(lane->name)), now);
-        lane->account = first_of_account(o, lane);
+        sw_gateway_queue_use(queue, sw_gateway_find(gateways, sw_str(queue->name)), now);
+        queue->account = first_of_account(o, queue);
     }
     sw_outbox_wake(o);
 }
@@ -365,7 +368,7 @@ struct sw_outbox *sw_outbox_new(struct ev_loop *loop, struct sw_http *http,
     struct sw_outbox *o = sw_calloc(1, sizeof(*o));
 
     o->loop = loop;
-    o->courier = sw_courier_new(loop, http, sink.heard, sink.ctx);
+    o->sender = sw_courier_new(loop, http, sink.on_polled, sink.ctx);
     o->sink = sink;
     o->seed = seed;
     o->last_run = sw_outbox_clocks(o).steady;
@@ -378,21 +381,22 @@ void sw_outbox_free(struct sw_outbox *o)
 {
     if (o == NULL)
         return;
-    sw_courier_free(o->courier);
+    sw_courier_free(o->sender);
     for (uint32_t i = 0; i < o->items.slot.n; i++) {
-        struct sw_flight *f = o->items.slot.at[i] == NULL ? NULL : o->items.slot.at[i]->flight;
+        struct sw_outbox_attempt *attempt =
+            o->items.slot.at[i] == NULL ? NULL : o->items.slot.at[i]->attempt;
 
-        if (f != NULL && --f->n == 0)
-            free(f);
+        if (attempt != NULL && --attempt->n == 0)
+            free(attempt);
     }
-    for (uint32_t i = 0; i < o->lanes.n; i++) {
-        sw_lane_free(o->lanes.at[i]);
-        free(o->lanes.at[i]);
+    for (uint32_t i = 0; i < o->queues.n; i++) {
+        sw_gateway_queue_free(o->queues.at[i]);
+        free(o->queues.at[i]);
     }
     ev_timer_stop(o->loop, &o->timer);
     sw_items_free(&o->items);
     sw_heap_free(&o->expiry);
     sw_intern_free(&o->names);
-    free(o->lanes.at);
+    free(o->queues.at);
     free(o);
 }

@@ -2,13 +2,13 @@
 #ifndef DELIVERY_OUTBOX_INTERNAL_H
 #define DELIVERY_OUTBOX_INTERNAL_H
 
-#include "lane.h"
+#include "gateway_queue.h"
 #include <ev.h>
 
 /* One request and its messages, from the leasing of the messages to the response. */
-struct sw_flight {
+struct sw_outbox_attempt {
     struct sw_outbox *outbox;
-    struct sw_lane *lane;
+    struct sw_gateway_queue *queue;
     uint32_t uses; /* value of sw_outbox.uses when the request was sent */
     uint32_t n;
     const struct sw_message_row *m[]; /* points to the member `m` of each of the `n` items */
@@ -16,15 +16,15 @@ struct sw_flight {
 
 struct sw_outbox {
     struct ev_loop *loop;
-    struct sw_courier *courier;
+    struct sw_courier *sender;
     struct sw_outbox_sink sink;
     uint64_t seed;
     uint32_t uses; /* number of calls to sw_outbox_use(), to detect a reload during a request */
     ev_timer timer;
     bool is_woken; /* the timer is already set to fire immediately */
     struct sw_intern names;
-    SW_ROWS(struct sw_lane *) lanes; /* indexed by the gateway's number in `names` */
-    uint32_t turn;                   /* round-robin counter that selects the next gateway queue */
+    SW_ROWS(struct sw_gateway_queue *) queues; /* indexed by the gateway's number in `names` */
+    uint32_t turn; /* round-robin counter that selects the next gateway queue */
     struct sw_items items;
     struct sw_heap expiry;
     bool is_draining;
@@ -32,30 +32,31 @@ struct sw_outbox {
     sw_time last_run;
 };
 
-struct sw_moment {
+struct sw_outbox_time {
     sw_time log;     /* the service's clock, for expiry and for times that are stored */
     sw_time steady;  /* the monotonic clock, for retries, pauses and rate limits */
     bool is_certain; /* false if the service's clock is in doubt; nothing is sent then */
 };
 
 /* Reads both clocks. */
-struct sw_moment sw_outbox_clocks(const struct sw_outbox *o);
+struct sw_outbox_time sw_outbox_clocks(const struct sw_outbox *o);
 /* Makes the scheduler run in the next iteration of the event loop. */
 void sw_outbox_wake(struct sw_outbox *o);
 
 /* Checks whether a message has expired by `now` or falls under sw_outbox_drop(). */
-bool sw_message_is_over(const struct sw_outbox *o, const struct sw_message_row *m, sw_time now);
+bool sw_message_is_expired(const struct sw_outbox *o, const struct sw_message_row *m, sw_time now);
 /* If the item has expired or is dropped, reports its final status to the sink, frees it and returns
  * true. The item must already have been taken off its queue. */
-bool sw_item_expires(struct sw_outbox *o, struct sw_item *it, sw_time now);
+bool sw_item_expire_if_due(struct sw_outbox *o, struct sw_item *it, sw_time now);
 
 /* Creates an attempt for the item `first`, with capacity for `most` items. The caller counts the
  * request against the gateway's and the recipients' limits. */
-struct sw_flight *sw_flight_new(struct sw_outbox *o, struct sw_item *first, uint32_t most);
+struct sw_outbox_attempt *sw_outbox_attempt_new(struct sw_outbox *o, struct sw_item *first,
+                                                uint32_t most);
 /* Adds an item to an attempt, marks it as taken and increments its attempt count. */
-void sw_flight_add(struct sw_flight *f, struct sw_item *it);
+void sw_outbox_attempt_add(struct sw_outbox_attempt *attempt, struct sw_item *it);
 /* Sends an attempt whose leases are on disk. The attempt frees itself when it ends. The sink
  * receives no change or status from inside this call. */
-void sw_flight_send(struct sw_flight *f);
+void sw_outbox_attempt_send(struct sw_outbox_attempt *attempt);
 
 #endif

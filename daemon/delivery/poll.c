@@ -5,7 +5,7 @@
  * only itself. A poller refers to its gateway by name and therefore survives a reload. Gateways
  * return each report only once, so a poller fetches nothing more until its previous results have
  * been taken. */
-#include "talk.h"
+#include "exchange.h"
 #include <shouwang/base/clock.h>
 #include <shouwang/base/heap.h>
 #include <shouwang/base/log.h>
@@ -13,64 +13,64 @@
 #include <stdlib.h>
 
 /* A message whose delivery status is polled individually. Owned by its poller. */
-struct question {
+struct polled_message {
     /* a list (see sw_list_add()) of message id, phone number and gateway's id */
     struct sw_buf texts;
-    size_t asked; /* number of polls scheduled so far */
+    size_t polls; /* number of polls scheduled so far */
 };
 
 struct poller {
     struct poller *next;
-    struct sw_courier *courier;
+    struct sw_courier *sender;
     char *gateway;
-    size_t door;
+    size_t endpoint;
     ev_timer timer;
-    bool is_asking;
+    bool is_polling;
     /* an unreadable response was recorded, and no good one has arrived since */
     bool is_garbled;
-    sw_time rests_until;       /* monotonic time before which no poll starts */
-    struct sw_heap questions;  /* messages to poll, ordered by due time */
-    struct question *question; /* the message that is being polled, or NULL */
-    struct sw_inbound heard;   /* fetched inputs that the callback has not taken yet */
-    struct sw_arena arena;     /* holds the fetched inputs */
+    sw_time rests_until;           /* monotonic time before which no poll starts */
+    struct sw_heap schedule;       /* messages to poll, ordered by due time */
+    struct polled_message *polled; /* the message that is being polled, or NULL */
+    struct sw_inbound fetched;     /* fetched inputs that the callback has not taken yet */
+    struct sw_arena arena;         /* holds the fetched inputs */
 };
 
 static void wake_at(struct poller *p, sw_time when)
 {
     sw_time wait = when - sw_monotonic();
 
-    ev_timer_stop(p->courier->loop, &p->timer);
+    ev_timer_stop(p->sender->loop, &p->timer);
     ev_timer_set(&p->timer, wait > 0 ? (double)wait / (double)SW_SECOND : 0., 0.);
-    ev_timer_start(p->courier->loop, &p->timer);
+    ev_timer_start(p->sender->loop, &p->timer);
 }
 
 /* ---- per-message polls ---- */
 
-static void free_question(struct question *q)
+static void free_polled(struct polled_message *q)
 {
     if (q != NULL)
         sw_buf_free(&q->texts);
     free(q);
 }
 
-static void ask_later(struct poller *p, const struct door *d, struct question *q)
+static void poll_later(struct poller *p, const struct inbound_endpoint *d, struct polled_message *q)
 {
-    if (q->asked < d->pauses.n)
-        sw_heap_push(&p->questions, sw_monotonic() + d->pauses.seconds[q->asked++] * SW_SECOND,
+    if (q->polls < d->pauses.n)
+        sw_heap_push(&p->schedule, sw_monotonic() + d->pauses.seconds[q->polls++] * SW_SECOND,
                      (uintptr_t)q);
     else
-        free_question(q);
+        free_polled(q);
 }
 
-static struct question *take_question(struct poller *p)
+static struct polled_message *take_polled(struct poller *p)
 {
-    uintptr_t who = (uintptr_t)sw_heap_top(&p->questions)->who;
+    uintptr_t who = (uintptr_t)sw_heap_top(&p->schedule)->who;
 
-    sw_heap_pop(&p->questions);
-    return (struct question *)who; /* the heap stores the pointer as an integer */
+    sw_heap_pop(&p->schedule);
+    return (struct polled_message *)who; /* the heap stores the pointer as an integer */
 }
 
-static void put_question(struct talk *t, const struct question *q)
+static void put_polled(struct exchange *t, const struct polled_message *q)
 {
     struct sw_message_row *m = SW_ARENA_NEW(&t->arena, struct sw_message_row);
     const struct sw_message_row **list = SW_ARENA_NEW(&t->arena, const struct sw_message_row *);
@@ -90,10 +90,10 @@ static void put_question(struct talk *t, const struct question *q)
  * them. */
 static bool hand_over(struct poller *p)
 {
-    enum sw_input_kind kind = p->door == DOOR_REPLIES ? SW_IN_REPLY : SW_IN_FATE;
+    enum sw_input_kind kind = p->endpoint == ENDPOINT_REPLIES ? SW_IN_REPLY : SW_IN_FATE;
 
-    for (; p->heard.n > 0; p->heard.n--, p->heard.input++) {
-        if (!p->courier->heard(p->courier->ctx, kind, p->heard.input[0]))
+    for (; p->fetched.n > 0; p->fetched.n--, p->fetched.input++) {
+        if (!p->sender->on_polled(p->sender->ctx, kind, p->fetched.input[0]))
             return false;
     }
     sw_arena_free(&p->arena);
@@ -105,29 +105,29 @@ static bool hand_over(struct poller *p)
 static void record_garbled(struct poller *p, const struct sw_gateway *gw,
                            const struct sw_http_result *result)
 {
-    if (p->is_garbled || p->question != NULL || result == NULL || result->status / 100 != 2 ||
+    if (p->is_garbled || p->polled != NULL || result == NULL || result->status / 100 != 2 ||
         result->body.n == 0)
         return;
     p->is_garbled = true;
-    p->heard.input = SW_ARENA_NEW(&p->arena, struct sw_str);
-    p->heard.input[p->heard.n++] = sw_unread_input(gw, result->body, &p->arena);
+    p->fetched.input = SW_ARENA_NEW(&p->arena, struct sw_str);
+    p->fetched.input[p->fetched.n++] = sw_unread_input(gw, result->body, &p->arena);
 }
 
-static void on_answer(struct talk *t, const struct sw_http_result *result,
+static void on_answer(struct exchange *t, const struct sw_http_result *result,
                       const struct sw_outcome *failure)
 {
     struct poller *p = t->ctx;
-    const struct door *d = &t->gw->profile->door[p->door];
-    sw_time rest = p->question == NULL ? d->pauses.seconds[0] * SW_SECOND : 0;
-    bool is_settled = false;
+    const struct inbound_endpoint *d = &t->gw->profile->endpoint[p->endpoint];
+    sw_time rest = p->polled == NULL ? d->pauses.seconds[0] * SW_SECOND : 0;
+    bool is_final = false;
 
-    p->heard = (struct sw_inbound){.kind = SW_INBOUND_REFUSED};
+    p->fetched = (struct sw_inbound){.kind = SW_INBOUND_REFUSED};
     if (result != NULL && result->status / 100 == 2)
-        is_settled = sw_read_polled(t->gw, d, p->question == NULL ? NULL : t->attempt.m[0], result,
-                                    &p->arena, &p->heard);
-    if (p->heard.kind == SW_INBOUND_REFUSED) {
+        is_final = sw_read_polled(t->gw, d, p->polled == NULL ? NULL : t->attempt.m[0], result,
+                                  &p->arena, &p->fetched);
+    if (p->fetched.kind == SW_INBOUND_REFUSED) {
         struct sw_outcome o =
-            result == NULL ? *failure : sw_judge_failure(t->gw, result, &t->arena);
+            result == NULL ? *failure : sw_classify_failure(t->gw, result, &t->arena);
 
         sw_log(SW_LOG_WARN, "gateway", "cannot fetch receipts or replies",
                "gateway=%s detail=\"%.*s\"", p->gateway, SW_STR_ARG(o.detail));
@@ -136,72 +136,73 @@ static void on_answer(struct talk *t, const struct sw_http_result *result,
     } else {
         p->is_garbled = false;
     }
-    if (p->heard.n > 1 && rest > SW_SECOND)
+    if (p->fetched.n > 1 && rest > SW_SECOND)
         rest = SW_SECOND; /* poll again soon, since more entries may be waiting */
-    if (p->question != NULL && !is_settled)
-        ask_later(p, d, p->question);
+    if (p->polled != NULL && !is_final)
+        poll_later(p, d, p->polled);
     else
-        free_question(p->question);
-    p->question = NULL;
-    p->is_asking = false;
+        free_polled(p->polled);
+    p->polled = NULL;
+    p->is_polling = false;
     p->rests_until = sw_monotonic() + rest;
     hand_over(p);
     wake_at(p, 0);
 }
 
-static void ask_when_due(struct poller *p, const struct sw_gateway *gw, const struct door *d)
+static void poll_when_due(struct poller *p, const struct sw_gateway *gw,
+                          const struct inbound_endpoint *d)
 {
-    const struct sw_due *first = sw_heap_top(&p->questions);
+    const struct sw_due *first = sw_heap_top(&p->schedule);
     sw_time due = first != NULL && first->when > p->rests_until ? first->when : p->rests_until;
-    struct talk *t;
+    struct exchange *t;
 
     if (due > sw_monotonic()) {
         wake_at(p, due);
         return;
     }
-    t = sw_talk_new(p->courier, gw, &d->poll);
+    t = exchange_new(p->sender, gw, &d->poll);
     t->end = on_answer;
     t->ctx = p;
     if (first != NULL) {
-        p->question = take_question(p);
-        put_question(t, p->question);
+        p->polled = take_polled(p);
+        put_polled(t, p->polled);
     }
-    p->is_asking = true;
-    sw_talk_begin(t);
+    p->is_polling = true;
+    exchange_begin(t);
 }
 
 static void on_timer(struct ev_loop *loop, ev_timer *timer, int events)
 {
     struct poller *p = SW_CONTAINER(timer, struct poller, timer);
-    const struct sw_gateway *gw = sw_gateway_find(p->courier->gateways, sw_str(p->gateway));
-    const struct door *d = gw == NULL ? NULL : &gw->profile->door[p->door];
+    const struct sw_gateway *gw = sw_gateway_find(p->sender->gateways, sw_str(p->gateway));
+    const struct inbound_endpoint *d = gw == NULL ? NULL : &gw->profile->endpoint[p->endpoint];
 
     (void)loop;
     (void)events;
-    if (p->is_asking)
+    if (p->is_polling)
         return;
     /* a reload ended per-message polls */
-    while ((d == NULL || d->how != DOOR_POLLS_EACH) && p->questions.n > 0)
-        free_question(take_question(p));
+    while ((d == NULL || d->how != ENDPOINT_POLLS_EACH) && p->schedule.n > 0)
+        free_polled(take_polled(p));
     if (!hand_over(p))
         wake_at(p, sw_monotonic() + SW_SECOND / 10);
-    else if (d != NULL && !p->courier->is_draining &&
-             (d->how == DOOR_POLLS_ALL || p->questions.n > 0))
-        ask_when_due(p, gw, d);
+    else if (d != NULL && !p->sender->is_draining &&
+             (d->how == ENDPOINT_POLLS_ALL || p->schedule.n > 0))
+        poll_when_due(p, gw, d);
 }
 
 /* ---- functions for the sender ---- */
 
-static struct poller *poller_of(struct sw_courier *c, const struct sw_gateway *gw, size_t door)
+static struct poller *poller_of(struct sw_courier *c, const struct sw_gateway *gw, size_t endpoint)
 {
     struct poller *p = c->pollers;
 
-    while (p != NULL && !(p->door == door && sw_str_is(gw->name, p->gateway)))
+    while (p != NULL && !(p->endpoint == endpoint && sw_str_is(gw->name, p->gateway)))
         p = p->next;
     if (p != NULL)
         return p;
     p = sw_malloc(sizeof(*p));
-    *p = (struct poller){c->pollers, c, sw_str_dup(gw->name), .door = door};
+    *p = (struct poller){c->pollers, c, sw_str_dup(gw->name), .endpoint = endpoint};
     ev_timer_init(&p->timer, on_timer, 0., 0.);
     c->pollers = p;
     return p;
@@ -209,31 +210,31 @@ static struct poller *poller_of(struct sw_courier *c, const struct sw_gateway *g
 
 void sw_polls_begin(struct sw_courier *c)
 {
-    for (size_t i = 0; c->heard != NULL && i < sw_gateways_count(c->gateways); i++) {
+    for (size_t i = 0; c->on_polled != NULL && i < sw_gateways_count(c->gateways); i++) {
         const struct sw_gateway *gw = sw_gateway_at(c->gateways, i);
 
-        for (size_t door = 0; door < DOORS; door++) {
-            if (gw->profile->door[door].how == DOOR_POLLS_ALL)
-                wake_at(poller_of(c, gw, door), 0);
+        for (size_t endpoint = 0; endpoint < ENDPOINTS; endpoint++) {
+            if (gw->profile->endpoint[endpoint].how == ENDPOINT_POLLS_ALL)
+                wake_at(poller_of(c, gw, endpoint), 0);
         }
     }
 }
 
-void sw_polls_follow(struct sw_courier *c, const struct sw_gateway *gw,
-                     const struct sw_message_row *m, struct sw_str gateway_id)
+void sw_polls_add_message(struct sw_courier *c, const struct sw_gateway *gw,
+                          const struct sw_message_row *m, struct sw_str gateway_id)
 {
-    const struct door *d = &gw->profile->door[DOOR_RECEIPTS];
-    struct question *q;
+    const struct inbound_endpoint *d = &gw->profile->endpoint[ENDPOINT_RECEIPTS];
+    struct polled_message *q;
     struct poller *p;
 
-    if (c->heard == NULL || d->how != DOOR_POLLS_EACH)
+    if (c->on_polled == NULL || d->how != ENDPOINT_POLLS_EACH)
         return;
     q = sw_calloc(1, sizeof(*q));
     sw_list_add(&q->texts, m->id);
     sw_list_add(&q->texts, m->to);
     sw_list_add(&q->texts, gateway_id);
-    p = poller_of(c, gw, DOOR_RECEIPTS);
-    ask_later(p, d, q);
+    p = poller_of(c, gw, ENDPOINT_RECEIPTS);
+    poll_later(p, d, q);
     wake_at(p, 0);
 }
 
@@ -246,7 +247,7 @@ bool sw_courier_is_fetching(const struct sw_courier *c)
 {
     const struct poller *p = c->pollers;
 
-    while (p != NULL && !p->is_asking && p->heard.n == 0)
+    while (p != NULL && !p->is_polling && p->fetched.n == 0)
         p = p->next;
     return p != NULL;
 }
@@ -256,10 +257,10 @@ void sw_polls_free(struct sw_courier *c)
     for (struct poller *p = c->pollers, *next; p != NULL; p = next) {
         next = p->next;
         ev_timer_stop(c->loop, &p->timer);
-        while (p->questions.n > 0)
-            free_question(take_question(p));
-        free_question(p->question);
-        sw_heap_free(&p->questions);
+        while (p->schedule.n > 0)
+            free_polled(take_polled(p));
+        free_polled(p->polled);
+        sw_heap_free(&p->schedule);
         sw_arena_free(&p->arena);
         free(p->gateway);
         free(p);

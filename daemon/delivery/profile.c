@@ -29,7 +29,8 @@ static const struct {
 
 /* ---- helpers for all blocks ---- */
 
-void sw_load_keys(struct loader *l, const struct sw_yaml *map, const char *const *names, size_t n)
+void sw_load_keys(struct profile_loader *l, const struct sw_yaml *map, const char *const *names,
+                  size_t n)
 {
     struct sw_str *known = SW_ARENA_ARRAY(&l->diag->arena, struct sw_str, n);
 
@@ -49,7 +50,8 @@ void sw_load_keys(struct loader *l, const struct sw_yaml *map, const char *const
     }
 }
 
-const struct sw_yaml *sw_load_needed(struct loader *l, const struct sw_yaml *map, const char *key)
+const struct sw_yaml *sw_load_needed(struct profile_loader *l, const struct sw_yaml *map,
+                                     const char *key)
 {
     const struct sw_yaml *y = sw_yaml_get(map, key);
 
@@ -69,7 +71,7 @@ struct symbol *sw_profile_symbol(struct profile *p, struct sw_str name)
     return NULL;
 }
 
-struct symbol *sw_load_declare(struct loader *l, struct sw_str name, struct sw_place at,
+struct symbol *sw_load_declare(struct profile_loader *l, struct sw_str name, struct sw_place at,
                                enum origin from)
 {
     struct profile *p = l->p;
@@ -93,7 +95,7 @@ struct symbol *sw_load_declare(struct loader *l, struct sw_str name, struct sw_p
 }
 
 /* Declares the secrets, written as [password] or as {secret: required, old_secret: optional}. */
-static void load_secrets(struct loader *l, const struct sw_yaml *y)
+static void load_secrets(struct profile_loader *l, const struct sw_yaml *y)
 {
     for (const struct sw_yaml *v = y == NULL ? NULL : y->first; v != NULL; v = v->next) {
         bool in_list = y->kind == SW_YLIST;
@@ -107,7 +109,7 @@ static void load_secrets(struct loader *l, const struct sw_yaml *y)
 
 /* Declares the parameters, each written as `name: default`, `name: {required: true}` or `name:
  * {optional: true}`. */
-static void load_params(struct loader *l, const struct sw_yaml *y)
+static void load_params(struct profile_loader *l, const struct sw_yaml *y)
 {
     for (const struct sw_yaml *v = y == NULL ? NULL : y->first; v != NULL; v = v->next) {
         struct symbol *s = sw_load_declare(l, v->key, v->key_at, FROM_PARAM);
@@ -120,7 +122,7 @@ static void load_params(struct loader *l, const struct sw_yaml *y)
 }
 
 /* Declares an input if `y`, the node that requests it, is not NULL. */
-static void declare_input(struct loader *l, const struct sw_yaml *y, enum input which)
+static void declare_input(struct profile_loader *l, const struct sw_yaml *y, enum input which)
 {
     struct symbol *s =
         y == NULL ? NULL : sw_load_declare(l, sw_str(inputs[which].name), y->key_at, FROM_INPUT);
@@ -133,7 +135,7 @@ static void declare_input(struct loader *l, const struct sw_yaml *y, enum input 
     l->p->input[which] = s;
 }
 
-static void load_input(struct loader *l, const struct sw_yaml *y)
+static void load_input(struct profile_loader *l, const struct sw_yaml *y)
 {
     const char *names[INPUTS];
     size_t n = 0;
@@ -147,7 +149,7 @@ static void load_input(struct loader *l, const struct sw_yaml *y)
     sw_load_keys(l, y, names, n);
 }
 
-static void load_names(struct loader *l, const struct sw_yaml *root)
+static void load_names(struct profile_loader *l, const struct sw_yaml *root)
 {
     const struct sw_yaml *receipts = sw_yaml_get(root, "receipts");
 
@@ -195,7 +197,7 @@ static size_t size_of(const struct sw_yaml *limits, const char *what, const char
     return (size_t)sw_tree_int(sw_yaml_get(limits, what), unit, 1 << 24);
 }
 
-static void load_limits(struct loader *l, const struct sw_yaml *y)
+static void load_limits(struct profile_loader *l, const struct sw_yaml *y)
 {
     const struct symbol *const *input = l->p->input;
     struct limits *out = &l->p->limits;
@@ -216,7 +218,7 @@ static void load_limits(struct loader *l, const struct sw_yaml *y)
                    _("batch: several receivers need the input mobiles, without mobile and user"));
 }
 
-void sw_load_pauses(struct loader *l, const struct sw_yaml *y, struct pauses *out)
+void sw_load_pauses(struct profile_loader *l, const struct sw_yaml *y, struct pauses *out)
 {
     const struct sw_yaml *v = sw_tree_entries(y, &out->n);
     int64_t *seconds = SW_ARENA_ARRAY(l->keep, int64_t, out->n);
@@ -226,7 +228,7 @@ void sw_load_pauses(struct loader *l, const struct sw_yaml *y, struct pauses *ou
     out->seconds = seconds;
 }
 
-static void load_retry(struct loader *l, const struct sw_yaml *y)
+static void load_retry(struct profile_loader *l, const struct sw_yaml *y)
 {
     static const int64_t doubling[] = {0, 5, 10, 20, 40, 80, 160, 320, 640, 1280, 2560, 3600};
     const struct sw_yaml *delays = sw_yaml_get(y, "delays_s");
@@ -246,7 +248,7 @@ static void load_retry(struct loader *l, const struct sw_yaml *y)
                    _("delays_s: expected a list of 2 to 32 numbers of seconds, 0 first"));
 }
 
-static void load_token(struct loader *l, const struct sw_yaml *y)
+static void load_token(struct profile_loader *l, const struct sw_yaml *y)
 {
     if (y == NULL)
         return;
@@ -257,7 +259,7 @@ static void load_token(struct loader *l, const struct sw_yaml *y)
 
 /* ---- the whole profile ---- */
 
-static void load_blocks(struct loader *l, const struct sw_yaml *root)
+static void load_blocks(struct profile_loader *l, const struct sw_yaml *root)
 {
     struct profile *p = l->p;
 
@@ -273,10 +275,11 @@ static void load_blocks(struct loader *l, const struct sw_yaml *root)
     load_limits(l, sw_yaml_get(root, "limits"));
     load_retry(l, sw_yaml_get(root, "retry"));
     sw_load_response(l, sw_yaml_get(root, "response"));
-    sw_load_doors(l, root);
+    sw_load_inbound(l, root);
 }
 
-struct profile *sw_profile_load(struct loader *l, const struct sw_yaml *root, struct sw_str name)
+struct profile *sw_profile_load(struct profile_loader *l, const struct sw_yaml *root,
+                                struct sw_str name)
 {
     size_t errors = l->diag->errors;
 

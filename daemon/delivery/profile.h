@@ -56,7 +56,7 @@ struct piece {
 };
 
 /* A string such as "v1,${sig}". Names are substituted once, and the result is not scanned again. */
-struct phrase {
+struct template_string {
     struct piece *at;
     size_t n;
 };
@@ -65,7 +65,7 @@ struct phrase {
  * operands. */
 struct operand {
     enum { OPERAND_TEXT, OPERAND_BODY, OPERAND_STEP, OPERAND_CONCAT } kind;
-    struct phrase text;
+    struct template_string text;
     const struct symbol *step;
     struct operand *parts;
     size_t n;
@@ -73,7 +73,7 @@ struct operand {
 
 struct pair {
     struct sw_str name;
-    struct phrase value;
+    struct template_string value;
 };
 
 struct pairs {
@@ -110,7 +110,7 @@ struct step {
     const struct symbol *when;
     const struct symbol *input; /* the argument of a `join` or `json` step */
     struct operand data, key;
-    struct phrase algorithm, otherwise;
+    struct template_string algorithm, otherwise;
     struct pairs values;
     struct path path;
     enum encoding out;
@@ -129,7 +129,8 @@ struct step {
 struct node {
     enum { NODE_TEXT, NODE_NUMBER, NODE_WORD, NODE_OBJECT, NODE_ARRAY, NODE_LIST, NODE_VALUE } kind;
     struct sw_str key;
-    struct phrase text; /* the value; for NODE_WORD the literal true, false, null or number */
+    struct template_string
+        text; /* the value; for NODE_WORD the literal true, false, null or number */
     const struct symbol *input; /* the symbol that a NODE_LIST or NODE_VALUE inserts */
     struct sw_str prefix;       /* added before each item of a NODE_LIST */
     struct node *first, *next;
@@ -139,13 +140,13 @@ enum body_kind { BODY_NONE, BODY_JSON, BODY_FORM, BODY_RAW, BODY_JSON_VALUE };
 
 struct request {
     struct sw_str method;
-    struct phrase url, pinned_key;
+    struct template_string url, pinned_key;
     bool is_file; /* the body is written to the file named by `url` instead of being sent */
     struct pairs query, headers;
     struct pairs members; /* the fields of a form, or the top-level members of a JSON body */
     enum body_kind body;
     struct node *json;
-    struct phrase raw;
+    struct template_string raw;
     const struct symbol *value;
     /* Encodes the finished body as base64 or UTF-16. NULL sends it unchanged. */
     void (*wrap)(struct sw_buf *out, struct sw_str body);
@@ -214,7 +215,7 @@ struct limits {
     size_t max_bytes, max_chars, max_segments, max_body, max_variable;
     bool allows_links; /* template variables may contain links */
     uint32_t concurrency, batch;
-    struct phrase account;
+    struct template_string account;
 };
 
 struct pauses {
@@ -223,15 +224,17 @@ struct pauses {
 };
 
 enum state { STATE_ACCEPTED, STATE_BUFFERED, STATE_FAILED, STATE_DELIVERED, STATE_READ, STATES };
-enum { DOOR_RECEIPTS, DOOR_REPLIES, DOORS };
+enum { ENDPOINT_RECEIPTS, ENDPOINT_REPLIES, ENDPOINTS };
 
 /* Describes how a gateway's delivery reports, or its replies, arrive: by callback or by polling. */
-struct door {
-    enum { DOOR_SHUT, DOOR_CALLED, DOOR_POLLS_ALL, DOOR_POLLS_EACH } how;
+struct inbound_endpoint {
+    enum { ENDPOINT_NONE, ENDPOINT_CALLBACK, ENDPOINT_POLLS_ALL, ENDPOINT_POLLS_EACH } how;
     /* callback path, without the final segment that holds the path secret */
-    struct phrase path;
-    struct phrase given, expected, signed_at; /* the signature check of the `verify` block */
-    struct phrase token, key, receiver;       /* the decryption settings of the `envelope` block */
+    struct template_string path;
+    struct template_string given, expected,
+        signed_at; /* the signature check of the `verify` block */
+    struct template_string token, key,
+        receiver; /* the decryption settings of the `envelope` block */
     int status;
     struct sw_str reply;
     struct request poll;
@@ -269,8 +272,8 @@ struct profile {
     /* delay before each attempt; entry 0 is for the first and is always 0 */
     struct pauses retry;
     double jitter;
-    struct door door[DOORS];
-    struct phrase signature, setup;
+    struct inbound_endpoint endpoint[ENDPOINTS];
+    struct template_string signature, setup;
 };
 
 struct pattern { /* a list of all compiled expressions, freed with the gateways */
@@ -290,7 +293,7 @@ struct sw_gateway {
     struct sw_intern phones, users;
     double price;
     /* callback paths without the secret; absent if there is no callback */
-    struct sw_str path[DOORS];
+    struct sw_str path[ENDPOINTS];
     char made_token[33]; /* the generated path secret, used if the configuration has none */
 };
 

@@ -13,7 +13,7 @@
 
 /* ---- loading ---- */
 
-static void check_header_name(struct loader *l, const struct sw_yaml *y)
+static void check_header_name(struct profile_loader *l, const struct sw_yaml *y)
 {
     if (!sw_is_made_of(y->key, "-_"))
         LOAD_ERROR(l, y->key_at, _("%.*s is no name of a header"), SW_STR_ARG(y->key));
@@ -29,11 +29,11 @@ static bool is_json_word(struct sw_str s)
            sw_double_parse(s, &d);
 }
 
-static struct node *load_node(struct loader *l, const struct sw_yaml *y);
+static struct node *load_node(struct profile_loader *l, const struct sw_yaml *y);
 
 /* Loads a JSON node of the form {list: mobiles, prefix: "+86"} or {value: event}. Returns false if
  * the map is an ordinary object. */
-static bool load_directive(struct loader *l, const struct sw_yaml *y, struct node *node)
+static bool load_directive(struct profile_loader *l, const struct sw_yaml *y, struct node *node)
 {
     static const char *const keys[] = {"list", "value", "prefix"};
     const struct sw_yaml *name = sw_yaml_get(y, "list");
@@ -55,7 +55,7 @@ static bool load_directive(struct loader *l, const struct sw_yaml *y, struct nod
     return true;
 }
 
-static void load_children(struct loader *l, const struct sw_yaml *y, struct node *parent)
+static void load_children(struct profile_loader *l, const struct sw_yaml *y, struct node *parent)
 {
     struct node **tail = &parent->first;
 
@@ -66,17 +66,17 @@ static void load_children(struct loader *l, const struct sw_yaml *y, struct node
     }
 }
 
-static struct node *load_node(struct loader *l, const struct sw_yaml *y)
+static struct node *load_node(struct profile_loader *l, const struct sw_yaml *y)
 {
     struct node *node = SW_ARENA_NEW(l->keep, struct node);
     const struct sw_yaml *number = sw_yaml_get(y, "integer");
 
     if (y->kind == SW_YSCALAR) {
         node->kind = y->plain && is_json_word(y->text) ? NODE_WORD : NODE_TEXT;
-        sw_load_phrase(l, y, &node->text);
+        sw_load_string(l, y, &node->text);
     } else if (number != NULL && number->kind == SW_YSCALAR && y->count == 1) {
         node->kind = NODE_NUMBER;
-        sw_load_phrase(l, number, &node->text);
+        sw_load_string(l, number, &node->text);
     } else if (y->kind == SW_YLIST) {
         node->kind = NODE_ARRAY;
         load_children(l, y, node);
@@ -87,7 +87,7 @@ static struct node *load_node(struct loader *l, const struct sw_yaml *y)
     return node;
 }
 
-static void load_json(struct loader *l, const struct sw_yaml *y, struct request *r)
+static void load_json(struct profile_loader *l, const struct sw_yaml *y, struct request *r)
 {
     r->json = load_node(l, y);
     r->members.at = SW_ARENA_ARRAY(l->keep, struct pair, y->count);
@@ -111,7 +111,7 @@ static void put_utf16(struct sw_buf *out, struct sw_str text)
     }
 }
 
-static void load_body(struct loader *l, const struct sw_yaml *map, struct request *r)
+static void load_body(struct profile_loader *l, const struct sw_yaml *map, struct request *r)
 {
     for (const struct sw_yaml *y = map == NULL ? NULL : map->first; y != NULL; y = y->next) {
         if (sw_str_is(y->key, "wrap")) {
@@ -124,7 +124,7 @@ static void load_body(struct loader *l, const struct sw_yaml *map, struct reques
             sw_load_pairs(l, y, &r->members);
         } else if (sw_str_is(y->key, "raw")) {
             r->body = BODY_RAW;
-            sw_load_phrase(l, y, &r->raw);
+            sw_load_string(l, y, &r->raw);
         } else {
             r->body = BODY_JSON_VALUE;
             r->value = sw_load_symbol(l, y, y->text, 0);
@@ -134,13 +134,13 @@ static void load_body(struct loader *l, const struct sw_yaml *map, struct reques
     }
 }
 
-void sw_load_request(struct loader *l, const struct sw_yaml *y, struct request *r)
+void sw_load_request(struct profile_loader *l, const struct sw_yaml *y, struct request *r)
 {
     const struct sw_yaml *headers = sw_yaml_get(y, "headers");
 
     r->method = sw_yaml_get(y, "method") == NULL ? SW_STR("POST") : sw_tree_text(y, "method");
     r->is_file = sw_yaml_get(y, "file") != NULL;
-    sw_load_phrase(l, sw_yaml_get(y, r->is_file ? "file" : "url"), &r->url);
+    sw_load_string(l, sw_yaml_get(y, r->is_file ? "file" : "url"), &r->url);
     sw_load_constant(l, sw_yaml_get(y, "pinned_key"), &r->pinned_key);
     sw_load_pairs(l, sw_yaml_get(y, "query"), &r->query);
     sw_load_pairs(l, headers, &r->headers);
@@ -183,7 +183,7 @@ void sw_list_json(struct eval *e, struct sw_jw *w, struct sw_str list, struct sw
 static void put_value(struct eval *e, struct sw_jw *w, const struct node *node)
 {
     struct sw_str value =
-        node->input == NULL ? sw_eval_phrase(e, &node->text) : sw_eval_symbol(e, node->input);
+        node->input == NULL ? sw_eval_string(e, &node->text) : sw_eval_symbol(e, node->input);
     int64_t number = 0;
 
     if (value.p == NULL)
@@ -221,7 +221,7 @@ static void put_coded(struct eval *e, const struct pairs *pairs, struct sw_buf *
     bool is_first = out->n == 0;
 
     for (size_t i = 0; i < pairs->n; i++) {
-        struct sw_str value = sw_eval_phrase(e, &pairs->at[i].value);
+        struct sw_str value = sw_eval_string(e, &pairs->at[i].value);
 
         if (value.p == NULL)
             continue;
@@ -248,7 +248,7 @@ struct sw_str sw_eval_body(struct eval *e)
     case BODY_NONE: break;
     case BODY_JSON: put_node(e, &w, r->json); break;
     case BODY_FORM: put_coded(e, &r->members, &out); break;
-    case BODY_RAW: sw_buf_str(&out, sw_eval_phrase(e, &r->raw)); break;
+    case BODY_RAW: sw_buf_str(&out, sw_eval_string(e, &r->raw)); break;
     case BODY_JSON_VALUE: sw_buf_str(&out, sw_eval_symbol(e, r->value)); break;
     }
     if (r->wrap != NULL)
@@ -261,7 +261,7 @@ struct sw_str sw_eval_body(struct eval *e)
 
 struct sw_str sw_eval_address(struct eval *e)
 {
-    const struct phrase *t = &e->request->url;
+    const struct template_string *t = &e->request->url;
     struct sw_buf out = {0};
 
     for (size_t i = 0; i < t->n; i++) {
@@ -314,7 +314,7 @@ static void eval_headers(struct eval *e, const struct pairs *pairs, struct sw_ht
     struct sw_http_header *headers = SW_ARENA_ARRAY(e->arena, struct sw_http_header, pairs->n);
 
     for (size_t i = 0; i < pairs->n; i++) {
-        struct sw_str value = sw_eval_phrase(e, &pairs->at[i].value);
+        struct sw_str value = sw_eval_string(e, &pairs->at[i].value);
 
         if (value.p == NULL)
             continue;
@@ -342,7 +342,7 @@ bool sw_eval_request(struct eval *e, struct sw_http_request *out)
         sw_eval_fail(e, _("the request has %zu bytes; this gateway takes %zu"), out->body.n,
                      e->gw->limits.max_body);
     out->url = eval_url(e, r);
-    out->pinned_key = sw_eval_phrase(e, &r->pinned_key);
+    out->pinned_key = sw_eval_string(e, &r->pinned_key);
     if (out->pinned_key.n > 0 && !(sw_str_starts(out->pinned_key, SW_STR("sha256//")) &&
                                    sw_str_starts(out->url, SW_STR("https:"))))
         sw_eval_fail(e, _("pinned_key is sha256//… and needs an address with https"));

@@ -48,7 +48,7 @@ static const enum sw_answer answers[CLASSES] = {
 
 /* ---- loading ---- */
 
-static void load_success(struct loader *l, const struct sw_yaml *y, struct response *r)
+static void load_success(struct profile_loader *l, const struct sw_yaml *y, struct response *r)
 {
     sw_load_scalars(l, sw_yaml_get(y, "status"), &r->success);
     sw_load_conditions(l, sw_yaml_get(y, "all"), &r->all);
@@ -60,7 +60,7 @@ static void load_success(struct loader *l, const struct sw_yaml *y, struct respo
                      "200 to a failure (parse: none if the status is really everything)"));
 }
 
-static void load_pick(struct loader *l, const struct sw_yaml *y, struct pick *out)
+static void load_pick(struct profile_loader *l, const struct sw_yaml *y, struct pick *out)
 {
     const struct sw_yaml *regex = sw_yaml_get(y, "regex");
 
@@ -73,7 +73,7 @@ static void load_pick(struct loader *l, const struct sw_yaml *y, struct pick *ou
         LOAD_ERROR(l, regex->at, _("regex: put the code in parentheses"));
 }
 
-static void load_entry(struct loader *l, const struct sw_yaml *y, struct class_entry *out)
+static void load_entry(struct profile_loader *l, const struct sw_yaml *y, struct class_entry *out)
 {
     if (y->kind == SW_YSCALAR) {
         out->words = 1U << sw_tree_word(y, sw_result_words);
@@ -85,7 +85,7 @@ static void load_entry(struct loader *l, const struct sw_yaml *y, struct class_e
     out->wait = sw_tree_int(y, "wait_s", 0) * SW_SECOND;
 }
 
-static void load_classes(struct loader *l, const struct sw_yaml *map, struct response *r)
+static void load_classes(struct profile_loader *l, const struct sw_yaml *map, struct response *r)
 {
     struct class_entry **tail = &r->entries;
 
@@ -102,7 +102,7 @@ static void load_classes(struct loader *l, const struct sw_yaml *map, struct res
     r->otherwise = sw_tree_word(sw_yaml_get(map, "default"), sw_class_words);
 }
 
-static void refuse_paths(struct loader *l, const struct sw_yaml *y)
+static void refuse_paths(struct profile_loader *l, const struct sw_yaml *y)
 {
     if (y->kind == SW_YSCALAR && sw_str_starts(y->text, SW_STR("$.")))
         LOAD_ERROR(l, y->at, _("a path needs parse: json"));
@@ -110,7 +110,7 @@ static void refuse_paths(struct loader *l, const struct sw_yaml *y)
         refuse_paths(l, y);
 }
 
-void sw_load_response(struct loader *l, const struct sw_yaml *y)
+void sw_load_response(struct profile_loader *l, const struct sw_yaml *y)
 {
     const struct sw_yaml *each = sw_yaml_get(y, "per_recipient");
     struct response *r = &l->p->response;
@@ -266,7 +266,7 @@ static struct sw_outcome outcome(const struct answer *a, enum sw_answer answer, 
                                a->result->end,
                                .took = a->result->took,
                                .detail = describe(a, arena),
-                               .said = a->result->body};
+                               .response_body = a->result->body};
 }
 
 static struct sw_outcome failure(const struct answer *a, struct sw_arena *arena)
@@ -285,8 +285,8 @@ static struct sw_outcome failure(const struct answer *a, struct sw_arena *arena)
     return o;
 }
 
-struct sw_outcome sw_judge_failure(const struct sw_gateway *gw, const struct sw_http_result *result,
-                                   struct sw_arena *arena)
+struct sw_outcome sw_classify_failure(const struct sw_gateway *gw,
+                                      const struct sw_http_result *result, struct sw_arena *arena)
 {
     struct answer a = read_answer(gw, result, arena);
 
@@ -309,7 +309,7 @@ struct sw_str sw_message_ref(const struct sw_gateway *gw, struct sw_str gateway_
 
     sw_list_add(&all, gw->name);
     sw_list_add(&all, gateway_id);
-    if (gw->profile->door[DOOR_RECEIPTS].to.is_given)
+    if (gw->profile->endpoint[ENDPOINT_RECEIPTS].to.is_given)
         sw_list_add(&all, sw_phone_plain(phone));
     sw_digest("sha256", sw_buf_move(&all, arena), digest);
     for (size_t i = 0; i < REF_LETTERS; i++)
@@ -323,7 +323,7 @@ static struct sw_outcome accepted(const struct answer *a, struct sw_str phone,
     struct sw_outcome o = outcome(a, SW_ANSWER_ACCEPTED, "accepted", arena);
 
     o.gateway_id = a->id;
-    if (a->id.n > 0 && a->gw->profile->door[DOOR_RECEIPTS].gateway_id.is_given)
+    if (a->id.n > 0 && a->gw->profile->endpoint[ENDPOINT_RECEIPTS].gateway_id.is_given)
         o.ref = sw_message_ref(a->gw, a->id, phone, arena);
     return o;
 }
@@ -346,8 +346,8 @@ static bool narrow_to(struct answer *a, struct sw_str phone)
     return false;
 }
 
-static struct sw_outcome judge_one(struct answer a, struct sw_str phone, bool is_alone,
-                                   struct sw_arena *arena)
+static struct sw_outcome classify_one(struct answer a, struct sw_str phone, bool is_alone,
+                                      struct sw_arena *arena)
 {
     const struct response *r = &a.gw->profile->response;
     struct sw_outcome o;
@@ -372,5 +372,5 @@ void sw_gateway_judge(const struct sw_gateway *gw, const struct sw_attempt *atte
     struct answer a = read_answer(gw, result, arena);
 
     for (size_t i = 0; i < attempt->n; i++)
-        each[i] = judge_one(a, attempt->m[i]->to, attempt->n == 1, arena);
+        each[i] = classify_one(a, attempt->m[i]->to, attempt->n == 1, arena);
 }

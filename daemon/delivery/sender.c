@@ -1,61 +1,61 @@
 /* sender.c - sends messages in one request and turns the response into one outcome per message. */
-#include "talk.h"
+#include "exchange.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
 /* The state of one sw_courier_send() call, allocated in the arena of its exchange. */
-struct errand {
+struct send_job {
     sw_courier_done done;
     void *ctx;
     struct sw_outcome *each; /* an entry whose class is set early was left out of the request */
     size_t n;
 };
 
-static void on_end(struct talk *t, const struct sw_http_result *result,
+static void on_end(struct exchange *t, const struct sw_http_result *result,
                    const struct sw_outcome *failure)
 {
-    const struct errand *errand = t->ctx;
+    const struct send_job *send_job = t->ctx;
     struct sw_outcome *sent = SW_ARENA_ARRAY(&t->arena, struct sw_outcome, t->attempt.n);
 
     if (result != NULL)
         sw_gateway_judge(t->gw, &t->attempt, result, &t->arena, sent);
-    for (size_t i = 0, k = 0; i < errand->n; i++) {
-        struct sw_outcome *o = &errand->each[i];
+    for (size_t i = 0, k = 0; i < send_job->n; i++) {
+        struct sw_outcome *o = &send_job->each[i];
 
         if (o->class != NULL)
             continue;
         *o = result != NULL ? sent[k] : *failure;
         if (o->answer == SW_ANSWER_ACCEPTED)
-            sw_polls_follow(t->courier, t->gw, t->attempt.m[k], o->gateway_id);
+            sw_polls_add_message(t->sender, t->gw, t->attempt.m[k], o->gateway_id);
         k++;
     }
-    errand->done(errand->ctx, errand->each);
+    send_job->done(send_job->ctx, send_job->each);
 }
 
 void sw_courier_send(struct sw_courier *c, const struct sw_gateway *gw,
                      const struct sw_message_row *const *m, size_t n, sw_courier_done done,
                      void *ctx)
 {
-    struct talk *t = sw_talk_new(c, gw, &gw->profile->request);
-    struct errand *errand = SW_ARENA_NEW(&t->arena, struct errand);
+    struct exchange *t = exchange_new(c, gw, &gw->profile->request);
+    struct send_job *send_job = SW_ARENA_NEW(&t->arena, struct send_job);
     const struct sw_message_row **going =
         SW_ARENA_ARRAY(&t->arena, const struct sw_message_row *, n);
 
     SW_ASSERT(n >= 1 && n <= sw_gateway_batch(gw));
-    *errand = (struct errand){done, ctx, SW_ARENA_ARRAY(&t->arena, struct sw_outcome, n), n};
+    *send_job = (struct send_job){done, ctx, SW_ARENA_ARRAY(&t->arena, struct sw_outcome, n), n};
     for (size_t i = 0; i < n; i++) { /* one bad number must not block the others */
-        const char *fault = sw_receiver_fault(gw, m[i]);
+        const char *fault = sw_recipient_error(gw, m[i]);
 
         if (fault == NULL)
             going[t->attempt.n++] = m[i];
         else
-            errand->each[i] = sw_unfit(sw_str(fault));
+            send_job->each[i] = sw_unfit(sw_str(fault));
     }
     t->attempt.m = going;
     t->end = on_end;
-    t->ctx = errand;
+    t->ctx = send_job;
     if (t->attempt.n > 0)
-        sw_talk_begin(t);
+        exchange_begin(t);
     else
         ev_timer_start(c->loop, &t->soon);
 }
@@ -73,11 +73,11 @@ void sw_courier_use(struct sw_courier *c, const struct sw_gateways *g)
 }
 
 struct sw_courier *sw_courier_new(struct ev_loop *loop, struct sw_http *http,
-                                  sw_courier_heard heard, void *ctx)
+                                  sw_courier_heard on_polled, void *ctx)
 {
     struct sw_courier *c = sw_malloc(sizeof(*c));
 
-    *c = (struct sw_courier){.loop = loop, .http = http, .heard = heard, .ctx = ctx};
+    *c = (struct sw_courier){.loop = loop, .http = http, .on_polled = on_polled, .ctx = ctx};
     return c;
 }
 
@@ -85,7 +85,7 @@ void sw_courier_free(struct sw_courier *c)
 {
     if (c == NULL)
         return;
-    sw_talks_free(c);
+    exchanges_free(c);
     sw_polls_free(c);
     sw_gateways_free(c->gateways);
     free(c);

@@ -10,7 +10,7 @@
 
 /* ---- parameters and secrets ---- */
 
-static void read_param(struct loader *l, const struct sw_yaml *map, const struct symbol *s,
+static void read_param(struct profile_loader *l, const struct sw_yaml *map, const struct symbol *s,
                        struct sw_gateway *gw)
 {
     const struct sw_yaml *y = sw_yaml_get(map, s->name.p);
@@ -33,7 +33,7 @@ static bool is_credential_to_come(const char *path, enum sw_code rc)
     return rc == SW_ENOTFOUND && sw_str_starts(sw_str(path), SW_STR("/run/credentials/"));
 }
 
-static struct sw_str read_secret_file(struct loader *l, const struct sw_yaml *y)
+static struct sw_str read_secret_file(struct profile_loader *l, const struct sw_yaml *y)
 {
     struct sw_str path = ABSENT;
     struct sw_str value = ABSENT;
@@ -62,7 +62,7 @@ static struct sw_str read_secret_file(struct loader *l, const struct sw_yaml *y)
     return value;
 }
 
-static void read_secret(struct loader *l, const struct sw_yaml *map, const struct symbol *s,
+static void read_secret(struct profile_loader *l, const struct sw_yaml *map, const struct symbol *s,
                         struct sw_gateway *gw)
 {
     struct sw_str file_key = sw_arena_printf(l->keep, "%s_file", s->name.p);
@@ -101,7 +101,7 @@ enum { TOKEN_MIN = 16 };
 
 /* Checks the configured path secret. If there is none, sets a random one, which sw_gateways_seal()
  * later replaces. */
-static void begin_token(struct loader *l, const struct sw_yaml *map, struct sw_gateway *gw)
+static void begin_token(struct profile_loader *l, const struct sw_yaml *map, struct sw_gateway *gw)
 {
     const struct symbol *s = gw->profile->path_token;
     char random[16];
@@ -124,7 +124,7 @@ static void begin_token(struct loader *l, const struct sw_yaml *map, struct sw_g
 
 /* ---- user ids ---- */
 
-static void add_user(struct loader *l, struct sw_place at, const struct sw_csv_row *row,
+static void add_user(struct profile_loader *l, struct sw_place at, const struct sw_csv_row *row,
                      struct sw_gateway *gw)
 {
     bool is_whole = row->fault == NULL && row->n >= 2;
@@ -147,7 +147,7 @@ static void add_user(struct loader *l, struct sw_place at, const struct sw_csv_r
     }
 }
 
-static void read_users(struct loader *l, const struct sw_yaml *y, struct sw_gateway *gw)
+static void read_users(struct profile_loader *l, const struct sw_yaml *y, struct sw_gateway *gw)
 {
     struct sw_buf path = {0};
     struct sw_buf bytes = {0};
@@ -171,8 +171,8 @@ static void read_users(struct loader *l, const struct sw_yaml *y, struct sw_gate
 /* ---- all settings ---- */
 
 /* Reports the keys of `map` that are not the name of a symbol with origin `from`. */
-static void check_names(struct loader *l, const struct sw_yaml *map, const struct profile *p,
-                        enum origin from)
+static void check_names(struct profile_loader *l, const struct sw_yaml *map,
+                        const struct profile *p, enum origin from)
 {
     const char *names[2 * SYMBOLS_MAX];
     size_t n = 0;
@@ -189,7 +189,7 @@ static void check_names(struct loader *l, const struct sw_yaml *map, const struc
     sw_load_keys(l, map, names, n);
 }
 
-void sw_load_settings(struct loader *l, const struct sw_yaml *entry, struct sw_gateway *gw)
+void sw_load_settings(struct profile_loader *l, const struct sw_yaml *entry, struct sw_gateway *gw)
 {
     static const struct sw_yaml nothing = {.kind = SW_YMAP};
     const struct profile *p = gw->profile;

@@ -17,7 +17,7 @@ struct primitive {
     const char *word;
     /* Loads the argument `y` that follows the primitive's name. NULL if step.word is all that the
      * primitive needs. */
-    void (*load)(struct loader *l, struct step *s, const struct sw_yaml *y);
+    void (*load)(struct profile_loader *l, struct step *s, const struct sw_yaml *y);
     struct sw_str (*run)(struct eval *e, const struct step *s);
     const char *keys[4]; /* keys allowed in addition to the primitive's name and `when` */
     size_t needed;       /* number of leading `keys` that are required */
@@ -40,7 +40,7 @@ static struct sw_str encode(struct eval *e, enum encoding how, const void *bytes
 
 /* ---- text, concat, map, field, header ---- */
 
-static void load_data(struct loader *l, struct step *s, const struct sw_yaml *y)
+static void load_data(struct profile_loader *l, struct step *s, const struct sw_yaml *y)
 {
     sw_load_operand(l, y, &s->data);
 }
@@ -56,12 +56,12 @@ static struct sw_str run_map(struct eval *e, const struct step *s)
 
     for (size_t i = 0; i < s->values.n; i++) {
         if (sw_str_eq(s->values.at[i].name, word))
-            return sw_eval_phrase(e, &s->values.at[i].value);
+            return sw_eval_string(e, &s->values.at[i].value);
     }
-    return sw_eval_phrase(e, &s->otherwise);
+    return sw_eval_string(e, &s->otherwise);
 }
 
-static void load_field(struct loader *l, struct step *s, const struct sw_yaml *y)
+static void load_field(struct profile_loader *l, struct step *s, const struct sw_yaml *y)
 {
     sw_load_path(l, y, &s->path);
 }
@@ -79,7 +79,7 @@ static struct sw_str run_header(struct eval *e, const struct step *s)
 
 /* ---- now, random_hex ---- */
 
-static void load_now(struct loader *l, struct step *s, const struct sw_yaml *y)
+static void load_now(struct profile_loader *l, struct step *s, const struct sw_yaml *y)
 {
     struct sw_str form = y->text;
 
@@ -129,7 +129,7 @@ static struct sw_str run_now(struct eval *e, const struct step *s)
     return sw_buf_move(&out, e->arena);
 }
 
-static void load_random(struct loader *l, struct step *s, const struct sw_yaml *y)
+static void load_random(struct profile_loader *l, struct step *s, const struct sw_yaml *y)
 {
     l->p->needs_random = true;
     s->count = sw_tree_int(y, NULL, 16);
@@ -142,7 +142,7 @@ static struct sw_str run_random(struct eval *e, const struct step *s)
 
 /* ---- join, json ---- */
 
-static void load_join(struct loader *l, struct step *s, const struct sw_yaml *y)
+static void load_join(struct profile_loader *l, struct step *s, const struct sw_yaml *y)
 {
     if (y->kind == SW_YLIST)
         sw_load_pairs(l, y, &s->values);
@@ -172,11 +172,11 @@ static struct sw_str run_join(struct eval *e, const struct step *s)
     for (struct sw_str item; sw_list_next(&list, &item);)
         put_item(&out, s, item, &n);
     for (size_t i = 0; i < s->values.n; i++)
-        put_item(&out, s, sw_eval_phrase(e, &s->values.at[i].value), &n);
+        put_item(&out, s, sw_eval_string(e, &s->values.at[i].value), &n);
     return n == 0 ? ABSENT : sw_buf_move(&out, e->arena);
 }
 
-static void load_json(struct loader *l, struct step *s, const struct sw_yaml *y)
+static void load_json(struct profile_loader *l, struct step *s, const struct sw_yaml *y)
 {
     s->input = sw_load_symbol(l, y, y->text, 0);
     if (s->input != NULL && s->input->shape != SHAPE_LIST && s->input->shape != SHAPE_JSON)
@@ -205,11 +205,11 @@ static struct sw_str run_json(struct eval *e, const struct step *s)
 
 /* Loads a `digest` or `hmac` step. If the algorithm's name is a parameter, it is checked later by
  * the trial request. */
-static void load_digest(struct loader *l, struct step *s, const struct sw_yaml *y)
+static void load_digest(struct profile_loader *l, struct step *s, const struct sw_yaml *y)
 {
     unsigned char out[SW_DIGEST_MAX];
 
-    sw_load_phrase(l, y, &s->algorithm);
+    sw_load_string(l, y, &s->algorithm);
     if (strchr(y->text.p, '$') == NULL && sw_digest(y->text.p, SW_STR(""), out) == 0)
         LOAD_ERROR(l, y->at, NO_SUCH_DIGEST);
     sw_load_operand(l, sw_yaml_get(s->written, "data"), &s->data);
@@ -219,7 +219,7 @@ static void load_digest(struct loader *l, struct step *s, const struct sw_yaml *
 
 static struct sw_str run_digest(struct eval *e, const struct step *s)
 {
-    const char *name = sw_arena_str(e->arena, sw_eval_phrase(e, &s->algorithm)).p;
+    const char *name = sw_arena_str(e->arena, sw_eval_string(e, &s->algorithm)).p;
     struct sw_str data = sw_eval_operand(e, &s->data);
     struct sw_str key = sw_eval_operand(e, &s->key);
     size_t least = (size_t)s->count;
@@ -253,7 +253,7 @@ static struct sw_str run_url_encode(struct eval *e, const struct step *s)
     return data.p == NULL ? ABSENT : sw_buf_move(&out, e->arena);
 }
 
-static void load_decode(struct loader *l, struct step *s, const struct sw_yaml *y)
+static void load_decode(struct profile_loader *l, struct step *s, const struct sw_yaml *y)
 {
     s->prefix = sw_tree_text(y, "strip_prefix");
     sw_load_operand(l, y->kind == SW_YMAP ? sw_yaml_get(y, "value") : y, &s->data);
@@ -296,7 +296,7 @@ static const struct primitive primitives[] = {
     {"canon_headers", load_data, sw_canon_headers, .keys = {"lower"}},
 };
 
-static void declare_step(struct loader *l, const struct sw_yaml *map)
+static void declare_step(struct profile_loader *l, const struct sw_yaml *map)
 {
     struct symbol *symbol = sw_load_declare(l, map->key, map->key_at, FROM_STEP);
     const struct sw_yaml *out = sw_yaml_get(map, "out");
@@ -321,7 +321,7 @@ static void declare_step(struct loader *l, const struct sw_yaml *map)
     symbol->shape = l->p->steps[symbol->index].out == OUT_RAW ? SHAPE_RAW : SHAPE_TEXT;
 }
 
-static void load_step(struct loader *l, struct step *s)
+static void load_step(struct profile_loader *l, struct step *s)
 {
     const struct primitive *how = s->how;
     const struct sw_yaml *when = sw_yaml_get(s->written, "when");
@@ -337,13 +337,13 @@ static void load_step(struct loader *l, struct step *s)
     if (when != NULL)
         s->when = sw_load_symbol(l, when, when->text, 0);
     sw_load_pairs(l, sw_yaml_get(s->written, "values"), &s->values);
-    sw_load_phrase(l, sw_yaml_get(s->written, "else"), &s->otherwise);
+    sw_load_string(l, sw_yaml_get(s->written, "else"), &s->otherwise);
     if (how->load != NULL)
         how->load(l, s, sw_yaml_get(s->written, how->word));
 }
 
 /* All names are declared before any step is loaded, so that a step may refer to a later one. */
-void sw_load_sign(struct loader *l, const struct sw_yaml *list)
+void sw_load_sign(struct profile_loader *l, const struct sw_yaml *list)
 {
     for (const struct sw_yaml *y = list == NULL ? NULL : list->first; y != NULL; y = y->next) {
         if (y->count == 1)
@@ -363,7 +363,7 @@ struct sw_str sw_eval_step(struct eval *e, uint32_t index)
     if (step->state == LAZY_DONE || e->err.code != SW_OK)
         return step->value;
     if (step->state == LAZY_BEGUN) {
-        e->circle = s;
+        e->circular_step = s;
         return sw_eval_fail(e, _("%.*s needs itself, in a circle"), SW_STR_ARG(s->written->key));
     }
     step->state = LAZY_BEGUN;

@@ -16,10 +16,10 @@ struct sw_str sw_tree_text(const struct sw_yaml *map, const char *key)
 int64_t sw_tree_int(const struct sw_yaml *map, const char *key, int64_t otherwise)
 {
     const struct sw_yaml *y = key == NULL ? map : sw_yaml_get(map, key);
-    char room[SW_NUMBER_SIZE];
+    char buffer[SW_NUMBER_SIZE];
 
     if (y != NULL)
-        sw_str_int(sw_number_plain(y->text, room), &otherwise);
+        sw_str_int(sw_number_plain(y->text, buffer), &otherwise);
     return otherwise;
 }
 
@@ -62,7 +62,7 @@ static struct sw_yaml *alone(struct sw_arena *arena, const struct sw_yaml *y, bo
     return copy;
 }
 
-struct sw_yaml *sw_tree_secret(struct sw_arena *arena, const struct sw_yaml *y)
+struct sw_yaml *sw_tree_copy_secret(struct sw_arena *arena, const struct sw_yaml *y)
 {
     struct sw_yaml *copy = alone(arena, y, false);
     struct sw_yaml *last = NULL;
@@ -71,7 +71,7 @@ struct sw_yaml *sw_tree_secret(struct sw_arena *arena, const struct sw_yaml *y)
     copy->text = sw_arena_str(arena, y->text);
     copy->at.text = copy->key_at.text = ABSENT;
     for (const struct sw_yaml *c = y->first; c != NULL; c = c->next)
-        sw_yaml_append(copy, &last, sw_tree_secret(arena, c));
+        sw_yaml_append(copy, &last, sw_tree_copy_secret(arena, c));
     return copy;
 }
 

@@ -18,7 +18,7 @@ static bool is_name_end(char c)
 
 /* Parses one path segment, ".name" or "[3]", from the front of *rest. Returns false if it is
  * malformed. */
-static bool take_part(struct loader *l, struct sw_str *rest, struct path *out)
+static bool take_part(struct profile_loader *l, struct sw_str *rest, struct path *out)
 {
     struct sw_str name;
     size_t n = 1;
@@ -42,7 +42,7 @@ static bool take_part(struct loader *l, struct sw_str *rest, struct path *out)
     return true;
 }
 
-void sw_load_path(struct loader *l, const struct sw_yaml *y, struct path *out)
+void sw_load_path(struct profile_loader *l, const struct sw_yaml *y, struct path *out)
 {
     struct sw_str rest;
 
@@ -57,14 +57,15 @@ void sw_load_path(struct loader *l, const struct sw_yaml *y, struct path *out)
                    PATH_MAX_PARTS);
 }
 
-static const struct sw_yaml *entries_of(struct loader *l, const struct sw_yaml *y, size_t *n)
+static const struct sw_yaml *entries_of(struct profile_loader *l, const struct sw_yaml *y,
+                                        size_t *n)
 {
     if (y != NULL && y->kind == SW_YLIST && y->count == 0)
         LOAD_ERROR(l, y->at, _("%.*s: an empty list"), SW_STR_ARG(y->key));
     return sw_tree_entries(y, n);
 }
 
-void sw_load_paths(struct loader *l, const struct sw_yaml *y, struct paths *out)
+void sw_load_paths(struct profile_loader *l, const struct sw_yaml *y, struct paths *out)
 {
     y = entries_of(l, y, &out->n);
     out->at = SW_ARENA_ARRAY(l->keep, struct path, out->n);
@@ -132,7 +133,7 @@ static enum sw_json_kind kind_of(const struct sw_yaml *y)
     return sw_double_parse(y->text, &d) ? SW_JNUMBER : SW_JSTRING;
 }
 
-void sw_load_scalars(struct loader *l, const struct sw_yaml *y, struct scalars *out)
+void sw_load_scalars(struct profile_loader *l, const struct sw_yaml *y, struct scalars *out)
 {
     y = entries_of(l, y, &out->n);
     out->at = SW_ARENA_ARRAY(l->keep, struct scalar, out->n);
@@ -160,7 +161,7 @@ bool sw_scalars_have_text(const struct scalars *list, struct sw_str text)
 
 /* Counted repetition is rejected, because "(a{1,999}){1,999}" compiles to more memory than a
  * machine has. */
-regex_t *sw_load_pattern(struct loader *l, const struct sw_yaml *y, int flags)
+regex_t *sw_load_pattern(struct profile_loader *l, const struct sw_yaml *y, int flags)
 {
     struct pattern *p;
     struct sw_str text;
@@ -182,7 +183,7 @@ regex_t *sw_load_pattern(struct loader *l, const struct sw_yaml *y, int flags)
     return &p->compiled;
 }
 
-void sw_load_condition(struct loader *l, const struct sw_yaml *map, struct condition *c)
+void sw_load_condition(struct profile_loader *l, const struct sw_yaml *map, struct condition *c)
 {
     const struct sw_yaml *eq = sw_yaml_get(map, "eq");
     const struct sw_yaml *in = sw_yaml_get(map, "in");
@@ -199,7 +200,8 @@ void sw_load_condition(struct loader *l, const struct sw_yaml *map, struct condi
         LOAD_ERROR(l, map->at, _("an empty condition holds always"));
 }
 
-void sw_load_conditions(struct loader *l, const struct sw_yaml *list, struct conditions *out)
+void sw_load_conditions(struct profile_loader *l, const struct sw_yaml *list,
+                        struct conditions *out)
 {
     const struct sw_yaml *y = sw_tree_entries(list, &out->n);
 
@@ -320,11 +322,11 @@ struct sw_str sw_safe_text(const struct sw_gateway *gw, struct sw_arena *arena, 
                            size_t max)
 {
     struct sw_buf out = {0};
-    struct sw_str kept;
+    struct sw_str result;
 
     for (size_t at = 0; at < text.n && out.n < 4 * max;)
         at += put_safe(gw, sw_str_sub(text, at, text.n), &out);
-    kept = sw_arena_str(arena, sw_utf8_prefix(sw_buf_view(&out), max));
+    result = sw_arena_str(arena, sw_utf8_prefix(sw_buf_view(&out), max));
     sw_buf_free(&out);
-    return kept;
+    return result;
 }

@@ -1,6 +1,6 @@
 /* cell_format.h - the number formats of a workbook. Private to import/. */
-#ifndef INTAKE_CELL_FORMAT_H
-#define INTAKE_CELL_FORMAT_H
+#ifndef IMPORT_CELL_FORMAT_H
+#define IMPORT_CELL_FORMAT_H
 
 #include <shouwang/base/buf.h>
 

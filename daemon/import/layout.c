@@ -15,7 +15,7 @@
 
 enum { FULL_WIDTH = 0xff01 - '!' };
 
-struct loader {
+struct layout_loader {
     struct sw_layout *l;
     struct sw_diag *diag;
 };
@@ -43,7 +43,8 @@ struct sw_str sw_layout_plain(struct sw_arena *arena, struct sw_str text)
 
 /* Reads a string or a list of strings into an array of *n entries. Normalises them if `plain` is
  * set. */
-static struct sw_str *texts_of(struct loader *r, const struct sw_yaml *y, bool plain, size_t *n)
+static struct sw_str *texts_of(struct layout_loader *r, const struct sw_yaml *y, bool plain,
+                               size_t *n)
 {
     const struct sw_yaml *v = y == NULL ? NULL : y->kind == SW_YLIST ? y->first : y;
     struct sw_str *out;
@@ -59,7 +60,7 @@ static struct sw_str *texts_of(struct loader *r, const struct sw_yaml *y, bool p
 
 /* ---- columns ------------------------------------------------------------------------------ */
 
-static struct sw_layout_column *add_column(struct loader *r, const struct sw_yaml *header)
+static struct sw_layout_column *add_column(struct layout_loader *r, const struct sw_yaml *header)
 {
     struct sw_layout_column *c = &r->l->column[r->l->n_columns];
 
@@ -77,14 +78,14 @@ static struct sw_layout_column *add_column(struct loader *r, const struct sw_yam
     return c;
 }
 
-static size_t column_of(struct loader *r, const struct sw_yaml *header)
+static size_t column_of(struct layout_loader *r, const struct sw_yaml *header)
 {
     if (header == NULL)
         return SIZE_MAX;
     return (size_t)(add_column(r, header) - r->l->column);
 }
 
-static void read_subject(struct loader *r, const struct sw_yaml *map)
+static void read_subject(struct layout_loader *r, const struct sw_yaml *map)
 {
     static const char *const names[] = {"idno", "person", "household",
                                         "area"}; /* in the order of enum sw_layout_subject */
@@ -108,7 +109,7 @@ static void read_subject(struct loader *r, const struct sw_yaml *map)
 }
 
 /* Reads `who:`, the optional columns with the person's name, date of birth and village. */
-static void read_who(struct loader *r, const struct sw_yaml *map)
+static void read_who(struct layout_loader *r, const struct sw_yaml *map)
 {
     /* in the order of enum sw_layout_who */
     static const char *const names[] = {"name", "birth", "area"};
@@ -127,7 +128,7 @@ static void read_who(struct loader *r, const struct sw_yaml *map)
 
 /* Reads `key:`, the columns that together identify a row. A title that matches a column already
  * read refers to that column; any other adds a column. */
-static void read_key(struct loader *r, const struct sw_yaml *list)
+static void read_key(struct layout_loader *r, const struct sw_yaml *list)
 {
     for (const struct sw_yaml *y = list == NULL ? NULL : list->first; y != NULL; y = y->next) {
         struct sw_str title =
@@ -156,7 +157,8 @@ static bool is_item(const struct sw_field *f, struct sw_str item)
     return sw_enum_find(f->of, item) >= 0;
 }
 
-static void read_words(struct loader *r, struct sw_layout_column *c, const struct sw_yaml *map)
+static void read_words(struct layout_loader *r, struct sw_layout_column *c,
+                       const struct sw_yaml *map)
 {
     const struct sw_field *f = c->field;
     struct sw_layout_word *w;
@@ -182,7 +184,8 @@ static void read_words(struct loader *r, struct sw_layout_column *c, const struc
     c->word = w;
 }
 
-static void read_unit(struct loader *r, struct sw_layout_column *c, const struct sw_yaml *map)
+static void read_unit(struct layout_loader *r, struct sw_layout_column *c,
+                      const struct sw_yaml *map)
 {
     /* powers of ten, indexed by enum layout_unit */
     static const int64_t shifts[] = {0, 3, 4, -2};
@@ -201,7 +204,7 @@ static void read_unit(struct loader *r, struct sw_layout_column *c, const struct
     c->shift = shifts[read.unit];
 }
 
-static void check_constant(struct loader *r, const struct sw_layout_column *c,
+static void check_constant(struct layout_loader *r, const struct sw_layout_column *c,
                            const struct sw_yaml *value)
 {
     struct sw_json json;
@@ -211,7 +214,7 @@ static void check_constant(struct loader *r, const struct sw_layout_column *c,
         sw_diag_add(r->diag, SW_ERROR, value->at, "%s", why.text);
 }
 
-static void read_field(struct loader *r, const struct sw_yaml *y)
+static void read_field(struct layout_loader *r, const struct sw_yaml *y)
 {
     const struct sw_yaml *header = sw_yaml_get(y, "header");
     const struct sw_yaml *value = sw_yaml_get(y, "value");
@@ -252,7 +255,7 @@ static void read_field(struct loader *r, const struct sw_yaml *y)
 
 /* Checks that each required field of the event has a column. The field `person` needs none if the
  * row's subject is a person. */
-static void check_fields(struct loader *r, const struct sw_yaml *at)
+static void check_fields(struct layout_loader *r, const struct sw_yaml *at)
 {
     const struct sw_stream *st = r->l->stream;
 
@@ -271,7 +274,7 @@ static void check_fields(struct loader *r, const struct sw_yaml *at)
 
 /* ---- the whole layout ---- */
 
-static bool find_stream(struct loader *r, const struct sw_yaml *root, struct sw_str event)
+static bool find_stream(struct layout_loader *r, const struct sw_yaml *root, struct sw_str event)
 {
     const struct sw_yaml *feed = sw_yaml_get(root, "feed");
 
@@ -292,7 +295,7 @@ static bool find_stream(struct loader *r, const struct sw_yaml *root, struct sw_
     return true;
 }
 
-static void check_takes_back(struct loader *r, const struct sw_yaml *y)
+static void check_takes_back(struct layout_loader *r, const struct sw_yaml *y)
 {
     if (y != NULL && r->l->n_keys != 1)
         sw_diag_add(r->diag, SW_ERROR, y->key_at,
@@ -302,7 +305,7 @@ static void check_takes_back(struct loader *r, const struct sw_yaml *y)
 /* Reads `stated:`, the column with the date of the list. Also checks the requirements of event
  * types with `replaces:`: they need a key to match rows across lists, and cannot use
  * `takes_back:`. */
-static void read_stated(struct loader *r, const struct sw_yaml *root)
+static void read_stated(struct layout_loader *r, const struct sw_yaml *root)
 {
     const struct sw_yaml *y = sw_yaml_get(root, "stated");
     const struct sw_yaml *back = sw_yaml_get(root, "takes_back");
@@ -331,7 +334,7 @@ static void read_stated(struct loader *r, const struct sw_yaml *root)
                     SW_STR_ARG(r->l->stream->name));
 }
 
-static void read_all(struct loader *r, const struct sw_yaml *root)
+static void read_all(struct layout_loader *r, const struct sw_yaml *root)
 {
     struct layout_file file = {.header_rows = 1};
     struct sw_layout *l = r->l;
@@ -377,7 +380,7 @@ static struct sw_str base_name(struct sw_str path)
     return sw_str_sub(path, from, to - from);
 }
 
-static struct sw_layout *finish(struct loader *r, const struct sw_yaml *root, size_t errors)
+static struct sw_layout *finish(struct layout_loader *r, const struct sw_yaml *root, size_t errors)
 {
     if (root != NULL)
         read_all(r, root);
@@ -387,7 +390,8 @@ static struct sw_layout *finish(struct loader *r, const struct sw_yaml *root, si
     return NULL;
 }
 
-static struct loader begin(struct sw_str path, const struct sw_schema *schema, struct sw_diag *diag)
+static struct layout_loader begin(struct sw_str path, const struct sw_schema *schema,
+                                  struct sw_diag *diag)
 {
     struct sw_layout *l = sw_calloc(1, sizeof(*l));
 
@@ -395,13 +399,13 @@ static struct loader begin(struct sw_str path, const struct sw_schema *schema, s
     l->path = sw_arena_str(&l->arena, path);
     l->name = base_name(l->path);
     l->subject_column = l->time_column = l->takes_back_column = l->stated_column = SIZE_MAX;
-    return (struct loader){l, diag};
+    return (struct layout_loader){l, diag};
 }
 
 struct sw_layout *sw_layout_load(const char *path, const struct sw_schema *schema,
                                  struct sw_diag *diag)
 {
-    struct loader r = begin(sw_str(path), schema, diag);
+    struct layout_loader r = begin(sw_str(path), schema, diag);
     size_t errors = diag->errors;
 
     return finish(&r, sw_yaml_load(&r.l->arena, path, diag), errors);
@@ -410,7 +414,7 @@ struct sw_layout *sw_layout_load(const char *path, const struct sw_schema *schem
 struct sw_layout *sw_layout_parse(struct sw_str file, struct sw_str text,
                                   const struct sw_schema *schema, struct sw_diag *diag)
 {
-    struct loader r = begin(file, schema, diag);
+    struct layout_loader r = begin(file, schema, diag);
     size_t errors = diag->errors;
 
     return finish(&r, sw_yaml_parse(&r.l->arena, file, text, diag), errors);

@@ -1,7 +1,7 @@
 /* layout_internal.h - the structs that the tables of layout_keys.c read a layout file into. Private
  * to import/. */
-#ifndef INTAKE_LAYOUT_INTERNAL_H
-#define INTAKE_LAYOUT_INTERNAL_H
+#ifndef IMPORT_LAYOUT_INTERNAL_H
+#define IMPORT_LAYOUT_INTERNAL_H
 
 #include <shouwang/import/layout.h>
 

@@ -246,7 +246,7 @@ static int by_line(const void *a, const void *b)
 static void put_cell(struct sw_buf *out, struct sw_str cell, bool first)
 {
     struct sw_str clean = sw_cell_clean(cell);
-    struct sw_buf kept = {0};
+    struct sw_buf guarded = {0};
     size_t digits = 0;
 
     while (digits < clean.n && clean.p[digits] >= '0' && clean.p[digits] <= '9')
@@ -255,10 +255,10 @@ static void put_cell(struct sw_buf *out, struct sw_str cell, bool first)
         sw_csv_put(out, cell, first);
         return;
     }
-    sw_buf_char(&kept, '\t');
-    sw_buf_str(&kept, clean);
-    sw_csv_put(out, sw_buf_view(&kept), first);
-    sw_buf_free(&kept);
+    sw_buf_char(&guarded, '\t');
+    sw_buf_str(&guarded, clean);
+    sw_csv_put(out, sw_buf_view(&guarded), first);
+    sw_buf_free(&guarded);
 }
 
 static bool is_own_column(const struct sw_table *t, struct sw_arena *arena, size_t i)

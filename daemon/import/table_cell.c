@@ -50,7 +50,7 @@ bool table_is_blank(const struct sw_layout *l, struct sw_arena *arena, struct sw
     return plain.n == 0;
 }
 
-static bool tell_spoilt(struct sw_err *why, struct sw_str cell)
+static bool fail_rounded(struct sw_err *why, struct sw_str cell)
 {
     sw_fail(why, SW_EINVALID,
             _("Excel has turned a long number into %.*s and its digits are lost; set the column "
@@ -60,7 +60,7 @@ static bool tell_spoilt(struct sw_err *why, struct sw_str cell)
 }
 
 /* Copies `s` into `buffer`, mapping full-width digits, letters and signs to ASCII. */
-static struct sw_str narrow(struct sw_str s, char *room, size_t size)
+static struct sw_str narrow(struct sw_str s, char *buffer, size_t size)
 {
     enum { FULL_WIDTH = 0xff01 - '!' };
     size_t n = 0;
@@ -70,9 +70,9 @@ static struct sw_str narrow(struct sw_str s, char *room, size_t size)
 
         if (c >= FULL_WIDTH + '!' && c <= FULL_WIDTH + '~')
             c -= FULL_WIDTH;
-        n += c < 0 ? 0 : sw_utf8_put(room + n, (uint32_t)c);
+        n += c < 0 ? 0 : sw_utf8_put(buffer + n, (uint32_t)c);
     }
-    return (struct sw_str){room, n};
+    return (struct sw_str){buffer, n};
 }
 
 /* ---- codes -------------------------------------------------------------------------------- */
@@ -111,7 +111,7 @@ static bool is_error(struct sw_str s)
            (marks == 1 && s.n > 2 && (s.p[s.n - 1] == '!' || s.p[s.n - 1] == '?'));
 }
 
-static bool tell_error(struct sw_err *why, struct sw_str cell)
+static bool fail_formula_error(struct sw_err *why, struct sw_str cell)
 {
     sw_fail(why, SW_EINVALID, _("the spreadsheet has an error here: %.*s"),
             SW_STR_ARG(sw_utf8_prefix(cell, 30)));
@@ -120,35 +120,35 @@ static bool tell_error(struct sw_err *why, struct sw_str cell)
 
 /* Copies an identity number into `buffer` without blanks, as in 610999 19500101 0014, and with a
  * final x in upper case. */
-static struct sw_str joined(struct sw_str s, char *room)
+static struct sw_str joined(struct sw_str s, char *buffer)
 {
     size_t n = 0;
 
     for (size_t i = 0; i < s.n; i++) {
         if (s.p[i] != ' ')
-            room[n++] = s.p[i];
+            buffer[n++] = s.p[i];
     }
-    if (n == 18 && room[17] == 'x')
-        room[17] = 'X';
-    return (struct sw_str){room, n};
+    if (n == 18 && buffer[17] == 'x')
+        buffer[17] = 'X';
+    return (struct sw_str){buffer, n};
 }
 
 bool table_code(struct sw_arena *arena, enum sw_field_type type, struct sw_str cell,
                 struct sw_str *out, struct sw_err *why)
 {
-    char *room = sw_arena_alloc(arena, cell.n + 4);
-    struct sw_str s = narrow(cell, room, cell.n + 4);
+    char *buffer = sw_arena_alloc(arena, cell.n + 4);
+    struct sw_str s = narrow(cell, buffer, cell.n + 4);
 
     if (is_error(s))
-        return tell_error(why, s);
+        return fail_formula_error(why, s);
     if (is_decimal(s)) /* a code that was exported as a float, such as 610999101201.0 */
         s.n -= 2;
     if (sw_cell_is_spoilt(s) || (type == SW_FPERSON && is_rounded_id(s)))
-        return tell_spoilt(why, s);
+        return fail_rounded(why, s);
     if (s.n > 200)
         return fail(why, _("a number or code is expected"), cell);
     if (type == SW_FPERSON)
-        s = joined(s, room);
+        s = joined(s, buffer);
     *out = s;
     return true;
 }
@@ -281,13 +281,13 @@ static bool put_digits(struct sw_str s, struct amount *a)
  * `shift` is the column's unit. Returns false if the cell is not a number. */
 static bool read_amount(struct sw_str cell, int64_t shift, struct amount *a)
 {
-    char room[SW_NUMBER_SIZE];
+    char buffer[SW_NUMBER_SIZE];
     struct sw_str s;
 
     *a = (struct amount){.shift = shift};
     if (cell.n > SW_NUMBER_SIZE - 4)
         return false;
-    s = bare_digits(narrow(cell, room, sizeof(room)), a);
+    s = bare_digits(narrow(cell, buffer, sizeof(buffer)), a);
     if (s.n == 0)
         return false;
     if (s.p[0] == '.')
@@ -307,7 +307,7 @@ static bool read_money(struct sw_arena *arena, const struct sw_layout_column *c,
     int64_t fen;
 
     if (sw_cell_is_spoilt(cell))
-        return tell_spoilt(why, cell);
+        return fail_rounded(why, cell);
     if (is_share(cell) || !read_amount(cell, c->shift, &a) ||
         !sw_fen_parse((struct sw_str){a.text, a.n}, &fen))
         return fail(why, _("an amount is expected, fen the smallest"), cell);
@@ -371,8 +371,8 @@ static struct sw_str word_of(struct sw_arena *arena, const struct sw_layout_colu
     return item;
 }
 
-static bool tell_words(struct sw_arena *arena, const struct sw_layout_column *c, struct sw_str cell,
-                       struct sw_err *why)
+static bool fail_unknown_word(struct sw_arena *arena, const struct sw_layout_column *c,
+                              struct sw_str cell, struct sw_err *why)
 {
     struct sw_buf text = {0};
 
@@ -418,17 +418,17 @@ static bool convert(struct sw_arena *arena, const struct sw_layout *l,
     case SW_FAREA: return table_code(arena, c->field->type, cell, &out->text, why);
     case SW_FENUM:
         out->text = word_of(arena, c, cell);
-        return out->text.n > 0 || tell_words(arena, c, cell, why);
+        return out->text.n > 0 || fail_unknown_word(arena, c, cell, why);
     case SW_FBOOL:
         out->text = word_of(arena, c, cell);
         out->kind = sw_str_is(out->text, "true") ? SW_JTRUE : SW_JFALSE;
-        return out->text.n > 0 || tell_words(arena, c, cell, why);
+        return out->text.n > 0 || fail_unknown_word(arena, c, cell, why);
     case SW_FSTRING: break;
     }
     if (is_error(cell))
-        return tell_error(why, cell);
+        return fail_formula_error(why, cell);
     out->text = cell;
-    return !sw_cell_is_spoilt(cell) || tell_spoilt(why, cell);
+    return !sw_cell_is_spoilt(cell) || fail_rounded(why, cell);
 }
 
 bool table_value(struct sw_arena *arena, const struct sw_layout *l,

@@ -5,8 +5,8 @@
 #include <shouwang/base/i18n.h>
 
 enum {
-    KEPT = 15,
-    LOOKED_THROUGH = 500,
+    EXCEL_DIGITS = 15,
+    ROWS_SEARCHED = 500,
     SURE = 6 /* Six trailing zeros in total occur by chance once in a million tables. */
 };
 
@@ -15,19 +15,19 @@ struct column {
     size_t rows, zeros;
 };
 
-static void look_at(struct column *c, struct sw_str cell)
+static void count_cell(struct column *c, struct sw_str cell)
 {
     size_t digits = 0;
     size_t zeros = 0;
 
     while (digits < cell.n && cell.p[digits] >= '0' && cell.p[digits] <= '9')
         digits++;
-    if (digits <= KEPT)
+    if (digits <= EXCEL_DIGITS)
         return;
     while (zeros < digits && cell.p[digits - 1 - zeros] == '0')
         zeros++;
-    c->is_whole |= digits < cell.n || zeros < digits - KEPT;
-    c->zeros += digits - KEPT;
+    c->is_whole |= digits < cell.n || zeros < digits - EXCEL_DIGITS;
+    c->zeros += digits - EXCEL_DIGITS;
     c->rows++;
 }
 
@@ -38,9 +38,9 @@ static void find_cut(const struct sw_csv *rest, bool cut[SW_CSV_FIELDS])
     struct sw_csv csv = *rest;
     struct sw_csv_row row;
 
-    for (size_t n = 0; n < LOOKED_THROUGH && sw_csv_next(&csv, &arena, &row); n++) {
+    for (size_t n = 0; n < ROWS_SEARCHED && sw_csv_next(&csv, &arena, &row); n++) {
         for (size_t i = 0; i < row.n; i++)
-            look_at(&column[i], sw_cell_clean(row.field[i]));
+            count_cell(&column[i], sw_cell_clean(row.field[i]));
         sw_arena_reset(&arena);
     }
     sw_arena_free(&arena);
@@ -48,7 +48,7 @@ static void find_cut(const struct sw_csv *rest, bool cut[SW_CSV_FIELDS])
         cut[i] = column[i].zeros >= SURE && column[i].rows > 1 && !column[i].is_whole;
 }
 
-static enum sw_code tell(struct sw_str title, struct sw_err *err)
+static enum sw_code fail_cut(struct sw_str title, struct sw_err *err)
 {
     return sw_fail(err, SW_EINVALID,
                    _("column %.*s: all long numbers end in 0 from the 16th digit on: Excel has cut "
@@ -64,7 +64,7 @@ enum sw_code sw_table_check_cut(const struct sw_csv *rest, const struct sw_csv_r
     find_cut(rest, cut);
     for (size_t i = 0; i < head->n; i++) {
         if (cut[i])
-            return tell(head->field[i], err);
+            return fail_cut(head->field[i], err);
     }
     return SW_OK;
 }
@@ -90,7 +90,7 @@ enum sw_code table_check_codes(struct sw_table *t, struct sw_err *err)
     find_cut(&t->rest, cut);
     for (size_t i = 0; i < l->n_columns; i++) {
         if (is_code(l, i) && t->cell[i] < SW_CSV_FIELDS && cut[t->cell[i]])
-            return tell(l->column[i].label, err);
+            return fail_cut(l->column[i].label, err);
     }
     return SW_OK;
 }

@@ -123,7 +123,7 @@ static void read_who(struct row *r)
 
 /* Checks whether the row has a name together with a date of birth or a village. A name alone is too
  * ambiguous. */
-static bool is_told_by_name(const struct row *r)
+static bool is_identified_by_name(const struct row *r)
 {
     return r->who[SW_WHO_NAME].n > 0 && (r->who[SW_WHO_BIRTH].n > 0 || r->who[SW_WHO_AREA].n > 0);
 }
@@ -141,7 +141,7 @@ static void read_subject(struct row *r)
 
     if (!is_blank && table_code(&r->t->row_arena, types[r->l->subject], cell, &r->subject, &why))
         return;
-    if (is_told_by_name(r)) {
+    if (is_identified_by_name(r)) {
         r->subject = r->who[SW_WHO_NAME];
         r->by_name = true;
         return;

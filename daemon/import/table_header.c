@@ -7,7 +7,7 @@
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
-enum { LOOKED_THROUGH = 30 };
+enum { ROWS_SEARCHED = 30 };
 
 /* A candidate header, and how well it matches the layout. */
 struct found {
@@ -127,12 +127,12 @@ static bool is_better(const struct found *a, const struct found *b)
 
 /* Searches the first rows for a header with this separator, and updates *best with any better
  * candidate. `f` is scratch space. */
-static void look_through(struct sw_table *t, char separator, struct found *f, struct found *best)
+static void search_header(struct sw_table *t, char separator, struct found *f, struct found *best)
 {
     struct sw_csv csv = {.rest = sw_buf_view(&t->text), .separator = separator, .guarded = true};
     const struct sw_layout *l = t->facts.layout;
 
-    for (size_t i = 0; i < LOOKED_THROUGH && best->lacks > 0; i++) {
+    for (size_t i = 0; i < ROWS_SEARCHED && best->lacks > 0; i++) {
         f->upper.n = 0;
         if (!sw_csv_next(&csv, &t->head_arena, &f->head))
             return;
@@ -150,7 +150,8 @@ static void look_through(struct sw_table *t, char separator, struct found *f, st
     }
 }
 
-static void tell_lacking(const struct sw_table *t, const struct found *f, struct sw_err *err)
+static void fail_missing_columns(const struct sw_table *t, const struct found *f,
+                                 struct sw_err *err)
 {
     const struct sw_layout *l = t->facts.layout;
     struct sw_buf names = {0};
@@ -237,9 +238,9 @@ enum sw_code table_find_header(struct sw_table *t, struct sw_err *err)
 
     f[1].lacks = SIZE_MAX;
     for (size_t i = 0; i < SW_COUNTOF(separators); i++)
-        look_through(t, separators[i], &f[0], &f[1]);
+        search_header(t, separators[i], &f[0], &f[1]);
     if (f[1].lacks > 0) {
-        tell_lacking(t, &f[1], err);
+        fail_missing_columns(t, &f[1], err);
         rc = SW_EINVALID;
     } else if (f[1].twice > 0) {
         rc = sw_fail(err, SW_EINVALID, _("two columns of line %u are called %.*s"), f[1].head.line,

@@ -1,6 +1,6 @@
 /* table_internal.h - the declarations shared by the table*.c files. Private to import/. */
-#ifndef INTAKE_TABLE_INTERNAL_H
-#define INTAKE_TABLE_INTERNAL_H
+#ifndef IMPORT_TABLE_INTERNAL_H
+#define IMPORT_TABLE_INTERNAL_H
 
 #include <shouwang/base/cell.h>
 #include <shouwang/base/csv.h>

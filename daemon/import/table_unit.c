@@ -89,11 +89,11 @@ static bool strip_words(struct sw_str *s)
     return any;
 }
 
-static const struct unit *unit_of(struct sw_str word, bool is_said)
+static const struct unit *unit_of(struct sw_str word, bool is_announced)
 {
-    is_said |= strip_words(&word);
+    is_announced |= strip_words(&word);
     for (size_t i = 0; i < SW_COUNTOF(units); i++) {
-        if (sw_str_is(word, units[i].word) || (is_said && sw_str_is(word, units[i].bare)))
+        if (sw_str_is(word, units[i].word) || (is_announced && sw_str_is(word, units[i].bare)))
             return &units[i];
     }
     return NULL;
@@ -147,14 +147,14 @@ struct sw_str table_without_unit(struct sw_str title)
 
 static enum sw_code read_note(struct sw_table *t, const struct sw_csv_row *row, struct sw_err *err)
 {
-    bool is_said = false; /* the previous word was "单位", possibly in the previous cell */
+    bool is_announced = false; /* the previous word was "单位", possibly in the previous cell */
 
     for (size_t i = 0; i < row->n; i++) {
         struct sw_str rest = sw_layout_plain(&t->head_arena, row->field[i]);
 
         while (rest.n > 0) {
             struct sw_str word = next_word(&rest);
-            const struct unit *unit = unit_of(word, is_said);
+            const struct unit *unit = unit_of(word, is_announced);
 
             if (is_foreign(word))
                 return sw_fail(err, SW_EINVALID,
@@ -169,7 +169,7 @@ static enum sw_code read_note(struct sw_table *t, const struct sw_csv_row *row, 
             if (unit != NULL)
                 t->unit = unit->word;
             if (word.n > 0)
-                is_said = strip_words(&word) && word.n == 0;
+                is_announced = strip_words(&word) && word.n == 0;
         }
     }
     return SW_OK;

@@ -15,7 +15,7 @@
 
 enum { ROWS_MAX = 1048576, COLUMNS_MAX = 16384 }; /* Excel's limits */
 
-struct part { /* a sheet, or a relationship that maps an id to a file in the archive */
+struct archive_entry { /* a sheet, or a relationship that maps an id to a file in the archive */
     struct sw_str name, id, file;
 };
 
@@ -23,8 +23,8 @@ struct sw_workbook {
     zip_t *archive;
     struct sw_arena arena;
     bool since_1904;
-    SW_ROWS(struct part) relations;
-    SW_ROWS(struct part) sheets;
+    SW_ROWS(struct archive_entry) relations;
+    SW_ROWS(struct archive_entry) sheets;
     SW_ROWS(struct sw_str) texts;
     SW_ROWS(struct cell_format) formats; /* indexed by a cell's style number */
     SW_ROWS(struct numbered) codes;      /* the custom number formats that the workbook defines */
@@ -82,12 +82,12 @@ static enum sw_code unpack(struct sw_workbook *w, struct sw_str name, struct sw_
 /* ---- XML ---------------------------------------------------------------------------------- */
 
 /* The state of parsing one XML file of the archive. */
-struct reading {
+struct xml_stream {
     struct sw_workbook *w;
     XML_Parser parser;
     struct sw_buf text; /* character data collected from the current element */
     /* inside an element whose text is wanted; inside a phonetic guide (rPh) */
-    bool keeps, skips;
+    bool in_text, in_phonetic;
     bool in_cells; /* inside <cellXfs> of styles.xml, the list of styles that cells refer to */
     /* The remaining members are used only for sheets. */
     struct sw_buf *out;
@@ -130,9 +130,9 @@ static int64_t attribute_int(const XML_Char **attributes, const char *name, int6
 
 static void XMLCALL on_text(void *ctx, const XML_Char *text, int n)
 {
-    struct reading *r = ctx;
+    struct xml_stream *r = ctx;
 
-    if (r->keeps && !r->skips)
+    if (r->in_text && !r->in_phonetic)
         sw_buf_put(&r->text, text, (size_t)n);
 }
 
@@ -141,7 +141,7 @@ static void XMLCALL on_text(void *ctx, const XML_Char *text, int n)
 static void XMLCALL on_doctype(void *ctx, const XML_Char *name, const XML_Char *system,
                                const XML_Char *public, int has_subset)
 {
-    struct reading *r = ctx;
+    struct xml_stream *r = ctx;
 
     (void)name;
     (void)system;
@@ -150,8 +150,9 @@ static void XMLCALL on_doctype(void *ctx, const XML_Char *name, const XML_Char *
     XML_StopParser(r->parser, XML_FALSE);
 }
 
-static enum sw_code read_part(struct reading *r, struct sw_str file, XML_StartElementHandler start,
-                              XML_EndElementHandler end, struct sw_err *err)
+static enum sw_code parse_file(struct xml_stream *r, struct sw_str file,
+                               XML_StartElementHandler start, XML_EndElementHandler end,
+                               struct sw_err *err)
 {
     enum { PIECE = 1 << 20 };
     struct sw_buf bytes = {0};
@@ -183,12 +184,12 @@ static enum sw_code read_part(struct reading *r, struct sw_str file, XML_StartEl
 
 static void XMLCALL on_relation(void *ctx, const XML_Char *name, const XML_Char **attributes)
 {
-    struct reading *r = ctx;
+    struct xml_stream *r = ctx;
     struct sw_str target = attribute(attributes, "Target");
 
     if (!is(name, "Relationship"))
         return;
-    *SW_ADD(r->w->relations) = (struct part){
+    *SW_ADD(r->w->relations) = (struct archive_entry){
         .id = sw_arena_str(&r->w->arena, attribute(attributes, "Id")),
         .file = target.n > 0 && target.p[0] == '/'
                     ? sw_arena_str(&r->w->arena, sw_str_sub(target, 1, target.n))
@@ -198,17 +199,18 @@ static void XMLCALL on_relation(void *ctx, const XML_Char *name, const XML_Char 
 
 static void XMLCALL on_workbook(void *ctx, const XML_Char *name, const XML_Char **attributes)
 {
-    struct reading *r = ctx;
+    struct xml_stream *r = ctx;
     struct sw_str state = attribute(attributes, "state");
     struct sw_str since = attribute(attributes, "date1904");
-    struct part *sheet;
+    struct archive_entry *sheet;
 
     if (is(name, "workbookPr"))
         r->w->since_1904 = sw_str_is(since, "1") || sw_str_is(since, "true");
     if (!is(name, "sheet") || (state.n > 0 && !sw_str_is(state, "visible")))
         return;
     sheet = SW_ADD(r->w->sheets);
-    *sheet = (struct part){.name = sw_arena_str(&r->w->arena, attribute(attributes, "name"))};
+    *sheet =
+        (struct archive_entry){.name = sw_arena_str(&r->w->arena, attribute(attributes, "name"))};
     for (size_t i = 0; attributes[i] != NULL; i += 2) {
         if (is(attributes[i], "id")) /* r:id, with any prefix */
             sheet->id = sw_arena_str(&r->w->arena, sw_str(attributes[i + 1]));
@@ -221,7 +223,7 @@ static void XMLCALL on_workbook(void *ctx, const XML_Char *name, const XML_Char 
 
 static void XMLCALL on_style(void *ctx, const XML_Char *name, const XML_Char **attributes)
 {
-    struct reading *r = ctx;
+    struct xml_stream *r = ctx;
     int64_t id = attribute_int(attributes, "numFmtId", 0);
 
     if (is(name, "numFmt"))
@@ -234,28 +236,28 @@ static void XMLCALL on_style(void *ctx, const XML_Char *name, const XML_Char **a
 
 static void XMLCALL on_style_end(void *ctx, const XML_Char *name)
 {
-    struct reading *r = ctx;
+    struct xml_stream *r = ctx;
 
     r->in_cells &= !is(name, "cellXfs");
 }
 
 static void XMLCALL on_string(void *ctx, const XML_Char *name, const XML_Char **attributes)
 {
-    struct reading *r = ctx;
+    struct xml_stream *r = ctx;
 
     (void)attributes;
     if (is(name, "si"))
         sw_buf_clear(&r->text);
-    r->keeps |= is(name, "t");
-    r->skips |= is(name, "rPh");
+    r->in_text |= is(name, "t");
+    r->in_phonetic |= is(name, "rPh");
 }
 
 static void XMLCALL on_string_end(void *ctx, const XML_Char *name)
 {
-    struct reading *r = ctx;
+    struct xml_stream *r = ctx;
 
-    r->keeps &= !is(name, "t");
-    r->skips &= !is(name, "rPh");
+    r->in_text &= !is(name, "t");
+    r->in_phonetic &= !is(name, "rPh");
     if (is(name, "si"))
         *SW_ADD(r->w->texts) = sw_arena_str(&r->w->arena, sw_buf_view(&r->text));
 }
@@ -273,7 +275,7 @@ static int64_t column_of(struct sw_str cell)
     return column;
 }
 
-static void begin_cell(struct reading *r, const XML_Char **attributes)
+static void begin_cell(struct xml_stream *r, const XML_Char **attributes)
 {
     struct sw_str type = attribute(attributes, "t");
     int64_t column = column_of(attribute(attributes, "r"));
@@ -291,7 +293,7 @@ static void begin_cell(struct reading *r, const XML_Char **attributes)
 
 static void XMLCALL on_cell(void *ctx, const XML_Char *name, const XML_Char **attributes)
 {
-    struct reading *r = ctx;
+    struct xml_stream *r = ctx;
 
     if (is(name, "row")) {
         int64_t row = attribute_int(attributes, "r", r->row + 1);
@@ -304,12 +306,12 @@ static void XMLCALL on_cell(void *ctx, const XML_Char *name, const XML_Char **at
         begin_cell(r, attributes);
     }
     r->has_formula |= is(name, "f");
-    r->skips |= is(name, "rPh");
-    r->keeps = is(name, "v") || is(name, "t");
+    r->in_phonetic |= is(name, "rPh");
+    r->in_text = is(name, "v") || is(name, "t");
 }
 
 /* Returns the text of the current cell as a spreadsheet would display it. */
-static struct sw_str seen(struct reading *r)
+static struct sw_str displayed_text(struct xml_stream *r)
 {
     static const struct cell_format general = {.kind = CELL_NUMBER};
     const struct sw_workbook *w = r->w;
@@ -330,9 +332,9 @@ static struct sw_str seen(struct reading *r)
     return sw_buf_view(&r->value);
 }
 
-static void end_cell(struct reading *r)
+static void end_cell(struct xml_stream *r)
 {
-    struct sw_str text = seen(r);
+    struct sw_str text = displayed_text(r);
     struct sw_buf line = {0};
 
     if (text.n == 0 || r->at < r->column || r->at > COLUMNS_MAX)
@@ -347,10 +349,10 @@ static void end_cell(struct reading *r)
 
 static void XMLCALL on_cell_end(void *ctx, const XML_Char *name)
 {
-    struct reading *r = ctx;
+    struct xml_stream *r = ctx;
 
-    r->keeps = false;
-    r->skips &= !is(name, "rPh");
+    r->in_text = false;
+    r->in_phonetic &= !is(name, "rPh");
     if (is(name, "c"))
         end_cell(r);
 }
@@ -373,20 +375,20 @@ static bool is_there(enum sw_code rc)
 enum sw_code sw_workbook_open(struct sw_workbook **out, struct sw_str bytes, struct sw_err *err)
 {
     struct sw_workbook *w = sw_calloc(1, sizeof(*w));
-    struct reading r = {.w = w};
+    struct xml_stream r = {.w = w};
     enum sw_code rc;
 
     *out = NULL;
     w->archive = open_archive(bytes);
     rc = w->archive == NULL ? damaged(err) : SW_OK;
     if (rc == SW_OK)
-        rc = read_part(&r, SW_STR("xl/_rels/workbook.xml.rels"), on_relation, NULL, err);
+        rc = parse_file(&r, SW_STR("xl/_rels/workbook.xml.rels"), on_relation, NULL, err);
     if (rc == SW_OK)
-        rc = read_part(&r, SW_STR("xl/workbook.xml"), on_workbook, NULL, err);
+        rc = parse_file(&r, SW_STR("xl/workbook.xml"), on_workbook, NULL, err);
     if (rc == SW_OK)
-        rc = read_part(&r, SW_STR("xl/styles.xml"), on_style, on_style_end, err);
+        rc = parse_file(&r, SW_STR("xl/styles.xml"), on_style, on_style_end, err);
     if (is_there(rc))
-        rc = read_part(&r, SW_STR("xl/sharedStrings.xml"), on_string, on_string_end, err);
+        rc = parse_file(&r, SW_STR("xl/sharedStrings.xml"), on_string, on_string_end, err);
     if (is_there(rc))
         *out = w;
     else
@@ -422,8 +424,8 @@ struct sw_str sw_workbook_sheet_name(const struct sw_workbook *w, size_t i)
 enum sw_code sw_workbook_csv(struct sw_workbook *w, size_t i, struct sw_buf *out,
                              struct sw_err *err)
 {
-    struct reading r = {.w = w, .out = out};
-    enum sw_code rc = read_part(&r, w->sheets.at[i].file, on_cell, on_cell_end, err);
+    struct xml_stream r = {.w = w, .out = out};
+    enum sw_code rc = parse_file(&r, w->sheets.at[i].file, on_cell, on_cell_end, err);
 
     sw_buf_char(out, '\n');
     return rc;

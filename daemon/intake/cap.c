@@ -16,18 +16,18 @@
 
 #define NAMESPACE "urn:oasis:names:tc:emergency:cap:1.2"
 /* Validity of an alert without <expires>, which CAP leaves to the recipient. */
-#define USUAL_LIFE (86400 * SW_SECOND)
+#define DEFAULT_VALIDITY (86400 * SW_SECOND)
 
 enum {
     NAME_LETTERS = SW_WARNING_LETTERS,
     ID_SIZE = 64,
     REFERENCES_MAX = 100,
-    REFERENCES_KEPT = 500, /* characters of unmatched references that are stored */
-    TITLE_MAX = 40,        /* characters of a warning's title that are stored */
-    SHOWN = 40             /* characters of a bad value that an error message quotes */
+    REFERENCES_STORED = 500, /* characters of unmatched references that are stored */
+    TITLE_MAX = 40,          /* characters of a warning's title that are stored */
+    SHOWN = 40               /* characters of a bad value that an error message quotes */
 };
 
-struct reading {
+struct cap_reader {
     const struct sw_post *in;
     struct sw_posted *out;
     struct sw_err *err;
@@ -44,7 +44,7 @@ struct reading {
     } * area;                   /* indexed by area number */
 };
 
-static enum sw_refusal bad(struct reading *r, const char *element, const char *wanted,
+static enum sw_refusal bad(struct cap_reader *r, const char *element, const char *wanted,
                            struct sw_str got)
 {
     sw_fail(r->err, SW_EINVALID, _("CAP: <%s> must be %s, not \"%.*s\""), element, wanted,
@@ -52,7 +52,7 @@ static enum sw_refusal bad(struct reading *r, const char *element, const char *w
     return SW_REFUSED_BAD_FIELD;
 }
 
-static enum sw_refusal read_time(struct reading *r, const char *element, struct sw_str text,
+static enum sw_refusal read_time(struct cap_reader *r, const char *element, struct sw_str text,
                                  sw_time *at)
 {
     return cap_time(text, r->in->schema->zone, at)
@@ -81,7 +81,7 @@ static void plain_digest_of(struct sw_str text, char out[NAME_LETTERS + 1])
     sw_buf_free(&plain);
 }
 
-static struct sw_str with_sender(const struct reading *r, struct sw_str identifier)
+static struct sw_str with_sender(const struct cap_reader *r, struct sw_str identifier)
 {
     return sw_arena_printf(&r->out->arena, "%.*s,%.*s", SW_STR_ARG(xml_text(r->alert, "sender")),
                            SW_STR_ARG(identifier));
@@ -93,7 +93,7 @@ static struct sw_str event_id(const char *name, uint32_t n, char out[ID_SIZE])
     return sw_str(out);
 }
 
-static void begin_event(struct reading *r, struct sw_jw *w, struct sw_str id, struct sw_str type,
+static void begin_event(struct cap_reader *r, struct sw_jw *w, struct sw_str id, struct sw_str type,
                         struct sw_str subject)
 {
     sw_cloudevent_begin(w, id, r->in->source, type, subject);
@@ -101,14 +101,14 @@ static void begin_event(struct reading *r, struct sw_jw *w, struct sw_str id, st
     sw_jw_member(w, "capidentifier", sw_utf8_prefix(xml_text(r->alert, "identifier"), ID_SIZE));
 }
 
-static enum sw_refusal end_event(struct reading *r, struct sw_jw *w)
+static enum sw_refusal end_event(struct cap_reader *r, struct sw_jw *w)
 {
     sw_jw_end(w);
     return sw_posted_add(r->out, sw_buf_move(w->out, &r->out->arena), r->err);
 }
 
 /* Adds a warning with `json` as its data or, if `info` is NULL, the retraction of that id. */
-static enum sw_refusal put_event(struct reading *r, uint32_t area, struct sw_str id,
+static enum sw_refusal put_event(struct cap_reader *r, uint32_t area, struct sw_str id,
                                  const struct xml *info, struct sw_str json)
 {
     struct sw_str code = sw_area_code(r->in->registry, area);
@@ -131,13 +131,13 @@ static enum sw_refusal put_event(struct reading *r, uint32_t area, struct sw_str
 /* ---- event data ---- */
 
 /* Writes the day of a time element into a date field, or its hour into the field of `end_hour:`. */
-static enum sw_refusal put_time(struct reading *r, const struct xml *info, const char *element,
+static enum sw_refusal put_time(struct cap_reader *r, const struct xml *info, const char *element,
                                 const struct sw_field *f, struct sw_jw *w)
 {
     const struct sw_zone *zone = r->in->schema->zone;
     struct sw_str text = xml_text(info, element);
     bool is_end = strcmp(element, "expires") == 0;
-    sw_time at = r->sent + (is_end ? USUAL_LIFE : 0);
+    sw_time at = r->sent + (is_end ? DEFAULT_VALIDITY : 0);
     enum sw_refusal why = text.n == 0 ? SW_ACCEPTED : read_time(r, element, text, &at);
     /* a warning that ends at midnight belongs to the day before */
     sw_day day = sw_zone_day(zone, at - is_end);
@@ -154,7 +154,7 @@ static enum sw_refusal put_time(struct reading *r, const struct xml *info, const
 }
 
 /* Checks whether a warning is over although a schema without `end_hour:` would count it today. */
-static bool is_over_unnoticed(const struct reading *r, const struct xml *info)
+static bool is_over_unnoticed(const struct cap_reader *r, const struct xml *info)
 {
     sw_time at;
 
@@ -163,13 +163,13 @@ static bool is_over_unnoticed(const struct reading *r, const struct xml *info)
 }
 
 /* Writes one field of the event's data. `how` is the field's entry under `cap:` in the schema. */
-static enum sw_refusal put_field(struct reading *r, const struct xml *info,
+static enum sw_refusal put_field(struct cap_reader *r, const struct xml *info,
                                  const struct sw_yaml *how, struct sw_jw *w)
 {
     const struct sw_field *f = sw_stream_field(r->st, how->key, NULL);
     const char *element = sw_yaml_get(how, "from")->text.p;
     const struct sw_yaml *value;
-    struct sw_str said = cap_words(&r->out->arena, info, element);
+    struct sw_str text = cap_words(&r->out->arena, info, element);
     struct sw_buf words = {0};
     struct sw_str wanted;
 
@@ -177,7 +177,7 @@ static enum sw_refusal put_field(struct reading *r, const struct xml *info,
     if (f->type == SW_FDATE || f->type == SW_FNUMBER)
         return put_time(r, info, element, f, w);
     for (value = sw_yaml_get(how, "words")->first;
-         value != NULL && memmem(said.p, said.n, value->key.p, value->key.n) == NULL;
+         value != NULL && memmem(text.p, text.n, value->key.p, value->key.n) == NULL;
          value = value->next)
         sw_buf_printf(&words, "%s%.*s", words.n == 0 ? "" : "|", SW_STR_ARG(value->key));
     wanted = sw_buf_move(&words, &r->out->arena);
@@ -190,7 +190,7 @@ static enum sw_refusal put_field(struct reading *r, const struct xml *info,
                                         : bad(r, element, wanted.p, xml_text(info, element));
 }
 
-static enum sw_refusal read_data(struct reading *r, const struct xml *info, struct sw_str *data)
+static enum sw_refusal read_data(struct cap_reader *r, const struct xml *info, struct sw_str *data)
 {
     enum sw_refusal why = SW_ACCEPTED;
     struct sw_buf out = {0};
@@ -263,7 +263,7 @@ static uint32_t area_called(const struct sw_registry *reg, struct sw_str name)
     return n == 1 ? found : SW_NONE;
 }
 
-static void mark_code(struct reading *r, const struct xml *info, struct sw_str code)
+static void mark_code(struct cap_reader *r, const struct xml *info, struct sw_str code)
 {
     const struct sw_registry *reg = r->in->registry;
     struct sw_str stem = stem_of(code);
@@ -281,7 +281,8 @@ static void mark_code(struct reading *r, const struct xml *info, struct sw_str c
 /* Marks the registered areas that an <area> element names. Unknown codes are skipped, as they
  * belong to neighbours. An element without codes might mean this county, so it is refused unless
  * its name matches exactly one area. */
-static enum sw_refusal mark_areas(struct reading *r, const struct xml *info, const struct xml *area)
+static enum sw_refusal mark_areas(struct cap_reader *r, const struct xml *info,
+                                  const struct xml *area)
 {
     const struct sw_registry *reg = r->in->registry;
     uint32_t called;
@@ -304,7 +305,7 @@ static enum sw_refusal mark_areas(struct reading *r, const struct xml *info, con
 }
 
 /* Adds a warning for each area of an <info> block. For a Cancel, only counts the areas. */
-static enum sw_refusal read_info(struct reading *r, const struct xml *info, bool cancels)
+static enum sw_refusal read_info(struct cap_reader *r, const struct xml *info, bool cancels)
 {
     enum sw_refusal why = SW_ACCEPTED;
     struct sw_str data = {NULL, 0};
@@ -332,7 +333,7 @@ static enum sw_refusal read_info(struct reading *r, const struct xml *info, bool
 
 /* Reads the <info> blocks of one language, since the others are translations. Prefers Chinese, and
  * otherwise takes the language of the first block. */
-static enum sw_refusal read_infos(struct reading *r, bool cancels)
+static enum sw_refusal read_infos(struct cap_reader *r, bool cancels)
 {
     struct sw_str language = {NULL, 0};
     enum sw_refusal why = SW_ACCEPTED;
@@ -353,7 +354,7 @@ static enum sw_refusal read_infos(struct reading *r, bool cancels)
 
 /* ---- retractions ---- */
 
-static bool is_known(const struct reading *r, uint32_t area, struct sw_str id)
+static bool is_known(const struct cap_reader *r, uint32_t area, struct sw_str id)
 {
     const struct sw_registry *reg = r->in->registry;
 
@@ -365,7 +366,7 @@ static bool is_known(const struct reading *r, uint32_t area, struct sw_str id)
  *
  * Each Update refers to all earlier alerts, so retractions that are already known are skipped. One
  * event is always submitted, so that the response waits for the commit. */
-static enum sw_refusal take_back(struct reading *r, const char *name, uint32_t area)
+static enum sw_refusal retract(struct cap_reader *r, const char *name, uint32_t area)
 {
     enum sw_refusal why = SW_ACCEPTED;
     char id[ID_SIZE];
@@ -381,7 +382,7 @@ static enum sw_refusal take_back(struct reading *r, const char *name, uint32_t a
     return why;
 }
 
-static bool has_arrived(const struct reading *r, const char *name)
+static bool has_arrived(const struct cap_reader *r, const char *name)
 {
     char id[ID_SIZE];
 
@@ -394,7 +395,8 @@ static bool has_arrived(const struct reading *r, const char *name)
 
 /* Returns how many of this feed's warnings a reference matches. `name` is that of the only one or,
  * if there is none, the name that it would have if it arrived later. */
-static size_t resolve(const struct reading *r, struct sw_str reference, char name[NAME_LETTERS + 1])
+static size_t resolve(const struct cap_reader *r, struct sw_str reference,
+                      char name[NAME_LETTERS + 1])
 {
     bool has_sender = memchr(reference.p, ',', reference.n) != NULL;
     char plain[NAME_LETTERS + 1];
@@ -409,7 +411,7 @@ static size_t resolve(const struct reading *r, struct sw_str reference, char nam
     return n > 0 ? n : strcmp(name, r->name) != 0 && has_arrived(r, name);
 }
 
-static enum sw_refusal put_unmatched(struct reading *r, bool is_ambiguous)
+static enum sw_refusal put_unmatched(struct cap_reader *r, bool is_ambiguous)
 {
     const struct xml *info = xml_find(r->alert->first, "info");
     struct sw_arena *arena = &r->out->arena;
@@ -426,7 +428,7 @@ static enum sw_refusal put_unmatched(struct reading *r, bool is_ambiguous)
     sw_jw_object(&w);
     sw_jw_member(&w, "text", sw_str_trim(text));
     sw_jw_member(&w, "references",
-                 sw_utf8_prefix(xml_text(r->alert, "references"), REFERENCES_KEPT));
+                 sw_utf8_prefix(xml_text(r->alert, "references"), REFERENCES_STORED));
     sw_jw_key(&w, "cancels");
     sw_jw_bool(&w, sw_str_is(xml_text(r->alert, "msgType"), "Cancel"));
     sw_jw_key(&w, "ambiguous");
@@ -437,7 +439,7 @@ static enum sw_refusal put_unmatched(struct reading *r, bool is_ambiguous)
 
 /* Retracts each warning that a reference matches alone, and has the message listed for a person if
  * a reference matches none or several. */
-static enum sw_refusal read_references(struct reading *r)
+static enum sw_refusal read_references(struct cap_reader *r)
 {
     struct sw_str rest = xml_text(r->alert, "references");
     enum sw_refusal why = SW_ACCEPTED;
@@ -459,7 +461,7 @@ static enum sw_refusal read_references(struct reading *r)
         if (strcmp(name, r->name) == 0)
             return bad(r, "identifier", _("a new one in each message"), one);
         for (uint32_t a = 0; a < r->in->registry->area_code.count && why == SW_ACCEPTED; a++)
-            why = take_back(r, name, a);
+            why = retract(r, name, a);
     }
     if (why != SW_ACCEPTED || (n > 0 && matched == n) ||
         (r->has_foreign && !r->has_other && r->out->n == 0 && !is_ambiguous))
@@ -481,7 +483,7 @@ static bool is_one_of(struct sw_str text, const char *words)
     return false;
 }
 
-static enum sw_refusal read_head(struct reading *r)
+static enum sw_refusal read_head(struct cap_reader *r)
 {
     static const struct {
         const char *element, *words;
@@ -523,7 +525,8 @@ static const struct sw_stream *stream_for(const struct sw_schema *s, struct sw_s
 
 enum sw_refusal sw_cap_read(const struct sw_post *in, struct sw_posted *out, struct sw_err *err)
 {
-    struct reading r = {.in = in, .out = out, .err = err, .st = stream_for(in->schema, in->feed)};
+    struct cap_reader r = {
+        .in = in, .out = out, .err = err, .st = stream_for(in->schema, in->feed)};
     struct sw_str kind;
     enum sw_refusal why;
 

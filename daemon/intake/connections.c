@@ -22,7 +22,7 @@ enum {
     FAILED = ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL
 };
 
-#define LOOK_EVERY 0.02 /* seconds between memory checks */
+#define CHECK_INTERVAL 0.02 /* seconds between memory checks */
 
 static struct connection *find(struct connections *c, int fd)
 {
@@ -49,9 +49,9 @@ static const char *address_of(int fd, char out[NI_MAXHOST])
     return out;
 }
 
-static uint8_t hash_of(const struct connections *c, const char *who)
+static uint8_t hash_of(const struct connections *c, const char *client)
 {
-    return (uint8_t)sw_siphash(c->key, who, strlen(who));
+    return (uint8_t)sw_siphash(c->key, client, strlen(client));
 }
 
 static void follow_monitor(struct connections *c)
@@ -73,10 +73,10 @@ static void follow_monitor(struct connections *c)
         while (c->by_fd.n <= (uint32_t)fd)
             *SW_ADD(c->by_fd) = (struct connection){0};
         c->by_fd.at[fd] =
-            (struct connection){.serial = ++c->serial, .who = hash_of(c, address_of(fd, from))};
+            (struct connection){.serial = ++c->serial, .client = hash_of(c, address_of(fd, from))};
         c->n++;
-        if (!ev_is_active(&c->look))
-            ev_timer_again(c->watch.loop, &c->look);
+        if (!ev_is_active(&c->memory_check))
+            ev_timer_again(c->watch.loop, &c->memory_check);
     }
 }
 
@@ -121,10 +121,10 @@ static int one_too_many(const struct connections *c, bool have_spoken, uint32_t 
         if (one->serial == 0 || one->has_spoken != have_spoken)
             continue;
         n++;
-        if (count[one->who]++ == 0 || one->serial < c->by_fd.at[oldest[one->who]].serial)
-            oldest[one->who] = fd;
-        if (count[one->who] > count[worst])
-            worst = one->who;
+        if (count[one->client]++ == 0 || one->serial < c->by_fd.at[oldest[one->client]].serial)
+            oldest[one->client] = fd;
+        if (count[one->client] > count[worst])
+            worst = one->client;
     }
     return n > most ? (int)oldest[worst] : -1;
 }
@@ -170,9 +170,9 @@ static int64_t held_for(struct connection *one, int fd)
     return (came > 0 ? came : 0) + one->given - went;
 }
 
-static void on_look(struct ev_loop *loop, ev_timer *w, int revents)
+static void on_memory_check(struct ev_loop *loop, ev_timer *w, int revents)
 {
-    struct connections *c = SW_CONTAINER(w, struct connections, look);
+    struct connections *c = SW_CONTAINER(w, struct connections, memory_check);
     bool is_too_much = true;
 
     (void)revents;
@@ -208,7 +208,7 @@ void connections_took(struct connections *c, const struct zframes *m)
     }
     if (one == NULL)
         return;
-    one->who = hash_of(c, m->key);
+    one->client = hash_of(c, m->key);
     one->has_spoken = true;
     one->taken +=
         (int64_t)(m->size + (m->n + m->dropped) * (FRAME_HEAD + (c->is_secured ? CURVE_HEAD : 0U)));
@@ -230,12 +230,12 @@ void connections_start(struct connections *c, struct ev_loop *loop, void *ctx, v
                                 ZMQ_EVENT_ACCEPTED | ZMQ_EVENT_CONNECTED | ZMQ_EVENT_DISCONNECTED |
                                     (c->is_secured ? FAILED : 0));
     zwatch_start(&c->watch, loop, c->monitor, on_monitor, c);
-    ev_timer_init(&c->look, on_look, 0., LOOK_EVERY);
+    ev_timer_init(&c->memory_check, on_memory_check, 0., CHECK_INTERVAL);
 }
 
 void connections_stop(struct connections *c)
 {
-    ev_timer_stop(c->watch.loop, &c->look);
+    ev_timer_stop(c->watch.loop, &c->memory_check);
     zwatch_stop(&c->watch);
     zframe_monitor_close(c->socket, c->monitor);
     free(c->by_fd.at);

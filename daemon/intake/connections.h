@@ -16,7 +16,7 @@ struct connection {
     uint64_t serial; /* increases with each new connection; 0 marks an unused entry */
     /* wire size in bytes of the messages received from and given to ZeroMQ */
     int64_t taken, given;
-    uint8_t who;     /* hash of the client's address or, after its first message, of its key */
+    uint8_t client;  /* hash of the client's address or, after its first message, of its key */
     bool has_spoken; /* a message has arrived, so the client has passed authentication */
 };
 
@@ -29,7 +29,7 @@ struct connections {
 
     void *socket, *monitor;
     struct zwatch watch;
-    ev_timer look;
+    ev_timer memory_check;
     SW_ROWS(struct connection) by_fd;
     struct sw_hash_key key; /* secret key of the hash in connection.client */
     uint64_t serial;

@@ -21,7 +21,7 @@ struct peer *peers_find(struct peers *p, struct sw_str identity)
     while (peer != NULL && !sw_str_eq(identity_of(peer), identity))
         peer = peer->next;
     if (peer != NULL)
-        peer->was_heard = true;
+        peer->was_active = true;
     return peer;
 }
 
@@ -40,10 +40,10 @@ static struct peer *forget_one(struct peers *p)
 {
     for (size_t i = 0; i < 2 * p->n; i++) {
         struct peer *peer = p->at[p->hand++ % p->n];
-        bool was_heard = peer->was_heard;
+        bool was_active = peer->was_active;
 
-        peer->was_heard = false;
-        if (!was_heard && peer->outstanding == 0) {
+        peer->was_active = false;
+        if (!was_active && peer->outstanding == 0) {
             unlink_peer(p, peer);
             return peer;
         }
@@ -68,7 +68,7 @@ struct peer *peers_greet(struct peers *p, struct sw_str identity)
     peer = p->n < PEERS_MAX ? add_one(p) : forget_one(p);
     if (peer == NULL)
         return NULL;
-    *peer = (struct peer){.next = *list, .was_heard = true, .n = (uint8_t)identity.n};
+    *peer = (struct peer){.next = *list, .was_active = true, .n = (uint8_t)identity.n};
     memcpy(peer->identity, identity.p, identity.n);
     *list = peer;
     return peer;

@@ -22,13 +22,13 @@ struct peer {
     /* next peer in the feed's queue (fair_queue.h), while `first` is not NULL */
     struct peer *behind;
     /* messages that have not been completely submitted to the service */
-    struct letter *first, *last;
+    struct queued_message *first, *last;
     struct sw_str feed;   /* borrowed; empty for the county's own clients */
     uint32_t outstanding; /* number of unanswered messages */
-    bool history;
+    bool backfill;
     /* a message was deferred for lack of memory, and no HELLO has come since */
-    bool is_put_off;
-    bool was_heard; /* the peer was active since the eviction scan last passed it */
+    bool is_deferred;
+    bool was_active; /* the peer was active since the eviction scan last passed it */
     uint8_t n;
     char identity[PEER_IDENTITY];
 };

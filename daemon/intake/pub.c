@@ -6,7 +6,7 @@
 #include <shouwang/intake/endpoints.h>
 #include <stdlib.h>
 
-enum { MESSAGES_KEPT = 10000 };
+enum { SEND_QUEUE_MAX = 10000 };
 
 struct sw_pub {
     void *socket, *zap;
@@ -18,7 +18,7 @@ struct sw_pub *sw_pub_open(void *ctx, const struct sw_curve *own, const char *su
     struct sw_pub *p = sw_calloc(1, sizeof(*p));
 
     p->socket = zframe_socket(ctx, ZMQ_PUB, ZFRAME_SECURED_MAX);
-    zframe_option(p->socket, ZMQ_SNDHWM, MESSAGES_KEPT);
+    zframe_option(p->socket, ZMQ_SNDHWM, SEND_QUEUE_MAX);
     if (own != NULL) {
         p->zap = curve_zap_open(ctx);
         p->subscriber = subscriber;

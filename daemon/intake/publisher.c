@@ -48,9 +48,9 @@ struct sw_publisher {
     uint64_t credit, outstanding, outstanding_bytes;
     bool greeted, live;
     /* monotonic time of the last response, or of the start of the current wait */
-    sw_time heard;
+    sw_time last_response;
     sw_time asked; /* monotonic time of the last HELLO */
-    bool told_silence;
+    bool warned_of_silence;
     sw_time restored; /* time of the latest restore that the daemon has reported */
     struct sw_publisher_counts counts;
     struct sw_err error; /* a fatal error that the daemon reported */
@@ -96,7 +96,7 @@ static void send_batch(struct sw_publisher *p, const struct batch *b)
 void sw_publisher_ask(struct sw_publisher *p)
 {
     struct sw_str hello[5] = {SW_STR("SW1"), SW_STR("HELLO"),
-                              sw_str(p->conf.history ? "history" : "live")};
+                              sw_str(p->conf.backfill ? "history" : "live")};
     size_t n = 3;
     char oldest[24];
 
@@ -158,8 +158,8 @@ static struct batch *find_batch(struct sw_publisher *p, uint64_t tag)
 
 /* Reports each refused event of an ANSWER to the callback and marks it in `refused`, so that the
  * other events can be reported as stored. */
-static void tell_refusals(struct sw_publisher *p, const struct batch *b, const struct zframes *f,
-                          bool *refused)
+static void report_refusals(struct sw_publisher *p, const struct batch *b, const struct zframes *f,
+                            bool *refused)
 {
     struct sw_ranges places = {0};
 
@@ -193,7 +193,7 @@ static void on_answer(struct sw_publisher *p, const struct zframes *f)
     if (f->n % 3 == 1) /* the optional frame follows the triples of refusals */
         p->counts.waiting += (uint64_t)frame_number(f, f->n - 1);
     refused = sw_calloc(b->n, sizeof(*refused));
-    tell_refusals(p, b, f, refused);
+    report_refusals(p, b, f, refused);
     for (size_t i = 0; i < b->n && p->conf.stored != NULL; i++) {
         if (!refused[i])
             p->conf.stored(p->conf.ctx, b->mark[i]);
@@ -232,8 +232,8 @@ static void on_later(struct sw_publisher *p, const struct zframes *f)
     if (b == NULL)
         return;
     b->is_late = true;
-    if (p->conf.put_off != NULL)
-        p->conf.put_off(p->conf.ctx, zframes_at(f, 3));
+    if (p->conf.deferred != NULL)
+        p->conf.deferred(p->conf.ctx, zframes_at(f, 3));
 }
 
 static void on_who(struct sw_publisher *p, const struct zframes *f)
@@ -267,7 +267,7 @@ static void read_answers(struct sw_publisher *p)
     while (zframes_receive(p->socket, &p->answer, FRAMES_MAX)) {
         const struct zframes *f = &p->answer;
 
-        p->heard = sw_monotonic();
+        p->last_response = sw_monotonic();
         for (size_t i = 0; i < SW_COUNTOF(answers) && sw_str_is(zframes_at(f, 0), "SW1"); i++) {
             if (sw_str_is(zframes_at(f, 1), answers[i].name))
                 answers[i].handle(p, f);
@@ -282,22 +282,22 @@ static void read_answers(struct sw_publisher *p)
 
 /* Returns SW_EUNKNOWN once the daemon has been silent for `patience`. Warns once through the
  * callback after five intervals of `silence`, so that the user can investigate early. */
-static enum sw_code bear_silence(struct sw_publisher *p, sw_time now, struct sw_err *err)
+static enum sw_code check_timeout(struct sw_publisher *p, sw_time now, struct sw_err *err)
 {
-    bool is_long = now - p->heard >= 5 * p->conf.silence;
+    bool is_long = now - p->last_response >= 5 * p->conf.silence;
 
-    if (now - p->heard < p->conf.patience && (!is_long || p->told_silence))
+    if (now - p->last_response < p->conf.patience && (!is_long || p->warned_of_silence))
         return SW_OK;
-    p->told_silence = true;
+    p->warned_of_silence = true;
     sw_fail(err, SW_EUNKNOWN,
             p->conf.key == NULL
                 ? _("no answer from %s; is shouwangd running?")
                 : _("no answer from %s; is shouwangd running, and is --server-key its key?"),
             p->conf.endpoint);
-    if (now - p->heard >= p->conf.patience)
+    if (now - p->last_response >= p->conf.patience)
         return err->code;
-    if (p->conf.put_off != NULL)
-        p->conf.put_off(p->conf.ctx, sw_str(err->text));
+    if (p->conf.deferred != NULL)
+        p->conf.deferred(p->conf.ctx, sw_str(err->text));
     return SW_OK;
 }
 
@@ -322,9 +322,10 @@ static enum sw_code turn(struct sw_publisher *p, int fd, sw_time wait, struct sw
             break;
         }
     }
-    if ((!p->greeted || now - p->heard >= p->conf.silence) && now - p->asked >= p->conf.silence)
+    if ((!p->greeted || now - p->last_response >= p->conf.silence) &&
+        now - p->asked >= p->conf.silence)
         sw_publisher_ask(p);
-    return bear_silence(p, now, err);
+    return check_timeout(p, now, err);
 }
 
 /* ---- publishing --------------------------------------------------------------------------- */
@@ -365,7 +366,7 @@ enum sw_code sw_publisher_open(struct sw_publisher **out, const struct sw_publis
         curve_client(p->socket, conf->key, conf->server_key);
         p->monitor = zframe_monitor(p->ctx, p->socket, ZMQ_EVENT_HANDSHAKE_FAILED_AUTH);
     }
-    p->heard = sw_monotonic();
+    p->last_response = sw_monotonic();
     *out = p;
     rc = check_admission(conf->endpoint, err);
     if (rc == SW_OK)
@@ -420,7 +421,8 @@ enum sw_code sw_publish(struct sw_publisher *p, struct sw_str event, uint64_t ma
     if (p->filling == NULL) {
         p->filling = sw_calloc(1, sizeof(*p->filling));
         if (p->first == NULL)
-            p->heard = sw_monotonic(); /* idle time does not count as the daemon's silence */
+            p->last_response =
+                sw_monotonic(); /* idle time does not count as the daemon's silence */
     }
     add_event(p->filling, sw_str_sub(event, 0, p->conf.key != NULL ? EVENT_BYTES : ZFRAME_MAX),
               mark);

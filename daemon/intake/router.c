@@ -7,7 +7,7 @@
  * repeats. */
 #include "connections.h"
 #include "curve.h"
-#include "turns.h"
+#include "fair_queue.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/intake/endpoints.h>
@@ -18,8 +18,8 @@ enum {
     TAG_MAX = 64,
     FRAMES_PER_TURN = 200,
     /* most answers queued for a peer; it resends if later ones are dropped */
-    ANSWERS_KEPT = 250,
-    MESSAGES_KEPT = 32, /* most messages of one peer that ZeroMQ queues between reads */
+    SEND_QUEUE_MAX = 250,
+    RECEIVE_QUEUE_MAX = 32, /* most messages of one peer that ZeroMQ queues between reads */
     CONNECTIONS_WAITING = 1000
 };
 
@@ -33,7 +33,7 @@ struct sw_router {
     struct zwatch watch, zap_watch;
     struct connections connections;
     struct peers peers;
-    struct turns turns;
+    struct fair_queue queue;
     struct zframes message; /* the message being handled */
     SW_ROWS(struct sw_str) reply;
     struct sw_arena texts; /* holds the frames of `reply` */
@@ -84,7 +84,7 @@ static bool send_reply(struct sw_router *r, const struct zframes *to)
 }
 
 /* Sends: SW1 ERROR text */
-static void say_error(struct sw_router *r, const struct zframes *to, const char *why)
+static void send_error(struct sw_router *r, const struct zframes *to, const char *why)
 {
     begin_reply(r, "ERROR");
     put(r, sw_str(why));
@@ -92,7 +92,7 @@ static void say_error(struct sw_router *r, const struct zframes *to, const char 
 }
 
 /* Sends: SW1 LATER tag text */
-static void say_later(struct sw_router *r, const struct zframes *to, const char *why)
+static void send_later(struct sw_router *r, const struct zframes *to, const char *why)
 {
     begin_reply(r, "LATER");
     put(r, zframes_at(to, AT_TAG));
@@ -101,33 +101,33 @@ static void say_later(struct sw_router *r, const struct zframes *to, const char 
 }
 
 /* Sends: SW1 ANSWER tag stored repeated refused (index reason text)* [waiting] */
-static void say_answer(struct sw_router *r, const struct letter *l)
+static void send_answer(struct sw_router *r, const struct queued_message *msg)
 {
     struct sw_buf places = {0};
 
     begin_reply(r, "ANSWER");
-    put(r, zframes_at(&l->frames, AT_TAG));
-    put_number(r, l->stored);
-    put_number(r, l->repeated);
-    put_number(r, l->refused);
-    for (uint32_t i = 0; i < l->explained.n; i++) {
-        put_number(r, l->explained.at[i].index);
-        put(r, sw_str(l->explained.at[i].reason));
-        put(r, sw_str(l->explained.at[i].text));
+    put(r, zframes_at(&msg->frames, AT_TAG));
+    put_number(r, msg->stored);
+    put_number(r, msg->repeated);
+    put_number(r, msg->refused);
+    for (uint32_t i = 0; i < msg->explained.n; i++) {
+        put_number(r, msg->explained.at[i].index);
+        put(r, sw_str(msg->explained.at[i].reason));
+        put(r, sw_str(msg->explained.at[i].text));
     }
-    if (l->unexplained.n > 0) {
-        sw_ranges_put(&l->unexplained, &places);
+    if (msg->unexplained.n > 0) {
+        sw_ranges_put(&msg->unexplained, &places);
         put(r, sw_buf_move(&places, &r->texts));
         put(r, SW_STR("more"));
         put(r, sw_str(_("refused as well; `shouwang rejected list` tells why")));
     }
-    if (l->waiting > 0)
-        put_number(r, l->waiting);
-    r->counts.answers += send_reply(r, &l->frames);
+    if (msg->waiting > 0)
+        put_number(r, msg->waiting);
+    r->counts.answers += send_reply(r, &msg->frames);
 }
 
 /* Sends: SW1 CREDIT n [restored from [missing]] */
-static void say_credit(struct sw_router *r, struct sw_str feed, const struct zframes *hello)
+static void send_credit(struct sw_router *r, struct sw_str feed, const struct zframes *hello)
 {
     const struct sw_engine *e = sw_service_engine(r->conf.service);
     sw_time restored = sw_engine_restored(e).at;
@@ -148,14 +148,14 @@ static void say_credit(struct sw_router *r, struct sw_str feed, const struct zfr
     send_reply(r, hello);
 }
 
-static void on_answer(void *ctx, const struct letter *l)
+static void on_answer(void *ctx, const struct queued_message *msg)
 {
-    if (l->events == 0)
-        say_credit(ctx, l->peer->feed, &l->frames);
-    else if (l->later != NULL)
-        say_later(ctx, &l->frames, l->later);
+    if (msg->events == 0)
+        send_credit(ctx, msg->peer->feed, &msg->frames);
+    else if (msg->later != NULL)
+        send_later(ctx, &msg->frames, msg->later);
     else
-        say_answer(ctx, l);
+        send_answer(ctx, msg);
 }
 
 /* ---- command handlers: each returns an error message, or NULL ---- */
@@ -182,24 +182,24 @@ static const char *not_for_feeds(void)
  * second time. A HELLO that cannot be served is ignored, and the peer repeats it. */
 static const char *on_hello(struct sw_router *r, struct sw_str feed, const struct zframes *m)
 {
-    bool history = sw_str_is(zframes_at(m, AT_MODE), "history");
+    bool backfill = sw_str_is(zframes_at(m, AT_MODE), "history");
     struct peer *peer;
 
-    if (history && feed.n > 0)
+    if (backfill && feed.n > 0)
         return not_for_feeds();
-    if (history && is_live(r))
+    if (backfill && is_live(r))
         return _("this county is live already; a history is told to an empty one");
     peer = peers_greet(&r->peers, zframes_at(m, AT_IDENTITY));
     if (peer == NULL || (peer->outstanding > 0 && !sw_str_eq(peer->feed, feed)) ||
-        (peer->first != NULL && !turns_have_room(&r->turns, feed)))
+        (peer->first != NULL && !fair_queue_has_capacity(&r->queue, feed)))
         return NULL;
     peer->feed = feed;
-    peer->history = history;
-    peer->is_put_off = false;
+    peer->backfill = backfill;
+    peer->is_deferred = false;
     if (peer->first != NULL)
-        turns_add(&r->turns, peer, m, 0);
+        fair_queue_add(&r->queue, peer, m, 0);
     else
-        say_credit(r, feed, m);
+        send_credit(r, feed, m);
     return NULL;
 }
 
@@ -227,16 +227,16 @@ static const char *on_events(struct sw_router *r, struct sw_str feed, const stru
 
     if (m->n <= AT_EVENTS || zframes_at(m, AT_TAG).n > TAG_MAX)
         return "EVENTS needs a tag of at most 64 bytes and events";
-    if (peer != NULL && sw_str_eq(peer->feed, feed) && !turns_have_room(&r->turns, feed)) {
-        peer->is_put_off = true;
-        r->counts.no_room++;
-        say_later(r, m, _("too much of this feed is waiting already"));
-    } else if (peer == NULL || !sw_str_eq(peer->feed, feed) || peer->is_put_off) {
+    if (peer != NULL && sw_str_eq(peer->feed, feed) && !fair_queue_has_capacity(&r->queue, feed)) {
+        peer->is_deferred = true;
+        r->counts.over_quota++;
+        send_later(r, m, _("too much of this feed is waiting already"));
+    } else if (peer == NULL || !sw_str_eq(peer->feed, feed) || peer->is_deferred) {
         begin_reply(r, "WHO");
         put(r, zframes_at(m, AT_TAG));
         send_reply(r, m);
     } else {
-        turns_add(&r->turns, peer, m, (uint32_t)(m->n - AT_EVENTS));
+        fair_queue_add(&r->queue, peer, m, (uint32_t)(m->n - AT_EVENTS));
     }
     return NULL;
 }
@@ -280,7 +280,7 @@ static void on_ready(void *ctx)
         r->counts.bad_frames += wrong != NULL;
         connections_took(&r->connections, m);
         if (wrong != NULL)
-            say_error(r, m, wrong);
+            send_error(r, m, wrong);
     }
     zframes_clear(m);
 }
@@ -295,7 +295,7 @@ static bool admits(void *ctx, struct sw_str key, struct sw_str from)
                .n > 0;
 }
 
-static void on_asked(void *ctx)
+static void on_zap_request(void *ctx)
 {
     struct sw_router *r = ctx;
 
@@ -314,22 +314,22 @@ struct sw_router *sw_router_open(const struct sw_door_conf *conf)
     /* sending to a lost peer fails visibly */
     zframe_option(r->socket, ZMQ_ROUTER_MANDATORY, 1);
     zframe_option(r->socket, ZMQ_LINGER, 1000);
-    zframe_option(r->socket, ZMQ_RCVHWM, MESSAGES_KEPT);
-    zframe_option(r->socket, ZMQ_SNDHWM, ANSWERS_KEPT);
+    zframe_option(r->socket, ZMQ_RCVHWM, RECEIVE_QUEUE_MAX);
+    zframe_option(r->socket, ZMQ_SNDHWM, SEND_QUEUE_MAX);
     zframe_option(r->socket, ZMQ_BACKLOG, CONNECTIONS_WAITING);
     sw_random(&r->peers.key, sizeof(r->peers.key));
-    r->turns = (struct turns){.loop = conf->loop,
-                              .service = conf->service,
-                              .memory = conf->memory / 2,
-                              .answer = on_answer,
-                              .ctx = r};
-    turns_start(&r->turns, is_secured ? "zmq-secure" : "zmq-router");
+    r->queue = (struct fair_queue){.loop = conf->loop,
+                                   .service = conf->service,
+                                   .memory = conf->memory / 2,
+                                   .answer = on_answer,
+                                   .ctx = r};
+    fair_queue_start(&r->queue, is_secured ? "zmq-secure" : "zmq-router");
     r->connections = (struct connections){.memory = conf->memory / 2, .is_secured = is_secured};
     connections_start(&r->connections, conf->loop, conf->zmq, r->socket);
     zwatch_start(&r->watch, conf->loop, r->socket, on_ready, r);
     if (is_secured) {
         r->zap = curve_zap_open(conf->zmq);
-        zwatch_start(&r->zap_watch, conf->loop, r->zap, on_asked, r);
+        zwatch_start(&r->zap_watch, conf->loop, r->zap, on_zap_request, r);
     }
     return r;
 }
@@ -351,8 +351,8 @@ enum sw_code sw_router_listen(struct sw_router *r, const char *endpoint, const c
 void sw_router_count(const struct sw_router *r, struct sw_door_counts *out)
 {
     *out = r->counts;
-    out->events = r->turns.events;
-    out->bytes = r->turns.bytes;
+    out->events = r->queue.events;
+    out->bytes = r->queue.bytes;
     out->connections = r->connections.n;
     out->cut = r->connections.cut;
     out->bad_handshakes = r->connections.failed;
@@ -362,7 +362,7 @@ void sw_router_drain(struct sw_router *r)
 {
     if (r == NULL)
         return;
-    turns_stop(&r->turns);
+    fair_queue_stop(&r->queue);
     zwatch_want(&r->watch, 0);
 }
 
@@ -377,7 +377,7 @@ void sw_router_close(struct sw_router *r)
         zwatch_stop(&r->zap_watch);
         zmq_close(r->zap);
     }
-    turns_free(&r->turns);
+    fair_queue_free(&r->queue);
     peers_free(&r->peers);
     zframes_free(&r->message);
     sw_arena_free(&r->texts);

@@ -84,14 +84,14 @@ static enum sw_code list_files(struct sw_spool *s, struct sw_err *err)
 
 /* Initialises an empty spool. Numbering restarts at 1, so the publisher needs a new name. The name
  * has only letters, because digits could be mistaken for a phone number. */
-static enum sw_code begin_anew(struct sw_spool *s, const char *name_file, struct sw_err *err)
+static enum sw_code init_empty(struct sw_spool *s, const char *name_file, struct sw_err *err)
 {
-    unsigned char dice[NAME_LETTERS];
+    unsigned char random[NAME_LETTERS];
     enum sw_code rc;
 
-    sw_random(dice, sizeof(dice));
-    for (size_t i = 0; i < sizeof(dice); i++)
-        sw_buf_char(&s->name, (char)('a' + dice[i] % 26));
+    sw_random(random, sizeof(random));
+    for (size_t i = 0; i < sizeof(random); i++)
+        sw_buf_char(&s->name, (char)('a' + random[i] % 26));
     rc = sw_file_replace(name_file, sw_buf_view(&s->name), err);
     if (rc == SW_OK)
         rc = sw_file_sync_folder(s->folder, err);
@@ -100,7 +100,7 @@ static enum sw_code begin_anew(struct sw_spool *s, const char *name_file, struct
 
 /* Reopens an existing spool and truncates the newest file after its last complete line. A power cut
  * may have left zeros in place of the last write. */
-static enum sw_code go_on(struct sw_spool *s, const char *name_file, struct sw_err *err)
+static enum sw_code reopen(struct sw_spool *s, const char *name_file, struct sw_err *err)
 {
     struct sw_buf text = {0};
     char path[PATH_MAX];
@@ -141,8 +141,8 @@ enum sw_code sw_spool_open(struct sw_spool **out, const char *folder, struct sw_
     if (rc == SW_OK)
         rc = list_files(s, err);
     if (rc == SW_OK)
-        rc = (s->files.n == 0 ? begin_anew
-                              : go_on)(s, sw_arena_printf(&s->arena, "%s/name", folder).p, err);
+        rc = (s->files.n == 0 ? init_empty
+                              : reopen)(s, sw_arena_printf(&s->arena, "%s/name", folder).p, err);
     if (rc != SW_OK) {
         sw_spool_close(s);
         s = NULL;

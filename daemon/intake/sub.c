@@ -5,11 +5,11 @@
  * publisher resends the missing events to the ROUTER endpoint. */
 #include "connections.h"
 #include "curve.h"
-#include "turns.h"
+#include "fair_queue.h"
 #include <shouwang/intake/endpoints.h>
 #include <stdlib.h>
 
-enum { MESSAGES_PER_TURN = 500, MESSAGES_KEPT = 200, FRAMES_MAX = 8, AGAIN_SECONDS = 10 };
+enum { MESSAGES_PER_TURN = 500, RECEIVE_QUEUE_MAX = 200, FRAMES_MAX = 8, AGAIN_SECONDS = 10 };
 
 struct sw_sub {
     const char *endpoint;
@@ -18,7 +18,7 @@ struct sw_sub {
     ev_timer again;
     struct connections connections;
     struct peer publisher;
-    struct turns turns;
+    struct fair_queue queue;
     struct zframes message; /* the message being handled */
     struct sw_door_counts counts;
 };
@@ -34,9 +34,9 @@ static void on_ready(void *ctx)
         s->counts.messages++;
         s->counts.bad_frames += m->n > 2;
         connections_took(&s->connections, m);
-        turns_add(&s->turns, &s->publisher, m, 1);
-        if (!turns_have_room(&s->turns, s->publisher.feed)) {
-            s->counts.no_room++;
+        fair_queue_add(&s->queue, &s->publisher, m, 1);
+        if (!fair_queue_has_capacity(&s->queue, s->publisher.feed)) {
+            s->counts.over_quota++;
             zwatch_want(&s->watch, 0);
             break;
         }
@@ -44,11 +44,11 @@ static void on_ready(void *ctx)
     zframes_clear(m);
 }
 
-static void on_answer(void *ctx, const struct letter *l)
+static void on_answer(void *ctx, const struct queued_message *msg)
 {
     struct sw_sub *s = ctx;
 
-    if (turns_have_room(&s->turns, l->peer->feed))
+    if (fair_queue_has_capacity(&s->queue, msg->peer->feed))
         zwatch_want(&s->watch, ZMQ_POLLIN);
 }
 
@@ -96,16 +96,16 @@ enum sw_code sw_sub_open(struct sw_sub **out, const struct sw_door_conf *conf,
     s->publisher.feed = sw_str(to->feed);
     s->zmq = conf->zmq;
     s->socket = zframe_socket(conf->zmq, ZMQ_SUB, ZFRAME_MAX);
-    zframe_option(s->socket, ZMQ_RCVHWM, MESSAGES_KEPT);
+    zframe_option(s->socket, ZMQ_RCVHWM, RECEIVE_QUEUE_MAX);
     /* This queue has a single feed, which can use only half of `memory`. The other half goes to
      * ZeroMQ's buffers below. */
-    s->turns = (struct turns){.loop = conf->loop,
-                              .service = conf->service,
-                              .memory = conf->memory,
-                              .answer = on_answer,
-                              .ctx = s,
-                              .is_mute = true};
-    turns_start(&s->turns, "zmq-sub");
+    s->queue = (struct fair_queue){.loop = conf->loop,
+                                   .service = conf->service,
+                                   .memory = conf->memory,
+                                   .answer = on_answer,
+                                   .ctx = s,
+                                   .is_mute = true};
+    fair_queue_start(&s->queue, "zmq-sub");
     s->connections =
         (struct connections){.memory = conf->memory / 2, .is_secured = to->key != NULL};
     connections_start(&s->connections, conf->loop, conf->zmq, s->socket);
@@ -125,9 +125,9 @@ void sw_sub_count(const struct sw_sub *s, struct sw_door_counts *sum)
 {
     sum->messages += s->counts.messages;
     sum->bad_frames += s->counts.bad_frames;
-    sum->no_room += s->counts.no_room;
-    sum->events += s->turns.events;
-    sum->bytes += s->turns.bytes;
+    sum->over_quota += s->counts.over_quota;
+    sum->events += s->queue.events;
+    sum->bytes += s->queue.bytes;
     sum->connections += s->connections.n;
     sum->cut += s->connections.cut;
     sum->bad_handshakes += s->connections.failed;
@@ -141,7 +141,7 @@ void sw_sub_close(struct sw_sub *s)
     zwatch_stop(&s->watch);
     connections_stop(&s->connections);
     zmq_close(s->socket);
-    turns_free(&s->turns);
+    fair_queue_free(&s->queue);
     zframes_free(&s->message);
     free(s);
 }

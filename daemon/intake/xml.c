@@ -6,7 +6,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 
-struct reading {
+struct xml_reader {
     XML_Parser parser;
     struct sw_arena *arena;
     const char *space;
@@ -19,7 +19,8 @@ struct reading {
 /* Returns the root's name, preceded by its namespace if that is not the expected one. Only the
  * root's namespace is checked. Expat's own namespace processing copies the URI for each attribute
  * that uses it, which lets one request consume a gigabyte. */
-static struct sw_str root_name(struct reading *r, struct sw_str name, const XML_Char **attributes)
+static struct sw_str root_name(struct xml_reader *r, struct sw_str name,
+                               const XML_Char **attributes)
 {
     const char *colon = strchr(name.p, ':');
     struct sw_str declares =
@@ -36,7 +37,7 @@ static struct sw_str root_name(struct reading *r, struct sw_str name, const XML_
 
 static void XMLCALL on_start(void *ctx, const XML_Char *name, const XML_Char **attributes)
 {
-    struct reading *r = ctx;
+    struct xml_reader *r = ctx;
     struct xml *x = SW_ARENA_ARRAY(r->arena, struct xml, 1);
 
     x->name = sw_arena_str(r->arena, sw_str(name));
@@ -53,7 +54,7 @@ static void XMLCALL on_start(void *ctx, const XML_Char *name, const XML_Char **a
 
 static void XMLCALL on_end(void *ctx, const XML_Char *name)
 {
-    struct reading *r = ctx;
+    struct xml_reader *r = ctx;
 
     (void)name;
     r->open->text = sw_str_trim(sw_arena_str(r->arena, sw_buf_view(&r->text)));
@@ -63,7 +64,7 @@ static void XMLCALL on_end(void *ctx, const XML_Char *name)
 
 static void XMLCALL on_text(void *ctx, const XML_Char *text, int n)
 {
-    struct reading *r = ctx;
+    struct xml_reader *r = ctx;
 
     sw_buf_put(&r->text, text, (size_t)n);
 }
@@ -71,7 +72,7 @@ static void XMLCALL on_text(void *ctx, const XML_Char *text, int n)
 static void XMLCALL on_doctype(void *ctx, const XML_Char *name, const XML_Char *system,
                                const XML_Char *id, int has_subset)
 {
-    struct reading *r = ctx;
+    struct xml_reader *r = ctx;
 
     (void)name;
     (void)system;
@@ -85,7 +86,7 @@ const struct xml *xml_read(struct sw_arena *arena, struct sw_str bytes, const ch
                            struct sw_err *err)
 {
     struct xml *document = SW_ARENA_ARRAY(arena, struct xml, 1);
-    struct reading r = {.arena = arena, .space = space, .open = document};
+    struct xml_reader r = {.arena = arena, .space = space, .open = document};
     struct sw_buf text = {0};
     enum sw_code rc = sw_charset_utf8(bytes, &text, err);
 

@@ -87,7 +87,7 @@ static void put_member(struct sheet *s, const struct member *m, const char *labe
 
 static const struct member of_doors[] = {
     {"shouwang_door_waiting_bytes", GAUGE, DOOR(bytes), "Of messages that are not answered yet."},
-    {"shouwang_door_no_room", COUNTER, DOOR(no_room),
+    {"shouwang_door_no_room", COUNTER, DOOR(over_quota),
      "Times that a feed had all the memory it may."},
     {"shouwang_door_connections", GAUGE, DOOR(connections), "Connections that stand."},
     {"shouwang_door_cut", COUNTER, DOOR(cut), "Connections ended for taking too much."},

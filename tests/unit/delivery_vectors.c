@@ -53,7 +53,7 @@ static void load(struct run *r, struct sw_str profile)
 
     for (size_t i = 0; i < SW_COUNTOF(keys); i++) {
         if (given(r, keys[i]) != NULL)
-            sw_yaml_append(config->first, &last, sw_tree_secret(&arena, given(r, keys[i])));
+            sw_yaml_append(config->first, &last, sw_tree_copy_secret(&arena, given(r, keys[i])));
     }
     r->g = sw_gateways_load(config, FOLDER, &diag);
     if (r->g == NULL)

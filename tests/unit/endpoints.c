@@ -243,7 +243,7 @@ static void test_nobody_there(void)
                                      .silence = SW_SECOND / 100,
                                      .patience = SW_SECOND / 2,
                                      .ctx = told.text,
-                                     .put_off = on_put_off};
+                                     .deferred = on_put_off};
     struct sw_publisher *p;
     struct sw_err err;
 

@@ -60,7 +60,7 @@ static void open_door(bool history)
 {
     const struct sw_publisher_conf conf = {
         .endpoint = sw_arena_printf(&s.arena, "ipc://%s/events", s.folder).p,
-        .history = history,
+        .backfill = history,
         .silence = 20 * SW_SECOND,
     };
 

@@ -151,7 +151,7 @@ struct sw_outcome {
     struct sw_str ref;
     /* The gateway's id for the message and the response body, both unfiltered. Pass them through
      * sw_safe_text() before showing them. */
-    struct sw_str gateway_id, said;
+    struct sw_str gateway_id, response_body;
 };
 
 /* Classifies the response to an attempt and stores one outcome per message in `each`. Strings are

@@ -21,7 +21,7 @@
 struct sw_outbox;
 
 /* The callbacks through which the outbox persists its decisions. They run on the event loop's
- * thread. `change` and the final status are called only from the outbox's timer or at the end of a
+ * thread. `change` and `finish` are called only from the outbox's timer or at the end of a
  * request, never from inside sw_outbox_add(), sw_outbox_claim() or sw_outbox_committed(), and may
  * themselves call those three functions. */
 struct sw_outbox_sink {
@@ -32,7 +32,7 @@ struct sw_outbox_sink {
     /* Reports the final status of a message. `body` is an SW_IN_FATE input
      * {"message","state","detail"}, to be committed together with `c`, which marks the row
      * final. */
-    void (*fate)(void *ctx, struct sw_str body, const struct sw_outbox_change *c);
+    void (*finish)(void *ctx, struct sw_str body, const struct sw_outbox_change *c);
     /* Stores the time by which messages are created and expire in *now. Returns false if that clock
      * is in doubt; nothing is sent then. */
     bool (*clock)(void *ctx, sw_time *now);
@@ -40,7 +40,7 @@ struct sw_outbox_sink {
      * NULL. */
     bool (*is_paused)(void *ctx, struct sw_str gateway);
     /* receives polled delivery reports and replies; NULL disables polling */
-    sw_courier_heard heard;
+    sw_courier_heard on_polled;
 };
 
 /* Creates an empty outbox. `http` is borrowed and must outlive it. `gateways` is treated as by

@@ -22,9 +22,9 @@ typedef void (*sw_courier_done)(void *ctx, const struct sw_outcome *each);
  * taken. */
 typedef bool (*sw_courier_heard)(void *ctx, enum sw_input_kind kind, struct sw_str body);
 
-/* Creates a sender. `http` must outlive it. If `heard` is NULL, no gateway is polled. */
+/* Creates a sender. `http` must outlive it. If `on_polled` is NULL, no gateway is polled. */
 struct sw_courier *sw_courier_new(struct ev_loop *loop, struct sw_http *http,
-                                  sw_courier_heard heard, void *ctx);
+                                  sw_courier_heard on_polled, void *ctx);
 /* Frees the sender. Accepts NULL. The callbacks of requests in flight are not called. Must not be
  * called from a callback. */
 void sw_courier_free(struct sw_courier *c);

@@ -3,8 +3,8 @@
  *
  * Layer: import. A layout is immutable after loading, and borrows the schema that it was checked
  * against. */
-#ifndef SHOUWANG_INTAKE_LAYOUT_H
-#define SHOUWANG_INTAKE_LAYOUT_H
+#ifndef SHOUWANG_IMPORT_LAYOUT_H
+#define SHOUWANG_IMPORT_LAYOUT_H
 
 #include <shouwang/model/schema.h>
 

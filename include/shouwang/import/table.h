@@ -2,8 +2,8 @@
  * in UTF-8, GB18030 or UTF-16.
  *
  * Layer: import. Pure: the caller reads the file and sends the events. */
-#ifndef SHOUWANG_INTAKE_TABLE_H
-#define SHOUWANG_INTAKE_TABLE_H
+#ifndef SHOUWANG_IMPORT_TABLE_H
+#define SHOUWANG_IMPORT_TABLE_H
 
 #include <shouwang/base/csv.h>
 #include <shouwang/base/err.h>

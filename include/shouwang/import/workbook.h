@@ -2,8 +2,8 @@
  *
  * Layer: import. Pure. Debian 12 has no C library that reads workbooks, so this module parses the
  * few XML files that determine the visible content of a cell. */
-#ifndef SHOUWANG_INTAKE_WORKBOOK_H
-#define SHOUWANG_INTAKE_WORKBOOK_H
+#ifndef SHOUWANG_IMPORT_WORKBOOK_H
+#define SHOUWANG_IMPORT_WORKBOOK_H
 
 #include <shouwang/base/buf.h>
 #include <shouwang/base/err.h>

@@ -33,7 +33,7 @@ struct sw_door_conf {
 
 struct sw_door_counts {
     uint64_t messages, events, bad_frames, answers, unreachable;
-    uint64_t no_room;             /* times that a feed had used up its share of memory */
+    uint64_t over_quota;          /* times that a feed had used up its share of memory */
     uint64_t cut, bad_handshakes; /* connections closed by the daemon, and failed handshakes */
     /* gauges: open connections, and bytes of unanswered messages */
     uint64_t connections, bytes;

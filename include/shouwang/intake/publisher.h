@@ -24,7 +24,7 @@ struct sw_publisher_conf {
     /* If not NULL, the spool that the events come from. The daemon is then asked which of its
      * sequence numbers are missing. */
     struct sw_spool *spool;
-    bool history;     /* send a backfill, in which each event counts at its own time */
+    bool backfill;    /* send a backfill, in which each event counts at its own time */
     uint32_t batch;   /* events per message; 0 selects 200 */
     sw_time patience; /* microseconds without any response before giving up; 0 selects 60 s */
     /* microseconds without a response before sending HELLO again; 0 selects 1 s */
@@ -35,7 +35,7 @@ struct sw_publisher_conf {
     void (*refused)(void *ctx, uint64_t mark, struct sw_str reason, struct sw_str text);
     /* Called when the daemon cannot take events now or does not respond. Sending is retried at
      * intervals of `silence`. May be NULL. */
-    void (*put_off)(void *ctx, struct sw_str why);
+    void (*deferred)(void *ctx, struct sw_str why);
     /* Called when an event is on the daemon's disk, whether new or a repeat. May be NULL. */
     void (*stored)(void *ctx, uint64_t mark);
     /* Called when the daemon reports that its database was restored from a backup at `at`. Events

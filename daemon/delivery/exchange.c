@@ -4,7 +4,7 @@
  * token for all, because gateways limit how often tokens may be fetched.
  * 2. If the fetch fails, all waiting exchanges end with that failure. Otherwise each is sent.
  * 3. If the gateway rejects the token as stale, the exchange starts again, but only once. */
-#include "talk.h"
+#include "exchange.h"
 #include <shouwang/base/clock.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/file.h>
@@ -22,8 +22,8 @@ struct token {
     const struct sw_gateway *gw;
     struct sw_gateways *held;
     struct sw_buf value;
-    sw_time until;                      /* monotonic time until which the token is used */
-    STAILQ_HEAD(waiters, talk) waiting; /* not empty while the token is being fetched */
+    sw_time until;                          /* monotonic time until which the token is used */
+    STAILQ_HEAD(waiters, exchange) waiting; /* not empty while the token is being fetched */
 };
 
 struct sw_outcome sw_unfit(struct sw_str why)
@@ -31,14 +31,14 @@ struct sw_outcome sw_unfit(struct sw_str why)
     return (struct sw_outcome){SW_ANSWER_UNFIT, "unfit", SW_HTTP_NOT_SENT, .detail = why};
 }
 
-static bool needs_token(const struct talk *t)
+static bool needs_token(const struct exchange *t)
 {
     return t->gw->profile->input[INPUT_TOKEN] != NULL && t->request != &t->gw->profile->token;
 }
 
-static struct token *token_of(const struct talk *t)
+static struct token *token_of(const struct exchange *t)
 {
-    struct token *token = LIST_FIRST(&t->courier->tokens);
+    struct token *token = LIST_FIRST(&t->sender->tokens);
 
     while (token != NULL && token->gw != t->gw)
         token = LIST_NEXT(token, all);
@@ -48,32 +48,32 @@ static struct token *token_of(const struct talk *t)
     token->gw = t->gw;
     token->held = sw_gateways_hold(t->held);
     STAILQ_INIT(&token->waiting);
-    LIST_INSERT_HEAD(&t->courier->tokens, token, all);
+    LIST_INSERT_HEAD(&t->sender->tokens, token, all);
     return token;
 }
 
 /* ---- the request ---- */
 
-static void free_talk(struct talk *t)
+static void free_exchange(struct exchange *t)
 {
     sw_gateways_free(t->held);
     sw_arena_free(&t->arena);
     free(t);
 }
 
-static void end(struct talk *t, const struct sw_http_result *result,
+static void end(struct exchange *t, const struct sw_http_result *result,
                 const struct sw_outcome *failure)
 {
     LIST_REMOVE(t, all);
     t->end(t, result, failure);
-    free_talk(t);
+    free_exchange(t);
 }
 
 /* Checks whether the response rejects the token as stale. If so, invalidates the cached token
  * unless it has been replaced meanwhile. */
-static bool has_lost_token(struct talk *t, const struct sw_http_result *result)
+static bool has_lost_token(struct exchange *t, const struct sw_http_result *result)
 {
-    struct sw_outcome o = sw_judge_failure(t->gw, result, &t->arena);
+    struct sw_outcome o = sw_classify_failure(t->gw, result, &t->arena);
     struct token *token = token_of(t);
 
     if (sw_is_stale_token(&o) && sw_str_eq(sw_buf_view(&token->value), t->attempt.token))
@@ -83,14 +83,14 @@ static bool has_lost_token(struct talk *t, const struct sw_http_result *result)
 
 static void on_result(void *ctx, const struct sw_http_result *result)
 {
-    struct talk *t = ctx;
+    struct exchange *t = ctx;
 
     t->is_with_curl = false;
-    if (t->courier == NULL) {
-        free_talk(t);
+    if (t->sender == NULL) {
+        free_exchange(t);
     } else if (needs_token(t) && !t->had_stale_token && has_lost_token(t, result)) {
         t->had_stale_token = true;
-        sw_talk_begin(t);
+        exchange_begin(t);
     } else {
         end(t, result, NULL);
     }
@@ -98,7 +98,7 @@ static void on_result(void *ctx, const struct sw_http_result *result)
 
 static void on_soon(struct ev_loop *loop, ev_timer *timer, int events)
 {
-    struct talk *t = SW_CONTAINER(timer, struct talk, soon);
+    struct exchange *t = SW_CONTAINER(timer, struct exchange, soon);
 
     (void)loop;
     (void)events;
@@ -110,7 +110,7 @@ static void on_soon(struct ev_loop *loop, ev_timer *timer, int events)
 
 /* Writes the body to a file for a modem's daemon. The two syncs block the event loop, which is
  * acceptable because a modem sends only about ten messages a minute. */
-static void write_file(struct talk *t, const struct sw_http_request *r)
+static void write_file(struct exchange *t, const struct sw_http_request *r)
 {
     struct sw_err err;
 
@@ -120,7 +120,7 @@ static void write_file(struct talk *t, const struct sw_http_request *r)
             .detail = sw_safe_text(t->gw, &t->arena, sw_str(err.text), sizeof(err.text))};
 }
 
-static void say(struct talk *t, struct sw_str token)
+static void send_request(struct exchange *t, struct sw_str token)
 {
     struct eval e = {t->gw, &t->attempt, t->request, .arena = &t->arena};
     struct sw_http_request r;
@@ -136,16 +136,16 @@ static void say(struct talk *t, struct sw_str token)
     } else {
         r.answer_max = t->attempt.n == 1 || t->request == &t->gw->profile->token ? 0 : ANSWER_MAX;
         t->is_with_curl = true;
-        sw_http_send(t->courier->http, &r, on_result, t);
+        sw_http_send(t->sender->http, &r, on_result, t);
         return;
     }
-    ev_timer_start(t->courier->loop, &t->soon);
+    ev_timer_start(t->sender->loop, &t->soon);
 }
 
 /* ---- the token ---- */
 
 /* Reads the access token from a response and caches it. Returns ABSENT if the response has none. */
-static struct sw_str read_token(struct talk *t, const struct sw_http_result *result,
+static struct sw_str read_token(struct exchange *t, const struct sw_http_result *result,
                                 struct token *token)
 {
     const struct profile *p = t->gw->profile;
@@ -178,11 +178,12 @@ static struct sw_outcome without_token(struct sw_outcome o, struct sw_arena *are
     }
     o.end = SW_HTTP_NOT_SENT;
     o.detail = sw_arena_printf(arena, _("no access token: %.*s"), SW_STR_ARG(o.detail));
-    o.said = ABSENT; /* the body may hold a token at a path that the profile does not read */
+    o.response_body =
+        ABSENT; /* the body may hold a token at a path that the profile does not read */
     return o;
 }
 
-static void on_token(struct talk *t, const struct sw_http_result *result,
+static void on_token(struct exchange *t, const struct sw_http_result *result,
                      const struct sw_outcome *failure)
 {
     struct token *token = t->ctx;
@@ -191,49 +192,49 @@ static void on_token(struct talk *t, const struct sw_http_result *result,
     struct sw_outcome why = {0};
 
     if (value.p == NULL)
-        why = without_token(result == NULL ? *failure : sw_judge_failure(t->gw, result, &t->arena),
-                            &t->arena);
+        why = without_token(
+            result == NULL ? *failure : sw_classify_failure(t->gw, result, &t->arena), &t->arena);
     /* detach the list, because a callback may send again */
     STAILQ_CONCAT(&waiting, &token->waiting);
     while (!STAILQ_EMPTY(&waiting)) {
-        struct talk *next = STAILQ_FIRST(&waiting);
+        struct exchange *next = STAILQ_FIRST(&waiting);
 
         STAILQ_REMOVE_HEAD(&waiting, waiting);
         if (value.p != NULL)
-            say(next, value);
+            send_request(next, value);
         else
             end(next, NULL, &why);
     }
 }
 
-void sw_talk_begin(struct talk *t)
+void exchange_begin(struct exchange *t)
 {
     struct token *token = needs_token(t) ? token_of(t) : NULL;
 
     if (token == NULL || token->until > sw_monotonic()) {
-        say(t, token == NULL ? ABSENT : sw_buf_view(&token->value));
+        send_request(t, token == NULL ? ABSENT : sw_buf_view(&token->value));
         return;
     }
     if (STAILQ_EMPTY(&token->waiting)) {
-        struct talk *fetch = sw_talk_new(t->courier, t->gw, &t->gw->profile->token);
+        struct exchange *fetch = exchange_new(t->sender, t->gw, &t->gw->profile->token);
 
         fetch->end = on_token;
         fetch->ctx = token;
-        say(fetch, ABSENT);
+        send_request(fetch, ABSENT);
     }
     STAILQ_INSERT_TAIL(&token->waiting, t, waiting);
 }
 
 /* ---- creating and freeing ---- */
 
-struct talk *sw_talk_new(struct sw_courier *c, const struct sw_gateway *gw,
-                         const struct request *request)
+struct exchange *exchange_new(struct sw_courier *c, const struct sw_gateway *gw,
+                              const struct request *request)
 {
-    struct talk *t = sw_malloc(sizeof(*t));
+    struct exchange *t = sw_malloc(sizeof(*t));
 
-    *t = (struct talk){gw, request, .courier = c, .held = sw_gateways_hold(gw->all)};
+    *t = (struct exchange){gw, request, .sender = c, .held = sw_gateways_hold(gw->all)};
     ev_timer_init(&t->soon, on_soon, 0., 0.);
-    LIST_INSERT_HEAD(&c->talks, t, all);
+    LIST_INSERT_HEAD(&c->exchanges, t, all);
     return t;
 }
 
@@ -241,7 +242,7 @@ void sw_tokens_forget(struct sw_courier *c)
 {
     for (struct token *token = LIST_FIRST(&c->tokens), *next; token != NULL; token = next) {
         next = LIST_NEXT(token, all);
-        if (!STAILQ_EMPTY(&token->waiting) && !LIST_EMPTY(&c->talks))
+        if (!STAILQ_EMPTY(&token->waiting) && !LIST_EMPTY(&c->exchanges))
             continue;
         LIST_REMOVE(token, all);
         sw_gateways_free(token->held);
@@ -250,15 +251,15 @@ void sw_tokens_forget(struct sw_courier *c)
     }
 }
 
-void sw_talks_free(struct sw_courier *c)
+void exchanges_free(struct sw_courier *c)
 {
-    for (struct talk *t = LIST_FIRST(&c->talks), *next; t != NULL; t = next) {
+    for (struct exchange *t = LIST_FIRST(&c->exchanges), *next; t != NULL; t = next) {
         next = LIST_NEXT(t, all);
         ev_timer_stop(c->loop, &t->soon);
-        t->courier = NULL;
+        t->sender = NULL;
         if (!t->is_with_curl)
-            free_talk(t);
+            free_exchange(t);
     }
-    LIST_INIT(&c->talks);
+    LIST_INIT(&c->exchanges);
     sw_tokens_forget(c);
 }

@@ -1,6 +1,6 @@
 /* Tests fairness at intake, counted in events rather than time. A month-end flood over many
  * connections must not delay another feed or connection, or use more than its share of memory. */
-#include "intake/turns.h"
+#include "intake/fair_queue.h"
 #include "../tap.h"
 #include "part_help.h"
 #include "ruleset_help.h"
@@ -14,7 +14,7 @@ static const char rules[] =
     "rules: [{rule: r, label: r, category: c, score: 10, message: m,\n"
     "         when: 'b.x.this_year().count() >= 1'}]\n";
 
-static struct turns turns;
+static struct fair_queue queue;
 static struct peer flood[CONNECTIONS], urgent, other;
 static uint64_t sent, answered;
 
@@ -29,11 +29,11 @@ static void add(struct peer *peer, const char *feed, uint32_t events)
                       "\"subject\":\"household/H%d\",\"data\":{}}",
                       feed, (int)sent, feed, (int)sent % 500);
     peer->feed = sw_str(feed);
-    turns_add(&turns, peer, &m, events);
+    fair_queue_add(&queue, peer, &m, events);
     sw_buf_free(&m.bytes);
 }
 
-static void on_answer(void *ctx, const struct letter *l)
+static void on_answer(void *ctx, const struct queued_message *l)
 {
     (void)ctx;
     answered += l->stored;
@@ -42,11 +42,11 @@ static void on_answer(void *ctx, const struct letter *l)
 /* Returns the number of events that are processed before this peer's queue is empty. */
 static uint64_t wait_for(const struct peer *peer)
 {
-    uint64_t before = turns.events;
+    uint64_t before = queue.events;
 
     while (peer->first != NULL)
-        ev_run(turns.loop, EVRUN_ONCE);
-    return turns.events - before;
+        ev_run(queue.loop, EVRUN_ONCE);
+    return queue.events - before;
 }
 
 static void open_county(void)
@@ -64,36 +64,36 @@ static void open_county(void)
     char subject[32];
 
     sw_diag_free(&diag);
-    turns = (struct turns){
+    queue = (struct fair_queue){
         .loop = conf.loop, .service = open_part_with(&conf), .memory = MEMORY, .answer = on_answer};
-    tell(turns.service, "registry.area", "area/1", "{\"name\":\"x\"}");
+    tell(queue.service, "registry.area", "area/1", "{\"name\":\"x\"}");
     for (int i = 0; i < 500; i++) {
         snprintf(subject, sizeof(subject), "household/H%d", i);
-        tell(turns.service, "registry.household", subject, "{\"area\":\"1\"}");
+        tell(queue.service, "registry.household", subject, "{\"area\":\"1\"}");
     }
-    turns_start(&turns, "test");
+    fair_queue_start(&queue, "test");
 }
 
 int main(void)
 {
     open_county();
-    for (size_t i = 0; turns_have_room(&turns, SW_STR("a")); i++)
+    for (size_t i = 0; fair_queue_has_capacity(&queue, SW_STR("a")); i++)
         add(&flood[i % CONNECTIONS], "a", EVENTS);
-    ok_named(sent > 12000 && turns.bytes < MEMORY / 2 + 100000, "a flood gets half of the memory");
+    ok_named(sent > 12000 && queue.bytes < MEMORY / 2 + 100000, "a flood gets half of the memory");
     for (int i = 0; i < 50; i++)
-        ev_run(turns.loop, EVRUN_ONCE);
+        ev_run(queue.loop, EVRUN_ONCE);
     add(&other, "b", 1);
-    ok_named(turns_have_room(&turns, SW_STR("b")), "another feed has room");
+    ok_named(fair_queue_has_capacity(&queue, SW_STR("b")), "another feed has room");
     ok_named(wait_for(&other) <= TURN + 1,
              "and waits for one turn of the flood, on however many connections");
     add(&urgent, "a", 1);
     ok_named(wait_for(&urgent) <= CONNECTIONS * TURN + 1,
              "another connection for one turn of each");
-    while (turns.bytes > 0)
-        ev_run(turns.loop, EVRUN_ONCE);
+    while (queue.bytes > 0)
+        ev_run(queue.loop, EVRUN_ONCE);
     is_int_named((int64_t)answered, (int64_t)sent, "in the end all is stored");
-    turns_stop(&turns);
-    sw_service_close(turns.service);
-    turns_free(&turns);
+    fair_queue_stop(&queue);
+    sw_service_close(queue.service);
+    fair_queue_free(&queue);
     return done_testing();
 }

@@ -4,8 +4,8 @@
  * Feeds take turns, and so do the connections of each feed, a few events at a time. A single event
  * therefore waits for one round, not for another feed's month-end batch. The events of one
  * connection stay in order. */
-#ifndef INTAKE_TURNS_H
-#define INTAKE_TURNS_H
+#ifndef INTAKE_FAIR_QUEUE_H
+#define INTAKE_FAIR_QUEUE_H
 
 #include "peers.h"
 #include "zframe.h"
@@ -25,8 +25,8 @@ struct refusal {
 };
 
 /* One received message, from its arrival to its answer. Owned by the queue. */
-struct letter {
-    struct letter *next; /* next message of the same peer */
+struct queued_message {
+    struct queued_message *next; /* next message of the same peer */
     struct peer *peer;
     struct zframes frames; /* the last `events` frames are the events */
     uint32_t events, offered, answered;
@@ -36,11 +36,11 @@ struct letter {
     struct sw_ranges unexplained;
     char *later;     /* reason why an event cannot be taken now, or NULL if none was deferred */
     uint32_t number; /* index of this message in fair_queue.messages */
-    bool history;
+    bool backfill;
 };
 
 /* The peers of one feed that have events to submit, in round-robin order. */
-struct line {
+struct feed_queue {
     struct sw_str feed;
     struct peer *first, *last;
     size_t bytes; /* memory used by the feed's messages */
@@ -48,38 +48,41 @@ struct line {
 
 /* The queue of one endpoint. The endpoint sets the members up to `is_mute` and calls
  * fair_queue_start(). */
-struct turns {
+struct fair_queue {
     struct ev_loop *loop;
     struct sw_service *service;
     size_t memory; /* most bytes for all messages together */
     /* Called when every event of a message has a result. For a message without events, called when
      * its turn comes. */
-    void (*answer)(void *ctx, const struct letter *l);
+    void (*answer)(void *ctx, const struct queued_message *msg);
     void *ctx;
     bool is_mute; /* the endpoint sends no answers, so a message is done once it is submitted */
 
     struct sw_source source;
     ev_check round;
-    ev_idle awake; /* active while a round can make progress, so that the loop does not sleep */
-    SW_ROWS(struct line) lines;
-    SW_ROWS(struct letter *) letters; /* indexed by message number; NULL for unused numbers */
-    SW_ROWS(uint32_t) unused;         /* the unused message numbers */
+    ev_idle
+        keep_running; /* active while a round can make progress, so that the loop does not sleep */
+    SW_ROWS(struct feed_queue) feeds;
+    SW_ROWS(struct queued_message *)
+    messages;                 /* indexed by message number; NULL for unused numbers */
+    SW_ROWS(uint32_t) unused; /* the unused message numbers */
     size_t bytes;
     uint64_t rounds, events;
 };
 
 /* Starts the queue. `endpoint` is the name under which refused inputs are listed, and is
  * borrowed. */
-void turns_start(struct turns *t, const char *door);
+void fair_queue_start(struct fair_queue *q, const char *endpoint);
 /* Checks whether a feed may queue another message. A feed may hold as much memory as is still free,
  * so a feed that holds little is never locked out (Choudhury and Hahne's dynamic threshold). */
-bool turns_have_room(struct turns *t, struct sw_str feed);
+bool fair_queue_has_capacity(struct fair_queue *q, struct sw_str feed);
 /* Queues a copy of `m`, whose last `events` frames are events. `peer` must stay valid until the
  * message is answered. */
-void turns_add(struct turns *t, struct peer *peer, const struct zframes *m, uint32_t events);
+void fair_queue_add(struct fair_queue *q, struct peer *peer, const struct zframes *m,
+                    uint32_t events);
 /* Stops submitting events. Results of events that were already submitted are still delivered. */
-void turns_stop(struct turns *t);
+void fair_queue_stop(struct fair_queue *q);
 /* Frees all messages. Must be called after the service is closed, since results refer to them. */
-void turns_free(struct turns *t);
+void fair_queue_free(struct fair_queue *q);
 
 #endif

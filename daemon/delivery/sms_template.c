@@ -67,7 +67,7 @@ static bool is_named_before(const struct approved *t)
 
 /* Parses a template whose variables are written ${name} or {1}. Returns an error message, or NULL
  * on success. */
-static const char *read_template(struct loader *l, struct sw_str rest, bool by_name,
+static const char *read_template(struct profile_loader *l, struct sw_str rest, bool by_name,
                                  struct approved *t)
 {
     if (sw_str_starts(rest, SW_STR("【")))
@@ -91,7 +91,7 @@ static const char *read_template(struct loader *l, struct sw_str rest, bool by_n
     return NULL;
 }
 
-void sw_load_templates(struct loader *l, const struct sw_yaml *entry, struct sw_gateway *gw)
+void sw_load_templates(struct profile_loader *l, const struct sw_yaml *entry, struct sw_gateway *gw)
 {
     const struct sw_yaml *list;
     struct approved **tail = &gw->templates;
@@ -149,7 +149,7 @@ static bool is_pause(int32_t c)
     return narrow(c) == ',' || narrow(c) == ';' || c == L'。' || c == L'、';
 }
 
-static bool stands_at(struct chars text, size_t at, struct chars part)
+static bool occurs_at(struct chars text, size_t at, struct chars part)
 {
     for (size_t i = 0; i < part.n; i++) {
         if (at + i == text.n || narrow(text.at[at + i]) != narrow(part.at[i]))
@@ -162,7 +162,7 @@ static bool stands_at(struct chars text, size_t at, struct chars part)
  * values of the variables. `tried` has a bit for each (position, k) that was tried already. */
 static bool matches_from(struct fit *f, size_t k, size_t at, size_t max, uint32_t *tried)
 {
-    if ((tried[at] >> k & 1) != 0 || !stands_at(f->text, at, f->t->fixed[k]))
+    if ((tried[at] >> k & 1) != 0 || !occurs_at(f->text, at, f->t->fixed[k]))
         return false;
     tried[at] |= 1U << k;
     at += f->t->fixed[k].n;
@@ -233,18 +233,18 @@ static bool spreads(struct fit *f)
 static bool shorten(struct chars *value, size_t max, struct sw_arena *arena)
 {
     const struct chars whole = *value;
-    int32_t *room = SW_ARENA_ARRAY(arena, int32_t, whole.n);
+    int32_t *buffer = SW_ARENA_ARRAY(arena, int32_t, whole.n);
 
     for (size_t longest = max; value->n > max && longest >= WORD_MIN; longest--) {
         size_t run = 0;
 
-        *value = (struct chars){room, 0};
+        *value = (struct chars){buffer, 0};
         for (size_t i = 0; i < whole.n; i++) {
             run = is_ascii(whole.at[i]) || is_pause(whole.at[i]) ? 0 : run + 1;
             if (run <= longest)
-                room[value->n++] = whole.at[i];
+                buffer[value->n++] = whole.at[i];
             else
-                room[value->n - 1] = ELLIPSIS;
+                buffer[value->n - 1] = ELLIPSIS;
         }
     }
     return value->n <= max;

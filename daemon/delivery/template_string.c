@@ -8,7 +8,7 @@
 
 /* ---- loading ---- */
 
-static void tell_unknown(struct loader *l, struct sw_place at, struct sw_str name)
+static void report_unknown(struct profile_loader *l, struct sw_place at, struct sw_str name)
 {
     struct sw_str names[SYMBOLS_MAX];
     struct sw_str near;
@@ -25,19 +25,19 @@ static void tell_unknown(struct loader *l, struct sw_place at, struct sw_str nam
                    SW_STR_ARG(name));
 }
 
-const struct symbol *sw_load_symbol(struct loader *l, const struct sw_yaml *y, struct sw_str name,
-                                    size_t offset)
+const struct symbol *sw_load_symbol(struct profile_loader *l, const struct sw_yaml *y,
+                                    struct sw_str name, size_t offset)
 {
     const struct symbol *s = sw_profile_symbol(l->p, name);
 
     if (s == NULL)
-        tell_unknown(l, sw_yaml_place(y, offset), name);
+        report_unknown(l, sw_yaml_place(y, offset), name);
     return s;
 }
 
 /* Checks that a symbol's value is text, which a template string requires. Otherwise reports how the
  * symbol can be used. */
-static bool is_text(struct loader *l, const struct symbol *s, struct sw_place at)
+static bool is_text(struct profile_loader *l, const struct symbol *s, struct sw_place at)
 {
     struct sw_str name = s->name;
 
@@ -59,7 +59,7 @@ static bool is_text(struct loader *l, const struct symbol *s, struct sw_place at
     return false;
 }
 
-static void add_piece(struct phrase *t, struct sw_str literal, const struct symbol *symbol)
+static void add_piece(struct template_string *t, struct sw_str literal, const struct symbol *symbol)
 {
     if (symbol == NULL && literal.n == 0)
         return;
@@ -68,7 +68,7 @@ static void add_piece(struct phrase *t, struct sw_str literal, const struct symb
 
 /* Returns the name of the "${name}" that starts at byte `at`. Reports an error and returns ABSENT
  * if the closing brace is missing. */
-static struct sw_str name_at(struct loader *l, const struct sw_yaml *y, size_t at)
+static struct sw_str name_at(struct profile_loader *l, const struct sw_yaml *y, size_t at)
 {
     const char *end = memchr(y->text.p + at, '}', y->text.n - at);
 
@@ -78,8 +78,8 @@ static struct sw_str name_at(struct loader *l, const struct sw_yaml *y, size_t a
     return ABSENT;
 }
 
-static void add_name(struct loader *l, const struct sw_yaml *y, size_t at, struct sw_str name,
-                     struct phrase *out)
+static void add_name(struct profile_loader *l, const struct sw_yaml *y, size_t at,
+                     struct sw_str name, struct template_string *out)
 {
     const struct symbol *s = sw_load_symbol(l, y, name, at);
 
@@ -96,12 +96,12 @@ static size_t count_dollars(struct sw_str s)
     return n;
 }
 
-void sw_load_phrase(struct loader *l, const struct sw_yaml *y, struct phrase *out)
+void sw_load_string(struct profile_loader *l, const struct sw_yaml *y, struct template_string *out)
 {
     struct sw_str text;
     size_t from = 0;
 
-    *out = (struct phrase){NULL, 0};
+    *out = (struct template_string){NULL, 0};
     if (y == NULL)
         return;
     text = y->text;
@@ -127,31 +127,32 @@ void sw_load_phrase(struct loader *l, const struct sw_yaml *y, struct phrase *ou
     add_piece(out, sw_str_sub(text, from, text.n - from), NULL);
 }
 
-void sw_load_constant(struct loader *l, const struct sw_yaml *y, struct phrase *out)
+void sw_load_constant(struct profile_loader *l, const struct sw_yaml *y,
+                      struct template_string *out)
 {
-    sw_load_phrase(l, y, out);
+    sw_load_string(l, y, out);
     for (size_t i = 0; i < out->n; i++) {
         if (out->at[i].symbol != NULL && out->at[i].symbol->from >= FROM_INPUT)
             LOAD_ERROR(l, y->at, _("%s: only ${gateway}, parameters and secrets"), y->key.p);
     }
 }
 
-void sw_load_pairs(struct loader *l, const struct sw_yaml *map, struct pairs *out)
+void sw_load_pairs(struct profile_loader *l, const struct sw_yaml *map, struct pairs *out)
 {
     if (map == NULL)
         return;
     *out = (struct pairs){SW_ARENA_ARRAY(l->keep, struct pair, map->count), 0};
     for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
         out->at[out->n].name = y->key;
-        sw_load_phrase(l, y, &out->at[out->n++].value);
+        sw_load_string(l, y, &out->at[out->n++].value);
     }
 }
 
-void sw_load_operand(struct loader *l, const struct sw_yaml *y, struct operand *out)
+void sw_load_operand(struct profile_loader *l, const struct sw_yaml *y, struct operand *out)
 {
     *out = (struct operand){.kind = OPERAND_TEXT};
     if (y == NULL || y->kind == SW_YSCALAR) {
-        sw_load_phrase(l, y, &out->text);
+        sw_load_string(l, y, &out->text);
     } else if (y->kind == SW_YLIST) {
         out->kind = OPERAND_CONCAT;
         out->parts = SW_ARENA_ARRAY(l->keep, struct operand, y->count);
@@ -227,7 +228,7 @@ static struct sw_str put_together(struct eval *e, const struct sw_str *parts, si
     return whole;
 }
 
-struct sw_str sw_eval_phrase(struct eval *e, const struct phrase *t)
+struct sw_str sw_eval_string(struct eval *e, const struct template_string *t)
 {
     struct sw_str *parts = SW_ARENA_ARRAY(e->arena, struct sw_str, t->n);
 
@@ -238,12 +239,12 @@ struct sw_str sw_eval_phrase(struct eval *e, const struct phrase *t)
     return t->n == 1 ? parts[0] : put_together(e, parts, t->n);
 }
 
-struct sw_str sw_eval_constant(const struct sw_gateway *gw, const struct phrase *t,
+struct sw_str sw_eval_constant(const struct sw_gateway *gw, const struct template_string *t,
                                struct sw_arena *arena)
 {
     struct eval e = {.gw = gw, .arena = arena};
 
-    return sw_eval_phrase(&e, t);
+    return sw_eval_string(&e, t);
 }
 
 static struct sw_str eval_concat(struct eval *e, const struct operand *o)
@@ -258,7 +259,7 @@ static struct sw_str eval_concat(struct eval *e, const struct operand *o)
 struct sw_str sw_eval_operand(struct eval *e, const struct operand *o)
 {
     switch (o->kind) {
-    case OPERAND_TEXT: return sw_eval_phrase(e, &o->text);
+    case OPERAND_TEXT: return sw_eval_string(e, &o->text);
     case OPERAND_BODY: return sw_eval_body(e);
     case OPERAND_STEP: return sw_eval_step(e, o->step->index);
     case OPERAND_CONCAT: return eval_concat(e, o);

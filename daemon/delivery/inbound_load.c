@@ -7,7 +7,7 @@ const char *const sw_state_words[STATES + 1] = {"accepted", "buffered", "failed"
                                                 "read"};
 
 /* Reports nested paths in a block that is not parsed as JSON, since only JSON has nested values. */
-static void check_flat(struct loader *l, const struct sw_yaml *y)
+static void check_flat(struct profile_loader *l, const struct sw_yaml *y)
 {
     if (y->kind == SW_YSCALAR && sw_str_starts(y->text, SW_STR("$.")) &&
         strpbrk(y->text.p + 2, ".[") != NULL)
@@ -16,14 +16,15 @@ static void check_flat(struct loader *l, const struct sw_yaml *y)
         check_flat(l, y);
 }
 
-static void load_called(struct loader *l, const struct sw_yaml *y, struct door *d)
+static void load_callback(struct profile_loader *l, const struct sw_yaml *y,
+                          struct inbound_endpoint *d)
 {
     const struct sw_yaml *path = sw_yaml_get(y, "path");
     const struct sw_yaml *verify = sw_yaml_get(y, "verify");
     const struct sw_yaml *envelope = sw_yaml_get(y, "envelope");
 
-    d->how = DOOR_CALLED;
-    sw_load_phrase(l, path, &d->path);
+    d->how = ENDPOINT_CALLBACK;
+    sw_load_string(l, path, &d->path);
     for (size_t i = 0; i < d->path.n; i++) {
         const struct symbol *s = d->path.at[i].symbol;
 
@@ -32,9 +33,9 @@ static void load_called(struct loader *l, const struct sw_yaml *y, struct door *
     }
     if (!sw_str_starts(path->text, SW_STR("/in/")))
         LOAD_ERROR(l, path->at, _("path: expected a path that begins with %s"), "/in/");
-    sw_load_phrase(l, sw_yaml_get(verify, "given"), &d->given);
-    sw_load_phrase(l, sw_yaml_get(verify, "expected"), &d->expected);
-    sw_load_phrase(l, sw_yaml_get(verify, "at"), &d->signed_at);
+    sw_load_string(l, sw_yaml_get(verify, "given"), &d->given);
+    sw_load_string(l, sw_yaml_get(verify, "expected"), &d->expected);
+    sw_load_string(l, sw_yaml_get(verify, "at"), &d->signed_at);
     sw_load_constant(l, sw_yaml_get(envelope, "token"), &d->token);
     sw_load_constant(l, sw_yaml_get(envelope, "key"), &d->key);
     sw_load_constant(l, sw_yaml_get(envelope, "receiver"), &d->receiver);
@@ -44,20 +45,21 @@ static void load_called(struct loader *l, const struct sw_yaml *y, struct door *
     d->reply = sw_tree_text(sw_yaml_get(y, "reply"), "body");
 }
 
-static void load_poll(struct loader *l, const struct sw_yaml *y, struct door *d)
+static void load_poll(struct profile_loader *l, const struct sw_yaml *y, struct inbound_endpoint *d)
 {
     const struct sw_yaml *after = sw_yaml_get(y, "after_s");
 
-    d->how = after != NULL ? DOOR_POLLS_EACH : DOOR_POLLS_ALL;
+    d->how = after != NULL ? ENDPOINT_POLLS_EACH : ENDPOINT_POLLS_ALL;
     sw_load_request(l, sw_yaml_get(y, "request"), &d->poll);
     sw_load_pauses(l, after != NULL ? after : sw_yaml_get(y, "every_s"), &d->pauses);
-    if (after != NULL && (d->pauses.n == 0 || d == &l->p->door[DOOR_REPLIES]))
+    if (after != NULL && (d->pauses.n == 0 || d == &l->p->endpoint[ENDPOINT_REPLIES]))
         LOAD_ERROR(l, after->at, _("after_s: expected at least one pause, and only for receipts"));
 }
 
 /* Loads the keys that `receipts` and `inbound` have in common. Returns false if the block is
  * "none". */
-static bool load_door(struct loader *l, const struct sw_yaml *y, struct door *d)
+static bool load_endpoint(struct profile_loader *l, const struct sw_yaml *y,
+                          struct inbound_endpoint *d)
 {
     if (y->kind != SW_YMAP)
         return false;
@@ -65,7 +67,7 @@ static bool load_door(struct loader *l, const struct sw_yaml *y, struct door *d)
     if (sw_yaml_get(y, "poll") != NULL)
         load_poll(l, sw_yaml_get(y, "poll"), d);
     else
-        load_called(l, y, d);
+        load_callback(l, y, d);
     if (d->parse != PARSE_JSON)
         check_flat(l, y);
     sw_load_path(l, sw_yaml_get(y, "items"), &d->items);
@@ -75,7 +77,8 @@ static bool load_door(struct loader *l, const struct sw_yaml *y, struct door *d)
 
 /* Loads `match`, and checks that a delivery report can identify exactly one message by values that
  * were known when the message was sent. */
-static void load_match(struct loader *l, const struct sw_yaml *y, struct door *d)
+static void load_match(struct profile_loader *l, const struct sw_yaml *y,
+                       struct inbound_endpoint *d)
 {
     const struct response *r = &l->p->response;
 
@@ -93,13 +96,14 @@ static void load_match(struct loader *l, const struct sw_yaml *y, struct door *d
         LOAD_ERROR(l, y->at, _("match: receivers of a batch are told apart by gateway_id and to"));
 }
 
-static void load_receipts(struct loader *l, const struct sw_yaml *y, struct door *d)
+static void load_receipts(struct profile_loader *l, const struct sw_yaml *y,
+                          struct inbound_endpoint *d)
 {
-    const struct sw_yaml *lists = d->how == DOOR_POLLS_EACH ? sw_yaml_get(y, "lists") : NULL;
+    const struct sw_yaml *lists = d->how == ENDPOINT_POLLS_EACH ? sw_yaml_get(y, "lists") : NULL;
     const struct sw_yaml *state = lists == NULL ? sw_load_needed(l, y, "state") : NULL;
     const struct sw_yaml *otherwise = sw_yaml_get(state, "else");
 
-    if (d->how != DOOR_POLLS_EACH) /* a per-message poll needs no matching */
+    if (d->how != ENDPOINT_POLLS_EACH) /* a per-message poll needs no matching */
         load_match(l, sw_load_needed(l, y, "match"), d);
     sw_load_path(l, sw_yaml_get(y, "code"), &d->detail);
     sw_load_path(l, sw_yaml_get(state, "from"), &d->state);
@@ -112,15 +116,15 @@ static void load_receipts(struct loader *l, const struct sw_yaml *y, struct door
     }
 }
 
-void sw_load_doors(struct loader *l, const struct sw_yaml *root)
+void sw_load_inbound(struct profile_loader *l, const struct sw_yaml *root)
 {
     const struct sw_yaml *receipts = sw_yaml_get(root, "receipts");
     const struct sw_yaml *inbound = sw_yaml_get(root, "inbound");
-    struct door *replies = &l->p->door[DOOR_REPLIES];
+    struct inbound_endpoint *replies = &l->p->endpoint[ENDPOINT_REPLIES];
 
-    if (load_door(l, receipts, &l->p->door[DOOR_RECEIPTS]))
-        load_receipts(l, receipts, &l->p->door[DOOR_RECEIPTS]);
-    if (!load_door(l, inbound, replies))
+    if (load_endpoint(l, receipts, &l->p->endpoint[ENDPOINT_RECEIPTS]))
+        load_receipts(l, receipts, &l->p->endpoint[ENDPOINT_RECEIPTS]);
+    if (!load_endpoint(l, inbound, replies))
         return;
     sw_load_path(l, sw_yaml_get(inbound, "from"), &replies->from);
     sw_load_path(l, sw_yaml_get(inbound, "text"), &replies->text);

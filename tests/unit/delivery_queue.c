@@ -1,10 +1,10 @@
 /* Tests a gateway queue on a fake clock: fairness, rate limits, batches, pauses and probes. */
-#include "../../daemon/delivery/lane.h"
+#include "../../daemon/delivery/gateway_queue.h"
 #include "delivery_help.h"
 
 static struct sw_gateways *gateways;
 static struct sw_items items;
-static struct sw_lane lane;
+static struct sw_gateway_queue queue;
 static sw_time now;
 static enum sw_http_end ends; /* how every request ends */
 
@@ -16,13 +16,13 @@ static void begin(const char *rates)
     gateways = help_gateways(config, "rules/gateways", NULL);
     items = (struct sw_items){.n = 0};
     now = 1000 * SW_SECOND;
-    sw_lane_init(&lane, SW_STR("sms"), &items);
-    sw_lane_use(&lane, sw_gateway_at(gateways, 0), now);
+    sw_gateway_queue_init(&queue, SW_STR("sms"), &items);
+    sw_gateway_queue_use(&queue, sw_gateway_at(gateways, 0), now);
 }
 
 static void end(void)
 {
-    sw_lane_free(&lane);
+    sw_gateway_queue_free(&queue);
     sw_items_free(&items);
     sw_gateways_free(gateways);
 }
@@ -40,9 +40,9 @@ static void add(const char *phones, enum sw_rank rank)
                                                           .to = {p, *p != ' '},
                                                           .body = sw_str(phones),
                                                           .rank = (uint8_t)rank});
-        it->lane = &lane;
-        it->line = sw_line_of(&lane, it->m.to);
-        sw_lines_put(it, now, now);
+        it->queue = &queue;
+        it->recipient = sw_recipient_index(&queue, it->m.to);
+        sw_gateway_queue_put(it, now, now);
     }
 }
 
@@ -53,33 +53,35 @@ static struct sw_item *next(void)
     struct sw_item *it = NULL;
 
     while (it == NULL) {
-        sw_time at = sw_lines_due(&lane) > sw_lane_open_at(&lane) ? sw_lines_due(&lane)
-                                                                  : sw_lane_open_at(&lane);
+        sw_time at = sw_gateway_queue_due(&queue) > sw_gateway_queue_open_at(&queue)
+                         ? sw_gateway_queue_due(&queue)
+                         : sw_gateway_queue_open_at(&queue);
 
-        if (at == SW_LANE_CLOSED)
+        if (at == SW_QUEUE_CLOSED)
             return NULL;
         now = at > now ? at : now;
-        it = sw_lines_take(&lane, now);
+        it = sw_gateway_queue_take(&queue, now);
     }
     it->attempts++;
-    sw_lane_begin(&lane, now);
-    sw_line_begin(&lane, it->line, now);
+    sw_gateway_queue_begin(&queue, now);
+    sw_recipient_begin(&queue, it->recipient, now);
     return it;
 }
 
 static void answer(struct sw_item *it, enum sw_answer a, sw_time wait)
 {
-    const struct sw_outcome what = {
+    const struct sw_outcome outcome = {
         .answer = a, .end = ends, .wait = wait, .detail = SW_STR("why")};
 
     SW_ASSERT(it != NULL);
-    sw_lane_end(&lane);
-    sw_lane_heard(&lane, it->m.to.n == 0 ? NULL : &lane.lines.at[it->line], &what, now);
-    sw_line_end(it, &what, now);
+    sw_gateway_queue_end(&queue);
+    sw_gateway_queue_record_outcome(
+        &queue, it->m.to.n == 0 ? NULL : &queue.recipients.at[it->recipient], &outcome, now);
+    sw_recipient_end(it, &outcome, now);
     if (a == SW_ANSWER_ACCEPTED || a == SW_ANSWER_PERMANENT)
         sw_item_free(&items, it);
     else
-        sw_lines_put(it, now + wait, now);
+        sw_gateway_queue_put(it, now + wait, now);
 }
 
 /* Checks the recipients of the next requests; a dot in `want` marks a wait. Phone x always fails,
@@ -131,7 +133,7 @@ static void test_twins(void)
     add("abaycb", SW_RANK_ALERT);
     add("d", SW_RANK_ALERT);
     first = next();
-    for (const struct sw_item *it = first; it != NULL; it = sw_lines_take_twin(first, now))
+    for (const struct sw_item *it = first; it != NULL; it = sw_gateway_queue_take_twin(first, now))
         sw_buf_str(&got, it->m.to);
     is_str_named(sw_buf_view(&got), "abc", "one text, each open phone once");
     goes("bda.y", "the others go alone");
@@ -143,7 +145,7 @@ static sw_time down_since(void)
 {
     struct sw_lane_counts counts;
 
-    sw_lane_count(&lane, 0, &counts);
+    sw_gateway_queue_count(&queue, 0, &counts);
     return counts.down_since;
 }
 
@@ -168,17 +170,17 @@ static void test_breaker(void)
     }
     is_int(down_since(), 1000 * SW_SECOND);
     answer(next(), SW_ANSWER_DISABLED, 0);
-    is_int(sw_lane_open_at(&lane), now + 300 * SW_SECOND);
+    is_int(sw_gateway_queue_open_at(&queue), now + 300 * SW_SECOND);
     answer(next(), SW_ANSWER_ACCEPTED, 0);
     was = now;
     for (int i = 0; i < 18; i++) {
         is_int_named(down_since(), i < 5 ? 0 : was, "who refuses all is out of order");
         answer(next(), SW_ANSWER_PERMANENT, 0);
     }
-    is_int(lane.window, 4);
+    is_int(queue.window, 4);
     is_int_named(now, was, "what was put off goes when the gateway is back");
     answer(next(), SW_ANSWER_DISABLED, 0);
-    sw_lane_use(&lane, lane.gw, now);
+    sw_gateway_queue_use(&queue, queue.gw, now);
     answer(next(), SW_ANSWER_ACCEPTED, 0);
     ok_named(now == was && down_since() == 0, "a reload tries at once");
     end();
@@ -186,16 +188,16 @@ static void test_breaker(void)
 
 static void test_account(void)
 {
-    struct sw_lane other;
+    struct sw_gateway_queue other;
 
     begin(", rate: [{scope: account, count: 3, window_s: 1}]");
-    sw_lane_init(&other, SW_STR("other"), &items);
-    sw_lane_use(&other, lane.gw, now);
-    other.account = &lane;
-    sw_lane_begin(&other, now);
+    sw_gateway_queue_init(&other, SW_STR("other"), &items);
+    sw_gateway_queue_use(&other, queue.gw, now);
+    other.account = &queue;
+    sw_gateway_queue_begin(&other, now);
     add("abcdef", SW_RANK_ALERT);
     goes("ab.cde.f", "two gateways, one account");
-    sw_lane_free(&other);
+    sw_gateway_queue_free(&other);
     end();
 }
 
@@ -208,7 +210,7 @@ static void test_refused(void)
     ok_named(now < 86400 * SW_SECOND, "probes do not use up a phone's day");
     for (int i = 0; i < 5; i++)
         answer(next(), SW_ANSWER_UNFIT, 0);
-    ok_named(!lane.is_disabled && down_since() > 0, "who can carry nothing is out of order");
+    ok_named(!queue.is_disabled && down_since() > 0, "who can carry nothing is out of order");
     end();
 }
 
@@ -216,7 +218,7 @@ static void test_refused(void)
 static void test_random(void)
 {
     enum { REQUESTS = 20000, PHONES = 8 };
-    static sw_time begun[PHONES + 1][2 * REQUESTS];
+    static sw_time started[PHONES + 1][2 * REQUESTS];
     struct tap_random random = tap_seed();
     struct sw_item *flying[4] = {NULL};
     size_t n[PHONES + 1] = {0};
@@ -238,13 +240,13 @@ static void test_random(void)
         if ((*it = next()) == NULL)
             continue;
         to = (size_t)((*it)->m.to.p[0] - 'a');
-        too_soon += n[to] >= 2 && now - begun[to][n[to] - 2] < 7 * SW_SECOND;
-        too_soon += n[PHONES] >= 5 && now - begun[PHONES][n[PHONES] - 5] < 2 * SW_SECOND;
-        begun[to][n[to]++] = now;
-        begun[PHONES][n[PHONES]++] = now;
+        too_soon += n[to] >= 2 && now - started[to][n[to] - 2] < 7 * SW_SECOND;
+        too_soon += n[PHONES] >= 5 && now - started[PHONES][n[PHONES] - 5] < 2 * SW_SECOND;
+        started[to][n[to]++] = now;
+        started[PHONES][n[PHONES]++] = now;
     }
     is_int(too_soon, 0);
-    is_int(items.n + lane.waiting, 0);
+    is_int(items.n + queue.waiting, 0);
     end();
 }
 

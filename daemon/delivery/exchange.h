@@ -1,7 +1,7 @@
 /* exchange.h - one HTTP exchange with a gateway, including the access token that it needs. Used by
  * sender.c and poll.c. Private to delivery/. */
-#ifndef DELIVERY_TALK_H
-#define DELIVERY_TALK_H
+#ifndef DELIVERY_EXCHANGE_H
+#define DELIVERY_EXCHANGE_H
 
 #include "eval.h"
 #include <ev.h>
@@ -12,9 +12,9 @@ struct sw_courier {
     struct ev_loop *loop;
     struct sw_http *http;
     struct sw_gateways *gateways;
-    sw_courier_heard heard;
+    sw_courier_heard on_polled;
     void *ctx;
-    LIST_HEAD(talks, talk) talks;
+    LIST_HEAD(exchanges, exchange) exchanges;
     LIST_HEAD(tokens, token) tokens;
     struct poller *pollers;
     bool is_draining;
@@ -22,23 +22,23 @@ struct sw_courier {
 
 /* One request and its response. The exchange frees itself after `end` has returned, or when the
  * sender is freed. */
-struct talk {
+struct exchange {
     const struct sw_gateway *gw;
     const struct request *request;
     struct sw_attempt attempt;
     struct sw_arena arena; /* memory that is freed with the exchange */
     /* Called once, asynchronously. `result` is the HTTP result, or NULL if the request was never
      * sent; `failure` then gives the reason. */
-    void (*end)(struct talk *t, const struct sw_http_result *result,
+    void (*end)(struct exchange *t, const struct sw_http_result *result,
                 const struct sw_outcome *failure);
     void *ctx;
 
     /* NULL if the sender was freed while libcurl still had the request */
-    struct sw_courier *courier;
+    struct sw_courier *sender;
     struct sw_gateways *held;
-    LIST_ENTRY(talk) all;
+    LIST_ENTRY(exchange) all;
     /* link in the queue of exchanges that wait for an access token */
-    STAILQ_ENTRY(talk) waiting;
+    STAILQ_ENTRY(exchange) waiting;
     bool is_with_curl, had_stale_token;
     ev_timer soon; /* calls `end` in the next loop iteration if no HTTP request is made */
     /* the outcome that `soon` reports; SW_ANSWER_ACCEPTED if a file was written */
@@ -46,25 +46,25 @@ struct talk {
 };
 
 /* Creates an exchange. The caller fills in `attempt`, `end` and `ctx`, and then calls
- * sw_exchange_begin(). */
-struct talk *sw_talk_new(struct sw_courier *c, const struct sw_gateway *gw,
-                         const struct request *request);
+ * exchange_begin(). */
+struct exchange *exchange_new(struct sw_courier *c, const struct sw_gateway *gw,
+                              const struct request *request);
 /* Sends the request, after fetching an access token if it needs one and none is valid. */
-void sw_talk_begin(struct talk *t);
+void exchange_begin(struct exchange *t);
 /* Returns the outcome of a message that the gateway cannot carry. `why` is borrowed. */
 struct sw_outcome sw_unfit(struct sw_str why);
 /* Discards the cached access tokens, except those that are being fetched. */
 void sw_tokens_forget(struct sw_courier *c);
 /* Frees all exchanges and tokens without calling `end`. An exchange that libcurl still has is freed
  * when its request ends. */
-void sw_talks_free(struct sw_courier *c);
+void exchanges_free(struct sw_courier *c);
 
 /* Starts polling each gateway in c->gateways whose profile polls at an interval. */
 void sw_polls_begin(struct sw_courier *c);
 /* Schedules polls for the delivery status of `m`, which was accepted under `gateway_id`. Does
  * nothing unless the profile polls each message individually. */
-void sw_polls_follow(struct sw_courier *c, const struct sw_gateway *gw,
-                     const struct sw_message_row *m, struct sw_str gateway_id);
+void sw_polls_add_message(struct sw_courier *c, const struct sw_gateway *gw,
+                          const struct sw_message_row *m, struct sw_str gateway_id);
 /* Stops and frees all pollers. */
 void sw_polls_free(struct sw_courier *c);
 

@@ -1,0 +1,217 @@
+/* attempt.c - sends one request of the outbox, and applies the response to each of its messages.
+ *
+ * Retry jitter is computed from the message id and the attempt number, so it needs no stored
+ * state. */
+#include "outbox_internal.h"
+#include <shouwang/base/i18n.h>
+#include <shouwang/base/json.h>
+#include <shouwang/base/log.h>
+#include <stdlib.h>
+
+/* ---- final statuses and retries ---- */
+
+/* Reports the final status of a message to the sink and frees the item. */
+static void finish(struct sw_outbox *o, struct sw_item *it, enum sw_fate status,
+                   struct sw_str detail, struct sw_str ref)
+{
+    struct sw_buf body = {0};
+    struct sw_jw w = {.out = &body};
+    struct sw_outbox_change c = {
+        .message = it->m.id, .state = SW_OUT_FINAL, .attempts = it->attempts, .detail = detail};
+
+    it->queue->counts.ended[status]++;
+    if (sw_fate_kinds[status].is_lost)
+        sw_log(SW_LOG_WARN, "outbox", "message not sent",
+               "message=%.*s gateway=%s fate=%s detail=\"%.*s\"", SW_STR_ARG(it->m.id),
+               it->queue->name, sw_fate_words[status], SW_STR_ARG(detail));
+    sw_jw_object(&w);
+    sw_jw_member(&w, "message", it->m.id);
+    sw_jw_member(&w, "state", sw_str(sw_fate_words[status]));
+    sw_jw_member(&w, "detail", detail);
+    if (ref.n > 0)
+        sw_jw_member(&w, "ref", ref);
+    sw_jw_end(&w);
+    o->sink.finish(o->sink.ctx, sw_buf_view(&body), &c);
+    sw_buf_free(&body);
+    sw_item_free(&o->items, it);
+}
+
+bool sw_message_is_expired(const struct sw_outbox *o, const struct sw_message_row *m, sw_time now)
+{
+    return (m->expires > 0 && m->expires <= now) || (o->dropped > 0 && m->created <= o->dropped);
+}
+
+bool sw_item_expire_if_due(struct sw_outbox *o, struct sw_item *it, sw_time now)
+{
+    char detail[128];
+
+    if (!sw_message_is_expired(o, &it->m, now))
+        return false;
+    snprintf(detail, sizeof(detail), _("not accepted by the gateway in time (%u attempts)"),
+             it->attempts);
+    if (it->m.created <= o->dropped)
+        finish(o, it, SW_FATE_DROPPED, sw_str(_("it may have gone before the restore")),
+               SW_STR(""));
+    else
+        finish(o, it, it->may_have_arrived ? SW_FATE_UNKNOWN : SW_FATE_EXPIRED, sw_str(detail),
+               SW_STR(""));
+    return true;
+}
+
+/* Returns the delay before the next attempt, with jitter. The same message and attempt always get
+ * the same delay. */
+static sw_time backoff(const struct sw_outbox *o, const struct sw_item *it)
+{
+    struct sw_hash_key key = {o->seed, it->attempts};
+    double unit = (double)(sw_siphash(key, it->m.id.p, it->m.id.n) >> 11) / 9007199254740992.;
+    double delay = (double)sw_gateway_backoff(it->queue->gw, it->attempts);
+
+    return (sw_time)(delay * (1. + sw_gateway_jitter(it->queue->gw) * (2. * unit - 1.)));
+}
+
+static void retry(struct sw_outbox *o, struct sw_item *it, sw_time wait, struct sw_str detail,
+                  struct sw_outbox_time now)
+{
+    struct sw_outbox_change c = {it->m.id, SW_OUT_PENDING, it->attempts, now.log + wait, detail};
+
+    if (it->is_ended) {
+        sw_item_free(&o->items, it);
+    } else if (!sw_item_expire_if_due(o, it, now.log)) {
+        it->queue->counts.retried++;
+        sw_log(SW_LOG_DEBUG, "outbox", "message is tried again later",
+               "message=%.*s gateway=%s attempts=%u detail=\"%.*s\"", SW_STR_ARG(it->m.id),
+               it->queue->name, it->attempts, SW_STR_ARG(detail));
+        sw_gateway_queue_put(it, now.steady + wait, now.steady);
+        o->sink.change(o->sink.ctx, &c, 0);
+    }
+}
+
+/* ---- responses ---- */
+
+static struct sw_item *item_of(const struct sw_outbox_attempt *attempt, size_t i)
+{
+    return SW_CONTAINER((uintptr_t)attempt->m[i], struct sw_item, m);
+}
+
+static void count_class(struct sw_lane_counts *counts, const char *class)
+{
+    for (size_t i = 0; i < SW_COUNTOF(counts->answers); i++) {
+        if (counts->answers[i].class == NULL || strcmp(counts->answers[i].class, class) == 0) {
+            counts->answers[i].class = class;
+            counts->answers[i].n++;
+            return;
+        }
+    }
+}
+
+/* Finishes an item or schedules its retry. If `is_its_own` is false, a failure may be due to
+ * another recipient of the batch or to credentials that were reloaded meanwhile, so the message is
+ * retried alone. */
+static void apply_outcome(struct sw_outbox *o, struct sw_item *it, const struct sw_outcome *outcome,
+                          bool is_its_own, struct sw_outbox_time now)
+{
+    sw_time wait = outcome->wait;
+
+    it->attempt = NULL;
+    it->may_have_arrived |= outcome->end == SW_HTTP_UNKNOWN;
+    count_class(&it->queue->counts, outcome->class);
+    sw_recipient_end(it, is_its_own ? outcome : NULL, now.steady);
+    if (outcome->answer == SW_ANSWER_ACCEPTED) {
+        sw_hist_add(&it->queue->taken, now.log - it->m.created);
+        finish(o, it, SW_FATE_ACCEPTED, outcome->detail, outcome->ref);
+    } else if (!is_its_own) {
+        retry(o, it, outcome->answer == SW_ANSWER_RETRY ? wait : 0, outcome->detail, now);
+    } else if (outcome->answer == SW_ANSWER_PERMANENT && !it->is_ended) {
+        finish(o, it, SW_FATE_REJECTED, outcome->detail, SW_STR(""));
+    } else if (outcome->answer == SW_ANSWER_UNFIT) {
+        finish(o, it, SW_FATE_UNFIT, outcome->detail, SW_STR(""));
+    } else {
+        if (outcome->answer == SW_ANSWER_RETRY && backoff(o, it) > wait)
+            wait = backoff(o, it);
+        retry(o, it, wait, outcome->detail, now);
+    }
+}
+
+static void on_done(void *ctx, const struct sw_outcome *each)
+{
+    struct sw_outbox_attempt *attempt = ctx;
+    struct sw_outbox *o = attempt->outbox;
+    struct sw_outbox_time now = sw_outbox_clocks(o);
+    const struct sw_item *first = item_of(attempt, 0);
+    const struct sw_outcome *best = each;
+    bool is_current = attempt->uses == o->uses;
+
+    for (size_t i = 1; i < attempt->n; i++) {
+        if (each[i].answer == SW_ANSWER_ACCEPTED || best->answer == SW_ANSWER_UNFIT)
+            best = &each[i];
+    }
+    sw_gateway_queue_end(attempt->queue);
+    /* a batch error may be due to one recipient */
+    if (is_current && strcmp(best->class, "batch") != 0)
+        sw_gateway_queue_record_outcome(
+            attempt->queue,
+            first->m.to.n == 0 ? NULL : &attempt->queue->recipients.at[first->recipient], best,
+            now.steady);
+    for (size_t i = 0; i < attempt->n; i++)
+        apply_outcome(o, item_of(attempt, i), &each[i],
+                      is_current && (attempt->n == 1 || best->answer == SW_ANSWER_ACCEPTED), now);
+    free(attempt);
+    sw_outbox_wake(o);
+}
+
+/* ---- sending ---- */
+
+struct sw_outbox_attempt *sw_outbox_attempt_new(struct sw_outbox *o, struct sw_item *first,
+                                                uint32_t most)
+{
+    struct sw_outbox_attempt *attempt =
+        sw_malloc(sizeof(*attempt) + most * sizeof(struct sw_message_row *));
+
+    *attempt = (struct sw_outbox_attempt){.outbox = o, .queue = first->queue};
+    sw_outbox_attempt_add(attempt, first);
+    return attempt;
+}
+
+void sw_outbox_attempt_add(struct sw_outbox_attempt *attempt, struct sw_item *it)
+{
+    attempt->m[attempt->n++] = &it->m;
+    it->attempt = attempt;
+    it->state = ITEM_TAKEN;
+    it->attempts++;
+}
+
+/* While the leases were being written, a message may have become final, and a reload may have
+ * removed the gateway or reduced its batch size. Such items are left out of the request. */
+void sw_outbox_attempt_send(struct sw_outbox_attempt *attempt)
+{
+    struct sw_outbox *o = attempt->outbox;
+    uint32_t most = attempt->queue->gw == NULL ? 0 : sw_gateway_batch(attempt->queue->gw);
+    uint32_t n = 0;
+
+    for (size_t i = 0; i < attempt->n; i++) {
+        struct sw_item *it = item_of(attempt, i);
+        sw_time now;
+
+        if (!it->is_ended && n < most) {
+            attempt->queue->counts.repeated += it->may_have_arrived;
+            attempt->m[n++] = &it->m;
+            continue;
+        }
+        now = sw_outbox_clocks(o).steady;
+        it->attempt = NULL;
+        sw_recipient_end(it, NULL, now);
+        if (it->is_ended)
+            sw_item_free(&o->items, it);
+        else
+            sw_gateway_queue_put(it, now, now);
+        sw_outbox_wake(o);
+    }
+    attempt->n = n;
+    attempt->uses = o->uses;
+    if (n > 0) {
+        sw_courier_send(o->sender, attempt->queue->gw, attempt->m, n, on_done, attempt);
+    } else {
+        sw_gateway_queue_end(attempt->queue);
+        free(attempt);
+    }
+}

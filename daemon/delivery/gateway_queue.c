@@ -1,0 +1,218 @@
+/* gateway_queue.c - a gateway's concurrency limit, rate limits, pauses and circuit breaker.
+ *
+ * After three consecutive failures the whole queue pauses, for 1 s at first and doubling up to a
+ * minute, and only one request is tried after each pause. A dead gateway therefore costs an
+ * occasional attempt of one message instead of all attempts of all messages. A gateway that reports
+ * being out of order is probed every five minutes, so it resumes by itself once it is fixed. */
+#include "gateway_queue.h"
+#include <shouwang/base/log.h>
+#include <shouwang/base/mem.h>
+#include <shouwang/base/utf8.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#define PROBE_EVERY (5 * 60 * SW_SECOND)
+#define PAUSE_MAX   (60 * SW_SECOND)
+
+/* The numbers of consecutive failures and permanent rejections after which a gateway is reported as
+ * down. One rejection may be due to the phone number or text, but a run of them points to the
+ * account or URL. Rejected messages are not retried, so they cause no pause. */
+enum { FAILURES_ALLOWED = 2, REFUSALS_ALLOWED = 4 };
+
+void sw_gateway_queue_init(struct sw_gateway_queue *queue, struct sw_str name,
+                           const struct sw_items *items)
+{
+    *queue = (struct sw_gateway_queue){.name = sw_str_dup(name), .items = items, .account = queue};
+}
+
+void sw_gateway_queue_free(struct sw_gateway_queue *queue)
+{
+    sw_recipients_free(queue);
+    free(queue->started.times.at);
+    free(queue->of_account.times.at);
+    free(queue->name);
+}
+
+static bool is_broken(const struct sw_gateway_queue *queue)
+{
+    return queue->is_disabled || queue->strikes > FAILURES_ALLOWED;
+}
+
+void sw_gateway_queue_use(struct sw_gateway_queue *queue, const struct sw_gateway *gw, sw_time now)
+{
+    queue->gw = gw;
+    queue->window = gw == NULL ? 0 : is_broken(queue) ? 1 : sw_gateway_concurrency(gw);
+    if (is_broken(queue))
+        queue->paused_until = 0;
+    sw_gateway_queue_cancel_delays(queue, now);
+}
+
+/* ---- rate limits ---- */
+
+sw_time sw_rates_allow(const struct sw_gateway *gw, enum sw_rate_scope scope,
+                       const struct sw_rate_log *b)
+{
+    size_t n = 0;
+    const struct sw_rate *r = gw == NULL ? NULL : sw_gateway_rates(gw, &n);
+    sw_time at = 0;
+
+    for (size_t i = 0; i < n; i++) {
+        if (r[i].scope == scope && b->times.n >= r[i].count &&
+            b->times.at[b->times.n - r[i].count] + r[i].window > at)
+            at = b->times.at[b->times.n - r[i].count] + r[i].window;
+    }
+    return at;
+}
+
+void sw_rates_record(const struct sw_gateway *gw, enum sw_rate_scope scope, struct sw_rate_log *b,
+                     sw_time now)
+{
+    size_t n;
+    const struct sw_rate *r = sw_gateway_rates(gw, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        if (r[i].scope == scope && r[i].count > b->retained)
+            b->retained = r[i].count;
+    }
+    if (b->retained == 0)
+        return;
+    if (b->times.n == 2 * b->retained) {
+        memcpy(b->times.at, b->times.at + b->retained, b->retained * sizeof(sw_time));
+        b->times.n = b->retained;
+    }
+    *SW_ADD(b->times) = now;
+}
+
+static sw_time latest(sw_time a, sw_time b)
+{
+    return a > b ? a : b;
+}
+
+sw_time sw_gateway_queue_open_at(const struct sw_gateway_queue *queue)
+{
+    if (queue->in_flight >= queue->window)
+        return SW_QUEUE_CLOSED;
+    return latest(queue->paused_until,
+                  latest(sw_rates_allow(queue->gw, SW_SCOPE_ENDPOINT, &queue->started),
+                         sw_rates_allow(queue->gw, SW_SCOPE_ACCOUNT, &queue->account->of_account)));
+}
+
+void sw_gateway_queue_begin(struct sw_gateway_queue *queue, sw_time now)
+{
+    queue->in_flight++;
+    sw_rates_record(queue->gw, SW_SCOPE_ENDPOINT, &queue->started, now);
+    sw_rates_record(queue->gw, SW_SCOPE_ACCOUNT, &queue->account->of_account, now);
+}
+
+void sw_gateway_queue_end(struct sw_gateway_queue *queue)
+{
+    SW_ASSERT(queue->in_flight > 0);
+    queue->in_flight--;
+}
+
+/* ---- outcomes ---- */
+
+sw_time sw_pause_after(uint32_t failures)
+{
+    if (failures <= FAILURES_ALLOWED)
+        return 0;
+    failures -= FAILURES_ALLOWED + 1;
+    return failures < 6 ? SW_SECOND << failures : PAUSE_MAX;
+}
+
+static void slow_down(struct sw_gateway_queue *queue, sw_time until)
+{
+    queue->window = queue->window > 1 && !is_broken(queue) ? queue->window / 2 : 1;
+    queue->paused_until = latest(queue->paused_until, until);
+}
+
+/* Resets the circuit breaker after a sign that the gateway works. Retry delays are cancelled,
+ * because the most urgent messages served as probes and would otherwise be tried last. */
+static void mark_healthy(struct sw_gateway_queue *queue, sw_time now)
+{
+    if (is_broken(queue)) {
+        sw_log(SW_LOG_INFO, "outbox", "gateway works again", "gateway=%s", queue->name);
+        sw_gateway_queue_cancel_delays(queue, now);
+    }
+    if (queue->is_disabled)
+        queue->paused_until = 0;
+    queue->is_disabled = false;
+    queue->failures = queue->strikes = 0;
+    if (queue->window < sw_gateway_concurrency(queue->gw))
+        queue->window++;
+}
+
+static void record_error(struct sw_gateway_queue *queue, sw_time now, struct sw_str detail)
+{
+    if (queue->failures == 0 && queue->refusals == 0 && !queue->is_disabled)
+        queue->failing_since = now;
+    snprintf(queue->why, sizeof(queue->why), "%.*s",
+             SW_STR_ARG(sw_utf8_prefix(detail, sizeof(queue->why) / 4)));
+}
+
+/* Counts a failed request. It is not held against the gateway if the recipient was failing already,
+ * or if the request was in flight when the gateway was paused. */
+static void fail(struct sw_gateway_queue *queue, const struct sw_recipient_queue *recipient,
+                 sw_time now)
+{
+    queue->failures++;
+    if (queue->paused_until > now ||
+        (recipient != NULL && recipient->failures > 0 && !is_broken(queue)))
+        return;
+    queue->strikes++;
+    slow_down(queue, now + (queue->is_disabled ? PROBE_EVERY : sw_pause_after(queue->strikes)));
+}
+
+static void disable(struct sw_gateway_queue *queue, sw_time now, struct sw_str detail)
+{
+    if (!queue->is_disabled)
+        sw_log(SW_LOG_ERROR, "outbox",
+               "gateway is out of order; it is tried every 5 min, and after `shouwang reload`",
+               "gateway=%s detail=\"%.*s\"", queue->name, SW_STR_ARG(detail));
+    record_error(queue, now, detail);
+    queue->is_disabled = true;
+    slow_down(queue, now + PROBE_EVERY);
+}
+
+void sw_gateway_queue_record_outcome(struct sw_gateway_queue *queue,
+                                     const struct sw_recipient_queue *recipient,
+                                     const struct sw_outcome *outcome, sw_time now)
+{
+    switch (outcome->answer) {
+    case SW_ANSWER_ACCEPTED:
+        queue->refusals = 0;
+        mark_healthy(queue, now);
+        break;
+    case SW_ANSWER_UNFIT: /* if the gateway responded so, a template may have been revoked */
+    case SW_ANSWER_PERMANENT:
+        if (outcome->end != SW_HTTP_ANSWERED)
+            break;
+        mark_healthy(queue, now);
+        record_error(queue, now, outcome->detail);
+        queue->refusals++;
+        break;
+    case SW_ANSWER_RETRY:
+        record_error(queue, now, outcome->detail);
+        fail(queue, recipient, now);
+        break;
+    case SW_ANSWER_RECIPIENT_LIMITED: mark_healthy(queue, now); break;
+    case SW_ANSWER_RATE_LIMITED: slow_down(queue, now + outcome->wait); break;
+    case SW_ANSWER_DISABLED: disable(queue, now, outcome->detail); break;
+    }
+}
+
+void sw_gateway_queue_count(const struct sw_gateway_queue *queue, sw_time ahead,
+                            struct sw_lane_counts *out)
+{
+    *out = queue->counts;
+    out->gateway = sw_str(queue->name);
+    out->is_configured = queue->gw != NULL;
+    out->waiting = queue->waiting;
+    out->in_flight = queue->in_flight;
+    out->taken = &queue->taken;
+    if (!queue->is_disabled && queue->failures <= FAILURES_ALLOWED &&
+        queue->refusals <= REFUSALS_ALLOWED)
+        return;
+    out->down_since = queue->failing_since + ahead;
+    out->why = sw_str(queue->why);
+}
