@@ -17,10 +17,11 @@
 #include <shouwang/base/notify.h>
 #include <shouwang/base/url.h>
 #include <shouwang/base/version.h>
+#include <shouwang/report/local_time.h>
 #include <shouwang/web/api.h>
 #include <shouwang/web/events.h>
-#include <shouwang/web/pages.h>
 #include <shouwang/web/no_space.h>
+#include <shouwang/web/pages.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -429,8 +430,10 @@ static bool open_part(struct daemon *d)
         return false;
     use_gateways(d);
     sw_log(SW_LOG_INFO, "store", "open", "seconds=%.3f", (double)(sw_monotonic() - begun) / 1e6);
+    d->api.config = d->config;
     d->api.loop = d->loop;
     d->api.service = d->service;
+    sw_calls_start(&d->api);
     d->activator = sw_activator_new(&d->api, d->config->rules);
     sw_activator_begin(d->activator);
     return true;
@@ -556,9 +559,11 @@ static void shut_down(struct daemon *d)
     sw_router_drain(d->secure);
     sw_pages_stop(d->pages);
     sw_activator_stop(d->activator);
+    sw_calls_stop(&d->api);
     sw_service_close(d->service); /* answers go out through the doors, so these close later */
     d->service = NULL;
     sw_activator_free(d->activator);
+    sw_calls_free(&d->api);
     sw_httpd_stop(d->pages_httpd);
     sw_httpd_stop(d->httpd);
     sw_httpd_stop(d->control);
@@ -612,6 +617,9 @@ int main(int argc, char **argv)
     int status = 1;
 
     sw_i18n_init();
+    sw_language_enable();
+    if (argc == 2 && strcmp(argv[1], "--worker") == 0)
+        return sw_worker_main();
     for (int i = 1; i < argc; i++) {
         if (strcmp(argv[i], "--config") == 0 && i + 1 < argc)
             path = argv[++i];
@@ -624,6 +632,7 @@ int main(int argc, char **argv)
         else
             return usage(stderr, 2);
     }
+    sw_local_time_configure(path);
     if (load_config(&d, path))
         status = check_only ? 0 : run(&d);
     shut_down(&d);

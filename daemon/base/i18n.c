@@ -89,3 +89,31 @@ bool sw_speaks_chinese(void)
 {
     return strcmp(_("English"), "中文") == 0;
 }
+
+static locale_t locales[SW_LANGUAGE_CHINESE + 1]; /* all zero until sw_language_enable() */
+
+/* gettext ignores LANGUAGE under the locale "C". So LANGUAGE is set to Chinese for good, and the
+ * locale of a thread decides whether it applies. */
+void sw_language_enable(void)
+{
+    bool is_chinese = sw_speaks_chinese();
+
+    if (!is_chinese && use_any_locale())
+        setenv("LANGUAGE", "zh_CN", 1);
+    setlocale(LC_NUMERIC, "C");
+    locales[SW_LANGUAGE_DEFAULT] = LC_GLOBAL_LOCALE;
+    locales[SW_LANGUAGE_CHINESE] = duplocale(LC_GLOBAL_LOCALE);
+    locales[SW_LANGUAGE_ENGLISH] = newlocale(LC_MESSAGES_MASK, "C", duplocale(LC_GLOBAL_LOCALE));
+    if (!is_chinese)
+        setlocale(LC_MESSAGES, "C");
+}
+
+enum sw_language sw_language_use(enum sw_language language)
+{
+    static enum sw_language current;
+    enum sw_language previous = current;
+
+    current = language;
+    uselocale(locales[language]); /* a zero locale changes nothing */
+    return previous;
+}

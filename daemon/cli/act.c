@@ -66,7 +66,7 @@ static void put_act(const struct act *a, const char *type, const char *subject,
     sw_jw_end(&w);
 }
 
-int act_send(struct cli *c, const struct act *a, const char *type, const char *subject,
+int act_send(struct sw_call *c, const struct act *a, const char *type, const char *subject,
              const struct act_word *data, size_t n)
 {
     struct feeding f;

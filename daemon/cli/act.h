@@ -19,9 +19,9 @@ struct act_word {
 };
 /* Send it: its type, its subject and its data beside `by` and `reason`. What the daemon refuses is
  * told. */
-int act_send(struct cli *c, const struct act *a, const char *type, const char *subject,
+int act_send(struct sw_call *c, const struct act *a, const char *type, const char *subject,
              const struct act_word *data, size_t n);
 /* Runs a command of the form NUMBER --by WHO --reason WHY about the subject KIND/NUMBER. */
-int act_on(struct cli *c, int argc, char **argv, const char *type, const char *kind);
+int act_on(struct sw_call *c, int argc, char **argv, const char *type, const char *kind);
 
 #endif

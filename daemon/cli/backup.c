@@ -37,7 +37,7 @@ static const char *name_of(const char *path)
 /* "2026-12-18T201507", in the county's time. */
 static void stamp(sw_time at, char out[STAMP])
 {
-    time_t seconds = (time_t)(at / SW_SECOND) + cli_utc_offset(at);
+    time_t seconds = (time_t)(at / SW_SECOND) + sw_local_utc_offset(at);
     struct tm tm;
 
     gmtime_r(&seconds, &tm);
@@ -45,7 +45,7 @@ static void stamp(sw_time at, char out[STAMP])
 }
 
 /* A folder as the shell completes it has a slash at its end. */
-static const char *without_slash(struct cli *c, const char *path)
+static const char *without_slash(struct sw_call *c, const char *path)
 {
     struct sw_str name = sw_str(path);
 
@@ -57,7 +57,7 @@ static const char *without_slash(struct cli *c, const char *path)
 /* The time of a newest input; "-": there is none. */
 static const char *tell_until(sw_time until, char out[STAMP])
 {
-    return until == 0 ? "-" : cli_when(until, out);
+    return until == 0 ? "-" : sw_local_time(until, out);
 }
 
 static sw_time now(void)
@@ -143,7 +143,7 @@ static enum sw_code remove_backup(const char *path, struct sw_err *err)
 
 /* ---- settings ------------------------------------------------------------------------------- */
 
-static bool is_secret(const struct cli *c, const char *path, const struct stat *st)
+static bool is_secret(const struct sw_call *c, const char *path, const struct stat *st)
 {
     struct stat key;
 
@@ -152,10 +152,11 @@ static bool is_secret(const struct cli *c, const char *path, const struct stat *
             key.st_ino == st->st_ino);
 }
 
-static enum sw_code copy_into(struct cli *c, const char *from, const char *folder,
+static enum sw_code copy_into(struct sw_call *c, const char *from, const char *folder,
                               struct sw_err *err);
 
-static enum sw_code copy_folder(struct cli *c, const char *from, const char *to, struct sw_err *err)
+static enum sw_code copy_folder(struct sw_call *c, const char *from, const char *to,
+                                struct sw_err *err)
 {
     struct backups in = {0};
     enum sw_code rc;
@@ -181,7 +182,7 @@ static enum sw_code copy_file(const char *from, const char *to, struct sw_err *e
 }
 
 /* A file or folder under its own name; nothing of a secret. */
-static enum sw_code copy_into(struct cli *c, const char *from, const char *folder,
+static enum sw_code copy_into(struct sw_call *c, const char *from, const char *folder,
                               struct sw_err *err)
 {
     struct sw_buf to = {0};
@@ -209,7 +210,7 @@ static bool is_below(const char *path, const char *folder)
 }
 
 /* What the configuration names; gateways' profiles are below the rules unless it says otherwise. */
-static enum sw_code copy_settings(struct cli *c, const char *folder, struct sw_err *err)
+static enum sw_code copy_settings(struct sw_call *c, const char *folder, struct sw_err *err)
 {
     const struct sw_config *config = c->config;
     const char *rules = without_slash(c, config->rules);
@@ -227,7 +228,7 @@ static enum sw_code copy_settings(struct cli *c, const char *folder, struct sw_e
 /* ---- backup --------------------------------------------------------------------------------- */
 
 struct backup {
-    struct cli *c;
+    struct sw_call *c;
     const char *folder;
     int lock;
     struct sw_buf path, unfinished;
@@ -343,7 +344,7 @@ static int run_backup(struct backup *b, struct sw_query *q, int64_t keep)
     return CLI_GOOD;
 }
 
-int cli_backup(struct cli *c, int argc, char **argv)
+int cli_backup(struct sw_call *c, int argc, char **argv)
 {
     const char *keep = cli_option(&argc, argv, "--keep");
     struct backup b = {.c = c, .lock = -1};
@@ -439,7 +440,7 @@ static void name_kept(const struct sw_restore *r, char suffix[STAMP])
              is_taken(r->key_file, suffix, ""));
 }
 
-int cli_restore(struct cli *c, int argc, char **argv)
+int cli_restore(struct sw_call *c, int argc, char **argv)
 {
     const char *key = cli_option(&argc, argv, "--key");
     const struct sw_config *config;
@@ -452,7 +453,7 @@ int cli_restore(struct cli *c, int argc, char **argv)
 
     if (cli_unknown_options(argc, argv) || argc != 2)
         return CLI_USAGE;
-    config = cli_config(c);
+    config = sw_call_config(c);
     if (config == NULL)
         return CLI_FAILED;
     r.database = config->database;

@@ -28,11 +28,11 @@ static void on_step(void *ctx, const struct sw_step_row *s)
 static void on_case(void *ctx, const struct sw_case_row *r)
 {
     (void)ctx;
-    printf(_("case %lld: %s\n"), (long long)r->number, cli_label(r->state));
+    printf(_("case %lld: %s\n"), (long long)r->number, sw_label(r->state));
 }
 
 /* The daemon stored the act: whether the case took it is in a step, and where it led in its row. */
-static int tell_result(struct cli *c, int64_t number, const char *by)
+static int tell_result(struct sw_call *c, int64_t number, const char *by)
 {
     struct newest newest = {.by = by};
     struct sw_query *q;
@@ -54,7 +54,7 @@ static int tell_result(struct cli *c, int64_t number, const char *by)
     return refused ? cli_fail("%s", newest.text) : CLI_GOOD;
 }
 
-int cli_case_act(struct cli *c, int argc, char **argv)
+int cli_case_act(struct sw_call *c, int argc, char **argv)
 {
     struct act_word data[] = {
         {"act", NULL},
@@ -70,11 +70,11 @@ int cli_case_act(struct cli *c, int argc, char **argv)
 
     act_options(&a, &argc, argv);
     if (cli_unknown_options(argc, argv) || argc != 3 || a.by == a.login ||
-        !cli_number(c, "case", argv[1], &number))
+        !sw_call_number(c, "case", argv[1], &number))
         return CLI_USAGE;
-    a.by = cli_id(c, "cadre", a.by);
-    data[0].value = cli_case_event(argv[2]);
-    if (data[0].value == NULL || !cli_is_state(c, &if_state))
+    a.by = sw_call_id(c, "cadre", a.by);
+    data[0].value = sw_filter_case_action(c, argv[2]);
+    if (data[0].value == NULL || !sw_filter_state(c, &if_state))
         return CLI_FAILED;
     data[3].value = if_state.p;
     snprintf(subject, sizeof(subject), "case/%lld", (long long)number);
@@ -82,17 +82,17 @@ int cli_case_act(struct cli *c, int argc, char **argv)
     return status == CLI_GOOD ? tell_result(c, number, a.by) : status;
 }
 
-int cli_case_states(struct cli *c, int argc, char **argv)
+int cli_case_states(struct sw_call *c, int argc, char **argv)
 {
     return cli_print_rules(c, argc, argv, sw_ruleset_cases_put);
 }
 
-int cli_texts(struct cli *c, int argc, char **argv)
+int cli_texts(struct sw_call *c, int argc, char **argv)
 {
     return cli_print_rules(c, argc, argv, sw_ruleset_texts_put);
 }
 
-int cli_measures(struct cli *c, int argc, char **argv)
+int cli_measures(struct sw_call *c, int argc, char **argv)
 {
     return cli_print_rules(c, argc, argv, sw_ruleset_measures_put);
 }

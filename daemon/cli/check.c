@@ -8,14 +8,14 @@
 #include <shouwang/model/rights.h>
 #include <time.h>
 
-const char *cli_rules_folder(struct cli *c, int argc, char **argv)
+const char *cli_rules_folder(struct sw_call *c, int argc, char **argv)
 {
     if (argc > 1)
         return argv[1];
-    return cli_config(c) == NULL ? NULL : c->config->rules;
+    return sw_call_config(c) == NULL ? NULL : c->config->rules;
 }
 
-int cli_print_rules(struct cli *c, int argc, char **argv,
+int cli_print_rules(struct sw_call *c, int argc, char **argv,
                     void (*put)(const struct sw_ruleset *rs, struct sw_buf *out))
 {
     struct sw_diag diag = {0};
@@ -83,7 +83,7 @@ static size_t check_feeds(const char *dir, struct sw_diag *diag)
     return n;
 }
 
-int cli_check_rules(struct cli *c, int argc, char **argv)
+int cli_check_rules(struct sw_call *c, int argc, char **argv)
 {
     bool fatal = cli_flag(&argc, argv, "--lint-fatal");
     struct sw_diag diag = {0};
@@ -185,7 +185,7 @@ static void check_channels(const char *rules, const struct sw_gateways *g, struc
     sw_ruleset_free(rs);
 }
 
-int cli_check_config(struct cli *c, int argc, char **argv)
+int cli_check_config(struct sw_call *c, int argc, char **argv)
 {
     const char *path = argc > 1 ? argv[1] : c->config_path;
     struct sw_diag diag = {0};

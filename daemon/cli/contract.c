@@ -101,7 +101,7 @@ static void on_refused(void *ctx, const struct sw_rejected_row *r)
     }
 }
 
-static int count(struct cli *c, struct contract *k)
+static int count(struct sw_call *c, struct contract *k)
 {
     struct sw_rejected_filter f = {.feed = k->feed->name, .since = k->since, .limit = INT32_MAX};
     struct sw_query *q;
@@ -187,7 +187,7 @@ static void put_refused(const struct contract *k, struct sw_jw *w)
 }
 
 /* Left out when the daemon does not answer, which is told. */
-static void put_live(struct cli *c, const struct contract *k, struct sw_jw *w)
+static void put_live(struct sw_call *c, const struct contract *k, struct sw_jw *w)
 {
     const struct sw_json *feeds = cli_ask(c, &c->arena, "/api/v1/feeds", NULL);
     const struct sw_json *gaps = feeds == NULL ? NULL : cli_ask(c, &c->arena, "/api/v1/gaps", NULL);
@@ -209,7 +209,7 @@ static void put_live(struct cli *c, const struct contract *k, struct sw_jw *w)
     sw_jw_end(w);
 }
 
-static void put_contract(struct cli *c, struct contract *k, struct sw_jw *w)
+static void put_contract(struct sw_call *c, struct contract *k, struct sw_jw *w)
 {
     int64_t days = (k->now - (k->begun > k->since ? k->begun : k->since) + DAY - 1) / DAY;
 
@@ -253,7 +253,8 @@ static void show(const struct sw_json *doc)
            SW_STR_ARG(sw_json_text(doc, "feed")), days, events, (double)events / (double)days);
     if (events > 0)
         printf(_("the newest came %s; the longest silence before it was %.1f days\n"),
-               cli_when(sw_json_int(doc, "last_us"), when), days_of(doc, "longest_silence_hours"));
+               sw_local_time(sw_json_int(doc, "last_us"), when),
+               days_of(doc, "longest_silence_hours"));
     if (events > undated)
         printf(_("half came within %.1f days of happening, nine in ten within %.1f, all within "
                  "%.1f\n"),
@@ -273,10 +274,10 @@ static void show(const struct sw_json *doc)
         printf("%.*s: %.*s\n", SW_STR_ARG(sw_json_text(t, "since")),
                SW_STR_ARG(sw_json_text(t, "text")));
     putchar('\n');
-    cli_show_rows(type_columns, SW_COUNTOF(type_columns), sw_json_get(doc, "types"));
+    sw_rows_print(type_columns, SW_COUNTOF(type_columns), sw_json_get(doc, "types"), stdout);
 }
 
-static int check(struct cli *c, const struct sw_ruleset *rules, uint32_t feed, int64_t days)
+static int check(struct sw_call *c, const struct sw_ruleset *rules, uint32_t feed, int64_t days)
 {
     struct contract *k = sw_calloc(1, sizeof(*k));
     struct sw_buf text = {0};
@@ -291,7 +292,7 @@ static int check(struct cli *c, const struct sw_ruleset *rules, uint32_t feed, i
     status = count(c, k);
     if (status == CLI_GOOD) {
         put_contract(c, k, &(struct sw_jw){.out = &text});
-        if (c->json)
+        if ((c->output == SW_OUTPUT_JSON_LINES))
             cli_put_line(&text);
         else if (sw_json_parse(&k->arena, sw_buf_move(&text, &k->arena), &doc, NULL) == SW_OK)
             show(doc);
@@ -301,7 +302,7 @@ static int check(struct cli *c, const struct sw_ruleset *rules, uint32_t feed, i
     return status;
 }
 
-int cli_feeds_show(struct cli *c, int argc, char **argv)
+int cli_feeds_show(struct sw_call *c, int argc, char **argv)
 {
     const char *typed = cli_option(&argc, argv, "--days");
     struct sw_buf called = {0};
@@ -314,7 +315,7 @@ int cli_feeds_show(struct cli *c, int argc, char **argv)
         (typed != NULL && (!sw_str_int(sw_str(typed), &days) || days < 1 || days > 36500)))
         return CLI_USAGE;
     rules = cli_rules_of(c, NULL, true, &called);
-    feed = rules == NULL ? SW_NONE : cli_feed(rules, argv[1]);
+    feed = rules == NULL ? SW_NONE : sw_filter_feed(c, rules, argv[1]);
     status = feed == SW_NONE ? CLI_FAILED : check(c, rules, feed, days);
     sw_ruleset_free(rules);
     sw_buf_free(&called);

@@ -5,7 +5,7 @@
 #include <shouwang/engine/engine.h>
 
 /* Rows of sw_difference_columns; NULL: told why. */
-static const struct sw_json *differences(struct cli *c, const char *name)
+static const struct sw_json *differences(struct sw_call *c, const char *name)
 {
     struct sw_json *rows = NULL;
     struct sw_buf text = {0};
@@ -17,7 +17,7 @@ static const struct sw_json *differences(struct cli *c, const char *name)
 
     if (cli_open_engine(c, &e) != CLI_GOOD)
         return NULL;
-    feed = cli_feed(sw_engine_rules(e), name);
+    feed = sw_filter_feed(c, sw_engine_rules(e), name);
     sw_jw_array(&w);
     lists = sw_engine_differences(e, feed, &w);
     sw_jw_end(&w);
@@ -30,21 +30,24 @@ static const struct sw_json *differences(struct cli *c, const char *name)
     return lists == 0 ? NULL : rows;
 }
 
-int cli_feeds_compare(struct cli *c, int argc, char **argv)
+int cli_feeds_compare(struct sw_call *c, int argc, char **argv)
 {
     bool csv = cli_flag(&argc, argv, "--csv");
     const struct sw_json *rows;
 
-    if (cli_unknown_options(argc, argv) || argc != 2 || (csv && c->json))
+    if (cli_unknown_options(argc, argv) || argc != 2 ||
+        (csv && (c->output == SW_OUTPUT_JSON_LINES)))
         return CLI_USAGE;
     rows = differences(c, argv[1]);
     if (rows == NULL)
         return CLI_FAILED;
     if (csv)
-        cli_table_csv(cli_table_of(sw_difference_columns, SW_DIFFERENCE_COLUMNS, rows));
-    else if (!c->json)
-        cli_show_rows(sw_difference_columns, SW_DIFFERENCE_COLUMNS, rows);
-    for (const struct sw_json *row = rows->first; c->json && row != NULL; row = row->next) {
+        sw_text_table_print_csv(
+            sw_text_table_of(sw_difference_columns, SW_DIFFERENCE_COLUMNS, rows), stdout);
+    else if (!(c->output == SW_OUTPUT_JSON_LINES))
+        sw_rows_print(sw_difference_columns, SW_DIFFERENCE_COLUMNS, rows, stdout);
+    for (const struct sw_json *row = rows->first;
+         (c->output == SW_OUTPUT_JSON_LINES) && row != NULL; row = row->next) {
         struct sw_buf line = {0};
 
         sw_jw_value(&(struct sw_jw){.out = &line}, row);
@@ -53,7 +56,7 @@ int cli_feeds_compare(struct cli *c, int argc, char **argv)
     return CLI_GOOD;
 }
 
-int cli_feeds_settle(struct cli *c, int argc, char **argv)
+int cli_feeds_settle(struct sw_call *c, int argc, char **argv)
 {
     const struct sw_json *rows;
     struct act a;

@@ -508,7 +508,7 @@ static int run_expression(const char *expression, bool show_code)
     return status;
 }
 
-int cli_eval(struct cli *c, int argc, char **argv)
+int cli_eval(struct sw_call *c, int argc, char **argv)
 {
     (void)c;
     if (argc == 3 && strcmp(argv[1], "--cases") == 0)

@@ -61,17 +61,17 @@ static void put_value(const struct sw_json *v, struct sw_str unit, struct sw_buf
         sw_buf_cstr(out, sw_json_word(v, "error").n > 0 ? _("error") : _("unknown"));
 }
 
-static void value_cell(struct cli_table *t, const struct sw_json *v, struct sw_str unit)
+static void value_cell(struct sw_text_table *t, const struct sw_json *v, struct sw_str unit)
 {
     struct sw_buf text = {0};
 
     put_value(v, unit, &text);
-    cli_table_cell(t, sw_buf_view(&text));
+    sw_text_table_add(t, sw_buf_view(&text));
     sw_buf_free(&text);
 }
 
 /* How far the left side is from the right one. */
-static void gap_cell(struct cli_table *t, const struct sw_json *part)
+static void gap_cell(struct sw_text_table *t, const struct sw_json *part)
 {
     struct sw_str gap = sw_json_word(part, "gap");
     struct sw_buf with_unit = {0};
@@ -83,7 +83,7 @@ static void gap_cell(struct cli_table *t, const struct sw_json *part)
                       SW_STR_ARG(sw_json_word(part, "unit")));
         sw_buf_printf(&text, over ? _("%s over") : _("%s short"), with_unit.p);
     }
-    cli_table_cell(t, sw_buf_view(&text));
+    sw_text_table_add(t, sw_buf_view(&text));
     sw_buf_free(&with_unit);
     sw_buf_free(&text);
 }
@@ -104,45 +104,46 @@ static const char *group_words(struct sw_str kind)
     return NULL;
 }
 
-static void part_row(struct cli_table *t, const struct sw_json *part, int64_t depth)
+static void part_row(struct sw_text_table *t, const struct sw_json *part, int64_t depth)
 {
     const char *group = group_words(sw_json_word(part, "kind"));
     struct sw_str words = group != NULL ? sw_str(group) : sw_json_word(part, "words");
     struct sw_buf cell = {0};
 
     sw_buf_printf(&cell, "    %s", mark_of(sw_json_word(part, "holds")));
-    cli_table_cell(t, sw_buf_view(&cell));
+    sw_text_table_add(t, sw_buf_view(&cell));
     if (is(part, "kind", "relation")) {
         struct sw_str unit = sw_json_word(part, "unit");
 
         bool is_list = is(part, "sign", "in"); /* which the words name */
 
         value_cell(t, sw_json_get(part, "left"), unit);
-        cli_table_cell(t, is_list ? SW_STR("") : sw_json_word(part, "sign"));
+        sw_text_table_add(t, is_list ? SW_STR("") : sw_json_word(part, "sign"));
         if (is_list)
-            cli_table_cell(t, SW_STR(""));
+            sw_text_table_add(t, SW_STR(""));
         else
             value_cell(t, sw_json_get(part, "right"), unit);
         gap_cell(t, part);
     } else {
         for (int i = 0; i < 4; i++)
-            cli_table_cell(t, SW_STR(""));
+            sw_text_table_add(t, SW_STR(""));
     }
     sw_buf_clear(&cell);
     sw_buf_printf(&cell, "%*s%.*s", (int)depth * 2, "", SW_STR_ARG(words));
-    cli_table_cell(t, sw_buf_view(&cell));
+    sw_text_table_add(t, sw_buf_view(&cell));
     sw_buf_free(&cell);
 }
 
 /* The outermost "all of these" goes without saying. */
 static void print_parts(const struct sw_json *rule, const char *key, const char *title)
 {
-    static const struct cli_column columns[] = {
-        {" ", CLI_LEFT},         {N_("VALUE"), CLI_RIGHT}, {" ", CLI_LEFT},
-        {N_("LINE"), CLI_RIGHT}, {N_("GAP"), CLI_RIGHT},   {N_("CONDITION"), CLI_LEFT},
+    static const struct sw_heading columns[] = {
+        {" ", SW_ALIGN_LEFT},        {N_("VALUE"), SW_ALIGN_RIGHT},
+        {" ", SW_ALIGN_LEFT},        {N_("LINE"), SW_ALIGN_RIGHT},
+        {N_("GAP"), SW_ALIGN_RIGHT}, {N_("CONDITION"), SW_ALIGN_LEFT},
     };
     const struct sw_json *part = sw_json_first(rule, key);
-    struct cli_table *t;
+    struct sw_text_table *t;
     int64_t less = 0;
 
     if (part == NULL)
@@ -153,14 +154,14 @@ static void print_parts(const struct sw_json *rule, const char *key, const char 
         part = part->next;
         less = 1;
     }
-    t = cli_table_new(columns, SW_COUNTOF(columns));
+    t = sw_text_table_new(columns, SW_COUNTOF(columns));
     for (; part != NULL; part = part->next) {
         int64_t depth = 0;
 
         sw_str_int(sw_json_word(part, "depth"), &depth);
         part_row(t, part, depth - less);
     }
-    cli_table_print(t, stdout);
+    sw_text_table_print(t, stdout);
 }
 
 /* ---- one rule ----------------------------------------------------------------------------- */
@@ -353,7 +354,7 @@ static void print_head(const struct page *p)
     print_standing(p);
     if (c != NULL)
         printf(_("case %.*s %s, owner %.*s\n"), SW_STR_ARG(sw_json_word(c, "number")),
-               cli_label(sw_json_word(c, "state")),
+               sw_label(sw_json_word(c, "state")),
                SW_STR_ARG(owner.n > 0 ? owner : sw_str(_("nobody"))));
     else if (cadre.n > 0)
         printf(_("no open case; %.*s looks after it\n"), SW_STR_ARG(cadre));
@@ -419,7 +420,7 @@ static size_t count_section(const struct page *p, enum section s)
 }
 
 /* The gap of the first relation that does not hold. */
-static void first_gap(struct cli_table *t, const struct sw_json *rule)
+static void first_gap(struct sw_text_table *t, const struct sw_json *rule)
 {
     static const struct sw_json none = {.kind = SW_JOBJECT};
     const struct sw_json *part = sw_json_first(rule, "parts");
@@ -431,11 +432,11 @@ static void first_gap(struct cli_table *t, const struct sw_json *rule)
 
 static void print_rest(const struct page *p)
 {
-    static const struct cli_column columns[] = {{N_("RULE"), CLI_LEFT},
-                                                {N_("VERDICT"), CLI_LEFT},
-                                                {N_("GAP"), CLI_RIGHT},
-                                                {N_("HOLDS FROM"), CLI_LEFT}};
-    struct cli_table *t = cli_table_new(columns, SW_COUNTOF(columns));
+    static const struct sw_heading columns[] = {{N_("RULE"), SW_ALIGN_LEFT},
+                                                {N_("VERDICT"), SW_ALIGN_LEFT},
+                                                {N_("GAP"), SW_ALIGN_RIGHT},
+                                                {N_("HOLDS FROM"), SW_ALIGN_LEFT}};
+    struct sw_text_table *t = sw_text_table_new(columns, SW_COUNTOF(columns));
 
     for (size_t i = 0; i < p->n; i++) {
         const struct sw_json *r = p->rule[i];
@@ -443,12 +444,12 @@ static void print_rest(const struct page *p)
 
         if (section_of(p, i) != REST)
             continue;
-        cli_table_cell(t, sw_json_word(r, "label"));
-        cli_table_cell(t, sw_str(verdict_word(r)));
+        sw_text_table_add(t, sw_json_word(r, "label"));
+        sw_text_table_add(t, sw_str(verdict_word(r)));
         first_gap(t, r);
-        cli_table_cell(t, is(change, "to", "true") ? sw_json_word(change, "day") : SW_STR(""));
+        sw_text_table_add(t, is(change, "to", "true") ? sw_json_word(change, "day") : SW_STR(""));
     }
-    cli_table_print(t, stdout);
+    sw_text_table_print(t, stdout);
 }
 
 static void print_sections(const struct page *p)
@@ -477,21 +478,21 @@ static void print_sections(const struct page *p)
 /* The newest events of the streams that the rules look at. */
 static void print_events(const struct sw_json *root)
 {
-    static const struct cli_column columns[] = {
-        {N_("DATE"), CLI_LEFT}, {N_("EVENT"), CLI_LEFT}, {N_("WHAT"), CLI_LEFT}};
+    static const struct sw_heading columns[] = {
+        {N_("DATE"), SW_ALIGN_LEFT}, {N_("EVENT"), SW_ALIGN_LEFT}, {N_("WHAT"), SW_ALIGN_LEFT}};
     const struct sw_json *stream = sw_json_first(root, "events");
-    struct cli_table *t = cli_table_new(columns, SW_COUNTOF(columns));
+    struct sw_text_table *t = sw_text_table_new(columns, SW_COUNTOF(columns));
 
     if (stream != NULL)
         printf("\n== %s\n", _("newest events"));
     for (const struct sw_json *s = stream; s != NULL; s = s->next) {
         for (const struct sw_json *e = sw_json_first(s, "newest"); e != NULL; e = e->next) {
-            cli_table_cell(t, sw_json_word(e, "day"));
-            cli_table_cell(t, sw_json_word(s, "label"));
-            cli_table_cell(t, sw_json_word(e, "text"));
+            sw_text_table_add(t, sw_json_word(e, "day"));
+            sw_text_table_add(t, sw_json_word(s, "label"));
+            sw_text_table_add(t, sw_json_word(e, "text"));
         }
     }
-    cli_table_print(t, stream != NULL ? stdout : NULL);
+    sw_text_table_print(t, stream != NULL ? stdout : NULL);
 }
 
 /* The households that an area's rules choose. */
@@ -532,14 +533,14 @@ static void put_query(struct sw_buf *path, const char *name, const char *value)
     sw_url_encode(path, sw_str(value));
 }
 
-static int show_answer(const struct cli *c, const struct sw_buf *body, bool in_full)
+static int show_answer(const struct sw_call *c, const struct sw_buf *body, bool in_full)
 {
     struct sw_arena arena = {0};
     struct sw_json *root = NULL;
     struct sw_err err = {.code = SW_OK};
     int result = CLI_GOOD;
 
-    if (c->json)
+    if ((c->output == SW_OUTPUT_JSON_LINES))
         fwrite(body->p, 1, body->n, stdout);
     else if (sw_json_parse(&arena, sw_buf_view(body), &root, &err) == SW_OK)
         show(root, in_full);
@@ -549,7 +550,7 @@ static int show_answer(const struct cli *c, const struct sw_buf *body, bool in_f
     return result;
 }
 
-static int ask(struct cli *c, const char *subject, const char *at, const char *rule,
+static int ask(struct sw_call *c, const char *subject, const char *at, const char *rule,
                struct sw_buf *body, struct sw_err *err)
 {
     struct sw_buf path = {0};
@@ -565,27 +566,27 @@ static int ask(struct cli *c, const char *subject, const char *at, const char *r
     return status;
 }
 
-int cli_explain(struct cli *c, int argc, char **argv)
+int cli_explain(struct sw_call *c, int argc, char **argv)
 {
     const char *at = cli_option(&argc, argv, "--at");
     const char *rule = cli_option(&argc, argv, "--rule");
     struct sw_buf subject = {0};
     struct sw_buf body = {0};
     struct sw_err err = {.code = SW_OK};
-    struct cli_named named;
+    struct sw_named_id named;
     int status = 404;
     int result;
 
     if (cli_unknown_options(argc, argv) || argc != 2)
         return CLI_USAGE;
-    if (cli_config(c) == NULL)
+    if (sw_call_config(c) == NULL)
         return CLI_FAILED;
     if (rule != NULL)
-        rule = cli_rule(c, cli_rules(c), rule);
-    named = cli_named(c, argv[1]);
+        rule = sw_call_rule(c, sw_call_rules(c), rule);
+    named = sw_call_named(c, argv[1]);
     if (strcmp(named.kind, "case") != 0)
         status = ask(c, named.id, at, rule, &body, &err);
-    if (status == 404 && cli_subject_of_case(c, argv[1], &subject))
+    if (status == 404 && sw_call_case_subject(c, argv[1], &subject))
         status = ask(c, subject.p, at, rule, &body, &err);
     if (status == 200)
         result = show_answer(c, &body, rule != NULL);

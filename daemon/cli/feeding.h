@@ -27,9 +27,9 @@ struct feeding {
 };
 
 /* `endpoint` NULL: the configuration's first router. Each returns an exit code. */
-int feeding_begin(struct feeding *f, struct cli *c, const char *endpoint, bool history);
+int feeding_begin(struct feeding *f, struct sw_call *c, const char *endpoint, bool history);
 /* The same with keys or a spool; the callbacks of `conf` are not looked at. */
-int feeding_open(struct feeding *f, struct cli *c, struct sw_publisher_conf conf);
+int feeding_open(struct feeding *f, struct sw_call *c, struct sw_publisher_conf conf);
 int feeding_event(struct feeding *f, struct sw_str event, uint64_t line);
 int feeding_flush(struct feeding *f);
 int feeding_end(struct feeding *f);

@@ -45,7 +45,7 @@ struct towns {
 
 struct printing {
     struct towns towns;
-    struct cli_table *table; /* NULL: CSV or JSON lines */
+    struct sw_text_table *table; /* NULL: CSV or JSON lines */
     bool csv, in_all, worth, places;
     uint64_t few[SW_FIGURES]; /* places where too few were visited, together … */
     unsigned int n_few;       /* … and how many they are */
@@ -77,23 +77,23 @@ static void put_each(struct sw_buf *out, const uint64_t n[SW_FIGURES], bool csv)
 
 /* ---- a table ------------------------------------------------------------------------------- */
 
-static const struct cli_column columns[] = {
-    {N_("OF"), CLI_LEFT},
-    {N_("LABEL"), CLI_LEFT},
-    {N_("CASES"), CLI_RIGHT},
-    {N_("OPEN"), CLI_RIGHT},
-    {N_("ANSWERED"), CLI_RIGHT},
-    {N_("IN TIME %"), CLI_RIGHT},
-    {N_("OVERDUE"), CLI_RIGHT},
-    {N_("VISITS"), CLI_RIGHT},
-    {N_("TRUE"), CLI_RIGHT},
-    {N_("NOT TRUE"), CLI_RIGHT},
-    {N_("VISITS EACH (90 %)"), CLI_RIGHT},
-    {N_("PASSED UP"), CLI_RIGHT},
-    {N_("UNOWNED"), CLI_RIGHT},
-    {N_("TEXTS"), CLI_RIGHT},
-    {N_("UNDELIVERED"), CLI_RIGHT},
-    {N_("MISSED"), CLI_RIGHT},
+static const struct sw_heading columns[] = {
+    {N_("OF"), SW_ALIGN_LEFT},
+    {N_("LABEL"), SW_ALIGN_LEFT},
+    {N_("CASES"), SW_ALIGN_RIGHT},
+    {N_("OPEN"), SW_ALIGN_RIGHT},
+    {N_("ANSWERED"), SW_ALIGN_RIGHT},
+    {N_("IN TIME %"), SW_ALIGN_RIGHT},
+    {N_("OVERDUE"), SW_ALIGN_RIGHT},
+    {N_("VISITS"), SW_ALIGN_RIGHT},
+    {N_("TRUE"), SW_ALIGN_RIGHT},
+    {N_("NOT TRUE"), SW_ALIGN_RIGHT},
+    {N_("VISITS EACH (90 %)"), SW_ALIGN_RIGHT},
+    {N_("PASSED UP"), SW_ALIGN_RIGHT},
+    {N_("UNOWNED"), SW_ALIGN_RIGHT},
+    {N_("TEXTS"), SW_ALIGN_RIGHT},
+    {N_("UNDELIVERED"), SW_ALIGN_RIGHT},
+    {N_("MISSED"), SW_ALIGN_RIGHT},
 };
 
 /* What stands in the columns behind the name. */
@@ -125,24 +125,24 @@ static void put_cells(struct printing *p, const int *cell, size_t n_cells,
             put_each(&p->line, n, false);
         else
             put_share(&p->line, n, cell[i] - SW_FIGURES);
-        cli_table_cell(p->table, sw_buf_view(&p->line));
+        sw_text_table_add(p->table, sw_buf_view(&p->line));
     }
 }
 
 static void put_row(struct printing *p, const struct sw_figures_row *r)
 {
-    cli_table_cell(p->table, r->key.n > 0 ? r->key : sw_str(p->in_all ? _("all") : "-"));
-    cli_table_cell(p->table, r->label);
+    sw_text_table_add(p->table, r->key.n > 0 ? r->key : sw_str(p->in_all ? _("all") : "-"));
+    sw_text_table_add(p->table, r->label);
     put_cells(p, cells, SW_COUNTOF(cells), r->n);
 }
 
 /* ---- what visits were worth ---------------------------------------------------------------- */
 
-static const struct cli_column worth_columns[] = {
-    {N_("LABEL"), CLI_LEFT},      {N_("VISITED"), CLI_RIGHT},
-    {N_("TRUE"), CLI_RIGHT},      {N_("VISITS EACH (90 %)"), CLI_RIGHT},
-    {N_("QUESTIONS"), CLI_RIGHT}, {N_("ANSWERED"), CLI_RIGHT},
-    {N_("AGREED %"), CLI_RIGHT},
+static const struct sw_heading worth_columns[] = {
+    {N_("LABEL"), SW_ALIGN_LEFT},      {N_("VISITED"), SW_ALIGN_RIGHT},
+    {N_("TRUE"), SW_ALIGN_RIGHT},      {N_("VISITS EACH (90 %)"), SW_ALIGN_RIGHT},
+    {N_("QUESTIONS"), SW_ALIGN_RIGHT}, {N_("ANSWERED"), SW_ALIGN_RIGHT},
+    {N_("AGREED %"), SW_ALIGN_RIGHT},
 };
 
 static const int worth_cells[] = {SW_FIGURE_VERIFIED, SW_FIGURE_TRUE, EACH,
@@ -150,7 +150,7 @@ static const int worth_cells[] = {SW_FIGURE_VERIFIED, SW_FIGURE_TRUE, EACH,
 
 static void put_worth(struct printing *p, struct sw_str name, const uint64_t n[SW_FIGURES])
 {
-    cli_table_cell(p->table, name);
+    sw_text_table_add(p->table, name);
     put_cells(p, worth_cells, SW_COUNTOF(worth_cells), n);
 }
 
@@ -186,7 +186,7 @@ static void end_worth(struct printing *p, const uint64_t all[SW_FIGURES])
         sw_buf_free(&name);
     }
     put_worth(p, sw_str(_("all")), all);
-    cli_table_print(p->table, stdout);
+    sw_text_table_print(p->table, stdout);
     if (all[SW_FIGURE_ASKED] == 0)
         return;
     printf(_("\nHow well people judge, where somebody went whatever they had said:\n"));
@@ -287,13 +287,13 @@ static bool read_by(const char *text, enum sw_figures_by *by)
     return false;
 }
 
-static struct cli_table *table_of(const struct printing *p)
+static struct sw_text_table *table_of(const struct printing *p)
 {
-    return p->worth ? cli_table_new(worth_columns, SW_COUNTOF(worth_columns))
-                    : cli_table_new(columns, SW_COUNTOF(columns));
+    return p->worth ? sw_text_table_new(worth_columns, SW_COUNTOF(worth_columns))
+                    : sw_text_table_new(columns, SW_COUNTOF(columns));
 }
 
-static int print_figures(struct cli *c, const struct sw_figures_filter *f, bool csv)
+static int print_figures(struct sw_call *c, const struct sw_figures_filter *f, bool csv)
 {
     struct printing p = {
         .csv = csv,
@@ -317,14 +317,14 @@ static int print_figures(struct cli *c, const struct sw_figures_filter *f, bool 
     if (csv) {
         put_names(&p.line, sw_figures_by_name(f->by));
         fwrite(p.line.p, 1, p.line.n, stdout);
-    } else if (!c->json) {
+    } else if (!(c->output == SW_OUTPUT_JSON_LINES)) {
         p.table = table_of(&p);
     }
     rc = sw_query_figures(q, f, on_row, &p, &err);
     if (p.worth && rc == SW_OK)
         end_worth(&p, f->all);
     else if (p.table != NULL)
-        cli_table_print(p.table, rc == SW_OK ? stdout : NULL);
+        sw_text_table_print(p.table, rc == SW_OK ? stdout : NULL);
     sw_buf_free(&p.line);
     free(p.towns.name);
     sw_arena_free(&p.towns.arena);
@@ -333,12 +333,12 @@ static int print_figures(struct cli *c, const struct sw_figures_filter *f, bool 
     return rc == SW_OK ? CLI_GOOD : cli_fail("%s", err.text);
 }
 
-int cli_figures(struct cli *c, int argc, char **argv)
+int cli_figures(struct sw_call *c, int argc, char **argv)
 {
     const char *by = cli_option(&argc, argv, "--by");
     const char *from = cli_option(&argc, argv, "--from");
     const char *until = cli_option(&argc, argv, "--until");
-    const char *area = cli_id(c, "area", cli_option(&argc, argv, "--area"));
+    const char *area = sw_call_id(c, "area", cli_option(&argc, argv, "--area"));
     bool csv = cli_flag(&argc, argv, "--csv");
     bool worth = cli_flag(&argc, argv, "--worth");
     uint64_t all[SW_FIGURES];
@@ -349,9 +349,9 @@ int cli_figures(struct cli *c, int argc, char **argv)
     struct sw_ruleset *rs;
     int rc = CLI_USAGE;
 
-    if (cli_unknown_options(argc, argv) || argc > 1 || (csv && c->json))
+    if (cli_unknown_options(argc, argv) || argc > 1 || (csv && (c->output == SW_OUTPUT_JSON_LINES)))
         return CLI_USAGE;
-    config = cli_config(c);
+    config = sw_call_config(c);
     if (config == NULL)
         return CLI_FAILED;
     rs = sw_rules_compile(config->rules, &diag); /* the county's time zone is in its schema */
@@ -362,20 +362,21 @@ int cli_figures(struct cli *c, int argc, char **argv)
         return CLI_FAILED;
     f.zone = sw_ruleset_schema(rs)->zone;
     f.now = (sw_time)time(NULL) * SW_SECOND;
-    if (!cli_is_area(f.area)) {
+    if (!sw_filter_area(c, f.area)) {
         sw_ruleset_free(rs);
         return CLI_FAILED;
     }
-    cli_area_codes(c, f.area, &codes);
+    sw_filter_area_codes(c, f.area, &codes);
     f.codes = sw_buf_view(&codes);
-    if (worth && !csv && !c->json) /* programs get every figure anyway */
+    if (worth && !csv &&
+        !(c->output == SW_OUTPUT_JSON_LINES)) /* programs get every figure anyway */
         f.all = all;
     if (read_by(by != NULL ? by
                 : worth    ? "rule"
                            : "month",
                 &f.by) &&
-        (from == NULL || cli_month(from, false, &f.from)) &&
-        (until == NULL || cli_month(until, true, &f.until)) &&
+        (from == NULL || sw_filter_month(c, from, false, &f.from)) &&
+        (until == NULL || sw_filter_month(c, until, true, &f.until)) &&
         (f.from < f.until || !cli_fail(_("--from %s lies behind --until %s"), from, until)))
         rc = print_figures(c, &f, csv);
     sw_ruleset_free(rs);

@@ -13,21 +13,21 @@ static void show_gaps(const struct sw_json *list)
         {.key = "missing", "未到的序号", "MISSING"},
     };
 
-    cli_show_rows(columns, SW_COUNTOF(columns), list);
+    sw_rows_print(columns, SW_COUNTOF(columns), list, stdout);
 }
 
-int cli_gaps_list(struct cli *c, int argc, char **argv)
+int cli_gaps_list(struct sw_call *c, int argc, char **argv)
 {
     return cli_show_member(c, argc, argv, "/api/v1/gaps", NULL, show_gaps);
 }
 
-int cli_gaps_drop(struct cli *c, int argc, char **argv)
+int cli_gaps_drop(struct sw_call *c, int argc, char **argv)
 {
     struct sw_buf path = {0};
 
     if (cli_unknown_options(argc, argv) || argc != 2)
         return CLI_USAGE;
-    if (cli_config(c) == NULL)
+    if (sw_call_config(c) == NULL)
         return CLI_FAILED;
     sw_buf_cstr(&path, "/-/gaps?publisher=");
     sw_url_encode(&path, sw_str(argv[1]));

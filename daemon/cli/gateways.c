@@ -19,20 +19,21 @@ struct trial {
 /* ---- the message -------------------------------------------------------------------------- */
 
 /* People who get it should know what it is, and when it was sent. */
-static struct sw_str text_of(struct cli *c, sw_time now)
+static struct sw_str text_of(struct sw_call *c, sw_time now)
 {
     char when[32];
 
-    return sw_arena_printf(&c->arena, "这是守望的测试短信，收到请忽略。%s", cli_when(now, when));
+    return sw_arena_printf(&c->arena, "这是守望的测试短信，收到请忽略。%s",
+                           sw_local_time(now, when));
 }
 
-static struct sw_str event_of(struct cli *c, sw_time now, struct sw_str text)
+static struct sw_str event_of(struct sw_call *c, sw_time now, struct sw_str text)
 {
     char at[SW_RFC3339_SIZE];
     struct sw_buf body = {0};
     struct sw_jw w = {.out = &body};
 
-    sw_rfc3339_format(now, cli_utc_offset(now), at);
+    sw_rfc3339_format(now, sw_local_utc_offset(now), at);
     sw_jw_object(&w);
     sw_jw_member(&w, "type", SW_STR("test"));
     sw_jw_member(&w, "timestamp", sw_str(at));
@@ -74,7 +75,7 @@ static void on_done(void *ctx, const struct sw_outcome *o)
     sw_arena_free(&arena);
 }
 
-static int send(struct cli *c, const struct sw_gateways *all, const struct sw_message_row *m)
+static int send(struct sw_call *c, const struct sw_gateways *all, const struct sw_message_row *m)
 {
     struct trial t = {.gw = sw_gateway_find(all, m->gateway)};
     struct ev_loop *loop = ev_loop_new(EVFLAG_AUTO);
@@ -93,12 +94,12 @@ static int send(struct cli *c, const struct sw_gateways *all, const struct sw_me
 
 /* ---- the verb ----------------------------------------------------------------------------- */
 
-struct sw_gateways *cli_gateways(struct cli *c)
+struct sw_gateways *cli_gateways(struct sw_call *c)
 {
     struct sw_diag diag = {0};
     struct sw_gateways *all;
 
-    if (cli_config(c) == NULL)
+    if (sw_call_config(c) == NULL)
         return NULL;
     all = sw_gateways_load(c->config->gateways, c->config->profiles, &diag);
     sw_diag_print(&diag, stderr);
@@ -130,9 +131,9 @@ static bool is_sendable(const struct sw_gateways *all, const struct sw_gateway *
     return false;
 }
 
-int cli_gateways_test(struct cli *c, int argc, char **argv)
+int cli_gateways_test(struct sw_call *c, int argc, char **argv)
 {
-    const char *phone = argc > 2 ? cli_phone(c, argv[2]) : NULL;
+    const char *phone = argc > 2 ? sw_call_phone(c, argv[2]) : NULL;
     sw_time now = (sw_time)time(NULL) * SW_SECOND;
     struct sw_message_row m = {.kind = SW_STR("test"), .created = now, .expires = now + SW_SECOND};
     struct sw_gateways *all;
@@ -144,7 +145,7 @@ int cli_gateways_test(struct cli *c, int argc, char **argv)
     all = cli_gateways(c);
     if (all == NULL)
         return CLI_FAILED;
-    m.gateway = sw_str(cli_id(c, "gateway", argv[1]));
+    m.gateway = sw_str(sw_call_id(c, "gateway", argv[1]));
     gw = sw_gateway_find(all, m.gateway);
     if (is_sendable(all, gw, m.gateway.p, phone)) {
         struct sw_str text = sw_gateway_sample(gw, text_of(c, now), &c->arena);

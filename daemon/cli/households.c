@@ -17,7 +17,7 @@ struct listing {
     bool monitored, json;
     struct sw_arena arena;
     struct sw_csv_row title, cell;
-    struct cli_table *table;
+    struct sw_text_table *table;
     struct sw_str unknown; /* a name of roll.csv that stands for nothing; NULL: none */
 };
 
@@ -68,12 +68,12 @@ static void on_household(void *ctx, const struct sw_named_text *text, size_t n)
     if (l->json)
         put_json(text, n);
     for (size_t i = 0; !l->json && i < l->cell.n; i++)
-        cli_table_cell(l->table, filled(l, l->cell.field[i], text, n));
+        sw_text_table_add(l->table, filled(l, l->cell.field[i], text, n));
 }
 
 /* ---- its columns --------------------------------------------------------------------------- */
 
-static int read_columns(struct cli *c, struct listing *l)
+static int read_columns(struct sw_call *c, struct listing *l)
 {
     struct sw_buf path = {0};
     struct sw_buf raw = {0};
@@ -103,16 +103,17 @@ static int read_columns(struct cli *c, struct listing *l)
 
 static void put_titles(struct listing *l)
 {
-    struct cli_column column[COLUMNS_MAX];
+    struct sw_heading column[COLUMNS_MAX];
 
     for (size_t i = 0; i < l->title.n; i++)
-        column[i] = (struct cli_column){sw_arena_str(&l->arena, l->title.field[i]).p, CLI_LEFT};
-    l->table = cli_table_new(column, l->title.n);
+        column[i] =
+            (struct sw_heading){sw_arena_str(&l->arena, l->title.field[i]).p, SW_ALIGN_LEFT};
+    l->table = sw_text_table_new(column, l->title.n);
 }
 
 /* ---- the verb ------------------------------------------------------------------------------ */
 
-static int list_all(struct cli *c, struct listing *l, bool csv)
+static int list_all(struct sw_call *c, struct listing *l, bool csv)
 {
     struct sw_engine *e;
 
@@ -123,9 +124,9 @@ static int list_all(struct cli *c, struct listing *l, bool csv)
     sw_engine_households(e, on_household, l);
     sw_engine_free(e);
     if (csv && l->unknown.p == NULL)
-        cli_table_csv(l->table);
+        sw_text_table_print_csv(l->table, stdout);
     else if (!l->json)
-        cli_table_print(l->table, l->unknown.p == NULL ? stdout : NULL);
+        sw_text_table_print(l->table, l->unknown.p == NULL ? stdout : NULL);
     if (l->unknown.p == NULL)
         return CLI_GOOD;
     return cli_fail(_("roll.csv: nothing is called %.*s; `shouwang households list --json` shows "
@@ -133,18 +134,18 @@ static int list_all(struct cli *c, struct listing *l, bool csv)
                     SW_STR_ARG(l->unknown));
 }
 
-int cli_households_list(struct cli *c, int argc, char **argv)
+int cli_households_list(struct sw_call *c, int argc, char **argv)
 {
-    struct listing l = {.json = c->json};
+    struct listing l = {.json = (c->output == SW_OUTPUT_JSON_LINES)};
     bool csv;
     int status;
 
-    l.area = sw_str(cli_id(c, "area", cli_option(&argc, argv, "--area")));
+    l.area = sw_str(sw_call_id(c, "area", cli_option(&argc, argv, "--area")));
     l.monitored = cli_flag(&argc, argv, "--monitored");
     csv = cli_flag(&argc, argv, "--csv");
     if (cli_unknown_options(argc, argv) || argc > 1 || (csv && l.json))
         return CLI_USAGE;
-    if (cli_config(c) == NULL || !cli_is_area(l.area))
+    if (sw_call_config(c) == NULL || !sw_filter_area(c, l.area))
         return CLI_FAILED;
     status = list_all(c, &l, csv);
     sw_arena_free(&l.arena);
@@ -158,40 +159,40 @@ static void on_silent(void *ctx, const struct sw_silent_area *s)
     struct sw_buf number = {0};
     char day[SW_DATE_SIZE];
 
-    cli_table_cell(ctx, s->town);
-    cli_table_cell(ctx, s->village);
+    sw_text_table_add(ctx, s->town);
+    sw_text_table_add(ctx, s->village);
     sw_buf_printf(&number, "%u", s->households);
-    cli_table_cell(ctx, sw_buf_view(&number));
-    cli_table_cell(ctx, s->feed);
-    cli_table_cell(ctx, s->last == SW_DAY_NEVER ? sw_str(_("never"))
-                                                : sw_str(sw_date_format(s->last, day)));
+    sw_text_table_add(ctx, sw_buf_view(&number));
+    sw_text_table_add(ctx, s->feed);
+    sw_text_table_add(ctx, s->last == SW_DAY_NEVER ? sw_str(_("never"))
+                                                   : sw_str(sw_date_format(s->last, day)));
     sw_buf_free(&number);
 }
 
-int cli_feeds_areas(struct cli *c, int argc, char **argv)
+int cli_feeds_areas(struct sw_call *c, int argc, char **argv)
 {
-    static const struct cli_column columns[] = {{N_("TOWN"), CLI_LEFT},
-                                                {N_("VILLAGE"), CLI_LEFT},
-                                                {N_("HOUSEHOLDS"), CLI_RIGHT},
-                                                {N_("DEPARTMENT"), CLI_LEFT},
-                                                {N_("LAST HEARD"), CLI_LEFT}};
+    static const struct sw_heading columns[] = {{N_("TOWN"), SW_ALIGN_LEFT},
+                                                {N_("VILLAGE"), SW_ALIGN_LEFT},
+                                                {N_("HOUSEHOLDS"), SW_ALIGN_RIGHT},
+                                                {N_("DEPARTMENT"), SW_ALIGN_LEFT},
+                                                {N_("LAST HEARD"), SW_ALIGN_LEFT}};
     const char *typed = cli_option(&argc, argv, "--days");
     bool csv = cli_flag(&argc, argv, "--csv");
-    struct cli_table *table;
+    struct sw_text_table *table;
     struct sw_engine *e;
     int64_t days = SILENT_DAYS;
 
-    if (cli_unknown_options(argc, argv) || argc > 1 || c->json ||
+    if (cli_unknown_options(argc, argv) || argc > 1 || (c->output == SW_OUTPUT_JSON_LINES) ||
         (typed != NULL && (!sw_str_int(sw_str(typed), &days) || days < 1 || days > 36500)))
         return CLI_USAGE;
     if (cli_open_engine(c, &e) != CLI_GOOD)
         return CLI_FAILED;
-    table = cli_table_new(columns, SW_COUNTOF(columns));
+    table = sw_text_table_new(columns, SW_COUNTOF(columns));
     sw_engine_silent_areas(e, (int32_t)days, on_silent, table);
     sw_engine_free(e);
     if (csv)
-        cli_table_csv(table);
+        sw_text_table_print_csv(table, stdout);
     else
-        cli_table_print(table, stdout);
+        sw_text_table_print(table, stdout);
     return CLI_GOOD;
 }

@@ -197,12 +197,12 @@ static int import_folder(struct import *im, const char *dir)
 /* ---- the verb ----------------------------------------------------------------------------- */
 
 /* Types of columns; without a schema everything goes in as text and the daemon decides. */
-static void load_schema(struct import *im, struct cli *c)
+static void load_schema(struct import *im, struct sw_call *c)
 {
     struct sw_diag diag = {0};
     struct sw_buf path = {0};
 
-    if (cli_config(c) == NULL)
+    if (sw_call_config(c) == NULL)
         return;
     im->rules = c->config->rules;
     sw_buf_printf(&path, "%s/schema.yaml", c->config->rules);
@@ -247,11 +247,11 @@ static int import_all(struct import *im, int argc, char **argv)
     return im->unused ? CLI_FAILED : status;
 }
 
-int cli_import(struct cli *c, int argc, char **argv)
+int cli_import(struct sw_call *c, int argc, char **argv)
 {
     const char *endpoint = cli_option(&argc, argv, "--endpoint");
     const char *as_of = cli_option(&argc, argv, "--as-of");
-    const char *feed_name = cli_id(c, "feed", cli_option(&argc, argv, "--feed"));
+    const char *feed_name = sw_call_id(c, "feed", cli_option(&argc, argv, "--feed"));
     const char *settle = cli_option(&argc, argv, "--settle");
     bool history = cli_flag(&argc, argv, "--history");
     bool quiet = cli_flag(&argc, argv, "--quiet");

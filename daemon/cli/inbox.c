@@ -38,7 +38,7 @@ struct waiting {
 };
 
 struct inbox {
-    struct cli *c;
+    struct sw_call *c;
     const char *dir, *endpoint, *rules;
     int64_t settle;
     int lock;
@@ -418,7 +418,7 @@ static bool take_lost(struct inbox *in)
         fprintf(stderr,
                 _("a backup of %s was restored on %s: %zu files that came between are taken "
                   "again\n"),
-                cli_when(in->from, room[0]), cli_when(in->restored, room[1]), n);
+                sw_local_time(in->from, room[0]), sw_local_time(in->restored, room[1]), n);
     }
     while (good && done < n && stopped == 0 && take_again(in, &lost[done]))
         done++;
@@ -541,13 +541,13 @@ static int run(struct inbox *in)
     return stopped != 0 ? CLI_GOOD : CLI_FAILED;
 }
 
-int inbox_watch(struct cli *c, const char *dir, const char *endpoint, const char *settle)
+int inbox_watch(struct sw_call *c, const char *dir, const char *endpoint, const char *settle)
 {
     struct inbox in = {
         .c = c, .dir = dir, .endpoint = endpoint, .settle = SETTLE_SECONDS, .lock = -1};
     int status;
 
-    if (cli_config(c) == NULL)
+    if (sw_call_config(c) == NULL)
         return CLI_FAILED;
     in.rules = c->config->rules;
     if (dir == NULL)

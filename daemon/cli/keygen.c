@@ -54,7 +54,7 @@ static enum sw_code show_token(const char *path, bool is_new, struct sw_err *err
     return rc;
 }
 
-int cli_keygen(struct cli *c, int argc, char **argv)
+int cli_keygen(struct sw_call *c, int argc, char **argv)
 {
     bool is_token = cli_flag(&argc, argv, "--token");
     struct sw_err err = {.code = SW_OK};

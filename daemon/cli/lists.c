@@ -9,9 +9,9 @@
 #include <stdlib.h>
 #include <time.h>
 
-int cli_open_store(struct cli *c, struct sw_query **q)
+int cli_open_store(struct sw_call *c, struct sw_query **q)
 {
-    const struct sw_config *config = cli_config(c);
+    const struct sw_config *config = sw_call_config(c);
     struct sw_err err;
 
     if (config == NULL)
@@ -22,7 +22,7 @@ int cli_open_store(struct cli *c, struct sw_query **q)
     return CLI_GOOD;
 }
 
-int cli_open_engine(struct cli *c, struct sw_engine **e)
+int cli_open_engine(struct sw_call *c, struct sw_engine **e)
 {
     int64_t pos;
     struct sw_query *q;
@@ -38,9 +38,10 @@ int cli_open_engine(struct cli *c, struct sw_engine **e)
 
 /* ---- a list ------------------------------------------------------------------------------- */
 
-int cli_show_asked(struct cli *c, int argc, char **argv, const struct cli_asked *what, void *filter)
+int cli_show_asked(struct sw_call *c, int argc, char **argv, const struct cli_asked *what,
+                   void *filter)
 {
-    struct cli_rows l = {.lines = c->json};
+    struct cli_rows l = {.lines = (c->output == SW_OUTPUT_JSON_LINES)};
     struct sw_query *q;
     struct sw_err err;
     const char *limit = cli_option(&argc, argv, "--limit");
@@ -48,16 +49,17 @@ int cli_show_asked(struct cli *c, int argc, char **argv, const struct cli_asked 
     int64_t n = csv ? INT32_MAX : 50;
     enum sw_code rc;
 
-    if (cli_unknown_options(argc, argv) || argc > 1 || (csv && c->json) ||
+    if (cli_unknown_options(argc, argv) || argc > 1 ||
+        (csv && (c->output == SW_OUTPUT_JSON_LINES)) ||
         (limit != NULL && (!sw_str_int(sw_str(limit), &n) || n < 1)))
         return CLI_USAGE;
     if (cli_open_store(c, &q) != CLI_GOOD)
         return CLI_FAILED;
     rc = what->ask(q, filter, (uint32_t)n, &l, &err);
     if (csv)
-        cli_table_csv(cli_table_of(what->columns, what->n, &l.rows));
-    else if (!c->json)
-        cli_show_rows(what->columns, what->n, &l.rows);
+        sw_text_table_print_csv(sw_text_table_of(what->columns, what->n, &l.rows), stdout);
+    else if (!(c->output == SW_OUTPUT_JSON_LINES))
+        sw_rows_print(what->columns, what->n, &l.rows, stdout);
     if (limit == NULL && (int64_t)l.n == n && fflush(stdout) == 0)
         fprintf(stderr, _("these are the first %lld; --limit N shows more\n"), (long long)n);
     sw_arena_free(&l.arena);
@@ -131,7 +133,7 @@ static enum sw_code ask_cases(struct sw_query *q, void *filter, uint32_t limit, 
 }
 
 /* --month, --name, --cause; false: told. */
-static bool choose_cases(struct cli *c, int *argc, char **argv, struct sw_case_filter *f,
+static bool choose_cases(struct sw_call *c, int *argc, char **argv, struct sw_case_filter *f,
                          struct sw_buf *rules)
 {
     const char *month = cli_option(argc, argv, "--month");
@@ -142,16 +144,16 @@ static bool choose_cases(struct cli *c, int *argc, char **argv, struct sw_case_f
     if (f->name.n < name.n)
         fprintf(stderr, _("lists mask names: these are all who are called %.*s*\n"),
                 SW_STR_ARG(f->name));
-    if ((month != NULL &&
-         (!cli_month(month, false, &f->from) || !cli_month(month, true, &f->until))) ||
-        (cause != NULL && !cli_causes(c, cause, rules)))
+    if ((month != NULL && (!sw_filter_month(c, month, false, &f->from) ||
+                           !sw_filter_month(c, month, true, &f->until))) ||
+        (cause != NULL && !sw_filter_causes(c, cause, rules)))
         return false;
     f->rules = sw_buf_view(rules);
     f->open_only = month == NULL;
     return true;
 }
 
-int cli_cases_list(struct cli *c, int argc, char **argv)
+int cli_cases_list(struct sw_call *c, int argc, char **argv)
 {
     static const struct cli_asked cases = {case_columns, SW_COUNTOF(case_columns), ask_cases};
     struct sw_case_filter f = {.limit = 0};
@@ -162,15 +164,16 @@ int cli_cases_list(struct cli *c, int argc, char **argv)
     f.state = sw_str(cli_option(&argc, argv, "--state"));
     f.outcome = sw_str(cli_option(&argc, argv, "--outcome"));
     f.level = sw_str(cli_option(&argc, argv, "--level"));
-    f.area = sw_str(cli_id(c, "area", cli_option(&argc, argv, "--area")));
-    f.owner = sw_str(cli_id(c, "cadre", cli_option(&argc, argv, "--owner")));
+    f.area = sw_str(sw_call_id(c, "area", cli_option(&argc, argv, "--area")));
+    f.owner = sw_str(sw_call_id(c, "cadre", cli_option(&argc, argv, "--owner")));
     if (cli_flag(&argc, argv, "--overdue"))
         f.due_before = (sw_time)time(NULL) * SW_SECOND;
-    if (choose_cases(c, &argc, argv, &f, &rules) && cli_is_area(f.area) &&
-        cli_is_state(c, &f.state) && cli_is_outcome(c, &f.outcome) && cli_is_level(c, &f.level)) {
+    if (choose_cases(c, &argc, argv, &f, &rules) && sw_filter_area(c, f.area) &&
+        sw_filter_state(c, &f.state) && sw_filter_outcome(c, &f.outcome) &&
+        sw_filter_level(c, &f.level)) {
         f.open_only =
             !cli_flag(&argc, argv, "--all") && f.open_only && f.state.n + f.outcome.n == 0;
-        cli_area_codes(c, f.area, &codes);
+        sw_filter_area_codes(c, f.area, &codes);
         f.codes = sw_buf_view(&codes);
         status = cli_show_asked(c, argc, argv, &cases, &f);
     }
@@ -219,9 +222,9 @@ static void tell_fate(const struct sw_json *row, struct sw_buf *out)
     struct sw_str fate = sw_json_text(row, "fate");
     bool is_sending = sw_str_is(sw_json_text(row, "state"), "sending");
 
-    sw_buf_cstr(out, cli_label(fate.n > 0   ? fate
-                               : is_sending ? SW_STR("sending")
-                                            : SW_STR("pending")));
+    sw_buf_cstr(out, sw_label(fate.n > 0   ? fate
+                              : is_sending ? SW_STR("sending")
+                                           : SW_STR("pending")));
 }
 
 static const struct sw_column message_columns[] = {MESSAGE(SW_COLUMN)};
@@ -247,19 +250,19 @@ static enum sw_code ask_queue(struct sw_query *q, void *filter, uint32_t limit, 
     return rc;
 }
 
-int cli_queue_show(struct cli *c, int argc, char **argv)
+int cli_queue_show(struct sw_call *c, int argc, char **argv)
 {
     static const struct cli_asked queue = {message_columns, SW_COUNTOF(message_columns), ask_queue};
     struct sw_queue_filter f = {.number = 0};
     const char *number = cli_option(&argc, argv, "--case");
 
-    f.gateway = sw_str(cli_id(c, "gateway", cli_option(&argc, argv, "--gateway")));
-    f.to = sw_str(cli_phone(c, cli_option(&argc, argv, "--to")));
+    f.gateway = sw_str(sw_call_id(c, "gateway", cli_option(&argc, argv, "--gateway")));
+    f.to = sw_str(sw_call_phone(c, cli_option(&argc, argv, "--to")));
     f.status = sw_str(cli_option(&argc, argv, "--fate"));
     f.waiting_only = cli_flag(&argc, argv, "--waiting");
-    if (!cli_is_fate(&f.status))
+    if (!sw_filter_delivery_status(c, &f.status))
         return CLI_FAILED;
-    if (number != NULL && !cli_number(c, "case", number, &f.number))
+    if (number != NULL && !sw_call_number(c, "case", number, &f.number))
         return CLI_USAGE;
     return cli_show_asked(c, argc, argv, &queue, &f);
 }
@@ -276,14 +279,14 @@ int cli_queue_show(struct cli *c, int argc, char **argv)
 
 static void tell_step(const struct sw_json *row, struct sw_buf *out)
 {
-    sw_buf_cstr(out, cli_step(sw_json_text(row, "kind")));
+    sw_buf_cstr(out, sw_step_label(sw_json_text(row, "kind")));
 }
 
 static void tell_actor(const struct sw_json *row, struct sw_buf *out)
 {
     struct sw_str name = sw_json_text(sw_json_get(row, "data"), "actor_name");
 
-    sw_buf_printf(out, "%s%s%.*s", cli_label(sw_json_text(row, "actor")), name.n > 0 ? " " : "",
+    sw_buf_printf(out, "%s%s%.*s", sw_label(sw_json_text(row, "actor")), name.n > 0 ? " " : "",
                   SW_STR_ARG(name));
 }
 
@@ -338,13 +341,13 @@ static void show_case(void *ctx, const struct sw_case_row *r)
     put_owner(ctx, r, &owner);
     printf(_("case %lld   %.*s %.*s (%.*s)\n"), (long long)r->number, SW_STR_ARG(r->place),
            SW_STR_ARG(r->name), SW_STR_ARG(r->household));
-    printf(_("level %s, %.4g points; %s"), cli_label(r->level), r->score, cli_label(r->state));
+    printf(_("level %s, %.4g points; %s"), sw_label(r->level), r->score, sw_label(r->state));
     if (r->outcome.n > 0)
-        printf(_(", outcome %s"), cli_label(r->outcome));
+        printf(_(", outcome %s"), sw_label(r->outcome));
     printf(_("\nowner %.*s; opened %s; rules %.12s\n"), SW_STR_ARG(sw_buf_view(&owner)),
-           cli_when(r->opened, when), r->rules.p);
+           sw_local_time(r->opened, when), r->rules.p);
     if (r->due > 0)
-        printf(_("due %s\n"), cli_when(r->due, when));
+        printf(_("due %s\n"), sw_local_time(r->due, when));
     print_causes(r->causes);
     sw_buf_free(&owner);
 }
@@ -397,27 +400,29 @@ static enum sw_code show_text(struct sw_query *q, int64_t number, struct sw_err 
         rc = sw_query_queue(q, &f, on_message, &messages, err);
     if (rc == SW_OK) {
         putchar('\n');
-        cli_show_rows(step_columns, SW_COUNTOF(step_columns), &steps.rows);
+        sw_rows_print(step_columns, SW_COUNTOF(step_columns), &steps.rows, stdout);
         putchar('\n');
-        cli_show_rows(message_columns, SW_COUNTOF(message_columns), &messages.rows);
+        sw_rows_print(message_columns, SW_COUNTOF(message_columns), &messages.rows, stdout);
     }
     sw_arena_free(&steps.arena);
     sw_arena_free(&messages.arena);
     return rc;
 }
 
-int cli_cases_show(struct cli *c, int argc, char **argv)
+int cli_cases_show(struct sw_call *c, int argc, char **argv)
 {
     struct sw_query *q;
     struct sw_err err;
     int64_t number;
     enum sw_code rc;
 
-    if (cli_unknown_options(argc, argv) || argc != 2 || !cli_number(c, "case", argv[1], &number))
+    if (cli_unknown_options(argc, argv) || argc != 2 ||
+        !sw_call_number(c, "case", argv[1], &number))
         return CLI_USAGE;
     if (cli_open_store(c, &q) != CLI_GOOD)
         return CLI_FAILED;
-    rc = c->json ? show_json(q, number, &err) : show_text(q, number, &err);
+    rc = (c->output == SW_OUTPUT_JSON_LINES) ? show_json(q, number, &err)
+                                             : show_text(q, number, &err);
     sw_query_close(q);
     return rc == SW_OK ? CLI_GOOD : cli_fail("%s", err.text);
 }

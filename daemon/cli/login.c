@@ -4,27 +4,27 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/url.h>
 
-static int tell(struct cli *c, int argc, char **argv, const char *what)
+static int tell(struct sw_call *c, int argc, char **argv, const char *what)
 {
     struct sw_buf path = {0};
 
     if (cli_unknown_options(argc, argv) || argc != 2)
         return CLI_USAGE;
-    if (cli_config(c) == NULL)
+    if (sw_call_config(c) == NULL)
         return CLI_FAILED;
     if (c->config->pages.listen.n == 0)
         return cli_fail(_("there are no pages: the configuration lacks pages:"));
     sw_buf_printf(&path, "/-/%s?cadre=", what);
-    sw_url_encode(&path, sw_str(cli_id(c, "cadre", argv[1])));
+    sw_url_encode(&path, sw_str(sw_call_id(c, "cadre", argv[1])));
     return cli_tell(c, sw_buf_move(&path, &c->arena).p);
 }
 
-int cli_login(struct cli *c, int argc, char **argv)
+int cli_login(struct sw_call *c, int argc, char **argv)
 {
     return tell(c, argc, argv, "login");
 }
 
-int cli_logout(struct cli *c, int argc, char **argv)
+int cli_logout(struct sw_call *c, int argc, char **argv)
 {
     return tell(c, argc, argv, "logout");
 }

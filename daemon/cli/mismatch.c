@@ -5,7 +5,7 @@
 #include <shouwang/model/event.h>
 
 /* The entry of the list with this id; NULL: there is none, which was told. */
-static const struct sw_json *find(struct cli *c, struct sw_arena *arena, const char *id)
+static const struct sw_json *find(struct sw_call *c, struct sw_arena *arena, const char *id)
 {
     const struct sw_json *list = cli_ask(c, arena, "/api/v1/mismatches", NULL);
 
@@ -19,7 +19,7 @@ static const struct sw_json *find(struct cli *c, struct sw_arena *arena, const c
 }
 
 /* True when the person is registered; shows who that is. */
-static bool show_person(struct cli *c, struct sw_arena *arena, const char *person)
+static bool show_person(struct sw_call *c, struct sw_arena *arena, const char *person)
 {
     struct sw_buf path = {0};
     struct sw_buf who = {0};
@@ -42,7 +42,7 @@ static bool show_person(struct cli *c, struct sw_arena *arena, const char *perso
 }
 
 /* `person` NULL: it is nobody of these; `idno` NULL: the person keeps the number registered. */
-static int decide(struct cli *c, const struct act *a, const char *id, const char *person,
+static int decide(struct sw_call *c, const struct act *a, const char *id, const char *person,
                   const char *idno)
 {
     const struct act_word data[] = {{"person", person}, {"idno", idno}};
@@ -56,9 +56,9 @@ static int decide(struct cli *c, const struct act *a, const char *id, const char
     return status;
 }
 
-int cli_mismatch_accept(struct cli *c, int argc, char **argv)
+int cli_mismatch_accept(struct sw_call *c, int argc, char **argv)
 {
-    const char *person = cli_id(c, "person", cli_option(&argc, argv, "--as"));
+    const char *person = sw_call_id(c, "person", cli_option(&argc, argv, "--as"));
     struct sw_arena arena = {0};
     const struct sw_json *m;
     const char *id;
@@ -68,7 +68,7 @@ int cli_mismatch_accept(struct cli *c, int argc, char **argv)
     act_options(&a, &argc, argv);
     if (cli_unknown_options(argc, argv) || argc != 2 || person == NULL)
         return CLI_USAGE;
-    id = cli_id(c, "match", argv[1]);
+    id = sw_call_id(c, "match", argv[1]);
     m = find(c, &arena, id);
     if (m != NULL && show_person(c, &arena, person)) {
         /* A number that somebody is registered with stays theirs. */
@@ -84,7 +84,7 @@ int cli_mismatch_accept(struct cli *c, int argc, char **argv)
     return status;
 }
 
-int cli_mismatch_decline(struct cli *c, int argc, char **argv)
+int cli_mismatch_decline(struct sw_call *c, int argc, char **argv)
 {
     struct sw_arena arena = {0};
     const char *id;
@@ -94,14 +94,14 @@ int cli_mismatch_decline(struct cli *c, int argc, char **argv)
     act_options(&a, &argc, argv);
     if (cli_unknown_options(argc, argv) || argc != 2 || a.reason == NULL)
         return CLI_USAGE;
-    id = cli_id(c, "match", argv[1]);
+    id = sw_call_id(c, "match", argv[1]);
     if (find(c, &arena, id) != NULL)
         status = decide(c, &a, id, NULL, NULL);
     sw_arena_free(&arena);
     return status;
 }
 
-int cli_parked_drop(struct cli *c, int argc, char **argv)
+int cli_parked_drop(struct sw_call *c, int argc, char **argv)
 {
     struct act a;
     int status = CLI_GOOD;
@@ -110,7 +110,7 @@ int cli_parked_drop(struct cli *c, int argc, char **argv)
     if (cli_unknown_options(argc, argv) || argc < 2 || a.reason == NULL)
         return CLI_USAGE;
     for (int i = 1; i < argc; i++) {
-        const char *id = cli_id(c, "parked", argv[i]);
+        const char *id = sw_call_id(c, "parked", argv[i]);
         char subject[300];
 
         snprintf(subject, sizeof(subject), "parked/%s", id);

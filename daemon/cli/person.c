@@ -43,7 +43,7 @@ static void on_erased(void *ctx, const struct sw_erased_row *r)
 }
 
 /* The order is the newest of all: nobody is erased twice in the time that asking takes. */
-static int print_letter(struct cli *c, bool household, const char *by)
+static int print_letter(struct sw_call *c, bool household, const char *by)
 {
     struct newest done = {.seq = 0};
     struct sw_query *q;
@@ -59,9 +59,7 @@ static int print_letter(struct cli *c, bool household, const char *by)
     sw_query_close(q);
     if (rc != SW_OK)
         return cli_fail("%s", err.text);
-    cli_when_begin(c);
-    at = (time_t)(done.at / SW_SECOND + cli_utc_offset(done.at));
-    cli_when_end();
+    at = (time_t)(done.at / SW_SECOND + sw_local_utc_offset(done.at));
     gmtime_r(&at, &day);
     snprintf(text, sizeof(text), "%d年%d月%d日", day.tm_year + 1900, day.tm_mon + 1, day.tm_mday);
     printf(letter, household ? "全家" : "本人", text, (long long)done.seq, by);
@@ -69,7 +67,7 @@ static int print_letter(struct cli *c, bool household, const char *by)
 }
 
 /* What a restore put aside is nobody's but the operator's. */
-static void warn_of_copies(struct cli *c)
+static void warn_of_copies(struct sw_call *c)
 {
     struct sw_buf pattern = {0};
     bool told = false;
@@ -94,9 +92,9 @@ static void warn_of_copies(struct cli *c)
     sw_buf_free(&pattern);
 }
 
-int cli_person_erase(struct cli *c, int argc, char **argv)
+int cli_person_erase(struct sw_call *c, int argc, char **argv)
 {
-    struct cli_named who;
+    struct sw_named_id who;
     char subject[300];
     bool household;
     struct act a;
@@ -105,7 +103,7 @@ int cli_person_erase(struct cli *c, int argc, char **argv)
     act_options(&a, &argc, argv);
     if (cli_unknown_options(argc, argv) || argc != 2 || a.by == a.login || a.reason == NULL)
         return CLI_USAGE;
-    who = cli_named(c, argv[1]);
+    who = sw_call_named(c, argv[1]);
     household = strcmp(who.kind, "household") == 0;
     snprintf(subject, sizeof(subject), "%s/%s", who.kind[0] == '\0' ? "person" : who.kind, who.id);
     status = act_send(c, &a, SW_PERSON_ERASE, subject, NULL, 0);

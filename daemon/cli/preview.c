@@ -64,7 +64,7 @@ static void put_levels(const struct sw_json *total, const char *title)
     if (moved == 0)
         return;
     printf("\n");
-    cli_show_rows(columns, SW_COUNTOF(columns), sw_json_get(total, "levels"));
+    sw_rows_print(columns, SW_COUNTOF(columns), sw_json_get(total, "levels"), stdout);
 }
 
 static void put_rules(const struct sw_json *root)
@@ -83,7 +83,7 @@ static void put_rules(const struct sw_json *root)
     if (sw_json_first(root, "by_rule") == NULL)
         return;
     printf("\n");
-    cli_show_rows(columns, SW_COUNTOF(columns), sw_json_get(root, "by_rule"));
+    sw_rows_print(columns, SW_COUNTOF(columns), sw_json_get(root, "by_rule"), stdout);
 }
 
 static void put_work(const struct sw_json *root)
@@ -175,8 +175,8 @@ static void tell_level(const struct sw_json *row, struct sw_buf *out)
 {
     struct sw_str falls = sw_json_text(row, "falls");
 
-    put_pair(out, sw_str(cli_label(sw_json_text(row, "before"))),
-             sw_str(cli_label(sw_json_text(row, "after"))));
+    put_pair(out, sw_str(sw_label(sw_json_text(row, "before"))),
+             sw_str(sw_label(sw_json_text(row, "after"))));
     if (falls.n > 0)
         sw_buf_printf(out, _(", falls on %.*s"), SW_STR_ARG(falls));
 }
@@ -209,7 +209,7 @@ static void put_list(const struct sw_json *root)
     if (list == NULL || list->first == NULL)
         return;
     printf("\n");
-    cli_show_rows(columns, SW_COUNTOF(columns), list);
+    sw_rows_print(columns, SW_COUNTOF(columns), list, stdout);
     if (all > list->count)
         printf(_("… and %lld more; --limit %lld names all\n"), (long long)(all - list->count),
                (long long)all);
@@ -336,7 +336,7 @@ static void on_day(void *ctx, uint64_t days, uint64_t all)
     cli_progress_step(p, days, 0);
 }
 
-static int preview(struct cli *c, struct sw_preview *asked, const char *folder)
+static int preview(struct sw_call *c, struct sw_preview *asked, const char *folder)
 {
     struct cli_progress *progress = asked->ctx;
     struct sw_engine *e = NULL;
@@ -353,7 +353,7 @@ static int preview(struct cli *c, struct sw_preview *asked, const char *folder)
         cli_progress_end(progress);
     if (rc != SW_OK)
         status = cli_fail("%s", err.text);
-    else if (c->json)
+    else if ((c->output == SW_OUTPUT_JSON_LINES))
         printf("%.*s\n", SW_STR_ARG(sw_buf_view(&text)));
     else
         status = show_text(&text, folder, asked->until > 0);
@@ -375,7 +375,7 @@ static bool read_options(int *argc, char **argv, struct sw_preview *asked, const
     return true;
 }
 
-int cli_rules_preview(struct cli *c, int argc, char **argv)
+int cli_rules_preview(struct sw_call *c, int argc, char **argv)
 {
     struct cli_progress progress = {.total = 0};
     struct sw_preview asked = {
@@ -389,7 +389,7 @@ int cli_rules_preview(struct cli *c, int argc, char **argv)
     if (!read_options(&argc, argv, &asked, &on))
         return CLI_USAGE;
     typed = argc == 2 ? argv[1] : NULL;
-    if (cli_config(c) != NULL)
+    if (sw_call_config(c) != NULL)
         asked.rules = cli_rules_of(c, typed, false, &called);
     if (asked.rules == NULL) {
         sw_buf_free(&called);

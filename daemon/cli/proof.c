@@ -265,7 +265,7 @@ enum sw_code sw_proof_make(struct sw_query *q, int64_t number, struct sw_buf *ou
     sw_jw_member(&m.w, "format", SW_STR(PROOF_FORMAT));
     sw_jw_member(&m.w, "program", sw_str(sw_version));
     sw_jw_member_int(&m.w, "printed_us", (int64_t)time(NULL) * SW_SECOND);
-    sw_jw_member_int(&m.w, "utc_offset_s", cli_utc_offset((sw_time)time(NULL) * SW_SECOND));
+    sw_jw_member_int(&m.w, "utc_offset_s", sw_local_utc_offset((sw_time)time(NULL) * SW_SECOND));
     rc = sw_query_case(q, number, on_case, &m, err);
     if (rc == SW_OK)
         rc = put_lists(&m, number, err);
@@ -305,7 +305,7 @@ static int print(const struct sw_buf *json, bool json_only)
     return result;
 }
 
-int cli_case_proof(struct cli *c, int argc, char **argv)
+int cli_case_proof(struct sw_call *c, int argc, char **argv)
 {
     struct sw_query *q;
     struct sw_buf json = {0};
@@ -313,12 +313,13 @@ int cli_case_proof(struct cli *c, int argc, char **argv)
     int64_t number;
     int result;
 
-    if (cli_unknown_options(argc, argv) || argc != 2 || !cli_number(c, "case", argv[1], &number))
+    if (cli_unknown_options(argc, argv) || argc != 2 ||
+        !sw_call_number(c, "case", argv[1], &number))
         return CLI_USAGE;
     if (cli_open_store(c, &q) != CLI_GOOD)
         return CLI_FAILED;
     if (sw_proof_make(q, number, &json, &err) == SW_OK)
-        result = print(&json, c->json);
+        result = print(&json, (c->output == SW_OUTPUT_JSON_LINES));
     else
         result = cli_fail("%s", err.text);
     sw_query_close(q);

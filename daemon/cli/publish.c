@@ -56,16 +56,16 @@ static void on_restored(void *ctx, sw_time at, sw_time from)
         cli_progress_say(&f->progress,
                          _("a backup was restored there on %s: what was sent after %s has to be "
                            "sent again; what is known already counts once"),
-                         cli_when(at, room[0]), cli_when(from, room[1]));
+                         sw_local_time(at, room[0]), sw_local_time(from, room[1]));
 }
 
-int feeding_begin(struct feeding *f, struct cli *c, const char *endpoint, bool history)
+int feeding_begin(struct feeding *f, struct sw_call *c, const char *endpoint, bool history)
 {
     return feeding_open(f, c,
                         (struct sw_publisher_conf){.endpoint = endpoint, .backfill = history});
 }
 
-int feeding_open(struct feeding *f, struct cli *c, struct sw_publisher_conf conf)
+int feeding_open(struct feeding *f, struct sw_call *c, struct sw_publisher_conf conf)
 {
     struct sw_err err;
 
@@ -75,7 +75,7 @@ int feeding_open(struct feeding *f, struct cli *c, struct sw_publisher_conf conf
     conf.stored = on_stored;
     conf.restored = on_restored;
     if (conf.endpoint == NULL) {
-        const struct sw_config *config = cli_config(c);
+        const struct sw_config *config = sw_call_config(c);
 
         if (config == NULL)
             return CLI_FAILED;
@@ -279,7 +279,7 @@ static enum sw_code open_files(struct publishing *p, struct sw_err *err)
     return p->spool == NULL ? SW_OK : sw_spool_open(&p->conf.spool, p->spool, err);
 }
 
-int cli_publish(struct cli *c, int argc, char **argv)
+int cli_publish(struct sw_call *c, int argc, char **argv)
 {
     struct publishing p = {.in.fd = STDIN_FILENO, .wait = 60};
     struct feeding f = {.publisher = NULL};
@@ -305,7 +305,7 @@ int cli_publish(struct cli *c, int argc, char **argv)
     return status;
 }
 
-int cli_history_end(struct cli *c, int argc, char **argv)
+int cli_history_end(struct sw_call *c, int argc, char **argv)
 {
     const char *endpoint = cli_option(&argc, argv, "--endpoint");
     struct sw_err err;

@@ -19,18 +19,18 @@ static void show_shape(const struct sw_json *gateways)
         {.key = "down_since", "状态", "STATE", .tell = cli_tell_gateway},
     };
 
-    cli_show_rows(columns, SW_COUNTOF(columns), gateways);
+    sw_rows_print(columns, SW_COUNTOF(columns), gateways, stdout);
 }
 
-int cli_queue_shape(struct cli *c, int argc, char **argv)
+int cli_queue_shape(struct sw_call *c, int argc, char **argv)
 {
     return cli_show_member(c, argc, argv, "/api/v1/status", "gateways", show_shape);
 }
 
 /* The engine does not know the configuration, and a slip would pause nothing. False: told. */
-static bool is_gateway(struct cli *c, const char *name)
+static bool is_gateway(struct sw_call *c, const char *name)
 {
-    const struct sw_config *config = cli_config(c);
+    const struct sw_config *config = sw_call_config(c);
 
     if (config != NULL && sw_yaml_get(config->gateways, name) != NULL)
         return true;
@@ -39,7 +39,7 @@ static bool is_gateway(struct cli *c, const char *name)
 }
 
 /* WHICH --reason WHY, of a gateway or a message. */
-static int decide(struct cli *c, int argc, char **argv, const char *kind, const char *type)
+static int decide(struct sw_call *c, int argc, char **argv, const char *kind, const char *type)
 {
     const struct act_word gateway = {"gateway", cli_option(&argc, argv, "--gateway")};
     char subject[200];
@@ -51,28 +51,28 @@ static int decide(struct cli *c, int argc, char **argv, const char *kind, const 
         return CLI_USAGE;
     if (a.by == a.login || a.reason == NULL)
         return cli_fail(_("--by and --reason are wanted: who does this, and why, is kept"));
-    if (strcmp(type, "gateway.pause") == 0 && !is_gateway(c, cli_id(c, kind, argv[1])))
+    if (strcmp(type, "gateway.pause") == 0 && !is_gateway(c, sw_call_id(c, kind, argv[1])))
         return CLI_FAILED;
-    snprintf(subject, sizeof(subject), "%s/%s", kind, cli_id(c, kind, argv[1]));
+    snprintf(subject, sizeof(subject), "%s/%s", kind, sw_call_id(c, kind, argv[1]));
     return act_send(c, &a, type, subject, &gateway, 1);
 }
 
-int cli_queue_pause(struct cli *c, int argc, char **argv)
+int cli_queue_pause(struct sw_call *c, int argc, char **argv)
 {
     return decide(c, argc, argv, "gateway", "gateway.pause");
 }
 
-int cli_queue_resume(struct cli *c, int argc, char **argv)
+int cli_queue_resume(struct sw_call *c, int argc, char **argv)
 {
     return decide(c, argc, argv, "gateway", "gateway.resume");
 }
 
-int cli_queue_retry(struct cli *c, int argc, char **argv)
+int cli_queue_retry(struct sw_call *c, int argc, char **argv)
 {
     return decide(c, argc, argv, "message", "message.retry");
 }
 
-int cli_queue_drop(struct cli *c, int argc, char **argv)
+int cli_queue_drop(struct sw_call *c, int argc, char **argv)
 {
     const char *until = cli_option(&argc, argv, "--until");
     struct sw_buf path = {0};

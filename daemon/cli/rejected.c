@@ -34,7 +34,7 @@ static void tell_end(const struct sw_json *row, struct sw_buf *out)
 
     if (sw_json_get(row, "ended_us") == NULL)
         return;
-    sw_buf_printf(out, "%s ", cli_when(sw_json_int(row, "ended_us"), when));
+    sw_buf_printf(out, "%s ", sw_local_time(sw_json_int(row, "ended_us"), when));
     sw_buf_str(out, dropped.n > 0 ? dropped : sw_str(_("taken after all")));
 }
 
@@ -52,12 +52,13 @@ static void on_row(void *ctx, const struct sw_rejected_row *r)
 }
 
 /* --feed and --for; false: told. */
-static bool choose(struct cli *c, int *argc, char **argv, struct sw_rejected_filter *f)
+static bool choose(struct sw_call *c, int *argc, char **argv, struct sw_rejected_filter *f)
 {
     f->feed = sw_str(cli_option(argc, argv, "--feed"));
     f->reason = sw_str(cli_option(argc, argv, "--for"));
-    return cli_is_refusal(&f->reason) &&
-           (f->feed.n == 0 || cli_rules(c) == NULL || cli_feed(cli_rules(c), f->feed.p) != SW_NONE);
+    return sw_filter_refusal(c, &f->reason) &&
+           (f->feed.n == 0 || sw_call_rules(c) == NULL ||
+            sw_filter_feed(c, sw_call_rules(c), f->feed.p) != SW_NONE);
 }
 
 static enum sw_code ask(struct sw_query *q, void *filter, uint32_t limit, struct cli_rows *l,
@@ -69,7 +70,7 @@ static enum sw_code ask(struct sw_query *q, void *filter, uint32_t limit, struct
     return sw_query_rejected(q, f, on_row, l, err);
 }
 
-int cli_rejected_list(struct cli *c, int argc, char **argv)
+int cli_rejected_list(struct sw_call *c, int argc, char **argv)
 {
     static const struct cli_asked rejected = {columns, SW_COUNTOF(columns), ask};
     struct sw_rejected_filter f = {.open_only = !cli_flag(&argc, argv, "--all")};
@@ -87,7 +88,7 @@ static void show_row(void *ctx, const struct sw_rejected_row *r)
     on_row(l, r);
     if (l->lines)
         return;
-    cli_show_rows(columns, SW_COUNTOF(columns), &l->rows);
+    sw_rows_print(columns, SW_COUNTOF(columns), &l->rows, stdout);
     putchar('\n');
     for (size_t at = 0, from = 0; at < r->body.n; from = at) {
         int32_t c = sw_utf8_next(r->body, &at);
@@ -100,7 +101,7 @@ static void show_row(void *ctx, const struct sw_rejected_row *r)
     putchar('\n');
 }
 
-static int read_rows(struct cli *c, const struct sw_rejected_filter *f,
+static int read_rows(struct sw_call *c, const struct sw_rejected_filter *f,
                      void (*row)(void *ctx, const struct sw_rejected_row *r), void *ctx)
 {
     struct sw_query *q;
@@ -119,10 +120,10 @@ static int no_such(const char *typed)
     return cli_fail(_("`shouwang rejected list` has no number %s"), typed);
 }
 
-int cli_rejected_show(struct cli *c, int argc, char **argv)
+int cli_rejected_show(struct sw_call *c, int argc, char **argv)
 {
     struct sw_rejected_filter f = {.limit = 1};
-    struct cli_rows l = {.lines = c->json};
+    struct cli_rows l = {.lines = (c->output == SW_OUTPUT_JSON_LINES)};
     int status;
 
     if (cli_unknown_options(argc, argv) || argc != 2 || !sw_str_int(sw_str(argv[1]), &f.id) ||
@@ -190,7 +191,7 @@ static void on_input(void *ctx, const struct sw_input *in)
 }
 
 /* What its sender has corrected since would count twice, or undo the correction. */
-static int leave_out_corrected(struct cli *c, struct work *w)
+static int leave_out_corrected(struct sw_call *c, struct work *w)
 {
     struct sw_query *q;
     struct sw_err err;
@@ -215,7 +216,7 @@ static int leave_out_corrected(struct cli *c, struct work *w)
 }
 
 /* Never all of them by leaving something out. */
-static int gather(struct cli *c, int argc, char **argv, bool retries, struct work *w)
+static int gather(struct sw_call *c, int argc, char **argv, bool retries, struct work *w)
 {
     struct sw_rejected_filter f = {.open_only = true, .limit = INT32_MAX};
     bool all = cli_flag(&argc, argv, "--all");
@@ -237,7 +238,7 @@ static int gather(struct cli *c, int argc, char **argv, bool retries, struct wor
     return argc == 1 && retries && w->n > 0 ? leave_out_corrected(c, w) : CLI_GOOD;
 }
 
-static int hand_in_some(struct cli *c, const char *note, struct work *w)
+static int hand_in_some(struct sw_call *c, const char *note, struct work *w)
 {
     struct sw_err err = {.code = SW_OK};
     struct sw_buf path = {0};
@@ -264,7 +265,7 @@ static int hand_in_some(struct cli *c, const char *note, struct work *w)
 }
 
 /* `note`: who drops them and why; empty: they are offered again. */
-static int work_through(struct cli *c, int argc, char **argv, const char *note, struct work *w)
+static int work_through(struct sw_call *c, int argc, char **argv, const char *note, struct work *w)
 {
     struct sw_hash_key key;
     int status;
@@ -287,7 +288,7 @@ static int work_through(struct cli *c, int argc, char **argv, const char *note, 
     return status;
 }
 
-int cli_rejected_retry(struct cli *c, int argc, char **argv)
+int cli_rejected_retry(struct sw_call *c, int argc, char **argv)
 {
     struct work w = {.n = 0};
     int status = work_through(c, argc, argv, "", &w);
@@ -299,7 +300,7 @@ int cli_rejected_retry(struct cli *c, int argc, char **argv)
     return w.refused + w.unfit == 0 ? CLI_GOOD : CLI_FAILED;
 }
 
-int cli_rejected_drop(struct cli *c, int argc, char **argv)
+int cli_rejected_drop(struct sw_call *c, int argc, char **argv)
 {
     struct work w = {.n = 0};
     struct act a;

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 
 struct rendering {
-    struct cli *c;
+    struct sw_call *c;
     struct sw_gateways *gateways;
     const struct sw_gateway *instead; /* for all messages of its kind; NULL: each by its own */
     SW_ROWS(struct sw_str) ids;
@@ -132,15 +132,15 @@ static int render_lines(struct rendering *r)
                          : cli_fail(_("expected a text a line, each with its signature in front"));
 }
 
-int cli_render(struct cli *c, int argc, char **argv)
+int cli_render(struct sw_call *c, int argc, char **argv)
 {
-    struct sw_str instead = sw_str(cli_id(c, "gateway", cli_option(&argc, argv, "--gateway")));
-    struct rendering r = {.c = c, .rows.lines = c->json};
+    struct sw_str instead = sw_str(sw_call_id(c, "gateway", cli_option(&argc, argv, "--gateway")));
+    struct rendering r = {.c = c, .rows.lines = (c->output == SW_OUTPUT_JSON_LINES)};
     int64_t number = 0;
     int status;
 
     if (cli_unknown_options(argc, argv) || argc != 2 ||
-        (strcmp(argv[1], "-") != 0 && !cli_number(c, "case", argv[1], &number)))
+        (strcmp(argv[1], "-") != 0 && !sw_call_number(c, "case", argv[1], &number)))
         return CLI_USAGE;
     r.gateways = cli_gateways(c);
     if (r.gateways == NULL)
@@ -150,8 +150,8 @@ int cli_render(struct cli *c, int argc, char **argv)
         status = cli_fail(_("no gateway %.*s is configured"), SW_STR_ARG(instead));
     else
         status = number == 0 ? render_lines(&r) : render_case(&r, number);
-    if (status == CLI_GOOD && !c->json) {
-        cli_show_rows(columns, SW_COUNTOF(columns), &r.rows.rows);
+    if (status == CLI_GOOD && !(c->output == SW_OUTPUT_JSON_LINES)) {
+        sw_rows_print(columns, SW_COUNTOF(columns), &r.rows.rows, stdout);
         if (r.yuan > 0)
             printf(_("in all %zu short messages, %.3f yuan\n"), r.segments, r.yuan);
         else

@@ -37,7 +37,7 @@ struct fact {
 };
 
 struct report {
-    struct cli *c;
+    struct sw_call *c;
     const struct sw_ruleset *rules;
     struct sw_str area;
     struct sw_intern homes, names;
@@ -49,7 +49,7 @@ struct report {
     int32_t month;
     bool csv;
     struct sw_buf line;
-    struct cli_table *table;
+    struct sw_text_table *table;
 };
 
 /* ---- what there is -------------------------------------------------------------------------- */
@@ -159,7 +159,7 @@ static void put_cell(struct report *r, struct sw_str text, bool first)
     if (r->csv)
         sw_csv_put(&r->line, text, first);
     else if (!first)
-        cli_table_cell(r->table, text);
+        sw_text_table_add(r->table, text);
 }
 
 static void put_sum(struct report *r, struct sum s)
@@ -172,7 +172,7 @@ static void put_sum(struct report *r, struct sum s)
     }
     if (s.homes > 0)
         snprintf(text, sizeof(text), "%u户%u人", s.homes, s.persons);
-    cli_table_cell(r->table, sw_str(text));
+    sw_text_table_add(r->table, sw_str(text));
 }
 
 static void put_line(struct report *r, const char *section, struct sw_str name,
@@ -197,19 +197,19 @@ static bool has_any(struct report *r, const struct choice *c)
 
 static void begin(struct report *r, const char *section)
 {
-    struct cli_column column[SW_HAPPENINGS + 1] = {{section, CLI_LEFT}};
+    struct sw_heading column[SW_HAPPENINGS + 1] = {{section, SW_ALIGN_LEFT}};
 
     for (int i = 0; i < SW_HAPPENINGS; i++)
-        column[i + 1] = (struct cli_column){titles[i], CLI_RIGHT};
+        column[i + 1] = (struct sw_heading){titles[i], SW_ALIGN_RIGHT};
     if (!r->csv)
-        r->table = cli_table_new(column, SW_COUNTOF(column));
+        r->table = sw_text_table_new(column, SW_COUNTOF(column));
 }
 
 static void end(struct report *r)
 {
     if (r->csv)
         return;
-    cli_table_print(r->table, stdout);
+    sw_text_table_print(r->table, stdout);
     putchar('\n');
 }
 
@@ -299,8 +299,8 @@ static void put_missing(struct report *r)
 
 static void put_shares(struct report *r)
 {
-    static const struct cli_column columns[] = {
-        {"指标（今年以来）", CLI_LEFT}, {"数值", CLI_LEFT}, {"怎么算的", CLI_LEFT}};
+    static const struct sw_heading columns[] = {
+        {"指标（今年以来）", SW_ALIGN_LEFT}, {"数值", SW_ALIGN_LEFT}, {"怎么算的", SW_ALIGN_LEFT}};
     const struct choice year = {r->month - r->month % YEAR, r->month, ANY, ANY, ANY};
     uint32_t is_true = count(r, &year, SW_HAPPENED_TRUE, SW_HAPPENED_TRUE).homes;
     uint32_t not_true = count(r, &year, SW_HAPPENED_NOT_TRUE, SW_HAPPENED_NOT_TRUE).homes;
@@ -317,7 +317,7 @@ static void put_shares(struct report *r)
         owned += r->home[i].monitored && r->home[i].owned;
     }
     if (!r->csv)
-        r->table = cli_table_new(columns, SW_COUNTOF(columns));
+        r->table = sw_text_table_new(columns, SW_COUNTOF(columns));
     put_share(r, "监测精准度", is_true, is_true + not_true, "核实过的户里属实的");
     put_share(r, "预警覆盖", is_true, is_true + missed, "有困难的户里先有预警的，其余是漏报");
     put_share(r, "政策到位率", helped, is_true, "属实的户里落实了帮扶的");
@@ -390,37 +390,37 @@ static void put_all(struct report *r, const struct sw_schema *schema)
 }
 
 /* "2026-11"; nothing: the month before this one. */
-static bool read_month(const char *typed, int32_t *month)
+static bool read_month(struct sw_call *call, const char *typed, int32_t *month)
 {
     sw_time at = (sw_time)time(NULL) * SW_SECOND;
-    bool good = typed == NULL || cli_month(typed, false, &at);
-    struct sw_civil c =
-        sw_civil_of((sw_day)sw_floor_div(at + cli_utc_offset(at) * SW_SECOND, 86400 * SW_SECOND));
+    bool good = typed == NULL || sw_filter_month(call, typed, false, &at);
+    struct sw_civil c = sw_civil_of(
+        (sw_day)sw_floor_div(at + sw_local_utc_offset(at) * SW_SECOND, 86400 * SW_SECOND));
 
     *month = c.year * YEAR + c.month - 1 - (typed == NULL);
     return good;
 }
 
-int cli_report(struct cli *c, int argc, char **argv)
+int cli_report(struct sw_call *c, int argc, char **argv)
 {
     struct report r = {.c = c};
     const struct sw_schema *schema;
     int status = CLI_USAGE;
 
-    r.area = sw_str(cli_id(c, "area", cli_option(&argc, argv, "--area")));
+    r.area = sw_str(sw_call_id(c, "area", cli_option(&argc, argv, "--area")));
     r.csv = cli_flag(&argc, argv, "--csv");
-    if (cli_unknown_options(argc, argv) || argc > 2 || c->json)
+    if (cli_unknown_options(argc, argv) || argc > 2 || (c->output == SW_OUTPUT_JSON_LINES))
         return CLI_USAGE;
-    if (cli_config(c) == NULL || !cli_is_area(r.area))
+    if (sw_call_config(c) == NULL || !sw_filter_area(c, r.area))
         return CLI_FAILED;
-    r.rules = cli_rules(c);
+    r.rules = sw_call_rules(c);
     if (r.rules == NULL)
         return cli_fail(_("%s: these rules cannot be used; `shouwang check rules` says why"),
                         c->config->rules);
     schema = sw_ruleset_schema(r.rules);
     sw_intern_init(&r.homes, (struct sw_hash_key){0, 0});
     sw_intern_init(&r.names, (struct sw_hash_key){0, 0});
-    if (read_month(argc > 1 ? argv[1] : NULL, &r.month))
+    if (read_month(c, argc > 1 ? argv[1] : NULL, &r.month))
         status = gather(&r, schema);
     if (status == CLI_GOOD)
         put_all(&r, schema);

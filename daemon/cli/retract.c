@@ -27,7 +27,7 @@ static bool read_id(const char *argument, char id[SW_MATCH_SIZE])
 }
 
 /* Prints what was retracted, and the later files that may have repeated some of its rows. */
-static void report(struct cli *c, const char *id)
+static void report(struct sw_call *c, const char *id)
 {
     const struct sw_json *rows = cli_ask(c, &c->arena, sw_list_imports.path, NULL);
     const struct sw_json *file = rows == NULL ? NULL : rows->first;
@@ -49,7 +49,7 @@ static void report(struct cli *c, const char *id)
     }
 }
 
-int cli_retract(struct cli *c, int argc, char **argv)
+int cli_retract(struct sw_call *c, int argc, char **argv)
 {
     char id[SW_MATCH_SIZE];
     struct act a;

@@ -202,7 +202,7 @@ static enum sw_code lock(struct rollback *r, struct sw_err *err)
 
 /* ---- the verb ----------------------------------------------------------------------------- */
 
-static int put_back(struct cli *c, struct rollback *r, const struct cli_word *w)
+static int put_back(struct sw_call *c, struct rollback *r, const struct cli_word *w)
 {
     struct sw_err err;
     enum sw_code rc = link_folder(r, r->folder, r->beside.p, &err);
@@ -228,7 +228,8 @@ static int put_back(struct cli *c, struct rollback *r, const struct cli_word *w)
     return status;
 }
 
-static int run(struct cli *c, struct sw_query *q, int64_t number, struct cli_word *w, bool force)
+static int run(struct sw_call *c, struct sw_query *q, int64_t number, struct cli_word *w,
+               bool force)
 {
     struct rollback r = {.folder = realpath(c->config->rules, NULL), .lock = -1};
     struct sw_buf called = {0};
@@ -257,7 +258,7 @@ static int run(struct cli *c, struct sw_query *q, int64_t number, struct cli_wor
     return status;
 }
 
-int cli_rules_rollback(struct cli *c, int argc, char **argv)
+int cli_rules_rollback(struct sw_call *c, int argc, char **argv)
 {
     struct cli_word w = cli_word(&argc, argv);
     bool force = cli_flag(&argc, argv, "--force");

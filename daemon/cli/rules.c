@@ -40,12 +40,12 @@ static bool read_arguments(int argc, char **argv, struct asked *out)
     return true;
 }
 
-static struct sw_ruleset *load(struct cli *c, const char *folder)
+static struct sw_ruleset *load(struct sw_call *c, const char *folder)
 {
     struct sw_diag diag = {0};
     struct sw_ruleset *rs;
 
-    if (folder == NULL && cli_config(c) == NULL)
+    if (folder == NULL && sw_call_config(c) == NULL)
         return NULL;
     rs = folder != NULL ? sw_rules_compile(folder, &diag)
                         : sw_rules_tuned(c->config->rules, cli_tuned(c), &diag);
@@ -108,9 +108,9 @@ static void put_line(struct cli_rows *rows, const struct sw_ruleset *rs, size_t 
     sw_buf_free(&streams);
 }
 
-int cli_rules_list(struct cli *c, int argc, char **argv)
+int cli_rules_list(struct sw_call *c, int argc, char **argv)
 {
-    struct cli_rows rows = {.lines = c->json};
+    struct cli_rows rows = {.lines = (c->output == SW_OUTPUT_JSON_LINES)};
     struct sw_ruleset *rs;
 
     if (cli_unknown_options(argc, argv) || argc > 2)
@@ -120,8 +120,8 @@ int cli_rules_list(struct cli *c, int argc, char **argv)
         return CLI_FAILED;
     for (size_t i = 0; i < sw_ruleset_rules(rs); i++)
         put_line(&rows, rs, i);
-    if (!c->json)
-        cli_show_rows(columns, SW_COUNTOF(columns), &rows.rows);
+    if (!(c->output == SW_OUTPUT_JSON_LINES))
+        sw_rows_print(columns, SW_COUNTOF(columns), &rows.rows, stdout);
     sw_arena_free(&rows.arena);
     sw_ruleset_free(rs);
     return CLI_GOOD;
@@ -130,9 +130,9 @@ int cli_rules_list(struct cli *c, int argc, char **argv)
 /* ---- one rule, or all --------------------------------------------------------------------- */
 
 /* The rule asked for; SW_NONE after saying that there is none. */
-static uint32_t find(struct cli *c, const struct sw_ruleset *rs, const char *typed)
+static uint32_t find(struct sw_call *c, const struct sw_ruleset *rs, const char *typed)
 {
-    const char *name = cli_rule(c, rs, typed);
+    const char *name = sw_call_rule(c, rs, typed);
     uint32_t rule = sw_rule_find(rs, sw_str(name));
     struct sw_str near;
 
@@ -152,7 +152,7 @@ static void print(struct sw_buf *text)
     sw_buf_free(text);
 }
 
-int cli_rules_read(struct cli *c, int argc, char **argv)
+int cli_rules_read(struct sw_call *c, int argc, char **argv)
 {
     struct sw_buf text = {0};
     bool complete = true;
@@ -178,7 +178,7 @@ int cli_rules_read(struct cli *c, int argc, char **argv)
     return only == SW_NONE ? CLI_FAILED : CLI_GOOD;
 }
 
-int cli_rules_explain(struct cli *c, int argc, char **argv)
+int cli_rules_explain(struct sw_call *c, int argc, char **argv)
 {
     struct sw_buf text = {0};
     struct asked asked;

@@ -37,24 +37,25 @@ static void on_sample(void *ctx, enum sw_sample what, const struct sw_case_row *
 
 static void show(const struct cli_rows *l)
 {
-    cli_show_rows(sample_columns, SW_COUNTOF(sample_columns), &l->rows);
+    sw_rows_print(sample_columns, SW_COUNTOF(sample_columns), &l->rows, stdout);
     printf(_("\nVisit: people said that these cope; do they?\n"
              "Telephone: did somebody come, did it help, are you content?\n"));
     printf(_("What a visit found: shouwang case act NUMBER needs_help|not_true --by CADRE --reason "
              "WHY\n"));
 }
 
-int cli_cases_sample(struct cli *c, int argc, char **argv)
+int cli_cases_sample(struct sw_call *c, int argc, char **argv)
 {
-    struct cli_rows l = {.lines = c->json};
+    struct cli_rows l = {.lines = (c->output == SW_OUTPUT_JSON_LINES)};
     bool csv = cli_flag(&argc, argv, "--csv");
     struct sw_query *q;
     struct sw_err err;
     enum sw_code rc;
     sw_time from, until;
 
-    if (cli_unknown_options(argc, argv) || argc != 2 || (csv && c->json) ||
-        !cli_month(argv[1], false, &from) || !cli_month(argv[1], true, &until))
+    if (cli_unknown_options(argc, argv) || argc != 2 ||
+        (csv && (c->output == SW_OUTPUT_JSON_LINES)) ||
+        !sw_filter_month(c, argv[1], false, &from) || !sw_filter_month(c, argv[1], true, &until))
         return CLI_USAGE;
     if (cli_open_store(c, &q) != CLI_GOOD)
         return CLI_FAILED;
@@ -62,8 +63,9 @@ int cli_cases_sample(struct cli *c, int argc, char **argv)
         fprintf(stderr, _("%s is not over: when it is, others may be drawn\n"), argv[1]);
     rc = sw_query_sample(q, from, until, on_sample, &l, &err);
     if (csv)
-        cli_table_csv(cli_table_of(sample_columns, SW_COUNTOF(sample_columns), &l.rows));
-    else if (!c->json && rc == SW_OK)
+        sw_text_table_print_csv(
+            sw_text_table_of(sample_columns, SW_COUNTOF(sample_columns), &l.rows), stdout);
+    else if (!(c->output == SW_OUTPUT_JSON_LINES) && rc == SW_OK)
         show(&l);
     sw_arena_free(&l.arena);
     sw_query_close(q);

@@ -35,14 +35,14 @@ static int print(struct sw_buf *text)
 }
 
 /* Events follow from a county's own schema.yaml. */
-static int print_events(struct cli *c, const char *folder)
+static int print_events(struct sw_call *c, const char *folder)
 {
     struct sw_diag diag = {0};
     struct sw_buf path = {0};
     struct sw_buf text = {0};
     struct sw_schema *s;
 
-    if (folder == NULL && cli_config(c) == NULL)
+    if (folder == NULL && sw_call_config(c) == NULL)
         return CLI_FAILED;
     sw_buf_printf(&path, "%s/schema.yaml", folder == NULL ? c->config->rules : folder);
     s = sw_schema_load(path.p, &diag);
@@ -56,7 +56,7 @@ static int print_events(struct cli *c, const char *folder)
     return print(&text);
 }
 
-int cli_schema(struct cli *c, int argc, char **argv)
+int cli_schema(struct sw_call *c, int argc, char **argv)
 {
     struct sw_buf text = {0};
 

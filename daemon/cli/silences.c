@@ -7,7 +7,7 @@
 
 /* ---- doing -------------------------------------------------------------------------------- */
 
-int act_on(struct cli *c, int argc, char **argv, const char *type, const char *kind)
+int act_on(struct sw_call *c, int argc, char **argv, const char *type, const char *kind)
 {
     struct act a;
     char subject[64];
@@ -17,28 +17,28 @@ int act_on(struct cli *c, int argc, char **argv, const char *type, const char *k
         return CLI_USAGE;
     if (!act_is_signed(&a))
         return CLI_FAILED;
-    snprintf(subject, sizeof(subject), "%s/%s", kind, cli_id(c, kind, argv[1]));
+    snprintf(subject, sizeof(subject), "%s/%s", kind, sw_call_id(c, kind, argv[1]));
     return act_send(c, &a, type, subject, NULL, 0);
 }
 
-int cli_warnings_done(struct cli *c, int argc, char **argv)
+int cli_warnings_done(struct sw_call *c, int argc, char **argv)
 {
     return act_on(c, argc, argv, SW_WARNING_DONE, "warning");
 }
 
-int cli_silence_end(struct cli *c, int argc, char **argv)
+int cli_silence_end(struct sw_call *c, int argc, char **argv)
 {
     return act_on(c, argc, argv, "silence.end", "silence");
 }
 
 /* ---- texts that people read --------------------------------------------------------------- */
 
-int cli_replies_done(struct cli *c, int argc, char **argv)
+int cli_replies_done(struct sw_call *c, int argc, char **argv)
 {
     return act_on(c, argc, argv, "reply.done", "reply");
 }
 
-int cli_replies_place(struct cli *c, int argc, char **argv)
+int cli_replies_place(struct sw_call *c, int argc, char **argv)
 {
     struct act_word words[] = {{"kind", cli_option(&argc, argv, "--kind")}, {"household", NULL}};
     struct act a;
@@ -49,32 +49,32 @@ int cli_replies_place(struct cli *c, int argc, char **argv)
         return CLI_USAGE;
     if (a.by == a.login)
         return cli_fail(_("--by is required: the name of the person who does this is recorded"));
-    snprintf(subject, sizeof(subject), "reply/%s", cli_id(c, "reply", argv[1]));
-    words[1].value = cli_id(c, "household", argv[2]);
+    snprintf(subject, sizeof(subject), "reply/%s", sw_call_id(c, "reply", argv[1]));
+    words[1].value = sw_call_id(c, "household", argv[2]);
     a.reason = a.reason == NULL ? "查明是哪户" : a.reason;
     return act_send(c, &a, "reply.place", subject, words, SW_COUNTOF(words));
 }
 
 /* ---- a new silence ------------------------------------------------------------------------ */
 
-static int show_preview(struct cli *c, const struct sw_buf *body)
+static int show_preview(struct sw_call *c, const struct sw_buf *body)
 {
     struct sw_arena arena = {0};
     struct sw_json *root;
     struct sw_err err;
     struct sw_str refused;
 
-    if (c->json) {
+    if ((c->output == SW_OUTPUT_JSON_LINES)) {
         printf("%.*s\n", SW_STR_ARG(sw_buf_view(body)));
         return CLI_GOOD;
     }
     if (sw_json_parse(&arena, sw_buf_view(body), &root, &err) != SW_OK)
         return cli_fail("%s", err.text);
     if (sw_json_get(root, "list") != NULL) {
-        cli_show_rows(sw_hushed_columns, SW_HUSHED_COLUMNS, sw_json_get(root, "list"));
+        sw_rows_print(sw_hushed_columns, SW_HUSHED_COLUMNS, sw_json_get(root, "list"), stdout);
         printf(_("%.*s households of %.*s; hushed up to %s\n"),
                SW_STR_ARG(sw_json_get(root, "households")->text),
-               SW_STR_ARG(sw_json_get(root, "of")->text), cli_label(sw_json_text(root, "level")));
+               SW_STR_ARG(sw_json_get(root, "of")->text), sw_label(sw_json_text(root, "level")));
     }
     refused = sw_json_text(root, "refused");
     if (refused.n > 0)
@@ -91,7 +91,7 @@ static void put_query(struct sw_buf *path, const char *name, const char *value)
     sw_url_encode(path, sw_str(value));
 }
 
-static int preview(struct cli *c, const struct act *a, const struct act_word *data, size_t n)
+static int preview(struct sw_call *c, const struct act *a, const struct act_word *data, size_t n)
 {
     struct sw_buf path = {0};
     struct sw_buf body = {0};
@@ -99,7 +99,7 @@ static int preview(struct cli *c, const struct act *a, const struct act_word *da
     int status;
     int result;
 
-    if (cli_config(c) == NULL)
+    if (sw_call_config(c) == NULL)
         return CLI_FAILED;
     sw_buf_cstr(&path, "/api/v1/silences/preview");
     put_query(&path, "by", a->by);
@@ -115,7 +115,7 @@ static int preview(struct cli *c, const struct act *a, const struct act_word *da
     return result;
 }
 
-int cli_silence_add(struct cli *c, int argc, char **argv)
+int cli_silence_add(struct sw_call *c, int argc, char **argv)
 {
     static const char *const names[] = {"rule", "area", "household", "level", "until"};
     bool only_show = cli_flag(&argc, argv, "--preview");
@@ -134,9 +134,9 @@ int cli_silence_add(struct cli *c, int argc, char **argv)
     if (cli_unknown_options(argc, argv) || argc != 1)
         return CLI_USAGE;
     if (data[0].value != NULL)
-        data[0].value = cli_rule(c, cli_rules(c), data[0].value);
-    data[1].value = cli_id(c, "area", data[1].value);
-    data[2].value = cli_id(c, "household", data[2].value);
+        data[0].value = sw_call_rule(c, sw_call_rules(c), data[0].value);
+    data[1].value = sw_call_id(c, "area", data[1].value);
+    data[2].value = sw_call_id(c, "household", data[2].value);
     return only_show ? preview(c, &a, data, SW_COUNTOF(data))
                      : act_send(c, &a, "silence.add", "silence/new", data, SW_COUNTOF(data));
 }

@@ -11,6 +11,7 @@
 #include <shouwang/store/query.h>
 #include <sys/socket.h>
 #include <sys/un.h>
+#include <time.h>
 #include <unistd.h>
 
 enum { ANSWER_MAX = 16 << 20 };
@@ -57,10 +58,10 @@ static bool may_ask(const char *path, struct sw_err *err)
     return why == 0;
 }
 
-int cli_request(struct cli *c, const char *method, const char *path, struct sw_buf *body,
+int cli_request(struct sw_call *c, const char *method, const char *path, struct sw_buf *body,
                 struct sw_err *err)
 {
-    const struct sw_config *config = cli_config(c);
+    const struct sw_config *config = sw_call_config(c);
     struct request r = {.body = body, .err = err};
     struct sw_http_request request = {
         .method = sw_str(method), .timeout = 60 * SW_SECOND, .answer_max = ANSWER_MAX};
@@ -82,21 +83,25 @@ int cli_request(struct cli *c, const char *method, const char *path, struct sw_b
     return r.status;
 }
 
-void cli_area_codes(struct cli *c, struct sw_str area, struct sw_buf *out)
+bool cli_clock_is_right(struct sw_call *c)
 {
-    struct sw_buf path = {0};
-    struct sw_err err = {.code = SW_OK};
+    struct sw_arena arena = {0};
+    struct sw_buf body = {0};
+    struct sw_json *status = NULL;
+    struct sw_err err;
+    int64_t off = 0;
+    char when[32];
 
-    if (area.n == 0)
-        return;
-    sw_buf_cstr(&path, "/api/v1/areas?code=");
-    sw_url_encode(&path, area);
-    if (cli_request(c, "GET", path.p, out, &err) != 200) {
-        sw_buf_clear(out);
-        cli_fail(_("the daemon does not answer: what stands under other codes of %.*s is left out"),
-                 SW_STR_ARG(area));
-    }
-    sw_buf_free(&path);
+    if (c->config != NULL && cli_request(c, "GET", "/api/v1/status", &body, &err) == 200 &&
+        sw_json_parse(&arena, sw_buf_view(&body), &status, &err) == SW_OK)
+        sw_str_int(sw_json_word(sw_json_get(status, "store"), "clock_off_s"), &off);
+    sw_buf_free(&body);
+    sw_arena_free(&arena);
+    if (off != 0)
+        cli_fail(_("this machine's clock says %s, which the daemon does not believe; set the clock "
+                   "and try again, or, if it is right, `shouwang clock confirm`"),
+                 sw_local_time((sw_time)time(NULL) * SW_SECOND, when));
+    return off == 0;
 }
 
 static void show_lines(const struct sw_json *list)
@@ -112,7 +117,7 @@ static void show_lines(const struct sw_json *list)
     }
 }
 
-struct sw_json *cli_ask(struct cli *c, struct sw_arena *arena, const char *path, bool *is_there)
+struct sw_json *cli_ask(struct sw_call *c, struct sw_arena *arena, const char *path, bool *is_there)
 {
     struct sw_buf body = {0};
     struct sw_err err = {.code = SW_OK};
@@ -141,7 +146,7 @@ static void leave_out(struct sw_json *list, const char *state)
     }
 }
 
-int cli_show_list(struct cli *c, int argc, char **argv, const struct sw_county_list *l)
+int cli_show_list(struct sw_call *c, int argc, char **argv, const struct sw_county_list *l)
 {
     bool all = l->settled == NULL || cli_flag(&argc, argv, "--all");
     struct sw_arena arena = {0};
@@ -149,18 +154,18 @@ int cli_show_list(struct cli *c, int argc, char **argv, const struct sw_county_l
 
     if (cli_unknown_options(argc, argv) || argc > 1)
         return CLI_USAGE;
-    list = cli_config(c) == NULL ? NULL : cli_ask(c, &arena, l->path, NULL);
-    if (list != NULL && !c->json && !all)
+    list = sw_call_config(c) == NULL ? NULL : cli_ask(c, &arena, l->path, NULL);
+    if (list != NULL && !(c->output == SW_OUTPUT_JSON_LINES) && !all)
         leave_out(list, l->settled);
-    if (list != NULL && c->json)
+    if (list != NULL && (c->output == SW_OUTPUT_JSON_LINES))
         show_lines(list);
     else if (list != NULL)
-        cli_show_rows(l->column, l->n, list);
+        sw_rows_print(l->column, l->n, list, stdout);
     sw_arena_free(&arena);
     return list == NULL ? CLI_FAILED : CLI_GOOD;
 }
 
-int cli_show_member(struct cli *c, int argc, char **argv, const char *path, const char *member,
+int cli_show_member(struct sw_call *c, int argc, char **argv, const char *path, const char *member,
                     void (*show)(const struct sw_json *list))
 {
     static const struct sw_json nothing = {0};
@@ -169,17 +174,17 @@ int cli_show_member(struct cli *c, int argc, char **argv, const char *path, cons
 
     if (cli_unknown_options(argc, argv) || argc > 1)
         return CLI_USAGE;
-    answer = cli_config(c) == NULL ? NULL : cli_ask(c, &arena, path, NULL);
+    answer = sw_call_config(c) == NULL ? NULL : cli_ask(c, &arena, path, NULL);
     if (answer != NULL) {
         const struct sw_json *list = member == NULL ? answer : sw_json_get(answer, member);
 
-        (c->json ? show_lines : show)(list == NULL ? &nothing : list);
+        ((c->output == SW_OUTPUT_JSON_LINES) ? show_lines : show)(list == NULL ? &nothing : list);
     }
     sw_arena_free(&arena);
     return answer == NULL ? CLI_FAILED : CLI_GOOD;
 }
 
-int cli_tell(struct cli *c, const char *path)
+int cli_tell(struct sw_call *c, const char *path)
 {
     struct sw_buf body = {0};
     struct sw_err err = {.code = SW_OK};
@@ -196,17 +201,17 @@ int cli_tell(struct cli *c, const char *path)
     return status == 200 || status == 504 ? CLI_GOOD : CLI_FAILED;
 }
 
-static int ask_to(struct cli *c, int argc, char **argv, const char *path)
+static int ask_to(struct sw_call *c, int argc, char **argv, const char *path)
 {
     return cli_unknown_options(argc, argv) || argc > 1 ? CLI_USAGE : cli_tell(c, path);
 }
 
-int cli_queue_release(struct cli *c, int argc, char **argv)
+int cli_queue_release(struct sw_call *c, int argc, char **argv)
 {
     return ask_to(c, argc, argv, "/-/release");
 }
 
-int cli_clock_confirm(struct cli *c, int argc, char **argv)
+int cli_clock_confirm(struct sw_call *c, int argc, char **argv)
 {
     return ask_to(c, argc, argv, "/-/clock");
 }
@@ -221,7 +226,7 @@ static void show_setup(const struct sw_json *gateways)
     }
 }
 
-int cli_gateways_setup(struct cli *c, int argc, char **argv)
+int cli_gateways_setup(struct sw_call *c, int argc, char **argv)
 {
     return cli_show_member(c, argc, argv, "/api/v1/gateways", NULL, show_setup);
 }
@@ -238,7 +243,7 @@ static struct sw_str number(const struct sw_json *object, const char *key)
 static void put_levels(const struct sw_json *levels)
 {
     for (const struct sw_json *l = levels == NULL ? NULL : levels->first; l != NULL; l = l->next)
-        printf("  %s %.*s", cli_label(l->key), SW_STR_ARG(l->text));
+        printf("  %s %.*s", sw_label(l->key), SW_STR_ARG(l->text));
     putchar('\n');
 }
 
@@ -250,9 +255,9 @@ void cli_tell_gateway(const struct sw_json *g, struct sw_buf *out)
     if (!sw_json_is_true(g, "configured"))
         sw_buf_cstr(out, _("(not configured)"));
     else if (sw_rfc3339_parse(sw_json_text(g, "paused_since"), &at))
-        sw_buf_printf(out, _("PAUSED since %s: shouwang queue resume"), cli_when(at, since));
+        sw_buf_printf(out, _("PAUSED since %s: shouwang queue resume"), sw_local_time(at, since));
     else if (sw_rfc3339_parse(sw_json_text(g, "down_since"), &at))
-        sw_buf_printf(out, _("TAKES NO MESSAGES since %s: %.*s"), cli_when(at, since),
+        sw_buf_printf(out, _("TAKES NO MESSAGES since %s: %.*s"), sw_local_time(at, since),
                       SW_STR_ARG(sw_json_text(g, "why")));
     else
         sw_buf_cstr(out, _("works"));
@@ -274,16 +279,16 @@ static void put_gateways(const struct sw_json *list)
     };
 
     if (list != NULL && list->count > 0)
-        cli_show_rows(columns, SW_COUNTOF(columns), list);
+        sw_rows_print(columns, SW_COUNTOF(columns), list, stdout);
 }
 
-int cli_gateways_list(struct cli *c, int argc, char **argv)
+int cli_gateways_list(struct sw_call *c, int argc, char **argv)
 {
     return cli_show_member(c, argc, argv, "/api/v1/status", "gateways", put_gateways);
 }
 
 /* "rules  59 active (digest)", which edition of them, and what is odd about the numbers. */
-static void put_rules(struct cli *c, const struct sw_json *rules)
+static void put_rules(struct sw_call *c, const struct sw_json *rules)
 {
     const struct sw_json *good = sw_json_get(rules, "last_reload_good");
     const struct sw_json *sets = sw_json_get(rules, "rulesets");
@@ -409,7 +414,7 @@ static void put_restored(const struct sw_json *store)
     printf(
         _("restored    a backup of %s: NOTHING IS SENT until shouwang queue release. Departments "
           "send again what came after it\n"),
-        cli_when(from, when));
+        sw_local_time(from, when));
 }
 
 static void put_quiet(const struct sw_json *county)
@@ -427,7 +432,7 @@ static void put_quiet(const struct sw_json *county)
         printf(_("messages    %.*s REACHED NOBODY: shouwang queue dead\n"), SW_STR_ARG(dead));
 }
 
-static void show(struct cli *c, const struct sw_json *status)
+static void show(struct sw_call *c, const struct sw_json *status)
 {
     const struct sw_json *county = sw_json_get(status, "county");
     const struct sw_json *inputs = sw_json_get(status, "inputs");
@@ -476,13 +481,13 @@ static void on_count(void *ctx, struct sw_str name, int64_t count)
 }
 
 /* Without a daemon the database still has something to say. */
-static int show_store(struct cli *c, const struct sw_err *why)
+static int show_store(struct sw_call *c, const struct sw_err *why)
 {
     struct sw_query *q;
     struct sw_err err;
 
     printf(_("shouwangd does not answer (%s)\n"), why->text);
-    if (cli_config(c) == NULL || sw_query_open(&q, c->config->database, &err) != SW_OK)
+    if (sw_call_config(c) == NULL || sw_query_open(&q, c->config->database, &err) != SW_OK)
         return CLI_FAILED;
     printf(_("in the database:\n"));
     sw_query_counts(q, on_count, NULL, &err);
@@ -490,7 +495,7 @@ static int show_store(struct cli *c, const struct sw_err *why)
     return CLI_FAILED;
 }
 
-int cli_status(struct cli *c, int argc, char **argv)
+int cli_status(struct sw_call *c, int argc, char **argv)
 {
     struct sw_arena arena = {0};
     struct sw_buf body = {0};
@@ -501,14 +506,14 @@ int cli_status(struct cli *c, int argc, char **argv)
 
     if (cli_unknown_options(argc, argv) || argc > 1)
         return CLI_USAGE;
-    if (cli_config(c) == NULL)
+    if (sw_call_config(c) == NULL)
         return CLI_FAILED;
     code = cli_request(c, "GET", "/api/v1/status", &body, &err);
     if (code == 503) /* it is starting or stopping, and says why */
         result = cli_fail("%.*s", SW_STR_ARG(sw_str_trim(sw_buf_view(&body))));
     else if (code != 200)
         result = show_store(c, &err);
-    else if (c->json)
+    else if ((c->output == SW_OUTPUT_JSON_LINES))
         fwrite(body.p, 1, body.n, stdout);
     else if (sw_json_parse(&arena, sw_buf_view(&body), &status, &err) == SW_OK)
         show(c, status);

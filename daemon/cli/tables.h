@@ -65,6 +65,6 @@ enum table_end refusals_end(struct refusals *r, bool sent, struct sw_str rejecte
                             uint64_t skipped);
 
 /* Works through the folder until a signal ends it; an exit code. */
-int inbox_watch(struct cli *c, const char *dir, const char *endpoint, const char *settle);
+int inbox_watch(struct sw_call *c, const char *dir, const char *endpoint, const char *settle);
 
 #endif

@@ -175,7 +175,7 @@ static void on_input(void *ctx, const struct sw_input *in)
 /* ---- the verb ----------------------------------------------------------------------------- */
 
 /* The log is the recording: the daemon does nothing for a tap. */
-static int put_since(struct cli *c, struct sw_query *q, int64_t after, const char *name)
+static int put_since(struct sw_call *c, struct sw_query *q, int64_t after, const char *name)
 {
     struct tap t = {.feed = SW_NONE};
     struct sw_engine *e;
@@ -189,7 +189,7 @@ static int put_since(struct cli *c, struct sw_query *q, int64_t after, const cha
     for (size_t i = 0; i < KINDS; i++)
         sw_intern_init(&t.seen[i], t.registry->key);
     if (name != NULL)
-        t.feed = cli_feed(sw_engine_rules(e), name);
+        t.feed = sw_filter_feed(c, sw_engine_rules(e), name);
     if (name != NULL && t.feed == SW_NONE)
         status = CLI_FAILED;
     else if (sw_query_log(q, after, on_input, &t, &err) != SW_OK)
@@ -209,7 +209,7 @@ static void on_interrupt(int number)
     (void)number; /* the sleep ends */
 }
 
-int cli_feeds_tap(struct cli *c, int argc, char **argv)
+int cli_feeds_tap(struct sw_call *c, int argc, char **argv)
 {
     const char *typed = cli_option(&argc, argv, "--seconds");
     int64_t seconds = SECONDS;
@@ -221,7 +221,8 @@ int cli_feeds_tap(struct cli *c, int argc, char **argv)
     if (cli_unknown_options(argc, argv) || argc > 2 ||
         (typed != NULL && (!sw_str_int(sw_str(typed), &seconds) || seconds < 1 || seconds > 86400)))
         return CLI_USAGE;
-    if ((argc == 2 && cli_rules(c) != NULL && cli_feed(cli_rules(c), argv[1]) == SW_NONE) ||
+    if ((argc == 2 && sw_call_rules(c) != NULL &&
+         sw_filter_feed(c, sw_call_rules(c), argv[1]) == SW_NONE) ||
         cli_open_store(c, &q) != CLI_GOOD)
         return CLI_FAILED;
     if (sw_query_pos(q, &after, &err) == SW_OK) {

@@ -162,16 +162,16 @@ static enum sw_code ask_areas(struct sw_query *q, void *filter, uint32_t limit, 
 
 /* ---- the verbs ------------------------------------------------------------------------------ */
 
-static int show(struct cli *c, int argc, char **argv, const struct cli_asked *what, bool all)
+static int show(struct sw_call *c, int argc, char **argv, const struct cli_asked *what, bool all)
 {
     struct choice x = {.all = all};
     struct sw_engine *e;
     int status;
 
-    x.area = sw_str(cli_id(c, "area", cli_option(&argc, argv, "--area")));
-    x.rules = cli_rules(c);
-    x.rule = sw_str(cli_rule(c, x.rules, cli_option(&argc, argv, "--rule")));
-    if (!cli_is_area(x.area) || cli_open_engine(c, &e) != CLI_GOOD)
+    x.area = sw_str(sw_call_id(c, "area", cli_option(&argc, argv, "--area")));
+    x.rules = sw_call_rules(c);
+    x.rule = sw_str(sw_call_rule(c, x.rules, cli_option(&argc, argv, "--rule")));
+    if (!sw_filter_area(c, x.area) || cli_open_engine(c, &e) != CLI_GOOD)
         return CLI_FAILED;
     sw_intern_init(&x.ids, (struct sw_hash_key){0, 0});
     sw_engine_households(e, take_family, &x);
@@ -184,7 +184,7 @@ static int show(struct cli *c, int argc, char **argv, const struct cli_asked *wh
     return status;
 }
 
-int cli_tasks_list(struct cli *c, int argc, char **argv)
+int cli_tasks_list(struct sw_call *c, int argc, char **argv)
 {
     static const struct cli_asked tasks = {task_columns, SW_COUNTOF(task_columns), ask_tasks};
     bool all = cli_flag(&argc, argv, "--all");
@@ -192,7 +192,7 @@ int cli_tasks_list(struct cli *c, int argc, char **argv)
     return show(c, argc, argv, &tasks, all);
 }
 
-int cli_tasks_areas(struct cli *c, int argc, char **argv)
+int cli_tasks_areas(struct sw_call *c, int argc, char **argv)
 {
     static const struct cli_asked areas = {area_columns, SW_COUNTOF(area_columns), ask_areas};
 

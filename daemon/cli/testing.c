@@ -12,7 +12,7 @@
 #include <time.h>
 
 struct session {
-    struct cli *c;
+    struct sw_call *c;
     bool verbose;
     const char *run; /* part of a rule's name or label or a test's name; NULL: all tests */
     const char *xml; /* path of the JUnit file; NULL: none */
@@ -204,7 +204,7 @@ static int write_xml(const struct session *s, sw_time began, int status)
     return cli_fail("%s", err.text);
 }
 
-int cli_test_rules(struct cli *c, int argc, char **argv)
+int cli_test_rules(struct sw_call *c, int argc, char **argv)
 {
     struct session s = {
         .c = c,

@@ -270,7 +270,7 @@ static int tell_unread(struct sw_str text, struct sw_str json, bool has_mark,
                     err->text);
 }
 
-static int check_proof(struct cli *c, struct sw_str text, struct findings *f)
+static int check_proof(struct sw_call *c, struct sw_str text, struct findings *f)
 {
     struct sw_arena arena = {0};
     struct sw_json *proof = NULL;
@@ -317,7 +317,8 @@ static void put_erased(void *ctx, const struct sw_erased_row *r)
     if (!f->json) {
         printf(r->household ? _("erased on request: a household, now %.*s, on %s by %.*s: %.*s\n")
                             : _("erased on request: a person, %.*s, on %s by %.*s: %.*s\n"),
-               SW_STR_ARG(r->name), cli_when(r->at, at), SW_STR_ARG(r->by), SW_STR_ARG(r->reason));
+               SW_STR_ARG(r->name), sw_local_time(r->at, at), SW_STR_ARG(r->by),
+               SW_STR_ARG(r->reason));
         return;
     }
     if (f->erased.n > 0)
@@ -388,7 +389,8 @@ static int check_database(const char *path, const struct options *o, struct find
 
 /* ---- the verb ----------------------------------------------------------------------------- */
 
-static int check_file(struct cli *c, const char *path, const struct options *o, struct findings *f)
+static int check_file(struct sw_call *c, const char *path, const struct options *o,
+                      struct findings *f)
 {
     static const char magic[] = "SQLite format 3";
     struct sw_buf text = {0};
@@ -435,7 +437,7 @@ static int finish(struct findings *f, int result)
     return result == CLI_GOOD && f->n > 0 ? CLI_FAILED : result;
 }
 
-int cli_verify(struct cli *c, int argc, char **argv)
+int cli_verify(struct sw_call *c, int argc, char **argv)
 {
     const char *head = cli_option(&argc, argv, "--head");
     const char *key_file = cli_option(&argc, argv, "--key-file");
@@ -443,14 +445,14 @@ int cli_verify(struct cli *c, int argc, char **argv)
     struct sw_record_head noted;
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
-    struct findings f = {.json = c->json, .w = &w};
+    struct findings f = {.json = (c->output == SW_OUTPUT_JSON_LINES), .w = &w};
     int result;
 
     if (cli_unknown_options(argc, argv) || argc > 2)
         return CLI_USAGE;
     if (head != NULL && !sw_record_head_read(sw_str(head), &noted))
         return cli_fail(_("--head: expected STEPS:LINK as a proof prints it"));
-    if ((argc == 1 || (with_log && key_file == NULL)) && cli_config(c) == NULL)
+    if ((argc == 1 || (with_log && key_file == NULL)) && sw_call_config(c) == NULL)
         return CLI_FAILED;
     if (key_file == NULL && (argc == 1 || with_log))
         key_file = c->config->key_file;

@@ -41,7 +41,7 @@ static void put_member(struct sw_buf *path, const char *name, const char *value)
     sw_url_encode(path, sw_str(value));
 }
 
-int cli_activate(struct cli *c, const char *origin, const struct cli_word *w)
+int cli_activate(struct sw_call *c, const char *origin, const struct cli_word *w)
 {
     struct sw_buf path = {0};
     int status;
@@ -57,7 +57,7 @@ int cli_activate(struct cli *c, const char *origin, const struct cli_word *w)
     return status;
 }
 
-int cli_reload(struct cli *c, int argc, char **argv)
+int cli_reload(struct sw_call *c, int argc, char **argv)
 {
     struct cli_word w = cli_word(&argc, argv);
 
@@ -130,13 +130,13 @@ static void put_called(const struct sw_activation *a, struct sw_buf *out)
 {
     char when[32];
 
-    sw_buf_printf(out, "第%lld次启用（%s", (long long)a->number, cli_when(a->at, when));
+    sw_buf_printf(out, "第%lld次启用（%s", (long long)a->number, sw_local_time(a->at, when));
     if (a->by.n > 0)
         sw_buf_printf(out, "，%.*s：%.*s", SW_STR_ARG(a->by), SW_STR_ARG(a->reason));
     sw_buf_cstr(out, "）");
 }
 
-void cli_show_activation(struct cli *c)
+void cli_show_activation(struct sw_call *c)
 {
     struct found f = {.a = {.number = 0}};
     struct sw_query *q;
@@ -146,9 +146,9 @@ void cli_show_activation(struct cli *c)
     if (sw_query_open(&q, c->config->database, &err) != SW_OK)
         return; /* whoever may ask the daemon may not read everything */
     if (find(q, 0, &f, &err) == SW_OK)
-        printf(_("            since %s, activation %lld%s%.*s%s%.*s\n"), cli_when(f.a.at, when),
-               (long long)f.a.number, f.a.by.n > 0 ? _(", by ") : "", SW_STR_ARG(f.a.by),
-               f.a.reason.n > 0 ? _(": ") : "", SW_STR_ARG(f.a.reason));
+        printf(_("            since %s, activation %lld%s%.*s%s%.*s\n"),
+               sw_local_time(f.a.at, when), (long long)f.a.number, f.a.by.n > 0 ? _(", by ") : "",
+               SW_STR_ARG(f.a.by), f.a.reason.n > 0 ? _(": ") : "", SW_STR_ARG(f.a.reason));
     sw_query_close(q);
     sw_arena_free(&f.arena);
 }
@@ -167,7 +167,7 @@ struct sw_bundle *cli_stored_bundle(struct sw_query *q, int64_t number, struct s
     return b;
 }
 
-struct sw_str cli_tuned(struct cli *c)
+struct sw_str cli_tuned(struct sw_call *c)
 {
     struct sw_str tuned = SW_STR("");
     struct sw_buf called = {0};
@@ -186,7 +186,7 @@ struct sw_str cli_tuned(struct cli *c)
     return tuned;
 }
 
-static struct sw_ruleset *stored_rules(struct cli *c, int64_t number, struct sw_buf *called)
+static struct sw_ruleset *stored_rules(struct sw_call *c, int64_t number, struct sw_buf *called)
 {
     struct sw_diag diag = {0};
     struct sw_ruleset *rs = NULL;
@@ -208,7 +208,7 @@ static struct sw_ruleset *stored_rules(struct cli *c, int64_t number, struct sw_
     return rs;
 }
 
-struct sw_ruleset *cli_rules_of(struct cli *c, const char *typed, bool newest,
+struct sw_ruleset *cli_rules_of(struct sw_call *c, const char *typed, bool newest,
                                 struct sw_buf *called)
 {
     struct sw_diag diag = {0};
@@ -229,7 +229,7 @@ struct sw_ruleset *cli_rules_of(struct cli *c, const char *typed, bool newest,
 
 #define ROW(COLUMN)                                                                                \
     COLUMN("number", sw_cell_int(a->number), "次", "NO.", SW_FORMAT_NUMBER)                        \
-    COLUMN("at", sw_cell_text(sw_str(cli_when(a->at, when))), "时间", "WHEN")                      \
+    COLUMN("at", sw_cell_text(sw_str(sw_local_time(a->at, when))), "时间", "WHEN")                 \
     COLUMN("by", sw_cell_text(a->by), "谁", "WHO", .none = "-")                                    \
     COLUMN("origin", sw_cell_text(a->origin), "方式", "HOW", .tell = tell_origin)                  \
     COLUMN("reason", sw_cell_text(a->reason), "原因", "WHY", .none = "-")                          \
@@ -306,9 +306,9 @@ static void put_row(void *ctx, const struct sw_activation *activation)
     sw_buf_free(&version);
 }
 
-int cli_rules_history(struct cli *c, int argc, char **argv)
+int cli_rules_history(struct sw_call *c, int argc, char **argv)
 {
-    struct listing l = {.rows = {.lines = c->json}};
+    struct listing l = {.rows = {.lines = (c->output == SW_OUTPUT_JSON_LINES)}};
     const char *limit = cli_option(&argc, argv, "--limit");
     struct sw_err err;
     int64_t n = 0;
@@ -321,8 +321,8 @@ int cli_rules_history(struct cli *c, int argc, char **argv)
         return CLI_FAILED;
     if (sw_query_activations(l.q, 0, (uint32_t)n, put_row, &l, &err) != SW_OK)
         status = cli_fail("%s", err.text);
-    else if (!c->json)
-        cli_show_rows(columns, SW_COUNTOF(columns), &l.rows.rows);
+    else if (!(c->output == SW_OUTPUT_JSON_LINES))
+        sw_rows_print(columns, SW_COUNTOF(columns), &l.rows.rows, stdout);
     sw_query_close(l.q);
     sw_arena_free(&l.rows.arena);
     return status;
@@ -361,7 +361,7 @@ static void put_page(const struct sw_ruleset *rs[2], const struct sw_buf called[
     sw_buf_free(&stale);
 }
 
-int cli_rules_diff(struct cli *c, int argc, char **argv)
+int cli_rules_diff(struct sw_call *c, int argc, char **argv)
 {
     struct sw_ruleset *rs[2] = {NULL, NULL};
     struct sw_buf called[2] = {{0}};
@@ -370,7 +370,7 @@ int cli_rules_diff(struct cli *c, int argc, char **argv)
 
     if (cli_unknown_options(argc, argv) || argc > 3)
         return CLI_USAGE;
-    if (cli_config(c) == NULL)
+    if (sw_call_config(c) == NULL)
         return CLI_FAILED;
     for (int i = 0; i < 2 && (i == 0 || rs[0] != NULL); i++)
         rs[i] = cli_rules_of(c, i + 1 < argc ? argv[i + 1] : NULL, i == 0, &called[i]);

@@ -19,7 +19,7 @@ struct cli_word cli_word(int *argc, char **argv);
 bool cli_word_is_whole(const struct cli_word *w, bool wanted);
 /* The daemon takes the files anew. CLI_GOOD: they are active, or will be when the daemon has tried
  * them, which was told. */
-int cli_activate(struct cli *c, const char *origin, const struct cli_word *w);
+int cli_activate(struct sw_call *c, const char *origin, const struct cli_word *w);
 
 /* The files of an activation by its number, 0: the newest, -1: the one before; `called` gets how
  * people know it. */

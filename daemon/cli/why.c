@@ -14,7 +14,7 @@
 enum { CASES_MAX = 50, REFUSED_MAX = 100000, REFUSED_SHOWN = 20 };
 
 struct why {
-    struct cli *c;
+    struct sw_call *c;
     struct sw_query *q;
     struct sw_jw *w;    /* --json; NULL: a page */
     struct sw_buf *out; /* the page */
@@ -295,7 +295,7 @@ static void on_rejected(void *ctx, const struct sw_rejected_row *r)
     }
     if (f->n == 1)
         sw_buf_cstr(y->out, "\n== 没有受理的输入\n");
-    sw_buf_printf(y->out, "%s  %.*s：%.*s\n", cli_when(r->at, when), SW_STR_ARG(r->reason),
+    sw_buf_printf(y->out, "%s  %.*s：%.*s\n", sw_local_time(r->at, when), SW_STR_ARG(r->reason),
                   SW_STR_ARG(r->text));
 }
 
@@ -353,10 +353,10 @@ static void keep_message(void *ctx, const struct sw_queue_row *r)
         return;
     }
     sw_buf_printf(y->out, "消息 %.*s（%s，%.*s %s，%s）\n   %.*s\n", SW_STR_ARG(m->id),
-                  cli_label(m->kind), SW_STR_ARG(m->gateway), to, cli_when(m->created, when),
+                  sw_label(m->kind), SW_STR_ARG(m->gateway), to, sw_local_time(m->created, when),
                   SW_STR_ARG(m->body));
     sw_buf_printf(y->out, "   %s %.*s（试发%u次）\n",
-                  r->status.n > 0 ? cli_label(r->status) : "尚无回执", SW_STR_ARG(r->detail),
+                  r->status.n > 0 ? sw_label(r->status) : "尚无回执", SW_STR_ARG(r->detail),
                   r->out.attempts);
 }
 
@@ -406,11 +406,11 @@ static void count_case(void *ctx, const struct sw_case_row *r)
 /* What kind of id it is that no case, household or area has; "": it cannot be told. */
 static const char *kind_of(struct why *y, const char *id)
 {
-    const struct sw_ruleset *rs = cli_rules(y->c);
+    const struct sw_ruleset *rs = sw_call_rules(y->c);
     struct sw_case_filter f = {.owner = sw_str(id), .limit = 1};
     size_t owned = 0;
 
-    if (rs != NULL && sw_rule_find(rs, sw_str(cli_rule(y->c, rs, id))) != SW_NONE)
+    if (rs != NULL && sw_rule_find(rs, sw_str(sw_call_rule(y->c, rs, id))) != SW_NONE)
         return "rule";
     if (strspn(id, "abcdefghijklmnop") == 12 && id[12] == '\0')
         return "parked";
@@ -477,7 +477,7 @@ static void tell_other(struct why *y, const char *kind, const char *id)
 {
     if (registered(y, id).n > 0)
         fprintf(stderr, _("%s is taken as a %s; for the household: shouwang why household/%s\n"),
-                id, cli_label(sw_str(kind)), id);
+                id, sw_label(sw_str(kind)), id);
 }
 
 /* True when a message or a case has this id, or should. */
@@ -504,7 +504,7 @@ static bool find_one(struct why *y, const char *kind, const char *id)
 
 /* ---- the verb ----------------------------------------------------------------------------- */
 
-static void put_all(struct why *y, struct cli_named what)
+static void put_all(struct why *y, struct sw_named_id what)
 {
     if (y->w != NULL)
         sw_jw_object(y->w);
@@ -523,25 +523,26 @@ static void put_all(struct why *y, struct cli_named what)
     }
 }
 
-int cli_why(struct cli *c, int argc, char **argv)
+int cli_why(struct sw_call *c, int argc, char **argv)
 {
     struct sw_buf out = {0};
     struct sw_buf page = {0};
     struct sw_jw w = {.out = &out};
     struct why y = {.c = c,
-                    .w = c->json ? &w : NULL,
+                    .w = (c->output == SW_OUTPUT_JSON_LINES) ? &w : NULL,
                     .out = &page,
-                    .offset = cli_utc_offset((sw_time)time(NULL) * SW_SECOND)};
+                    .offset = sw_local_utc_offset((sw_time)time(NULL) * SW_SECOND)};
     int result = CLI_GOOD;
 
     if (cli_unknown_options(argc, argv) || argc != 2)
         return CLI_USAGE;
     if (cli_open_store(c, &y.q) != CLI_GOOD)
         return CLI_FAILED;
-    put_all(&y, cli_named(c, argv[1]));
+    put_all(&y, sw_call_named(c, argv[1]));
     sw_query_close(y.q);
     if (y.rc == SW_OK)
-        fwrite(c->json ? out.p : page.p, 1, c->json ? out.n : page.n, stdout);
+        fwrite((c->output == SW_OUTPUT_JSON_LINES) ? out.p : page.p, 1,
+               (c->output == SW_OUTPUT_JSON_LINES) ? out.n : page.n, stdout);
     else
         result = cli_fail("%s", y.err.text);
     sw_arena_free(&y.arena);

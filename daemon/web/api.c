@@ -382,35 +382,6 @@ static void on_mismatches(void *ctx, struct sw_exchange *x, const struct sw_http
     sw_arena_free(&arena);
 }
 
-static void answer_about(struct sw_api_state *s, struct sw_exchange *x,
-                         const struct sw_http_incoming *in, const char *key,
-                         void (*put)(const struct sw_engine *e, struct sw_str v,
-                                     struct sw_buf *out))
-{
-    struct sw_buf value = {0};
-    struct sw_buf out = {0};
-
-    if (!is_method(x, in, "GET"))
-        return;
-    sw_query_get(in->query, key, &value);
-    put(sw_service_engine(s->api->service), sw_buf_view(&value), &out);
-    sw_exchange_answer(x, 200, "application/json", sw_buf_view(&out));
-    sw_buf_free(&value);
-    sw_buf_free(&out);
-}
-
-/* GET /api/v1/areas?code=BEGINNING: the other codes of those places. */
-static void on_areas(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
-{
-    answer_about(ctx, x, in, "code", sw_engine_area_codes);
-}
-
-/* GET /api/v1/called?name=NAME: whose name it is. */
-static void on_called(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
-{
-    answer_about(ctx, x, in, "name", sw_engine_called);
-}
-
 static void on_gaps(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
     struct sw_api_state *s = ctx;
@@ -453,8 +424,6 @@ static const struct {
     {"/-/gaps", on_gaps_drop, false},
     {"/-/release", on_release, false},
     {"/-/reload", on_reload, false},
-    {"/api/v1/areas", on_areas, false},
-    {"/api/v1/called", on_called, false},
     {"/api/v1/explain", on_explain, false},
     {"/api/v1/gaps", on_gaps, false},
     {"/api/v1/gateways", on_gateways, false},
@@ -469,6 +438,7 @@ struct sw_api_state *sw_api_install(struct sw_httpd *control, struct sw_httpd *o
 
     s->api = api;
     s->source = (struct sw_source){"http", s, on_ack, on_room};
+    sw_operations_install(control, api);
     for (size_t i = 0; i < SW_COUNTOF(routes); i++) {
         sw_httpd_route(control, routes[i].path, routes[i].handler, s);
         if (open != NULL && routes[i].is_public)

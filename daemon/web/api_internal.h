@@ -4,6 +4,8 @@
 
 #include <shouwang/web/api.h>
 
+/* Adds the routes of all operations to the server on the control socket. */
+void sw_operations_install(struct sw_httpd *control, struct sw_api *api);
 /* `open`: as OpenMetrics, else in the older text format 0.0.4 of Prometheus. */
 void sw_api_metrics(const struct sw_api *api, bool open, struct sw_buf *out);
 /* Answers with a household's page. *explained: the ruleset it was made with last, replaced when

@@ -4,31 +4,9 @@
 #ifndef SHOUWANG_WEB_API_H
 #define SHOUWANG_WEB_API_H
 
-#include <shouwang/delivery/outbox.h>
-#include <shouwang/intake/endpoints.h>
-#include <shouwang/service/service.h>
+#include <shouwang/api/call.h>
+#include <shouwang/api/daemon.h>
 #include <shouwang/web/httpd.h>
-
-/* Everything is the caller's and must outlive the server; router, sub may be NULL. */
-struct sw_api {
-    struct sw_service *service;
-    struct sw_outbox *outbox;
-    const struct sw_gateways *gateways;
-    struct ev_loop *loop;
-    const struct sw_router *router, *secure;
-    struct sw_credentials *credentials;
-    struct sw_sub *const *subs;
-    size_t n_subs;
-    const char *database, *snapshot; /* paths */
-    sw_time started;
-    /* Load the rule files anew, and answer when it is decided. */
-    void (*reload)(void *ctx, struct sw_exchange *x, struct sw_str query);
-    void *ctx;
-    bool last_reload_good;
-    sw_time last_reload;
-    struct sw_str
-        held; /* why the newest files wait for somebody to release them; empty: they do not */
-};
 
 struct sw_api_state;
 
@@ -57,6 +35,11 @@ struct sw_api_state;
 struct sw_api_state *sw_api_install(struct sw_httpd *control, struct sw_httpd *open,
                                     struct sw_api *api);
 void sw_api_free(struct sw_api_state *s);
+
+/* Creates the call that a request under /api/v1 asks for, with `x` as its client. Set its caller
+ * and pass it to sw_call_run(). Returns NULL after answering a request that is malformed. */
+struct sw_call *sw_http_call_new(struct sw_api *api, struct sw_exchange *x,
+                                 const struct sw_http_incoming *in);
 
 /* The status document, also for tests. */
 void sw_api_status(const struct sw_api *api, sw_time now, struct sw_buf *out);

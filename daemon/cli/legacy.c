@@ -1,4 +1,4 @@
-/* shouwang.c - the command-line tool: verbs, options, help. */
+/* legacy.c - commands that are not in the operation table yet. */
 #include "cli.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
@@ -7,8 +7,6 @@
 #include <shouwang/rules/ruleset.h>
 #include <stdarg.h>
 #include <stdlib.h>
-
-static int help(struct cli *c, int argc, char **argv);
 
 /* All but the lists of lists.h, which tell their own. */
 static const struct cli_verb own_verbs[] = {
@@ -105,13 +103,6 @@ static const struct cli_verb own_verbs[] = {
     {"person erase", "PERSON|household/ID --by WHO --reason WHY [--endpoint ADDRESS]",
      N_("erase a person, or a whole household, on request; prints the answer to hand over"),
      cli_person_erase},
-    {"storm release", "NUMBER --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("what is held is right: send it"), cli_storm_release},
-    {"storm discard", "NUMBER --preview | NUMBER --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("close the held cases of the lowest level; --preview: only count them by level"),
-     cli_storm_discard},
-    {"storm undo", "NUMBER --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("undo a discard: its cases are open and held again"), cli_storm_undo},
     {"silence add",
      "[--rule R] [--area A] [--household H] [--level L] --until DATE --reason WHY --by WHO "
      "[--preview] [--endpoint ADDRESS]",
@@ -212,8 +203,6 @@ static const struct cli_verb own_verbs[] = {
      N_("put a backup in the database's place, while the service is stopped"), cli_restore},
     {"clock confirm", "", N_("the machine's clock is right: go on from where the county stood"),
      cli_clock_confirm},
-    {"version", "", N_("which version this is"), cli_version},
-    {"help", "[VERB]", N_("all verbs, or those that begin so"), help},
 };
 
 /* All there is: help, suggestions and dispatch read these. */
@@ -303,50 +292,7 @@ bool cli_unknown_options(int argc, char **argv)
     return false;
 }
 
-const struct sw_config *cli_config(struct cli *c)
-{
-    struct sw_diag diag = {0};
-
-    if (c->config == NULL) {
-        c->config = sw_config_load(c->config_path, &diag);
-        if (c->config == NULL) /* warnings are for who looks after it: check config */
-            sw_diag_print(&diag, stderr);
-        sw_diag_free(&diag);
-    }
-    return c->config;
-}
-
-int cli_version(struct cli *c, int argc, char **argv)
-{
-    (void)c;
-    (void)argc;
-    (void)argv;
-    printf("shouwang %s\n", sw_version);
-    return CLI_GOOD;
-}
-
 /* ---- dispatch ----------------------------------------------------------------------------- */
-
-/* Manual and completion are made from these lines: two spaces end the name. */
-static void print_verb(FILE *to, const struct cli_verb *v)
-{
-    fprintf(to, "  %-16s  %s\n", v->name, _(v->help));
-    if (v->usage[0] != '\0')
-        fprintf(to, "%20s%s\n", "", v->usage);
-}
-
-static int usage(FILE *to, int status)
-{
-    fprintf(to, _("usage: shouwang [--config FILE] VERB …\n\n"));
-    for (size_t i = 0; i < n_verbs; i++)
-        print_verb(to, &verbs[i]);
-    fprintf(to,
-            _("\nThe configuration is %s unless --config or $SHOUWANG_CONFIG names another.\n"
-              "Exit codes: 0 good, 1 invalid or failed, 2 wrong usage, 3 warnings with "
-              "--lint-fatal.\n"),
-            SW_CONFIG_PATH);
-    return status;
-}
 
 /* Nobody should have to know whether it is "case" or "cases". */
 static bool is_same_word(struct sw_str a, struct sw_str b)
@@ -385,125 +331,28 @@ static const struct cli_verb *find_verb(int argc, char **argv, int *words)
     return NULL;
 }
 
-/* What may have been meant: the words in the other order, else the verbs that begin with the same
- * word, else all. */
-static size_t choices(int argc, char **argv, struct sw_str names[])
+bool cli_run_legacy(int matched, int argc, char **argv, const char *config, bool wants_help,
+                    int *status)
 {
-    char *turned[] = {argc > 1 ? argv[1] : NULL, argv[0]};
     const struct cli_verb *v;
-    size_t n = 0;
-    bool whole;
-    int words;
-
-    v = argc > 1 ? find_verb(2, turned, &words) : NULL;
-    if (v != NULL)
-        names[n++] = sw_str(v->name);
-    for (size_t i = 0; i < n_verbs && v == NULL; i++) {
-        if (match(&verbs[i], 1, argv, &whole) > 0)
-            names[n++] = sw_str(verbs[i].name);
-    }
-    for (size_t i = 0; i < n_verbs && n == 0; i++)
-        names[i] = sw_str(verbs[i].name);
-    return n == 0 ? n_verbs : n;
-}
-
-static int unknown_verb(int argc, char **argv)
-{
-    struct sw_str names[SW_COUNTOF(verbs)];
-    size_t n = choices(argc, argv, names);
-    struct sw_buf typed = {0};
-    struct sw_buf there = {0};
-
-    sw_buf_cstr(&typed, argv[0]);
-    if (n == n_verbs) /* a verb of one word, and what it is about */
-        sw_put_choices(&there, sw_buf_view(&typed), names, NULL, n);
-    if (there.n == 0 && argc > 1 && argv[1][0] != '-')
-        sw_buf_printf(&typed, " %s", argv[1]);
-    if (there.n == 0)
-        sw_put_choices(&there, sw_buf_view(&typed), names, NULL, n);
-    cli_fail(_("there is no verb %s%s (see shouwang help)"), typed.p, there.p);
-    sw_buf_free(&typed);
-    sw_buf_free(&there);
-    return CLI_USAGE;
-}
-
-/* argv[1] … are the beginning of a verb, or a whole one and more. */
-static int help(struct cli *c, int argc, char **argv)
-{
-    bool any = false;
-
-    (void)c;
-    if (argc < 2)
-        return usage(stdout, CLI_GOOD);
-    for (int wants_whole = 1; wants_whole >= 0;
-         wants_whole--) { /* "import" before "imports list" */
-        for (size_t i = 0; i < n_verbs; i++) {
-            bool whole;
-            int words = match(&verbs[i], argc - 1, argv + 1, &whole);
-
-            if (whole != wants_whole || (words < argc - 1 && !whole))
-                continue;
-            print_verb(stdout, &verbs[i]);
-            any = true;
-        }
-    }
-    return any ? CLI_GOOD : unknown_verb(argc - 1, argv + 1);
-}
-
-static bool take_help(int *argc, char **argv)
-{
-    return cli_flag(argc, argv, "--help") || cli_flag(argc, argv, "-h");
-}
-
-static int run_verb(struct cli *c, const struct cli_verb *v, int argc, char **argv)
-{
-    int status;
-
-    if (take_help(&argc, argv)) {
-        printf(_("usage: shouwang %s %s\n"), v->name, v->usage);
-        printf("  %s\n", _(v->help));
-        return CLI_GOOD;
-    }
-    status = v->run != NULL ? v->run(c, argc, argv)
-                            : cli_show_list(c, argc, argv, sw_list_at((size_t)(v - verbs - 1)));
-    if (status == CLI_USAGE)
-        fprintf(stderr, _("usage: shouwang %s %s\n"), v->name, v->usage);
-    return status;
-}
-
-static int dispatch(struct cli *c, int argc, char **argv)
-{
+    struct sw_call *c;
     int words = 0;
-    const struct cli_verb *v = find_verb(argc - 1, argv + 1, &words);
 
-    if (v != NULL)
-        return run_verb(c, v, argc - words, argv + words);
-    if (cli_flag(&argc, argv, "--version") || cli_flag(&argc, argv, "-V"))
-        return cli_version(c, argc, argv);
-    if (take_help(&argc, argv))
-        return help(c, argc, argv);
-    return argc > 1 ? unknown_verb(argc - 1, argv + 1) : usage(stderr, CLI_USAGE);
-}
-
-int main(int argc, char **argv)
-{
-    struct cli c = {.config_path = getenv("SHOUWANG_CONFIG")};
-    const char *path;
-    int status;
-
-    sw_i18n_init();
     gather_verbs();
-    path = cli_option(&argc, argv, "--config");
-    if (path != NULL)
-        c.config_path = path;
-    if (c.config_path == NULL)
-        c.config_path = SW_CONFIG_PATH;
-    c.json = cli_flag(&argc, argv, "--json");
-    cli_when_begin(&c);
-    status = dispatch(&c, argc, argv);
-    cli_when_end();
-    sw_ruleset_free(c.rules);
-    sw_arena_free(&c.arena);
-    sw_config_free(c.config);
-    return status;
+    v = find_verb(argc, argv, &words);
+    if (v == NULL || words <= matched)
+        return false;
+    c = sw_call_new(NULL, NULL, config);
+    c->has_console = true;
+    argc -= words - 1;
+    argv += words - 1;
+    c->output = cli_flag(&argc, argv, "--json") ? SW_OUTPUT_JSON_LINES : SW_OUTPUT_TABLE;
+    *status = wants_help       ? CLI_GOOD
+              : v->run != NULL ? v->run(c, argc, argv)
+                               : cli_show_list(c, argc, argv, sw_list_at((size_t)(v - verbs - 1)));
+    if (wants_help || *status == CLI_USAGE)
+        fprintf(wants_help ? stdout : stderr, "usage: shouwang %s %s\n", v->name, v->usage);
+    fprintf(stderr, "%.*s", SW_STR_ARG(sw_buf_view(&c->notes)));
+    sw_call_free(c);
+    return true;
 }

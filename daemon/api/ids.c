@@ -1,11 +1,10 @@
 /* ids.c - what a list, a page, a message or an error prints as an id is understood when it is
  * pasted back: with the word in front that it was printed with, with the brackets, quotes and stops
  * around it, and typed on a Chinese keyboard. */
-#include "cli.h"
+#include "ids.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/number.h>
-#include <shouwang/base/url.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/rules/describe.h>
 #include <shouwang/store/query.h>
@@ -111,9 +110,9 @@ static const char *drop_word(struct sw_str *s)
     return NULL;
 }
 
-static struct cli_named without_words(struct cli *c, const char *typed)
+static struct sw_named_id without_words(struct sw_call *c, const char *typed)
 {
-    struct cli_named out = {.kind = ""};
+    struct sw_named_id out = {.kind = ""};
     char room[SW_NUMBER_SIZE];
     struct sw_str id = sw_number_plain(bare(sw_str(typed)), room);
     const char *kind = drop_word(&id);
@@ -128,25 +127,36 @@ static struct cli_named without_words(struct cli *c, const char *typed)
 
 /* ---- names -------------------------------------------------------------------------------- */
 
-/* The ids behind a name that lists show, as far as the daemon is there to tell; of one kind, or
- * kind
- * "": of any. The id unless several are called so, which is told. */
-static struct cli_named called(struct cli *c, struct cli_named as)
+/* Returns the first {kind, id} that has this name. Returns NULL if there is none, or if this is not
+ * the daemon and the daemon does not answer. */
+static const struct sw_json *find_by_name(struct sw_call *c, struct sw_str name)
 {
-    struct sw_buf path = {0};
-    struct sw_buf body = {0};
-    struct sw_buf all = {0};
-    struct sw_json *list = NULL;
-    struct cli_named found = as;
+    struct sw_json args = {.kind = SW_JOBJECT,
+                           .first =
+                               &(struct sw_json){SW_JSTRING, .key = SW_STR("name"), .text = name}};
+    struct sw_buf text = {0};
+    struct sw_json *found;
     struct sw_err err;
+
+    if (c->api == NULL) {
+        sw_call_daemon(c, sw_operation_find(SW_STR("register find")), &args, &found, &err);
+        return sw_json_first(found, "items");
+    }
+    sw_engine_called(sw_call_engine(c), name, &text);
+    return sw_json_parse(&c->arena, sw_buf_move(&text, &c->arena), &found, &err) == SW_OK
+               ? found->first
+               : NULL;
+}
+
+/* Resolves a name to the id of the one object of that kind, or of any kind if the kind is "". An
+ * unknown name is returned unchanged, and so is an ambiguous one after recording an error. */
+static struct sw_named_id called(struct sw_call *c, struct sw_named_id as)
+{
+    struct sw_buf all = {0};
+    struct sw_named_id found = as;
     size_t n = 0;
 
-    sw_buf_cstr(&path, "/api/v1/called?name=");
-    sw_url_encode(&path, sw_str(as.id));
-    if (cli_config(c) != NULL && cli_request(c, "GET", path.p, &body, &err) == 200 &&
-        sw_json_parse(&c->arena, sw_arena_str(&c->arena, sw_buf_view(&body)), &list, &err) != SW_OK)
-        list = NULL;
-    for (const struct sw_json *v = list == NULL ? NULL : list->first; v != NULL; v = v->next) {
+    for (const struct sw_json *v = find_by_name(c, sw_str(as.id)); v != NULL; v = v->next) {
         struct sw_str kind = sw_json_text(v, "kind");
 
         if (as.kind[0] != '\0' && !sw_str_is(kind, as.kind))
@@ -156,9 +166,8 @@ static struct cli_named called(struct cli *c, struct cli_named as)
         sw_buf_printf(&all, "%s%s", n++ == 0 ? "" : ", ", found.id);
     }
     if (n > 1)
-        cli_fail(_("%s may be any of %s; name one by its id"), as.id, all.p);
-    sw_buf_free(&path);
-    sw_buf_free(&body);
+        sw_call_fail(c, SW_STATUS_INVALID, _("%s may be any of %s; name one by its id"), as.id,
+                     all.p);
     sw_buf_free(&all);
     return n == 1 ? found : as;
 }
@@ -180,24 +189,24 @@ static bool is_name(const char *kind, const char *id)
     return false;
 }
 
-struct cli_named cli_named(struct cli *c, const char *typed)
+struct sw_named_id sw_call_named(struct sw_call *c, const char *typed)
 {
-    struct cli_named named = without_words(c, typed);
+    struct sw_named_id named = without_words(c, typed);
 
     return is_name(named.kind, named.id) ? called(c, named) : named;
 }
 
 /* An id as typed, where no name can stand; of another kind it keeps its word. */
-static const char *id_of(struct cli *c, const char *kind, struct cli_named named)
+static const char *id_of(struct sw_call *c, const char *kind, struct sw_named_id named)
 {
     if (named.kind[0] == '\0' || strcmp(named.kind, kind) == 0)
         return named.id;
     return sw_arena_printf(&c->arena, "%s/%s", named.kind, named.id).p;
 }
 
-const char *cli_id(struct cli *c, const char *kind, const char *typed)
+const char *sw_call_id(struct sw_call *c, const char *kind, const char *typed)
 {
-    struct cli_named named;
+    struct sw_named_id named;
 
     if (typed == NULL)
         return NULL;
@@ -207,13 +216,13 @@ const char *cli_id(struct cli *c, const char *kind, const char *typed)
     return id_of(c, kind, is_name(named.kind, named.id) ? called(c, named) : named);
 }
 
-bool cli_number(struct cli *c, const char *kind, const char *typed, int64_t *out)
+bool sw_call_number(struct sw_call *c, const char *kind, const char *typed, int64_t *out)
 {
-    return sw_str_int(sw_str(cli_id(c, kind, typed)), out) && *out >= 1;
+    return sw_str_int(sw_str(sw_call_id(c, kind, typed)), out) && *out >= 1;
 }
 
 /* "+86 138-0013-8001" is the phone 13800138001; anything else stays. */
-const char *cli_phone(struct cli *c, const char *typed)
+const char *sw_call_phone(struct sw_call *c, const char *typed)
 {
     enum { DIGITS = 11 };
     const char *id = typed == NULL ? NULL : id_of(c, "cadre", without_words(c, typed));
@@ -232,9 +241,9 @@ const char *cli_phone(struct cli *c, const char *typed)
 }
 
 /* Lists, cases and messages call a rule by its label. */
-const char *cli_rule(struct cli *c, const struct sw_ruleset *rs, const char *typed)
+const char *sw_call_rule(struct sw_call *c, const struct sw_ruleset *rs, const char *typed)
 {
-    const char *name = cli_id(c, "rule", typed);
+    const char *name = sw_call_id(c, "rule", typed);
 
     if (name == NULL || rs == NULL || sw_rule_find(rs, sw_str(name)) != SW_NONE)
         return name;
@@ -256,16 +265,11 @@ static void keep_subject(void *ctx, const struct sw_case_row *r)
     sw_buf_str(subject, r->household.n > 0 ? r->household : r->area);
 }
 
-bool cli_subject_of_case(struct cli *c, const char *typed, struct sw_buf *subject)
+bool sw_call_case_subject(struct sw_call *c, const char *typed, struct sw_buf *subject)
 {
-    struct sw_query *q;
     struct sw_err err;
     int64_t number;
-    bool found;
 
-    if (!cli_number(c, "case", typed, &number) || cli_open_store(c, &q) != CLI_GOOD)
-        return false;
-    found = sw_query_case(q, number, keep_subject, subject, &err) == SW_OK;
-    sw_query_close(q);
-    return found;
+    return sw_call_number(c, "case", typed, &number) && sw_call_database(c) != NULL &&
+           sw_query_case(c->query, number, keep_subject, subject, &err) == SW_OK;
 }

@@ -1,29 +1,19 @@
 /* filters.c - words that choose rows of a list: one that nothing can ever match is an error that
  * names the words there are, not an empty list somebody believes. */
-#include "cli.h"
-#include "service/rulecheck.h"
+#include "ids.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/engine/delivery_status.h>
 #include <shouwang/model/rights.h>
+#include <shouwang/report/local_time.h>
+#include <shouwang/report/text_table.h>
 #include <shouwang/rules/describe.h>
 #include <shouwang/rules/steps.h>
 
 enum { AREA_DIGITS = 12, WORDS_MAX = 80 };
 
-const struct sw_ruleset *cli_rules(struct cli *c)
-{
-    struct sw_diag diag = {0};
-
-    if (!c->has_looked_for_rules && cli_config(c) != NULL)
-        c->rules = sw_rules_compile(c->config->rules, &diag);
-    c->has_looked_for_rules = true;
-    sw_diag_free(&diag);
-    return c->rules;
-}
-
 /* *word becomes the name where the label stands, as lists show it. Empty: not asked for. */
-static bool is_one_of(const char *option, struct sw_str *word, const struct sw_str *names,
-                      const struct sw_str *labels, size_t n)
+static bool is_one_of(struct sw_call *c, const char *option, struct sw_str *word,
+                      const struct sw_str *names, const struct sw_str *labels, size_t n)
 {
     struct sw_buf there = {0};
 
@@ -36,16 +26,17 @@ static bool is_one_of(const char *option, struct sw_str *word, const struct sw_s
         return true;
     }
     sw_put_choices(&there, *word, names, labels, n);
-    cli_fail(_("%s: there is no %.*s%s"), option, SW_STR_ARG(*word), there.p);
+    sw_call_fail(c, SW_STATUS_INVALID, _("%s: there is no %.*s%s"), option, SW_STR_ARG(*word),
+                 there.p);
     sw_buf_free(&there);
     return false;
 }
 
-static bool is_of_rules(struct cli *c, const char *option, struct sw_str *word,
+static bool is_of_rules(struct sw_call *c, const char *option, struct sw_str *word,
                         size_t (*count)(const struct sw_ruleset *rs),
                         struct sw_str (*at)(const struct sw_ruleset *, size_t, struct sw_str *))
 {
-    const struct sw_ruleset *rs = word->n == 0 ? NULL : cli_rules(c);
+    const struct sw_ruleset *rs = word->n == 0 ? NULL : sw_call_rules(c);
     struct sw_str names[WORDS_MAX];
     struct sw_str labels[WORDS_MAX];
     size_t n = 0;
@@ -54,61 +45,62 @@ static bool is_of_rules(struct cli *c, const char *option, struct sw_str *word,
         names[n] = at(rs, n, &labels[n]);
         n++;
     }
-    return is_one_of(option, word, names, labels, n);
+    return is_one_of(c, option, word, names, labels, n);
 }
 
-bool cli_is_state(struct cli *c, struct sw_str *word)
+bool sw_filter_state(struct sw_call *c, struct sw_str *word)
 {
     return is_of_rules(c, "--state", word, sw_ruleset_states, sw_ruleset_state);
 }
 
-bool cli_is_outcome(struct cli *c, struct sw_str *word)
+bool sw_filter_outcome(struct sw_call *c, struct sw_str *word)
 {
     return is_of_rules(c, "--outcome", word, sw_ruleset_outcomes, sw_ruleset_outcome);
 }
 
-bool cli_is_level(struct cli *c, struct sw_str *word)
+bool sw_filter_level(struct sw_call *c, struct sw_str *word)
 {
-    const struct sw_ruleset *rs = word->n == 0 ? NULL : cli_rules(c);
+    const struct sw_ruleset *rs = word->n == 0 ? NULL : sw_call_rules(c);
     struct sw_str names[WORDS_MAX];
     struct sw_str labels[WORDS_MAX];
     size_t n = 0;
 
     while (rs != NULL && n < WORDS_MAX && n <= sw_ruleset_levels(rs)) {
         names[n] = sw_ruleset_level(rs, n);
-        labels[n] = sw_str(cli_label(names[n]));
+        labels[n] = sw_str(sw_label(names[n]));
         if (sw_str_eq(labels[n], names[n])) /* in English */
             labels[n].n = 0;
         n++;
     }
-    return is_one_of("--level", word, names, labels, n);
+    return is_one_of(c, "--level", word, names, labels, n);
 }
 
-bool cli_is_fate(struct sw_str *word)
+bool sw_filter_delivery_status(struct sw_call *c, struct sw_str *word)
 {
     struct sw_str names[SW_FATE_OTHER];
     struct sw_str labels[SW_FATE_OTHER];
 
     for (size_t i = 0; i < SW_FATE_OTHER; i++) {
         names[i] = sw_str(sw_fate_words[i]);
-        labels[i] = sw_str(cli_label(names[i]));
+        labels[i] = sw_str(sw_label(names[i]));
     }
-    return is_one_of("--fate", word, names, labels, SW_FATE_OTHER);
+    return is_one_of(c, "--fate", word, names, labels, SW_FATE_OTHER);
 }
 
-bool cli_is_area(struct sw_str code)
+bool sw_filter_area(struct sw_call *c, struct sw_str code)
 {
     bool good = code.n <= AREA_DIGITS && code.n != 1;
 
     for (size_t i = 0; i < code.n; i++)
         good = good && code.p[i] >= '0' && code.p[i] <= '9';
     if (!good)
-        cli_fail(_("--area: \"%.*s\" is no area's code: 12 digits, or how it begins"),
-                 SW_STR_ARG(code));
+        sw_call_fail(c, SW_STATUS_INVALID,
+                     _("--area: \"%.*s\" is no area's code: 12 digits, or how it begins"),
+                     SW_STR_ARG(code));
     return good;
 }
 
-const char *cli_case_event(const char *typed)
+const char *sw_filter_case_action(struct sw_call *c, const char *typed)
 {
     struct sw_buf like = {0};
     const char *found = typed;
@@ -128,14 +120,14 @@ const char *cli_case_event(const char *typed)
         found = k->word;
     }
     if (n > 1)
-        cli_fail(_("%s may be any of %s"), typed, like.p);
+        sw_call_fail(c, SW_STATUS_INVALID, _("%s may be any of %s"), typed, like.p);
     sw_buf_free(&like);
     return n > 1 ? NULL : found;
 }
 
-bool cli_causes(struct cli *c, const char *typed, struct sw_buf *out)
+bool sw_filter_causes(struct sw_call *c, const char *typed, struct sw_buf *out)
 {
-    const struct sw_ruleset *rs = cli_rules(c);
+    const struct sw_ruleset *rs = sw_call_rules(c);
     struct sw_jw w = {.out = out};
     size_t found = 0;
 
@@ -151,21 +143,22 @@ bool cli_causes(struct cli *c, const char *typed, struct sw_buf *out)
         found++;
     }
     sw_jw_end(&w);
-    return found > 0 ||
-           cli_fail(_("--cause: no rule and no kind of cause is called %s"), typed) == CLI_GOOD;
+    return found > 0 || sw_call_fail(c, SW_STATUS_INVALID,
+                                     _("--cause: no rule and no kind of cause is called %s"),
+                                     typed) == SW_STATUS_OK;
 }
 
-bool cli_is_refusal(struct sw_str *word)
+bool sw_filter_refusal(struct sw_call *c, struct sw_str *word)
 {
     struct sw_str names[SW_REFUSALS - 1];
     struct sw_str labels[SW_COUNTOF(names)] = {{NULL, 0}};
 
     for (size_t i = 0; i < SW_COUNTOF(names); i++)
         names[i] = sw_str(sw_refusal_name((enum sw_refusal)(i + 1)));
-    return is_one_of("--for", word, names, labels, SW_COUNTOF(names));
+    return is_one_of(c, "--for", word, names, labels, SW_COUNTOF(names));
 }
 
-uint32_t cli_feed(const struct sw_ruleset *rs, const char *name)
+uint32_t sw_filter_feed(struct sw_call *c, const struct sw_ruleset *rs, const char *name)
 {
     const struct sw_schema *s = sw_ruleset_schema(rs);
     const struct sw_feed *f = sw_schema_feed(s, sw_str(name));
@@ -175,7 +168,51 @@ uint32_t cli_feed(const struct sw_ruleset *rs, const char *name)
         return (uint32_t)(f - s->feeds);
     for (size_t i = 0; i < s->n_feeds; i++)
         sw_buf_printf(&there, " %.*s", SW_STR_ARG(s->feeds[i].name));
-    cli_fail(_("schema.yaml has no feed %s; there is:%.*s"), name, SW_STR_ARG(sw_buf_view(&there)));
+    sw_call_fail(c, SW_STATUS_INVALID, _("schema.yaml has no feed %s; there is:%.*s"), name,
+                 SW_STR_ARG(sw_buf_view(&there)));
     sw_buf_free(&there);
     return SW_NONE;
+}
+
+bool sw_filter_month(struct sw_call *c, const char *text, bool after, sw_time *out)
+{
+    struct sw_buf day = {0};
+    sw_day first;
+    bool good;
+
+    sw_buf_printf(&day, "%s-01", text);
+    good = sw_date_parse(sw_buf_view(&day), &first);
+    sw_buf_free(&day);
+    if (!good)
+        return sw_call_fail(c, SW_STATUS_INVALID, _("%s is no month; written like 2026-11"),
+                            text) == SW_STATUS_OK;
+    if (after) {
+        struct sw_civil next = sw_civil_of(first + 31);
+
+        first = sw_day_of(next.year, next.month, 1);
+    }
+    *out = (sw_time)first * 86400 * SW_SECOND;
+    *out -= sw_local_utc_offset(*out) * SW_SECOND;
+    return true;
+}
+
+void sw_filter_area_codes(struct sw_call *c, struct sw_str code, struct sw_buf *out)
+{
+    struct sw_json args = {.kind = SW_JOBJECT,
+                           .first =
+                               &(struct sw_json){SW_JSTRING, .key = SW_STR("code"), .text = code}};
+    struct sw_json *result;
+    struct sw_err err;
+
+    if (code.n == 0)
+        return;
+    if (c->api != NULL)
+        sw_engine_area_codes(sw_call_engine(c), code, out);
+    else if (sw_call_daemon(c, sw_operation_find(SW_STR("register codes")), &args, &result, &err) ==
+             SW_STATUS_OK)
+        sw_jw_value(&(struct sw_jw){.out = out}, sw_json_get(result, "items"));
+    else
+        sw_call_note(
+            c, _("the daemon does not answer: what stands under other codes of %.*s is left out"),
+            SW_STR_ARG(code));
 }

@@ -1,5 +1,4 @@
 /* table.c - tables whose columns line up, Chinese or not; and the progress bar. */
-#include "cli.h"
 #include <shouwang/base/arena.h>
 #include <shouwang/base/csv.h>
 #include <shouwang/base/i18n.h>
@@ -9,18 +8,20 @@
 #include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/base/zone.h>
+#include <shouwang/report/local_time.h>
+#include <shouwang/report/text_table.h>
 #include <shouwang/rules/steps.h>
 #include <stdarg.h>
 #include <stdlib.h>
 #include <time.h>
 #include <unistd.h>
 
-enum { COLUMNS_MAX = 64, BAR_WIDTH = 24 };
+enum { COLUMNS_MAX = 64 };
 
-struct cli_table {
+struct sw_text_table {
     struct sw_arena arena;
     size_t columns;
-    enum cli_align align[COLUMNS_MAX];
+    enum sw_align align[COLUMNS_MAX];
     size_t width[COLUMNS_MAX];
     struct sw_str *cell; /* titles first */
     size_t n, cap;
@@ -36,7 +37,7 @@ static struct sw_str harmless(struct sw_arena *arena, struct sw_str text)
     return (struct sw_str){copy, text.n};
 }
 
-void cli_table_cell(struct cli_table *t, struct sw_str text)
+void sw_text_table_add(struct sw_text_table *t, struct sw_str text)
 {
     size_t width = sw_utf8_width(text);
     size_t column = t->n % t->columns;
@@ -47,21 +48,21 @@ void cli_table_cell(struct cli_table *t, struct sw_str text)
         t->width[column] = width;
 }
 
-struct cli_table *cli_table_new(const struct cli_column *columns, size_t n)
+struct sw_text_table *sw_text_table_new(const struct sw_heading *columns, size_t n)
 {
-    struct cli_table *t = sw_calloc(1, sizeof(*t));
+    struct sw_text_table *t = sw_calloc(1, sizeof(*t));
 
     SW_ASSERT(n <= COLUMNS_MAX);
     t->columns = n;
     for (size_t i = 0; i < n; i++) {
         t->align[i] = columns[i].align;
-        cli_table_cell(t, sw_str(columns[i].title[0] == '\0' ? "" : _(columns[i].title)));
+        sw_text_table_add(t, sw_str(columns[i].title[0] == '\0' ? "" : _(columns[i].title)));
     }
     return t;
 }
 
 /* The lines of a row's last cell, one below the other. */
-static void print_lines(const struct cli_table *t, struct sw_str text, FILE *to)
+static void print_lines(const struct sw_text_table *t, struct sw_str text, FILE *to)
 {
     struct sw_str line;
     size_t before = 0;
@@ -74,19 +75,19 @@ static void print_lines(const struct cli_table *t, struct sw_str text, FILE *to)
         fprintf(to, "%*s%.*s\n", (int)before, "", SW_STR_ARG(line));
 }
 
-static void print_cell(const struct cli_table *t, size_t i, FILE *to)
+static void print_cell(const struct sw_text_table *t, size_t i, FILE *to)
 {
     size_t column = i % t->columns;
     bool is_last = column + 1 == t->columns;
     int pad = (int)(t->width[column] - sw_utf8_width(t->cell[i]));
 
-    if (t->align[column] == CLI_RIGHT)
+    if (t->align[column] == SW_ALIGN_RIGHT)
         fprintf(to, "%*s", pad, "");
     if (is_last)
         print_lines(t, t->cell[i], to);
     else
-        fprintf(to, "%.*s%*s  ", SW_STR_ARG(t->cell[i]), t->align[column] == CLI_RIGHT ? 0 : pad,
-                "");
+        fprintf(to, "%.*s%*s  ", SW_STR_ARG(t->cell[i]),
+                t->align[column] == SW_ALIGN_RIGHT ? 0 : pad, "");
 }
 
 /* Cells quote what others sent, and a spreadsheet would run it. */
@@ -95,7 +96,7 @@ static bool is_formula(struct sw_str cell)
     return cell.n > 1 && strchr("=@+-", cell.p[0]) != NULL && strpbrk(cell.p, "=(|!") != NULL;
 }
 
-void cli_table_csv(struct cli_table *t)
+void sw_text_table_print_csv(struct sw_text_table *t, FILE *to)
 {
     struct sw_buf out = {0};
 
@@ -107,12 +108,12 @@ void cli_table_csv(struct cli_table *t)
         if ((i + 1) % t->columns == 0)
             sw_buf_cstr(&out, "\r\n");
     }
-    fwrite(out.p, 1, out.n, stdout);
+    fwrite(out.p, 1, out.n, to);
     sw_buf_free(&out);
-    cli_table_print(t, NULL);
+    sw_text_table_print(t, NULL);
 }
 
-void cli_table_print(struct cli_table *t, FILE *to)
+void sw_text_table_print(struct sw_text_table *t, FILE *to)
 {
     for (size_t i = 0; i < t->n && to != NULL; i++)
         print_cell(t, i, to);
@@ -135,11 +136,11 @@ static void put_word(enum sw_column_format look, struct sw_str word, struct sw_b
     bool is_nothing = !sw_str_int(word, &n) || n == 0;
 
     switch (look) {
-    case SW_FORMAT_WORD: sw_buf_cstr(out, cli_label(word)); break;
+    case SW_FORMAT_WORD: sw_buf_cstr(out, sw_label(word)); break;
     case SW_FORMAT_DAY: sw_buf_str(out, sw_str_sub(word, 0, 10)); break;
     case SW_FORMAT_MINUTE: sw_buf_str(out, sw_str_sub(word, 0, 16)); break;
     case SW_FORMAT_COUNT: sw_buf_str(out, is_nothing ? SW_STR("") : word); break;
-    case SW_FORMAT_CLOCK: sw_buf_cstr(out, is_nothing ? "" : cli_when(n, when)); break;
+    case SW_FORMAT_CLOCK: sw_buf_cstr(out, is_nothing ? "" : sw_local_time(n, when)); break;
     case SW_FORMAT_MS:
         if (!is_nothing)
             sw_buf_printf(out, "%.1f", (double)n / 1000);
@@ -173,11 +174,12 @@ static bool is_shown(const struct sw_column *c, const struct sw_json *rows)
     return any && c->english != NULL;
 }
 
-struct cli_table *cli_table_of(const struct sw_column *column, size_t n, const struct sw_json *rows)
+struct sw_text_table *sw_text_table_of(const struct sw_column *column, size_t n,
+                                       const struct sw_json *rows)
 {
     const struct sw_column *shown[COLUMNS_MAX];
-    struct cli_column title[COLUMNS_MAX];
-    struct cli_table *t;
+    struct sw_heading title[COLUMNS_MAX];
+    struct sw_text_table *t;
     size_t k = 0;
 
     for (unsigned int behind = 0; behind < COLUMNS_MAX; behind++) {
@@ -186,156 +188,27 @@ struct cli_table *cli_table_of(const struct sw_column *column, size_t n, const s
 
             if (c->behind != behind || !is_shown(c, rows))
                 continue;
-            title[k] = (struct cli_column){sw_speaks_chinese() ? c->chinese : c->english,
-                                           is_number(c->look) ? CLI_RIGHT : CLI_LEFT};
+            title[k] = (struct sw_heading){sw_speaks_chinese() ? c->chinese : c->english,
+                                           is_number(c->look) ? SW_ALIGN_RIGHT : SW_ALIGN_LEFT};
             shown[k++] = c;
         }
     }
-    t = cli_table_new(title, k);
+    t = sw_text_table_new(title, k);
     for (const struct sw_json *row = rows->first; row != NULL; row = row->next) {
         for (size_t i = 0; i < k; i++) {
             struct sw_buf text = {0};
 
             put_value(shown[i], row, &text);
-            cli_table_cell(t, sw_buf_view(&text));
+            sw_text_table_add(t, sw_buf_view(&text));
             sw_buf_free(&text);
         }
     }
     return t;
 }
 
-void cli_show_rows(const struct sw_column *column, size_t n, const struct sw_json *rows)
+void sw_rows_print(const struct sw_column *column, size_t n, const struct sw_json *rows, FILE *to)
 {
-    cli_table_print(cli_table_of(column, n, rows), stdout);
-}
-
-/* ---- rows that are no JSON yet ------------------------------------------------------------- */
-
-void cli_put_line(struct sw_buf *line)
-{
-    sw_buf_char(line, '\n');
-    fwrite(line->p, 1, line->n, stdout);
-    sw_buf_free(line);
-}
-
-/* A value as if it had been read. What should be JSON and is none is left out. */
-static struct sw_json *value_of(struct sw_arena *arena, const struct sw_cell *cell)
-{
-    struct sw_json *v = SW_ARENA_ARRAY(arena, struct sw_json, 1);
-    char number[SW_DOUBLE_SIZE];
-
-    if (cell->kind == SW_CELL_BYTES)
-        return sw_json_parse(arena, sw_arena_str(arena, cell->s), &v, NULL) == SW_OK ? v : NULL;
-    v->kind = cell->kind == SW_CELL_TEXT ? SW_JSTRING : SW_JNUMBER;
-    if (cell->kind == SW_CELL_TEXT)
-        v->text = sw_arena_str(arena, cell->s);
-    else if (cell->kind == SW_CELL_INT)
-        v->text = sw_arena_printf(arena, "%lld", (long long)cell->i);
-    else
-        v->text = sw_arena_str(arena, sw_str(sw_double_format(cell->d, number)));
-    return v;
-}
-
-static void append(struct sw_json *to, struct sw_json **last, struct sw_json *v)
-{
-    if (*last == NULL)
-        to->first = v;
-    else
-        (*last)->next = v;
-    *last = v;
-    to->count++;
-}
-
-void cli_put_row(struct cli_rows *l, const struct sw_column *column, const struct sw_cell *cell,
-                 size_t n)
-{
-    struct sw_buf line = {0};
-    struct sw_jw w = {.out = &line};
-    struct sw_json *row;
-    struct sw_json *last = NULL;
-
-    l->n++;
-    if (l->into != NULL || l->lines) {
-        sw_row_put(l->into != NULL ? l->into : &w, column, cell, n);
-        if (l->lines)
-            cli_put_line(&line);
-        return;
-    }
-    row = SW_ARENA_ARRAY(&l->arena, struct sw_json, 1);
-    row->kind = SW_JOBJECT;
-    for (size_t i = 0; i < n; i++) {
-        struct sw_json *v = cell[i].kind == SW_CELL_NULL ? NULL : value_of(&l->arena, &cell[i]);
-
-        if (v != NULL) {
-            v->key = sw_str(column[i].key);
-            append(row, &last, v);
-        }
-    }
-    append(&l->rows, &l->last, row);
-}
-
-/* ---- progress ----------------------------------------------------------------------------- */
-
-static sw_time monotonic(void)
-{
-    struct timespec ts;
-
-    clock_gettime(CLOCK_MONOTONIC, &ts);
-    return (sw_time)ts.tv_sec * SW_SECOND + ts.tv_nsec / 1000;
-}
-
-void cli_progress_begin(struct cli_progress *p, const char *what, uint64_t total)
-{
-    *p = (struct cli_progress){.what = what, .total = total, .begun = monotonic()};
-    p->on_terminal = isatty(STDERR_FILENO) != 0 || getenv("SHOUWANG_PROGRESS") != NULL;
-}
-
-static void draw(const struct cli_progress *p)
-{
-    sw_time spent = monotonic() - p->begun;
-    double share = p->total == 0 ? 1 : (double)p->done / (double)p->total;
-    int full = (int)(share * BAR_WIDTH);
-    uint64_t rate = spent == 0 ? 0 : p->done * (uint64_t)SW_SECOND / (uint64_t)spent;
-
-    fprintf(stderr, "%s%-18s ", p->on_terminal ? "\r" : "", p->what);
-    for (int i = 0; i < BAR_WIDTH; i++)
-        fputs(i < full ? "█" : "░", stderr);
-    fprintf(stderr, " %3d%%  %llu/%llu  %llu/s", (int)(share * 100), (unsigned long long)p->done,
-            (unsigned long long)p->total, (unsigned long long)rate);
-    if (p->refused > 0)
-        fprintf(stderr, _("  refused %llu"), (unsigned long long)p->refused);
-}
-
-void cli_progress_step(struct cli_progress *p, uint64_t done, uint64_t refused)
-{
-    sw_time t = monotonic();
-
-    p->done = done;
-    p->refused = refused;
-    if (!p->on_terminal || t - p->shown < SW_SECOND / 20)
-        return;
-    p->shown = t;
-    draw(p);
-    fflush(stderr);
-}
-
-void cli_progress_end(struct cli_progress *p)
-{
-    draw(p);
-    fputc('\n', stderr);
-}
-
-void cli_progress_say(const struct cli_progress *p, const char *fmt, ...)
-{
-    va_list ap;
-
-    if (p->on_terminal)
-        fputs("\r\033[K", stderr);
-    fputs(sw_log_priority(SW_LOG_WARN), stderr);
-    va_start(ap, fmt);
-    vfprintf(stderr, fmt, ap);
-    va_end(ap);
-    fputc('\n', stderr);
+    sw_text_table_print(sw_text_table_of(column, n, rows), to);
 }
 
 /* ---- texts -------------------------------------------------------------------------------- */
@@ -437,16 +310,16 @@ static const struct {
     {"county", N_("county")},
 };
 
-const char *cli_step(struct sw_str word)
+const char *sw_step_label(struct sw_str word)
 {
     enum sw_step step = sw_step_called(word);
 
-    return step == SW_STEP_KINDS ? cli_label(word)
+    return step == SW_STEP_KINDS ? sw_label(word)
            : sw_speaks_chinese() ? sw_step_kinds[step].chinese
                                  : sw_step_kinds[step].english;
 }
 
-const char *cli_label(struct sw_str word)
+const char *sw_label(struct sw_str word)
 {
     for (size_t i = 0; i < SW_COUNTOF(labels); i++) {
         if (sw_str_is(word, labels[i].word))

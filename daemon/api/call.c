@@ -1,0 +1,373 @@
+/* call.c - the life cycle of a call: its environment, where it runs, and its result. */
+#include "api_internal.h"
+#include "config/config.h"
+#include "service/rulecheck.h"
+#include <shouwang/base/log.h>
+#include <shouwang/base/mem.h>
+#include <shouwang/store/query.h>
+#include <stdlib.h>
+
+struct sw_call *sw_call_new(const struct sw_operation *op, struct sw_api *api,
+                            const char *config_path)
+{
+    struct sw_call *call = sw_calloc(1, sizeof(*call));
+
+    call->op = op;
+    call->api = api;
+    call->config_path = api != NULL ? api->config->path : config_path;
+    call->args.kind = SW_JOBJECT;
+    call->w.out = &call->out;
+    call->rows.out = &call->row_text;
+    sw_jw_object(&call->w);
+    sw_jw_array(&call->rows);
+    return call;
+}
+
+static void close_text(struct sw_call *call)
+{
+    if (call->text != NULL && call->text != stdout)
+        fclose(call->text);
+    call->text = NULL;
+}
+
+void sw_call_free(struct sw_call *call)
+{
+    close_text(call);
+    free(call->captured);
+    if (call->engine != NULL)
+        sw_engine_free(call->engine);
+    sw_query_close(call->query);
+    sw_ruleset_free(call->rules);
+    sw_config_free(call->config);
+    sw_buf_free(&call->out);
+    sw_buf_free(&call->row_text);
+    sw_buf_free(&call->detail);
+    sw_buf_free(&call->notes);
+    sw_arena_free(&call->arena);
+    free(call);
+}
+
+/* ---- the environment --------------------------------------------------------------------------
+ */
+
+const struct sw_config *sw_call_config(struct sw_call *call)
+{
+    struct sw_diag diag = {0};
+
+    if (call->api != NULL)
+        return call->api->config;
+    if (call->config == NULL)
+        call->config = sw_config_load(call->config_path, &diag);
+    if (call->config == NULL && call->has_console) /* warnings are left to `config check` */
+        sw_diag_print(&diag, stderr);
+    else if (call->config == NULL)
+        sw_diag_format(&diag, &call->detail);
+    sw_diag_free(&diag);
+    return call->config;
+}
+
+const struct sw_ruleset *sw_call_rules(struct sw_call *call)
+{
+    struct sw_diag diag = {0};
+
+    if (call->api != NULL)
+        return sw_engine_rules(sw_call_engine(call));
+    if (!call->has_compiled_rules && sw_call_config(call) != NULL)
+        call->rules = sw_rules_compile(call->config->rules, &diag);
+    call->has_compiled_rules = true;
+    sw_diag_free(&diag);
+    return call->rules;
+}
+
+struct sw_query *sw_call_database(struct sw_call *call)
+{
+    const struct sw_config *config = sw_call_config(call);
+    struct sw_err err;
+
+    if (config == NULL || call->query != NULL)
+        return call->query;
+    if (sw_query_open(&call->query, config->database, &err) != SW_OK) {
+        sw_call_error(call, &err);
+        return call->query = NULL;
+    }
+    sw_query_key_file(call->query, config->key_file);
+    return call->query;
+}
+
+const struct sw_engine *sw_call_engine(struct sw_call *call)
+{
+    struct sw_err err;
+    int64_t position;
+
+    if (call->api != NULL)
+        return sw_service_engine(call->api->service);
+    if (call->engine == NULL && sw_call_database(call) != NULL &&
+        sw_query_engine(call->query, call->config->snapshot, &call->engine, &position, &err) !=
+            SW_OK) {
+        sw_call_error(call, &err);
+        call->engine = NULL;
+    }
+    return call->engine;
+}
+
+/* ---- the result -------------------------------------------------------------------------------
+ */
+
+enum sw_status sw_call_fail(struct sw_call *call, enum sw_status status, const char *fmt, ...)
+{
+    va_list ap;
+
+    if (call->has_console)
+        sw_buf_cstr(&call->detail, "shouwang: ");
+    va_start(ap, fmt);
+    sw_buf_vprintf(&call->detail, fmt, ap);
+    va_end(ap);
+    if (call->has_console) {
+        sw_log_text(SW_LOG_ERROR, sw_buf_view(&call->detail));
+        sw_buf_clear(&call->detail);
+    } else {
+        sw_buf_char(&call->detail, '\n');
+    }
+    return status;
+}
+
+enum sw_status sw_call_error(struct sw_call *call, const struct sw_err *err)
+{
+    enum sw_status status = SW_STATUS_FAILED;
+
+    if (err->code == SW_EINVALID)
+        status = SW_STATUS_INVALID;
+    else if (err->code == SW_ENOTFOUND)
+        status = SW_STATUS_NOT_FOUND;
+    else if (err->code == SW_EFULL || err->code == SW_EBUSY)
+        status = SW_STATUS_UNAVAILABLE;
+    return sw_call_fail(call, status, "%s", err->text);
+}
+
+void sw_call_note(struct sw_call *call, const char *fmt, ...)
+{
+    va_list ap;
+
+    va_start(ap, fmt);
+    sw_buf_vprintf(&call->notes, fmt, ap);
+    va_end(ap);
+    sw_buf_char(&call->notes, '\n');
+}
+
+bool sw_call_next_row(struct sw_call *call)
+{
+    uint32_t index = call->n_rows++;
+
+    return index >= call->offset && index - call->offset < call->limit;
+}
+
+uint32_t sw_call_rows_needed(const struct sw_call *call)
+{
+    int64_t n = (int64_t)call->offset + call->limit + 1; /* the extra row reveals a next page */
+
+    return n < INT32_MAX ? (uint32_t)n : INT32_MAX;
+}
+
+static const char *title_of(enum sw_status status)
+{
+    switch (status) {
+    case SW_STATUS_BAD_ARGUMENTS: return "Bad Request";
+    case SW_STATUS_UNAUTHORIZED: return "Unauthorized";
+    case SW_STATUS_FORBIDDEN: return "Forbidden";
+    case SW_STATUS_NOT_FOUND: return "Not Found";
+    case SW_STATUS_WRONG_METHOD: return "Method Not Allowed";
+    case SW_STATUS_CONFLICT: return "Conflict";
+    case SW_STATUS_INVALID: return "Unprocessable Content";
+    case SW_STATUS_TOO_MANY_REQUESTS: return "Too Many Requests";
+    case SW_STATUS_UNAVAILABLE: return "Service Unavailable";
+    case SW_STATUS_PENDING:
+    case SW_STATUS_OK:
+    case SW_STATUS_STILL_RUNNING:
+    case SW_STATUS_FAILED: break;
+    }
+    return "Internal Server Error";
+}
+
+/* Replaces the result by a problem. With the type "about:blank", the title is the status phrase
+ * (RFC 9457, section 4.2.1). */
+static void put_problem(struct sw_call *call)
+{
+    sw_buf_clear(&call->out);
+    call->w = (struct sw_jw){.out = &call->out};
+    sw_jw_object(&call->w);
+    sw_jw_member(&call->w, "type", SW_STR("about:blank"));
+    sw_jw_member(&call->w, "title", sw_str(title_of(call->status)));
+    sw_jw_member_int(&call->w, "status", call->status);
+    sw_jw_member(&call->w, "detail", sw_str_trim(sw_buf_view(&call->detail)));
+}
+
+static void put_result(struct sw_call *call)
+{
+    if (call->op->kind == SW_OP_COMMAND)
+        sw_jw_member(&call->w, "outcome", SW_STR("done"));
+    if (call->captured_size > 0)
+        sw_jw_member(&call->w, "text", (struct sw_str){call->captured, call->captured_size});
+    if (call->op->kind != SW_OP_LIST)
+        return;
+    sw_jw_end(&call->rows);
+    sw_jw_key(&call->w, "items");
+    sw_jw_raw(&call->w, sw_buf_view(&call->row_text));
+    if (call->n_rows > call->offset && call->n_rows - call->offset > call->limit)
+        sw_jw_member(&call->w, "next_cursor",
+                     sw_arena_printf(&call->arena, "%u", call->offset + call->limit));
+}
+
+void sw_call_seal(struct sw_call *call, enum sw_status status)
+{
+    struct sw_str rest = sw_str_trim(sw_buf_view(&call->notes));
+    struct sw_str line;
+
+    call->status = status;
+    close_text(call);
+    if (status == SW_STATUS_OK)
+        put_result(call);
+    else
+        put_problem(call);
+    if (rest.n > 0 && status == SW_STATUS_OK) {
+        sw_jw_list(&call->w, "notes");
+        while (sw_str_split(&rest, '\n', &line))
+            sw_jw_str(&call->w, line);
+        sw_jw_end(&call->w);
+    }
+    sw_jw_end(&call->w);
+}
+
+void sw_call_respond(struct sw_call *call)
+{
+    enum sw_language before = sw_language_use(call->language);
+
+    if (call->client != NULL)
+        call->respond(call->client, call);
+    call->client = NULL;
+    sw_language_use(before);
+}
+
+void sw_call_finish(struct sw_call *call, enum sw_status status)
+{
+    if (call->submission != NULL && status == SW_STATUS_OK) {
+        sw_submission_start(call->submission);
+        return;
+    }
+    if (call->status == SW_STATUS_PENDING || call->status == SW_STATUS_STILL_RUNNING)
+        sw_call_seal(call, status);
+    sw_call_respond(call);
+    sw_call_free(call);
+}
+
+/* ---- running ----------------------------------------------------------------------------------
+ */
+
+enum sw_status sw_call_handle(struct sw_call *call)
+{
+    bool streams = call->has_console && call->output == SW_OUTPUT_TABLE;
+
+    call->text = streams ? stdout : open_memstream(&call->captured, &call->captured_size);
+    SW_ASSERT(call->text != NULL);
+    return call->op->handler(call);
+}
+
+/* Checks the permission of a person or token, and records that caller as the author. An object
+ * outside the caller's area is reported as not found, so that its existence is not revealed. */
+static enum sw_status authorize(struct sw_call *call)
+{
+    const struct sw_operation *op = call->op;
+    struct sw_str subject = SW_STR("");
+    const struct sw_arg *arg;
+
+    if (call->caller == SW_CALLER_LOCAL)
+        return SW_STATUS_OK;
+    for (size_t i = 0; op->scope != NULL && (arg = sw_operation_arg(op, i)) != NULL; i++) {
+        if (strcmp(arg->name, op->scope) == 0 && sw_arg(call, arg->name).n > 0)
+            subject = sw_arena_printf(&call->arena, "%s/%s", arg->kind, sw_arg(call, arg->name).p);
+    }
+    if ((sw_viewer_can(sw_call_engine(call), call->viewer, subject) & op->permission) != 0)
+        return SW_STATUS_OK;
+    if (subject.n > 0)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("%s does not exist in your area"),
+                            subject.p);
+    return sw_call_fail(call, SW_STATUS_FORBIDDEN,
+                        _("this needs a permission for the whole county"));
+}
+
+static enum sw_status run_in_daemon(struct sw_call *call)
+{
+    enum sw_status status;
+
+    if (call->api->calls->is_stopping)
+        return sw_call_fail(call, SW_STATUS_UNAVAILABLE, _("the daemon is stopping"));
+    if (call->caller != SW_CALLER_LOCAL && (call->viewer->can & call->op->permission) == 0)
+        return sw_call_fail(call, SW_STATUS_FORBIDDEN, _("you have no permission for \"%s\""),
+                            call->op->name);
+    status = sw_call_check_args(call);
+    if (status == SW_STATUS_OK)
+        status = authorize(call);
+    if (status != SW_STATUS_OK)
+        return status;
+    return call->op->place == SW_RUNS_IN_DAEMON ? sw_call_handle(call) : sw_child_start(call);
+}
+
+/* Sends the call to the daemon, and takes over its sealed result. */
+static enum sw_status forward(struct sw_call *call)
+{
+    struct sw_json *result;
+    struct sw_err err;
+    enum sw_status status = sw_call_daemon(call, call->op, &call->args, &result, &err);
+
+    if (result == NULL)
+        return sw_call_fail(call, status, _("the daemon does not answer: %s"), err.text);
+    sw_buf_clear(&call->out);
+    sw_jw_value(&(struct sw_jw){.out = &call->out}, result);
+    return call->status = status;
+}
+
+static enum sw_status run_outside_daemon(struct sw_call *call)
+{
+    enum sw_operation_place place = call->op->place;
+    enum sw_status status = sw_call_check_args(call);
+
+    if (status != SW_STATUS_OK)
+        return status;
+    if (place != SW_RUNS_IN_DAEMON && place != SW_RUNS_ON_ENGINE)
+        return sw_call_handle(call);
+    if (sw_call_config(call) == NULL)
+        return SW_STATUS_FAILED;
+    if (place == SW_RUNS_ON_ENGINE && !sw_daemon_is_up(call->config, NULL))
+        return sw_call_handle(call);
+    return forward(call);
+}
+
+void sw_call_run(struct sw_call *call)
+{
+    enum sw_language before = sw_language_use(call->language);
+    enum sw_status status = call->api != NULL ? run_in_daemon(call) : run_outside_daemon(call);
+
+    sw_language_use(before);
+    if (status != SW_STATUS_PENDING)
+        sw_call_finish(call, status);
+}
+
+/* ---- a handler that several rows share --------------------------------------------------------
+ */
+
+enum sw_status sw_call_county_list(struct sw_call *call)
+{
+    const struct sw_county_list *list = call->op->list;
+    const struct sw_engine *engine = sw_call_engine(call);
+    bool wants_all = list->settled == NULL || sw_arg_flag(call, "all");
+
+    if (engine == NULL)
+        return SW_STATUS_FAILED;
+    for (const struct sw_json *row = sw_list_read(engine, list, &call->arena)->first; row != NULL;
+         row = row->next) {
+        if ((wants_all || !sw_str_is(sw_json_text(row, "state"), list->settled)) &&
+            sw_call_next_row(call))
+            sw_jw_value(&call->rows, row);
+    }
+    sw_jw_member_int(&call->w, "total", call->n_rows);
+    return SW_STATUS_OK;
+}

@@ -1,0 +1,302 @@
+/* child.c - runs slow queries in a child process, so that they never hold up the daemon's loop.
+ *
+ * A forked child has a copy of the current engine. It must not use SQLite, whose locks belong to
+ * the parent's writer thread, so for a query on the database the child executes `shouwangd
+ * --worker`. Either way it writes a three-digit status and the result's JSON to a pipe.
+ *
+ * A client that has waited a few seconds gets status 202. When it repeats the request, it is
+ * attached to the same child again. A child whose client does not return is killed. */
+#include "api_internal.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <shouwang/base/file.h>
+#include <shouwang/base/log.h>
+#include <shouwang/base/mem.h>
+#include <shouwang/report/local_time.h>
+#include <shouwang/store/snapshot.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum {
+    RUNNING_MAX = 2, /* more than one, so that a short list does not wait for a long preview */
+    QUEUE_MAX = 128,
+    PER_CALLER_MAX = 12,
+    RUN_SECONDS = 300, /* after which a child is assumed to hang */
+    ANSWER_SECONDS = 5,
+    RETURN_SECONDS = 15,
+    STATUS_DIGITS = 3
+};
+
+struct sw_child {
+    struct sw_child *next;
+    struct sw_call *call;
+    struct sw_str request; /* the operation and its arguments, as a worker reads them */
+    pid_t pid;             /* 0 while it waits in the queue */
+    struct sw_buf output;
+    ev_io reader;
+    ev_child reaper;
+    ev_timer timer;
+};
+
+/* ---- in the child -----------------------------------------------------------------------------
+ */
+
+static int handle_and_write(struct sw_call *call, enum sw_status status, int fd)
+{
+    char digits[STATUS_DIGITS + 1];
+
+    sw_call_seal(call, status == SW_STATUS_OK ? sw_call_handle(call) : status);
+    snprintf(digits, sizeof(digits), "%03u", (unsigned int)call->status % 1000);
+    return sw_file_write_all(fd, digits, STATUS_DIGITS, NULL) != SW_OK ||
+           sw_file_write_all(fd, call->out.p, call->out.n, NULL) != SW_OK;
+}
+
+int sw_worker_main(void)
+{
+    struct sw_buf text = {0};
+    struct sw_arena arena = {0};
+    struct sw_json *request = NULL;
+    const struct sw_operation *op = NULL;
+    int code = 2;
+
+    if (sw_file_read("/dev/stdin", SIZE_MAX / 2, &text, NULL) == SW_OK &&
+        sw_json_parse(&arena, sw_buf_view(&text), &request, NULL) == SW_OK)
+        op = sw_operation_find(sw_json_text(request, "operation"));
+    if (op != NULL && op->place == SW_RUNS_ON_DATABASE) {
+        struct sw_call *call =
+            sw_call_new(op, NULL, sw_arena_str(&arena, sw_json_text(request, "config")).p);
+
+        call->output = (enum sw_output)sw_json_int(request, "output");
+        sw_language_use((enum sw_language)sw_json_int(request, "language"));
+        sw_local_time_configure(call->config_path);
+        sw_call_add_json(call, sw_json_text(request, "args"));
+        code = handle_and_write(call, sw_call_check_args(call), STDOUT_FILENO);
+        sw_call_free(call);
+    }
+    sw_buf_free(&text);
+    sw_arena_free(&arena);
+    return code;
+}
+
+/* The request goes through a file in memory, because other users can read a command line. */
+static int run_child(struct sw_child *c, int fd)
+{
+    int input;
+
+    alarm(RUN_SECONDS);
+    if (c->call->op->place == SW_RUNS_ON_ENGINE)
+        return handle_and_write(c->call, SW_STATUS_OK, fd);
+    input = memfd_create("request", MFD_CLOEXEC);
+    if (sw_file_write_all(input, c->request.p, c->request.n, NULL) == SW_OK &&
+        dup2(input, STDIN_FILENO) >= 0 && dup2(fd, STDOUT_FILENO) >= 0)
+        execl("/proc/self/exe", "shouwangd", "--worker", (char *)NULL);
+    return 127;
+}
+
+/* ---- in the parent ----------------------------------------------------------------------------
+ */
+
+static void start_queued(struct sw_calls *calls);
+
+/* Removes the child and finishes its call: with its output, or as failed with `error` if set. */
+static void finish(struct sw_child *c, const char *error)
+{
+    struct sw_call *call = c->call;
+    struct sw_child **link = &call->api->calls->children;
+    struct ev_loop *loop = call->api->loop;
+    enum sw_language before = sw_language_use(call->language);
+    struct sw_str output = sw_buf_view(&c->output);
+    int64_t status = SW_STATUS_UNAVAILABLE;
+
+    if (ev_is_active(&c->reaper) && !ev_is_pending(&c->reaper))
+        kill(c->pid, SIGKILL);
+    if (ev_is_active(&c->reader)) {
+        ev_io_stop(loop, &c->reader);
+        close(c->reader.fd);
+    }
+    ev_child_stop(loop, &c->reaper);
+    ev_timer_stop(loop, &c->timer);
+    while (*link != c)
+        link = &(*link)->next;
+    *link = c->next;
+    if (error != NULL) {
+        sw_call_fail(call, SW_STATUS_UNAVAILABLE, "%s", _(error));
+    } else if (sw_str_int(sw_str_sub(output, 0, STATUS_DIGITS), &status)) {
+        call->status = (enum sw_status)status;
+        sw_buf_clear(&call->out);
+        sw_buf_str(&call->out, sw_str_sub(output, STATUS_DIGITS, output.n));
+    }
+    sw_language_use(before);
+    sw_buf_free(&c->output);
+    sw_call_finish(call, (enum sw_status)status);
+}
+
+/* Finishes the call once the pipe is closed, the process has ended and a client is attached. */
+static void finish_if_done(struct sw_child *c)
+{
+    struct sw_calls *calls = c->call->api->calls;
+    int code = WIFEXITED(c->reaper.rstatus) ? WEXITSTATUS(c->reaper.rstatus)
+                                            : -WTERMSIG(c->reaper.rstatus);
+
+    if (c->call->client == NULL || c->pid == 0 || ev_is_active(&c->reader) ||
+        ev_is_active(&c->reaper))
+        return;
+    if (code != 0)
+        sw_log(SW_LOG_WARN, "api", "a child process gave no result", "operation=\"%s\" exit=%d",
+               c->call->op->name, code);
+    finish(c, code == 0          ? NULL
+              : code == -SIGALRM ? N_("the query took too long and was stopped; try again later")
+                                 : N_("the query failed; the reason is in the service's log"));
+    start_queued(calls);
+}
+
+static void on_readable(struct ev_loop *loop, ev_io *w, int events)
+{
+    struct sw_child *c = SW_CONTAINER(w, struct sw_child, reader);
+    char chunk[65536];
+    ssize_t n = read(w->fd, chunk, sizeof(chunk));
+
+    (void)events;
+    if (n > 0)
+        sw_buf_put(&c->output, chunk, (size_t)n);
+    if (n > 0 || (n < 0 && (errno == EAGAIN || errno == EINTR)))
+        return;
+    ev_io_stop(loop, w);
+    close(w->fd);
+    finish_if_done(c);
+}
+
+static void on_exited(struct ev_loop *loop, ev_child *w, int events)
+{
+    (void)events;
+    ev_child_stop(loop, w);
+    finish_if_done(SW_CONTAINER(w, struct sw_child, reaper));
+}
+
+static bool spawn(struct sw_child *c)
+{
+    struct ev_loop *loop = c->call->api->loop;
+    pid_t parent = getpid();
+    int ends[2];
+
+    if (pipe2(ends, O_CLOEXEC) != 0)
+        return false;
+    c->pid = fork();
+    if (c->pid == 0) {
+        sw_leave_parent(&ends[1], parent);
+        _exit(run_child(c, ends[1]));
+    }
+    close(ends[1]);
+    if (c->pid < 0) {
+        close(ends[0]);
+        return false;
+    }
+    fcntl(ends[0], F_SETFL, O_NONBLOCK);
+    ev_io_init(&c->reader, on_readable, ends[0], EV_READ);
+    ev_child_init(&c->reaper, on_exited, c->pid, 0);
+    ev_io_start(loop, &c->reader);
+    ev_child_start(loop, &c->reaper);
+    return true;
+}
+
+static void start_queued(struct sw_calls *calls)
+{
+    struct sw_child *next;
+    int running = 0;
+
+    for (struct sw_child *c = calls->children; c != NULL && running < RUNNING_MAX; c = next) {
+        next = c->next;
+        if (c->pid != 0 || spawn(c))
+            running++;
+        else
+            finish(c, N_("the daemon is busy; try again in a moment"));
+    }
+}
+
+static void restart_timer(struct sw_child *c)
+{
+    c->timer.repeat = c->call->client == NULL ? RETURN_SECONDS : ANSWER_SECONDS;
+    ev_timer_again(c->call->api->loop, &c->timer);
+}
+
+static void on_timeout(struct ev_loop *loop, ev_timer *w, int events)
+{
+    struct sw_child *c = SW_CONTAINER(w, struct sw_child, timer);
+    struct sw_calls *calls = c->call->api->calls;
+
+    (void)loop;
+    (void)events;
+    if (c->call->client != NULL) {
+        c->call->status = SW_STATUS_STILL_RUNNING;
+        sw_call_respond(c->call);
+        restart_timer(c);
+    } else {
+        finish(c, N_("the daemon is busy; try again in a moment"));
+        start_queued(calls);
+    }
+}
+
+/* Wall screens have no id and are distinguished by their area. */
+static bool is_same_caller(const struct sw_call *a, const struct sw_call *b)
+{
+    return a->caller == b->caller &&
+           (a->viewer == NULL || (sw_str_eq(a->viewer->id, b->viewer->id) &&
+                                  a->viewer->place[0].area == b->viewer->place[0].area));
+}
+
+static struct sw_str describe(struct sw_call *call)
+{
+    struct sw_buf args = {0};
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+
+    sw_jw_value(&(struct sw_jw){.out = &args}, &call->args);
+    sw_jw_object(&w);
+    sw_jw_member(&w, "operation", sw_str(call->op->name));
+    sw_jw_member(&w, "config", sw_str(call->config_path));
+    sw_jw_member(&w, "args", sw_buf_move(&args, &call->arena));
+    sw_jw_member_int(&w, "output", call->output);
+    sw_jw_member_int(&w, "language",
+                     sw_speaks_chinese() ? SW_LANGUAGE_CHINESE : SW_LANGUAGE_ENGLISH);
+    sw_jw_end(&w);
+    return sw_buf_move(&text, &call->arena);
+}
+
+enum sw_status sw_child_start(struct sw_call *call)
+{
+    struct sw_calls *calls = call->api->calls;
+    struct sw_child *c = SW_ARENA_NEW(&call->arena, struct sw_child);
+    struct sw_child **end = &calls->children;
+
+    c->call = call;
+    c->request = describe(call);
+    for (int queued = 0, own = 0; *end != NULL; end = &(*end)->next) {
+        struct sw_child *earlier = *end;
+        bool is_own = is_same_caller(earlier->call, call);
+
+        if (is_own && earlier->call->client == NULL && sw_str_eq(earlier->request, c->request)) {
+            earlier->call->client = call->client;
+            earlier->call->respond = call->respond;
+            sw_call_free(call);
+            restart_timer(earlier);
+            finish_if_done(earlier);
+            return SW_STATUS_PENDING;
+        }
+        own += is_own && call->caller != SW_CALLER_LOCAL;
+        if (++queued == QUEUE_MAX || own == PER_CALLER_MAX)
+            return sw_call_fail(call, SW_STATUS_UNAVAILABLE,
+                                _("the daemon is busy; try again in a moment"));
+    }
+    *end = c;
+    ev_init(&c->timer, on_timeout);
+    restart_timer(c);
+    start_queued(calls);
+    return SW_STATUS_PENDING;
+}
+
+void sw_children_fail(struct sw_calls *calls)
+{
+    while (calls->children != NULL)
+        finish(calls->children, N_("the daemon is stopping"));
+}

@@ -1,0 +1,118 @@
+/* client.c - sends a call to the daemon as an HTTP request on its control socket. */
+#include "api_internal.h"
+#include "config/config.h"
+#include <errno.h>
+#include <shouwang/base/url.h>
+#include <shouwang/delivery/http.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+enum { RESPONSE_MAX = 256 << 20 };
+
+struct response {
+    struct ev_loop *loop;
+    struct sw_arena *arena;
+    struct sw_err *err;
+    int status; /* 0 if there was no answer */
+    struct sw_str body;
+};
+
+/* Connects without libcurl, whose message would not distinguish a missing permission. */
+bool sw_daemon_is_up(const struct sw_config *config, struct sw_err *err)
+{
+    struct sockaddr_un address = {.sun_family = AF_UNIX};
+    int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    int error;
+
+    snprintf(address.sun_path, sizeof(address.sun_path), "%s", config->control);
+    error = connect(fd, (const struct sockaddr *)&address, sizeof(address)) == 0 ? 0 : errno;
+    close(fd);
+    if (error == EACCES)
+        sw_fail(err, SW_EIO,
+                _("%s is for the service's account and its group only; run this as root or by sudo "
+                  "-u shouwang"),
+                config->control);
+    else if (error != 0)
+        sw_fail(err, SW_EIO, "%s: %s", config->control, strerror(error));
+    return error == 0;
+}
+
+static void on_done(void *ctx, const struct sw_http_result *result)
+{
+    struct response *r = ctx;
+
+    r->status = result->end == SW_HTTP_ANSWERED ? result->status : 0;
+    if (r->status != 0)
+        r->body = sw_arena_str(r->arena, result->body);
+    else
+        sw_fail(r->err, SW_EIO, "%s", result->error);
+    ev_break(r->loop, EVBREAK_ALL);
+}
+
+static void put_query(const struct sw_json *args, struct sw_buf *url)
+{
+    char separator = '?';
+
+    for (const struct sw_json *m = args == NULL ? NULL : args->first; m != NULL; m = m->next) {
+        bool is_array = m->kind == SW_JARRAY;
+
+        for (const struct sw_json *v = is_array ? m->first : m; v != NULL;
+             v = is_array ? v->next : NULL) {
+            sw_buf_printf(url, "%c%.*s=", separator, SW_STR_ARG(m->key));
+            sw_url_encode(url, v->text);
+            separator = '&';
+        }
+    }
+}
+
+static void exchange(const struct sw_http_request *request, struct response *r)
+{
+    struct sw_http *http;
+
+    r->loop = ev_loop_new(EVFLAG_AUTO);
+    http = sw_http_new(r->loop, NULL);
+    do {
+        sw_http_send(http, request, on_done, r);
+        ev_run(r->loop, 0);
+    } while (r->status == SW_STATUS_STILL_RUNNING);
+    sw_http_free(http);
+    ev_loop_destroy(r->loop);
+}
+
+enum sw_status sw_call_daemon(struct sw_call *call, const struct sw_operation *op,
+                              const struct sw_json *args, struct sw_json **result,
+                              struct sw_err *err)
+{
+    const struct sw_config *config = sw_call_config(call);
+    const struct sw_http_header headers[] = {
+        {SW_STR("Accept-Language"), sw_speaks_chinese() ? SW_STR("zh-CN") : SW_STR("en")},
+        {SW_STR("Content-Type"), SW_STR("application/json")}};
+    struct sw_http_request request = {.method = sw_str(sw_operation_method(op)),
+                                      .headers = headers,
+                                      .n_headers = SW_COUNTOF(headers),
+                                      .timeout = 60 * SW_SECOND,
+                                      .answer_max = RESPONSE_MAX};
+    struct response r = {.arena = &call->arena, .err = err};
+    struct sw_buf text = {0};
+
+    *result = NULL;
+    sw_fail(err, SW_EINVALID, _("the configuration cannot be used"));
+    if (config == NULL || !sw_daemon_is_up(config, err))
+        return SW_STATUS_UNAVAILABLE;
+    if (op->kind == SW_OP_COMMAND && args != NULL)
+        sw_jw_value(&(struct sw_jw){.out = &text}, args);
+    request.body = sw_buf_move(&text, &call->arena);
+    sw_buf_cstr(&text, "http://localhost");
+    sw_operation_path(op, &text);
+    if (op->kind != SW_OP_COMMAND)
+        put_query(args, &text);
+    request.url = sw_buf_move(&text, &call->arena);
+    request.socket = config->control;
+    exchange(&request, &r);
+    if (r.status != 0 && sw_json_parse(&call->arena, r.body, result, NULL) != SW_OK) {
+        *result = NULL;
+        sw_fail(err, SW_EIO, "%d %.*s", r.status, SW_STR_ARG(sw_str_trim(r.body)));
+    }
+    return *result == NULL ? SW_STATUS_UNAVAILABLE : (enum sw_status)r.status;
+}

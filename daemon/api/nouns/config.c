@@ -1,0 +1,6 @@
+/* config.c - operations of the noun "config". */
+#include <shouwang/api/call.h>
+
+const struct sw_operation sw_config_operations[] = {
+    {NULL},
+};

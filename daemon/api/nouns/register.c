@@ -1,0 +1,61 @@
+/* register.c - lookups in the register of areas and staff. */
+#include <shouwang/api/call.h>
+
+/* Produces a row for each element of the JSON array that `lookup` writes for an argument. */
+static enum sw_status list_matches(struct sw_call *call, const char *argument,
+                                   void (*lookup)(const struct sw_engine *e, struct sw_str value,
+                                                  struct sw_buf *out))
+{
+    struct sw_buf text = {0};
+    struct sw_json *matches;
+    struct sw_err err;
+
+    lookup(sw_call_engine(call), sw_arg(call, argument), &text);
+    if (sw_json_parse(&call->arena, sw_buf_move(&text, &call->arena), &matches, &err) != SW_OK)
+        return sw_call_error(call, &err);
+    for (const struct sw_json *v = matches->first; v != NULL; v = v->next) {
+        if (sw_call_next_row(call))
+            sw_jw_value(&call->rows, v);
+    }
+    return SW_STATUS_OK;
+}
+
+static enum sw_status register_find(struct sw_call *call)
+{
+    return list_matches(call, "name", sw_engine_called);
+}
+
+static enum sw_status register_codes(struct sw_call *call)
+{
+    return list_matches(call, "code", sw_engine_area_codes);
+}
+
+static const struct sw_column match_columns[] = {
+    {.key = "kind", "类别", "KIND", SW_FORMAT_WORD},
+    {.key = "id", "编号", "ID"},
+};
+
+const struct sw_operation sw_register_operations[] = {
+    {
+        .name = "register find",
+        .summary = N_("Find the areas, cadres and teams that have a name"),
+        .args = SW_ARGS({"name", "NAME", N_("a name, or a cadre's phone number"),
+                         .is_required = true, .is_positional = true}),
+        .example = "石桥村",
+        .permission = SW_CAN_SETTLE,
+        .handler = register_find,
+        SW_COLUMNS(match_columns),
+        .old_path = "/api/v1/called",
+    },
+    {
+        .name = "register codes",
+        .summary = N_("List the other codes that renumbered areas had or have"),
+        .args = SW_ARGS({"code", "CODE", N_("an area code, or the beginning of one"),
+                         .is_required = true, .is_positional = true}),
+        .example = "522327101",
+        .permission = SW_CAN_SETTLE,
+        .handler = register_codes,
+        .old_path = "/api/v1/areas",
+    },
+    {NULL},
+};

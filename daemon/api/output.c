@@ -1,0 +1,92 @@
+/* output.c - prints the result of an operation as a table, JSON or CSV. */
+#include <shouwang/api/operation.h>
+#include <shouwang/report/text_table.h>
+
+bool sw_output_parse(struct sw_str word, enum sw_output *out)
+{
+    static const char *const names[] = {
+        [SW_OUTPUT_JSON] = "json", [SW_OUTPUT_TABLE] = "table", [SW_OUTPUT_CSV] = "csv"};
+
+    for (size_t i = 0; i < SW_COUNTOF(names); i++) {
+        if (sw_str_is(word, names[i])) {
+            *out = (enum sw_output)i;
+            return true;
+        }
+    }
+    return false;
+}
+
+static void print_json(const struct sw_json *value, FILE *out)
+{
+    struct sw_buf line = {0};
+
+    sw_jw_value(&(struct sw_jw){.out = &line}, value);
+    fprintf(out, "%s\n", line.p);
+    sw_buf_free(&line);
+}
+
+/* Adds a row for each scalar below `value`, named by its path: "store.waiting", "feeds.0.name". */
+static void add_scalars(struct sw_text_table *table, const struct sw_json *value,
+                        struct sw_buf *path)
+{
+    size_t length = path->n;
+    size_t index = 0;
+
+    for (const struct sw_json *v = value->first; v != NULL; v = v->next, path->n = length) {
+        if (length > 0)
+            sw_buf_char(path, '.');
+        if (value->kind == SW_JARRAY)
+            sw_buf_printf(path, "%zu", index++);
+        else
+            sw_buf_str(path, v->key);
+        if (v->kind == SW_JARRAY || v->kind == SW_JOBJECT) {
+            add_scalars(table, v, path);
+            continue;
+        }
+        sw_text_table_add(table, sw_buf_view(path));
+        sw_text_table_add(table, v->kind == SW_JTRUE    ? SW_STR("true")
+                                 : v->kind == SW_JFALSE ? SW_STR("false")
+                                                        : v->text);
+    }
+}
+
+static struct sw_text_table *table_of(const struct sw_operation *op, const struct sw_json *result)
+{
+    static const struct sw_heading headings[] = {{N_("FIELD"), SW_ALIGN_LEFT},
+                                                 {N_("VALUE"), SW_ALIGN_LEFT}};
+    struct sw_text_table *table;
+    struct sw_buf path = {0};
+    size_t n;
+    const struct sw_column *columns = sw_operation_columns(op, &n);
+
+    if (op->kind == SW_OP_LIST && n > 0)
+        return sw_text_table_of(columns, n, sw_json_get(result, "items"));
+    table = sw_text_table_new(headings, SW_COUNTOF(headings));
+    add_scalars(table, result, &path);
+    sw_buf_free(&path);
+    return table;
+}
+
+void sw_operation_print(const struct sw_operation *op, const struct sw_json *result,
+                        enum sw_output output, FILE *out)
+{
+    struct sw_str text = sw_json_text(result, "text");
+
+    if (output == SW_OUTPUT_JSON_LINES && op->kind == SW_OP_LIST) {
+        for (const struct sw_json *row = sw_json_first(result, "items"); row != NULL;
+             row = row->next)
+            print_json(row, out);
+    } else if (output == SW_OUTPUT_JSON || output == SW_OUTPUT_JSON_LINES) {
+        print_json(result, out);
+    } else if (output == SW_OUTPUT_CSV && op->has_own_csv) {
+        fwrite(text.p, 1, text.n, out);
+    } else if (output == SW_OUTPUT_CSV) {
+        sw_text_table_print_csv(table_of(op, result), out);
+    } else if (op->render != NULL) {
+        op->render(result, out);
+    } else if (text.n > 0) {
+        fwrite(text.p, 1, text.n, out);
+    } else if (op->kind == SW_OP_LIST || (op->kind == SW_OP_DOCUMENT && result->count > 0)) {
+        sw_text_table_print(table_of(op, result), out);
+    }
+}

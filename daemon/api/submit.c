@@ -1,0 +1,266 @@
+/* submit.c - turns commands into events. A command is answered only after its events are committed,
+ * and its outcome is the engine's acknowledgement of them. */
+#include "api_internal.h"
+#include <shouwang/base/crypt.h>
+#include <shouwang/base/mem.h>
+#include <stdlib.h>
+
+enum { WAITING_MAX = 200 }; /* calls that wait for a commit; their clients may have left */
+
+struct queued_event {
+    struct queued_event *next;
+    struct sw_str body;
+};
+
+/* The events of one call, in the call's arena. */
+struct sw_submission {
+    struct sw_submission *next;
+    struct sw_call *call;
+    struct queued_event *unsent, **end;
+    size_t unacknowledged;
+    enum sw_status status;
+    enum sw_status (*then)(struct sw_call *call);
+};
+
+static struct sw_submission *submission_of(struct sw_call *call)
+{
+    if (call->submission == NULL) {
+        call->submission = SW_ARENA_NEW(&call->arena, struct sw_submission);
+        *call->submission = (struct sw_submission){
+            .call = call, .end = &call->submission->unsent, .status = SW_STATUS_OK};
+    }
+    return call->submission;
+}
+
+/* Returns a new event's id. With an idempotency key, the same caller and content give the same id,
+ * and the engine recognises the repeat. */
+static struct sw_str event_id(struct sw_call *call, struct sw_str content)
+{
+    unsigned char digest[SW_DIGEST_MAX];
+    struct sw_buf id = {0};
+
+    sw_random(digest, sizeof(digest));
+    if (call->idempotency_key.n > 0)
+        sw_digest("sha256",
+                  sw_arena_printf(&call->arena, "%s %s %s",
+                                  call->viewer == NULL ? "" : call->viewer->id.p, content.p,
+                                  call->idempotency_key.p),
+                  digest);
+    for (size_t i = 0; i < 16; i++) /* no digits, which could be mistaken for a phone number */
+        sw_buf_printf(&id, "%c%c", 'a' + digest[i] / 16, 'a' + digest[i] % 16);
+    return sw_buf_move(&id, &call->arena);
+}
+
+void sw_call_submit(struct sw_call *call, const char *type, struct sw_str subject,
+                    const struct sw_json *data)
+{
+    static const char *const sources[] = {
+        [SW_CALLER_LOCAL] = "shouwang", [SW_CALLER_PERSON] = "pages", [SW_CALLER_TOKEN] = "api"};
+    struct sw_submission *s = submission_of(call);
+    struct queued_event *event = SW_ARENA_NEW(&call->arena, struct queued_event);
+    struct sw_buf body = {0};
+    struct sw_jw w = {.out = &body};
+
+    sw_jw_object(&w);
+    sw_jw_member(&w, "specversion", SW_STR("1.0"));
+    sw_jw_member(&w, "source", sw_str(sources[call->caller]));
+    sw_jw_member(&w, "type", sw_str(type));
+    sw_jw_member(&w, "subject", subject);
+    sw_jw_key(&w, "data");
+    sw_jw_value(&w, data);
+    sw_jw_member(&w, "id", event_id(call, sw_buf_view(&body)));
+    sw_jw_end(&w);
+    event->body = sw_buf_move(&body, &call->arena);
+    *s->end = event;
+    s->end = &event->next;
+}
+
+void sw_call_then(struct sw_call *call, enum sw_status (*then)(struct sw_call *call))
+{
+    submission_of(call)->then = then;
+}
+
+enum sw_status sw_call_event_command(struct sw_call *call)
+{
+    const struct sw_arg *first = sw_operation_arg(call->op, 0);
+    struct sw_str id = sw_arg(call, first->name);
+    struct sw_str subject = sw_arena_printf(&call->arena, "%s/%s", first->kind, id.p);
+
+    sw_arg_set(call, first->name, SW_STR(""));
+    sw_call_submit(call, call->op->event, subject, &call->args);
+    sw_arg_set(call, first->name, id);
+    sw_jw_member(&call->w, "subject", subject);
+    return SW_STATUS_OK;
+}
+
+/* ---- waiting for the commit -------------------------------------------------------------------
+ */
+
+static enum sw_status fail_unavailable(struct sw_call *call)
+{
+    struct sw_service_counts counts;
+
+    sw_service_count(call->api->service, &counts);
+    return sw_call_fail(call, SW_STATUS_UNAVAILABLE, "%s",
+                        counts.store_full ? _("the disk is full; try again when there is space")
+                                          : _("the daemon is busy; try again in a moment"));
+}
+
+/* Finishes the call once all its events are acknowledged. */
+static void finish_if_done(struct sw_submission *s)
+{
+    struct sw_call *call = s->call;
+    struct sw_submission **link = &call->api->calls->submissions;
+    enum sw_status status = s->status;
+    enum sw_language before;
+
+    if (s->unsent != NULL || s->unacknowledged > 0)
+        return;
+    while (*link != NULL && *link != s)
+        link = &(*link)->next;
+    if (*link != NULL)
+        *link = s->next;
+    call->submission = NULL;
+    before = sw_language_use(call->language);
+    if (status == SW_STATUS_UNAVAILABLE)
+        fail_unavailable(call);
+    else if (status == SW_STATUS_OK && s->then != NULL && call->client != NULL)
+        status = s->then(call);
+    sw_language_use(before);
+    if (status != SW_STATUS_PENDING)
+        sw_call_finish(call, status);
+}
+
+static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)
+{
+    struct sw_submission *s = (struct sw_submission *)(uintptr_t)token;
+    enum sw_status refusal = SW_STATUS_CONFLICT; /* the event is stored, but its case refused it */
+
+    (void)ctx;
+    if (ack->kind == SW_ACK_REFUSED)
+        refusal = strcmp(ack->reason, sw_refusal_name(SW_REFUSED_UNKNOWN_SUBJECT)) == 0
+                      ? SW_STATUS_NOT_FOUND
+                      : SW_STATUS_INVALID;
+    if (ack->kind == SW_ACK_LATER)
+        s->status = SW_STATUS_UNAVAILABLE;
+    else if (ack->kind == SW_ACK_REFUSED || (ack->kind == SW_ACK_STORED && ack->text.n > 0))
+        s->status = sw_call_fail(s->call, refusal, "%.*s", SW_STR_ARG(ack->text));
+    s->unacknowledged--;
+    finish_if_done(s);
+}
+
+/* Offers the call's remaining events. Returns false if the service has no capacity left. */
+static bool offer_events(struct sw_api *api, struct sw_submission *s)
+{
+    enum sw_language before = sw_language_use(s->call->language); /* for the engine's refusal */
+
+    for (; s->unsent != NULL; s->unsent = s->unsent->next) {
+        const struct sw_offer offer = {.source = &api->calls->source,
+                                       .token = (uintptr_t)s,
+                                       .kind = SW_IN_EVENT,
+                                       .body = s->unsent->body};
+
+        s->unacknowledged++;
+        if (!sw_service_push(api->service, &offer)) {
+            s->unacknowledged--;
+            break;
+        }
+    }
+    sw_language_use(before);
+    return s->unsent == NULL;
+}
+
+/* Offers waiting events in their order of arrival. Finishing a call changes the list, so the search
+ * starts again from its head each time. */
+static void resume(void *ctx)
+{
+    struct sw_api *api = ctx;
+
+    for (;;) {
+        struct sw_submission *s = api->calls->submissions;
+
+        while (s != NULL && s->unsent == NULL)
+            s = s->next;
+        if (s != NULL && api->calls->is_stopping) {
+            s->unsent = NULL;
+            s->status = SW_STATUS_UNAVAILABLE;
+        }
+        if (s == NULL || !offer_events(api, s))
+            return;
+        finish_if_done(s);
+    }
+}
+
+void sw_submission_start(struct sw_submission *s)
+{
+    struct sw_api *api = s->call->api;
+    struct sw_submission **end = &api->calls->submissions;
+    struct sw_service_counts counts;
+    size_t waiting = 0;
+
+    for (; *end != NULL; end = &(*end)->next)
+        waiting++;
+    sw_service_count(api->service, &counts);
+    if (s->unsent != NULL && (waiting >= WAITING_MAX || counts.store_full)) {
+        s->unsent = NULL;
+        s->status = SW_STATUS_UNAVAILABLE;
+    }
+    if (s->unsent == NULL) {
+        finish_if_done(s);
+        return;
+    }
+    *end = s;
+    resume(api);
+}
+
+/* Answers waiting clients while the disk is full, before their requests time out. Their events stay
+ * queued and take effect when there is space. */
+static void on_full_disk_timer(struct ev_loop *loop, ev_timer *w, int revents)
+{
+    struct sw_api *api = w->data;
+    struct sw_service_counts counts;
+
+    (void)loop;
+    (void)revents;
+    if (api->calls->submissions == NULL)
+        return;
+    sw_service_count(api->service, &counts);
+    for (struct sw_submission *s = api->calls->submissions; s != NULL; s = s->next) {
+        enum sw_language before;
+
+        if (!counts.store_full || s->call->client == NULL)
+            continue;
+        before = sw_language_use(s->call->language);
+        sw_call_seal(s->call, sw_call_fail(s->call, SW_STATUS_UNAVAILABLE,
+                                           _("the disk is full; the request is queued and takes "
+                                             "effect when there is space")));
+        sw_language_use(before);
+        sw_call_respond(s->call);
+    }
+}
+
+void sw_calls_start(struct sw_api *api)
+{
+    struct sw_calls *calls = sw_calloc(1, sizeof(*calls));
+
+    api->calls = calls;
+    calls->source = (struct sw_source){.name = "api", .ctx = api, .ack = on_ack, .resume = resume};
+    ev_timer_init(&calls->full_disk, on_full_disk_timer, 1., 1.);
+    calls->full_disk.data = api;
+    ev_timer_start(api->loop, &calls->full_disk);
+}
+
+void sw_calls_stop(struct sw_api *api)
+{
+    if (api->calls == NULL)
+        return;
+    api->calls->is_stopping = true;
+    ev_timer_stop(api->loop, &api->calls->full_disk);
+    sw_children_fail(api->calls);
+    resume(api);
+}
+
+void sw_calls_free(struct sw_api *api)
+{
+    free(api->calls);
+}

@@ -1,0 +1,179 @@
+/* help.c - generates the help texts of `shouwang` from the operation table. */
+#include "help.h"
+#include <shouwang/base/utf8.h>
+
+enum { WIDTH = 80, SECTION_WIDTH = 12, OPTION_WIDTH = 26 };
+
+struct sw_str cli_noun(const struct sw_operation *op)
+{
+    return (struct sw_str){op->name, strcspn(op->name, " ")};
+}
+
+void cli_put_option(const struct sw_arg *arg, struct sw_buf *out)
+{
+    sw_buf_cstr(out, "--");
+    for (const char *p = arg->name; *p != '\0'; p++)
+        sw_buf_char(out, (char)(*p == '_' ? '-' : *p));
+}
+
+void cli_put_arg(const struct sw_arg *arg, struct sw_buf *out)
+{
+    if (!arg->is_positional)
+        cli_put_option(arg, out);
+    if (arg->placeholder != NULL)
+        sw_buf_printf(out, "%s%s", arg->is_positional ? "" : " ", arg->placeholder);
+    if (arg->is_repeated)
+        sw_buf_cstr(out, "…");
+}
+
+void cli_put_synopsis(const struct sw_operation *op, struct sw_buf *out)
+{
+    const struct sw_arg *arg;
+
+    sw_buf_printf(out, "shouwang %s", op->name);
+    for (size_t i = 0; (arg = sw_operation_arg(op, i)) != NULL; i++) {
+        if (!arg->is_required && !arg->is_positional)
+            continue;
+        sw_buf_cstr(out, arg->is_required ? " " : " [");
+        cli_put_arg(arg, out);
+        sw_buf_cstr(out, arg->is_required ? "" : "]");
+    }
+    sw_buf_printf(out, " [%s…]", _("OPTION"));
+}
+
+/* Returns the length of the next piece of `text` that must stay on one line: a word with its
+ * trailing space, or one Chinese character with any punctuation after it. */
+static size_t next_piece(struct sw_str text)
+{
+    bool is_chinese = sw_utf8_width(sw_utf8_prefix(text, 1)) == 2;
+    size_t n = sw_utf8_prefix(text, 1).n;
+
+    while (n < text.n && text.p[n - 1] != ' ') {
+        struct sw_str c = sw_utf8_prefix(sw_str_sub(text, n, text.n), 1);
+        bool is_stop = c.p[0] == ' ' || memmem("，。；：、）", 18, c.p, c.n) != NULL;
+
+        if (!is_stop && (is_chinese || sw_utf8_width(c) == 2))
+            break;
+        n += c.n;
+    }
+    return n;
+}
+
+/* Prints `label`, and beside it `text`, wrapped and indented by `indent` columns. */
+static void print_entry(struct sw_str label, size_t indent, struct sw_str text, FILE *to)
+{
+    size_t column = sw_utf8_width(label);
+    struct sw_buf line = {0};
+
+    sw_buf_printf(&line, "%.*s", SW_STR_ARG(label));
+    for (bool is_first = true; text.n > 0; is_first = false) {
+        struct sw_str piece = sw_str_sub(text, 0, next_piece(text));
+
+        if (is_first ? column > 0 && column + 2 > indent
+                     : column + sw_utf8_width(sw_str_trim(piece)) > WIDTH) {
+            fprintf(to, "%.*s\n", (int)(line.n - (line.p[line.n - 1] == ' ')), line.p);
+            sw_buf_clear(&line);
+            column = 0;
+        }
+        for (; column < indent; column++)
+            sw_buf_char(&line, ' ');
+        sw_buf_str(&line, piece);
+        column += sw_utf8_width(piece);
+        text = sw_str_sub(text, piece.n, text.n);
+    }
+    fprintf(to, "%.*s\n", SW_STR_ARG(sw_buf_view(&line)));
+    sw_buf_free(&line);
+}
+
+/* Prints one line for each noun of the array: the noun, and its verbs. */
+static void print_nouns(const struct sw_operation *op, const char **section, FILE *to)
+{
+    struct sw_buf text = {0};
+
+    for (; op->name != NULL; op++) {
+        struct sw_str noun = cli_noun(op);
+        const char *verb = op->name + noun.n;
+
+        if (text.n == 0)
+            sw_buf_str(&text, noun);
+        else if (*verb == '\0' || !sw_str_eq(noun, cli_noun(op - 1)))
+            sw_buf_printf(&text, ", %.*s", SW_STR_ARG(noun));
+        else
+            sw_buf_char(&text, *verb++ == ' ' ? '|' : ' ');
+        sw_buf_cstr(&text, verb);
+    }
+    if (text.n > 0)
+        print_entry(sw_str(*section), SECTION_WIDTH, sw_buf_view(&text), to);
+    *section = text.n > 0 ? "" : *section;
+    sw_buf_free(&text);
+}
+
+void cli_print_overview(FILE *to)
+{
+    const struct sw_noun *noun;
+    const char *section = "";
+
+    fprintf(to, "%s\n", _("usage: shouwang [--config FILE] COMMAND [--format table|json|csv]"));
+    for (size_t i = 0; (noun = sw_noun_at(i)) != NULL; i++) {
+        if (i == 0 || strcmp(noun->section, sw_noun_at(i - 1)->section) != 0)
+            section = _(noun->section);
+        print_nouns(noun->operations, &section, to);
+    }
+    fprintf(to, "%s\n",
+            _("More help: `shouwang case`, `shouwang case list --help`, `man shouwang`"));
+}
+
+void cli_print_summary(const struct sw_operation *op, FILE *to)
+{
+    struct sw_buf label = {0};
+
+    sw_buf_printf(&label, "  %s", op->name);
+    print_entry(sw_buf_view(&label), OPTION_WIDTH, sw_str(_(op->summary)), to);
+    sw_buf_free(&label);
+}
+
+void cli_print_usage(const struct sw_operation *op, FILE *to)
+{
+    struct sw_buf synopsis = {0};
+
+    cli_put_synopsis(op, &synopsis);
+    fprintf(to, _("usage: %s\n"), synopsis.p);
+    sw_buf_free(&synopsis);
+}
+
+static void print_arg(const struct sw_arg *arg, FILE *to)
+{
+    struct sw_buf label = {0};
+    struct sw_buf text = {0};
+
+    sw_buf_cstr(&label, "  ");
+    if (arg->short_name != 0)
+        sw_buf_printf(&label, "-%c, ", arg->short_name);
+    cli_put_arg(arg, &label);
+    sw_buf_cstr(&text, _(arg->help));
+    if (arg->choices != NULL)
+        sw_buf_printf(&text, " (%s)", arg->choices);
+    print_entry(sw_buf_view(&label), OPTION_WIDTH, sw_buf_view(&text), to);
+    sw_buf_free(&label);
+    sw_buf_free(&text);
+}
+
+void cli_print_help(const struct sw_operation *op, FILE *to)
+{
+    const struct sw_arg *arg;
+
+    cli_print_usage(op, to);
+    fputc('\n', to);
+    print_entry(SW_STR(""), 0, sw_str(_(op->summary)), to);
+    if (op->details != NULL) {
+        fputc('\n', to);
+        print_entry(SW_STR(""), 0, sw_str(_(op->details)), to);
+    }
+    fprintf(to, "\n%s\n", _("Arguments and options:"));
+    for (size_t i = 0; (arg = sw_operation_arg(op, i)) != NULL; i++)
+        print_arg(arg, to);
+    for (arg = cli_common_options; arg->name != NULL; arg++)
+        print_arg(arg, to);
+    fprintf(to, "\n%s\n  shouwang %s%s%s\n", _("Example:"), op->name,
+            op->example[0] == '\0' ? "" : " ", op->example);
+}

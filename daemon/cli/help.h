@@ -1,0 +1,28 @@
+/* help.h - help texts that are generated from the operation table. Private to cli/. */
+#ifndef CLI_HELP_H
+#define CLI_HELP_H
+
+#include <shouwang/api/operation.h>
+
+/* The options that every command accepts. The array ends with an entry whose name is NULL. */
+extern const struct sw_arg cli_common_options[];
+
+/* Returns the first word of a command's name. */
+struct sw_str cli_noun(const struct sw_operation *op);
+/* Appends an option's name, such as "--if-state". */
+void cli_put_option(const struct sw_arg *arg, struct sw_buf *out);
+/* Appends an argument as help texts show it, such as "--until DATE" or "FILE…". */
+void cli_put_arg(const struct sw_arg *arg, struct sw_buf *out);
+/* Appends a command with its positional and required arguments. */
+void cli_put_synopsis(const struct sw_operation *op, struct sw_buf *out);
+
+/* Prints all commands on one screen. */
+void cli_print_overview(FILE *to);
+/* Prints a command's name and summary. */
+void cli_print_summary(const struct sw_operation *op, FILE *to);
+/* Prints a command's synopsis as a line of usage. */
+void cli_print_usage(const struct sw_operation *op, FILE *to);
+/* Prints a command's usage, description, arguments and example. */
+void cli_print_help(const struct sw_operation *op, FILE *to);
+
+#endif

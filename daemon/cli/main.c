@@ -1,0 +1,434 @@
+/* main.c - the command-line tool `shouwang`. It finds the command in the operation table, parses
+ * the arguments that the table declares, runs the call and prints its result. */
+#include "cli.h"
+#include "config/config.h"
+#include "help.h"
+#include <getopt.h>
+#include <pwd.h>
+#include <shouwang/api/call.h>
+#include <shouwang/base/log.h>
+#include <shouwang/base/version.h>
+#include <shouwang/report/local_time.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+/* The exit codes are promtool's. A call may also ask for 3, for warnings under --lint-fatal. */
+enum { EXIT_USAGE = 2 };
+
+enum {
+    OPTIONS_MAX = 64,
+    COMMANDS_MAX = 160,
+    /* Values that getopt_long() returns. An operation's i-th argument is OPTION_OWN + i. */
+    OPTION_POSITIONAL = 1,
+    OPTION_FORMAT = 256,
+    OPTION_JSON,
+    OPTION_CSV,
+    OPTION_ENDPOINT,
+    OPTION_OWN
+};
+
+const struct sw_arg cli_common_options[] = {
+    {"format", "FORMAT", N_("how to print the result"), .choices = "table|json|csv"},
+    {"config", "FILE",
+     N_("the configuration; by default $SHOUWANG_CONFIG or /etc/shouwang/shouwang.yaml"),
+     .type = SW_ARG_TEXT},
+    {NULL},
+};
+
+/* The command line without the program's name. argv[argc] is NULL. */
+struct words {
+    int argc;
+    char **argv;
+};
+
+static void drop_words(struct words *w, int at, int n)
+{
+    memmove(w->argv + at, w->argv + at + n, (size_t)(w->argc - at - n + 1) * sizeof(*w->argv));
+    w->argc -= n;
+}
+
+static int find_word(const struct words *w, struct sw_str word)
+{
+    for (int i = 0; i < w->argc && strcmp(w->argv[i], "--") != 0; i++) {
+        if (sw_str_is(word, w->argv[i]))
+            return i;
+    }
+    return -1;
+}
+
+static bool take_flag(struct words *w, const char *name)
+{
+    int at = find_word(w, sw_str(name));
+
+    if (at >= 0)
+        drop_words(w, at, 1);
+    return at >= 0;
+}
+
+/* Removes --config and its value, which may stand before the command. Returns the file to use. */
+static const char *take_config(struct words *w)
+{
+    const char *path = getenv("SHOUWANG_CONFIG");
+
+    for (int i = 0; i < w->argc; i++) {
+        bool is_joined = strncmp(w->argv[i], "--config=", strlen("--config=")) == 0;
+
+        if (is_joined || (strcmp(w->argv[i], "--config") == 0 && i + 1 < w->argc)) {
+            path = is_joined ? strchr(w->argv[i], '=') + 1 : w->argv[i + 1];
+            drop_words(w, i, is_joined ? 1 : 2);
+            break;
+        }
+    }
+    return path == NULL ? SW_CONFIG_PATH : path;
+}
+
+/* ---- finding the command ----------------------------------------------------------------------
+ */
+
+/* Compares two words, ignoring a plural "s". */
+static bool is_same_word(struct sw_str a, struct sw_str b)
+{
+    a.n -= a.n > 0 && a.p[a.n - 1] == 's';
+    b.n -= b.n > 0 && b.p[b.n - 1] == 's';
+    return sw_str_eq(a, b);
+}
+
+/* Returns the number of words in `spelling` if the command line begins with them, and 0 otherwise.
+ * A word that is an option, as in "storm discard --preview", may stand anywhere. */
+static int match(struct sw_str spelling, const struct words *w)
+{
+    struct sw_str word;
+    int n = 0;
+
+    for (; sw_str_split(&spelling, ' ', &word); n++) {
+        if (word.p[0] == '-' ? find_word(w, word) < 0
+                             : n >= w->argc || !is_same_word(word, sw_str(w->argv[n])))
+            return 0;
+    }
+    return n;
+}
+
+/* Returns the operation with the longest matching name or old name, or NULL. *spelling is set to
+ * the name that matched. */
+static const struct sw_operation *find_command(const struct words *w, struct sw_str *spelling)
+{
+    const struct sw_operation *best = NULL;
+    const struct sw_operation *op;
+    int longest = 0;
+
+    for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
+        struct sw_str old_names = sw_str(op->old_names);
+        struct sw_str name = sw_str(op->name);
+
+        do {
+            if (match(name, w) > longest) {
+                longest = match(name, w);
+                best = op;
+                *spelling = name;
+            }
+        } while (sw_str_split(&old_names, '|', &name));
+    }
+    return best;
+}
+
+static void drop_command(struct words *w, struct sw_str spelling)
+{
+    struct sw_str word;
+
+    while (sw_str_split(&spelling, ' ', &word))
+        drop_words(w, word.p[0] == '-' ? find_word(w, word) : 0, 1);
+}
+
+/* Prints the summaries of the commands of one noun. Returns false if there is no such noun. */
+static bool print_noun(const char *noun, FILE *to)
+{
+    const struct sw_operation *op;
+    bool any = false;
+
+    for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
+        if (is_same_word(cli_noun(op), sw_str(noun))) {
+            cli_print_summary(op, to);
+            any = true;
+        }
+    }
+    return any;
+}
+
+/* Reports an unknown command. It suggests the two words in reverse order if that is a command, else
+ * a similar verb of the same noun, else a similar command. */
+static int report_unknown(const struct words *w)
+{
+    bool has_verb = w->argc > 1 && w->argv[1][0] != '-';
+    struct words reversed = {2, (char *[]){w->argv[1], w->argv[0], NULL}};
+    struct sw_str names[COMMANDS_MAX];
+    const struct sw_operation *op = has_verb ? find_command(&reversed, names) : NULL;
+    struct sw_buf typed = {0};
+    struct sw_buf hint = {0};
+    size_t n = 0;
+
+    if (op != NULL)
+        names[n++] = sw_str(op->name);
+    for (int pass = 0; pass < 2 && n == 0; pass++) {
+        for (size_t i = 0; (op = sw_operation_at(i)) != NULL && n < COMMANDS_MAX; i++) {
+            if (pass == 1 || is_same_word(cli_noun(op), sw_str(w->argv[0])))
+                names[n++] = sw_str(op->name);
+        }
+    }
+    sw_buf_cstr(&typed, w->argv[0]);
+    if (n == COMMANDS_MAX || sw_operation_at(n) == NULL) /* a one-word command and its argument */
+        sw_put_choices(&hint, sw_buf_view(&typed), names, NULL, n);
+    if (hint.n == 0 && has_verb)
+        sw_buf_printf(&typed, " %s", w->argv[1]);
+    if (hint.n == 0)
+        sw_put_choices(&hint, sw_buf_view(&typed), names, NULL, n);
+    fprintf(stderr, _("shouwang: there is no command %s%s (see shouwang help)\n"), typed.p, hint.p);
+    sw_buf_free(&typed);
+    sw_buf_free(&hint);
+    return EXIT_USAGE;
+}
+
+/* ---- parsing the arguments --------------------------------------------------------------------
+ */
+
+/* Fills in getopt_long()'s tables. An operation's own options come first, so they take precedence.
+ * --json, --csv and --endpoint are spellings of version 0.2. */
+static void declare_options(struct sw_call *call, struct option *options, struct sw_buf *letters)
+{
+    const struct sw_arg *arg;
+    bool has_endpoint = false;
+
+    sw_buf_cstr(letters, "-:");
+    for (int i = 0; (arg = sw_operation_arg(call->op, (size_t)i)) != NULL; i++) {
+        int takes = arg->type == SW_ARG_FLAG ? no_argument : required_argument;
+        struct sw_buf name = {0};
+
+        if (arg->is_positional)
+            continue;
+        SW_ASSERT(2 * i + 7 < OPTIONS_MAX);
+        cli_put_option(arg, &name);
+        *options++ =
+            (struct option){sw_buf_move(&name, &call->arena).p + 2, takes, NULL, OPTION_OWN + i};
+        if (arg->old_name != NULL)
+            *options++ = (struct option){arg->old_name, takes, NULL, OPTION_OWN + i};
+        if (arg->short_name != 0)
+            sw_buf_printf(letters, "%c%s", arg->short_name, takes == no_argument ? "" : ":");
+        has_endpoint |= strcmp(arg->name, "endpoint") == 0;
+    }
+    *options++ = (struct option){"format", required_argument, NULL, OPTION_FORMAT};
+    *options++ = (struct option){"json", no_argument, NULL, OPTION_JSON};
+    *options++ = (struct option){"csv", no_argument, NULL, OPTION_CSV};
+    if (call->op->kind == SW_OP_COMMAND && !has_endpoint)
+        *options++ = (struct option){"endpoint", required_argument, NULL, OPTION_ENDPOINT};
+    *options = (struct option){NULL, 0, NULL, 0};
+}
+
+static enum sw_status add_positional(struct sw_call *call, const char *value)
+{
+    const struct sw_arg *arg;
+
+    for (size_t i = 0; (arg = sw_operation_arg(call->op, i)) != NULL; i++) {
+        if (arg->is_positional && (arg->is_repeated || sw_arg(call, arg->name).p == NULL)) {
+            sw_call_add_arg(call, sw_str(arg->name), sw_str(value));
+            return SW_STATUS_OK;
+        }
+    }
+    return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("unexpected argument %s"), value);
+}
+
+/* Commands now go through the control socket. An endpoint of some other daemon is refused, because
+ * ignoring it would change the wrong county. */
+static enum sw_status check_endpoint(struct sw_call *call, const char *address)
+{
+    const struct sw_config *config = sw_call_config(call);
+
+    for (size_t i = 0; config != NULL && i < config->n_routers; i++) {
+        if (strcmp(config->router[i], address) == 0)
+            return SW_STATUS_OK;
+    }
+    return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                        _("--endpoint is not one of this daemon's; select the daemon with "
+                          "--config, or use its HTTP API"));
+}
+
+static enum sw_status set_output(struct sw_call *call, enum sw_output output)
+{
+    if (call->output != SW_OUTPUT_TABLE && call->output != output)
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("only one format can be chosen"));
+    call->output = output;
+    return SW_STATUS_OK;
+}
+
+static enum sw_status take_option(struct sw_call *call, int option, const char *typed)
+{
+    const struct sw_arg *arg;
+    enum sw_output output;
+
+    switch (option) {
+    case OPTION_POSITIONAL: return add_positional(call, optarg);
+    case OPTION_JSON: return set_output(call, SW_OUTPUT_JSON_LINES);
+    case OPTION_CSV: return set_output(call, SW_OUTPUT_CSV);
+    case OPTION_ENDPOINT: return check_endpoint(call, optarg);
+    case OPTION_FORMAT:
+        return sw_output_parse(sw_str(optarg), &output)
+                   ? set_output(call, output)
+                   : sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                                  _("format must be table, json or csv"));
+    case ':': return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("%s needs a value"), typed);
+    default: break;
+    }
+    for (int i = 0; (arg = sw_operation_arg(call->op, (size_t)i)) != NULL; i++) {
+        if (option == OPTION_OWN + i || option == arg->short_name) {
+            sw_call_add_arg(call, sw_str(arg->name),
+                            arg->type == SW_ARG_FLAG ? SW_STR("true") : sw_str(optarg));
+            return SW_STATUS_OK;
+        }
+    }
+    return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("unknown option %s"), typed);
+}
+
+static enum sw_status parse_arguments(struct sw_call *call, const struct words *w)
+{
+    struct option options[OPTIONS_MAX];
+    struct sw_buf letters = {0};
+    char **argv = w->argv - 1; /* getopt_long() skips the first word */
+    enum sw_status status = SW_STATUS_OK;
+
+    declare_options(call, options, &letters);
+    opterr = 0;
+    while (status == SW_STATUS_OK) {
+        const char *typed = argv[optind];
+        int option = getopt_long(w->argc + 1, argv, letters.p, options, NULL);
+
+        if (option == -1)
+            break;
+        status = take_option(call, option, typed);
+    }
+    while (status == SW_STATUS_OK && optind <= w->argc) /* the words after "--" */
+        status = add_positional(call, argv[optind++]);
+    sw_buf_free(&letters);
+    return status;
+}
+
+/* Adds the defaults that differ from the HTTP API's. */
+static void add_defaults(struct sw_call *call)
+{
+    const struct sw_operation *op = call->op;
+    const struct passwd *user;
+    const struct sw_arg *arg;
+
+    for (size_t i = 0; (arg = sw_operation_arg(op, i)) != NULL; i++) {
+        if (strcmp(arg->name, "by") == 0 && !arg->is_required && sw_arg(call, "by").n == 0 &&
+            (user = getpwuid(getuid())) != NULL)
+            sw_arg_set(call, "by", sw_str(user->pw_name));
+    }
+    if (op->default_limit > 0 && call->output != SW_OUTPUT_CSV && sw_arg(call, "limit").p == NULL)
+        sw_arg_set(call, "limit", sw_arena_printf(&call->arena, "%u", op->default_limit));
+    if (call->output == SW_OUTPUT_JSON_LINES && op->list != NULL && op->list->settled != NULL)
+        sw_arg_set(call, "all", SW_STR("true")); /* as in version 0.2 */
+}
+
+/* ---- printing the outcome ---------------------------------------------------------------------
+ */
+
+static void print_result(struct sw_call *call, const struct sw_json *result)
+{
+    const struct sw_json *note = sw_json_first(result, "notes");
+
+    sw_operation_print(call->op, result, call->output, stdout);
+    fflush(stdout);
+    if (call->output == SW_OUTPUT_JSON)
+        return;
+    if (note == NULL && call->op->event != NULL)
+        fprintf(stderr, _("done: %s %.*s\n"), call->op->name,
+                SW_STR_ARG(sw_json_text(result, "subject")));
+    for (; note != NULL; note = note->next)
+        fprintf(stderr, "%.*s\n", SW_STR_ARG(note->text));
+    if (sw_json_get(result, "next_cursor") != NULL)
+        fprintf(stderr, _("these are the first %lld; --limit N shows more\n"),
+                (long long)sw_json_int(result, "next_cursor"));
+}
+
+/* Errors that arose in this process are printed already; those of the daemon are in "detail". */
+static void on_finished(void *exit_code, struct sw_call *call)
+{
+    struct sw_json *result = NULL;
+    struct sw_err err;
+    int *code = exit_code;
+
+    *code = call->exit_code != 0 ? call->exit_code : EXIT_FAILURE;
+    if (sw_json_parse(&call->arena, sw_buf_view(&call->out), &result, &err) != SW_OK) {
+        sw_call_error(call, &err);
+    } else if (call->status == SW_STATUS_OK) {
+        print_result(call, result);
+        *code = ferror(stdout) != 0 ? EXIT_FAILURE : call->exit_code;
+    } else if (sw_json_text(result, "detail").n > 0) {
+        sw_call_fail(call, call->status, "%.*s", SW_STR_ARG(sw_json_text(result, "detail")));
+    }
+    if (call->status == SW_STATUS_BAD_ARGUMENTS) {
+        cli_print_usage(call->op, stderr);
+        *code = EXIT_USAGE;
+    }
+}
+
+static int run_command(const struct sw_operation *op, const struct words *w, const char *config)
+{
+    struct sw_call *call = sw_call_new(op, NULL, config);
+    enum sw_status status;
+    int code = EXIT_FAILURE;
+
+    call->has_console = true;
+    call->output = SW_OUTPUT_TABLE;
+    call->client = &code;
+    call->respond = on_finished;
+    status = parse_arguments(call, w);
+    if (status == SW_STATUS_OK) {
+        add_defaults(call);
+        sw_call_run(call);
+    } else {
+        sw_call_finish(call, status);
+    }
+    return code;
+}
+
+int main(int argc, char **argv)
+{
+    struct words w = {argc - 1, argv + 1};
+    const char *config = take_config(&w);
+    bool wants_help = take_flag(&w, "--help") || take_flag(&w, "-h");
+    const struct sw_operation *op;
+    struct sw_str spelling;
+    int legacy;
+
+    sw_i18n_init();
+    sw_local_time_configure(config);
+    if (w.argc > 0 && strcmp(w.argv[0], "help") == 0) {
+        wants_help = true;
+        drop_words(&w, 0, 1);
+    }
+    if (w.argc > 1 && strcmp(w.argv[0], "--json") == 0) { /* version 0.2 took it anywhere */
+        char *option = w.argv[0];
+
+        drop_words(&w, 0, 1);
+        w.argv[w.argc++] = option;
+    }
+    if (w.argc == 0) {
+        cli_print_overview(wants_help ? stdout : stderr);
+        return wants_help ? EXIT_SUCCESS : EXIT_USAGE;
+    }
+    if (match(SW_STR("version"), &w) + match(SW_STR("--version"), &w) + match(SW_STR("-V"), &w) > 0)
+        return printf("shouwang %s\n", sw_version) > 0 ? EXIT_SUCCESS : EXIT_FAILURE;
+    op = find_command(&w, &spelling);
+    if (cli_run_legacy(op == NULL ? 0 : match(spelling, &w), w.argc, w.argv, config, wants_help,
+                       &legacy))
+        return legacy;
+    if (op == NULL)
+        return w.argc == 1 && print_noun(w.argv[0], wants_help ? stdout : stderr)
+                   ? (wants_help ? EXIT_SUCCESS : EXIT_USAGE)
+                   : report_unknown(&w);
+    if (wants_help) {
+        cli_print_help(op, stdout);
+        return EXIT_SUCCESS;
+    }
+    drop_command(&w, spelling);
+    return run_command(op, &w, config);
+}

@@ -1,0 +1,163 @@
+/* operations.c - serves the operation table over HTTP, under /api/v1.
+ *
+ * A query takes its arguments from the query string, and a command from a JSON body. Errors are
+ * RFC 9457 problems. The parameter "format" selects JSON (the default), CSV or a text table. */
+#include "api_internal.h"
+#include <shouwang/base/url.h>
+#include <stdlib.h>
+
+/* Returns the operation served at `path`, or NULL. *is_old is set for a path of version 0.2. */
+static const struct sw_operation *find_operation(struct sw_str path, bool *is_old)
+{
+    const struct sw_operation *op;
+    struct sw_buf own = {0};
+
+    for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
+        sw_buf_clear(&own);
+        sw_operation_path(op, &own);
+        *is_old = op->old_path != NULL && sw_str_is(path, op->old_path);
+        if (op->place != SW_RUNS_LOCALLY && (*is_old || sw_str_eq(path, sw_buf_view(&own))))
+            break;
+    }
+    sw_buf_free(&own);
+    return op;
+}
+
+static void send_formatted(struct sw_exchange *x, struct sw_call *call)
+{
+    struct sw_json *result;
+    char *text = NULL;
+    size_t size = 0;
+    FILE *out = open_memstream(&text, &size);
+
+    SW_ASSERT(out != NULL);
+    if (sw_json_parse(&call->arena, sw_buf_view(&call->out), &result, NULL) == SW_OK)
+        sw_operation_print(call->op, result, call->output, out);
+    fclose(out);
+    sw_exchange_answer(x, SW_STATUS_OK,
+                       call->output == SW_OUTPUT_CSV ? "text/csv; charset=utf-8"
+                                                     : "text/plain; charset=utf-8",
+                       (struct sw_str){text, size});
+    free(text);
+}
+
+static void respond(void *exchange, struct sw_call *call)
+{
+    if (call->status == SW_STATUS_STILL_RUNNING) {
+        sw_exchange_set(exchange, "Retry-After", "0");
+        sw_exchange_answer(exchange, (int)call->status, "application/json", SW_STR("{}"));
+    } else if (call->status == SW_STATUS_OK && call->output != SW_OUTPUT_JSON) {
+        send_formatted(exchange, call);
+    } else {
+        sw_exchange_answer(exchange, (int)call->status,
+                           call->status == SW_STATUS_OK ? "application/json"
+                                                        : "application/problem+json",
+                           sw_buf_view(&call->out));
+    }
+}
+
+/* Answers a request to a path of version 0.2, where a list was a bare array. */
+static void respond_as_before(void *exchange, struct sw_call *call)
+{
+    struct sw_json *result;
+
+    sw_exchange_set(exchange, "Deprecation", "@1798761600"); /* RFC 9745: 1 January 2027 */
+    if (call->status == SW_STATUS_OK && call->op->kind == SW_OP_LIST &&
+        sw_json_parse(&call->arena, sw_arena_str(&call->arena, sw_buf_view(&call->out)), &result,
+                      NULL) == SW_OK) {
+        sw_buf_clear(&call->out);
+        sw_jw_value(&(struct sw_jw){.out = &call->out}, sw_json_get(result, "items"));
+    }
+    respond(exchange, call);
+}
+
+static enum sw_status read_query(struct sw_call *call, struct sw_str rest)
+{
+    struct sw_str pair;
+
+    while (sw_str_split(&rest, '&', &pair)) {
+        struct sw_str encoded = pair;
+        struct sw_buf decoded = {0};
+        struct sw_str name = SW_STR("");
+        struct sw_str value;
+
+        if (!sw_str_split(&encoded, '=', &name) || name.n == 0)
+            continue;
+        if (!sw_query_get(pair, sw_arena_str(&call->arena, name).p, &decoded))
+            return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                                _("the query string must consist of percent-encoded name=value "
+                                  "pairs"));
+        value = sw_buf_move(&decoded, &call->arena);
+        if (!sw_str_is(name, "format"))
+            sw_call_add_arg(call, name, value);
+        else if (!sw_output_parse(value, &call->output))
+            return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                                _("format must be table, json or csv"));
+    }
+    return SW_STATUS_OK;
+}
+
+static enum sw_status read_request(struct sw_call *call, struct sw_exchange *x,
+                                   const struct sw_http_incoming *in)
+{
+    const char *method;
+
+    if (call->op == NULL)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND,
+                            _("there is no such operation; `shouwang schema openapi` lists them"));
+    method = sw_operation_method(call->op);
+    if (!sw_str_is(in->method, method) && !(method[0] == 'G' && sw_str_is(in->method, "HEAD"))) {
+        sw_exchange_set(x, "Allow", method);
+        return sw_call_fail(call, SW_STATUS_WRONG_METHOD, _("use the method %s"), method);
+    }
+    if (in->body.n > 0 && !sw_call_add_json(call, in->body))
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                            _("the body must be a JSON object with one member per argument"));
+    return read_query(call, in->query);
+}
+
+struct sw_call *sw_http_call_new(struct sw_api *api, struct sw_exchange *x,
+                                 const struct sw_http_incoming *in)
+{
+    struct sw_str language = sw_exchange_get(x, "Accept-Language");
+    bool is_old = false;
+    struct sw_call *call = sw_call_new(find_operation(in->path, &is_old), api, NULL);
+    enum sw_language before;
+    enum sw_status status;
+
+    call->client = x;
+    call->respond = is_old ? respond_as_before : respond;
+    call->idempotency_key = sw_arena_str(&call->arena, sw_exchange_get(x, "Idempotency-Key"));
+    if (language.n > 0)
+        call->language =
+            sw_str_starts(language, SW_STR("zh")) ? SW_LANGUAGE_CHINESE : SW_LANGUAGE_ENGLISH;
+    before = sw_language_use(call->language);
+    status = read_request(call, x, in);
+    sw_language_use(before);
+    if (status != SW_STATUS_OK) {
+        sw_call_finish(call, status);
+        return NULL;
+    }
+    if (is_old && call->op->list != NULL && call->op->list->settled != NULL)
+        sw_call_add_arg(call, SW_STR("all"), SW_STR("true"));
+    return call;
+}
+
+static void on_control_request(void *api, struct sw_exchange *x, const struct sw_http_incoming *in)
+{
+    struct sw_call *call = sw_http_call_new(api, x, in);
+
+    if (call != NULL)
+        sw_call_run(call);
+}
+
+void sw_operations_install(struct sw_httpd *control, struct sw_api *api)
+{
+    const struct sw_operation *op;
+
+    sw_httpd_route(control, "/api/v1/", on_control_request, api);
+    for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
+        if (op->old_path != NULL)
+            sw_httpd_route(control, op->old_path, on_control_request, api);
+    }
+}

@@ -1,0 +1,177 @@
+/* call.h - one invocation of an operation: its arguments, its caller and its result.
+ *
+ * A client (the CLI or an HTTP route) creates a call, adds arguments and runs it. The handler reads
+ * the arguments with sw_arg() and its relatives and writes members into call->w, rows with
+ * SW_CALL_ROW, or text into call->text. A failed call returns an RFC 9457 problem instead.
+ * Layer: api. Strings returned here belong to the call's arena unless stated otherwise. */
+#ifndef SHOUWANG_API_CALL_H
+#define SHOUWANG_API_CALL_H
+
+#include <shouwang/api/operation.h>
+#include <shouwang/engine/viewer.h>
+
+struct sw_api;
+struct sw_config;
+struct sw_query;
+struct sw_submission;
+
+enum sw_caller_kind {
+    SW_CALLER_LOCAL,  /* has access to the control socket or the database, and may do everything */
+    SW_CALLER_PERSON, /* is logged in to the pages */
+    SW_CALLER_TOKEN   /* another system, with an API token */
+};
+
+struct sw_call {
+    const struct sw_operation *op;
+    struct sw_arena arena;
+    struct sw_json args; /* an object of strings, and of arrays of strings */
+    enum sw_caller_kind caller;
+    const struct sw_viewer *viewer; /* name, areas and permissions; NULL for a local caller */
+    struct sw_str idempotency_key;  /* if set, repeating a command with it changes nothing */
+    enum sw_output output;          /* the format in which the client will show the result */
+    enum sw_language language;      /* of messages */
+
+    /* The environment. Handlers use sw_call_config(), sw_call_engine() and their relatives. */
+    struct sw_api *api; /* the running daemon; NULL in any other process */
+    bool has_console;   /* true in the CLI, where errors and notes are printed at once */
+    const char *config_path;
+    struct sw_config *config;
+    struct sw_ruleset *rules;
+    bool has_compiled_rules;
+    struct sw_query *query;
+    struct sw_engine *engine;
+
+    /* The result. */
+    struct sw_jw w;    /* the result object, already open */
+    struct sw_jw rows; /* the array of a list's rows, already open */
+    FILE *text;        /* for operations whose result is text; becomes the member "text" */
+    int exit_code;     /* the CLI's, if a successful call found faults; normally 0 */
+    enum sw_status status;
+    struct sw_buf out; /* after sw_call_finish(): the result or the problem, as JSON */
+
+    /* Receives the finished call, at most once per client. `client` is NULL while none waits. */
+    void (*respond)(void *client, struct sw_call *call);
+    void *client;
+
+    /* Private to api/. */
+    struct sw_buf row_text, detail, notes;
+    char *captured;
+    size_t captured_size;
+    uint32_t offset, limit, n_rows;
+    struct sw_submission *submission;
+};
+
+/* ---- for clients ------------------------------------------------------------------------------
+ */
+
+/* Creates a call of a local caller. `api` is the daemon, or NULL outside it, where `config_path`
+ * (borrowed) is read when it is first needed. */
+struct sw_call *sw_call_new(const struct sw_operation *op, struct sw_api *api,
+                            const char *config_path);
+/* Adds a value of an argument; both strings are copied. It is checked when the call runs. */
+void sw_call_add_arg(struct sw_call *call, struct sw_str name, struct sw_str value);
+/* Adds the members of a JSON object as arguments. Returns false if `text` is not an object of
+ * scalars and arrays of scalars. */
+bool sw_call_add_json(struct sw_call *call, struct sw_str text);
+/* Checks the arguments and the caller's permission, and runs the handler in the process where it
+ * belongs. call->respond receives the outcome, in the daemon possibly later, and the call is then
+ * freed. */
+void sw_call_run(struct sw_call *call);
+/* Completes a call: builds call->out, passes the call to call->respond and frees it. If the handler
+ * queued events and `status` is SW_STATUS_OK, all that happens after they are committed. */
+void sw_call_finish(struct sw_call *call, enum sw_status status);
+/* Frees a call that was never run. */
+void sw_call_free(struct sw_call *call);
+
+/* ---- for handlers: arguments ------------------------------------------------------------------
+ */
+
+/* Returns an argument's value, NUL-terminated, or {NULL, 0} if it was not given. The operation must
+ * declare the name. */
+struct sw_str sw_arg(const struct sw_call *call, const char *name);
+/* Returns the first value of a repeated argument, or NULL. Its `next` is the following value. */
+const struct sw_json *sw_arg_values(const struct sw_call *call, const char *name);
+/* Returns a numeric argument, or `fallback` if it was not given. */
+int64_t sw_arg_number(const struct sw_call *call, const char *name, int64_t fallback);
+/* Returns whether a flag was set. */
+bool sw_arg_flag(const struct sw_call *call, const char *name);
+/* Replaces an argument's value by a copy of `value`, or removes it if `value` is empty. */
+void sw_arg_set(struct sw_call *call, const char *name, struct sw_str value);
+
+/* ---- for handlers: the environment ------------------------------------------------------------
+ */
+
+/* Returns the configuration, or NULL after recording the errors in it. */
+const struct sw_config *sw_call_config(struct sw_call *call);
+/* Returns the active rules in the daemon, and elsewhere those of the configured folder. Returns
+ * NULL, without recording an error, if they do not compile. */
+const struct sw_ruleset *sw_call_rules(struct sw_call *call);
+/* Returns a read-only connection to the database, which the call owns, or NULL after recording the
+ * error. */
+struct sw_query *sw_call_database(struct sw_call *call);
+/* Returns the daemon's engine, or outside the daemon one that is loaded from the database and that
+ * the call owns. Returns NULL after recording the error. */
+const struct sw_engine *sw_call_engine(struct sw_call *call);
+/* Runs another operation in the daemon, from outside it, and waits for the result. `args` is a JSON
+ * object or NULL. Returns the status and stores the result or problem in *result. Returns
+ * SW_STATUS_UNAVAILABLE, with *result NULL and the reason in *err, if the daemon does not answer.
+ */
+enum sw_status sw_call_daemon(struct sw_call *call, const struct sw_operation *op,
+                              const struct sw_json *args, struct sw_json **result,
+                              struct sw_err *err);
+
+/* ---- for handlers: the result -----------------------------------------------------------------
+ */
+
+/* Records an error message as one line of the problem's detail, and returns `status`. */
+enum sw_status sw_call_fail(struct sw_call *call, enum sw_status status, const char *fmt, ...)
+    SW_PRINTF(3, 4);
+/* Records the text of `err` in the same way, and returns the status that matches its code. */
+enum sw_status sw_call_error(struct sw_call *call, const struct sw_err *err);
+/* Records a confirmation or hint. It becomes an entry of "notes", which the CLI prints to stderr.
+ */
+void sw_call_note(struct sw_call *call, const char *fmt, ...) SW_PRINTF(2, 3);
+/* Counts one row of a list. Returns true if it is on the requested page, and the handler is then to
+ * write it to call->rows. */
+bool sw_call_next_row(struct sw_call *call);
+/* Returns how many rows, counted from the first, a handler needs to produce at most. */
+uint32_t sw_call_rows_needed(const struct sw_call *call);
+/* Produces one row of a list from a ROW macro, as described in engine/lists.h. */
+#define SW_CALL_ROW(call, columns, ROW)                                                            \
+    (sw_call_next_row(call) ? SW_PUT_ROW(&(call)->rows, columns, ROW) : (void)0)
+
+/* ---- for handlers: commands -------------------------------------------------------------------
+ */
+
+/* Queues a CloudEvent that is submitted to the engine once the handler has returned SW_STATUS_OK.
+ * `data` is a JSON object and is copied. If the engine refuses the event, the call fails with the
+ * engine's reason. Only in the daemon. */
+void sw_call_submit(struct sw_call *call, const char *type, struct sw_str subject,
+                    const struct sw_json *data);
+/* Sets a function that runs after the queued events were committed and accepted. It may add to the
+ * result, and returns the final status. */
+void sw_call_then(struct sw_call *call, enum sw_status (*then)(struct sw_call *call));
+
+/* Handles a command that is a single event of type op->event. The first argument, which has a kind,
+ * is its subject, and all other arguments are its data. */
+enum sw_status sw_call_event_command(struct sw_call *call);
+/* Handles a query that returns the rows of op->list. Finished rows are left out, unless the
+ * operation has a flag "all" and it is set. */
+enum sw_status sw_call_county_list(struct sw_call *call);
+
+/* ---- for the daemon ---------------------------------------------------------------------------
+ */
+
+/* Prepares `api` for running calls. */
+void sw_calls_start(struct sw_api *api);
+/* Fails the calls that run in child processes or have not been submitted yet. Call this before the
+ * service is closed. */
+void sw_calls_stop(struct sw_api *api);
+/* Releases what sw_calls_start() allocated. Call this after the service is closed. */
+void sw_calls_free(struct sw_api *api);
+/* Runs the worker process of one SW_RUNS_ON_DATABASE call, which the daemon starts as
+ * `shouwangd --worker`. Reads the request from stdin, writes the outcome to stdout and returns the
+ * exit code. */
+int sw_worker_main(void);
+
+#endif

@@ -1,0 +1,36 @@
+/* daemon.h - the components of the running daemon that operations work on.
+ * Layer: api. main.c owns all of them, and they outlive every call. */
+#ifndef SHOUWANG_API_DAEMON_H
+#define SHOUWANG_API_DAEMON_H
+
+#include <shouwang/delivery/outbox.h>
+#include <shouwang/intake/endpoints.h>
+#include <shouwang/service/service.h>
+
+struct sw_calls;
+struct sw_config;
+struct sw_exchange;
+
+struct sw_api {
+    const struct sw_config *config;
+    struct ev_loop *loop;
+    struct sw_service *service;
+    struct sw_outbox *outbox;
+    const struct sw_gateways *gateways;
+    const struct sw_router *router, *secure; /* NULL if not configured */
+    struct sw_credentials *credentials;
+    struct sw_sub *const *subs;
+    size_t n_subs;
+    struct sw_calls *calls;          /* see sw_calls_start() */
+    const char *database, *snapshot; /* paths */
+    sw_time started;
+
+    /* Loads the rule files again, and answers when that is decided. */
+    void (*reload)(void *ctx, struct sw_exchange *x, struct sw_str query);
+    void *ctx;
+    bool last_reload_good;
+    sw_time last_reload;
+    struct sw_str held; /* why the newest rule files wait for a release; empty if they do not */
+};
+
+#endif

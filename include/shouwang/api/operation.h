@@ -1,0 +1,165 @@
+/* operation.h - the table of operations: every query and command is declared once, as one row.
+ *
+ * The command line and its help, the manual page, completion, the HTTP routes, the permission
+ * checks and the OpenAPI document are all generated from these rows. The rows of one noun and their
+ * handlers are in one file of daemon/api/nouns/.
+ * Layer: api. Everything here is constant and lives as long as the program. */
+#ifndef SHOUWANG_API_OPERATION_H
+#define SHOUWANG_API_OPERATION_H
+
+#include <shouwang/base/i18n.h>
+#include <shouwang/engine/lists.h>
+#include <stdio.h>
+
+struct sw_call;
+
+/* The outcome of a call. The values are HTTP status codes (RFC 9110, section 15). */
+enum sw_status {
+    SW_STATUS_PENDING = 0, /* the handler will call sw_call_finish() later */
+    SW_STATUS_OK = 200,
+    SW_STATUS_STILL_RUNNING = 202, /* the client is to repeat the request */
+    SW_STATUS_BAD_ARGUMENTS = 400, /* missing, unknown or malformed; the CLI exits with 2 */
+    SW_STATUS_UNAUTHORIZED = 401,
+    SW_STATUS_FORBIDDEN = 403,
+    SW_STATUS_NOT_FOUND = 404,
+    SW_STATUS_WRONG_METHOD = 405,
+    SW_STATUS_CONFLICT = 409, /* not possible in the current state */
+    SW_STATUS_INVALID = 422,  /* well-formed, but a value is not acceptable */
+    SW_STATUS_TOO_MANY_REQUESTS = 429,
+    SW_STATUS_FAILED = 500,
+    SW_STATUS_UNAVAILABLE = 503 /* the same call may succeed later */
+};
+
+enum sw_arg_type {
+    SW_ARG_TEXT,
+    SW_ARG_NUMBER, /* a whole number, not negative */
+    SW_ARG_FLAG,
+    SW_ARG_DATE, /* 2026-11-21 */
+    SW_ARG_MONTH /* 2026-11 */
+};
+
+/* One argument of an operation. */
+struct sw_arg {
+    /* The name in a query string or JSON body. "if_state" is the option --if-state. */
+    const char *name;
+    const char *placeholder; /* stands for the value in help texts: "NUMBER"; NULL for a flag */
+    const char *help;        /* marked with N_() */
+    enum sw_arg_type type;
+    /* If set, the value identifies an object of this kind, such as "case" or "area". It may be
+     * pasted as a list or message prints it, and reaches the handler as a bare id. */
+    const char *kind;
+    const char *choices; /* the allowed values, as in "month|rule|town"; NULL allows any */
+    bool is_required;
+    bool is_positional;   /* given without an option name on the command line */
+    bool is_repeated;     /* takes several values */
+    char short_name;      /* a one-letter option; 0 if there is none */
+    const char *old_name; /* the option's name in version 0.2, if it was different */
+};
+
+/* Defines the argument list of a table row. */
+#define SW_ARGS(...) ((const struct sw_arg[]){__VA_ARGS__, {NULL}})
+/* A required positional argument that identifies one object. */
+#define SW_ARG_ID(object, placeholder, help)                                                       \
+    {                                                                                              \
+        object, placeholder, help, .kind = (object), .is_required = true, .is_positional = true    \
+    }
+/* The author and the reason that are recorded with a change. If the author is not required, the CLI
+ * fills in the login name. For a person or token, the server always sets the author itself. */
+#define SW_ARG_BY(required)                                                                        \
+    {                                                                                              \
+        "by", "NAME", N_("the person who makes this change"), .is_required = (required)            \
+    }
+#define SW_ARG_REASON(required)                                                                    \
+    {                                                                                              \
+        "reason", "TEXT", N_("the reason for this change"), .is_required = (required)              \
+    }
+#define SW_ARGS_SIGNED SW_ARG_BY(true), SW_ARG_REASON(true)
+
+enum sw_operation_kind {
+    SW_OP_LIST, /* GET; returns {"items": […], "next_cursor": …} and takes limit and cursor */
+    SW_OP_DOCUMENT, /* GET; returns one object */
+    SW_OP_COMMAND   /* POST; returns {"outcome": "done", …}, or fails and changes nothing */
+};
+
+/* The process in which the handler of an operation runs. */
+enum sw_operation_place {
+    /* On the daemon's loop, so the handler must be quick. It fails while the daemon is down. */
+    SW_RUNS_IN_DAEMON,
+    /* In a forked copy of the daemon, which has the current engine but must not use the database
+     * or _(). While the daemon is down, the CLI loads the engine from the database instead. */
+    SW_RUNS_ON_ENGINE,
+    /* In a process that opens the database for reading: the CLI, or a worker of the daemon. */
+    SW_RUNS_ON_DATABASE,
+    /* In the CLI only, because it works on local files. It has no HTTP route. */
+    SW_RUNS_LOCALLY
+};
+
+struct sw_operation {
+    const char *name;    /* a noun and a verb, or a single word: "storm release" */
+    const char *summary; /* one line, marked with N_() */
+    const char *details; /* further help, marked with N_(); may be NULL */
+    const struct sw_arg *args;
+    const char *example; /* the words after the name on a command line; a test runs it */
+    enum sw_operation_kind kind;
+    enum sw_operation_place place;
+
+    /* The enum sw_can bit that a caller needs. With 0, only the control socket is served. */
+    unsigned int permission;
+    /* The argument that names the case, area, household or silence where the caller needs that
+     * permission. If it is NULL or not given, the permission must hold for the whole county. */
+    const char *scope;
+
+    /* Reads the arguments, writes the result and returns the outcome. See call.h. */
+    enum sw_status (*handler)(struct sw_call *call);
+    const char *event;                 /* for sw_call_event_command(): the event type */
+    const struct sw_county_list *list; /* for sw_call_county_list(): the rows and columns */
+
+    const struct sw_column *columns; /* of a list's rows, or of a document's members */
+    size_t n_columns;
+    uint32_t default_limit; /* rows that the CLI prints without --limit; 0 prints all */
+    /* Prints a result for people. If NULL, the columns or the result's "text" are printed. */
+    void (*render)(const struct sw_json *result, FILE *out);
+    bool has_own_csv; /* if CSV is wanted, the handler writes it to call->text */
+
+    const char *old_names; /* spellings of version 0.2, separated by '|' */
+    const char *old_path;  /* the path on the control socket in version 0.2 */
+};
+#define SW_COLUMNS(array) .columns = (array), .n_columns = SW_COUNTOF(array)
+
+/* A group of operations. The array ends with a row whose name is NULL. */
+struct sw_noun {
+    const char *section; /* its heading in the top-level help, marked with N_() */
+    const struct sw_operation *operations;
+};
+
+/* Returns the i-th noun in the order of the help text, or NULL after the last. */
+const struct sw_noun *sw_noun_at(size_t i);
+/* Returns the i-th operation of all nouns, or NULL after the last. */
+const struct sw_operation *sw_operation_at(size_t i);
+/* Returns the operation with exactly this name, or NULL. */
+const struct sw_operation *sw_operation_find(struct sw_str name);
+/* Returns the i-th argument, or NULL after the last. A list's own arguments are followed by "limit"
+ * and "cursor". */
+const struct sw_arg *sw_operation_arg(const struct sw_operation *op, size_t i);
+/* Returns the output columns and stores their number in *n, which is 0 if none are declared. */
+const struct sw_column *sw_operation_columns(const struct sw_operation *op, size_t *n);
+/* Appends the HTTP path, such as "/api/v1/storm/release", to `out`. */
+void sw_operation_path(const struct sw_operation *op, struct sw_buf *out);
+/* Returns the HTTP method: "POST" for a command, and "GET" for a query. */
+const char *sw_operation_method(const struct sw_operation *op);
+
+enum sw_output {
+    SW_OUTPUT_JSON,      /* the result as the HTTP API returns it */
+    SW_OUTPUT_TABLE,     /* text for people, in the current language */
+    SW_OUTPUT_CSV,       /* RFC 4180 with a byte order mark, for spreadsheets */
+    SW_OUTPUT_JSON_LINES /* one row per line: the --json option of version 0.2 */
+};
+
+/* Parses "json", "table" or "csv". Returns false, leaving *out unchanged, for any other word. */
+bool sw_output_parse(struct sw_str word, enum sw_output *out);
+/* Prints the successful result of an operation. A result without columns becomes, in CSV, one row
+ * per value with its path and the value. */
+void sw_operation_print(const struct sw_operation *op, const struct sw_json *result,
+                        enum sw_output output, FILE *out);
+
+#endif

@@ -1,0 +1,40 @@
+/* text_table.h - tables for terminals and spreadsheets, and the labels of stored words.
+ * Columns are aligned by display width, in which a Chinese character counts as two.
+ * Layer: report. */
+#ifndef SHOUWANG_REPORT_TEXT_TABLE_H
+#define SHOUWANG_REPORT_TEXT_TABLE_H
+
+#include <shouwang/engine/lists.h>
+#include <stdio.h>
+
+struct sw_text_table;
+
+enum sw_align { SW_ALIGN_LEFT, SW_ALIGN_RIGHT };
+
+struct sw_heading {
+    const char *title; /* marked with N_() */
+    enum sw_align align;
+};
+
+/* Creates an empty table with n columns, at most 64. Printing it frees it. */
+struct sw_text_table *sw_text_table_new(const struct sw_heading *columns, size_t n);
+/* Appends a copy of the next cell, row by row. Only a row's last cell may have several lines. */
+void sw_text_table_add(struct sw_text_table *t, struct sw_str text);
+/* Creates a table from a JSON array of objects, with the columns that have titles. */
+struct sw_text_table *sw_text_table_of(const struct sw_column *column, size_t n,
+                                       const struct sw_json *rows);
+/* Prints the table with aligned columns and frees it. If `to` is NULL, it only frees it. */
+void sw_text_table_print(struct sw_text_table *t, FILE *to);
+/* Prints the table as CSV (RFC 4180) with a byte order mark, and frees it. A cell that a
+ * spreadsheet would run as a formula gets an apostrophe in front. */
+void sw_text_table_print_csv(struct sw_text_table *t, FILE *to);
+/* Prints a JSON array of objects as a table. */
+void sw_rows_print(const struct sw_column *column, size_t n, const struct sw_json *rows, FILE *to);
+
+/* Returns the label of a stored word in the current language: "open" becomes 待核实. An unknown
+ * word, which must be NUL-terminated, is returned as it is. */
+const char *sw_label(struct sw_str word);
+/* Returns the label of a kind of step in the same way: "raised" becomes 预警. */
+const char *sw_step_label(struct sw_str word);
+
+#endif
