@@ -1,21 +1,21 @@
 /* replica.h - checks log replay. A second engine (the replica) replays the inputs of a live engine
  * and loads its persisted event rows. It must end up with the same facts without making any
  * decision. */
-#ifndef TESTS_LEARNT_H
-#define TESTS_LEARNT_H
+#ifndef TESTS_REPLICA_H
+#define TESTS_REPLICA_H
 
 #include "engine/rooms.h"
 #include "tap.h"
 
-struct learnt {
+struct replica {
     struct sw_engine *e;
     uint32_t compared, differs, unread;
 };
 
 /* Replays an input that the live engine has applied with effects `fx`. For a change of rules, set
  * the new rules on the replica first. */
-static inline void learnt_take(struct learnt *l, const struct sw_input *in,
-                               const struct sw_effects *fx)
+static inline void replica_apply(struct replica *l, const struct sw_input *in,
+                                 const struct sw_effects *fx)
 {
     l->unread += !sw_engine_learn(l->e, in);
     for (size_t i = 0; i < fx->kept.n; i++) {
@@ -28,14 +28,14 @@ static inline void learnt_take(struct learnt *l, const struct sw_input *in,
 
 /* Compares the replica's facts with the live engine's and counts a mismatch. Call it only when no
  * tick is due. */
-static inline void learnt_compare(struct learnt *l, const struct sw_engine *lived)
+static inline void replica_compare(struct replica *l, const struct sw_engine *lived)
 {
     l->compared++;
     if (sw_engine_facts(l->e) != sw_engine_facts(lived) && l->differs++ == 0)
         note("other facts after input %lld", (long long)lived->ctx.seq);
 }
 
-static inline bool learnt_hits(const struct sw_engine *e)
+static inline bool replica_has_hits(const struct sw_engine *e)
 {
     bool any = false;
 
@@ -48,7 +48,7 @@ static inline bool learnt_hits(const struct sw_engine *e)
 }
 
 /* Runs the three final checks and frees the replica's engine. */
-static inline void learnt_end(struct learnt *l)
+static inline void replica_end(struct replica *l)
 {
     const struct sw_engine *e = l->e;
     uint64_t facts = sw_engine_facts(e);
@@ -59,7 +59,8 @@ static inline void learnt_end(struct learnt *l)
     ok_named(l->compared > 0 && l->differs == 0 && l->unread == 0,
              "who only learns the log knows the same facts");
     ok_named(counts.judged + sw_case_count(e) + e->notices.n + e->sent.n == 0 &&
-                 sw_timer_at(e, 0) == NULL && sw_engine_due(e) == SW_DAY_NEVER && !learnt_hits(e),
+                 sw_timer_at(e, 0) == NULL && sw_engine_due(e) == SW_DAY_NEVER &&
+                 !replica_has_hits(e),
              "and has judged nobody");
     is_read = sw_engine_learn(
         l->e, &(struct sw_input){e->ctx.seq + 1, e->ctx.received, SW_IN_EVENT, SW_STR("{}")});

@@ -19,7 +19,7 @@ static void put_cadre(struct county *c, uint32_t number)
 
     snprintf(subject, sizeof(subject), "cadre/C%u", number);
     snprintf(data, sizeof(data), "\"name\":\"王干部\",\"phone\":\"138%08u\"", number);
-    county_tell(c, "registry.cadre", subject, c->today - 900, data);
+    county_add_event(c, "registry.cadre", subject, c->today - 900, data);
 }
 
 static void put_household(struct county *c, uint32_t h)
@@ -34,12 +34,12 @@ static void put_household(struct county *c, uint32_t h)
              "\"area\":\"%s\",\"name\":\"王秀英\",\"kind\":\"unstable\",\"members_n\":4,"
              "\"income_12m\":60000,\"land_mu\":6,\"house_lived\":true",
              code);
-    county_tell(c, "registry.household", subject, c->today - 900, data);
+    county_add_event(c, "registry.household", subject, c->today - 900, data);
     snprintf(subject, sizeof(subject), "assignment/H%07u", h);
     snprintf(data, sizeof(data),
              "\"household\":\"H%07u\",\"cadre\":\"C%u\",\"from\":\"2020-01-01\"", h,
              h / TO_A_CADRE);
-    county_tell(c, "registry.assignment", subject, c->today - 900, data);
+    county_add_event(c, "registry.assignment", subject, c->today - 900, data);
 }
 
 /* Returns the CPU seconds per alert, and stores the longest single tick in *longest. */
@@ -58,7 +58,7 @@ static double hail(const char *rules, uint32_t households, double *longest)
     }
     county_settle(&c);
     began = bench_cpu();
-    county_tell(&c, "disaster.hail", "area/" COUNTY_CODE, c.today, "\"severity\":5");
+    county_add_event(&c, "disaster.hail", "area/" COUNTY_CODE, c.today, "\"severity\":5");
     c.longest = bench_cpu() - began;
     county_settle(&c);
     sw_engine_count(c.e, &n);

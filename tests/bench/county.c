@@ -25,8 +25,8 @@ void county_apply(struct county *c, enum sw_input_kind kind, struct sw_str body)
     sw_effects_reset(&c->fx);
 }
 
-void county_tell(struct county *c, const char *type, const char *subject, sw_day day,
-                 const char *data)
+void county_add_event(struct county *c, const char *type, const char *subject, sw_day day,
+                      const char *data)
 {
     char date[SW_DATE_SIZE];
     char text[TEXT_BYTES];
@@ -68,7 +68,7 @@ static void put_area(struct county *c, const char *code, const char *kind, uint3
 
     snprintf(subject, sizeof(subject), "area/%s", code);
     snprintf(data, sizeof(data), "\"name\":\"第%u%s\"", number, kind);
-    county_tell(c, "registry.area", subject, c->today - 1000, data);
+    county_add_event(c, "registry.area", subject, c->today - 1000, data);
 }
 
 static void put_village(struct county *c, uint32_t village)
@@ -84,12 +84,12 @@ static void put_village(struct county *c, uint32_t village)
     }
     put_area(c, code, "村", village);
     snprintf(subject, sizeof(subject), "team/T%u", village);
-    county_tell(c, "registry.team", subject, c->today - 1000,
-                "\"name\":\"工作队\",\"gateway\":\"team\"");
+    county_add_event(c, "registry.team", subject, c->today - 1000,
+                     "\"name\":\"工作队\",\"gateway\":\"team\"");
     snprintf(subject, sizeof(subject), "assignment/A%u", village);
     snprintf(data, sizeof(data), "\"area\":\"%s\",\"team\":\"T%u\",\"from\":\"2020-01-01\"", code,
              village);
-    county_tell(c, "registry.assignment", subject, c->today - 1000, data);
+    county_add_event(c, "registry.assignment", subject, c->today - 1000, data);
 }
 
 void county_villages(struct county *c, uint32_t households)

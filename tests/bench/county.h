@@ -25,8 +25,8 @@ uint32_t county_below(struct county *c, uint32_t n); /* Returns a random number 
 
 void county_apply(struct county *c, enum sw_input_kind kind, struct sw_str body);
 /* Applies an event with its data, dated `day`. */
-void county_tell(struct county *c, const char *type, const char *subject, sw_day day,
-                 const char *data);
+void county_add_event(struct county *c, const char *type, const char *subject, sw_day day,
+                      const char *data);
 /* Ticks until nothing is due. */
 void county_settle(struct county *c);
 

@@ -63,7 +63,7 @@ static void on_stored(void *ctx, uint64_t mark)
     d->stored++;
 }
 
-struct department *department_open(const struct service *s, enum door door, int key)
+struct department *department_open(const struct service *s, enum endpoint via, int key)
 {
     struct department *d = sw_calloc(1, sizeof(*d));
     struct sw_publisher_conf conf = {.endpoint = d->endpoint,
@@ -75,9 +75,9 @@ struct department *department_open(const struct service *s, enum door door, int 
 
     d->service = s;
     snprintf(d->endpoint, sizeof(d->endpoint), "tcp://127.0.0.1:%u", (unsigned int)s->secure);
-    if (door == DOOR_OWN)
+    if (via == ENDPOINT_LOCAL)
         d->feed = feed_open(s->port);
-    if (door == DOOR_SECURED)
+    if (via == ENDPOINT_SECURED)
         bench_must(sw_publisher_open(&d->publisher, &conf, &err) == SW_OK &&
                        sw_publisher_greet(d->publisher, &err) == SW_OK,
                    "%s", err.text);
@@ -165,7 +165,7 @@ static void *trickle_beside(void *ctx)
 
 void slow_begin(struct slow *slow, const struct service *s)
 {
-    slow->department = department_open(s, DOOR_SECURED, KEY_OF_VISITS);
+    slow->department = department_open(s, ENDPOINT_SECURED, KEY_OF_VISITS);
     slow->quiet = trickle(slow, (uint32_t)bench_number("BENCH_QUIET", 600, 20));
     bench_must(pthread_create(&slow->thread, NULL, trickle_beside, slow) == 0, "a thread");
 }

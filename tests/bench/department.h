@@ -6,9 +6,9 @@
 #include <pthread.h>
 #include <stdatomic.h>
 
-enum door { DOOR_OWN, DOOR_SECURED, DOOR_HTTP, DOORS };
+enum endpoint { ENDPOINT_LOCAL, ENDPOINT_SECURED, ENDPOINT_HTTP, ENDPOINTS };
 
-struct department *department_open(const struct service *s, enum door door, int key);
+struct department *department_open(const struct service *s, enum endpoint via, int key);
 void department_send(struct department *d, struct sw_str event);
 void department_flush(struct department *d); /* Waits until every event is answered. */
 void department_close(struct department *d);

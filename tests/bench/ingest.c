@@ -133,12 +133,12 @@ static void publish(struct ingest *in, struct department *d, const char source[5
 }
 
 /* Sends one round's events to `s`. The households from `quiet` on have had no alert yet. */
-static struct run run_service(struct ingest *in, struct service *s, enum door door,
+static struct run run_service(struct ingest *in, struct service *s, enum endpoint via,
                               const char source[5], uint32_t quiet)
 {
     uint64_t alerts = in->events / ALERT_EVERY;
     uint64_t before = receiver_count(in->receiver);
-    struct department *d = department_open(s, door, KEY_OF_BILLS);
+    struct department *d = department_open(s, via, KEY_OF_BILLS);
     double per = 1e6 / (double)in->events;
     struct service_work w0 = service_work(s);
     double own = own_seconds();
@@ -180,7 +180,7 @@ static void start_registered(struct ingest *in, struct service *s, const char *n
 
 /* Measures a service that has only the register. If `slow` is not NULL, it sends meanwhile, to the
  * same service or to `other`. */
-static struct run run_empty(struct ingest *in, enum door door, struct slow *slow,
+static struct run run_empty(struct ingest *in, enum endpoint via, struct slow *slow,
                             const struct service *other)
 {
     struct service s;
@@ -190,7 +190,7 @@ static struct run run_empty(struct ingest *in, enum door door, struct slow *slow
     bench_wait_quiet(&in->b);
     if (slow != NULL)
         slow_begin(slow, other == NULL ? &s : other);
-    r = run_service(in, &s, door, "EMPT", in->households - (uint32_t)(in->events / ALERT_EVERY));
+    r = run_service(in, &s, via, "EMPT", in->households - (uint32_t)(in->events / ALERT_EVERY));
     if (slow != NULL)
         slow_end(slow);
     service_stop(&s);
@@ -205,7 +205,7 @@ static void run_apart(struct ingest *in, struct slow *slow)
     struct service own;
 
     start_registered(in, &own, "apart");
-    run_empty(in, DOOR_SECURED, slow, &own);
+    run_empty(in, ENDPOINT_SECURED, slow, &own);
     service_stop(&own);
     bench_remove(own.folder);
 }
@@ -257,7 +257,7 @@ static void fill_service(struct ingest *in)
 
 /* ---- the rows ----------------------------------------------------------------------------- */
 
-static void tell_work(int row, const char *what, const struct run *r, size_t n)
+static void print_work(int row, const char *what, const struct run *r, size_t n)
 {
     double v[5][BENCH_ROUNDS_MAX];
 
@@ -275,8 +275,8 @@ static void tell_work(int row, const char *what, const struct run *r, size_t n)
                bench_median(v[3], n), bench_median(v[4], n));
 }
 
-static void tell(struct ingest *in, const double *bare, const struct run *empty,
-                 const struct run *full)
+static void print_ingest(struct ingest *in, const double *bare, const struct run *empty,
+                         const struct run *full)
 {
     double ours[BENCH_ROUNDS_MAX];
     double filled[BENCH_ROUNDS_MAX];
@@ -295,33 +295,33 @@ static void tell(struct ingest *in, const double *bare, const struct run *empty,
     snprintf(a, sizeof(a), "%.0f k/s", bench_median(ours, n) / 1e3);
     snprintf(b, sizeof(b), "%.0f k/s bare SQLite", bench_median(bare, n) / 1e3);
     bench_row(1, a, b, ours, bare, n);
-    tell_work(1, "empty", empty, n);
+    print_work(1, "empty", empty, n);
     snprintf(a, sizeof(a), "%.0f k/s", bench_median(filled, n) / 1e3);
     snprintf(b, sizeof(b), "%.0f k/s empty", bench_median(ours, n) / 1e3);
     bench_row(2, a, b, filled, ours, n);
-    tell_work(2, "full", full, n);
+    print_work(2, "full", full, n);
     snprintf(a, sizeof(a), "%.0f B", bench_median(bytes, n));
     snprintf(b, sizeof(b), "%d B payload", BILL_BYTES);
     bench_row(3, a, b, bytes, payload, n);
 }
 
-static void tell_door(int row, const struct run *door, const struct run *own, size_t n)
+static void print_endpoint(int row, const struct run *via, const struct run *own, size_t n)
 {
     double v[2][BENCH_ROUNDS_MAX];
     char text[2][64];
 
     for (size_t i = 0; i < n; i++) {
-        v[0][i] = door[i].rate;
+        v[0][i] = via[i].rate;
         v[1][i] = own[i].rate;
     }
     snprintf(text[0], sizeof(text[0]), "%.0f k/s", bench_median(v[0], n) / 1e3);
     snprintf(text[1], sizeof(text[1]), "%.0f k/s in the clear", bench_median(v[1], n) / 1e3);
     bench_row(row, text[0], text[1], v[0], v[1], n);
-    tell_work(row, "empty", door, n);
+    print_work(row, "empty", via, n);
 }
 
-static void tell_slow(const struct slow *slow, const struct slow *apart, const struct run *flood,
-                      size_t n)
+static void print_slow(const struct slow *slow, const struct slow *apart, const struct run *flood,
+                       size_t n)
 {
     double v[6][BENCH_ROUNDS_MAX];
     char text[2][64];
@@ -346,7 +346,7 @@ static void tell_slow(const struct slow *slow, const struct slow *apart, const s
 int main(int argc, char **argv)
 {
     static double bare[BENCH_ROUNDS_MAX];
-    static struct run empty[DOORS][BENCH_ROUNDS_MAX];
+    static struct run empty[ENDPOINTS][BENCH_ROUNDS_MAX];
     static struct run beside[BENCH_ROUNDS_MAX];
     static struct slow slow[BENCH_ROUNDS_MAX];
     static struct slow apart[BENCH_ROUNDS_MAX];
@@ -369,22 +369,22 @@ int main(int argc, char **argv)
         source[3] = (char)('A' + (int)i);
         bench_wait_quiet(&in.b);
         bare[i] = run_bare(&in);
-        for (enum door door = 0; door < DOORS; door++)
-            empty[door][i] = run_empty(&in, door, NULL, NULL);
-        beside[i] = run_empty(&in, DOOR_SECURED, &slow[i], NULL);
+        for (enum endpoint via = 0; via < ENDPOINTS; via++)
+            empty[via][i] = run_empty(&in, via, NULL, NULL);
+        beside[i] = run_empty(&in, ENDPOINT_SECURED, &slow[i], NULL);
         run_apart(&in, &apart[i]);
         bench_wait_quiet(&in.b);
-        full[i] = run_service(&in, &in.full, DOOR_OWN, source,
+        full[i] = run_service(&in, &in.full, ENDPOINT_LOCAL, source,
                               in.households - (uint32_t)(i + 1) * alerts);
         fprintf(stderr, "round %zu: bare %.0f k/s, empty %.0f k/s, full %.0f k/s\n", i + 1,
-                bare[i] / 1e3, empty[DOOR_OWN][i].rate / 1e3, full[i].rate / 1e3);
+                bare[i] / 1e3, empty[ENDPOINT_LOCAL][i].rate / 1e3, full[i].rate / 1e3);
     }
     service_stop(&in.full);
     receiver_stop(in.receiver);
-    tell(&in, bare, empty[DOOR_OWN], full);
-    tell_door(17, empty[DOOR_SECURED], empty[DOOR_OWN], in.b.rounds);
-    tell_door(18, empty[DOOR_HTTP], empty[DOOR_OWN], in.b.rounds);
-    tell_slow(slow, apart, beside, in.b.rounds);
+    print_ingest(&in, bare, empty[ENDPOINT_LOCAL], full);
+    print_endpoint(17, empty[ENDPOINT_SECURED], empty[ENDPOINT_LOCAL], in.b.rounds);
+    print_endpoint(18, empty[ENDPOINT_HTTP], empty[ENDPOINT_LOCAL], in.b.rounds);
+    print_slow(slow, apart, beside, in.b.rounds);
     bench_noise();
     return 0;
 }

@@ -233,7 +233,7 @@ static double sum_of_parts(double (*v)[SAMPLES_MAX], size_t from, size_t n, doub
            bench_percentile(v[POST] + from, n, p);
 }
 
-static void tell_parts(double (*v)[SAMPLES_MAX], size_t n, const char *how)
+static void print_parts(double (*v)[SAMPLES_MAX], size_t n, const char *how)
 {
     bench_note(4, "%s: %s p50 %.2f p99 %.2f ms; %s %.3f, %s %.3f, %s %.3f: sum p50 %.2f ms", how,
                names[EVENT], bench_median(v[EVENT], n) * 1e3,
@@ -242,7 +242,7 @@ static void tell_parts(double (*v)[SAMPLES_MAX], size_t n, const char *how)
                names[POST], bench_median(v[POST], n) * 1e3, sum_of_parts(v, 0, n, 0.5) * 1e3);
 }
 
-static void tell(const struct latency *l, size_t samples)
+static void print_latency(const struct latency *l, size_t samples)
 {
     double ours[BENCH_ROUNDS_MAX];
     double parts[BENCH_ROUNDS_MAX];
@@ -260,8 +260,8 @@ static void tell(const struct latency *l, size_t samples)
              bench_percentile(cold[EVENT], n * samples, 0.99) * 1e3);
     snprintf(b, sizeof(b), "%.2f ms ping/2+commit+POST", bench_median(parts, n) * 1e3);
     bench_row(4, a, b, ours, parts, n);
-    tell_parts(cold, n * samples, "20 to 50 ms apart");
-    tell_parts(hot, n * HOT, "back to back");
+    print_parts(cold, n * samples, "20 to 50 ms apart");
+    print_parts(hot, n * HOT, "back to back");
     bench_note(4,
                "ratio back to back %.2f [%.2f..%.2f]; 20 to 50 ms apart beside parts back to"
                " back %.2f",
@@ -314,7 +314,7 @@ int main(int argc, char **argv)
         fprintf(stderr, "round %zu: p50 %.2f ms\n", i + 1,
                 bench_median(cold[EVENT] + i * samples, samples) * 1e3);
     }
-    tell(&l, samples);
+    print_latency(&l, samples);
     close_all(&l);
     bench_noise();
     return 0;

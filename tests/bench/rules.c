@@ -537,7 +537,8 @@ static void check_sums(const struct runner *r)
                    (long long)r[i].sum, r[r[i].reference].name, (long long)r[r[i].reference].sum);
 }
 
-static void tell(int row, const struct runner *r, const struct runner *reference, size_t rounds)
+static void print_row(int row, const struct runner *r, const struct runner *reference,
+                      size_t rounds)
 {
     char measured[64];
     char theirs[64];
@@ -549,7 +550,7 @@ static void tell(int row, const struct runner *r, const struct runner *reference
 }
 
 /* Reports the allocations for evaluating every rule for every household, after a warm-up pass. */
-static void tell_allocations(struct engine *e)
+static void print_allocations(struct engine *e)
 {
     double count;
     char text[64];
@@ -595,10 +596,10 @@ int main(int argc, char **argv)
             run_once(&r[i], round);
     }
     check_sums(r);
-    tell(8, &r[OURS], &r[LUAJIT], rounds);
-    tell(9, &r[E1], &r[E1_LUAJIT], rounds);
-    tell(10, &r[E2], &r[E2_LUAJIT], rounds);
-    tell_allocations(&e);
+    print_row(8, &r[OURS], &r[LUAJIT], rounds);
+    print_row(9, &r[E1], &r[E1_LUAJIT], rounds);
+    print_row(10, &r[E2], &r[E2_LUAJIT], rounds);
+    print_allocations(&e);
     bench_note(8, "SQLite, 30 prepared statements by row id: %.0f ns a rule, ours %.4f of it",
                bench_median(r[SQLITE].took, rounds),
                bench_median(r[OURS].took, rounds) / bench_median(r[SQLITE].took, rounds));

@@ -80,7 +80,7 @@ static void fill(struct scale *sc)
     feed_close(f);
 }
 
-static void tell_memory(const struct scale *sc)
+static void print_memory(const struct scale *sc)
 {
     double all = sc->facts + sc->events;
     double one = 1;
@@ -100,8 +100,8 @@ static double read_file(const char *path, bool whole)
 {
     size_t size = (size_t)bench_file_size(path);
     double began = bench_now();
-    size_t room = whole ? size : PIECE;
-    char *to = mmap(NULL, room, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    size_t capacity = whole ? size : PIECE;
+    char *to = mmap(NULL, capacity, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     size_t at = 0;
 
@@ -114,7 +114,7 @@ static double read_file(const char *path, bool whole)
         at += (size_t)got;
     }
     close(fd);
-    munmap(to, room);
+    munmap(to, capacity);
     return bench_now() - began;
 }
 
@@ -138,7 +138,7 @@ static double restart(struct scale *sc)
     return took;
 }
 
-static void tell_restart(struct scale *sc)
+static void print_restart(struct scale *sc)
 {
     double ours[BENCH_ROUNDS_MAX];
     double bare[BENCH_ROUNDS_MAX];
@@ -163,7 +163,7 @@ static void tell_restart(struct scale *sc)
                bench_median(moved, n));
 }
 
-static void tell_cold(struct scale *sc)
+static void print_cold(struct scale *sc)
 {
     double bare;
     double ours;
@@ -176,7 +176,7 @@ static void tell_cold(struct scale *sc)
     bench_note(7, "cold files: ready in %.2f s, bare read %.2f s (once)", ours, bare);
 }
 
-static void tell_learnt(struct scale *sc)
+static void print_replay(struct scale *sc)
 {
     double inputs = (double)sc->households * (EVENTS_EACH + 2);
     double took;
@@ -202,13 +202,13 @@ int main(int argc, char **argv)
     service_start(&sc.s);
     bench_wait_quiet(&sc.b);
     fill(&sc);
-    tell_memory(&sc);
+    print_memory(&sc);
     took = bench_now();
     service_stop(&sc.s);
     bench_note(7, "stopped with a snapshot in %.1f s", bench_now() - took);
-    tell_restart(&sc);
-    tell_cold(&sc);
-    tell_learnt(&sc);
+    print_restart(&sc);
+    print_cold(&sc);
+    print_replay(&sc);
     receiver_stop(receiver);
     bench_noise();
     return 0;

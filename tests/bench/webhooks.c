@@ -209,7 +209,7 @@ static double run_bare(void)
 /* ---- ours ---- */
 
 static struct sw_outbox *outbox;
-static size_t fates;
+static size_t finished_messages;
 
 static void change(void *ctx, const struct sw_outbox_change *c, uint64_t token)
 {
@@ -219,12 +219,12 @@ static void change(void *ctx, const struct sw_outbox_change *c, uint64_t token)
     sw_outbox_committed(outbox, token);
 }
 
-static void fate(void *ctx, struct sw_str text, const struct sw_outbox_change *c)
+static void on_status(void *ctx, struct sw_str text, const struct sw_outbox_change *c)
 {
     (void)c;
     if (memmem(text.p, text.n, "\"accepted\"", 10) == NULL)
         abort(); /* a message that was never sent would look very fast */
-    if (++fates == messages)
+    if (++finished_messages == messages)
         ev_break(ctx, EVBREAK_ALL);
 }
 
@@ -257,11 +257,11 @@ static bool clock_now(void *ctx, sw_time *now)
 
 static double run_ours(struct ev_loop *loop, struct sw_http *http, const struct sw_gateways *g)
 {
-    const struct sw_outbox_sink sink = {loop, change, fate, clock_now, NULL, NULL};
+    const struct sw_outbox_sink sink = {loop, change, on_status, clock_now, NULL, NULL};
     struct sw_outbox_row row = {.state = SW_OUT_PENDING};
     double began;
 
-    fates = 0;
+    finished_messages = 0;
     outbox = sw_outbox_new(loop, http, g, sink, 1);
     row.message.gateway = SW_STR("hook");
     row.message.body = sw_str(body);

@@ -92,7 +92,7 @@ static double parse(const char *folder)
     return bench_cpu() - began;
 }
 
-static void tell_loading(const struct bench *b, const char *folder, uint32_t rules)
+static void print_loading(const struct bench *b, const char *folder, uint32_t rules)
 {
     double loading[BENCH_ROUNDS_MAX];
     double testing[BENCH_ROUNDS_MAX];
@@ -125,7 +125,7 @@ static void put_hail(struct county *c, uint32_t village)
 
     county_village_code(subject + 5, village);
     snprintf(data, sizeof(data), "\"severity\":%u", 1 + county_below(c, 5));
-    county_tell(c, "disaster.hail", subject, c->today - (sw_day)county_below(c, 365), data);
+    county_add_event(c, "disaster.hail", subject, c->today - (sw_day)county_below(c, 365), data);
 }
 
 /* Registers a household. One in five is of a monitored kind, and one in five has an unknown
@@ -149,11 +149,11 @@ static void put_household(struct county *c, uint32_t h)
              code, watched ? kinds[county_below(c, 4)] : "none", watched ? "true" : "false",
              1 + county_below(c, 6), county_below(c, 9),
              watched ? ",\"monitored_since\":\"2024-01-01\"" : "", income);
-    county_tell(c, "registry.household", subject, c->today - 900, data);
+    county_add_event(c, "registry.household", subject, c->today - 900, data);
     for (uint32_t p = 0; p < PERSONS; p++) {
         snprintf(subject, sizeof(subject), "person/P%07u%c", h, (int)('a' + p));
         snprintf(data, sizeof(data), "\"household\":\"H%07u\"", h);
-        county_tell(c, "registry.person", subject, c->today - 900, data);
+        county_add_event(c, "registry.person", subject, c->today - 900, data);
     }
 }
 
@@ -165,7 +165,7 @@ static const struct {
     const char *field, *word; /* an enum field and its value, or NULL */
     const char *amount;       /* the numeric field, or NULL */
     uint32_t from, to;
-} told[] = {
+} event_mix[] = {
     {7600, "medical.bill", true, "kind", "inpatient", "self_paid", 0, 0},
     {21000, "medical.bill", true, "kind", "chronic", "self_paid", 30, 300},
     {1700, "medical.bill", true, "kind", "outpatient", "self_paid", 100, 900},
@@ -201,19 +201,20 @@ static void put_event(struct county *c, uint32_t h)
     char subject[64];
     size_t i = 0;
 
-    while (i + 1 < SW_COUNTOF(told) && dice >= told[i].share)
-        dice -= told[i++].share;
-    if (told[i].amount != NULL)
-        sw_buf_printf(&data, ",\"%s\":%u", told[i].amount,
+    while (i + 1 < SW_COUNTOF(event_mix) && dice >= event_mix[i].share)
+        dice -= event_mix[i++].share;
+    if (event_mix[i].amount != NULL)
+        sw_buf_printf(&data, ",\"%s\":%u", event_mix[i].amount,
                       i == 0 ? hospital_bill(c)
-                             : told[i].from + county_below(c, told[i].to - told[i].from + 1));
-    if (told[i].of_person)
+                             : event_mix[i].from +
+                                   county_below(c, event_mix[i].to - event_mix[i].from + 1));
+    if (event_mix[i].of_person)
         sw_buf_printf(&data, ",\"person\":\"P%07u%c\"", h, (int)('a' + county_below(c, PERSONS)));
-    if (told[i].field != NULL)
-        sw_buf_printf(&data, ",\"%s\":\"%s\"", told[i].field, told[i].word);
+    if (event_mix[i].field != NULL)
+        sw_buf_printf(&data, ",\"%s\":\"%s\"", event_mix[i].field, event_mix[i].word);
     snprintf(subject, sizeof(subject), "household/H%07u", h);
-    county_tell(c, told[i].type, subject, c->today - (sw_day)county_below(c, 365),
-                data.n == 0 ? "" : data.p + 1);
+    county_add_event(c, event_mix[i].type, subject, c->today - (sw_day)county_below(c, 365),
+                     data.n == 0 ? "" : data.p + 1);
     sw_buf_free(&data);
 }
 
@@ -249,13 +250,13 @@ static double activate(struct county *c, struct sw_ruleset *rules)
 static double read_all(const struct county *c)
 {
     const struct sw_schema *s = sw_ruleset_schema(sw_engine_rules(c->e));
-    struct sw_value room[SW_FIELDS_MAX];
+    struct sw_value buffer[SW_FIELDS_MAX];
     double began = bench_cpu();
     uint64_t n = 0;
 
     for (uint32_t h = 0; h < c->e->registry.household_id.count; h++) {
         for (size_t st = 0; st < s->n_streams; st++) {
-            struct sw_cursor at = {.stream = (uint16_t)st, .buffer = room, .need = UINT64_MAX};
+            struct sw_cursor at = {.stream = (uint16_t)st, .buffer = buffer, .need = UINT64_MAX};
 
             sw_history_open(&c->e->registry.household[h].history, &at);
             while (sw_history_next(&s->streams[st], &at))
@@ -267,7 +268,7 @@ static double read_all(const struct county *c)
     return bench_cpu() - began;
 }
 
-static void tell_levels(const struct county *c, uint32_t rules)
+static void print_levels(const struct county *c, uint32_t rules)
 {
     struct sw_engine_counts n;
 
@@ -279,13 +280,14 @@ static void tell_levels(const struct county *c, uint32_t rules)
                (unsigned long long)n.rule_errors);
 }
 
-static void tell_what_if(const struct bench *b, struct county *c, struct sw_ruleset *const rules[2])
+static void print_what_if(const struct bench *b, struct county *c,
+                          struct sw_ruleset *const rules[2])
 {
     double ours[BENCH_ROUNDS_MAX];
     double bare[BENCH_ROUNDS_MAX];
     double ratio[BENCH_ROUNDS_MAX];
     uint32_t households = c->e->registry.household_id.count;
-    uint64_t judged = c->e->evaluator->evaluations;
+    uint64_t evaluated = c->e->evaluator->evaluations;
     uint64_t memory = allocs();
     char text[64];
     char reference[64];
@@ -295,7 +297,7 @@ static void tell_what_if(const struct bench *b, struct county *c, struct sw_rule
         bare[i] = read_all(c);
         ratio[i] = ours[i] / bare[i];
     }
-    bench_must(c->e->evaluator->evaluations - judged >= b->rounds * households,
+    bench_must(c->e->evaluator->evaluations - evaluated >= b->rounds * households,
                "every household judged");
     snprintf(text, sizeof(text), "%.2f s", bench_median(ours, b->rounds));
     snprintf(reference, sizeof(reference), "%.3f s bare read", bench_median(bare, b->rounds));
@@ -313,7 +315,7 @@ static void tell_what_if(const struct bench *b, struct county *c, struct sw_rule
 
 /* Activates rules that open a case for every third household, then changes a parameter while those
  * are open. Returns the CPU seconds per household. */
-static double judge_twice(struct county *c, struct sw_ruleset *const rules[2])
+static double evaluate_twice(struct county *c, struct sw_ruleset *const rules[2])
 {
     double first = activate(c, rules[0]);
     double again = activate(c, rules[1]);
@@ -322,7 +324,7 @@ static double judge_twice(struct county *c, struct sw_ruleset *const rules[2])
 }
 
 /* Returns the best of several tries in a small county, since short runs are noisy. */
-static double judge_few(const char *base, struct sw_ruleset *const rules[2])
+static double evaluate_few(const char *base, struct sw_ruleset *const rules[2])
 {
     double best = INFINITY;
 
@@ -331,14 +333,14 @@ static double judge_few(const char *base, struct sw_ruleset *const rules[2])
 
         county_open(&c, pack_load(base));
         fill(&c, FEW);
-        best = fmin(best, judge_twice(&c, rules));
+        best = fmin(best, evaluate_twice(&c, rules));
         county_close(&c);
     }
     return best;
 }
 
-static void tell_growth(const struct bench *b, double many, const char *base,
-                        struct sw_ruleset *const rules[2])
+static void print_growth(const struct bench *b, double many, const char *base,
+                         struct sw_ruleset *const rules[2])
 {
     double ours[BENCH_ROUNDS_MAX];
     double few[BENCH_ROUNDS_MAX];
@@ -347,7 +349,7 @@ static void tell_growth(const struct bench *b, double many, const char *base,
 
     for (size_t i = 0; i < b->rounds; i++) {
         ours[i] = many;
-        few[i] = judge_few(base, rules);
+        few[i] = evaluate_few(base, rules);
     }
     snprintf(text, sizeof(text), "%.1f us a household", many * 1e6);
     snprintf(reference, sizeof(reference), "%.1f us among %d", bench_median(few, b->rounds) * 1e6,
@@ -369,16 +371,16 @@ int main(int argc, char **argv)
         path_of(&b, i == 0 ? "pack0" : i == 1 ? "pack1" : "base", folder[i]);
         pack_write(folder[i], i < 2 ? n : 0, i % 2);
     }
-    tell_loading(&b, folder[0], n);
+    print_loading(&b, folder[0], n);
     county_open(&c, pack_load(folder[2]));
     fill(&c, households);
     rules[0] = pack_load(folder[0]);
     rules[1] = pack_load(folder[1]);
-    many = judge_twice(&c, rules);
-    tell_levels(&c, n);
-    tell_what_if(&b, &c, rules);
+    many = evaluate_twice(&c, rules);
+    print_levels(&c, n);
+    print_what_if(&b, &c, rules);
     county_close(&c);
-    tell_growth(&b, many, folder[2], rules);
+    print_growth(&b, many, folder[2], rules);
     sw_ruleset_free(rules[0]);
     sw_ruleset_free(rules[1]);
     return 0;

@@ -118,7 +118,7 @@ like "$(as yibao "shouwang publish --endpoint ipc:///run/shouwang/events /srv/ev
     "not every account may report"
 
 # A department publishes to the secured endpoint with its own key.
-door_key=$(inside "$(grep -o 'shouwang keygen /[a-z/.]*' "$guide") 2>/dev/null")
+server_key=$(inside "$(grep -o 'shouwang keygen /[a-z/.]*' "$guide") 2>/dev/null")
 own_key=$(as yibao 'shouwang keygen ~yibao/key 2>/dev/null')
 config=$machine/etc/shouwang/shouwang.yaml
 sed -i -E 's/^  # (secure:|  - \{listen: "tcp)/  \1/' "$config"
@@ -128,7 +128,7 @@ passes $? "the secured door opens" "$said"
 yibao_source=$(sed -n 's/^  医保局: {.*source: \([^,}]*\).*/\1/p' "$machine/etc/shouwang/rules/schema.yaml")
 event b2 medical.bill person/P1 '{"kind":"outpatient","self_paid":1}' | cat - "$machine/srv/event" |
     jq -c --arg own "$yibao_source" '.source = $own' >"$machine/srv/bills"
-said=$(as yibao "shouwang publish --endpoint tcp://127.0.0.1:7412 --key ~yibao/key --server-key '$door_key' /srv/bills")
+said=$(as yibao "shouwang publish --endpoint tcp://127.0.0.1:7412 --key ~yibao/key --server-key '$server_key' /srv/bills")
 like "$said" "存入 1 条" "a department may report its bill"
 like "$(inside 'shouwang rejected list')" "visit.done" "but no visit"
 ! said=$(as yibao "sh -c 'cat /var/lib/shouwang/shouwang.db || shouwang status'")

@@ -39,22 +39,22 @@ through_http() { # three parallel requests, one file each
         }' "$http_port" "$(cat "$work/token")" "$spool"
 }
 fill_spool() {
-    case $door in
+    case $via in
     http) mkdir "$spool" && split -a 5 -l 500 - "$spool/" ;;
     *) send yibao --spool "$spool" --wait 1 - >/dev/null ;;
     esac
 }
 
 begin() {
-    "through_$door" 2>>"$work/publisher.log" &
+    "through_$via" 2>>"$work/publisher.log" &
     sender=$!
     pids="$pids $sender"
 }
 has_come() { [ "$(db 'select pos from part' 2>/dev/null)" -ge "$1" ] 2>/dev/null; }
 
-for door in ${DOORS:-router secure sub http}; do
+for via in ${DOORS:-router secure sub http}; do
     rm -rf "$work"/data/* "$spool"
-    bills "$door" "$events" | fill_spool
+    bills "$via" "$events" | fill_spool
     start_daemon
     shouwang import "$work/county"
     first=$(db 'select pos from part')
@@ -69,7 +69,7 @@ for door in ${DOORS:-router secure sub http}; do
             wait "$sender" 2>/dev/null
             begin
         else
-            held=$(metric "door_waiting_bytes{door=\"$door\"}")
+            held=$(metric "door_waiting_bytes{door=\"$via\"}")
             most=$((held > most ? held : most)) memory=$(($(peak) > memory ? $(peak) : memory))
             stop_daemon KILL
             kill -0 "$sender" 2>/dev/null && in_time=$((in_time + 1))
@@ -78,11 +78,11 @@ for door in ${DOORS:-router secure sub http}; do
         fi
     done
     wait "$sender"
-    ok $? "$door: the publisher comes to its end"
+    ok $? "$via: the publisher comes to its end"
     echo "# $SECONDS s, $in_time kills under way; a ZeroMQ door held up to $((most >> 10)) KiB, the process $memory MiB"
-    is "$(logged "$door")" "$events $events" "$door: nothing is lost, nothing counted twice"
-    is "$(status_of '.gaps.open + .gaps.lost')" 0 "$door: no gap is left"
-    [ "$door" = http ] || ok $((most > 16 << 20)) "$door: within its memory"
+    is "$(logged "$via")" "$events $events" "$via: nothing is lost, nothing counted twice"
+    is "$(status_of '.gaps.open + .gaps.lost')" 0 "$via: no gap is left"
+    [ "$via" = http ] || ok $((most > 16 << 20)) "$via: within its memory"
     stop_daemon
 done
 done_testing

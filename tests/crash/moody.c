@@ -162,7 +162,7 @@ static void *serve(void *arg)
     return NULL;
 }
 
-static int open_door(const char *port)
+static int open_listener(const char *port)
 {
     struct sockaddr_in at = address(port);
     int fd = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
@@ -175,20 +175,20 @@ static int open_door(const char *port)
 }
 
 /* Serves one gateway's listening socket. A dead gateway closes it, so connections are refused. */
-static void attend(struct pollfd *door, const char *port, uint64_t gateway)
+static void attend(struct pollfd *listener, const char *port, uint64_t gateway)
 {
     struct caller *c;
     pthread_t thread;
     int fd;
 
     if (strcmp(mood_of(gateway)->name, "dead") == 0) {
-        close(door->fd);
-        door->fd = -1;
+        close(listener->fd);
+        listener->fd = -1;
         return;
     }
-    if (door->fd < 0)
-        door->fd = open_door(port);
-    if ((fd = accept4(door->fd, NULL, NULL, SOCK_CLOEXEC)) < 0)
+    if (listener->fd < 0)
+        listener->fd = open_listener(port);
+    if ((fd = accept4(listener->fd, NULL, NULL, SOCK_CLOEXEC)) < 0)
         return;
     c = malloc(sizeof(*c));
     SW_ASSERT(c != NULL);
@@ -199,19 +199,19 @@ static void attend(struct pollfd *door, const char *port, uint64_t gateway)
 
 int main(int argc, char **argv)
 {
-    struct pollfd door[5];
+    struct pollfd listener[5];
 
-    if (argc != 3 + (int)SW_COUNTOF(door))
+    if (argc != 3 + (int)SW_COUNTOF(listener))
         return 2;
     seed = strtoull(argv[1], NULL, 10);
     calm = argv[2];
     signal(SIGPIPE, SIG_IGN);
     setvbuf(stdout, NULL, _IOLBF, 0);
-    for (size_t i = 0; i < SW_COUNTOF(door); i++)
-        door[i] = (struct pollfd){-1, POLLIN, 0};
+    for (size_t i = 0; i < SW_COUNTOF(listener); i++)
+        listener[i] = (struct pollfd){-1, POLLIN, 0};
     for (;;) {
-        for (size_t i = 0; i < SW_COUNTOF(door); i++)
-            attend(&door[i], argv[3 + i], i + 1);
-        poll(door, SW_COUNTOF(door), 20);
+        for (size_t i = 0; i < SW_COUNTOF(listener); i++)
+            attend(&listener[i], argv[3 + i], i + 1);
+        poll(listener, SW_COUNTOF(listener), 20);
     }
 }

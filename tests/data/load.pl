@@ -85,7 +85,7 @@ my @bad = (
     [3, "", "个人负担: nothing stands here"],
     [1, "看病", "看病"],
 );
-open my $told, ">:utf8", "$dir/bad.tsv" or die "$dir/bad.tsv: $!\n";
+open my $expected, ">:utf8", "$dir/bad.tsv" or die "$dir/bad.tsv: $!\n";
 table("list.csv", "utf8", sub {
     my $f = shift;
     print $f "平川县2026年3月结算清单,,,,,,,\r\n序号,姓名,证件号码,医疗类别,结算日期,医疗总费用,个人负担,结算单号\r\n";
@@ -95,10 +95,10 @@ table("list.csv", "utf8", sub {
         if ($n % 100 == 50) {
             my $b = $bad[$n / 100 % @bad];
             $cell[$b->[0]] = $b->[1];
-            printf $told "%d\t%s\n", $n + 2, $b->[2];
+            printf $expected "%d\t%s\n", $n + 2, $b->[2];
         }
         printf $f "%d,张三,%s,%s,%s,\"%s\",%s,JS%d\r\n", $n, @cell[0 .. 2], "12,000.00", $cell[3], $n;
     }
     print $f "合计,,,,,,,\r\n";
 });
-close $told;
+close $expected;

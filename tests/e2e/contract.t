@@ -50,12 +50,12 @@ is "$(shouwang rejected retry --all | grep -c 'is left out\|^0 taken')" 3 "what 
 troubles() { shouwang feeds list --json | jq -r 'select(.name == "医保局") | .troubles[].trouble'; }
 has() { [ "$(troubles)" = "$1" ]; }
 many() { seq "$2" | sed "s,.*,$(bill "$1&" "${3:-}" "$(at 2)" | sed 's/,/\\,/g')," | batch | post yibao >/dev/null; }
-told() { db "select count(*) from message where body like '%feed.alert%refused%'"; }
-is_told() { [ "$(told)" = 1 ]; }
+alerts() { db "select count(*) from message where body like '%feed.alert%refused%'"; }
+has_alert() { [ "$(alerts)" = 1 ]; }
 many bad 450 unheard
 many good 70
-wait_for is_told
-is "$(troubles) $(told)" "refused 1" "a feed of which much is refused is raised to the county"
+wait_for has_alert
+is "$(troubles) $(alerts)" "refused 1" "a feed of which much is refused is raised to the county"
 stop_daemon KILL
 start_daemon
 is "$(troubles)" refused "and stays so"
@@ -63,7 +63,7 @@ like "$(shouwang rejected retry --feed 医保局)" "0 taken, 450 refused again" 
 clock $(($(date -d "$today 10:00 +0800 tomorrow" +%s) - $(date +%s)))
 many good 70
 wait_for has ""
-is "$(troubles)$(told)" 1 "until it is well again on another day"
+is "$(troubles)$(alerts)" 1 "until it is well again on another day"
 
 # ---- feeds show ----------------------------------------------------------------------------------
 cat >"$work/rules/local.yaml" <<END

@@ -39,12 +39,12 @@ event b3 visit.done household/H100422 '{}' | shouwang publish -
 ok $? "events from a pipe"
 before=$(status_of .store.commits)
 for i in $(seq 1000); do event "many$i" visit.done household/H100422 '{}'; done >"$work/many.jsonl"
-cat "$work/many.jsonl" | shouwang publish - 2>"$work/told"
-like "$(cat "$work/told")" "1000 stored" "a thousand from a pipe"
+cat "$work/many.jsonl" | shouwang publish - 2>"$work/output"
+like "$(cat "$work/output")" "1000 stored" "a thousand from a pipe"
 test $(($(status_of .store.commits) - before)) -lt 200
 ok $? "are not a thousand round trips"
 mkfifo "$work/pipe"
-shouwang publish - <"$work/pipe" 2>"$work/told" &
+shouwang publish - <"$work/pipe" 2>"$work/output" &
 publisher=$!
 {
     event waited visit.done household/H100422 '{}'
@@ -54,7 +54,7 @@ publisher=$!
     printf '%s' "$(event last visit.done household/H100422 '{}')"
 } >"$work/pipe"
 wait $publisher
-is "$? $(xargs <"$work/answered") $(cat "$work/told")" "0 0 2 stored, 0 known already, 0 refused" \
+is "$? $(xargs <"$work/answered") $(cat "$work/output")" "0 0 2 stored, 0 known already, 0 refused" \
     "whoever writes slowly is not kept waiting; the last line needs no end"
 is "$(shouwang rejected list --json | wc -l)" 4 "refused inputs are kept"
 like "$(shouwang rejected list)" unknown_type "with their reason"
@@ -85,9 +85,9 @@ is "$(awk '/^# TYPE/ { type[$3] = $4; next } /^#/ { next }
       if (!(name in type) && type[base] != "summary") print name }
     END { for (t in type) if (type[t] !~ /^(gauge|counter|summary)$/) print t, type[t] }' "$work/metrics")" "" \
     "which holds to its own rules"
-told=$(cat "$top/daemon/web/metrics.md")
+documented=$(cat "$top/daemon/web/metrics.md")
 is "$(sed -n 's/^# TYPE \([^ ]*\) .*/\1/p' "$work/metrics" | while read -r name; do
-    case $told in *"\`$name\`"*) ;; *) echo "$name" ;; esac
+    case $documented in *"\`$name\`"*) ;; *) echo "$name" ;; esac
 done)" "" "every metric is in the document"
 is "$(grep -o 'expr:.*' "$top/systemd/prometheus-rules.yaml" | grep -o 'shouwang_[a-z_]*' | sort -u | while read -r name; do
     grep -q "^$name[ {]" "$work/metrics" || echo "$name"

@@ -7,8 +7,8 @@ group=$(id -Gn | tr ' ' '\n' | tail -1)
 [ "$(id -u)" -ne 0 ] || group=nogroup # root can use any group and switch user
 write_config
 small_county
-door=$(mktemp -d) && chmod 755 "$door"
-trap 'rm -rf "$door"; finish' EXIT
+sockets=$(mktemp -d) && chmod 755 "$sockets"
+trap 'rm -rf "$sockets"; finish' EXIT
 listen() { # listen ADDRESS GROUP
     sed -i "s#^intake:.*#intake: {router: [\"$1\"], group: $2}#" "$SHOUWANG_CONFIG"
 }
@@ -33,7 +33,7 @@ is "$(shouwang status 2>&1 >/dev/null)" "" "not each command"
 stop_daemon
 
 # ---- a group that does not exist -----------------------------------------------------------------
-listen "ipc://$door/events" nobody-knows
+listen "ipc://$sockets/events" nobody-knows
 out=$(shouwang check config)
 is $? 1 "a group that is missing is a mistake"
 like "$out" "there is no group nobody-knows; make it" "with what to do"
@@ -42,12 +42,12 @@ is $? 1 "the daemon does not start without it"
 like "$(cat "$work/refused.log")" "there is no group nobody-knows" "and says so"
 
 # ---- a socket in a folder ------------------------------------------------------------------------
-listen "ipc://$door/events" "$group"
+listen "ipc://$sockets/events" "$group"
 case $(shouwang check config) in *whoever*) ok 1 "nothing to warn of" ;; *) ok 0 "nothing to warn of" ;; esac
 umask 077
 start_daemon
 umask 022
-is "$(stat -c '%a %G' "$door/events")" "660 $group" "the socket is for us and the group, whatever the umask"
+is "$(stat -c '%a %G' "$sockets/events")" "660 $group" "the socket is for us and the group, whatever the umask"
 like "$(shouwang import "$work/county" 2>&1)" "13 stored" "import finds it"
 like "$(event b1 medical.bill household/H100421 "$bill" | shouwang publish - 2>&1)" "1 stored" "so does publish"
 
@@ -55,9 +55,9 @@ as() { # as GROUP COMMAND…: runs the command as an account with only this grou
     setpriv --reuid 65533 --regid "$1" --clear-groups "${@:2}" 2>&1
 }
 if [ "$(id -u)" -eq 0 ] && command -v setpriv >/dev/null; then
-    cp "$build/shouwang" "$door/"
-    event b2 medical.bill household/H100421 "$bill" >"$door/event"
-    send() { as "$1" "$door/shouwang" publish --endpoint "ipc://$door/events" "$door/event"; }
+    cp "$build/shouwang" "$sockets/"
+    event b2 medical.bill household/H100421 "$bill" >"$sockets/event"
+    send() { as "$1" "$sockets/shouwang" publish --endpoint "ipc://$sockets/events" "$sockets/event"; }
     like "$(send 65533)" "this user may not send events" "a stranger is told at once"
     like "$(send "$group")" "1 stored" "a member sends"
     chmod 755 "$work"

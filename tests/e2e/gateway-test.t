@@ -25,11 +25,11 @@ out=$(shouwang gateways test county 2>&1)
 is "$?" 0 "a webhook needs no phone"
 is "$(newest | jq -r '.body | fromjson | .type')" test "and gets an event of its own type"
 
-while IFS='|' read -r mode told; do
+while IFS='|' read -r mode expected; do
     sink_mode county "$mode"
     out=$(shouwang gateways test county 2>&1)
     is "$?" 1 "$mode is no success"
-    like "$out" "$told" "and means"
+    like "$out" "$expected" "and means"
 done <<END
 error|HTTP 500
 busy|too fast
@@ -40,11 +40,11 @@ is "$?" 1 "a gateway that does not run"
 like "$out" "Couldn't connect" "with the reason"
 like "$(LANGUAGE=zh_CN shouwang gateways test dead 13800138001 2>&1)" "暂时发不出" "in Chinese"
 
-while IFS='|' read -r arguments told; do
+while IFS='|' read -r arguments expected; do
     # shellcheck disable=SC2086
     out=$(shouwang gateways test $arguments 2>&1)
     is "$?" 1 "gateways test $arguments"
-    like "$out" "$told" "says why"
+    like "$out" "$expected" "says why"
 done <<END
 smss 13800138001|no gateway smss is configured; there is: sms, dead, county
 sms|to which phone?

@@ -14,8 +14,8 @@ is "$(status_of .county.households)" "$households" "a county of $households hous
 watch_health
 event h1 disaster.hail area/610999000000 '{"severity":5}' | shouwang publish -
 ok $? "hail over all of it"
-wait_for all_told
-is "$(untold)" 0 "of each of $(status_of .county.open_cases) cases somebody is told"
+wait_for all_notified
+is "$(unnotified)" 0 "of each of $(status_of .county.open_cases) cases somebody is told"
 ask_health
 stop_daemon
 is "$daemon_status" 0 "it ends well"

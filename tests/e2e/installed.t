@@ -57,10 +57,10 @@ done <<END
 $verbs
 END
 is "$bad" "" "each of $(echo "$verbs" | wc -l) verbs tells its usage, in the singular and the plural"
-while IFS='|' read -r typed told; do
+while IFS='|' read -r typed expected; do
     # shellcheck disable=SC2086
     out=$(shouwang $typed 2>&1)
-    is "$?$(echo "$out" | head -1)" "2shouwang: there is no verb $told (see shouwang help)" "shouwang $typed"
+    is "$?$(echo "$out" | head -1)" "2shouwang: there is no verb $expected (see shouwang help)" "shouwang $typed"
 done <<END
 casse list|casse list; did you mean cases list?
 statsu --json|statsu; did you mean status?

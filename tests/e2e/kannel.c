@@ -100,7 +100,7 @@ static struct sw_gateways *make_gateways(const char *with_password)
 }
 
 /* Adds the output of `gateways setup` to Kannel's configuration, as an administrator would. */
-static bool tell_kannel(void)
+static bool configure_kannel(void)
 {
     struct sw_arena arena = {0};
     struct sw_str line = sw_gateway_setup(sw_gateway_at(gateways, 0), &arena);
@@ -128,7 +128,7 @@ static enum sw_answer send_text(const struct sw_gateways *g, const char *id, con
     reply = help_fetch(loop, http, &r);
     reply.result.body = sw_str(reply.body);
     reply.result.error = reply.error;
-    o = help_judge(sw_gateway_at(g, 0), &reply.result, &arena);
+    o = help_classify(sw_gateway_at(g, 0), &reply.result, &arena);
     snprintf(detail, size, "%.*s", SW_STR_ARG(o.detail));
     note("answer: %s", detail);
     sw_arena_free(&arena);
@@ -229,7 +229,7 @@ static void test_gone_and_back(void)
     ok(start_kannel());
     sw_gateways_free(gateways);
     gateways = make_gateways(password);
-    ok(tell_kannel());
+    ok(configure_kannel());
     is_int(send_text(gateways, "15-0", "13800138000", "还在吗", detail, sizeof(detail)),
            SW_ANSWER_ACCEPTED);
     ok(wait_inbox("13800138000\t还在吗\n"));
@@ -254,7 +254,7 @@ int main(void)
     sw_httpd_route(httpd, "/in/", on_inbound, NULL);
     if (ok_named(start_kannel(), "Kannel runs")) {
         gateways = make_gateways(password);
-        ok(tell_kannel());
+        ok(configure_kannel());
         test_there_and_back();
         test_long();
         test_wrong_password();

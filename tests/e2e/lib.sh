@@ -225,12 +225,12 @@ big_county() {
 }
 
 # Counts the cases that have no message, no deferred message and no note that they lack an owner.
-untold() {
+unnotified() {
     db "select count(*) from cases c where not exists
         (select 1 from step where number = c.number and kind in ('message', 'deferred', 'no_owner'))"
 }
-all_told() { # every village gets a case, so zero open cases means not finished
-    [ "$(status_of '.county | .open_cases == 0 or .judging')$(untold)" = false0 ]
+all_notified() { # every village gets a case, so zero open cases means not finished
+    [ "$(status_of '.county | .open_cases == 0 or .judging')$(unnotified)" = false0 ]
 }
 
 # Polls the health endpoint in the background and records the gaps between answers. ask_health

@@ -9,7 +9,7 @@ small_county
 data=$work/data
 start_daemon
 shouwang import "$work/county"
-tell() { # publish_event ID [SECONDS]: publishes an event and prints the answer
+publish_event() { # publish_event ID [SECONDS]: publishes an event and prints the answer
     event "$1" accident.report household/H100421 '{"person":"P1","outcome":"injury"}' >"$work/event"
     shouwang publish --wait "${2:-$patience}" "$work/event" 2>&1
 }
@@ -18,13 +18,13 @@ ends() { # ends NAME: checks that the daemon exits by itself with an error
     is $? 1 "$1"
 }
 
-like "$(tell e1)" "1 stored" "an event is acknowledged"
+like "$(publish_event e1)" "1 stored" "an event is acknowledged"
 sqlite3 "$data/shouwang.db" ".backup $work/backup.db"
-like "$(tell e2)" "1 stored" "another one, after the backup"
+like "$(publish_event e2)" "1 stored" "another one, after the backup"
 
 # ---- removed -------------------------------------------------------------------------------------
 mv "$data/shouwang.db" "$work/away.db"
-out=$(tell e3 1) # no answer will come
+out=$(publish_event e3 1) # no answer will come
 case $out in *"1 stored"*) ok 1 "the next one is not: $out" ;; *) ok 0 "the next one is not" ;; esac
 ends "the daemon stops"
 like "$(cat "$work/daemon.log")" "was removed or renamed while in use" "and says why"

@@ -18,7 +18,7 @@ shouwang import "$work/county"
 } | shouwang publish -
 shouwang silence add --area 610999101201 --until "$(county_date -d '5 days' +%F)" --reason x --by C1
 message=$(shouwang queue show --case 100 --json | jq -r .id | tail -1)
-parked=$(shouwang parked list --json | jq -r .handle)
+pending=$(shouwang parked list --json | jq -r .handle)
 
 # The way an id is pasted must not change a command's output.
 same() { # same COMMAND ID PASTED…: the word ID in the command is replaced by each form
@@ -120,7 +120,7 @@ done <<END
 C1|queue show --to C1
 cadre/C2|queue show --to C2
 med_stay|rules read med_stay
-$parked|parked list
+$pending|parked list
 13800138001|queue show --to 13800138001
 storm/3|storm list
 END

@@ -45,8 +45,8 @@ like "$(shouwang phones bad)" "138****8001" "for people, too"
 like "$(LANGUAGE=zh_CN shouwang phones bad)" "失败次数" "in Chinese by LANGUAGE"
 is "$(control -o /dev/null -w '%{http_code}' http://localhost/api/v1/phones)" 200 "and over HTTP"
 like "$(shouwang cases show 100)" "王干部的手机号连续2次送不到，同时通知石桥村工作队" "the case says who is told as well"
-group_told() { grep -q '"path":"/as/team"' "$work/sink.jsonl"; }
-wait_for group_told
+group_notified() { grep -q '"path":"/as/team"' "$work/sink.jsonl"; }
+wait_for group_notified
 ok $? "and the team's group is"
 
 # ---- a restart, an answer ------------------------------------------------------------------------

@@ -46,7 +46,7 @@ is "$(grep -c . "$work/secret.txt")" 900 "numbers old and new, and phones"
 out=$(shouwang import "$work/persons.csv" 2>&1)
 like "$out" "151 stored, 0 known already, 40 refused" "persons with their numbers"
 like "$out" "idno is no identity number" "wrong ones with a reason"
-printf '%s\n' "$out" >"$work/told.txt"
+printf '%s\n' "$out" >"$work/output.txt"
 
 each() { # each FROM TO: prints events with number $1 and phone $2 in various fields
     sed -n "$1,$2p" "$work/numbers" | while read -r idno phone; do
@@ -76,7 +76,7 @@ each() { # each FROM TO: prints events with number $1 and phone $2 in various fi
     done
 }
 each 191 240 >"$work/events.jsonl"
-shouwang publish "$work/events.jsonl" >>"$work/told.txt" 2>&1
+shouwang publish "$work/events.jsonl" >>"$work/output.txt" 2>&1
 is "$(status_of .inputs.accepted)" "$(($(db 'select n_event from part') + $(db 'select n_reply from part')))" \
     "what was taken is in the log"
 ok "$(($(db 'select count(*) from rejected') < 500))" "many were refused and kept"
@@ -114,17 +114,17 @@ none_in() { # none_in FILE…: counts the strings that contain a number, and sho
     head -5 "$work/found" | cut -c1-200 | sed 's/^/# found: /' >&2
     wc -l <"$work/found"
 }
-shouwang rejected list --limit 10000 --json >>"$work/told.txt"
-shouwang cases list --all --json >>"$work/told.txt"
-shouwang queue list --json >>"$work/told.txt" 2>&1
-shouwang status --json >>"$work/told.txt"
-curl -s "http://127.0.0.1:$http_port/metrics" >>"$work/told.txt"
-shouwang explain H100421 >>"$work/told.txt"
-db "select body from event" >>"$work/told.txt"
-is "$(none_in "$work"/told.txt)" 0 "nothing in what the tool tells"
+shouwang rejected list --limit 10000 --json >>"$work/output.txt"
+shouwang cases list --all --json >>"$work/output.txt"
+shouwang queue list --json >>"$work/output.txt" 2>&1
+shouwang status --json >>"$work/output.txt"
+curl -s "http://127.0.0.1:$http_port/metrics" >>"$work/output.txt"
+shouwang explain H100421 >>"$work/output.txt"
+db "select body from event" >>"$work/output.txt"
+is "$(none_in "$work"/output.txt)" 0 "nothing in what the tool tells"
 is "$(none_in "$work"/daemon.log)" 0 "nothing in the log"
 is "$(none_in "$work"/data/shouwang*)" 0 "nothing in the database and its WAL"
-ok "$(($(grep -c 'id~[a-p]*~' "$work/told.txt") == 0))" "but tokens are"
+ok "$(($(grep -c 'id~[a-p]*~' "$work/output.txt") == 0))" "but tokens are"
 # Skipped under AddressSanitizer, whose core dump is tens of gigabytes and retains freed memory.
 if ! grep -q __asan_init "${daemon:-$build/shouwangd}" && command -v gcore >/dev/null &&
     gcore -o "$work/core" "$daemon_pid" >/dev/null 2>&1; then
@@ -144,13 +144,13 @@ ok $? "a person is found by the number"
 is "$(db "select count(*) from event where body like '%$idno%'")" 0 "which is not kept"
 is "$(status_of .inputs.accepted)" $((before + 1)) "the event is"
 state=$(status_of .county)
-parked=$(shouwang parked list --json)
-ok $(($(echo "$parked" | grep -c .) == 0)) "events wait for people who are not registered"
+pending=$(shouwang parked list --json)
+ok $(($(echo "$pending" | grep -c .) == 0)) "events wait for people who are not registered"
 stop_daemon
 is "$(none_in "$work"/data/shouwang*)" 0 "nothing in the snapshot"
 start_daemon
 is "$(status_of '.county | del(.judged)')" "$(echo "$state" | jq 'del(.judged)')" "it gives the same county"
-is "$(shouwang parked list --json)" "$parked" "and the same events wait"
+is "$(shouwang parked list --json)" "$pending" "and the same events wait"
 stop_daemon
 rm -f "$work"/data/*.snapshot "$work"/data/*.snap*
 start_daemon

@@ -17,9 +17,9 @@ shouwang import "$work/county"
 
 say() { shouwang queue "$@" --by 李主任 --reason 检修 2>&1; }
 alert() { event "b$1" medical.bill "household/H10042$1" "{\"person\":\"P$1\",\"kind\":\"inpatient\",\"self_paid\":$2}" | shouwang publish -; }
-fates() { db "select group_concat(gateway || ':' || coalesce(fate, '-'), ' ') from message"; }
-ends_with() { [[ $(fates) == *"$1" ]]; }
-comes_to() { wait_for ends_with "$1"; like "$(fates)." "$1." "$2"; }
+statuses() { db "select group_concat(gateway || ':' || coalesce(fate, '-'), ' ') from message"; }
+ends_with() { [[ $(statuses) == *"$1" ]]; }
+comes_to() { wait_for ends_with "$1"; like "$(statuses)." "$1." "$2"; }
 newest() { shouwang queue show --limit 1 --json | jq -r .id; }
 metric() { curl -fs "http://127.0.0.1:$http_port/metrics" | grep -F "shouwang_$1 " | grep -v '^#' | cut -d' ' -f2; }
 requests() { grep -c "$1" "$work/sink.jsonl"; }

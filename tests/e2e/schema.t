@@ -54,33 +54,33 @@ for tag, pattern in (('bool', 'true|false'), ('null', '~|null|'), ('int', '[-+]?
     Reader.add_implicit_resolver('tag:yaml.org,2002:' + tag, re.compile('^(%s)$' % pattern), None)
 
 schema = json.load(open(sys.argv[1]))
-judge = jsonschema.validators.Draft202012Validator
-judge.check_schema(schema)
+validator = jsonschema.validators.Draft202012Validator
+validator.check_schema(schema)
 for path in sys.argv[2:]:
     text = open(path, encoding='utf-8').read()
     found = [json.loads(line) for line in text.splitlines()] if path.endswith('.jsonl') \
         else [yaml.load(text, Reader)]
     for n, value in enumerate(found):
-        for e in judge(schema).iter_errors(value):
+        for e in validator(schema).iter_errors(value):
             print('%s:%d: %s: %s' % (path, n + 1, '/'.join(map(str, e.absolute_path)), e.message))
 PYTHON
-judge() { kind=$1; shift; "$python" "$work/validate.py" "$work/$kind.json" "$@" 2>&1; }
+validate() { kind=$1; shift; "$python" "$work/validate.py" "$work/$kind.json" "$@" 2>&1; }
 
 for kind in $own; do
-    is "$(judge $kind rules/$kind.yaml)" "" "Python: $kind.yaml is valid"
+    is "$(validate $kind rules/$kind.yaml)" "" "Python: $kind.yaml is valid"
 done
-is "$(judge rules $(ls rules/*.yaml | grep -vE "/(${own// /|})\.yaml$"))" "" \
+is "$(validate rules $(ls rules/*.yaml | grep -vE "/(${own// /|})\.yaml$"))" "" \
     "Python: every rule file is valid"
-is "$(judge tests rules/tests/*.yaml)" "" "Python: every file of tests is valid"
-is "$(judge gateway $(ls rules/gateways/*.yaml | grep -v vectors))" "" "Python: every profile is valid"
-is "$(judge config systemd/shouwang.yaml)" "" "Python: the example configuration is valid"
+is "$(validate tests rules/tests/*.yaml)" "" "Python: every file of tests is valid"
+is "$(validate gateway $(ls rules/gateways/*.yaml | grep -v vectors))" "" "Python: every profile is valid"
+is "$(validate config systemd/shouwang.yaml)" "" "Python: the example configuration is valid"
 sed 's/label:/labl:/' rules/base.yaml >"$work/base.yaml"
-like "$(judge rules "$work/base.yaml")" "'labl' was unexpected" "Python: a mistyped key is found"
+like "$(validate rules "$work/base.yaml")" "'labl' was unexpected" "Python: a mistyped key is found"
 
 event='{"specversion":"1.0","id":"1","source":"t","type":"medical.bill","subject":"household/H1"'
 echo "$event,\"data\":{\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":5}}" >"$work/good.jsonl"
 echo "$event,\"data\":{\"person\":\"P1\",\"kind\":\"inpatent\",\"self_paid\":5}}" >"$work/bad.jsonl"
-is "$(judge events "$work/good.jsonl")" "" "Python: an event is valid"
-like "$(judge events "$work/bad.jsonl")" "data/kind: 'inpatent' is not one of" \
+is "$(validate events "$work/good.jsonl")" "" "Python: an event is valid"
+like "$(validate events "$work/bad.jsonl")" "data/kind: 'inpatent' is not one of" \
     "Python: a wrong word in an event is found, by its field"
 done_testing

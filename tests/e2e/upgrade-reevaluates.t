@@ -30,12 +30,12 @@ later() { # later DAYS: sets the clock that many days after the last day of the 
 keep() { rm -rf "$work/$1" && cp -r "$work/data" "$work/$1"; } # keep NAME: saves the data
 back() { rm -rf "$work/data" && cp -r "$work/$1" "$work/data"; }
 ask() { sqlite3 -readonly "$work/$1/shouwang.db" "$2"; } # ask NAME SQL: queries saved data
-judged() { [ "$(db "select program like '% 9.%' and program_since is null and not rules_changed from county")" = 1 ]; }
+evaluated() { [ "$(db "select program like '% 9.%' and program_since is null and not rules_changed from county")" = 1 ]; }
 passed() { # checks that the engine has caught up with today
     [ "$(status_of .county.judging) $(db "select today = julianday('$today') - 2440587.5 and not outage from county")" = "false 1" ]
 }
 same="number, household, area, state, outcome, owner, opened"
-fates="select id, state, fate from message order by id"
+statuses="select id, state, fate from message order by id"
 new="select number, kind, text from step where id > $(gunzip -c "$top/tests/data/lived/65e5d55.db.gz" >"$work/lived.db" &&
     sqlite3 "$work/lived.db" "select max(id) from step") order by 1, 2, 3"
 
@@ -57,7 +57,7 @@ days="select distinct date(at / 1000000, 'unixepoch', '+8 hours'), text like '%�
 
 program tests/e2e/other/shouwangd
 start_daemon
-wait_for judged
+wait_for evaluated
 ok $? "another program judges everybody anew"
 is "$(db "select $same from cases where number <= $last")" "$(ask ordinary "select $same from cases")" \
     "each case keeps its number, household, state, outcome and owner"
@@ -68,34 +68,34 @@ is "$(sqlite3 "$work/data/shouwang.db" "attach '$work/ordinary/shouwang.db' as w
 [ "$(db "select count(*) from cases where number > $last")" -gt 10 ]
 ok $? "new ones come behind them"
 is "$(db "$days")" "$today|1" "what is new is of today and says why"
-is "$(db "$fates")" "$(ask ordinary "$fates")" "more than usual is held: nobody is told"
+is "$(db "$statuses")" "$(ask ordinary "$statuses")" "more than usual is held: nobody is told"
 held=$(db "select count(distinct number) from notice where waits = 'storm'")
 db "$new" >"$work/new"
 stop_daemon
-keep judged
+keep evaluated
 
 # ---- the same result without a snapshot and after power cuts -------------------------------------
 
 back ordinary
 rm "$work/data/shouwang.snapshot"
 start_daemon
-wait_for judged
+wait_for evaluated
 is "$(db "$new" | diff - "$work/new")" "" "the same without the snapshot that the one before it left"
 stop_daemon
 
-is_cut_or_judged() { has_ended "$daemon_pid" || judged; }
+is_cut_or_evaluated() { has_ended "$daemon_pid" || evaluated; }
 for changes in 150 100 200 250 300; do # disk operations before the power fails
     back ordinary
     SW_FAULT=cut:$changes start_daemon
-    wait_for is_cut_or_judged
+    wait_for is_cut_or_evaluated
     has_ended "$daemon_pid" || stop_daemon KILL
     half=$(sqlite3 "$work/data/shouwang.db" "select count(*) from step, county where seq > $pos and rules_changed")
     [ "$half" -gt 0 ] && break
 done
 [ "$half" -gt 0 ]
-ok $? "cut off when some are judged and some are not"
+ok $? "cut off when some are evaluated and some are not"
 start_daemon
-wait_for judged
+wait_for evaluated
 is "$(db "$new" | diff - "$work/new")" "" "it goes on, to the same end"
 stop_daemon
 
@@ -103,45 +103,45 @@ back ordinary
 later 3
 sed -i 's/^storm: {factor: 2/storm: {factor: 3/' "$work/rules/messages.yaml"
 start_daemon
-wait_for judged
+wait_for evaluated
 is "$(db "$days")" "$today|1" "after three days without power, and with other rules: what is new is of today"
 [ "$(db "select count(distinct number) from notice where waits = 'storm'")" -gt 50 ]
 ok $? "and held"
 is "$(db "select max(n) from (select count(*) n from message where kind = 'remind' and id not in
     ($(ask ordinary "select group_concat(quote(id)) from message")) group by number, receiver)")" 1 \
     "of what they were to be reminded of in those days people hear once"
-told=$(db "$fates")
+sent_since=$(db "$statuses")
 stop_daemon KILL
 rm -f "$work/data/shouwang.snapshot"
 start_daemon
-is "$(db "$fates" | wc -l)" "$(echo "$told" | wc -l)" "killed and begun again: nobody hears twice"
+is "$(db "$statuses" | wc -l)" "$(echo "$sent_since" | wc -l)" "killed and begun again: nobody hears twice"
 stop_daemon
 later 0
 sed -i 's/^storm: {factor: 3/storm: {factor: 2/' "$work/rules/messages.yaml"
 
 # ---- casework continues --------------------------------------------------------------------------
 
-back judged
+back evaluated
 start_daemon
 set -- $(db "select number, owner from cases where state = 'open' and number <= $last limit 1" | tr '|' ' ')
 phone=$(db "select json_extract(body, '$.data.phone') from event where body like '%registry.cadre%' and body like '%cadre/$2\"%'")
 call_in mo "id=after&from=$phone&text=$1%202%20%E5%B7%B2%E7%9C%8B"
-is "$(sqlite3 "$work/data/shouwang.db" "attach '$work/judged/shouwang.db' as was;
+is "$(sqlite3 "$work/data/shouwang.db" "attach '$work/evaluated/shouwang.db' as was;
     select number, c.state from cases c join was.cases w using (number) where c.state <> w.state")" "$1|helped" \
     "an answer by number moves that case and no other"
 later 1
 wait_for passed
-is "$(sqlite3 "$work/data/shouwang.db" "attach '$work/judged/shouwang.db' as was;
+is "$(sqlite3 "$work/data/shouwang.db" "attach '$work/evaluated/shouwang.db' as was;
     select number from was.notice where waits = 'storm' and number not in (select number from notice where waits = 'storm')
     except select number from step where kind = 'cause' and seq > (select pos from was.part)")" "" \
     "a day later all is held still for which nothing new came"
 for storm in $(db "select number from storm where state = 'held'"); do
     shouwang storm release "$storm" --by 县里 --reason 核对过 >/dev/null
 done
-told="from message where id not in ($(ask judged "select group_concat(quote(id)) from message"))"
-is "$(db "select count(distinct number) $told and number is not null and kind in ('alert', 'rise')")" "$held" \
+sent_since="from message where id not in ($(ask evaluated "select group_concat(quote(id)) from message"))"
+is "$(db "select count(distinct number) $sent_since and number is not null and kind in ('alert', 'rise')")" "$held" \
     "what was held is told when somebody releases it"
-is "$(db "select number, kind, receiver $told group by 1, 2, 3 having count(*) > 1")" "" "to each once"
+is "$(db "select number, kind, receiver $sent_since group by 1, 2, 3 having count(*) > 1")" "" "to each once"
 stop_daemon
 keep released
 

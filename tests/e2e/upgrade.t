@@ -38,7 +38,7 @@ settled() { [ "$(db "select count(*) from message where state <> 2")" = 0 ]; }
 rested() { # checks that no notice is overdue
     [ "$(db "select count(*) from notice where waits not in ('nothing', 'settled') and until <= (select max(now) from event)")" = 0 ] && settled
 }
-told() { # prints the number of gateway requests once all messages are finished
+n_requests() { # prints the number of gateway requests once all messages are finished
     wait_for settled
     wc -l <"$work/sink.jsonl"
 }
@@ -58,10 +58,10 @@ refuses() { # refuses NAME WHY HOW_MANY
 goes_on() { # checks that cases and messages are unchanged and only waiting ones are sent
     start_daemon
     ok $? "$1: starts"
-    is "$(told)" "$waited" "$1: nobody is told anything but what waited"
+    is "$(n_requests)" "$waited" "$1: nobody is told anything but what waited"
     same "$(cases)" "$before" "$1: each case has its number, household, owner, deadline and outcome"
-    same "$(messages "$sent")" "$fates" "$1: each message its fate"
-    is "$(db "select count(*) from message")" "$(($(echo "$fates" | wc -l) + waited))" "$1: and there is no other"
+    same "$(messages "$sent")" "$statuses" "$1: each message its fate"
+    is "$(db "select count(*) from message")" "$(($(echo "$statuses" | wc -l) + waited))" "$1: and there is no other"
 }
 answer() { # answer NUMBER: the owner of the case replies "helped"
     phone=$(db "select json_extract(body, '\$.data.phone') from event where kind = 1 and
@@ -88,7 +88,7 @@ for name in 0.2.0 65e5d55 tables 3f42a21; do
     take "$name"
     before=$(cases)
     sent="id <= $(db "select max(id) from message") and id not in (0$(db "select ',' || id from message where state <> 2" | tr -d '\n'))"
-    fates=$(messages "$sent")
+    statuses=$(messages "$sent")
     waited=$(db "select count(*) from message where state <> 2")
     noted=$(db "select n_step || ':' || lower(hex(head)) from part; select id || ':' || lower(hex(link)) from step where id = 100")
     open=$(db "select number from cases where state = 'open' and owner <> '' order by number limit 2" | tr '\n' ' ')
@@ -101,7 +101,7 @@ for name in 0.2.0 65e5d55 tables 3f42a21; do
     stop_daemon
     goes_on "$name, with a cache"
     moves "$name" "$1"
-    waited=$(told) # now includes the confirmation of the reply
+    waited=$(n_requests) # now includes the confirmation of the reply
     stop_daemon
     rm "$work/data/shouwang.snapshot"
     before=$(cases)
@@ -115,8 +115,8 @@ for name in 0.2.0 65e5d55 tables 3f42a21; do
         body like '%\"registry.household\"%' and substr(s, 11) not in (select household from cases) limit 1")
     event late house.lost "$household" '{"cause":"flood","damage":"collapsed"}' | shouwang publish -
     answer "$2"
-    told=$(told)
-    [ "$told" -gt "$waited" ]
+    n_requests=$(n_requests)
+    [ "$n_requests" -gt "$waited" ]
     ok $? "$name: people are told what happens after a backup"
     lost=$(db "select max(number) from cases")
     db "select body from event where kind = 1 order by seq" >"$work/events.jsonl"
@@ -127,9 +127,9 @@ for name in 0.2.0 65e5d55 tables 3f42a21; do
     like "$(shouwang publish "$work/events.jsonl" 2>&1)" "1 stored, $(($(wc -l <"$work/events.jsonl") - 1)) known already" \
         "$name, restored: departments send all of it again, and only what was lost is news"
     shouwang queue drop --until "$(db "select strftime('%Y-%m-%dT%H:%M:%SZ', max(now) / 1000000 + 60, 'unixepoch') from event")" >/dev/null
-    is "$(told)" "$told" "$name, restored: nobody is told anything again"
+    is "$(n_requests)" "$n_requests" "$name, restored: nobody is told anything again"
     same "$(cases "number <= $last")" "$before" "$name, restored: that changes no case"
-    same "$(messages "$sent")" "$fates" "$name, restored: and no message's fate"
+    same "$(messages "$sent")" "$statuses" "$name, restored: and no message's fate"
     is "$(db "select 'household/' || household, number > $lost from cases where number > $last")" "$household|1" \
         "$name, restored: what was lost has a number that nobody had"
     moves "$name, restored" "$2"

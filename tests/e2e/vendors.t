@@ -52,7 +52,7 @@ start_daemon && shouwang import "$work/county"
 ok $? "a county"
 [ $failed = 0 ] || exit 1 # everything below would only time out
 
-fates() { shouwang queue show --case "$case" --json | jq -rs 'map(select(.kind == "alert")) | sort_by(.to) | map(.fate) | join(" ")'; }
+statuses() { shouwang queue show --case "$case" --json | jq -rs 'map(select(.kind == "alert")) | sort_by(.to) | map(.fate) | join(" ")'; }
 state() { db "select state from cases where number = $case"; }
 waiting() { shouwang queue show --waiting --json; }
 n=0
@@ -64,7 +64,7 @@ alert() { # alert PROFILE MORE ROBOT STATUSES (the group first, then by phone nu
     shouwang gateways setup >"$work/setup"
     event "b$n" medical.bill "household/H777$n" "{\"person\":\"Q$n\",\"kind\":\"inpatient\",\"self_paid\":6543.21}" |
         shouwang publish -
-    becomes "$4" "$1, $3: what became of each" fates
+    becomes "$4" "$1, $3: what became of each" statuses
     like "$(grep -E "^$1 u?139000${n}8001" "$work/got")" "第$n村张*" "$1: the cadre has it"
     like "$(grep "^$3 .*https://sw.example/c/$case" "$work/got")" "预警(橙色):大溪镇第$n村医疗支出超线,涉及1户" "$3: and the group, with a link"
 }

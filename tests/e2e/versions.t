@@ -77,8 +77,8 @@ shouwang reload --release --by 李主任 --reason "按新标准" >"$work/out"
 is "$? $(status_of '.rules.held')" "0 " "somebody's word releases them"
 like "$(cat "$work/out")" "households newly on a level 40, cases opened 40" "what comes of it is told"
 is "$(history '"\(.number) \(.by) \(.preview.cases)"' | head -2 | tr '\n' ' ')" "7 李主任 40 6 甲 0 " "and kept, in order"
-all_judged() { [ "$(status_of '"\(.county.open_cases) \(.county.judging)"')" = "40 false" ]; }
-wait_for all_judged
+all_evaluated() { [ "$(status_of '"\(.county.open_cases) \(.county.judging)"')" = "40 false" ]; }
+wait_for all_evaluated
 ok $? "it comes out as it was told"
 like "$(shouwang status)" "activation 7, by 李主任: 按新标准" "status names them"
 like "$(shouwang cases show 100)" "参数第2版，第7次启用" "a case says by which activation, the files' own number being as before"

@@ -22,31 +22,31 @@ static const char rules[] =
     "rules: [{rule: r, label: r, category: health, score: 10, message: m,\n"
     "         when: 'bill.paid.this_year().count() >= 1'}]\n";
 
-static struct sw_door_conf door = {.memory = 64 << 20, .credit = 100};
+static struct sw_door_conf endpoint_conf = {.memory = 64 << 20, .credit = 100};
 static struct sw_router *router;
 static void *dealer[2];
 
-static void open_part(void)
+static void open_service(void)
 {
     const struct rule_file files[] = {{"schema.yaml", sw_str(schema)},
                                       {"rules.yaml", sw_str(rules)}};
     struct sw_diag diag = {0};
     struct sw_service_conf conf = {
-        .loop = door.loop,
+        .loop = endpoint_conf.loop,
         .backend = SW_BACKEND,
         .where = ":memory:",
-        .hooks = {NULL, tell_clock, claim_none, keep_message, keep_change, NULL, bail_out},
+        .hooks = {NULL, read_test_clock, claim_none, keep_message, keep_change, NULL, bail_out},
         .rules = build_rules(files, SW_COUNTOF(files), &diag),
     };
 
     sw_diag_free(&diag);
-    door.service = open_part_with(&conf);
-    tell(door.service, "registry.area", "area/1", "{\"name\":\"x\"}");
-    tell(door.service, "registry.household", "household/H", "{\"area\":\"1\"}");
-    tell(door.service, "registry.person", "person/P", "{\"household\":\"H\"}");
+    endpoint_conf.service = open_service_with(&conf);
+    push_event(endpoint_conf.service, "registry.area", "area/1", "{\"name\":\"x\"}");
+    push_event(endpoint_conf.service, "registry.household", "household/H", "{\"area\":\"1\"}");
+    push_event(endpoint_conf.service, "registry.person", "person/P", "{\"household\":\"H\"}");
 }
 
-static void open_door(void)
+static void open_endpoint(void)
 {
     static struct sw_curve key[3]; /* the keys of the two feeds and of the server */
     static struct sw_credential known[2];
@@ -57,11 +57,11 @@ static void open_door(void)
     struct sw_err err;
 
     sw_log_level = SW_LOG_ERROR;
-    door.loop = ev_default_loop(0);
-    door.zmq = sw_doors_context();
-    door.credentials = &all;
-    open_part();
-    router = sw_router_open(&door);
+    endpoint_conf.loop = ev_default_loop(0);
+    endpoint_conf.zmq = sw_doors_context();
+    endpoint_conf.credentials = &all;
+    open_service();
+    router = sw_router_open(&endpoint_conf);
     SW_ASSERT(sw_curve_make(&key[2], &err) == SW_OK && dprintf(fd, "%s", key[2].secret) > 0);
     SW_ASSERT(sw_router_listen(router, "tcp://127.0.0.1:*", file, endpoint, &err) == SW_OK);
     close(fd);
@@ -70,7 +70,7 @@ static void open_door(void)
         SW_ASSERT(sw_curve_make(&key[i], &err) == SW_OK);
         known[i] = (struct sw_credential){
             {&"ab"[i], 1}, SW_CURVE_KEY, sw_str(key[i].public), SW_DAY_NEVER};
-        dealer[i] = zframe_socket(door.zmq, ZMQ_DEALER, ZFRAME_MAX);
+        dealer[i] = zframe_socket(endpoint_conf.zmq, ZMQ_DEALER, ZFRAME_MAX);
         curve_client(dealer[i], &key[i], key[2].public);
         SW_ASSERT(zframe_connect(dealer[i], endpoint, &err) == SW_OK);
     }
@@ -91,7 +91,7 @@ static void talk(void *socket, struct sw_str text)
             SW_ASSERT(zframe_send(socket, frame, line.p != NULL));
     }
     while (counts.messages < sent || counts.bytes > 0) {
-        ev_run(door.loop, counts.bytes > 0 ? EVRUN_NOWAIT : EVRUN_ONCE);
+        ev_run(endpoint_conf.loop, counts.bytes > 0 ? EVRUN_NOWAIT : EVRUN_ONCE);
         usleep(1); /* repeats are answered just before the loop would sleep */
         sw_router_count(router, &counts);
     }
@@ -108,10 +108,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct sw_engine_counts county;
 
     if (router == NULL)
-        open_door();
+        open_endpoint();
     for (size_t i = 0; i < SW_COUNTOF(dealer); i++)
         talk(dealer[i], (struct sw_str){(const char *)data, size});
-    sw_engine_count(sw_service_engine(door.service), &county);
+    sw_engine_count(sw_service_engine(endpoint_conf.service), &county);
     SW_ASSERT(county.areas == 1 && county.households == 1 && county.persons == 1 &&
               county.cadres == 0);
     return 0;

@@ -9,7 +9,7 @@ const county = await new County().open({ households: Number(process.env.HOUSEHOL
 const homes = county.read('county/households.csv').split('\n').slice(1, -61).filter((_, i) => i % 10 === 0);
 const number = await county.collapse('H1000');
 await county.publish(...homes.map(h => ['house.lost', `household/${h.split(',')[0]}`, { cause: 'wind', damage: 'severe' }]));
-await until('quiet', async () => !JSON.parse(await county.tool('status', '--json')).county.judging);
+await until('quiet', async () => !JSON.parse(await county.tool('status', '--json')).county['judging']);
 const chief = await county.login('county'), cadre = await county.login('cadre');
 const loop = () => fs.readFileSync(`/proc/${county.daemon.pid}/schedstat`, 'utf8').split(' ')[0] / 1e6;
 const children = () => fs.readFileSync(`/proc/${county.daemon.pid}/stat`, 'utf8').split(' ').slice(15, 17).reduce((ms, n) => ms + 10 * n, 0);

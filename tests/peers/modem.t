@@ -15,7 +15,7 @@ small_county
 start_daemon && shouwang import "$work/county"
 ok $? "a county"
 
-shouwang gateways setup >"$work/tell.sh"
+shouwang gateways setup >"$work/callback.sh"
 cat >"$work/rc" <<END
 [gammu]
 model = dummy
@@ -31,7 +31,7 @@ inboxpath = $work/inbox/
 outboxpath = $work/outbox/
 sentsmspath = $work/sent/
 errorsmspath = $work/error/
-$(sed -n "s,^# *\(RunOn.*\)/etc/gammu-shouwang.sh,\1$work/tell.sh,p" "$work/tell.sh")
+$(sed -n "s,^# *\(RunOn.*\)/etc/gammu-shouwang.sh,\1$work/callback.sh,p" "$work/callback.sh")
 END
 gammu-smsd -c "$work/rc" >/dev/null &
 pids="$pids $!"

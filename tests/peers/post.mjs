@@ -9,11 +9,11 @@ const bill = (id, more) =>
     id, source: "yibao", type: "medical.bill", subject: "person/P1",
     data: { kind: "outpatient", self_paid: 12.5 }, ...more,
   });
-const tell = (what, text) => {
+const print = (what, text) => {
   const { stored, repeated, errors = [] } = JSON.parse(text);
   console.log([what, stored, repeated, ...errors.map((e) => `${e.index}:${e.reason}`)].join(" "));
 };
-const emit = async (mode, event) => tell(mode, (await emitterFor(httpTransport(url), { mode })(event, { headers })).body);
+const emit = async (mode, event) => print(mode, (await emitterFor(httpTransport(url), { mode })(event, { headers })).body);
 
 await emit(Mode.STRUCTURED, bill("n1"));
 await emit(Mode.BINARY, bill("n2", { reverses: "n1" }));
@@ -24,4 +24,4 @@ const batch = {
   headers: { ...headers, "content-type": "application/cloudevents-batch+json" },
   body: JSON.stringify([bill("n3"), bill("n4", { source: "qixiang" }), bill("n2", { reverses: "n1" })]),
 };
-tell(`batch of ${HTTP.toEvent(batch).length}`, await (await fetch(url, { method: "POST", ...batch })).text());
+print(`batch of ${HTTP.toEvent(batch).length}`, await (await fetch(url, { method: "POST", ...batch })).text());

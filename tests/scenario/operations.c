@@ -92,7 +92,7 @@ void do_restore(struct play *p, struct sw_str *word, size_t n)
     for (size_t i = p->n_backed_up; i < p->n_sent; i++)
         p->sent[i].is_forgotten = true;
     p->n_reported = p->n_sent;
-    open_part(p);
+    open_service(p);
     /* The rule folder is not restored, and the daemon activates it when it starts. */
     sw_service_activate(p->service, sw_ruleset_ref(p->ruleset), NULL, NULL);
     while (sw_service_pass_time(p->service)) {}
@@ -113,7 +113,7 @@ void do_upgrade(struct play *p, struct sw_str *word, size_t n)
     sw_service_close(p->service);
     play_next_program();
     p->is_upgraded = true;
-    open_part(p);
+    open_service(p);
 }
 
 void do_rollback(struct play *p, struct sw_str *word, size_t n)
@@ -179,7 +179,7 @@ void do_fault(struct play *p, struct sw_str *word, size_t n)
     if (child == 0) {
         sw_fault_vfs_register();
         sw_fault_set((struct sw_fault){.track = true});
-        open_part(p);
+        open_service(p);
         sw_fault_set(fault);
         p->is_on_faulty_disk = true;
         p->ack.kind = SW_ACK_LATER;
@@ -190,7 +190,7 @@ void do_fault(struct play *p, struct sw_str *word, size_t n)
         bail(p, "no process for the faulty disk");
     if (WIFEXITED(status) ? WEXITSTATUS(status) < EXIT_STORED : WTERMSIG(status) != SIGKILL)
         bail(p, "the service crashed on the faulty disk");
-    open_part(p);
+    open_service(p);
     run_command(p, word + 3, n - 3);
     if (WIFEXITED(status) && WEXITSTATUS(status) == EXIT_STORED && p->ack.kind == SW_ACK_STORED)
         bail(p, "an acknowledged input was lost, or counted twice");

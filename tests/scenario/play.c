@@ -79,7 +79,7 @@ void bail(struct play *p, const char *why)
     exit(1);
 }
 
-void open_part(struct play *p)
+void open_service(struct play *p)
 {
     bool is_cached = p->starts++ % 3 < 2 && p->snapshot != NULL;
     struct sw_service_conf conf = {
@@ -153,16 +153,17 @@ static void put_value(struct sw_jw *w, const char *type, const struct sw_field *
         sw_jw_str(w, v);
 }
 
-static void count_told(struct play *p, const char *type)
+static void count_event(struct play *p, const char *type)
 {
-    for (size_t i = 0; i < p->n_told; i++) {
-        if (strcmp(p->told[i].type, type) == 0) {
-            p->told[i].n++;
+    for (size_t i = 0; i < p->n_type_counts; i++) {
+        if (strcmp(p->type_count[i].type, type) == 0) {
+            p->type_count[i].n++;
             return;
         }
     }
-    p->told = sw_grow(p->told, &p->cap_told, p->n_told + 1, sizeof(*p->told));
-    p->told[p->n_told++] = (struct told){sw_strdup(type), 1};
+    p->type_count =
+        sw_grow(p->type_count, &p->cap_type_counts, p->n_type_counts + 1, sizeof(*p->type_count));
+    p->type_count[p->n_type_counts++] = (struct type_count){sw_strdup(type), 1};
 }
 
 /* Sends an event built from key=value words. The keys on, at, id, reverses and stated, and those
@@ -235,7 +236,7 @@ static void send_event(struct play *p, const char *type, const char *subject, st
     sw_jw_end(&w);
     offer(p, SW_IN_EVENT, sw_buf_view(&out));
     if (p->ack.kind == SW_ACK_STORED && given[3].n == 0)
-        count_told(p, type);
+        count_event(p, type);
     sw_buf_free(&data);
     sw_buf_free(&out);
 }
@@ -546,7 +547,7 @@ static void do_import(struct play *p, struct sw_str *word, size_t n)
         sw_buf_clear(&path);
         sw_file_beside(p->file, word[1], &path);
     }
-    if (sw_file_read(path.p, ROOM, &bytes, &err) != SW_OK)
+    if (sw_file_read(path.p, BYTES_MAX, &bytes, &err) != SW_OK)
         bail(p, err.text);
     if (n > 2)
         sw_file_beside(p->file, word[2], &dir);
@@ -587,7 +588,7 @@ static void do_table(struct play *p, struct sw_str *word, size_t n)
 
 /* `fate` PHONE|GATEWAY STATE [DETAIL] [key=value …]: a delivery report for the newest message to
  * that recipient. With "-" as the recipient, the report names no message. */
-static void do_fate(struct play *p, struct sw_str *word, size_t n)
+static void do_delivery_status(struct play *p, struct sw_str *word, size_t n)
 {
     size_t i = p->n_sent;
     struct sw_buf out = {0};
@@ -625,7 +626,7 @@ void do_crash(struct play *p, struct sw_str *word, size_t n)
     (void)word;
     (void)n;
     sw_service_close(p->service); /* writes nothing in synchronous mode: every push was committed */
-    open_part(p);
+    open_service(p);
     if (sw_engine_digest(sw_service_engine(p->service)) != digest) {
         note("%s:%u: the log gives another state", p->file, p->line);
         p->is_another = true;
@@ -683,7 +684,7 @@ static void do_down(struct play *p, struct sw_str *word, size_t n)
         bail(p, "a duration is wanted");
     sw_service_close(p->service);
     p->now += length;
-    open_part(p);
+    open_service(p);
 }
 
 /* confirm: confirms that the clock is right. */
@@ -917,7 +918,7 @@ static bool expect_messages(struct play *p, struct sw_str *word, size_t n)
 }
 
 /* expect `told` PHONE|GATEWAY N: the number of messages in the whole scenario */
-static bool expect_told(struct play *p, struct sw_str *word, size_t n)
+static bool expect_sent_to(struct play *p, struct sw_str *word, size_t n)
 {
     int64_t got = 0;
     int64_t want;
@@ -932,7 +933,7 @@ static bool expect_told(struct play *p, struct sw_str *word, size_t n)
 }
 
 /* Counts the distinct cases about which a message was sent to a phone. */
-static int64_t cases_told(const struct play *p)
+static int64_t cases_notified(const struct play *p)
 {
     int64_t n = 0;
 
@@ -951,14 +952,14 @@ static bool expect_reached(struct play *p, struct sw_str *word, size_t n)
 {
     int64_t want, of;
     int64_t clues = 0;
-    int64_t got = cases_told(p);
+    int64_t got = cases_notified(p);
     int64_t texts = 0;
 
     if (n < 6 || !sw_str_int(word[2], &want) || !sw_str_int(word[4], &of))
         bail(p, "how many cases, of how many events of which type?");
-    for (size_t i = 0; i < p->n_told; i++) {
-        if (sw_str_is(word[5], p->told[i].type))
-            clues = p->told[i].n;
+    for (size_t i = 0; i < p->n_type_counts; i++) {
+        if (sw_str_is(word[5], p->type_count[i].type))
+            clues = p->type_count[i].n;
     }
     for (size_t i = 0; i < p->n_sent; i++)
         texts += p->sent[i].to[0] != '\0';
@@ -1058,7 +1059,7 @@ static void on_count(void *ctx, struct sw_str name, int64_t value)
 }
 
 /* expect `parked` N [RED]: N events about unregistered subjects are pending, RED of them serious */
-static bool expect_parked(struct play *p, struct sw_str *word, size_t n)
+static bool expect_pending(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_engine_counts c;
     struct sw_buf list = {0};
@@ -1416,7 +1417,7 @@ static bool expect_figures(struct play *p, struct sw_str *word, size_t n)
 }
 
 /* Returns a text's length limit. A list of several cases may use two segments. */
-static size_t room_of(const struct sent *s)
+static size_t length_limit(const struct sent *s)
 {
     static const char *const lists[] = {"many",    "digest", "handover",
                                         "clarify", "ended",  "overdue"};
@@ -1437,7 +1438,7 @@ static bool expect_short(struct play *p, struct sw_str *word, size_t n)
     (void)n;
     for (size_t i = 0; i < p->n_sent; i++) {
         if (p->sent[i].to[0] != '\0' &&
-            sw_utf8_length(sw_str(p->sent[i].body)) > room_of(&p->sent[i])) {
+            sw_utf8_length(sw_str(p->sent[i].body)) > length_limit(&p->sent[i])) {
             note("%zu characters: %s", sw_utf8_length(sw_str(p->sent[i].body)), p->sent[i].body);
             good = false;
         }
@@ -1639,7 +1640,7 @@ static const struct {
     {"messages", expect_messages},   {"text", expect_text},         {"refused", expect_ack},
     {"repeated", expect_ack},        {"stored", expect_ack},        {"count", expect_count},
     {"short", expect_short},         {"feed", expect_feed},         {"step", expect_step},
-    {"parked", expect_parked},       {"reached", expect_reached},   {"told", expect_told},
+    {"parked", expect_pending},      {"reached", expect_reached},   {"told", expect_sent_to},
     {"ownerless", expect_ownerless}, {"facts", expect_facts},       {"figures", expect_figures},
     {"mismatch", expect_mismatch},   {"rows", expect_rows},         {"row", expect_row},
     {"phones", expect_phones},       {"dead", expect_dead},         {"preview", expect_preview},
@@ -1688,7 +1689,7 @@ static const struct {
     {"back", 2, do_back},           {"amend", 4, do_amend},
     {"absence", 3, do_register},    {"act", 4, do_act},
     {"accept", 3, do_decide},       {"decline", 2, do_decide},
-    {"drop", 2, do_drop},           {"fate", 3, do_fate},
+    {"drop", 2, do_drop},           {"fate", 3, do_delivery_status},
     {"import", 2, do_import},       {"confirm", 1, do_confirm},
     {"warning", 3, do_warning},     {"retract", 2, do_retract},
 };
@@ -1808,7 +1809,7 @@ void run_line(struct play *p, char *line)
             free(dir);
         }
         p->now = sw_zone_midnight(p->zone, day) + 32400 * SW_SECOND;
-        open_part(p);
+        open_service(p);
         return;
     }
     if (sw_str_is(word[0], "many"))
@@ -1880,7 +1881,7 @@ static void make_folder(struct play *p)
     for (size_t i = 0; i < SW_COUNTOF(places); i++) {
         struct statvfs fs;
 
-        if (statvfs(places[i], &fs) != 0 || fs.f_bavail < ROOM / fs.f_frsize)
+        if (statvfs(places[i], &fs) != 0 || fs.f_bavail < BYTES_MAX / fs.f_frsize)
             continue;
         snprintf(p->folder, sizeof(p->folder), "%s/shouwang-scn-XXXXXX", places[i]);
         if (mkdtemp(p->folder) != NULL)
@@ -1927,9 +1928,9 @@ void play_end(struct play *p)
         free(p->sent[i].kind);
     }
     free(p->sent);
-    for (size_t i = 0; i < p->n_told; i++)
-        free(p->told[i].type);
-    free(p->told);
+    for (size_t i = 0; i < p->n_type_counts; i++)
+        free(p->type_count[i].type);
+    free(p->type_count);
     sw_buf_free(&p->bad_rows);
     sw_buf_free(&p->preview);
     sw_buf_free(&p->ahead);

@@ -9,7 +9,7 @@
 enum {
     WORDS_MAX = 40,
     PATH_SIZE = 96,
-    ROOM = 256 << 20 /* free bytes needed for the temporary folder */
+    BYTES_MAX = 256 << 20 /* free bytes needed for the temporary folder */
 };
 
 struct sent {
@@ -23,7 +23,7 @@ struct sent {
 enum gateway_mode { GATEWAY_SILENT, GATEWAY_DELIVERS, GATEWAY_LOSSY, GATEWAY_FAILS };
 
 /* The number of stored events of one type, not counting retractions. */
-struct told {
+struct type_count {
     char *type;
     int64_t n;
 };
@@ -53,8 +53,8 @@ struct play {
     uint64_t evaluations;          /* evaluations that the last batch took */
     unsigned int serial;
     uint32_t line;
-    struct told *told; /* departments' events, by type */
-    size_t n_told, cap_told;
+    struct type_count *type_count; /* departments' events, by type */
+    size_t n_type_counts, cap_type_counts;
     struct sw_buf preview; /* preview of the newest rule change */
     struct sw_buf ahead;   /* preview for the day its dated parameters change; may be empty */
     long crash_every;      /* lines between restarts; 0: none */
@@ -74,7 +74,7 @@ void run_command(struct play *p, struct sw_str *word, size_t n);
 _Noreturn void bail(struct play *p, const char *why);
 
 /* Starts the service on the existing database. */
-void open_part(struct play *p);
+void open_service(struct play *p);
 /* Restarts the service. Sets `p->is_another` if the state differs afterwards. */
 void do_crash(struct play *p, struct sw_str *word, size_t n);
 /* Sends one input to the service. The answer is left in `p->ack`. */

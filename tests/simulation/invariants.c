@@ -438,7 +438,7 @@ static void check_restart(const struct view *v)
 
         snprintf(copy[i], sizeof(copy[i]), "%s/%s", folder, files[i]);
         sw_buf_clear(&bytes);
-        if (sw_file_read(play_path(p, files[i], path), ROOM, &bytes, &err) == SW_OK &&
+        if (sw_file_read(play_path(p, files[i], path), BYTES_MAX, &bytes, &err) == SW_OK &&
             sw_file_replace(copy[i], sw_buf_view(&bytes), &err) != SW_OK)
             bail(p, err.text);
     }

@@ -24,7 +24,7 @@ static void observe(struct county *c)
         note("refusal %zu: %s", ++c->seen.refused, c->err.text);
 }
 
-static void tell(struct county *c, const char *type, const char *subject, const char *data)
+static void send_event(struct county *c, const char *type, const char *subject, const char *data)
 {
     feed_event_now(c, type, subject, data, "");
 }
@@ -56,10 +56,10 @@ static void begin(struct county *c, struct sw_ruleset *rules)
     county_open(c, sw_ruleset_ref(rules));
     SW_ASSERT(sw_rfc3339_parse(SW_STR("2026-03-02T09:00:00+08:00"), &c->now));
     feed(c, SW_IN_TICK, sw_engine_tick(c->e, c->now, text));
-    tell(c, "registry.area", "area/610999000000", "\"name\":\"平川县\"");
-    tell(c, "registry.area", "area/610999101000", "\"name\":\"大溪镇\"");
-    tell(c, "registry.area", "area/610999101201", "\"name\":\"石桥村\"");
-    tell(c, "registry.cadre", "cadre/C1", "\"name\":\"王干部\",\"phone\":\"13800138001\"");
+    send_event(c, "registry.area", "area/610999000000", "\"name\":\"平川县\"");
+    send_event(c, "registry.area", "area/610999101000", "\"name\":\"大溪镇\"");
+    send_event(c, "registry.area", "area/610999101201", "\"name\":\"石桥村\"");
+    send_event(c, "registry.cadre", "cadre/C1", "\"name\":\"王干部\",\"phone\":\"13800138001\"");
     for (int i = 0; i < HOUSEHOLDS; i++) {
         static const char *const names[HOUSEHOLDS] = {"张三", "李四", "王五"};
         char subject[3][32];
@@ -74,9 +74,9 @@ static void begin(struct county *c, struct sw_ruleset *rules)
                  names[i]);
         snprintf(data[1], 160, "\"household\":\"H10042%d\"", i + 1);
         snprintf(data[2], 160, "\"household\":\"H10042%d\",\"cadre\":\"C1\"", i + 1);
-        tell(c, "registry.household", subject[0], data[0]);
-        tell(c, "registry.person", subject[1], data[1]);
-        tell(c, "registry.assignment", subject[2], data[2]);
+        send_event(c, "registry.household", subject[0], data[0]);
+        send_event(c, "registry.person", subject[1], data[1]);
+        send_event(c, "registry.assignment", subject[2], data[2]);
     }
     snprintf(from, sizeof(from), "%lld %lld %d", (long long)c->now, (long long)c->now, FIRST);
     feed(c, SW_IN_RESTORED, sw_str(from));
@@ -91,7 +91,7 @@ static void bill(struct county *c, int household)
     snprintf(subject, sizeof(subject), "household/H10042%d", household + 1);
     snprintf(data, sizeof(data), "\"person\":\"P%d\",\"kind\":\"inpatient\",\"self_paid\":6000",
              household);
-    tell(c, "medical.bill", subject, data);
+    send_event(c, "medical.bill", subject, data);
 }
 
 /* ---- situations ---------------------------------------------------------------------------- */
@@ -313,12 +313,13 @@ static void begin_village(struct county *c, struct sw_ruleset *rules)
     county_open(c, sw_ruleset_ref(rules));
     SW_ASSERT(sw_rfc3339_parse(SW_STR("2026-03-16T09:00:00+08:00"), &c->now));
     feed(c, SW_IN_TICK, sw_engine_tick(c->e, c->now, text));
-    tell(c, "registry.area", "area/610999000000", "\"name\":\"平川县\"");
-    tell(c, "registry.area", "area/610999101000", "\"name\":\"大溪镇\"");
-    tell(c, "registry.area", "area/610999101201", "\"name\":\"石桥村\"");
-    tell(c, "registry.cadre", "cadre/C1", "\"name\":\"周明\",\"phone\":\"13800138001\"");
-    tell(c, "registry.team", "team/T1", "\"name\":\"工作队\",\"leader\":\"C1\"");
-    tell(c, "registry.assignment", "assignment/T1", "\"area\":\"610999101201\",\"team\":\"T1\"");
+    send_event(c, "registry.area", "area/610999000000", "\"name\":\"平川县\"");
+    send_event(c, "registry.area", "area/610999101000", "\"name\":\"大溪镇\"");
+    send_event(c, "registry.area", "area/610999101201", "\"name\":\"石桥村\"");
+    send_event(c, "registry.cadre", "cadre/C1", "\"name\":\"周明\",\"phone\":\"13800138001\"");
+    send_event(c, "registry.team", "team/T1", "\"name\":\"工作队\",\"leader\":\"C1\"");
+    send_event(c, "registry.assignment", "assignment/T1",
+               "\"area\":\"610999101201\",\"team\":\"T1\"");
     for (size_t i = 0; i < SW_COUNTOF(heads); i++) {
         char subject[32];
         char data[160];
@@ -328,9 +329,9 @@ static void begin_village(struct county *c, struct sw_ruleset *rules)
                  "\"area\":\"610999101201\",\"name\":\"%s\",\"kind\":\"none\","
                  "\"income_12m\":40000,\"cushion\":1",
                  heads[i][1]);
-        tell(c, "registry.household", subject, data);
+        send_event(c, "registry.household", subject, data);
     }
-    tell(c, "registry.person", "person/P1", "\"household\":\"H1\"");
+    send_event(c, "registry.person", "person/P1", "\"household\":\"H1\"");
 }
 
 /* Counts the steps that the last input added to case 100, other than messages. */
@@ -383,10 +384,11 @@ static void try_other_families(struct sw_ruleset *rules, const char *path, const
 
     begin_village(&c, rules);
     if (first == NULL)
-        tell(&c, "medical.bill", "household/H1",
-             "\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":16000");
+        send_event(&c, "medical.bill", "household/H1",
+                   "\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":16000");
     else
-        tell(&c, "house.lost", "household/H1", "\"cause\":\"flood\",\"damage\":\"collapsed\"");
+        send_event(&c, "house.lost", "household/H1",
+                   "\"cause\":\"flood\",\"damage\":\"collapsed\"");
     pass(&c, (first == NULL ? 86400 : 60) * SW_SECOND);
     if (first != NULL && first[0] != '\0')
         reply(&c, sw_str(first));

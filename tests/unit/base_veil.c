@@ -109,18 +109,18 @@ static bool is_person(void *ctx)
     return true;
 }
 
-static const char *veiled(const char *text)
+static const char *pseudonymised(const char *text)
 {
-    static char room[2000];
+    static char buffer[2000];
     static char own[] = "13800138001";
     struct sw_pseudonymiser v = {{1, 2}, sw_day_of(2026, 11, 21), spare_phone, is_person, own};
     struct sw_buf out = {0};
 
     if (!sw_veil(&v, sw_str(text), &out))
         return text;
-    snprintf(room, sizeof(room), "%.*s", SW_STR_ARG(sw_buf_view(&out)));
+    snprintf(buffer, sizeof(buffer), "%.*s", SW_STR_ARG(sw_buf_view(&out)));
     sw_buf_free(&out);
-    return room;
+    return buffer;
 }
 
 /* Compares `got` with a pattern in which [..] matches one pseudonym, ignoring its hash. */
@@ -205,7 +205,7 @@ static const struct {
 static void test_texts(void)
 {
     for (size_t i = 0; i < SW_COUNTOF(texts); i++) {
-        const char *got = veiled(texts[i].text);
+        const char *got = pseudonymised(texts[i].text);
 
         if (!ok_named(looks_like(got, texts[i].want == NULL ? texts[i].text : texts[i].want),
                       texts[i].text))
@@ -219,17 +219,17 @@ static void test_tokens(void)
     char first[200];
     enum sw_idno_fault fault;
 
-    snprintf(first, sizeof(first), "%s", veiled("{\"idno\":\"11010519491231002X\"}"));
-    ok(strcmp(first, veiled("{\"idno\":\"110105491231002\"}")) == 0);
-    ok(strcmp(first, veiled("{\"idno\":\"１１０１０５１９４９１２３１００２Ｘ\"}")) == 0);
-    ok(strcmp(first, veiled("{\"idno\":\"440524188001010014\"}")) != 0);
-    ok_named(strcmp(first, veiled(first)) == 0, "a token stays");
+    snprintf(first, sizeof(first), "%s", pseudonymised("{\"idno\":\"11010519491231002X\"}"));
+    ok(strcmp(first, pseudonymised("{\"idno\":\"110105491231002\"}")) == 0);
+    ok(strcmp(first, pseudonymised("{\"idno\":\"１１０１０５１９４９１２３１００２Ｘ\"}")) == 0);
+    ok(strcmp(first, pseudonymised("{\"idno\":\"440524188001010014\"}")) != 0);
+    ok_named(strcmp(first, pseudonymised(first)) == 0, "a token stays");
     ok(sw_veil_idno((struct sw_str){first + 9, strlen(first) - 11}, &fault));
     is_int(fault, SW_IDNO_GOOD);
     is_str(sw_veil_tail((struct sw_str){first + 9, strlen(first) - 11}), "002X");
     ok(!sw_veil_idno(SW_STR("11010519491231002X"), &fault));
     ok(!sw_veil_idno(SW_STR("id~kfojmhcbaadpnglmebkiohcd"), &fault));
-    snprintf(first, sizeof(first), "%s", veiled("\"13800138000\""));
+    snprintf(first, sizeof(first), "%s", pseudonymised("\"13800138000\""));
     ok_named(sw_veil_is_token((struct sw_str){first + 1, strlen(first) - 2}), "a phone's is one");
     ok(!sw_veil_is_token(SW_STR("13800138000")));
 }
@@ -262,19 +262,19 @@ static void test_names(void)
     for (size_t i = 0; i < SW_COUNTOF(same); i++) {
         snprintf(a, sizeof(a), "{\"name\":\"%s\"}", same[i]);
         if (i == 0)
-            snprintf(first, sizeof(first), "%s", veiled(a));
-        ok_named(strcmp(first, veiled(a)) == 0, same[i]);
+            snprintf(first, sizeof(first), "%s", pseudonymised(a));
+        ok_named(strcmp(first, pseudonymised(a)) == 0, same[i]);
     }
     for (size_t i = 0; i < SW_COUNTOF(alike) + SW_COUNTOF(other); i++) {
         bool is_alike = i < SW_COUNTOF(alike);
         const char *const *pair = is_alike ? alike[i] : other[i - SW_COUNTOF(alike)];
 
         snprintf(a, sizeof(a), "{\"name\":\"%s\"}", pair[0]);
-        snprintf(first, sizeof(first), "%s", veiled(a));
+        snprintf(first, sizeof(first), "%s", pseudonymised(a));
         snprintf(a, sizeof(a), "{\"name\":\"%s\"}", pair[1]);
-        ok_named((strcmp(first, veiled(a)) == 0) == is_alike, pair[1]);
+        ok_named((strcmp(first, pseudonymised(a)) == 0) == is_alike, pair[1]);
     }
-    ok_named(strcmp(first, veiled(first)) == 0, "a token stays");
+    ok_named(strcmp(first, pseudonymised(first)) == 0, "a token stays");
     ok(sw_veil_name((struct sw_str){first + 9, strlen(first) - 11}, &shown));
     is_str(shown, "王*");
     ok(!sw_veil_name(SW_STR("张三"), &shown));
@@ -324,13 +324,13 @@ static void test_anything(struct tap_random *r)
         /* Digits after a decimal point are a fraction, not an identity number. */
         if (strstr(text, ".") != NULL)
             continue;
-        snprintf(once, sizeof(once), "%s", veiled(text));
+        snprintf(once, sizeof(once), "%s", pseudonymised(text));
         if (strstr(once, number) != NULL || strstr(once, phone) != NULL) {
             note("%s -> %s", text, once);
             left++;
         }
-        if (strcmp(once, veiled(once)) != 0) {
-            note("%s -> %s -> %s", text, once, veiled(once));
+        if (strcmp(once, pseudonymised(once)) != 0) {
+            note("%s -> %s -> %s", text, once, pseudonymised(once));
             changed++;
         }
     }

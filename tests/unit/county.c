@@ -372,8 +372,8 @@ static void test_noise(const struct county *c)
 static int64_t live_bills(const struct fold *f, struct sw_str household, sw_day from)
 {
     const struct sw_stream *st = sw_schema_stream(f->schema, SW_STR("medical.bill"));
-    struct sw_value room[SW_FIELDS_MAX];
-    struct sw_cursor cursor = {.stream = st->id, .buffer = room, .need = UINT64_MAX};
+    struct sw_value buffer[SW_FIELDS_MAX];
+    struct sw_cursor cursor = {.stream = st->id, .buffer = buffer, .need = UINT64_MAX};
     uint32_t h = sw_registry_household(&f->registry, household);
     int64_t fen = 0;
     uint32_t field;
@@ -382,7 +382,7 @@ static int64_t live_bills(const struct fold *f, struct sw_str household, sw_day 
     sw_history_open(&f->registry.household[h].history, &cursor);
     while (sw_history_next(st, &cursor)) {
         if (cursor.day >= from)
-            fen += room[field].i;
+            fen += buffer[field].i;
     }
     return fen;
 }

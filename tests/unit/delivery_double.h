@@ -19,12 +19,12 @@ static struct sw_httpd *httpd;
 
 static struct record {
     char id[24], state[16], detail[200];
-    unsigned int leases, retries, fates, requests;
+    unsigned int leases, retries, statuses, requests;
     bool is_leased; /* the lease has been committed */
     sw_time next_at, changed_at;
     uint32_t attempts;
 } records[MESSAGES];
-static size_t n_records, n_fates;
+static size_t n_records, n_statuses;
 static struct sw_outbox *outbox;
 static double commit_takes; /* seconds; < 0: commits synchronously */
 static bool sent_without_lease;
@@ -107,7 +107,7 @@ static void sink_change(void *ctx, const struct sw_outbox_change *c, uint64_t to
     ev_timer_start(loop, &commit->timer);
 }
 
-static void sink_fate(void *ctx, struct sw_str body, const struct sw_outbox_change *c)
+static void sink_status(void *ctx, struct sw_str body, const struct sw_outbox_change *c)
 {
     struct record *r = record_of(c->message);
     struct sw_arena arena = {0};
@@ -121,8 +121,8 @@ static void sink_fate(void *ctx, struct sw_str body, const struct sw_outbox_chan
     snprintf(r->state, sizeof(r->state), "%.*s", SW_STR_ARG(sw_json_text(tree, "state")));
     snprintf(r->detail, sizeof(r->detail), "%.*s", SW_STR_ARG(c->detail));
     r->attempts = c->attempts;
-    r->fates++;
-    n_fates++;
+    r->statuses++;
+    n_statuses++;
     sw_arena_free(&arena);
 }
 

@@ -74,8 +74,9 @@ static inline enum sw_code help_request(const struct sw_gateway *gw, const struc
     return sw_gateway_request(gw, &attempt, arena, out, NULL, err);
 }
 
-static inline struct sw_outcome help_judge(const struct sw_gateway *gw,
-                                           const struct sw_http_result *r, struct sw_arena *arena)
+static inline struct sw_outcome help_classify(const struct sw_gateway *gw,
+                                              const struct sw_http_result *r,
+                                              struct sw_arena *arena)
 {
     const struct sw_message_row *m = &(struct sw_message_row){.to = SW_STR("13800138000")};
     struct sw_outcome o;

@@ -28,7 +28,7 @@ static const char *const cloud =
     "  reply: {status: 204}\n";
 
 enum { NONE = SW_INBOUND_NONE, REFUSED = SW_INBOUND_REFUSED };
-enum { REPLY = SW_INBOUND_REPLY, FATE = SW_INBOUND_FATE };
+enum { REPLY = SW_INBOUND_REPLY, STATUS = SW_INBOUND_FATE };
 
 struct row {
     const char *method, *path, *query, *body;
@@ -63,19 +63,19 @@ static void knock(const struct sw_gateways *g, const struct row *row)
 static void test_kannel(void)
 {
     static const struct row rows[] = {
-        {"GET", "/in/sms/dlr/t0ken", "id=12-0&type=8&ans=ACK%2F", "", FATE, 200,
+        {"GET", "/in/sms/dlr/t0ken", "id=12-0&type=8&ans=ACK%2F", "", STATUS, 200,
          "{\"message\":\"12-0\",\"state\":\"accepted\",\"detail\":\"ACK/\"}", ""},
-        {"GET", "/in/sms/dlr/t0ken", "id=12-0&type=1&ans=", "", FATE, 200,
+        {"GET", "/in/sms/dlr/t0ken", "id=12-0&type=1&ans=", "", STATUS, 200,
          "{\"message\":\"12-0\",\"state\":\"delivered\",\"detail\":\"\"}", NULL},
-        {"GET", "/in/sms/dlr/t0ken", "id=12-0&type=1&ans=", "", FATE, 200,
+        {"GET", "/in/sms/dlr/t0ken", "id=12-0&type=1&ans=", "", STATUS, 200,
          "{\"message\":\"12-0\",\"state\":\"delivered\",\"detail\":\"\"}", NULL},
-        {"GET", "/in/sms/dlr/t0ken", "id=99999-7&type=2", "", FATE, 200,
+        {"GET", "/in/sms/dlr/t0ken", "id=99999-7&type=2", "", STATUS, 200,
          "{\"message\":\"99999-7\",\"state\":\"failed\",\"detail\":\"\"}", NULL},
         {"GET", "/in/sms/dlr/t0ken", "type=16&id=1-0&ans=NACK%2F0x0b%2FInvalid+of+8613800138000",
-         "", FATE, 200,
+         "", STATUS, 200,
          "{\"message\":\"1-0\",\"state\":\"failed\",\"detail\":\"NACK/0x0b/Invalid of <number>\"}",
          NULL},
-        {"GET", "/in/sms/dlr/t0ken", "id=1-0&type=1&ans=hunter2", "", FATE, 200,
+        {"GET", "/in/sms/dlr/t0ken", "id=1-0&type=1&ans=hunter2", "", STATUS, 200,
          "{\"message\":\"1-0\",\"state\":\"delivered\",\"detail\":\"<secret>\"}", NULL},
         {"GET", "/in/sms/dlr/t0ken", "id=12-0&type=64", "", REFUSED, 400, "", NULL},
         {"GET", "/in/sms/dlr/t0ken", "id=12-0", "", REFUSED, 400, "", NULL},
@@ -129,12 +129,13 @@ static void test_kannel(void)
 static void test_cloud(void)
 {
     static const struct row rows[] = {
-        {"POST", "/in/c/report/s3cret", "", "{\"r\":[{\"out_id\":\"1-0\",\"success\":true}]}", FATE,
-         200, "{\"message\":\"1-0\",\"state\":\"delivered\",\"detail\":\"\"}", "{\"code\":0}"},
+        {"POST", "/in/c/report/s3cret", "", "{\"r\":[{\"out_id\":\"1-0\",\"success\":true}]}",
+         STATUS, 200, "{\"message\":\"1-0\",\"state\":\"delivered\",\"detail\":\"\"}",
+         "{\"code\":0}"},
         {"POST", "/in/c/report/s3cret", "",
-         "{\"r\":[{\"out_id\":\"1-0\",\"success\":false,\"err\":\"E:1\"}]}", FATE, 200,
+         "{\"r\":[{\"out_id\":\"1-0\",\"success\":false,\"err\":\"E:1\"}]}", STATUS, 200,
          "{\"message\":\"1-0\",\"state\":\"failed\",\"detail\":\"E:1\"}", NULL},
-        {"POST", "/in/c/report/s3cret", "", "{\"r\":[{\"out_id\":\"1-0\",\"success\":7}]}", FATE,
+        {"POST", "/in/c/report/s3cret", "", "{\"r\":[{\"out_id\":\"1-0\",\"success\":7}]}", STATUS,
          200, "{\"message\":\"1-0\",\"state\":\"buffered\",\"detail\":\"\"}", NULL},
         {"POST", "/in/c/report/s3cret", "", "{\"r\":[{\"out_id\":\"1-0\"}]}", REFUSED, 400, "",
          NULL},

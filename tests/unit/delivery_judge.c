@@ -39,7 +39,7 @@ struct row {
     const char *detail;
 };
 
-static void judge(const struct sw_gateway *gw, const struct row *row)
+static void check_row(const struct sw_gateway *gw, const struct row *row)
 {
     struct sw_arena arena = {0};
     struct sw_http_result r = {
@@ -50,7 +50,7 @@ static void judge(const struct sw_gateway *gw, const struct row *row)
         .retry_after = sw_str(row->retry_after),
         .error = row->status > 0 ? NULL : row->body,
     };
-    struct sw_outcome o = help_judge(gw, &r, &arena);
+    struct sw_outcome o = help_classify(gw, &r, &arena);
 
     is_int_named(o.answer, row->want, row->body);
     is_int_named(o.wait, row->wait * SW_SECOND, "wait");
@@ -109,7 +109,7 @@ static void test_robot(void)
     g = help_gateways("r: {profile: robot, secrets: {key: hunter2-hunter2}}\n", help_folder, NULL);
     ok(g != NULL);
     for (size_t i = 0; i < SW_COUNTOF(rows) && g != NULL; i++)
-        judge(sw_gateway_at(g, 0), &rows[i]);
+        check_row(sw_gateway_at(g, 0), &rows[i]);
     sw_gateways_free(g);
     help_remove("robot.yaml");
 }
@@ -138,7 +138,7 @@ static void test_kannel(void)
                                           "rules/gateways", NULL);
 
     for (size_t i = 0; i < SW_COUNTOF(rows); i++)
-        judge(sw_gateway_at(g, 0), &rows[i]);
+        check_row(sw_gateway_at(g, 0), &rows[i]);
     sw_gateways_free(g);
 }
 
@@ -158,7 +158,7 @@ static void test_webhook(void)
                       "rules/gateways", NULL);
 
     for (size_t i = 0; i < SW_COUNTOF(rows); i++)
-        judge(sw_gateway_at(g, 0), &rows[i]);
+        check_row(sw_gateway_at(g, 0), &rows[i]);
     sw_gateways_free(g);
 }
 

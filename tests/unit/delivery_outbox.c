@@ -49,11 +49,11 @@ static struct sw_gateways *gateways;
 
 static void begin(double commits_take)
 {
-    const struct sw_outbox_sink sink = {NULL, sink_change, sink_fate, sink_clock, NULL, NULL};
+    const struct sw_outbox_sink sink = {NULL, sink_change, sink_status, sink_clock, NULL, NULL};
 
     memset(records, 0, sizeof(records));
     memset(&served, 0, sizeof(served));
-    n_records = n_fates = n_commits = 0;
+    n_records = n_statuses = n_commits = 0;
     commit_takes = commits_take;
     gateways = make_gateways();
     outbox = sw_outbox_new(loop, http, gateways, sink, 42);
@@ -98,13 +98,13 @@ static void add(const char *gateway, size_t n)
     }
 }
 
-static bool wait_fates(size_t n, double seconds)
+static bool wait_statuses(size_t n, double seconds)
 {
     double until = ev_time() + seconds;
 
-    while (n_fates < n && ev_time() < until)
+    while (n_statuses < n && ev_time() < until)
         help_rest(loop, 0.005);
-    return n_fates >= n;
+    return n_statuses >= n;
 }
 
 static struct sw_lane_counts counts_of(const char *gateway)
@@ -124,7 +124,7 @@ static struct sw_lane_counts counts_of(const char *gateway)
 static bool all_once(const char *state)
 {
     for (size_t i = 0; i < n_records; i++) {
-        if (records[i].fates != 1 || strcmp(records[i].state, state) != 0)
+        if (records[i].statuses != 1 || strcmp(records[i].state, state) != 0)
             return false;
     }
     return true;
@@ -189,7 +189,7 @@ static void test_window(void)
 {
     begin(0.001);
     add("late", 40);
-    ok(wait_fates(40, 5.));
+    ok(wait_statuses(40, 5.));
     is_int(served.most_open, 5);
     ok(all_once("accepted"));
     ok(!sent_without_lease);
@@ -211,7 +211,7 @@ static void test_urgent(void)
         row.message.rank = (uint8_t)(id[0] - '0');
         sw_outbox_add(outbox, &row, false);
     }
-    ok(wait_fates(60, 10.));
+    ok(wait_statuses(60, 10.));
     for (size_t i = 0; i < n_records; i++) {
         before[0] += records[i].changed_at < record_of(SW_STR("0-50"))->changed_at;
         before[1] += records[i].id[0] == '2' &&
@@ -226,7 +226,7 @@ static void test_rate(void)
 {
     begin(0.001);
     add("rated", 7);
-    ok(wait_fates(7, 5.));
+    ok(wait_statuses(7, 5.));
     is_int(served.requests, 7);
     for (size_t i = 3; i < 7; i++)
         ok_named(served.times[i] - served.times[i - 3] >= 0.99, "at most three in any second");
@@ -242,7 +242,7 @@ static void test_rate_limited(void)
     begin(0.001);
     add("e429", 20);
     began = ev_time();
-    ok(wait_fates(20, 5.));
+    ok(wait_statuses(20, 5.));
     ok(ev_time() - began >= 0.99);
     ok(all_once("accepted"));
     is_int(served.requests, 21);
@@ -266,8 +266,8 @@ static void test_final_words(void)
     row.message = message("ok", "nobody");
     row.message.body = SW_STR("no json");
     sw_outbox_add(outbox, &row, false);
-    is_int_named(n_fates, 0, "nothing is told from inside add()");
-    ok(wait_fates(6, 3.));
+    is_int_named(n_statuses, 0, "nothing is told from inside add()");
+    ok(wait_statuses(6, 3.));
     is_str(sw_str(record_of(SW_STR("past"))->state), "expired");
     is_int(record_of(SW_STR("past"))->leases, 0);
     is_str(sw_str(record_of(SW_STR("soon"))->state), "expired");
@@ -278,7 +278,7 @@ static void test_final_words(void)
     is_int(counts_of("e400").ended[SW_FATE_REJECTED], 3);
     is_int_named(counts_of("nosuch").waiting, 2, "those of no gateway wait until there is one");
     for (size_t i = 0; i < n_records; i++) {
-        ok(records[i].fates == 1 && records[i].state[0] != '\0');
+        ok(records[i].statuses == 1 && records[i].state[0] != '\0');
         ok(strstr(records[i].detail, "hunter2") == NULL);
     }
     end();
@@ -307,7 +307,7 @@ static void test_jitter(void)
     note("%zu delays from %.3f to %.3f s", n, least, most);
     ok(n > 100);
     ok(least >= 0.79 && least < 0.85 && most <= 1.2 && most > 1.15);
-    ok(wait_fates(300, 3.));
+    ok(wait_statuses(300, 3.));
     end();
 }
 
@@ -327,7 +327,7 @@ static void test_standing_clock(void)
         row.message.expires = log_clock.stands + 1;
         sw_outbox_add(outbox, &row, false);
     }
-    ok(wait_fates(6, 5.));
+    ok(wait_statuses(6, 5.));
     ok(all_once("accepted"));
     ok_named(served.requests > 6, "some were tried again");
     end();
@@ -344,10 +344,10 @@ static void test_clock_in_doubt(void)
     add("ok", 5);
     help_rest(loop, 0.3);
     is_int(served.requests, 0);
-    is_int(n_fates, 0);
+    is_int(n_statuses, 0);
     ok(!sw_outbox_claim(outbox, &m, &lease));
     log_clock.in_doubt = false;
-    ok_named(wait_fates(5, 8.), "it looks at the clock by itself");
+    ok_named(wait_statuses(5, 8.), "it looks at the clock by itself");
     ok(all_once("accepted"));
     end();
 }
@@ -377,7 +377,7 @@ static void test_claim(void)
         row.next_at = i < 5 ? lease.next_at : 0;
         sw_outbox_add(outbox, &row, i < 5);
     }
-    ok(wait_fates(6, 3.));
+    ok(wait_statuses(6, 3.));
     ok(all_once("accepted"));
     is_int(record_of(SW_STR("c-0"))->leases, 0);
     is_int(record_of(SW_STR("c-5"))->leases, 1);
@@ -387,8 +387,8 @@ static void test_claim(void)
     ok(sw_outbox_claim(outbox, &m[0], &lease));
     row.message = m[0];
     sw_outbox_add(outbox, &row, true);
-    is_int_named(n_fates, 6, "nothing is told from inside add()");
-    ok(wait_fates(7, 1.));
+    is_int_named(n_statuses, 6, "nothing is told from inside add()");
+    ok(wait_statuses(7, 1.));
     is_str(sw_str(record_of(SW_STR("unfit"))->state), "unfit");
     is_int(sw_outbox_in_flight(outbox), 0);
     m[0] = message("nosuch", "x");
@@ -416,11 +416,11 @@ static void test_restart(void)
     pending.message = message("ok", "pending");
     sw_outbox_add(outbox, &leased, false);
     sw_outbox_add(outbox, &pending, false);
-    ok(wait_fates(1, 2.));
+    ok(wait_statuses(1, 2.));
     ok(ev_time() - began < 0.4);
     is_str(sw_str(record_of(SW_STR("pending"))->state), "accepted");
     is_int(record_of(SW_STR("pending"))->attempts, 2);
-    ok(wait_fates(2, 2.));
+    ok(wait_statuses(2, 2.));
     ok(ev_time() - began >= 0.49);
     is_int(record_of(SW_STR("leased"))->attempts, 3);
     is_int(record_of(SW_STR("leased"))->requests, 1);
@@ -439,7 +439,7 @@ static void test_drain(void)
     sw_outbox_drain(outbox);
     help_rest(loop, 0.3);
     is_int(sw_outbox_in_flight(outbox), 0);
-    ok(n_fates >= 5 && n_fates <= 6);
+    ok(n_statuses >= 5 && n_statuses <= 6);
     ok(sw_outbox_last_run(outbox) > ran);
     end();
 }
@@ -474,13 +474,13 @@ static void test_mixture(void)
         if (tap_below(&random, 3) == 0)
             help_rest(loop, (double)tap_below(&random, 10) / 1000.);
     }
-    ok(wait_fates(n, 20.));
+    ok(wait_statuses(n, 20.));
     is_int(n_records, n);
     for (size_t i = 0; i < n_records; i++) {
-        if (records[i].fates != 1)
-            note("%s: %u fates", records[i].id, records[i].fates);
+        if (records[i].statuses != 1)
+            note("%s: %u fates", records[i].id, records[i].statuses);
     }
-    is_int(n_fates, n);
+    is_int(n_statuses, n);
     ok(!sent_without_lease);
     is_int(sw_outbox_in_flight(outbox), 0);
     end();
@@ -506,7 +506,7 @@ static void test_withdrawn(void)
     while (sw_outbox_in_flight(outbox) > 0)
         ev_run(loop, EVRUN_ONCE);
     is_int(served.requests, 1);
-    is_int(n_fates + counts_of("never").waiting, 0);
+    is_int(n_statuses + counts_of("never").waiting, 0);
     end();
 }
 
@@ -521,7 +521,7 @@ static void test_unknown(void)
     while (served.requests == 0)
         ev_run(loop, EVRUN_ONCE);
     log_clock.stands = row.message.expires;
-    ok(wait_fates(1, 20.) && all_once("unknown"));
+    ok(wait_statuses(1, 20.) && all_once("unknown"));
     end();
     log_clock.stands = 0;
 }
@@ -540,7 +540,7 @@ static void test_other_gateways(void)
         gateways = i % 2 == 0 ? sw_gateways_load(NULL, help_folder, &diag) : make_gateways();
         sw_outbox_use(outbox, gateways);
     }
-    ok(wait_fates(80, 20.) && all_once("accepted"));
+    ok(wait_statuses(80, 20.) && all_once("accepted"));
     ok(!sent_without_lease);
     sw_diag_free(&diag);
     end();

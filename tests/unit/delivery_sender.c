@@ -28,7 +28,7 @@ static const struct sw_message_row bad = {{"1-1", 3}, .to = {"110", 3}};
 static struct ev_loop *loop;
 static struct sw_httpd *httpd;
 static struct sw_http *http;
-static struct sw_courier *courier;
+static struct sw_courier *sender;
 static const struct sw_gateway *gw;
 static struct {
     int tokens, oldest_good, ttl, sends, polls;
@@ -36,8 +36,8 @@ static struct {
     char sent[64];
     struct sw_buf next_poll; /* the response to the next poll, if not empty */
 } server;
-static struct sw_buf told;
-static int awaited, no_room;
+static struct sw_buf reported;
+static int awaited, times_full;
 static bool is_done;
 
 static void serve(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
@@ -70,16 +70,16 @@ static void serve(void *ctx, struct sw_exchange *x, const struct sw_http_incomin
 static void on_done(void *n, const struct sw_outcome *each)
 {
     for (size_t i = 0; i < *(size_t *)n; i++)
-        sw_buf_printf(&told, "%s ", each[i].class);
+        sw_buf_printf(&reported, "%s ", each[i].class);
     is_done = --awaited == 0;
 }
 
 static bool on_heard(void *ctx, enum sw_input_kind kind, struct sw_str body)
 {
     (void)ctx;
-    if (no_room > 0 && no_room--)
+    if (times_full > 0 && times_full--)
         return false;
-    sw_buf_printf(&told, "%s%.*s ", kind == SW_IN_REPLY ? "reply" : "fate", SW_STR_ARG(body));
+    sw_buf_printf(&reported, "%s%.*s ", kind == SW_IN_REPLY ? "reply" : "fate", SW_STR_ARG(body));
     is_done = --awaited == 0;
     return true;
 }
@@ -94,7 +94,7 @@ static void use(const char *variants)
              sw_httpd_port(httpd));
     g = help_gateways(config, help_folder, NULL);
     gw = sw_gateway_at(g, 0);
-    sw_courier_use(courier, g);
+    sw_courier_use(sender, g);
     sw_gateways_free(g);
 }
 
@@ -103,17 +103,17 @@ static void send_times(const struct sw_message_row *m, int n)
     static size_t one = 1;
 
     while (n-- > 0)
-        sw_courier_send(courier, gw, &m, 1, on_done, &one);
+        sw_courier_send(sender, gw, &m, 1, on_done, &one);
 }
 
 static void expect(int calls, const char *what, const char *name)
 {
-    is_int_named(told.n, 0, "nothing is told from inside a call");
+    is_int_named(reported.n, 0, "nothing is told from inside a call");
     awaited = calls;
     is_done = false;
     help_run(loop, &is_done, 30.);
-    is_str_named(sw_str_trim(sw_buf_view(&told)), what, name);
-    sw_buf_free(&told);
+    is_str_named(sw_str_trim(sw_buf_view(&reported)), what, name);
+    sw_buf_free(&reported);
 }
 
 static void test_tokens(void)
@@ -146,7 +146,7 @@ static void test_batch(void)
 {
     size_t three = 3;
 
-    sw_courier_send(courier, gw, (const struct sw_message_row *[]){&bad, &good, &bad}, 3, on_done,
+    sw_courier_send(sender, gw, (const struct sw_message_row *[]){&bad, &good, &bad}, 3, on_done,
                     &three);
     expect(1, "unfit accepted unfit", "bad numbers keep nobody back");
     is_str(sw_str(server.sent), "[\"13800138000\"]");
@@ -172,8 +172,9 @@ static void expect_ending(int calls, const char *end, const char *name)
     awaited = calls;
     is_done = false;
     help_run(loop, &is_done, 30.);
-    is_str_named(sw_str_sub(sw_buf_view(&told), told.n - strlen(end), strlen(end)), end, name);
-    sw_buf_free(&told);
+    is_str_named(sw_str_sub(sw_buf_view(&reported), reported.n - strlen(end), strlen(end)), end,
+                 name);
+    sw_buf_free(&reported);
 }
 
 static void test_bad_polls_are_reported(void)
@@ -209,7 +210,7 @@ static void test_polls(void)
     use("each");
     expect(1, "fate{\"message\":\"1-0\",\"state\":\"delivered\",\"detail\":\"\"}",
            "also after a reload");
-    no_room = 13; /* longer than the pause between polls */
+    times_full = 13; /* longer than the pause between polls */
     use("all");
     expect(2,
            "reply{\"gateway\":\"sms\",\"id\":\"a\",\"from\":\"1\",\"text\":\"a\"} "
@@ -217,15 +218,15 @@ static void test_polls(void)
            "what was fetched waits for room, good or bad");
     is_int_named(server.polls, 1, "and no more is fetched meanwhile");
     server.polls = 0;
-    for (int i = 0; i < 1000 && !sw_courier_is_fetching(courier); i++)
+    for (int i = 0; i < 1000 && !sw_courier_is_fetching(sender); i++)
         ev_run(loop, EVRUN_ONCE);
-    sw_courier_drain(courier);
-    no_room = 2;
-    while (sw_courier_is_fetching(courier))
+    sw_courier_drain(sender);
+    times_full = 2;
+    while (sw_courier_is_fetching(sender))
         ev_run(loop, EVRUN_ONCE);
-    ok_named(told.n > 0 && strstr(told.p, "unread") != NULL,
+    ok_named(reported.n > 0 && strstr(reported.p, "unread") != NULL,
              "a stop waits for what is handed out only once");
-    sw_buf_free(&told);
+    sw_buf_free(&reported);
 }
 
 int main(void)
@@ -236,7 +237,7 @@ int main(void)
     ok(sw_httpd_start(&httpd, loop, SW_STR("127.0.0.1:0"), 20, NULL) == SW_OK);
     sw_httpd_route(httpd, "/", serve, NULL);
     http = sw_http_new(loop, NULL);
-    courier = sw_courier_new(loop, http, on_heard, NULL);
+    sender = sw_courier_new(loop, http, on_heard, NULL);
     test_tokens();
     test_batch();
     test_nonce();
@@ -244,10 +245,10 @@ int main(void)
     test_polls();
     send_times(&good, 2);
     send_times(&bad, 1);
-    sw_courier_free(courier);
+    sw_courier_free(sender);
     help_rest(loop, 0.05);
     sw_http_free(http);
-    is_int_named(told.n, 0, "after its end nobody is told");
+    is_int_named(reported.n, 0, "after its end nobody is told");
     sw_httpd_stop(httpd);
     ev_loop_destroy(loop);
     help_remove("p.yaml");

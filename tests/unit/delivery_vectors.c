@@ -121,8 +121,8 @@ static void check_request(struct run *r)
     sw_buf_free(&wire);
 }
 
-static struct sw_str judge(struct run *r, int64_t status, struct sw_str body,
-                           struct sw_outcome *each)
+static struct sw_str classify(struct run *r, int64_t status, struct sw_str body,
+                              struct sw_outcome *each)
 {
     const struct sw_http_result result = {SW_HTTP_ANSWERED, (int)status, .body = body};
     struct sw_buf out = {0};
@@ -145,17 +145,17 @@ static void check_answers(struct run *r)
     {
         const struct sw_yaml *status = row->first->next;
 
-        is_str_named(judge(r, sw_tree_int(status, NULL, 0), status->next->text,
-                           row == answers->first ? r->sent : each),
+        is_str_named(classify(r, sw_tree_int(status, NULL, 0), status->next->text,
+                              row == answers->first ? r->sent : each),
                      row->first->text.p, status->next->text.p);
     }
-    judge(r, 502, SW_STR("<html>"), each);
+    classify(r, 502, SW_STR("<html>"), each);
     is_int_named(each[0].answer, SW_ANSWER_RETRY, "a proxy's trouble loses nothing");
     if (sw_gateway_at(r->g, 0)->profile->response.parse != PARSE_JSON)
         return;
-    judge(r, 200, SW_STR("<html>"), each);
+    classify(r, 200, SW_STR("<html>"), each);
     is_int_named(each[0].answer, SW_ANSWER_RETRY, "nor does its login page");
-    judge(r, 200, SW_STR("{}"), each);
+    classify(r, 200, SW_STR("{}"), each);
     ok_named(each[0].answer != SW_ANSWER_ACCEPTED, "no error is no success");
 }
 

@@ -238,11 +238,11 @@ static void on_put_off(void *ctx, struct sw_str why)
 /* If the daemon is down, the publisher reports it before its timeout expires. */
 static void test_nobody_there(void)
 {
-    struct sw_err told = {.text = ""};
+    struct sw_err reported = {.text = ""};
     struct sw_publisher_conf conf = {.endpoint = "ipc:///nowhere/events",
                                      .silence = SW_SECOND / 100,
                                      .patience = SW_SECOND / 2,
-                                     .ctx = told.text,
+                                     .ctx = reported.text,
                                      .deferred = on_put_off};
     struct sw_publisher *p;
     struct sw_err err;
@@ -250,7 +250,7 @@ static void test_nobody_there(void)
     SW_ASSERT(sw_publisher_open(&p, &conf, &err) == SW_OK);
     SW_ASSERT(sw_publish(p, SW_STR("{}"), 1, &err) == SW_OK);
     is_int_named(sw_publisher_flush(p, &err), SW_EUNKNOWN, "nobody is there");
-    is_str_named(sw_str(told.text), err.text, "which was said before");
+    is_str_named(sw_str(reported.text), err.text, "which was said before");
     sw_publisher_close(p);
 }
 

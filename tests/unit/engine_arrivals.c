@@ -46,7 +46,7 @@ enum {
 };
 
 /* One input: an event, a retraction or a fact. */
-struct told {
+struct input {
     int household; /* -1: the event concerns the village */
     int stream;    /* -1: a fact; -2: closes a list of the replacing stream */
     sw_day day;
@@ -72,10 +72,10 @@ struct rule {
 };
 
 struct county {
-    struct world makes;             /* only used to generate expressions; has no events */
-    struct world shared;            /* data common to all households' worlds */
-    struct world world[HOUSEHOLDS]; /* the surviving events, for the oracle */
-    struct told told[STORIES_MAX];  /* each has a distinct minute */
+    struct world makes;              /* only used to generate expressions; has no events */
+    struct world shared;             /* data common to all households' worlds */
+    struct world world[HOUSEHOLDS];  /* the surviving events, for the oracle */
+    struct input input[STORIES_MAX]; /* each has a distinct minute */
     struct arrival arrival[STORIES_MAX * 2];
     struct rule rule[RULES + 1]; /* [0]: other */
     struct sw_ruleset *rules;
@@ -84,7 +84,7 @@ struct county {
     int replacing;           /* the replacing stream, or -1 */
     const char *within;      /* its `replaces:` */
     bool by_kind;            /* … and `key:` */
-    int n_told, n_arrivals;
+    int n_inputs, n_arrivals;
 };
 
 /* Injected faults that the test must detect. */
@@ -222,7 +222,7 @@ static sw_time list_time(const struct county *c, uint32_t list)
            43200 * SW_SECOND;
 }
 
-static void make_event(struct county *c, struct tap_random *r, struct told *t)
+static void make_event(struct county *c, struct tap_random *r, struct input *t)
 {
     t->stream = (int)tap_below(r, STREAMS);
     if (one_in(r, 4))
@@ -241,21 +241,21 @@ static void make_event(struct county *c, struct tap_random *r, struct told *t)
 }
 
 /* Makes `t` retract an earlier event of the same household, if there is one. */
-static void make_reversal(struct county *c, struct tap_random *r, struct told *t)
+static void make_reversal(struct county *c, struct tap_random *r, struct input *t)
 {
-    int other = (int)tap_below(r, (uint32_t)c->n_told + 1);
+    int other = (int)tap_below(r, (uint32_t)c->n_inputs + 1);
 
-    if (other == c->n_told || c->told[other].stream < 0)
+    if (other == c->n_inputs || c->input[other].stream < 0)
         return;
     t->reverses = other;
-    t->household = c->told[other].household;
-    t->stream = c->told[other].stream;
+    t->household = c->input[other].household;
+    t->stream = c->input[other].stream;
     if (t->household < 0)
         t->field[F_PERSON] = val(VAL_UNKNOWN, 0);
     t->has_data = one_in(r, 2);
 }
 
-static void make_fact(struct tap_random *r, const struct county *c, struct told *t)
+static void make_fact(struct tap_random *r, const struct county *c, struct input *t)
 {
     t->stream = -1;
     t->fact = (int)tap_below(r, HH);
@@ -270,9 +270,9 @@ static void make_fact(struct tap_random *r, const struct county *c, struct told 
 }
 
 static sw_day began(const struct county *c, sw_day day);
-static sw_time stated_of(const struct county *c, const struct told *t);
+static sw_time stated_of(const struct county *c, const struct input *t);
 
-static bool is_row_of(const struct county *c, const struct told *row, const struct told *list)
+static bool is_row_of(const struct county *c, const struct input *row, const struct input *list)
 {
     return row->stream == c->replacing && row->has_data &&
            stated_of(c, row) == stated_of(c, list) && began(c, row->day) == began(c, list->day);
@@ -281,27 +281,27 @@ static bool is_row_of(const struct county *c, const struct told *row, const stru
 /* Closes the list of a random row, usually with the correct row count. */
 static void make_list(struct county *c, struct tap_random *r)
 {
-    struct told *t = &c->told[c->n_told];
-    const struct told *row = &c->told[tap_below(r, (uint32_t)c->n_told)];
+    struct input *t = &c->input[c->n_inputs];
+    const struct input *row = &c->input[tap_below(r, (uint32_t)c->n_inputs)];
 
     if (row->stream != c->replacing || row->stated == 0)
         return;
-    *t = (struct told){
+    *t = (struct input){
         .household = -1, .stream = -2, .reverses = -1, .day = row->day, .stated = row->stated};
-    for (int i = 0; i < c->n_told; i++)
-        t->rows += is_row_of(c, &c->told[i], t);
+    for (int i = 0; i < c->n_inputs; i++)
+        t->rows += is_row_of(c, &c->input[i], t);
     t->rows = one_in(r, 4) ? (int)tap_below(r, (uint32_t)t->rows + 2) : t->rows;
-    c->n_told++;
+    c->n_inputs++;
 }
 
-static void make_told(struct county *c, struct tap_random *r)
+static void make_input(struct county *c, struct tap_random *r)
 {
     int n = 40 + (int)tap_below(r, 100);
 
-    for (c->n_told = 0; c->n_told < n; c->n_told++) {
-        struct told *t = &c->told[c->n_told];
+    for (c->n_inputs = 0; c->n_inputs < n; c->n_inputs++) {
+        struct input *t = &c->input[c->n_inputs];
 
-        *t = (struct told){.household = (int)tap_below(r, HOUSEHOLDS), .reverses = -1};
+        *t = (struct input){.household = (int)tap_below(r, HOUSEHOLDS), .reverses = -1};
         t->day = c->first + (sw_day)between(r, one_in(r, 4) ? -AGO : 0, SPAN);
         if (one_in(r, 5)) {
             make_fact(r, c, t);
@@ -312,7 +312,7 @@ static void make_told(struct county *c, struct tap_random *r)
             make_reversal(c, r, t);
     }
     for (int i = one_in(r, 2) ? CLOSED * 3 : 0;
-         i < CLOSED * 3 && c->replacing >= 0 && c->n_told < n + CLOSED; i++)
+         i < CLOSED * 3 && c->replacing >= 0 && c->n_inputs < n + CLOSED; i++)
         make_list(c, r);
 }
 
@@ -320,10 +320,10 @@ static void make_told(struct county *c, struct tap_random *r)
 
 static bool is_dead(const struct county *c, int i)
 {
-    bool dead = !c->told[i].has_data;
+    bool dead = !c->input[i].has_data;
 
-    for (int k = 0; k < c->n_told; k++)
-        dead |= c->told[k].reverses == i;
+    for (int k = 0; k < c->n_inputs; k++)
+        dead |= c->input[k].reverses == i;
     return dead;
 }
 
@@ -341,12 +341,12 @@ static sw_day began(const struct county *c, sw_day day)
     }
 }
 
-static sw_time time_of(const struct county *c, const struct told *t)
+static sw_time time_of(const struct county *c, const struct input *t)
 {
-    return sw_zone_midnight(c->rules->schema->zone, t->day) + (t - c->told) * 60 * SW_SECOND;
+    return sw_zone_midnight(c->rules->schema->zone, t->day) + (t - c->input) * 60 * SW_SECOND;
 }
 
-static sw_time stated_of(const struct county *c, const struct told *t)
+static sw_time stated_of(const struct county *c, const struct input *t)
 {
     return t->stated != 0 ? t->stated : time_of(c, t);
 }
@@ -356,7 +356,7 @@ static bool same_val(struct val a, struct val b)
     return a.kind == b.kind && (a.kind == VAL_UNKNOWN || a.i == b.i);
 }
 
-static bool same_thing(const struct county *c, const struct told *a, const struct told *b)
+static bool same_thing(const struct county *c, const struct input *a, const struct input *b)
 {
     return a->stream == b->stream && a->has_data && b->has_data && a->household == b->household &&
            began(c, a->day) == began(c, b->day) &&
@@ -365,18 +365,18 @@ static bool same_thing(const struct county *c, const struct told *a, const struc
 }
 
 /* Returns the time of the newest complete list for the row's period, or 0 if there is none. */
-static sw_time listed_since(const struct county *c, const struct told *row)
+static sw_time listed_since(const struct county *c, const struct input *row)
 {
     sw_time newest = 0;
 
-    for (int i = 0; i < c->n_told; i++) {
-        const struct told *list = &c->told[i];
+    for (int i = 0; i < c->n_inputs; i++) {
+        const struct input *list = &c->input[i];
         int rows = 0;
 
         if (list->stream != -2 || began(c, list->day) != began(c, row->day))
             continue;
-        for (int k = 0; k < c->n_told; k++)
-            rows += is_row_of(c, &c->told[k], list);
+        for (int k = 0; k < c->n_inputs; k++)
+            rows += is_row_of(c, &c->input[k], list);
         if (rows >= list->rows && list->stated > newest)
             newest = list->stated;
     }
@@ -386,13 +386,13 @@ static sw_time listed_since(const struct county *c, const struct told *row)
 /* Checks that a row is current: no newer row has its key, and no newer list omits it. */
 static bool stands(const struct county *c, int i)
 {
-    const struct told *t = &c->told[i];
+    const struct input *t = &c->input[i];
     bool listed = false;
 
     if (t->stream != c->replacing)
         return true;
-    for (int k = 0; k < c->n_told; k++) {
-        const struct told *o = &c->told[k];
+    for (int k = 0; k < c->n_inputs; k++) {
+        const struct input *o = &c->input[k];
         sw_time x = stated_of(c, o);
         sw_time y = stated_of(c, t);
 
@@ -405,7 +405,7 @@ static bool stands(const struct county *c, int i)
     return listed;
 }
 
-static void add_event(struct world *w, const struct told *t)
+static void add_event(struct world *w, const struct input *t)
 {
     int at = w->n_events++;
 
@@ -421,11 +421,11 @@ static void add_event(struct world *w, const struct told *t)
 static bool make_world(struct county *c, int household)
 {
     struct world *w = &c->world[household];
-    sw_day told[HH] = {0};
+    sw_day input[HH] = {0};
 
     *w = c->shared;
-    for (int i = 0; i < c->n_told; i++) {
-        const struct told *t = &c->told[i];
+    for (int i = 0; i < c->n_inputs; i++) {
+        const struct input *t = &c->input[i];
 
         if (t->household != household && t->household >= 0)
             continue;
@@ -433,8 +433,8 @@ static bool make_world(struct county *c, int household)
             continue;
         if (t->stream < 0) {
             /* The later day wins. Within a day the later minute wins, which is the higher index. */
-            if (t->day >= told[t->fact]) {
-                told[t->fact] = t->day;
+            if (t->day >= input[t->fact]) {
+                input[t->fact] = t->day;
                 w->hh[t->fact] = (struct dated){t->value, t->value, 0};
             }
         } else if (!is_dead(c, i) && stands(c, i)) {
@@ -513,7 +513,7 @@ static void put_value(struct sw_jw *w, const char *name, enum sw_kind kind, stru
     sw_buf_free(&text);
 }
 
-static void put_recorded(const struct run *r, struct sw_jw *w, const struct told *t)
+static void put_recorded(const struct run *r, struct sw_jw *w, const struct input *t)
 {
     char text[SW_RFC3339_SIZE];
 
@@ -521,7 +521,7 @@ static void put_recorded(const struct run *r, struct sw_jw *w, const struct told
         sw_jw_member(w, "recordedtime", sw_str(sw_rfc3339_format(t->stated, 28800, text)));
 }
 
-static void close_list(struct run *r, const struct told *t, const char *id, const char *time)
+static void close_list(struct run *r, const struct input *t, const char *id, const char *time)
 {
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
@@ -538,10 +538,10 @@ static void close_list(struct run *r, const struct told *t, const char *id, cons
     sw_buf_free(&out);
 }
 
-static void tell(struct run *r, int number)
+static void send_input(struct run *r, int number)
 {
     static const char *const field_names[] = {"person", "kind", "amount", "n"};
-    const struct told *t = &r->c->told[number];
+    const struct input *t = &r->c->input[number];
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
     char subject[32] = "area/V";
@@ -640,10 +640,10 @@ static sw_day not_after(sw_day day, sw_day last)
 /* Schedules every input on its own day, in order. */
 static void arrive_in_order(struct county *c)
 {
-    c->n_arrivals = c->n_told;
-    for (int i = 0; i < c->n_told; i++) {
-        sw_day day = c->told[i].day > c->first ? c->told[i].day : c->first;
-        sw_day stated = sw_zone_day(c->rules->schema->zone, c->told[i].stated);
+    c->n_arrivals = c->n_inputs;
+    for (int i = 0; i < c->n_inputs; i++) {
+        sw_day day = c->input[i].day > c->first ? c->input[i].day : c->first;
+        sw_day stated = sw_zone_day(c->rules->schema->zone, c->input[i].stated);
 
         c->arrival[i] = (struct arrival){day > stated ? day : stated, (uint64_t)i, i};
     }
@@ -657,7 +657,7 @@ static void arrive_shuffled(struct county *c, struct tap_random *r)
     sw_day batch = one_in(r, 2) ? 10 : 60;
 
     arrive_in_order(c);
-    for (int i = 0; i < c->n_told; i++) {
+    for (int i = 0; i < c->n_inputs; i++) {
         struct arrival *a = &c->arrival[i];
 
         a->day += one_in(r, 3) ? 0 : (sw_day)tap_below(r, 60);
@@ -674,7 +674,7 @@ static void arrive_shuffled(struct county *c, struct tap_random *r)
 
 static bool is_early_reversal(const struct county *c, int arrival)
 {
-    int original = c->told[c->arrival[arrival].what].reverses;
+    int original = c->input[c->arrival[arrival].what].reverses;
 
     for (int i = 0; original >= 0 && i < arrival; i++) {
         if (c->arrival[i].what == original)
@@ -713,7 +713,7 @@ static void run(struct run *r, int saves)
         if (i == saves)
             save_and_load(r);
         if (r->loses != LOSES_EARLY_REVERSALS || !is_early_reversal(c, i))
-            tell(r, c->arrival[i].what);
+            send_input(r, c->arrival[i].what);
         for (size_t w = 0; w < RULE_WORDS; w++)
             r->slept += r->e->frames->base.asleep.word[w] != 0;
     }
@@ -834,7 +834,7 @@ static void make_county(struct county *c, struct tap_random *r)
         random_dated(r, &c->shared, val(VAL_INT, between(r, 0, 4)), val(VAL_INT, between(r, 0, 4)));
     make_rules(c, r);
     do {
-        make_told(c, r);
+        make_input(c, r);
         fits = true;
         for (int h = 0; h < HOUSEHOLDS; h++)
             fits &= make_world(c, h);
@@ -866,8 +866,8 @@ struct tally {
 /* Counts the rows replaced by newer rows, and those dropped by newer lists. */
 static void count_replaced(const struct county *c, struct tally *t)
 {
-    for (int i = 0; i < c->n_told; i++) {
-        const struct told *row = &c->told[i];
+    for (int i = 0; i < c->n_inputs; i++) {
+        const struct input *row = &c->input[i];
 
         if (row->stream != c->replacing || row->stream < 0 || is_dead(c, i) || stands(c, i))
             continue;

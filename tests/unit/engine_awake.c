@@ -10,7 +10,7 @@
 #include <shouwang/base/mem.h>
 
 enum { WORLDS = 60 / TAP_SLOW, HOUSEHOLDS = 6, PERSONS = 2, STEPS = 160, RULES = 14 };
-enum { SERVICE, SLEEPLESS, RELOADED, ENGINES };
+enum { SERVICE, UNPRUNED, RELOADED, ENGINES };
 
 static const char schema_text[] =
     "schema: 1\n"
@@ -194,7 +194,7 @@ static struct sw_ruleset *random_rules(struct tap_random *dice)
 
 /* ---- feeding all engines --------------------------------------------------------------------- */
 
-static bool told_the_same(const struct sw_effects *a, const struct sw_effects *b)
+static bool same_effects(const struct sw_effects *a, const struct sw_effects *b)
 {
     bool same = a->tasks.n == b->tasks.n && a->steps.n == b->steps.n &&
                 a->messages.n == b->messages.n && a->cases.n == b->cases.n;
@@ -225,11 +225,11 @@ static bool stands_the_same(const struct sw_engine *a, const struct sw_engine *b
 
 static void compare(struct twins *t)
 {
-    t->same &= told_the_same(&t->fx[SERVICE], &t->fx[SLEEPLESS]) &&
-               told_the_same(&t->fx[SERVICE], &t->fx[RELOADED]) &&
+    t->same &= same_effects(&t->fx[SERVICE], &t->fx[UNPRUNED]) &&
+               same_effects(&t->fx[SERVICE], &t->fx[RELOADED]) &&
                sw_engine_digest(t->e[SERVICE]) == sw_engine_digest(t->e[RELOADED]);
     for (uint32_t h = 0; h < sw_household_count(t->e[SERVICE]) && t->same; h++)
-        t->same = stands_the_same(t->e[SERVICE], t->e[SLEEPLESS], h);
+        t->same = stands_the_same(t->e[SERVICE], t->e[UNPRUNED], h);
     for (size_t i = 0; i < ENGINES; i++)
         sw_effects_reset(&t->fx[i]);
     for (uint32_t r = 0; r < t->rules->n_rules; r++)
@@ -284,7 +284,7 @@ static void feed(struct twins *t, enum sw_input_kind kind, struct sw_str body)
     t->seq++;
     for (size_t i = 0; i < ENGINES; i++)
         v[i] = apply(t, i, kind, body);
-    t->same &= v[SERVICE] == v[SLEEPLESS] && v[SERVICE] == v[RELOADED];
+    t->same &= v[SERVICE] == v[UNPRUNED] && v[SERVICE] == v[RELOADED];
     compare(t);
     if (tap_below(t->dice, 8) == 0)
         reload(t);
@@ -293,8 +293,8 @@ static void feed(struct twins *t, enum sw_input_kind kind, struct sw_str body)
 }
 
 /* Feeds an event that happened `back` days ago to all engines. */
-static void tell(struct twins *t, const char *type, const char *subject, int back, const char *data,
-                 const char *more)
+static void send_event(struct twins *t, const char *type, const char *subject, int back,
+                       const char *data, const char *more)
 {
     struct sw_buf text = {0};
     char at[SW_RFC3339_SIZE];
@@ -328,7 +328,7 @@ static void change_household(struct twins *t, uint32_t h)
     if (tap_below(dice, 3) == 0)
         snprintf(data + n, sizeof(data) - (size_t)n, ",\"since\":\"%s\"",
                  sw_date_format(sw_engine_day(t->e[SERVICE]) - (sw_day)tap_below(dice, 40), date));
-    tell(t, "registry.household", subject, (int)tap_below(dice, 3), data, "");
+    send_event(t, "registry.household", subject, (int)tap_below(dice, 3), data, "");
 }
 
 static void change_person(struct twins *t, uint32_t h)
@@ -340,7 +340,7 @@ static void change_person(struct twins *t, uint32_t h)
     snprintf(data, sizeof(data), "\"household\":\"H%u\",\"birth\":\"20%02u-01-%02u\"%s", h,
              tap_below(t->dice, 12), 10 + tap_below(t->dice, 20),
              tap_below(t->dice, 2) == 0 ? ",\"labor\":true" : "");
-    tell(t, "registry.person", subject, 0, data, "");
+    send_event(t, "registry.person", subject, 0, data, "");
 }
 
 static void take_back(struct twins *t, uint32_t h)
@@ -351,7 +351,7 @@ static void take_back(struct twins *t, uint32_t h)
     snprintf(subject, sizeof(subject), "household/H%u", h);
     snprintf(more, sizeof(more), ",\"reverses\":\"e%lld\"",
              (long long)t->seq - (int64_t)tap_below(t->dice, 40));
-    tell(t, "note", subject, 0, "", more);
+    send_event(t, "note", subject, 0, "", more);
 }
 
 static void event(struct twins *t, uint32_t h)
@@ -372,8 +372,8 @@ static void event(struct twins *t, uint32_t h)
         snprintf(
             data, sizeof(data), "\"due\":\"%s\"",
             sw_date_format(sw_engine_day(t->e[SERVICE]) + (sw_day)tap_below(t->dice, 20), date));
-    tell(t, types[type], subject, (int)tap_below(t->dice, 2) * (int)tap_below(t->dice, 15), data,
-         "");
+    send_event(t, types[type], subject, (int)tap_below(t->dice, 2) * (int)tap_below(t->dice, 15),
+               data, "");
 }
 
 static void answer(struct twins *t)
@@ -404,10 +404,11 @@ static void step(struct twins *t)
     else if (what < 12)
         take_back(t, h);
     else if (what < 13)
-        tell(t, "hail", tap_below(t->dice, 2) == 0 ? "area/610999101201" : "area/610999101000", 0,
-             "\"grade\":4", "");
+        send_event(t, "hail",
+                   tap_below(t->dice, 2) == 0 ? "area/610999101201" : "area/610999101000", 0,
+                   "\"grade\":4", "");
     else if (what < 14)
-        tell(t, "feed.heartbeat", "feed/人社局", 0, "", "");
+        send_event(t, "feed.heartbeat", "feed/人社局", 0, "", "");
     else if (what < 16)
         answer(t);
     else
@@ -421,17 +422,17 @@ static void begin(struct twins *t)
     sw_date_parse(SW_STR("2024-01-01"), &first);
     for (size_t i = 0; i < ENGINES; i++) {
         t->e[i] = sw_engine_new((struct sw_hash_key){1, 2}, sw_ruleset_ref(t->rules));
-        t->e[i]->ctx.no_pruning = i == SLEEPLESS;
+        t->e[i]->ctx.no_pruning = i == UNPRUNED;
     }
     pass_to(t, first);
-    tell(t, "registry.area", "area/610999000000", 0, "\"name\":\"平川县\"", "");
-    tell(t, "registry.area", "area/610999101000", 0, "\"name\":\"大溪镇\"", "");
-    tell(t, "registry.area", "area/610999101201", 0, "\"name\":\"石桥村\"", "");
-    tell(t, "registry.area", "area/610999101202", 0, "\"name\":\"东沟村\"", "");
-    tell(t, "registry.cadre", "cadre/C1", 0, "\"name\":\"王\",\"phone\":\"13800138000\"", "");
-    tell(t, "registry.team", "team/T1", 0, "\"name\":\"工作队\",\"leader\":\"C1\"", "");
-    tell(t, "registry.assignment", "assignment/A1", 0, "\"area\":\"610999101000\",\"team\":\"T1\"",
-         "");
+    send_event(t, "registry.area", "area/610999000000", 0, "\"name\":\"平川县\"", "");
+    send_event(t, "registry.area", "area/610999101000", 0, "\"name\":\"大溪镇\"", "");
+    send_event(t, "registry.area", "area/610999101201", 0, "\"name\":\"石桥村\"", "");
+    send_event(t, "registry.area", "area/610999101202", 0, "\"name\":\"东沟村\"", "");
+    send_event(t, "registry.cadre", "cadre/C1", 0, "\"name\":\"王\",\"phone\":\"13800138000\"", "");
+    send_event(t, "registry.team", "team/T1", 0, "\"name\":\"工作队\",\"leader\":\"C1\"", "");
+    send_event(t, "registry.assignment", "assignment/A1", 0,
+               "\"area\":\"610999101000\",\"team\":\"T1\"", "");
     for (uint32_t h = 0; h < HOUSEHOLDS; h++) {
         char subject[32];
         char data[64];
@@ -440,7 +441,7 @@ static void begin(struct twins *t)
         for (uint32_t p = 0; p < PERSONS; p++) {
             snprintf(subject, sizeof(subject), "person/P%u-%u", h, p);
             snprintf(data, sizeof(data), "\"household\":\"H%u\"", h);
-            tell(t, "registry.person", subject, 0, data, "");
+            send_event(t, "registry.person", subject, 0, data, "");
         }
     }
 }

@@ -76,8 +76,8 @@ static const char *const registry[] = {
 };
 
 struct seen {
-    struct sw_buf told; /* every step with its time */
-    struct sw_buf sent; /* every message */
+    struct sw_buf step_log; /* every step with its time */
+    struct sw_buf sent;     /* every message */
     unsigned ids;
 };
 #include "county_fixture.h"
@@ -90,7 +90,7 @@ static void observe(struct county *c)
         const struct sw_step_row *s = &c->fx.steps.at[i];
         char at[SW_RFC3339_SIZE];
 
-        sw_buf_printf(&c->seen.told, "%lld %s %.*s %.*s %.*s\n", (long long)s->number,
+        sw_buf_printf(&c->seen.step_log, "%lld %s %.*s %.*s %.*s\n", (long long)s->number,
                       sw_rfc3339_format(s->at, 28800, at), SW_STR_ARG(s->kind),
                       SW_STR_ARG(s->actor), SW_STR_ARG(s->text));
     }
@@ -322,12 +322,12 @@ static void show_difference(const char *a, const char *b)
     note("other: %.300s", b);
 }
 
-static void count_kinds(const char *told, size_t count[4])
+static void count_kinds(const char *step_log, size_t count[4])
 {
     static const char *const kinds[] = {" reminded ", " escalated ", " overdue ", " resumed "};
 
     for (size_t k = 0; k < SW_COUNTOF(kinds); k++) {
-        for (const char *at = told; (at = strstr(at, kinds[k])) != NULL; at++)
+        for (const char *at = step_log; (at = strstr(at, kinds[k])) != NULL; at++)
             count[k]++;
     }
 }
@@ -353,7 +353,7 @@ static void test_upgrade_sets_last_day(struct sw_ruleset *rules, sw_time begin)
     ok_named(strstr(c.seen.sent.p, "已等21个工作日") != NULL,
              "after which a supervisor hears of it");
     county_close(&c);
-    sw_buf_free(&c.seen.told);
+    sw_buf_free(&c.seen.step_log);
     sw_buf_free(&c.seen.sent);
 }
 
@@ -379,21 +379,21 @@ int main(void)
         for (int k = 0; k < (int)SW_COUNTOF(clocks); k++) {
             open_county(&c[k], rules, begin);
             good &= live(&c[k], k, h, begin + (DAYS + 20) * 86400 * SW_SECOND, &dice);
-            if (strcmp(c[0].seen.told.p, c[k].seen.told.p) == 0 &&
+            if (strcmp(c[0].seen.step_log.p, c[k].seen.step_log.p) == 0 &&
                 strcmp(c[0].seen.sent.p, c[k].seen.sent.p) == 0 &&
                 sw_engine_digest(c[0].e) == sw_engine_digest(c[k].e))
                 continue;
             note("clock %d", k);
-            show_difference(c[0].seen.told.p, c[k].seen.told.p);
+            show_difference(c[0].seen.step_log.p, c[k].seen.step_log.p);
             show_difference(c[0].seen.sent.p, c[k].seen.sent.p);
             same = false;
         }
         ok_named(same, "the same is told and known, however often the clock ticked");
         ok_named(good, "each open case that waits has one next moment");
-        count_kinds(c[0].seen.told.p, count);
+        count_kinds(c[0].seen.step_log.p, count);
         for (size_t k = 0; k < SW_COUNTOF(clocks); k++) {
             county_close(&c[k]);
-            sw_buf_free(&c[k].seen.told);
+            sw_buf_free(&c[k].seen.step_log);
             sw_buf_free(&c[k].seen.sent);
         }
     }

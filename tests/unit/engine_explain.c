@@ -61,8 +61,8 @@ static void observe(struct county *c)
 }
 
 /* Feeds an event that happened on `day` and is received now. */
-static void tell(struct county *c, sw_day day, const char *type, const char *subject,
-                 const char *data)
+static void send_event(struct county *c, sw_day day, const char *type, const char *subject,
+                       const char *data)
 {
     struct sw_buf text = {0};
     char date[SW_DATE_SIZE];
@@ -81,13 +81,13 @@ static void open_county(struct county *c, struct sw_ruleset *rs, sw_day day)
     c->seen.explained = sw_ruleset_explained(rs);
     SW_ASSERT(c->seen.explained != NULL);
     pass_to_day(c, day);
-    tell(c, day, "registry.area", "area/610999000000", "{\"name\":\"平川县\"}");
-    tell(c, day, "registry.area", "area/610999101000",
-         "{\"name\":\"大溪镇\",\"parent\":\"610999000000\"}");
-    tell(c, day, "registry.area", "area/610999101201",
-         "{\"name\":\"石桥村\",\"parent\":\"610999101000\"}");
-    tell(c, day, "registry.area", "area/610999101202",
-         "{\"name\":\"东沟村\",\"parent\":\"610999101000\"}");
+    send_event(c, day, "registry.area", "area/610999000000", "{\"name\":\"平川县\"}");
+    send_event(c, day, "registry.area", "area/610999101000",
+               "{\"name\":\"大溪镇\",\"parent\":\"610999000000\"}");
+    send_event(c, day, "registry.area", "area/610999101201",
+               "{\"name\":\"石桥村\",\"parent\":\"610999101000\"}");
+    send_event(c, day, "registry.area", "area/610999101202",
+               "{\"name\":\"东沟村\",\"parent\":\"610999101000\"}");
 }
 
 static void close_county(struct county *c)
@@ -210,16 +210,17 @@ static void make_plain_county(void)
     sw_buf_printf(&rules, "%s%s", heads_text, plain_rules);
     open_county(&c, build(schema_text, plain_params, plain_areas, rules.p), day_of("2025-01-01"));
     sw_buf_free(&rules);
-    tell(&c, sw_engine_day(c.e), "registry.household", "household/H1",
-         "{\"area\":\"610999101201\",\"name\":\"张三\",\"kind\":\"none\",\"members_n\":3,"
-         "\"income\":60000}");
-    tell(&c, sw_engine_day(c.e), "registry.household", "household/H2",
-         "{\"area\":\"610999101202\",\"name\":\"李四\",\"kind\":\"out\",\"members_n\":4}");
-    tell(&c, sw_engine_day(c.e), "visit", "household/H1", "{}");
+    send_event(&c, sw_engine_day(c.e), "registry.household", "household/H1",
+               "{\"area\":\"610999101201\",\"name\":\"张三\",\"kind\":\"none\",\"members_n\":3,"
+               "\"income\":60000}");
+    send_event(&c, sw_engine_day(c.e), "registry.household", "household/H2",
+               "{\"area\":\"610999101202\",\"name\":\"李四\",\"kind\":\"out\",\"members_n\":4}");
+    send_event(&c, sw_engine_day(c.e), "visit", "household/H1", "{}");
     pass_to_day(&c, day_of("2025-01-11"));
-    tell(&c, sw_engine_day(c.e), "bill", "household/H1", "{\"kind\":\"inpatient\",\"paid\":4000}");
-    tell(&c, sw_engine_day(c.e), "bill", "household/H2",
-         "{\"kind\":\"drug\",\"paid\":\"1500.50\"}");
+    send_event(&c, sw_engine_day(c.e), "bill", "household/H1",
+               "{\"kind\":\"inpatient\",\"paid\":4000}");
+    send_event(&c, sw_engine_day(c.e), "bill", "household/H2",
+               "{\"kind\":\"drug\",\"paid\":\"1500.50\"}");
     pass_to_day(&c, day_of("2025-02-10"));
     is_int_named((int64_t)c.seen.refused, 0, "the county takes it all in");
 }
@@ -429,15 +430,15 @@ static void make_area_county(void)
     open_county(&c, build(feeding_schema, "params: 1\n", "overrides: []\n", rules.p),
                 day_of("2025-01-01"));
     sw_buf_free(&rules);
-    tell(&c, sw_engine_day(c.e), "registry.household", "household/H1",
-         "{\"area\":\"610999101201\",\"kind\":\"none\"}");
-    tell(&c, sw_engine_day(c.e), "registry.household", "household/H2",
-         "{\"area\":\"610999101201\",\"kind\":\"out\"}");
-    tell(&c, sw_engine_day(c.e), "registry.person", "person/P1", "{\"household\":\"H1\"}");
-    tell(&c, sw_engine_day(c.e), "bill", "household/H1", "{\"paid\":100}");
-    tell(&c, sw_engine_day(c.e), "lost", "household/H1", "{\"person\":\"P1\"}");
+    send_event(&c, sw_engine_day(c.e), "registry.household", "household/H1",
+               "{\"area\":\"610999101201\",\"kind\":\"none\"}");
+    send_event(&c, sw_engine_day(c.e), "registry.household", "household/H2",
+               "{\"area\":\"610999101201\",\"kind\":\"out\"}");
+    send_event(&c, sw_engine_day(c.e), "registry.person", "person/P1", "{\"household\":\"H1\"}");
+    send_event(&c, sw_engine_day(c.e), "bill", "household/H1", "{\"paid\":100}");
+    send_event(&c, sw_engine_day(c.e), "lost", "household/H1", "{\"person\":\"P1\"}");
     pass_to_day(&c, day_of("2025-01-21"));
-    tell(&c, sw_engine_day(c.e), "bill", "household/H2", "{\"paid\":100}");
+    send_event(&c, sw_engine_day(c.e), "bill", "household/H2", "{\"paid\":100}");
     pass_to_day(&c, day_of("2025-01-22"));
     is_int_named((int64_t)c.seen.refused, 0, "the county takes it all in");
 }
@@ -592,11 +593,11 @@ static void random_household(struct tap_random *r, struct county *k, int h)
         n += snprintf(data + n, sizeof(data) - (size_t)n, ",\"since\":\"2025-%02d-05\"",
                       (int)between(r, 1, 12));
     snprintf(data + n, sizeof(data) - (size_t)n, "}");
-    tell(k, sw_engine_day(k->e), "registry.household", subject, data);
+    send_event(k, sw_engine_day(k->e), "registry.household", subject, data);
     for (int i = 0; i < PERSONS_PER; i++) {
         snprintf(person, sizeof(person), "person/P%d", h * PERSONS_PER + i);
         snprintf(data, sizeof(data), "{\"household\":\"H%d\"}", h);
-        tell(k, sw_engine_day(k->e), "registry.person", person, data);
+        send_event(k, sw_engine_day(k->e), "registry.person", person, data);
     }
 }
 
@@ -610,23 +611,23 @@ static void random_event(struct tap_random *r, struct county *k, sw_day day)
     snprintf(data, sizeof(data), "{\"person\":\"P%d\"}",
              h * PERSONS_PER + (int)tap_below(r, PERSONS_PER));
     switch (tap_below(r, 6)) {
-    case 0: tell(k, day, "visit", subject, "{}"); break;
-    case 1: tell(k, day, "lost", subject, data); break;
-    case 2: tell(k, day, "hired", subject, data); break;
+    case 0: send_event(k, day, "visit", subject, "{}"); break;
+    case 1: send_event(k, day, "lost", subject, data); break;
+    case 2: send_event(k, day, "hired", subject, data); break;
     case 3:
         snprintf(data, sizeof(data), "{\"grade\":%d}", (int)between(r, 1, 5));
-        tell(k, day, "hail", tap_below(r, 2) == 0 ? "area/610999101201" : "area/610999101000",
-             data);
+        send_event(k, day, "hail", tap_below(r, 2) == 0 ? "area/610999101201" : "area/610999101000",
+                   data);
         break;
     default:
         snprintf(data, sizeof(data), "{\"kind\":\"%s\",\"paid\":%d}",
                  tap_below(r, 2) == 0 ? "inpatient" : "drug", (int)between(r, 100, 3000));
-        tell(k, day, "bill", subject, data);
+        send_event(k, day, "bill", subject, data);
     }
 }
 
 /* The forecast for one rule, and the changes observed since. */
-struct foretold {
+struct forecast {
     char truth[12], to[12];
     sw_day when_day, hit_day;
     bool hit_to, counted;
@@ -652,7 +653,7 @@ static bool counts(struct sw_str state)
     return sw_str_is(state, "on") || sw_str_is(state, "kept");
 }
 
-static void foretell(struct county *k, int h, struct foretold *f)
+static void foretell(struct county *k, int h, struct forecast *f)
 {
     char id[16];
     const struct sw_json *page;
@@ -663,7 +664,7 @@ static void foretell(struct county *k, int h, struct foretold *f)
         const struct sw_json *r = nth(sw_json_get(page, "rules"), i);
         bool in_force = sw_str_is(at(r, "in_force"), "true");
 
-        f[i] = (struct foretold){.seen_when = SW_DAY_NEVER, .seen_hit = SW_DAY_NEVER};
+        f[i] = (struct forecast){.seen_when = SW_DAY_NEVER, .seen_hit = SW_DAY_NEVER};
         keep_text(f[i].truth, in_force ? at(r, "truth") : SW_STR("false"));
         keep_text(f[i].to, at(r, "when_changes.to"));
         f[i].when_day = day_at(r, "when_changes.day");
@@ -692,7 +693,7 @@ static size_t compare_days(const struct sw_json *before, const struct sw_json *n
     return wrong;
 }
 
-static void watch(struct county *k, int h, struct foretold *f)
+static void watch(struct county *k, int h, struct forecast *f)
 {
     char id[16];
     const struct sw_json *page;
@@ -717,7 +718,7 @@ static void watch(struct county *k, int h, struct foretold *f)
     sw_arena_reset(&k->seen.arena);
 }
 
-static size_t told_wrong(const struct foretold *f, sw_day last, int h, size_t changes[2])
+static size_t wrong_forecasts(const struct forecast *f, sw_day last, int h, size_t changes[2])
 {
     size_t wrong = 0;
 
@@ -745,7 +746,7 @@ struct tally {
 
 static void run_round(struct tap_random *r, struct tally *t)
 {
-    static struct foretold foretold[HOUSEHOLDS][SW_COUNTOF(conditions)];
+    static struct forecast forecast[HOUSEHOLDS][SW_COUNTOF(conditions)];
     sw_day start = day_of("2025-01-02");
     sw_day now = start + 250;
     sw_day far = now + (sw_day)between(r, 1, AHEAD);
@@ -764,7 +765,7 @@ static void run_round(struct tap_random *r, struct tally *t)
     pass_to_day(&k, now);
     digest = sw_engine_digest(k.e);
     for (int h = 0; h < HOUSEHOLDS; h++)
-        foretell(&k, h, foretold[h]);
+        foretell(&k, h, forecast[h]);
     sw_arena_reset(&k.seen.arena);
     before = ask(&k, "H1", far, "");
     aside = k.seen.arena; /* preserve `before`, since watch() resets the arena */
@@ -777,10 +778,10 @@ static void run_round(struct tap_random *r, struct tally *t)
             t->compared++;
         }
         for (int h = 0; h < HOUSEHOLDS; h++)
-            watch(&k, h, foretold[h]);
+            watch(&k, h, forecast[h]);
     }
     for (int h = 0; h < HOUSEHOLDS; h++)
-        t->wrong += told_wrong(foretold[h], now + AHEAD, h, t->changes);
+        t->wrong += wrong_forecasts(forecast[h], now + AHEAD, h, t->changes);
     sw_arena_free(&aside);
     close_county(&k);
 }

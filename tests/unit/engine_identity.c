@@ -17,7 +17,7 @@ static const char *const spelt[NAMES] = {"张　三", "张三丰", "阿卜杜拉
 
 struct story {
     struct sw_ruleset *rules;
-    char told[STORY][TEXT]; /* one input each */
+    char input[STORY][TEXT]; /* one input each */
     size_t n;
     int number_of[PERSONS], name_of[PERSONS], birth_of[PERSONS]; /* number -1: none */
     uint64_t decided[STORY];
@@ -35,7 +35,7 @@ static bool always(void *ctx)
     return ctx != NULL;
 }
 
-static struct sw_str veiled(const char *text, struct sw_buf *out)
+static struct sw_str pseudonymised(const char *text, struct sw_buf *out)
 {
     struct sw_pseudonymiser v = {.key = {1, 2}, .today = 20778, .of_person = always, .ctx = out};
 
@@ -102,7 +102,7 @@ static void random_who(struct tap_random *r, char subject[100], char more[200])
 
 static void put_event(struct story *c, int i, const char *subject, const char *more)
 {
-    snprintf(c->told[c->n], TEXT,
+    snprintf(c->input[c->n], TEXT,
              "{\"specversion\":\"1.0\",\"id\":\"e%d\",\"source\":\"t\",\"type\":\"work.lost\","
              "\"subject\":"
              "\"%s\",\"time\":\"2024-02-%02dT00:00:00Z\"%s,\"data\":{}}",
@@ -121,7 +121,7 @@ static bool fits(const struct story *c, int p, const struct sw_registry *key,
     bool good;
 
     snprintf(plain, sizeof(plain), "%s%s\"}", front, names[c->name_of[p]]);
-    token = veiled(plain, &text);
+    token = pseudonymised(plain, &text);
     token = sw_str_sub(token, strlen(front), token.n - strlen(front) - 2);
     good = (who->name.n == 0 || sw_name_hash(key, who->name) == sw_name_hash(key, token)) &&
            (!who->has_birth || sw_civil_of(who->birth).year == 1960 + c->birth_of[p]);
@@ -143,16 +143,16 @@ static void put_decision(struct story *c, struct tap_random *r, const struct sw_
     char with[200] = "";
     int person = (int)tap_below(r, PERSONS);
     struct sw_who who;
-    uint64_t told;
+    uint64_t input;
 
-    SW_ASSERT(sw_envelope_read(&arena, veiled(event, &text), &env, &err) == SW_ACCEPTED);
+    SW_ASSERT(sw_envelope_read(&arena, pseudonymised(event, &text), &env, &err) == SW_ACCEPTED);
     who = env.who;
     if (sw_str_starts(env.subject, SW_STR("person-name/")))
         who.name = sw_str_sub(env.subject, strlen("person-name/"), SIZE_MAX);
-    told = sw_told_of(key, env.subject, &who);
+    input = sw_told_of(key, env.subject, &who);
     for (size_t i = 0; i < c->n_decided; i++)
-        told = c->decided[i] == told ? 0 : told;
-    for (int i = 0; i < NUMBERS && told != 0; i++) {
+        input = c->decided[i] == input ? 0 : input;
+    for (int i = 0; i < NUMBERS && input != 0; i++) {
         char idno[SW_IDNO_SIZE];
         bool registered = false;
 
@@ -162,7 +162,7 @@ static void put_decision(struct story *c, struct tap_random *r, const struct sw_
         for (int p = 0; p < PERSONS; p++) {
             registered |= c->number_of[p] == i;
             if (c->number_of[p] == i && fits(c, p, key, &who))
-                told = 0; /* there is nothing to decide */
+                input = 0; /* there is nothing to decide */
         }
         if (c->owner[i] < 0)
             c->owner[i] = person;
@@ -171,21 +171,21 @@ static void put_decision(struct story *c, struct tap_random *r, const struct sw_
         if (!registered)
             snprintf(with, sizeof(with), ",\"idno\":\"%.*s\"", SW_STR_ARG(token));
     }
-    if (told != 0) {
+    if (input != 0) {
         char *at;
 
-        sw_match_letters(told, letters);
+        sw_match_letters(input, letters);
         snprintf(
-            c->told[c->n], TEXT,
+            c->input[c->n], TEXT,
             "{\"specversion\":\"1.0\",\"id\":\"d%zu\",\"source\":\"t\",\"type\":\"registry.match\","
             "\"subject\":\"match/%s\",\"time\":\"2024-03-01T00:00:00Z\",\"data\":{\"by\":\"刘\",",
             c->n, letters);
-        at = c->told[c->n] + strlen(c->told[c->n]);
+        at = c->input[c->n] + strlen(c->input[c->n]);
         if (tap_below(r, 5) == 0)
             snprintf(at, 200, "\"reason\":\"外县\"}}");
         else
             snprintf(at, 240, "\"person\":\"P%d\"%s}}", person, with);
-        c->decided[c->n_decided++] = told;
+        c->decided[c->n_decided++] = input;
         c->n++;
     }
     sw_buf_free(&text);
@@ -204,7 +204,7 @@ static void make_county(struct story *c, struct tap_random *r, const struct sw_r
         c->number_of[p] = tap_below(r, 3) == 0 ? -1 : p;
         c->name_of[p] = (int)tap_below(r, NAMES);
         c->birth_of[p] = (int)tap_below(r, 2);
-        put_person(c, p, false, c->told[c->n++]);
+        put_person(c, p, false, c->input[c->n++]);
     }
     events = 8 + tap_below(r, 10);
     for (size_t i = 0; i < events; i++) {
@@ -214,7 +214,7 @@ static void make_county(struct story *c, struct tap_random *r, const struct sw_r
         random_who(r, subject, more);
         put_event(c, (int)i, subject, more);
         if (tap_below(r, 2) == 0)
-            put_decision(c, r, key, c->told[c->n - 1]);
+            put_decision(c, r, key, c->input[c->n - 1]);
     }
 }
 
@@ -233,7 +233,7 @@ static void apply(struct county *r, enum sw_input_kind kind, const char *text)
     struct sw_buf body = {0};
 
     r->now = (sw_time)1775000000 * SW_SECOND + r->seq;
-    feed(r, kind, kind == SW_IN_EVENT ? veiled(text, &body) : sw_str(text));
+    feed(r, kind, kind == SW_IN_EVENT ? pseudonymised(text, &body) : sw_str(text));
     sw_buf_free(&body);
 }
 
@@ -263,7 +263,7 @@ static void begin(struct county *r, const struct story *c)
     }
 }
 
-static void tell(struct county *r, const struct story *c, struct tap_random *shuffle)
+static void send_inputs(struct county *r, const struct story *c, struct tap_random *shuffle)
 {
     size_t order[STORY];
     size_t stop = tap_below(shuffle, (uint32_t)c->n);
@@ -276,7 +276,7 @@ static void tell(struct county *r, const struct story *c, struct tap_random *shu
     }
     begin(r, c);
     for (size_t i = 0; i < c->n; i++) {
-        apply(r, SW_IN_EVENT, c->told[order[i]]);
+        apply(r, SW_IN_EVENT, c->input[order[i]]);
         if (i == stop)
             county_restart(r);
     }
@@ -322,15 +322,15 @@ int main(void)
         sw_registry_init(&key, (struct sw_hash_key){1, 2});
         make_county(&c, &r, &key);
         sw_registry_free(&key);
-        tell(&a, &c, &r);
+        send_inputs(&a, &c, &r);
         for (int again = 0; again < 3; again++) {
             struct county b;
 
-            tell(&b, &c, &r);
+            send_inputs(&b, &c, &r);
             if (!same_histories(a.e, b.e) && ++differ < 3) {
                 note("county %d: %u and %u wait", i, a.e->parked.n, b.e->parked.n);
                 for (size_t k = 0; k < c.n; k++)
-                    note("%s", c.told[k]);
+                    note("%s", c.input[k]);
             }
             refused += b.seen.refused;
             differ += b.restarts_differed;

@@ -19,7 +19,7 @@ static const struct {
     const char *state;
     const char *next[CASE_EVENTS];
 } expected[] = {
-#define TOLD_OF                                                                                    \
+#define ANSWERS                                                                                    \
     [ON_NEEDS_HELP] = "visited", [ON_HELPED] = "helped", [ON_NOT_TRUE] = "closed",                 \
     [ON_PASSED_UP] = "passed_up", [ON_GREEN] = "green", [ON_APPLIED] = "review",                   \
     [ON_MERGED] = "closed", [ON_PAST] = "closed"
@@ -29,23 +29,23 @@ static const struct {
       [ON_DUE] = "open", [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed",
       [ON_DISCARDED] = "closed"}},
     {"open",
-     {TOLD_OF, [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed", [ON_DISCARDED] = "closed",
+     {ANSWERS, [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed", [ON_DISCARDED] = "closed",
       [ON_ACKNOWLEDGED] = "acknowledged", [ON_UNREACHED] = "unreached"}},
     {"acknowledged",
-     {TOLD_OF, [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed", [ON_ACKNOWLEDGED] = "acknowledged",
+     {ANSWERS, [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed", [ON_ACKNOWLEDGED] = "acknowledged",
       [ON_UNREACHED] = "unreached", [ON_CONTRADICTED] = "disputed"}},
     {"unreached",
-     {TOLD_OF, [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed", [ON_ACKNOWLEDGED] = "unreached",
+     {ANSWERS, [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed", [ON_ACKNOWLEDGED] = "unreached",
       [ON_UNREACHED] = "unreached", [ON_CONTRADICTED] = "disputed"}},
     {"passed_up",
-     {TOLD_OF, [ON_WITHDRAWN] = "closed", [ON_ACKNOWLEDGED] = "acknowledged",
+     {ANSWERS, [ON_WITHDRAWN] = "closed", [ON_ACKNOWLEDGED] = "acknowledged",
       [ON_UNREACHED] = "passed_up", [ON_CONTRADICTED] = "disputed"}},
     {"disputed",
      {ENDS, [ON_ACKNOWLEDGED] = "disputed", [ON_UNREACHED] = "disputed",
       [ON_NEEDS_HELP] = "visited", [ON_HELPED] = "helped", [ON_NOT_TRUE] = "closed",
       [ON_PASSED_UP] = "disputed", [ON_GREEN] = "green"}},
     {"visited",
-     {TOLD_OF, [ON_ACKNOWLEDGED] = "visited", [ON_UNREACHED] = "visited", [ON_MEASURE] = "helping",
+     {ANSWERS, [ON_ACKNOWLEDGED] = "visited", [ON_UNREACHED] = "visited", [ON_MEASURE] = "helping",
       [ON_CONTRADICTED] = "disputed"}},
     {"green",
      {ENDS, [ON_NEEDS_HELP] = "green", [ON_NOT_TRUE] = "closed", [ON_MEASURE] = "green",
@@ -360,7 +360,7 @@ static void load(const char *from, const char *to, const char *says)
     struct sw_diag diag = {0};
     struct sw_ruleset *rs;
     const char *at = from == NULL ? good_table : strstr(good_table, from);
-    bool told = says == NULL;
+    bool has_message = says == NULL;
 
     SW_ASSERT(at != NULL);
     sw_buf_str(&text, (struct sw_str){good_table, (size_t)(at - good_table)});
@@ -369,9 +369,10 @@ static void load(const char *from, const char *to, const char *says)
     files[3].text = sw_buf_view(&text);
     rs = build_rules(files, SW_COUNTOF(files), &diag);
     for (const struct sw_finding *f = diag.first; says != NULL && f != NULL; f = f->next)
-        told |= strstr(f->message.p, says) != NULL && f->at.line > 0;
-    ok_named(told && (rs == NULL) == (says != NULL), says == NULL ? "a small table loads" : says);
-    if (!told)
+        has_message |= strstr(f->message.p, says) != NULL && f->at.line > 0;
+    ok_named(has_message && (rs == NULL) == (says != NULL),
+             says == NULL ? "a small table loads" : says);
+    if (!has_message)
         sw_diag_print(&diag, stdout);
     sw_diag_free(&diag);
     sw_ruleset_free(rs);

@@ -63,7 +63,7 @@ static const char messages_text[] = "withdrawn: \"更正({{level}}):编号{{case
 
 /* The state of a case as observed from its messages and steps. */
 struct outside {
-    bool is_told, is_explained;
+    bool is_notified, is_explained;
 };
 
 struct seen {
@@ -108,7 +108,7 @@ static void read_numbers(struct county *c, struct sw_str body, uint32_t cadre)
             number = number * 10 + body.p[i] - '0';
         for (int64_t k = to ? before : number; k <= number; k++) {
             if (k >= FIRST_CASE && k - FIRST_CASE < CASES_MAX)
-                c->seen.by_case[k - FIRST_CASE][cadre].is_told = true;
+                c->seen.by_case[k - FIRST_CASE][cadre].is_notified = true;
         }
         before = number;
     }
@@ -179,8 +179,8 @@ static void observe(struct county *c)
 
 /* ---- feeding the engine ---------------------------------------------------------------------- */
 
-static void tell(struct county *c, const char *type, const char *subject, const char *data,
-                 const char *more)
+static void send_event(struct county *c, const char *type, const char *subject, const char *data,
+                       const char *more)
 {
     enum sw_verdict v = feed_event_now(c, type, subject, data, more);
 
@@ -209,29 +209,29 @@ static void open_county(struct county *c)
     c->seen.first = sw_day_of(2026, 3, 2);
     pass_to(c, sw_zone_midnight(c->rules->schema->zone, c->seen.first));
     pass_to(c, sw_zone_midnight(c->rules->schema->zone, c->seen.first) + 32400 * SW_SECOND);
-    tell(c, "registry.area", "area/610999000000", "\"name\":\"县\"", "");
-    tell(c, "registry.area", "area/610999101000", "\"name\":\"镇\",\"parent\":\"610999000000\"",
-         "");
-    tell(c, "registry.area", "area/610999102000", "\"name\":\"乡\",\"parent\":\"610999000000\"",
-         "");
+    send_event(c, "registry.area", "area/610999000000", "\"name\":\"县\"", "");
+    send_event(c, "registry.area", "area/610999101000",
+               "\"name\":\"镇\",\"parent\":\"610999000000\"", "");
+    send_event(c, "registry.area", "area/610999102000",
+               "\"name\":\"乡\",\"parent\":\"610999000000\"", "");
     for (int i = 0; i < VILLAGES; i++) {
         snprintf(a, sizeof(a), "area/61099910120%d", i);
         snprintf(d, sizeof(d), "\"name\":\"村\",\"parent\":\"61099910%d000\"", 1 + i % 2);
-        tell(c, "registry.area", a, d, "");
+        send_event(c, "registry.area", a, d, "");
     }
     for (int i = 0; i < CADRES; i++) {
         snprintf(a, sizeof(a), "cadre/C%d", i);
         snprintf(d, sizeof(d), "\"name\":\"干部\",\"phone\":\"1380013800%d\"", i);
-        tell(c, "registry.cadre", a, d, "");
+        send_event(c, "registry.cadre", a, d, "");
     }
     for (int i = 0; i < HOUSEHOLDS; i++) {
         snprintf(a, sizeof(a), "household/H%c%c", 'a' + i / 26, 'a' + i % 26);
         snprintf(d, sizeof(d), "\"area\":\"61099910120%d\"", i * VILLAGES / HOUSEHOLDS);
-        tell(c, "registry.household", a, d, "");
+        send_event(c, "registry.household", a, d, "");
         snprintf(d, sizeof(d), "\"household\":\"H%c%c\",\"cadre\":\"C%d\"", 'a' + i / 26,
                  'a' + i % 26, i / 8);
         snprintf(a, sizeof(a), "assignment/A%d", i);
-        tell(c, "registry.assignment", a, d, "");
+        send_event(c, "registry.assignment", a, d, "");
     }
 }
 
@@ -256,7 +256,7 @@ static void some_event(struct county *c)
     snprintf(c->seen.reversible[c->seen.n_reversible % EVENTS_KEPT][1], 32, "e%lld",
              (long long)c->seq);
     snprintf(data, sizeof(data), "\"paid\":%u", 40 + tap_below(&c->seen.random, 100));
-    tell(c, type, kept, strcmp(type, "bill") == 0 ? data : "", "");
+    send_event(c, type, kept, strcmp(type, "bill") == 0 ? data : "", "");
     c->seen.n_reversible++;
 }
 
@@ -299,7 +299,7 @@ static void answer(struct county *c)
     pass_to(c, c->now);
 }
 
-static void hush(struct county *c)
+static void add_silence(struct county *c)
 {
     char data[200];
     char date[SW_DATE_SIZE];
@@ -314,7 +314,7 @@ static void hush(struct county *c)
                  tap_below(&c->seen.random, VILLAGES));
     snprintf(data + strlen(data), sizeof(data) - strlen(data),
              ",\"until\":\"%s\",\"by\":\"主任\",\"reason\":\"试\"", date);
-    tell(c, "silence.add", "silence/new", data, "");
+    send_event(c, "silence.add", "silence/new", data, "");
 }
 
 static void settle(struct county *c, uint32_t number, const char *what)
@@ -322,7 +322,7 @@ static void settle(struct county *c, uint32_t number, const char *what)
     char subject[40];
 
     snprintf(subject, sizeof(subject), "storm/%u", number + 1);
-    tell(c, what, subject, "\"by\":\"主任\",\"reason\":\"试\"", "");
+    send_event(c, what, subject, "\"by\":\"主任\",\"reason\":\"试\"", "");
 }
 
 static void settle_storms(struct county *c, bool all)
@@ -346,7 +346,7 @@ static void wave(struct county *c)
 
         snprintf(subject, sizeof(subject), "household/H%c%c", (char)('a' + h / 26),
                  (char)('a' + h % 26));
-        tell(c, "loss", subject, "", "");
+        send_event(c, "loss", subject, "", "");
     }
 }
 
@@ -366,7 +366,7 @@ static void everybody(struct county *c)
     for (uint32_t h = 0; h < HOUSEHOLDS; h++) {
         snprintf(subject, sizeof(subject), "household/H%c%c", (char)('a' + h / 26),
                  (char)('a' + h % 26));
-        tell(c, "bill", subject, "\"paid\":15", "");
+        send_event(c, "bill", subject, "\"paid\":15", "");
     }
 }
 
@@ -384,7 +384,7 @@ static void live(struct county *c)
         else if (what >= 65 && what < 88)
             answer(c);
         else if (what == 88)
-            hush(c);
+            add_silence(c);
         else if (what == 89)
             wave(c);
         else if (what < 94)
@@ -405,8 +405,8 @@ static size_t lost(const struct county *c)
 
     for (uint32_t i = 0; i < sw_case_count(c->e) && i < CASES_MAX; i++) {
         uint32_t owner = sw_case_at(c->e, i)->owner;
-        bool fine = owner != SW_NONE &&
-                    (c->seen.by_case[i][owner].is_told || c->seen.by_case[i][owner].is_explained);
+        bool fine = owner != SW_NONE && (c->seen.by_case[i][owner].is_notified ||
+                                         c->seen.by_case[i][owner].is_explained);
 
         if (!fine && n++ < 5)
             note("case %u of cadre %d: neither told nor explained", FIRST_CASE + i, (int)owner);
@@ -498,14 +498,14 @@ static void test_long_group(void)
         char subject[32];
 
         snprintf(subject, sizeof(subject), "household/Ha%c", 'a' + i);
-        tell(&c, "bill", subject, i == 7 ? "\"paid\":2000" : "\"paid\":200", "");
+        send_event(&c, "bill", subject, i == 7 ? "\"paid\":2000" : "\"paid\":200", "");
         snprintf(subject, sizeof(subject), "household/Ha%c", 'q' + i);
-        tell(&c, "bill", subject, "\"paid\":200", "");
+        send_event(&c, "bill", subject, "\"paid\":200", "");
     }
     last = sw_open_case(c.e, 7);
     is_int_named(sw_case_at(c.e, last)->level, 2, "the last one is orange");
     pass_to(&c, midnight + 7 * 3600 * SW_SECOND);
-    ok_named(c.seen.by_case[last][0].is_told, "named in the morning");
+    ok_named(c.seen.by_case[last][0].is_notified, "named in the morning");
     is_int_named((int64_t)c.seen.grouped, 2, "in one text each for two cadres");
     pass_to(&c, midnight + 9 * 3600 * SW_SECOND);
     is_int_named(sw_notices_waiting(c.e), 0, "the others are in the next");
@@ -529,16 +529,17 @@ static void test_held_once(void)
         snprintf(text, sizeof(text),
                  "\"household\":\"%s\",\"by\":\"李\",\"reason\":\"x\",\"until\":\"2026-03-10\"",
                  both[i]);
-        tell(&c, "silence.add", "silence/new", text, "");
+        send_event(&c, "silence.add", "silence/new", text, "");
         snprintf(text, sizeof(text), "household/%s", both[i]);
-        tell(&c, "bill", text, "\"paid\":200", "");
+        send_event(&c, "bill", text, "\"paid\":200", "");
     }
-    tell(&c, "registry.assignment", "assignment/new", "\"household\":\"Haa\",\"cadre\":\"C1\"", "");
+    send_event(&c, "registry.assignment", "assignment/new",
+               "\"household\":\"Haa\",\"cadre\":\"C1\"", "");
     for (int i = 2; i < 10; i++) {
         char subject[32];
 
         snprintf(subject, sizeof(subject), "household/Ha%c", 'a' + i);
-        tell(&c, "bill", subject, "\"paid\":50", "");
+        send_event(&c, "bill", subject, "\"paid\":50", "");
     }
     morning = sw_zone_midnight(c.rules->schema->zone, c.seen.first + 1) + 32400 * SW_SECOND;
     pass_to(&c, morning);
@@ -562,7 +563,7 @@ static const char tight_text[] = "quiet: {from: \"21:00\", until: \"07:00\"}\n"
 
 /* At night, n cadres each get a case in two villages. Each must get one alert in the morning and a
  * digest an hour later. */
-static void tell_many(int n)
+static void notify_many(int n)
 {
     static struct county c;
     sw_time midnight;
@@ -578,15 +579,15 @@ static void tell_many(int n)
         snprintf(subject, sizeof(subject), "cadre/N%d", i / 2);
         snprintf(data, sizeof(data), "\"name\":\"干部\",\"phone\":\"139%08d\"", i / 2);
         if (i % 2 == 0)
-            tell(&c, "registry.cadre", subject, data, "");
+            send_event(&c, "registry.cadre", subject, data, "");
         snprintf(subject, sizeof(subject), "household/N%d", i);
         snprintf(data, sizeof(data), "\"area\":\"61099910120%d\"", i % VILLAGES);
-        tell(&c, "registry.household", subject, data, "");
+        send_event(&c, "registry.household", subject, data, "");
         snprintf(subject, sizeof(subject), "assignment/N%d", i);
         snprintf(data, sizeof(data), "\"household\":\"N%d\",\"cadre\":\"N%d\"", i, i / 2);
-        tell(&c, "registry.assignment", subject, data, "");
+        send_event(&c, "registry.assignment", subject, data, "");
         snprintf(subject, sizeof(subject), "household/N%d", i);
-        tell(&c, "bill", subject, "\"paid\":200", "");
+        send_event(&c, "bill", subject, "\"paid\":200", "");
     }
     is_int_named(sw_notices_waiting(c.e), 2 * n, "two letters a cadre wait");
     pass_to(&c, midnight + 7 * 3600 * SW_SECOND);
@@ -611,6 +612,6 @@ int main(void)
     is_int_named((int64_t)kinds, HAPPENINGS, "all of it happened");
     test_long_group();
     test_held_once();
-    tell_many(100);
+    notify_many(100);
     return done_testing();
 }

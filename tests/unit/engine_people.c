@@ -109,8 +109,8 @@ static sw_time at(const struct county *c, const char *date, int hour, int minute
 }
 
 /* Feeds an event. `n` is appended to the subject unless it is -1. */
-static enum sw_verdict tell(struct county *c, const char *data, const char *type,
-                            const char *subject_of, int n)
+static enum sw_verdict send_event(struct county *c, const char *data, const char *type,
+                                  const char *subject_of, int n)
 {
     char subject[64];
 
@@ -135,8 +135,8 @@ static void add_cadres(struct county *c, int first, int n)
     char data[300];
 
     for (int i = first; i < first + n; i++)
-        tell(c, say(data, "\"name\":\"干部%d\",\"phone\":\"13800138%03d\"", i, i), "registry.cadre",
-             "cadre/C", i);
+        send_event(c, say(data, "\"name\":\"干部%d\",\"phone\":\"13800138%03d\"", i, i),
+                   "registry.cadre", "cadre/C", i);
 }
 
 static void open_county(struct county *c)
@@ -151,8 +151,8 @@ static void open_county(struct county *c)
                                     3));
     pass_to(c, at(c, "2026-03-02", 9, 0));
     for (int a = AREAS; a-- > 0;)
-        tell(c, say(data, "\"name\":\"%s\"", names[a]), "registry.area",
-             say(subject, "area/%s", codes[a]), -1);
+        send_event(c, say(data, "\"name\":\"%s\"", names[a]), "registry.area",
+                   say(subject, "area/%s", codes[a]), -1);
 }
 
 static void restart(struct county *c)
@@ -336,10 +336,10 @@ static void assign_cadre(struct county *c)
     x.id = rnd(10);
     x.subject = rnd(HOUSEHOLDS);
     x.who = rnd(CADRES);
-    tell(c,
-         say(data, "\"household\":\"H%d\",\"cadre\":\"C%d\",%.100s", x.subject, x.who,
-             dates(days, &x)),
-         "registry.assignment", "assignment/A", x.id);
+    send_event(c,
+               say(data, "\"household\":\"H%d\",\"cadre\":\"C%d\",%.100s", x.subject, x.who,
+                   dates(days, &x)),
+               "registry.assignment", "assignment/A", x.id);
     put_entry(&of_households, x);
 }
 
@@ -352,10 +352,10 @@ static void assign_team(struct county *c)
     x.id = 100 + rnd(8);
     x.subject = rnd(AREAS);
     x.who = rnd(TEAMS);
-    tell(c,
-         say(data, "\"area\":\"%s\",\"team\":\"T%d\",%.100s", codes[x.subject], x.who,
-             dates(days, &x)),
-         "registry.assignment", "assignment/A", x.id);
+    send_event(c,
+               say(data, "\"area\":\"%s\",\"team\":\"T%d\",%.100s", codes[x.subject], x.who,
+                   dates(days, &x)),
+               "registry.assignment", "assignment/A", x.id);
     put_entry(&of_areas, x);
 }
 
@@ -368,8 +368,8 @@ static void change_team(struct county *c, int team, int who, int role)
         say(more[0], ",\"leader\":\"C%d\"", who);
     if (role >= 0)
         say(more[1], ",\"role\":\"%s\"", roles[role]);
-    tell(c, say(data, "\"name\":\"队%d\"%.60s%.60s", team, more[0], more[1]), "registry.team",
-         "team/T", team);
+    send_event(c, say(data, "\"name\":\"队%d\"%.60s%.60s", team, more[0], more[1]), "registry.team",
+               "team/T", team);
     leader[team] = who;
     role_of[team] = role;
 }
@@ -389,10 +389,10 @@ static void be_away(struct county *c)
         x.who = -1;
     if (x.who >= 0)
         say(who, "\"stand_in\":\"C%d\",", x.who);
-    tell(c,
-         say(data, "\"cadre\":\"C%d\",%.40s%.100s%s", x.subject, who, dates(days, &x),
-             cancelled ? ",\"cancelled\":true" : ""),
-         "registry.absence", "absence/L", x.id);
+    send_event(c,
+               say(data, "\"cadre\":\"C%d\",%.40s%.100s%s", x.subject, who, dates(days, &x),
+                   cancelled ? ",\"cancelled\":true" : ""),
+               "registry.absence", "absence/L", x.id);
     put_entry(&absences, x);
     absences.at[absences.n - 1].ended = cancelled;
 }
@@ -418,10 +418,10 @@ static void move_house(struct county *c)
     int household = rnd(HOUSEHOLDS);
 
     village_of[household] = rnd(2);
-    tell(c,
-         say(data, "\"area\":\"%s\",\"poor\":%s", codes[village_of[household]],
-             rnd(2) == 0 ? "true" : "false"),
-         "registry.household", "household/H", household);
+    send_event(c,
+               say(data, "\"area\":\"%s\",\"poor\":%s", codes[village_of[household]],
+                   rnd(2) == 0 ? "true" : "false"),
+               "registry.household", "household/H", household);
 }
 
 static void step(struct county *c)
@@ -438,7 +438,7 @@ static void step(struct county *c)
     case 6:
     case 7: be_away(c); break;
     case 8:
-    case 9: tell(c, "\"paid\":1", "bill", "household/H", rnd(HOUSEHOLDS)); break;
+    case 9: send_event(c, "\"paid\":1", "bill", "household/H", rnd(HOUSEHOLDS)); break;
     case 10: answer(c); break;
     case 11: move_house(c); break;
     default: pass_to(c, c->now + (sw_time)rnd(rnd(4) > 0 ? 30 : 2000) * 60 * SW_SECOND); break;
@@ -460,8 +460,8 @@ static void test_any_changes(void)
     for (int h = 0; h < HOUSEHOLDS; h++) {
         char data[300];
 
-        tell(&c, say(data, "\"area\":\"%s\",\"poor\":true", codes[0]), "registry.household",
-             "household/H", h);
+        send_event(&c, say(data, "\"area\":\"%s\",\"poor\":true", codes[0]), "registry.household",
+                   "household/H", h);
     }
     for (int n = 0; n < STEPS && good; n++) {
         step(&c);
@@ -495,12 +495,12 @@ static void open_rotation(struct county *c)
     add_cadres(c, 0, ROTATED);
     add_cadres(c, NEWCOMERS, ROTATED);
     for (int i = 0; i < ROTATED; i++) {
-        tell(c, say(data, "\"area\":\"%s\",\"poor\":true", codes[i % 2]), "registry.household",
-             "household/H", i);
-        tell(c, say(data, "\"household\":\"H%d\",\"cadre\":\"C%d\"", i, i), "registry.assignment",
-             "assignment/A", i);
+        send_event(c, say(data, "\"area\":\"%s\",\"poor\":true", codes[i % 2]),
+                   "registry.household", "household/H", i);
+        send_event(c, say(data, "\"household\":\"H%d\",\"cadre\":\"C%d\"", i, i),
+                   "registry.assignment", "assignment/A", i);
         if (i < WITH_CASES)
-            tell(c, "\"paid\":1", "bill", "household/H", i);
+            send_event(c, "\"paid\":1", "bill", "household/H", i);
     }
     is_int_named(sw_open_count(c->e), WITH_CASES, "cases are open");
     is_int_named((int64_t)c->seen.texts, WITH_CASES, "each told to its cadre");
@@ -511,15 +511,16 @@ static void rotate(struct county *c, const char *last, const char *first)
     char data[300];
 
     for (int i = 0; i < ROTATED; i++) {
-        tell(c,
-             say(data,
-                 "\"household\":\"H%d\",\"cadre\":\"C%d\",\"from\":\"2026-03-01\",\"until\":\"%s\"",
-                 i, i, last),
-             "registry.assignment", "assignment/A", i);
-        tell(c,
-             say(data, "\"household\":\"H%d\",\"cadre\":\"C%d\",\"from\":\"%s\"", i, NEWCOMERS + i,
-                 first),
-             "registry.assignment", "assignment/N", i);
+        send_event(
+            c,
+            say(data,
+                "\"household\":\"H%d\",\"cadre\":\"C%d\",\"from\":\"2026-03-01\",\"until\":\"%s\"",
+                i, i, last),
+            "registry.assignment", "assignment/A", i);
+        send_event(c,
+                   say(data, "\"household\":\"H%d\",\"cadre\":\"C%d\",\"from\":\"%s\"", i,
+                       NEWCOMERS + i, first),
+                   "registry.assignment", "assignment/N", i);
     }
 }
 
@@ -556,13 +557,13 @@ static void test_rotation_at_midnight(void)
     rotate(&c, "2026-03-10", "2026-03-11");
     is_int_named((int64_t)c.seen.handovers, 0, "a rotation to come changes nothing yet");
     pass_to(&c, at(&c, "2026-03-10", 23, 59));
-    tell(&c, "\"paid\":1", "bill", "household/H", 300);
+    send_event(&c, "\"paid\":1", "bill", "household/H", 300);
     is_str_named(sw_str(c.seen.last_to), "13800138300",
                  "one minute before midnight the old cadre is told");
     is_int(c.seen.alerted[300], 1);
     pass_to(&c, at(&c, "2026-03-11", 0, 1));
     is_int_named((int64_t)c.seen.handovers, 0, "nobody is woken at once");
-    tell(&c, "\"paid\":1", "bill", "household/H", 301);
+    send_event(&c, "\"paid\":1", "bill", "household/H", 301);
     is_int_named(c.seen.alerted[NEWCOMERS + 301], 1, "one minute after it the newcomer");
     is_int(c.seen.alerted[301], 0);
     restart(&c);
@@ -599,8 +600,8 @@ static void test_many_to_one(void)
 
     open_rotation(&c);
     for (int i = 0; i < WITH_CASES; i++)
-        tell(&c, say(data, "\"household\":\"H%d\",\"cadre\":\"C%d\"", i, NEWCOMERS),
-             "registry.assignment", "assignment/A", i);
+        send_event(&c, say(data, "\"household\":\"H%d\",\"cadre\":\"C%d\"", i, NEWCOMERS),
+                   "registry.assignment", "assignment/A", i);
     pass_to(&c, sw_engine_next(c.e));
     is_int_named((int64_t)c.fx.messages.n, 1, "one message for two hundred cases");
     m = c.fx.messages.at;
@@ -621,15 +622,20 @@ static void test_routes(void)
     change_team(&c, 0, 0, -1);
     change_team(&c, 1, 1, -1);
     change_team(&c, 2, 2, EDU);
-    tell(&c, "\"area\":\"610999101201\",\"team\":\"T0\"", "registry.assignment", "assignment/A", 0);
-    tell(&c, "\"area\":\"610999101000\",\"team\":\"T1\"", "registry.assignment", "assignment/A", 1);
-    tell(&c, "\"area\":\"610999000000\",\"team\":\"T2\"", "registry.assignment", "assignment/A", 2);
-    tell(&c, "\"area\":\"610999101201\",\"poor\":true", "registry.household", "household/H", 0);
-    tell(&c, "\"household\":\"H0\",\"cadre\":\"C5\"", "registry.assignment", "assignment/A", 5);
-    tell(&c, "\"paid\":1", "bill", "household/H", 0);
+    send_event(&c, "\"area\":\"610999101201\",\"team\":\"T0\"", "registry.assignment",
+               "assignment/A", 0);
+    send_event(&c, "\"area\":\"610999101000\",\"team\":\"T1\"", "registry.assignment",
+               "assignment/A", 1);
+    send_event(&c, "\"area\":\"610999000000\",\"team\":\"T2\"", "registry.assignment",
+               "assignment/A", 2);
+    send_event(&c, "\"area\":\"610999101201\",\"poor\":true", "registry.household", "household/H",
+               0);
+    send_event(&c, "\"household\":\"H0\",\"cadre\":\"C5\"", "registry.assignment", "assignment/A",
+               5);
+    send_event(&c, "\"paid\":1", "bill", "household/H", 0);
     is_int_named((int64_t)c.seen.texts, 2, "yellow: the cadre and the team");
     is_int(number_of(sw_case_at(c.e, 0)->owner), 5);
-    tell(&c, "\"paid\":2", "bill", "household/H", 0);
+    send_event(&c, "\"paid\":2", "bill", "household/H", 0);
     is_int_named(number_of(sw_case_at(c.e, 0)->owner), 1, "red: the township owns it");
     is_int_named((int64_t)c.seen.texts, 2 + 4,
                  "the cadre and the team are told, the department has a copy");
@@ -652,30 +658,30 @@ static void test_routes_gone(void)
         static const char *const places[] = {"610999101201", "610999101000", "610999000000"};
 
         change_team(&c, t, t, -1);
-        tell(&c, say(data, "\"area\":\"%s\",\"team\":\"T%d\"", places[t], t), "registry.assignment",
-             "assignment/T", t);
+        send_event(&c, say(data, "\"area\":\"%s\",\"team\":\"T%d\"", places[t], t),
+                   "registry.assignment", "assignment/T", t);
     }
     for (int h = 0; h < 2; h++) {
-        tell(&c, "\"area\":\"610999101201\"", "registry.household", "household/H", h);
-        tell(&c, say(data, "\"household\":\"H%d\",\"cadre\":\"C5\"", h), "registry.assignment",
-             "assignment/H", h);
-        tell(&c, "\"paid\":1", "bill", "household/H", h);
+        send_event(&c, "\"area\":\"610999101201\"", "registry.household", "household/H", h);
+        send_event(&c, say(data, "\"household\":\"H%d\",\"cadre\":\"C5\"", h),
+                   "registry.assignment", "assignment/H", h);
+        send_event(&c, "\"paid\":1", "bill", "household/H", h);
     }
-    tell(&c, "\"paid\":2", "bill", "household/H", 1);
+    send_event(&c, "\"paid\":2", "bill", "household/H", 1);
     is_int_named(number_of(sw_case_at(c.e, 0)->owner), 5, "the first is the cadre's");
     is_int_named(number_of(sw_case_at(c.e, 1)->owner), 1, "the red one the township's");
     for (int i = 0; i < 2; i++)
-        tell(&c, "\"act\":\"not_true\",\"by\":\"C5\",\"reason\":\"误报\"", "case.act", "case/",
-             FIRST_CASE + i);
-    tell(&c, "\"act\":\"not_true\",\"by\":\"C0\",\"reason\":\"误报\"", "case.act", "case/",
-         FIRST_CASE + 1); /* the red one needs a second person */
+        send_event(&c, "\"act\":\"not_true\",\"by\":\"C5\",\"reason\":\"误报\"", "case.act",
+                   "case/", FIRST_CASE + i);
+    send_event(&c, "\"act\":\"not_true\",\"by\":\"C0\",\"reason\":\"误报\"", "case.act", "case/",
+               FIRST_CASE + 1); /* the red one needs a second person */
     is_int_named(sw_open_count(c.e), 0, "both are over");
     change_rules(&c, build_rules((struct rule_file[]){{"rules.yaml", sw_str(rules_text)},
                                                       {"schema.yaml", sw_str(schema_text)}},
                                  2, &diag));
     is_int_named((int64_t)c.rules->routing.n_routes, 1, "the new rules have one route");
-    tell(&c, "\"act\":\"needs_help\",\"by\":\"C0\"", "case.act", "case/", FIRST_CASE);
-    tell(&c, "\"act\":\"needs_help\",\"by\":\"C5\"", "case.act", "case/", FIRST_CASE + 1);
+    send_event(&c, "\"act\":\"needs_help\",\"by\":\"C0\"", "case.act", "case/", FIRST_CASE);
+    send_event(&c, "\"act\":\"needs_help\",\"by\":\"C5\"", "case.act", "case/", FIRST_CASE + 1);
     is_int_named(sw_open_count(c.e), 2, "contradicted: open again");
     is_int_named(number_of(sw_case_at(c.e, 0)->owner), 1, "the cadre's is the township's now");
     is_int_named(number_of(sw_case_at(c.e, 1)->owner), 2, "the township's the county's");
@@ -693,9 +699,12 @@ static void test_missing(void)
     open_county(&c);
     add_cadres(&c, 0, CADRES);
     change_team(&c, 0, 0, -1);
-    tell(&c, "\"area\":\"610999000000\",\"team\":\"T0\"", "registry.assignment", "assignment/A", 0);
-    tell(&c, "\"area\":\"610999101201\",\"poor\":true", "registry.household", "household/H", 0);
-    tell(&c, "\"area\":\"610999101201\",\"poor\":false", "registry.household", "household/H", 1);
+    send_event(&c, "\"area\":\"610999000000\",\"team\":\"T0\"", "registry.assignment",
+               "assignment/A", 0);
+    send_event(&c, "\"area\":\"610999101201\",\"poor\":true", "registry.household", "household/H",
+               0);
+    send_event(&c, "\"area\":\"610999101201\",\"poor\":false", "registry.household", "household/H",
+               1);
     sw_list_put(c.e, &sw_list_owners, &(struct sw_jw){.out = &list});
     ok_named(strstr(list.p, "\"H0\"") != NULL && strstr(list.p, "\"H1\"") == NULL,
              "by needs_owner");
@@ -705,11 +714,14 @@ static void test_missing(void)
     is_int(c.e->ownerless, 1);
     pass_to(&c, at(&c, "2026-03-20", 9, 0));
     is_int_named((int64_t)c.seen.owners, 1, "once");
-    tell(&c, "\"area\":\"610999101201\",\"poor\":true", "registry.household", "household/H", 1);
+    send_event(&c, "\"area\":\"610999101201\",\"poor\":true", "registry.household", "household/H",
+               1);
     pass_to(&c, at(&c, "2026-03-21", 9, 0));
     is_int_named((int64_t)c.seen.owners, 2, "and again when there are more");
-    tell(&c, "\"household\":\"H0\",\"cadre\":\"C5\"", "registry.assignment", "assignment/A", 5);
-    tell(&c, "\"household\":\"H1\",\"cadre\":\"C5\"", "registry.assignment", "assignment/A", 6);
+    send_event(&c, "\"household\":\"H0\",\"cadre\":\"C5\"", "registry.assignment", "assignment/A",
+               5);
+    send_event(&c, "\"household\":\"H1\",\"cadre\":\"C5\"", "registry.assignment", "assignment/A",
+               6);
     pass_to(&c, at(&c, "2026-03-22", 9, 0));
     is_int_named((int64_t)c.seen.owners, 2, "not when there is nobody any more");
     is_int(c.e->ownerless, 0);

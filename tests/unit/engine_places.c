@@ -40,24 +40,24 @@ static const char rules_text[] =
 
 struct seen {
     size_t texts, tasks, inputs;
-    uint64_t most;   /* most evaluations caused by one input */
-    uint64_t judged; /* evaluation count before the newest input */
+    uint64_t most;      /* most evaluations caused by one input */
+    uint64_t evaluated; /* evaluation count before the newest input */
 };
 #include "county_fixture.h"
 
 static void observe(struct county *c)
 {
-    if (c->e->evaluator->evaluations - c->seen.judged > c->seen.most)
-        c->seen.most = c->e->evaluator->evaluations - c->seen.judged;
-    c->seen.judged = c->e->evaluator->evaluations;
+    if (c->e->evaluator->evaluations - c->seen.evaluated > c->seen.most)
+        c->seen.most = c->e->evaluator->evaluations - c->seen.evaluated;
+    c->seen.evaluated = c->e->evaluator->evaluations;
     c->seen.inputs++;
     c->seen.texts += c->fx.messages.n;
     c->seen.tasks += c->fx.tasks.n;
 }
 
 /* Feeds an event without running the ticks that it makes due. */
-static enum sw_verdict tell(struct county *c, const char *type, const char *subject,
-                            const char *data)
+static enum sw_verdict send_event(struct county *c, const char *type, const char *subject,
+                                  const char *data)
 {
     return feed_event(c, NULL, type, subject, data, "");
 }
@@ -70,11 +70,11 @@ static void open_county(struct county *c)
                                                          {"schema.yaml", sw_str(schema_text)}},
                                     4));
     pass_to_date(c, "2024-07-01");
-    tell(c, "registry.area", "area/610999000000", "\"name\":\"平川县\"");
-    tell(c, "registry.area", "area/610999101000", "\"name\":\"大溪镇\"");
-    tell(c, "registry.area", "area/610999102000", "\"name\":\"青山镇\"");
-    tell(c, "registry.area", "area/610999101201", "\"name\":\"石桥村\"");
-    tell(c, "registry.household", "household/H1", "\"area\":\"610999101201\",\"poor\":true");
+    send_event(c, "registry.area", "area/610999000000", "\"name\":\"平川县\"");
+    send_event(c, "registry.area", "area/610999101000", "\"name\":\"大溪镇\"");
+    send_event(c, "registry.area", "area/610999102000", "\"name\":\"青山镇\"");
+    send_event(c, "registry.area", "area/610999101201", "\"name\":\"石桥村\"");
+    send_event(c, "registry.household", "household/H1", "\"area\":\"610999101201\",\"poor\":true");
 }
 
 /* ---- a new code ------------------------------------------------------------------------------ */
@@ -104,14 +104,15 @@ static void test_recode(void)
 
     open_county(&c);
     place = area(&c, "610999101201");
-    is_int(tell(&c, "registry.area", "area/610999102501",
-                "\"name\":\"新石桥村\",\"replaces\":\"610999101201\",\"from\":\"2024-08-01\""),
-           SW_VERDICT_ACCEPTED);
+    is_int(
+        send_event(&c, "registry.area", "area/610999102501",
+                   "\"name\":\"新石桥村\",\"replaces\":\"610999101201\",\"from\":\"2024-08-01\""),
+        SW_VERDICT_ACCEPTED);
     is_int_named(area(&c, "610999102501"), place, "both codes are one place before the day");
     ok(sw_str_is(sw_area_name(&c.e->registry, place), "石桥村"));
     is_int_named(c.e->registry.area[place].parent, area(&c, "610999101000"), "in its town");
     is_int_named((int64_t)line_of(&c, "610999102501", "2024-07-01"), 500, "its own line");
-    tell(&c, "loss", "household/H1", "\"amount\":499");
+    send_event(&c, "loss", "household/H1", "\"amount\":499");
     is_int(sw_subject_kind(c.e, AREA_BIT | (c.e->registry.area_code.count - 1)), SUBJECT_KINDS);
     pass_to_date(&c, "2024-08-01");
     ok(sw_str_is(sw_area_name(&c.e->registry, place), "新石桥村"));
@@ -124,7 +125,7 @@ static void test_recode(void)
     is_int_named((int64_t)c.e->registry.recodes, 0, "nothing is still to come");
     sw_engine_count(c.e, &n);
     is_int_named((int64_t)n.areas, 4, "a code is not a place");
-    tell(&c, "registry.household", "household/H2", "\"area\":\"610999101201\"");
+    send_event(&c, "registry.household", "household/H2", "\"area\":\"610999101201\"");
     is_int_named(c.e->registry.household[1].area, place, "who comes by the old code lives here");
     county_close(&c);
 }
@@ -141,21 +142,22 @@ static void test_chain(void)
     static const char *const dates[] = {"2024-07-20", "2024-08-20", "2024-09-20"};
     static const char *const names[][3] = {{"石桥村", "乙", "丙"}};
 
-    for (size_t told = 0; told < 3; told++) {
+    for (size_t order_no = 0; order_no < 3; order_no++) {
         struct county c;
 
         open_county(&c);
         for (size_t d = 0; d < 3; d++) {
             pass_to_date(&c, dates[d]);
-            for (size_t s = 0; s < 2 && d == told; s++)
-                is_int(tell(&c, "registry.area", steps[s][0], steps[s][1]), SW_VERDICT_ACCEPTED);
-            if (d >= told)
+            for (size_t s = 0; s < 2 && d == order_no; s++)
+                is_int(send_event(&c, "registry.area", steps[s][0], steps[s][1]),
+                       SW_VERDICT_ACCEPTED);
+            if (d >= order_no)
                 ok_named(
                     sw_str_is(sw_area_name(&c.e->registry, area(&c, "610999101201")), names[0][d]),
                     names[0][d]);
         }
-        is_int(tell(&c, "registry.area", "area/610999102503",
-                    "\"name\":\"丁\",\"replaces\":\"610999101201\""),
+        is_int(send_event(&c, "registry.area", "area/610999102503",
+                          "\"name\":\"丁\",\"replaces\":\"610999101201\""),
                SW_VERDICT_REJECTED);
         is_int(c.why, SW_REFUSED_CONFLICT);
         county_close(&c);
@@ -184,14 +186,14 @@ static void test_daily(void)
 
     open_county(&c);
     place = area(&c, "610999101201");
-    tell(&c, "loss", "household/H1", "\"amount\":1");
-    tell(&c, "loss", "household/H1", "\"amount\":1");
+    send_event(&c, "loss", "household/H1", "\"amount\":1");
+    send_event(&c, "loss", "household/H1", "\"amount\":1");
     pass_to_date(&c, "2024-08-29");
     ok_named(!is_quiet(&c, place), "the last one was 59 days ago");
     pass_to_date(&c, "2024-08-30");
     ok_named(is_quiet(&c, place), "60 days, where others were before");
     c.seen.most = 0;
-    tell(&c, "loss", "household/H1", "\"amount\":1");
+    send_event(&c, "loss", "household/H1", "\"amount\":1");
     is_int_named((int64_t)c.seen.most, 1, "an event judges its household and not the village");
     ok(is_quiet(&c, place));
     pass_to_date(&c, "2024-08-31");
@@ -208,20 +210,20 @@ static void settle_township(struct county *c)
     char subject[64];
     char data[128];
 
-    tell(c, "registry.cadre", "cadre/K", "\"name\":\"甲\",\"phone\":\"13800138000\"");
-    tell(c, "registry.team", "team/T", "\"name\":\"乙\",\"leader\":\"K\"");
+    send_event(c, "registry.cadre", "cadre/K", "\"name\":\"甲\",\"phone\":\"13800138000\"");
+    send_event(c, "registry.team", "team/T", "\"name\":\"乙\",\"leader\":\"K\"");
     for (unsigned int v = 0; v < VILLAGES; v++) {
         snprintf(subject, sizeof(subject), "area/6109991023%02u", v);
         snprintf(data, sizeof(data), "\"name\":\"村%u\"", v);
-        tell(c, "registry.area", subject, data);
+        send_event(c, "registry.area", subject, data);
         snprintf(data, sizeof(data), "\"area\":\"6109991023%02u\",\"team\":\"T\"", v);
         snprintf(subject, sizeof(subject), "assignment/A%u", v);
-        tell(c, "registry.assignment", subject, data);
+        send_event(c, "registry.assignment", subject, data);
         for (unsigned int h = 0; h < HOUSEHOLDS; h++) {
             snprintf(subject, sizeof(subject), "household/S%02u%03u", v, h);
             snprintf(data, sizeof(data), "\"area\":\"6109991023%02u\",\"poor\":%s", v,
                      h % POOR_EVERY == 0 ? "true" : "false");
-            tell(c, "registry.household", subject, data);
+            send_event(c, "registry.household", subject, data);
         }
     }
     pass_to_date(c, "2024-07-01");
@@ -235,7 +237,7 @@ static void test_storm(void)
     settle_township(&c);
     c.seen.texts = c.seen.tasks = c.seen.inputs = 0;
     c.seen.most = 0;
-    is_int(tell(&c, "hail", "area/610999102000", "\"grade\":5"), SW_VERDICT_ACCEPTED);
+    is_int(send_event(&c, "hail", "area/610999102000", "\"grade\":5"), SW_VERDICT_ACCEPTED);
     is_int_named((int64_t)c.seen.most, 0, "the event itself judges nobody");
     pass_to_date(&c, "2024-07-01");
     is_int_named((int64_t)c.seen.texts, VILLAGES, "one message a village, to its team");

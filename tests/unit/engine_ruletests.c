@@ -101,7 +101,7 @@ static void on_done(void *ctx, const struct sw_test_case *test, struct sw_str fa
 
 /* Runs the tests and writes their diagnostics or failures to `text`, which stays empty if all
  * pass. */
-static void tell(const char *tests, struct sw_test_report *report, struct sw_buf *text)
+static void run_tests(const char *tests, struct sw_test_report *report, struct sw_buf *text)
 {
     struct sw_ruleset *rs = build(tests, strlen(tests), text);
 
@@ -271,7 +271,7 @@ static void test_passing(void)
         struct sw_buf text = {0};
         struct sw_test_report report;
 
-        tell(passing[i].tests, &report, &text);
+        run_tests(passing[i].tests, &report, &text);
         is_str_named(sw_buf_view(&text), "", passing[i].what);
         is_int_named(report.expectations, passing[i].expectations, "  every expectation counted");
         sw_buf_free(&text);
@@ -283,7 +283,7 @@ static void test_passing(void)
 #define ONE(parts) "tests: [{rule: bills, " parts ", expect: {2024-03-01: off}}]"
 
 static const struct {
-    const char *tests, *told;
+    const char *tests, *message;
 } mistakes[] = {
     {"tests: [{rule: bils, expect: {2024-03-01: off}}]",
      "rules.yaml:34:16: error: no rule bils; did "
@@ -347,7 +347,7 @@ static void test_mistakes(void)
         struct sw_buf text = {0};
         struct sw_ruleset *rs = build(mistakes[i].tests, strlen(mistakes[i].tests), &text);
 
-        if (!ok_named(rs == NULL && contains(&text, mistakes[i].told), mistakes[i].told))
+        if (!ok_named(rs == NULL && contains(&text, mistakes[i].message), mistakes[i].message))
             note("%s\n%s", mistakes[i].tests, text.n == 0 ? "nothing is told" : text.p);
         sw_ruleset_free(rs);
         sw_buf_free(&text);
@@ -377,7 +377,7 @@ static void test_unmet(void)
         "     expect: {2024-05-01: on}}\n"
         "  - {rule: many, expect: {2024-03-01: on}}\n"
         "  - {rule: bills, expect: {1990-01-01: off}}\n";
-    static const char *const told[] = {
+    static const char *const message[] = {
         "rules.yaml:37: 2024-03-01: the rule should be on, not off\n"
         "    that day: condition false; the rule is off, 0 points\n"
         "    its message: 自付4999.99元\n"
@@ -406,12 +406,12 @@ static void test_unmet(void)
     struct sw_buf text = {0};
     struct sw_test_report report;
 
-    tell(failing, &report, &text);
+    run_tests(failing, &report, &text);
     is_int_named(report.failed, 8, "tests with unmet expectations fail");
     is_int_named(report.passed, 0, "and only they");
-    for (size_t i = 0; i < SW_COUNTOF(told); i++) {
-        if (!ok_named(contains(&text, told[i]), "what was expected, what was, and why"))
-            note("want %s\n got %s", told[i], text.p);
+    for (size_t i = 0; i < SW_COUNTOF(message); i++) {
+        if (!ok_named(contains(&text, message[i]), "what was expected, what was, and why"))
+            note("want %s\n got %s", message[i], text.p);
     }
     sw_buf_free(&text);
 }
@@ -468,14 +468,14 @@ static struct sw_test_file *load(const char *text, struct sw_diag *diag)
     return f;
 }
 
-static void is_refused(const char *text, const char *told)
+static void is_refused(const char *text, const char *message)
 {
     struct sw_diag diag = {0};
     struct sw_buf found = {0};
     struct sw_test_file *f = load(text, &diag);
 
     sw_diag_format(&diag, &found);
-    if (!ok_named(f == NULL && contains(&found, told), told))
+    if (!ok_named(f == NULL && contains(&found, message), message))
         note("%s", found.n == 0 ? "nothing is told" : found.p);
     sw_test_file_free(f);
     sw_diag_free(&diag);

@@ -104,8 +104,8 @@ static void observe(struct county *c)
     county_restart(c);
 }
 
-static enum sw_verdict tell_all(struct county *c, const char *at, const char *type,
-                                const char *subject, const char *data, const char *more)
+static enum sw_verdict send_full(struct county *c, const char *at, const char *type,
+                                 const char *subject, const char *data, const char *more)
 {
     enum sw_verdict v = feed_event(c, at, type, subject, data, more);
 
@@ -113,27 +113,27 @@ static enum sw_verdict tell_all(struct county *c, const char *at, const char *ty
     return v;
 }
 
-static enum sw_verdict tell_more(struct county *c, const char *type, const char *subject,
+static enum sw_verdict send_more(struct county *c, const char *type, const char *subject,
                                  const char *data, const char *more)
 {
     char at[SW_RFC3339_SIZE];
 
-    return tell_all(c, sw_rfc3339_format(c->now, 28800, at), type, subject, data, more);
+    return send_full(c, sw_rfc3339_format(c->now, 28800, at), type, subject, data, more);
 }
 
-static enum sw_verdict tell_at(struct county *c, const char *day, const char *type,
+static enum sw_verdict send_at(struct county *c, const char *day, const char *type,
                                const char *subject, const char *data)
 {
     char at[64];
 
     snprintf(at, sizeof(at), "%sT09:00:00+08:00", day);
-    return tell_all(c, at, type, subject, data, "");
+    return send_full(c, at, type, subject, data, "");
 }
 
-static enum sw_verdict tell(struct county *c, const char *type, const char *subject,
-                            const char *data)
+static enum sw_verdict send_event(struct county *c, const char *type, const char *subject,
+                                  const char *data)
 {
-    return tell_more(c, type, subject, data, "");
+    return send_more(c, type, subject, data, "");
 }
 
 static void reply(struct county *c, const char *text)
@@ -181,13 +181,14 @@ static void open_county(struct county *c)
 
     county_open(c, must_build_rules(files, SW_COUNTOF(files)));
     pass_to_date(c, "2024-01-01");
-    tell(c, "registry.area", "area/610999000000", "\"name\":\"平川县\"");
-    tell(c, "registry.area", "area/610999101000", "\"name\":\"大溪镇\"");
-    tell(c, "registry.area", "area/610999101201", "\"name\":\"石桥村\"");
-    tell(c, "registry.area", "area/610999101202", "\"name\":\"东沟村\"");
-    tell(c, "registry.cadre", "cadre/C1", "\"name\":\"王干部\",\"phone\":\"13800138000\"");
-    tell(c, "registry.team", "team/T1", "\"name\":\"石桥村工作队\",\"leader\":\"C1\"");
-    tell(c, "registry.assignment", "assignment/A1", "\"area\":\"610999101000\",\"team\":\"T1\"");
+    send_event(c, "registry.area", "area/610999000000", "\"name\":\"平川县\"");
+    send_event(c, "registry.area", "area/610999101000", "\"name\":\"大溪镇\"");
+    send_event(c, "registry.area", "area/610999101201", "\"name\":\"石桥村\"");
+    send_event(c, "registry.area", "area/610999101202", "\"name\":\"东沟村\"");
+    send_event(c, "registry.cadre", "cadre/C1", "\"name\":\"王干部\",\"phone\":\"13800138000\"");
+    send_event(c, "registry.team", "team/T1", "\"name\":\"石桥村工作队\",\"leader\":\"C1\"");
+    send_event(c, "registry.assignment", "assignment/A1",
+               "\"area\":\"610999101000\",\"team\":\"T1\"");
     for (int h = 1; h <= 4; h++) {
         char subject[32];
         char data[96];
@@ -195,11 +196,11 @@ static void open_county(struct county *c)
         snprintf(subject, sizeof(subject), "household/H%d", h);
         snprintf(data, sizeof(data), "\"area\":\"61099910120%d\",\"kind\":\"%s\"", h == 4 ? 2 : 1,
                  h % 2 == 0 ? "poor" : "none");
-        tell(c, "registry.household", subject, data);
+        send_event(c, "registry.household", subject, data);
         snprintf(subject, sizeof(subject), "person/P%d", h);
         snprintf(data, sizeof(data),
                  "\"household\":\"H%d\",\"birth\":\"1980-01-01\",\"insured\":\"yes\"", h);
-        tell(c, "registry.person", subject, data);
+        send_event(c, "registry.person", subject, data);
     }
     c->seen.texts = c->seen.tasks = 0;
 }
@@ -218,18 +219,18 @@ static void test_members(void)
 
     open_county(&c);
     ok(!is_on(&c, "minor", "H1"));
-    tell(&c, "registry.person", "person/P9",
-         "\"household\":\"H1\",\"birth\":\"2010-05-20\",\"insured\":\"yes\"");
+    send_event(&c, "registry.person", "person/P9",
+               "\"household\":\"H1\",\"birth\":\"2010-05-20\",\"insured\":\"yes\"");
     ok_named(is_on(&c, "minor", "H1"), "a child moves the rule");
     ok(!is_on(&c, "small", "H1"));
-    tell(&c, "registry.person", "person/P1", "\"household\":\"H1\",\"insured\":\"no\"");
+    send_event(&c, "registry.person", "person/P1", "\"household\":\"H1\",\"insured\":\"no\"");
     ok_named(is_on(&c, "uninsured", "H1"), "so does what becomes known of another member");
     ok_named(is_on(&c, "small", "H1"), "count_fired() counts two categories");
     pass_to_date(&c, "2024-02-01");
-    tell(&c, "registry.person", "person/P1", "\"household\":\"H1\",\"insured\":\"yes\"");
+    send_event(&c, "registry.person", "person/P1", "\"household\":\"H1\",\"insured\":\"yes\"");
     ok_named(!is_on(&c, "uninsured", "H1"), "the newest fact holds");
     ok(is_on(&c, "minor", "H1"));
-    tell(&c, "registry.person", "person/P9", "\"household\":\"H2\",\"birth\":\"2010-05-20\"");
+    send_event(&c, "registry.person", "person/P9", "\"household\":\"H2\",\"birth\":\"2010-05-20\"");
     ok_named(!is_on(&c, "minor", "H1") && is_on(&c, "minor", "H2"),
              "who moves is counted where they live");
     pass_to_date(&c, "2026-05-19");
@@ -257,24 +258,24 @@ static void test_moves(void)
     struct county c;
 
     open_county(&c);
-    tell_more(&c, "severe", "person/P1", "", "");
+    send_more(&c, "severe", "person/P1", "", "");
     on_are(&c, "sick", "H1");
     /* a person's events move with the person */
-    tell(&c, "registry.person", "person/P1", "\"household\":\"H2\"");
+    send_event(&c, "registry.person", "person/P1", "\"household\":\"H2\"");
     on_are(&c, "sick", "H2");
     /* an older change that arrives later moves no one */
     pass_to_date(&c, "2024-01-10");
-    tell_at(&c, "2023-12-01", "registry.person", "person/P1", "\"household\":\"H3\"");
+    send_at(&c, "2023-12-01", "registry.person", "person/P1", "\"household\":\"H3\"");
     on_are(&c, "sick", "H2");
     /* a new bill must name the person or the current household */
-    tell(&c, "severe", "person/P1", "");
-    is_int(tell(&c, "severe", "household/H1", "\"person\":\"P1\""), SW_VERDICT_REJECTED);
+    send_event(&c, "severe", "person/P1", "");
+    is_int(send_event(&c, "severe", "household/H1", "\"person\":\"P1\""), SW_VERDICT_REJECTED);
     /* a death ends membership, and retracting it restores membership */
-    tell(&c, "registry.person", "person/P2", "\"household\":\"H2\",\"insured\":\"no\"");
+    send_event(&c, "registry.person", "person/P2", "\"household\":\"H2\",\"insured\":\"no\"");
     on_are(&c, "uninsured", "H2");
-    tell_more(&c, "death", "person/P2", "", ",\"id\":\"d1\"");
+    send_more(&c, "death", "person/P2", "", ",\"id\":\"d1\"");
     on_are(&c, "uninsured", "");
-    tell_more(&c, "death", "person/P2", NULL, ",\"reverses\":\"d1\"");
+    send_more(&c, "death", "person/P2", NULL, ",\"reverses\":\"d1\"");
     on_are(&c, "uninsured", "H2");
     close_county(&c);
 }
@@ -286,27 +287,27 @@ static void test_taken_back(void)
     struct county c;
 
     open_county(&c);
-    tell_more(&c, "severe", "person/P1", "", ",\"id\":\"s1\"");
-    tell_more(&c, "severe", "person/P2", "", ",\"id\":\"s2\"");
-    tell_more(&c, "severe", "person/P3", "", ",\"id\":\"s3\"");
+    send_more(&c, "severe", "person/P1", "", ",\"id\":\"s1\"");
+    send_more(&c, "severe", "person/P2", "", ",\"id\":\"s2\"");
+    send_more(&c, "severe", "person/P3", "", ",\"id\":\"s3\"");
     on_are(&c, "sick", "H1 H2 H3");
     is_int_named(state_of(&c, "cluster", place(&c, "610999101201")), HIT_ON, "three in a village");
-    tell_more(&c, "debt", "household/H1", NULL, ",\"reverses\":\"s1\"");
+    send_more(&c, "debt", "household/H1", NULL, ",\"reverses\":\"s1\"");
     on_are(&c, "sick", "H2 H3");
     is_int_named(state_of(&c, "cluster", place(&c, "610999101201")), HIT_OFF,
                  "two, as soon as one is taken back");
     /* with its own data it is a correction, so the rules of both types are evaluated */
     c.seen.tasks = 0;
-    tell_more(&c, "debt", "household/H2", "", ",\"reverses\":\"s2\"");
+    send_more(&c, "debt", "household/H2", "", ",\"reverses\":\"s2\"");
     on_are(&c, "sick", "H3");
     is_int_named(c.seen.tasks, 1, "the debt asks for the income");
     /* facts concern every rule */
-    tell_more(&c, "registry.household", "household/H3", "\"area\":\"610999101201\",\"income\":900",
+    send_more(&c, "registry.household", "household/H3", "\"area\":\"610999101201\",\"income\":900",
               ",\"id\":\"f1\"");
-    tell(&c, "debt", "household/H3", "");
+    send_event(&c, "debt", "household/H3", "");
     on_are(&c, "poor_income", "H3");
     c.seen.tasks = 0;
-    tell_more(&c, "severe", "household/H3", NULL, ",\"reverses\":\"f1\"");
+    send_more(&c, "severe", "household/H3", NULL, ",\"reverses\":\"f1\"");
     is_int_named(c.seen.tasks, 1, "the income is not known any more");
     close_county(&c);
 }
@@ -322,37 +323,37 @@ static void test_facts_taken_back(void)
     open_county(&c);
     village = place(&c, "610999101201");
     other = place(&c, "610999101202");
-    tell(&c, "registry.household", "household/H5", "\"area\":\"610999101201\"");
+    send_event(&c, "registry.household", "household/H5", "\"area\":\"610999101201\"");
     is_int_named(state_of(&c, "crowded", village), HIT_ON, "four households live there");
-    tell_more(&c, "registry.household", "household/H1", "\"area\":\"610999101202\"",
+    send_more(&c, "registry.household", "household/H1", "\"area\":\"610999101202\"",
               ",\"id\":\"m1\"");
     is_int_named(state_of(&c, "crowded", village), HIT_OFF, "one moves");
     is_int(AREA_BIT | c.e->registry.household[0].area, other);
-    tell_more(&c, "debt", "household/H1", NULL, ",\"reverses\":\"m1\"");
+    send_more(&c, "debt", "household/H1", NULL, ",\"reverses\":\"m1\"");
     is_int_named(AREA_BIT | c.e->registry.household[0].area, village, "it did not");
     is_int_named(state_of(&c, "crowded", village), HIT_ON, "and the village counts it");
-    tell_more(&c, "severe", "person/P1", "", ",\"id\":\"s1\"");
-    tell_more(&c, "severe", "person/P2", "", ",\"id\":\"s2\"");
-    tell_more(&c, "severe", "person/P3", "", ",\"id\":\"s3\"");
+    send_more(&c, "severe", "person/P1", "", ",\"id\":\"s1\"");
+    send_more(&c, "severe", "person/P2", "", ",\"id\":\"s2\"");
+    send_more(&c, "severe", "person/P3", "", ",\"id\":\"s3\"");
     is_int(state_of(&c, "cluster", village), HIT_ON);
-    tell_more(&c, "registry.household", "household/H1", NULL, ",\"reverses\":\"s1\"");
+    send_more(&c, "registry.household", "household/H1", NULL, ",\"reverses\":\"s1\"");
     on_are(&c, "sick", "H2 H3");
     is_int_named(state_of(&c, "cluster", village), HIT_OFF, "the registry takes an event back");
     /* retracting the newer of two statements restores the older */
-    tell_more(&c, "ytd", "household/H2", "\"paid\":2000",
+    send_more(&c, "ytd", "household/H2", "\"paid\":2000",
               ",\"recordedtime\":\"2024-01-01T01:00:00+08:00\"");
     on_are(&c, "heavy", "H2");
-    tell_more(&c, "ytd", "household/H2", "\"paid\":100",
+    send_more(&c, "ytd", "household/H2", "\"paid\":100",
               ",\"id\":\"y2\",\"recordedtime\":\"2024-01-01T02:00:00+08:00\"");
     on_are(&c, "heavy", "");
-    tell_more(&c, "registry.household", "household/H2", NULL, ",\"reverses\":\"y2\"");
+    send_more(&c, "registry.household", "household/H2", NULL, ",\"reverses\":\"y2\"");
     on_are(&c, "heavy", "H2");
     /* the retraction is pending until its person is registered */
-    tell_more(&c, "registry.household", "household/H1", "\"area\":\"610999101202\"",
+    send_more(&c, "registry.household", "household/H1", "\"area\":\"610999101202\"",
               ",\"id\":\"m2\"");
-    tell_more(&c, "lost", "household/H1", "\"person\":\"P7\"", ",\"reverses\":\"m2\"");
+    send_more(&c, "lost", "household/H1", "\"person\":\"P7\"", ",\"reverses\":\"m2\"");
     is_int(AREA_BIT | c.e->registry.household[0].area, other);
-    tell(&c, "registry.person", "person/P7", "\"household\":\"H1\"");
+    send_event(&c, "registry.person", "person/P7", "\"household\":\"H1\"");
     is_int_named(AREA_BIT | c.e->registry.household[0].area, village, "who came takes it back");
     close_county(&c);
 }
@@ -386,22 +387,22 @@ static void test_withdrawn(void)
     struct county c;
 
     open_county(&c);
-    tell_more(&c, "severe", "household/H1", "\"person\":\"P7\"", ",\"id\":\"w1\"");
-    tell_more(&c, "severe", "household/H1", "\"person\":\"P8\"", ",\"id\":\"w2\"");
-    tell_more(&c, "severe", "household/H9", "\"person\":\"P9\"", ",\"id\":\"w3\"");
+    send_more(&c, "severe", "household/H1", "\"person\":\"P7\"", ",\"id\":\"w1\"");
+    send_more(&c, "severe", "household/H1", "\"person\":\"P8\"", ",\"id\":\"w2\"");
+    send_more(&c, "severe", "household/H9", "\"person\":\"P9\"", ",\"id\":\"w3\"");
     withdrawn_are(&c, "");
-    tell_more(&c, "debt", "household/H2", NULL, ",\"reverses\":\"w1\"");
+    send_more(&c, "debt", "household/H2", NULL, ",\"reverses\":\"w1\"");
     withdrawn_are(&c, ""); /* the same id under another subject is another event */
-    tell_more(&c, "debt", "household/H1", NULL, ",\"reverses\":\"w1\"");
+    send_more(&c, "debt", "household/H1", NULL, ",\"reverses\":\"w1\"");
     withdrawn_are(&c, "w1");
-    tell_more(&c, "registry.household", "household/H1", NULL, ",\"reverses\":\"w2\"");
+    send_more(&c, "registry.household", "household/H1", NULL, ",\"reverses\":\"w2\"");
     withdrawn_are(&c, "w1 w2");
-    tell_more(&c, "debt", "household/H9", NULL, ",\"id\":\"w4\",\"reverses\":\"w3\"");
+    send_more(&c, "debt", "household/H9", NULL, ",\"id\":\"w4\",\"reverses\":\"w3\"");
     withdrawn_are(&c, "w1 w2 w3");
-    tell(&c, "registry.person", "person/P7", "\"household\":\"H1\"");
+    send_event(&c, "registry.person", "person/P7", "\"household\":\"H1\"");
     withdrawn_are(&c, "w2 w3");
     on_are(&c, "sick", "");
-    tell(&c, "registry.person", "person/P8", "\"household\":\"H1\"");
+    send_event(&c, "registry.person", "person/P8", "\"household\":\"H1\"");
     on_are(&c, "sick", "");
     close_county(&c);
 }
@@ -411,25 +412,29 @@ static void test_households(void)
     struct county c;
 
     open_county(&c);
-    tell(&c, "severe", "person/P1", "");
-    tell(&c, "severe", "person/P2", "");
+    send_event(&c, "severe", "person/P1", "");
+    send_event(&c, "severe", "person/P2", "");
     is_int_named((int64_t)sw_open_count(c.e), 2, "two open cases");
-    is_int(tell(&c, "registry.household", "household/H1", "\"into\":\"H9\""), SW_VERDICT_REJECTED);
-    is_int(tell(&c, "registry.household", "household/H1", "\"into\":\"H1\""), SW_VERDICT_REJECTED);
-    is_int(tell(&c, "registry.household", "household/H1", "\"into\":\"H2\""), SW_VERDICT_ACCEPTED);
+    is_int(send_event(&c, "registry.household", "household/H1", "\"into\":\"H9\""),
+           SW_VERDICT_REJECTED);
+    is_int(send_event(&c, "registry.household", "household/H1", "\"into\":\"H1\""),
+           SW_VERDICT_REJECTED);
+    is_int(send_event(&c, "registry.household", "household/H1", "\"into\":\"H2\""),
+           SW_VERDICT_ACCEPTED);
     on_are(&c, "sick", "H2");
     is_int_named((int64_t)sw_open_count(c.e), 1, "one household, one open case");
-    is_int_named(tell(&c, "severe", "household/H1", "\"person\":\"P1\""), SW_VERDICT_ACCEPTED,
+    is_int_named(send_event(&c, "severe", "household/H1", "\"person\":\"P1\""), SW_VERDICT_ACCEPTED,
                  "the old number reaches the new household");
-    tell(&c, "severe", "person/P3", "");
-    is_int(tell(&c, "registry.household", "household/H3", "\"into\":\"H4\""), SW_VERDICT_ACCEPTED);
+    send_event(&c, "severe", "person/P3", "");
+    is_int(send_event(&c, "registry.household", "household/H3", "\"into\":\"H4\""),
+           SW_VERDICT_ACCEPTED);
     on_are(&c, "sick", "H2 H4");
     is_int_named((int64_t)sw_open_count(c.e), 2, "the open case went along");
     is_int(sw_case_at(c.e, sw_open_case(c.e, 3))->subject, 3);
     /* for a household that split from another, the visitor is informed of its origin */
-    tell(&c, "registry.household", "household/H5",
-         "\"area\":\"610999101201\",\"from\":\"H2\",\"kind\":\"none\"");
-    tell(&c, "registry.person", "person/P2", "\"household\":\"H5\"");
+    send_event(&c, "registry.household", "household/H5",
+               "\"area\":\"610999101201\",\"from\":\"H2\",\"kind\":\"none\"");
+    send_event(&c, "registry.person", "person/P2", "\"household\":\"H5\"");
     on_are(&c, "sick", "H2 H4 H5");
     ok_named(strstr(c.seen.step, "由 H2 分户") != NULL, c.seen.step);
     close_county(&c);
@@ -440,13 +445,13 @@ static void test_village(void)
     struct county c;
 
     open_county(&c);
-    tell(&c, "severe", "person/P1", "");
-    tell(&c, "severe", "person/P1", "");
-    tell(&c, "severe", "person/P2", "");
-    tell(&c, "severe", "person/P4", "");
+    send_event(&c, "severe", "person/P1", "");
+    send_event(&c, "severe", "person/P1", "");
+    send_event(&c, "severe", "person/P2", "");
+    send_event(&c, "severe", "person/P4", "");
     is_int(state_of(&c, "cluster", place(&c, "610999101201")), HIT_OFF);
     c.seen.texts = c.seen.tasks = 0;
-    tell_more(&c, "severe", "person/P3", "", "");
+    send_more(&c, "severe", "person/P3", "", "");
     is_int_named(state_of(&c, "cluster", place(&c, "610999101201")), HIT_ON,
                  "three households of one village");
     is_int(state_of(&c, "cluster", place(&c, "610999101202")), HIT_OFF);
@@ -456,7 +461,7 @@ static void test_village(void)
              "the higher level goes first");
     is_int_named((int64_t)c.seen.tasks, 1, "a task for the one household that the rule lists");
     c.seen.texts = c.seen.tasks = 0;
-    tell(&c, "severe", "person/P1", "");
+    send_event(&c, "severe", "person/P1", "");
     is_int_named((int64_t)(c.seen.texts + c.seen.tasks), 0, "the same again is silence");
     pass_to_date(&c, "2024-03-30");
     is_int(state_of(&c, "cluster", place(&c, "610999101201")), HIT_ON);
@@ -473,20 +478,20 @@ static void test_places(void)
     struct county c;
 
     open_county(&c);
-    tell(&c, "lost", "person/P1", "");
+    send_event(&c, "lost", "person/P1", "");
     is_int(state_of(&c, "town", place(&c, "610999101000")), HIT_OFF);
-    tell(&c, "lost", "person/P4", "");
+    send_event(&c, "lost", "person/P4", "");
     is_int_named(state_of(&c, "town", place(&c, "610999101000")), HIT_ON,
                  "two villages of one township");
     is_int(state_of(&c, "town", place(&c, "610999101201")), HIT_OFF);
-    tell(&c, "hail", "area/610999101000", "\"grade\":4");
+    send_event(&c, "hail", "area/610999101000", "\"grade\":4");
     is_int_named(state_of(&c, "hailed", place(&c, "610999101201")), HIT_ON,
                  "what falls on the township falls on its villages");
     is_int(state_of(&c, "hailed", place(&c, "610999101202")), HIT_ON);
     is_int(state_of(&c, "hailed", place(&c, "610999101000")), HIT_OFF);
-    tell(&c, "registry.household", "household/H1", "\"area\":\"610999101202\"");
-    tell(&c, "severe", "person/P1", "");
-    tell(&c, "severe", "person/P4", "");
+    send_event(&c, "registry.household", "household/H1", "\"area\":\"610999101202\"");
+    send_event(&c, "severe", "person/P1", "");
+    send_event(&c, "severe", "person/P4", "");
     is_int_named(state_of(&c, "cluster", place(&c, "610999101202")), HIT_OFF,
                  "who moved counts where they live now");
     close_county(&c);
@@ -497,9 +502,9 @@ static void test_decisions(void)
     struct county c;
 
     open_county(&c);
-    is_int(tell(&c, "alert.raised", "household/H1", "\"level\":\"red\",\"score\":1"),
+    is_int(send_event(&c, "alert.raised", "household/H1", "\"level\":\"red\",\"score\":1"),
            SW_VERDICT_REJECTED);
-    tell(&c, "severe", "person/P1", "");
+    send_event(&c, "severe", "person/P1", "");
     ok(is_on(&c, "sick", "H1"));
     ok_named(!is_on(&c, "relapse", "H1"), "an alert alone is no relapse");
     reply(&c, "34");
@@ -507,7 +512,7 @@ static void test_decisions(void)
     ok(!is_on(&c, "relapse", "H1"));
     pass_to_date(&c, "2024-05-01");
     is_int(sw_subject_of(c.e, 0)->level, 0);
-    tell(&c, "severe", "person/P1", "");
+    send_event(&c, "severe", "person/P1", "");
     ok_named(is_on(&c, "relapse", "H1"), "an alert after a closed case is one");
     is_int_named(sw_subject_of(c.e, 0)->level, 2, "and counts on top");
     close_county(&c);
@@ -520,33 +525,34 @@ static void test_around(void)
     struct county c;
 
     open_county(&c);
-    tell(&c, "severe", "person/P1", "");
+    send_event(&c, "severe", "person/P1", "");
     is_int(state_of(&c, "alarmed", place(&c, "610999101201")), HIT_OFF);
-    tell(&c, "severe", "person/P2", "");
+    send_event(&c, "severe", "person/P2", "");
     is_int_named(state_of(&c, "alarmed", place(&c, "610999101201")), HIT_ON,
                  "two households with an alert: the decision moves the village's rule");
     reply(&c, "101 34");
     is_int_named(state_of(&c, "alarmed", place(&c, "610999101201")), HIT_OFF,
                  "so does a closed case");
     is_int(state_of(&c, "crowded", place(&c, "610999101201")), HIT_OFF);
-    tell(&c, "registry.household", "household/H4", "\"area\":\"610999101201\"");
+    send_event(&c, "registry.household", "household/H4", "\"area\":\"610999101201\"");
     is_int_named(state_of(&c, "crowded", place(&c, "610999101201")), HIT_ON,
                  "a household that moves in is counted at once");
-    tell(&c, "severe", "person/P4", "");
+    send_event(&c, "severe", "person/P4", "");
     is_int(state_of(&c, "alarmed", place(&c, "610999101201")), HIT_ON);
-    tell(&c, "registry.household", "household/H4", "\"area\":\"610999101202\"");
+    send_event(&c, "registry.household", "household/H4", "\"area\":\"610999101202\"");
     is_int_named(state_of(&c, "alarmed", place(&c, "610999101201")), HIT_OFF,
                  "who moves away takes the events along");
     is_int(state_of(&c, "crowded", place(&c, "610999101201")), HIT_OFF);
-    tell(&c, "registry.household", "household/H5", "\"area\":\"610999101201\",\"kind\":\"none\"");
+    send_event(&c, "registry.household", "household/H5",
+               "\"area\":\"610999101201\",\"kind\":\"none\"");
     is_int_named(state_of(&c, "crowded", place(&c, "610999101201")), HIT_ON, "or is new there");
-    tell(&c, "hail", "area/610999101201", "\"grade\":4");
+    send_event(&c, "hail", "area/610999101201", "\"grade\":4");
     c.seen.tasks = 0;
-    tell(&c, "registry.person", "person/P5", "\"household\":\"H5\"");
+    send_event(&c, "registry.person", "person/P5", "\"household\":\"H5\"");
     is_int((int64_t)c.seen.tasks, 0);
-    tell(&c, "severe", "person/P5", "");
+    send_event(&c, "severe", "person/P5", "");
     is_int_named((int64_t)c.seen.tasks, 1, "who comes onto the list later is a task then");
-    tell(&c, "severe", "person/P5", "");
+    send_event(&c, "severe", "person/P5", "");
     is_int_named((int64_t)c.seen.tasks, 1, "once");
     close_county(&c);
 }
@@ -558,7 +564,7 @@ static void test_silence(void)
     const struct sw_json *feed;
 
     open_county(&c);
-    tell(&c, "lost", "person/P1", "");
+    send_event(&c, "lost", "person/P1", "");
     pass_to_date(&c, "2024-01-21");
     is_int_named(state_of(&c, "jobless", 0), HIT_HELD, "the bureau was last heard of 20 days ago");
     is_int_named((int64_t)c.seen.texts, 0, "nobody is told");
@@ -567,13 +573,13 @@ static void test_silence(void)
                  sw_json_int(feed, "held") + sw_json_int(feed->next, "held") == 1 &&
                  feed->next->next == NULL,
              "the feed and what it holds are told");
-    is_int(tell(&c, "feed.heartbeat", "feed/人社厅", ""), SW_VERDICT_REJECTED);
-    is_int(tell(&c, "feed.heartbeat", "feed/人社局", ""), SW_VERDICT_ACCEPTED);
+    is_int(send_event(&c, "feed.heartbeat", "feed/人社厅", ""), SW_VERDICT_REJECTED);
+    is_int(send_event(&c, "feed.heartbeat", "feed/人社局", ""), SW_VERDICT_ACCEPTED);
     is_int_named(state_of(&c, "jobless", 0), HIT_ON, "it is there and knows of no new job");
-    is_int(tell(&c, "feed.heartbeat", "feed/人社局", ""), SW_VERDICT_DUPLICATE);
+    is_int(send_event(&c, "feed.heartbeat", "feed/人社局", ""), SW_VERDICT_DUPLICATE);
     pass_to_date(&c, "2024-03-01");
     is_int_named(state_of(&c, "jobless", 0), HIT_ON, "what counts goes on counting");
-    tell(&c, "hired", "person/P1", "");
+    send_event(&c, "hired", "person/P1", "");
     is_int(state_of(&c, "jobless", 0), HIT_OFF);
     sw_arena_free(&arena);
     close_county(&c);
@@ -585,17 +591,17 @@ static void test_tasks(void)
 
     open_county(&c);
     c.seen.tasks = c.seen.settled = 0;
-    tell(&c, "debt", "household/H1", "");
+    send_event(&c, "debt", "household/H1", "");
     is_int_named((int64_t)c.seen.tasks, 1, "the income is to be found out");
     is_int_named(state_of(&c, "unvisited", 0), HIT_HELD,
                  "who was not visited is not known while the townships are silent");
-    tell(&c, "feed.heartbeat", "feed/乡镇", "");
+    send_event(&c, "feed.heartbeat", "feed/乡镇", "");
     is_int(state_of(&c, "unvisited", 0), HIT_ON);
     is_int_named((int64_t)c.seen.tasks, 2, "now a visit is asked for");
     is_int((int64_t)c.seen.settled, 0);
-    tell(&c, "registry.household", "household/H1", "\"income\":5000");
+    send_event(&c, "registry.household", "household/H1", "\"income\":5000");
     is_int_named((int64_t)c.seen.settled, 1, "what was asked is known");
-    tell(&c, "visit", "household/H1", "");
+    send_event(&c, "visit", "household/H1", "");
     is_int_named((int64_t)c.seen.settled, 2, "what was asked for is done");
     is_int((int64_t)c.seen.tasks, 2);
     close_county(&c);
@@ -616,7 +622,7 @@ static void test_cut(void)
         char person[32];
 
         snprintf(person, sizeof(person), "person/P%d", h);
-        tell(&c, "severe", person, "");
+        send_event(&c, "severe", person, "");
     }
     SW_ASSERT(sw_engine_save(c.e, c.seq, put_snapshot, &saved));
     whole = saved.text.n;

@@ -57,7 +57,7 @@ static void tick(struct county *c, sw_day day)
     feed(c, SW_IN_TICK, sw_str(sw_date_format(day, text)));
 }
 
-static void tell(struct county *c, const char *type, const char *subject, const char *data)
+static void send_event(struct county *c, const char *type, const char *subject, const char *data)
 {
     feed_event_now(c, type, subject, data, "");
 }
@@ -71,8 +71,8 @@ static void settle(struct county *c, sw_day day, int households)
 
     county_open(c, must_build_rules(files, SW_COUNTOF(files)));
     tick(c, day);
-    tell(c, "registry.area", "area/610999000000", "\"name\":\"平川县\"");
-    tell(c, "registry.cadre", "cadre/C1", "\"name\":\"王\",\"phone\":\"13800138001\"");
+    send_event(c, "registry.area", "area/610999000000", "\"name\":\"平川县\"");
+    send_event(c, "registry.cadre", "cadre/C1", "\"name\":\"王\",\"phone\":\"13800138001\"");
     for (int i = 0; i < households; i++) {
         char household[32];
         char assignment[32];
@@ -81,9 +81,9 @@ static void settle(struct county *c, sw_day day, int households)
         snprintf(household, sizeof(household), "household/H%d", i);
         snprintf(assignment, sizeof(assignment), "assignment/A%d", i);
         snprintf(data, sizeof(data), "\"household\":\"H%d\",\"cadre\":\"C1\"", i);
-        tell(c, "registry.household", household, "\"area\":\"610999000000\",\"income\":3000");
-        tell(c, "registry.assignment", assignment, data);
-        tell(c, "bill", household, "\"paid\":100");
+        send_event(c, "registry.household", household, "\"area\":\"610999000000\",\"income\":3000");
+        send_event(c, "registry.assignment", assignment, data);
+        send_event(c, "bill", household, "\"paid\":100");
     }
 }
 
@@ -133,10 +133,10 @@ static void test_standard(void)
 {
     struct county c;
     sw_day day = sw_day_of(2025, 3, 1);
-    size_t told;
+    size_t notified;
 
     settle(&c, sw_day_of(2025, 2, 28), HOUSEHOLDS);
-    told = c.seen.messages;
+    notified = c.seen.messages;
     is_int_named(sw_engine_due(c.e), day, "the day of the new line is due");
     for (int n = 0; n < 2; n++)
         tick(&c, day);
@@ -145,11 +145,13 @@ static void test_standard(void)
     ok_named(sw_engine_due(c.e) > day, "three ticks are enough");
     is_int_named(on_level(&c, 1), HOUSEHOLDS, "all stay yellow");
     is_int_named(c.seen.eased, 0, "nothing eased");
-    is_int_named(c.seen.messages - told, 0, "and nobody is sent that there is one cause more");
+    is_int_named(c.seen.messages - notified, 0, "and nobody is sent that there is one cause more");
     is_int_named(c.seen.causes, HOUSEHOLDS, "but each case has it");
-    tell(&c, "registry.household", "household/H7", "\"area\":\"610999000000\",\"income\":9000");
-    tell(&c, "registry.household", "household/H7", "\"area\":\"610999000000\",\"income\":2000");
-    is_int_named(c.seen.messages - told, 0, "what was in the case is no news the same day");
+    send_event(&c, "registry.household", "household/H7",
+               "\"area\":\"610999000000\",\"income\":9000");
+    send_event(&c, "registry.household", "household/H7",
+               "\"area\":\"610999000000\",\"income\":2000");
+    is_int_named(c.seen.messages - notified, 0, "what was in the case is no news the same day");
     county_close(&c);
 }
 
@@ -160,7 +162,7 @@ static void test_question(void)
     sw_day day = sw_day_of(2025, 3, 2);
 
     settle(&c, day, 0);
-    tell(&c, "registry.household", "household/H0", "\"area\":\"610999000000\"");
+    send_event(&c, "registry.household", "household/H0", "\"area\":\"610999000000\"");
     is_int_named(c.seen.tasks, 1, "a household without an income is asked about");
     for (int month = 1; month <= 3; month++) {
         is_int_named(sw_engine_due(c.e), day + 30 * month, "again when thirty days are over");

@@ -21,7 +21,7 @@
 
 /* Checks whether a line starts a diagnostic, ignoring the warnings about missing tests and unread
  * events. */
-static bool tells(struct sw_str line)
+static bool is_diagnostic(struct sw_str line)
 {
     return line.n > 0 && line.p[0] != ' ' && memmem(line.p, line.n, "has no tests", 12) == NULL &&
            memmem(line.p, line.n, "reads the events", 16) == NULL;
@@ -44,8 +44,8 @@ static struct sw_str first_finding(const char *params, const char *areas, const 
     sw_ruleset_free(build_rules(files, SW_COUNTOF(files), &diag));
     sw_diag_format(&diag, &out);
     rest = sw_buf_view(&out);
-    while (rest.n > 0 && sw_str_split(&rest, '\n', &line) && !tells(line)) {}
-    line = tells(line) ? line : (struct sw_str){NULL, 0};
+    while (rest.n > 0 && sw_str_split(&rest, '\n', &line) && !is_diagnostic(line)) {}
+    line = is_diagnostic(line) ? line : (struct sw_str){NULL, 0};
     snprintf(text, sizeof(text), "%.*s", SW_STR_ARG(line));
     sw_buf_free(&out);
     sw_diag_free(&diag);

@@ -58,18 +58,20 @@ static void open_county(void)
         .loop = ev_default_loop(0),
         .backend = SW_BACKEND,
         .where = ":memory:",
-        .hooks = {NULL, tell_clock, claim_none, keep_message, keep_change, NULL, bail_out},
+        .hooks = {NULL, read_test_clock, claim_none, keep_message, keep_change, NULL, bail_out},
         .rules = build_rules(files, SW_COUNTOF(files), &diag),
     };
     char subject[32];
 
     sw_diag_free(&diag);
-    queue = (struct fair_queue){
-        .loop = conf.loop, .service = open_part_with(&conf), .memory = MEMORY, .answer = on_answer};
-    tell(queue.service, "registry.area", "area/1", "{\"name\":\"x\"}");
+    queue = (struct fair_queue){.loop = conf.loop,
+                                .service = open_service_with(&conf),
+                                .memory = MEMORY,
+                                .answer = on_answer};
+    push_event(queue.service, "registry.area", "area/1", "{\"name\":\"x\"}");
     for (int i = 0; i < 500; i++) {
         snprintf(subject, sizeof(subject), "household/H%d", i);
-        tell(queue.service, "registry.household", subject, "{\"area\":\"1\"}");
+        push_event(queue.service, "registry.household", subject, "{\"area\":\"1\"}");
     }
     fair_queue_start(&queue, "test");
 }

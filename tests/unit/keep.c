@@ -72,11 +72,11 @@ static struct sw_service *begin(struct sw_ruleset *rules)
     const struct sw_service_conf conf = {
         .backend = &sw_backend_sqlite,
         .where = db_path,
-        .hooks = {NULL, tell_clock, claim_none, keep_message, keep_change, NULL, bail_out},
+        .hooks = {NULL, read_test_clock, claim_none, keep_message, keep_change, NULL, bail_out},
         .rules = rules,
     };
 
-    return open_part_with(&conf);
+    return open_service_with(&conf);
 }
 
 static void register_all(struct sw_service *p)

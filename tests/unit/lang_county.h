@@ -392,7 +392,7 @@ static inline void county_fields_are(struct county *c, struct county_event *e, s
     }
 }
 
-static inline void county_tell(struct county *c, struct sw_str one)
+static inline void county_add_event(struct county *c, struct sw_str one)
 {
     struct sw_str when;
     struct sw_str what;
@@ -431,7 +431,7 @@ static inline void county_events_are(struct county *c, const char *text)
 
     c->n_events = c->n_changes = 0;
     while (rest.n > 0 && sw_str_split(&rest, ';', &one))
-        county_tell(c, one);
+        county_add_event(c, one);
 }
 
 /* ---- the host -------------------------------------------------------------------------------- */

@@ -858,7 +858,7 @@ struct group_sum {
     bool doubt, exists, certain;
 };
 
-static struct val judge_group(const struct expr *e, const struct group_sum *g)
+static struct val evaluate_group(const struct expr *e, const struct group_sum *g)
 {
     bool partial = e->read.stream == 2;
 
@@ -897,7 +897,7 @@ static struct val groups(const struct world *w, const struct expr *e, sw_day tod
         }
     }
     for (int i = 0; i < 8; i++) {
-        struct val v = judge_group(e, &g[i]);
+        struct val v = evaluate_group(e, &g[i]);
 
         if (!g[i].exists)
             continue;

@@ -177,17 +177,17 @@ static void keep(void *ctx, struct sw_str text)
 static void check_defaults(struct county *c)
 {
     struct sw_diag diag = {0};
-    struct sw_buf told = {0};
+    struct sw_buf reported = {0};
     struct sw_buf out = {0};
-    struct sw_reader names = {.value = NULL, .defaulted = keep, .ctx = &told};
+    struct sw_reader names = {.value = NULL, .defaulted = keep, .ctx = &reported};
     struct sw_prog *p = sw_lang_compile(
         c->l, county_text("disaster.hail.max(severity).orValue(0) >= 3 && hh.dibao.orValue(false)"),
         NULL, &diag);
 
     sw_prog_read(p, &names, &out);
-    is_str(sw_buf_view(&told), "〔冰雹预警(按村)〕最高强度(1-5)不详时取0;享受低保不详时按否;");
+    is_str(sw_buf_view(&reported), "〔冰雹预警(按村)〕最高强度(1-5)不详时取0;享受低保不详时按否;");
     sw_diag_free(&diag);
-    sw_buf_free(&told);
+    sw_buf_free(&reported);
     sw_buf_free(&out);
 }
 

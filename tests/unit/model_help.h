@@ -61,10 +61,10 @@ static inline bool spare_cadre(void *ctx, const struct sw_veil_found *f)
 static inline enum sw_refusal offer(struct county *c, const char *type, const char *subject,
                                     const char *data, const char *more)
 {
-    const struct sw_pseudonymiser veil = {
+    const struct sw_pseudonymiser pseudonymiser = {
         .key = {1, 2}, .today = 20778 /* 2026-11-21 */, .spare = spare_cadre, .ctx = &type};
     struct sw_buf text = {0};
-    struct sw_buf veiled = {0};
+    struct sw_buf pseudonymised = {0};
     struct sw_envelope env;
     struct sw_str s;
     enum sw_refusal r;
@@ -79,9 +79,11 @@ static inline enum sw_refusal offer(struct county *c, const char *type, const ch
         sw_buf_printf(&text, ",\"data\":%s", data);
     sw_buf_cstr(&text, "}");
     s = sw_arena_str(&c->arena,
-                     sw_buf_view(sw_veil(&veil, sw_buf_view(&text), &veiled) ? &veiled : &text));
+                     sw_buf_view(sw_veil(&pseudonymiser, sw_buf_view(&text), &pseudonymised)
+                                     ? &pseudonymised
+                                     : &text));
     sw_buf_free(&text);
-    sw_buf_free(&veiled);
+    sw_buf_free(&pseudonymised);
     r = sw_envelope_read(&c->arena, s, &env, &c->err);
     if (r != SW_ACCEPTED)
         return r;

@@ -5,7 +5,7 @@
 enum { EVENTS = 60 };
 
 /* One generated event, which may be added more than once. */
-struct told {
+struct generated {
     struct sw_event e;
     struct sw_value value[8];
 };
@@ -15,7 +15,7 @@ static uint64_t random_key(struct tap_random *r)
     return (tap_next(r) | 1) & SW_KEY_MASK;
 }
 
-static void make_bill(struct tap_random *r, const struct sw_stream *st, struct told *t)
+static void make_bill(struct tap_random *r, const struct sw_stream *st, struct generated *t)
 {
     t->e = (struct sw_event){.stream = st,
                              .has_data = true,
@@ -31,7 +31,7 @@ static void make_bill(struct tap_random *r, const struct sw_stream *st, struct t
 }
 
 /* Generates events. A third of them retract another one, with or without a new value. */
-static void make_events(struct tap_random *r, const struct sw_stream *st, struct told *t)
+static void make_events(struct tap_random *r, const struct sw_stream *st, struct generated *t)
 {
     for (uint32_t i = 0; i < EVENTS; i++) {
         make_bill(r, st, &t[i]);
@@ -55,7 +55,7 @@ static void shuffle(struct tap_random *r, uint32_t *order, uint32_t n)
     }
 }
 
-static void tell_all(struct tap_random *r, struct sw_history *h, struct told *t, bool *repeats)
+static void add_all(struct tap_random *r, struct sw_history *h, struct generated *t, bool *repeats)
 {
     uint32_t order[EVENTS];
 
@@ -68,7 +68,7 @@ static void tell_all(struct tap_random *r, struct sw_history *h, struct told *t,
 }
 
 /* Returns the sum of the live bills, computed naively. */
-static int64_t naive_sum(const struct told *t, uint32_t *count)
+static int64_t naive_sum(const struct generated *t, uint32_t *count)
 {
     int64_t sum = 0;
 
@@ -89,8 +89,8 @@ static int64_t naive_sum(const struct told *t, uint32_t *count)
 static int64_t packed_sum(const struct sw_history *h, const struct sw_stream *st, uint32_t *count,
                           bool *sorted)
 {
-    struct sw_value room[8];
-    struct sw_cursor c = {.stream = st->id, .buffer = room, .need = UINT64_MAX};
+    struct sw_value buffer[8];
+    struct sw_cursor c = {.stream = st->id, .buffer = buffer, .need = UINT64_MAX};
     int64_t sum = 0;
     sw_day before = 0;
 
@@ -109,7 +109,7 @@ static void test_any_order(struct tap_random *r)
 {
     struct sw_schema *s = load_small(small_schema);
     const struct sw_stream *st = sw_schema_stream(s, SW_STR("medical.bill"));
-    static struct told t[EVENTS];
+    static struct generated t[EVENTS];
     bool repeats = true;
     bool sums = true;
     bool bytes = true;
@@ -122,8 +122,8 @@ static void test_any_order(struct tap_random *r)
         uint32_t m;
 
         make_events(r, st, t);
-        tell_all(r, &a, t, &repeats);
-        tell_all(r, &b, t, &repeats);
+        add_all(r, &a, t, &repeats);
+        add_all(r, &b, t, &repeats);
         sums &= naive_sum(t, &n) == packed_sum(&a, st, &m, &sorted) && n == m;
         bytes &= sw_history_length(&a) == sw_history_length(&b) &&
                  memcmp(sw_history_records(&a), sw_history_records(&b), sw_history_length(&a)) == 0;
@@ -142,9 +142,9 @@ static void test_fields(void)
     struct sw_schema *s = load_small(small_schema);
     const struct sw_stream *st = sw_schema_stream(s, SW_STR("note"));
     struct sw_value v[6];
-    struct sw_value room[6];
+    struct sw_value buffer[6];
     struct sw_event e = {.stream = st, .has_data = true, .day = 20000, .key = 9, .value = v};
-    struct sw_cursor c = {.stream = st->id, .buffer = room, .need = UINT64_MAX};
+    struct sw_cursor c = {.stream = st->id, .buffer = buffer, .need = UINT64_MAX};
     struct sw_history h = SW_HISTORY_NONE;
     char text[600];
     bool long_texts = true;
@@ -173,7 +173,7 @@ static void test_fields(void)
         e.day = 20001 + (sw_day)n;
         long_texts &= sw_history_add(&h, &e) == SW_RECORDED;
     }
-    c = (struct sw_cursor){.stream = st->id, .buffer = room, .need = UINT64_MAX};
+    c = (struct sw_cursor){.stream = st->id, .buffer = buffer, .need = UINT64_MAX};
     sw_history_open(&h, &c);
     ok(sw_history_next(st, &c));
     for (size_t n = 200; n < 600; n++)
@@ -192,8 +192,8 @@ static void test_reused_keys(struct tap_random *r)
     unsigned int wrong = 0;
 
     for (int i = 0; i < 2000; i++) {
-        struct told first;
-        struct told again;
+        struct generated first;
+        struct generated again;
         uint32_t length;
 
         make_bill(r, st, &first);
@@ -293,7 +293,7 @@ static void test_convert(void)
                             {.kind = SW_KUNKNOWN},
                             {.kind = SW_KMONEY, .i = 777}};
     struct sw_value hail[1] = {{.kind = SW_KINT, .i = 4}};
-    struct sw_value room[8];
+    struct sw_value buffer[8];
     struct sw_event bill = {.stream = sw_schema_stream(a, SW_STR("medical.bill")),
                             .has_data = true,
                             .day = 20000,
@@ -304,7 +304,7 @@ static void test_convert(void)
                             .day = 20001,
                             .key = 6,
                             .value = hail};
-    struct sw_cursor c = {.stream = st->id, .buffer = room, .need = UINT64_MAX};
+    struct sw_cursor c = {.stream = st->id, .buffer = buffer, .need = UINT64_MAX};
     struct sw_history h = SW_HISTORY_NONE;
 
     sw_history_add(&h, &bill);
@@ -346,7 +346,7 @@ static const struct sw_stream *stream_there(const struct sw_schema *s, const str
     return st->id == SW_FACTS ? &s->streams[SW_FACTS] : sw_schema_stream(s, st->name);
 }
 
-static void tell_to(struct sw_history *h, const struct sw_schema *s, const struct told *t)
+static void add_to(struct sw_history *h, const struct sw_schema *s, const struct generated *t)
 {
     struct sw_value value[SW_FIELDS_MAX];
     struct sw_event e = t->e;
@@ -363,7 +363,7 @@ static void tell_to(struct sw_history *h, const struct sw_schema *s, const struc
     sw_history_add(h, &e);
 }
 
-static void make_any(struct tap_random *r, const struct sw_schema *s, struct told *t)
+static void make_any(struct tap_random *r, const struct sw_schema *s, struct generated *t)
 {
     const struct sw_stream *st = &s->streams[tap_below(r, (uint32_t)s->n_streams)];
 
@@ -399,14 +399,14 @@ static void test_convert_any(struct tap_random *r)
     for (int round = 0; round < 300; round++) {
         struct sw_history ours = SW_HISTORY_NONE;
         struct sw_history want = SW_HISTORY_NONE;
-        struct told t[40];
+        struct generated t[40];
 
         for (size_t i = 0; i < SW_COUNTOF(t); i++) {
             make_any(r, a, &t[i]);
             if (i > 0 && tap_below(r, 5) == 0)
                 t[i].e.reverses = tap_below(r, 3) == 0 ? random_key(r) : t[i - 1].e.key;
-            tell_to(&ours, a, &t[i]);
-            tell_to(&want, b, &t[i]);
+            add_to(&ours, a, &t[i]);
+            add_to(&want, b, &t[i]);
         }
         sw_history_convert(&ours, a, b);
         differ += sw_history_length(&ours) != sw_history_length(&want) ||
@@ -450,10 +450,10 @@ static void test_person_facts(void)
     struct sw_history h = SW_HISTORY_NONE;
     struct sw_value v[3] = {
         {.kind = SW_KPERSON, .i = 1}, sw_value_unknown(0), sw_value_bool(false)};
-    struct sw_value room[3];
+    struct sw_value buffer[3];
     struct sw_event e = {
         .stream = s->persons, .has_data = true, .day = 20000, .key = 9, .value = v};
-    struct sw_cursor c = {.stream = s->persons->id, .buffer = room, .need = UINT64_MAX};
+    struct sw_cursor c = {.stream = s->persons->id, .buffer = buffer, .need = UINT64_MAX};
 
     sw_history_add(&h, &e);
     e.key = 3;

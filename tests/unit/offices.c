@@ -160,17 +160,17 @@ static void test_cut_numbers(void)
 
 /* ---- encodings ---------------------------------------------------------------------------- */
 
-static struct sw_str in_gbk(const char *text, char room[400])
+static struct sw_str in_gbk(const char *text, char buffer[400])
 {
     iconv_t cd = iconv_open("GBK", "UTF-8");
     char *from = (char *)(uintptr_t)text;
-    char *to = room;
+    char *to = buffer;
     size_t left = strlen(text);
     size_t free_bytes = 400;
 
     iconv(cd, &from, &left, &to, &free_bytes);
     iconv_close(cd);
-    return (struct sw_str){room, 400 - free_bytes};
+    return (struct sw_str){buffer, 400 - free_bytes};
 }
 
 /* Short tables must decode to the same names from either encoding. */
@@ -194,8 +194,8 @@ static void test_encodings(void)
     for (size_t i = 0; i < SW_COUNTOF(texts) + SW_COUNTOF(utf8); i++) {
         bool is_gbk = i < SW_COUNTOF(texts);
         const char *text = is_gbk ? texts[i] : utf8[i - SW_COUNTOF(texts)];
-        char room[400];
-        struct sw_str bytes = is_gbk ? in_gbk(text, room) : sw_str(text);
+        char buffer[400];
+        struct sw_str bytes = is_gbk ? in_gbk(text, buffer) : sw_str(text);
         struct sw_buf table = {0};
         struct sw_buf file = {0};
         struct sw_err err;
@@ -222,11 +222,11 @@ static void test_short_names(void)
         struct sw_buf table = {0};
         struct sw_err err;
         char text[80];
-        char room[400];
+        char buffer[400];
 
         snprintf(text, sizeof(text), "id,name\nH1,%s%s\n", families[i % SW_COUNTOF(families)],
                  given[i / SW_COUNTOF(families)]);
-        wrong += sw_charset_table(in_gbk(text, room), &table, &err) == NULL ||
+        wrong += sw_charset_table(in_gbk(text, buffer), &table, &err) == NULL ||
                  !sw_str_is(sw_buf_view(&table), text);
         sw_buf_clear(&table);
         wrong += sw_charset_table(sw_str(text), &table, &err) == NULL ||

@@ -28,14 +28,14 @@ static enum sw_code idle(void *handle, struct sw_err *err)
     return sw_backend_sqlite.idle(handle, err);
 }
 
-static void open_part(struct sw_service **p, struct sw_ruleset *rules, struct ev_loop *loop)
+static void open_service(struct sw_service **p, struct sw_ruleset *rules, struct ev_loop *loop)
 {
     static struct sw_backend backend;
     struct sw_service_conf conf = {
         .loop = loop,
         .backend = &backend,
         .where = db_path,
-        .hooks = {NULL, tell_clock, claim_none, keep_message, keep_change, NULL, bail_out},
+        .hooks = {NULL, read_test_clock, claim_none, keep_message, keep_change, NULL, bail_out},
         .rules = rules,
     };
     struct sw_err err = {.text = ""};
@@ -56,7 +56,7 @@ static void fill_pipeline(struct sw_service *p)
 
     is_full = true;
     for (size_t i = 0; i < 2; i++) {
-        tell(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
+        push_event(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
         sw_service_flush(p);
     }
     sw_service_count(p, &counts);
@@ -134,7 +134,7 @@ static void test_rules(struct ev_loop *loop)
     struct sw_service *p;
     uint64_t digest;
 
-    open_part(&p, rules_with(1000), loop);
+    open_service(&p, rules_with(1000), loop);
     fill_pipeline(p);
     for (int line = 2000; line <= 4000; line += 1000) {
         char reason[40];
@@ -146,14 +146,14 @@ static void test_rules(struct ev_loop *loop)
                                                        .by = SW_STR("李主任"),
                                                        .reason = sw_str(reason)},
                                NULL));
-        tell(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
+        push_event(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
         ok_named(!sw_service_activate(p, rules_with(line), NULL, NULL), "active already");
     }
     empty_pipeline(p, loop);
     check_activations();
     digest = sw_engine_digest(sw_service_engine(p));
     sw_service_close(p);
-    open_part(&p, NULL, NULL);
+    open_service(&p, NULL, NULL);
     ok_named(sw_engine_digest(sw_service_engine(p)) == digest, "each of the rules is in the log");
     is_int(sw_ruleset_activation(sw_engine_rules(sw_service_engine(p))), 4);
     sw_service_close(p);
@@ -167,8 +167,8 @@ static void test_damaged(struct ev_loop *loop)
     struct sw_service_counts counts;
     double end = ev_time() + TAP_PATIENCE;
 
-    open_part(&p, rules_with(1000), loop);
-    tell(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
+    open_service(&p, rules_with(1000), loop);
+    push_event(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
     is_damaged = true;
     do {
         ev_run(loop, EVRUN_ONCE);
@@ -176,7 +176,7 @@ static void test_damaged(struct ev_loop *loop)
     } while (!counts.store_damaged && ev_time() < end);
     ok_named(counts.store_damaged, "damage is counted");
     is_damaged = false;
-    tell(p, "registry.area", "area/6109", "{\"name\":\"平川县\"}");
+    push_event(p, "registry.area", "area/6109", "{\"name\":\"平川县\"}");
     empty_pipeline(p, loop);
     sw_service_count(p, &counts);
     ok_named(counts.store_damaged, "also after the next commit, which is none the worse for it");
@@ -195,7 +195,7 @@ static void on_resume(void *ctx)
 
 static sw_time machine;
 
-static sw_time tell_machine(void *ctx)
+static sw_time read_machine_clock(void *ctx)
 {
     (void)ctx;
     return machine;
@@ -235,7 +235,8 @@ static void test_first_day(void)
         struct sw_service_conf conf = {
             .backend = &sw_backend_sqlite,
             .where = db_path,
-            .hooks = {NULL, tell_machine, claim_none, keep_message, keep_change, NULL, bail_out},
+            .hooks = {NULL, read_machine_clock, claim_none, keep_message, keep_change, NULL,
+                      bail_out},
             .earliest = INT64_C(1767225600) * SW_SECOND, /* 2026-01-01 */
             .rules = plain_rules(),
         };
@@ -243,7 +244,7 @@ static void test_first_day(void)
         struct sw_service *p;
 
         SW_ASSERT(sw_rfc3339_parse(sw_str(rows[i].clock), &machine));
-        p = open_part_with(&conf);
+        p = open_service_with(&conf);
         ok(sw_service_push(p, &offer));
         is_int_named(answer, rows[i].begins ? SW_ACK_STORED : SW_ACK_LATER, rows[i].what);
         SW_ASSERT(sw_rfc3339_parse(SW_STR("2027-06-01T08:00:00Z"), &machine));
@@ -265,7 +266,7 @@ static void test_refused(struct ev_loop *loop)
     struct sw_service_counts counts;
     struct sw_service *p;
 
-    open_part(&p, rules_with(1000), loop);
+    open_service(&p, rules_with(1000), loop);
     fill_pipeline(p);
     while (taken < 4 * SW_BATCH_INPUTS && sw_service_push(p, &rubbish))
         taken++;
@@ -335,23 +336,23 @@ static void test_strangers(void)
     const struct sw_service_conf conf = {
         .backend = &sw_backend_sqlite,
         .where = db_path,
-        .hooks = {NULL, tell_clock, claim_none, note_message, keep_change, NULL, bail_out},
+        .hooks = {NULL, read_test_clock, claim_none, note_message, keep_change, NULL, bail_out},
         .rules = plain_rules(),
     };
     static char garbage[60001];
-    struct sw_service *p = open_part_with(&conf);
+    struct sw_service *p = open_service_with(&conf);
     struct sw_query *q = NULL;
     struct sw_err err;
     size_t longest = 0;
     int64_t rows = 0;
     int64_t strangers = 0;
 
-    tell(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
-    tell(p, "registry.household", "household/H", "{\"area\":\"6109\",\"kind\":\"unstable\"}");
-    tell(p, "registry.person", "person/P", "{\"household\":\"H\"}");
-    tell(p, "registry.cadre", "cadre/C", "{\"name\":\"王\",\"phone\":\"13800138000\"}");
-    tell(p, "registry.assignment", "assignment/A", "{\"household\":\"H\",\"cadre\":\"C\"}");
-    tell(p, "accident.report", "household/H", "{\"person\":\"P\",\"outcome\":\"death\"}");
+    push_event(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
+    push_event(p, "registry.household", "household/H", "{\"area\":\"6109\",\"kind\":\"unstable\"}");
+    push_event(p, "registry.person", "person/P", "{\"household\":\"H\"}");
+    push_event(p, "registry.cadre", "cadre/C", "{\"name\":\"王\",\"phone\":\"13800138000\"}");
+    push_event(p, "registry.assignment", "assignment/A", "{\"household\":\"H\",\"cadre\":\"C\"}");
+    push_event(p, "accident.report", "household/H", "{\"person\":\"P\",\"outcome\":\"death\"}");
     ok_named(message[0] != '\0', "somebody is told of a death");
     is_int_named(receipt(p, message, "buffered"), 1, "a receipt of it is kept");
     is_int_named(receipt(p, message, "delivered"), 1, "and one that says more");

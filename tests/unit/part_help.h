@@ -44,7 +44,7 @@ static inline void keep_change(void *ctx, uint64_t token)
 }
 
 /* Opens a service without an event loop and lets it catch up with the clock. */
-static inline struct sw_service *open_part_with(const struct sw_service_conf *conf)
+static inline struct sw_service *open_service_with(const struct sw_service_conf *conf)
 {
     struct sw_service *p = NULL;
     struct sw_err err;
@@ -66,7 +66,7 @@ static inline void bail_out(void *ctx, const char *why)
 
 static sw_time clock_now = INT64_C(1700014400) * SW_SECOND;
 
-static inline sw_time tell_clock(void *ctx)
+static inline sw_time read_test_clock(void *ctx)
 {
     (void)ctx;
     return clock_now;
@@ -83,8 +83,8 @@ static inline void push(struct sw_service *p, enum sw_input_kind kind, const cha
 }
 
 /* Submits an event with a fresh id. */
-static inline void tell(struct sw_service *p, const char *type, const char *subject,
-                        const char *data)
+static inline void push_event(struct sw_service *p, const char *type, const char *subject,
+                              const char *data)
 {
     static unsigned int serial;
     char body[600];

@@ -10,37 +10,37 @@ enum { HOUSEHOLDS = 3000 };
 
 static char snapshot[600];
 
-static struct sw_service *open_part(const char *keeps)
+static struct sw_service *open_service(const char *keeps)
 {
     struct sw_service_conf conf = {
         .backend = &sw_backend_sqlite,
         .where = db_path,
         .snapshot = keeps,
-        .hooks = {NULL, tell_clock, claim_none, keep_message, keep_change, NULL, bail_out},
+        .hooks = {NULL, read_test_clock, claim_none, keep_message, keep_change, NULL, bail_out},
         .rules = plain_rules(),
     };
 
-    return open_part_with(&conf);
+    return open_service_with(&conf);
 }
 
 static void bill(struct sw_service *p)
 {
-    tell(p, "medical.bill", "household/H1",
-         "{\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":6000}");
+    push_event(p, "medical.bill", "household/H1",
+               "{\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":6000}");
 }
 
 static void make_county(struct sw_service *p)
 {
-    tell(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
-    tell(p, "registry.household", "household/H1",
-         "{\"area\":\"6109\",\"name\":\"张三\",\"kind\":\"unstable\",\"members_n\":4}");
-    tell(p, "registry.person", "person/P1", "{\"household\":\"H1\",\"name\":\"张三\"}");
+    push_event(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
+    push_event(p, "registry.household", "household/H1",
+               "{\"area\":\"6109\",\"name\":\"张三\",\"kind\":\"unstable\",\"members_n\":4}");
+    push_event(p, "registry.person", "person/P1", "{\"household\":\"H1\",\"name\":\"张三\"}");
     bill(p);
     for (int h = 2; h < HOUSEHOLDS; h++) { /* enough for a snapshot of several blocks */
         char subject[40];
 
         snprintf(subject, sizeof(subject), "household/H%d", h);
-        tell(p, "registry.household", subject, "{\"area\":\"6109\",\"name\":\"李四\"}");
+        push_event(p, "registry.household", subject, "{\"area\":\"6109\",\"name\":\"李四\"}");
     }
 }
 
@@ -104,14 +104,14 @@ static void write_snapshot(const struct sw_buf *text, size_t flipped)
 
 static void test_reading(void)
 {
-    struct sw_service *p = open_part(snapshot);
+    struct sw_service *p = open_service(snapshot);
     struct sw_buf text = {0};
     struct sw_err err;
 
     make_county(p);
     is_same(p, "without a snapshot the log is read");
     sw_service_close(p);
-    p = open_part(NULL); /* the snapshot is not updated from here on */
+    p = open_service(NULL); /* the snapshot is not updated from here on */
     is_same(p, "a snapshot at the log's end");
     bill(p);
     clock_now += 40 * 86400 * SW_SECOND;
@@ -135,7 +135,7 @@ static void test_reading(void)
 /* An older copy of the database beside a newer snapshot. */
 static void test_ahead(void)
 {
-    struct sw_service *p = open_part(snapshot);
+    struct sw_service *p = open_service(snapshot);
     struct sw_query *q;
     char older[700];
     struct sw_err err;
@@ -149,7 +149,7 @@ static void test_ahead(void)
     remove_database();
     if (rename(older, db_path) != 0)
         exit(2);
-    p = open_part(NULL);
+    p = open_service(NULL);
     is_same(p, "a snapshot ahead of an older database is not used, and not removed");
     sw_service_close(p);
     unlink(snapshot);
@@ -167,7 +167,7 @@ static void test_nothing_yet(void)
     int64_t pos = 0;
 
     remove_database();
-    p = open_part(NULL);
+    p = open_service(NULL);
     if (sw_query_open(&q, db_path, &err) != SW_OK)
         exit(2);
     is_int_named(sw_query_engine(q, snapshot, &e, &pos, &err), SW_ENOTFOUND,

@@ -5,7 +5,7 @@
 #include <shouwang/base/mem.h>
 
 /* Treats cases 100 to 199 as belonging to the sender. */
-static bool is_told(const void *ctx, int64_t number)
+static bool is_own_case(const void *ctx, int64_t number)
 {
     (void)ctx;
     return number >= 100 && number < 200;
@@ -90,7 +90,7 @@ static void test_anything(const struct sw_ruleset *rules, struct sw_arena *arena
                                       ->word[tap_below(&random, (uint32_t)rules->workflow->n_words)]
                                       .text);
         }
-        n = sw_reply_read(arena, rules, sw_buf_view(&text), is_told, NULL, said);
+        n = sw_reply_read(arena, rules, sw_buf_view(&text), is_own_case, NULL, said);
         bad += n == 0 || n > SAID_MAX;
         for (size_t k = 0; k < n; k++)
             bad += said[k].from > said[k].to || said[k].means > LIFE_MEANINGS ||
@@ -114,7 +114,7 @@ int main(void)
     SW_ASSERT(rules != NULL);
     for (size_t i = 0; i < SW_COUNTOF(texts); i++) {
         struct sw_said said[SAID_MAX];
-        size_t n = sw_reply_read(&arena, rules, sw_str(texts[i].text), is_told, NULL, said);
+        size_t n = sw_reply_read(&arena, rules, sw_str(texts[i].text), is_own_case, NULL, said);
 
         sw_buf_clear(&out);
         for (size_t k = 0; k < n; k++)

@@ -14,22 +14,22 @@ static char copy_path[600];
 
 /* ---- a county with a case of every kind of step ------------------------------------------- */
 
-static struct sw_service *open_part_in(struct ev_loop *loop)
+static struct sw_service *open_service_in(struct ev_loop *loop)
 {
     struct sw_service_conf conf = {
         .loop = loop,
         .backend = &sw_backend_sqlite,
         .where = db_path,
-        .hooks = {NULL, tell_clock, claim_none, keep_message, keep_change, NULL, bail_out},
+        .hooks = {NULL, read_test_clock, claim_none, keep_message, keep_change, NULL, bail_out},
         .rules = plain_rules(),
     };
 
-    return open_part_with(&conf);
+    return open_service_with(&conf);
 }
 
-static struct sw_service *open_part(void)
+static struct sw_service *open_service(void)
 {
-    return open_part_in(NULL);
+    return open_service_in(NULL);
 }
 
 static char *first_message(void)
@@ -48,7 +48,7 @@ static char *first_message(void)
     return id;
 }
 
-static void fate(struct sw_service *p, const char *state)
+static void report_status(struct sw_service *p, const char *state)
 {
     char body[120];
 
@@ -59,34 +59,35 @@ static void fate(struct sw_service *p, const char *state)
 
 static void make_database(void)
 {
-    struct sw_service *p = open_part();
+    struct sw_service *p = open_service();
 
-    tell(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
-    tell(p, "registry.area", "area/610901", "{\"name\":\"镇\",\"parent\":\"6109\"}");
+    push_event(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
+    push_event(p, "registry.area", "area/610901", "{\"name\":\"镇\",\"parent\":\"6109\"}");
     for (int h = 1; h <= 2; h++) {
         char subject[40];
         char data[200];
 
         snprintf(subject, sizeof(subject), "household/H%d", h);
-        tell(p, "registry.household", subject,
-             "{\"area\":\"610901\",\"name\":\"张三\",\"kind\":\"unstable\",\"members_n\":4,"
-             "\"income_12m\":60000,\"house_lived\":true}");
+        push_event(p, "registry.household", subject,
+                   "{\"area\":\"610901\",\"name\":\"张三\",\"kind\":\"unstable\",\"members_n\":4,"
+                   "\"income_12m\":60000,\"house_lived\":true}");
         snprintf(data, sizeof(data), "{\"household\":\"H%d\",\"name\":\"张三\"}", h);
         snprintf(subject, sizeof(subject), "person/P%d", h);
-        tell(p, "registry.person", subject, data);
+        push_event(p, "registry.person", subject, data);
     }
-    tell(p, "registry.cadre", "cadre/C1", "{\"name\":\"王五\",\"phone\":\"13800138001\"}");
-    tell(p, "registry.assignment", "assignment/A1", "{\"household\":\"H1\",\"cadre\":\"C1\"}");
-    tell(p, "medical.bill", "household/H1",
-         "{\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":6000}");
-    tell(p, "medical.bill", "household/H2",
-         "{\"person\":\"P2\",\"kind\":\"inpatient\",\"self_paid\":7000}");
-    fate(p, "accepted");
-    fate(p, "delivered");
-    fate(p, "delivered"); /* a repeat adds no step */
-    fate(p, "accepted");  /* a late report adds no step */
-    tell(p, "medical.bill", "household/H1",
-         "{\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":500}");
+    push_event(p, "registry.cadre", "cadre/C1", "{\"name\":\"王五\",\"phone\":\"13800138001\"}");
+    push_event(p, "registry.assignment", "assignment/A1",
+               "{\"household\":\"H1\",\"cadre\":\"C1\"}");
+    push_event(p, "medical.bill", "household/H1",
+               "{\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":6000}");
+    push_event(p, "medical.bill", "household/H2",
+               "{\"person\":\"P2\",\"kind\":\"inpatient\",\"self_paid\":7000}");
+    report_status(p, "accepted");
+    report_status(p, "delivered");
+    report_status(p, "delivered"); /* a repeat adds no step */
+    report_status(p, "accepted");  /* a late report adds no step */
+    push_event(p, "medical.bill", "household/H1",
+               "{\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":500}");
     push(p, SW_IN_REPLY,
          "{\"gateway\":\"sms\",\"id\":\"r1\",\"from\":\"13800138001\",\"text\":\"2\"}");
     sw_service_close(p);
@@ -397,7 +398,7 @@ static void test_rows(void)
 /* ---- a forged chain -------------------------------------------------------------------------- */
 
 /* Simulates an attacker with write access who knows the format and recomputes the chain. */
-static void test_made_anew(void)
+static void test_forged_chain(void)
 {
     struct sw_record_head noted = head_of(db_path);
     struct sw_record_head early = noted;
@@ -744,9 +745,9 @@ static void test_go_on(void)
     steps = (size_t)ask("SELECT count(*) FROM step WHERE number = 100");
     sqlite3_close(copy);
     ok(sqlite3_open(db_path, &copy) == SQLITE_OK && spoil(FORGET));
-    p = open_part();
-    tell(p, "medical.bill", "household/H1",
-         "{\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":30000}");
+    p = open_service();
+    push_event(p, "medical.bill", "household/H1",
+               "{\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":30000}");
     sw_service_close(p);
     fresh_copy();
     ok((size_t)ask("SELECT count(*) FROM step WHERE number = 100") > steps);
@@ -766,19 +767,19 @@ static void test_cut_off(void)
     char body[400];
 
     remove_database();
-    p = open_part();
-    tell(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
-    tell(p, "registry.area", "area/610901", "{\"name\":\"东村\",\"parent\":\"6109\"}");
-    tell(p, "registry.area", "area/610902", "{\"name\":\"西村\",\"parent\":\"6109\"}");
+    p = open_service();
+    push_event(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
+    push_event(p, "registry.area", "area/610901", "{\"name\":\"东村\",\"parent\":\"6109\"}");
+    push_event(p, "registry.area", "area/610902", "{\"name\":\"西村\",\"parent\":\"6109\"}");
     for (int h = 0; h < 1203; h++) { /* the last three are in the west village */
         snprintf(body, sizeof(body),
                  "{\"area\":\"%s\",\"name\":\"张三\",\"kind\":\"unstable\",\"members_n\":4}",
                  h < 1200 ? "610901" : "610902");
         snprintf(subject, sizeof(subject), "household/%04d", h);
-        tell(p, "registry.household", subject, body);
+        push_event(p, "registry.household", subject, body);
     }
     sw_service_close(p);
-    p = open_part_in(loop);
+    p = open_service_in(loop);
     snprintf(body, sizeof(body),
              "{\"specversion\":\"1.0\",\"id\":\"w\",\"source\":\"test\",\"type\":\"water.outage\","
              "\"subject\":\"area/610902\",\"time\":\"2023-11-01T08:00:00+08:00\"}");
@@ -786,7 +787,7 @@ static void test_cut_off(void)
     sw_service_close(p);
     fresh_copy();
     is_int_named(ask("SELECT count(*) FROM cases"), 0, "nobody was judged yet");
-    sw_service_close(open_part());
+    sw_service_close(open_service());
     fresh_copy();
     is_int(ask("SELECT count(*) FROM cases"), 3);
     is_int_named(look(NULL, true).n, 0, "the log brings about the steps that are stored");
@@ -801,7 +802,7 @@ int main(void)
     test_every_byte();
     test_whole_steps();
     test_rows();
-    test_made_anew();
+    test_forged_chain();
     test_one_batch();
     test_version_3();
     test_noted_before();

@@ -16,7 +16,7 @@ enum {
     LATELY = 64
 };
 
-struct life {
+struct simulation {
     struct tap_random dice;
     struct sw_engine *e;
     struct sw_effects fx;
@@ -31,7 +31,7 @@ struct life {
 
 /* ---- inputs ------------------------------------------------------------------------------- */
 
-static bool apply(struct life *l, enum sw_input_kind kind, sw_time now, struct sw_str body)
+static bool apply(struct simulation *l, enum sw_input_kind kind, sw_time now, struct sw_str body)
 {
     struct sw_input in = {l->seq + 1, now, kind, body};
     enum sw_refusal why;
@@ -51,7 +51,7 @@ static bool apply(struct life *l, enum sw_input_kind kind, sw_time now, struct s
     return good;
 }
 
-static void pass(struct life *l, sw_time length)
+static void pass(struct simulation *l, sw_time length)
 {
     char text[SW_RFC3339_SIZE];
     sw_time next;
@@ -62,13 +62,13 @@ static void pass(struct life *l, sw_time length)
               sw_engine_tick(l->e, next, text));
 }
 
-static void give(struct life *l, enum sw_input_kind kind, const char *body)
+static void give(struct simulation *l, enum sw_input_kind kind, const char *body)
 {
     pass(l, SW_SECOND);
     apply(l, kind, l->now, sw_str(body));
 }
 
-__attribute__((format(printf, 4, 5))) static void say(struct life *l, const char *type,
+__attribute__((format(printf, 4, 5))) static void say(struct simulation *l, const char *type,
                                                       const char *subject, const char *data, ...)
 {
     char text[400];
@@ -85,7 +85,7 @@ __attribute__((format(printf, 4, 5))) static void say(struct life *l, const char
     give(l, SW_IN_EVENT, body);
 }
 
-static uint32_t below(struct life *l, uint32_t n)
+static uint32_t below(struct simulation *l, uint32_t n)
 {
     return (uint32_t)tap_below(&l->dice, n);
 }
@@ -105,7 +105,7 @@ static const char *village(uint32_t i)
 
 /* ---- events ---------------------------------------------------------------------------------- */
 
-static void bill(struct life *l)
+static void bill(struct simulation *l)
 {
     char h[40];
     uint32_t i = below(l, HOUSEHOLDS + 5); /* some are not registered yet */
@@ -115,7 +115,7 @@ static void bill(struct life *l)
         below(l, 4) * 9000 + below(l, 3000));
 }
 
-static void take_back(struct life *l)
+static void take_back(struct simulation *l)
 {
     char h[40];
     uint32_t i = below(l, HOUSEHOLDS);
@@ -126,7 +126,7 @@ static void take_back(struct life *l)
     say(l, "edu.fee", h, "\"reverses\":\"%u\"", l->serial);
 }
 
-static void lose(struct life *l)
+static void lose(struct simulation *l)
 {
     static const char *const types[] = {"work.lost", "work.hired", "health.severe"};
     static const char *const data[] = {",\"reason\":\"cut\"", "", ",\"illness\":\"cancer\""};
@@ -137,7 +137,7 @@ static void lose(struct life *l)
     say(l, types[k], named(h, "household/H", i), "\"data\":{\"person\":\"P%u\"%s}", i, data[k]);
 }
 
-static void hail(struct life *l)
+static void hail(struct simulation *l)
 {
     char a[40];
 
@@ -145,7 +145,7 @@ static void hail(struct life *l)
     say(l, "disaster.hail", a, "\"data\":{\"severity\":%u}", 1 + below(l, 5));
 }
 
-static void loss(struct life *l)
+static void loss(struct simulation *l)
 {
     char h[40];
 
@@ -155,7 +155,7 @@ static void loss(struct life *l)
 
 /* ---- the registry ------------------------------------------------------------------------- */
 
-static void register_household(struct life *l, uint32_t i)
+static void register_household(struct simulation *l, uint32_t i)
 {
     static const char *const kinds[] = {"none", "unstable", "out"};
     char id[40];
@@ -167,12 +167,12 @@ static void register_household(struct life *l, uint32_t i)
     say(l, "registry.person", named(id, "person/P", i), "\"data\":{\"household\":\"H%u\"}", i);
 }
 
-static void come(struct life *l)
+static void come(struct simulation *l)
 {
     register_household(l, below(l, HOUSEHOLDS + 5));
 }
 
-static void join(struct life *l)
+static void join(struct simulation *l)
 {
     char id[40];
 
@@ -180,7 +180,7 @@ static void join(struct life *l)
         "\"data\":{\"into\":\"H%u\"}", below(l, HOUSEHOLDS));
 }
 
-static void move(struct life *l)
+static void move(struct simulation *l)
 {
     char id[40];
 
@@ -188,7 +188,7 @@ static void move(struct life *l)
         "\"data\":{\"household\":\"H%u\"}", below(l, HOUSEHOLDS));
 }
 
-static void assign(struct life *l)
+static void assign(struct simulation *l)
 {
     char id[40];
     uint32_t i = below(l, HOUSEHOLDS);
@@ -197,7 +197,7 @@ static void assign(struct life *l)
         "\"data\":{\"household\":\"H%u\",\"cadre\":\"C%u\"}", i, below(l, CADRES));
 }
 
-static void change_phone(struct life *l)
+static void change_phone(struct simulation *l)
 {
     char id[40];
 
@@ -205,7 +205,7 @@ static void change_phone(struct life *l)
         "\"data\":{\"name\":\"王干部\",\"phone\":\"1380013800%u\"}", below(l, CADRES));
 }
 
-static void leave(struct life *l)
+static void leave(struct simulation *l)
 {
     char id[40];
     char from[SW_DATE_SIZE];
@@ -219,7 +219,7 @@ static void leave(struct life *l)
         below(l, CADRES), from, until, below(l, CADRES));
 }
 
-static void recode(struct life *l)
+static void recode(struct simulation *l)
 {
     char id[40];
     char from[SW_DATE_SIZE];
@@ -234,7 +234,7 @@ static void recode(struct life *l)
 
 /* ---- actions and replies --------------------------------------------------------------------- */
 
-static uint32_t some_case(struct life *l)
+static uint32_t some_case(struct simulation *l)
 {
     const struct sw_engine *e = l->e;
 
@@ -243,7 +243,7 @@ static uint32_t some_case(struct life *l)
     return sw_case_number(e, sw_open_index(e, below(l, sw_open_count(e))));
 }
 
-static void answer(struct life *l)
+static void answer(struct simulation *l)
 {
     static const char *const texts[] = {"1", "2", "31",       "4",    "5 临时救助", "6 已稳定",
                                         "7", "9", "3 已走访", "8 不", "好的",       "0"};
@@ -258,7 +258,7 @@ static void answer(struct life *l)
     give(l, SW_IN_REPLY, body);
 }
 
-static void act(struct life *l)
+static void act(struct simulation *l)
 {
     static const char *const acts[] = {
         "acknowledged", "needs_help", "applied",   "agreed",  "green",  "papers",      "proposed",
@@ -270,7 +270,7 @@ static void act(struct life *l)
         acts[below(l, SW_COUNTOF(acts))], below(l, CADRES));
 }
 
-static void fate(struct life *l)
+static void report_status(struct simulation *l)
 {
     static const char *const states[] = {"failed",  "failed",   "failed",
                                          "expired", "rejected", "delivered"};
@@ -284,7 +284,7 @@ static void fate(struct life *l)
     give(l, SW_IN_FATE, body);
 }
 
-static void hush(struct life *l)
+static void add_silence(struct simulation *l)
 {
     static const char *const rules[] = {"", "\"rule\":\"med_ytd_other\",",
                                         "\"rule\":\"med_oop_12m\","};
@@ -300,7 +300,7 @@ static void hush(struct life *l)
             "\"data\":{\"by\":\"李\",\"reason\":\"有变\"}");
 }
 
-static void free_storm(struct life *l)
+static void free_storm(struct simulation *l)
 {
     static const char *const acts[] = {"storm.discard", "storm.undo", "storm.release",
                                        "storm.release"};
@@ -313,7 +313,7 @@ static void free_storm(struct life *l)
 
 /* ---- the county --------------------------------------------------------------------------- */
 
-static void change_rules(struct life *l)
+static void change_rules(struct simulation *l)
 {
     struct sw_ruleset *rs = l->rules[below(l, RULES)];
 
@@ -323,7 +323,7 @@ static void change_rules(struct life *l)
     give(l, SW_IN_RULES, sw_ruleset_digest(rs));
 }
 
-static void stand_still(struct life *l)
+static void stand_still(struct simulation *l)
 {
     enum sw_input_kind kind = below(l, 3) == 0 ? SW_IN_HISTORY : SW_IN_OUTAGE;
     bool is = kind == SW_IN_HISTORY ? l->e->ctx.backfill : l->e->ctx.outage;
@@ -331,7 +331,7 @@ static void stand_still(struct life *l)
     give(l, kind, is ? "end" : "begin");
 }
 
-static void hear_of(struct life *l)
+static void hear_of(struct simulation *l)
 {
     static const char *const feeds[] = {"医保局", "人社局", "民政局"};
     char id[40];
@@ -343,7 +343,7 @@ static void hear_of(struct life *l)
         say(l, "feed.batch.closed", id, "\"data\":{\"rows\":%u}", below(l, 50));
 }
 
-static void wait(struct life *l)
+static void wait(struct simulation *l)
 {
     static const uint32_t minutes[] = {1, 10, 40, 300, 800, 1440, 3000, 20000};
 
@@ -351,17 +351,17 @@ static void wait(struct life *l)
 }
 
 static const struct {
-    void (*run)(struct life *l);
+    void (*run)(struct simulation *l);
     uint32_t often;
 } befalls[] = {
-    {bill, 20}, {take_back, 3},  {lose, 4},         {hail, 1},        {loss, 5},
-    {come, 2},  {join, 1},       {move, 1},         {assign, 2},      {change_phone, 1},
-    {leave, 2}, {recode, 1},     {answer, 15},      {act, 15},        {fate, 10},
-    {hush, 2},  {free_storm, 2}, {change_rules, 2}, {stand_still, 1}, {hear_of, 2},
+    {bill, 20},       {take_back, 3},  {lose, 4},         {hail, 1},        {loss, 5},
+    {come, 2},        {join, 1},       {move, 1},         {assign, 2},      {change_phone, 1},
+    {leave, 2},       {recode, 1},     {answer, 15},      {act, 15},        {report_status, 10},
+    {add_silence, 2}, {free_storm, 2}, {change_rules, 2}, {stand_still, 1}, {hear_of, 2},
     {wait, 12},
 };
 
-static void befall(struct life *l)
+static void befall(struct simulation *l)
 {
     uint32_t all = 0;
     uint32_t at;
@@ -430,7 +430,7 @@ static struct sw_ruleset *make_rules(const struct sw_ruleset *shipped, const cha
 
 /* ---- the test ----------------------------------------------------------------------------- */
 
-static void begin(struct life *l)
+static void begin(struct simulation *l)
 {
     struct sw_ruleset *shipped = plain_rules();
     char id[40];
@@ -469,7 +469,7 @@ static void begin(struct life *l)
 
 int main(void)
 {
-    struct life l = {.dice = tap_seed()};
+    struct simulation l = {.dice = tap_seed()};
     const char *inputs = getenv("INPUTS");
     int n = inputs == NULL ? INPUTS : atoi(inputs);
 

@@ -114,7 +114,7 @@ static void test_words(const struct sw_ruleset *rs)
 static void test_remarks(const struct sw_ruleset *rs)
 {
     const struct sw_bundle *b = sw_ruleset_bundle(rs);
-    size_t told = 0;
+    size_t reported = 0;
 
     for (size_t i = 0; i < b->n; i++) {
         struct sw_buf text = {0};
@@ -124,12 +124,12 @@ static void test_remarks(const struct sw_ruleset *rs)
         sw_buf_printf(&text, "# 只多一行说明\n\n%.*s\n\n", SW_STR_ARG(b->file[i].text));
         now = build_with(b, b->file[i].name, sw_buf_view(&text));
         SW_ASSERT(now != NULL);
-        told += sw_ruleset_compare(rs, now, &page) != 0 || page.n > 0;
+        reported += sw_ruleset_compare(rs, now, &page) != 0 || page.n > 0;
         sw_ruleset_free(now);
         sw_buf_free(&text);
         sw_buf_free(&page);
     }
-    is_int_named(told, 0, "remarks and empty lines are no change");
+    is_int_named(reported, 0, "remarks and empty lines are no change");
 }
 
 /* ---- wording --------------------------------------------------------------------------------- */

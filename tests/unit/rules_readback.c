@@ -86,7 +86,7 @@ static const char rules[] =
     "needy,\n"
     "     when: 'lost.by(household).count_if(count() >= 2) >= 3', message: m}\n";
 
-static const char *const told[] = {
+static const char *const expected[] = {
     "【失业】计入“务工”（封顶20.5分），直接不低于红色\n"
     "  适用：2024-01-01起至2024-12-31止\n"
     "  当：〔失业〕中之后没有〔就业〕的（同一人）中已满“等几天”(30天)的次数不低于1\n"
@@ -132,15 +132,15 @@ static void settings(void)
     struct sw_diag diag = {0};
     struct sw_ruleset *rs = build_rules(files, SW_COUNTOF(files), &diag);
 
-    is_int(rs == NULL ? 0 : sw_ruleset_rules(rs), SW_COUNTOF(told));
-    for (size_t i = 0; rs != NULL && i < SW_COUNTOF(told); i++) {
+    is_int(rs == NULL ? 0 : sw_ruleset_rules(rs), SW_COUNTOF(expected));
+    for (size_t i = 0; rs != NULL && i < SW_COUNTOF(expected); i++) {
         struct sw_buf text = {0};
 
         sw_rule_read(rs, i, &text);
-        is_str(sw_buf_view(&text), told[i]);
+        is_str(sw_buf_view(&text), expected[i]);
         sw_buf_clear(&text);
         sw_rule_explain(rs, i, 20000, &text);
-        ok(strstr(text.p, told[i]) != NULL);
+        ok(strstr(text.p, expected[i]) != NULL);
         sw_buf_free(&text);
     }
     if (rs == NULL)

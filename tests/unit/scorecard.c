@@ -54,7 +54,7 @@ static void count_row(void *ctx, const struct sw_figures_row *r)
     *rows += r->n[SW_FIGURE_OPENED] == 4;
 }
 
-static void test_voices(void)
+static void test_votes(void)
 {
     static const struct {
         enum sw_figure figure;
@@ -194,7 +194,7 @@ static void test_lots(void)
 
 int main(void)
 {
-    test_voices();
+    test_votes();
     test_lots();
     return done_testing();
 }

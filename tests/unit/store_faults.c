@@ -131,7 +131,7 @@ static void test_every_fault(void)
 }
 
 /* A full disk leaves the handle usable: the same batch succeeds once there is space. */
-static void test_full_then_room(void)
+static void test_full_then_space(void)
 {
     struct outcome out = {0};
     struct sw_lease lease;
@@ -274,7 +274,7 @@ int main(void)
     make_folder();
     sw_fault_vfs_register();
     test_every_fault();
-    test_full_then_room();
+    test_full_then_space();
     test_stopped_is_quiet();
     test_power_cuts(&r);
     test_failed_sync_then_cut(&r);

@@ -12,9 +12,9 @@ static const struct sw_backend *const sqlite = &sw_backend_sqlite;
  * name. */
 struct way {
     const char *name, *command;
-    const char *told;  /* expected part of the error; NULL: no error */
-    const char *whole; /* the file that holds all commits, or NULL */
-    int64_t left;      /* batches in db at the next start; -1: no database */
+    const char *message; /* expected part of the error; NULL: no error */
+    const char *whole;   /* the file that holds all commits, or NULL */
+    int64_t left;        /* batches in db at the next start; -1: no database */
 };
 
 static const struct way ways[] = {
@@ -87,9 +87,9 @@ static void lose(const struct way *w)
         exit(2);
     }
     rc = batch_commit(h, lease.epoch, BATCHES, 0, &err);
-    is_int_named(rc, w->told == NULL ? SW_OK : SW_EIO, w->name);
-    if (w->told != NULL)
-        ok_named(strstr(err.text, w->told) != NULL, err.text);
+    is_int_named(rc, w->message == NULL ? SW_OK : SW_EIO, w->name);
+    if (w->message != NULL)
+        ok_named(strstr(err.text, w->message) != NULL, err.text);
     sqlite->close(h);
     if (w->whole != NULL)
         is_int_named(batches_in(w->whole), BATCHES + 1, "all that was committed is in the file");

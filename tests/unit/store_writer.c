@@ -64,7 +64,7 @@ static size_t fake_get(struct fake *f, const size_t *what)
 
 /* ---- callbacks on the loop ------------------------------------------------------------------- */
 
-struct told {
+struct observer {
     struct sw_writer *writer;
     struct sw_commit commit[1000];
     size_t submitted;
@@ -78,7 +78,7 @@ struct told {
     size_t begun;
 };
 
-static void submit(struct told *t)
+static void submit(struct observer *t)
 {
     struct sw_commit *c = &t->commit[t->submitted];
 
@@ -86,7 +86,7 @@ static void submit(struct told *t)
     sw_writer_submit(t->writer, c, c);
 }
 
-static void wait_for_commit(struct told *t)
+static void wait_for_commit(struct observer *t)
 {
     while (sw_writer_busy_since(t->writer) != 0)
         usleep(100);
@@ -94,7 +94,7 @@ static void wait_for_commit(struct told *t)
 
 static void on_committed(void *ctx, void *job, sw_time took)
 {
-    struct told *t = ctx;
+    struct observer *t = ctx;
     const struct sw_commit *c = job;
 
     SW_ASSERT(took >= 0);
@@ -109,7 +109,7 @@ static void on_committed(void *ctx, void *job, sw_time took)
 
 static void on_trouble(void *ctx, enum sw_code code, const char *text)
 {
-    struct told *t = ctx;
+    struct observer *t = ctx;
 
     t->trouble[t->n_troubles++] = code;
     snprintf(t->text, sizeof(t->text), "%s", text);
@@ -118,13 +118,13 @@ static void on_trouble(void *ctx, enum sw_code code, const char *text)
 /* Runs on the writer thread. The count is read only after that thread has ended. */
 static void on_before(void *ctx, void *job)
 {
-    struct told *t = ctx;
+    struct observer *t = ctx;
     const struct sw_commit *c = job;
 
     t->begun += c->new_pos == (int64_t)t->begun + 1;
 }
 
-static struct sw_writer_events events_of(struct told *t)
+static struct sw_writer_events events_of(struct observer *t)
 {
     return (struct sw_writer_events){t, on_committed, on_trouble, on_before};
 }
@@ -140,7 +140,7 @@ static bool in_order(const int64_t *v, size_t n)
 
 /* Runs the loop until every batch is committed and reported, or until `troubles` errors have
  * occurred. */
-static void run_until(struct ev_loop *loop, struct told *t, size_t troubles)
+static void run_until(struct ev_loop *loop, struct observer *t, size_t troubles)
 {
     double end = ev_time() + TAP_PATIENCE;
 
@@ -155,9 +155,9 @@ static void run_until(struct ev_loop *loop, struct told *t, size_t troubles)
 static void test_order(struct ev_loop *loop)
 {
     struct fake f = {.lock = PTHREAD_MUTEX_INITIALIZER, .slow = 50};
-    static struct told t;
+    static struct observer t;
 
-    t = (struct told){.more = 300};
+    t = (struct observer){.more = 300};
     t.writer = sw_writer_start(loop, &fake_backend, &f, events_of(&t));
     is_int(sw_writer_pending(t.writer), 0);
     is_int(sw_writer_busy_since(t.writer), 0);
@@ -179,9 +179,9 @@ static void test_order(struct ev_loop *loop)
 static void test_turns(struct ev_loop *loop)
 {
     struct fake f = {.lock = PTHREAD_MUTEX_INITIALIZER};
-    static struct told t;
+    static struct observer t;
 
-    t = (struct told){.more = 5, .stays = true};
+    t = (struct observer){.more = 5, .stays = true};
     t.writer = sw_writer_start(loop, &fake_backend, &f, events_of(&t));
     submit(&t);
     wait_for_commit(&t);
@@ -196,10 +196,10 @@ static void test_retry(struct ev_loop *loop)
 {
     struct fake f = {
         .lock = PTHREAD_MUTEX_INITIALIZER, .next = {SW_OK, SW_EFULL, SW_EBUSY}, .n_next = 3};
-    static struct told t;
+    static struct observer t;
     double start = ev_time();
 
-    t = (struct told){0};
+    t = (struct observer){0};
     t.writer = sw_writer_start(loop, &fake_backend, &f, events_of(&t));
     for (int i = 0; i < 5; i++)
         submit(&t);
@@ -222,13 +222,13 @@ static void test_retry(struct ev_loop *loop)
 static void test_stop_for_good(struct ev_loop *loop)
 {
     static const enum sw_code codes[] = {SW_EIO, SW_EBAD, SW_EFENCED, SW_EUNKNOWN};
-    static struct told t;
+    static struct observer t;
 
     for (size_t i = 0; i < SW_COUNTOF(codes); i++) {
         struct fake f = {
             .lock = PTHREAD_MUTEX_INITIALIZER, .next = {SW_OK, SW_OK, codes[i]}, .n_next = 3};
 
-        t = (struct told){0};
+        t = (struct observer){0};
         t.writer = sw_writer_start(loop, &fake_backend, &f, events_of(&t));
         for (int k = 0; k < 6; k++)
             submit(&t);
@@ -247,12 +247,12 @@ static void test_stop_for_good(struct ev_loop *loop)
 static void test_end_while_full(struct ev_loop *loop)
 {
     struct fake f = {.lock = PTHREAD_MUTEX_INITIALIZER, .n_next = 16};
-    static struct told t;
+    static struct observer t;
     size_t tried;
 
     for (size_t i = 0; i < SW_COUNTOF(f.next); i++)
         f.next[i] = SW_EFULL;
-    t = (struct told){0};
+    t = (struct observer){0};
     t.writer = sw_writer_start(loop, &fake_backend, &f, events_of(&t));
     submit(&t);
     submit(&t);
@@ -267,9 +267,9 @@ static void test_end_while_full(struct ev_loop *loop)
 static void test_damage(struct ev_loop *loop)
 {
     struct fake f = {.lock = PTHREAD_MUTEX_INITIALIZER, .found = SW_EUNKNOWN};
-    static struct told t;
+    static struct observer t;
 
-    t = (struct told){0};
+    t = (struct observer){0};
     t.writer = sw_writer_start(loop, &fake_backend, &f, events_of(&t));
     submit(&t);
     while (fake_get(&f, &f.idles) == 0)
@@ -286,10 +286,10 @@ static void test_damage(struct ev_loop *loop)
 static void test_idle(struct ev_loop *loop)
 {
     struct fake f = {.lock = PTHREAD_MUTEX_INITIALIZER, .next = {SW_OK, SW_EFULL}, .n_next = 2};
-    static struct told t;
+    static struct observer t;
     size_t idles = 0;
 
-    t = (struct told){0};
+    t = (struct observer){0};
     t.writer = sw_writer_start(loop, &fake_backend, &f, events_of(&t));
     submit(&t);
     for (int i = 0; i < TAP_PATIENCE * 1000 && (idles = fake_get(&f, &f.idles)) == 0; i++)
@@ -306,9 +306,9 @@ static void test_idle(struct ev_loop *loop)
 static void test_synchronous(void)
 {
     struct fake f = {.lock = PTHREAD_MUTEX_INITIALIZER};
-    static struct told t;
+    static struct observer t;
 
-    t = (struct told){.more = 5};
+    t = (struct observer){.more = 5};
     t.writer = sw_writer_start(NULL, &fake_backend, &f, events_of(&t));
     submit(&t);
     is_int_named(t.n_jobs, 6, "done when submit returns, also what was submitted meanwhile");
@@ -336,14 +336,14 @@ enum { REAL = 200 };
 static void test_real(struct ev_loop *loop)
 {
     static struct batch b[REAL];
-    static struct told t;
+    static struct observer t;
     const struct sw_backend *sqlite = &sw_backend_sqlite;
     struct sw_lease lease;
     struct sw_err err = {0};
     void *h = NULL;
 
     is_int(sqlite->open(&h, db_path, &lease, &err), SW_OK);
-    t = (struct told){0};
+    t = (struct observer){0};
     t.writer = sw_writer_start(loop, sqlite, h, events_of(&t));
     sw_fault_set((struct sw_fault){.kind = SW_FAULT_FULL, .n = 200000, .lasting = true});
     for (int64_t k = 0; k < REAL; k++) {

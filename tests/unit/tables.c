@@ -44,12 +44,12 @@ static const char layout_text[] = "feed: 医保局\n"
 static struct sw_schema *schema;
 static struct sw_layout *layout;
 
-static struct sw_layout *parse(const char *text, bool told)
+static struct sw_layout *parse(const char *text, bool prints)
 {
     struct sw_diag diag = {0};
     struct sw_layout *l = sw_layout_parse(SW_STR("feeds/医保局.yaml"), sw_str(text), schema, &diag);
 
-    if (told)
+    if (prints)
         sw_diag_print(&diag, stdout);
     sw_diag_free(&diag);
     return l;
@@ -557,12 +557,12 @@ static void convert(const char *name, const char *text, struct sw_buf *out)
     char *from = (char *)(uintptr_t)text;
     size_t left = strlen(text);
     char *to;
-    size_t room = left * 4;
+    size_t capacity = left * 4;
 
     sw_buf_clear(out);
-    sw_buf_reserve(out, room);
+    sw_buf_reserve(out, capacity);
     to = out->p;
-    ok(iconv(cd, &from, &left, &to, &room) != (size_t)-1);
+    ok(iconv(cd, &from, &left, &to, &capacity) != (size_t)-1);
     out->n = (size_t)(to - out->p);
     iconv_close(cd);
 }

@@ -74,7 +74,7 @@ enum { BEFORE, CHANGED, RULESETS };
 
 struct seen {
     bool believes[HOUSEHOLDS]; /* the cadre was alerted and has had no correction */
-    size_t untold, twice;      /* corrections without an earlier alert; repeated alerts */
+    size_t unexpected, twice;  /* corrections without an earlier alert; repeated alerts */
 };
 #include "county_fixture.h"
 
@@ -100,7 +100,7 @@ static void hear(struct county *c, const struct sw_message_row *m)
         sw_str_is(m->kind, "overdue"))
         return;
     if (sw_str_is(m->kind, "withdrawn")) {
-        c->seen.untold += !c->seen.believes[h];
+        c->seen.unexpected += !c->seen.believes[h];
         c->seen.believes[h] = false;
         return;
     }
@@ -147,7 +147,7 @@ static void pass_both(struct run *r, sw_time until)
     r->now = until;
 }
 
-static void tell(struct run *r, const char *text)
+static void send_text(struct run *r, const char *text)
 {
     feed_one(r, &r->lived, SW_IN_EVENT, sw_str(text));
     feed_one(r, &r->tried, SW_IN_EVENT, sw_str(text));
@@ -187,7 +187,7 @@ static struct sw_ruleset *build(size_t change)
     return rules;
 }
 
-static void tell_of(struct run *r, const char *kind, const char *id, const char *data)
+static void send_about(struct run *r, const char *kind, const char *id, const char *data)
 {
     char text[400];
 
@@ -195,7 +195,7 @@ static void tell_of(struct run *r, const char *kind, const char *id, const char 
              "{\"specversion\":\"1.0\",\"source\":\"t\",\"id\":\"%s%s\",\"type\":\"registry.%s\","
              "\"subject\":\"%s/%s\",\"data\":{%s}}",
              kind, id, kind, kind, id, data);
-    tell(r, text);
+    send_text(r, text);
 }
 
 static void begin(struct run *r)
@@ -204,20 +204,20 @@ static void begin(struct run *r)
     county_open(&r->tried, sw_ruleset_ref(r->rules[BEFORE]));
     r->first = sw_day_of(2026, 3, 2);
     pass_both(r, sw_zone_midnight(r->rules[BEFORE]->schema->zone, r->first) + 32400 * SW_SECOND);
-    tell_of(r, "area", "610999000000", "\"name\":\"县\"");
-    tell_of(r, "area", "610999101000", "\"name\":\"镇\",\"parent\":\"610999000000\"");
-    tell_of(r, "area", "610999101201", "\"name\":\"村\",\"parent\":\"610999101000\"");
+    send_about(r, "area", "610999000000", "\"name\":\"县\"");
+    send_about(r, "area", "610999101000", "\"name\":\"镇\",\"parent\":\"610999000000\"");
+    send_about(r, "area", "610999101201", "\"name\":\"村\",\"parent\":\"610999101000\"");
     for (int i = 0; i < HOUSEHOLDS; i++) {
         char id[32];
         char data[100];
 
         snprintf(id, sizeof(id), "C%d", i);
         snprintf(data, sizeof(data), "\"name\":\"干部\",\"phone\":\"138001380%02d\"", i);
-        tell_of(r, "cadre", id, data);
+        send_about(r, "cadre", id, data);
         snprintf(id, sizeof(id), "H%d", i);
-        tell_of(r, "household", id, "\"area\":\"610999101201\"");
+        send_about(r, "household", id, "\"area\":\"610999101201\"");
         snprintf(data, sizeof(data), "\"household\":\"H%d\",\"cadre\":\"C%d\"", i, i);
-        tell_of(r, "assignment", id, data);
+        send_about(r, "assignment", id, data);
     }
 }
 
@@ -240,7 +240,7 @@ static void some_event(struct run *r)
              strchr(kept, ' ') + 1,
              sw_rfc3339_format(r->now - (sw_time)late * 86400 * SW_SECOND, 0, at),
              strcmp(type, "loss") == 0 ? "worth" : "paid", 10 + tap_below(&r->random, 110));
-    tell(r, text);
+    send_text(r, text);
 }
 
 static void take_back(struct run *r)
@@ -259,7 +259,7 @@ static void take_back(struct run *r)
         "{\"specversion\":\"1.0\",\"source\":\"t\",\"id\":\"r%lld\",\"type\":\"%s\",\"subject\":"
         "\"household/%s\",\"time\":\"%s\",\"reverses\":\"%s\"}",
         (long long)r->seq, type, household, sw_rfc3339_format(r->now, 0, at), id);
-    tell(r, text);
+    send_text(r, text);
 }
 
 /* Activates other rules in the changed county, even if it has not finished evaluating the previous
@@ -338,7 +338,7 @@ static bool is_other(const struct run *r)
         other = differ(r, AREA_BIT | a, "level", sw_subject_of(r->lived.e, AREA_BIT | a)->level,
                        sw_subject_of(r->tried.e, AREA_BIT | a)->level);
     return other || differ(r, SW_NONE, "corrections of what nobody was told", 0,
-                           (int64_t)(r->lived.seen.untold + r->tried.seen.untold));
+                           (int64_t)(r->lived.seen.unexpected + r->tried.seen.unexpected));
 }
 
 /* Restarts the changed county from its snapshot. */

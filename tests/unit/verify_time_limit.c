@@ -14,18 +14,18 @@ static void make_county(void)
     const struct sw_service_conf conf = {
         .backend = &sw_backend_sqlite,
         .where = db_path,
-        .hooks = {NULL, tell_clock, claim_none, keep_message, keep_change, NULL, bail_out},
+        .hooks = {NULL, read_test_clock, claim_none, keep_message, keep_change, NULL, bail_out},
         .rules = sw_rules_compile("rules", &diag),
     };
-    struct sw_service *p = open_part_with(&conf);
+    struct sw_service *p = open_service_with(&conf);
 
-    tell(p, "registry.area", "area/610999", "{\"name\":\"平川县\"}");
+    push_event(p, "registry.area", "area/610999", "{\"name\":\"平川县\"}");
     for (int h = 0; h < HOUSEHOLDS; h++) {
         char subject[40];
 
         snprintf(subject, sizeof(subject), "household/H%d", h);
-        tell(p, "registry.household", subject, "{\"area\":\"610999\",\"kind\":\"none\"}");
-        tell(p, "house.lost", subject, "{\"cause\":\"fire\",\"damage\":\"collapsed\"}");
+        push_event(p, "registry.household", subject, "{\"area\":\"610999\",\"kind\":\"none\"}");
+        push_event(p, "house.lost", subject, "{\"cause\":\"fire\",\"damage\":\"collapsed\"}");
     }
     sw_service_close(p);
     sw_diag_free(&diag);

@@ -40,7 +40,7 @@ struct year {
     size_t answers, answer_cap, phones, phone_cap;
     int64_t seq;
     struct books books;
-    struct learnt learnt;
+    struct replica replica;
     struct again again;
     struct kept_snapshot saved;
     struct sw_input *log; /* inputs since the last snapshot */
@@ -306,7 +306,7 @@ static bool apply(struct year *y, enum sw_input_kind kind, sw_time now, struct s
     if (verdict == SW_VERDICT_ACCEPTED) {
         y->seq++;
         keep_in_log(y, &in);
-        learnt_take(&y->learnt, &in, &y->fx);
+        replica_apply(&y->replica, &in, &y->fx);
         books_write(&y->books, y->e, &in, &y->fx);
         again_take(&y->again, y->e, &in, &y->fx);
     }
@@ -337,7 +337,7 @@ static void give(struct year *y, enum sw_input_kind kind, sw_time now, struct sw
     pass_time(y, now);
     y->refused += !apply(y, kind, now, body);
     if (y->inputs % COMPARE_EVERY == 0)
-        learnt_compare(&y->learnt, y->e);
+        replica_compare(&y->replica, y->e);
     if (++y->inputs % SAVE_EVERY == 0)
         save(y);
     if (tap_below(&y->dice, KILL_ONCE_IN) == 0)
@@ -445,7 +445,7 @@ static void add_county_team(struct year *y, sw_time now)
 }
 
 /* Returns the recordedtime of a line, or 0 if its envelope is invalid. */
-static sw_time told_at(struct sw_str line)
+static sw_time recorded_at(struct sw_str line)
 {
     struct sw_arena arena = {0};
     struct sw_envelope env;
@@ -465,7 +465,7 @@ static void live_through(struct year *y)
     struct sw_str line;
 
     while (sw_str_split(&rest, '\n', &line)) {
-        sw_time at = told_at(line);
+        sw_time at = recorded_at(line);
 
         at = at > y->e->ctx.received ? at : y->e->ctx.received;
         hear_answers(y, at);
@@ -498,8 +498,8 @@ int main(int argc, char **argv)
     sw_date_parse(sw_str(first_day), &first);
     start = sw_zone_midnight(y.e->rules->schema->zone, first) + 3600 * SW_SECOND;
     sw_engine_set_rules(y.e, sw_ruleset_ref(y.e->rules));
-    y.learnt.e = sw_engine_new(y.books.lease.key, sw_ruleset_ref(y.e->rules));
-    sw_engine_set_rules(y.learnt.e, sw_ruleset_ref(y.e->rules));
+    y.replica.e = sw_engine_new(y.books.lease.key, sw_ruleset_ref(y.e->rules));
+    sw_engine_set_rules(y.replica.e, sw_ruleset_ref(y.e->rules));
     apply(&y, SW_IN_RULES, start, sw_str(sw_ruleset_digest(y.e->rules)));
     save(&y);
     for (size_t i = 0; i < SW_COUNTOF(tables); i++)
@@ -523,8 +523,8 @@ int main(int argc, char **argv)
     is_int_named(y.overrun, 0, "nobody is sent more than the day's budget but for what is red");
     ok_named(y.kills > 5, "the engine was killed again and again");
     is_int_named(y.changed, 0, "and came back as it was");
-    learnt_compare(&y.learnt, y.e);
-    learnt_end(&y.learnt);
+    replica_compare(&y.replica, y.e);
+    replica_end(&y.replica);
     again_end(&y.again);
     books_check(&y.books, y.e);
     sw_engine_free(y.e);

@@ -59,7 +59,7 @@ static inline struct sw_buf again_rows(struct sw_engine *e)
 }
 
 /* Prints the first three lines of `rows` that are missing from `other`. */
-static inline void again_tell(const char *whose, struct sw_str rows, struct sw_str other)
+static inline void again_print_missing(const char *whose, struct sw_str rows, struct sw_str other)
 {
     struct sw_str line;
 
@@ -69,7 +69,7 @@ static inline void again_tell(const char *whose, struct sw_str rows, struct sw_s
     }
 }
 
-static inline void again_tell_rows(struct again *a, struct sw_engine *lived)
+static inline void again_print_diff(struct again *a, struct sw_engine *lived)
 {
     struct sw_buf one = again_rows(lived);
     struct sw_buf other = again_rows(a->e);
@@ -92,8 +92,8 @@ static inline void again_tell_rows(struct again *a, struct sw_engine *lived)
             break;
         }
     }
-    again_tell("lived on", sw_buf_view(&one), sw_buf_view(&other));
-    again_tell("started", sw_buf_view(&other), sw_buf_view(&one));
+    again_print_missing("lived on", sw_buf_view(&one), sw_buf_view(&other));
+    again_print_missing("started", sw_buf_view(&other), sw_buf_view(&one));
     sw_buf_free(&one);
     sw_buf_free(&other);
 }
@@ -111,7 +111,7 @@ static inline void again_compare(struct again *a, struct sw_engine *lived,
         return;
     note("it is another after input %lld (%s)", (long long)lived->ctx.seq,
          said ? "state" : "words");
-    again_tell_rows(a, lived);
+    again_print_diff(a, lived);
 }
 
 /* Reloads the second engine from the store. A start re-evaluates every household, which must change

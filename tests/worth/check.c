@@ -24,9 +24,9 @@ static const struct need *need_of(const struct home *h)
     for (uint32_t i = 0; i < h->needs; i++) {
         const struct need *n = &h->need[i];
 
-        if (n->strain >= 1 && n->until >= TELL_YEAR)
-            return n->since >= TELL_YEAR && n->since < TELL_END - 2 * ENOUGH_TIME &&
-                           n->known != SW_DAY_NEVER && n->known < TELL_END - ENOUGH_TIME
+        if (n->strain >= 1 && n->until >= GEN_YEAR)
+            return n->since >= GEN_YEAR && n->since < GEN_END - 2 * ENOUGH_TIME &&
+                           n->known != SW_DAY_NEVER && n->known < GEN_END - ENOUGH_TIME
                        ? n
                        : NULL;
     }
@@ -117,7 +117,7 @@ struct cost {
 
 static bool is_in_year(sw_day day)
 {
-    return day >= TELL_YEAR && day < TELL_END;
+    return day >= GEN_YEAR && day < GEN_END;
 }
 
 static bool was_vain_before(const struct life *l, size_t i)

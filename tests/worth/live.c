@@ -17,7 +17,7 @@ static sw_time midnight(sw_day day)
 }
 
 /* Publishes an event. Backfilled events get a recordedtime. */
-static void tell(const struct life *l, struct sw_str event)
+static void publish(const struct life *l, struct sw_str event)
 {
     char now[SW_RFC3339_SIZE];
     struct sw_buf b = {0};
@@ -25,7 +25,7 @@ static void tell(const struct life *l, struct sw_str event)
     if (l->now < midnight(l->live))
         sw_buf_printf(&b, "{\"recordedtime\":\"%s\",%.*s", sw_rfc3339_format(l->now, 0, now),
                       (int)event.n - 1, event.p + 1);
-    service_tell(b.n > 0 ? sw_buf_view(&b) : event);
+    service_publish(b.n > 0 ? sw_buf_view(&b) : event);
     sw_buf_free(&b);
 }
 
@@ -44,7 +44,7 @@ void life_event(struct life *l, const char *type, const char *subject, const cha
     sw_buf_vprintf(&b, data, ap);
     va_end(ap);
     sw_buf_cstr(&b, "}}");
-    tell(l, sw_buf_view(&b));
+    publish(l, sw_buf_view(&b));
     sw_buf_free(&b);
 }
 
@@ -101,13 +101,13 @@ static void greet(struct life *l)
 }
 
 /* Publishes one day's events from the start of `left`, and advances `left` past them. */
-static void tell_day(struct life *l, struct sw_str *left, const char day[SW_DATE_SIZE])
+static void publish_day(struct life *l, struct sw_str *left, const char day[SW_DATE_SIZE])
 {
     while (left->n > 11 && memcmp(left->p, day, 10) == 0) {
         struct sw_str line;
 
         line_next(left, &line);
-        tell(l, sw_str_sub(line, 11, line.n));
+        publish(l, sw_str_sub(line, 11, line.n));
         l->events++;
     }
 }
@@ -131,22 +131,22 @@ void life_live(struct life *l)
     struct sw_str left = l->county->events;
     char text[SW_DATE_SIZE];
 
-    l->now = midnight(TELL_FIRST);
-    service_start(l->build, l->county->dir, l->rules, l->now, l->live > TELL_FIRST);
+    l->now = midnight(GEN_FIRST);
+    service_start(l->build, l->county->dir, l->rules, l->now, l->live > GEN_FIRST);
     register_table(l, "areas.csv", "area");
     register_table(l, "households.csv", "household");
     register_table(l, "persons.csv", "person");
     people_register(l);
-    for (sw_day day = TELL_FIRST; day < l->end; day++) {
+    for (sw_day day = GEN_FIRST; day < l->end; day++) {
         for (int hour = 0; hour < 24; hour++) {
             l->now = midnight(day) + hour * HOUR;
             service_clock(l->now);
-            if (l->now == midnight(l->live) && day > TELL_FIRST)
+            if (l->now == midnight(l->live) && day > GEN_FIRST)
                 service_go_live();
             if (hour == MORNING && day % 7 == 0)
                 greet(l);
             if (hour == MORNING)
-                tell_day(l, &left, sw_date_format(day, text));
+                publish_day(l, &left, sw_date_format(day, text));
             if (day >= l->live)
                 live_hour(l);
             if (l->meanwhile != NULL && l->now == midnight(l->live) + MEANWHILE &&

@@ -56,12 +56,12 @@ struct question {
     bool answered, needy, right; /* needy: the vote was "cannot cope" */
 };
 
-enum deed { SAY, VISIT, FOLLOW_UP, RELEASE };
+enum action { SAY, VISIT, FOLLOW_UP, RELEASE };
 
 struct plan {
     uint64_t phone;
     int64_t number;
-    enum deed deed;
+    enum action action;
     char *text;
 };
 

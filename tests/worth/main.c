@@ -26,8 +26,8 @@ int main(int argc, char **argv)
     l.build = argv[1];
     l.rules = argv[3];
     l.meanwhile = getenv("MEANWHILE");
-    l.live = is_quarter ? TELL_YEAR : TELL_FIRST;
-    l.end = is_quarter ? TELL_YEAR + 92 : TELL_END;
+    l.live = is_quarter ? GEN_YEAR : GEN_FIRST;
+    l.end = is_quarter ? GEN_YEAR + 92 : GEN_END;
     l.seed = strtoull(argv[4], NULL, 10);
     l.manners = (struct manners){
         .sees = number("SEES", 0.9),

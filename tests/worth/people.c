@@ -106,10 +106,10 @@ void people_register(struct life *l)
 /* Returns a number in [0, 1) that is fixed for the seed and these three values. */
 static double lot(const struct life *l, uint64_t a, uint64_t b, uint64_t c)
 {
-    struct tell_dice d = tell_dice(
+    struct gen_dice d = gen_dice(
         l->seed ^ a * UINT64_C(0x9e3779b97f4a7c15) ^ b * UINT64_C(0xc2b2ae3d27d4eb4f), (uint32_t)c);
 
-    return tell_random(&d);
+    return gen_random(&d);
 }
 
 static sw_day today(const struct life *l)
@@ -146,7 +146,7 @@ static void say(struct life *l, sw_time wait, uint64_t phone, const char *format
     sw_buf_vprintf(&b, format, ap);
     va_end(ap);
     sw_buf_char(&b, '\0');
-    plan(l, later(l, wait), (struct plan){.phone = phone, .deed = SAY, .text = sw_strdup(b.p)});
+    plan(l, later(l, wait), (struct plan){.phone = phone, .action = SAY, .text = sw_strdup(b.p)});
     sw_buf_free(&b);
 }
 
@@ -222,7 +222,7 @@ static uint32_t listed(const struct sw_message_row *m, int64_t number[LISTED_MAX
 /* ---- questions ------------------------------------------------------------------------------- */
 
 /* Records a question and returns the digit that this person answers. */
-static int judge(struct life *l, uint64_t phone, int64_t number)
+static int vote(struct life *l, uint64_t phone, int64_t number)
 {
     const struct home *h = home_of(l, number);
     struct question *q = SW_ADD(l->questions);
@@ -247,7 +247,7 @@ static void answer_many(struct life *l, uint64_t phone, sw_time wait,
     bool is_sure = true;
 
     for (uint32_t i = 0; i < n; i++) {
-        int digit = judge(l, phone, number[i]);
+        int digit = vote(l, phone, number[i]);
 
         is_sure = is_sure && digit != 0;
         sw_buf_printf(&each, "%s%lld %d", i == 0 ? "" : ",", (long long)number[i], digit);
@@ -298,7 +298,7 @@ static void read_question(struct life *l, const struct sw_message_row *m, uint64
     else if (has(m->body, "哪户"))
         answer_many(l, phone, wait, m);
     else
-        say(l, wait, phone, "%lld %d", (long long)m->number, judge(l, phone, m->number));
+        say(l, wait, phone, "%lld %d", (long long)m->number, vote(l, phone, m->number));
 }
 
 /* ---- visits ---------------------------------------------------------------------------------- */
@@ -333,7 +333,7 @@ static void see_to(struct life *l, const struct sw_message_row *m, const struct 
     double u = lot(l, p.phone, (uint64_t)p.number, (uint64_t)today(l));
 
     if (h == NULL || (v == NULL && !wants_visit && !has(m->body, "入户"))) {
-        p.deed = FOLLOW_UP;
+        p.action = FOLLOW_UP;
         plan(l, later(l, 5 * HOUR), p);
         return;
     }
@@ -364,7 +364,7 @@ static void read_alert(struct life *l, const struct sw_message_row *m, uint64_t 
         if (is(c.state, "closed") && v != NULL)
             v->called_off = true;
         if (!is(c.state, "closed") && (owner == phone || is_escalation(m)))
-            see_to(l, m, &c, (struct plan){.phone = owner, .number = number[i], .deed = VISIT});
+            see_to(l, m, &c, (struct plan){.phone = owner, .number = number[i], .action = VISIT});
     }
 }
 
@@ -377,7 +377,7 @@ static void go(struct life *l, struct plan p)
     v->made = today(l);
     v->found = is_needy(l, v->home);
     say(l, 0, p.phone, "%lld %d", (long long)p.number, v->found ? 1 : 32);
-    p.deed = FOLLOW_UP;
+    p.action = FOLLOW_UP;
     if (v->found)
         plan(l, later(l, 6 * DAY), p);
 }
@@ -417,9 +417,9 @@ void people_act(struct life *l, uint32_t i)
 {
     struct plan p = l->plans.at[i];
 
-    if (p.deed == SAY && getenv("TEXTS") != NULL)
+    if (p.action == SAY && getenv("TEXTS") != NULL)
         printf("# %llu says %s\n", (unsigned long long)p.phone, p.text);
-    switch (p.deed) {
+    switch (p.action) {
     case SAY: service_reply(p.phone, p.text); break;
     case VISIT: go(l, p); break;
     case FOLLOW_UP: follow_up(l, &p); break;
@@ -433,7 +433,7 @@ void people_act(struct life *l, uint32_t i)
 
 static int32_t month_of(sw_day day)
 {
-    struct sw_civil c = sw_civil_of(day), first = sw_civil_of(TELL_FIRST);
+    struct sw_civil c = sw_civil_of(day), first = sw_civil_of(GEN_FIRST);
 
     return (c.year - first.year) * 12 + c.month - first.month;
 }
@@ -453,7 +453,8 @@ void people_read(void *life, const struct sw_message_row *m)
     reader_of(l, phone)->texts[month_of(today(l))]++;
     if (storm != NULL)
         plan(l, later(l, 4 * HOUR),
-             (struct plan){.number = strtoll(storm + strlen("激增号"), NULL, 10), .deed = RELEASE});
+             (struct plan){.number = strtoll(storm + strlen("激增号"), NULL, 10),
+                           .action = RELEASE});
     else if (sw_str_is(m->kind, "question"))
         read_question(l, m, phone);
     else if (has(m->body, "重名"))

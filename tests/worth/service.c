@@ -25,7 +25,7 @@ static struct {
     struct ev_loop *loop;
     struct sw_httpd *gateway;
     struct sw_http *http;
-    struct sw_publisher *door;
+    struct sw_publisher *publisher;
     const char *port; /* path of the socket that takes replies */
     sqlite3 *db;
     sqlite3_stmt *texts, *matter;
@@ -56,7 +56,7 @@ void service_clock(sw_time now)
     alarm(PATIENCE);
 }
 
-static void open_door(bool history)
+static void open_publisher(bool history)
 {
     const struct sw_publisher_conf conf = {
         .endpoint = sw_arena_printf(&s.arena, "ipc://%s/events", s.folder).p,
@@ -64,23 +64,23 @@ static void open_door(bool history)
         .silence = 20 * SW_SECOND,
     };
 
-    must(sw_publisher_open(&s.door, &conf, &s.err) == SW_OK &&
-             sw_publisher_greet(s.door, &s.err) == SW_OK,
+    must(sw_publisher_open(&s.publisher, &conf, &s.err) == SW_OK &&
+             sw_publisher_greet(s.publisher, &s.err) == SW_OK,
          "greeting the daemon");
 }
 
 void service_go_live(void)
 {
-    must(sw_publisher_flush(s.door, &s.err) == SW_OK &&
-             sw_publisher_end_history(s.door, &s.err) == SW_OK,
+    must(sw_publisher_flush(s.publisher, &s.err) == SW_OK &&
+             sw_publisher_end_history(s.publisher, &s.err) == SW_OK,
          "going live");
-    sw_publisher_close(s.door);
-    open_door(false);
+    sw_publisher_close(s.publisher);
+    open_publisher(false);
 }
 
-void service_tell(struct sw_str event)
+void service_publish(struct sw_str event)
 {
-    must(sw_publish(s.door, event, 0, &s.err) == SW_OK, "publishing");
+    must(sw_publish(s.publisher, event, 0, &s.err) == SW_OK, "publishing");
 }
 
 static void on_replied(void *ctx, const struct sw_http_result *r)
@@ -139,10 +139,10 @@ static const char *column(sqlite3_stmt *q, int i)
  * arrive in any order, so they are read from the database to keep runs reproducible. */
 void service_texts(void (*read)(void *ctx, const struct sw_message_row *m), void *ctx)
 {
-    must(sw_publisher_flush(s.door, &s.err) == SW_OK, "publishing");
-    service_tell(SW_STR("{\"specversion\":\"1.0\",\"source\":\"clock\",\"id\":\"1\","
-                        "\"type\":\"feed.heartbeat\",\"subject\":\"feed/乡镇\"}"));
-    must(sw_publisher_flush(s.door, &s.err) == SW_OK, "publishing");
+    must(sw_publisher_flush(s.publisher, &s.err) == SW_OK, "publishing");
+    service_publish(SW_STR("{\"specversion\":\"1.0\",\"source\":\"clock\",\"id\":\"1\","
+                           "\"type\":\"feed.heartbeat\",\"subject\":\"feed/乡镇\"}"));
+    must(sw_publisher_flush(s.publisher, &s.err) == SW_OK, "publishing");
     sqlite3_bind_int64(s.texts, 1, s.last_text);
     for (; sqlite3_step(s.texts) == SQLITE_ROW; s.made++) {
         s.last_text = sqlite3_column_int64(s.texts, 0);
@@ -231,7 +231,7 @@ void service_start(const char *build, const char *folder, const char *rules, sw_
         become_daemon(build);
     for (; access(s.port, F_OK) != 0; usleep(10000))
         must(s.pid > 0 && waitpid(s.pid, NULL, WNOHANG) == 0, "starting the daemon");
-    open_door(history);
+    open_publisher(history);
     must(sqlite3_open_v2(path_of("shouwang.db"), &s.db, SQLITE_OPEN_READONLY, NULL) == SQLITE_OK,
          "opening the database");
     sqlite3_busy_timeout(s.db, PATIENCE * 1000);
@@ -246,7 +246,7 @@ void service_stop(void)
     sqlite3_finalize(s.texts);
     sqlite3_finalize(s.matter);
     sqlite3_close(s.db);
-    sw_publisher_close(s.door);
+    sw_publisher_close(s.publisher);
     sw_http_free(s.http);
     sw_httpd_stop(s.gateway);
     kill(s.pid, SIGTERM);

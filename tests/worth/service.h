@@ -20,7 +20,7 @@ void service_go_live(void);
 void service_stop(void);
 
 void service_clock(sw_time now);
-void service_tell(struct sw_str event);
+void service_publish(struct sw_str event);
 void service_reply(uint64_t phone, const char *text);
 /* Waits until all due work is done and sent, then calls `read` for each new text in order of
  * creation. */

@@ -28,19 +28,19 @@ struct somebody {
 };
 
 struct line {
-    sw_day told;
+    sw_day reported;
     uint32_t number; /* its id, and its order within a day */
     char *text;
 };
 
-struct tell {
+struct gen {
     const char *dir;
     FILE *areas, *households, *persons, *truth;
     SW_ROWS(struct place) towns, villages;
     SW_ROWS(struct house) houses;
     SW_ROWS(struct somebody) people;
     SW_ROWS(struct line) lines;
-    struct tell_dice names;
+    struct gen_dice names;
 };
 
 static void give_up(const char *what)
@@ -49,7 +49,7 @@ static void give_up(const char *what)
     exit(1);
 }
 
-static FILE *file(const struct tell *t, const char *name)
+static FILE *file(const struct gen *t, const char *name)
 {
     char path[4096];
     FILE *f;
@@ -67,16 +67,16 @@ static void done(FILE *f)
         give_up("a file of the county");
 }
 
-struct tell *tell_open(const char *dir)
+struct gen *gen_open(const char *dir)
 {
-    struct tell *t = sw_calloc(1, sizeof(*t));
+    struct gen *t = sw_calloc(1, sizeof(*t));
 
     t->dir = dir;
     t->areas = file(t, "areas.csv");
     t->households = file(t, "households.csv");
     t->persons = file(t, "persons.csv");
     t->truth = file(t, "truth.csv");
-    t->names = tell_dice(1, 0);
+    t->names = gen_dice(1, 0);
     fprintf(t->areas, "code,name,parent\n%d000000,清河县,\n", COUNTY);
     fputs("id,area,name,kind,dibao,monitored,members_n,labor_n,income_12m,land_mu,house_lived,"
           "product,"
@@ -89,7 +89,7 @@ struct tell *tell_open(const char *dir)
 
 /* ---- the register ---------------------------------------------------------------------------- */
 
-static char *village_code(const struct tell *t, uint32_t village, char out[ID_SIZE])
+static char *village_code(const struct gen *t, uint32_t village, char out[ID_SIZE])
 {
     const struct place *v = &t->villages.at[village];
 
@@ -97,7 +97,7 @@ static char *village_code(const struct tell *t, uint32_t village, char out[ID_SI
     return out;
 }
 
-static char *household_id(const struct tell *t, uint32_t household, char out[ID_SIZE])
+static char *household_id(const struct gen *t, uint32_t household, char out[ID_SIZE])
 {
     const struct house *h = &t->houses.at[household];
     char code[ID_SIZE];
@@ -106,7 +106,7 @@ static char *household_id(const struct tell *t, uint32_t household, char out[ID_
     return out;
 }
 
-static char *person_id(const struct tell *t, uint32_t person, char out[ID_SIZE])
+static char *person_id(const struct gen *t, uint32_t person, char out[ID_SIZE])
 {
     const struct somebody *p = &t->people.at[person];
     char id[ID_SIZE];
@@ -129,7 +129,7 @@ static void place_name(FILE *f, uint32_t n, const char *ending)
     fprintf(f, "%s%s%s", first[(n * 7) % 40], second[(n * 7 / 40 + n) % 20], ending);
 }
 
-uint32_t tell_town(struct tell *t)
+uint32_t gen_town(struct gen *t)
 {
     uint32_t n = (uint32_t)t->towns.n;
 
@@ -140,7 +140,7 @@ uint32_t tell_town(struct tell *t)
     return n;
 }
 
-uint32_t tell_village(struct tell *t, uint32_t town)
+uint32_t gen_village(struct gen *t, uint32_t town)
 {
     uint32_t n = (uint32_t)t->villages.n;
     char code[ID_SIZE];
@@ -182,7 +182,7 @@ static void number(FILE *f, double x, int places)
 }
 
 /* members_n is in the middle of the row but known only later, so a placeholder is written. */
-uint32_t tell_household(struct tell *t, const struct tell_household *h)
+uint32_t gen_household(struct gen *t, const struct gen_household *h)
 {
     uint32_t n = (uint32_t)t->houses.n;
     struct place *v = &t->villages.at[h->village];
@@ -190,13 +190,13 @@ uint32_t tell_household(struct tell *t, const struct tell_household *h)
     char id[ID_SIZE], code[ID_SIZE];
 
     SW_ASSERT(h->village < t->villages.n && v->n < 9999);
-    *SW_ADD(t->houses) = (struct house){h->village, ++v->n, 0, tell_below(&t->names, NAMES)};
+    *SW_ADD(t->houses) = (struct house){h->village, ++v->n, 0, gen_below(&t->names, NAMES)};
     fprintf(f, "%s,%s,", household_id(t, n, id), village_code(t, h->village, code));
     put_name(t->houses.at[n].name, f);
     word(f, h->kind);
     yes_or_no(f, h->dibao);
     yes_or_no(f, strcmp(h->kind, "none") != 0 && strcmp(h->kind, "out") != 0);
-    fputs(",%", f); /* members_n, filled in by tell_close() */
+    fputs(",%", f); /* members_n, filled in by gen_close() */
     number(f, h->labor_n, 0);
     number(f, h->income_12m, 2);
     number(f, h->land_mu, 1);
@@ -212,7 +212,7 @@ uint32_t tell_household(struct tell *t, const struct tell_household *h)
     return n;
 }
 
-uint32_t tell_person(struct tell *t, uint32_t household, const struct tell_person *p)
+uint32_t gen_person(struct gen *t, uint32_t household, const struct gen_person *p)
 {
     uint32_t n = (uint32_t)t->people.n;
     FILE *f = t->persons;
@@ -222,7 +222,7 @@ uint32_t tell_person(struct tell *t, uint32_t household, const struct tell_perso
     *SW_ADD(t->people) = (struct somebody){household, ++t->houses.at[household].persons};
     fprintf(f, "%s,%s,", person_id(t, n, id), household_id(t, household, home));
     put_name(t->houses.at[household].persons == 1 ? t->houses.at[household].name
-                                                  : tell_below(&t->names, NAMES),
+                                                  : gen_below(&t->names, NAMES),
              f);
     fprintf(f, ",%s,%s", p->woman ? "女" : "男", sw_date_format(p->birth, birth));
     word(f, p->relation);
@@ -237,24 +237,24 @@ uint32_t tell_person(struct tell *t, uint32_t household, const struct tell_perso
 
 /* ---- events ---------------------------------------------------------------------------------- */
 
-static void subject(const struct tell *t, struct sw_buf *b, enum tell_of of, uint32_t who)
+static void subject(const struct gen *t, struct sw_buf *b, enum gen_of of, uint32_t who)
 {
     char id[ID_SIZE];
 
     switch (of) {
-    case TELL_PERSON:
+    case GEN_PERSON:
         SW_ASSERT(who < t->people.n);
         sw_buf_printf(b, "\"subject\":\"person/%s\"", person_id(t, who, id));
         break;
-    case TELL_HOUSEHOLD:
+    case GEN_HOUSEHOLD:
         SW_ASSERT(who < t->houses.n);
         sw_buf_printf(b, "\"subject\":\"household/%s\"", household_id(t, who, id));
         break;
-    case TELL_VILLAGE:
+    case GEN_VILLAGE:
         SW_ASSERT(who < t->villages.n);
         sw_buf_printf(b, "\"subject\":\"area/%s\"", village_code(t, who, id));
         break;
-    case TELL_TOWN:
+    case GEN_TOWN:
         SW_ASSERT(who < t->towns.n);
         sw_buf_printf(b, "\"subject\":\"area/%d%03" PRIu32 "000\"", COUNTY, 100 + who);
         break;
@@ -262,23 +262,23 @@ static void subject(const struct tell *t, struct sw_buf *b, enum tell_of of, uin
 }
 
 /* Adds an empty line that is reported on the given day. */
-static struct line *add(struct tell *t, sw_day told)
+static struct line *add(struct gen *t, sw_day reported)
 {
     struct line *l = SW_ADD(t->lines);
 
-    *l = (struct line){told, (uint32_t)t->lines.n, NULL};
+    *l = (struct line){reported, (uint32_t)t->lines.n, NULL};
     return l;
 }
 
-uint32_t tell_event(struct tell *t, const char *type, enum tell_of of, uint32_t who,
-                    sw_day happened, sw_day told, const char *data, ...)
+uint32_t gen_event(struct gen *t, const char *type, enum gen_of of, uint32_t who, sw_day happened,
+                   sw_day reported, const char *data, ...)
 {
-    struct line *l = add(t, told);
+    struct line *l = add(t, reported);
     struct sw_buf b = {0};
     char day[SW_DATE_SIZE];
     va_list ap;
 
-    SW_ASSERT(happened <= told);
+    SW_ASSERT(happened <= reported);
     sw_buf_printf(&b,
                   "{\"specversion\":\"1.0\",\"id\":\"%" PRIu32 "\",\"source\":\"/610999/%.*s\",",
                   l->number, (int)strcspn(type, "."), type);
@@ -296,11 +296,11 @@ uint32_t tell_event(struct tell *t, const char *type, enum tell_of of, uint32_t 
     return l->number;
 }
 
-void tell_taken_back(struct tell *t, uint32_t event, sw_day told)
+void gen_retraction(struct gen *t, uint32_t event, sw_day reported)
 {
     const char *source = strstr(t->lines.at[event - 1].text, "\"source\"");
     const char *time = strstr(source, "\"time\"");
-    struct line *l = add(t, told);
+    struct line *l = add(t, reported);
     struct sw_buf b = {0};
     char day[SW_DATE_SIZE];
 
@@ -308,13 +308,13 @@ void tell_taken_back(struct tell *t, uint32_t event, sw_day told)
                   "{\"specversion\":\"1.0\",\"id\":\"%" PRIu32 "\",%.*s\"reverses\":\"%" PRIu32
                   "\","
                   "\"time\":\"%sT05:59:30+08:00\"}\n",
-                  l->number, (int)(time - source), source, event, sw_date_format(told, day));
+                  l->number, (int)(time - source), source, event, sw_date_format(reported, day));
     sw_buf_char(&b, '\0');
     l->text = sw_strdup(sw_buf_view(&b).p);
     sw_buf_free(&b);
 }
 
-void tell_need(struct tell *t, const struct tell_need *n)
+void gen_need(struct gen *t, const struct gen_need *n)
 {
     char id[ID_SIZE], since[SW_DATE_SIZE], without[SW_DATE_SIZE], until[SW_DATE_SIZE];
     char known[SW_DATE_SIZE] = "";
@@ -331,12 +331,12 @@ static int by_day(const void *a, const void *b)
 {
     const struct line *x = a, *y = b;
 
-    return x->told != y->told ? (x->told > y->told) - (x->told < y->told)
-                              : (x->number > y->number) - (x->number < y->number);
+    return x->reported != y->reported ? (x->reported > y->reported) - (x->reported < y->reported)
+                                      : (x->number > y->number) - (x->number < y->number);
 }
 
 /* Replaces the members_n placeholders in households.csv. */
-static void fill_members(struct tell *t)
+static void fill_members(struct gen *t)
 {
     char path[4096], row[1024];
     size_t n = 0;
@@ -361,17 +361,17 @@ static void fill_members(struct tell *t)
     done(new);
 }
 
-void tell_close(struct tell *t)
+void gen_close(struct gen *t)
 {
     FILE *f = file(t, "events.jsonl");
 
     qsort(t->lines.at, t->lines.n, sizeof(*t->lines.at), by_day);
     for (size_t i = 0; i < t->lines.n; i++) {
-        if (t->lines.at[i].told >= TELL_FIRST && t->lines.at[i].told < TELL_END) {
+        if (t->lines.at[i].reported >= GEN_FIRST && t->lines.at[i].reported < GEN_END) {
             char day[SW_DATE_SIZE];
 
             /* each line is the day of the report, then the event */
-            fprintf(f, "%s %s", sw_date_format(t->lines.at[i].told, day), t->lines.at[i].text);
+            fprintf(f, "%s %s", sw_date_format(t->lines.at[i].reported, day), t->lines.at[i].text);
         }
         free(t->lines.at[i].text);
     }
@@ -391,7 +391,7 @@ void tell_close(struct tell *t)
 /* ---- random numbers -------------------------------------------------------------------------- */
 
 /* splitmix64: S. Vigna, prng.di.unimi.it */
-static uint64_t next(struct tell_dice *d)
+static uint64_t next(struct gen_dice *d)
 {
     uint64_t x = d->state += UINT64_C(0x9e3779b97f4a7c15);
 
@@ -400,43 +400,43 @@ static uint64_t next(struct tell_dice *d)
     return x ^ x >> 31;
 }
 
-struct tell_dice tell_dice(uint64_t seed, uint32_t part)
+struct gen_dice gen_dice(uint64_t seed, uint32_t part)
 {
-    struct tell_dice d = {seed};
+    struct gen_dice d = {seed};
 
     d.state = next(&d) + part;
     d.state = next(&d);
     return d;
 }
 
-double tell_random(struct tell_dice *d)
+double gen_random(struct gen_dice *d)
 {
     return (double)(next(d) >> 11) * 0x1p-53;
 }
 
-double tell_between(struct tell_dice *d, double low, double high)
+double gen_between(struct gen_dice *d, double low, double high)
 {
-    return low + (high - low) * tell_random(d);
+    return low + (high - low) * gen_random(d);
 }
 
-uint32_t tell_below(struct tell_dice *d, uint32_t n)
+uint32_t gen_below(struct gen_dice *d, uint32_t n)
 {
     return (uint32_t)((next(d) >> 32) * n >> 32);
 }
 
-bool tell_chance(struct tell_dice *d, double p)
+bool gen_chance(struct gen_dice *d, double p)
 {
-    return tell_random(d) < p;
+    return gen_random(d) < p;
 }
 
-double tell_normal(struct tell_dice *d)
+double gen_normal(struct gen_dice *d)
 {
-    double u = 1 - tell_random(d);
+    double u = 1 - gen_random(d);
 
-    return sqrt(-2 * log(u)) * cos(2 * 3.14159265358979323846 * tell_random(d));
+    return sqrt(-2 * log(u)) * cos(2 * 3.14159265358979323846 * gen_random(d));
 }
 
-double tell_lognormal(struct tell_dice *d, double median, double sigma)
+double gen_lognormal(struct gen_dice *d, double median, double sigma)
 {
-    return median * exp(sigma * tell_normal(d));
+    return median * exp(sigma * gen_normal(d));
 }

@@ -7,32 +7,32 @@
  * separately, by live.c.
  *
  * Any failure ends the program. */
-#ifndef WORTH_TELL_H
-#define WORTH_TELL_H
+#ifndef WORTH_GENERATE_H
+#define WORTH_GENERATE_H
 
 #include <shouwang/base/date.h>
 #include <shouwang/base/def.h>
 
-/* Events reported before TELL_YEAR only fill the households' histories. Need that begins before it
+/* Events reported before GEN_YEAR only fill the households' histories. Need that begins before it
  * is not scored. */
-#define TELL_FIRST sw_day_of(2026, 4, 1)
-#define TELL_YEAR  sw_day_of(2026, 7, 1)
-#define TELL_END   sw_day_of(2027, 7, 1) /* the day after the last */
+#define GEN_FIRST sw_day_of(2026, 4, 1)
+#define GEN_YEAR  sw_day_of(2026, 7, 1)
+#define GEN_END   sw_day_of(2027, 7, 1) /* the day after the last */
 
-enum { TELL_UNKNOWN = -1 }; /* missing from the register, as is a NULL text or a negative amount */
+enum { GEN_UNKNOWN = -1 }; /* missing from the register, as is a NULL text or a negative amount */
 
-struct tell;
+struct gen;
 
-struct tell *tell_open(const char *dir);
-void tell_close(struct tell *t); /* Writes the remaining files and frees `t`. */
+struct gen *gen_open(const char *dir);
+void gen_close(struct gen *t); /* Writes the remaining files and frees `t`. */
 
 /* Adds a town and returns its index. A town may have up to 99 villages. */
-uint32_t tell_town(struct tell *t);
-uint32_t tell_village(struct tell *t, uint32_t town);
+uint32_t gen_town(struct gen *t);
+uint32_t gen_village(struct gen *t, uint32_t town);
 
 /* A household's entry in the register, which may be wrong or outdated. The columns are those of
  * `household:` in schema.yaml. */
-struct tell_household {
+struct gen_household {
     uint32_t village;
     const char *kind; /* none, out, unstable, edge, sudden */
     int8_t dibao, labor_n;
@@ -50,7 +50,7 @@ struct tell_household {
 
 /* A person's entry in the register (`person:` in schema.yaml). A household's first person is its
  * head. */
-struct tell_person {
+struct gen_person {
     const char *relation; /* 户主 配偶 儿子 女儿 父亲 母亲 … */
     bool woman;
     sw_day birth;
@@ -59,20 +59,20 @@ struct tell_person {
     const char *student, *job;
 };
 
-uint32_t tell_household(struct tell *t, const struct tell_household *h);
-uint32_t tell_person(struct tell *t, uint32_t household, const struct tell_person *p);
+uint32_t gen_household(struct gen *t, const struct gen_household *h);
+uint32_t gen_person(struct gen *t, uint32_t household, const struct gen_person *p);
 
 /* The kinds of subject that an event can have. */
-enum tell_of { TELL_PERSON, TELL_HOUSEHOLD, TELL_VILLAGE, TELL_TOWN };
-uint32_t tell_event(struct tell *t, const char *type, enum tell_of of, uint32_t who,
-                    sw_day happened, sw_day told, const char *data, ...) SW_PRINTF(7, 8);
-void tell_taken_back(struct tell *t, uint32_t event, sw_day told);
+enum gen_of { GEN_PERSON, GEN_HOUSEHOLD, GEN_VILLAGE, GEN_TOWN };
+uint32_t gen_event(struct gen *t, const char *type, enum gen_of of, uint32_t who, sw_day happened,
+                   sw_day reported, const char *data, ...) SW_PRINTF(7, 8);
+void gen_retraction(struct gen *t, uint32_t event, sw_day reported);
 
 /* The ground truth about a household that is in need or close to it. There are two definitions,
  * each with its own rows. By the first, the family goes without food, treatment, school, water, a
  * safe roof or care. By the official one, income less unavoidable costs is below the line, or one
  * of the guarantees is broken. */
-struct tell_need {
+struct gen_need {
     uint32_t household;
     bool official;
     const char
@@ -86,23 +86,23 @@ struct tell_need {
     sw_day known;
 };
 
-void tell_need(struct tell *t, const struct tell_need *n);
+void gen_need(struct gen *t, const struct gen_need *n);
 
 /* ---- random numbers: the same for a seed on every machine ----------------------------------- */
 
-struct tell_dice {
+struct gen_dice {
     uint64_t state;
 };
 
 /* Returns an independent random stream for one module of a county. */
-struct tell_dice tell_dice(uint64_t seed, uint32_t part);
-double tell_random(struct tell_dice *d); /* Returns a uniform number in [0, 1). */
-double tell_between(struct tell_dice *d, double low, double high);
-uint32_t tell_below(struct tell_dice *d, uint32_t n);
-bool tell_chance(struct tell_dice *d, double p);
+struct gen_dice gen_dice(uint64_t seed, uint32_t part);
+double gen_random(struct gen_dice *d); /* Returns a uniform number in [0, 1). */
+double gen_between(struct gen_dice *d, double low, double high);
+uint32_t gen_below(struct gen_dice *d, uint32_t n);
+bool gen_chance(struct gen_dice *d, double p);
 /* Returns a normal variate with mean 0 and deviation 1. */
-double tell_normal(struct tell_dice *d);
+double gen_normal(struct gen_dice *d);
 /* Returns a log-normal variate, for heavy-tailed amounts. */
-double tell_lognormal(struct tell_dice *d, double median, double sigma);
+double gen_lognormal(struct gen_dice *d, double median, double sigma);
 
 #endif

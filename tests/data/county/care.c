@@ -21,7 +21,7 @@ void care_help(struct year *y, uint32_t household, sw_day day, uint8_t report)
         pay(y, household, day + dice_between(&y->dice, 10, 45));
 }
 
-static void tell_reports(struct year *y)
+static void generate_reports(struct year *y)
 {
     static const uint16_t kinds[] = {42, 8, 13, 10, 14, 13};
     uint32_t n = year_count(y, y->c->households, 900);
@@ -37,7 +37,7 @@ static void tell_reports(struct year *y)
 /* ---- aid ---------------------------------------------------------------------------------- */
 
 /* Pays 低保 (the minimum living allowance) on the tenth of every month. */
-static void tell_dibao(struct year *y, uint32_t household)
+static void generate_dibao(struct year *y, uint32_t household)
 {
     const struct household *h = &y->c->household[household];
     int32_t heads = dice_between(&y->dice, 1, h->members);
@@ -49,7 +49,7 @@ static void tell_dibao(struct year *y, uint32_t household)
     }
 }
 
-static void tell_aid(struct year *y)
+static void generate_aid(struct year *y)
 {
     static const uint8_t season[12] = {100, 70, 40, 40, 40, 40, 50, 60, 50, 50, 70, 100};
     uint32_t n = year_count(y, y->c->households, 1500);
@@ -61,14 +61,14 @@ static void tell_aid(struct year *y)
     }
     for (uint32_t h = 0; h < y->c->households; h++) {
         if (y->c->household[h].dibao)
-            tell_dibao(y, h);
+            generate_dibao(y, h);
     }
 }
 
 /* ---- visits ------------------------------------------------------------------------------- */
 
 /* Monitored households are visited monthly, poor ones quarterly, and others occasionally. */
-static void tell_visits(struct year *y, uint32_t household)
+static void generate_visits(struct year *y, uint32_t household)
 {
     const struct household *h = &y->c->household[household];
     int32_t step = h->monitored ? 30 : is_poor(h) ? 88 : 0;
@@ -86,7 +86,7 @@ static void tell_visits(struct year *y, uint32_t household)
 
 /* Puts 990 of 100 000 households a year on the monitoring list (domain.md 2.7), most for a sudden
  * event. */
-static void tell_listed(struct year *y)
+static void generate_listed(struct year *y)
 {
     uint32_t n = year_count(y, y->c->households, 990);
 
@@ -105,7 +105,7 @@ static void tell_listed(struct year *y)
     }
 }
 
-static void tell_facts(struct year *y, uint32_t household)
+static void generate_facts(struct year *y, uint32_t household)
 {
     static const uint8_t surveys[12] = {20, 10, 20, 30, 30, 60, 40, 20, 40, 60, 100, 100};
     const struct household *h = &y->c->household[household];
@@ -124,7 +124,7 @@ static void tell_facts(struct year *y, uint32_t household)
     }
 }
 
-static void tell_staff(struct year *y)
+static void generate_staff(struct year *y)
 {
     uint32_t phones = year_count(y, y->c->cadres, 2000);
     uint32_t leaders = year_count(y, y->c->villages, 8000);
@@ -142,14 +142,14 @@ static void tell_staff(struct year *y)
     }
 }
 
-void care_tell(struct year *y)
+void care_generate(struct year *y)
 {
-    tell_reports(y);
-    tell_aid(y);
+    generate_reports(y);
+    generate_aid(y);
     for (uint32_t h = 0; h < y->c->households; h++)
-        tell_visits(y, h);
-    tell_listed(y);
+        generate_visits(y, h);
+    generate_listed(y);
     for (uint32_t h = 0; h < y->c->households; h++)
-        tell_facts(y, h);
-    tell_staff(y);
+        generate_facts(y, h);
+    generate_staff(y);
 }

@@ -20,7 +20,7 @@ static void inspect(struct year *y, uint32_t household, sw_day day, uint8_t grad
         year_add(y, REPAIRED, household, NOBODY, day + dice_between(&y->dice, 50, 200));
 }
 
-static void tell_houses(struct year *y)
+static void generate_houses(struct year *y)
 {
     static const uint8_t season[12] = {10, 10, 60, 90, 100, 80, 60, 60, 60, 50, 40, 20};
     static const uint16_t grades[] = {520, 400, 60, 20};
@@ -107,7 +107,7 @@ static void strike(struct year *y, uint32_t village, sw_day day, const struct we
 
 /* Generates storms over neighbouring villages of one town. The first of each kind is strong and, if
  * the season allows, falls within the history. Even the smallest county gets hail. */
-static void tell_weather(struct year *y, const struct weather *w)
+static void generate_weather(struct year *y, const struct weather *w)
 {
     uint32_t storms = year_count(y, y->c->villages, w->per_100k);
 
@@ -126,7 +126,7 @@ static void tell_weather(struct year *y, const struct weather *w)
     }
 }
 
-static void tell_fires(struct year *y)
+static void generate_fires(struct year *y)
 {
     uint32_t n = year_count(y, y->c->households, 50);
 
@@ -163,7 +163,7 @@ static void dry_up(struct year *y, uint32_t village, sw_day day)
         trouble_poor(y, &y->c->village[village]);
 }
 
-static void tell_water(struct year *y)
+static void generate_water(struct year *y)
 {
     static const uint8_t season[12] = {100, 70, 30, 30, 40, 60, 90, 90, 40, 30, 40, 90};
     uint32_t n = year_count(y, y->c->villages, 200000);
@@ -177,7 +177,7 @@ static void tell_water(struct year *y)
 
 /* ---- accidents ---------------------------------------------------------------------------- */
 
-static void tell_accidents(struct year *y)
+static void generate_accidents(struct year *y)
 {
     static const uint16_t outcomes[] = {64, 20, 16};
     uint32_t n = year_count(y, y->c->persons, 170);
@@ -202,12 +202,12 @@ static void tell_accidents(struct year *y)
     }
 }
 
-void harm_tell(struct year *y)
+void harm_generate(struct year *y)
 {
-    tell_accidents(y);
+    generate_accidents(y);
     for (size_t i = 0; i < SW_COUNTOF(weathers); i++)
-        tell_weather(y, &weathers[i]);
-    tell_fires(y);
-    tell_houses(y);
-    tell_water(y);
+        generate_weather(y, &weathers[i]);
+    generate_fires(y);
+    generate_houses(y);
+    generate_water(y);
 }

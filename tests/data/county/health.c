@@ -107,7 +107,7 @@ void health_admit(struct year *y, uint32_t person, sw_day day)
     admit(y, person, day, dice_tail(&y->dice, stay));
 }
 
-static void tell_stays(struct year *y)
+static void generate_stays(struct year *y)
 {
     static const uint8_t season[12] = {100, 90, 95, 80, 75, 70, 70, 75, 70, 75, 90, 100};
     uint32_t n = year_count(y, y->c->persons, 16200);
@@ -124,7 +124,7 @@ static void tell_stays(struct year *y)
 }
 
 /* Generates a monthly bill for the same medicine, on about the same day. */
-static void tell_medicine(struct year *y, uint32_t person)
+static void generate_medicine(struct year *y, uint32_t person)
 {
     int64_t usual = dice_tail(&y->dice, medicine);
     sw_day day = y->early + dice_between(&y->dice, 0, 29);
@@ -135,15 +135,15 @@ static void tell_medicine(struct year *y, uint32_t person)
     }
 }
 
-void health_tell(struct year *y)
+void health_generate(struct year *y)
 {
     static const uint16_t chronic[7] = {0, 0, 12, 0, 62, 0, 130}; /* by frailty, per thousand */
     uint32_t n = year_count(y, y->c->persons, 4500);
 
-    tell_stays(y);
+    generate_stays(y);
     for (uint32_t p = 0; p < y->c->persons; p++) {
         if (dice_chance(&y->dice, chronic[frailty(&y->c->person[p], y->first)]))
-            tell_medicine(y, p);
+            generate_medicine(y, p);
     }
     for (; n > 0; n--) {
         uint32_t person = year_person_of(y, year_household(y));

@@ -199,7 +199,7 @@ static void play(struct live *l, const struct plan *plan)
 }
 
 /* A pupil returns within the week, and the return is reported before the dropout. */
-static void tell_back(struct live *l, uint32_t household)
+static void generate_back(struct live *l, uint32_t household)
 {
     uint32_t p = first_person(l, household, PUPIL);
     int64_t back = add(l, BACK, household, p, dice_between(&l->dice, 1, 3))->recorded;
@@ -210,7 +210,7 @@ static void tell_back(struct live *l, uint32_t household)
 }
 
 /* Two earners have been out of work for a season, and the report comes late. */
-static void tell_jobless(struct live *l, uint32_t household)
+static void generate_jobless(struct live *l, uint32_t household)
 {
     uint32_t one = first_person(l, household, WORKERS);
     uint32_t two = find_person(l, household, WORKERS, one + 1);
@@ -220,7 +220,7 @@ static void tell_jobless(struct live *l, uint32_t household)
 }
 
 /* A farm loss and a school fee: two kinds of risk at once. */
-static void tell_farm_and_fee(struct live *l, uint32_t household)
+static void generate_farm_and_fee(struct live *l, uint32_t household)
 {
     int64_t lost = amount(l, 12000, 60000);
     int64_t fee = amount(l, 10500, 18000);
@@ -236,11 +236,11 @@ static void play_pairs(struct live *l)
         const char *name;
         enum effect effect;
         uint8_t n, wants;
-        void (*tell)(struct live *l, uint32_t household);
+        void (*generate)(struct live *l, uint32_t household);
     } pairs[] = {
-        {"dropout_back", NOTHING, 8, PUPIL, tell_back},
-        {"jobless", ALERT, 14, WORKERS, tell_jobless},
-        {"farm_and_fee", ALERT, 10, STUDENT, tell_farm_and_fee},
+        {"dropout_back", NOTHING, 8, PUPIL, generate_back},
+        {"jobless", ALERT, 14, WORKERS, generate_jobless},
+        {"farm_and_fee", ALERT, 10, STUDENT, generate_farm_and_fee},
     };
 
     for (size_t i = 0; i < SW_COUNTOF(pairs); i++) {
@@ -251,7 +251,7 @@ static void play_pairs(struct live *l)
 
             if (h == NOBODY)
                 break;
-            pairs[i].tell(l, h);
+            pairs[i].generate(l, h);
             note_whom(s, h);
         }
     }
@@ -384,7 +384,7 @@ static void spoil_some(struct live *l)
     }
 }
 
-void live_tell(struct live *l, struct county *c)
+void live_generate(struct live *l, struct county *c)
 {
     uint32_t bills;
 

@@ -34,7 +34,7 @@ struct live {
     size_t backs, back_cap;
 };
 
-void live_tell(struct live *l, struct county *c);
+void live_generate(struct live *l, struct county *c);
 void live_free(struct live *l);
 
 #endif

@@ -110,8 +110,8 @@ static enum sw_code write_all(struct county *c, struct sw_err *err)
     struct tally live;
     enum sw_code rc = files_registry(c, err);
 
-    year_tell(&y, c);
-    live_tell(&l, c);
+    year_generate(&y, c);
+    live_generate(&l, c);
     if (rc == SW_OK)
         rc = files_events(c, &y.list, "history.jsonl", &history, err);
     if (rc == SW_OK)

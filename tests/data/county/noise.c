@@ -16,7 +16,7 @@ static const struct {
     [FARM] = {20, {1, 0, 3}},    [AID] = {5, {2, 2, 1}},      [REPORT] = {15, {1, 0, 0}},
 };
 
-enum { ONLY_BACK, ANEW, IN_ONE_LINE };
+enum { ONLY_BACK, RESENT, IN_ONE_LINE };
 
 static const struct quantile second_thoughts[] = {
     {0, 0}, {400000, 3}, {800000, 21}, {1000000, 95}}; /* days */
@@ -75,7 +75,7 @@ static void change(struct year *y, uint32_t index)
         e.at = known - dice_between(&y->dice, 60, HOUR);
     y->before += known < old.recorded;
     event_add(&y->list, e);
-    if (how != ANEW)
+    if (how != RESENT)
         return;
     e = old;
     e.serial = ++y->list.serials;
@@ -164,7 +164,7 @@ static void spoil_some(struct year *y)
     }
 }
 
-void noise_tell(struct year *y)
+void noise_generate(struct year *y)
 {
     uint32_t n = (uint32_t)y->list.n;
 

@@ -114,7 +114,7 @@ static uint32_t desk_size(struct dice *d, uint32_t left)
 static void seat_poor(struct county *c, struct dice *d)
 {
     uint32_t left = 0;
-    uint32_t room = 0;
+    uint32_t free_places = 0;
     struct desk desk = {0};
 
     for (uint32_t h = 0; h < c->households; h++)
@@ -122,12 +122,12 @@ static void seat_poor(struct county *c, struct dice *d)
     for (uint32_t h = 0; h < c->households; h++) {
         if (!is_poor(&c->household[h]))
             continue;
-        if (room == 0) {
-            room = desk_size(d, left);
+        if (free_places == 0) {
+            free_places = desk_size(d, left);
             desk = hold_desk(c, d, 80);
         }
         seat(c, &desk, h);
-        room--;
+        free_places--;
         left--;
     }
 }

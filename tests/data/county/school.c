@@ -15,7 +15,7 @@ static const struct {
 };
 
 /* Generates one pupil's fees for the terms that start within the simulated period. */
-static void tell_fees(struct year *y, uint32_t person)
+static void generate_fees(struct year *y, uint32_t person)
 {
     const struct person *p = &y->c->person[person];
 
@@ -72,12 +72,12 @@ static void drop_out(struct year *y, uint32_t person, sw_day day)
         care_help(y, h, day + dice_between(&y->dice, 1, 20), FOR_SCHOOL);
 }
 
-void school_tell(struct year *y)
+void school_generate(struct year *y)
 {
     for (uint32_t p = 0; p < y->c->persons; p++) {
         const struct person *pupil = &y->c->person[p];
 
-        tell_fees(y, p);
+        generate_fees(y, p);
         if (!is_pupil(pupil, y->first))
             continue;
         if (dice_chance(&y->dice, 160))

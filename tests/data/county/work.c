@@ -55,7 +55,7 @@ static uint32_t draw_worker(struct year *y, sw_day day)
     return NOBODY;
 }
 
-static void tell_jobs(struct year *y)
+static void generate_jobs(struct year *y)
 {
     static const uint16_t reasons[] = {35, 20, 32, 5, 8};
     static const uint8_t hiring[12] = {30, 80, 100, 80, 60, 50, 40, 50, 60, 50, 40, 30};
@@ -95,7 +95,7 @@ static int32_t note_step(struct year *y, const struct household *h, int32_t moni
     return dice_chance(&y->dice, others_permille) ? poor : 0;
 }
 
-static void tell_income(struct year *y, uint32_t household)
+static void generate_income(struct year *y, uint32_t household)
 {
     static const uint16_t kinds[] = {50, 25, 5, 20};
     const struct household *h = &y->c->household[household];
@@ -113,7 +113,7 @@ static void tell_income(struct year *y, uint32_t household)
     }
 }
 
-static void tell_spending(struct year *y, uint32_t household)
+static void generate_spending(struct year *y, uint32_t household)
 {
     static const uint16_t kinds[] = {15, 8, 57, 20};
     int32_t step = note_step(y, &y->c->household[household], 60, 290, 20);
@@ -130,7 +130,7 @@ static void tell_spending(struct year *y, uint32_t household)
 
 /* ---- loans, crops, animals ---------------------------------------------------------------- */
 
-static void tell_loans(struct year *y)
+static void generate_loans(struct year *y)
 {
     static const uint8_t season[12] = {60, 30, 50, 50, 60, 70, 50, 50, 60, 70, 90, 100};
     uint32_t repaid = year_count(y, y->c->households, 8000);
@@ -160,7 +160,7 @@ static void lose_animals(struct year *y, uint32_t household, sw_day day)
 }
 
 /* Generates single farm losses, and epidemics that affect a whole village. */
-static void tell_farms(struct year *y)
+static void generate_farms(struct year *y)
 {
     uint32_t single = year_count(y, y->c->households, 350);
     uint32_t waves = year_count(y, y->c->villages, 6000);
@@ -182,13 +182,13 @@ static void tell_farms(struct year *y)
     }
 }
 
-void work_tell(struct year *y)
+void work_generate(struct year *y)
 {
-    tell_jobs(y);
+    generate_jobs(y);
     for (uint32_t h = 0; h < y->c->households; h++)
-        tell_income(y, h);
+        generate_income(y, h);
     for (uint32_t h = 0; h < y->c->households; h++)
-        tell_spending(y, h);
-    tell_loans(y);
-    tell_farms(y);
+        generate_spending(y, h);
+    generate_loans(y);
+    generate_farms(y);
 }

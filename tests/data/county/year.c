@@ -121,20 +121,21 @@ void year_trouble(struct year *y, uint32_t household)
     y->c->household[household].trouble = true;
 }
 
-void year_tell(struct year *y, struct county *c)
+void year_generate(struct year *y, struct county *c)
 {
     static const struct {
         enum part part;
-        void (*tell)(struct year *y);
+        void (*generate)(struct year *y);
     } parts[] = {
-        {PART_HARM, harm_tell},     {PART_HEALTH, health_tell}, {PART_WORK, work_tell},
-        {PART_SCHOOL, school_tell}, {PART_CARE, care_tell},     {PART_NOISE, noise_tell},
+        {PART_HARM, harm_generate}, {PART_HEALTH, health_generate},
+        {PART_WORK, work_generate}, {PART_SCHOOL, school_generate},
+        {PART_CARE, care_generate}, {PART_NOISE, noise_generate},
     };
 
     *y = (struct year){.c = c, .early = c->first - BEFORE, .first = c->first, .end = c->opt.start};
     for (size_t i = 0; i < SW_COUNTOF(parts); i++) {
         y->dice = dice_new(c->opt.seed, parts[i].part);
-        parts[i].tell(y);
+        parts[i].generate(y);
     }
 }
 

@@ -18,18 +18,18 @@ struct year {
     uint32_t listed;          /* lines of a whole list that was sent twice */
 };
 
-void year_tell(struct year *y, struct county *c);
+void year_generate(struct year *y, struct county *c);
 void year_free(struct year *y);
 
 /* These functions each generate one topic. Call them in this order, so that the dead get no later
  * bills. */
-void harm_tell(struct year *y);
-void health_tell(struct year *y);
-void work_tell(struct year *y);
-void school_tell(struct year *y);
-void care_tell(struct year *y);
+void harm_generate(struct year *y);
+void health_generate(struct year *y);
+void work_generate(struct year *y);
+void school_generate(struct year *y);
+void care_generate(struct year *y);
 /* Adds retractions, repeats and faulty lines to the generated events. */
-void noise_tell(struct year *y);
+void noise_generate(struct year *y);
 
 /* ---- shared helpers -------------------------------------------------------------------------- */
 

@@ -21,33 +21,33 @@ static const char *yes(bool b)
 void cripple(struct county *c, struct member *m, sw_day day)
 {
     static const char *const kinds[] = {"body", "body", "body", "sight", "hearing", "multiple"};
-    struct tell_dice *d = &c->dice;
-    int grade = 1 + (int)tell_below(d, 4);
-    sw_day told;
+    struct gen_dice *d = &c->dice;
+    int grade = 1 + (int)gen_below(d, 4);
+    sw_day reported;
 
-    if (m->disabled != 0 || day > m->gone || day >= TELL_END)
+    if (m->disabled != 0 || day > m->gone || day >= GEN_END)
         return;
     m->disabled = grade;
-    told = say(c, CRIPPLED, m->id, day, "\"kind\":\"%s\",\"grade\":%d",
-               kinds[tell_below(d, SW_COUNTOF(kinds))], grade);
+    reported = say(c, CRIPPLED, m->id, day, "\"kind\":\"%s\",\"grade\":%d",
+                   kinds[gen_below(d, SW_COUNTOF(kinds))], grade);
     if (m->stranger)
         return;
     if (grade <= 2) {
-        lose_earner(c, m, DISABLED, day, TELL_END, told);
+        lose_earner(c, m, DISABLED, day, GEN_END, reported);
         say(c, GRANTED, c->now->id, day + 60, "\"kind\":\"care\",\"amount\":%.2f",
-            tell_between(d, 80, 200));
+            gen_between(d, 80, 200));
     }
-    drain(c, DISABLED, day, TELL_END, tell_lognormal(d, grade <= 2 ? 7000 : 1800, .7), told);
+    drain(c, DISABLED, day, GEN_END, gen_lognormal(d, grade <= 2 ? 7000 : 1800, .7), reported);
 }
 
 /* Pays compensation from a liable party or an insurer, which arrives late. */
 static void compensation(struct county *c, sw_day day, double loss)
 {
-    struct tell_dice *d = &c->dice;
+    struct gen_dice *d = &c->dice;
     sw_day paid = day + 30 + days(c, 110, .6);
-    double yuan = loss * tell_between(d, .3, 1.1);
+    double yuan = loss * gen_between(d, .3, 1.1);
 
-    if (paid >= TELL_END || paid > c->now->gone || !tell_chance(d, .55))
+    if (paid >= GEN_END || paid > c->now->gone || !gen_chance(d, .55))
         return;
     spend(c, ACCIDENT, paid, -yuan,
           say(c, PAYOUT, c->now->id, paid, "\"amount\":%.2f", fmin(yuan, 4e6)));
@@ -56,26 +56,26 @@ static void compensation(struct county *c, sw_day day, double loss)
 static void accident(struct county *c, struct member *m)
 {
     static const char *const kinds[] = {"traffic", "traffic", "traffic", "work", "work", "other"};
-    struct tell_dice *d = &c->dice;
-    bool dies = m->ending == DIES_HURT, cripples = !dies && tell_chance(d, .12);
+    struct gen_dice *d = &c->dice;
+    bool dies = m->ending == DIES_HURT, cripples = !dies && gen_chance(d, .12);
     const char *outcome = dies ? "death" : cripples ? "disabled" : "injury";
     const char *main = yes(earns_most(c->now, m));
-    double total = tell_lognormal(d, cripples ? 60000 : 17000, .9);
-    sw_day told;
+    double total = gen_lognormal(d, cripples ? 60000 : 17000, .9);
+    sw_day reported;
 
-    if (tell_chance(d, .06)) /* some 30 victims of crimes per 100 000 households and year */
-        told =
+    if (gen_chance(d, .06)) /* some 30 victims of crimes per 100 000 households and year */
+        reported =
             say(c, CRIME, m->id, m->hurt, "\"outcome\":\"%s\",\"main_earner\":%s", outcome, main);
     else
-        told = say(c, ACCIDENT_REPORT, m->id, m->hurt,
-                   "\"outcome\":\"%s\",\"kind\":\"%s\",\"main_earner\":%s", outcome,
-                   kinds[tell_below(d, SW_COUNTOF(kinds))], main);
+        reported = say(c, ACCIDENT_REPORT, m->id, m->hurt,
+                       "\"outcome\":\"%s\",\"kind\":\"%s\",\"main_earner\":%s", outcome,
+                       kinds[gen_below(d, SW_COUNTOF(kinds))], main);
     hospital(c, m, m->hurt, total, ACCIDENT);
     if (m->stranger)
         return;
     compensation(c, m->hurt, total);
     if (!dies)
-        lose_earner(c, m, ACCIDENT, m->hurt, m->hurt + 20 + days(c, 75, .7), told);
+        lose_earner(c, m, ACCIDENT, m->hurt, m->hurt + 20 + days(c, 75, .7), reported);
     if (cripples)
         cripple(c, m, m->hurt + 60 + days(c, 60, .5));
 }
@@ -87,7 +87,7 @@ void live_accidents(struct county *c)
     for (uint32_t i = 0; i < f->n; i++) {
         if (f->m[i].hurt <= f->m[i].gone && f->m[i].hurt != SW_DAY_NEVER)
             accident(c, &f->m[i]);
-        if (happens(c, age_of(&f->m[i], TELL_YEAR) < 45 ? .0011 : .0042)) /* eyes, mind or joints */
+        if (happens(c, age_of(&f->m[i], GEN_YEAR) < 45 ? .0011 : .0042)) /* eyes, mind or joints */
             cripple(c, &f->m[i], some_day(c));
     }
 }
@@ -109,12 +109,12 @@ static void leave(struct county *c, struct member *m)
 {
     static const char *const why[] = {"married", "married",  "married", "moved",
                                       "moved",   "enlisted", "jailed",  "other"};
-    const char *reason = why[m->woman ? tell_below(&c->dice, 5) : 3 + tell_below(&c->dice, 5)];
-    sw_day told = say(c, LEFT, m->id, m->gone, "\"why\":\"%s\"", reason);
+    const char *reason = why[m->woman ? gen_below(&c->dice, 5) : 3 + gen_below(&c->dice, 5)];
+    sw_day reported = say(c, LEFT, m->id, m->gone, "\"why\":\"%s\"", reason);
 
     /* Young people who leave take their wage along, though most had already been keeping it. */
-    if (!m->stranger && tell_chance(&c->dice, .4))
-        lose_earner(c, m, OTHER, m->gone, TELL_END, told);
+    if (!m->stranger && gen_chance(&c->dice, .4))
+        lose_earner(c, m, OTHER, m->gone, GEN_END, reported);
 }
 
 void live_endings(struct county *c)
@@ -129,7 +129,7 @@ void live_endings(struct county *c)
     for (uint32_t i = 0; i < f->n; i++) {
         struct member *m = &f->m[i];
         enum cause cause = m->ending == DIES_HURT ? ACCIDENT : HEALTH;
-        sw_day told;
+        sw_day reported;
 
         if (m->gone == SW_DAY_NEVER)
             continue;
@@ -137,13 +137,13 @@ void live_endings(struct county *c)
             leave(c, m);
             continue;
         }
-        told = say(c, DEATH, m->id, m->gone, "\"cause\":\"%s\",\"main_earner\":%s",
-                   causes[m->ending], yes(earns_most(f, m)));
+        reported = say(c, DEATH, m->id, m->gone, "\"cause\":\"%s\",\"main_earner\":%s",
+                       causes[m->ending], yes(earns_most(f, m)));
         if (m->stranger || m->gone >= f->gone)
             continue;
         /* A funeral costs 10 000 to 40 000 yuan, most of which the guests contribute. */
-        spend_partly(c, cause, m->gone, tell_lognormal(&c->dice, 5000, .6), 0, SW_DAY_NEVER);
-        lose_earner(c, m, cause, m->gone, TELL_END, told);
+        spend_partly(c, cause, m->gone, gen_lognormal(&c->dice, 5000, .6), 0, SW_DAY_NEVER);
+        lose_earner(c, m, cause, m->gone, GEN_END, reported);
         left_behind(c, m, m->gone);
     }
 }

@@ -32,7 +32,7 @@ enum ending { STAYS, DIES_OLD, DIES_ILL, DIES_HURT, LEAVES };
 enum { MEMBERS = 10, COSTS = 600, LACKS = 32, HAZARDS = 48, DAYS = 460 };
 
 /* The number of simulated days, at most DAYS. */
-#define SPAN (TELL_END - TELL_FIRST)
+#define SPAN (GEN_END - GEN_FIRST)
 
 /* Minimum living costs in yuan a year, for a family that saves wherever it can. Rural food spending
  * was 6 200 yuan a head in 2024 (NBS: rural spending 19 280, a third of it on food). */
@@ -79,7 +79,7 @@ struct family {
 /* The cost of a shock, spread evenly from `from` to `to`. A negative cost is a refund. */
 struct cost {
     enum cause cause;
-    sw_day from, to, told;
+    sw_day from, to, reported;
     double life, official;
     bool wage; /* lost income rather than an expense */
 };
@@ -87,7 +87,7 @@ struct cost {
 /* A lack that money cannot fix at once: care, water, a roof or schooling. */
 struct lack {
     enum cause cause;
-    sw_day from, to, told;
+    sw_day from, to, reported;
     double life, official; /* strain */
     sw_day since;          /* start of the trouble, if before the lack; else 0 */
 };
@@ -95,7 +95,7 @@ struct lack {
 enum trouble { HAIL, FLOOD, DROUGHT, WIND, FROST, DRY_TAP, EPIDEMIC, UNSOLD, PRICE, CLOSED };
 struct hazard {
     enum trouble trouble;
-    sw_day from, to, told;
+    sw_day from, to, reported;
     double force; /* share of a year's product lost; days for DRY_TAP */
     enum product product;
 };
@@ -132,7 +132,7 @@ enum sort {
     RESTORED,
     QUALITY,
     FAULT,
-    MENDED,
+    INFRA_FIXED,
     HAIL_AREA,
     AREA_REPORT,
     LOSS,
@@ -186,17 +186,17 @@ enum office {
 
 struct sums {
     uint32_t needy[2][CAUSES], near[2], never[2], both, households, people;
-    uint32_t told[SORTS], heavy, costly, costly_needy;
+    uint32_t reported[SORTS], heavy, costly, costly_needy;
     double *medical;
 };
 
 struct county {
-    struct tell *tell;
-    struct tell_dice dice;
+    struct gen *gen;
+    struct gen_dice dice;
     double wealth, blows, silence;                         /* multipliers; 1 is typical */
     double blank, off, badly_off, missing_list, strangers; /* error rates of the register */
     /* a month that an office reported late, all at once */
-    sw_day late_from[OFFICES], late_told[OFFICES];
+    sw_day late_from[OFFICES], late_reported[OFFICES];
     struct hazard hazards[HAZARDS];
     uint32_t hazards_n, town_hazards; /* the town's hazards come first */
     struct family *now;
@@ -225,7 +225,7 @@ void live_town(struct county *c, uint32_t town);
 void live_village(struct county *c, uint32_t village, double size);
 void suffer_village(struct county *c);
 /* health.c, accident.c */
-void draw_fates(struct county *c);
+void draw_endings(struct county *c);
 void live_health(struct county *c);
 void hospital(struct county *c, struct member *m, sw_day day, double total, enum cause cause);
 void cripple(struct county *c, struct member *m, sw_day day);
@@ -240,20 +240,20 @@ void live_support(struct county *c);
 /* routine.c: the routine reports about every household */
 void live_routine(struct county *c);
 /* purse.c */
-void spend(struct county *c, enum cause cause, sw_day day, double yuan, sw_day told);
+void spend(struct county *c, enum cause cause, sw_day day, double yuan, sw_day reported);
 /* Like spend(), but the official definition counts only `counted` yuan. It excludes travel,
  * medicine outside the catalogue, and fraud. */
 void spend_partly(struct county *c, enum cause cause, sw_day day, double yuan, double counted,
-                  sw_day told);
+                  sw_day reported);
 void drain(struct county *c, enum cause cause, sw_day from, sw_day to, double yuan_a_year,
-           sw_day told);
+           sw_day reported);
 void lose_earner(struct county *c, const struct member *m, enum cause cause, sw_day from, sw_day to,
-                 sw_day told);
+                 sw_day reported);
 void lack(struct county *c, const struct lack *l);
 /* Returns the actual income in a period. */
 double earned(const struct county *c, sw_day from, sw_day to);
 bool broke(const struct county *c, sw_day day);
-void judge(struct county *c);
+void compute_truth(struct county *c);
 
 /* Draws a day of the simulated period. */
 sw_day some_day(struct county *c);
@@ -265,7 +265,7 @@ static inline sw_day sooner(sw_day a, sw_day b)
 }
 static inline bool happens(struct county *c, double a_year)
 {
-    return tell_chance(&c->dice, a_year * SPAN / 365 * c->blows);
+    return gen_chance(&c->dice, a_year * SPAN / 365 * c->blows);
 }
 
 #endif

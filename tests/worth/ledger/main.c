@@ -20,7 +20,7 @@ static void live(struct county *c, uint32_t village)
     memset(c->idle_to, 0, sizeof(c->idle_to));
     draw_family(c, &f, village);
     register_family(c);
-    draw_fates(c);
+    draw_endings(c);
     suffer_village(c);
     live_health(c);
     live_accidents(c);
@@ -31,7 +31,7 @@ static void live(struct county *c, uint32_t village)
     live_endings(c);
     live_routine(c);
     f.medical += f.drugs;
-    judge(c);
+    compute_truth(c);
     /* Capacity to pay, by the World Health Organization's definition: yearly spending less food. */
     can_pay = f.needs - f.drugs + .5 * fmax(0, f.spare) + f.medical - 3000.0 * f.n;
     s->heavy += f.medical > .4 * can_pay;
@@ -57,7 +57,7 @@ static void summary(struct sums *s)
     uint32_t events = 0, n = s->households;
 
     for (int i = 0; i < SORTS; i++)
-        events += s->told[i];
+        events += s->reported[i];
     qsort(s->medical, n, sizeof(*s->medical), by_size);
     fprintf(stderr, "%" PRIu32 " households, %" PRIu32 " people, %" PRIu32 " events\n", n,
             s->people, events);
@@ -85,8 +85,8 @@ static void summary(struct sums *s)
     fprintf(stderr,
             "bills %" PRIu32 ", refunds %" PRIu32 ", deaths %" PRIu32 ", work lost %" PRIu32
             ", accidents %" PRIu32 ", own reports %" PRIu32 ", visits %" PRIu32 "\n",
-            s->told[BILL], s->told[REFUND], s->told[DEATH], s->told[WORK_LOST],
-            s->told[ACCIDENT_REPORT], s->told[REPORT], s->told[VISIT]);
+            s->reported[BILL], s->reported[REFUND], s->reported[DEATH], s->reported[WORK_LOST],
+            s->reported[ACCIDENT_REPORT], s->reported[REPORT], s->reported[VISIT]);
 }
 
 int main(int argc, char **argv)
@@ -99,11 +99,11 @@ int main(int argc, char **argv)
         free(c);
         return 2;
     }
-    c->tell = tell_open(argv[3]);
-    c->dice = tell_dice(strtoull(argv[1], NULL, 10), 7);
-    c->wealth = tell_between(&c->dice, .93, 1.09);
-    c->blows = tell_between(&c->dice, .88, 1.14);
-    c->silence = tell_between(&c->dice, .5, 1.8);
+    c->gen = gen_open(argv[3]);
+    c->dice = gen_dice(strtoull(argv[1], NULL, 10), 7);
+    c->wealth = gen_between(&c->dice, .93, 1.09);
+    c->blows = gen_between(&c->dice, .88, 1.14);
+    c->silence = gen_between(&c->dice, .5, 1.8);
     c->wrong_household = UINT32_MAX;
     c->sums.medical = calloc(n, sizeof(double));
     draw_registry(c);
@@ -114,15 +114,15 @@ int main(int argc, char **argv)
         uint32_t next = (uint32_t)((uint64_t)n * (v + 1) / villages), village;
 
         if (v % TOWN_SIZE == 0) {
-            town = tell_town(c->tell);
+            town = gen_town(c->gen);
             live_town(c, town);
         }
-        village = tell_village(c->tell, town);
+        village = gen_village(c->gen, town);
         live_village(c, village, next - first);
         for (uint32_t i = first; i < next; i++)
             live(c, village);
     }
-    tell_close(c->tell);
+    gen_close(c->gen);
     summary(&c->sums);
     free(c->sums.medical);
     free(c);

@@ -10,12 +10,12 @@
 enum { SPARE_WORKER = 45 };
 
 static void book(struct county *c, enum cause cause, sw_day from, sw_day to, double life,
-                 double official, sw_day told)
+                 double official, sw_day reported)
 {
-    to = sooner(to, sooner(c->now->gone, TELL_END - 1));
+    to = sooner(to, sooner(c->now->gone, GEN_END - 1));
     if (from > to || c->costs_n == COSTS || (life == 0 && official == 0))
         return;
-    c->costs[c->costs_n++] = (struct cost){cause, from, to, told, life, official, false};
+    c->costs[c->costs_n++] = (struct cost){cause, from, to, reported, life, official, false};
 }
 
 double earned(const struct county *c, sw_day from, sw_day to)
@@ -33,30 +33,30 @@ double earned(const struct county *c, sw_day from, sw_day to)
 }
 
 void spend_partly(struct county *c, enum cause cause, sw_day day, double yuan, double counted,
-                  sw_day told)
+                  sw_day reported)
 {
-    book(c, cause, day, day, yuan, counted * yuan, told);
+    book(c, cause, day, day, yuan, counted * yuan, reported);
 }
 
-void spend(struct county *c, enum cause cause, sw_day day, double yuan, sw_day told)
+void spend(struct county *c, enum cause cause, sw_day day, double yuan, sw_day reported)
 {
-    spend_partly(c, cause, day, yuan, 1, told);
+    spend_partly(c, cause, day, yuan, 1, reported);
 }
 
 void drain(struct county *c, enum cause cause, sw_day from, sw_day to, double yuan_a_year,
-           sw_day told)
+           sw_day reported)
 {
     double yuan;
 
-    to = sooner(to, sooner(c->now->gone, TELL_END - 1));
+    to = sooner(to, sooner(c->now->gone, GEN_END - 1));
     yuan = yuan_a_year * (to - from + 1) / 365;
-    book(c, cause, from, to, yuan, yuan, told);
+    book(c, cause, from, to, yuan, yuan, reported);
 }
 
 /* Books a lost wage, less the living costs that end: all of them after a death, and the city
  * premium after a return home. */
 void lose_earner(struct county *c, const struct member *m, enum cause cause, sw_day from, sw_day to,
-                 sw_day told)
+                 sw_day reported)
 {
     sw_day *idle = &c->idle_to[m - c->now->m];
     bool gone = from >= m->gone;
@@ -65,7 +65,7 @@ void lose_earner(struct county *c, const struct member *m, enum cause cause, sw_
 
     if (!gone)
         to = sooner(to, m->gone);
-    to = sooner(to, TELL_END - 1);
+    to = sooner(to, GEN_END - 1);
     from = from > *idle ? from : *idle + 1;
     if (from > to || wage <= 0)
         return;
@@ -75,7 +75,7 @@ void lose_earner(struct county *c, const struct member *m, enum cause cause, sw_
     saved = gone ? (m->job == AWAY ? LIVING_AWAY : LIVING_HOME)
                  : (m->job == AWAY ? .6 * (LIVING_AWAY - LIVING_HOME) : 0);
     book(c, cause, from, to, years * fmax(0, wage - saved),
-         years * fmax(0, wage - (gone ? LINE : 0)), told);
+         years * fmax(0, wage - (gone ? LINE : 0)), reported);
     if (c->costs_n > before)
         c->costs[before].wage = true;
 }
@@ -84,10 +84,10 @@ void lack(struct county *c, const struct lack *l)
 {
     struct lack *new = &c->lacks[c->lacks_n];
 
-    if (l->from > sooner(c->now->gone, TELL_END - 1) || c->lacks_n == LACKS)
+    if (l->from > sooner(c->now->gone, GEN_END - 1) || c->lacks_n == LACKS)
         return;
     *new = *l;
-    new->to = sooner(l->to, sooner(c->now->gone, TELL_END - 1));
+    new->to = sooner(l->to, sooner(c->now->gone, GEN_END - 1));
     c->lacks_n += new->to >= new->from;
 }
 
@@ -130,7 +130,7 @@ static void flows(const struct county *c, bool official, double day[DAYS])
         double a_day = (official ? k->official : k->life) / (k->to - k->from + 1);
 
         for (sw_day d = k->from; d <= k->to; d++)
-            day[d - TELL_FIRST] += a_day;
+            day[d - GEN_FIRST] += a_day;
     }
 }
 
@@ -186,10 +186,10 @@ static const struct lack *hardest(const struct county *c, bool official, sw_day 
 
 /* Returns the first day on which the reports showed both the last shock before the need (if it was
  * ever reported) and most of the money lost by then, at least a month's living. */
-static sw_day seen(const struct county *c, bool official, const struct tell_need *n)
+static sw_day seen(const struct county *c, bool official, const struct gen_need *n)
 {
     double all = 0, enough;
-    sw_day tipped = n->since, tip_told = n->without, best = SW_DAY_NEVER;
+    sw_day tipped = n->since, tip_reported = n->without, best = SW_DAY_NEVER;
 
     for (uint32_t i = 0; i < c->costs_n; i++) {
         const struct cost *k = &c->costs[i];
@@ -200,21 +200,21 @@ static sw_day seen(const struct county *c, bool official, const struct tell_need
         all += yuan;
         if (k->from >= tipped && yuan > 300) {
             tipped = k->from;
-            tip_told = k->told;
+            tip_reported = k->reported;
         }
     }
     enough = fmax(.6 * all, heads(c->now) * LIVING_HOME / 12);
     for (uint32_t i = 0; i < c->costs_n; i++) {
-        sw_day day = c->costs[i].told;
+        sw_day day = c->costs[i].reported;
         double shown = 0;
 
         /* If the decisive shock was never reported, only a later report can raise suspicion. */
-        if (day == SW_DAY_NEVER || (tip_told == SW_DAY_NEVER && day < n->without))
+        if (day == SW_DAY_NEVER || (tip_reported == SW_DAY_NEVER && day < n->without))
             continue;
-        if (tip_told != SW_DAY_NEVER && day < tip_told)
-            day = tip_told;
+        if (tip_reported != SW_DAY_NEVER && day < tip_reported)
+            day = tip_reported;
         for (uint32_t j = 0; j < c->costs_n && day < best; j++)
-            if (c->costs[j].told <= day)
+            if (c->costs[j].reported <= day)
                 shown += fmax(0, taken(&c->costs[j], official, n->without));
         if (shown >= enough && day < best)
             best = day;
@@ -242,7 +242,7 @@ static sw_day began(const struct county *c, bool official, enum cause cause, con
 {
     sw_day easy = without, first = without;
 
-    while (easy > TELL_FIRST && strain[easy - TELL_FIRST] > .02)
+    while (easy > GEN_FIRST && strain[easy - GEN_FIRST] > .02)
         easy--;
     for (uint32_t i = 0; i < c->costs_n; i++)
         if (c->costs[i].cause == cause && c->costs[i].to >= easy && c->costs[i].from < first &&
@@ -253,36 +253,36 @@ static sw_day began(const struct county *c, bool official, enum cause cause, con
 
 /* Finds the family's need in the simulated period, or its hardest day if it copes. A second need is
  * merged with the first. */
-static bool find(const struct county *c, bool official, struct tell_need *n, enum cause *cause)
+static bool find(const struct county *c, bool official, struct gen_need *n, enum cause *cause)
 {
     double strain[DAYS], most[DAYS], peak = 0;
     const struct lack *l;
 
     (official ? strain_by_rule : strain_of_life)(c, strain);
     for (int i = 0; i < SPAN; i++) {
-        l = hardest(c, official, TELL_FIRST + i);
+        l = hardest(c, official, GEN_FIRST + i);
         most[i] = fmax(strain[i], l == NULL ? 0 : official ? l->official : l->life);
-        if (TELL_FIRST + i > c->now->gone)
+        if (GEN_FIRST + i > c->now->gone)
             most[i] = 0;
-        if (most[i] >= 1 && TELL_FIRST + i < TELL_YEAR)
+        if (most[i] >= 1 && GEN_FIRST + i < GEN_YEAR)
             return false;
-        if (peak < 1 && most[i] > peak && TELL_FIRST + i >= TELL_YEAR)
-            n->without = TELL_FIRST + i;
-        if (TELL_FIRST + i >= TELL_YEAR)
+        if (peak < 1 && most[i] > peak && GEN_FIRST + i >= GEN_YEAR)
+            n->without = GEN_FIRST + i;
+        if (GEN_FIRST + i >= GEN_YEAR)
             peak = fmax(peak, most[i]);
     }
     if (peak < .5)
         return false;
     for (int i = 0; i < SPAN; i++)
         if (most[i] >= (peak >= 1 ? 1 : .5))
-            n->until = TELL_FIRST + i;
+            n->until = GEN_FIRST + i;
     n->strain = peak;
     n->official = official;
     l = hardest(c, official, n->without);
-    if (l != NULL && (official ? l->official : l->life) > strain[n->without - TELL_FIRST]) {
+    if (l != NULL && (official ? l->official : l->life) > strain[n->without - GEN_FIRST]) {
         *cause = l->cause;
         n->since = l->since > 0 ? l->since : l->from;
-        n->known = l->told;
+        n->known = l->reported;
         return true;
     }
     *cause = main_cause(c, official, n->without);
@@ -299,16 +299,16 @@ static sw_day report(struct county *c, sw_day day, enum cause cause)
                                               "disaster", "other",    "jobless", "other", "other"};
     static const char *const channels[] = {"app", "paper", "hotline", "wechat", "grid"};
     uint32_t id = c->now->id;
-    sw_day told =
+    sw_day reported =
         say(c, REPORT, id, day, "\"kind\":\"%s\",\"channel\":\"%s\",\"proxy\":%s", kinds[cause],
-            channels[tell_below(&c->dice, 5)], tell_chance(&c->dice, .3) ? "true" : "false");
+            channels[gen_below(&c->dice, 5)], gen_chance(&c->dice, .3) ? "true" : "false");
 
-    if (told != SW_DAY_NEVER)
-        say(c, ACCEPTED, id, told, "%s", "");
-    return told;
+    if (reported != SW_DAY_NEVER)
+        say(c, ACCEPTED, id, reported, "%s", "");
+    return reported;
 }
 
-static void count(struct county *c, const struct tell_need *n, enum cause cause)
+static void count(struct county *c, const struct gen_need *n, enum cause cause)
 {
     struct sums *s = &c->sums;
 
@@ -320,14 +320,14 @@ static void count(struct county *c, const struct tell_need *n, enum cause cause)
     s->never[n->official] += n->known == SW_DAY_NEVER;
 }
 
-void judge(struct county *c)
+void compute_truth(struct county *c)
 {
     static const char *const names[CAUSES] = {"health",   "disabled", "school", "housing", "water",
                                               "disaster", "accident", "work",   "support", "other"};
-    struct tell_need needs[2] = {0};
+    struct gen_need needs[2] = {0};
     enum cause causes[2] = {HEALTH, HEALTH};
     bool found[2];
-    sw_day told = SW_DAY_NEVER, day = some_day(c);
+    sw_day reported = SW_DAY_NEVER, day = some_day(c);
     int worst;
 
     if (c->costs_n + c->lacks_n > 0) {
@@ -337,20 +337,20 @@ void judge(struct county *c)
         found[0] = found[1] = false;
     }
     worst = found[0] ? 0 : 1;
-    if (found[worst] && tell_chance(&c->dice, needs[worst].strain >= 1 ? .35 : .1)) {
+    if (found[worst] && gen_chance(&c->dice, needs[worst].strain >= 1 ? .35 : .1)) {
         day = needs[worst].without + 3 + days(c, 30, .8);
-        told = day <= needs[worst].until + 30 ? report(c, day, causes[worst]) : SW_DAY_NEVER;
+        reported = day <= needs[worst].until + 30 ? report(c, day, causes[worst]) : SW_DAY_NEVER;
     } else if (day <= c->now->gone && happens(c, c->now->spare < 8000 ? .03 : .01)) {
-        report(c, day, (enum cause)tell_below(&c->dice, CAUSES));
+        report(c, day, (enum cause)gen_below(&c->dice, CAUSES));
     }
     for (int i = 0; i < 2; i++) {
         if (!found[i])
             continue;
         needs[i].household = c->now->id;
         needs[i].cause = names[causes[i]];
-        if (causes[i] == causes[worst] && told >= needs[i].without && told < needs[i].known)
-            needs[i].known = told;
-        tell_need(c->tell, &needs[i]);
+        if (causes[i] == causes[worst] && reported >= needs[i].without && reported < needs[i].known)
+            needs[i].known = reported;
+        gen_need(c->gen, &needs[i]);
         count(c, &needs[i], causes[i]);
     }
     c->sums.both += found[0] && found[1] && needs[0].strain >= 1 && needs[1].strain >= 1;

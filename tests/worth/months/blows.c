@@ -7,29 +7,29 @@ static void lose_work(const struct county *c, struct home *h, int month)
 {
     static const char *const reasons[] = {"cut", "cut", "closed", "back", "back", "other"};
     const struct village *v = h->village;
-    struct tell_dice *d = &h->d;
+    struct gen_dice *d = &h->d;
     /* contracts end before the spring festival and after the autumn */
     double season = month_of_year(month) == 1 || month_of_year(month) == 10 ? 2 : 0.8;
 
     for (int i = 0; i < h->n; i++) {
         struct person *p = &h->p[i];
         double age = age_at(p, month_day(month)), idle;
-        sw_day day = some_day(d, month), told = SW_DAY_NEVER;
+        sw_day day = some_day(d, month), reported = SW_DAY_NEVER;
         bool closed =
-            p->job == LOCAL && v->closed[month].share > 0 && tell_chance(d, v->closed[month].share);
+            p->job == LOCAL && v->closed[month].share > 0 && gen_chance(d, v->closed[month].share);
 
         if (!alive(p, day) || p->wage <= 0 || month < p->off_until ||
-            !(closed || tell_chance(d, 0.012 * season * c->blows)))
+            !(closed || gen_chance(d, 0.012 * season * c->blows)))
             continue;
-        idle = tell_lognormal(d, closed ? 3 : 1.7, 1.0) * (age > 50 ? 1.9 : 1);
+        idle = gen_lognormal(d, closed ? 3 : 1.7, 1.0) * (age > 50 ? 1.9 : 1);
         if (idle < 0.5)
             continue;
-        if (tell_chance(d, idle > 2 ? 0.55 - c->silence : 0.25))
-            told = say(c, h, i, "work.lost", day, 0, "\"reason\":\"%s\"",
-                       closed ? "closed" : reasons[tell_below(d, 6)]);
-        stop_work(p, month, idle, WORK, told);
-        if (p->off_until < MONTHS && tell_chance(d, 0.45))
-            say(c, h, i, "work.hired", month_day(p->off_until) + (sw_day)tell_below(d, 20), 0,
+        if (gen_chance(d, idle > 2 ? 0.55 - c->silence : 0.25))
+            reported = say(c, h, i, "work.lost", day, 0, "\"reason\":\"%s\"",
+                           closed ? "closed" : reasons[gen_below(d, 6)]);
+        stop_work(p, month, idle, WORK, reported);
+        if (p->off_until < MONTHS && gen_chance(d, 0.45))
+            say(c, h, i, "work.hired", month_day(p->off_until) + (sw_day)gen_below(d, 20), 0,
                 "\"kind\":\"%s\",\"wage\":%.0f", p->job == AWAY ? "away" : "local",
                 p->wage + (p->job == AWAY ? 1900 : 0));
     }
@@ -37,104 +37,105 @@ static void lose_work(const struct county *c, struct home *h, int month)
 
 static void stop_money(const struct county *c, struct home *h, int month)
 {
-    struct tell_dice *d = &h->d;
-    sw_day day = some_day(d, month), told = SW_DAY_NEVER;
-    double x = tell_random(d);
-    int months = 2 + (int)tell_lognormal(d, 5, 0.7);
+    struct gen_dice *d = &h->d;
+    sw_day day = some_day(d, month), reported = SW_DAY_NEVER;
+    double x = gen_random(d);
+    int months = 2 + (int)gen_lognormal(d, 5, 0.7);
 
     if (month < h->stop.until)
         return;
     if (h->aid > 0 && x < 0.0035 * c->blows) { /* a wrong list match or an expired card */
-        if (!tell_chance(d, 0.15 + c->silence))
-            told = say(c, h, -1, tell_chance(d, 0.6) ? "aid.stopped" : "aid.unpaid", day, 0,
-                       "\"kind\":\"%s\"", h->dibao ? "dibao" : "living");
+        if (!gen_chance(d, 0.15 + c->silence))
+            reported = say(c, h, -1, gen_chance(d, 0.6) ? "aid.stopped" : "aid.unpaid", day, 0,
+                           "\"kind\":\"%s\"", h->dibao ? "dibao" : "living");
         h->stop.yuan = h->aid;
         h->stop.cause = OTHER;
         /* the son has troubles of his own, or a quarrel */
     } else if (h->sent > 0 && x > 1 - 0.0022 * c->blows) {
-        if (tell_chance(d, 0.35))
-            told = say(c, h, -1, "complaint", day + 30, 0, "\"kind\":\"support\"");
-        h->stop.yuan = h->sent * tell_between(d, 0.4, 1);
+        if (gen_chance(d, 0.35))
+            reported = say(c, h, -1, "complaint", day + 30, 0, "\"kind\":\"support\"");
+        h->stop.yuan = h->sent * gen_between(d, 0.4, 1);
         h->stop.cause = SUPPORT;
-        if (told != SW_DAY_NEVER && tell_chance(d, 0.6))
+        if (reported != SW_DAY_NEVER && gen_chance(d, 0.6))
             say(c, h, -1, "support.settled", month_day(month) + 30 * months + 31, 0, "%s", "");
     } else {
         return;
     }
     h->stop.until = month + months;
-    h->stop.told = told;
+    h->stop.reported = reported;
 }
 
 static void lose_animals(const struct county *c, struct home *h, int month)
 {
-    struct tell_dice *d = &h->d;
-    double share = h->village->sick[month].share * tell_between(d, 0, 1.5);
+    struct gen_dice *d = &h->d;
+    double share = h->village->sick[month].share * gen_between(d, 0, 1.5);
     double worth = h->stock * 0.7 + (h->product >= PIG ? h->farm * 0.6 : 0);
-    sw_day day = share > 0 ? h->village->sick[month].day : some_day(d, month), told = SW_DAY_NEVER;
+    sw_day day = share > 0 ? h->village->sick[month].day : some_day(d, month),
+           reported = SW_DAY_NEVER;
 
-    if (tell_chance(d, 0.0008 * c->blows))
-        share = tell_between(d, 0.3, 1);
+    if (gen_chance(d, 0.0008 * c->blows))
+        share = gen_between(d, 0.3, 1);
     share = fmin(1, share);
     if (worth * share < 500)
         return;
-    if (tell_chance(d, 0.6 - c->silence))
-        told = say(c, h, -1, "farm.loss", day, worth * share,
-                   "\"amount\":@,\"kind\":\"animal\",\"share\":%.2f,\"insured\":%s", share,
-                   tell_chance(d, 0.4) ? "true" : "false");
+    if (gen_chance(d, 0.6 - c->silence))
+        reported = say(c, h, -1, "farm.loss", day, worth * share,
+                       "\"amount\":@,\"kind\":\"animal\",\"share\":%.2f,\"insured\":%s", share,
+                       gen_chance(d, 0.4) ? "true" : "false");
     h->stock *= 1 - share;
-    pay(h, month, day, DISASTER, worth * share * 0.8, told); /* the animals must be replaced */
+    pay(h, month, day, DISASTER, worth * share * 0.8, reported); /* the animals must be replaced */
 }
 
 /* The family repairs the roof or lives elsewhere if it can. The subsidy for unsafe houses comes
  * within a year. About 300 houses in 100 000 are regraded each year. */
 static void damage_roof(const struct county *c, struct home *h, int month)
 {
-    struct tell_dice *d = &h->d;
+    struct gen_dice *d = &h->d;
     const struct weather *w = &h->village->weather[month];
-    bool storm = w->hazard != NULL && tell_chance(d, w->houses), fire = tell_chance(d, 0.00006);
-    double cost = tell_lognormal(d, fire ? 30000 : 13000, 0.8), can, lacks;
-    sw_day day = storm ? w->day : some_day(d, month), told = SW_DAY_NEVER, mended;
+    bool storm = w->hazard != NULL && gen_chance(d, w->houses), fire = gen_chance(d, 0.00006);
+    double cost = gen_lognormal(d, fire ? 30000 : 13000, 0.8), can, lacks;
+    sw_day day = storm ? w->day : some_day(d, month), reported = SW_DAY_NEVER, fixed;
     struct trouble t;
 
-    if (!storm && !fire && !tell_chance(d, 0.0007 * c->blows))
+    if (!storm && !fire && !gen_chance(d, 0.0007 * c->blows))
         return;
-    if ((storm || fire) && !tell_chance(d, 0.2 + c->silence))
-        told = say(c, h, -1, "house.lost", day, 0, "\"cause\":\"%s\",\"damage\":\"%s\"",
-                   fire                  ? "fire"
-                   : w->hazard[0] == 'w' ? "wind"
-                   : w->hazard[0] == 'f' ? "flood"
-                                         : "other",
-                   cost > 40000   ? "collapsed"
-                   : cost > 12000 ? "severe"
-                                  : "slight");
-    if (fire && tell_chance(d, 0.7))
+    if ((storm || fire) && !gen_chance(d, 0.2 + c->silence))
+        reported = say(c, h, -1, "house.lost", day, 0, "\"cause\":\"%s\",\"damage\":\"%s\"",
+                       fire                  ? "fire"
+                       : w->hazard[0] == 'w' ? "wind"
+                       : w->hazard[0] == 'f' ? "flood"
+                                             : "other",
+                       cost > 40000   ? "collapsed"
+                       : cost > 12000 ? "severe"
+                                      : "slight");
+    if (fire && gen_chance(d, 0.7))
         say(c, h, -1, "accident.fire", day, cost * 1.2, "\"loss\":@");
-    if (tell_chance(d, 0.7 - c->silence)) {
-        sw_day seen = say(c, h, -1, "house.inspect", day + 5 + (sw_day)tell_below(d, 60), 0,
+    if (gen_chance(d, 0.7 - c->silence)) {
+        sw_day seen = say(c, h, -1, "house.inspect", day + 5 + (sw_day)gen_below(d, 60), 0,
                           "\"grade\":\"%s\"",
                           cost > 25000  ? "D"
                           : cost > 8000 ? "C"
                                         : "B");
 
-        told = seen < told ? seen : told;
+        reported = seen < reported ? seen : reported;
     }
     can = fmax(300, reserve(h) - 1.5 * h->usual_must);
     lacks = cost * (1 - h->shelter);
-    mended = day + 30 + (sw_day)tell_below(d, lacks < can ? 60 : 320);
+    fixed = day + 30 + (sw_day)gen_below(d, lacks < can ? 60 : 320);
     t = (struct trouble){
-        storm || fire ? DISASTER : HOUSING, fmin(3, lacks / can), day, day, mended, told};
+        storm || fire ? DISASTER : HOUSING, fmin(3, lacks / can), day, day, fixed, reported};
     suffer(h, LIFE, &t);
     suffer(h, OFFICIAL, &t);
-    pay(h, month, day, t.cause, lacks < can ? lacks : can * 0.3, told);
-    if (tell_chance(d, 0.6))
-        say(c, h, -1, "house.repaired", mended, 0, "%s", "");
+    pay(h, month, day, t.cause, lacks < can ? lacks : can * 0.3, reported);
+    if (gen_chance(d, 0.6))
+        say(c, h, -1, "house.repaired", fixed, 0, "%s", "");
 }
 
 /* Without tap water, a family relies on tanks, a neighbour's well and carrying. */
 static void go_dry(struct home *h, int month)
 {
     const struct village *v = h->village;
-    sw_day day = v->dry[month].day, told = v->dry[month].told;
+    sw_day day = v->dry[month].day, reported = v->dry[month].reported;
     double bears = h->tank;
     struct trouble t;
 
@@ -154,7 +155,8 @@ static void go_dry(struct home *h, int month)
         day,
         day + (sw_day)fmin(bears, v->dry[month].days - 1),
         day + v->dry[month].days,
-        told < TELL_FIRST || told >= TELL_END ? SW_DAY_NEVER : (sw_day)fmax(told, day + 7),
+        reported < GEN_FIRST || reported >= GEN_END ? SW_DAY_NEVER
+                                                    : (sw_day)fmax(reported, day + 7),
     };
     suffer(h, LIFE, &t);
     suffer(h, OFFICIAL, &t);

@@ -9,7 +9,7 @@
 
 /* The first year is simulated but not reported, to give incomes, debts and old troubles a
  * history. */
-enum { MONTHS = 27, MONTH_TOLD = 12, MONTH_YEAR = 15, PEOPLE = 12, OFFICES_LATE = 8 };
+enum { MONTHS = 27, MONTH_REPORTED = 12, MONTH_YEAR = 15, PEOPLE = 12, OFFICES_LATE = 8 };
 
 enum cause {
     HEALTH,
@@ -33,7 +33,7 @@ extern const char *const cause_names[CAUSES], *const product_names[PRODUCTS];
 
 /* A cost or a lost income. */
 struct load {
-    sw_day day, told; /* the second is SW_DAY_NEVER if never reported */
+    sw_day day, reported; /* the second is SW_DAY_NEVER if never reported */
     enum cause cause;
     double yuan; /* negative for a refund */
 };
@@ -50,13 +50,13 @@ struct person {
     /* the months without earnings, their cause, and the day it was reported */
     int off_since, off_until;
     enum cause off_cause;
-    sw_day off_told;
+    sw_day off_reported;
     /* a long illness: months of treatment left, and the monthly cost before insurance */
     int ill_left;
     double ill_month;
-    double paid;                                          /* self-paid since January */
-    double care;                                          /* hours of care needed per day */
-    sw_day care_told, care_shown, care_since, care_until; /* shown: the date of that event */
+    double paid;                                              /* self-paid since January */
+    double care;                                              /* hours of care needed per day */
+    sw_day care_reported, care_shown, care_since, care_until; /* shown: the date of that event */
     enum cause care_cause;
 };
 
@@ -64,15 +64,15 @@ struct village {
     uint32_t id, town;
     struct weather {
         const char *hazard; /* NULL: an ordinary month */
-        sw_day day, told;
+        sw_day day, reported;
         double crops, houses; /* share of crops lost; chance of house damage */
     } weather[MONTHS];
     struct {
-        sw_day day, told;
+        sw_day day, reported;
         int days;
     } dry[MONTHS];
     struct {
-        sw_day day, told;
+        sw_day day, reported;
         double share; /* share of the local jobs or of the animals */
     } closed[MONTHS], sick[MONTHS];
 };
@@ -87,7 +87,7 @@ struct trouble {
 struct said {
     const char *type;
     int person; /* -1: about the household */
-    sw_day happened, told, mended;
+    sw_day happened, reported, fixed;
     double yuan, wrong; /* replaces '@' in data */
     char data[200];
 };
@@ -95,7 +95,7 @@ struct said {
 struct home {
     uint32_t id;
     const struct village *village;
-    struct tell_dice d;
+    struct gen_dice d;
     struct person p[PEOPLE];
     int n;
     double cash, stock, shop, kin, kin_full, loan;
@@ -113,7 +113,7 @@ struct home {
         int until;
         double yuan;
         enum cause cause;
-        sw_day told;
+        sw_day reported;
     } stop;             /* an allowance or remittance that has stopped */
     sw_day gone, asked; /* asked: the day their request for help was recorded */
     double in[MONTHS], lost[MONTHS], hard[MONTHS], unmet[MONTHS], left[MONTHS], self_paid[MONTHS];
@@ -127,8 +127,8 @@ struct home {
 };
 
 struct county {
-    struct tell *t;
-    struct tell_dice d;
+    struct gen *t;
+    struct gen_dice d;
     double wealth, saving, blows, illness; /* multipliers around 1, drawn for each seed */
     double silence;                        /* share of events that offices fail to report */
     double no_income, wrong_income, ghosts, lists, guess; /* error rates of the register */
@@ -144,7 +144,7 @@ struct county {
 void county_found(struct county *c, uint32_t households);
 sw_day month_day(int month);  /* Returns the first day of a simulated month. */
 int month_of_year(int month); /* Returns the calendar month, 1 to 12. */
-sw_day some_day(struct tell_dice *d, int month);
+sw_day some_day(struct gen_dice *d, int month);
 
 /* people.c */
 void home_found(struct county *c, struct home *h, const struct village *v);
@@ -158,21 +158,21 @@ void reckon_usual(struct home *h, int month);
 void register_home(struct county *c, struct home *h);
 
 /* offices.c. The first two return the day on which the event is correctly reported. */
-sw_day told_on(const struct county *c, struct tell_dice *d, const char *type, sw_day happened);
+sw_day reported_on(const struct county *c, struct gen_dice *d, const char *type, sw_day happened);
 sw_day say(const struct county *c, struct home *h, int person, const char *type, sw_day happened,
            double yuan, const char *data, ...) SW_PRINTF(7, 8);
-void tell_all(const struct county *c, struct home *h);
+void report_all(const struct county *c, struct home *h);
 
 /* health.c, care.c, blows.c, school.c, chores.c: the events of one month */
 void fall_ill(const struct county *c, struct home *h, int month);
 sw_day bill(const struct county *c, struct home *h, int person, sw_day day, double total,
             enum cause cause); /* returns the day of the report */
-void stop_work(struct person *p, int month, double months, enum cause cause, sw_day told);
+void stop_work(struct person *p, int month, double months, enum cause cause, sw_day reported);
 void leave(const struct county *c, struct home *h, int person, sw_day day, enum cause cause,
-           sw_day told);
+           sw_day reported);
 void need_care(const struct county *c, struct home *h, int person, int month, sw_day day,
                /* the last: when the cause was reported */
-               double hours, enum cause cause, sw_day told);
+               double hours, enum cause cause, sw_day reported);
 void look_after(const struct county *c, struct home *h, int month);
 void have_accidents(const struct county *c, struct home *h, int month);
 void be_struck(const struct county *c, struct home *h, int month);
@@ -180,14 +180,14 @@ void go_to_school(const struct county *c, struct home *h, int month);
 void do_chores(const struct county *c, struct home *h, int month);
 
 /* purse.c */
-void pay(struct home *h, int month, sw_day day, enum cause cause, double yuan, sw_day told);
-void lose(struct home *h, int month, sw_day day, enum cause cause, double yuan, sw_day told);
+void pay(struct home *h, int month, sw_day day, enum cause cause, double yuan, sw_day reported);
+void lose(struct home *h, int month, sw_day day, enum cause cause, double yuan, sw_day reported);
 double reserve(const struct home *h);
 void live_month(const struct county *c, struct home *h, int month);
 
 /* truth.c */
 void suffer(struct home *h, enum by by, const struct trouble *t);
-void judge(struct home *h, int month);
+void compute_truth(struct home *h, int month);
 void write_truth(const struct county *c, struct home *h);
 
 /* summary.c */

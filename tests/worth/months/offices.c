@@ -53,63 +53,63 @@ static sw_day batch_day(sw_day day, int batch)
     return sw_day_of(c.year + c.month / 12, c.month % 12 + 1, batch == 1 ? 5 : 10);
 }
 
-sw_day told_on(const struct county *c, struct tell_dice *d, const char *type, sw_day happened)
+sw_day reported_on(const struct county *c, struct gen_dice *d, const char *type, sw_day happened)
 {
     size_t i = 0;
-    sw_day told;
+    sw_day reported;
 
     while (strncmp(type, offices[i].type, strlen(offices[i].type)) != 0)
         i++;
-    told = happened + offices[i].from +
-           (sw_day)tell_below(d, (uint32_t)(offices[i].to - offices[i].from) + 1);
-    told = batch_day(told, offices[i].batch);
+    reported = happened + offices[i].from +
+               (sw_day)gen_below(d, (uint32_t)(offices[i].to - offices[i].from) + 1);
+    reported = batch_day(reported, offices[i].batch);
     for (i = 0; i < OFFICES_LATE; i++)
         if (strncmp(type, c->late[i].office, strlen(c->late[i].office)) == 0 &&
-            told >= c->late[i].from && told < c->late[i].to)
+            reported >= c->late[i].from && reported < c->late[i].to)
             return c->late[i].to; /* an outage or a sick clerk: all sent at once */
-    return told;
+    return reported;
 }
 
 sw_day say(const struct county *c, struct home *h, int person, const char *type, sw_day happened,
            double yuan, const char *data, ...)
 {
     struct said *s;
-    sw_day told = told_on(c, &h->d, type, happened), clear;
+    sw_day reported = reported_on(c, &h->d, type, happened), clear;
     va_list ap;
 
-    if (told < TELL_FIRST || told >= TELL_END || happened > h->gone ||
+    if (reported < GEN_FIRST || reported >= GEN_END || happened > h->gone ||
         (person >= 0 && (!h->p[person].listed || happened > h->p[person].gone)))
         return SW_DAY_NEVER;
     s = SW_ADD(h->said);
-    *s = (struct said){type, person, happened, told, SW_DAY_NEVER, yuan, yuan, ""};
+    *s = (struct said){type, person, happened, reported, SW_DAY_NEVER, yuan, yuan, ""};
     va_start(ap, data);
     vsnprintf(s->data, sizeof(s->data), data, ap);
     va_end(ap);
-    clear = told;
-    if (tell_chance(&h->d, 0.01)) { /* a typo that is corrected later */
-        s->mended = clear = told + 3 + (sw_day)tell_below(&h->d, 22);
-        s->wrong = yuan < 20000 && strcmp(type, "medical.bill") == 0 && tell_chance(&h->d, 0.3)
+    clear = reported;
+    if (gen_chance(&h->d, 0.01)) { /* a typo that is corrected later */
+        s->fixed = clear = reported + 3 + (sw_day)gen_below(&h->d, 22);
+        s->wrong = yuan < 20000 && strcmp(type, "medical.bill") == 0 && gen_chance(&h->d, 0.3)
                        ? yuan * 10
-                       : yuan * tell_between(&h->d, 0.2, 0.95);
+                       : yuan * gen_between(&h->d, 0.2, 0.95);
     }
-    return clear < TELL_END ? clear : SW_DAY_NEVER;
+    return clear < GEN_END ? clear : SW_DAY_NEVER;
 }
 
-static uint32_t tell_one(const struct county *c, const struct home *h, const struct said *s,
-                         sw_day told, double yuan)
+static uint32_t report_one(const struct county *c, const struct home *h, const struct said *s,
+                           sw_day reported, double yuan)
 {
     const char *gap = strchr(s->data, '@');
-    enum tell_of of = s->person < 0 ? TELL_HOUSEHOLD : TELL_PERSON;
+    enum gen_of of = s->person < 0 ? GEN_HOUSEHOLD : GEN_PERSON;
     uint32_t who = s->person < 0 ? h->id : h->p[s->person].id;
 
     if (gap == NULL)
-        return tell_event(c->t, s->type, of, who, s->happened, told, "%s", s->data);
-    return tell_event(c->t, s->type, of, who, s->happened, told, "%.*s%.2f%s", (int)(gap - s->data),
-                      s->data, yuan, gap + 1);
+        return gen_event(c->t, s->type, of, who, s->happened, reported, "%s", s->data);
+    return gen_event(c->t, s->type, of, who, s->happened, reported, "%.*s%.2f%s",
+                     (int)(gap - s->data), s->data, yuan, gap + 1);
 }
 
 /* Events about a person who had died or left by then are dropped. */
-void tell_all(const struct county *c, struct home *h)
+void report_all(const struct county *c, struct home *h)
 {
     for (uint32_t i = 0; i < h->said.n; i++) {
         struct said *s = &h->said.at[i];
@@ -118,14 +118,14 @@ void tell_all(const struct county *c, struct home *h)
         if (s->happened > h->gone ||
             (s->person >= 0 && (!h->p[s->person].registered || s->happened > h->p[s->person].gone)))
             continue;
-        event = tell_one(c, h, s, s->told, s->wrong);
-        if (s->mended < TELL_END) {
-            tell_taken_back(c->t, event, s->mended);
-            tell_one(c, h, s, s->mended, s->yuan);
-        } else if (s->mended == SW_DAY_NEVER && strncmp(s->type, "person", 6) != 0 &&
-                   tell_chance(&h->d, 0.002)) {
+        event = report_one(c, h, s, s->reported, s->wrong);
+        if (s->fixed < GEN_END) {
+            gen_retraction(c->t, event, s->fixed);
+            report_one(c, h, s, s->fixed, s->yuan);
+        } else if (s->fixed == SW_DAY_NEVER && strncmp(s->type, "person", 6) != 0 &&
+                   gen_chance(&h->d, 0.002)) {
             /* sent twice */
-            tell_one(c, h, s, s->told + 1 + (sw_day)tell_below(&h->d, 20), s->yuan);
+            report_one(c, h, s, s->reported + 1 + (sw_day)gen_below(&h->d, 20), s->yuan);
         }
     }
 }

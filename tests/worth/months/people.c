@@ -28,11 +28,11 @@ bool alive(const struct person *p, sw_day day)
 /* Wages: migrant workers earned 4961 yuan a month in 2024 (statistics bureau); about 1600 to 1800
  * of it goes for rent and food where they work. */
 static void find_work(const struct county *c, struct person *p, double age, bool at_home,
-                      double skill, struct tell_dice *d)
+                      double skill, struct gen_dice *d)
 {
-    double luck = tell_random(d);
+    double luck = gen_random(d);
 
-    p->able = age >= 16 && age < 68 && tell_chance(d, 0.96);
+    p->able = age >= 16 && age < 68 && gen_chance(d, 0.96);
     p->job = IDLE;
     if (!p->able || p->stage != NO_PUPIL || age < 17)
         return;
@@ -44,9 +44,9 @@ static void find_work(const struct county *c, struct person *p, double age, bool
     else if (luck < 0.3)
         p->job = LOCAL;
     if (p->job == AWAY)
-        p->wage = tell_lognormal(d, 3250, 0.25);
+        p->wage = gen_lognormal(d, 3250, 0.25);
     if (p->job == LOCAL)
-        p->wage = tell_lognormal(d, age < 60 ? 2700 : 1100, 0.3);
+        p->wage = gen_lognormal(d, age < 60 ? 2700 : 1100, 0.3);
     p->wage *= skill * c->wealth;
     if (p->job == WELFARE)
         p->wage = 650;
@@ -56,24 +56,22 @@ static struct person *add(const struct county *c, struct home *h, const char *re
                           double age, double skill)
 {
     struct person *p = &h->p[h->n++];
-    struct tell_dice *d = &h->d;
+    struct gen_dice *d = &h->d;
 
     *p = (struct person){.relation = relation, .woman = woman, .gone = SW_DAY_NEVER};
     p->birth = month_day(0) - (sw_day)(age * 365.25);
-    p->care_told = p->care_until = SW_DAY_NEVER;
-    p->pension = age >= 60 && tell_chance(d, 0.97);
-    p->chronic = tell_chance(d, age < 40 ? 0.01 : age < 60 ? 0.12 : 0.42);
-    p->insured = tell_chance(d, 0.965); /* coverage stays above 95 % */
-    p->listed =
-        h->n == 1 || tell_chance(d, 0.98); /* a daughter-in-law whose papers are elsewhere */
-    p->stage = age >= 6 && age < 15                            ? PRIMARY
-               : age >= 15 && age < 18 && tell_chance(d, 0.9)  ? SENIOR
-               : age >= 18 && age < 22 && tell_chance(d, 0.45) ? COLLEGE
-                                                               : NO_PUPIL;
-    if (tell_chance(d, age < 60 ? 0.025 : 0.06))
-        p->disabled = 1 + (int)tell_below(d, 4);
-    find_work(c, p, age, woman && h->n > 1 && age > 24 && age < 58 && tell_chance(d, 0.5), skill,
-              d);
+    p->care_reported = p->care_until = SW_DAY_NEVER;
+    p->pension = age >= 60 && gen_chance(d, 0.97);
+    p->chronic = gen_chance(d, age < 40 ? 0.01 : age < 60 ? 0.12 : 0.42);
+    p->insured = gen_chance(d, 0.965);            /* coverage stays above 95 % */
+    p->listed = h->n == 1 || gen_chance(d, 0.98); /* a daughter-in-law whose papers are elsewhere */
+    p->stage = age >= 6 && age < 15                           ? PRIMARY
+               : age >= 15 && age < 18 && gen_chance(d, 0.9)  ? SENIOR
+               : age >= 18 && age < 22 && gen_chance(d, 0.45) ? COLLEGE
+                                                              : NO_PUPIL;
+    if (gen_chance(d, age < 60 ? 0.025 : 0.06))
+        p->disabled = 1 + (int)gen_below(d, 4);
+    find_work(c, p, age, woman && h->n > 1 && age > 24 && age < 58 && gen_chance(d, 0.5), skill, d);
     if (p->disabled > 0 && p->disabled < 3) {
         p->able = false;
         p->job = IDLE;
@@ -84,23 +82,23 @@ static struct person *add(const struct county *c, struct home *h, const char *re
 
 static void populate(const struct county *c, struct home *h, double skill)
 {
-    struct tell_dice *d = &h->d;
-    double x = tell_random(d), age;
+    struct gen_dice *d = &h->d;
+    double x = gen_random(d), age;
     size_t k = 0;
     int children;
 
     while (k + 1 < SW_COUNTOF(kinds) && x >= kinds[k].share)
         x -= kinds[k++].share;
-    age = tell_between(d, kinds[k].couple_from, kinds[k].couple_to);
+    age = gen_between(d, kinds[k].couple_from, kinds[k].couple_to);
     if (kinds[k].couple_to > 0) {
-        add(c, h, "户主", k == SW_COUNTOF(kinds) - 1 && tell_chance(d, 0.2), age, skill);
-        if (k < SW_COUNTOF(kinds) - 1 && tell_chance(d, 0.93))
+        add(c, h, "户主", k == SW_COUNTOF(kinds) - 1 && gen_chance(d, 0.2), age, skill);
+        if (k < SW_COUNTOF(kinds) - 1 && gen_chance(d, 0.93))
             add(c, h, "配偶", true, age - 2, skill);
     }
     for (int i = 0; i < kinds[k].old; i++) {
-        double old = kinds[k].couple_to > 0 ? age + tell_between(d, 21, 30)
-                                            : tell_between(d, 62, kinds[k].old == 1 ? 88 : 80);
-        bool woman = i == 1 || (kinds[k].old == 1 && tell_chance(d, 0.6));
+        double old = kinds[k].couple_to > 0 ? age + gen_between(d, 21, 30)
+                                            : gen_between(d, 62, kinds[k].old == 1 ? 88 : 80);
+        bool woman = i == 1 || (kinds[k].old == 1 && gen_chance(d, 0.6));
 
         add(c, h,
             kinds[k].couple_to == 0 ? i == 0 ? "户主" : "配偶"
@@ -109,10 +107,10 @@ static void populate(const struct county *c, struct home *h, double skill)
             woman, fmin(old, 94), skill);
     }
     children = kinds[k].children_from +
-               (int)tell_below(d, (uint32_t)(kinds[k].children_to - kinds[k].children_from) + 1);
+               (int)gen_below(d, (uint32_t)(kinds[k].children_to - kinds[k].children_from) + 1);
     for (int i = 0; i < children; i++) {
-        bool woman = tell_chance(d, 0.47);
-        double young = age - tell_between(d, 21, 30) - 2 * i;
+        bool woman = gen_chance(d, 0.47);
+        double young = age - gen_between(d, 21, 30) - 2 * i;
 
         add(c, h, woman ? "女儿" : "儿子", woman, fmax(0.1, young), skill);
     }
@@ -153,19 +151,19 @@ void reckon_usual(struct home *h, int month)
 
 static void settle(const struct county *c, struct home *h, double skill)
 {
-    struct tell_dice *d = &h->d;
+    struct gen_dice *d = &h->d;
     bool old = strcmp(h->p[0].relation, "户主") == 0 && age_at(&h->p[0], month_day(0)) > 61;
     double lacking;
 
-    h->land = tell_lognormal(d, 4, 0.6);
+    h->land = gen_lognormal(d, 4, 0.6);
     h->product = GRAIN;
     h->farm = h->land * 900 * skill;
-    if (!old && tell_chance(d, 0.22)) { /* has a cash crop or animals */
-        h->product = (enum product)(1 + tell_below(d, PRODUCTS - 1));
-        h->farm += tell_lognormal(d, 15000, 0.6) * skill;
+    if (!old && gen_chance(d, 0.22)) { /* has a cash crop or animals */
+        h->product = (enum product)(1 + gen_below(d, PRODUCTS - 1));
+        h->farm += gen_lognormal(d, 15000, 0.6) * skill;
     }
-    h->heirs = old ? tell_between(d, 0.35, 0.9) : tell_between(d, 0, 0.2);
-    h->sent = old ? tell_lognormal(d, 650, 0.5) * c->wealth : 0;
+    h->heirs = old ? gen_between(d, 0.35, 0.9) : gen_between(d, 0, 0.2);
+    h->sent = old ? gen_lognormal(d, 650, 0.5) * c->wealth : 0;
     reckon_usual(h, 0);
     lacking = h->usual_must * 1.25 + 200 - h->usual;
     for (int i = 0; i < h->n && lacking > 0; i++) { /* every able member works */
@@ -179,17 +177,17 @@ static void settle(const struct county *c, struct home *h, double skill)
     }
     if (lacking >
         0) { /* the state covers part of the gap (about 5 % get dibao), children the rest */
-        h->dibao = tell_chance(d, 0.85);
+        h->dibao = gen_chance(d, 0.85);
         h->aid = h->dibao ? fmin(lacking * 1.2, 480 * h->n) : 0;
-        h->sent += fmax(0, lacking * tell_between(d, 1, 1.6) - h->aid);
+        h->sent += fmax(0, lacking * gen_between(d, 1, 1.6) - h->aid);
     }
     reckon_usual(h, 0);
 }
 
 void home_found(struct county *c, struct home *h, const struct village *v)
 {
-    struct tell_dice *d = &h->d;
-    double skill = tell_lognormal(d, 1, 0.28), year;
+    struct gen_dice *d = &h->d;
+    double skill = gen_lognormal(d, 1, 0.28), year;
 
     h->village = v;
     h->gone = h->asked = SW_DAY_NEVER;
@@ -198,12 +196,12 @@ void home_found(struct county *c, struct home *h, const struct village *v)
     year = h->usual * 12;
     /* Rural deposits have a median of about half a year's income and are very unequal. Many
      * families have already borrowed from relatives for a house or a wedding. */
-    h->cash = year * tell_lognormal(d, 0.67, 0.86) * c->saving + 2000;
-    h->stock = tell_chance(d, 0.5) ? tell_lognormal(d, 3500, 0.8) : 0;
-    h->kin_full = tell_lognormal(d, 13000, 0.7) * c->saving + 0.06 * year;
-    h->kin = h->kin_full * (tell_chance(d, 0.3) ? tell_between(d, 0.2, 0.9) : 1);
+    h->cash = year * gen_lognormal(d, 0.67, 0.86) * c->saving + 2000;
+    h->stock = gen_chance(d, 0.5) ? gen_lognormal(d, 3500, 0.8) : 0;
+    h->kin_full = gen_lognormal(d, 13000, 0.7) * c->saving + 0.06 * year;
+    h->kin = h->kin_full * (gen_chance(d, 0.3) ? gen_between(d, 0.2, 0.9) : 1);
     h->shop = 700;
-    h->near = tell_lognormal(d, 7, 0.7);
-    h->tank = tell_lognormal(d, 30, 0.7);
-    h->shelter = tell_chance(d, 0.55) ? tell_between(d, 0.6, 1) : tell_between(d, 0, 0.5);
+    h->near = gen_lognormal(d, 7, 0.7);
+    h->tank = gen_lognormal(d, 30, 0.7);
+    h->shelter = gen_chance(d, 0.55) ? gen_between(d, 0.6, 1) : gen_between(d, 0, 0.5);
 }

@@ -6,7 +6,7 @@
 const char *const product_names[PRODUCTS] = {"grain", "vegetable", "fruit",  "tea",
                                              "herb",  "pig",       "cattle", "poultry"};
 
-/* A cache of each simulated month's dates. Reports start in month MONTH_TOLD. */
+/* A cache of each simulated month's dates. Reports start in month MONTH_REPORTED. */
 static struct {
     sw_day first;
     int of_year;
@@ -14,10 +14,10 @@ static struct {
 
 static void reckon_months(void)
 {
-    struct sw_civil first = sw_civil_of(TELL_FIRST);
+    struct sw_civil first = sw_civil_of(GEN_FIRST);
 
     for (int i = 0; i <= MONTHS; i++) {
-        int n = first.year * 12 + first.month - 1 - MONTH_TOLD + i;
+        int n = first.year * 12 + first.month - 1 - MONTH_REPORTED + i;
 
         months[i].first = sw_day_of(n / 12, n % 12 + 1, 1);
         months[i].of_year = n % 12 + 1;
@@ -39,9 +39,9 @@ int month_of_year(int month)
     return months[month].of_year;
 }
 
-sw_day some_day(struct tell_dice *d, int month)
+sw_day some_day(struct gen_dice *d, int month)
 {
-    return month_day(month) + (sw_day)tell_below(d, 28);
+    return month_day(month) + (sw_day)gen_below(d, 28);
 }
 
 /* For each hazard: its season, the chance per village and month, and the share of crops and houses
@@ -68,21 +68,21 @@ static void weather(struct county *c, struct village *v, int m)
         sw_day day;
 
         if (month < weathers[i].from || month > weathers[i].to ||
-            !tell_chance(&c->d, weathers[i].chance * c->blows))
+            !gen_chance(&c->d, weathers[i].chance * c->blows))
             continue;
-        size = tell_lognormal(&c->d, 1, 0.8);
+        size = gen_lognormal(&c->d, 1, 0.8);
         day = some_day(&c->d, m);
         v->weather[m].hazard = hazard;
         v->weather[m].day = day;
         v->weather[m].crops = fmin(0.95, weathers[i].crops * size);
         v->weather[m].houses = fmin(0.3, weathers[i].houses * size * size);
-        v->weather[m].told = told_on(c, &c->d, "disaster.area", day);
+        v->weather[m].reported = reported_on(c, &c->d, "disaster.area", day);
         if (hazard[0] == 'h')
-            tell_event(c->t, "disaster.hail", TELL_VILLAGE, v->id, day, day, "\"severity\":%d",
-                       (int)fmin(5, 1 + size * 1.3));
-        tell_event(c->t, "disaster.area", TELL_VILLAGE, v->id, day, v->weather[m].told,
-                   "\"kind\":\"%s\",\"affected\":%d,\"loss\":%.0f", hazard,
-                   (int)(700 * fmin(1, v->weather[m].crops + 0.1)), 4000.0 * 230 * size * 0.15);
+            gen_event(c->t, "disaster.hail", GEN_VILLAGE, v->id, day, day, "\"severity\":%d",
+                      (int)fmin(5, 1 + size * 1.3));
+        gen_event(c->t, "disaster.area", GEN_VILLAGE, v->id, day, v->weather[m].reported,
+                  "\"kind\":\"%s\",\"affected\":%d,\"loss\":%.0f", hazard,
+                  (int)(700 * fmin(1, v->weather[m].crops + 0.1)), 4000.0 * 230 * size * 0.15);
         return;
     }
 }
@@ -91,62 +91,62 @@ static void weather(struct county *c, struct village *v, int m)
  * mains. There are about two per village and year. */
 static void water(struct county *c, struct village *v, int m)
 {
-    double kind = tell_random(&c->d);
+    double kind = gen_random(&c->d);
     sw_day day = some_day(&c->d, m);
     int days;
 
-    if (tell_chance(&c->d, 0.04))
-        tell_event(c->t, "water.quality", TELL_VILLAGE, v->id, day, day + 6, "\"safe\":%s",
-                   tell_chance(&c->d, 0.06) ? "false" : "true");
-    if (!tell_chance(&c->d, 0.17 * c->blows))
+    if (gen_chance(&c->d, 0.04))
+        gen_event(c->t, "water.quality", GEN_VILLAGE, v->id, day, day + 6, "\"safe\":%s",
+                  gen_chance(&c->d, 0.06) ? "false" : "true");
+    if (!gen_chance(&c->d, 0.17 * c->blows))
         return;
-    days = kind < 0.86    ? 1 + (int)tell_below(&c->d, 2)
-           : kind < 0.985 ? 3 + (int)tell_below(&c->d, 8)
-                          : 8 + (int)fmin(40, tell_lognormal(&c->d, 15, 0.6));
+    days = kind < 0.86    ? 1 + (int)gen_below(&c->d, 2)
+           : kind < 0.985 ? 3 + (int)gen_below(&c->d, 8)
+                          : 8 + (int)fmin(40, gen_lognormal(&c->d, 15, 0.6));
     v->dry[m].day = day;
     v->dry[m].days = days;
-    v->dry[m].told = SW_DAY_NEVER;
-    if (tell_chance(&c->d, 0.12))
+    v->dry[m].reported = SW_DAY_NEVER;
+    if (gen_chance(&c->d, 0.12))
         return;
-    v->dry[m].told = told_on(c, &c->d, "water.outage", day);
-    tell_event(c->t, "water.outage", TELL_VILLAGE, v->id, day, v->dry[m].told, "%s", "");
-    tell_event(c->t, "water.restored", TELL_VILLAGE, v->id, day + days,
-               (sw_day)fmax(v->dry[m].told, day + days + (sw_day)tell_below(&c->d, 3)), "%s", "");
+    v->dry[m].reported = reported_on(c, &c->d, "water.outage", day);
+    gen_event(c->t, "water.outage", GEN_VILLAGE, v->id, day, v->dry[m].reported, "%s", "");
+    gen_event(c->t, "water.restored", GEN_VILLAGE, v->id, day + days,
+              (sw_day)fmax(v->dry[m].reported, day + days + (sw_day)gen_below(&c->d, 3)), "%s", "");
 }
 
 static void trade(struct county *c, struct village *v, int m)
 {
-    sw_day day = some_day(&c->d, m), told = day + 2 + (sw_day)tell_below(&c->d, 15);
-    uint32_t n = tell_below(&c->d, PRODUCTS);
+    sw_day day = some_day(&c->d, m), reported = day + 2 + (sw_day)gen_below(&c->d, 15);
+    uint32_t n = gen_below(&c->d, PRODUCTS);
 
-    if (tell_chance(&c->d, 0.006 * c->blows)) { /* a factory or workshop closes */
-        v->closed[m].share = tell_between(&c->d, 0.05, 0.5);
+    if (gen_chance(&c->d, 0.006 * c->blows)) { /* a factory or workshop closes */
+        v->closed[m].share = gen_between(&c->d, 0.05, 0.5);
         v->closed[m].day = day;
-        v->closed[m].told = told;
-        tell_event(c->t, "work.closed", TELL_VILLAGE, v->id, day, told, "\"workers\":%d",
-                   5 + (int)(v->closed[m].share * 70));
+        v->closed[m].reported = reported;
+        gen_event(c->t, "work.closed", GEN_VILLAGE, v->id, day, reported, "\"workers\":%d",
+                  5 + (int)(v->closed[m].share * 70));
     }
-    if (tell_chance(&c->d, 0.014 * c->blows)) {
-        v->sick[m].share = fmin(1, tell_lognormal(&c->d, 0.25, 0.8));
+    if (gen_chance(&c->d, 0.014 * c->blows)) {
+        v->sick[m].share = fmin(1, gen_lognormal(&c->d, 0.25, 0.8));
         v->sick[m].day = day;
-        v->sick[m].told = told;
-        tell_event(c->t, "farm.epidemic", TELL_VILLAGE, v->id, day, told, "\"kind\":\"animal\"");
-        tell_event(c->t, "farm.controlled", TELL_VILLAGE, v->id, day + 45, told + 45, "%s", "");
+        v->sick[m].reported = reported;
+        gen_event(c->t, "farm.epidemic", GEN_VILLAGE, v->id, day, reported, "\"kind\":\"animal\"");
+        gen_event(c->t, "farm.controlled", GEN_VILLAGE, v->id, day + 45, reported + 45, "%s", "");
     }
-    if (tell_chance(&c->d, 0.008)) {
-        tell_event(c->t, "market.unsold", TELL_VILLAGE, v->id, day, told, "\"product\":\"%s\"",
-                   product_names[n]);
-        tell_event(c->t, "market.sold", TELL_VILLAGE, v->id, day + 30, told + 35,
-                   "\"product\":\"%s\"", product_names[n]);
+    if (gen_chance(&c->d, 0.008)) {
+        gen_event(c->t, "market.unsold", GEN_VILLAGE, v->id, day, reported, "\"product\":\"%s\"",
+                  product_names[n]);
+        gen_event(c->t, "market.sold", GEN_VILLAGE, v->id, day + 30, reported + 35,
+                  "\"product\":\"%s\"", product_names[n]);
     }
-    if (tell_chance(&c->d, 0.10)) {
+    if (gen_chance(&c->d, 0.10)) {
         static const char *const facilities[] = {"road", "power", "irrigation", "network"};
-        const char *kind = facilities[tell_below(&c->d, 4)];
-        sw_day mended = day + 1 + (sw_day)tell_lognormal(&c->d, 4, 1);
+        const char *kind = facilities[gen_below(&c->d, 4)];
+        sw_day fixed = day + 1 + (sw_day)gen_lognormal(&c->d, 4, 1);
 
-        tell_event(c->t, "infra.fault", TELL_VILLAGE, v->id, day, day + 1, "\"kind\":\"%s\"", kind);
-        tell_event(c->t, "infra.restored", TELL_VILLAGE, v->id, mended, mended + 2,
-                   "\"kind\":\"%s\"", kind);
+        gen_event(c->t, "infra.fault", GEN_VILLAGE, v->id, day, day + 1, "\"kind\":\"%s\"", kind);
+        gen_event(c->t, "infra.restored", GEN_VILLAGE, v->id, fixed, fixed + 2, "\"kind\":\"%s\"",
+                  kind);
     }
 }
 
@@ -161,13 +161,13 @@ static void prices(struct county *c, uint32_t towns)
         for (int m = 0; m < MONTHS; m++) {
             sw_day day = month_day(m) + 19;
 
-            x = 0.9 * x + restless[p] * tell_normal(&c->d);
+            x = 0.9 * x + restless[p] * gen_normal(&c->d);
             c->price[p][m] = exp(x);
             for (uint32_t t = 0; t < towns && fabs(x) > 0.1; t++)
-                if (tell_chance(&c->d, 0.15))
-                    tell_event(c->t, "market.price", TELL_TOWN, t, day, day + 5,
-                               "\"product\":\"%s\",\"change\":%.0f", product_names[p],
-                               100 * (exp(x) - 1));
+                if (gen_chance(&c->d, 0.15))
+                    gen_event(c->t, "market.price", GEN_TOWN, t, day, day + 5,
+                              "\"product\":\"%s\",\"change\":%.0f", product_names[p],
+                              100 * (exp(x) - 1));
         }
     }
 }
@@ -182,12 +182,12 @@ static void warnings(struct county *c, uint32_t towns)
             sw_day day = some_day(&c->d, m);
             char until[SW_DATE_SIZE];
 
-            if (!tell_chance(&c->d, 0.7))
+            if (!gen_chance(&c->d, 0.7))
                 continue;
-            sw_date_format(day + (sw_day)tell_below(&c->d, 3), until);
-            tell_event(c->t, "hazard.warning", TELL_TOWN, t, day, day,
-                       "\"kind\":\"%s\",\"level\":\"%s\",\"until\":\"%s\"",
-                       dangers[tell_below(&c->d, 6)], levels[tell_below(&c->d, 5)], until);
+            sw_date_format(day + (sw_day)gen_below(&c->d, 3), until);
+            gen_event(c->t, "hazard.warning", GEN_TOWN, t, day, day,
+                      "\"kind\":\"%s\",\"level\":\"%s\",\"until\":\"%s\"",
+                      dangers[gen_below(&c->d, 6)], levels[gen_below(&c->d, 5)], until);
         }
     }
 }
@@ -197,12 +197,12 @@ void county_found(struct county *c, uint32_t households)
     uint32_t villages = households / 230 + 1, towns = villages / 8 + 1;
 
     for (uint32_t i = 0; i < towns; i++)
-        tell_town(c->t);
+        gen_town(c->t);
     for (uint32_t i = 0; i < villages; i++) {
         struct village *v = SW_ADD(c->villages);
 
         *v = (struct village){.town = i * towns / villages};
-        v->id = tell_village(c->t, v->town);
+        v->id = gen_village(c->t, v->town);
         for (int m = 0; m < MONTHS; m++) {
             weather(c, v, m);
             water(c, v, m);

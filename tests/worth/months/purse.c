@@ -2,17 +2,17 @@
 #include "county.h"
 #include <math.h>
 
-static void note(struct home *h, sw_day day, enum cause cause, double yuan, sw_day told)
+static void note(struct home *h, sw_day day, enum cause cause, double yuan, sw_day reported)
 {
-    *SW_ADD(h->loads) = (struct load){day, told, cause, yuan};
+    *SW_ADD(h->loads) = (struct load){day, reported, cause, yuan};
 }
 
 /* Books an unavoidable cost, or a refund if negative. */
-void pay(struct home *h, int month, sw_day day, enum cause cause, double yuan, sw_day told)
+void pay(struct home *h, int month, sw_day day, enum cause cause, double yuan, sw_day reported)
 {
     if (month >= MONTHS)
         return;
-    note(h, day, cause, yuan, told);
+    note(h, day, cause, yuan, reported);
     h->hard[month] += yuan;
     if (yuan < 0)
         h->back[month] -= yuan;
@@ -21,9 +21,9 @@ void pay(struct home *h, int month, sw_day day, enum cause cause, double yuan, s
 }
 
 /* Books a lost income. */
-void lose(struct home *h, int month, sw_day day, enum cause cause, double yuan, sw_day told)
+void lose(struct home *h, int month, sw_day day, enum cause cause, double yuan, sw_day reported)
 {
-    note(h, day, cause, yuan, told);
+    note(h, day, cause, yuan, reported);
     h->lost[month] += yuan;
 }
 
@@ -32,12 +32,12 @@ double reserve(const struct home *h)
     return h->cash + 0.8 * h->stock + h->kin + h->shop;
 }
 
-void stop_work(struct person *p, int month, double months, enum cause cause, sw_day told)
+void stop_work(struct person *p, int month, double months, enum cause cause, sw_day reported)
 {
     p->off_since = month;
     p->off_until = month + 1 + (int)months;
     p->off_cause = cause;
-    p->off_told = told;
+    p->off_reported = reported;
 }
 
 /* Returns the month's wages, and lowers `usual` while a member is not earning. */
@@ -54,7 +54,7 @@ static double wages(struct home *h, int month)
 
         if (!alive(p, day)) { /* missed for a year, after which the family has adapted */
             if (month < p->off_until && p->wage > 330)
-                lose(h, month, day, p->off_cause, p->wage - 330, p->off_told);
+                lose(h, month, day, p->off_cause, p->wage - 330, p->off_reported);
             continue;
         }
         if (p->pension)
@@ -62,11 +62,11 @@ static double wages(struct home *h, int month)
         if (month < p->off_until) { /* after a long search, any job is accepted */
             double odd = p->off_cause == WORK && month > p->off_since + 2 ? 0.25 : 0;
 
-            lose(h, month, day, p->off_cause, p->wage * season * (1 - odd), p->off_told);
+            lose(h, month, day, p->off_cause, p->wage * season * (1 - odd), p->off_reported);
             sum += p->wage * season * odd;
             idle += p->wage * (1 - odd);
         } else
-            sum += p->wage * season * tell_between(&h->d, 0.85, 1.15);
+            sum += p->wage * season * gen_between(&h->d, 0.85, 1.15);
     }
     h->usual -= idle;
     return sum;
@@ -78,20 +78,20 @@ static sw_day report_crops(const struct county *c, struct home *h, const struct 
                            double share, double yuan)
 {
     bool plain = share > 0.5 && h->farm > 0.4 * 12 * h->usual;
-    sw_day told = SW_DAY_NEVER;
+    sw_day reported = SW_DAY_NEVER;
 
-    if (yuan > 600 && tell_chance(&h->d, 0.55 - c->silence))
-        told =
+    if (yuan > 600 && gen_chance(&h->d, 0.55 - c->silence))
+        reported =
             say(c, h, -1, "disaster.loss", w->day, yuan, "\"kind\":\"%s\",\"loss\":@", w->hazard);
-    if (yuan > 1500 && tell_chance(&h->d, 0.25)) {
-        sw_day paid = w->day + 40 + (sw_day)tell_below(&h->d, 60);
+    if (yuan > 1500 && gen_chance(&h->d, 0.25)) {
+        sw_day paid = w->day + 40 + (sw_day)gen_below(&h->d, 60);
 
         h->cash += yuan * 0.35;
         say(c, h, -1, "insurance.paid", paid, yuan * 0.35, "\"amount\":@");
     }
-    return told != SW_DAY_NEVER                                   ? told
-           : plain && w->told >= TELL_FIRST && w->told < TELL_END ? w->told
-                                                                  : SW_DAY_NEVER;
+    return reported != SW_DAY_NEVER                                     ? reported
+           : plain && w->reported >= GEN_FIRST && w->reported < GEN_END ? w->reported
+                                                                        : SW_DAY_NEVER;
 }
 
 static double fields(const struct county *c, struct home *h, int month)
@@ -106,7 +106,7 @@ static double fields(const struct county *c, struct home *h, int month)
 
         if (v->weather[m].hazard == NULL || here * due < 1)
             continue;
-        here = fmin(1 - crops, here * tell_between(&h->d, 0.4, 1.6));
+        here = fmin(1 - crops, here * gen_between(&h->d, 0.4, 1.6));
         crops += here;
         if (here * due > 300)
             lose(h, month, month_day(month), DISASTER, here * due,
@@ -151,8 +151,8 @@ static void send_out(const struct county *c, struct home *h, int month)
         h->second = true;
         p->job = age < 52 ? AWAY : LOCAL;
         p->wage = (age < 52 ? 2100 : age < 60 ? 1500 : 800) * c->wealth;
-        stop_work(p, month, tell_below(&h->d, 3), OTHER, SW_DAY_NEVER);
-        if (tell_chance(&h->d, 0.25))
+        stop_work(p, month, gen_below(&h->d, 3), OTHER, SW_DAY_NEVER);
+        if (gen_chance(&h->d, 0.25))
             say(c, h, i, "work.hired", some_day(&h->d, p->off_until), 0, "\"kind\":\"%s\"",
                 p->job == AWAY ? "away" : "local");
     }
@@ -207,7 +207,7 @@ void live_month(const struct county *c, struct home *h, int month)
         want *= 1.25;
     if (month < h->stop.until) {
         in -= h->stop.yuan;
-        lose(h, month, month_day(month), h->stop.cause, h->stop.yuan, h->stop.told);
+        lose(h, month, month_day(month), h->stop.cause, h->stop.yuan, h->stop.reported);
     }
     h->cash += in + h->back[month] - must - want;
     h->in[month] = in;

@@ -22,7 +22,7 @@ void count_home(const struct home *h)
         spent += h->spent[m];
     }
     for (int i = 0; i < h->n; i++)
-        heads += alive(&h->p[i], TELL_YEAR);
+        heads += alive(&h->p[i], GEN_YEAR);
     sums.homes++;
     sums.persons += (uint32_t)heads;
     sums.income += year;

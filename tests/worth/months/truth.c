@@ -16,9 +16,9 @@ void suffer(struct home *h, enum by by, const struct trouble *t)
 {
     struct trouble *w = &h->worst[by];
 
-    if (t->strain >= 1 && t->without < TELL_YEAR)
+    if (t->strain >= 1 && t->without < GEN_YEAR)
         h->old[by] = true;
-    if (t->without < TELL_YEAR || t->without >= TELL_END)
+    if (t->without < GEN_YEAR || t->without >= GEN_END)
         return;
     if (t->strain >= 1 && w->strain >= 1 && t->without <= w->until + 31) {
         w->until = t->until > w->until ? t->until : w->until;
@@ -125,7 +125,7 @@ static struct trouble by_line(struct home *h, int month, struct trouble t)
     return t;
 }
 
-void judge(struct home *h, int month)
+void compute_truth(struct home *h, int month)
 {
     sw_day end = month_day(month + 1) - 1;
     struct trouble t = {.until = end, .known = KNOWN_BY_LOADS}, o;
@@ -151,7 +151,7 @@ void judge(struct home *h, int month)
 /* Returns the day by which half of the burden, including its latest part, had been reported. */
 static sw_day known(const struct home *h, const struct trouble *t)
 {
-    double all = 0, told = 0;
+    double all = 0, reported = 0;
     sw_day day = SW_DAY_NEVER, tip = t->without;
     const struct load *last = NULL;
 
@@ -167,15 +167,15 @@ static sw_day known(const struct home *h, const struct trouble *t)
     }
     if (all < 3 * h->usual_must || all <= 0)
         return SW_DAY_NEVER; /* too small to attract attention */
-    if (last != NULL && last->told != SW_DAY_NEVER)
-        tip = last->told;
-    for (sw_day d = TELL_FIRST; d < TELL_END && day == SW_DAY_NEVER; d++) {
-        told = 0;
+    if (last != NULL && last->reported != SW_DAY_NEVER)
+        tip = last->reported;
+    for (sw_day d = GEN_FIRST; d < GEN_END && day == SW_DAY_NEVER; d++) {
+        reported = 0;
         for (uint32_t i = 0; i < h->loads.n; i++)
             if (h->loads.at[i].day > t->without - 365 && h->loads.at[i].day <= t->without &&
-                h->loads.at[i].told <= d && h->loads.at[i].told >= TELL_FIRST)
-                told += fmax(0, h->loads.at[i].yuan);
-        if (told >= 0.5 * all)
+                h->loads.at[i].reported <= d && h->loads.at[i].reported >= GEN_FIRST)
+                reported += fmax(0, h->loads.at[i].yuan);
+        if (reported >= 0.5 * all)
             day = d;
     }
     if (tip < t->since)
@@ -196,17 +196,17 @@ void write_truth(const struct county *c, struct home *h)
             h->asked < t->known)
             t->known = h->asked;
         for (int i = 0; i < h->n; i++) /* the evidence came too late for this person */
-            if (h->p[i].care_told == t->known && h->p[i].care_shown > h->p[i].gone)
+            if (h->p[i].care_reported == t->known && h->p[i].care_shown > h->p[i].gone)
                 t->known = SW_DAY_NEVER;
         if (t->strain < 1 && t->strain > 0.99)
             t->strain = 0.99; /* must not be rounded up to 1.00, which means need */
-        if (t->until >= TELL_END)
-            t->until = TELL_END - 1;
+        if (t->until >= GEN_END)
+            t->until = GEN_END - 1;
         if (t->until > h->gone)
             t->until = h->gone;
         if (t->until < t->without)
             t->until = t->without;
-        tell_need(c->t, &(struct tell_need){h->id, by == OFFICIAL, cause_names[t->cause], t->strain,
-                                            t->since, t->without, t->until, t->known});
+        gen_need(c->t, &(struct gen_need){h->id, by == OFFICIAL, cause_names[t->cause], t->strain,
+                                          t->since, t->without, t->until, t->known});
     }
 }

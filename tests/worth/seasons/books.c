@@ -9,20 +9,20 @@ void begin(struct family *f, const char *cause, sw_day since, sw_day herald)
     *SW_ADD(f->troubles) = (struct trouble){cause, since, herald};
 }
 
-void pay(struct family *f, sw_day day, double yuan, sw_day told)
+void pay(struct family *f, sw_day day, double yuan, sw_day reported)
 {
     uint32_t last = f->troubles.n - 1;
     struct trouble *t = &f->troubles.at[last];
 
     if (yuan > 0.2 * f->income) /* a sum this large signals more costs to come */
-        t->herald = earlier(t->herald, told);
-    if (day < TELL_END)
-        *SW_ADD(f->entries) = (struct entry){last, day, told, yuan};
+        t->herald = earlier(t->herald, reported);
+    if (day < GEN_END)
+        *SW_ADD(f->entries) = (struct entry){last, day, reported, yuan};
 }
 
 void drain(struct family *f, sw_day from, sw_day length, double yearly)
 {
-    for (sw_day past = 10; past <= length && from + past < TELL_END; past += 10)
+    for (sw_day past = 10; past <= length && from + past < GEN_END; past += 10)
         pay(f, from + past, yearly * 10 / YEAR, SW_DAY_NEVER);
 }
 
@@ -72,7 +72,7 @@ static void strains(const struct family *f, double life[DAYS], double official[D
     for (uint32_t i = 0; i < f->wants.n; i++) {
         const struct want *w = &f->wants.at[i];
 
-        for (sw_day day = w->from; day < earlier(w->to, TELL_END) && alive(f, day) > 0; day++) {
+        for (sw_day day = w->from; day < earlier(w->to, GEN_END) && alive(f, day) > 0; day++) {
             life[day - DAWN] = fmax(life[day - DAWN], w->life);
             official[day - DAWN] = fmax(official[day - DAWN], w->official);
         }
@@ -90,7 +90,7 @@ static double burden(const struct family *f, const struct trouble *only, sw_day 
         const struct trouble *t = &f->troubles.at[e->trouble];
 
         if ((only == NULL || only == t) && e->yuan > 0 && e->day <= day && e->day > day - YEAR &&
-            earlier(e->told, t->herald) <= by)
+            earlier(e->reported, t->herald) <= by)
             sum += e->yuan;
     }
     return sum;
@@ -98,7 +98,7 @@ static double burden(const struct family *f, const struct trouble *only, sw_day 
 
 /* Fills in the cause of a need, which is the costliest trouble. The need counts as known once part
  * of that trouble and half of the whole burden were reported or foreseeable. */
-static void explain(const struct family *f, struct tell_need *n, double strain)
+static void explain(const struct family *f, struct gen_need *n, double strain)
 {
     const struct trouble *worst = f->troubles.at;
     double whole = burden(f, NULL, n->without, SW_DAY_NEVER);
@@ -107,7 +107,7 @@ static void explain(const struct family *f, struct tell_need *n, double strain)
         if (burden(f, t, n->without, SW_DAY_NEVER) > burden(f, worst, n->without, SW_DAY_NEVER))
             worst = t;
     n->known = SW_DAY_NEVER;
-    for (sw_day by = TELL_FIRST; by < earlier(TELL_END, n->known); by++)
+    for (sw_day by = GEN_FIRST; by < earlier(GEN_END, n->known); by++)
         if (burden(f, worst, n->without, by) > 0 && burden(f, NULL, n->without, by) >= whole / 2)
             n->known = by;
     for (uint32_t i = 0; i < f->wants.n; i++) {
@@ -127,7 +127,7 @@ static void explain(const struct family *f, struct tell_need *n, double strain)
 static void spells(const struct family *f, const double strain[DAYS], bool official, sw_day asked)
 {
     for (int i = 0; i < DAYS; i++) {
-        struct tell_need n = {.household = f->id, .official = official};
+        struct gen_need n = {.household = f->id, .official = official};
 
         if (strain[i] < 0.5)
             continue;
@@ -139,27 +139,27 @@ static void spells(const struct family *f, const double strain[DAYS], bool offic
             if (strain[i] >= (n.strain < 1 ? 0.5 : 1))
                 n.until = DAWN + i;
         }
-        if (n.until < TELL_FIRST)
+        if (n.until < GEN_FIRST)
             continue;
         explain(f, &n, strain[n.without - DAWN]);
         if (asked >= n.since && asked <= n.until)
             n.known = earlier(n.known, asked);
         n.strain = floor(100 * n.strain) / 100; /* round down, so that it cannot reach 1 */
-        tell_need(f->county->tell, &n);
+        gen_need(f->county->gen, &n);
     }
 }
 
 /* Some families ask for help in hard times, a few without need, and most never. */
 static sw_day plead(struct family *f, const double life[DAYS])
 {
-    double patience = tell_between(f->dice, 0.5, 1.4);
+    double patience = gen_between(f->dice, 0.5, 1.4);
     const char *kind = "other";
     sw_day day = DAWN;
 
-    while (day < TELL_END && life[day - DAWN] < patience)
+    while (day < GEN_END && life[day - DAWN] < patience)
         day++;
-    if (day < TELL_END && tell_chance(f->dice, f->county->outspoken)) {
-        struct tell_need n = {.without = day};
+    if (day < GEN_END && gen_chance(f->dice, f->county->outspoken)) {
+        struct gen_need n = {.without = day};
 
         explain(f, &n, life[day - DAWN]);
         kind = strcmp(n.cause, "health") == 0 ? "ill"
@@ -167,7 +167,7 @@ static sw_day plead(struct family *f, const double life[DAYS])
                                               : kind;
         day += days(f->dice, 15);
     } else if (befalls(f->dice, 0.004, SLACK, &day)) {
-        kind = tell_chance(f->dice, 0.5) ? "ill" : kind;
+        kind = gen_chance(f->dice, 0.5) ? "ill" : kind;
     } else {
         return SW_DAY_NEVER;
     }

@@ -16,21 +16,21 @@ static void work(struct family *f, struct member *m)
 
 static void fees(struct family *f, struct member *m)
 {
-    double fee = tell_lognormal(f->dice, m->age >= 18 ? 5500 : 1600, 0.5);
-    bool aided = tell_chance(f->dice, f->listed ? 0.9 : 0.2);
+    double fee = gen_lognormal(f->dice, m->age >= 18 ? 5500 : 1600, 0.5);
+    bool aided = gen_chance(f->dice, f->listed ? 0.9 : 0.2);
     bool fresh = m->age == 15 || m->age == 18;
 
     for (int year = 2025 + fresh; year <= 2026; year++) {
-        sw_day term = sw_day_of(year, 9, 1), told;
+        sw_day term = sw_day_of(year, 9, 1), reported;
 
         if (term > m->gone)
             return;
         if (fresh)
             news(f, m, SCHOOLS, "edu.enrolled", term, "'stage':'%s'",
                  m->age == 18 ? "college" : "senior");
-        told = news(f, m, SCHOOLS, "edu.fee", term, "'self_paid':%.0f", fee);
-        begin(f, "school", term - MONTH, told); /* the admission notice comes in summer */
-        pay(f, term, fee, told);
+        reported = news(f, m, SCHOOLS, "edu.fee", term, "'self_paid':%.0f", fee);
+        begin(f, "school", term - MONTH, reported); /* the admission notice comes in summer */
+        pay(f, term, fee, reported);
         drain(f, term, 9 * MONTH, 0.6 * fee); /* board */
         if (aided)
             pay(f, term + 70, -0.6 * fee,
@@ -40,17 +40,17 @@ static void fees(struct family *f, struct member *m)
 
 static void truancy(struct family *f, struct member *m)
 {
-    bool leaves = m->age >= 12 && tell_chance(f->dice, f->reserve < 20000 ? 0.25 : 0.06);
-    sw_day day, told, back;
+    bool leaves = m->age >= 12 && gen_chance(f->dice, f->reserve < 20000 ? 0.25 : 0.06);
+    sw_day day, reported, back;
 
     if (!befalls(f->dice, 0.025, TERM, &day) || day > m->gone)
         return;
-    told = news(f, m, SCHOOLS, "edu.absence", day, "'days_absent':%d",
-                earlier(22, 1 + days(f->dice, leaves ? 9 : 3)));
-    if (!leaves && !tell_chance(f->dice, 0.03)) /* a change of school can look the same */
+    reported = news(f, m, SCHOOLS, "edu.absence", day, "'days_absent':%d",
+                    earlier(22, 1 + days(f->dice, leaves ? 9 : 3)));
+    if (!leaves && !gen_chance(f->dice, 0.03)) /* a change of school can look the same */
         return;
     back = day + MONTH + days(f->dice, leaves ? 80 : 10);
-    begin(f, "school", day, earlier(told, bare_news(f, m, SCHOOLS, "edu.dropout", day + 20)));
+    begin(f, "school", day, earlier(reported, bare_news(f, m, SCHOOLS, "edu.dropout", day + 20)));
     bare_news(f, m, SCHOOLS, "edu.back", back);
     if (leaves)
         lack(f, day + 20, back, 1.2, 1.2);
@@ -58,16 +58,16 @@ static void truancy(struct family *f, struct member *m)
 
 static void wrecked(struct family *f, sw_day day, const char *cause)
 {
-    double loss = tell_lognormal(f->dice, 14000, 0.9), strain = fmin(2, loss / f->reserve);
+    double loss = gen_lognormal(f->dice, 14000, 0.9), strain = fmin(2, loss / f->reserve);
     const char *damage = loss > 40000 ? "collapsed" : loss > 15000 ? "severe" : "slight";
-    sw_day mended = day + 20 + days(f->dice, 70);
+    sw_day fixed = day + 20 + days(f->dice, 70);
 
     begin(f, "disaster", day,
           news(f, NULL, RESCUE, "house.lost", day, "'cause':'%s','damage':'%s'", cause, damage));
     pay(f, day + 20, 0.6 * loss, SW_DAY_NEVER); /* the remaining repairs can wait */
-    bare_news(f, NULL, CIVIL, "house.repaired", mended);
+    bare_news(f, NULL, CIVIL, "house.repaired", fixed);
     if (f->one_roof && loss > 15000)
-        lack(f, day, mended, strain, 1.5 * strain);
+        lack(f, day, fixed, strain, 1.5 * strain);
 }
 
 static void roof(struct family *f)
@@ -78,22 +78,22 @@ static void roof(struct family *f)
         const struct bad_time *b = &f->village->bad.at[i];
 
         if (b->hazard != NULL && strcmp(b->hazard, "flood") == 0 &&
-            tell_chance(f->dice, 0.05 * b->force))
+            gen_chance(f->dice, 0.05 * b->force))
             wrecked(f, b->day, "flood");
     }
     if (befalls(f->dice, 0.0005, COLD, &day)) {
         wrecked(f, day, "fire");
     } else if (befalls(f->dice, 0.003, RAINS, &day)) {
-        double cost = tell_lognormal(f->dice, 15000, 0.6), strain = fmin(2, cost / f->reserve);
+        double cost = gen_lognormal(f->dice, 15000, 0.6), strain = fmin(2, cost / f->reserve);
         sw_day seen = day + days(f->dice, 15);
-        sw_day mended = seen + 1 + days(f->dice, strain < 1 ? 30 : 170);
+        sw_day fixed = seen + 1 + days(f->dice, strain < 1 ? 30 : 170);
 
         begin(
             f, "housing", day,
             news(f, NULL, CIVIL, "house.inspect", seen, "'grade':'%c'", cost > 22000 ? 'D' : 'C'));
-        bare_news(f, NULL, CIVIL, "house.repaired", mended);
+        bare_news(f, NULL, CIVIL, "house.repaired", fixed);
         if (f->one_roof) /* cracks take a while to become a danger */
-            lack(f, day + days(f->dice, 45), mended, strain, 1.3 * strain);
+            lack(f, day + days(f->dice, 45), fixed, strain, 1.3 * strain);
     }
 }
 
@@ -102,18 +102,18 @@ static void money_stops(struct family *f)
     sw_day day;
 
     if (f->allowance > 0 && befalls(f->dice, 0.02, SLACK, &day)) {
-        sw_day length = MONTH + days(f->dice, 220), told = SW_DAY_NEVER;
+        sw_day length = MONTH + days(f->dice, 220), reported = SW_DAY_NEVER;
 
-        if (tell_chance(f->dice, 0.5)) { /* many would not report their own children */
-            told = news(f, NULL, CIVIL, "complaint", day + length / 4, "'kind':'support'");
+        if (gen_chance(f->dice, 0.5)) { /* many would not report their own children */
+            reported = news(f, NULL, CIVIL, "complaint", day + length / 4, "'kind':'support'");
             bare_news(f, NULL, CIVIL, "support.settled", day + length);
         }
-        begin(f, "support", day, told);
+        begin(f, "support", day, reported);
         drain(f, day, length, f->allowance);
     }
     if (f->aid > 0 && befalls(f->dice, 0.04, ANY_TIME, &day)) {
         begin(f, "other", day, news(f, NULL, CIVIL, "aid.stopped", day, "'kind':'dibao'"));
-        if (tell_chance(f->dice, 0.3)) /* usually it ends because they earn more */
+        if (gen_chance(f->dice, 0.3)) /* usually it ends because they earn more */
             drain(f, day, DAYS, f->aid);
     }
 }
@@ -133,8 +133,8 @@ void home(struct family *f)
     roof(f);
     money_stops(f);
     /* most families have a well, or a person who can carry water */
-    if (v->dry != 0 && tell_chance(f->dice, f->workers == 0 ? 0.06 : 0.005)) {
-        begin(f, "water", v->dry, v->dry_told);
+    if (v->dry != 0 && gen_chance(f->dice, f->workers == 0 ? 0.06 : 0.005)) {
+        begin(f, "water", v->dry, v->dry_reported);
         lack(f, v->dry + 7 + days(f->dice, 10), v->wet, 1.1, 0.7);
         lack(f, v->dry + MONTH, v->wet, 0.7, 1.1);
     }

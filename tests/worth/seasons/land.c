@@ -6,12 +6,12 @@ const struct product products[PRODUCTS] = {
     {"herb", false, 11},  {"pig", true, 1},        {"cattle", true, 12},
 };
 
-sw_day days(struct tell_dice *d, double median)
+sw_day days(struct gen_dice *d, double median)
 {
-    return (sw_day)tell_lognormal(d, median, 0.65);
+    return (sw_day)gen_lognormal(d, median, 0.65);
 }
 
-sw_day day_in(struct tell_dice *d, enum season season)
+sw_day day_in(struct gen_dice *d, enum season season)
 {
     /* relative likelihood in each month from January, in ninths */
     static const char *const odds[] = {
@@ -21,16 +21,16 @@ sw_day day_in(struct tell_dice *d, enum season season)
     };
 
     for (;;) {
-        sw_day day = DAWN + (sw_day)tell_below(d, DAYS);
+        sw_day day = DAWN + (sw_day)gen_below(d, DAYS);
 
-        if ((int)tell_below(d, 9) < odds[season][sw_civil_of(day).month - 1] - '0')
+        if ((int)gen_below(d, 9) < odds[season][sw_civil_of(day).month - 1] - '0')
             return day;
     }
 }
 
-bool befalls(struct tell_dice *d, double yearly, enum season season, sw_day *day)
+bool befalls(struct gen_dice *d, double yearly, enum season season, sw_day *day)
 {
-    if (!tell_chance(d, yearly * DAYS / YEAR))
+    if (!gen_chance(d, yearly * DAYS / YEAR))
         return false;
     *day = day_in(d, season);
     return true;
@@ -49,14 +49,14 @@ struct bad_time market(struct county *c, uint32_t town, const struct product *p)
     struct bad_time slump = {.only = p};
     double level = 0;
 
-    for (sw_day day = DAWN; day < TELL_END; day += MONTH) {
-        sw_day told = sent(c, FARMS, day);
+    for (sw_day day = DAWN; day < GEN_END; day += MONTH) {
+        sw_day reported = sent(c, FARMS, day);
 
-        level = 0.85 * level + (p == products ? 0.025 : 0.09) * tell_normal(c->dice);
-        tell_event(c->tell, "market.price", TELL_TOWN, town, day, told,
-                   "\"product\":\"%s\",\"change\":%.1f", p->name, 100 * expm1(level));
+        level = 0.85 * level + (p == products ? 0.025 : 0.09) * gen_normal(c->dice);
+        gen_event(c->gen, "market.price", GEN_TOWN, town, day, reported,
+                  "\"product\":\"%s\",\"change\":%.1f", p->name, 100 * expm1(level));
         if (next_sale(p, day) - day < MONTH && -expm1(level) > fmax(0.15, slump.force))
-            slump = (struct bad_time){NULL, p, day, -expm1(level), on_file(told)};
+            slump = (struct bad_time){NULL, p, day, -expm1(level), on_file(reported)};
     }
     return slump;
 }
@@ -64,10 +64,10 @@ struct bad_time market(struct county *c, uint32_t town, const struct product *p)
 static sw_day village_news(struct county *c, const struct village *v, const char *type, sw_day day,
                            const char *data)
 {
-    sw_day told = sent(c, TOWNSHIP, day);
+    sw_day reported = sent(c, TOWNSHIP, day);
 
-    tell_event(c->tell, type, TELL_VILLAGE, v->id, day, told, "%s", data);
-    return on_file(told);
+    gen_event(c->gen, type, GEN_VILLAGE, v->id, day, reported, "%s", data);
+    return on_file(reported);
 }
 
 static void weather(struct county *c, struct village *v)
@@ -83,17 +83,17 @@ static void weather(struct county *c, struct village *v)
     };
 
     for (size_t i = 0; i < SW_COUNTOF(hazards); i++) {
-        struct bad_time b = {.hazard = hazards[i].name, .told = SW_DAY_NEVER};
+        struct bad_time b = {.hazard = hazards[i].name, .reported = SW_DAY_NEVER};
 
         if (!befalls(c->dice, hazards[i].yearly * c->weather, hazards[i].season, &b.day))
             continue;
-        b.force = fmin(0.8, tell_lognormal(c->dice, hazards[i].force, 0.5));
+        b.force = fmin(0.8, gen_lognormal(c->dice, hazards[i].force, 0.5));
         *SW_ADD(v->bad) = b;
-        tell_event(c->tell, "disaster.area", TELL_VILLAGE, v->id, b.day, sent(c, RESCUE, b.day),
-                   "\"kind\":\"%s\",\"affected\":%.0f", b.hazard, 700 * b.force);
+        gen_event(c->gen, "disaster.area", GEN_VILLAGE, v->id, b.day, sent(c, RESCUE, b.day),
+                  "\"kind\":\"%s\",\"affected\":%.0f", b.hazard, 700 * b.force);
         if (strcmp(b.hazard, "hail") == 0)
-            tell_event(c->tell, "disaster.hail", TELL_VILLAGE, v->id, b.day, b.day,
-                       "\"severity\":%.0f", 1 + 5 * b.force);
+            gen_event(c->gen, "disaster.hail", GEN_VILLAGE, v->id, b.day, b.day,
+                      "\"severity\":%.0f", 1 + 5 * b.force);
     }
 }
 
@@ -109,8 +109,8 @@ void village_years(struct county *c, struct village *v)
         village_news(c, v, "farm.controlled", day + days(c->dice, 40), "");
     }
     if (befalls(c->dice, 0.2, COLD, &v->dry)) {
-        v->wet = v->dry + 1 + (sw_day)tell_lognormal(c->dice, 6, 1.2);
-        v->dry_told = village_news(c, v, "water.outage", v->dry, "");
+        v->wet = v->dry + 1 + (sw_day)gen_lognormal(c->dice, 6, 1.2);
+        v->dry_reported = village_news(c, v, "water.outage", v->dry, "");
         village_news(c, v, "water.restored", v->wet, "");
     }
     if (befalls(c->dice, 0.4, RAINS, &day)) {
@@ -123,25 +123,25 @@ void village_years(struct county *c, struct village *v)
 static void spoil(struct family *f, const struct bad_time *b)
 {
     bool price = b->hazard == NULL && b == f->village->bad.at;
-    double share = fmin(1, tell_lognormal(f->dice, b->force, price ? 0.2 : 0.7));
-    double loss = share * f->farm, claimed = tell_lognormal(f->dice, loss, 0.35);
-    bool insured = !price && tell_chance(f->dice, 0.35);
-    sw_day told = b->told, sale = next_sale(f->product, b->day);
+    double share = fmin(1, gen_lognormal(f->dice, b->force, price ? 0.2 : 0.7));
+    double loss = share * f->farm, claimed = gen_lognormal(f->dice, loss, 0.35);
+    bool insured = !price && gen_chance(f->dice, 0.35);
+    sw_day reported = b->reported, sale = next_sale(f->product, b->day);
 
     if (share > 0.25 && b->hazard != NULL)
-        told = news(f, NULL, RESCUE, "disaster.loss", b->day, "'kind':'%s','loss':%.0f", b->hazard,
-                    claimed);
+        reported = news(f, NULL, RESCUE, "disaster.loss", b->day, "'kind':'%s','loss':%.0f",
+                        b->hazard, claimed);
     else if (share > 0.25 && !price)
-        told = news(f, NULL, FARMS, "farm.loss", b->day,
-                    "'amount':%.0f,'kind':'%s','share':%.2f,'insured':%s", claimed,
-                    f->product->animal ? "animal" : "crop", share, insured ? "true" : "false");
-    begin(f, b->hazard != NULL ? "disaster" : "other", b->day, told);
-    pay(f, sale, insured ? 0.6 * loss : loss, told);
+        reported = news(f, NULL, FARMS, "farm.loss", b->day,
+                        "'amount':%.0f,'kind':'%s','share':%.2f,'insured':%s", claimed,
+                        f->product->animal ? "animal" : "crop", share, insured ? "true" : "false");
+    begin(f, b->hazard != NULL ? "disaster" : "other", b->day, reported);
+    pay(f, sale, insured ? 0.6 * loss : loss, reported);
 }
 
 void farm(struct family *f)
 {
-    struct bad_time own = {.force = 0.35, .told = SW_DAY_NEVER};
+    struct bad_time own = {.force = 0.35, .reported = SW_DAY_NEVER};
 
     if (f->farm <= 0)
         return;

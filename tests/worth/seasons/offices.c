@@ -18,10 +18,10 @@ void open_offices(struct county *c)
     for (int i = 0; i < OFFICES; i++) {
         struct habit *h = &c->habits[i];
 
-        h->share = tell_between(c->dice, usual[i].least, usual[i].most);
-        h->delay = tell_lognormal(c->dice, usual[i].delay, 0.4);
+        h->share = gen_between(c->dice, usual[i].least, usual[i].most);
+        h->delay = gen_lognormal(c->dice, usual[i].delay, 0.4);
         h->period = (sw_day)usual[i].period;
-        h->phase = (sw_day)tell_below(c->dice, usual[i].period);
+        h->phase = (sw_day)gen_below(c->dice, usual[i].period);
         h->silent = day_in(c->dice, SLACK);
         h->resumes = h->silent + days(c->dice, 18);
     }
@@ -36,40 +36,40 @@ sw_day sent(struct county *c, enum office by, sw_day day)
     return day >= h->silent && day < h->resumes ? h->resumes : day;
 }
 
-sw_day on_file(sw_day told)
+sw_day on_file(sw_day reported)
 {
-    return told >= TELL_FIRST && told < TELL_END ? told : SW_DAY_NEVER;
+    return reported >= GEN_FIRST && reported < GEN_END ? reported : SW_DAY_NEVER;
 }
 
 sw_day news(struct family *f, const struct member *m, enum office by, const char *type, sw_day day,
             const char *data, ...)
 {
     struct county *c = f->county;
-    enum tell_of of = m != NULL ? TELL_PERSON : TELL_HOUSEHOLD;
+    enum gen_of of = m != NULL ? GEN_PERSON : GEN_HOUSEHOLD;
     uint32_t who = m != NULL ? m->id : f->id;
     /* papers from another province take a month longer */
-    sw_day told = on_file(sent(c, by, m != NULL && m->away ? day + MONTH : day));
+    sw_day reported = on_file(sent(c, by, m != NULL && m->away ? day + MONTH : day));
     char text[DATA_SIZE];
     va_list ap;
 
-    if (told == SW_DAY_NEVER || (m != NULL && day > m->gone) ||
-        !tell_chance(c->dice, c->habits[by].share))
+    if (reported == SW_DAY_NEVER || (m != NULL && day > m->gone) ||
+        !gen_chance(c->dice, c->habits[by].share))
         return SW_DAY_NEVER;
     va_start(ap, data);
     vsnprintf(text, sizeof(text), data, ap);
     va_end(ap);
     for (char *quote = text; (quote = strchr(quote, '\'')) != NULL;)
         *quote = '"';
-    tell_event(c->tell, type, of, who, day, told, "%s", text);
+    gen_event(c->gen, type, of, who, day, reported, "%s", text);
     /* An event may be sent twice, which is not always retracted, or for the wrong person, which
      * is. */
-    if (tell_chance(c->dice, c->slips)) {
-        sw_day again = sent(c, by, told);
-        uint32_t whose = by == INSURER && who % 2 == 0 ? tell_below(c->dice, who) : who;
-        uint32_t twin = tell_event(c->tell, type, of, whose, day, again, "%s", text);
+    if (gen_chance(c->dice, c->slips)) {
+        sw_day again = sent(c, by, reported);
+        uint32_t whose = by == INSURER && who % 2 == 0 ? gen_below(c->dice, who) : who;
+        uint32_t twin = gen_event(c->gen, type, of, whose, day, again, "%s", text);
 
-        if (whose != who || tell_chance(c->dice, 0.5))
-            tell_taken_back(c->tell, twin, sent(c, by, again));
+        if (whose != who || gen_chance(c->dice, 0.5))
+            gen_retraction(c->gen, twin, sent(c, by, again));
     }
-    return told;
+    return reported;
 }

@@ -11,7 +11,7 @@
 
 /* The simulation starts a year before the scored one, so that families begin with debts. */
 enum { YEAR = 365, MONTH = 30, DAYS = 2 * YEAR, MEMBERS = 8, PRODUCTS = 7, DATA_SIZE = 200 };
-#define DAWN          (TELL_END - DAYS)
+#define DAWN          (GEN_END - DAYS)
 #define earlier(a, b) ((sw_day)fmin(a, b)) /* evaluates each argument once */
 
 enum office { INSURER, HEALTH, CIVIL, LABOUR, SCHOOLS, RESCUE, FARMS, TOWNSHIP, OFFICES };
@@ -34,7 +34,7 @@ struct bad_time {
     const struct product *only; /* NULL: all field crops */
     sw_day day;
     double force;
-    sw_day told; /* set only if the area report implicates each grower */
+    sw_day reported; /* set only if the area report implicates each grower */
 };
 
 struct village {
@@ -42,19 +42,19 @@ struct village {
     const struct product *product;
     double wealth;
     SW_ROWS(struct bad_time) bad;
-    sw_day dry, wet, dry_told; /* start and end of a water outage */
+    sw_day dry, wet, dry_reported; /* start and end of a water outage */
 };
 
 struct county {
-    struct tell *tell;
-    struct tell_dice *dice;
+    struct gen *gen;
+    struct gen_dice *dice;
     struct habit habits[OFFICES];
     double wealth, savings, line, prices, weather, layoffs, recorded, error, slips, outspoken;
 };
 
 struct member {
     uint32_t id;
-    struct tell_person is;
+    struct gen_person is;
     int age;
     double earns, frailty;
     sw_day gone;
@@ -69,7 +69,7 @@ struct trouble {
 
 struct entry { /* money spent or not earned; negative for a refund */
     uint32_t trouble;
-    sw_day day, told;
+    sw_day day, reported;
     double yuan;
 };
 
@@ -81,7 +81,7 @@ struct want { /* a lack that is independent of the accounts */
 
 struct family {
     struct county *county;
-    struct tell_dice *dice;
+    struct gen_dice *dice;
     const struct village *village;
     const struct product *product;
     uint32_t id;
@@ -100,16 +100,16 @@ struct family {
  * household. `data` may use ' instead of ". */
 void open_offices(struct county *c);
 sw_day sent(struct county *c, enum office by, sw_day day);
-sw_day on_file(sw_day told);
+sw_day on_file(sw_day reported);
 sw_day news(struct family *f, const struct member *m, enum office by, const char *type, sw_day day,
             const char *data, ...) SW_PRINTF(6, 7);
 #define bare_news(f, m, by, type, day) news(f, m, by, type, day, "%s", "")
 
 /* land.c */
 extern const struct product products[PRODUCTS];
-sw_day days(struct tell_dice *d, double median);
-sw_day day_in(struct tell_dice *d, enum season season);
-bool befalls(struct tell_dice *d, double yearly, enum season season, sw_day *day);
+sw_day days(struct gen_dice *d, double median);
+sw_day day_in(struct gen_dice *d, enum season season);
+bool befalls(struct gen_dice *d, double yearly, enum season season, sw_day *day);
 struct bad_time market(struct county *c, uint32_t town, const struct product *p);
 void village_years(struct county *c, struct village *v);
 void farm(struct family *f);
@@ -120,7 +120,7 @@ void home(struct family *f);
 
 /* books.c. Costs and lacks belong to the trouble that was begun last. */
 void begin(struct family *f, const char *cause, sw_day since, sw_day herald);
-void pay(struct family *f, sw_day day, double yuan, sw_day told);
+void pay(struct family *f, sw_day day, double yuan, sw_day reported);
 void drain(struct family *f, sw_day from, sw_day length, double yearly);
 void idle(struct family *f, struct member *m, sw_day from, sw_day length);
 void lack(struct family *f, sw_day from, sw_day to, double life, double official);

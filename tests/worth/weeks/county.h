@@ -14,10 +14,10 @@ enum definition { LIFE, OFFICIAL, DEFINITIONS };
 enum office { INSURER, HEALTH, CIVIL, LABOUR, SCHOOL, WORKS, POLICE, FARM, BANK, TOWN, OFFICES };
 
 struct county {
-    struct tell *tell;
-    struct tell_dice life, paper; /* separate streams for real events and for their reports */
-    double above_line, reserve;   /* medians: income per head above the line; family reserve */
-    double blank, wrong, slips;   /* shares of blank cells, wrong cells and retracted rows */
+    struct gen *gen;
+    struct gen_dice life, paper; /* separate streams for real events and for their reports */
+    double above_line, reserve;  /* medians: income per head above the line; family reserve */
+    double blank, wrong, slips;  /* shares of blank cells, wrong cells and retracted rows */
     struct {
         double share, delay;
         int batch;     /* days between two lists */
@@ -26,7 +26,7 @@ struct county {
 };
 
 struct news {
-    sw_day day, told; /* either may be SW_DAY_NEVER */
+    sw_day day, reported; /* either may be SW_DAY_NEVER */
 };
 
 struct village {
@@ -39,7 +39,7 @@ struct village {
 
 struct member {
     uint32_t id;
-    struct tell_person is;
+    struct gen_person is;
     int age;
     double earns;
     bool gone, insured, chronic, helpless;
@@ -52,7 +52,7 @@ struct member {
 /* One consequence of a shock: money spent or not earned, or a non-monetary lack. */
 struct burden {
     const char *cause;
-    sw_day since, told; /* the day of the shock; the day this burden was reported */
+    sw_day since, reported; /* the day of the shock; the day this burden was reported */
     int first, weeks;
     double weekly, lack[DEFINITIONS];
 };
@@ -60,7 +60,7 @@ struct burden {
 struct family {
     struct county *county;
     const struct village *village;
-    struct tell_dice *dice;
+    struct gen_dice *dice;
     uint32_t id;
     struct member member[MEMBERS];
     int n, week;
@@ -81,7 +81,7 @@ sw_day say(struct family *f, const struct member *m, enum office o, double seen,
            const char *data, ...) SW_PRINTF(6, 7);
 sw_day say_village(struct county *c, const struct village *v, enum office o, sw_day day,
                    const char *type, const char *data, ...) SW_PRINTF(6, 7);
-void say_over(struct family *f, const struct member *m, enum office o, sw_day told, int weeks,
+void say_over(struct family *f, const struct member *m, enum office o, sw_day reported, int weeks,
               const char *type);
 void enrol(struct family *f);
 
@@ -99,9 +99,9 @@ static inline sw_day later(sw_day a, sw_day b)
     return a > b ? a : b;
 }
 
-static inline int from_to(struct tell_dice *d, int low, int high)
+static inline int from_to(struct gen_dice *d, int low, int high)
 {
-    return low + (int)tell_below(d, (uint32_t)(high - low + 1));
+    return low + (int)gen_below(d, (uint32_t)(high - low + 1));
 }
 
 #endif

@@ -71,14 +71,14 @@ static double weight(const struct family *f, const struct burden *b, enum defini
 /* Fills in the cause of a need, which is the heaviest one, dated by its first significant shock.
  * The need counts as known once half of the whole weight was reported, or the family asked for
  * help. */
-static void explain(const struct family *f, enum definition by, int week, struct tell_need *n)
+static void explain(const struct family *f, enum definition by, int week, struct gen_need *n)
 {
     const struct burden *first = f->burdens.at, *end = first + f->burdens.n;
     double most = 0;
 
     n->known = SW_DAY_NEVER;
     for (const struct burden *a = first; a < end; a++) {
-        double all = 0, told = 0, same = 0, so_far = 0;
+        double all = 0, reported = 0, same = 0, so_far = 0;
 
         if (weight(f, a, by, week) <= 0)
             continue;
@@ -86,12 +86,12 @@ static void explain(const struct family *f, enum definition by, int week, struct
             double w = weight(f, b, by, week), alike = strcmp(a->cause, b->cause) == 0 ? w : 0;
 
             all += w;
-            told += b->told <= a->told ? w : 0;
+            reported += b->reported <= a->reported ? w : 0;
             same += alike;
             so_far += b->since <= a->since ? alike : 0;
         }
-        if (told >= all / 2)
-            n->known = earlier(n->known, a->told);
+        if (reported >= all / 2)
+            n->known = earlier(n->known, a->reported);
         if (so_far >= same / 4 && (same > most || (same == most && a->since < n->since))) {
             most = same;
             n->cause = a->cause;
@@ -110,7 +110,7 @@ void write_truth(const struct family *f, enum definition by)
     const double *strain = f->strain[by];
 
     for (int w = 0; w < f->week; w++) {
-        struct tell_need n = {.household = f->id, .official = by == OFFICIAL};
+        struct gen_need n = {.household = f->id, .official = by == OFFICIAL};
         int turn = w, last = w;
 
         if (strain[w] < 0.5)
@@ -125,8 +125,8 @@ void write_truth(const struct family *f, enum definition by)
         if (n.strain < 1)
             n.strain = fmin(n.strain, 0.99); /* must not be rounded up into need */
         n.without = f->start + 7 * turn;
-        n.until = earlier(f->start + 7 * last + 6, TELL_END - 1);
+        n.until = earlier(f->start + 7 * last + 6, GEN_END - 1);
         explain(f, by, turn, &n);
-        tell_need(f->county->tell, &n);
+        gen_need(f->county->gen, &n);
     }
 }
