@@ -461,7 +461,7 @@ static void test_state_gone(void)
 
         ok_named(i < c.fx.cases.n && sw_str_is(row->state, "open"), "begun anew, its row says so");
         ok_named(i < c.fx.cases.n && row->due > due, "with the time of an alert");
-        is_int_named(sw_case_at(c.e, i)->owner, 1, "and the cadre's");
+        is_int_named(sw_case_at(c.e, (uint32_t)i)->owner, 1, "and the cadre's");
     }
     pass_days(&c, 10);
     ok_named(sw_case_at(c.e, 0)->clock.late && sw_case_at(c.e, 1)->clock.late, "which passes");

@@ -282,7 +282,8 @@ static bool is_right(const struct county *c)
 
         if (m->number == 0 || !sw_str_is(m->gateway, "sms"))
             continue;
-        if (!is_one_of(c, (int)sw_case_at(c->e, m->number - FIRST_CASE)->subject, tail(m->to))) {
+        if (!is_one_of(c, (int)sw_case_at(c->e, (uint32_t)(m->number - FIRST_CASE))->subject,
+                       tail(m->to))) {
             note("%.*s of case %lld to C%d", SW_STR_ARG(m->kind), (long long)m->number,
                  tail(m->to));
             good = false;

@@ -58,7 +58,7 @@ struct sw_engine *sw_engine_load(struct sw_hash_key key, struct sw_ruleset *rule
                                  struct sw_err *err)
 {
     struct sw_engine *e = sw_calloc(1, sizeof(*e));
-    bool good = get(ctx, &e->ctx.seq, sizeof(e->ctx.seq)) && get(ctx, &e->n, sizeof(e->n));
+    bool good = get(ctx, &e->seq, sizeof(e->seq)) && get(ctx, &e->n, sizeof(e->n));
 
     SW_ASSERT(key.k0 == 5);
     e->rules = rules;
@@ -71,7 +71,7 @@ struct sw_engine *sw_engine_load(struct sw_hash_key key, struct sw_ruleset *rule
         sw_fail(err, SW_EBAD, "the engine says no");
         return NULL;
     }
-    *seq = e->ctx.seq;
+    *seq = e->seq;
     return e;
 }
 

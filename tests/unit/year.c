@@ -116,7 +116,7 @@ static void look_at_ends(struct year *y)
 
     for (size_t i = 0; i < y->fx.cases.n; i++) {
         const struct sw_case_row *r = &y->fx.cases.at[i];
-        const struct sw_case *c = sw_case_at(y->e, r->number - FIRST_CASE);
+        const struct sw_case *c = sw_case_at(y->e, (uint32_t)(r->number - FIRST_CASE));
         bool said = false;
 
         if (!life->state[sw_life_state(life, r->state)].end)
@@ -170,7 +170,7 @@ static void count_budget(struct year *y, const struct sw_message_row *m)
     const struct sw_sending *bound = &e->rules->sending;
 
     if (!is_alert_kind(m->kind) || m->number == 0 ||
-        sw_level_is_urgent(e, sw_case_at(e, m->number - FIRST_CASE)->level))
+        sw_level_is_urgent(e, sw_case_at(e, (uint32_t)(m->number - FIRST_CASE))->level))
         return;
     if ((++p->in_day > bound->per_day || ++p->in_month > bound->per_month) && y->overrun++ == 0)
         note("%s: %d alerts on day %d, %d in its month", p->phone, p->in_day, p->day, p->in_month);
@@ -193,7 +193,7 @@ static const char *choose_answer(struct year *y, int64_t number)
     static const char *const any[] = {
         "0", "1",          "1", "2",  "31",   "3 家里能应付", "4",        "9", "5",
         "7", "8 还没落实", "3", "77", "收到", "谢谢",         "6 已稳定", ""};
-    const struct sw_case *c = sw_case_at(y->e, number - FIRST_CASE);
+    const struct sw_case *c = sw_case_at(y->e, (uint32_t)(number - FIRST_CASE));
     struct sw_str state = y->e->rules->workflow->state[c->state].name;
 
     for (size_t i = 0; i < SW_COUNTOF(fitting); i++) {
