@@ -145,7 +145,7 @@ $(B)/tests/crash/shouwangd: $(B)/daemon/main.o $(B)/tests/crash/fault_vfs.o \
 $(B)/tests/crash/kill: $(B)/tests/crash/kill.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
-$(B)/tests/crash/moody: $(B)/tests/crash/moody.o $(B)/libshouwang.a
+$(B)/tests/crash/flaky_gateways: $(B)/tests/crash/flaky_gateways.o $(B)/libshouwang.a
 	$(link) $(LIBS)
 
 # migration_1.sql becomes one C string per line (a single literal could be longer than C allows).
@@ -224,7 +224,7 @@ scenarios := $(wildcard tests/scenario/*.scn)
 scripts := $(wildcard tests/e2e/*.t tests/crash/*.t tests/fuzz/*.t)
 fuzz_prog := $(patsubst %.c,$(B)/%,$(wildcard tests/fuzz/*.c))
 test_prog := $(unit_prog) $(scenario) $(simulation) $(B)/tests/e2e/sink $(B)/tests/e2e/listen $(B)/tests/e2e/rogue \
-             $(B)/tests/crash/moody $(B)/tests/e2e/kannel $(B)/tests/e2e/clock.so $(other)/shouwangd \
+             $(B)/tests/crash/flaky_gateways $(B)/tests/e2e/kannel $(B)/tests/e2e/clock.so $(other)/shouwangd \
              $(B)/tests/crash/shouwangd $(B)/tests/crash/kill $(fuzz_prog)
 
 slow := tests/e2e/worth.t $(simulation) $(addprefix $(B)/tests/unit/,store_faults year record) \
@@ -287,8 +287,8 @@ test-boot:
 	@$(MAKE) -s --no-print-directory deb
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --comments tests/boot/boot.t
 
-soak: all county $(addprefix $(B)/tests/,unit/takeback unit/mutants crash/kill crash/shouwangd e2e/sink e2e/clock.so)
-	$(B)/tests/unit/takeback $${COUNTIES:-3000}
+soak: all county $(addprefix $(B)/tests/,unit/rule_rollback unit/mutants crash/kill crash/shouwangd e2e/sink e2e/clock.so)
+	$(B)/tests/unit/rule_rollback $${COUNTIES:-3000}
 	MUTANTS=10000 $(B)/tests/unit/mutants
 	KILLS=200 EVENTS=20000 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/kill.t
 	KILLS=100 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/kill-shipped-rules.t
@@ -307,12 +307,12 @@ soak: simulate
 
 soak: soak-endpoints
 soak-endpoints: all
-	EVENTS=$${EVENTS:-2000000} KILLS=$${KILLS:-20} SHOUWANG_BUILD=$(abspath $(B)) tests/crash/doors.t
+	EVENTS=$${EVENTS:-2000000} KILLS=$${KILLS:-20} SHOUWANG_BUILD=$(abspath $(B)) tests/crash/endpoints.t
 .PHONY: soak-endpoints
 
 .PHONY: soak-queue bench-queue
 soak: soak-queue
-soak-queue: all $(B)/tests/crash/moody $(B)/tests/e2e/clock.so
+soak-queue: all $(B)/tests/crash/flaky_gateways $(B)/tests/e2e/clock.so
 	SHOUWANG_BUILD=$(abspath $(B)) MESSAGES=20000 CHAOS_KILLS=50 tests/crash/chaos.t
 
 bench-queue: all $(B)/tests/e2e/sink $(B)/tests/e2e/clock.so
@@ -411,14 +411,14 @@ county_prog := $(B)/tests/data/county/county
 $(county_prog): $(call obj,$(wildcard tests/data/county/*.c)) $(B)/libshouwang.a
 	$(link) $(LIBS_pure)
 
-$(B)/tests/unit/county $(B)/tests/unit/year: | $(county_prog)
+$(B)/tests/unit/county_generator $(B)/tests/unit/year: | $(county_prog)
 county: $(county_prog)
 .PHONY: county
 
 # Simulated counties in which the real need is known; see tests/worth/README.md.
 counties := ledger months weeks seasons
 worth_prog := $(B)/tests/worth/live $(counties:%=$(B)/tests/worth/%/county)
-$(counties:%=$(B)/tests/worth/%/county): $(B)/tests/worth/%/county: $(B)/tests/worth/tell.o $(B)/libshouwang.a
+$(counties:%=$(B)/tests/worth/%/county): $(B)/tests/worth/%/county: $(B)/tests/worth/generate.o $(B)/libshouwang.a
 	$(link) $(LIBS_pure)
 $(foreach c,$(counties),$(eval $(B)/tests/worth/$(c)/county: $(call obj,$(wildcard tests/worth/$(c)/*.c))))
 $(B)/tests/worth/live: $(call obj,$(wildcard tests/worth/*.c)) $(B)/libedge.a $(B)/libshouwang.a

@@ -10,7 +10,7 @@ RANDOM=$seed
 echo "# SEED=$seed"
 gateways=" " write_config
 set -- $(free_ports 5)
-"$build/tests/crash/moody" "$seed" "$work/calm" "$@" >"$work/seen.csv" &
+"$build/tests/crash/flaky_gateways" "$seed" "$work/calm" "$@" >"$work/seen.csv" &
 pids="$pids $!"
 { kannel sms "$1"; kannel second "$2"; kannel third "$3"; webhook east "$4"; webhook west "$5"; } >>"$SHOUWANG_CONFIG"
 sed -i 's/timeout_s: [0-9]*/timeout_s: 1/; s/delays_s: \[[^]]*\]/delays_s: [0, 1]/; s/wait_s: [0-9]*/wait_s: 1/' \

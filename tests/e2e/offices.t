@@ -1,6 +1,6 @@
 #!/bin/bash
 # Imports files as offices really send them, through the CLI and a real daemon. Each is either read
-# as intended or rejected with a reason. Single cells are tested in ../unit/offices.c.
+# as intended or rejected with a reason. Single cells are tested in ../unit/import_real_tables.c.
 . "$(dirname "$0")/lib.sh"
 
 write_config

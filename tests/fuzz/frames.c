@@ -2,8 +2,8 @@
  * frames separated by tabs. Each message must get exactly one answer and leave no memory in use.
  * The register, which this feed may not change, must stay the same. The endpoint is the real one,
  * on a loopback port. */
-#include "../unit/part_help.h"
 #include "../unit/ruleset_help.h"
+#include "../unit/service_help.h"
 #include "intake/curve.h"
 #include "intake/zframe.h"
 #include "replay.h"

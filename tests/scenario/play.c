@@ -2,7 +2,7 @@
 #include "play.h"
 #include "../../daemon/store/query_internal.h"
 #include "../tap.h"
-#include "../unit/part_help.h"
+#include "../unit/service_help.h"
 #include "warning.h"
 #include <ftw.h>
 #include <shouwang/base/date.h>

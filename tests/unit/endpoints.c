@@ -3,7 +3,7 @@
  * nothing and must be repeated, and the end of a large message is handled in the next loop
  * iteration. */
 #include "../tap.h"
-#include "part_help.h"
+#include "service_help.h"
 #include <ev.h>
 #include <pthread.h>
 #include <shouwang/base/mem.h>

@@ -2,8 +2,8 @@
  * connections must not delay another feed or connection, or use more than its share of memory. */
 #include "intake/fair_queue.h"
 #include "../tap.h"
-#include "part_help.h"
 #include "ruleset_help.h"
+#include "service_help.h"
 
 enum { CONNECTIONS = 8, EVENTS = 500, TURN = 32, MEMORY = 4 << 20 };
 

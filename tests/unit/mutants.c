@@ -3,7 +3,7 @@
  * refusal must have a reason, and valid input must still be accepted. MUTANTS=n changes the
  * count. */
 #include "../tap.h"
-#include "part_help.h"
+#include "service_help.h"
 #include <ev.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/json.h>

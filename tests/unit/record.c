@@ -2,7 +2,7 @@
  * any removed, added, moved or truncated step. The same log gives the same steps however it is
  * batched. The text of steps can be erased without breaking either hash chain. */
 #include "../../daemon/store/sqlite/sqlite.h"
-#include "part_help.h"
+#include "service_help.h"
 #include "store_fixture.h"
 #include <ev.h>
 #include <shouwang/base/json.h>

@@ -1,6 +1,6 @@
 /* Lists stop at a time limit, but verifying, backing up and loading a county must not. An already
  * expired limit simulates a county that is too large for it. */
-#include "part_help.h"
+#include "service_help.h"
 #include "store/query_internal.h"
 #include "store_fixture.h"
 #include <shouwang/store/record.h>

@@ -3,11 +3,11 @@
  * snapshot and the log. After every input, each open case must have one owner and one timer, each
  * closed case must have an outcome and a reason, and only red alerts may exceed a person's budget.
  * SEED=n repeats a run. */
-#include "../learnt.h"
+#include "../replica.h"
 #include "../tap.h"
 #include "county_help.h"
 #include "snapshot_help.h"
-#include "year_again.h"
+#include "year_restart.h"
 #include <shouwang/base/file.h>
 #include <shouwang/base/mem.h>
 

@@ -3,7 +3,7 @@
 #ifndef WORTH_COUNTY_H
 #define WORTH_COUNTY_H
 
-#include "tell.h"
+#include "generate.h"
 #include <shouwang/base/arena.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/str.h>

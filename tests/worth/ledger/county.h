@@ -9,7 +9,7 @@
 #ifndef WORTH_LEDGER_COUNTY_H
 #define WORTH_LEDGER_COUNTY_H
 
-#include "../tell.h"
+#include "../generate.h"
 
 enum cause {
     HEALTH,

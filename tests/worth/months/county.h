@@ -4,7 +4,7 @@
 #ifndef MONTHS_COUNTY_H
 #define MONTHS_COUNTY_H
 
-#include "../tell.h"
+#include "../generate.h"
 #include <shouwang/base/mem.h>
 
 /* The first year is simulated but not reported, to give incomes, debts and old troubles a

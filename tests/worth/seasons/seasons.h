@@ -4,7 +4,7 @@
 #ifndef WORTH_SEASONS_H
 #define WORTH_SEASONS_H
 
-#include "../tell.h"
+#include "../generate.h"
 #include <math.h>
 #include <shouwang/base/mem.h>
 #include <string.h>

@@ -5,7 +5,7 @@
 #ifndef WORTH_WEEKS_COUNTY_H
 #define WORTH_WEEKS_COUNTY_H
 
-#include "../tell.h"
+#include "../generate.h"
 #include <shouwang/base/mem.h>
 
 enum { WEEKS = 66, MEMBERS = 8 };

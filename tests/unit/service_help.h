@@ -1,7 +1,7 @@
 /* service_help.h - runs a service on its own: rules that alert immediately, hooks that send no
  * messages, and a clock that advances one second per input. */
-#ifndef TESTS_PART_HELP_H
-#define TESTS_PART_HELP_H
+#ifndef TESTS_SERVICE_HELP_H
+#define TESTS_SERVICE_HELP_H
 
 #include "service/rulecheck.h"
 #include <shouwang/service/service.h>

@@ -1,11 +1,11 @@
 /* year_statistics.h - commits a simulated year to a real store, and counts the statistics
  * independently from the engine's effects, to compare them with the store's. */
-#ifndef TESTS_YEAR_BOOKS_H
-#define TESTS_YEAR_BOOKS_H
+#ifndef TESTS_YEAR_STATISTICS_H
+#define TESTS_YEAR_STATISTICS_H
 
 #include "../tap.h"
 #include "engine/rooms.h"
-#include "part_help.h"
+#include "service_help.h"
 #include "store_fixture.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/report/figures.h>

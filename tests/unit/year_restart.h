@@ -1,10 +1,10 @@
 /* year_restart.h - runs a second engine beside an uninterrupted one. It is repeatedly discarded and
  * reloaded from the store, without a snapshot. After every input, both must have the same state and
  * produce the same output. */
-#ifndef TESTS_YEAR_AGAIN_H
-#define TESTS_YEAR_AGAIN_H
+#ifndef TESTS_YEAR_RESTART_H
+#define TESTS_YEAR_RESTART_H
 
-#include "year_books.h"
+#include "year_statistics.h"
 
 enum { COMPARED_EVERY = 20 };
 

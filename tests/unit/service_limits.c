@@ -1,8 +1,8 @@
 /* Tests the service while the disk is full. The backlog must stay bounded, and once the disk
  * recovers, all of it must be in a log that can be replayed. Also tests implausible clocks and
  * input from strangers. */
-#include "part_help.h"
 #include "ruleset_help.h"
+#include "service_help.h"
 #include "store_fixture.h"
 #include <ev.h>
 #include <shouwang/base/mem.h>

@@ -1,6 +1,6 @@
 /* generate.c - writes a simulated county and its ground truth as the files that Shouwang and live.c
  * read. */
-#include "tell.h"
+#include "generate.h"
 #include <errno.h>
 #include <inttypes.h>
 #include <math.h>
