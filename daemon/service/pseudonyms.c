@@ -62,14 +62,14 @@ struct sw_str sw_service_pseudonymise_as(struct sw_service *p, enum sw_text_kind
 {
     struct exceptions exceptions = {p, what, text};
     sw_time now = p->conf.hooks.now(p->conf.hooks.ctx);
-    struct sw_pseudonymiser veil = {
+    struct sw_pseudonymiser options = {
         .key = p->lease.key, .spare = may_stay, .of_person = is_of_person, .ctx = &exceptions};
     struct sw_buf out = {0};
 
     /* The local date may be a day ahead of UTC, and clocks can be wrong. An extra day does no
      * harm. */
-    veil.today = (sw_day)sw_floor_div(now, 86400 * SW_SECOND) + 1;
-    if (sw_veil(&veil, text, &out))
+    options.today = (sw_day)sw_floor_div(now, 86400 * SW_SECOND) + 1;
+    if (sw_veil(&options, text, &out))
         text = sw_arena_str(arena, sw_buf_view(&out));
     sw_buf_free(&out);
     return text;

@@ -17,7 +17,7 @@
 
 /* ---- batches -------------------------------------------------------------------------------- */
 
-static struct batch *take_batch(struct sw_service *p)
+struct batch *sw_service_new_batch(struct sw_service *p)
 {
     struct batch *b = p->spare;
 
@@ -50,10 +50,6 @@ void sw_batch_free(struct batch *b)
     free(b->gaps.at);
     free(b);
 }
-
-#define ADD(rows)                                                                                  \
-    ((rows).at = sw_grow((rows).at, &(rows).cap, (rows).n + 1, sizeof(*(rows).at)),                \
-     &(rows).at[(rows).n++])
 
 static bool has_rows(const struct batch *b)
 {
@@ -107,7 +103,7 @@ static void answer_repeats(struct sw_service *p)
 
     if (b->waiters.n == 0 || p->with_writer > 0)
         return;
-    p->open = take_batch(p);
+    p->open = sw_service_new_batch(p);
     acknowledge(b);
     recycle_batch(p, b);
 }
@@ -140,7 +136,7 @@ void sw_service_flush(struct sw_service *p)
     };
     p->handed_pos = b->commit.new_pos;
     p->with_writer++;
-    p->open = take_batch(p);
+    p->open = sw_service_new_batch(p);
     sw_writer_submit(p->writer, &b->commit, b);
 }
 
@@ -178,7 +174,7 @@ void sw_service_resume_sources(struct sw_service *p)
     const struct sw_source **list = p->turned_away.at;
 
     p->turned_away.at = NULL;
-    p->turned_away.n = p->turned_away.cap = 0;
+    p->turned_away.cap = p->turned_away.n = 0;
     for (size_t i = 0; i < n; i++) {
         if (list[i]->resume != NULL)
             list[i]->resume(list[i]->ctx);
@@ -241,11 +237,11 @@ static void claim_messages(struct sw_service *p, size_t from)
 
     for (size_t i = from; i < b->fx.messages.n; i++) {
         struct sw_outbox_change lease;
-        bool *claimed = ADD(b->claimed);
+        bool *claimed = SW_ADD(b->claimed);
 
         *claimed = p->conf.hooks.claim(p->conf.hooks.ctx, &b->fx.messages.at[i], &lease);
         if (*claimed)
-            *ADD(b->outbox) = lease;
+            *SW_ADD(b->outbox) = lease;
     }
 }
 
@@ -267,7 +263,7 @@ enum sw_verdict sw_service_apply(struct sw_service *p, enum sw_input_kind kind, 
         return verdict;
     p->applied_pos++;
     in.body = sw_arena_str(&b->arena, body);
-    *ADD(b->inputs) = in;
+    *SW_ADD(b->inputs) = in;
     claim_messages(p, messages);
     return verdict;
 }
@@ -299,7 +295,7 @@ static void defer_if_repeated(struct sw_service *p)
             return;
         }
     }
-    *ADD(b->evaluated) = household;
+    *SW_ADD(b->evaluated) = household;
 }
 
 void sw_service_evaluate_deferred(struct sw_service *p)
@@ -318,7 +314,7 @@ static void wait_for_commit(struct sw_service *p, const struct sw_offer *o, enum
     sw_service_note_verdict(p, o, kind);
     if (o->source == NULL || o->source->ack == NULL)
         return;
-    *ADD(p->open->waiters) =
+    *SW_ADD(p->open->waiters) =
         (struct waiter){o->source, o->token, {kind, reason, sw_arena_str(&p->open->arena, text)}};
 }
 
@@ -356,7 +352,7 @@ static void turn_away(struct sw_service *p, const struct sw_source *s)
             return;
     }
     if (s != NULL)
-        *ADD(p->turned_away) = s;
+        *SW_ADD(p->turned_away) = s;
 }
 
 /* Returns true for an event whose sender never learns the outcome, such as one from a
@@ -538,11 +534,12 @@ bool sw_service_drop(struct sw_service *p, const struct sw_offer *o)
 
     if (!has_capacity(p, o))
         return false;
-    *ADD(p->open->rejected) = (struct sw_rejected_row){
+    *SW_ADD(p->open->rejected) = (struct sw_rejected_row){
         .id = o->rejected,
         .ended = sw_service_now(p),
         .note = sw_arena_str(arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, o->body, arena))};
-    *ADD(p->open->waiters) = (struct waiter){o->source, o->token, {SW_ACK_STORED, "", SW_STR("")}};
+    *SW_ADD(p->open->waiters) =
+        (struct waiter){o->source, o->token, {SW_ACK_STORED, "", SW_STR("")}};
     end_offer(p, o);
     return true;
 }
@@ -560,13 +557,13 @@ void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, u
                          &refused);
         b = p->open;
     }
-    row = ADD(b->outbox);
+    row = SW_ADD(b->outbox);
     *row = *c;
     row->message = sw_arena_str(&b->arena, c->message);
     row->detail =
         sw_arena_str(&b->arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, c->detail, &b->arena));
     if (token != 0)
-        *ADD(b->tokens) = token;
+        *SW_ADD(b->tokens) = token;
     sw_service_flush_if_sync(p);
 }
 
@@ -575,11 +572,6 @@ void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, u
 struct sw_writer_events sw_service_writer_events(struct sw_service *p)
 {
     return (struct sw_writer_events){p, on_committed, on_trouble, sw_service_before_commit};
-}
-
-struct batch *sw_service_new_batch(struct sw_service *p)
-{
-    return take_batch(p);
 }
 
 const struct sw_engine *sw_service_engine(const struct sw_service *p)

@@ -10,12 +10,6 @@
 
 enum { PIPELINE = 2 }; /* batches the writer may hold: one being committed and one queued */
 
-#define ROWS(type)                                                                                 \
-    struct {                                                                                       \
-        type *at;                                                                                  \
-        size_t n, cap;                                                                             \
-    }
-
 struct waiter {
     const struct sw_source *source;
     uint64_t token;
@@ -31,20 +25,20 @@ struct batch {
     struct sw_commit commit;
     struct sw_arena arena; /* holds the strings of the rows below */
     struct sw_effects fx;
-    ROWS(struct sw_input) inputs;
-    ROWS(struct sw_outbox_change) outbox;
-    ROWS(struct sw_rejected_row) rejected;
-    ROWS(struct waiter) waiters;
-    ROWS(uint64_t) tokens;
-    ROWS(uint32_t) evaluated; /* households that events of this batch have evaluated */
-    bool defers;              /* some households are to be evaluated when the batch ends */
-    ROWS(bool) claimed;       /* per message in `fx`: delivery has already leased it */
-    ROWS(struct sw_bundle_row) bundles;
+    SW_ROWS(struct sw_input) inputs;
+    SW_ROWS(struct sw_outbox_change) outbox;
+    SW_ROWS(struct sw_rejected_row) rejected;
+    SW_ROWS(struct waiter) waiters;
+    SW_ROWS(uint64_t) tokens;
+    SW_ROWS(uint32_t) evaluated; /* households that events of this batch have evaluated */
+    bool defers;                 /* some households are to be evaluated when the batch ends */
+    SW_ROWS(bool) claimed;       /* per message in `fx`: delivery has already leased it */
+    SW_ROWS(struct sw_bundle_row) bundles;
     struct sw_purge purge;
     bool purges;
-    ROWS(struct sw_activation) activations;
-    ROWS(struct sw_gaps_row) gaps; /* filled in when the batch goes to the writer */
-    bool has_gaps;                 /* the gaps of some publisher changed in this batch */
+    SW_ROWS(struct sw_activation) activations;
+    SW_ROWS(struct sw_gaps_row) gaps; /* filled in when the batch goes to the writer */
+    bool has_gaps;                    /* the gaps of some publisher changed in this batch */
     int64_t
         /* If not 0, case numbers below this one are reserved in the marks file before the
          * commit. */
@@ -95,11 +89,11 @@ struct sw_service {
     bool must_reload;           /* replace the engine as soon as no batch is outstanding */
     char *erase_order;          /* body of the erasure order that is waiting, or NULL */
     struct sw_offer erase_offer;
-    ROWS(const struct sw_source *) turned_away;
+    SW_ROWS(const struct sw_source *) turned_away;
     struct sw_service_counts counts;
-    ROWS(struct reject_rate) reject_rates;
-    ROWS(struct sw_feed_counts) feeds;
-    ROWS(struct gaps) gaps;
+    SW_ROWS(struct reject_rate) reject_rates;
+    SW_ROWS(struct sw_feed_counts) feeds;
+    SW_ROWS(struct gaps) gaps;
     /* holds the names of feeds and publishers in the three arrays above */
     struct sw_arena names;
     struct sw_arena offer; /* scratch memory for the offer being processed */

@@ -59,6 +59,13 @@ enum sw_code sw_use_end(struct sw_use *u, struct sw_err *err)
     return u->backend->end(u, err);
 }
 
+enum sw_code sw_cursor_finish(struct sw_use *u, enum sw_code rc, struct sw_err *err)
+{
+    enum sw_code end = sw_use_end(u, rc == SW_OK ? err : NULL);
+
+    return rc == SW_OK ? end : rc;
+}
+
 enum sw_code sw_cursor_run(struct sw_use *u, struct sw_err *err)
 {
     while (sw_use_row(u)) {}

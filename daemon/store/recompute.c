@@ -118,7 +118,6 @@ enum sw_code sw_query_recompute(struct sw_query *q,
     struct sw_replay log = {.q = q, .err = err, .each = on_input, .ctx = &r};
     struct sw_step_row s;
     int64_t position;
-    enum sw_code end;
     enum sw_code rc = sw_query_begin(q, err);
 
     if (rc == SW_OK)
@@ -133,8 +132,8 @@ enum sw_code sw_query_recompute(struct sw_query *q,
     rc = sw_replay_run(&log);
     if (rc == SW_OK && !r.stop && next_stored(&r, &position, &s))
         wrong(&r, position, s.number, _("the log does not bring about this step"));
-    end = sw_use_end(&r.stored, rc == SW_OK ? err : NULL);
+    rc = sw_cursor_finish(&r.stored, rc, err);
     sw_query_end(q);
     sw_engine_free(log.engine);
-    return rc == SW_OK ? end : rc;
+    return rc;
 }

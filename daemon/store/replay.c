@@ -151,7 +151,6 @@ enum sw_code sw_replay_run(struct sw_replay *r)
 {
     struct sw_use u = sw_query_scan(r->q, QUERY_LOG);
     enum sw_code rc = SW_OK;
-    enum sw_code end;
     bool more = true;
     struct sw_input in;
 
@@ -164,12 +163,9 @@ enum sw_code sw_replay_run(struct sw_replay *r)
         in = sw_get_input(&u);
         rc = apply(r, &in, &more);
     }
-    end = sw_use_end(&u, rc == SW_OK ? r->err : NULL);
-    rc = rc == SW_OK ? end : rc;
-    if (r->facts_only) {
-        end = sw_use_end(&r->events, rc == SW_OK ? r->err : NULL);
-        rc = rc == SW_OK ? end : rc;
-    }
+    rc = sw_cursor_finish(&u, rc, r->err);
+    if (r->facts_only)
+        rc = sw_cursor_finish(&r->events, rc, r->err);
     sw_effects_free(&r->fx);
     return rc;
 }

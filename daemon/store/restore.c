@@ -33,13 +33,9 @@ static void take_time(void *ctx, const struct sw_input *in)
 
 static enum sw_code read_until(struct sw_query *q, sw_time *until, struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_END);
-    int64_t end = 0;
-    enum sw_code rc;
+    int64_t end;
+    enum sw_code rc = sw_query_pos(q, &end, err);
 
-    while (sw_use_row(&u))
-        end = sw_get_int(&u);
-    rc = sw_use_end(&u, err);
     *until = 0;
     return rc == SW_OK && end > 0 ? sw_query_input(q, end, take_time, until, err) : rc;
 }

@@ -426,8 +426,7 @@ static void check_cases(struct verify *v)
 
         check_case(v, &c);
     }
-    if (sw_use_end(&u, v->rc == SW_OK ? v->err : NULL) != SW_OK && v->rc == SW_OK)
-        v->rc = v->err->code;
+    v->rc = sw_cursor_finish(&u, v->rc, v->err);
     for (size_t i = 0; v->rc == SW_OK && i < v->cases; i++) {
         if (v->case_state[i].row[0] != '\0' && v->case_state[i].row[64] == '\0')
             wrong(v, 0, (int64_t)i, _("the case is gone"));

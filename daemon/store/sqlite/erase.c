@@ -136,7 +136,6 @@ static enum sw_code redact_row_digest(struct eraser *g, int64_t number)
 {
     struct sw_use u = sw_db_cursor(&g->db, CASE_LAST);
     enum sw_code rc = SW_OK;
-    enum sw_code end;
 
     sw_put_int(&u, number);
     if (sw_use_row(&u)) {
@@ -144,8 +143,7 @@ static enum sw_code redact_row_digest(struct eraser *g, int64_t number)
 
         rc = set_redacted(g, STEP_SET, id, sw_get_str(&u));
     }
-    end = sw_use_end(&u, rc == SW_OK ? g->err : NULL);
-    return rc == SW_OK ? end : rc;
+    return sw_cursor_finish(&u, rc, g->err);
 }
 
 static enum sw_code redact_case(struct eraser *g, struct sw_use *u)
@@ -207,15 +205,13 @@ static enum sw_code scan_table(struct eraser *g, size_t table)
 {
     struct sw_use u = sw_db_cursor(&g->db, (int)tables[table].rows);
     enum sw_code rc = SW_OK;
-    enum sw_code end;
 
     if (tables[table].rows != TASKS && tables[table].rows != REFUSED &&
         tables[table].rows != REPLIES)
         sw_put_str(&u, g->f->households);
     while (rc == SW_OK && sw_use_row(&u))
         rc = tables[table].redact(g, &u);
-    end = sw_use_end(&u, rc == SW_OK ? g->err : NULL);
-    return rc == SW_OK ? end : rc;
+    return sw_cursor_finish(&u, rc, g->err);
 }
 
 /* ---- persisted decisions -------------------------------------------------------------------- */
@@ -307,13 +303,9 @@ static void drop_older(const struct sw_db *db)
 
 enum sw_code sw_store_erase(struct sw_db *db, const struct sw_store_erasure *f, struct sw_err *err)
 {
-    sqlite3_stmt *stmt[STATEMENTS] = {NULL};
-    struct eraser g = {.db = *db, .f = f, .err = err};
+    struct eraser g = {.db = sw_db_view(db, statements, STATEMENTS), .f = f, .err = err};
     enum sw_code rc = SW_OK;
 
-    g.db.text = statements;
-    g.db.stmt = stmt;
-    g.db.n = STATEMENTS;
     for (int text = NOTICES; rc == SW_OK && text <= SALTS; text++) {
         struct sw_use u = sw_db_cursor(&g.db, text);
 
@@ -328,8 +320,7 @@ enum sw_code sw_store_erase(struct sw_db *db, const struct sw_store_erasure *f, 
         rc = sw_store_check_erasure(db, f, err);
     if (rc == SW_OK)
         drop_older(db);
-    for (size_t i = 0; i < STATEMENTS; i++)
-        sqlite3_finalize(stmt[i]);
+    sw_db_end_view(&g.db);
     sw_buf_free(&g.rest);
     return rc;
 }

@@ -81,7 +81,6 @@ static enum sw_code purge_log(struct sw_db *db, struct sw_purge *w, struct sw_er
     struct sw_use u = sw_db_cursor(db, OLD);
     sw_time newest = newest_of(w);
     enum sw_code rc = SW_OK;
-    enum sw_code end;
     int n = 0;
 
     sw_put_int(&u, w->after);
@@ -103,8 +102,7 @@ static enum sw_code purge_log(struct sw_db *db, struct sw_purge *w, struct sw_er
         }
     }
     w->done = n < SLICE;
-    end = sw_use_end(&u, rc == SW_OK ? err : NULL);
-    return rc == SW_OK ? end : rc;
+    return sw_cursor_finish(&u, rc, err);
 }
 
 /* ---- cases ---------------------------------------------------------------------------------- */
@@ -131,7 +129,6 @@ static enum sw_code blank_case(struct sw_db *db, const struct sw_purge *w, int64
 {
     struct sw_use u = sw_db_cursor(db, MESSAGES_SET);
     enum sw_code rc;
-    enum sw_code end;
 
     sw_put_int(&u, number);
     rc = sw_cursor_run(&u, err);
@@ -142,15 +139,13 @@ static enum sw_code blank_case(struct sw_db *db, const struct sw_purge *w, int64
 
         rc = set_redacted(db, w, STEP_SET, id, sw_get_str(&u), err);
     }
-    end = sw_use_end(&u, rc == SW_OK ? err : NULL);
-    return rc == SW_OK ? end : rc;
+    return sw_cursor_finish(&u, rc, err);
 }
 
 static enum sw_code redact_cases(struct sw_db *db, struct sw_purge *w, struct sw_err *err)
 {
     struct sw_use u = sw_db_cursor(db, CASES);
     enum sw_code rc = SW_OK;
-    enum sw_code end;
     int n = 0;
 
     sw_put_int(&u, w->cases);
@@ -164,8 +159,7 @@ static enum sw_code redact_cases(struct sw_db *db, struct sw_purge *w, struct sw
             rc = set_redacted(db, w, CASE_SET, number, sw_get_str(&u), err);
     }
     w->done = n < SLICE_CASES;
-    end = sw_use_end(&u, rc == SW_OK ? err : NULL);
-    return rc == SW_OK ? end : rc;
+    return sw_cursor_finish(&u, rc, err);
 }
 
 /* ---- one slice ------------------------------------------------------------------------------ */
@@ -195,14 +189,10 @@ static enum sw_code drop_others(struct sw_db *db, struct sw_purge *w, struct sw_
 
 enum sw_code sw_store_purge(struct sw_db *db, struct sw_purge *w, struct sw_err *err)
 {
-    sqlite3_stmt *stmt[STATEMENTS] = {NULL};
-    struct sw_db own = *db;
+    struct sw_db own = sw_db_view(db, statements, STATEMENTS);
     int64_t from_log;
     enum sw_code rc;
 
-    own.text = statements;
-    own.stmt = stmt;
-    own.n = STATEMENTS;
     w->deleted = 0;
     rc = purge_log(&own, w, err);
     from_log = w->deleted;
@@ -218,7 +208,6 @@ enum sw_code sw_store_purge(struct sw_db *db, struct sw_purge *w, struct sw_err 
     }
     if (rc == SW_OK && w->done && w->cases != 0)
         rc = redact_cases(&own, w, err);
-    for (size_t i = 0; i < STATEMENTS; i++)
-        sqlite3_finalize(stmt[i]);
+    sw_db_end_view(&own);
     return rc;
 }

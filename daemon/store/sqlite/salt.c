@@ -171,14 +171,10 @@ static enum sw_code salt_end(struct salter *s)
 
 enum sw_code sw_store_salt_steps(struct sw_db *db, struct sw_err *err)
 {
-    sqlite3_stmt *stmt[SALTING_TEXTS] = {NULL};
-    struct salter s = {.db = *db, .id = INT64_MIN, .err = err};
+    struct salter s = {.db = sw_db_view(db, salting, SALTING_TEXTS), .id = INT64_MIN, .err = err};
     bool more = true;
     enum sw_code rc;
 
-    s.db.text = salting;
-    s.db.stmt = stmt;
-    s.db.n = SALTING_TEXTS;
     rc = salt_cases(&s);
     while (rc == SW_OK && more)
         rc = salt_next(&s, &more);
@@ -188,8 +184,7 @@ enum sw_code sw_store_salt_steps(struct sw_db *db, struct sw_err *err)
         sw_log(SW_LOG_WARN, "store",
                "the record of cases was not as it was written: shouwang verify names the steps",
                "seals=%lld", (long long)s.mismatches);
-    for (size_t i = 0; i < SALTING_TEXTS; i++)
-        sqlite3_finalize(stmt[i]);
+    sw_db_end_view(&s.db);
     free(s.cases);
     return rc;
 }

@@ -50,8 +50,7 @@ static enum sw_code read_some(struct sw_store *s, int *n, struct sw_err *err)
     char *sql = sqlite3_mprintf("SELECT rowid, * FROM \"%w\" WHERE rowid > ?1 ORDER BY 1 LIMIT %d",
                                 s->scrub.table, SCRUB_ROWS);
     const char *text = sql;
-    sqlite3_stmt *stmt = NULL;
-    struct sw_db db = {s->db.handle, s->db.path, &text, NULL, &stmt, 1};
+    struct sw_db db = sw_db_view(&s->db, &text, 1);
     struct sw_use u = sw_db_cursor(&db, 0);
     int64_t gaps_until = INT64_MAX;
     bool good = true;
@@ -68,7 +67,7 @@ static enum sw_code read_some(struct sw_store *s, int *n, struct sw_err *err)
     }
     if (rc == SW_OK)
         rc = sw_use_end(&u, err);
-    sqlite3_finalize(stmt);
+    sw_db_end_view(&db);
     sqlite3_free(sql);
     return good ? rc : SW_EBAD;
 }

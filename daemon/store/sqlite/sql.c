@@ -91,6 +91,18 @@ void sw_db_close(struct sw_db *db)
     *db = (struct sw_db){0};
 }
 
+struct sw_db sw_db_view(const struct sw_db *db, const char *const *text, size_t n)
+{
+    return (struct sw_db){db->handle, db->path, text, NULL, sw_calloc(n, sizeof(*db->stmt)), n};
+}
+
+void sw_db_end_view(struct sw_db *view)
+{
+    for (size_t i = 0; i < view->n; i++)
+        sqlite3_finalize(view->stmt[i]);
+    free(view->stmt);
+}
+
 enum sw_code sw_db_exec(struct sw_db *db, const char *sql, struct sw_err *err)
 {
     int rc = sqlite3_exec(db->handle, sql, NULL, NULL, NULL);

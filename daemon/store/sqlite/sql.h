@@ -33,6 +33,11 @@ enum sw_code sw_db_open(struct sw_db *db, const char *path, int flags, char **te
                         struct sw_err *err);
 /* Finalises the statements, closes the connection and zeroes *db. */
 void sw_db_close(struct sw_db *db);
+/* Returns a view of the connection `db` that has its own `n` statements, `text`. Both must outlive
+ * the view, which is released with sw_db_end_view(). */
+struct sw_db sw_db_view(const struct sw_db *db, const char *const *text, size_t n);
+/* Finalises the statements of a view. The connection stays open. */
+void sw_db_end_view(struct sw_db *view);
 /* Runs SQL statements once, ignoring any rows. */
 enum sw_code sw_db_exec(struct sw_db *db, const char *sql, struct sw_err *err);
 /* Runs a query once, and sets *out to the integer in the first column of its first row. A query

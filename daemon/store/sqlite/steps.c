@@ -181,16 +181,12 @@ static enum sw_code seal_next(struct sw_db *db, int64_t *id, struct sw_record_he
 
 enum sw_code sw_store_seal_steps(struct sw_db *db, struct sw_err *err)
 {
-    struct sw_db own = *db; /* the store's connection, with this file's statements */
+    struct sw_db own = sw_db_view(db, sealing, SEALING_TEXTS);
     struct sw_record_head head = {0};
-    sqlite3_stmt *stmt[SEALING_TEXTS] = {NULL};
     struct sw_use u;
     int64_t id = 0;
     enum sw_code rc;
 
-    own.text = sealing;
-    own.stmt = stmt;
-    own.n = SEALING_TEXTS;
     do {
         rc = seal_next(&own, &id, &head, err);
     } while (rc == SW_OK && id != 0);
@@ -200,7 +196,6 @@ enum sw_code sw_store_seal_steps(struct sw_db *db, struct sw_err *err)
         sw_put_seal(&u, &head.link);
         rc = sw_cursor_run(&u, err);
     }
-    for (size_t i = 0; i < SEALING_TEXTS; i++)
-        sqlite3_finalize(stmt[i]);
+    sw_db_end_view(&own);
     return rc;
 }

@@ -122,6 +122,9 @@ double sw_get_real(struct sw_use *u);
 struct sw_str sw_get_str(struct sw_use *u);
 /* Ends the cursor and returns the first error that occurred on it, or SW_OK. `err` may be NULL. */
 enum sw_code sw_use_end(struct sw_use *u, struct sw_err *err);
+/* Ends the cursor after a loop over its rows that gave the result `rc`. Returns `rc` and leaves
+ * *err unchanged if that is an error; otherwise acts like sw_use_end(). */
+enum sw_code sw_cursor_finish(struct sw_use *u, enum sw_code rc, struct sw_err *err);
 /* Runs the statement to completion, ignoring any rows, and ends the cursor like sw_use_end(). */
 enum sw_code sw_cursor_run(struct sw_use *u, struct sw_err *err);
 
