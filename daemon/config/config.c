@@ -45,14 +45,14 @@ static const struct sw_key intake_keys[] = {
      SW_LIST_TO(SW_CONFIG_ENDPOINTS, SW_MAP(secure_map))},
     {"sub", N_("publishers that we subscribe to, without acknowledgement"),
      SW_LIST_TO(SW_CONFIG_ENDPOINTS, SW_MAP(sub_map))},
-    {"pub", N_("addresses where other systems may subscribe to where cases stand"),
+    {"pub", N_("addresses where other systems may subscribe to case updates"),
      SW_LIST_TO(SW_CONFIG_ENDPOINTS, SW_TEXT)},
     {"group", N_("members of this group may connect to addresses that begin with ipc://"),
      SW_FILLED},
     {"credit", N_("events a publisher may have unanswered"), SW_INT(100, 1000000),
      SW_INTO(sw_config, credit), .usual = "4000"},
-    {"memory", N_("MiB that a door may hold of what has come and is not taken yet"),
-     SW_INT(8, 4096), SW_INTO(sw_config, memory), .usual = "64"},
+    {"memory", N_("MiB of received input that an endpoint may buffer"), SW_INT(8, 4096),
+     SW_INTO(sw_config, memory), .usual = "64"},
     {"feeds", N_("by what each feed of schema.yaml is known: keys, tokens, certificates"),
      SW_MAP(sw_credentials_keys)},
     {"allow_plain", N_("true: ports of this machine may be used without encryption or password"),
@@ -207,7 +207,7 @@ static void check_bound(struct loader *l, const struct sw_yaml *list, const char
                         SW_STR_ARG(y->text), _(risk));
         else if (!sw_door_is_guarded(y->text))
             sw_diag_add(l->diag, SW_WARNING, y->at,
-                        _("whoever reaches %.*s can %s; ipc:// admits one group only"),
+                        _("anyone who can reach %.*s can %s; ipc:// admits one group only"),
                         SW_STR_ARG(y->text), _(risk));
     }
 }
@@ -275,8 +275,8 @@ static void read_address(struct loader *l, const struct sw_yaml *y)
                       "unusual port"));
     else if (!has_tls && strcmp(l->c->pages.host[0], "127.0.0.1") != 0)
         sw_diag_add(l->diag, SW_WARNING, y->at,
-                    _("without https, whoever is on the way reads about households and can answer "
-                      "as a cadre"));
+                    _("without https, anyone on the network path can read about households and "
+                      "answer as a cadre"));
 }
 
 static void read_pages(struct loader *l, const struct sw_yaml *map)

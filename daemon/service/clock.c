@@ -225,8 +225,8 @@ bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time 
     struct sw_envelope env;
 
     if (!o->backfill && sw_engine_in_history(p->engine)) {
-        sw_service_later(
-            p, o, _("the county's history is being told; live inputs are taken when it has ended"));
+        sw_service_later(p, o,
+                         _("backfill is in progress; live inputs are accepted when it has ended"));
         return false;
     }
     if (!ask_clock(p, o, now))
@@ -234,7 +234,7 @@ bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time 
     if (!o->backfill)
         return true;
     if (!sw_engine_in_history(p->engine) && sw_engine_day(p->engine) != SW_DAY_NEVER) {
-        sw_service_later(p, o, _("history can only be told to a county that has not gone live"));
+        sw_service_later(p, o, _("backfill is possible only before the county has gone live"));
         return false;
     }
     if (sw_envelope_read(arena, o->body, &env, &refused.err) != SW_ACCEPTED) {
@@ -246,7 +246,7 @@ bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time 
         /* Accepting it would move the county's time into the future permanently. */
         refused.why = SW_REFUSED_BAD_DATE;
         sw_fail(&refused.err, SW_EINVALID,
-                _("a history is told of the past: recordedtime lies ahead"));
+                _("backfill events must lie in the past, but recordedtime is in the future"));
         sw_service_reject(p, o, &refused);
         return false;
     }

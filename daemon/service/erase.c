@@ -168,7 +168,7 @@ static enum sw_code carry_out_erasure(struct sw_service *p, struct sw_erasure *x
     if (!is_registered)
         SW_ASSERT(sw_engine_learn(p->engine, &in));
     p->pos = p->handed_pos = p->applied_pos = in.seq;
-    sw_log(SW_LOG_INFO, "store", "somebody was erased", "input=%lld", (long long)in.seq);
+    sw_log(SW_LOG_INFO, "store", "an erasure was carried out", "input=%lld", (long long)in.seq);
     return rc;
 }
 
@@ -197,7 +197,7 @@ static enum sw_code with_writer_stopped(struct sw_service *p, struct sw_erasure 
     p->writer =
         sw_writer_start(p->conf.loop, p->conf.backend, p->handle, sw_service_writer_events(p));
     if (rc == SW_OK && x == NULL)
-        sw_log(SW_LOG_INFO, "store", "what is kept no more is forgotten", "rows=%lld",
+        sw_log(SW_LOG_INFO, "store", "expired data was purged", "rows=%lld",
                (long long)p->purged_rows);
     if (rc == SW_OK) {
         p->purged_rows = 0;

@@ -77,7 +77,7 @@ static void log_upgrade(struct sw_service *p)
     if (sw_engine_is_own(p->engine, &last) || p->pos == 0)
         return;
     sw_buf_printf(&body, "%s %s", sw_program, sw_version);
-    sw_log(SW_LOG_INFO, "store", "another program goes on", "before=%s now=%s", last, sw_version);
+    sw_log(SW_LOG_INFO, "store", "the program was upgraded", "before=%s now=%s", last, sw_version);
     sw_service_apply_own(p, SW_IN_PROGRAM, sw_service_now(p), sw_buf_view(&body));
     sw_buf_free(&body);
 }

@@ -65,8 +65,7 @@ static void begin_rebuild(struct sw_service *p)
     r->replay = (struct sw_replay){.err = &r->err, .each = should_continue, .ctx = r};
     r->rc = sw_query_open(&r->replay.q, p->conf.where, &r->err);
     if (r->rc != SW_OK) {
-        sw_log(SW_LOG_WARN, "store", "memory keeps what the log forgot", "error=\"%s\"",
-               r->err.text);
+        sw_log(SW_LOG_WARN, "store", "purged data stays in memory", "error=\"%s\"", r->err.text);
         free_rebuild(r);
         return;
     }

@@ -62,10 +62,9 @@ enum sw_code sw_key_read(const char *file, const char fingerprint[SW_FINGERPRINT
     enum sw_code rc;
 
     if (file == NULL)
-        return sw_fail(
-            err, SW_EBAD,
-            _("the key of database %s is in a file of its own, and it is not said which"),
-            database);
+        return sw_fail(err, SW_EBAD,
+                       _("the key of database %s is in a separate file, but no key file was given"),
+                       database);
     rc = read_file(file, fingerprint, key, err);
     if (rc != SW_ENOTFOUND)
         return rc;

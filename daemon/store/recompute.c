@@ -89,9 +89,8 @@ static enum sw_code check_whole(struct sw_query *q, struct sw_err *err)
         rc = sw_query_erased(q, 0, count_erased, &n, err);
     if (rc == SW_OK && n > 0)
         rc = sw_fail(err, SW_ENOTFOUND,
-                     _("the steps were not compared with the log: it has not everything any more, "
-                       "for somebody was erased or the time was over for which events are kept; "
-                       "the record proves the steps"));
+                     _("the steps were not compared with the log: erasure or retention has removed "
+                       "some of it; the record proves the steps"));
     return rc;
 }
 

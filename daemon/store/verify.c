@@ -408,7 +408,7 @@ static void check_case(struct verify *v, const struct sw_case_row *c)
     char digest[65];
 
     if (k == NULL || memcmp(&k->hash, &none, sizeof(none)) == 0) {
-        wrong(v, 0, c->number, _("no step tells of this case"));
+        wrong(v, 0, c->number, _("this case has no steps"));
         return;
     }
     sw_case_row_digest(c, digest);

@@ -28,14 +28,14 @@ out=$(event f1 house.inspect household/H100421 '{"grade":"D"}' \
     ',"time":"2026-01-10T10:00:00+08:00","recordedtime":"2100-01-10T10:00:00+08:00"' |
     shouwang publish --history - 2>&1)
 is $? 1 "what was recorded in the future is refused"
-like "$out" "recordedtime lies ahead" "with a reason"
+like "$out" "recordedtime is in the future" "with a reason"
 status_day=$(status_of .county.day)
 ok $((${status_day%%-*} > $(county_date +%Y))) "and does not take the county's clock along"
 
 event l1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":9000}' |
     shouwang publish - >"$work/live.out" 2>&1 &
 live_pid=$!
-wait_for grep -q "waiting: the county's history is being told" "$work/live.out"
+wait_for grep -q "waiting: backfill is in progress" "$work/live.out"
 ok $? "a live publisher waits and is told why"
 is "$(db 'select count(*) from message')" 0 "nobody is messaged about the past"
 shouwang history end

@@ -15,20 +15,20 @@ listen() { # listen ADDRESS GROUP
 bill='{"person":"P1","kind":"inpatient","self_paid":60}'
 
 # ---- a port --------------------------------------------------------------------------------------
-like "$(shouwang check config)" "whoever reaches tcp://127.0.0.1:$router_port can report as any department" \
+like "$(shouwang check config)" "anyone who can reach tcp://127.0.0.1:$router_port can report as any department" \
     "a port lets in anybody, says check config"
 with() { # with KEY ADDRESS: prints the output of check config for that setting
     sed "s#$1: \[[^]]*#$1: [\"$2\"#" "$SHOUWANG_CONFIG" >"$work/other.yaml"
     shouwang --config "$work/other.yaml" check config
 }
-like "$(with pub tcp://127.0.0.1:7702)" "whoever reaches tcp://127.0.0.1:7702 can hear" "also where cases are told"
+like "$(with pub tcp://127.0.0.1:7702)" "anyone who can reach tcp://127.0.0.1:7702 can hear" "also where cases are told"
 for key in router pub; do
     out=$(with $key "tcp://*:7411")
     is $? 1 "$key: other machines are not let in by the way"
     like "$out" "set intake: allow_remote: true" "but by a word of its own"
 done
 start_daemon
-like "$(cat "$work/daemon.log")" "whoever reaches tcp://127.0.0.1:$router_port" "so does the daemon's log"
+like "$(cat "$work/daemon.log")" "anyone who can reach tcp://127.0.0.1:$router_port" "so does the daemon's log"
 is "$(shouwang status 2>&1 >/dev/null)" "" "not each command"
 stop_daemon
 

@@ -397,7 +397,7 @@ enum sw_code sw_store_commit(void *handle, const struct sw_commit *c, struct sw_
     enum sw_code rc = check_commit(c, err);
 
     if (rc == SW_OK && s->stopped)
-        rc = sw_fail(err, SW_EIO, _("database %s has failed before; open it anew"), s->db.path);
+        rc = sw_fail(err, SW_EIO, _("database %s has failed before; open it again"), s->db.path);
     if (rc == SW_OK && s->wal >= s->checkpoint_at)
         rc = sw_store_checkpoint(s, err);
     /* the WAL may have space even if the checkpoint had none */

@@ -60,7 +60,7 @@ static const char *const salts_8[] = {
 static const char *const decisions_9[] = {
     "ALTER TABLE part ADD COLUMN n_program INTEGER NOT NULL DEFAULT 0;\n", NULL};
 
-static const char *const notices_10[] = {"-- who was told of a case: kept.c\n", NULL};
+static const char *const notices_10[] = {"-- notices for all notified cadres: persisted.c\n", NULL};
 
 /* Supports sending a correction to each person notified of a retracted alert, and holding back
  * floods of tasks. */
@@ -123,7 +123,7 @@ static enum sw_code make_identity(struct sw_db *db, struct sw_err *err)
     return rc;
 }
 
-static const char *const votes_14[] = {"-- who was asked, and what they said: kept.c\n", NULL};
+static const char *const votes_14[] = {"-- informants and their votes: persisted.c\n", NULL};
 
 static const char *const live_15[] = {
     "CREATE TABLE IF NOT EXISTS trace (\n", /* audit records of the pages: sw_trace_row */
@@ -170,7 +170,8 @@ static enum sw_code add_columns_15(struct sw_db *db, struct sw_err *err)
     return rc;
 }
 
-static const char *const safeguards_16[] = {"-- the tables and columns of 0.3.0: kept.c\n", NULL};
+static const char *const safeguards_16[] = {"-- the tables and columns of 0.3.0: persisted.c\n",
+                                            NULL};
 
 const struct sw_migration sw_migrations[] = {
     {schema_1, make_identity},
@@ -258,8 +259,7 @@ static enum sw_code back_up_before_upgrade(struct sw_db *db, int64_t version, st
     unlink(to.p); /* left by an earlier or interrupted upgrade */
     rc = sw_db_copy(db, to.p, err);
     if (rc == SW_OK)
-        sw_log(SW_LOG_INFO, "store", "a new version of the database; as it was before", "file=%s",
-               to.p);
+        sw_log(SW_LOG_INFO, "store", "the database was copied before its upgrade", "file=%s", to.p);
     sw_buf_free(&to);
     return rc;
 }

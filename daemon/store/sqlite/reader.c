@@ -47,13 +47,13 @@ struct reader {
     " next_at, fate, detail, fate_at FROM message WHERE "
 /* SQL for the phone numbers of the cadre whose id or name is ?7, found through the steps that
  * record messages. The message id "17-2" has the row id (17 << 20) + 2. */
-#define PHONES_OF                                                                                  \
-    "SELECT m.receiver FROM (SELECT json_extract(data, '$.message') AS id FROM step"               \
-    " WHERE kind = 'message' AND (json_extract(data, '$.cadre') = ?7"                              \
-    " OR instr(text, '→' || ?7 || '（') > 0 OR instr(text, '→' || ?7 || '：') > 0)) AS told" \
-    " JOIN message AS m"                                                                           \
-    " ON m.id = (CAST(told.id AS INTEGER) << 20)"                                                  \
-    " + CAST(substr(told.id, instr(told.id, '-') + 1) AS INTEGER) WHERE m.receiver <> ''"
+#define PHONES_OF                                                                                     \
+    "SELECT m.receiver FROM (SELECT json_extract(data, '$.message') AS id FROM step"                  \
+    " WHERE kind = 'message' AND (json_extract(data, '$.cadre') = ?7"                                 \
+    " OR instr(text, '→' || ?7 || '（') > 0 OR instr(text, '→' || ?7 || '：') > 0)) AS sent_to" \
+    " JOIN message AS m"                                                                              \
+    " ON m.id = (CAST(sent_to.id AS INTEGER) << 20)"                                                  \
+    " + CAST(substr(sent_to.id, instr(sent_to.id, '-') + 1) AS INTEGER) WHERE m.receiver <> ''"
 #define QUEUE(which)                                                                               \
     MESSAGE_COLUMNS which " AND id < ?1 AND (?2 = '' OR gateway = ?2) AND (?3 = '' OR fate = ?3)"  \
                           " AND (?4 = 0 OR number = ?4) AND (?5 = 0 OR state <> 2)"                \

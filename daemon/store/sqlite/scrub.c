@@ -85,11 +85,10 @@ enum sw_code sw_store_scrub(struct sw_store *s, struct sw_err *err)
         rc = next_table(s, err);
     if (rc == SW_EBAD || rc == SW_EIO) {
         s->scrub.found = true;
-        return sw_fail(
-            err, SW_EUNKNOWN,
-            _("database %s is damaged: table %s behind row %lld; `shouwang verify` tells "
-              "more, restore a backup from before"),
-            s->db.path, s->scrub.table, (long long)s->scrub.row);
+        return sw_fail(err, SW_EUNKNOWN,
+                       _("database %s is damaged: table %s behind row %lld; `shouwang verify` "
+                         "shows more, restore a backup from before"),
+                       s->db.path, s->scrub.table, (long long)s->scrub.row);
     }
     return SW_OK;
 }
