@@ -2,8 +2,8 @@
  * files, a list of mistakes, and every key. */
 #include "json_schema.h"
 #include "ruleset_help.h"
+#include <config/config.h>
 #include <dirent.h>
-#include <service/config.h>
 #include <shouwang/base/file.h>
 #include <shouwang/delivery/gateway.h>
 #include <shouwang/explain/ruletest.h>
