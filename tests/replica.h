@@ -61,7 +61,7 @@ static inline void replica_end(struct replica *l)
     ok_named(counts.judged + sw_case_count(e) + e->notices.n + e->sent.n == 0 &&
                  sw_timer_at(e, 0) == NULL && sw_engine_due(e) == SW_DAY_NEVER &&
                  !replica_has_hits(e),
-             "and has judged nobody");
+             "and has evaluated no household");
     is_read = sw_engine_learn(
         l->e, &(struct sw_input){e->ctx.seq + 1, e->ctx.received, SW_IN_EVENT, SW_STR("{}")});
     ok_named(!is_read && sw_engine_facts(e) == facts,

@@ -69,7 +69,7 @@ static double hail(const char *rules, uint32_t households, double *longest)
     }
     began = bench_cpu() - began;
     bench_must(n.open_cases >= households && n.notices == 0,
-               "%llu cases for %u households, %llu of them untold",
+               "%llu cases for %u households, %llu of them without a notice",
                (unsigned long long)n.open_cases, households, (unsigned long long)n.notices);
     *longest = c.longest;
     county_close(&c);

@@ -45,7 +45,7 @@ static void post(struct department *d)
     int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
 
     await(d, request);
-    bench_must(connect(fd, (struct sockaddr *)&to, sizeof(to)) == 0, "the HTTP door");
+    bench_must(connect(fd, (struct sockaddr *)&to, sizeof(to)) == 0, "the HTTP endpoint");
     dprintf(
         fd,
         "POST /events HTTP/1.0\r\nHost: 127.0.0.1:%u\r\nAuthorization: Bearer " SERVICE_TOKEN

@@ -12,7 +12,7 @@ enum { VILLAGE = 200, VILLAGES_A_TOWN = 10, ID_DIGITS = 10, NUMBER_DIGITS = 7 };
 /* Sends an event that snprintf() formatted; `n` is its return value. */
 static void send_text(struct feed *f, const char *text, int n, size_t size)
 {
-    bench_must(n > 0 && (size_t)n < size, "room for an event of %d bytes", n);
+    bench_must(n > 0 && (size_t)n < size, "space for an event of %d bytes", n);
     memcpy(feed_event(f, (size_t)n), text, (size_t)n);
 }
 

@@ -54,7 +54,7 @@ static const struct {
     [14] = {"what-if that opens cases, a household", "whatif", LESS, 1.5, 1.1, "", 3},
     [15] = {"an alert among 50 000 at once", "alerts", LESS, 1.5, 1.1, "", 3},
     [16] = {"the longest silence of it", "alerts", LESS, 100, 30, " ms", 1000},
-    [17] = {"row 1 through the secured door", "ingest", MORE, 0.65, 0.8, ""},
+    [17] = {"row 1 through the secured endpoint", "ingest", MORE, 0.65, 0.8, ""},
     [18] = {"row 1 through HTTP batches", "ingest", MORE, 0.65, 0.8, ""},
     [19] = {"p99 of a slow feed while another floods", "ingest", LESS, 3, 2, ""},
 };

@@ -185,7 +185,7 @@ static void print_replay(struct scale *sc)
     bench_wait_quiet(&sc->b);
     took = restart(sc);
     bench_note(
-        7, "without the snapshot, %.1f M inputs learnt: ready in %.1f s, %.2f us an input (once)",
+        7, "without the snapshot, %.1f M inputs replayed: ready in %.1f s, %.2f us an input (once)",
         inputs / 1e6, took, took / inputs * 1e6);
 }
 

@@ -298,7 +298,7 @@ static void print_what_if(const struct bench *b, struct county *c,
         ratio[i] = ours[i] / bare[i];
     }
     bench_must(c->e->evaluator->evaluations - evaluated >= b->rounds * households,
-               "every household judged");
+               "every household evaluated");
     snprintf(text, sizeof(text), "%.2f s", bench_median(ours, b->rounds));
     snprintf(reference, sizeof(reference), "%.3f s bare read", bench_median(bare, b->rounds));
     bench_row(13, text, reference, ours, NULL, b->rounds);

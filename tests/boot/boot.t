@@ -124,7 +124,7 @@ config=$machine/etc/shouwang/shouwang.yaml
 sed -i -E 's/^  # (secure:|  - \{listen: "tcp)/  \1/' "$config"
 sed -i '/^intake:/r /dev/stdin' "$config" <<<"  feeds: {医保局: [{key: \"$own_key\"}]}"
 said=$(inside 'shouwang check config && systemctl restart shouwangd')
-passes $? "the secured door opens" "$said"
+passes $? "the secured endpoint opens" "$said"
 yibao_source=$(sed -n 's/^  医保局: {.*source: \([^,}]*\).*/\1/p' "$machine/etc/shouwang/rules/schema.yaml")
 event b2 medical.bill person/P1 '{"kind":"outpatient","self_paid":1}' | cat - "$machine/srv/event" |
     jq -c --arg own "$yibao_source" '.source = $own' >"$machine/srv/bills"
@@ -150,10 +150,10 @@ sed -i.good '/^med_line_other:/s/value: 18000/value: 18/' "$tuned"
 passes $? "a reload with a mistake fails" "$said"
 like "$(inside 'systemctl status --no-pager shouwangd')" "params.yaml:$(grep -n ^med_line_other: "$tuned" | cut -d: -f1):" "and says where it is"
 status_is .rules.last_reload_good false
-passes $? "status tells that the old rules go on" "$(inside 'shouwang status --json')"
+passes $? "status reports that the old rules go on" "$(inside 'shouwang status --json')"
 mv "$tuned.good" "$tuned"
 inside 'systemctl reload shouwangd'
-passes $? "mended, it is taken"
+passes $? "once fixed, it is taken"
 
 # ---- failures ------------------------------------------------------------------------------------
 
@@ -216,7 +216,7 @@ rm "$home"/shouwang_*.deb
 cp "$package" "$home"
 follow 八
 like "$said" "$(dpkg-deb -f "$package" Version)" "an upgrade"
-like "$said" NEWS.md "tells where to read what is new"
+like "$said" NEWS.md "says where to read what is new"
 like "$said" "params.yaml.dpkg-dist" "what was tuned has the new default beside it"
 is "$(grep -c '^med_line_other:.*value: 18000' "$tuned")" 1 "and stays as it was tuned"
 is "$(grep -c '^    profile: kannel' "$machine/etc/shouwang/shouwang.yaml")" 1 "so does the gateway"

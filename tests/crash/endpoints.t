@@ -79,7 +79,7 @@ for via in ${DOORS:-router secure sub http}; do
     done
     wait "$sender"
     ok $? "$via: the publisher comes to its end"
-    echo "# $SECONDS s, $in_time kills under way; a ZeroMQ door held up to $((most >> 10)) KiB, the process $memory MiB"
+    echo "# $SECONDS s, $in_time kills under way; a ZeroMQ endpoint held up to $((most >> 10)) KiB, the process $memory MiB"
     is "$(logged "$via")" "$events $events" "$via: nothing is lost, nothing counted twice"
     is "$(status_of '.gaps.open + .gaps.lost')" 0 "$via: no gap is left"
     [ "$via" = http ] || ok $((most > 16 << 20)) "$via: within its memory"

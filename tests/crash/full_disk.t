@@ -24,7 +24,7 @@ like "$(cat "$work/daemon.log")" "waiting for disk space" "so does the log"
 becomes "STATUS=the disk is full; waiting for space" "and systemd's status" last_status
 wait_for extended_twice
 ok $? "the start timeout is extended with every attempt"
-is "$(grep -c READY "$work/systemd")" 0 "systemd is not told that it is ready"
+is "$(grep -c READY "$work/systemd")" 0 "systemd is not notified that it is ready"
 rm "$work/full"
 becomes 200 "it starts by itself when there is space" readiness
 pages_county
@@ -32,7 +32,7 @@ log_in C1 13800138001
 
 touch "$work/full"
 answer=$(page C1 /c/100 act=acknowledged)
-like "$answer" "磁盘满了" "a cadre whose answer meets a full disk is told so"
+like "$answer" "磁盘满了" "a cadre whose answer meets a full disk is informed"
 like "$answer" "status=503" "and may try again"
 like "$(page C1 /c/100)" "磁盘满了" "so is one who opens a case"
 becomes "STATUS=cannot write; is the disk full?" "systemd's status says it" last_status

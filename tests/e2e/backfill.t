@@ -36,7 +36,7 @@ event l1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self
     shouwang publish - >"$work/live.out" 2>&1 &
 live_pid=$!
 wait_for grep -q "waiting: backfill is in progress" "$work/live.out"
-ok $? "a live publisher waits and is told why"
+ok $? "a live publisher waits and is given the reason"
 is "$(db 'select count(*) from message')" 0 "nobody is messaged about the past"
 shouwang history end
 ok $? "the history ends"
@@ -46,11 +46,11 @@ is "$(status_of .county.in_history)" false "the county is live"
 is "$(shouwang cases list --json --all | jq -r 'select(.household == "H100422") | .state')" open \
     "what is still so is an open case"
 is "$(shouwang cases list --json --all | jq -r 'select(.household == "H100421") | .state' | sort | xargs)" \
-    "closed open" "what was mended in the past is a closed one"
+    "closed open" "a risk that ended in the past is a closed one"
 is_introduced() { [ "$(db "select count(*) from message where kind = 'handover'")" = 1 ]; }
 wait_for is_introduced
 like "$(db "select replace(body, '大溪镇', '') from message where kind = 'handover'")" "转您负责(橙色):石桥村李*(户号0422)" \
-    "who looks after them is told of what the past left open"
+    "cadres are notified of the cases that the backfill left open"
 is "$(db "select count(*) from message where kind in ('remind', 'escalate')")" 0 "before anybody is reminded"
 arrived() { [ "$(jq -rs 'map(.body | fromjson | select(.data.tail == "0421")) | length' "$work/sink.jsonl")" -eq 1 ]; }
 wait_for arrived

@@ -67,7 +67,7 @@ if [ "$(id -u)" -eq 0 ] && unshare -m true 2>/dev/null; then
     mkdir "$work/small"
     said=$(unshare -m sh -c 'mount -t tmpfs -o size=300k none "$1/small" && "$0" backup "$1/small"; ls -A "$1/small"' \
         "$build/shouwang" "$work" 2>&1)
-    like "$said" "there is no room for $work/small/20" "a full disk is told"
+    like "$said" "there is no room for $work/small/20" "a full disk is reported"
     is "$(echo "$said" | wc -l)" 1 "and has nothing of it"
 fi
 like "$(shouwang backup "$work/none" 2>&1)" "there is no folder $work/none" "a folder that is not there is not made"
@@ -81,7 +81,7 @@ refused() { # refused SUBSTRING NAME ARGUMENT…
     was=$(cd "$data" && ls -A -i)
     said=$(shouwang restore "$@" 2>&1)
     is $? 1 "$name"
-    like "$said" "$part" "which is told"
+    like "$said" "$part" "which is reported"
     is "$(cd "$data" && ls -A -i)" "$was" "and nothing was touched"
 }
 refused "is in use by process $daemon_pid" "no restore while the service runs" "$first"
@@ -137,7 +137,7 @@ like "$said" "from $(newest)/shouwang.db" "of a folder of backups the newest is 
 is "$(cat "$data"/shouwang.db.20*-wal | tail -n 1) $(db 'select count(*) from cases')" "of another 1" \
     "also after one that was killed"
 rm "$data/shouwang.key"
-like "$(shouwang restore "$first")" "THE KEY IS MISSING" "a key that is missing is told"
+like "$(shouwang restore "$first")" "THE KEY IS MISSING" "a key that is missing is reported"
 for old in "$top"/tests/data/lived/*.db.gz; do
     name=$(basename "$old" .db.gz)
     gunzip -c "$old" >"$work/$name.db"

@@ -17,7 +17,7 @@ like "$out" "0 stored, 2 known already" "the same table again changes nothing"
 printf 'id,area,members_n\nH7,610999101201,5\nH8,1234,2\nH9,610999101201,many\n"H10,x\n' \
     >"$work/households-more.csv"
 out=$(shouwang import "$work/households-more.csv" 2>&1)
-is $? 1 "a table with bad rows is told by the exit code"
+is $? 1 "a table with bad rows is reported by the exit code"
 like "$out" 'households-more.csv:3: area: "1234" is not registered' "an unknown area by line"
 like "$out" 'households-more.csv:4: members_n must be a whole number, not "many"' "a bad number by line"
 like "$out" "households-more.csv:5: a quote is opened and not closed" "a broken row by line"
@@ -31,7 +31,7 @@ event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self
 event b2 medical.bil household/H100421 '{}' >>"$work/events.jsonl"
 echo '{"specversion":"1.0",' >>"$work/events.jsonl"
 out=$(shouwang publish "$work/events.jsonl" 2>&1)
-like "$out" "1 stored, 1 known already, 2 refused" "stored, repeated and refused are told apart"
+like "$out" "1 stored, 1 known already, 2 refused" "stored, repeated and refused are distinguished"
 like "$out" "events.jsonl:3: no event type medical.bil" "a refusal by line"
 like "$(shouwang publish <(event v1 visit.done household/H100421 '{}') 2>&1)" "1 stored, 0 known" \
     "what a pipe holds, which can be read only once"
@@ -55,7 +55,7 @@ publisher=$!
 } >"$work/pipe"
 wait $publisher
 is "$? $(xargs <"$work/answered") $(cat "$work/output")" "0 0 2 stored, 0 known already, 0 refused" \
-    "whoever writes slowly is not kept waiting; the last line needs no end"
+    "a slow writer is not kept waiting; the last line needs no end"
 is "$(shouwang rejected list --json | wc -l)" 4 "refused inputs are kept"
 like "$(shouwang rejected list)" unknown_type "with their reason"
 
@@ -95,7 +95,7 @@ done)" "" "and there is every metric that the shipped alert rules ask for"
 
 # ---- acting --------------------------------------------------------------------------------------
 out=$(shouwang case act 100 needs_help --by C1 2>&1)
-ok $? "who was told acts on a case"
+ok $? "a notified cadre acts on a case"
 like "$out" "case 100: true, to be helped" "and hears where it led"
 is "$(shouwang cases list --json | jq -r 'select(.case == 100) | .state')" visited "and it moves"
 out=$(LANGUAGE=C shouwang case act 100 papers --by C1 2>&1)
@@ -103,7 +103,7 @@ is $? 1 "what its state does not allow"
 like "$out" "“补齐手续”未受理：现在是“属实待帮扶”，不能这样办" "is refused with the reason"
 out=$(LANGUAGE=C shouwang case act 100 pause --by C1 --reason 外出 --until "$(county_date -d '20 days' +%F)" 2>&1)
 is $? 1 "who owns a case does not pause its clock"
-like "$out" "conflict" "and is told"
+like "$out" "conflict" "and is reported"
 shouwang case act 100 not_true --by C1 >/dev/null 2>&1
 is $? 1 "not true needs a reason"
 
@@ -138,7 +138,7 @@ cp "$work/health.good" "$work/rules/health.yaml"
 sed -i 's/    score: 6$/    score: 7/' "$work/rules/health.yaml"
 shouwang test rules >"$work/test.out" 2>&1
 is $? 1 "tests that no longer hold"
-like "$(cat "$work/test.out")" "the points should be 6, not 7" "are told"
+like "$(cat "$work/test.out")" "the points should be 6, not 7" "are reported"
 out=$(shouwang reload 2>&1)
 is $? 1 "and such rules are not taken"
 like "$out" "test failed: drug_burden" "and the reason comes back"
@@ -169,7 +169,7 @@ printf 'overrides:\n  - {area: 石桥村, set: {med_line_poor: 4000}, reason: �
 out=$(shouwang reload 2>&1)
 ok $? "in GB18030, with full-width digits, it is taken"
 like "$out" "areas.yaml:3:12: warning: no area is called 石桥乡, so this changes nothing; did you mean 石桥村?" \
-    "a place nobody knows is told"
+    "a place nobody knows is reported"
 wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | jq -r .rules.params)\" = 8 ]"
 ok $? "its edition is active"
 out=$(shouwang status)
@@ -212,7 +212,7 @@ ok $? "a configuration in the folder one is in"
 cd /
 SHOUWANG_CONFIG=${work#/}/near.yaml
 out=$(event near visit.done household/H100422 '{}' | shouwang publish - 2>&1)
-is "$out" "1 stored, 0 known already, 0 refused" "events find its door from another folder"
+is "$out" "1 stored, 0 known already, 0 refused" "events find its endpoint from another folder"
 shouwang status >/dev/null
 ok $? "and the tool the daemon"
 SHOUWANG_CONFIG=$whole

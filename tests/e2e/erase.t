@@ -63,7 +63,7 @@ is "$(traces)" "" "no file has a byte of it"
 gone() { [ -z "$(traces)" ] && [ -s "$work/data/shouwang.snapshot" ]; }
 bill b-3 H100422 P2 1 >/dev/null
 wait_for gone
-ok $? "the snapshot was written anew, without them"
+ok $? "the snapshot was rewritten, without them"
 is "$(shouwang figures --by village --csv)" "$figures" "the figures are as before"
 verified=$(LANG=zh_CN.UTF-8 LC_ALL= shouwang verify)
 ok $? "the record is whole"

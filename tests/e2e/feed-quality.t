@@ -16,7 +16,7 @@ ids() { shouwang rejected list --json "$@" | jq -r .id | xargs; }
     event e1 storm.release storm/1 '{"by":"x","reason":"y"}'
     event c1 registry.cadre cadre/C9 '{"name":"新干部","phone":"13900139000","x":1}'
 } | own
-is "$(ids --feed 医保局 --for bad_field), $(ids --feed 水利局)" "=cmd|x d1, a1" "by feed and reason; at the county's own door the type tells whose it is"
+is "$(ids --feed 医保局 --for bad_field), $(ids --feed 水利局)" "=cmd|x d1, a1" "by feed and reason; at the county's local endpoint the type identifies the feed"
 like "$(shouwang rejected list --feed 医保 2>&1)" "there is: 医保局" "a mistyped feed is no empty list"
 like "$(shouwang rejected list --feed 医保局 --csv)" "medical.bill,'=cmd|x,bad_field" "the table to send back has the department's ids, and no formula"
 like "$(shouwang rejected show 1)" '"kind":"dental"' "one with what was sent"
@@ -27,7 +27,7 @@ is $? 2 "nothing means all by being left out"
 sed -i 's/bill_kind: {\(.*\)}/bill_kind: {\1, dental: 牙科}/' "$work/rules/schema.yaml"
 shouwang reload --by 县 --reason 牙科 --release >"$work/reload.log" 2>&1
 { event n1 registry.area area/610999101203 '{"name":"新村"}'; event n2 registry.person person/P9 '{"household":"H100422"}'; } | own
-is "$(shouwang rejected retry --all)" "2 taken, 2 refused again, 2 that only their sender can send again" "schema and registry are mended"
+is "$(shouwang rejected retry --all)" "2 taken, 2 refused again, 2 that only their sender can send again" "schema and registry are fixed"
 stop_daemon KILL
 start_daemon
 is "$(ids) $(db 'select sum(n) from refusal')" "c1 e1 t1 =cmd|x 6" "no feed gained a right, no old order was carried out, nothing is counted twice"

@@ -41,10 +41,10 @@ bad=$((rows / 100))
 list="$work/医保局3月.csv"
 month_end "$rows" JS | iconv -f UTF-8 -t GB18030 >"$list"
 shouwang import "$list" 2>"$work/import.txt"
-is $? 1 "bad rows are told by the exit code"
+is $? 1 "bad rows are reported by the exit code"
 is "$(sums "$work/import.txt")" "$((rows - bad)) stored, 0 known already, $bad refused" "all good rows are in"
-like "$(cat "$work/import.txt")" "GB18030, commas, titles in line 3" "encoding, separator and header are told"
-is "$(grep -c "3月.csv:[0-9]*: " "$work/import.txt")" "$bad" "every bad row is told by its line"
+like "$(cat "$work/import.txt")" "GB18030, commas, titles in line 3" "encoding, separator and header are reported"
+is "$(grep -c "3月.csv:[0-9]*: " "$work/import.txt")" "$bad" "every bad row is reported by its line"
 like "$(grep "3月.csv:53:" "$work/import.txt")" "column 人员编号: Excel has turned a long number into 1.1E+17" "with column and reason"
 like "$(grep "3月.csv:353:" "$work/import.txt")" "2036-03-05" "the daemon's reasons too"
 is "$(wc -l <"$list.rejected.csv")" $((bad + 1)) "and kept beside the list"
@@ -63,7 +63,7 @@ ok $([ ! -e "$work/医保局3月补.csv.rejected.csv" ]; echo $?) "and nothing i
 sed -e "s/Q50,/Q777,/; s/,JS/,WS/; 2q" "$work/医保局3月补.csv" >"$work/医保局3月等.csv"
 shouwang import "$work/医保局3月等.csv" 2>"$work/import.txt"
 ok $? "who is not registered yet stops no row"
-like "$(cat "$work/import.txt")" "1 rows: 1 stored (1 of them wait for who is not registered), 0 known" "and is told"
+like "$(cat "$work/import.txt")" "1 rows: 1 stored (1 of them wait for who is not registered), 0 known" "and is reported"
 like "$(shouwang parked list)" "person/Q777" "and the list of those that wait has it"
 
 printf 'PK\003\004..xl/workbook.xml' >"$work/医保局4月.csv"
@@ -75,7 +75,7 @@ shouwang import "$work/四月.docx" 2>"$work/import.txt"
 is $? 1 "so is what is no table"
 like "$(cat "$work/import.txt")" "save it as CSV" "with what to do, not which feed to name"
 shouwang import --feed 医保 "$work/医保局4月.csv" 2>"$work/import.txt"
-like "$(cat "$work/import.txt")" "no feed 医保; there are " "an unknown feed is told with those that there are"
+like "$(cat "$work/import.txt")" "no feed 医保; there are " "an unknown feed is reported with those that there are"
 
 # ---- the example in rules/feeds/README.md --------------------------------------------------------
 
@@ -91,12 +91,12 @@ like "$(cat "$work/import.txt")" "医保局3月.csv:7: column 医疗类别: " "w
 shown=$(block console | sed -n 's/^医保局3月.csv:\([0-9]*\):.*/\1/p' | tr '\n' ' ')
 is "$(sed -n 's/.*3月.csv:\([0-9]*\):.*/\1/p' "$work/import.txt" | tr '\n' ' ')" "$shown" "in the lines it shows"
 
-is "$(db "select count(*) from event where body like '%feed.batch.closed%'")" 0 "no batch is told where none is declared"
+is "$(db "select count(*) from event where body like '%feed.batch.closed%'")" 0 "no batch is reported where none is declared"
 echo "batch: true" >>"$work/page/rules/feeds/医保局.yaml"
 sed -i 's/JS00/BS00/' "$work/page/医保局3月.csv"
 shouwang --config "$work/page.yaml" import "$work/page/医保局3月.csv" "$work/page/医保局3月.csv" "$work/page/医保局3月.csv.rejected.csv" 2>"$work/import.txt"
 is "$(sums "$work/import.txt")" "2 stored, 2 known already, 6 refused" "a batch is no row"
-is "$(db "select json_extract(body, '$.subject'), json_extract(body, '$.data.rows') from event where body like '%feed.batch.closed%'")" "feed/医保局|4" "it is told once, when its rows are in"
+is "$(db "select json_extract(body, '$.subject'), json_extract(body, '$.data.rows') from event where body like '%feed.batch.closed%'")" "feed/医保局|4" "it is reported once, when its rows are in"
 
 # A list that repeats rows of the previous list, or one of its own rows, is not reported as short.
 { sed '6,$d' "$work/page/医保局3月.csv"; sed -n '5{s/BS002/BS009/;p;p}' "$work/page/医保局3月.csv"; } >"$work/page/医保局4月.csv"
@@ -206,7 +206,7 @@ like "$(cat "$work/inbox/failed/都不认识.csv.report.txt")" "no feed is for f
 ok $([ -e "$work/inbox/医保局d.csv.part" ]; echo $?) "a file that is still being written stays"
 shouwang import --watch --settle 1 2>"$work/second.txt"
 is $? 1 "a second process is refused"
-like "$(cat "$work/second.txt")" "another process" "and told why"
+like "$(cat "$work/second.txt")" "another process" "and given the reason"
 
 month_end "$rows" E >"$work/inbox/.医保局e.csv"
 before=$(db 'select max(seq) from event')

@@ -30,7 +30,7 @@ printf '{"specversion":"1.0","id":"ha' >>"$(echo "$spool"/*.jsonl)"
 start_daemon
 out=$({ bills b 5; echo '{'; bills bad 1 | sed s/outpatient/x/; } | send yibao --spool "$spool" -)
 like "$out" "15 stored, 0 known already, 2 refused" "and go with the next, but for half a line that a crash left"
-like "$out" "stdin:6: " "what is no event is told by its line"
+like "$out" "stdin:6: " "what is no event is reported by its line"
 like "$out" "id bad-1: " "what the daemon refuses by its id"
 is "$(cat "$spool"/*.jsonl)" "" "nothing stays that was answered"
 is "$(shouwang gaps list --json | jq -r .missing)" 17- "a refused one has come, too"
@@ -51,7 +51,7 @@ ok $? "and does, with CURVE"
 bills foreign 1 | sed s,/yibao,/other, >&3
 exec 3>&-
 wait $!
-like "$(cat "$work/out")" "(foreign_source)" "what a subscription refuses is told all the same"
+like "$(cat "$work/out")" "(foreign_source)" "what a subscription refuses is reported all the same"
 
 rogue lossy "ipc://$work/pub" "ipc://$work/lossy"
 wait_for subscribed 1

@@ -15,7 +15,7 @@ newest() { tail -1 "$work/sink.jsonl"; }
 
 out=$(shouwang gateways test sms 13800138001 2>&1)
 is "$?" 0 "a message that the gateway takes"
-like "$out" "accepted" "which is told"
+like "$out" "accepted" "which is reported"
 like "$(newest)" "13800138001" "it went to the phone"
 like "$(newest)" "这是守望的测试短信" "and says what it is"
 out=$(shouwang gateway test gateway/sms "+86 138-0013-8001" 2>&1)
@@ -56,6 +56,6 @@ is $? 1 "the password is not shown"
 ok $? "no database was made"
 
 start_daemon
-is "$(shouwang gateways list --json | jq -r .name | xargs)" "sms dead county" "the daemon tells how they are"
+is "$(shouwang gateways list --json | jq -r .name | xargs)" "sms dead county" "the daemon reports their state"
 stop_daemon
 done_testing

@@ -69,7 +69,7 @@ is_down() { # is_down NAME 0|1: checks the metric of that gateway
     curl -fs "http://127.0.0.1:$http_port/metrics" | grep -q -x "shouwang_gateway_down{gateway=\"$1\"} $2"
 }
 wait_for is_down dead 1 && is_down good 0
-ok $? "a metric tells which one takes nothing"
+ok $? "a metric shows which one takes nothing"
 like "$(shouwang status | grep '^dead ')" "TAKES NO MESSAGES since $(county_date +%Y-)" "status, since when"
 like "$(shouwang status | grep '^dead ')" "connect" "and why"
 like "$(shouwang status | grep '^good ')" "works" "the others work"

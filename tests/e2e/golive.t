@@ -9,7 +9,7 @@ first=$(jq -r .history.first_day "$work/county/expected.json")
 shouwang import --history --as-of "$first" "$work/county"
 shouwang publish --history --quiet "$work/county/history.jsonl"
 shouwang history end >/dev/null 2>&1
-ok $? "the past was told"
+ok $? "the backfill was loaded"
 open=$(status_of .county.open_cases)
 echo "# ""$open cases are open"
 test "$open" -gt 20

@@ -15,7 +15,7 @@ watch_health
 event h1 disaster.hail area/610999000000 '{"severity":5}' | shouwang publish -
 ok $? "hail over all of it"
 wait_for all_notified
-is "$(unnotified)" 0 "of each of $(status_of .county.open_cases) cases somebody is told"
+is "$(unnotified)" 0 "of each of $(status_of .county.open_cases) cases a person is notified"
 ask_health
 stop_daemon
 is "$daemon_status" 0 "it ends well"

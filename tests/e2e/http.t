@@ -59,7 +59,7 @@ for id in w1 w2 w3; do send yibao "$(bill $id)$(printf %9000s)"; done
 wait_for test -s "$work/statuses"
 send yibao "$(bill w5)" # a small request still fits beside large ones
 send daxi "$(event w4 visit.done household/H100421 {} | from daxi)"
-is "$(cat "$work/statuses")" 429/1 "nothing is acknowledged before the commit, and what finds no room is told when to come again"
+is "$(cat "$work/statuses")" 429/1 "nothing is acknowledged before the commit, and requests over capacity get a time to retry"
 exec 7>&-
 wait $senders
 is "$(grep -c 202 "$work/statuses") $(logged '"w_"')" "4 4" "those that waited are answered after it"
@@ -132,6 +132,6 @@ is $daemon_status 0 "the daemon ends cleanly"
 shouwang restore "$work"/backups/* >>"$work/backup.log" 2>&1
 start_daemon
 [ "$(date -d "$(last yibao .send_again_from)" +%s)" -le "$answered" ]
-ok $? "after a restore it is told a time before what was lost"
+ok $? "after a restore it is given a time before what was lost"
 is "$({ bill s1; bill lost; } | batch | post yibao) $(counts)" "202 [1,1,0]" "and sends from there"
 done_testing

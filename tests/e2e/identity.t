@@ -35,7 +35,7 @@ shouwang mismatch accept "$(id_of '欧*')" 2>/dev/null
 is $? 2 "nobody is accepted without --as"
 out=$(shouwang mismatch accept "$(id_of '欧*')" --as P99 2>&1)
 is $? 1 "nor as somebody who is not registered"
-like "$out" "no person P99 is registered" "which is told"
+like "$out" "no person P99 is registered" "which is reported"
 out=$(shouwang mismatch accept abcdefghijkl --as P2 2>&1)
 like "$out" "no mismatch abcdefghijkl" "an id that is not in the list"
 out=$(shouwang mismatch accept "$(id_of '欧*')" --as P2 --by 专干刘 2>&1)
@@ -64,7 +64,7 @@ ok $? "one event and all of a person are dropped"
 is "$(status_of .county.parked) $(shouwang mismatch list --all | grep -c 章)" "0 0" "nothing waits"
 out=$(shouwang parked drop "$handle" --reason 再来一次 2>&1)
 is $? 1 "what waits no longer cannot be dropped"
-like "$out" "no such event waits" "which is told"
+like "$out" "no such event waits" "which is reported"
 is "$(db "select count(*) from event where body like '%parked.drop%' and body like '%专干刘%'")" 2 "the log has who dropped"
 {
     event b1 medical.bill household/H100999 "${bill/{/{\"person\":\"P98\",}"

@@ -56,7 +56,7 @@ END
 done <<END
 $verbs
 END
-is "$bad" "" "each of $(echo "$verbs" | wc -l) verbs tells its usage, in the singular and the plural"
+is "$bad" "" "each of $(echo "$verbs" | wc -l) verbs prints its usage, in the singular and the plural"
 while IFS='|' read -r typed expected; do
     # shellcheck disable=SC2086
     out=$(shouwang $typed 2>&1)
@@ -80,7 +80,7 @@ as_service() { # as_service COMMAND…: prints the log lines that lack priority 
 }
 write_config
 echo 'dat: x' >"$work/bad.yaml"
-is "$(as_service "$build/shouwangd" --config "$work/bad.yaml")" "" "a configuration that is refused is told as an error"
+is "$(as_service "$build/shouwangd" --config "$work/bad.yaml")" "" "a configuration that is refused is reported as an error"
 like "$(cat "$work/journal")" "<3>$work/bad.yaml:1:1: error:" "with the place"
 is "$(as_service "$build/shouwang" import --watch /dev/null/x)" "" "and so is a folder that cannot be watched"
 like "$(cat "$work/journal")" "<3>shouwang: " "by the tool"

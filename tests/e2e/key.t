@@ -41,7 +41,7 @@ is "$(places "$work"/data/shouwang*)" "$key " "nor is it in the snapshot"
 fails() { # fails SUBSTRING NAME: checks that the daemon refuses to start and says why
     timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>"$work/fails.log"
     is $? 1 "$2"
-    like "$(cat "$work/fails.log")" "$1" "which is told"
+    like "$(cat "$work/fails.log")" "$1" "which is reported"
 }
 again() { # again NAME: checks that the daemon starts with its previous state
     rm -f "$work"/data/*.snapshot

@@ -42,7 +42,7 @@ refused "an outcome" "--outcome: there is no foo; there is needs_help (需帮扶
 refused "a level" "--level: there is no purple; there is none, yellow, orange, red" cases list --level purple
 refused "nearly a level" "did you mean orange?" cases list --level oragne
 refused "an area" '"12x" is no area' cases list --area 12x
-refused "a fate" "--fate: there is no foo; there is accepted" queue show --fate foo
+refused "a delivery status" "--fate: there is no foo; there is accepted" queue show --fate foo
 refused "an area of figures" '"石桥村" is no area' figures --area 石桥村
 out=$(shouwang figures --from 2026-05 --until 2026-04 2>&1)
 is $? 2 "a period that ends before it begins"
@@ -51,7 +51,7 @@ out=$(shouwang figures --from 2026-13 2>&1)
 is $? 2 "no month"
 like "$out" "2026-13 is no month" "and says so"
 is "$(shouwang figures --by rule --csv | head -c 8 | od -An -tx1 | tr -d ' \n')" "efbbbf72756c652c" \
-    "a spreadsheet is told that figures are UTF-8"
+    "CSV figures are marked as UTF-8"
 is "$(shouwang cases list --state visited --level orange --area 610999 --json 2>/dev/null | jq .case)" 100 "right words"
 is "$(shouwang cases list --outcome 需帮扶 --json | jq .case)" 100 "by its outcome, as the list shows it"
 is "$(shouwang cases list --outcome not_true --json 2>&1)" "" "and not by another"
@@ -126,6 +126,6 @@ for part in 90 50 3; do # percent
 done
 like "$(LANGUAGE=zh_CN shouwang verify "$work/cut.txt" 2>&1)" "缺了后面" "in Chinese"
 sed '$s/,"/"/' "$work/proof.txt" >"$work/spoilt.txt"
-like "$(shouwang verify "$work/spoilt.txt" 2>&1)" "was changed and cannot be read" "one that was changed is told apart"
+like "$(shouwang verify "$work/spoilt.txt" 2>&1)" "was changed and cannot be read" "one that was changed is distinguished"
 like "$(shouwang verify "$SHOUWANG_CONFIG" 2>&1)" "neither a database nor a proof" "and another file"
 done_testing

@@ -21,7 +21,7 @@ with() { # with KEY ADDRESS: prints the output of check config for that setting
     sed "s#$1: \[[^]]*#$1: [\"$2\"#" "$SHOUWANG_CONFIG" >"$work/other.yaml"
     shouwang --config "$work/other.yaml" check config
 }
-like "$(with pub tcp://127.0.0.1:7702)" "anyone who can reach tcp://127.0.0.1:7702 can hear" "also where cases are told"
+like "$(with pub tcp://127.0.0.1:7702)" "anyone who can reach tcp://127.0.0.1:7702 can hear" "also where cases are published"
 for key in router pub; do
     out=$(with $key "tcp://*:7411")
     is $? 1 "$key: other machines are not let in by the way"
@@ -58,7 +58,7 @@ if [ "$(id -u)" -eq 0 ] && command -v setpriv >/dev/null; then
     cp "$build/shouwang" "$sockets/"
     event b2 medical.bill household/H100421 "$bill" >"$sockets/event"
     send() { as "$1" "$sockets/shouwang" publish --endpoint "ipc://$sockets/events" "$sockets/event"; }
-    like "$(send 65533)" "this user may not send events" "a stranger is told at once"
+    like "$(send 65533)" "this user may not send events" "a stranger is refused at once"
     like "$(send "$group")" "1 stored" "a member sends"
     chmod 755 "$work"
     out=$(as "$group" cat "$work/data/shouwang.db" | head -c 300)

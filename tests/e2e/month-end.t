@@ -55,7 +55,7 @@ sink_mode team ok
 shouwang storm release 1 --by 李主任 --reason 演练 2>/dev/null
 is $? 0 "the storm is released"
 wait_for all_notified
-is "$(unnotified)" 0 "of each of $(status_of .county.open_cases) cases somebody is told, today or in the morning"
+is "$(unnotified)" 0 "of each of $(status_of .county.open_cases) cases a person is notified, today or in the morning"
 ask_health
 stop_daemon KILL # a clean shutdown would wait for the gateways
 done_testing

@@ -60,7 +60,7 @@ like "$(shouwang mismatch list)" "李* 1948" "and the county sees them"
 cp -rL "$plain" "$work/copied"
 printf 'overrides:\n\u00a0\u00a0- area: 大溪镇\n' >"$work/copied/areas.yaml"
 like "$(shouwang check rules "$work/copied")" "areas.yaml:2:1: error: this is no ordinary blank (U+00A0)" \
-    "blanks that are none are told where they stand"
+    "blanks that are none are reported where they stand"
 
 # ---- files that would be ignored -----------------------------------------------------------------
 printf 'overrides: []\n' >"$work/copied/areas.yaml"
@@ -108,7 +108,7 @@ shouwang import "$work/persons-7.csv"
 cp "$books/医保局3月.xlsx" "$work/"
 out=$(shouwang import "$work/医保局3月.xlsx" 2>&1)
 like "$out" "医保局 (medical.bill), sheet 3月结算, titles in line 3" "a department's list is found on its sheet"
-like "$out" "医保局3月.xlsx:8: column 证件号码: Excel has turned a long number into 6.1" "a number that was cut is told by its row"
+like "$out" "医保局3月.xlsx:8: column 证件号码: Excel has turned a long number into 6.1" "a number that was cut is reported by its row"
 like "$out" "4 rows: 3 stored, 0 known already, 1 refused" "the others go in"
 bills() { # prints the time, total and self-paid amount of each bill
     db "select body from event where body like '%table/医保局%' and body like '%\"total\"%' order by seq" |

@@ -32,7 +32,7 @@ failed_receipt
 wait_for receipts 1
 ok $? "the first does not arrive"
 is "$(shouwang phones bad --json)" "" "which is no reason to worry"
-is "$(grep -c '"path":"/as/team"' "$work/sink.jsonl")" 0 "and the team's group is not told"
+is "$(grep -c '"path":"/as/team"' "$work/sink.jsonl")" 0 "and the team's group is not notified"
 alert b2 H100422 P2 2 50000
 failed_receipt
 wait_for receipts 2
@@ -44,7 +44,7 @@ is "$(shouwang phones bad --json | jq -r '.word | length > 0')" true "and the op
 like "$(shouwang phones bad)" "138****8001" "for people, too"
 like "$(LANGUAGE=zh_CN shouwang phones bad)" "失败次数" "in Chinese by LANGUAGE"
 is "$(control -o /dev/null -w '%{http_code}' http://localhost/api/v1/phones)" 200 "and over HTTP"
-like "$(shouwang cases show 100)" "王干部的手机号连续2次送不到，同时通知石桥村工作队" "the case says who is told as well"
+like "$(shouwang cases show 100)" "王干部的手机号连续2次送不到，同时通知石桥村工作队" "the case says who else is notified"
 group_notified() { grep -q '"path":"/as/team"' "$work/sink.jsonl"; }
 wait_for group_notified
 ok $? "and the team's group is"

@@ -49,7 +49,7 @@ is "$(shown '.households | "\(.of) \(.changed) \(.new) \(.up) \(.down) \(.out)"'
     "forty of 42 households would be on a level"
 is "$(shown '[.towns[] | "\(.place) \(.up)"] | join(", ")')" "大溪镇 30, 青山镇 10" "in two townships"
 is "$(shown '.storms[] | "\(.rule) \(.held) \(.usual)"')" "med_ytd_other 40 0" "which the storm guard would hold"
-is "$(shown '.messages | "\(.more) \(.receivers) \(.kinds[0].kind)"')" "1 1 storm" "telling the county alone"
+is "$(shown '.messages | "\(.more) \(.receivers) \(.kinds[0].kind)"')" "1 1 storm" "notifying the county alone"
 is "$(shown '.list | length')" 20 "twenty of them are named"
 is "$(preview --json --limit 1000 "$work/other" | jq '.list | length')" 40 "or all"
 text=$(LC_ALL= LANG=zh_CN.UTF-8 LANGUAGE=zh_CN preview "$work/other")
@@ -85,7 +85,7 @@ cp "$work/rules/params.yaml" "$work/other/params.yaml"
 soon=$(county_date -d '+30 days' +%F)
 sed -i "s/^    - {from: 2026-01-01, value: 9000.*/&\n    - {from: $soon, value: 20000, source: 试算}/" "$work/other/params.yaml"
 like "$(preview "$work/other")" "Numbers or rules change on $soon, too: --on $soon shows that day" \
-    "what changes later is told"
+    "what changes later is reported"
 preview --json --on "$soon" "$work/other" >"$work/preview.json" 2>"$work/progress"
 is "$(grep -c '^days .* 100%  60/60' "$work/progress")" 1 "with both copies' days counted while they pass"
 is "$(shown '"\(.day) \(.by_rule[] | select(.rule == "income_low") | "\(.before) \(.begins)")"')" "$soon 0 1" \
@@ -102,7 +102,7 @@ is "$(state)" "$before" "all of it without a change"
 sed -i 's/^med_line_other.*value: 2000,/&x/' "$work/other/params.yaml"
 out=$(preview "$work/other" 2>&1)
 is $? 1 "a folder with an error"
-like "$out" "params.yaml:" "is told where it is wrong"
+like "$out" "params.yaml:" "is reported with its position"
 printf 'overrides:\n  - {area: 石桥寸, from: 2026-06-01, until: 2027-12-31, set: {hail_land: 1}, reason: 汛期, by: 会议}\n' \
     >"$work/rules/areas.yaml"
 out=$(preview 2>&1)

@@ -59,7 +59,7 @@ sed -i '$d' "$SHOUWANG_CONFIG"
 
 fail_newest spare
 is "$(shouwang queue dead --json | jq -c '[.name, .phone, .fate, .cases]')" '["王干部","138****8001","failed",[100]]' "a dead letter"
-like "$(shouwang status)" "1 REACHED NOBODY" "status tells"
+like "$(shouwang status)" "1 REACHED NOBODY" "status reports it"
 is "$(metric dead_letters)" 1 "and a metric"
 dead=$(newest)
 say retry "$dead"

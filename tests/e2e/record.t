@@ -114,7 +114,7 @@ by_hand() {
     done
 }
 is "$(by_hand content)" "$(jq -r '.steps[] | .hash + " " + .link' "$work/proof.json")" \
-    "whoever has sha256sum comes to the same hashes"
+    "sha256sum alone gives the same hashes"
 by_hand words | jq -cR 'split(" ")' | jq -cs --slurpfile proof "$work/proof.json" '. as $made | $proof[0]
     | .format = "shouwang proof 1" | del(.salt)
     | .steps |= [to_entries[] | .value + {hash: $made[.key][0], link: $made[.key][1]}]' >"$work/older.json"
@@ -155,7 +155,7 @@ spoil() { # spoil SQL NAME: checks that the change is detected and the step is n
     is $? 1 "$2"
 }
 spoil "update step set actor = '', text = '', data = ''; update cases set salt = x''" "what steps said is deleted"
-is "$(grep -c "what it said was deleted" <<<"$out")" "$(db 'select count(*) from step')" "each is told so, and still proved"
+is "$(grep -c "what it said was deleted" <<<"$out")" "$(db 'select count(*) from step')" "each is reported as such, and still proved"
 mkdir -p "$work/blank/data" && cp "$work/copy.db" "$work/blank/data/shouwang.db" && cp "$SHOUWANG_CONFIG" "$work/blank/config.yaml"
 SHOUWANG_CONFIG=$work/blank/config.yaml shouwang case proof 100 >"$work/blank.txt"
 like "$(cat "$work/blank.txt")" "预警（内容已删除）" "a proof says so as well"

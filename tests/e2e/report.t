@@ -47,7 +47,7 @@ is "$(line 按户类型,脱贫不稳定户)" "按户类型,脱贫不稳定户,1,
 is "$(line 总数,上月)" "总数,上月,0,0,0,0,0,0,0,0,0,0,0,0,0,0" "nothing the month before"
 page=$(shouwang report "$month")
 like "$page" "50.0%（1/2）" "what offices ask for"
-like "$page" "缺数据" "and what nobody told"
+like "$page" "缺数据" "and the missing data"
 shouwang report 2026-13 2>/dev/null
 is $? 2 "no month"
 
@@ -63,5 +63,5 @@ like "$(shouwang figures --worth --by town)" "too few to tell" "two visits prove
 is "$(shouwang cases sample "$month" --csv 2>/dev/null | tail -1 | cut -d, -f1-5)" \
     "telephone,大溪镇石桥村,李*,H100422,$second" "whom the county office rings up"
 like "$(shouwang cases sample "$month" 2>&1 >/dev/null)" "$month is not over" "there may be others yet"
-is "$(shouwang feeds areas --days 30 --csv | wc -l)" 1 "nobody tells of others and not of this village"
+is "$(shouwang feeds areas --days 30 --csv | wc -l)" 1 "no feed skips only this village"
 done_testing

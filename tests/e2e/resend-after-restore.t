@@ -52,7 +52,7 @@ exec 9>"$work/pipe"
 event pipe1 medical.bill household/H100422 '{"person":"P2","kind":"outpatient","self_paid":1}' >&9
 wait_for has_event '"pipe1"'
 ok $? "and a program that goes on sending"
-is "$(missing)$(grep -h restored "$work/pipe.log" "$work/inbox.log")" "" "nobody is told anything yet"
+is "$(missing)$(grep -h restored "$work/pipe.log" "$work/inbox.log")" "" "no sender is asked to resend yet"
 is "$(shouwang feeds list | grep -c "SEND AGAIN")" 0 "nor is there a column for it"
 
 stop_daemon
@@ -68,9 +68,9 @@ like "$(report 医保局1.csv)" "3 stored, 0 known" "what the backup has was lef
 is "$(events table/医保局%medical.bill) $(events H77)" "9 1" "each row counts once"
 is "$(db "select group_concat(substr(json_extract(body, '\$.data.self_paid'), 1, 1), '') from event where body like '%table/医保局%medical.bill%'")" \
     123123123 "in their order"
-like "$(cat "$work/inbox.log")" "2 files that came between are taken again" "its log tells so"
+like "$(cat "$work/inbox.log")" "2 files that came between are taken again" "its log says so"
 
-is "$(missing)" 人社局 "whose data are missing is told, and not of whom the inbox has sent again"
+is "$(missing)" 人社局 "whose data are missing is reported, and not of whom the inbox has sent again"
 like "$(shouwang feeds list)" "SEND AGAIN FROM" "in the list, too"
 like "$(shouwang feeds list | grep 人社局)" "$(county_date +%F) " "from when on"
 event pipe2 medical.bill household/H100422 '{"person":"P2","kind":"outpatient","self_paid":1}' >&9

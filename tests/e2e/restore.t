@@ -69,5 +69,5 @@ before=$(wc -l <"$work/sink.jsonl")
 stop_daemon
 start_daemon
 is "$(status_of .store.restored.holds)" false "another start is no restore"
-is "$(wc -l <"$work/sink.jsonl")" "$before" "and tells nobody anything"
+is "$(wc -l <"$work/sink.jsonl")" "$before" "and sends nothing"
 done_testing

@@ -26,9 +26,9 @@ is "$(LANG=zh_CN.UTF-8 LC_ALL= shouwang rules read job_loss)" "$(cat one.txt)" \
     "in the same words whatever the language of the terminal"
 shouwang rules read jobloss rules >/dev/null 2>near.txt
 is $? 1 "a rule that is not there is a failure"
-like "$(cat near.txt)" "did you mean job_loss?" "that tells the nearest"
+like "$(cat near.txt)" "did you mean job_loss?" "which suggests the nearest"
 is "$(shouwang rules read --help 2>&1 | head -1)" "usage: shouwang rules read [RULE] [FOLDER]" \
-    "--help behind a verb tells how it is used"
+    "--help behind a verb prints its usage"
 shouwang rules read --help >/dev/null
 is $? 0 "which is no failure"
 shouwang rules --help >help.txt
@@ -55,5 +55,5 @@ like "$(cat broken.txt)" "work.hired" "and the finding says why"
 sed -i 's/, label: 种植面积(亩)//' rules/schema.yaml
 shouwang rules read hail_village rules >bare.txt 2>bare.err
 like "$(cat bare.txt)" '`hh.land_mu`' "what has no label is shown as it is written"
-like "$(cat bare.err)" "backquotes" "and told"
+like "$(cat bare.err)" "backquotes" "and reported"
 done_testing

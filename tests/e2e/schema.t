@@ -28,7 +28,7 @@ like "$(cat "$work/out")" "schema.yaml" "and the missing file is named"
 mkdir "$work/bad"
 printf 'schema: 1\nevents: {a: {fields: {x: {type: mony}}}}\n' >"$work/bad/schema.yaml"
 like "$(shouwang schema events "$work/bad" 2>&1)" "schema.yaml:2:33: error: type: expected one of" \
-    "mistakes in schema.yaml are told with their place"
+    "mistakes in schema.yaml are reported with their place"
 
 python=
 for p in python3 /usr/bin/python3; do

@@ -49,7 +49,7 @@ like "$(bill yibao /yibao YB1 P1 90000)" "1 stored" "a department reports"
 like "$(bill next /yibao YB1 P1 90000)" "1 known already" "with its next key it is the same, and again counts once"
 like "$(secure=$second server_key=$(key county2) bill yibao /yibao/h2 a)" "1 stored" "our next key has a port of its own"
 stranger=$(key stranger)
-like "$(bill stranger /yibao x)" "does not let in the key $stranger" "a stranger is told"
+like "$(bill stranger /yibao x)" "does not let in the key $stranger" "a stranger gets an error"
 like "$(log)" "from=127.0.0.1 key=\"$stranger\"" "logged"
 like "$(bill old /yibao x)" "does not let in the key" "so is a key after its last day"
 like "$(log)" 'has expired" from=127.0.0.1 feed=医保局' "logged"
@@ -58,7 +58,7 @@ like "$(wait=1 server_key=$stranger bill yibao /yibao x)" "is --server-key its k
 like "$(event x visit.done household/H9 {} | shouwang publish --wait 1 --endpoint "$secure" - 2>&1)" "0 stored" "or has no key"
 wait_for metric_is 'door_bad_handshakes_total{door="secure"}' -gt 0
 ok $? "is counted too"
-like "$(echo {} | send yibao --history -)" "at the county's own door" "no feed tells a history"
+like "$(echo {} | send yibao --history -)" "at the county's own door" "no feed may backfill"
 
 # ---- authorisation -------------------------------------------------------------------------------
 like "$(says yibao /yibao c registry.cadre cadre/C2 '{"name":"x","phone":"13900000000"}')" "(foreign_type)" "no alerts to one's own phone"
@@ -79,7 +79,7 @@ like "$(bill clinic /clinic out P9)" "(foreign_area)" "not another town"
 like "$(bill clinic /clinic out P77)" "(foreign_area)" "nor who may turn out to live there"
 like "$(says clinic /clinic out disaster.hail area/610999000000 '{"severity":5}')" "(foreign_area)" "nor the whole county"
 like "$(says platform /platform c case.act case/100 "$act")" "1 stored" "who may act on cases"
-is "$(db "select body ->> '$.data.by' from event where body like '%/platform%'")" C1 "does so as whom the door says"
+is "$(db "select body ->> '$.data.by' from event where body like '%/platform%'")" C1 "does so as the person configured for its key"
 for reason in foreign_type:4 foreign_source:4 foreign_area:3; do
     is "$(metric "rejected_total{reason=\"${reason%:*}\"}") $(shouwang rejected list --json | grep -c "${reason%:*}")" \
         "${reason#*:} ${reason#*:}" "${reason%:*}: counted and listed"

@@ -61,12 +61,12 @@ is_calm() { [ "$(status_of .county.judging)" = false ] && [ "$(status_of .county
 wait_for is_calm
 is "$(status_of .county.open_cases)" 0 "a typo that was put right at once leaves no case"
 is "$(status_of .county.storms)" 0 "and no storm"
-is "$(shouwang queue show --json | wc -l)" 0 "and nobody was told"
+is "$(shouwang queue show --json | wc -l)" 0 "and no one was notified"
 
 # ---- silences --------------------------------------------------------------------------------------
 until=$(county_date -d '+10 days' +%F)
 text=$(shouwang silence add --household H100421 --until "$until" --preview)
-is $? 0 "whom a silence would hush is shown"
+is $? 0 "the effect of a silence is shown"
 like "$text" "H100421" "with the household"
 is "$(shouwang silence list --json | wc -l)" 0 "and nothing is done"
 shouwang silence add --area 610999000000 --until "$until" --preview >/dev/null 2>&1

@@ -32,7 +32,7 @@ printf '{"specversion":"1.0","id":"x","source":"e2e","type":"registry.person","s
 is $? 1 "an event that is no UTF-8 is refused"
 like "$(cat "$work/publish.txt")" "this is not UTF-8 text" "with the reason, though only its name is wrong"
 printf '编号,户,姓名\nP73,H100421,孙三\n' >"$work/persons-zh.csv"
-like "$(shouwang import "$work/persons-zh.csv" 2>&1)" "the first line names no column id" "a table without the column that says who is told as a whole"
+like "$(shouwang import "$work/persons-zh.csv" 2>&1)" "the first line names no column id" "a table without the column that says who is reported as a whole"
 
 spoil() { # spoil MARKS: prints rows with up to three bytes replaced, removed, doubled or inserted
     perl -e '
@@ -63,7 +63,7 @@ sum_of() { # prints stored + known + refused from the summary line of the import
 
 spoil ',;#/-.0123456789aA ' >"$work/households-spoilt.csv"
 shouwang import "$work/households-spoilt.csv" >/dev/null 2>"$work/import.txt"
-is $? 1 "a table with bad rows is told by the exit code"
+is $? 1 "a table with bad rows is reported by the exit code"
 is "$(sum_of "$work/import.txt")" "$rows" "each row is stored, known or refused"
 refused=$(sed -n 's/.* \([0-9]*\) refused$/\1/p' "$work/import.txt")
 echo "# $refused of $rows refused"
@@ -76,13 +76,13 @@ ok $? "the daemon is healthy"
 
 spoil '",'\'' ' >"$work/households-quotes.csv"
 shouwang import "$work/households-quotes.csv" >/dev/null 2>"$work/import.txt"
-is $? 1 "spoilt quotes are told too"
+is $? 1 "spoilt quotes are reported too"
 ok $(($(sum_of "$work/import.txt") > rows || $(sum_of "$work/import.txt") < rows * 9 / 10)) \
     "and cost the rows around them at most"
 event after medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' |
     shouwang publish -
 ok $? "events go in as before"
-is "$(shouwang cases list --json | jq -r .household)" H100421 "and are judged"
+is "$(shouwang cases list --json | jq -r .household)" H100421 "and are evaluated"
 
 # ---- missing or damaged identity numbers ---------------------------------------------------------
 cat >"$work/rules/feeds/县医院.yaml" <<END
@@ -108,7 +108,7 @@ cat >"$work/县医院.csv" <<END
 ,1.1E+17,1980/5/6,石桥村,$today,住院,90000,X4
 END
 shouwang import "$work/县医院.csv" 2>"$work/import.txt"
-is $? 1 "rows that tell neither number nor name with birth or village are refused"
+is $? 1 "rows that give neither number nor name with birth or village are refused"
 is "$(sed -n 's/.*县医院.csv:\([0-9]*\): .*nor is there a name.*/\1/p' "$work/import.txt" | tr '\n' ' ')" "4 5 " \
     "by their lines, with the reason"
 is "$(status_of .county.parked) $(status_of .county.doubtful)" "2 2" "the others wait"
@@ -116,10 +116,10 @@ list=$(shouwang mismatch list --json)
 is "$(echo "$list" | jq -r '[.kind, .number, .name, .birth_year, .area, (.candidates | map(.person) | join(","))] | join(" ")')" \
     "candidate none 欧* 1980 大溪镇石桥村 P2
 nobody none 孙* 1990  " "for the county, with whom they could be"
-is "$(shouwang cases list --json | jq -r 'select(.household == "H100422") | .id')" "" "nobody is judged by a name"
+is "$(shouwang cases list --json | jq -r 'select(.household == "H100422") | .id')" "" "no household is evaluated on a name alone"
 shouwang mismatch accept "$(echo "$list" | jq -r 'select(.name == "欧*") | .id')" --as P2 --by 专干刘 2>/dev/null
 ok $? "the county says who it is"
-is "$(shouwang cases list --json | jq -r 'select(.household == "H100422") | .level')" orange "the household is judged"
+is "$(shouwang cases list --json | jq -r 'select(.household == "H100422") | .level')" orange "the household is evaluated"
 shouwang import "$work/县医院.csv" 2>"$work/import.txt"
 like "$(cat "$work/import.txt")" "0 stored, 2 known already, 2 refused" "the same list again is nothing new"
 printf '欧阳修远\n欧阳·修远\n孙七妹\n钱八斤\n' >"$work/names.txt"

@@ -66,7 +66,7 @@ is $? 0 "a folder whose tests pass"
 is "$(cat good.txt)" "Testing pack
 Testing pack/tests/village.yaml
   SUCCESS: 3 tests passed, 0 failed, 8 expectations" "those in its rule files and those in its folder tests"
-is "$(shouwang test rules -v pack | grep -c '^  passed: ')" 3 "-v tells each"
+is "$(shouwang test rules -v pack | grep -c '^  passed: ')" 3 "-v lists each"
 like "$(shouwang test rules -v pack)" "  passed: bills 刚好到线" "by rule and name"
 is "$(LANG=zh_CN.UTF-8 LC_ALL= shouwang test rules pack | tail -1)" \
     "  通过：3 个测试通过，0 个未通过，共核对 8 项预期" "in Chinese too"
@@ -79,18 +79,18 @@ is "$(cat file.txt)" "Testing village.yaml
   SUCCESS: 1 tests passed, 0 failed, 3 expectations" "and only its own tests are"
 shouwang test rules --run=黄 pack >some.txt
 is $? 0 "--run takes a part of a test's name"
-like "$(cat some.txt)" "  2 tests left out by --run" "and tells how many it leaves out"
+like "$(cat some.txt)" "  2 tests left out by --run" "and says how many it leaves out"
 like "$(shouwang test rules --run bills pack)" "SUCCESS: 2 tests passed" "or of a rule's"
 like "$(shouwang test rules --run 医疗费过线 pack)" "SUCCESS: 2 tests passed" "or of a rule's label"
 shouwang test rules --run nonesuch pack >/dev/null 2>none.txt
 is $? 1 "a part of no name is a failure"
-like "$(cat none.txt)" 'no rule and no test has "nonesuch" in its name' "that is told"
+like "$(cat none.txt)" 'no rule and no test has "nonesuch" in its name' "that is reported"
 
 sed 's/points: 20}, {of: 乙户/points: 19}, {of: 乙户/; s/rule_files: .*/rule_files: [..\/pack\/*.yaml]/' \
     pack/tests/village.yaml >apart/bad.yaml
 sed -i 's/各户各算/<各户> \& "各算"/' apart/bad.yaml
 shouwang test rules --junit=out.xml pack apart/bad.yaml >bad.txt
-is $? 1 "a test that fails is told by the exit code"
+is $? 1 "a test that fails is reported by the exit code"
 is "$(tail -6 bad.txt)" '  FAILED: bills <各户> & "各算"
 apart/bad.yaml:11: 2024-03-02 甲户: the points should be 19, not 20
     that day: condition true; the rule is on, 20 points
@@ -113,7 +113,7 @@ is $? 0 "with - the XML is all that goes to stdout"
 like "$(cat people.txt)" "SUCCESS: 3 tests passed" "and people read stderr"
 shouwang test rules --junit "$work/no/such/place.xml" pack >/dev/null 2>place.txt
 is $? 1 "a place that cannot be written"
-like "$(cat place.txt)" "no/such/place.xml: No such file" "is told"
+like "$(cat place.txt)" "no/such/place.xml: No such file" "is reported"
 
 wrong() { # wrong NAME MESSAGE <file: checks that the test file is rejected with that message
     cat >apart/wrong.yaml
@@ -140,7 +140,7 @@ printf 'rule_files: [../pack, ../rules]\ntests: []\n' >apart/two.yaml
 like "$(shouwang test rules apart/two.yaml)" "expected one folder, or files of one folder" "two folders of rules"
 shouwang test rules apart/absent.yaml >absent.txt
 is $? 1 "a file that is not there"
-like "$(cat absent.txt)" "apart/absent.yaml: No such file" "is told"
+like "$(cat absent.txt)" "apart/absent.yaml: No such file" "is reported"
 shouwang test rules pack rules >/dev/null 2>&1
 is $? 2 "two folders are wrong usage"
 shouwang test rules --juint=x pack >/dev/null 2>&1

@@ -58,7 +58,7 @@ days="select distinct date(at / 1000000, 'unixepoch', '+8 hours'), text like '%ç
 program tests/e2e/other/shouwangd
 start_daemon
 wait_for evaluated
-ok $? "another program judges everybody anew"
+ok $? "another program re-evaluates every household"
 is "$(db "select $same from cases where number <= $last")" "$(ask ordinary "select $same from cases")" \
     "each case keeps its number, household, state, outcome and owner"
 is "$(sqlite3 "$work/data/shouwang.db" "attach '$work/ordinary/shouwang.db' as was;
@@ -68,7 +68,7 @@ is "$(sqlite3 "$work/data/shouwang.db" "attach '$work/ordinary/shouwang.db' as w
 [ "$(db "select count(*) from cases where number > $last")" -gt 10 ]
 ok $? "new ones come behind them"
 is "$(db "$days")" "$today|1" "what is new is of today and says why"
-is "$(db "$statuses")" "$(ask ordinary "$statuses")" "more than usual is held: nobody is told"
+is "$(db "$statuses")" "$(ask ordinary "$statuses")" "more than usual is held: no one is notified"
 held=$(db "select count(distinct number) from notice where waits = 'storm'")
 db "$new" >"$work/new"
 stop_daemon
@@ -140,7 +140,7 @@ for storm in $(db "select number from storm where state = 'held'"); do
 done
 sent_since="from message where id not in ($(ask evaluated "select group_concat(quote(id)) from message"))"
 is "$(db "select count(distinct number) $sent_since and number is not null and kind in ('alert', 'rise')")" "$held" \
-    "what was held is told when somebody releases it"
+    "held alerts are sent on release"
 is "$(db "select number, kind, receiver $sent_since group by 1, 2, 3 having count(*) > 1")" "" "to each once"
 stop_daemon
 keep released

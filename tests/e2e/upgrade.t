@@ -58,9 +58,9 @@ refuses() { # refuses NAME WHY HOW_MANY
 goes_on() { # checks that cases and messages are unchanged and only waiting ones are sent
     start_daemon
     ok $? "$1: starts"
-    is "$(n_requests)" "$waited" "$1: nobody is told anything but what waited"
+    is "$(n_requests)" "$waited" "$1: only waiting messages are sent"
     same "$(cases)" "$before" "$1: each case has its number, household, owner, deadline and outcome"
-    same "$(messages "$sent")" "$statuses" "$1: each message its fate"
+    same "$(messages "$sent")" "$statuses" "$1: each message keeps its delivery status"
     is "$(db "select count(*) from message")" "$(($(echo "$statuses" | wc -l) + waited))" "$1: and there is no other"
 }
 answer() { # answer NUMBER: the owner of the case replies "helped"
@@ -117,7 +117,7 @@ for name in 0.2.0 65e5d55 tables 3f42a21; do
     answer "$2"
     n_requests=$(n_requests)
     [ "$n_requests" -gt "$waited" ]
-    ok $? "$name: people are told what happens after a backup"
+    ok $? "$name: people are notified of what happens after a backup"
     lost=$(db "select max(number) from cases")
     db "select body from event where kind = 1 order by seq" >"$work/events.jsonl"
     stop_daemon
@@ -127,9 +127,9 @@ for name in 0.2.0 65e5d55 tables 3f42a21; do
     like "$(shouwang publish "$work/events.jsonl" 2>&1)" "1 stored, $(($(wc -l <"$work/events.jsonl") - 1)) known already" \
         "$name, restored: departments send all of it again, and only what was lost is news"
     shouwang queue drop --until "$(db "select strftime('%Y-%m-%dT%H:%M:%SZ', max(now) / 1000000 + 60, 'unixepoch') from event")" >/dev/null
-    is "$(n_requests)" "$n_requests" "$name, restored: nobody is told anything again"
+    is "$(n_requests)" "$n_requests" "$name, restored: nothing is sent again"
     same "$(cases "number <= $last")" "$before" "$name, restored: that changes no case"
-    same "$(messages "$sent")" "$statuses" "$name, restored: and no message's fate"
+    same "$(messages "$sent")" "$statuses" "$name, restored: and no delivery status"
     is "$(db "select 'household/' || household, number > $lost from cases where number > $last")" "$household|1" \
         "$name, restored: what was lost has a number that nobody had"
     moves "$name, restored" "$2"
@@ -138,7 +138,7 @@ for name in 0.2.0 65e5d55 tables 3f42a21; do
     clock $(($(date -d "$(county_date -d "@$(db "select max(now) / 1000000 from event")" +%F)T08:30+08:00 1 day" +%s) - $(date +%s)))
     start_daemon
     wait_for rested
-    ok $? "$name: in the morning people are told what waited for it"
+    ok $? "$name: in the morning people get the deferred messages"
     is "$(jq -r '(.to // "") + " " + (.text // "") + .body' "$work/sink.jsonl" | sort | uniq -d)" "" "$name: and nobody anything twice"
     stop_daemon
     rm -r "$work/backups"

@@ -32,8 +32,8 @@ done | shouwang publish -
 # ---- author and reason ---------------------------------------------------------------------------
 line 19000
 out=$(shouwang reload --by 李主任 2>&1)
-is "$? $(active)" "1 $first" "whoever says who says why, too"
-like "$out" "--by and --reason are wanted" "which is told"
+is "$? $(active)" "1 $first" "--by requires --reason"
+like "$out" "--by and --reason are wanted" "which is reported"
 shouwang reload --by 李主任 --reason "县专班第3次会议" >/dev/null
 is "$?" 0 "with both it is done"
 is "$(history '"\(.number) \(.origin) \(.by) \(.reason) \(.preview.new)"' | head -1)" "4 reload 李主任 县专班第3次会议 0" \
@@ -56,7 +56,7 @@ is "$? $(active)" "1 $good" "rules that concern forty households are held"
 like "$out" "households that come to a level or rise: 40; more than 10" "with the numbers"
 like "$out" "shouwang reload --release" "and the way to release them"
 like "$(shouwang status)" "WAIT FOR A WORD" "status says so"
-is "$(status_of .county.open_cases)" 0 "nobody was judged by them"
+is "$(status_of .county.open_cases)" 0 "no household was evaluated with them"
 shouwang reload --release >/dev/null 2>&1
 is "$? $(active)" "1 $good" "nobody releases them without a name"
 cp "$work/params.yaml" "$work/rules/params.yaml"
@@ -75,11 +75,11 @@ wait $!
 line 2000
 shouwang reload --release --by 李主任 --reason "按新标准" >"$work/out"
 is "$? $(status_of '.rules.held')" "0 " "somebody's word releases them"
-like "$(cat "$work/out")" "households newly on a level 40, cases opened 40" "what comes of it is told"
+like "$(cat "$work/out")" "households newly on a level 40, cases opened 40" "what comes of it is reported"
 is "$(history '"\(.number) \(.by) \(.preview.cases)"' | head -2 | tr '\n' ' ')" "7 李主任 40 6 甲 0 " "and kept, in order"
 all_evaluated() { [ "$(status_of '"\(.county.open_cases) \(.county.judging)"')" = "40 false" ]; }
 wait_for all_evaluated
-ok $? "it comes out as it was told"
+ok $? "it comes out as previewed"
 like "$(shouwang status)" "activation 7, by 李主任: 按新标准" "status names them"
 like "$(shouwang cases show 100)" "参数第2版，第7次启用" "a case says by which activation, the files' own number being as before"
 like "$(LC_ALL= LANG=zh_CN.UTF-8 LANGUAGE=zh_CN shouwang rules history)" "新增预警户 40、新开个案 40" "in Chinese, too"
@@ -99,13 +99,13 @@ like "$(shouwang rules diff)" "两者一样" "whatever remarks there are"
 sed -i "\$d" "$work/rules/params.yaml"
 like "$(shouwang rules diff 7 "$plain")" "2000元 → 20000元" "a number and a folder are compared, too"
 out=$(shouwang rules diff 99 2>&1)
-is "$? $(grep -c "there is no activation 99" <<<"$out")" "1 1" "what never was is told"
+is "$? $(grep -c "there is no activation 99" <<<"$out")" "1 1" "what never was is reported"
 like "$(shouwang rules preview 1)" "40 of 42 households stand otherwise" "the rules of then can be tried again"
 
 # ---- rollback ------------------------------------------------------------------------------------
 wrong=$(folder)
 out=$(shouwang rules rollback 2>&1)
-is "$? $(grep -c "are wanted" <<<"$out")" "1 1" "whoever takes rules back says who and why"
+is "$? $(grep -c "are wanted" <<<"$out")" "1 1" "a rollback requires --by and --reason"
 echo "随手记" >"$work/rules/notes.txt"
 shouwang rules preview 6 --limit 1000 --json >"$work/preview.json"
 back >"$work/out" 2>&1
@@ -159,7 +159,7 @@ for ms in 010 040 080 100 120 140 160 180 200 220 250 300 400 500; do
     shouwang reload --release --end-cases "$(ending_code)" --by 甲 --reason 试 >/dev/null 2>&1
 done
 echo "# $turns of 14 had come through"
-is $halves 0 "whoever kills it leaves the old files or those of then, never some of both"
+is $halves 0 "a kill leaves the old files or those of then, never some of both"
 back --release >/dev/null 2>&1
 is "$? $(ls -d "$work"/rules*)" "0 $work/rules" "the next one tidies up"
 before=$(folder)

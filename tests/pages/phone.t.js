@@ -111,7 +111,7 @@ await test('without network it is kept, offered as a text, and counts once', asy
   assert.equal(county.stepsOf(number, 'cadre'), 'not_true');
 });
 
-await test('a form works without script; who comes second is told', async () => {
+await test('a form works without script; a second submitter is informed', async () => {
   const number = await open('H1003');
   const old = await visit(county, 'team', `/c/${number}`, { javaScriptEnabled: false });
   await tap(old, '去过了：确实要帮');

@@ -25,7 +25,7 @@ await test('a year without a holiday notice is marked provisional', async () => 
   await sees(page, '2027年的放假安排还没有录入');
 });
 
-await test('the map counts what the database has, and a tile is the door to its rows', async () => {
+await test('the map counts what the database has, and a tile links to its rows', async () => {
   await sees(page, `共${county.sql("select count(*) from cases where state <> 'closed'")}个`);
   await inspect(page, 'overview');
   await page.getByRole('button', { name: '2 石桥', exact: true }).last().press('Enter');
@@ -67,7 +67,7 @@ await test("one case: its story, an answer, every rule's verdict, the paper", as
   await sees(row(numbers[0]), '不属实');
 });
 
-await test('a town sees its own: gives a household a cadre, hushes a rule for a while', async () => {
+await test('a town sees its own: gives a household a cadre, silences a rule for a while', async () => {
   const town = await visit(county, 'town', '/desk#tune', { width: 1440 });
   await sees(town, '这一页归县专班看');
   assert.doesNotMatch(await town.innerText('nav'), /调数字|部门/);

@@ -55,11 +55,11 @@ const bill = make("medical.bill", "household/H1", { person: "P1", kind: "inpatie
 got = await publish("t1", bill);
 ok(got.slice(1).join(" ") === "ANSWER t1 1 0 0", "a bill is stored");
 got = await publish("t2", bill, make("medical.bill", "person/P1", { kind: "outpatient", self_paid: 1 }));
-ok(got.slice(1).join(" ") === "ANSWER t2 1 1 0", "a repeat is told apart from a new one");
+ok(got.slice(1).join(" ") === "ANSWER t2 1 1 0", "a repeat is distinguished from a new one");
 
 got = await publish("t3", make("medical.bil", "household/H1", {}), bill, "{", "\xff\xfe");
 ok(got.slice(1, 6).join(" ") === "ANSWER t3 0 1 3", "refusals are counted");
-ok(got[6] === "0" && got[7] === "unknown_type" && got[8].includes("medical.bil"), "told by place, reason and text");
+ok(got[6] === "0" && got[7] === "unknown_type" && got[8].includes("medical.bil"), "reported by position, reason and text");
 ok(got[9] === "2" && got[10] === "not_json" && got[12] === "3", "each of them");
 
 got = await publish("t4", make("medical.bill", "household/H1", undefined, { reverses: bill.id }));
@@ -67,7 +67,7 @@ ok(got.slice(1).join(" ") === "ANSWER t4 1 0 0", "a bill is taken back");
 
 await socket.send(["SW1", "EVNTS", "x"]);
 got = await answer();
-ok(got[1] === "ERROR", "a wrong word is told");
+ok(got[1] === "ERROR", "a wrong word is reported");
 await socket.send(["nonsense"]);
 got = await answer();
 ok(got[1] === "ERROR", "so is nonsense");

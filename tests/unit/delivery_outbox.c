@@ -266,7 +266,7 @@ static void test_final_words(void)
     row.message = message("ok", "nobody");
     row.message.body = SW_STR("no json");
     sw_outbox_add(outbox, &row, false);
-    is_int_named(n_statuses, 0, "nothing is told from inside add()");
+    is_int_named(n_statuses, 0, "nothing is reported from inside add()");
     ok(wait_statuses(6, 3.));
     is_str(sw_str(record_of(SW_STR("past"))->state), "expired");
     is_int(record_of(SW_STR("past"))->leases, 0);
@@ -387,7 +387,7 @@ static void test_claim(void)
     ok(sw_outbox_claim(outbox, &m[0], &lease));
     row.message = m[0];
     sw_outbox_add(outbox, &row, true);
-    is_int_named(n_statuses, 6, "nothing is told from inside add()");
+    is_int_named(n_statuses, 6, "nothing is reported from inside add()");
     ok(wait_statuses(7, 1.));
     is_str(sw_str(record_of(SW_STR("unfit"))->state), "unfit");
     is_int(sw_outbox_in_flight(outbox), 0);
@@ -478,7 +478,7 @@ static void test_mixture(void)
     is_int(n_records, n);
     for (size_t i = 0; i < n_records; i++) {
         if (records[i].statuses != 1)
-            note("%s: %u fates", records[i].id, records[i].statuses);
+            note("%s: %u delivery statuses", records[i].id, records[i].statuses);
     }
     is_int(n_statuses, n);
     ok(!sent_without_lease);

@@ -108,7 +108,7 @@ static void send_times(const struct sw_message_row *m, int n)
 
 static void expect(int calls, const char *what, const char *name)
 {
-    is_int_named(reported.n, 0, "nothing is told from inside a call");
+    is_int_named(reported.n, 0, "nothing is reported from inside a call");
     awaited = calls;
     is_done = false;
     help_run(loop, &is_done, 30.);
@@ -215,7 +215,7 @@ static void test_polls(void)
     expect(2,
            "reply{\"gateway\":\"sms\",\"id\":\"a\",\"from\":\"1\",\"text\":\"a\"} "
            "reply{\"gateway\":\"sms\",\"unread\":\"{\\\"f\\\":\\\"<number>\\\"}\"}",
-           "what was fetched waits for room, good or bad");
+           "what was fetched waits for space, good or bad");
     is_int_named(server.polls, 1, "and no more is fetched meanwhile");
     server.polls = 0;
     for (int i = 0; i < 1000 && !sw_courier_is_fetching(sender); i++)
@@ -248,7 +248,7 @@ int main(void)
     sw_courier_free(sender);
     help_rest(loop, 0.05);
     sw_http_free(http);
-    is_int_named(reported.n, 0, "after its end nobody is told");
+    is_int_named(reported.n, 0, "nothing is reported after it is freed");
     sw_httpd_stop(httpd);
     ev_loop_destroy(loop);
     help_remove("p.yaml");

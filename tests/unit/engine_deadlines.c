@@ -388,7 +388,7 @@ int main(void)
             show_difference(c[0].seen.sent.p, c[k].seen.sent.p);
             same = false;
         }
-        ok_named(same, "the same is told and known, however often the clock ticked");
+        ok_named(same, "messages and state are the same, however often the clock ticked");
         ok_named(good, "each open case that waits has one next moment");
         count_kinds(c[0].seen.step_log.p, count);
         for (size_t k = 0; k < SW_COUNTOF(clocks); k++) {
@@ -400,7 +400,7 @@ int main(void)
     note("%zu reminded, %zu escalated, %zu overdue, %zu pauses ran out", count[0], count[1],
          count[2], count[3]);
     ok_named(count[0] > 100 && count[1] > 100 && count[2] > 50 && count[3] > 5,
-             "and it was told often enough");
+             "and enough was sent");
     test_upgrade_sets_last_day(rules, begin);
     sw_ruleset_free(rules);
     sw_diag_free(&diag);

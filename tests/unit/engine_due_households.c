@@ -106,7 +106,7 @@ static void test_new_year(void)
     settle(&a, sw_day_of(2024, 12, 30), HOUSEHOLDS);
     settle(&b, sw_day_of(2024, 12, 30), HOUSEHOLDS);
     is_int_named(on_level(&a, 1), HOUSEHOLDS, "all are yellow");
-    is_int_named(a.seen.messages, HOUSEHOLDS, "and each was told once");
+    is_int_named(a.seen.messages, HOUSEHOLDS, "and each was notified once");
     a.seen.messages = b.seen.messages = 0;
     is_int_named(sw_engine_due(a.e), day, "the next day on which anything changes is 1 January");
     for (int n = 1; n <= 3; n++) {

@@ -346,7 +346,7 @@ static void test_other_days(void)
     is_str(at(r, "parts.0.left.value"), "0");
     is_str(at(r, "when_changes.day"), "2025-01-11");
     is_str_named(at(r, "hit"), "(absent)", "hits are known of today only");
-    is_int_named(sw_json_get(page, "events")->count, 0, "nor are later events told");
+    is_int_named(sw_json_get(page, "events")->count, 0, "nor are later events shown");
     is_str(at(page, "household.score"), "0");
     r = rule_of(ask(&c, "H2", day_of("2024-12-31"), ""), "paid");
     is_str_named(at(r, "params.0.area"), "(absent)", "before the override began");
@@ -794,11 +794,11 @@ static void test_days_to_come(void)
     for (int i = 0; i < ROUNDS && t.wrong < 20; i++)
         run_round(&r, &t);
     note("%zu conditions changed, %zu hits came or went", t.changes[0], t.changes[1]);
-    is_int_named((int64_t)t.wrong, 0, "changes told wrongly");
-    is_int_named((int64_t)t.disagree, 0, "days told of in advance that came otherwise");
+    is_int_named((int64_t)t.wrong, 0, "changes forecast wrongly");
+    is_int_named((int64_t)t.disagree, 0, "forecast days that came otherwise");
     ok_named(!t.touched, "the state's digest stays");
     ok_named(t.changes[0] > 10 * ROUNDS && t.changes[1] > 10 * ROUNDS,
-             "there were changes to tell");
+             "there were changes to forecast");
 }
 
 int main(void)

@@ -409,7 +409,7 @@ static size_t lost(const struct county *c)
                                          c->seen.by_case[i][owner].is_explained);
 
         if (!fine && n++ < 5)
-            note("case %u of cadre %d: neither told nor explained", FIRST_CASE + i, (int)owner);
+            note("case %u of cadre %d: neither notified nor explained", FIRST_CASE + i, (int)owner);
     }
     return n;
 }
@@ -430,7 +430,7 @@ static void play(struct tap_random *random, size_t happened[HAPPENINGS])
     /* Every waiting notice must eventually go out, as silences expire and digests are sent. */
     for (int day = 0; day < 60 && sw_notices_waiting(c.e) > 0; day++)
         pass_to(&c, c.now + 86400 * SW_SECOND);
-    note("%u cases, %zu messages; %zu put off, %zu held, %zu hushed, %zu grouped, %zu digests, "
+    note("%u cases, %zu messages; %zu put off, %zu held, %zu silenced, %zu grouped, %zu digests, "
          "%zu settled with their correction",
          sw_case_count(c.e), c.seen.messages, c.seen.deferred, c.seen.held, c.seen.muted,
          c.seen.grouped, c.seen.digest, c.seen.neutral);
@@ -543,7 +543,7 @@ static void test_held_once(void)
     }
     morning = sw_zone_midnight(c.rules->schema->zone, c.seen.first + 1) + 32400 * SW_SECOND;
     pass_to(&c, morning);
-    is_int_named(sw_notices_waiting(c.e), 3, "three letters of two cases are hushed");
+    is_int_named(sw_notices_waiting(c.e), 3, "three notices of two cases are silenced");
     use_rules(&c, 1, rules_with(graded_text, graded_params[1], messages_text));
     pass_to(&c, morning + 3600 * SW_SECOND);
     is_int_named(sw_alerts_of(c.e, 0)->n, 10, "ten alerts in an hour");

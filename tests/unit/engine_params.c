@@ -184,7 +184,7 @@ static void test_broken(void)
         struct sw_diag diag = {0};
 
         ok(build_rules(files, SW_COUNTOF(files), &diag) == NULL);
-        is_int_named(diag.errors, 1, "a mistake in the parameters is told alone");
+        is_int_named(diag.errors, 1, "a mistake in the parameters is reported alone");
         is_str(diag.first->at.file, "params.yaml");
         sw_diag_free(&diag);
     }

@@ -273,7 +273,7 @@ static bool is_right(const struct county *c)
         }
         if (c->e->handover_at == SW_TIME_NEVER && x->acting != SW_NONE &&
             x->notified != x->acting) {
-            note("case %u: nobody told C%d", FIRST_CASE + sw_open_index(c->e, i), acting);
+            note("case %u: no notice to C%d", FIRST_CASE + sw_open_index(c->e, i), acting);
             good = false;
         }
     }
@@ -504,7 +504,7 @@ static void open_rotation(struct county *c)
             send_event(c, "\"paid\":1", "bill", "household/H", i);
     }
     is_int_named(sw_open_count(c->e), WITH_CASES, "cases are open");
-    is_int_named((int64_t)c->seen.texts, WITH_CASES, "each told to its cadre");
+    is_int_named((int64_t)c->seen.texts, WITH_CASES, "each sent to its cadre");
 }
 
 static void rotate(struct county *c, const char *last, const char *first)
@@ -560,7 +560,7 @@ static void test_rotation_at_midnight(void)
     pass_to(&c, at(&c, "2026-03-10", 23, 59));
     send_event(&c, "\"paid\":1", "bill", "household/H", 300);
     is_str_named(sw_str(c.seen.last_to), "13800138300",
-                 "one minute before midnight the old cadre is told");
+                 "one minute before midnight the old cadre is notified");
     is_int(c.seen.alerted[300], 1);
     pass_to(&c, at(&c, "2026-03-11", 0, 1));
     is_int_named((int64_t)c.seen.handovers, 0, "nobody is woken at once");
@@ -571,7 +571,7 @@ static void test_rotation_at_midnight(void)
     pass_to(&c, at(&c, "2026-03-11", 0, 30));
     is_int_named(c.seen.handed[NEWCOMERS + 300], 1, "the case of 23:59 went over, too");
     c.seen.handed[NEWCOMERS + 300] = 0;
-    is_int_named(c.seen.handed[NEWCOMERS + 301], 0, "who had the alert is not told again");
+    is_int_named(c.seen.handed[NEWCOMERS + 301], 0, "who had the alert is not notified again");
     check_rotated(&c);
     pass_to(&c, at(&c, "2026-03-20", 0, 0));
     is_int_named((int64_t)c.seen.handovers, WITH_CASES + 1, "and nobody ever after");
@@ -639,7 +639,7 @@ static void test_routes(void)
     send_event(&c, "\"paid\":2", "bill", "household/H", 0);
     is_int_named(number_of(sw_case_at(c.e, 0)->owner), 1, "red: the township owns it");
     is_int_named((int64_t)c.seen.texts, 2 + 4,
-                 "the cadre and the team are told, the department has a copy");
+                 "the cadre and the team are notified, the department has a copy");
     is_int_named(c.seen.alerted[2], 0, "a copy is no alert");
     is_str_named(sw_str(c.seen.last_to), "13800138002", "a department's team has it");
     ok_named(!sw_has_charge(c.e, sw_case_at(c.e, 0), 7), "who has no part in it may not answer");
@@ -711,7 +711,7 @@ static void test_missing(void)
              "by needs_owner");
     ok_named(strstr(list.p, "\"role\":\"县专干\"") != NULL, "it says who stands in");
     pass_to(&c, at(&c, "2026-03-03", 9, 0));
-    is_int_named((int64_t)c.seen.owners, 1, "the county is told the next morning");
+    is_int_named((int64_t)c.seen.owners, 1, "the county is notified the next morning");
     is_int(c.e->ownerless, 1);
     pass_to(&c, at(&c, "2026-03-20", 9, 0));
     is_int_named((int64_t)c.seen.owners, 1, "once");

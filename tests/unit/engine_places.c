@@ -121,7 +121,7 @@ static void test_recode(void)
     is_int_named((int64_t)line_of(&c, "610999101201", "2024-08-01"), 300, "by the new name");
     is_int_named((int64_t)line_of(&c, "610999101201", "2024-07-31"), 500, "by the old code");
     is_int_named(sw_subject_of(c.e, 0)->level, 1,
-                 "the household was judged by its new line that day");
+                 "the household was evaluated with its new line that day");
     is_int_named((int64_t)c.e->registry.recodes, 0, "nothing is still to come");
     sw_engine_count(c.e, &n);
     is_int_named((int64_t)n.areas, 4, "a code is not a place");
@@ -194,7 +194,7 @@ static void test_daily(void)
     ok_named(is_quiet(&c, place), "60 days, where others were before");
     c.seen.most = 0;
     send_event(&c, "loss", "household/H1", "\"amount\":1");
-    is_int_named((int64_t)c.seen.most, 1, "an event judges its household and not the village");
+    is_int_named((int64_t)c.seen.most, 1, "an event evaluates its household and not the village");
     ok(is_quiet(&c, place));
     pass_to_date(&c, "2024-08-31");
     ok_named(!is_quiet(&c, place), "the day after it does");
@@ -238,13 +238,13 @@ static void test_storm(void)
     c.seen.texts = c.seen.tasks = c.seen.inputs = 0;
     c.seen.most = 0;
     is_int(send_event(&c, "hail", "area/610999102000", "\"grade\":5"), SW_VERDICT_ACCEPTED);
-    is_int_named((int64_t)c.seen.most, 0, "the event itself judges nobody");
+    is_int_named((int64_t)c.seen.most, 0, "the event itself evaluates no household");
     pass_to_date(&c, "2024-07-01");
     is_int_named((int64_t)c.seen.texts, VILLAGES, "one message a village, to its team");
     is_int_named((int64_t)c.seen.tasks, 2 * VILLAGES * HOUSEHOLDS / POOR_EVERY,
                  "one task a household by the village's list, one by the rule about households");
     is_int_named((int64_t)sw_open_count(c.e), VILLAGES, "one case a village, none for a household");
-    ok_named(c.seen.most <= DUE_PER_TICK, "no input judges more than its share");
+    ok_named(c.seen.most <= DUE_PER_TICK, "no input evaluates more than its share");
     note("%zu inputs, at most %llu judgements each", c.seen.inputs,
          (unsigned long long)c.seen.most);
     ok_named(c.seen.inputs > VILLAGES * HOUSEHOLDS / DUE_PER_TICK, "so it takes many");

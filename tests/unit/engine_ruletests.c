@@ -231,7 +231,7 @@ static const struct {
      "  events: [{on: 2024-01-01, left: {}}, {on: 2024-02-01, of: 乙户, back: {}}],\n"
      "  expect: {2024-01-11: {points: 0, truth: \"true\"}, 2024-01-31: off, 2024-02-01: on}}]",
      4},
-    {"what the engine decided may be told, or come about",
+    {"what the engine decided may be given, or come about",
      "tests: [{rule: again, events: [{on: 2023-06-01, alert.raised: {level: yellow}},\n"
      "           {on: 2024-03-01, alert.raised: {level: red}}],\n"
      "  expect: {2024-02-29: off, 2024-03-01: on, 2024-05-31: off}},\n"
@@ -424,7 +424,7 @@ static void test_untested(void)
     struct sw_ruleset *rs = build(one, strlen(one), &text);
 
     ok_named(rs == NULL && contains(&text, "warning: jobless has no tests"),
-             "a rule without tests is told");
+             "a rule without tests is reported");
     ok_named(!contains(&text, "bills has no tests"), "one that a test names has some");
     sw_ruleset_free(rs);
     sw_buf_free(&text);
@@ -508,7 +508,7 @@ static void test_files(void)
              "one that does not fit the rules is not run");
     is_int_named(report.passed + report.failed, 2, "not in part either");
     sw_diag_format(&diag, &text);
-    ok_named(contains(&text, "no rule bils; did you mean bills?"), "but told what is wrong");
+    ok_named(contains(&text, "no rule bils; did you mean bills?"), "but gets a diagnostic");
     sw_test_file_free(f);
     sw_ruleset_free(rs);
     sw_diag_free(&diag);

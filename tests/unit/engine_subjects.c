@@ -567,12 +567,12 @@ static void test_silence(void)
     send_event(&c, "lost", "person/P1", "");
     pass_to_date(&c, "2024-01-21");
     is_int_named(state_of(&c, "jobless", 0), HIT_HELD, "the bureau was last heard of 20 days ago");
-    is_int_named((int64_t)c.seen.texts, 0, "nobody is told");
+    is_int_named((int64_t)c.seen.texts, 0, "no one is notified");
     feed = sw_list_read(c.e, &sw_list_feeds, &arena)->first;
     ok_named(sw_json_is_true(feed, "stale") &&
                  sw_json_int(feed, "held") + sw_json_int(feed->next, "held") == 1 &&
                  feed->next->next == NULL,
-             "the feed and what it holds are told");
+             "the feed and what it holds are reported");
     is_int(send_event(&c, "feed.heartbeat", "feed/人社厅", ""), SW_VERDICT_REJECTED);
     is_int(send_event(&c, "feed.heartbeat", "feed/人社局", ""), SW_VERDICT_ACCEPTED);
     is_int_named(state_of(&c, "jobless", 0), HIT_ON, "it is there and knows of no new job");

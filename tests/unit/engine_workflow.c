@@ -459,7 +459,7 @@ static void test_state_gone(void)
     for (size_t i = 0; i < 2; i++) {
         const struct sw_case_row *row = &c.fx.cases.at[i];
 
-        ok_named(i < c.fx.cases.n && sw_str_is(row->state, "open"), "begun anew, its row says so");
+        ok_named(i < c.fx.cases.n && sw_str_is(row->state, "open"), "restarted, its row says so");
         ok_named(i < c.fx.cases.n && row->due > due, "with the time of an alert");
         is_int_named(sw_case_at(c.e, (uint32_t)i)->owner, 1, "and the cadre's");
     }

@@ -85,7 +85,7 @@ int main(void)
     for (int i = 0; i < 50; i++)
         ev_run(queue.loop, EVRUN_ONCE);
     add(&other, "b", 1);
-    ok_named(fair_queue_has_capacity(&queue, SW_STR("b")), "another feed has room");
+    ok_named(fair_queue_has_capacity(&queue, SW_STR("b")), "another feed has space");
     ok_named(wait_for(&other) <= TURN + 1,
              "and waits for one turn of the flood, on however many connections");
     add(&urgent, "a", 1);

@@ -36,7 +36,7 @@ int main(void)
         wrong += peers_greet(&all, name(next)) == NULL;
         wrong += peers_find(&all, name(5)) == NULL;
     }
-    is_int_named(wrong, 0, "there is room for new ones");
+    is_int_named(wrong, 0, "there is space for new ones");
     is_int_named((int64_t)all.n, PEERS_MAX, "and no more than there may be");
     for (size_t i = 0; i < SW_COUNTOF(busy); i++)
         wrong += peers_find(&all, (struct sw_str){busy[i]->identity, busy[i]->n}) != busy[i];

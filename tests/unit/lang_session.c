@@ -56,7 +56,7 @@ static void test_lets(void)
     is_str(finding(&diag, 0), "there is no name own");
     forget(&diag);
     ok_named(compile("own > 1", &diag) == NULL, "a broken let breaks what uses it");
-    is_int_named(diag.errors, 0, "which is not told twice");
+    is_int_named(diag.errors, 0, "which is not reported twice");
     sw_lang_end(c.l, &diag);
     is_int_named(diag.warnings, 0, "nor called unused");
     sw_diag_free(&diag);
@@ -72,7 +72,7 @@ static void test_macros(void)
     sw_lang_macro(c.l, SW_STR("broken"), county_text("medical.bill.sum(self_payed)"), &diag);
     is_int(diag.errors, 1);
     ok(compile("broken > 1", &diag) == NULL && compile("broken < 1", &diag) == NULL);
-    is_int_named(diag.errors, 1, "a macro's fault is told where it stands, once");
+    is_int_named(diag.errors, 1, "a macro's fault is reported where it stands, once");
     forget(&diag);
     sw_lang_macro(c.l, SW_STR("bills"), county_text("medical.bill.within(days(30))"), &diag);
     is_str_named(ask(&c, "bills.sum(self_paid) + bills.where(self_paid < 0).sum(self_paid)",
@@ -83,7 +83,7 @@ static void test_macros(void)
     is_str(finding(&diag, 0), "hazard has no value \"hial\"; did you mean hail?");
     is_str(finding(&diag, 1), "hazard has no value \"fier\"; did you mean fire?");
     ok(compile("disaster.loss.where(!(kind in bad_hazards)).exists()", &diag) == NULL);
-    is_int_named(diag.errors, 2, "a list's faults are told once");
+    is_int_named(diag.errors, 2, "a list's faults are reported once");
     forget(&diag);
     ok(compile("disaster.loss.where(kind in farm_hazards).exists()", &diag) != NULL);
     ok(compile("hh.kind in farm_hazards", &diag) == NULL);

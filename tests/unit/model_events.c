@@ -139,7 +139,7 @@ static void test_identity(void)
     offer(&c, "registry.person", "person/P1",
           "{\"household\":\"H1\",\"idno\":\"110105194912310021\"}", "");
     ok_named(strstr(c.err.text, "check digit") != NULL && strstr(c.err.text, "1949") == NULL,
-             "what is wrong is told without the number");
+             "what is wrong is reported without the number");
     close_county(&c);
 }
 

@@ -223,7 +223,8 @@ static void test_reused_keys(struct tap_random *r)
         wrong += sw_history_add(&h, &again.e) != SW_RECORDED_REUSED;
         wrong += sw_history_length(&h) != length;
     }
-    is_int_named(wrong, 0, "an id with other content is told from a repeat, and changes nothing");
+    is_int_named(wrong, 0,
+                 "an id with other content is distinguished from a repeat, and changes nothing");
     wrong = sw_history_note(&h, 7, 5) != SW_RECORDED ||
             sw_history_note(&h, 7, 5) != SW_RECORDED_REPEAT ||
             sw_history_note(&h, 7, 6) != SW_RECORDED_REUSED ||
@@ -415,7 +416,7 @@ static void test_convert_any(struct tap_random *r)
         sw_history_free(&ours);
         sw_history_free(&want);
     }
-    is_int_named(differ, 0, "300 converted histories are as if told under the new schema");
+    is_int_named(differ, 0, "300 converted histories are as if built under the new schema");
     sw_schema_free(a);
     sw_schema_free(b);
 }

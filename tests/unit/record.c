@@ -665,7 +665,7 @@ static void test_noted_before(void)
     is_int(sw_store_salt_steps(&db, &err), SW_OK);
     sw_db_close(&db);
     is_int(look(NULL, false).n, 0);
-    is_int_named(look(&noted[0], false).n, 0, "a record made anew after it has the end before");
+    is_int_named(look(&noted[0], false).n, 0, "a recomputed record after it has the end before");
     is_int_named(look(&noted[2], false).n, 1, "but none behind the changed step");
     ok(spoil("UPDATE step SET actor = '', text = '', data = '' WHERE id = 2"));
     is_int_named(look(&noted[2], false).n, 2, "an end behind a deleted step cannot be checked");
@@ -719,7 +719,8 @@ static void test_forget(void)
     steps = (size_t)ask("SELECT count(*) FROM step WHERE number = 100");
     ok(steps > 3 && spoil(FORGET));
     f = look(&noted, false);
-    ok_named(f.n == steps && f.blank == steps, "its steps are told as deleted, and nothing else");
+    ok_named(f.n == steps && f.blank == steps,
+             "its steps are reported as deleted, and nothing else");
     ok(spoil("UPDATE step SET kind = 'closed' WHERE id = 1"));
     f = look(&noted, false);
     ok_named(f.n == steps && f.blank == steps - 1 && f.position == 1,
@@ -786,7 +787,7 @@ static void test_cut_off(void)
     push(p, SW_IN_EVENT, body);
     sw_service_close(p);
     fresh_copy();
-    is_int_named(ask("SELECT count(*) FROM cases"), 0, "nobody was judged yet");
+    is_int_named(ask("SELECT count(*) FROM cases"), 0, "no household was evaluated yet");
     sw_service_close(open_service());
     fresh_copy();
     is_int(ask("SELECT count(*) FROM cases"), 3);

@@ -337,7 +337,7 @@ static bool is_other(const struct run *r)
     for (uint32_t a = 0; a < sw_area_count(r->lived.e) && !other; a++)
         other = differ(r, AREA_BIT | a, "level", sw_subject_of(r->lived.e, AREA_BIT | a)->level,
                        sw_subject_of(r->tried.e, AREA_BIT | a)->level);
-    return other || differ(r, SW_NONE, "corrections of what nobody was told", 0,
+    return other || differ(r, SW_NONE, "corrections without an earlier alert", 0,
                            (int64_t)(r->lived.seen.unexpected + r->tried.seen.unexpected));
 }
 

@@ -68,7 +68,7 @@ static void change_word(struct walk *w, const struct sw_yaml *y)
         w->changed++;
         if (sw_ruleset_compare(w->rs, now, &page) == 0 || page.n == 0) {
             w->missed++;
-            note("not told: %.*s:%u: %.*s", SW_STR_ARG(w->file->name), y->at.line,
+            note("not reported: %.*s:%u: %.*s", SW_STR_ARG(w->file->name), y->at.line,
                  SW_STR_ARG(y->text));
         }
     }
@@ -106,7 +106,7 @@ static void test_words(const struct sw_ruleset *rs)
     }
     note("%ld of %ld words changed, %ld of them compile", w.n / w.every, w.n, w.changed);
     ok(w.changed > 20);
-    is_int_named(w.missed, 0, "each is told");
+    is_int_named(w.missed, 0, "each is reported");
 }
 
 /* ---- changes that must not be reported ------------------------------------------------------- */

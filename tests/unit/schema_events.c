@@ -243,7 +243,7 @@ static void test_meanings(void)
 
     open_county(&c);
     sw_events_schema(c.schema, &text);
-    ok_named(strstr(text.p, "\"title\":\"医疗费\"") != NULL, "labels are told");
+    ok_named(strstr(text.p, "\"title\":\"医疗费\"") != NULL, "labels are reported");
     ok_named(strstr(text.p, "inpatient: 住院; outpatient: 门诊") != NULL, "so are words of enums");
     sw_buf_clear(&text);
     sw_schema_free(c.schema);

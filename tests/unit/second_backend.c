@@ -61,7 +61,7 @@ int main(void)
     is_int(sw_query_figures(&q, &by_town, see_figures, &out, &err), SW_OK);
     is_str(sw_buf_view(&out),
            "522635101: 1 opened, 1 open, 0 true; 522635102: 1 opened, 0 open, 1 true; ");
-    is_int_named(sw_query_record_head(&q, &head, &err), SW_EBAD, "its errors are told");
+    is_int_named(sw_query_record_head(&q, &head, &err), SW_EBAD, "its errors are reported");
     sw_buf_free(&out);
     return done_testing();
 }

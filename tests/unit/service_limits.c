@@ -272,9 +272,9 @@ static void test_refused(struct ev_loop *loop)
         taken++;
     note("%zu taken", taken);
     ok_named(taken <= SW_BATCH_INPUTS, "so much is kept, and no more");
-    is_int_named(resumed, 0, "the door waits");
+    is_int_named(resumed, 0, "the endpoint waits");
     empty_pipeline(p, loop);
-    ok_named(resumed > 0, "and is told when there is room again");
+    ok_named(resumed > 0, "and is notified when there is space again");
     sw_service_count(p, &counts);
     is_int_named(counts.rejected, taken, "what was kept is counted");
     sw_service_close(p);
@@ -353,7 +353,7 @@ static void test_strangers(void)
     push_event(p, "registry.cadre", "cadre/C", "{\"name\":\"王\",\"phone\":\"13800138000\"}");
     push_event(p, "registry.assignment", "assignment/A", "{\"household\":\"H\",\"cadre\":\"C\"}");
     push_event(p, "accident.report", "household/H", "{\"person\":\"P\",\"outcome\":\"death\"}");
-    ok_named(message[0] != '\0', "somebody is told of a death");
+    ok_named(message[0] != '\0', "a death is notified");
     is_int_named(receipt(p, message, "buffered"), 1, "a receipt of it is kept");
     is_int_named(receipt(p, message, "delivered"), 1, "and one that says more");
     is_int_named(receipt(p, message, "delivered"), 0, "the same again is not");

@@ -73,7 +73,7 @@ static void test_reads(void)
     for (int64_t k = 0; k < 4; k++)
         (void)!batch_commit(h, lease.epoch, k, 0, &err);
     is_int(sqlite->read_log(h, 2, stop_at_five, &n, &err), SW_OK);
-    is_int_named(n, 5, "stops when told to");
+    is_int_named(n, 5, "stops on request");
     is_int(sqlite->read_bundle(h, SW_STR("none"), &out, &err), SW_ENOTFOUND);
     is_int(sqlite->read_bundle(h, SW_STR("digest"), &out, &err), SW_OK);
     is_str(sw_buf_view(&out), "packed");
@@ -147,7 +147,8 @@ static void test_bad_batches(void)
     ok_named(holds_exactly(h, 1), "and nothing stays of them");
     batch_make(&b, lease.epoch, 1, 0);
     b.f.message = SW_STR("999-0");
-    is_int_named(sqlite->commit(h, &b.commit, &err), SW_OK, "a fate of no message does no harm");
+    is_int_named(sqlite->commit(h, &b.commit, &err), SW_OK,
+                 "a delivery status for no message does no harm");
     sqlite->close(h);
     remove_database();
 }
@@ -687,7 +688,7 @@ static void test_checkpoints(void)
     sw_db_close(&reader);
     s->checkpoint_at = 0;
     is_int(batch_commit(s, lease.epoch, k++, 0, &err), SW_OK);
-    ok_named(s->wal < 100, "and begins anew when it has gone");
+    ok_named(s->wal < 100, "and starts again when it has gone");
     sqlite->close(s);
     remove_database();
 }

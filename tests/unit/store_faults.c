@@ -150,7 +150,7 @@ static void test_full_then_space(void)
         sw_fault_set((struct sw_fault){0});
         all &= out.committed == 60 || one_batch(h, &lease, &out, 0);
     }
-    ok_named(all && full > 10, "each batch goes through when there is room");
+    ok_named(all && full > 10, "each batch goes through when there is space");
     note("%d times full", full);
     ok(holds_exactly(h, 60));
     sqlite->close(h);

@@ -135,7 +135,7 @@ static void test_noise(struct tap_random *r)
     is_int_named(rc, SW_EUNKNOWN, err.text);
     for (turns = 0, rc = SW_OK; turns < 40 && rc == SW_OK; turns++)
         rc = sqlite->idle(h, &err);
-    is_int_named(rc, SW_OK, "it is told once");
+    is_int_named(rc, SW_OK, "it is reported once");
     is_int_named(batch_commit(h, lease.epoch, 1500, 0, &err), SW_OK, "and work goes on");
     sqlite->close(h);
 }

@@ -164,14 +164,14 @@ static void test_order(struct ev_loop *loop)
     for (int i = 0; i < 200; i++)
         submit(&t);
     ok(sw_writer_pending(t.writer) == 200);
-    ok_named(t.n_jobs == 0, "nothing is told before the loop turns");
+    ok_named(t.n_jobs == 0, "nothing is reported before the loop turns");
     run_until(loop, &t, SIZE_MAX);
     is_int(t.n_jobs, 500);
-    ok_named(in_order(t.job, 500), "told in order");
+    ok_named(in_order(t.job, 500), "reported in order");
     is_int(sw_writer_stop(t.writer), 0);
     is_int(f.n_done, 500);
     ok_named(in_order(f.done, 500), "committed in order");
-    ok_named(t.begun == 500, "each is told of before it");
+    ok_named(t.begun == 500, "each is announced before it");
     is_int(t.n_troubles, 0);
 }
 
@@ -186,7 +186,7 @@ static void test_turns(struct ev_loop *loop)
     submit(&t);
     wait_for_commit(&t);
     ev_run(loop, EVRUN_NOWAIT);
-    ok_named(t.n_jobs == 1, "a turn tells of what was committed before it");
+    ok_named(t.n_jobs == 1, "a turn reports what was committed before it");
     run_until(loop, &t, SIZE_MAX);
     ok_named(t.n_jobs == 6, "the others follow");
     is_int(sw_writer_stop(t.writer), 0);
@@ -280,7 +280,7 @@ static void test_damage(struct ev_loop *loop)
     run_until(loop, &t, SIZE_MAX);
     is_int(sw_writer_stop(t.writer), 0);
     is_int_named(t.n_jobs, 2, "work goes on");
-    ok_named(t.n_troubles > 0 && t.trouble[0] == SW_EUNKNOWN, "and the damage is told");
+    ok_named(t.n_troubles > 0 && t.trouble[0] == SW_EUNKNOWN, "and the damage is reported");
 }
 
 static void test_idle(struct ev_loop *loop)
@@ -300,7 +300,7 @@ static void test_idle(struct ev_loop *loop)
     submit(&t);
     run_until(loop, &t, 1);
     is_int(sw_writer_stop(t.writer), 0);
-    is_int_named(t.n_jobs, 2, "what is left is told when it stops");
+    is_int_named(t.n_jobs, 2, "what is left is reported when it stops");
 }
 
 static void test_synchronous(void)
@@ -318,7 +318,7 @@ static void test_synchronous(void)
     f.next[2] = SW_EBAD;
     f.n_next = 3;
     submit(&t);
-    is_int_named(t.n_jobs, 7, "waits for room");
+    is_int_named(t.n_jobs, 7, "waits for space");
     is_int(t.n_troubles, 2);
     submit(&t);
     submit(&t);

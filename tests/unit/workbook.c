@@ -107,7 +107,7 @@ static void make(struct archive *a, const char *properties, const char *rows)
 static void read(struct sw_str bytes, struct sw_buf *out)
 {
     struct sw_workbook *w;
-    struct sw_err err = {.text = "nothing told"};
+    struct sw_err err = {.text = "no error text"};
 
     sw_buf_clear(out);
     if (!sw_workbook_is(bytes))
