@@ -3,7 +3,6 @@
 #include "config/config.h"
 #include "json_schema.h"
 #include "ruleset_help.h"
-#include <config/config.h>
 #include <dirent.h>
 #include <shouwang/base/file.h>
 #include <shouwang/delivery/gateway.h>
