@@ -25,4 +25,10 @@ void cli_print_usage(const struct sw_operation *op, FILE *to);
 /* Prints a command's usage, description, arguments and example. */
 void cli_print_help(const struct sw_operation *op, FILE *to);
 
+/* Prints the manual page shouwang(1) in roff, in the current language. */
+void cli_print_manual(FILE *to);
+/* Prints the words that may follow the `argc` words typed so far, one per line and possibly with
+ * repeats. `command` is the operation that those words name, or NULL. */
+void cli_print_completions(const struct sw_operation *command, int argc, char **argv, FILE *to);
+
 #endif

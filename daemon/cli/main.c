@@ -390,6 +390,31 @@ static int run_command(const struct sw_operation *op, const struct words *w, con
     return code;
 }
 
+/* Prints the help for a command, a noun or the whole program. --man and --complete serve the
+ * package and the shell. */
+static int run_help(struct words *w)
+{
+    bool wants_manual = take_flag(w, "--man");
+    bool wants_completions = take_flag(w, "--complete");
+    struct sw_str spelling;
+    const struct sw_operation *op = find_command(w, &spelling);
+
+    if (wants_manual)
+        cli_print_manual(stdout);
+    else if (wants_completions)
+        cli_print_completions(op, w->argc, w->argv, stdout);
+    else if (w->argc == 0)
+        cli_print_overview(stdout);
+    else if (w->argc == 1 && sw_operation_find(sw_str(w->argv[0])) == NULL &&
+             print_noun(w->argv[0], stdout))
+        return EXIT_SUCCESS;
+    else if (op != NULL)
+        cli_print_help(op, stdout);
+    else
+        return report_unknown(w);
+    return EXIT_SUCCESS;
+}
+
 int main(int argc, char **argv)
 {
     struct words w = {argc - 1, argv + 1};
@@ -401,19 +426,21 @@ int main(int argc, char **argv)
 
     sw_i18n_init();
     sw_local_time_configure(config);
-    if (w.argc > 0 && strcmp(w.argv[0], "help") == 0) {
-        wants_help = true;
-        drop_words(&w, 0, 1);
-    }
     if (w.argc > 1 && strcmp(w.argv[0], "--json") == 0) { /* version 0.2 took it anywhere */
         char *option = w.argv[0];
 
         drop_words(&w, 0, 1);
         w.argv[w.argc++] = option;
     }
+    if (w.argc > 0 && strcmp(w.argv[0], "help") == 0) {
+        drop_words(&w, 0, 1);
+        wants_help = true;
+    }
+    if (wants_help)
+        return run_help(&w);
     if (w.argc == 0) {
-        cli_print_overview(wants_help ? stdout : stderr);
-        return wants_help ? EXIT_SUCCESS : EXIT_USAGE;
+        cli_print_overview(stderr);
+        return EXIT_USAGE;
     }
     if (match(SW_STR("version"), &w) + match(SW_STR("--version"), &w) + match(SW_STR("-V"), &w) > 0)
         return printf("shouwang %s\n", sw_version) > 0 ? EXIT_SUCCESS : EXIT_FAILURE;
@@ -422,13 +449,7 @@ int main(int argc, char **argv)
                        &legacy))
         return legacy;
     if (op == NULL)
-        return w.argc == 1 && print_noun(w.argv[0], wants_help ? stdout : stderr)
-                   ? (wants_help ? EXIT_SUCCESS : EXIT_USAGE)
-                   : report_unknown(&w);
-    if (wants_help) {
-        cli_print_help(op, stdout);
-        return EXIT_SUCCESS;
-    }
+        return w.argc == 1 && print_noun(w.argv[0], stderr) ? EXIT_USAGE : report_unknown(&w);
     drop_command(&w, spelling);
     return run_command(op, &w, config);
 }

@@ -33,14 +33,14 @@ text=$(shouwang storm list)
 like "$text" "held" "it is on the list"
 is "$(shouwang storm list --json | jq -r .state)" held "also for programs"
 out=$(shouwang storm discard 1 --by 李主任 2>&1)
-is $? 1 "without a reason nothing is done"
-like "$out" "--by and --reason are wanted" "and it is said why"
+is $? 2 "without a reason nothing is done"
+like "$out" "--reason is required" "and it is said why"
 out=$(shouwang storm discard 7 --by 李主任 --reason 少写一个零 2>&1)
 is $? 1 "a storm that is none"
 like "$out" "there is no storm/7" "is said to be none"
 is "$(shouwang cases list --json | jq -r .storm | uniq)" held "the list of cases says that they are held"
 like "$(shouwang storm discard 1 --preview | tr -s ' ')" "yellow 2 2 0" "a discard is previewed by level"
-like "$(shouwang storm discard 1 --preview)" "shouwang retract FILE" "the preview names the remedy for a wrong file"
+like "$(shouwang storm discard 1 --preview)" "shouwang event retract FILE" "the preview names the remedy for a wrong file"
 is "$(status_of .county.open_cases)" 2 "and changes nothing"
 shouwang storm discard 1 --by 李主任 --reason 点错了 >/dev/null 2>&1
 shouwang storm undo 1 --by 李主任 --reason 点错了 2>/dev/null

@@ -1,0 +1,109 @@
+/* manual.c - generates the manual page and shell completions from the operation table. */
+#include "help.h"
+#include <shouwang/base/version.h>
+
+/* Prints text with the characters escaped that roff would interpret. */
+static void print_roff(const char *prefix, const char *text, FILE *to)
+{
+    fputs(prefix, to);
+    for (; *text != '\0'; text++) {
+        if (*text == '\\' || *text == '-')
+            fputc('\\', to);
+        fputc(*text, to);
+    }
+    fputc('\n', to);
+}
+
+static void print_manual_arg(const struct sw_arg *arg, FILE *to)
+{
+    struct sw_buf label = {0};
+
+    cli_put_arg(arg, &label);
+    print_roff(".TP\n.B ", label.p, to);
+    print_roff("\\&", _(arg->help), to);
+    if (arg->choices != NULL)
+        fprintf(to, "(%s)\n", arg->choices);
+    sw_buf_free(&label);
+}
+
+static void print_manual_command(const struct sw_operation *op, FILE *to)
+{
+    struct sw_buf line = {0};
+    const struct sw_arg *arg;
+
+    cli_put_synopsis(op, &line);
+    print_roff(".SS ", op->name, to);
+    print_roff(".I ", line.p, to);
+    print_roff(".PP\n\\&", _(op->summary), to);
+    if (op->details != NULL)
+        print_roff(".PP\n\\&", _(op->details), to);
+    for (size_t i = 0; (arg = sw_operation_arg(op, i)) != NULL; i++)
+        print_manual_arg(arg, to);
+    sw_buf_clear(&line);
+    sw_buf_printf(&line, "%s shouwang %s %s", _("Example:"), op->name, op->example);
+    print_roff(".PP\n", line.p, to);
+    sw_buf_free(&line);
+}
+
+void cli_print_manual(FILE *to)
+{
+    const struct sw_operation *op;
+
+    fprintf(to, ".TH SHOUWANG 1 \"\" \"shouwang %s\"\n.SH %s\n", sw_version, _("NAME"));
+    print_roff("shouwang \\- ", _("query and control a county's early-warning daemon"), to);
+    fprintf(to, ".SH %s\n", _("COMMON OPTIONS"));
+    for (const struct sw_arg *arg = cli_common_options; arg->name != NULL; arg++)
+        print_manual_arg(arg, to);
+    fprintf(to, ".SH %s\n", _("COMMANDS"));
+    for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++)
+        print_manual_command(op, to);
+    fprintf(to, ".SH %s\n", _("EXIT STATUS"));
+    print_roff("",
+               _("0 on success, 1 if the input is invalid or the command failed, 2 on wrong usage, "
+                 "and 3 on warnings with --lint-fatal."),
+               to);
+    fprintf(to, ".SH %s\nshouwangd(8), /usr/share/doc/shouwang/systemd/README.md\n", _("SEE ALSO"));
+}
+
+/* Prints an option's name or, if it is the word just typed, its allowed values. Returns true in the
+ * second case. */
+static bool complete_option(const struct sw_arg *arg, const char *last, struct sw_buf *out)
+{
+    struct sw_buf option = {0};
+    bool wants_value;
+
+    cli_put_option(arg, &option);
+    wants_value = !arg->is_positional && arg->type != SW_ARG_FLAG && strcmp(option.p, last) == 0;
+    if (wants_value)
+        sw_buf_clear(out);
+    if (arg->choices != NULL && (wants_value || arg->is_positional))
+        sw_buf_printf(out, "%s|", arg->choices);
+    else if (!wants_value && !arg->is_positional)
+        sw_buf_printf(out, "%s|", option.p);
+    sw_buf_free(&option);
+    return wants_value;
+}
+
+void cli_print_completions(const struct sw_operation *command, int argc, char **argv, FILE *to)
+{
+    const struct sw_operation *op;
+    const struct sw_arg *arg;
+    struct sw_buf words = {0};
+    bool is_done = command == NULL;
+
+    for (size_t i = 0; argc <= 1 && (op = sw_operation_at(i)) != NULL; i++) {
+        struct sw_str noun = cli_noun(op);
+
+        if (argc == 0)
+            sw_buf_printf(&words, "%.*s|", SW_STR_ARG(noun));
+        else if (sw_str_is(noun, argv[0]) && op->name[noun.n] != '\0')
+            sw_buf_printf(&words, "%s|", op->name + noun.n + 1);
+    }
+    for (size_t i = 0; !is_done && (arg = sw_operation_arg(command, i)) != NULL; i++)
+        is_done = complete_option(arg, argv[argc - 1], &words);
+    for (arg = cli_common_options; !is_done && arg->name != NULL; arg++)
+        is_done = complete_option(arg, argv[argc - 1], &words);
+    for (size_t i = 0; i < words.n; i++)
+        fputc(words.p[i] == '|' ? '\n' : words.p[i], to);
+    sw_buf_free(&words);
+}
