@@ -58,7 +58,7 @@ static inline void replica_end(struct replica *l)
     sw_engine_count(e, &counts);
     ok_named(l->compared > 0 && l->differs == 0 && l->unread == 0,
              "who only learns the log knows the same facts");
-    ok_named(counts.judged + sw_case_count(e) + e->notices.n + e->sent.n == 0 &&
+    ok_named(counts.judged + sw_case_count(e) + sw_n_notices(e) + sw_n_unconfirmed(e) == 0 &&
                  sw_timer_at(e, 0) == NULL && sw_engine_due(e) == SW_DAY_NEVER &&
                  !replica_has_hits(e),
              "and has evaluated no household");

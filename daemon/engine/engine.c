@@ -10,7 +10,6 @@ struct sw_engine *sw_engine_new(struct sw_hash_key key, struct sw_ruleset *rules
     struct sw_engine *e = sw_calloc(1, sizeof(*e));
 
     sw_registry_init(&e->registry, key);
-    e->dropped = SW_HISTORY_NONE;
     e->rules = rules;
     e->today = SW_DAY_NEVER;
     e->ctx.dirty = sw_dirty_new(&sw_case_lookup);
@@ -19,14 +18,14 @@ struct sw_engine *sw_engine_new(struct sw_hash_key key, struct sw_ruleset *rules
     e->frames = sw_frames_new(rules);
     e->evaluator = sw_evaluator_new();
     e->cases = sw_cases_new();
+    e->notify = sw_notify_new();
+    e->replies = sw_replies_new();
+    e->feeds = sw_feeds_new(rules->schema);
     e->pipeline = sw_calloc(1, sizeof(*e->pipeline));
     e->pipeline->evaluated = SW_NONE;
     e->pipeline->spread = SW_DAY_NEVER;
-    e->handover_at = e->count_at = SW_TIME_NEVER;
     sw_program_begin(e);
     sw_seen_begin(e);
-    sw_feeds_carry(e, NULL, rules->schema);
-    e->phones_at = e->drill_at = e->notices.review_at = SW_TIME_NEVER;
     return e;
 }
 
@@ -35,21 +34,14 @@ void sw_engine_free(struct sw_engine *e)
     if (e == NULL)
         return;
     sw_registry_free(&e->registry);
-    sw_parked_free(e);
-    sw_imports_free(&e->imports);
-    sw_notices_free(&e->notices);
     sw_arena_free(&e->arena);
     sw_ruleset_free(e->rules);
     sw_ruleset_free(e->pipeline->next_rules);
-    free(e->feed);
-    free(e->warnings.recent.at);
-    free(e->amounts);
-    free(e->sent.at);
-    sw_messages_free(&e->out);
-    free(e->phones.at);
-    free(e->letters.at);
     free(e->pipeline->deferred.at);
     free(e->pipeline);
+    sw_feeds_free(e->feeds);
+    sw_replies_free(e->replies);
+    sw_notify_free(e->notify);
     sw_cases_free(e->cases);
     sw_evaluator_free(e->evaluator);
     sw_frames_free(e->frames);
@@ -201,9 +193,9 @@ void sw_engine_count(const struct sw_engine *e, struct sw_engine_counts *out)
         .cadres = e->registry.cadre_id.count,
         .teams = e->registry.team_id.count,
         .open_cases = sw_open_count(e),
-        .ownerless = e->ownerless,
-        .parked = e->parked.n,
-        .parked_red = e->parked_red,
+        .ownerless = sw_n_ownerless(e),
+        .parked = sw_n_pending(e),
+        .parked_red = sw_n_pending_red(e),
         .cases = sw_case_count(e),
         .judging = sw_engine_due(e) <= e->today,
     };
@@ -211,11 +203,11 @@ void sw_engine_count(const struct sw_engine *e, struct sw_engine_counts *out)
         out->areas += e->registry.area[a].is == a;
     sw_evaluator_count(e, out);
     out->notices = sw_notices_waiting(e);
-    for (uint32_t i = 0; i < e->notices.storm.n; i++)
-        out->storms += e->notices.storm.at[i].state == STORM_HELD;
-    for (uint32_t i = 0; i < e->parked.n; i++)
-        out->doubtful +=
-            e->parked.at[i].doubt > SW_DOUBT_UNKNOWN && sw_parked_is_open(e, &e->parked.at[i]);
+    for (uint32_t i = 0; i < sw_n_storms(e); i++)
+        out->storms += sw_storm_get(e, i)->state == STORM_HELD;
+    for (uint32_t i = 0; i < sw_n_pending(e); i++)
+        out->doubtful += sw_pending_get(e, i)->doubt > SW_DOUBT_UNKNOWN &&
+                         sw_parked_is_open(e, sw_pending_get(e, i));
     for (uint32_t i = 0; i < sw_open_count(e); i++) {
         const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
 

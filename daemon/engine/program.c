@@ -30,7 +30,7 @@ void sw_program_judges(struct sw_engine *e)
 {
     e->ctx.upgrade_day = e->today;
     sw_rules_begin_today(e);
-    e->notices.recheck = true;
+    sw_notify_recheck(e);
     sw_clocks_bound(e);
     sw_all_due(e);
 }
@@ -64,11 +64,6 @@ enum sw_verdict sw_program_apply(struct sw_engine *e, const struct sw_input *in)
 
 /* ---- a backup was put back ---------------------------------------------------------------- */
 
-struct sw_restored sw_engine_restored(const struct sw_engine *e)
-{
-    return e->restored;
-}
-
 enum sw_verdict sw_restored_apply(struct sw_engine *e, const struct sw_input *in)
 {
     struct sw_str rest = in->body;
@@ -78,7 +73,9 @@ enum sw_verdict sw_restored_apply(struct sw_engine *e, const struct sw_input *in
     size_t i = 0;
 
     if (sw_str_is(in->body, "release")) {
-        e->restored.holds = false;
+        now = sw_engine_restored(e);
+        now.holds = false;
+        sw_notify_set_restored(e, now);
         return SW_VERDICT_ACCEPTED;
     }
     while (i < SW_COUNTOF(n) && sw_str_split(&rest, ' ', &word) && sw_str_int(word, &n[i]))
@@ -88,7 +85,7 @@ enum sw_verdict sw_restored_apply(struct sw_engine *e, const struct sw_input *in
                          _("a restore says when it was, of when, and the next case"));
     now = (struct sw_restored){.at = n[0], .from = n[1], .holds = true};
     sw_feeds_restored(e, &now);
-    e->restored = now;
+    sw_notify_set_restored(e, now);
     sw_cases_continue_at(e, (uint32_t)n[2]);
     return SW_VERDICT_ACCEPTED;
 }

@@ -57,23 +57,10 @@ static void carry_over(struct sw_engine *e, const struct sw_ruleset *old)
     for (uint32_t a = 0; a < sw_area_count(e); a++)
         carry_subject(e, old, now, AREA_BIT | a, &r->area[a].history);
     sw_levels_recount(e);
-    for (uint32_t i = 0; i < e->notices.n; i++) {
-        if (sw_level_carry(e, old, &e->notices.at[i].level))
-            sw_touch_notice(e, &e->notices.at[i]);
-    }
-    for (uint32_t i = 0; i < e->notices.silence.n; i++) {
-        struct sw_silence *s = &e->notices.silence.at[i];
-        uint8_t was = s->level;
-
-        if (!sw_level_carry(e, old, &s->level))
-            continue;
-        s->level = was < e->rules->n_levels ? was : (uint8_t)e->rules->n_levels;
-        sw_touch(e, KEPT_SILENCE, i);
-    }
     sw_case_carry(e, old);
     sw_full_lists_convert(r, old->schema, e->rules->schema);
     sw_feeds_carry(e, old->schema, e->rules->schema);
-    sw_notices_carry(e, now);
+    sw_notices_carry(e, old, now);
     sw_seen_begin(e);
 }
 
@@ -98,6 +85,7 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
     sw_program_rests(e);
     sw_clocks_rules(e, old->calendar);
     sw_people_carry(e, old);
+    sw_owners_mark_changed(e);
     sw_expiries_plan(e);
     sw_feeds_pass_day(e); /* other periods: other troubles */
     sw_feeds_tell(e);

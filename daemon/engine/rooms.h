@@ -4,8 +4,8 @@
 #define ENGINE_ROOMS_H
 
 #include "engine/feeds/feeds.h"
-#include "engine/notify/messages.h"
-#include "engine/notify/notices.h"
+#include "engine/notify/notify.h"
+#include "engine/replies/replies.h"
 #include "engine/state/kept.h"
 
 /* The input that is being applied, and the modes that change how inputs are handled. A view or a
@@ -53,32 +53,10 @@ struct sw_engine {
     struct sw_frames *frames;       /* the values that rules read, and their caches */
     struct sw_evaluator *evaluator; /* the shadow ruleset and evaluation counters */
     struct sw_cases *cases;
+    struct sw_notify *notify;     /* notices, storms, silences and messages */
+    struct sw_replies *replies;   /* unhandled replies, and the ids of recent ones */
+    struct sw_feeds *feeds;       /* the health of feeds, pending events, imports and warnings */
     struct sw_pipeline *pipeline; /* work that is carried from one input to the next */
-
-    SW_ROWS(struct sw_parked) parked; /* events that wait, in order of arrival */
-    uint64_t parked_bytes;            /* of all their bodies */
-    uint32_t parked_red;          /* could have made somebody red at once, and nobody looked yet */
-    struct sw_history dropped;    /* keys of those that were dropped: they do not come again */
-    struct sw_imports imports;    /* which file each recent event came in */
-    struct sw_feed_watch *feed;   /* by number of the feed */
-    struct sw_warnings warnings;  /* hazard warnings that arrived lately */
-    struct sw_amounts *amounts;   /* by stream */
-    struct sw_notices notices;    /* who is to be told, and was told, what */
-    SW_ROWS(struct sw_sent) sent; /* messages, ascending by id */
-    struct sw_messages out;       /* those of them that have not arrived */
-    SW_ROWS(struct sw_phone) phones;   /* numbers, ascending */
-    SW_ROWS(struct sw_letter) letters; /* texts that the county has to read, the oldest first */
-    uint32_t last_letter;              /* number of the newest there ever was */
-    uint64_t letters_dropped;          /* since the start, for lack of capacity; not stored */
-    sw_time phones_at;   /* tell the county of bad ones; SW_TIME_NEVER: there is nothing to tell */
-    sw_time drill_at;    /* today's; SW_TIME_NEVER: there is none */
-    sw_time handover_at; /* tell newcomers of their cases */
-    sw_time count_at;    /* count the households without owner */
-    uint32_t ownerless;  /* of them, when last counted */
-    bool owners_changed; /* since */
-    uint64_t reply[REPLIES_REMEMBERED]; /* keys of the newest replies, a ring */
-    uint32_t n_reply;
-    struct sw_restored restored;
 };
 
 /* The input in hand is refused, and in which words. */
@@ -128,9 +106,6 @@ static inline struct sw_lang *sw_page_lang(const struct sw_page *p)
 }
 
 extern const struct sw_table sw_event_table, sw_subject_table, sw_hit_table,
-    sw_subject_before_table, sw_hit_before_table, sw_case_table, sw_notice_table, sw_sent_table,
-    sw_unsettled_table, sw_ref_table, sw_pause_table, sw_receiver_table, sw_alerts_table,
-    sw_storm_table, sw_silence_table, sw_phone_table, sw_letter_table, sw_feed_table,
-    sw_parked_table, sw_visit_count_table;
+    sw_subject_before_table, sw_hit_before_table, sw_case_table;
 
 #endif

@@ -48,22 +48,12 @@ void sw_county_row_copy(struct sw_engine *e, struct sw_county_row *row, bool is_
     COUNTY_COPY(is_load, row->upgrade_day, e->ctx.upgrade_day);
     COUNTY_COPY(is_load, row->backfill, e->ctx.backfill);
     COUNTY_COPY(is_load, row->outage, e->ctx.outage);
-    COUNTY_COPY(is_load, row->restored, e->restored);
     COUNTY_COPY(is_load, row->spread, e->pipeline->spread);
     COUNTY_COPY(is_load, row->spread_is_statement, e->pipeline->spread_is_statement);
-    COUNTY_COPY(is_load, row->alerts_day, e->notices.day);
-    COUNTY_COPY(is_load, row->rules_changed, e->notices.recheck);
-    COUNTY_COPY(is_load, row->storm_review_at, e->notices.review_at);
-    COUNTY_COPY(is_load, row->storms_reviewed, e->notices.reviewed);
-    COUNTY_COPY(is_load, row->handover_at, e->handover_at);
-    COUNTY_COPY(is_load, row->count_at, e->count_at);
-    COUNTY_COPY(is_load, row->ownerless, e->ownerless);
-    COUNTY_COPY(is_load, row->owners_changed, e->owners_changed);
-    COUNTY_COPY(is_load, row->phones_at, e->phones_at);
-    COUNTY_COPY(is_load, row->drill_at, e->drill_at);
-    COUNTY_COPY(is_load, row->last_unhandled_reply, e->last_letter);
     sw_evaluator_county(e->evaluator, row, is_load);
     sw_cases_county(e->cases, row, is_load);
+    sw_notify_copy_county_row(e->notify, row, is_load);
+    sw_replies_copy_county_row(e->replies, row, is_load);
 }
 
 static void keep_county(struct sw_engine *e, uint64_t which);
@@ -149,40 +139,14 @@ void sw_keep_end(struct sw_engine *e)
 
 static void write_all(struct sw_engine *e)
 {
-    const uint32_t n[KEPT_TABLES] = {
-        [KEPT_CASE] = sw_case_count(e),
-        [KEPT_NOTICE] = e->notices.n,
-        [KEPT_REF] = e->out.ref.n,
-        [KEPT_PAUSE] = e->out.pause.n,
-        [KEPT_RECEIVER] = e->registry.cadre_id.count,
-        [KEPT_STORM] = e->notices.storm.n,
-        [KEPT_VISITS] = e->notices.visits.n,
-        [KEPT_SILENCE] = e->notices.silence.n,
-        [KEPT_FEED] = (uint32_t)e->rules->schema->n_feeds,
-    };
-
     for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s))
         sw_keep_subject(e, &(struct sw_was){.subject = s, .is = sw_subject_new});
     sw_keep_before(e);
-    for (enum sw_kept table = 0; table < KEPT_TABLES; table++) {
-        for (uint32_t i = 0; i < n[table]; i++)
-            tables[table]->keep(e, i);
-    }
-    for (uint32_t i = 0; i < e->parked.n; i++) {
-        if (e->parked.at[i].task != 0)
-            sw_keep_parked(e, &e->parked.at[i], false);
-    }
-    for (uint32_t i = 0; i < e->sent.n; i++)
-        sw_keep_sent(e, i, false);
-    for (uint32_t i = 0; i < e->out.unsettled.n; i++) {
-        if (e->out.unsettled.at[i].course != COURSE_SETTLED)
-            sw_unsettled_table.keep(e, (uint64_t)e->out.unsettled.at[i].id);
-    }
-    for (uint32_t i = 0; i < e->phones.n; i++)
-        sw_phone_table.keep(e, e->phones.at[i].phone);
-    for (uint32_t i = 0; i < e->letters.n; i++)
-        sw_letter_table.keep(e, e->letters.at[i].number);
-    sw_alerts_keep_all(e);
+    for (uint32_t i = 0; i < sw_case_count(e); i++)
+        sw_case_table.keep(e, i);
+    sw_notify_persist_all(e);
+    sw_replies_persist_all(e);
+    sw_feeds_persist_all(e);
     sw_keep_end(e);
 }
 
@@ -240,18 +204,10 @@ size_t sw_kept_shape(size_t table, struct sw_kept_shape *out)
 void sw_engine_forget(struct sw_engine *e)
 {
     sw_subjects_reset(e);
-    for (size_t i = 0; i < e->rules->schema->n_feeds; i++) {
-        memset(e->feed[i].trouble, 0, sizeof(e->feed[i].trouble));
-        e->feed[i].fresh = 0;
-    }
-    for (uint32_t i = 0; i < e->parked.n; i++)
-        e->parked.at[i].task = 0;
-    e->parked_red = 0;
     sw_before_end(e);
-    sw_messages_free(&e->out);
-    sw_notices_free(&e->notices);
-    e->notices = (struct sw_notices){.review_at = SW_TIME_NEVER};
-    e->sent.n = e->phones.n = e->letters.n = 0;
+    sw_feeds_clear(e);
+    sw_replies_clear(e);
+    sw_notify_clear(e);
     sw_cases_clear(e->cases);
     sw_schedule_clear(e->schedule);
 }
@@ -294,14 +250,8 @@ void sw_engine_recalled(struct sw_engine *e)
 {
     for (uint32_t i = 0; i < sw_open_count(e); i++)
         sw_wake_at(e, sw_case_at(e, sw_open_index(e, i))->wake, SW_WAKE_CASE, sw_open_index(e, i));
-    sw_wake_at(e, e->handover_at, SW_WAKE_PEOPLE, PEOPLE_HANDOVER);
-    sw_wake_at(e, e->count_at, SW_WAKE_PEOPLE, PEOPLE_COUNT);
-    sw_wake_at(e, e->phones_at, SW_WAKE_PHONES, 0);
-    sw_wake_at(e, sw_unsettled_wanted(e, 0), SW_WAKE_CHANNEL, 0);
-    sw_wake_at(e, e->drill_at, SW_WAKE_DRILL, 0);
     sw_expiries_plan(e);
-    sw_wake_at(e, e->notices.review_at, SW_WAKE_STORMS, 0);
-    sw_storms_back(e);
+    sw_notify_loaded(e);
     look_at_all(e);
     sw_program_rests(e);
     sw_wakes_settle(e);

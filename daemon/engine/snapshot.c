@@ -48,53 +48,6 @@ static void walk_registry(struct sw_walk *w, struct sw_registry *r)
     sw_walk_history(w, &r->erased);
 }
 
-static void walk_parked(struct sw_walk *w, struct sw_engine *e)
-{
-    WALK_ROWS(w, e->parked);
-    WALK_FIELD(w, e->parked_red);
-    WALK_FIELD(w, e->parked_bytes);
-    for (uint32_t i = 0; i < e->parked.n && e->parked.at != NULL; i++) {
-        struct sw_parked *p = &e->parked.at[i];
-
-        if (w->put == NULL)
-            p->body = w->good ? sw_calloc(1, (size_t)p->n + 1) : NULL;
-        sw_walk_bytes(w, p->body, p->n);
-    }
-    sw_walk_history(w, &e->dropped);
-}
-
-static void walk_notices(struct sw_walk *w, struct sw_notices *m)
-{
-    WALK_ROWS(w, *m);
-    WALK_ROWS(w, m->receiver);
-    WALK_ROWS(w, m->news);
-    sw_walk_heap(w, &m->turns);
-    WALK_ROWS(w, m->alerts);
-    WALK_ROWS(w, m->storm);
-    WALK_ROWS(w, m->silence);
-    WALK_ROWS(w, m->visits);
-    WALK_FIELD(w, m->review_at);
-    WALK_FIELD(w, m->reviewed);
-    WALK_FIELD(w, m->day);
-    WALK_FIELD(w, m->recheck);
-    WALK_FIELD(w, m->is_left);
-    for (uint32_t i = 0; i < m->n && m->at != NULL; i++)
-        sw_walk_text(w, &m->at[i].text);
-}
-
-static void walk_messages(struct sw_walk *w, struct sw_messages *m)
-{
-    WALK_ROWS(w, m->unsettled);
-    for (uint32_t i = 0; i < m->unsettled.n && m->unsettled.at != NULL; i++)
-        sw_walk_text(w, &m->unsettled.at[i].body);
-    sw_walk_heap(w, &m->due);
-    sw_walk_intern(w, &m->words);
-    WALK_ROWS(w, m->ref);
-    sw_walk_intern(w, &m->ref_names);
-    WALK_FIELD(w, m->early);
-    WALK_ROWS(w, m->pause);
-}
-
 static void walk_engine(struct sw_walk *w, struct sw_engine *e)
 {
     struct sw_county_row county;
@@ -104,35 +57,15 @@ static void walk_engine(struct sw_walk *w, struct sw_engine *e)
     if (w->put == NULL && w->good)
         sw_county_row_copy(e, &county, true);
     walk_registry(w, &e->registry);
-    walk_parked(w, e);
-    WALK_ROWS(w, e->warnings.recent);
-    WALK_FIELD(w, e->warnings.last_number);
-    WALK_ROWS(w, e->imports.file);
-    WALK_ROWS(w, e->imports.row);
-    WALK_ROWS(w, e->imports.list);
-    walk_notices(w, &e->notices);
-    walk_messages(w, &e->out);
-    WALK_FIELD(w, e->n_reply);
-    WALK_FIELD(w, e->reply);
-    WALK_FIELD(w, e->handover_at);
-    WALK_FIELD(w, e->count_at);
-    WALK_FIELD(w, e->ownerless);
-    WALK_FIELD(w, e->owners_changed);
-    WALK_FIELD(w, e->phones_at);
-    WALK_FIELD(w, e->drill_at);
-    WALK_FIELD(w, e->last_letter);
     WALK_FIELD(w, e->now);
     WALK_FIELD(w, e->ctx.received);
     WALK_FIELD(w, e->pipeline->last_input);
-    WALK_FIELD(w, e->restored);
-    sw_walk_bytes(w, e->feed, e->rules->schema->n_feeds * sizeof(*e->feed));
-    sw_walk_bytes(w, e->amounts, e->rules->schema->n_streams * sizeof(*e->amounts));
-    WALK_ROWS(w, e->sent);
-    WALK_ROWS(w, e->phones);
-    WALK_ROWS(w, e->letters);
     sw_subjects_walk(w, e->subjects);
     sw_schedule_walk(w, e->schedule);
     sw_cases_walk(w, e->cases);
+    sw_notify_walk(w, e->notify);
+    sw_replies_walk(w, e->replies);
+    sw_feeds_walk(w, e->feeds, e->rules->schema);
     sw_evaluator_walk(w, e);
 }
 
@@ -144,12 +77,11 @@ static void put_maker(const struct sw_ruleset *rules, char out[MADE_BY_MAX])
         sizeof(struct sw_household),  sizeof(struct sw_area),      sizeof(struct sw_assignment),
         sizeof(struct sw_subject),    sizeof(struct sw_case),      sizeof(struct sw_hit),
         sizeof(struct sw_cadre),      sizeof(struct sw_team),      sizeof(struct sw_person),
-        sizeof(struct sw_feed_watch), sizeof(struct sw_amounts),   sizeof(struct sw_parked),
-        sizeof(struct sw_absence),    sizeof(struct sw_sent),      sizeof(struct sw_notice),
-        sizeof(struct sw_receiver),   sizeof(struct sw_alerts),    sizeof(struct sw_storm),
+        sizeof(struct sw_feed_watch), sizeof(struct sw_parked),    sizeof(struct sw_absence),
+        sizeof(struct sw_sent),       sizeof(struct sw_notice),    sizeof(struct sw_storm),
         sizeof(struct sw_silence),    sizeof(struct sw_full_list), sizeof(struct sw_match),
         sizeof(struct sw_phone),      sizeof(struct sw_letter),    sizeof(struct sw_unsettled),
-        sizeof(struct sw_ref),        sizeof(struct sw_pause),     sizeof(struct sw_warning)};
+        sizeof(struct sw_warning)};
 
     for (size_t i = 0; i < SW_COUNTOF(sizes); i++)
         layout = layout * 131 + (uint32_t)sizes[i];
@@ -203,33 +135,7 @@ struct sw_engine *sw_engine_load(struct sw_hash_key key, struct sw_ruleset *rule
 
 /* ---- equal states, equal digests ---------------------------------------------------------- */
 
-static void fold(uint64_t *digest, const void *p, size_t n)
-{
-    struct sw_hash_key key = {*digest, n};
-
-    *digest = sw_siphash(key, p, n);
-}
-
-static void fold_history(uint64_t *digest, const struct sw_history *h)
-{
-    uint32_t length = sw_history_length(h);
-
-    fold(digest, &length, sizeof(length));
-    if (length > 0)
-        fold(digest, sw_history_records(h), length);
-}
-
-#define FOLD(digest, p, count) fold((digest), (p), (count) * sizeof(*(p)))
-
 /* ---- facts -------------------------------------------------------------------------------- */
-
-/* Texts are numbered as they come up, in decisions, too: a number says nothing. */
-static void fold_text(uint64_t *digest, const struct sw_registry *r, uint32_t text)
-{
-    struct sw_str s = sw_registry_text(r, text);
-
-    fold(digest, s.p, s.n);
-}
 
 /* Who has which number. */
 static void fold_ids(uint64_t *digest, const struct sw_registry *r)
@@ -242,7 +148,7 @@ static void fold_ids(uint64_t *digest, const struct sw_registry *r)
         const struct sw_intern *t = tables[i];
 
         FOLD(digest, t->end, t->count);
-        fold(digest, t->text, t->count == 0 ? 0 : t->end[t->count - 1]);
+        sw_fold(digest, t->text, t->count == 0 ? 0 : t->end[t->count - 1]);
     }
 }
 
@@ -251,18 +157,18 @@ static void fold_persons(uint64_t *digest, const struct sw_registry *r)
     for (uint32_t i = 0; i < r->person_id.count; i++) {
         struct sw_person p = r->person[i];
 
-        fold_text(digest, r, p.shown);
+        sw_fold_text(digest, r, p.shown);
         p.shown = 0;
-        fold(digest, &p, sizeof(p));
+        sw_fold(digest, &p, sizeof(p));
     }
     for (uint32_t i = 0; i < r->matches; i++) {
         struct sw_match m = r->match[i];
 
-        fold_text(digest, r, m.person);
-        fold_text(digest, r, m.by);
-        fold_text(digest, r, m.reason);
+        sw_fold_text(digest, r, m.person);
+        sw_fold_text(digest, r, m.by);
+        sw_fold_text(digest, r, m.reason);
         m.person = m.by = m.reason = 0;
-        fold(digest, &m, sizeof(m));
+        sw_fold(digest, &m, sizeof(m));
     }
     FOLD(digest, r->person_of_idno, r->idno.count);
 }
@@ -274,15 +180,15 @@ static void fold_people(uint64_t *digest, const struct sw_registry *r)
         const uint32_t numbers[] = {c->next_same_phone, c->absence,
                                     c->phone == SW_NONE ? SW_NONE : r->cadre_of_phone[c->phone]};
 
-        fold_text(digest, r, c->name);
-        fold_text(digest, r, c->phone);
-        fold(digest, numbers, sizeof(numbers));
+        sw_fold_text(digest, r, c->name);
+        sw_fold_text(digest, r, c->phone);
+        sw_fold(digest, numbers, sizeof(numbers));
     }
     for (uint32_t i = 0; i < r->team_id.count; i++) {
-        fold_text(digest, r, r->team[i].name);
-        fold_text(digest, r, r->team[i].gateway);
-        fold_text(digest, r, r->team[i].role);
-        fold(digest, &r->team[i].leader, sizeof(r->team[i].leader));
+        sw_fold_text(digest, r, r->team[i].name);
+        sw_fold_text(digest, r, r->team[i].gateway);
+        sw_fold_text(digest, r, r->team[i].role);
+        sw_fold(digest, &r->team[i].leader, sizeof(r->team[i].leader));
     }
     FOLD(digest, r->assignment, r->assignments);
     FOLD(digest, r->current_assignment, r->assignment_id.count);
@@ -297,67 +203,34 @@ static void fold_places(uint64_t *digest, const struct sw_engine *e)
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
         bool monitored = sw_subject_of(e, h)->monitored;
 
-        fold(digest, &r->household[h].area,
-             sizeof(r->household[h]) - offsetof(struct sw_household, area));
-        fold_history(digest, &r->household[h].history);
-        fold(digest, &monitored, sizeof(monitored));
+        sw_fold(digest, &r->household[h].area,
+                sizeof(r->household[h]) - offsetof(struct sw_household, area));
+        sw_fold_history(digest, &r->household[h].history);
+        sw_fold(digest, &monitored, sizeof(monitored));
     }
     for (uint32_t a = 0; a < sw_area_count(e); a++) {
-        fold_text(digest, r, r->area[a].name);
-        fold(digest, &r->area[a].is, sizeof(r->area[a]) - offsetof(struct sw_area, is));
-        fold_history(digest, &r->area[a].history);
+        sw_fold_text(digest, r, r->area[a].name);
+        sw_fold(digest, &r->area[a].is, sizeof(r->area[a]) - offsetof(struct sw_area, is));
+        sw_fold_history(digest, &r->area[a].history);
     }
-}
-
-/* Who waits to be registered; not that somebody was asked to look. */
-static void fold_parked(uint64_t *digest, const struct sw_engine *e)
-{
-    fold_history(digest, &e->dropped);
-    for (uint32_t i = 0; i < e->parked.n; i++) {
-        struct sw_parked p = e->parked.at[i];
-
-        fold(digest, p.body, p.n);
-        p.task = 0;
-        fold(digest, &p.key, sizeof(p) - offsetof(struct sw_parked, key));
-    }
-}
-
-static void fold_imports(uint64_t *digest, const struct sw_engine *e)
-{
-    const struct sw_imports *m = &e->imports;
-
-    for (const struct sw_import *f = m->file.at; f != NULL && f < m->file.at + m->file.n; f++) {
-        fold(digest, f, offsetof(struct sw_import, type));
-        fold_text(digest, &e->registry, f->by);
-        fold_text(digest, &e->registry, f->reason);
-    }
-    if (m->row.n > 0)
-        FOLD(digest, m->row.at, m->row.n);
-    for (uint32_t i = 0; i < m->list.n; i++)
-        FOLD(digest, &m->list.at[i].before, 1);
 }
 
 uint64_t sw_engine_facts(const struct sw_engine *e)
 {
     const struct sw_registry *r = &e->registry;
-    const int64_t numbers[] = {e->today,   sw_rules_since(e), e->ctx.backfill, e->ctx.outage,
-                               e->n_reply, e->parked.n,       r->recodes};
+    const int64_t numbers[] = {e->today, sw_rules_since(e), e->ctx.backfill, e->ctx.outage,
+                               r->recodes};
     uint64_t digest = 0;
 
-    fold(&digest, numbers, sizeof(numbers));
+    sw_fold(&digest, numbers, sizeof(numbers));
     fold_ids(&digest, r);
     fold_places(&digest, e);
     fold_persons(&digest, r);
     fold_people(&digest, r);
     FOLD(&digest, r->full_list, r->full_lists);
-    fold_history(&digest, &r->keys);
-    fold_history(&digest, &r->erased);
-    fold_parked(&digest, e);
-    if (e->warnings.recent.n > 0)
-        FOLD(&digest, e->warnings.recent.at, e->warnings.recent.n);
-    fold_imports(&digest, e);
-    FOLD(&digest, e->feed, e->rules->schema->n_feeds);
-    FOLD(&digest, e->amounts, e->rules->schema->n_streams);
-    fold(&digest, e->reply, sizeof(e->reply));
+    sw_fold_history(&digest, &r->keys);
+    sw_fold_history(&digest, &r->erased);
+    sw_replies_fold(&digest, e);
+    sw_feeds_fold(&digest, e);
     return digest;
 }

@@ -2,7 +2,6 @@
  * judged. What concerns many households (an event over an area) only marks them due; ticks then
  * judge a bounded number each, so that no single input takes long. */
 #include "engine/pipeline.h"
-#include "engine/replies/mentions.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -92,7 +91,8 @@ static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envel
         judge_around_taken(e, &changed);
         sw_judge_lists(e, changed.household);
     }
-    sw_people_follow(e, &changed);
+    if (sw_people_follow(e, &changed))
+        sw_owners_mark_changed(e);
     if (sw_str_is(env->type, "registry.cadre"))
         sw_phones_follow(e);
     sw_unpark(e, env, idno);
@@ -298,10 +298,10 @@ static enum sw_verdict apply_heartbeat(struct sw_engine *e, const struct sw_enve
         e->ctx.why = SW_REFUSED_UNKNOWN_SUBJECT;
         return SW_VERDICT_REJECTED;
     }
-    was_missed = e->feed[feed].again != 0;
+    was_missed = sw_feed_get(e, feed)->again != 0;
     if (sw_feed_tells_again(e, feed, env))
         return was_missed ? SW_VERDICT_ACCEPTED : SW_VERDICT_DUPLICATE;
-    if (e->feed[feed].heard >= e->today)
+    if (sw_feed_last_heard(e, feed) >= e->today)
         return SW_VERDICT_DUPLICATE;
     sw_feed_heard(e, feed);
     return SW_VERDICT_ACCEPTED;

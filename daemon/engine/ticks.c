@@ -104,7 +104,9 @@ static bool begin_day(struct sw_engine *e, sw_day day)
     e->today = day;
     while ((area = sw_registry_recode(&e->registry, day)) != SW_NONE)
         sw_follow_recode(e, area);
-    sw_people_pass_day(e);
+    if (sw_people_pass_day(e))
+        sw_owners_mark_changed(e);
+    sw_owners_pass_day(e);
     sw_keep_now(e); /* rows of alerts are of their day */
     sw_alerts_pass_day(e);
     sw_storm_review_plan(e);
@@ -256,7 +258,7 @@ enum sw_verdict sw_bound_apply(struct sw_engine *e, const struct sw_input *in)
 sw_time sw_engine_next(const struct sw_engine *e)
 {
     if (e->today != SW_DAY_NEVER && (sw_engine_due(e) <= e->today || sw_program_waits(e) ||
-                                     (e->notices.turns.n > 0 && !e->ctx.outage)))
+                                     (sw_notices_are_queued(e) && !e->ctx.outage)))
         return sw_zone_midnight(e->rules->schema->zone, e->today);
     return sw_engine_next_moment(e);
 }
@@ -288,7 +290,7 @@ static sw_time notice_by(const struct sw_engine *e, const struct sw_due *timer, 
         return sw_clock_next_notice(e, index);
     if (timer->who >> 32 == SW_WAKE_STORMS && sw_is_held(e, index))
         return timer->when; /* the county is reminded of what storms hold */
-    n = timer->who >> 32 == SW_WAKE_NOTICE ? &e->notices.at[which] : NULL;
+    n = timer->who >> 32 == SW_WAKE_NOTICE ? sw_notice_get(e, which) : NULL;
     if (n == NULL || n->index != index ||
         (n->waits == WAIT_MORNING && !sw_question_is_pressing(e, n)))
         return SW_TIME_NEVER;
@@ -302,8 +304,8 @@ sw_time sw_engine_case_next_notice(const struct sw_engine *e, int64_t number)
 
     if (index == SW_NONE || sw_case_at(e, index)->closed != SW_DAY_NEVER)
         return SW_TIME_NEVER;
-    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = e->notices.at[i].next) {
-        if (e->notices.at[i].waits == WAIT_NOTHING || e->notices.at[i].waits == WAIT_TURN)
+    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
+        if (sw_notice_get(e, i)->waits == WAIT_NOTHING || sw_notice_get(e, i)->waits == WAIT_TURN)
             return e->now;
     }
     for (size_t i = 0; sw_timer_at(e, i) != NULL; i++) {

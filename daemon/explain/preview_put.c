@@ -364,11 +364,10 @@ static void put_list(struct comparison *c, uint32_t most)
 
 /* ---- messages, storms, cases and tasks ---------------------------------------------------- */
 
-static void count_notices(const struct sw_notices *m, int64_t sign, int64_t waiting[WAITS])
+static void count_notices(const struct sw_engine *e, int64_t sign, int64_t waiting[WAITS])
 {
-    for (uint32_t i = 0; i < m->n; i++) {
-        waiting[m->at[i].waits] += sign;
-    }
+    for (uint32_t i = 0; i < sw_n_notices(e); i++)
+        waiting[sw_notice_get(e, i)->waits] += sign;
 }
 
 static void put_kinds(struct sw_jw *w, const struct sw_count_diff *c)
@@ -399,8 +398,8 @@ static void put_messages(struct comparison *c, const struct sw_preview_runs *run
         fewer += n < 0 ? -n : 0;
         receivers += n > 0;
     }
-    count_notices(&c->from->notices, -1, waiting);
-    count_notices(&c->to->notices, 1, waiting);
+    count_notices(c->from, -1, waiting);
+    count_notices(c->to, 1, waiting);
     sw_jw_key(c->w, "messages");
     sw_jw_object(c->w);
     sw_jw_member_int(c->w, "more", more);
@@ -443,8 +442,8 @@ static void put_storms(struct comparison *c)
     const struct sw_engine *e = c->to;
 
     sw_jw_list(c->w, "storms");
-    for (uint32_t i = c->from->notices.storm.n; i < e->notices.storm.n; i++) {
-        const struct sw_storm *s = &e->notices.storm.at[i];
+    for (uint32_t i = sw_n_storms(c->from); i < sw_n_storms(e); i++) {
+        const struct sw_storm *s = sw_storm_get(e, i);
         uint32_t rule = sw_rule_called(e, s->rule);
 
         sw_jw_object(c->w);

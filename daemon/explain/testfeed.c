@@ -342,12 +342,14 @@ static void setup_feeds(struct sw_trial *t)
     const struct sw_yaml *stale = sw_yaml_get(t->test->y, "stale");
 
     for (size_t i = 0; i < s->n_feeds; i++) {
-        t->e->feed[i].heard = SW_DAY_NEVER / 2;
+        sw_day heard = SW_DAY_NEVER / 2;
+
         for (const struct sw_yaml *y = stale == NULL ? NULL : stale->first; y != NULL;
              y = y->next) {
             if (sw_str_eq(y->key, s->feeds[i].name))
-                sw_date_parse(y->text, &t->e->feed[i].heard);
+                sw_date_parse(y->text, &heard);
         }
+        sw_feed_set_last_heard(t->e, (uint32_t)i, heard);
     }
 }
 

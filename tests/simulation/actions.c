@@ -364,11 +364,11 @@ static void raise_storm(struct generator *g)
 static void decide_storm(struct generator *g)
 {
     static const char *const decisions[] = {"discard", "discard", "release", "undo"};
-    const struct sw_notices *m = &engine(g)->notices;
+    const unsigned storms = sw_n_storms(engine(g));
     const char *decision = PICK(g, decisions);
-    unsigned storm = m->storm.n == 0 ? 0 : below(g, m->storm.n);
+    unsigned storm = storms == 0 ? 0 : below(g, storms);
 
-    if (m->storm.n == 0 || (m->storm.at[storm].state != STORM_HELD && !one_in(g, 4)))
+    if (storms == 0 || (sw_storm_get(engine(g), storm)->state != STORM_HELD && !one_in(g, 4)))
         return;
     emit(g, "event storm.%s storm/%u by=X1 reason=已核对\n", decision, storm + 1);
     if (strcmp(decision, "discard") == 0 && one_in(g, 3)) {
@@ -379,7 +379,7 @@ static void decide_storm(struct generator *g)
 
 static void silence(struct generator *g)
 {
-    size_t silences = engine(g)->notices.silence.n;
+    size_t silences = sw_n_silences(engine(g));
 
     if (silences > 0 && one_in(g, 3)) {
         emit(g, "event silence.end silence/%zu by=X1 reason=情况有变\n", silences);

@@ -2,6 +2,7 @@
  * restart gives the same state. The checks depend only on the lines played, not on how they were
  * chosen, so a shortened sequence is checked in the same way as the original. */
 #include "../unit/service_help.h"
+#include "engine/notify/notify_internal.h"
 #include "simulation.h"
 #include <ctype.h>
 #include <shouwang/base/file.h>
@@ -182,9 +183,9 @@ static const struct sw_notice *urgent_question(const struct sw_engine *e, const 
 {
     if (c->level < ORANGE || !sw_case_is_asking(e, c) || sw_voices(c, VOICE_COPES) > 0)
         return NULL;
-    for (uint32_t i = c->notices; i != SW_NONE; i = e->notices.at[i].next) {
-        if (e->notices.at[i].waits == WAIT_MORNING)
-            return &e->notices.at[i];
+    for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
+        if (sw_notice_get(e, i)->waits == WAIT_MORNING)
+            return sw_notice_get(e, i);
     }
     return NULL;
 }
@@ -264,7 +265,7 @@ static bool is_excused(const struct sw_engine *e, uint32_t index, const char *ph
 
         if (sw_str_is(phone_of(e, cadre), phone) && has_post(e, cadre))
             return n != NULL && n->waits != SETTLED &&
-                   (n->waits == WAIT_STORM ? e->notices.review_at : n->until) != SW_TIME_NEVER;
+                   (n->waits == WAIT_STORM ? e->notify->review_at : n->until) != SW_TIME_NEVER;
     }
     return true;
 }

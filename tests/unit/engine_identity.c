@@ -293,7 +293,7 @@ static bool same_histories(const struct sw_engine *a, const struct sw_engine *b)
             memcmp(sw_history_records(x), sw_history_records(y), n) != 0)
             return false;
     }
-    return a->parked.n == b->parked.n && a->registry.matches == b->registry.matches;
+    return sw_n_pending(a) == sw_n_pending(b) && a->registry.matches == b->registry.matches;
 }
 
 int main(void)
@@ -328,7 +328,7 @@ int main(void)
 
             send_inputs(&b, &c, &r);
             if (!same_histories(a.e, b.e) && ++differ < 3) {
-                note("county %d: %u and %u wait", i, a.e->parked.n, b.e->parked.n);
+                note("county %d: %u and %u wait", i, sw_n_pending(a.e), sw_n_pending(b.e));
                 for (size_t k = 0; k < c.n; k++)
                     note("%s", c.input[k]);
             }
@@ -336,7 +336,7 @@ int main(void)
             differ += b.restarts_differed;
             county_close(&b);
         }
-        parked += a.e->parked.n;
+        parked += sw_n_pending(a.e);
         decided += a.e->registry.matches;
         differ += a.restarts_differed;
         county_close(&a);

@@ -6,7 +6,7 @@
  *     records why not;
  *   - the state survives a snapshot. */
 #include "../tap.h"
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
@@ -327,8 +327,8 @@ static void settle(struct county *c, uint32_t number, const char *what)
 
 static void settle_storms(struct county *c, bool all)
 {
-    for (uint32_t i = 0; i < c->e->notices.storm.n; i++) {
-        if (c->e->notices.storm.at[i].state == STORM_HELD &&
+    for (uint32_t i = 0; i < sw_n_storms(c->e); i++) {
+        if (sw_storm_get(c->e, i)->state == STORM_HELD &&
             (all || tap_below(&c->seen.random, 3) == 0))
             settle(c, i,
                    all || tap_below(&c->seen.random, 3) > 0 ? "storm.release" : "storm.discard");

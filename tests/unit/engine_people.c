@@ -271,7 +271,7 @@ static bool is_right(const struct county *c)
                  number_of(x->owner), owner, number_of(x->acting), acting);
             good = false;
         }
-        if (c->e->handover_at == SW_TIME_NEVER && x->acting != SW_NONE &&
+        if (sw_handover_due(c->e) == SW_TIME_NEVER && x->acting != SW_NONE &&
             x->notified != x->acting) {
             note("case %u: no notice to C%d", FIRST_CASE + sw_open_index(c->e, i), acting);
             good = false;
@@ -712,7 +712,7 @@ static void test_missing(void)
     ok_named(strstr(list.p, "\"role\":\"县专干\"") != NULL, "it says who stands in");
     pass_to(&c, at(&c, "2026-03-03", 9, 0));
     is_int_named((int64_t)c.seen.owners, 1, "the county is notified the next morning");
-    is_int(c.e->ownerless, 1);
+    is_int(sw_n_ownerless(c.e), 1);
     pass_to(&c, at(&c, "2026-03-20", 9, 0));
     is_int_named((int64_t)c.seen.owners, 1, "once");
     send_event(&c, "\"area\":\"610999101201\",\"poor\":true", "registry.household", "household/H",
@@ -725,7 +725,7 @@ static void test_missing(void)
                6);
     pass_to(&c, at(&c, "2026-03-22", 9, 0));
     is_int_named((int64_t)c.seen.owners, 2, "not when there is nobody any more");
-    is_int(c.e->ownerless, 0);
+    is_int(sw_n_ownerless(c.e), 0);
     sw_buf_free(&list);
     county_close(&c);
 }

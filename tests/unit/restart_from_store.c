@@ -296,7 +296,7 @@ static void add_silence(struct simulation *l)
         "\"data\":{%s\"household\":\"H%u\",\"until\":\"%s\",\"by\":\"李\",\"reason\":\"去过\"}",
         rules[below(l, SW_COUNTOF(rules))], below(l, HOUSEHOLDS), until);
     if (below(l, 2) == 0)
-        say(l, "silence.end", named(id, "silence/", 1 + below(l, l->e->notices.silence.n + 1)),
+        say(l, "silence.end", named(id, "silence/", 1 + below(l, sw_n_silences(l->e) + 1)),
             "\"data\":{\"by\":\"李\",\"reason\":\"有变\"}");
 }
 
@@ -306,8 +306,8 @@ static void free_storm(struct simulation *l)
                                        "storm.release"};
     char id[40];
 
-    if (l->e->notices.storm.n > 0)
-        say(l, acts[below(l, SW_COUNTOF(acts))], named(id, "storm/", l->e->notices.storm.n),
+    if (sw_n_storms(l->e) > 0)
+        say(l, acts[below(l, SW_COUNTOF(acts))], named(id, "storm/", sw_n_storms(l->e)),
             "\"data\":{\"by\":\"李\",\"reason\":\"是\"}");
 }
 
@@ -480,7 +480,7 @@ int main(void)
             again_start(&l.again, l.e);
     }
     note("%u inputs, %u cases, %u storms, %u silences, %u messages", l.accepted, sw_case_count(l.e),
-         l.e->notices.storm.n, l.e->notices.silence.n, l.n_sent);
+         sw_n_storms(l.e), sw_n_silences(l.e), l.n_sent);
     again_end(&l.again);
     sw_backend_sqlite.close(l.books.handle);
     free(l.books.at);

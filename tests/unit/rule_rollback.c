@@ -308,8 +308,8 @@ static bool is_held(const struct sw_engine *e, uint32_t household)
     for (uint32_t c = 0; c < sw_case_count(e); c++) {
         uint32_t i = sw_case_at(e, c)->subject == household ? sw_case_at(e, c)->notices : SW_NONE;
 
-        for (; i != SW_NONE; i = e->notices.at[i].next) {
-            if (e->notices.at[i].waits == WAIT_STORM)
+        for (; i != SW_NONE; i = sw_notice_get(e, i)->next) {
+            if (sw_notice_get(e, i)->waits == WAIT_STORM)
                 return true;
         }
     }

@@ -9,7 +9,7 @@
 #include "rules/workflow.h"
 #include <shouwang/rules/steps.h>
 
-enum { FIRST_CASE = 100, REPLIES_REMEMBERED = 4096, DUE_PER_TICK = 500 };
+enum { FIRST_CASE = 100, DUE_PER_TICK = 500 };
 
 /* How far the time of a case's deadline has gone; see clocks.c. */
 struct sw_clock {

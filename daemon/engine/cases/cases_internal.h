@@ -10,6 +10,7 @@ struct sw_cases {
     uint32_t n;
     uint32_t min_number;    /* the lowest number a new case may get; raised by a restore */
     SW_ROWS(uint32_t) open; /* the indexes of the open cases, ascending */
+    sw_time handover_at;    /* when new owners are notified of their cases, or SW_TIME_NEVER */
 
     /* These two are empty between inputs. */
     SW_ROWS(struct sw_change) changes;   /* the cases that the current input has changed */

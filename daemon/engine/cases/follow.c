@@ -10,8 +10,6 @@
 
 #define SETTLE (10 * 60 * SW_SECOND)
 
-#define COUNTED_AT (9 * 3600 * SW_SECOND) /* of a day on which owners may be missing */
-
 /* ---- one case ----------------------------------------------------------------------------- */
 
 static struct sw_str name_of(const struct sw_engine *e, uint32_t cadre)
@@ -82,10 +80,20 @@ static void tell_return(struct sw_engine *e, uint32_t index, uint32_t cadre)
 
 void sw_handover_at(struct sw_engine *e, sw_time at)
 {
-    if (e->handover_at <= at)
+    if (e->cases->handover_at <= at)
         return;
-    e->handover_at = at;
+    e->cases->handover_at = at;
     sw_wake_at(e, at, SW_WAKE_PEOPLE, PEOPLE_HANDOVER);
+}
+
+sw_time sw_handover_due(const struct sw_engine *e)
+{
+    return e->cases->handover_at;
+}
+
+void sw_handover_clear(struct sw_engine *e)
+{
+    e->cases->handover_at = SW_TIME_NEVER;
 }
 
 /* Steps and messages about a change; nobody is told at the opening: sw_notify() does. */
@@ -147,7 +155,7 @@ static void settle_all(struct sw_engine *e)
         settle_one(e, e->cases->open.at[i]);
 }
 
-void sw_people_follow(struct sw_engine *e, const struct sw_changed *c)
+bool sw_people_follow(struct sw_engine *e, const struct sw_changed *c)
 {
     if (c->people || c->recoded != SW_NONE)
         settle_all(e);
@@ -155,8 +163,7 @@ void sw_people_follow(struct sw_engine *e, const struct sw_changed *c)
         settle_one(e, sw_open_case(e, c->assigned));
     else if (c->household != SW_NONE)
         settle_one(e, sw_open_case(e, c->household));
-    if (c->people || c->assigned != SW_NONE || c->household != SW_NONE || c->recoded != SW_NONE)
-        e->owners_changed = true;
+    return c->people || c->assigned != SW_NONE || c->household != SW_NONE || c->recoded != SW_NONE;
 }
 
 /* Some assignment or absence begins today, or ended yesterday. */
@@ -179,16 +186,12 @@ static bool is_turning_day(const struct sw_engine *e)
     return false;
 }
 
-void sw_people_pass_day(struct sw_engine *e)
+bool sw_people_pass_day(struct sw_engine *e)
 {
-    if (is_turning_day(e)) {
-        settle_all(e);
-        e->owners_changed = true;
-    }
-    if (!e->owners_changed || e->ctx.backfill)
-        return;
-    e->count_at = sw_zone_midnight(e->rules->schema->zone, e->today) + COUNTED_AT;
-    sw_wake_at(e, e->count_at, SW_WAKE_PEOPLE, PEOPLE_COUNT);
+    if (!is_turning_day(e))
+        return false;
+    settle_all(e);
+    return true;
 }
 
 /* Routes and roles are found by name; a case whose route is gone takes the first that fits. Those
@@ -208,5 +211,4 @@ void sw_people_carry(struct sw_engine *e, const struct sw_ruleset *old)
             sw_touch_case(e, i);
     }
     settle_all(e);
-    e->owners_changed = true;
 }

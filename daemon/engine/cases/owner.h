@@ -59,8 +59,16 @@ uint8_t sw_route_for(const struct sw_engine *e, const struct sw_case *c);
 bool sw_settle_owner(struct sw_engine *e, uint32_t index);
 /* Newcomers are told of their cases then, or before. */
 void sw_handover_at(struct sw_engine *e, sw_time at);
-void sw_people_follow(struct sw_engine *e, const struct sw_changed *c);
-void sw_people_pass_day(struct sw_engine *e);
+/* Returns when new owners are next notified of their cases, or SW_TIME_NEVER. */
+sw_time sw_handover_due(const struct sw_engine *e);
+/* Stops that timer; notify/ calls this when it sends the handover messages. */
+void sw_handover_clear(struct sw_engine *e);
+/* Updates the owners of the cases that a change of the register concerns. Returns true if the
+ * change may alter which households have an owner. */
+bool sw_people_follow(struct sw_engine *e, const struct sw_changed *c);
+/* Updates the owners of all open cases, and returns true, if an assignment or absence begins today
+ * or ended yesterday. */
+bool sw_people_pass_day(struct sw_engine *e);
 void sw_people_carry(struct sw_engine *e, const struct sw_ruleset *old);
 
 #endif

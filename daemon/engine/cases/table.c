@@ -7,7 +7,10 @@ const struct sw_case_lookup sw_case_lookup = {sw_case_number, sw_case_find};
 
 struct sw_cases *sw_cases_new(void)
 {
-    return sw_calloc(1, sizeof(struct sw_cases));
+    struct sw_cases *all = sw_calloc(1, sizeof(*all));
+
+    all->handover_at = SW_TIME_NEVER;
+    return all;
 }
 
 void sw_cases_free(struct sw_cases *all)
@@ -33,6 +36,7 @@ void sw_cases_walk(struct sw_walk *w, struct sw_cases *all)
 void sw_cases_county(struct sw_cases *all, struct sw_county_row *row, bool is_load)
 {
     COUNTY_COPY(is_load, row->next_case, all->min_number);
+    COUNTY_COPY(is_load, row->handover_at, all->handover_at);
 }
 
 void sw_cases_continue_at(struct sw_engine *e, uint32_t number)

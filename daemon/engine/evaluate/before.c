@@ -24,6 +24,7 @@ static struct sw_engine *begin(const struct sw_engine *e, struct sw_ruleset *rul
     v->ctx.dirty = NULL; /* its rows are written by comparing, see sw_judge_before() */
     v->subjects = sw_subjects_new();
     v->evaluator = sw_evaluator_new();
+    v->evaluator->heard = e->evaluator->heard;
     v->evaluator->rules_since = e->evaluator->rules_since;
     return v;
 }
@@ -54,6 +55,7 @@ void sw_before_free(struct sw_engine *v)
     if (v == NULL)
         return;
     sw_subjects_free(v->subjects);
+    v->evaluator->heard.at = NULL; /* borrowed */
     sw_evaluator_free(v->evaluator);
     sw_ruleset_free(v->rules);
     sw_view_close(v);
@@ -111,7 +113,7 @@ static struct sw_engine *catch_up(const struct sw_engine *e)
     struct sw_engine *v = e->evaluator->before.judge;
 
     v->registry = e->registry;
-    v->feed = e->feed;
+    v->evaluator->heard = e->evaluator->heard;
     sw_seen_borrow(v, e);
     v->today = e->today;
     v->now = e->now;

@@ -191,18 +191,20 @@ void sw_decision_back(struct sw_engine *e, const struct kept_event *row);
 
 /* ---- feeds.c -------------------------------------------------------------------------------- */
 
-/* A feed was heard of today. */
-void sw_feed_heard(struct sw_engine *e, uint32_t feed);
-/* A restore, before the engine itself has noted it. */
-void sw_feeds_restored(struct sw_engine *e, const struct sw_restored *now);
-/* People are still reminded of the last one. */
-bool sw_is_reminded(const struct sw_engine *e, sw_time now);
-/* A feed told this; true: it is of the time that a restore lost. Then it is sending again. */
-bool sw_feed_tells_again(struct sw_engine *e, uint32_t feed, const struct sw_envelope *env);
+/* Returns the last day on which the feed sent data, or 0 if it never has. */
+sw_day sw_feed_last_heard(const struct sw_engine *e, uint32_t feed);
+/* Sets that day without evaluating anything. Rule tests use it to simulate a silent feed. */
+void sw_feed_set_last_heard(struct sw_engine *e, uint32_t feed, sw_day day);
+/* Records that the feed has sent data today. If it was stale, the subjects with held hits become
+ * due. Returns false if the feed had sent data today already. */
+bool sw_feed_mark_heard(struct sw_engine *e, uint32_t feed);
+/* Checks whether the feed has a period and has been silent for longer than that. */
 bool sw_feed_is_stale(const struct sw_engine *e, uint32_t feed);
 /* The first stale feed a rule about the subject waits for, SW_NONE: none. */
 uint32_t sw_rule_held_by(const struct sw_engine *e, uint32_t subject, const struct sw_rule *r);
-void sw_feeds_carry(struct sw_engine *e, const struct sw_schema *old, const struct sw_schema *now);
+/* Moves the days on which feeds last sent data to the feeds of the same name in a new schema. */
+void sw_feeds_heard_carry(struct sw_engine *e, const struct sw_schema *old,
+                          const struct sw_schema *now);
 
 /* ---- grounds.c ------------------------------------------------------------------------------ */
 

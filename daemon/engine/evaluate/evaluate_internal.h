@@ -17,6 +17,8 @@ struct sw_before {
 
 struct sw_evaluator {
     struct sw_before before;
+    /* By feed, the last day on which it sent data. A shadow engine only borrows the array. */
+    SW_ROWS(sw_day) heard;
     sw_day rules_since; /* when the ruleset became active; SW_DAY_NEVER for the first one */
     bool tasks_changed; /* the storm guard has to count the tasks again */
     uint64_t evaluations, rule_errors; /* counters since the start; not persisted */

@@ -15,6 +15,7 @@ void sw_evaluator_free(struct sw_evaluator *ev)
 {
     sw_before_free(ev->before.judge);
     sw_buf_free(&ev->before.texts);
+    free(ev->heard.at);
     free(ev);
 }
 
@@ -28,6 +29,7 @@ void sw_evaluator_county(struct sw_evaluator *ev, struct sw_county_row *row, boo
 void sw_evaluator_walk(struct sw_walk *w, struct sw_engine *e)
 {
     WALK_FIELD(w, e->evaluator->tasks_changed);
+    WALK_ROWS(w, e->evaluator->heard);
     sw_shadow_walk(w, e);
 }
 

@@ -4,15 +4,30 @@
  * of. A rule that such silence could make true does not begin to count while the feed is stale for
  * whom it would speak of; it is held, and looked at again when the feed speaks. What counted before
  * goes on counting. */
+#include "engine/evaluate/evaluate_internal.h"
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
+#include <shouwang/model/rights.h>
 #include <stdlib.h>
+
+sw_day sw_feed_last_heard(const struct sw_engine *e, uint32_t feed)
+{
+    return feed < e->evaluator->heard.n ? e->evaluator->heard.at[feed] : 0;
+}
+
+void sw_feed_set_last_heard(struct sw_engine *e, uint32_t feed, sw_day day)
+{
+    while (e->evaluator->heard.n <= feed)
+        *SW_ADD(e->evaluator->heard) = 0;
+    e->evaluator->heard.at[feed] = day;
+}
 
 bool sw_feed_is_stale(const struct sw_engine *e, uint32_t feed)
 {
     int32_t period = e->rules->schema->feeds[feed].period;
+    sw_day heard = sw_feed_last_heard(e, feed);
 
-    return period > 0 && (e->feed[feed].heard == 0 || e->today > e->feed[feed].heard + period);
+    return period > 0 && (heard == 0 || e->today > heard + period);
 }
 
 /* Is there anything for the feed to speak of? Who lost no job needs none. */
@@ -45,92 +60,35 @@ static bool is_held(const struct sw_subject *st)
     return false;
 }
 
-void sw_feed_heard(struct sw_engine *e, uint32_t feed)
+bool sw_feed_mark_heard(struct sw_engine *e, uint32_t feed)
 {
     bool was_stale;
 
-    if (e->feed[feed].heard >= e->today)
-        return;
+    if (sw_feed_last_heard(e, feed) >= e->today)
+        return false;
     was_stale = sw_feed_is_stale(e, feed);
-    e->feed[feed].heard = e->today;
-    if (e->feed[feed].trouble[SW_FEED_SILENT] != 0)
-        sw_touch(e, KEPT_FEED, feed);
-    e->feed[feed].trouble[SW_FEED_SILENT] = 0;
+    sw_feed_set_last_heard(e, feed, e->today);
     if (!was_stale)
-        return;
+        return true;
     for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s)) {
         if (is_held(sw_subject_of(e, s)))
             sw_set_due(e, s, e->today);
     }
+    return true;
 }
 
-/* ---- after a restore ---------------------------------------------------------------------- */
-
-bool sw_is_reminded(const struct sw_engine *e, sw_time now)
+void sw_feeds_heard_carry(struct sw_engine *e, const struct sw_schema *old,
+                          const struct sw_schema *now)
 {
-    return e->restored.at != 0 && now - e->restored.at < SW_REMINDED;
-}
+    sw_day *heard = sw_calloc(now->n_feeds + 1, sizeof(*heard));
 
-/* Who has not sent again what the restore before lost goes on from there. */
-void sw_feeds_restored(struct sw_engine *e, const struct sw_restored *now)
-{
-    for (size_t i = 0; i < e->rules->schema->n_feeds; i++) {
-        struct sw_feed_watch *w = &e->feed[i];
+    for (size_t i = 0; i < now->n_feeds; i++) {
+        const struct sw_feed *previous = sw_schema_feed(old, now->feeds[i].name);
 
-        if (w->heard != 0 && (w->again == 0 || !sw_is_reminded(e, now->at)))
-            w->again = now->from;
+        if (previous != NULL)
+            heard[i] = sw_feed_last_heard(e, (uint32_t)(previous - old->feeds));
     }
-}
-
-bool sw_feed_tells_again(struct sw_engine *e, uint32_t feed, const struct sw_envelope *env)
-{
-    struct sw_feed_watch *w = &e->feed[feed];
-    sw_time from = w->again != 0 ? w->again : e->restored.from;
-    sw_time told = env->has_known ? env->known : env->has_time ? env->time : e->now;
-    bool is_lost = told >= from && told < e->restored.at;
-
-    if (is_lost)
-        w->again = 0;
-    return is_lost;
-}
-
-sw_time sw_engine_send_again(const struct sw_engine *e)
-{
-    sw_time from = e->restored.from;
-
-    for (size_t i = 0; i < e->rules->schema->n_feeds; i++) {
-        if (e->feed[i].again != 0 && e->feed[i].again < from)
-            from = e->feed[i].again;
-    }
-    return from;
-}
-
-/* ---- new rules ---------------------------------------------------------------------------- */
-
-/* Feeds and streams are known by name; one that is new has no past. `old` is NULL at the start. */
-void sw_feeds_carry(struct sw_engine *e, const struct sw_schema *old, const struct sw_schema *now)
-{
-    struct sw_feed_watch *feed = sw_calloc(now->n_feeds + 1, sizeof(*feed));
-    struct sw_amounts *amounts = sw_calloc(now->n_streams, sizeof(*amounts));
-
-    for (size_t i = 0; old != NULL && i < now->n_feeds; i++) {
-        size_t k = 0;
-
-        while (k < old->n_feeds && !sw_str_eq(now->feeds[i].name, old->feeds[k].name))
-            k++;
-        if (k < old->n_feeds)
-            feed[i] = e->feed[k];
-        else
-            sw_touch(e, KEPT_FEED, i); /* there may be a row of one long ago */
-    }
-    for (size_t i = 1; old != NULL && i < now->n_streams; i++) {
-        const struct sw_stream *before = sw_schema_stream(old, now->streams[i].name);
-
-        if (before != NULL)
-            amounts[i] = e->amounts[before->id];
-    }
-    free(e->feed);
-    free(e->amounts);
-    e->feed = feed;
-    e->amounts = amounts;
+    free(e->evaluator->heard.at);
+    e->evaluator->heard.at = heard;
+    e->evaluator->heard.cap = e->evaluator->heard.n = (uint32_t)now->n_feeds;
 }

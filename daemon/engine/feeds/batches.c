@@ -6,7 +6,7 @@
  * trouble is told to the county's teams once and goes away by itself when the feed is well again.
  *
  * Refused events leave no trace in the state: they are rows that did not come. */
-#include "engine/rooms.h"
+#include "engine/feeds/feeds_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/model/rights.h>
@@ -31,7 +31,7 @@ const char *sw_feed_trouble_name(enum sw_feed_trouble t)
 static void set(struct sw_engine *e, struct sw_feed_watch *w, enum sw_feed_trouble what, bool is)
 {
     if (is != (w->trouble[what] != 0))
-        sw_touch(e, KEPT_FEED, (uint64_t)(w - e->feed));
+        sw_touch(e, KEPT_FEED, (uint64_t)(w - e->feeds->watch));
     if (is && w->trouble[what] == 0) {
         w->trouble[what] = e->today;
         w->fresh |= (uint16_t)(1 << what);
@@ -43,7 +43,7 @@ static void set(struct sw_engine *e, struct sw_feed_watch *w, enum sw_feed_troub
 
 sw_day sw_engine_trouble(const struct sw_engine *e, const struct sw_feed *f, enum sw_feed_trouble t)
 {
-    return e->feed[f - e->rules->schema->feeds].trouble[t];
+    return e->feeds->watch[f - e->rules->schema->feeds].trouble[t];
 }
 
 enum sw_verdict sw_refusals_apply(struct sw_engine *e, const struct sw_input *in)
@@ -55,7 +55,8 @@ enum sw_verdict sw_refusals_apply(struct sw_engine *e, const struct sw_input *in
     sw_str_split(&name, ' ', &word);
     f = sw_schema_feed(e->rules->schema, name);
     if (f != NULL)
-        set(e, &e->feed[f - e->rules->schema->feeds], SW_FEED_REFUSED, sw_str_is(word, "many"));
+        set(e, &e->feeds->watch[f - e->rules->schema->feeds], SW_FEED_REFUSED,
+            sw_str_is(word, "many"));
     sw_feeds_tell(e);
     return SW_VERDICT_ACCEPTED;
 }
@@ -105,7 +106,7 @@ static bool is_apart(const struct sw_engine *e, const struct sw_stream *st)
 
 void sw_batch_count(struct sw_engine *e, const struct sw_event *ev)
 {
-    struct sw_feed_watch *w = &e->feed[ev->stream->feed_number];
+    struct sw_feed_watch *w = &e->feeds->watch[ev->stream->feed_number];
     int64_t fen;
 
     if (e->ctx.backfill || is_apart(e, ev->stream))
@@ -115,7 +116,7 @@ void sw_batch_count(struct sw_engine *e, const struct sw_event *ev)
         return;
     w->sum += fen;
     if (fen > 0)
-        e->amounts[ev->stream->id].seen[step_of(fen)]++;
+        e->feeds->amounts[ev->stream->id].seen[step_of(fen)]++;
 }
 
 /* ---- a batch against those before it -------------------------------------------------------- */
@@ -189,11 +190,11 @@ static int32_t close_amounts(struct sw_amounts *a)
 static void judge_amounts(struct sw_engine *e, uint32_t feed)
 {
     const struct sw_schema *s = e->rules->schema;
-    struct sw_feed_watch *w = &e->feed[feed];
+    struct sw_feed_watch *w = &e->feeds->watch[feed];
     int32_t most = 0;
 
     for (size_t st = 1; st < s->n_streams; st++) {
-        int32_t by = s->streams[st].feed_number == feed ? close_amounts(&e->amounts[st]) : 0;
+        int32_t by = s->streams[st].feed_number == feed ? close_amounts(&e->feeds->amounts[st]) : 0;
 
         if (abs(by) > abs(most))
             most = by;
@@ -209,7 +210,7 @@ static void judge_amounts(struct sw_engine *e, uint32_t feed)
 void sw_judge_short(struct sw_engine *e, uint32_t feed)
 {
     const struct sw_feed *f = &e->rules->schema->feeds[feed];
-    struct sw_feed_watch *w = &e->feed[feed];
+    struct sw_feed_watch *w = &e->feeds->watch[feed];
     const struct sw_batch *b = &w->batch[(w->n + BATCHES_KEPT - 1) % BATCHES_KEPT];
     bool few = !f->cumulative && (uint64_t)b->rows + b->known < sw_rows_needed(f, b->told);
 
@@ -220,7 +221,7 @@ void sw_judge_short(struct sw_engine *e, uint32_t feed)
 static void judge_batch(struct sw_engine *e, uint32_t feed)
 {
     const struct sw_feed *f = &e->rules->schema->feeds[feed];
-    struct sw_feed_watch *w = &e->feed[feed];
+    struct sw_feed_watch *w = &e->feeds->watch[feed];
     const struct sw_batch *b = &w->batch[(w->n - 1) % BATCHES_KEPT];
     uint32_t usual = usual_rows(w);
 
@@ -251,7 +252,7 @@ static void count_by_list(const struct sw_engine *e, const struct sw_batch_told 
 /* The same period closed again: what came meanwhile is added to what came before. */
 bool sw_batch_close(struct sw_engine *e, const struct sw_batch_told *told)
 {
-    struct sw_feed_watch *w = &e->feed[told->feed];
+    struct sw_feed_watch *w = &e->feeds->watch[told->feed];
     struct sw_batch b = {.period = told->period,
                          .told = told->rows,
                          .known = told->known,
@@ -292,9 +293,21 @@ static sw_day last_batch(const struct sw_feed_watch *w)
     return w->n == 0 ? w->known : w->batch[(w->n - 1) % BATCHES_KEPT].day;
 }
 
-static sw_day last_heard(const struct sw_feed_watch *w)
+static sw_day last_heard(const struct sw_engine *e, uint32_t feed)
 {
-    return w->heard > w->known ? w->heard : w->known;
+    sw_day heard = sw_feed_last_heard(e, feed);
+
+    return heard > e->feeds->watch[feed].known ? heard : e->feeds->watch[feed].known;
+}
+
+void sw_feed_heard(struct sw_engine *e, uint32_t feed)
+{
+    struct sw_feed_watch *w = &e->feeds->watch[feed];
+
+    if (!sw_feed_mark_heard(e, feed) || w->trouble[SW_FEED_SILENT] == 0)
+        return;
+    sw_touch(e, KEPT_FEED, feed);
+    w->trouble[SW_FEED_SILENT] = 0;
 }
 
 void sw_feeds_pass_day(struct sw_engine *e)
@@ -303,14 +316,14 @@ void sw_feeds_pass_day(struct sw_engine *e)
 
     if (e->ctx.backfill || e->today == SW_DAY_NEVER) /* rules come before the first day */
         return;
-    for (size_t i = 0; i < s->n_feeds; i++) {
-        struct sw_feed_watch *w = &e->feed[i];
+    for (uint32_t i = 0; i < s->n_feeds; i++) {
+        struct sw_feed_watch *w = &e->feeds->watch[i];
         int32_t period = s->feeds[i].period;
 
         if (w->known == 0)
             w->known = e->today;
         set(e, w, SW_FEED_SILENT,
-            period > 0 && 2 * ((int64_t)e->today - last_heard(w)) > 3 * (int64_t)period);
+            period > 0 && 2 * ((int64_t)e->today - last_heard(e, i)) > 3 * (int64_t)period);
         set(e, w, SW_FEED_LATE,
             period > 0 && s->feeds[i].batch && e->today - last_batch(w) > period);
     }
@@ -327,14 +340,14 @@ static struct sw_str since_text(const struct sw_engine *e, sw_day last, int32_t 
 struct sw_str sw_feed_trouble_text(const struct sw_engine *e, uint32_t feed,
                                    enum sw_feed_trouble what, struct sw_arena *arena)
 {
-    const struct sw_feed_watch *w = &e->feed[feed];
+    const struct sw_feed_watch *w = &e->feeds->watch[feed];
     const struct sw_feed *f = &e->rules->schema->feeds[feed];
     const struct sw_batch *b = &w->batch[(w->n + BATCHES_KEPT - 1) % BATCHES_KEPT];
     const struct sw_full_list *full_list =
         sw_full_list_pending(&e->registry, e->rules->schema, feed);
 
     switch (what) {
-    case SW_FEED_SILENT: return since_text(e, last_heard(w), f->period, "没有消息", arena);
+    case SW_FEED_SILENT: return since_text(e, last_heard(e, feed), f->period, "没有消息", arena);
     case SW_FEED_LATE: return since_text(e, last_batch(w), f->period, "没有报完一批", arena);
     case SW_FEED_SHORT:
         if (full_list != NULL)
@@ -367,7 +380,7 @@ static struct sw_str fresh_text(struct sw_engine *e, uint32_t feed)
     struct sw_str text;
 
     for (enum sw_feed_trouble t = 0; t < SW_FEED_TROUBLES; t++) {
-        if ((e->feed[feed].fresh >> t & 1) == 0)
+        if ((e->feeds->watch[feed].fresh >> t & 1) == 0)
             continue;
         text = sw_feed_trouble_text(e, feed, t, &e->arena);
         sw_buf_printf(&out, "%s%.*s", out.n == 0 ? "" : "；", SW_STR_ARG(text));
@@ -382,7 +395,7 @@ static void put_fresh(struct sw_engine *e, uint32_t feed, struct sw_jw *w)
     sw_jw_key(w, "troubles");
     sw_jw_array(w);
     for (enum sw_feed_trouble t = 0; t < SW_FEED_TROUBLES; t++) {
-        if ((e->feed[feed].fresh >> t & 1) != 0)
+        if ((e->feeds->watch[feed].fresh >> t & 1) != 0)
             sw_jw_cstr(w, names[t]);
     }
     sw_jw_end(w);
@@ -398,7 +411,7 @@ static struct sw_str group_text(struct sw_engine *e)
     sw_jw_key(w, "feeds");
     sw_jw_array(w);
     for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {
-        if (e->feed[i].fresh != 0)
+        if (e->feeds->watch[i].fresh != 0)
             put_fresh(e, i, w);
     }
     sw_jw_end(w);
@@ -414,7 +427,7 @@ static struct sw_str phone_text(struct sw_engine *e, uint32_t first, uint32_t n)
     struct sw_str text;
 
     for (uint32_t i = first, left = NAMES_IN_TEXT; i < s->n_feeds && left > 0; i++) {
-        if (e->feed[i].fresh == 0)
+        if (e->feeds->watch[i].fresh == 0)
             continue;
         sw_buf_printf(&list, "%s%.*s", list.n == 0 ? "" : "、", SW_STR_ARG(s->feeds[i].name));
         left--;
@@ -438,7 +451,7 @@ void sw_feeds_tell(struct sw_engine *e)
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {
-        if (e->feed[i].fresh != 0 && n++ == 0)
+        if (e->feeds->watch[i].fresh != 0 && n++ == 0)
             first = i;
     }
     if (n == 0)
@@ -446,8 +459,8 @@ void sw_feeds_tell(struct sw_engine *e)
     if (!e->ctx.replaying)
         sw_notify_county(e, NOTICE_FEED, phone_text(e, first, n), group_text(e));
     for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {
-        if (e->feed[i].fresh != 0)
+        if (e->feeds->watch[i].fresh != 0)
             sw_touch(e, KEPT_FEED, i);
-        e->feed[i].fresh = 0;
+        e->feeds->watch[i].fresh = 0;
     }
 }

@@ -3,7 +3,7 @@
  *
  * A list that becomes whole is compared with every history at once; whoever lost a row by it is
  * only marked due, and judged by the ticks that follow. */
-#include "engine/rooms.h"
+#include "engine/feeds/feeds_internal.h"
 #include <shouwang/base/i18n.h>
 
 /* A statement speaks of how things stand: for the case it matters when it was made. */
@@ -64,8 +64,8 @@ static uint32_t count_parked(struct sw_engine *e, const struct sw_batch_told *to
     sw_day period = sw_period_start(s, told->full_list, told->day);
     uint32_t n = 0;
 
-    for (uint32_t i = 0; i < e->parked.n; i++) {
-        const struct sw_parked *p = &e->parked.at[i];
+    for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
+        const struct sw_parked *p = &e->feeds->pending.at[i];
         struct sw_envelope env;
         struct sw_event ev;
         struct sw_err err;
@@ -119,7 +119,7 @@ enum sw_verdict sw_difference_settle(struct sw_engine *e, const struct sw_envelo
     e->ctx.why = sw_drop_read(&e->arena, &e->registry, env, &which, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    noted = sw_history_note(&e->dropped, which, 0);
+    noted = sw_history_note(&e->feeds->dropped, which, 0);
     if (noted == SW_RECORDED_FULL)
         return sw_refuse(e, SW_REFUSED_TOO_MANY, _("the history of %.*s is full"),
                          SW_STR_ARG(env->type));

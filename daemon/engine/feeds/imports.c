@@ -6,19 +6,12 @@
  * of marking them as reversed, so the same ids can be imported again.
  *
  * All of this is derived from the log. The retraction is an event of the log as well. */
-#include "engine/rooms.h"
+#include "engine/feeds/feeds_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <stdlib.h>
 
 enum { IMPORTS_MAX = 4096 };
-
-void sw_imports_free(struct sw_imports *m)
-{
-    free(m->file.at);
-    free(m->row.at);
-    free(m->list.at);
-}
 
 /* ---- recording ---------------------------------------------------------------------------- */
 
@@ -66,7 +59,7 @@ static void delete_details(struct sw_imports *m, uint32_t from, uint32_t to, uin
 /* Forgets the files that are too old to be retracted, and makes room for one more. */
 static void expire(struct sw_engine *e)
 {
-    struct sw_imports *m = &e->imports;
+    struct sw_imports *m = &e->feeds->imports;
     sw_time oldest = e->ctx.received - (sw_time)IMPORT_DAYS * 86400 * SW_SECOND;
     uint32_t n = m->file.n == IMPORTS_MAX ? IMPORTS_MAX / 8 : 0;
 
@@ -82,7 +75,7 @@ static void expire(struct sw_engine *e)
 /* Returns the index of the event's import, which is added if it is new. SW_NONE: it has none. */
 static uint32_t file_of(struct sw_engine *e, const struct sw_envelope *env)
 {
-    struct sw_imports *m = &e->imports;
+    struct sw_imports *m = &e->feeds->imports;
     uint64_t id = import_id(env);
     uint32_t i = find(m, id);
 
@@ -108,25 +101,25 @@ void sw_import_count(struct sw_engine *e, const struct sw_envelope *env)
     uint32_t file = file_of(e, env);
 
     if (file != SW_NONE)
-        e->imports.file.at[file].events++;
+        e->feeds->imports.file.at[file].events++;
 }
 
 void sw_import_record(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev)
 {
-    uint32_t file = find(&e->imports, import_id(env));
+    uint32_t file = find(&e->feeds->imports, import_id(env));
     uint32_t subject = ev->subject | (ev->is_area ? AREA_BIT : 0);
 
     if (file == SW_NONE)
         return;
-    add_row(&e->imports, file, IMPORT_ADDED, subject, ev->key);
+    add_row(&e->feeds->imports, file, IMPORT_ADDED, subject, ev->key);
     if (ev->reverses != 0 && ev->reverses != ev->key)
-        add_row(&e->imports, file, IMPORT_REVERSED, subject, ev->reverses);
+        add_row(&e->feeds->imports, file, IMPORT_REVERSED, subject, ev->reverses);
 }
 
 void sw_import_record_batch(struct sw_engine *e, const struct sw_envelope *env,
                             const struct sw_batch_told *told, const struct sw_full_list *before)
 {
-    struct sw_imports *m = &e->imports;
+    struct sw_imports *m = &e->feeds->imports;
     const struct sw_stream *st = told->full_list;
     uint32_t file = find(m, import_id(env));
 
@@ -206,8 +199,9 @@ static void undo_list(struct sw_engine *e, const struct sw_import_list *list)
     const struct sw_stream *st = sw_schema_stream(s, sw_registry_text(&e->registry, list->type));
     uint32_t kind = st != NULL && st->scope == SW_AREA ? AREA_BIT : 0;
 
-    for (uint32_t i = 0; i < e->imports.list.n; i++) { /* a later list must not fall back on it */
-        struct sw_import_list *later = &e->imports.list.at[i];
+    for (uint32_t i = 0; i < e->feeds->imports.list.n;
+         i++) { /* a later list must not fall back on it */
+        struct sw_import_list *later = &e->feeds->imports.list.at[i];
 
         if (later->type == list->type && later->period == list->period &&
             later->before.stated == list->stated)
@@ -226,7 +220,7 @@ static void undo_list(struct sw_engine *e, const struct sw_import_list *list)
 
 static void retract(struct sw_engine *e, uint32_t file)
 {
-    struct sw_imports *m = &e->imports;
+    struct sw_imports *m = &e->feeds->imports;
 
     /* Records first: a row that the same file reversed must not leave a pending reversal behind. */
     for (int effect = IMPORT_ADDED; effect <= IMPORT_CLOSED_BATCH; effect++) {
@@ -266,8 +260,8 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
         return SW_VERDICT_REJECTED;
     if (sw_str_split(&letters, '/', &kind) && sw_str_is(kind, "import") &&
         sw_match_number(letters, &id))
-        i = find(&e->imports, id);
-    file = i == SW_NONE ? NULL : &e->imports.file.at[i];
+        i = find(&e->feeds->imports, id);
+    file = i == SW_NONE ? NULL : &e->feeds->imports.file.at[i];
     if (file == NULL && !e->ctx.replaying)
         return sw_refuse(
             e, SW_REFUSED_UNKNOWN_SUBJECT,

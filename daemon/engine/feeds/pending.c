@@ -7,7 +7,7 @@
  * itself: what does not fit when its turn comes stays in the list and says why, until somebody
  * drops it by name. Events of which it is not certain whom they are about wait here too, for the
  * county's decision (lists/mismatches.c). */
-#include "engine/rooms.h"
+#include "engine/feeds/feeds_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -15,13 +15,7 @@
 #include <shouwang/model/rights.h>
 #include <stdlib.h>
 
-void sw_parked_free(struct sw_engine *e)
-{
-    for (uint32_t i = 0; i < e->parked.n && e->parked.at != NULL; i++)
-        free(e->parked.at[i].body);
-    free(e->parked.at);
-    sw_history_free(&e->dropped);
-}
+enum { PARKED_MAX = 10000, PARKED_BYTES_MAX = 16 << 20 };
 
 /* Of "a" + "/" + "b", so that ("household", "H1") is the subject household/H1. */
 static uint64_t hash_of(struct sw_engine *e, struct sw_str a, struct sw_str b)
@@ -87,9 +81,9 @@ static void settle(struct sw_engine *e, struct sw_parked *p)
         return;
     sw_keep_parked(e, p, true);
     p->task = 0;
-    e->parked_red--;
-    for (uint32_t i = 0; i < e->parked.n; i++) {
-        if (e->parked.at[i].task == task)
+    e->feeds->pending_red--;
+    for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
+        if (e->feeds->pending.at[i].task == task)
             return;
     }
     if (sw_parked_read(e, p, &env))
@@ -115,7 +109,7 @@ static void ask_the_county(struct sw_engine *e, struct sw_parked *p, const struc
         (p->told != 0 && !sw_parked_is_open(e, p)))
         return;
     p->task = hash_of(e, env->subject, env->type);
-    e->parked_red++;
+    e->feeds->pending_red++;
     sw_keep_parked(e, p, false);
     put_task(e, env,
              sw_arena_printf(&e->arena, "请核实是谁家%s：收到%.*s（%.*s），%s",
@@ -128,9 +122,9 @@ static void ask_the_county(struct sw_engine *e, struct sw_parked *p, const struc
 
 static struct sw_parked *find(struct sw_engine *e, uint64_t key, uint64_t subject)
 {
-    for (uint32_t i = 0; i < e->parked.n; i++) {
-        if (e->parked.at[i].key == key && e->parked.at[i].subject == subject)
-            return &e->parked.at[i];
+    for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
+        if (e->feeds->pending.at[i].key == key && e->feeds->pending.at[i].subject == subject)
+            return &e->feeds->pending.at[i];
     }
     return NULL;
 }
@@ -147,7 +141,7 @@ static void withdraw(struct sw_engine *e, uint64_t key, uint64_t subject)
 
 void sw_parked_withdraw(struct sw_engine *e, const struct sw_envelope *env, uint64_t reverses)
 {
-    if (e->parked.n > 0)
+    if (e->feeds->pending.n > 0)
         withdraw(e, reverses, hash_of(e, env->subject, SW_STR("")));
 }
 
@@ -166,7 +160,7 @@ static bool was_dropped(const struct sw_engine *e, uint64_t key, uint64_t subjec
 {
     const struct sw_parked p = {.key = key, .subject = subject};
 
-    return sw_history_has(&e->dropped, sw_parked_number(e, &p));
+    return sw_history_has(&e->feeds->dropped, sw_parked_number(e, &p));
 }
 
 static bool says_same(struct sw_engine *e, const struct sw_parked *p, const struct sw_envelope *env)
@@ -191,13 +185,13 @@ enum sw_verdict sw_park(struct sw_engine *e, struct sw_str body, const struct sw
     }
     if (p != NULL || was_dropped(e, ev->key, subject))
         return SW_VERDICT_DUPLICATE;
-    if (e->parked.n == PARKED_MAX || e->parked_bytes + body.n > PARKED_BYTES_MAX)
+    if (e->feeds->pending.n == PARKED_MAX || e->feeds->pending_bytes + body.n > PARKED_BYTES_MAX)
         return sw_refuse(
             e, SW_REFUSED_TOO_MANY,
             _("%u events wait for households and persons that are not registered; register "
               "them first"),
-            e->parked.n);
-    p = SW_ADD(e->parked);
+            e->feeds->pending.n);
+    p = SW_ADD(e->feeds->pending);
     *p = (struct sw_parked){
         .body = sw_str_dup(body),
         .key = ev->key,
@@ -207,7 +201,7 @@ enum sw_verdict sw_park(struct sw_engine *e, struct sw_str body, const struct sw
         .n = (uint32_t)body.n,
     };
     note_missing(e, p, ev);
-    e->parked_bytes += body.n;
+    e->feeds->pending_bytes += body.n;
     sw_import_count(e, env);
     feed = sw_feed_behind(e->rules->schema, ev->stream, env->source);
     sw_feed_heard(e, feed);
@@ -287,7 +281,7 @@ static bool take_effect(struct sw_engine *e, struct unparking *u, struct sw_park
 static void discard(struct sw_engine *e, struct sw_parked *p)
 {
     settle(e, p);
-    e->parked_bytes -= p->n;
+    e->feeds->pending_bytes -= p->n;
     free(p->body);
     p->key = 0; /* which no event has */
 }
@@ -295,21 +289,21 @@ static void discard(struct sw_engine *e, struct sw_parked *p)
 /* The others stay in order. */
 static void close_gaps(struct sw_engine *e)
 {
-    struct sw_parked *at = e->parked.at;
+    struct sw_parked *at = e->feeds->pending.at;
     uint32_t n = 0;
 
-    for (uint32_t i = 0; i < e->parked.n; i++) {
+    for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         if (at[i].key != 0)
             at[n++] = at[i];
     }
-    e->parked.n = n;
+    e->feeds->pending.n = n;
 }
 
 static void go_through(struct sw_engine *e, struct unparking *u)
 {
-    u->late = SW_ARENA_ARRAY(&e->arena, struct late, e->parked.n);
-    for (uint32_t i = 0; i < e->parked.n; i++) {
-        struct sw_parked *p = &e->parked.at[i];
+    u->late = SW_ARENA_ARRAY(&e->arena, struct late, e->feeds->pending.n);
+    for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
+        struct sw_parked *p = &e->feeds->pending.at[i];
 
         if (is_meant(u, p) && take_effect(e, u, p))
             discard(e, p);
@@ -377,7 +371,7 @@ void sw_unpark(struct sw_engine *e, const struct sw_envelope *env, uint32_t befo
     struct sw_str id = env->subject;
     struct sw_str kind;
 
-    if (e->parked.n == 0)
+    if (e->feeds->pending.n == 0)
         return;
     u.name[n++] = hash_of(e, env->subject, SW_STR(""));
     if (sw_str_split(&id, '/', &kind) && sw_str_is(kind, "person"))
@@ -399,21 +393,21 @@ void sw_unpark_match(struct sw_engine *e, const struct sw_changed *changed)
     if (changed->idno.n > 0)
         u.name[0] = hash_of(e, SW_STR(SW_IDNO_SUBJECT), changed->idno);
     go_through(e, &u);
-    for (uint32_t i = 0; i < e->parked.n; i++) {
-        if (e->parked.at[i].told == changed->match)
-            settle(e, &e->parked.at[i]); /* somebody has looked */
+    for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
+        if (e->feeds->pending.at[i].told == changed->match)
+            settle(e, &e->feeds->pending.at[i]); /* somebody has looked */
     }
     judge_late(e, &u);
 }
 
 void sw_parked_retract(struct sw_engine *e, struct sw_str import)
 {
-    for (uint32_t i = 0; i < e->parked.n; i++) {
+    for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         struct sw_envelope env;
 
-        if (sw_parked_read(e, &e->parked.at[i], &env) &&
+        if (sw_parked_read(e, &e->feeds->pending.at[i], &env) &&
             sw_str_eq(sw_json_text(env.whole, SW_IMPORT_ID), import))
-            discard(e, &e->parked.at[i]);
+            discard(e, &e->feeds->pending.at[i]);
     }
     close_gaps(e);
 }
@@ -422,32 +416,32 @@ enum sw_verdict sw_parked_drop(struct sw_engine *e, const struct sw_envelope *en
 {
     uint64_t act = sw_event_key(&e->registry, env->source, env->id);
     uint64_t which;
-    uint32_t before = e->parked.n;
+    uint32_t before = e->feeds->pending.n;
     enum sw_verdict verdict;
 
     e->ctx.why = sw_drop_read(&e->arena, &e->registry, env, &which, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    if (sw_came_before(e, &e->dropped, env, &verdict))
+    if (sw_came_before(e, &e->feeds->dropped, env, &verdict))
         return verdict;
     for (uint32_t i = 0; i < before; i++) {
-        struct sw_parked *p = &e->parked.at[i];
+        struct sw_parked *p = &e->feeds->pending.at[i];
 
         if (sw_parked_number(e, p) != which && (which == 0 || p->told != which))
             continue; /* 0 is what every event says that is of no person */
-        if (sw_history_note(&e->dropped, sw_parked_number(e, p), 0) == SW_RECORDED_FULL) {
+        if (sw_history_note(&e->feeds->dropped, sw_parked_number(e, p), 0) == SW_RECORDED_FULL) {
             e->ctx.why = SW_REFUSED_TOO_MANY;
             break;
         }
         discard(e, p);
     }
     close_gaps(e);
-    if (e->parked.n == before && e->ctx.why == SW_REFUSED_TOO_MANY)
+    if (e->feeds->pending.n == before && e->ctx.why == SW_REFUSED_TOO_MANY)
         return sw_refuse(e, e->ctx.why, _("more events were dropped than can be remembered"));
-    if (e->parked.n == before)
+    if (e->feeds->pending.n == before)
         return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("%.*s: no such event waits"),
                          SW_STR_ARG(env->subject));
     e->ctx.why = SW_ACCEPTED;
-    sw_history_note(&e->dropped, act, sw_event_content(&e->registry, env));
+    sw_history_note(&e->feeds->dropped, act, sw_event_content(&e->registry, env));
     return SW_VERDICT_ACCEPTED;
 }

@@ -1,6 +1,6 @@
 /* rows.c - what is wrong with feeds, and that somebody was asked about an event that waits, as
  * rows. */
-#include "engine/rooms.h"
+#include "engine/feeds/feeds_internal.h"
 
 #define FEED(name, m, is_) COLUMN(name, struct sw_feed_watch, m, is_)
 static const struct sw_member feed_columns[] = {
@@ -21,7 +21,7 @@ static const struct sw_member feed_columns[] = {
 
 static void keep_feed(struct sw_engine *e, uint64_t feed)
 {
-    sw_put_row(e, &sw_feed_table, &e->feed[feed], feed, false);
+    sw_put_row(e, &sw_feed_table, &e->feeds->watch[feed], feed, false);
 }
 
 static bool take_feed(struct sw_engine *e, void *object, uint64_t which)
@@ -31,7 +31,7 @@ static bool take_feed(struct sw_engine *e, void *object, uint64_t which)
 
     if ((uint32_t)which == SW_NONE)
         return true; /* it is not declared any more */
-    w = &e->feed[which];
+    w = &e->feeds->watch[which];
     memcpy(w->trouble, row->trouble, sizeof(w->trouble));
     w->times = row->times;
     w->is_less = row->is_less;
@@ -54,13 +54,13 @@ void sw_keep_parked(struct sw_engine *e, const struct sw_parked *p, bool gone)
 
 static bool take_parked(struct sw_engine *e, void *object, uint64_t which)
 {
-    for (uint32_t i = 0; i < e->parked.n; i++) {
-        struct sw_parked *p = &e->parked.at[i];
+    for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
+        struct sw_parked *p = &e->feeds->pending.at[i];
 
         if (sw_parked_number(e, p) != which)
             continue;
         p->task = ((const struct sw_parked *)object)->task;
-        e->parked_red++;
+        e->feeds->pending_red++;
     }
     return true;
 }

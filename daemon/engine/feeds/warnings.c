@@ -3,7 +3,7 @@
  * an update or cancellation that does not refer to exactly one warning.
  *
  * All of this is derived from the log, including "warning.done", so it needs no table. */
-#include "engine/rooms.h"
+#include "engine/feeds/feeds_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/model/rights.h>
@@ -23,17 +23,18 @@ bool sw_warning_is_listed(const struct sw_engine *e, const struct sw_warning *w)
 /* Returns the entry of this name, which is added if it is new. */
 static struct sw_warning *entry_of(struct sw_engine *e, struct sw_str source, struct sw_str name)
 {
-    struct sw_warnings *all = &e->warnings;
+    struct sw_feeds *all = e->feeds;
     uint64_t key = sw_event_key(&e->registry, source, name);
     struct sw_warning *w;
 
-    for (uint32_t i = all->recent.n; i-- > 0;) {
-        if (all->recent.at[i].key == key)
-            return &all->recent.at[i];
+    for (uint32_t i = all->warnings.n; i-- > 0;) {
+        if (all->warnings.at[i].key == key)
+            return &all->warnings.at[i];
     }
-    while (all->recent.n == WARNINGS_MAX || (all->recent.n > 0 && !is_recent(e, all->recent.at)))
-        memmove(all->recent.at, all->recent.at + 1, --all->recent.n * sizeof(*w));
-    w = memset(SW_ADD(all->recent), 0, sizeof(*w)); /* the digest reads its padding */
+    while (all->warnings.n == WARNINGS_MAX ||
+           (all->warnings.n > 0 && !is_recent(e, all->warnings.at)))
+        memmove(all->warnings.at, all->warnings.at + 1, --all->warnings.n * sizeof(*w));
+    w = memset(SW_ADD(all->warnings), 0, sizeof(*w)); /* the digest reads its padding */
     w->key = key;
     w->at = e->now;
     w->day = e->today;
@@ -47,8 +48,8 @@ size_t sw_engine_find_warning(const struct sw_engine *e, struct sw_str source, s
     uint64_t key = sw_event_key(&e->registry, source, digest);
     size_t n = 0;
 
-    for (uint32_t i = 0; i < e->warnings.recent.n; i++) {
-        const struct sw_warning *w = &e->warnings.recent.at[i];
+    for (uint32_t i = 0; i < e->feeds->warnings.n; i++) {
+        const struct sw_warning *w = &e->feeds->warnings.at[i];
 
         if ((w->full != key && w->identifier != key) || strcmp(w->name, own) == 0)
             continue;
@@ -63,7 +64,7 @@ size_t sw_engine_find_warning(const struct sw_engine *e, struct sw_str source, s
 static void add_to_list(struct sw_engine *e, struct sw_warning *w, enum sw_warning_why why,
                         uint32_t feed, struct sw_str text)
 {
-    w->number = ++e->warnings.last_number;
+    w->number = ++e->feeds->last_warning;
     w->why = (uint8_t)why;
     sw_utf8_copy(w->feed, sizeof(w->feed), e->rules->schema->feeds[feed].name);
     sw_utf8_copy(w->text, sizeof(w->text), text);
@@ -145,8 +146,8 @@ void sw_warning_arrived(struct sw_engine *e, const struct sw_envelope *env,
 
 static bool has_unmatched_of_today(const struct sw_engine *e)
 {
-    for (uint32_t i = 0; i < e->warnings.recent.n; i++) {
-        const struct sw_warning *w = &e->warnings.recent.at[i];
+    for (uint32_t i = 0; i < e->feeds->warnings.n; i++) {
+        const struct sw_warning *w = &e->feeds->warnings.at[i];
 
         if (sw_warning_is_listed(e, w) && w->why != WARNING_REVIEW && w->day == e->today)
             return true;
@@ -184,11 +185,11 @@ static enum sw_verdict apply_done(struct sw_engine *e, const struct sw_envelope 
     uint32_t index;
 
     e->ctx.why =
-        sw_act_read(env, "warning", e->warnings.last_number, &index, &by, &reason, e->ctx.err);
+        sw_act_read(env, "warning", e->feeds->last_warning, &index, &by, &reason, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    for (uint32_t i = 0; i < e->warnings.recent.n; i++) {
-        struct sw_warning *w = &e->warnings.recent.at[i];
+    for (uint32_t i = 0; i < e->feeds->warnings.n; i++) {
+        struct sw_warning *w = &e->feeds->warnings.at[i];
 
         if (w->number == index + 1 && sw_warning_is_listed(e, w)) {
             w->is_done = true;

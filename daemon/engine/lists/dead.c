@@ -5,8 +5,8 @@
 #define ROW(COLUMN)                                                                                \
     COLUMN("id", sw_cell_text(sw_sent_name(&e->arena, u->id)), "消息", "MESSAGE")                  \
     COLUMN("made", sw_cell_time(e, u->made), "生成时间", "MADE", SW_FORMAT_MINUTE)                 \
-    COLUMN("kind", sw_cell_name(&e->out.words, u->kind), "类型", "KIND", SW_FORMAT_WORD)           \
-    COLUMN("gateway", sw_cell_name(&e->out.words, u->gateway), "网关", "GATEWAY")                  \
+    COLUMN("kind", sw_cell_name(sw_message_names(e), u->kind), "类型", "KIND", SW_FORMAT_WORD)     \
+    COLUMN("gateway", sw_cell_name(sw_message_names(e), u->gateway), "网关", "GATEWAY")            \
     COLUMN("fate", sw_cell_text(sw_str(sw_fate_words[u->fate])), "结果", "FATE", SW_FORMAT_WORD)   \
     COLUMN("name", name_of(r, sw_number_cadre(e, s->phone)), "收件人", "TO")                       \
     COLUMN("phone", sw_cell_text(sw_masked_phone(e, sw_registry_text(r, s->phone))), "手机号",     \
@@ -39,8 +39,8 @@ static void put(struct sw_engine *e, struct sw_jw *w)
 {
     const struct sw_registry *r = &e->registry;
 
-    for (uint32_t i = e->out.unsettled.n; i-- > 0;) {
-        const struct sw_unsettled *u = &e->out.unsettled.at[i];
+    for (uint32_t i = sw_n_unconfirmed(e); i-- > 0;) {
+        const struct sw_unsettled *u = sw_unconfirmed_get(e, i);
         const struct sw_sent *s = sw_is_dead_letter(e, u) ? sw_sent_at(e, u->id, 0) : NULL;
         uint32_t owner = s == NULL ? SW_NONE : sw_county_cadre(e, s->index);
 
@@ -52,25 +52,3 @@ static void put(struct sw_engine *e, struct sw_jw *w)
 SW_COUNTY_LIST(dead, .path = "/api/v1/dead", .verb = "queue dead",
                .chinese = "哪个渠道都没送到、要有人重发或放弃的消息",
                .english = "dead letters: messages that no channel brought, to retry or to drop");
-
-/* Those to bad numbers are told of with the numbers. */
-bool sw_dead_tell(struct sw_engine *e)
-{
-    struct sw_webhook hook;
-    struct sw_pair count = {"count", {NULL, 0}};
-    uint32_t n = 0;
-
-    for (uint32_t i = 0; i < e->out.unsettled.n; i++) {
-        const struct sw_unsettled *u = &e->out.unsettled.at[i];
-
-        n += sw_is_dead_letter(e, u) &&
-             !sw_number_is_bad(e, sw_phone_find(e, sw_sent_at(e, u->id, 0)->phone));
-    }
-    if (n == 0)
-        return false;
-    count.value = sw_arena_printf(&e->arena, "%u", n);
-    sw_jw_member_int(sw_webhook_begin(e, &hook, "messages.dead"), "count", n);
-    sw_notify_county(e, NOTICE_PHONES, sw_fill(e, e->rules->wording.text[TEXT_DEAD], &count, 1),
-                     sw_webhook_end(e, &hook));
-    return true;
-}

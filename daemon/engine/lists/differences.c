@@ -151,7 +151,7 @@ static void put_unsettled(const struct comparison *c, struct said theirs, struct
     char letters[SW_MATCH_SIZE];
 
     sw_match_letters(key, letters);
-    if (!sw_history_has(&e->dropped, key))
+    if (!sw_difference_is_resolved(e, key))
         SW_PUT_ROW(c->w, sw_difference_columns, ROW);
     sw_arena_reset(&e->arena);
 }

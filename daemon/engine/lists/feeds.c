@@ -21,8 +21,9 @@ static void count_held(struct sw_engine *e, uint32_t subject, uint64_t *held)
 #define ROW(COLUMN)                                                                                \
     COLUMN("name", sw_cell_text(f->name), "部门", "FEED")                                          \
     COLUMN("period_days", sw_cell_int(f->period), "周期(天)", "PERIOD", SW_FORMAT_NUMBER)          \
-    COLUMN("heard", SW_CELL_IF(watch->heard > 0, sw_cell_day(e, watch->heard)), "最近消息",        \
-           "HEARD", .none = "-")                                                                   \
+    COLUMN("heard",                                                                                \
+           SW_CELL_IF(sw_feed_last_heard(e, i) > 0, sw_cell_day(e, sw_feed_last_heard(e, i))),     \
+           "最近消息", "HEARD", .none = "-")                                                       \
     COLUMN("stale", sw_cell_bool(sw_feed_is_stale(e, i)), NULL)                                    \
     COLUMN("held", sw_cell_int((int64_t)held[i]), "扣住", "HELD", SW_FORMAT_NUMBER, .behind = 1)   \
     COLUMN("batch", sw_cell_bool(f->batch), NULL)                                                  \
@@ -62,7 +63,7 @@ static const struct sw_column columns[] = {ROW(SW_COLUMN)};
 /* {"trouble":"short","since":"2026-03-05","text":"…"} */
 static struct sw_cell troubles(struct sw_engine *e, uint32_t feed)
 {
-    const sw_day *since = e->feed[feed].trouble;
+    const sw_day *since = sw_feed_get(e, feed)->trouble;
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
     char day[SW_DATE_SIZE];
@@ -93,7 +94,7 @@ static void put(struct sw_engine *e, struct sw_jw *w)
         count_held(e, AREA_BIT | a, held);
     for (uint32_t i = 0; i < s->n_feeds; i++) {
         const struct sw_feed *f = &s->feeds[i];
-        const struct sw_feed_watch *watch = &e->feed[i];
+        const struct sw_feed_watch *watch = sw_feed_get(e, i);
         const struct sw_batch *b = &watch->batch[(watch->n + BATCHES_KEPT - 1) % BATCHES_KEPT];
         sw_time again = sw_is_reminded(e, e->now) ? watch->again : 0;
 

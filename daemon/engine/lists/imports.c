@@ -34,8 +34,8 @@ static void put(struct sw_engine *e, struct sw_jw *w)
 {
     const struct sw_intern *texts = &e->registry.texts;
 
-    for (uint32_t i = e->imports.file.n; i-- > 0;) {
-        const struct sw_import *f = &e->imports.file.at[i];
+    for (uint32_t i = sw_n_imports(e); i-- > 0;) {
+        const struct sw_import *f = sw_import_get(e, i);
 
         SW_PUT_ROW(w, columns, ROW);
     }

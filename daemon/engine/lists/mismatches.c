@@ -92,13 +92,13 @@ static void gather(struct list *l)
     const struct sw_registry *r = &l->e->registry;
     const struct sw_engine *e = l->e;
     const struct sw_parked **p =
-        SW_ARENA_ARRAY(&l->e->arena, const struct sw_parked *, e->parked.n + 1);
+        SW_ARENA_ARRAY(&l->e->arena, const struct sw_parked *, sw_n_pending(e) + 1);
     size_t n = 0;
     size_t shared = 0;
 
-    for (uint32_t i = 0; i < e->parked.n; i++) {
-        if (e->parked.at[i].told != 0)
-            p[n++] = &e->parked.at[i];
+    for (uint32_t i = 0; i < sw_n_pending(e); i++) {
+        if (sw_pending_get(e, i)->told != 0)
+            p[n++] = sw_pending_get(e, i);
     }
     qsort(p, n, sizeof(const struct sw_parked *), by_told);
     for (uint32_t i = 0; i < r->idno.count; i++)

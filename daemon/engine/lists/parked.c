@@ -82,8 +82,8 @@ static void put_parked(struct sw_engine *e, struct sw_jw *w, const struct sw_par
 
 static void put(struct sw_engine *e, struct sw_jw *w)
 {
-    for (uint32_t i = 0; i < e->parked.n; i++) {
-        put_parked(e, w, &e->parked.at[i]);
+    for (uint32_t i = 0; i < sw_n_pending(e); i++) {
+        put_parked(e, w, sw_pending_get(e, i));
         sw_arena_reset(&e->arena);
     }
 }

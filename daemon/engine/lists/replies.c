@@ -16,8 +16,8 @@ static void put(struct sw_engine *e, struct sw_jw *w)
 {
     const struct sw_registry *r = &e->registry;
 
-    for (uint32_t i = e->letters.n; i-- > 0;) {
-        const struct sw_letter *u = &e->letters.at[i];
+    for (uint32_t i = sw_n_unhandled(e); i-- > 0;) {
+        const struct sw_letter *u = sw_unhandled_get(e, i);
         uint32_t cadre = sw_registry_phone(r, sw_str(u->phone));
         struct sw_str name =
             cadre == SW_NONE ? SW_STR("") : sw_registry_text(r, r->cadre[cadre].name);

@@ -24,8 +24,8 @@ static void put(struct sw_engine *e, struct sw_jw *w)
 {
     const struct sw_registry *r = &e->registry;
 
-    for (uint32_t i = e->notices.silence.n; i-- > 0;) {
-        const struct sw_silence *s = &e->notices.silence.at[i];
+    for (uint32_t i = sw_n_silences(e); i-- > 0;) {
+        const struct sw_silence *s = sw_silence_get(e, i);
         struct sw_str state = s->ended != 0         ? SW_STR("ended")
                               : e->today > s->until ? SW_STR("expired")
                                                     : SW_STR("active");

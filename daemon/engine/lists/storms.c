@@ -49,8 +49,8 @@ static void put(struct sw_engine *e, struct sw_jw *w)
 {
     const struct sw_intern *texts = &e->registry.texts;
 
-    for (uint32_t i = e->notices.storm.n; i-- > 0;) {
-        const struct sw_storm *s = &e->notices.storm.at[i];
+    for (uint32_t i = sw_n_storms(e); i-- > 0;) {
+        const struct sw_storm *s = sw_storm_get(e, i);
         bool is_held = s->state == STORM_HELD;
         struct sw_storm_counts counts = {.held = {0}};
 

@@ -121,8 +121,8 @@ static uint32_t place_called(const struct sw_engine *e, struct sw_str id)
         subject = sw_registry_household(&e->registry, id);
     if (sw_str_is(kind, "case") && sw_case_find(e, n) != SW_NONE)
         subject = sw_case_at(e, sw_case_find(e, n))->subject;
-    if (sw_str_is(kind, "silence") && n >= 1 && n <= e->notices.silence.n)
-        return e->notices.silence.at[n - 1].area;
+    if (sw_str_is(kind, "silence") && n >= 1 && n <= sw_n_silences(e))
+        return sw_silence_get(e, (uint32_t)n - 1)->area;
     return subject == SW_NONE ? SW_NONE : sw_place_of(e, subject);
 }
 
@@ -145,9 +145,9 @@ uint32_t sw_viewer_asked(const struct sw_engine *e, const struct sw_viewer *v,
 const struct sw_notice *sw_viewer_told(const struct sw_engine *e, const struct sw_viewer *v,
                                        const struct sw_case *c)
 {
-    for (uint32_t i = c->notices; i != SW_NONE; i = e->notices.at[i].next) {
-        if (sw_viewer_is(e, v, e->notices.at[i].to))
-            return &e->notices.at[i];
+    for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
+        if (sw_viewer_is(e, v, sw_notice_get(e, i)->to))
+            return sw_notice_get(e, i);
     }
     return NULL;
 }

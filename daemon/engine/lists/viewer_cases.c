@@ -17,9 +17,9 @@ static bool waits_for(const struct sw_engine *e, const struct sw_case *c, enum s
 {
     uint32_t i = c->notices;
 
-    while (i != SW_NONE && (e->notices.at[i].waits != what ||
-                            (number != 0 && e->notices.at[i].holder + 1 != number)))
-        i = e->notices.at[i].next;
+    while (i != SW_NONE && (sw_notice_get(e, i)->waits != what ||
+                            (number != 0 && sw_notice_get(e, i)->holder + 1 != number)))
+        i = sw_notice_get(e, i)->next;
     return i != SW_NONE;
 }
 

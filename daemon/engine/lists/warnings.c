@@ -40,8 +40,8 @@ static struct sw_str places_of(struct sw_engine *e, const struct sw_warning *u)
 
 static void put(struct sw_engine *e, struct sw_jw *w)
 {
-    for (uint32_t i = e->warnings.recent.n; i-- > 0;) {
-        const struct sw_warning *u = &e->warnings.recent.at[i];
+    for (uint32_t i = sw_n_warnings(e); i-- > 0;) {
+        const struct sw_warning *u = sw_warning_get(e, i);
 
         if (sw_warning_is_listed(e, u))
             SW_PUT_ROW(w, columns, ROW);

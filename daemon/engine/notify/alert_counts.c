@@ -1,5 +1,5 @@
 /* alerts.c - how many alerts a rule gave, by days and places: what storm.c calls usual. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
@@ -27,7 +27,7 @@ static int compare(const struct sw_alerts *a, const struct sw_alerts *b)
 }
 
 /* Where such ones are, or belong. */
-static uint32_t place_for(const struct sw_notices *m, const struct sw_alerts *like)
+static uint32_t place_for(const struct sw_notify *m, const struct sw_alerts *like)
 {
     uint32_t from = 0;
     uint32_t until = m->alerts.n;
@@ -44,14 +44,14 @@ static uint32_t place_for(const struct sw_notices *m, const struct sw_alerts *li
 }
 
 /* NULL: there were none. */
-static struct sw_alerts *find(const struct sw_notices *m, const struct sw_alerts *like)
+static struct sw_alerts *find(const struct sw_notify *m, const struct sw_alerts *like)
 {
     uint32_t i = place_for(m, like);
 
     return i < m->alerts.n && compare(&m->alerts.at[i], like) == 0 ? &m->alerts.at[i] : NULL;
 }
 
-static struct sw_alerts *make(struct sw_notices *m, const struct sw_alerts *like)
+static struct sw_alerts *make(struct sw_notify *m, const struct sw_alerts *like)
 {
     uint32_t i = place_for(m, like);
     struct sw_alerts *at;
@@ -72,9 +72,9 @@ static void touch(struct sw_engine *e, uint32_t rule, uint32_t place)
 
 struct sw_alerts *sw_alerts_of(struct sw_engine *e, uint32_t rule)
 {
-    return make(&e->notices, &(struct sw_alerts){.day = e->notices.day,
-                                                 .rule = sw_alerts_name(e, rule),
-                                                 .place = name_of(e, SW_STR("*"))});
+    return make(e->notify, &(struct sw_alerts){.day = e->notify->alerts_day,
+                                               .rule = sw_alerts_name(e, rule),
+                                               .place = name_of(e, SW_STR("*"))});
 }
 
 struct sw_alerts *sw_touch_alerts(struct sw_engine *e, uint32_t rule)
@@ -88,14 +88,14 @@ struct sw_alerts *sw_touch_alerts(struct sw_engine *e, uint32_t rule)
 void sw_alerts_count(struct sw_engine *e, const struct sw_telling *t)
 {
     uint32_t place = sw_place_of(e, sw_case_at(e, t->index)->subject);
-    struct sw_alerts here = {.day = e->notices.day};
+    struct sw_alerts here = {.day = e->notify->alerts_day};
 
     if (t->rule == SW_NONE || (!t->by_standard && sw_is_disaster(e, place, t->rule)))
         return;
     here.rule = sw_alerts_name(e, t->rule);
     here.place =
         name_of(e, place == SW_NONE ? SW_STR("") : sw_intern_text(&e->registry.area_code, place));
-    make(&e->notices, &here)->n++;
+    make(e->notify, &here)->n++;
     touch(e, here.rule, here.place);
     sw_touch_alerts(e, t->rule)->n++;
     sw_touch_alerts(e, SW_NONE)->n++;
@@ -103,21 +103,21 @@ void sw_alerts_count(struct sw_engine *e, const struct sw_telling *t)
 
 void sw_alerts_take_back(struct sw_engine *e, uint32_t index)
 {
-    const struct sw_notice *at = e->notices.at;
+    const struct sw_notice *at = e->notify->notices.at;
     const uint32_t place = sw_place_of(e, sw_case_at(e, index)->subject);
     uint32_t i = sw_case_at(e, index)->notices;
-    struct sw_alerts here = {.day = e->notices.day};
+    struct sw_alerts here = {.day = e->notify->alerts_day};
     struct sw_alerts *counted;
 
     while (i != SW_NONE && (at[i].waits == SETTLED || !sw_is_alert(at[i].kind)))
         i = at[i].next;
     if (i == SW_NONE || at[i].rule == SW_NONE || at[i].of_disaster ||
-        sw_zone_day(e->rules->schema->zone, at[i].since) != e->notices.day)
+        sw_zone_day(e->rules->schema->zone, at[i].since) != e->notify->alerts_day)
         return;
     here.rule = sw_alerts_name(e, at[i].rule);
     here.place =
         name_of(e, place == SW_NONE ? SW_STR("") : sw_intern_text(&e->registry.area_code, place));
-    counted = find(&e->notices, &here);
+    counted = find(e->notify, &here);
     if (counted == NULL || counted->n == 0)
         return; /* it was counted for another cause */
     counted->n--;
@@ -150,8 +150,8 @@ uint32_t sw_alerts_usual(struct sw_engine *e, uint32_t rule)
     for (int32_t back = 1; back <= e->rules->sending.storm_days && back < STORM_DAYS_MAX; back++) {
         const struct sw_alerts *a;
 
-        like.day = e->notices.day - back;
-        a = find(&e->notices, &like);
+        like.day = e->notify->alerts_day - back;
+        a = find(e->notify, &like);
         if (a != NULL && (a->released || a->n > a->held))
             busy[n++] = a->released ? a->n : a->n - a->held;
     }
@@ -163,11 +163,11 @@ uint32_t sw_alerts_usual(struct sw_engine *e, uint32_t rule)
 
 bool sw_alerts_are_local(struct sw_engine *e, uint32_t rule)
 {
-    const struct sw_notices *m = &e->notices;
+    const struct sw_notify *m = e->notify;
     const struct sw_registry *r = &e->registry;
     double wanted = e->rules->sending.storm_local * sw_alerts_of(e, rule)->n;
     uint32_t *within = SW_ARENA_ARRAY(&e->arena, uint32_t, r->area_code.count);
-    struct sw_alerts like = {.day = m->day, .rule = sw_alerts_name(e, rule)};
+    struct sw_alerts like = {.day = m->alerts_day, .rule = sw_alerts_name(e, rule)};
 
     for (uint32_t i = place_for(m, &like); i < m->alerts.n && m->alerts.at[i].rule == like.rule;
          i++) {
@@ -187,11 +187,11 @@ bool sw_alerts_are_local(struct sw_engine *e, uint32_t rule)
 
 void sw_alerts_pass_day(struct sw_engine *e)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
     uint32_t any = name_of(e, SW_STR("*"));
     uint32_t kept = 0;
 
-    if (e->today <= m->day)
+    if (e->today <= m->alerts_day)
         return;
     for (uint32_t i = 0; i < m->alerts.n; i++) {
         const struct sw_alerts *a = &m->alerts.at[i];
@@ -202,7 +202,7 @@ void sw_alerts_pass_day(struct sw_engine *e)
             sw_put_row(e, &sw_alerts_table, a, 0, true);
     }
     m->alerts.n = kept;
-    m->day = e->today;
+    m->alerts_day = e->today;
 }
 
 /* ---- as rows ------------------------------------------------------------------------------ */
@@ -216,18 +216,10 @@ static const struct sw_member alerts_columns[] = {
 static void keep(struct sw_engine *e, uint64_t which)
 {
     const struct sw_alerts like = {
-        .day = e->notices.day, .rule = (uint32_t)(which >> 32), .place = (uint32_t)which};
-    const struct sw_alerts *a = find(&e->notices, &like);
+        .day = e->notify->alerts_day, .rule = (uint32_t)(which >> 32), .place = (uint32_t)which};
+    const struct sw_alerts *a = find(e->notify, &like);
 
     sw_put_row(e, &sw_alerts_table, a == NULL ? &like : a, 0, false);
-}
-
-void sw_alerts_keep_all(struct sw_engine *e)
-{
-    for (uint32_t i = 0; i < e->notices.alerts.n; i++) {
-        if (e->notices.alerts.at[i].n > 0)
-            sw_put_row(e, &sw_alerts_table, &e->notices.alerts.at[i], 0, false);
-    }
 }
 
 static bool take(struct sw_engine *e, void *object, uint64_t which)
@@ -235,7 +227,7 @@ static bool take(struct sw_engine *e, void *object, uint64_t which)
     const struct sw_alerts *row = object;
 
     (void)which;
-    *make(&e->notices, row) = *row;
+    *make(e->notify, row) = *row;
     return true;
 }
 

@@ -1,5 +1,5 @@
 /* budget.c - when a person is left in peace: quiet hours, and how many texts are enough. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 
 /* ---- quiet hours -------------------------------------------------------------------------- */

@@ -4,7 +4,7 @@
  * That is a new message with the same words, and the old one leaves the queue. Behind the last
  * channel it is a dead letter, which the county sends again or gives up. A team's group has one
  * channel: its leader is written to anyway. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/i18n.h>
 
 #define MINUTE (60 * SW_SECOND)
@@ -12,12 +12,12 @@
 
 static struct sw_str gateway_of(const struct sw_engine *e, const struct sw_unsettled *u)
 {
-    return sw_intern_text(&e->out.words, u->gateway);
+    return sw_intern_text(&e->notify->names, u->gateway);
 }
 
 static bool is_drill(const struct sw_engine *e, const struct sw_unsettled *u)
 {
-    return sw_str_is(sw_intern_text(&e->out.words, u->kind), SW_DRILL);
+    return sw_str_is(sw_intern_text(&e->notify->names, u->kind), SW_DRILL);
 }
 
 /* NULL: it goes to a group, or by a gateway that is no channel any more. */
@@ -81,7 +81,7 @@ static void send_again(struct sw_engine *e, struct sw_unsettled *u, struct sw_st
     const struct sw_sent *s = sw_sent_at(e, id, 0);
     const struct sw_message_row m = {
         .number = s->index == SW_NONE ? 0 : sw_case_number(e, s->index),
-        .kind = sw_intern_text(&e->out.words, u->kind),
+        .kind = sw_intern_text(&e->notify->names, u->kind),
         .gateway = gateway,
         .to = s->phone == SW_NONE ? SW_STR("") : sw_registry_text(&e->registry, s->phone),
         .body = sw_arena_str(&e->arena, sw_str(u->body)),
@@ -98,7 +98,7 @@ static sw_time held_until(const struct sw_engine *e, const struct sw_unsettled *
 {
     struct sw_notice like = {.index = sw_sent_at(e, u->id, 0)->index, .place = SW_NONE};
 
-    if (e->ctx.outage || e->restored.holds)
+    if (e->ctx.outage || e->notify->restored.holds)
         return e->ctx.received + GRACE;
     if (like.index != SW_NONE)
         like.place = sw_place_of(e, sw_case_at(e, like.index)->subject);
@@ -152,9 +152,10 @@ bool sw_channel_heard(struct sw_engine *e, int64_t id, enum sw_fate fate)
 
 void sw_channel_fire(struct sw_engine *e, uint32_t index)
 {
-    struct sw_unsettled *u = sw_unsettled_find(e, (int64_t)sw_heap_top(&e->out.due)->who);
+    struct sw_unsettled *u =
+        sw_unsettled_find(e, (int64_t)sw_heap_top(&e->notify->channel_due)->who);
 
-    if (e->ctx.outage || e->restored.holds) {
+    if (e->ctx.outage || e->notify->restored.holds) {
         sw_unsettled_set(e, u, COURSE_UNDER_WAY, held_until(e, u));
     } else {
         if (next_of(e, u) == NULL && !sw_fate_kinds[u->fate].is_lost &&
@@ -188,8 +189,8 @@ static enum sw_verdict decide_all(struct sw_engine *e, const struct sw_envelope 
     struct sw_str gateway = sw_json_text(env->data, "gateway");
     bool any = false;
 
-    for (uint32_t i = 0; i < e->out.unsettled.n; i++) {
-        struct sw_unsettled *u = &e->out.unsettled.at[i];
+    for (uint32_t i = 0; i < e->notify->unconfirmed.n; i++) {
+        struct sw_unsettled *u = &e->notify->unconfirmed.at[i];
 
         if (!sw_is_dead_letter(e, u) || (gateway.n > 0 && !sw_str_eq(gateway, gateway_of(e, u))))
             continue;

@@ -1,6 +1,6 @@
 /* acts.c - what supervisors do about storms, silences, messages and gateways: CloudEvents like
  * any other, so that the log has who and why. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 

@@ -1,8 +1,10 @@
 /* receipts.c - who answered hears that the answer arrived, how the case stands by it, and what
  * comes next until when. One text for all that was answered since the last: at once by day, in the
  * morning for what came at night. It is made when it goes, so it says what is true then. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/utf8.h>
+
+enum { RECEIPTS_MAX = 64 }; /* the most cases that one confirmation covers */
 
 void sw_receipt_owe(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
@@ -19,7 +21,7 @@ void sw_receipt_owe(struct sw_engine *e, uint32_t cadre, uint32_t index)
 /* Cases of theirs that a receipt is owed for, in order; how many there are. */
 static uint32_t owed(struct sw_engine *e, uint32_t cadre, uint32_t *index, uint32_t max)
 {
-    struct sw_notice *at = e->notices.at;
+    struct sw_notice *at = e->notify->notices.at;
     uint32_t n = 0;
 
     for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = at[i].next_to) {

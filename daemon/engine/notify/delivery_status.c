@@ -1,6 +1,6 @@
 /* fates.c - words on messages, as engine/delivery_status.h tells them: which message is meant,
  * whether the word is news, and what follows for the number and the case. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
@@ -83,7 +83,7 @@ static bool is_news(const struct sw_engine *e, const struct word *w)
         return s != NULL && adds_to(w, s->rank, s->segments);
     ref = sw_ref_find(e, w->ref);
     return w->fate != SW_FATE_OTHER &&
-           (ref == NULL ? e->out.early < EARLY_MAX
+           (ref == NULL ? e->notify->early_refs < EARLY_MAX
                         : adds_to(w, sw_fate_kinds[ref->fate].rank, ref->segments));
 }
 
@@ -149,14 +149,14 @@ static void learn_ref(struct sw_engine *e, const struct word *w)
     ref->day = e->today;
     if (!was_early)
         return;
-    e->out.early--;
-    sw_sent_at(e, w->id, 0)->segments |= ref->segments;
+    e->notify->early_refs--;
+    sw_sent_of(e, w->id, 0)->segments |= ref->segments;
     move_on(e, w->id, sw_str(sw_fate_words[ref->fate]), sw_str(ref->detail));
 }
 
 static void take_word(struct sw_engine *e, const struct word *w)
 {
-    struct sw_sent *s = sw_sent_at(e, w->id, 0);
+    struct sw_sent *s = sw_sent_of(e, w->id, 0);
 
     sw_touch(e, KEPT_SENT, (uint64_t)w->id);
     s->segments |= w->arrived;
@@ -189,53 +189,9 @@ enum sw_verdict sw_fate_apply(struct sw_engine *e, const struct sw_input *in)
     return SW_VERDICT_ACCEPTED;
 }
 
-/* ---- what need not be kept ------------------------------------------------------------------ */
-
-static enum sw_verdict expects_reply(const struct sw_engine *e, struct sw_arena *arena,
-                                     const struct sw_json *reply, enum sw_refusal *why,
-                                     struct sw_err *err)
+bool sw_delivery_report_is_repeat(const struct sw_engine *e, const struct sw_json *report)
 {
-    struct sw_str from = sw_json_text(reply, "from");
-    char phone[SW_PHONE_SIZE];
-
-    if (sw_phone_read(from, phone) && sw_registry_phone(&e->registry, sw_str(phone)) != SW_NONE)
-        return SW_VERDICT_ACCEPTED;
-    if (sw_veil_is_token(from) &&
-        sw_letters_have_room(e, from,
-                             sw_stranger_why(arena, e->rules, sw_json_text(reply, "text"))))
-        return SW_VERDICT_ACCEPTED;
-    *why = SW_REFUSED_UNKNOWN_SUBJECT;
-    sw_fail(err, SW_ENOTFOUND, _("%.*s is no phone of a cadre, or the county has enough to read"),
-            SW_STR_ARG(from));
-    return SW_VERDICT_REJECTED;
-}
-
-/* Gives the reason for an entry or an answer that delivery/inbound.c could not read. */
-static enum sw_verdict refuse_unread(const struct sw_json *input, enum sw_refusal *why,
-                                     struct sw_err *err)
-{
-    *why = SW_REFUSED_ENVELOPE;
-    sw_fail(err, SW_EINVALID, _("gateway %.*s sent something that could not be read: %.*s"),
-            SW_STR_ARG(sw_json_text(input, "gateway")), SW_STR_ARG(sw_json_text(input, "unread")));
-    return SW_VERDICT_REJECTED;
-}
-
-enum sw_verdict sw_engine_expects(const struct sw_engine *e, enum sw_input_kind kind,
-                                  struct sw_str body, enum sw_refusal *why, struct sw_err *err)
-{
-    enum sw_verdict verdict = SW_VERDICT_ACCEPTED;
-    struct sw_arena arena = {0};
-    struct sw_json *v;
     struct word w;
 
-    if (sw_json_parse(&arena, body, &v, err) != SW_OK)
-        verdict = SW_VERDICT_ACCEPTED; /* applying it says what is wrong */
-    else if (sw_json_get(v, "unread") != NULL)
-        verdict = refuse_unread(v, why, err);
-    else if (kind == SW_IN_REPLY)
-        verdict = expects_reply(e, &arena, v, why, err);
-    else if (kind == SW_IN_FATE && read_word(e, v, &w) && !is_news(e, &w))
-        verdict = SW_VERDICT_DUPLICATE;
-    sw_arena_free(&arena);
-    return verdict;
+    return read_word(e, report, &w) && !is_news(e, &w);
 }

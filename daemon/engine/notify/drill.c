@@ -4,7 +4,7 @@
  *
  * Who owns the dead letters gets a text by every channel; everybody in office whom nothing reached
  * for a month gets one by the first. Nobody is asked to answer. What fails is a dead letter. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
@@ -18,14 +18,14 @@ void sw_drill_pass_day(struct sw_engine *e)
 {
     if (sw_civil_of(e->today).day != e->rules->routing.drill_day)
         return;
-    e->drill_at = sw_zone_midnight(e->rules->schema->zone, e->today) + DRILL_AT;
-    sw_wake_at(e, e->drill_at, SW_WAKE_DRILL, 0);
+    e->notify->drill_at = sw_zone_midnight(e->rules->schema->zone, e->today) + DRILL_AT;
+    sw_wake_at(e, e->notify->drill_at, SW_WAKE_DRILL, 0);
 }
 
 sw_time sw_drill_wanted(const struct sw_engine *e, uint32_t index)
 {
     (void)index;
-    return e->drill_at;
+    return e->notify->drill_at;
 }
 
 /* Returns how long a test message may stay in the outbox. */
@@ -81,12 +81,12 @@ void sw_drill_fire(struct sw_engine *e, uint32_t index)
     bool *tried;
 
     (void)index;
-    e->drill_at = SW_TIME_NEVER;
+    e->notify->drill_at = SW_TIME_NEVER;
     if (e->ctx.backfill || e->rules->routing.drill_day == 0)
         return;
     if (postponed_until(e) != 0) {
-        e->drill_at = postponed_until(e);
-        sw_wake_at(e, e->drill_at, SW_WAKE_DRILL, 0);
+        e->notify->drill_at = postponed_until(e);
+        sw_wake_at(e, e->notify->drill_at, SW_WAKE_DRILL, 0);
         return;
     }
     tried = sw_calloc((size_t)r->phones + 1, sizeof(*tried));

@@ -4,7 +4,7 @@
  * one text that does not count against the month's budget. It leaves at once only where it may save
  * a visit: the case was red, or the receiver was the one to go. Quiet hours always apply. No
  * silence or storm holds it, and it is dropped only if the case has opened again. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
@@ -68,7 +68,7 @@ static bool reports_end(const struct sw_notice *n)
 /* Returns true if the cadre's phone is about to hear of the end under any registration. */
 static bool will_hear(const struct sw_engine *e, uint32_t index, uint32_t cadre)
 {
-    const struct sw_notice *at = e->notices.at;
+    const struct sw_notice *at = e->notify->notices.at;
 
     for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
         if (reports_end(&at[i]) && (at[i].to & TEAM_BIT) == 0 &&
@@ -80,7 +80,7 @@ static bool will_hear(const struct sw_engine *e, uint32_t index, uint32_t cadre)
 
 void sw_endings_queue(struct sw_engine *e, const struct sw_telling *t)
 {
-    struct sw_notice *at = e->notices.at;
+    struct sw_notice *at = e->notify->notices.at;
     const bool is_closed = sw_case_at(e, t->index)->closed != SW_DAY_NEVER;
 
     for (uint32_t i = sw_case_at(e, t->index)->notices; i != SW_NONE; i = at[i].next) {
@@ -105,7 +105,7 @@ struct bundle {
 
 static struct sw_notice *member(const struct sw_engine *e, const struct bundle *b, size_t i)
 {
-    return &e->notices.at[(uint32_t)b->at[i].who];
+    return &e->notify->notices.at[(uint32_t)b->at[i].who];
 }
 
 static const struct sw_case *case_at(const struct sw_engine *e, const struct bundle *b, size_t i)
@@ -127,7 +127,7 @@ static bool is_pending(const struct sw_engine *e, const struct sw_notice *n)
 
 static struct bundle gather(struct sw_engine *e, uint32_t to)
 {
-    const struct sw_notice *at = e->notices.at;
+    const struct sw_notice *at = e->notify->notices.at;
     const uint32_t first = sw_notices_to(e, to);
     struct bundle b = {0};
     size_t n = 0;

@@ -1,5 +1,5 @@
 /* refs.c - gateways' own names for our messages: most of them say no other in their receipts. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 
 /* Carriers try for 72 hours, and people read later. A name that no answer of the gateway has
@@ -8,9 +8,9 @@ enum { REF_DAYS = 7, EARLY_DAYS = 1 };
 
 struct sw_ref *sw_ref_find(const struct sw_engine *e, struct sw_str name)
 {
-    uint32_t i = sw_intern_find(&e->out.ref_names, name);
+    uint32_t i = sw_intern_find(&e->notify->ref_names, name);
 
-    return i == SW_NONE ? NULL : &e->out.ref.at[i];
+    return i == SW_NONE ? NULL : &e->notify->refs.at[i];
 }
 
 static bool take(struct sw_engine *e, void *object, uint64_t which)
@@ -18,38 +18,38 @@ static bool take(struct sw_engine *e, void *object, uint64_t which)
     const struct sw_ref ref = *(const struct sw_ref *)object;
 
     (void)which;
-    sw_intern_add(&e->out.ref_names, sw_str(ref.name));
-    *SW_ADD(e->out.ref) = ref;
-    e->out.early += ref.message == 0;
+    sw_intern_add(&e->notify->ref_names, sw_str(ref.name));
+    *SW_ADD(e->notify->refs) = ref;
+    e->notify->early_refs += ref.message == 0;
     return true;
 }
 
 struct sw_ref *sw_ref_of(struct sw_engine *e, struct sw_str name)
 {
-    uint32_t i = sw_intern_find(&e->out.ref_names, name);
+    uint32_t i = sw_intern_find(&e->notify->ref_names, name);
 
     if (i == SW_NONE) {
         struct sw_ref ref = {.day = e->today};
 
         SW_ASSERT(name.n < sizeof(ref.name));
         memcpy(ref.name, name.p, name.n);
-        i = e->out.ref.n;
+        i = e->notify->refs.n;
         take(e, &ref, 0);
     }
     sw_touch(e, KEPT_REF, i);
-    return &e->out.ref.at[i];
+    return &e->notify->refs.at[i];
 }
 
 void sw_refs_pass_day(struct sw_engine *e)
 {
-    struct sw_messages *m = &e->out;
-    uint32_t n = m->ref.n;
+    struct sw_notify *m = e->notify;
+    uint32_t n = m->refs.n;
 
     sw_intern_free(&m->ref_names);
     m->ref_names = (struct sw_intern){.count = 0};
-    m->ref.n = m->early = 0;
+    m->refs.n = m->early_refs = 0;
     for (uint32_t i = 0; i < n; i++) {
-        struct sw_ref *ref = &m->ref.at[i];
+        struct sw_ref *ref = &m->refs.at[i];
 
         if (ref->day < e->today - (ref->message == 0 ? EARLY_DAYS : REF_DAYS))
             sw_put_row(e, &sw_ref_table, ref, 0, true);
@@ -70,7 +70,7 @@ static const struct sw_member columns[] = {
 
 static void keep(struct sw_engine *e, uint64_t i)
 {
-    sw_put_row(e, &sw_ref_table, &e->out.ref.at[i], 0, false);
+    sw_put_row(e, &sw_ref_table, &e->notify->refs.at[i], 0, false);
 }
 
 const struct sw_table sw_ref_table = {

@@ -1,7 +1,7 @@
 /* groups.c - one text for several cases: those of one cause in one place, what somebody takes over,
  * and a morning's digest of what was too much for a person. Case numbers in a row are written
  * 142-155. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
@@ -27,12 +27,12 @@ struct group {
 
 static struct sw_notice *member(const struct sw_engine *e, const struct group *g, size_t i)
 {
-    return &e->notices.at[(uint32_t)g->at[i].who];
+    return &e->notify->notices.at[(uint32_t)g->at[i].who];
 }
 
 static uint32_t number(const struct sw_engine *e, const struct sw_due *member)
 {
-    return sw_case_number(e, e->notices.at[(uint32_t)member->who].index);
+    return sw_case_number(e, e->notify->notices.at[(uint32_t)member->who].index);
 }
 
 /* Withdrawn ones last, then by level, by time left, by case. The risk may be gone that a reminder
@@ -66,7 +66,7 @@ static bool is_like(const struct sw_engine *e, const struct sw_notice *n,
  * arena. */
 static struct group gather(struct sw_engine *e, uint32_t to, const struct sw_notice *first)
 {
-    struct sw_notice *at = e->notices.at;
+    struct sw_notice *at = e->notify->notices.at;
     uint32_t begin = sw_notices_to(e, to);
     struct group g = {.level = first == NULL ? 0 : sw_notice_level(e, first)};
     size_t n = 0;

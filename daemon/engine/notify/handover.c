@@ -6,7 +6,7 @@
  * Telling waits a little (SETTLE in cases/follow.c), so that a table of three hundred rows, old
  * people out and new people in, ends as one message to each newcomer about all the cases they have
  * now. Nobody who left is written to. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <stdlib.h>
 
 enum { NEW_A_DAY = 4 };
@@ -80,17 +80,17 @@ static void brief_all(struct sw_engine *e)
 
 sw_time sw_people_wanted(const struct sw_engine *e, uint32_t what)
 {
-    return what == PEOPLE_HANDOVER ? e->handover_at : e->count_at;
+    return what == PEOPLE_HANDOVER ? sw_handover_due(e) : e->notify->count_at;
 }
 
 void sw_people_fire(struct sw_engine *e, uint32_t what)
 {
     if (what == PEOPLE_HANDOVER) {
-        e->handover_at = SW_TIME_NEVER;
+        sw_handover_clear(e);
         brief_all(e);
     } else {
-        e->count_at = SW_TIME_NEVER;
-        e->owners_changed = false;
+        e->notify->count_at = SW_TIME_NEVER;
+        e->notify->owners_changed = false;
         sw_owners_count(e);
     }
 }

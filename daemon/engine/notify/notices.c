@@ -3,37 +3,23 @@
  *
  * A correction meets the notice that has not gone yet: both are settled, neither is sent. When a
  * notice goes: deciding.c. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
 enum { REMEMBERED_DAYS = 183 }; /* of a closed case, for who answers with a digit alone */
 
-void sw_notices_free(struct sw_notices *m)
-{
-    for (uint32_t i = 0; i < m->n && m->at != NULL; i++)
-        free(m->at[i].text);
-    free(m->at);
-    free(m->receiver.at);
-    free(m->news.at);
-    sw_heap_free(&m->turns);
-    free(m->alerts.at);
-    free(m->storm.at);
-    free(m->silence.at);
-    free(m->visits.at);
-}
-
 void sw_touch_notice(struct sw_engine *e, const struct sw_notice *n)
 {
-    sw_touch(e, KEPT_NOTICE, (uint64_t)(n - e->notices.at));
+    sw_touch(e, KEPT_NOTICE, (uint64_t)(n - e->notify->notices.at));
 }
 
 uint32_t sw_notices_waiting(const struct sw_engine *e)
 {
     uint32_t n = 0;
 
-    for (uint32_t i = 0; i < e->notices.n; i++)
-        n += e->notices.at[i].waits != SETTLED;
+    for (uint32_t i = 0; i < e->notify->notices.n; i++)
+        n += e->notify->notices.at[i].waits != SETTLED;
     return n;
 }
 
@@ -55,12 +41,12 @@ uint8_t sw_notice_level(const struct sw_engine *e, const struct sw_notice *n)
 /* Cadres at even places, teams at odd ones. */
 struct sw_receiver *sw_receiver_of(struct sw_engine *e, uint32_t to)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
     uint32_t i = (to & ~TEAM_BIT) * 2 + (to >> 31);
 
-    while (m->receiver.n <= i)
-        *SW_ADD(m->receiver) = (struct sw_receiver){.first = SW_NONE};
-    return &m->receiver.at[i];
+    while (m->receivers.n <= i)
+        *SW_ADD(m->receivers) = (struct sw_receiver){.first = SW_NONE};
+    return &m->receivers.at[i];
 }
 
 static bool matters(const struct sw_engine *e, const struct sw_notice *n)
@@ -77,7 +63,7 @@ uint32_t sw_notices_to(struct sw_engine *e, uint32_t to)
     uint32_t *link = &r->first;
 
     while (*link != SW_NONE) {
-        struct sw_notice *n = &e->notices.at[*link];
+        struct sw_notice *n = &e->notify->notices.at[*link];
 
         if (matters(e, n)) {
             link = &n->next_to;
@@ -91,7 +77,7 @@ uint32_t sw_notices_to(struct sw_engine *e, uint32_t to)
 
 static void list_to(struct sw_engine *e, uint32_t i)
 {
-    struct sw_notice *n = &e->notices.at[i];
+    struct sw_notice *n = &e->notify->notices.at[i];
     struct sw_receiver *r = sw_receiver_of(e, n->to);
 
     if (n->next_to != UNLISTED)
@@ -102,39 +88,45 @@ static void list_to(struct sw_engine *e, uint32_t i)
 
 void sw_notices_recall(struct sw_engine *e, uint32_t index)
 {
-    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = e->notices.at[i].next)
+    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE;
+         i = e->notify->notices.at[i].next)
         list_to(e, i);
 }
 
 /* Among those of its case, and of its receiver. */
 static void list(struct sw_engine *e, uint32_t i)
 {
-    struct sw_notice *n = &e->notices.at[i];
+    struct sw_notice *n = &e->notify->notices.at[i];
     uint32_t *link = n->index == SW_NONE ? NULL : sw_case_notice_list(e, n->index);
 
     n->next_to = UNLISTED;
     list_to(e, i);
     n->next = SW_NONE;
     while (link != NULL && *link != SW_NONE)
-        link = &e->notices.at[*link].next;
+        link = &e->notify->notices.at[*link].next;
     if (link != NULL)
         *link = i;
 }
 
 struct sw_notice *sw_notice_of(const struct sw_engine *e, uint32_t to, uint32_t index)
 {
-    const struct sw_notices *m = &e->notices;
+    const struct sw_notify *m = e->notify;
     uint32_t i = sw_case_at(e, index)->notices;
 
-    while (i != SW_NONE && m->at[i].to != to)
-        i = m->at[i].next;
-    return i == SW_NONE ? NULL : &m->at[i];
+    while (i != SW_NONE && m->notices.at[i].to != to)
+        i = m->notices.at[i].next;
+    return i == SW_NONE ? NULL : &m->notices.at[i];
+}
+
+const struct sw_notice *sw_notice_find(const struct sw_engine *e, uint32_t to, uint32_t index)
+{
+    return sw_notice_of(e, to, index);
 }
 
 /* The alert of the case itself waits for that. */
 static bool alert_waits(const struct sw_engine *e, uint32_t index, enum sw_wait waits)
 {
-    const struct sw_notice *at = e->notices.at;
+    const struct sw_notice *at = e->notify->notices.at;
 
     for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
         if (at[i].waits == waits && sw_is_first(at[i].kind))
@@ -155,7 +147,7 @@ bool sw_is_withheld(const struct sw_engine *e, uint32_t index)
 
 bool sw_notice_is_one_of(const struct sw_engine *e, const struct sw_notice *n, enum sw_wait waits)
 {
-    const struct sw_notice *at = e->notices.at;
+    const struct sw_notice *at = e->notify->notices.at;
     uint32_t i = sw_case_at(e, n->index)->notices;
 
     while (i != SW_NONE && (&at[i] == n || at[i].waits != waits || at[i].holder != n->holder))
@@ -167,14 +159,14 @@ bool sw_notice_is_one_of(const struct sw_engine *e, const struct sw_notice *n, e
 
 void sw_notice_news(struct sw_engine *e, struct sw_notice *n)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
 
     sw_touch_notice(e, n);
     sw_storm_leave(e, n);
     n->waits = WAIT_NOTHING;
     n->holder = SW_NONE;
     n->discarded = false;
-    *SW_ADD(m->news) = (uint32_t)(n - m->at);
+    *SW_ADD(m->fresh) = (uint32_t)(n - m->notices.at);
 }
 
 void sw_notice_wait(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits, sw_time until,
@@ -189,7 +181,7 @@ void sw_notice_wait(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits
     n->waits = (uint8_t)waits;
     n->until = until;
     n->waited = true;
-    sw_wake_at(e, until, SW_WAKE_NOTICE, (uint32_t)(n - e->notices.at));
+    sw_wake_at(e, until, SW_WAKE_NOTICE, (uint32_t)(n - e->notify->notices.at));
     if (n->index != SW_NONE && why.n > 0 && !is_told)
         sw_step_by(e, n->index, step, SW_STR("engine"), why);
 }
@@ -199,7 +191,7 @@ void sw_notice_wait(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits
 static void recount_told(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_touch_case(e, index);
-    const struct sw_notice *at = e->notices.at;
+    const struct sw_notice *at = e->notify->notices.at;
 
     c->told_level = 0;
     c->told_at = 0;
@@ -296,13 +288,13 @@ static uint32_t area_of_team(const struct sw_engine *e, uint32_t place)
 
 static uint32_t add(struct sw_engine *e, const struct sw_notice *n)
 {
-    struct sw_notices *m = &e->notices;
-    uint32_t i = m->n;
+    struct sw_notify *m = e->notify;
+    uint32_t i = m->notices.n;
 
-    *SW_ADD(*m) = *n;
-    m->at[i].id = i == 0 ? 1 : m->at[i - 1].id + 1;
+    *SW_ADD(m->notices) = *n;
+    m->notices.at[i].id = i == 0 ? 1 : m->notices.at[i - 1].id + 1;
     list(e, i);
-    sw_touch_notice(e, &m->at[i]);
+    sw_touch_notice(e, &m->notices.at[i]);
     return i;
 }
 
@@ -323,7 +315,7 @@ static struct sw_notice *notice_for(struct sw_engine *e, uint32_t to, uint32_t i
                                    .holder = SW_NONE,
                                    .kind = NOTICE_COPY,
                                    .waits = SETTLED});
-    return &e->notices.at[i];
+    return &e->notify->notices.at[i];
 }
 
 void sw_notice_answers(struct sw_engine *e, uint32_t cadre, uint32_t index)
@@ -450,7 +442,7 @@ void sw_notice_ask(struct sw_engine *e, uint32_t to, const struct sw_telling *t)
     n->since = e->now;
     n->waited = n->missed = false;
     sw_notice_news(e, n);
-    list_to(e, (uint32_t)(n - e->notices.at));
+    list_to(e, (uint32_t)(n - e->notify->notices.at));
 }
 
 void sw_notice_text(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind, struct sw_str text)
@@ -468,14 +460,14 @@ void sw_notice_text(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind, 
                                    .place = SW_NONE,
                                    .holder = SW_NONE,
                                    .kind = (uint8_t)kind});
-    sw_notice_news(e, &e->notices.at[i]);
+    sw_notice_news(e, &e->notify->notices.at[i]);
 }
 
 /* ---- read back ------------------------------------------------------------------------------ */
 
 void sw_notice_back(struct sw_engine *e, uint32_t i)
 {
-    struct sw_notice *n = &e->notices.at[i];
+    struct sw_notice *n = &e->notify->notices.at[i];
 
     list(e, i);
     if (n->waits == WAIT_NOTHING || n->waits == WAIT_TURN)
@@ -487,18 +479,27 @@ void sw_notice_back(struct sw_engine *e, uint32_t i)
 /* ---- new rules ------------------------------------------------------------------------------ */
 
 /* Rows have the names of rules: they are written only where one is gone. */
-void sw_notices_carry(struct sw_engine *e, const uint32_t *now)
+void sw_notices_carry(struct sw_engine *e, const struct sw_ruleset *old, const uint32_t *now)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
 
-    for (uint32_t i = 0; i < m->n; i++) {
-        struct sw_notice *n = &m->at[i];
+    for (uint32_t i = 0; i < m->notices.n; i++) {
+        struct sw_notice *n = &m->notices.at[i];
 
-        if ((n->rule != SW_NONE && now[n->rule] == SW_NONE) ||
+        if (sw_level_carry(e, old, &n->level) || (n->rule != SW_NONE && now[n->rule] == SW_NONE) ||
             (n->alerted != SW_NONE && now[n->alerted] == SW_NONE))
             sw_touch_notice(e, n);
         n->rule = n->rule == SW_NONE ? SW_NONE : now[n->rule];
         n->alerted = n->alerted == SW_NONE ? SW_NONE : now[n->alerted];
+    }
+    for (uint32_t i = 0; i < m->silences.n; i++) {
+        struct sw_silence *s = &m->silences.at[i];
+        uint8_t was = s->level;
+
+        if (!sw_level_carry(e, old, &s->level))
+            continue;
+        s->level = was < e->rules->n_levels ? was : (uint8_t)e->rules->n_levels;
+        sw_touch(e, KEPT_SILENCE, i);
     }
     m->recheck = true;
     sw_task_recount_request(e); /* of rules that are gone nothing is held any more */

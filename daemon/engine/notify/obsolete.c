@@ -1,5 +1,5 @@
 /* obsolete.c - notices that waited until there was nothing left to say. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 
 /* It says why the case is there: of no use when that is no more. Whose the case is, and until when,
  * is to be said as long as it is open. */

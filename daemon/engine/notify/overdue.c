@@ -4,7 +4,7 @@
  * wait for the digest hour, red ones too. A digest is sent on each day on which at least one of
  * them waits. It counts every case that was reported to this supervisor and is still overdue, and
  * names the most urgent ones. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
@@ -17,7 +17,7 @@ struct digest {
 
 static struct sw_notice *entry(const struct sw_engine *e, const struct digest *d, size_t i)
 {
-    return &e->notices.at[(uint32_t)d->at[i].who];
+    return &e->notify->notices.at[(uint32_t)d->at[i].who];
 }
 
 bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n)
@@ -34,7 +34,7 @@ static int64_t urgency(const struct sw_case *c)
 
 static struct digest gather(struct sw_engine *e, uint32_t cadre)
 {
-    struct sw_notice *at = e->notices.at;
+    struct sw_notice *at = e->notify->notices.at;
     struct digest d = {0};
     size_t n = 0;
 

@@ -3,8 +3,10 @@
  * `needs_owner` of people.yaml says which households must have a cadre of their own. Beside them
  * stands everybody with an open case that is nobody's at all. The county is told once, the morning
  * after their number changed; lists/owners.c has the list itself. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
+
+#define COUNTED_AT (9 * 3600 * SW_SECOND) /* the time of day at which the count is made */
 
 static bool has_cadre(const struct sw_engine *e, uint32_t household)
 {
@@ -64,14 +66,32 @@ static void tell_county(struct sw_engine *e, uint32_t households)
 
 void sw_owners_count(struct sw_engine *e)
 {
-    uint32_t before = e->ownerless;
+    uint32_t before = e->notify->ownerless;
     uint32_t n = 0;
 
     for (uint32_t h = 0; h < e->registry.household_id.count; h++) {
         n += sw_owner_is_missing(e, h);
         sw_arena_reset(&e->arena);
     }
-    e->ownerless = n;
+    e->notify->ownerless = n;
     if (n != before && n > 0)
         tell_county(e, n);
+}
+
+void sw_owners_mark_changed(struct sw_engine *e)
+{
+    e->notify->owners_changed = true;
+}
+
+void sw_owners_pass_day(struct sw_engine *e)
+{
+    if (!e->notify->owners_changed || e->ctx.backfill)
+        return;
+    e->notify->count_at = sw_zone_midnight(e->rules->schema->zone, e->today) + COUNTED_AT;
+    sw_wake_at(e, e->notify->count_at, SW_WAKE_PEOPLE, PEOPLE_COUNT);
+}
+
+uint32_t sw_n_ownerless(const struct sw_engine *e)
+{
+    return e->notify->ownerless;
 }

@@ -1,14 +1,14 @@
 /* pauses.c - gateways that somebody has stopped for a while. Only delivery looks at them: messages
  * are made as ever, wait, and go by the next channel when their minutes are over. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 
 static struct sw_pause *pause_of(const struct sw_engine *e, struct sw_str gateway)
 {
-    for (uint32_t i = 0; i < e->out.pause.n; i++) {
-        if (sw_str_eq(sw_registry_text(&e->registry, e->out.pause.at[i].gateway), gateway))
-            return &e->out.pause.at[i];
+    for (uint32_t i = 0; i < e->notify->pauses.n; i++) {
+        if (sw_str_eq(sw_registry_text(&e->registry, e->notify->pauses.at[i].gateway), gateway))
+            return &e->notify->pauses.at[i];
     }
     return NULL;
 }
@@ -35,12 +35,12 @@ enum sw_verdict sw_pause_apply(struct sw_engine *e, const struct sw_envelope *en
         if (p == NULL)
             return sw_refuse(e, SW_REFUSED_CONFLICT, _("the gateway is not paused"));
         sw_put_row(e, &sw_pause_table, p, 0, true);
-        *p = e->out.pause.at[--e->out.pause.n];
+        *p = e->notify->pauses.at[--e->notify->pauses.n];
         return SW_VERDICT_ACCEPTED;
     }
     if (p != NULL)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("the gateway is paused already"));
-    p = SW_ADD(e->out.pause);
+    p = SW_ADD(e->notify->pauses);
     *p = (struct sw_pause){.since = e->now, .gateway = sw_intern_add(texts, gateway)};
     p->by = sw_intern_add(texts, sw_json_text(env->data, "by"));
     p->reason = sw_intern_add(texts, sw_json_text(env->data, "reason"));
@@ -58,13 +58,13 @@ static const struct sw_member columns[] = {
 
 static void keep(struct sw_engine *e, uint64_t i)
 {
-    sw_put_row(e, &sw_pause_table, &e->out.pause.at[i], 0, false);
+    sw_put_row(e, &sw_pause_table, &e->notify->pauses.at[i], 0, false);
 }
 
 static bool take(struct sw_engine *e, void *object, uint64_t which)
 {
     (void)which;
-    *SW_ADD(e->out.pause) = *(const struct sw_pause *)object;
+    *SW_ADD(e->notify->pauses) = *(const struct sw_pause *)object;
     return true;
 }
 

@@ -6,39 +6,42 @@
  * number itself is still written to, since only a receipt, an answer or another number in the
  * registry shows that all is well again: a gateway that refused everything for an hour leaves
  * nobody out. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
 #define LISTED_AT (9 * 3600 * SW_SECOND) /* on a Monday */
 
-enum { MONDAY = 1 };
+enum { MONDAY = 1, NAMES_MAX = 3 };
 
 /* ---- what is known of a number ------------------------------------------------------------ */
 
 static uint32_t place_of(const struct sw_engine *e, uint32_t phone)
 {
-    return (uint32_t)SW_FIRST(struct sw_phone, phone, e->phones.at, e->phones.n, phone);
+    return (uint32_t)SW_FIRST(struct sw_phone, phone, e->notify->phones.at, e->notify->phones.n,
+                              phone);
 }
 
-struct sw_phone *sw_phone_find(const struct sw_engine *e, uint32_t phone)
+const struct sw_phone *sw_phone_find(const struct sw_engine *e, uint32_t phone)
 {
     uint32_t i = place_of(e, phone);
 
-    return i < e->phones.n && e->phones.at[i].phone == phone ? &e->phones.at[i] : NULL;
+    return i < e->notify->phones.n && e->notify->phones.at[i].phone == phone
+               ? &e->notify->phones.at[i]
+               : NULL;
 }
 
 struct sw_phone *sw_phone_of(struct sw_engine *e, uint32_t phone)
 {
     uint32_t i = place_of(e, phone);
-    struct sw_phone *at = e->phones.at;
+    struct sw_phone *at = e->notify->phones.at;
 
-    if (i < e->phones.n && at[i].phone == phone)
+    if (i < e->notify->phones.n && at[i].phone == phone)
         return &at[i];
-    SW_ADD(e->phones);
-    at = e->phones.at + i;
-    memmove(at + 1, at, (e->phones.n - 1 - i) * sizeof(*at));
+    SW_ADD(e->notify->phones);
+    at = e->notify->phones.at + i;
+    memmove(at + 1, at, (e->notify->phones.n - 1 - i) * sizeof(*at));
     *at = (struct sw_phone){.phone = phone};
     return at;
 }
@@ -78,14 +81,14 @@ void sw_phones_plan(struct sw_engine *e)
             day++;
         at = sw_zone_midnight(e->rules->schema->zone, day++) + LISTED_AT;
     } while (at <= e->now);
-    e->phones_at = at;
+    e->notify->phones_at = at;
     sw_wake_at(e, at, SW_WAKE_PHONES, 0);
 }
 
 /* What was told to the number alone reaches somebody else now. */
 static void turn_bad(struct sw_engine *e, uint32_t phone)
 {
-    const struct sw_notice *at = e->notices.at;
+    const struct sw_notice *at = e->notify->notices.at;
 
     for (uint32_t cadre = sw_number_cadre(e, phone); cadre != SW_NONE;
          cadre = e->registry.cadre[cadre].next_same_phone) {
@@ -136,7 +139,7 @@ void sw_phone_heard(struct sw_engine *e, uint32_t phone, enum sw_fate fate, stru
     word = sw_utf8_prefix(word, NUMBER_WORD_MAX / 4);
     memset(p->word, 0, sizeof(p->word));
     memcpy(p->word, word.p, word.n);
-    if (e->phones_at == SW_TIME_NEVER)
+    if (e->notify->phones_at == SW_TIME_NEVER)
         sw_phones_plan(e);
     if (p->failures == (uint32_t)e->rules->routing.bad_number_after)
         turn_bad(e, phone);
@@ -153,14 +156,100 @@ void sw_phone_answered(struct sw_engine *e, uint32_t phone)
 
 void sw_phones_follow(struct sw_engine *e)
 {
-    struct sw_phone *at = e->phones.at;
+    struct sw_phone *at = e->notify->phones.at;
     uint32_t n = 0;
 
-    for (uint32_t i = 0; i < e->phones.n; i++) {
+    for (uint32_t i = 0; i < e->notify->phones.n; i++) {
         if (sw_number_cadre(e, at[i].phone) != SW_NONE)
             at[n++] = at[i];
         else
             sw_touch(e, KEPT_PHONE, at[i].phone);
     }
-    e->phones.n = n;
+    e->notify->phones.n = n;
+}
+
+/* ---- the county's list -------------------------------------------------------------------- */
+
+/* "王干部、李干部、赵干部等" */
+static struct sw_str names(struct sw_engine *e)
+{
+    struct sw_buf out = {0};
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < e->notify->phones.n; i++) {
+        uint32_t cadre = sw_number_cadre(e, e->notify->phones.at[i].phone);
+
+        if (!sw_number_is_bad(e, &e->notify->phones.at[i]) || n++ >= NAMES_MAX)
+            continue;
+        sw_buf_printf(&out, "%s%.*s", n == 1 ? "" : "、",
+                      SW_STR_ARG(sw_registry_text(&e->registry, e->registry.cadre[cadre].name)));
+    }
+    if (n > NAMES_MAX)
+        sw_buf_cstr(&out, "等");
+    return sw_buf_move(&out, &e->arena);
+}
+
+static struct sw_str text_of(struct sw_engine *e, uint32_t count, struct sw_str whose)
+{
+    const struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%u", count)},
+                                    {"names", whose}};
+
+    return sw_fill(e, e->rules->wording.text[TEXT_PHONES_BAD], pairs, SW_COUNTOF(pairs));
+}
+
+static struct sw_str event_text(struct sw_engine *e, uint32_t count)
+{
+    struct sw_webhook hook;
+    struct sw_jw *w = sw_webhook_begin(e, &hook, "phones.bad");
+
+    sw_jw_member_int(w, "count", count);
+    sw_jw_member(w, "text", text_of(e, count, SW_STR("名单请登录查看")));
+    return sw_webhook_end(e, &hook);
+}
+
+/* Those to bad numbers are told of with the numbers. */
+static bool report_dead_letters(struct sw_engine *e)
+{
+    struct sw_webhook hook;
+    struct sw_pair count = {"count", {NULL, 0}};
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < e->notify->unconfirmed.n; i++) {
+        const struct sw_unsettled *u = &e->notify->unconfirmed.at[i];
+
+        n += sw_is_dead_letter(e, u) &&
+             !sw_number_is_bad(e, sw_phone_find(e, sw_sent_at(e, u->id, 0)->phone));
+    }
+    if (n == 0)
+        return false;
+    count.value = sw_arena_printf(&e->arena, "%u", n);
+    sw_jw_member_int(sw_webhook_begin(e, &hook, "messages.dead"), "count", n);
+    sw_notify_county(e, NOTICE_PHONES, sw_fill(e, e->rules->wording.text[TEXT_DEAD], &count, 1),
+                     sw_webhook_end(e, &hook));
+    return true;
+}
+
+sw_time sw_phones_wanted(const struct sw_engine *e, uint32_t index)
+{
+    (void)index;
+    return e->notify->phones_at;
+}
+
+/* As long as some number fails it is looked at every week: a few more, and it is bad. */
+void sw_phones_fire(struct sw_engine *e, uint32_t index)
+{
+    uint32_t bad = 0;
+    bool any = report_dead_letters(e);
+
+    (void)index;
+    for (uint32_t i = 0; i < e->notify->phones.n; i++) {
+        bad += sw_number_is_bad(e, &e->notify->phones.at[i]);
+        any = any || e->notify->phones.at[i].failures > 0;
+    }
+    e->notify->phones_at = SW_TIME_NEVER;
+    if (any)
+        sw_phones_plan(e);
+    if (bad == 0)
+        return;
+    sw_notify_county(e, NOTICE_PHONES, text_of(e, bad, names(e)), event_text(e, bad));
 }

@@ -3,7 +3,7 @@
  * Whenever a case's row changes, whoever subscribed is told where it stands (best effort). What a
  * visit found goes back to the departments whose data raised the case, through a gateway of theirs
  * like any message: they learn which of their rows were true. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/model/cloudevent.h>

@@ -3,7 +3,7 @@
  *
  * One text a morning, so that a bare "3" says what it is about. What is faint waits for the month's
  * budget; but where a text goes anyway, it takes as many as it has room for. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <math.h>
 #include <stdlib.h>
 
@@ -17,7 +17,7 @@ struct questions {
 
 static struct sw_notice *notice(const struct sw_engine *e, const struct questions *q, size_t i)
 {
-    return &e->notices.at[(uint32_t)q->at[i].who];
+    return &e->notify->notices.at[(uint32_t)q->at[i].who];
 }
 
 /* This one voice could send somebody there. */
@@ -50,7 +50,7 @@ static int64_t weight(const struct sw_engine *e, const struct sw_notice *n)
 
 static struct questions gather(struct sw_engine *e, uint32_t cadre)
 {
-    struct sw_notice *at = e->notices.at;
+    struct sw_notice *at = e->notify->notices.at;
     struct questions q = {0};
     size_t n = 0;
 
@@ -130,6 +130,15 @@ struct sw_str sw_question_text(struct sw_engine *e, const uint32_t *index, size_
     return sw_fill(e, wording[TEXT_QUESTIONS], pairs, SW_COUNTOF(pairs));
 }
 
+/* Checks whether the wording of a bundled question says that the families which an answer leaves
+ * out count as coping. */
+static bool says_rest_copes(const struct sw_engine *e)
+{
+    const struct sw_str wording = e->rules->wording.text[TEXT_QUESTIONS];
+
+    return wording.n > 0 && memmem(wording.p, wording.n, "算扛得住", strlen("算扛得住")) != NULL;
+}
+
 static void ask(struct sw_engine *e, uint32_t cadre, struct questions *q)
 {
     struct sw_notice *chosen[BUNDLE_MAX];
@@ -144,8 +153,7 @@ static void ask(struct sw_engine *e, uint32_t cadre, struct questions *q)
         if (i > 0)
             sw_record_also(e, index[i]);
         sw_touch_notice(e, chosen[i]);
-        chosen[i]->rest_copes =
-            n > 1 && sw_has_word(e->rules->wording.text[TEXT_QUESTIONS], "算扛得住");
+        chosen[i]->rest_copes = n > 1 && says_rest_copes(e);
         sw_notice_end(e, chosen[i], STEP_SENT, SW_STR(""));
         if (sw_case_is_asking(e, sw_case_at(e, index[i])) && sw_clock_resume(e, index[i]))
             sw_case_changed(e, index[i]);

@@ -1,7 +1,7 @@
 /* recipients.c - who is told of a case: whose it is, whom its route of people.yaml names, and who
  * is next to somebody whose number is bad. When only rules count that say `tell: owner`, the
  * owner's role alone is told. In which words: texts.c. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 
 /* ---- telling ------------------------------------------------------------------------------ */
 
@@ -100,7 +100,7 @@ static void pass_on(struct telling *t, uint32_t cadre)
 
 static bool told_others(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
 {
-    const struct sw_notice *at = e->notices.at;
+    const struct sw_notice *at = e->notify->notices.at;
     uint32_t i = c->notices;
 
     while (i != SW_NONE && (at[i].to == cadre || !at[i].answers))
@@ -242,11 +242,12 @@ static void tell_told(struct telling *t)
     if (t->is.kind == NOTICE_WITHDRAWN)
         sw_alerts_take_back(e, t->is.index);
     for (uint32_t i = sw_case_at(e, t->is.index)->notices; i != SW_NONE; i = next) {
-        uint32_t to = e->notices.at[i].to;
+        uint32_t to = e->notify->notices.at[i].to;
         const struct sw_asked *voice = sw_voice_of(sw_case_at(e, t->is.index), to);
 
-        next = e->notices.at[i].next;
-        if (voice != NULL && voice->said > VOICE_LATE && e->notices.at[i].kind == NOTICE_QUESTION)
+        next = e->notify->notices.at[i].next;
+        if (voice != NULL && voice->said > VOICE_LATE &&
+            e->notify->notices.at[i].kind == NOTICE_QUESTION)
             continue; /* has answered, and was sent nowhere */
         if ((to & TEAM_BIT) != 0 || (sw_has_charge(e, sw_case_at(e, t->is.index), to) &&
                                      is_new(t, e->registry.cadre[to].phone)))

@@ -1,5 +1,5 @@
 /* rows.c - who is told what, and what holds it up, as rows. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
@@ -42,21 +42,22 @@ static const struct sw_member notice_columns[] = {
 
 static void keep_notice(struct sw_engine *e, uint64_t i)
 {
-    sw_put_row(e, &sw_notice_table, &e->notices.at[i], 0, e->notices.at[i].to == SW_NONE);
+    sw_put_row(e, &sw_notice_table, &e->notify->notices.at[i], 0,
+               e->notify->notices.at[i].to == SW_NONE);
 }
 
 static bool take_notice(struct sw_engine *e, void *object, uint64_t which)
 {
     const struct sw_notice *row = object;
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
 
     (void)which;
     if (row->to == SW_NONE) {
         free(row->text);
         return false;
     }
-    *SW_ADD(*m) = *row;
-    sw_notice_back(e, m->n - 1);
+    *SW_ADD(m->notices) = *row;
+    sw_notice_back(e, m->notices.n - 1);
     return true;
 }
 
@@ -75,20 +76,21 @@ static const struct sw_member sent_columns[] = {
 
 void sw_keep_sent(struct sw_engine *e, uint32_t i, bool gone)
 {
-    sw_put_row(e, &sw_sent_table, &e->sent.at[i], i - sw_sent_find(e, e->sent.at[i].id), gone);
+    sw_put_row(e, &sw_sent_table, &e->notify->sent.at[i],
+               i - sw_sent_find(e, e->notify->sent.at[i].id), gone);
 }
 
 static void keep_sent(struct sw_engine *e, uint64_t id)
 {
     for (uint32_t i = sw_sent_find(e, (int64_t)id);
-         i < e->sent.n && e->sent.at[i].id == (int64_t)id; i++)
+         i < e->notify->sent.n && e->notify->sent.at[i].id == (int64_t)id; i++)
         sw_keep_sent(e, i, false);
 }
 
 static bool take_sent(struct sw_engine *e, void *object, uint64_t which)
 {
     (void)which;
-    *SW_ADD(e->sent) = *(const struct sw_sent *)object;
+    *SW_ADD(e->notify->sent) = *(const struct sw_sent *)object;
     return true;
 }
 
@@ -113,10 +115,10 @@ static const struct sw_member receiver_columns[] = {
 static void keep_receiver(struct sw_engine *e, uint64_t cadre)
 {
     static const struct sw_receiver blank;
-    const struct sw_notices *m = &e->notices;
+    const struct sw_notify *m = e->notify;
 
     sw_put_row(e, &sw_receiver_table,
-               cadre * 2 < m->receiver.n ? &m->receiver.at[cadre * 2] : &blank, cadre, false);
+               cadre * 2 < m->receivers.n ? &m->receivers.at[cadre * 2] : &blank, cadre, false);
 }
 
 static bool take_receiver(struct sw_engine *e, void *object, uint64_t which)
@@ -184,15 +186,15 @@ static const struct sw_member storm_columns[] = {
 
 static void keep_storm(struct sw_engine *e, uint64_t i)
 {
-    sw_put_row(e, &sw_storm_table, &e->notices.storm.at[i], i + 1, false);
+    sw_put_row(e, &sw_storm_table, &e->notify->storms.at[i], i + 1, false);
 }
 
 static bool take_storm(struct sw_engine *e, void *object, uint64_t which)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
 
     (void)which;
-    *SW_ADD(m->storm) = *(const struct sw_storm *)object;
+    *SW_ADD(m->storms) = *(const struct sw_storm *)object;
     return true;
 }
 
@@ -217,15 +219,15 @@ static const struct sw_member silence_columns[] = {
 
 static void keep_silence(struct sw_engine *e, uint64_t i)
 {
-    sw_put_row(e, &sw_silence_table, &e->notices.silence.at[i], i + 1, false);
+    sw_put_row(e, &sw_silence_table, &e->notify->silences.at[i], i + 1, false);
 }
 
 static bool take_silence(struct sw_engine *e, void *object, uint64_t which)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
 
     (void)which;
-    *SW_ADD(m->silence) = *(const struct sw_silence *)object;
+    *SW_ADD(m->silences) = *(const struct sw_silence *)object;
     return true;
 }
 

@@ -6,7 +6,7 @@
  * order: storm, an area's case that says it already, silence, quiet hours, the like sent a moment
  * ago, budget. An input sends so many; the rest has its turn with the ticks that follow at once,
  * the most urgent first. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 
 enum { DECIDED_AT_ONCE = 500 };
 
@@ -26,7 +26,7 @@ bool sw_notice_is_ready(const struct sw_engine *e, const struct sw_notice *n)
 /* When an alert of the same cause in the same place went to them that still holds; 0: never. */
 static sw_time sent_lately(struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_notice *at = e->notices.at;
+    const struct sw_notice *at = e->notify->notices.at;
     sw_time sent = 0;
 
     for (uint32_t i = sw_notices_to(e, n->to); i != SW_NONE; i = at[i].next_to) {
@@ -60,7 +60,7 @@ static bool is_hushed(struct sw_engine *e, struct sw_notice *n)
 
     if (silence == SW_NONE)
         return false;
-    s = &e->notices.silence.at[silence];
+    s = &e->notify->silences.at[silence];
     n->holder = silence;
     if (!sw_notice_is_one_of(e, n, WAIT_SILENCE))
         s->hushed++;
@@ -169,7 +169,7 @@ static int64_t turn_of(const struct sw_engine *e, const struct sw_notice *n)
 
 void sw_notice_line_up(struct sw_engine *e, const struct sw_notice *n)
 {
-    sw_heap_push(&e->notices.turns, turn_of(e, n), (uint64_t)(n - e->notices.at));
+    sw_heap_push(&e->notify->queue, turn_of(e, n), (uint64_t)(n - e->notify->notices.at));
 }
 
 void sw_notice_turn(struct sw_engine *e, struct sw_notice *n)
@@ -184,25 +184,25 @@ void sw_notice_turn(struct sw_engine *e, struct sw_notice *n)
 /* What a day or new rules brought gathers over many ticks. */
 static bool is_any_ready(const struct sw_engine *e)
 {
-    const struct sw_notices *m = &e->notices;
+    const struct sw_notify *m = e->notify;
     uint32_t i = 0;
 
-    while (i < m->news.n && !sw_notice_is_ready(e, &m->at[m->news.at[i]]))
+    while (i < m->fresh.n && !sw_notice_is_ready(e, &m->notices.at[m->fresh.at[i]]))
         i++;
-    return i < m->news.n;
+    return i < m->fresh.n;
 }
 
 /* In the order of their cases, whatever way and when they became news: a program that is stopped in
  * between, or judges fewer at a time, holds the same. */
 static void sort_news(struct sw_engine *e)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
     struct sw_heap order = {.n = 0};
 
-    for (uint32_t i = 0; i < m->news.n; i++)
-        sw_heap_push(&order, m->at[m->news.at[i]].index, m->news.at[i]);
-    for (uint32_t i = 0; i < m->news.n; i++) {
-        m->news.at[i] = (uint32_t)sw_heap_top(&order)->who;
+    for (uint32_t i = 0; i < m->fresh.n; i++)
+        sw_heap_push(&order, m->notices.at[m->fresh.at[i]].index, m->fresh.at[i]);
+    for (uint32_t i = 0; i < m->fresh.n; i++) {
+        m->fresh.at[i] = (uint32_t)sw_heap_top(&order)->who;
         sw_heap_pop(&order);
     }
     sw_heap_free(&order);
@@ -211,26 +211,26 @@ static void sort_news(struct sw_engine *e)
 /* What is new, and need not wait until everybody is judged, has its turn. */
 static void line_up(struct sw_engine *e)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
     uint32_t kept = 0;
 
-    for (uint32_t i = 0; i < m->news.n; i++) {
-        struct sw_notice *n = &m->at[m->news.at[i]];
+    for (uint32_t i = 0; i < m->fresh.n; i++) {
+        struct sw_notice *n = &m->notices.at[m->fresh.at[i]];
 
         if (n->waits != WAIT_NOTHING)
             continue;
         if (!sw_notice_is_ready(e, n)) {
-            m->news.at[kept++] = m->news.at[i];
+            m->fresh.at[kept++] = m->fresh.at[i];
         } else if (!is_said_of_area(e, n)) {
             sw_notice_turn(e, n);
         }
     }
-    m->news.n = kept;
+    m->fresh.n = kept;
 }
 
 bool sw_notices_flush(struct sw_engine *e)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
 
     if (e->ctx.outage)
         return true;
@@ -242,11 +242,11 @@ bool sw_notices_flush(struct sw_engine *e)
         sw_storm_guard(e);
         line_up(e);
     }
-    for (int n = 0; n < DECIDED_AT_ONCE && m->turns.n > 0; n++) {
-        bool is_held = sw_heap_top(&m->turns)->when < 0;
-        struct sw_notice *next = &m->at[(uint32_t)sw_heap_top(&m->turns)->who];
+    for (int n = 0; n < DECIDED_AT_ONCE && m->queue.n > 0; n++) {
+        bool is_held = sw_heap_top(&m->queue)->when < 0;
+        struct sw_notice *next = &m->notices.at[(uint32_t)sw_heap_top(&m->queue)->who];
 
-        sw_heap_pop(&m->turns);
+        sw_heap_pop(&m->queue);
         if (next->waits != (is_held ? WAIT_STORM : WAIT_TURN))
             continue; /* it went with another */
         if (is_held)
@@ -255,14 +255,14 @@ bool sw_notices_flush(struct sw_engine *e)
             decide(e, next);
     }
     sw_storms_end(e);
-    return m->turns.n == 0;
+    return m->queue.n == 0;
 }
 
 /* ---- time ----------------------------------------------------------------------------------- */
 
 sw_time sw_notice_wanted(const struct sw_engine *e, uint32_t i)
 {
-    const struct sw_notice *n = &e->notices.at[i];
+    const struct sw_notice *n = &e->notify->notices.at[i];
 
     return n->waits == WAIT_NOTHING || n->waits >= WAIT_TURN ? SW_TIME_NEVER : n->until;
 }
@@ -270,7 +270,7 @@ sw_time sw_notice_wanted(const struct sw_engine *e, uint32_t i)
 /* Its wait is over: it is decided about anew; a digest is one for all that waits for it. */
 void sw_notice_fire(struct sw_engine *e, uint32_t i)
 {
-    struct sw_notice *n = &e->notices.at[i];
+    struct sw_notice *n = &e->notify->notices.at[i];
 
     if (n->waits == WAIT_BUDGET && !e->ctx.outage) {
         sw_send_digest(e, n->to);
@@ -290,9 +290,9 @@ void sw_notice_fire(struct sw_engine *e, uint32_t i)
 
 void sw_notices_after_outage(struct sw_engine *e)
 {
-    sw_wake_at(e, e->notices.review_at, SW_WAKE_STORMS, 0);
-    for (uint32_t i = 0; i < e->notices.news.n; i++) {
-        struct sw_notice *n = &e->notices.at[e->notices.news.at[i]];
+    sw_wake_at(e, e->notify->review_at, SW_WAKE_STORMS, 0);
+    for (uint32_t i = 0; i < e->notify->fresh.n; i++) {
+        struct sw_notice *n = &e->notify->notices.at[e->notify->fresh.at[i]];
 
         if (n->waits != WAIT_NOTHING || n->index == SW_NONE || (n->to & TEAM_BIT) != 0 ||
             (!sw_is_prompt(n->kind) && n->kind != NOTICE_QUESTION))

@@ -1,6 +1,6 @@
 /* sent.c - what was sent, and what became of it: every message about a case is a step when it is
  * made, and one more when its fate moves forward. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
@@ -13,7 +13,8 @@ int64_t sw_message_number(const struct sw_engine *e)
 {
     const sw_time since = INT64_C(1767225600) * SW_SECOND; /* 2026 */
 
-    return e->restored.at > since ? e->ctx.seq + (e->restored.at - since) / 1000 : e->ctx.seq;
+    return e->notify->restored.at > since ? e->ctx.seq + (e->notify->restored.at - since) / 1000
+                                          : e->ctx.seq;
 }
 
 int64_t sw_sent_id(struct sw_str id)
@@ -81,7 +82,7 @@ void sw_record_message(struct sw_engine *e, uint32_t index, const struct sw_mess
 
     if (index != SW_NONE)
         message_step(e, index, m);
-    *SW_ADD(e->sent) =
+    *SW_ADD(e->notify->sent) =
         (struct sw_sent){.id = sw_sent_id(m->id), .index = index, .phone = phone, .day = e->today};
     sw_touch(e, KEPT_SENT, (uint64_t)sw_sent_id(m->id));
 }
@@ -95,13 +96,19 @@ void sw_record_also(struct sw_engine *e, uint32_t index)
 /* The first of the entries with this id, in ascending order; n_sent: there is none. */
 uint32_t sw_sent_find(const struct sw_engine *e, int64_t id)
 {
-    return (uint32_t)SW_FIRST(struct sw_sent, id, e->sent.at, e->sent.n, (uint64_t)id);
+    return (uint32_t)SW_FIRST(struct sw_sent, id, e->notify->sent.at, e->notify->sent.n,
+                              (uint64_t)id);
 }
 
-struct sw_sent *sw_sent_at(const struct sw_engine *e, int64_t id, uint32_t i)
+struct sw_sent *sw_sent_of(const struct sw_engine *e, int64_t id, uint32_t i)
 {
     i += sw_sent_find(e, id);
-    return i < e->sent.n && e->sent.at[i].id == id ? &e->sent.at[i] : NULL;
+    return i < e->notify->sent.n && e->notify->sent.at[i].id == id ? &e->notify->sent.at[i] : NULL;
+}
+
+const struct sw_sent *sw_sent_at(const struct sw_engine *e, int64_t id, uint32_t i)
+{
+    return sw_sent_of(e, id, i);
 }
 
 static void fate_step(struct sw_engine *e, uint32_t index, const struct sw_fate_row *f,
@@ -132,7 +139,7 @@ void sw_record_fate(struct sw_engine *e, int64_t id, struct sw_str state, struct
     struct sw_sent *s;
 
     sw_touch(e, KEPT_SENT, (uint64_t)id);
-    for (uint32_t i = 0; (s = sw_sent_at(e, id, i)) != NULL; i++) {
+    for (uint32_t i = 0; (s = sw_sent_of(e, id, i)) != NULL; i++) {
         s->rank = kind->rank;
         if (s->index != SW_NONE)
             fate_step(e, s->index, &f, kind->chinese, by);
@@ -146,10 +153,11 @@ void sw_record_pass_day(struct sw_engine *e)
 
     sw_unsettled_pass_day(e, e->today - SENT_KEPT_DAYS);
     sw_refs_pass_day(e);
-    while (old < e->sent.n && e->sent.at[old].day < e->today - SENT_KEPT_DAYS)
+    while (old < e->notify->sent.n && e->notify->sent.at[old].day < e->today - SENT_KEPT_DAYS)
         sw_keep_sent(e, old++, true);
     if (old == 0)
         return;
-    memmove(e->sent.at, e->sent.at + old, (e->sent.n - old) * sizeof(*e->sent.at));
-    e->sent.n -= old;
+    memmove(e->notify->sent.at, e->notify->sent.at + old,
+            (e->notify->sent.n - old) * sizeof(*e->notify->sent.at));
+    e->notify->sent.n -= old;
 }

@@ -5,7 +5,7 @@
  * a level; what rises above it, and the highest level always, is told. What it hushed waits for its
  * end and is told then, if it still is so. One that is too broad is refused: nobody may hush what
  * they have not looked at. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -23,8 +23,8 @@ static bool concerns(const struct sw_engine *e, const struct sw_silence *s, uint
 
 uint32_t sw_silence_of(const struct sw_engine *e, const struct sw_notice *n)
 {
-    for (uint32_t i = 0; i < e->notices.silence.n; i++) {
-        const struct sw_silence *s = &e->notices.silence.at[i];
+    for (uint32_t i = 0; i < e->notify->silences.n; i++) {
+        const struct sw_silence *s = &e->notify->silences.at[i];
 
         if (s->ended != 0 || e->today > s->until || sw_notice_level(e, n) > s->level ||
             sw_level_is_urgent(e, sw_notice_level(e, n)) || n->kind == NOTICE_WITHDRAWN ||
@@ -108,7 +108,7 @@ uint8_t sw_silence_level(const struct sw_engine *e, const struct sw_silence *s, 
 
 static enum sw_verdict add(struct sw_engine *e, const struct sw_envelope *env)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
     struct sw_silence s;
     uint32_t rule;
 
@@ -123,23 +123,23 @@ static enum sw_verdict add(struct sw_engine *e, const struct sw_envelope *env)
         s.rule = sw_intern_add(&e->registry.texts, e->rules->rule[rule].name);
     s.by = sw_intern_add(&e->registry.texts, sw_str_trim(sw_json_text(env->data, "by")));
     s.reason = sw_intern_add(&e->registry.texts, sw_str_trim(sw_json_text(env->data, "reason")));
-    sw_touch(e, KEPT_SILENCE, m->silence.n);
-    *SW_ADD(m->silence) = s;
+    sw_touch(e, KEPT_SILENCE, m->silences.n);
+    *SW_ADD(m->silences) = s;
     return SW_VERDICT_ACCEPTED;
 }
 
 /* What it hushed is decided about anew. */
 static void end(struct sw_engine *e, uint32_t number, struct sw_str by, struct sw_str reason)
 {
-    struct sw_notices *m = &e->notices;
-    struct sw_silence *s = &m->silence.at[number];
+    struct sw_notify *m = e->notify;
+    struct sw_silence *s = &m->silences.at[number];
     uint32_t told = SW_NONE;
 
     sw_touch(e, KEPT_SILENCE, number);
     s->ended = e->now;
     s->ended_by = sw_intern_add(&e->registry.texts, by);
-    for (uint32_t i = 0; i < m->n; i++) {
-        struct sw_notice *n = &m->at[i];
+    for (uint32_t i = 0; i < m->notices.n; i++) {
+        struct sw_notice *n = &m->notices.at[i];
 
         if (n->waits != WAIT_SILENCE || n->holder != number)
             continue;
@@ -161,10 +161,11 @@ enum sw_verdict sw_silence_apply(struct sw_engine *e, const struct sw_envelope *
     if (sw_str_is(env->type, SW_SILENCE_ADD))
         return add(e, env);
     e->ctx.why =
-        sw_act_read(env, "silence", e->notices.silence.n, &number, &by, &reason, e->ctx.err);
+        sw_act_read(env, "silence", e->notify->silences.n, &number, &by, &reason, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    if (e->notices.silence.at[number].ended != 0 || e->today > e->notices.silence.at[number].until)
+    if (e->notify->silences.at[number].ended != 0 ||
+        e->today > e->notify->silences.at[number].until)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("silence %u has ended already"), number + 1);
     end(e, number, by, reason);
     return SW_VERDICT_ACCEPTED;

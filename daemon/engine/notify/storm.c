@@ -9,7 +9,7 @@
  * Not a storm is what befell a place: an event over it, or alerts that nearly all lie in one
  * village or township and came of events. There every household has one case, so many alerts are
  * many households: that is spread, no repetition. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -85,30 +85,30 @@ struct sw_str sw_storm_label(struct sw_engine *e, const struct sw_storm *s)
 
 uint32_t sw_storm_of(struct sw_engine *e, uint32_t rule)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
     const struct sw_zone *zone = e->rules->schema->zone;
     uint32_t name = rule == SW_NONE ? SW_NONE : sw_alerts_name(e, rule);
     uint32_t usual = sw_alerts_usual(e, rule);
 
-    for (uint32_t i = m->storm.n; i-- > 0;) {
-        if (m->storm.at[i].state == STORM_HELD && m->storm.at[i].rule == name &&
-            sw_zone_day(zone, m->storm.at[i].at) == sw_zone_day(zone, e->now))
+    for (uint32_t i = m->storms.n; i-- > 0;) {
+        if (m->storms.at[i].state == STORM_HELD && m->storms.at[i].rule == name &&
+            sw_zone_day(zone, m->storms.at[i].at) == sw_zone_day(zone, e->now))
             return i;
     }
-    *SW_ADD(m->storm) = (struct sw_storm){.at = e->now,
-                                          .rule = name,
-                                          .by = SW_NONE,
-                                          .reason = SW_NONE,
-                                          .usual = usual,
-                                          .bound = bound_of(e, rule, usual)};
-    return m->storm.n - 1;
+    *SW_ADD(m->storms) = (struct sw_storm){.at = e->now,
+                                           .rule = name,
+                                           .by = SW_NONE,
+                                           .reason = SW_NONE,
+                                           .usual = usual,
+                                           .bound = bound_of(e, rule, usual)};
+    return m->storms.n - 1;
 }
 
 /* A case counts once, wherever its notices stand. */
 static void hold(struct sw_engine *e, struct sw_notice *n, uint32_t rule)
 {
     uint32_t number = sw_storm_of(e, rule);
-    struct sw_storm *s = &e->notices.storm.at[number];
+    struct sw_storm *s = &e->notify->storms.at[number];
 
     n->holder = number;
     sw_touch(e, KEPT_STORM, number);
@@ -148,11 +148,11 @@ static bool is_guarded(const struct sw_engine *e, const struct sw_notice *n)
 /* Of cases that somebody knows of. */
 static void count_corrections(struct sw_engine *e)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
     uint32_t last = SW_NONE;
 
-    for (uint32_t i = 0; i < m->news.n; i++) { /* by case */
-        const struct sw_notice *n = &m->at[m->news.at[i]];
+    for (uint32_t i = 0; i < m->fresh.n; i++) { /* by case */
+        const struct sw_notice *n = &m->notices.at[m->fresh.at[i]];
 
         if (!is_guarded(e, n) || !sw_is_correction(n->kind) || n->index == last)
             continue;
@@ -163,7 +163,7 @@ static void count_corrections(struct sw_engine *e)
 
 struct sw_str sw_storm_event(struct sw_engine *e, uint32_t number)
 {
-    const struct sw_storm *s = &e->notices.storm.at[number];
+    const struct sw_storm *s = &e->notify->storms.at[number];
     struct sw_webhook hook;
     struct sw_jw *w = sw_webhook_begin(e, &hook, "storm.held");
 
@@ -177,7 +177,7 @@ struct sw_str sw_storm_event(struct sw_engine *e, uint32_t number)
 
 static void tell_county(struct sw_engine *e, uint32_t number)
 {
-    const struct sw_storm *s = &e->notices.storm.at[number];
+    const struct sw_storm *s = &e->notify->storms.at[number];
     const struct sw_pair pairs[] = {
         {"rule", sw_storm_label(e, s)},
         {"count", sw_arena_printf(&e->arena, "%u", s->held)},
@@ -192,23 +192,23 @@ static void tell_county(struct sw_engine *e, uint32_t number)
 
 void sw_storms_tell(struct sw_engine *e, uint32_t from)
 {
-    if (from < e->notices.storm.n)
+    if (from < e->notify->storms.n)
         sw_storm_review_plan(e);
-    for (; from < e->notices.storm.n; from++)
+    for (; from < e->notify->storms.n; from++)
         tell_county(e, from);
 }
 
 void sw_storm_guard(struct sw_engine *e)
 {
     enum { UNKNOWN, NO, YES };
-    struct sw_notices *m = &e->notices;
-    uint32_t storms = m->storm.n;
+    struct sw_notify *m = e->notify;
+    uint32_t storms = m->storms.n;
     uint8_t *local = NULL;   /* by rule: what befell a place is no storm */
     uint32_t held = SW_NONE; /* the last case: it counts no more, but all its notices stay */
 
     count_corrections(e);
-    for (uint32_t i = 0; i < m->news.n && e->rules->sending.storm_factor != 0; i++) {
-        struct sw_notice *n = &m->at[m->news.at[i]];
+    for (uint32_t i = 0; i < m->fresh.n && e->rules->sending.storm_factor != 0; i++) {
+        struct sw_notice *n = &m->notices.at[m->fresh.at[i]];
         bool by_rule;
 
         if (!is_guarded(e, n))
@@ -272,58 +272,59 @@ static void end_case(struct sw_engine *e, uint32_t index, bool discard)
  * month's end can hold tens of thousands. */
 static void line_up(struct sw_engine *e, uint32_t number)
 {
-    const struct sw_notices *m = &e->notices;
+    const struct sw_notify *m = e->notify;
 
-    for (uint32_t i = 0; i < m->n; i++) {
-        if (m->at[i].waits == WAIT_STORM && (number == SW_NONE || m->at[i].holder == number))
-            sw_notice_line_up(e, &m->at[i]);
+    for (uint32_t i = 0; i < m->notices.n; i++) {
+        if (m->notices.at[i].waits == WAIT_STORM &&
+            (number == SW_NONE || m->notices.at[i].holder == number))
+            sw_notice_line_up(e, &m->notices.at[i]);
     }
 }
 
 void sw_storm_recheck(struct sw_engine *e)
 {
-    e->notices.recheck = false;
+    e->notify->recheck = false;
     line_up(e, SW_NONE);
 }
 
 void sw_storm_leave(struct sw_engine *e, const struct sw_notice *n)
 {
     if (n->waits == WAIT_STORM && !sw_notice_is_one_of(e, n, WAIT_STORM)) {
-        e->notices.storm.at[n->holder].left--;
-        e->notices.is_left = true;
+        e->notify->storms.at[n->holder].left--;
+        e->notify->storm_shrank = true;
     }
 }
 
 static void hold_again(struct sw_engine *e, uint32_t number)
 {
     sw_touch(e, KEPT_STORM, number);
-    e->notices.storm.at[number].state = STORM_HELD;
-    e->notices.storm.at[number].ended = 0;
+    e->notify->storms.at[number].state = STORM_HELD;
+    e->notify->storms.at[number].ended = 0;
     sw_storm_review_plan(e);
 }
 
 void sw_storms_end(struct sw_engine *e)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
 
-    for (uint32_t i = 0; i < m->storm.n; i++) {
-        struct sw_storm *s = &m->storm.at[i];
+    for (uint32_t i = 0; i < m->storms.n; i++) {
+        struct sw_storm *s = &m->storms.at[i];
 
-        if (s->state == STORM_DISCARDED && s->left > 0 && m->turns.n == 0)
+        if (s->state == STORM_DISCARDED && s->left > 0 && m->queue.n == 0)
             hold_again(e, i); /* the cases that the discard spared */
-        if (!m->is_left || s->state != STORM_HELD || s->left > 0)
+        if (!m->storm_shrank || s->state != STORM_HELD || s->left > 0)
             continue;
         s->state = STORM_OVER;
         s->ended = e->now;
         sw_touch(e, KEPT_STORM, i);
     }
-    m->is_left = false;
+    m->storm_shrank = false;
 }
 
 /* Rules are new: what has no cause any more is settled. */
 static void look_again(struct sw_engine *e, uint32_t index)
 {
-    struct sw_notice *at = e->notices.at;
+    struct sw_notice *at = e->notify->notices.at;
     bool is_unknown = false;
 
     for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
@@ -336,7 +337,7 @@ static void look_again(struct sw_engine *e, uint32_t index)
 
 void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number)
 {
-    struct sw_notice *at = e->notices.at;
+    struct sw_notice *at = e->notify->notices.at;
     bool is_unknown = false; /* nobody knows of the case */
 
     for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
@@ -354,7 +355,7 @@ void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number)
 static bool is_spared(const struct sw_engine *e, uint32_t index, uint32_t number)
 {
     const struct sw_case *c = sw_case_at(e, index);
-    const struct sw_notice *at = e->notices.at;
+    const struct sw_notice *at = e->notify->notices.at;
     uint8_t level = sw_subject_of(e, c->subject)->level;
     uint32_t i = c->notices;
 
@@ -369,7 +370,7 @@ static bool is_spared(const struct sw_engine *e, uint32_t index, uint32_t number
 static void note_decision(struct sw_engine *e, uint32_t index, uint32_t number, enum sw_step step,
                           const char *what)
 {
-    const struct sw_storm *s = &e->notices.storm.at[number];
+    const struct sw_storm *s = &e->notify->storms.at[number];
 
     sw_step_by(e, index, step, sw_registry_text(&e->registry, s->by),
                sw_arena_printf(&e->arena, "预警激增%u%s：%.*s", number + 1, what,
@@ -379,7 +380,7 @@ static void note_decision(struct sw_engine *e, uint32_t index, uint32_t number, 
 /* Drops what the storm holds of the case, and closes the case if nobody has heard of it. */
 static void discard_case(struct sw_engine *e, uint32_t index, uint32_t number)
 {
-    struct sw_notice *at = e->notices.at;
+    struct sw_notice *at = e->notify->notices.at;
     bool is_unknown = false;
 
     note_decision(e, index, number, STEP_DISCARDED, "作废，不再发送");
@@ -391,7 +392,7 @@ static void discard_case(struct sw_engine *e, uint32_t index, uint32_t number)
         at[i].discarded = true;
     }
     sw_touch(e, KEPT_STORM, number);
-    e->notices.storm.at[number].discarded++;
+    e->notify->storms.at[number].discarded++;
     if (sw_case_at(e, index)->closed == SW_DAY_NEVER)
         dismiss(e, index);
     if (is_unknown)
@@ -400,7 +401,7 @@ static void discard_case(struct sw_engine *e, uint32_t index, uint32_t number)
 
 void sw_storm_look(struct sw_engine *e, const struct sw_notice *n)
 {
-    uint8_t state = e->notices.storm.at[n->holder].state;
+    uint8_t state = e->notify->storms.at[n->holder].state;
 
     if (state == STORM_HELD) {
         look_again(e, n->index);
@@ -415,7 +416,7 @@ void sw_storm_look(struct sw_engine *e, const struct sw_notice *n)
 /* Of the case's notices that the storm holds. */
 static bool is_first(const struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_notice *at = e->notices.at;
+    const struct sw_notice *at = e->notify->notices.at;
     uint32_t i = sw_case_at(e, n->index)->notices;
 
     while (at[i].waits != WAIT_STORM || at[i].holder != n->holder)
@@ -425,11 +426,11 @@ static bool is_first(const struct sw_engine *e, const struct sw_notice *n)
 
 struct sw_storm_counts sw_storm_count(const struct sw_engine *e, uint32_t number)
 {
-    const struct sw_notices *m = &e->notices;
+    const struct sw_notify *m = e->notify;
     struct sw_storm_counts counts = {.held = {0}};
 
-    for (uint32_t i = 0; i < m->n; i++) {
-        const struct sw_notice *n = &m->at[i];
+    for (uint32_t i = 0; i < m->notices.n; i++) {
+        const struct sw_notice *n = &m->notices.at[i];
 
         if (n->waits != WAIT_STORM || n->holder != number || !is_first(e, n))
             continue;
@@ -441,27 +442,28 @@ struct sw_storm_counts sw_storm_count(const struct sw_engine *e, uint32_t number
 
 void sw_storms_back(struct sw_engine *e)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
 
-    for (uint32_t i = 0; i < m->n; i++) {
-        if (m->at[i].waits == WAIT_STORM)
-            m->storm.at[m->at[i].holder].left += is_first(e, &m->at[i]);
-        if (m->at[i].waits == WAIT_STORM && m->storm.at[m->at[i].holder].state != STORM_HELD)
-            sw_notice_line_up(e, &m->at[i]);
+    for (uint32_t i = 0; i < m->notices.n; i++) {
+        if (m->notices.at[i].waits == WAIT_STORM)
+            m->storms.at[m->notices.at[i].holder].left += is_first(e, &m->notices.at[i]);
+        if (m->notices.at[i].waits == WAIT_STORM &&
+            m->storms.at[m->notices.at[i].holder].state != STORM_HELD)
+            sw_notice_line_up(e, &m->notices.at[i]);
     }
     sw_tasks_back(e);
 }
 
 static void end_storm(struct sw_engine *e, uint32_t number, bool release)
 {
-    struct sw_storm *s = &e->notices.storm.at[number];
+    struct sw_storm *s = &e->notify->storms.at[number];
     uint32_t rule = sw_rule_called(e, s->rule);
 
     sw_touch(e, KEPT_STORM, number);
     s->state = release ? STORM_RELEASED : STORM_DISCARDED;
     s->ended = e->now;
     if (release && (rule != SW_NONE || s->rule == SW_NONE) &&
-        sw_zone_day(e->rules->schema->zone, s->at) == e->notices.day)
+        sw_zone_day(e->rules->schema->zone, s->at) == e->notify->alerts_day)
         sw_touch_alerts(e, rule)->released = true;
     sw_tasks_end(e, s, release);
     line_up(e, number);
@@ -495,7 +497,7 @@ static bool reopen(struct sw_engine *e, const struct sw_notice *first)
 /* Puts the discarded notices of one case back into the storm, where they still have a purpose. */
 static void restore_case(struct sw_engine *e, const struct sw_notice *first, uint32_t number)
 {
-    struct sw_notice *at = e->notices.at;
+    struct sw_notice *at = e->notify->notices.at;
     uint32_t index = first->index;
     bool is_back = sw_case_at(e, index)->closed == SW_DAY_NEVER ||
                    first->kind == NOTICE_WITHDRAWN || reopen(e, first);
@@ -507,7 +509,7 @@ static void restore_case(struct sw_engine *e, const struct sw_notice *first, uin
         at[i].discarded = false;
         if (!is_back)
             continue;
-        e->notices.storm.at[number].left += !sw_notice_is_one_of(e, &at[i], WAIT_STORM);
+        e->notify->storms.at[number].left += !sw_notice_is_one_of(e, &at[i], WAIT_STORM);
         sw_notice_wait(e, &at[i], WAIT_STORM, SW_TIME_NEVER, SW_STR(""));
         if (sw_is_first(at[i].kind) || at[i].kind == NOTICE_RISE)
             sw_clock_pause(e, index, SW_TIME_NEVER);
@@ -523,15 +525,15 @@ static void restore_case(struct sw_engine *e, const struct sw_notice *first, uin
 
 static void undo_discard(struct sw_engine *e, uint32_t number)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
 
-    m->storm.at[number].discarded = 0;
-    m->is_left = true; /* it is over if nothing comes back */
+    m->storms.at[number].discarded = 0;
+    m->storm_shrank = true; /* it is over if nothing comes back */
     hold_again(e, number);
-    sw_tasks_undo(e, &m->storm.at[number]);
-    for (uint32_t i = 0; i < m->n; i++) {
-        if (was_discarded(&m->at[i], number))
-            restore_case(e, &m->at[i], number);
+    sw_tasks_undo(e, &m->storms.at[number]);
+    for (uint32_t i = 0; i < m->notices.n; i++) {
+        if (was_discarded(&m->notices.at[i], number))
+            restore_case(e, &m->notices.at[i], number);
     }
 }
 
@@ -545,10 +547,10 @@ enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *en
     struct sw_str reason;
     uint32_t number;
 
-    e->ctx.why = sw_act_read(env, "storm", e->notices.storm.n, &number, &by, &reason, e->ctx.err);
+    e->ctx.why = sw_act_read(env, "storm", e->notify->storms.n, &number, &by, &reason, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    s = &e->notices.storm.at[number];
+    s = &e->notify->storms.at[number];
     if (undo && s->discarded == 0)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("storm %u has no discarded cases to bring back"),
                          number + 1);

@@ -2,10 +2,11 @@
  *
  * One working day after a storm began, and then on each working morning, its red cases leave as far
  * as the townships' visit budgets allow, and the county is reminded of whatever is still held. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <stdlib.h>
 
-sw_time sw_storm_grace_end(const struct sw_engine *e, const struct sw_storm *s)
+/* Returns the time one working day after the storm began. From then on its red cases leave. */
+static sw_time grace_end(const struct sw_engine *e, const struct sw_storm *s)
 {
     sw_time from;
     sw_time to;
@@ -17,23 +18,24 @@ sw_time sw_storm_grace_end(const struct sw_engine *e, const struct sw_storm *s)
 sw_time sw_storm_next_review(const struct sw_engine *e, const struct sw_storm *s)
 {
     const struct sw_zone *zone = e->rules->schema->zone;
-    sw_time end = sw_storm_grace_end(e, s);
+    sw_time end = grace_end(e, s);
 
     if (end > e->now)
         return end;
     return sw_work_add(
         e->rules->calendar, zone,
-        e->notices.reviewed == e->today ? sw_zone_midnight(zone, e->today + 1) : e->now, 0);
+        e->notify->reviewed == e->today ? sw_zone_midnight(zone, e->today + 1) : e->now, 0);
 }
 
 void sw_storm_review_plan(struct sw_engine *e)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
     sw_time at = m->review_at <= e->now ? m->review_at : SW_TIME_NEVER; /* missed in an outage */
 
-    for (uint32_t i = 0; i < m->storm.n && !e->ctx.is_legacy; i++) {
-        sw_time next = m->storm.at[i].state == STORM_HELD ? sw_storm_next_review(e, &m->storm.at[i])
-                                                          : SW_TIME_NEVER;
+    for (uint32_t i = 0; i < m->storms.n && !e->ctx.is_legacy; i++) {
+        sw_time next = m->storms.at[i].state == STORM_HELD
+                           ? sw_storm_next_review(e, &m->storms.at[i])
+                           : SW_TIME_NEVER;
 
         at = next < at ? next : at;
     }
@@ -44,7 +46,7 @@ void sw_storm_review_plan(struct sw_engine *e)
 sw_time sw_storm_review_wanted(const struct sw_engine *e, uint32_t index)
 {
     (void)index;
-    return e->notices.review_at;
+    return e->notify->review_at;
 }
 
 /* ---- red cases leave ---------------------------------------------------------------------- */
@@ -70,7 +72,7 @@ static int by_urgency(const void *a, const void *b)
 /* Returns a storm that is `overdue` and holds an alert of the case, or SW_NONE. */
 static uint32_t overdue_holder(const struct sw_engine *e, uint32_t index, const bool *overdue)
 {
-    const struct sw_notice *at = e->notices.at;
+    const struct sw_notice *at = e->notify->notices.at;
 
     for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
         if (at[i].waits == WAIT_STORM && overdue[at[i].holder] && sw_is_alert(at[i].kind))
@@ -116,8 +118,8 @@ static void release_red(struct sw_engine *e, const bool *overdue)
  * reminder: their case was closed, or went past the stage of asking. */
 static void drop_overtaken(struct sw_engine *e)
 {
-    for (uint32_t i = 0; i < e->notices.n; i++) {
-        struct sw_notice *n = &e->notices.at[i];
+    for (uint32_t i = 0; i < e->notify->notices.n; i++) {
+        struct sw_notice *n = &e->notify->notices.at[i];
         const struct sw_case *c = n->waits == WAIT_STORM ? sw_case_at(e, n->index) : NULL;
 
         if (c != NULL &&
@@ -133,11 +135,11 @@ static void remind_county(struct sw_engine *e, const bool *overdue)
     uint32_t held = 0;
     uint32_t red = 0;
 
-    for (uint32_t i = e->notices.storm.n; i-- > 0;) {
-        if (!overdue[i] || e->notices.storm.at[i].left == 0)
+    for (uint32_t i = e->notify->storms.n; i-- > 0;) {
+        if (!overdue[i] || e->notify->storms.at[i].left == 0)
             continue;
         oldest = i;
-        held += e->notices.storm.at[i].left;
+        held += e->notify->storms.at[i].left;
         red += sw_storm_count(e, i).held[e->rules->n_levels];
     }
     if (oldest == SW_NONE)
@@ -156,21 +158,21 @@ static void remind_county(struct sw_engine *e, const bool *overdue)
 
 void sw_storm_review_fire(struct sw_engine *e, uint32_t index)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
     bool *overdue;
 
     (void)index;
     if (e->ctx.outage)
         return; /* it stays due: sw_notices_after_outage() */
-    overdue = SW_ARENA_ARRAY(&e->arena, bool, m->storm.n + 1);
-    for (uint32_t i = 0; i < m->storm.n; i++)
+    overdue = SW_ARENA_ARRAY(&e->arena, bool, m->storms.n + 1);
+    for (uint32_t i = 0; i < m->storms.n; i++)
         overdue[i] =
-            m->storm.at[i].state == STORM_HELD && sw_storm_grace_end(e, &m->storm.at[i]) <= e->now;
+            m->storms.at[i].state == STORM_HELD && grace_end(e, &m->storms.at[i]) <= e->now;
     drop_overtaken(e);
     release_red(e, overdue);
     if (m->reviewed != e->today)
         remind_county(e, overdue);
-    for (uint32_t i = 0; i < m->storm.n; i++) {
+    for (uint32_t i = 0; i < m->storms.n; i++) {
         if (overdue[i])
             m->reviewed = e->today;
     }

@@ -4,7 +4,7 @@
  * county's list of tasks. So what time brings is laid down unseen, and when everybody has been
  * judged it is let go rule by rule, or held as a storm: a usual day's is as usual as of alerts.
  * A rule whose tasks are a list by nature, as of whom to visit, says `storm: false`. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 
 #define PREFIX "task/"
 
@@ -70,7 +70,7 @@ static void let_go(struct sw_engine *e, uint32_t rule, sw_time since, uint32_t n
 static void hold(struct sw_engine *e, uint32_t rule, uint32_t n)
 {
     uint32_t number = sw_storm_of(e, OF_TASKS + rule);
-    struct sw_storm *s = &e->notices.storm.at[number];
+    struct sw_storm *s = &e->notify->storms.at[number];
 
     sw_touch(e, KEPT_STORM, number);
     sw_touch_alerts(e, OF_TASKS + rule)->held += n;
@@ -81,16 +81,16 @@ static void hold(struct sw_engine *e, uint32_t rule, uint32_t n)
 /* Storms know how many they hold; what needs not be done any more is no task. */
 static void recount(struct sw_engine *e, const uint32_t *held)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
 
-    for (uint32_t i = 0; i < m->storm.n; i++) {
-        struct sw_storm *s = &m->storm.at[i];
+    for (uint32_t i = 0; i < m->storms.n; i++) {
+        struct sw_storm *s = &m->storms.at[i];
         uint32_t rule = sw_tasks_rule(e, s);
 
         if (s->state != STORM_HELD || !holds_tasks(e, s))
             continue;
         s->left = rule == SW_NONE ? 0 : held[rule];
-        m->is_left = m->is_left || s->left == 0;
+        m->storm_shrank = m->storm_shrank || s->left == 0;
     }
 }
 
@@ -105,7 +105,7 @@ void sw_tasks_back(struct sw_engine *e)
 
 void sw_tasks_guard(struct sw_engine *e)
 {
-    uint32_t storms = e->notices.storm.n;
+    uint32_t storms = e->notify->storms.n;
     uint32_t *n;
     uint32_t *to;
 

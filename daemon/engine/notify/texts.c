@@ -1,6 +1,6 @@
 /* texts.c - in which words people are told: by text message to phones, as an event to a team's
  * group. Who they are is found by recipients.c. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>

@@ -1,7 +1,7 @@
 /* unsettled.c - messages of which it is not known that they arrived, with their texts: what
  * channels.c sends once more. They are kept as columns of the message's own row, so a text is
  * stored once, and who is erased there is erased here. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
@@ -9,10 +9,10 @@ enum { RECEIPT_DAYS = 6 }; /* three in our queue at most, and carriers try for 7
 
 static struct sw_unsettled *entry_of(const struct sw_engine *e, int64_t id)
 {
-    const struct sw_messages *m = &e->out;
-    size_t i = SW_FIRST(struct sw_unsettled, id, m->unsettled.at, m->unsettled.n, (uint64_t)id);
+    const struct sw_notify *m = e->notify;
+    size_t i = SW_FIRST(struct sw_unsettled, id, m->unconfirmed.at, m->unconfirmed.n, (uint64_t)id);
 
-    return i < m->unsettled.n && m->unsettled.at[i].id == id ? &m->unsettled.at[i] : NULL;
+    return i < m->unconfirmed.n && m->unconfirmed.at[i].id == id ? &m->unconfirmed.at[i] : NULL;
 }
 
 struct sw_unsettled *sw_unsettled_find(const struct sw_engine *e, int64_t id)
@@ -31,7 +31,7 @@ static enum sw_case_stage stage_of(const struct sw_engine *e, uint32_t index)
 
 struct sw_unsettled *sw_unsettled_add(struct sw_engine *e, const struct sw_message_row *m)
 {
-    struct sw_unsettled *u = SW_ADD(e->out.unsettled);
+    struct sw_unsettled *u = SW_ADD(e->notify->unconfirmed);
 
     *u = (struct sw_unsettled){.id = sw_sent_id(m->id),
                                .made = m->created,
@@ -39,8 +39,8 @@ struct sw_unsettled *sw_unsettled_add(struct sw_engine *e, const struct sw_messa
                                .body = sw_str_dup(m->body),
                                .rank = m->rank,
                                .stage = (uint8_t)stage_of(e, sw_case_find(e, m->number))};
-    u->kind = sw_intern_add(&e->out.words, m->kind);
-    u->gateway = sw_intern_add(&e->out.words, m->gateway);
+    u->kind = sw_intern_add(&e->notify->names, m->kind);
+    u->gateway = sw_intern_add(&e->notify->names, m->gateway);
     return u;
 }
 
@@ -73,7 +73,7 @@ bool sw_unsettled_is_stale(const struct sw_engine *e, const struct sw_unsettled 
 
 sw_time sw_unsettled_wanted(const struct sw_engine *e, uint32_t index)
 {
-    const struct sw_due *top = sw_heap_top(&e->out.due);
+    const struct sw_due *top = sw_heap_top(&e->notify->channel_due);
 
     (void)index;
     return top == NULL ? SW_TIME_NEVER : top->when;
@@ -85,13 +85,13 @@ static void plan(struct sw_engine *e, const struct sw_unsettled *u)
     const struct sw_due *top;
 
     if (u->due != SW_TIME_NEVER)
-        sw_heap_push(&e->out.due, u->due, (uint64_t)u->id);
-    while ((top = sw_heap_top(&e->out.due)) != NULL) {
+        sw_heap_push(&e->notify->channel_due, u->due, (uint64_t)u->id);
+    while ((top = sw_heap_top(&e->notify->channel_due)) != NULL) {
         const struct sw_unsettled *first = sw_unsettled_find(e, (int64_t)top->who);
 
         if (first != NULL && first->due == top->when)
             break;
-        sw_heap_pop(&e->out.due);
+        sw_heap_pop(&e->notify->channel_due);
     }
 }
 
@@ -107,7 +107,7 @@ void sw_unsettled_set(struct sw_engine *e, struct sw_unsettled *u, enum sw_cours
         free(u->body);
         u->body = NULL;
     }
-    if (course == COURSE_DEAD && e->phones_at == SW_TIME_NEVER)
+    if (course == COURSE_DEAD && e->notify->phones_at == SW_TIME_NEVER)
         sw_phones_plan(e);
     plan(e, u);
     if (sw_unsettled_wanted(e, 0) != first)
@@ -127,15 +127,15 @@ static bool is_over(const struct sw_engine *e, const struct sw_unsettled *u, sw_
 
 void sw_unsettled_pass_day(struct sw_engine *e, sw_day oldest)
 {
-    struct sw_unsettled *at = e->out.unsettled.at;
+    struct sw_unsettled *at = e->notify->unconfirmed.at;
     uint32_t n = 0;
 
     /* the rows of those that were settled before are written; today's go tomorrow */
-    for (uint32_t i = 0; i < e->out.unsettled.n; i++) {
+    for (uint32_t i = 0; i < e->notify->unconfirmed.n; i++) {
         if (at[i].course != COURSE_SETTLED)
             at[n++] = at[i];
     }
-    e->out.unsettled.n = n;
+    e->notify->unconfirmed.n = n;
     for (uint32_t i = 0; i < n; i++) {
         if (is_over(e, &at[i], oldest))
             sw_unsettled_set(e, &at[i], COURSE_SETTLED, SW_TIME_NEVER);
@@ -146,27 +146,14 @@ size_t sw_engine_dead_letters(const struct sw_engine *e)
 {
     size_t n = 0;
 
-    for (uint32_t i = 0; i < e->out.unsettled.n; i++)
-        n += sw_is_dead_letter(e, &e->out.unsettled.at[i]);
+    for (uint32_t i = 0; i < e->notify->unconfirmed.n; i++)
+        n += sw_is_dead_letter(e, &e->notify->unconfirmed.at[i]);
     return n;
 }
 
 bool sw_is_dead_letter(const struct sw_engine *e, const struct sw_unsettled *u)
 {
     return u->course == COURSE_DEAD && !sw_unsettled_is_stale(e, u);
-}
-
-void sw_messages_free(struct sw_messages *m)
-{
-    for (uint32_t i = 0; i < m->unsettled.n && m->unsettled.at != NULL; i++)
-        free(m->unsettled.at[i].body);
-    free(m->unsettled.at);
-    sw_heap_free(&m->due);
-    sw_intern_free(&m->words);
-    free(m->ref.at);
-    sw_intern_free(&m->ref_names);
-    free(m->pause.at);
-    *m = (struct sw_messages){.early = 0};
 }
 
 /* ---- rows ----------------------------------------------------------------------------------- */
@@ -208,10 +195,10 @@ static bool take(struct sw_engine *e, void *object, uint64_t which)
     if (row->u.course == COURSE_SETTLED || sw_str_starts(row->body, SW_STR("~")) /* erased */ ||
         sw_sent_at(e, row->u.id, 0) == NULL)
         return true;
-    row->u.kind = sw_intern_add(&e->out.words, row->kind);
-    row->u.gateway = sw_intern_add(&e->out.words, row->gateway);
+    row->u.kind = sw_intern_add(&e->notify->names, row->kind);
+    row->u.gateway = sw_intern_add(&e->notify->names, row->gateway);
     row->u.body = sw_str_dup(row->body);
-    *SW_ADD(e->out.unsettled) = row->u;
+    *SW_ADD(e->notify->unconfirmed) = row->u;
     plan(e, &row->u);
     return true;
 }

@@ -3,7 +3,7 @@
  *
  * A caller ranks its waiting cases and offers them here, most urgent first. The account is shared:
  * whatever one caller takes is no longer there for the others in that day or week. */
-#include "engine/rooms.h"
+#include "engine/notify/notify_internal.h"
 
 /* Returns the subject's township. Subjects outside any township share the county's account. */
 static uint32_t township_of(const struct sw_engine *e, uint32_t subject)
@@ -27,7 +27,7 @@ static sw_day period_of(const struct sw_engine *e, sw_day day)
 
 static struct sw_visit_count *count_of(struct sw_engine *e, uint32_t township)
 {
-    struct sw_notices *m = &e->notices;
+    struct sw_notify *m = e->notify;
 
     while (m->visits.n <= township)
         *SW_ADD(m->visits) = (struct sw_visit_count){.n = 0};
@@ -61,8 +61,8 @@ static const struct sw_member columns[] = {
 
 static void keep(struct sw_engine *e, uint64_t township)
 {
-    if (e->notices.visits.at[township].n > 0)
-        sw_put_row(e, &sw_visit_count_table, &e->notices.visits.at[township], township, false);
+    if (e->notify->visits.at[township].n > 0)
+        sw_put_row(e, &sw_visit_count_table, &e->notify->visits.at[township], township, false);
 }
 
 /* Loads one row. A township that was given a new code has a row under each; the later one counts.

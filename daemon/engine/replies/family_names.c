@@ -2,8 +2,7 @@
  * of their household's code, or by how many there are ("三户都"). For who reads it, the numbers of
  * their cases stand there instead. Only families that the writer was told of are looked for, and
  * only in texts that name no case. */
-#include "engine/replies/parse.h"
-#include "engine/rooms.h"
+#include "engine/replies/replies_internal.h"
 #include <shouwang/base/utf8.h>
 
 enum { TAIL_DIGITS = 4 };

@@ -7,9 +7,7 @@
  * open case, so a confirmation that never comes loses nothing. The listed reply is the only state:
  * its household is looked up again on confirmation, after any merger, erasure or change of staff.
  * A digit never confirms, because digits are answers on cases. */
-#include "engine/replies/parse.h"
-#include "engine/rooms.h"
-#include "mentions.h"
+#include "engine/replies/replies_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/utf8.h>
@@ -133,8 +131,10 @@ static int count_confirmations(struct sw_engine *e, struct sw_str text)
 /* Returns the position of the phone's newest recent report about another family, or SW_NONE. */
 static uint32_t newest_report(const struct sw_engine *e, struct sw_str phone)
 {
-    for (uint32_t i = e->letters.n; i-- > 0 && e->now - e->letters.at[i].at <= RECENT;) {
-        if (sw_letter_is_report(&e->letters.at[i]) && sw_str_is(phone, e->letters.at[i].phone))
+    for (uint32_t i = e->replies->unhandled.n;
+         i-- > 0 && e->now - e->replies->unhandled.at[i].at <= RECENT;) {
+        if (sw_letter_is_report(&e->replies->unhandled.at[i]) &&
+            sw_str_is(phone, e->replies->unhandled.at[i].phone))
             return i;
     }
     return SW_NONE;
@@ -144,7 +144,7 @@ bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text, en
 {
     int explicit = count_confirmations(e, text);
     uint32_t i = explicit < 0 ? SW_NONE : newest_report(e, phone_of(e, cadre));
-    const struct sw_letter *u = i == SW_NONE ? NULL : &e->letters.at[i];
+    const struct sw_letter *u = i == SW_NONE ? NULL : &e->replies->unhandled.at[i];
     struct sw_mentions m = {.households = 0};
     struct sw_str report;
 
@@ -235,7 +235,7 @@ enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *en
 
     if (i == SW_NONE)
         return SW_VERDICT_REJECTED;
-    u = &e->letters.at[i];
+    u = &e->replies->unhandled.at[i];
     if (household == SW_NONE) {
         sw_fail(e->ctx.err, SW_EINVALID, _("no household %.*s"), SW_STR_ARG(id));
         e->ctx.why = SW_REFUSED_UNKNOWN_SUBJECT;

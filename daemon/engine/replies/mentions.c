@@ -5,9 +5,7 @@
  * number or place of one of the sender's cases. Whatever is left over may be another family,
  * except a lone character that is not typical of names.
  * Independently, the text is searched for the heads and numbers of registered households. */
-#include "mentions.h"
-#include "engine/replies/parse.h"
-#include "engine/rooms.h"
+#include "engine/replies/replies_internal.h"
 #include <ctype.h>
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>

@@ -4,8 +4,7 @@
  *
  * The door has put the end of a household's code in place of each name (store/names.c): names
  * of people are kept nowhere. */
-#include "engine/replies/parse.h"
-#include "engine/rooms.h"
+#include "engine/replies/replies_internal.h"
 #include <ctype.h>
 #include <shouwang/base/utf8.h>
 
@@ -32,9 +31,12 @@ static bool is_open_question(const struct sw_engine *e, uint32_t index)
 /* The last one that the phone was sent, if that was lately; SW_NONE. */
 static uint32_t asked_lately(const struct sw_engine *e, uint32_t phone)
 {
-    for (uint32_t i = e->sent.n; i-- > 0 && e->today - e->sent.at[i].day <= VOICE_DAYS;) {
-        if (e->sent.at[i].phone == phone && is_open_question(e, e->sent.at[i].index))
-            return e->sent.at[i].index;
+    uint32_t n_sent;
+    const struct sw_sent *sent = sw_sent_list(e, &n_sent);
+
+    for (uint32_t i = n_sent; i-- > 0 && e->today - sent[i].day <= VOICE_DAYS;) {
+        if (sent[i].phone == phone && is_open_question(e, sent[i].index))
+            return sent[i].index;
     }
     return SW_NONE;
 }

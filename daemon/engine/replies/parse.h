@@ -61,6 +61,8 @@ bool sw_is_separator(char c);
 size_t sw_digits_at(struct sw_str s, size_t at); /* how many begin there */
 int64_t sw_number_at(struct sw_str s, size_t at, size_t n);
 bool sw_is_one_of(struct sw_str character, const char *characters);
+/* Checks whether the text contains any of the blank-separated `words`. */
+bool sw_has_word(struct sw_str text, const char *words);
 
 /* ---- plain.c -------------------------------------------------------------------------------- */
 

@@ -9,9 +9,7 @@
  *
  * A reply that may be about another family (mentions.c) reaches no case. Nor does what the sender
  * writes next without naming one of their cases, since it may continue that reply. */
-#include "engine/replies/parse.h"
-#include "engine/rooms.h"
-#include "mentions.h"
+#include "engine/replies/replies_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -47,13 +45,12 @@ static void say(const struct talk *t, uint32_t index, struct sw_str text)
 /* How far the talk is; something clear begins it anew. */
 static void note_stage(const struct talk *t, uint8_t stage)
 {
-    sw_touch(t->e, KEPT_RECEIVER, t->cadre);
-    sw_receiver_of(t->e, t->cadre)->asked_back = stage;
+    sw_dialogue_set_stage(t->e, t->cadre, stage);
 }
 
 static uint8_t stage_of(const struct talk *t)
 {
-    return sw_receiver_of(t->e, t->cadre)->asked_back;
+    return sw_dialogue_stage(t->e, t->cadre);
 }
 
 static void text_about(const struct talk *t, enum sw_template wording, uint32_t index,
@@ -400,11 +397,13 @@ static struct sw_str with_numbers(const struct talk *t, const struct sw_mentions
 static enum sw_aside aside_of(const struct talk *t)
 {
     const struct sw_engine *e = t->e;
+    uint32_t n_sent;
+    const struct sw_sent *sent = sw_sent_list(e, &n_sent);
 
-    for (uint32_t i = e->sent.n;
-         stage_of(t) == TALK_SET_ASIDE && i-- > 0 && e->today - e->sent.at[i].day <= 1;) {
-        if (e->sent.at[i].phone == t->phone)
-            return e->sent.at[i].index == SW_NONE ? ASIDE_LAST : ASIDE_CROSSED;
+    for (uint32_t i = n_sent;
+         stage_of(t) == TALK_SET_ASIDE && i-- > 0 && e->today - sent[i].day <= 1;) {
+        if (sent[i].phone == t->phone)
+            return sent[i].index == SW_NONE ? ASIDE_LAST : ASIDE_CROSSED;
     }
     return ASIDE_NONE;
 }
@@ -500,7 +499,8 @@ static void handle(const struct talk *t)
 /* One without an id never is. */
 static bool is_repeated(struct sw_engine *e, const struct sw_json *body)
 {
-    uint32_t n = e->n_reply < REPLIES_REMEMBERED ? e->n_reply : REPLIES_REMEMBERED;
+    uint32_t n =
+        e->replies->n_recent < REPLIES_REMEMBERED ? e->replies->n_recent : REPLIES_REMEMBERED;
     struct sw_str id = sw_json_text(body, "id");
     uint64_t key;
 
@@ -508,10 +508,10 @@ static bool is_repeated(struct sw_engine *e, const struct sw_json *body)
         return false;
     key = sw_event_key(&e->registry, sw_json_text(body, "gateway"), id);
     for (uint32_t i = 0; i < n; i++) {
-        if (e->reply[i] == key)
+        if (e->replies->recent[i] == key)
             return true;
     }
-    e->reply[e->n_reply++ % REPLIES_REMEMBERED] = key;
+    e->replies->recent[e->replies->n_recent++ % REPLIES_REMEMBERED] = key;
     return false;
 }
 

@@ -1,7 +1,6 @@
 /* meant.c - which cases a text from a phone is about: what it names, what the phone was sent last,
  * what alone waits for a word. Nobody answers for what they were not told of. */
-#include "engine/replies/parse.h"
-#include "engine/rooms.h"
+#include "engine/replies/replies_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
@@ -12,33 +11,14 @@ uint32_t sw_answerable_at(const struct sw_answerable *a, uint32_t i)
     return UINT32_MAX - (uint32_t)a->at[i].who;
 }
 
-/* The told cadre of the case who has this phone; SW_NONE: it was never told to it, or not any
- * more: who has left has no say and learns nothing. */
-uint32_t sw_told_by_phone(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
-{
-    const struct sw_notice *at = e->notices.at;
-    uint32_t first = SW_NONE;
-
-    for (uint32_t i = c->notices; i != SW_NONE; i = at[i].next) {
-        if (!at[i].answers || e->registry.cadre[at[i].to].phone != phone ||
-            !sw_has_charge(e, c, at[i].to))
-            continue;
-        /* An informant who is also the cadre speaks as the cadre once the visit is ordered. */
-        if (sw_case_is_asking(e, c) || (at[i].knows && !at[i].only_asked))
-            return at[i].to;
-        first = first == SW_NONE ? at[i].to : first;
-    }
-    return first;
-}
-
 /* Something about the case was sent to this phone: what a told history left open may be nobody's
  * news yet. */
 static bool has_heard(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
 {
-    const struct sw_notice *at = e->notices.at;
+    for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
+        const struct sw_notice *n = sw_notice_get(e, i);
 
-    for (uint32_t i = c->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].knows && (at[i].to & TEAM_BIT) == 0 && e->registry.cadre[at[i].to].phone == phone)
+        if (n->knows && (n->to & TEAM_BIT) == 0 && e->registry.cadre[n->to].phone == phone)
             return true;
     }
     return false;
@@ -58,14 +38,14 @@ static bool is_waiting(const struct sw_engine *e, const struct sw_case *c, uint3
 
 struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone)
 {
-    const struct sw_notice *at = e->notices.at;
     struct sw_answerable a = {.at = NULL};
     size_t cap = 0;
 
     for (uint32_t cadre = e->registry.cadre_of_phone[phone]; cadre != SW_NONE;
          cadre = e->registry.cadre[cadre].next_same_phone) {
-        for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = at[i].next_to) {
-            uint32_t index = at[i].answers ? at[i].index : SW_NONE;
+        for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = sw_notice_get(e, i)->next_to) {
+            const struct sw_notice *n = sw_notice_get(e, i);
+            uint32_t index = n->answers ? n->index : SW_NONE;
             const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
             bool waits;
 
@@ -119,11 +99,13 @@ static bool may_answer(const struct sw_engine *e, uint32_t index, uint32_t phone
 /* What the last text was about that this phone was sent and may answer: its cases; how many. */
 uint32_t sw_sent_last(const struct sw_engine *e, uint32_t phone, uint8_t event, uint32_t *index)
 {
+    uint32_t n_sent;
+    const struct sw_sent *sent = sw_sent_list(e, &n_sent);
     int64_t id = 0;
     uint32_t n = 0;
 
-    for (uint32_t i = e->sent.n; i-- > 0 && (n == 0 || e->sent.at[i].id == id);) {
-        const struct sw_sent *m = &e->sent.at[i];
+    for (uint32_t i = n_sent; i-- > 0 && (n == 0 || sent[i].id == id);) {
+        const struct sw_sent *m = &sent[i];
 
         if (m->phone != phone || m->index == SW_NONE || n == MEANT_MAX ||
             !may_answer(e, m->index, phone, event))

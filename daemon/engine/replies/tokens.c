@@ -344,3 +344,14 @@ void sw_parts_read(struct sw_arena *arena, struct sw_written *r)
     for (size_t at = 0; at < r->s.n;)
         at = add_part(r, at);
 }
+
+bool sw_has_word(struct sw_str text, const char *words)
+{
+    struct sw_str all = sw_str(words), word;
+
+    while (text.n > 0 && sw_str_split(&all, ' ', &word)) {
+        if (word.n > 0 && memmem(text.p, text.n, word.p, word.n) != NULL)
+            return true;
+    }
+    return false;
+}

@@ -4,8 +4,7 @@
  *
  * Anybody can write to a gateway, so each kind of text has a capacity of its own and cannot push
  * out another kind. Reports and calls for help stay until a person has dealt with them. */
-#include "engine/replies/parse.h"
-#include "engine/rooms.h"
+#include "engine/replies/replies_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 
@@ -28,10 +27,10 @@ static const struct quota *const quota_of[] = {
 
 void sw_letter_drop(struct sw_engine *e, uint32_t position)
 {
-    struct sw_letter *u = &e->letters.at[position];
+    struct sw_letter *u = &e->replies->unhandled.at[position];
 
     sw_put_row(e, &sw_letter_table, u, 0, true);
-    memmove(u, u + 1, (--e->letters.n - position) * sizeof(*u));
+    memmove(u, u + 1, (--e->replies->unhandled.n - position) * sizeof(*u));
 }
 
 enum sw_letter_why sw_stranger_why(struct sw_arena *arena, const struct sw_ruleset *rs,
@@ -51,12 +50,12 @@ static bool find_room(const struct sw_engine *e, struct sw_str phone, const stru
     uint32_t all = 0, oldest = SW_NONE;
     uint32_t theirs = 0, their_oldest = SW_NONE;
 
-    for (uint32_t i = e->letters.n; i-- > 0;) {
-        if (quota_of[e->letters.at[i].why] != q)
+    for (uint32_t i = e->replies->unhandled.n; i-- > 0;) {
+        if (quota_of[e->replies->unhandled.at[i].why] != q)
             continue;
         all++;
         oldest = i;
-        if (sw_str_is(phone, e->letters.at[i].phone)) {
+        if (sw_str_is(phone, e->replies->unhandled.at[i].phone)) {
             theirs++;
             their_oldest = i;
         }
@@ -80,24 +79,24 @@ bool sw_letter_add(struct sw_engine *e, struct sw_str phone, struct sw_str text,
     uint32_t replaced;
     bool fits = find_room(e, phone, quota_of[why], &replaced);
 
-    e->letters_dropped += replaced != SW_NONE;
+    e->replies->dropped += replaced != SW_NONE;
     if (!fits)
         return false;
     if (replaced != SW_NONE)
         sw_letter_drop(e, replaced);
-    u.number = ++e->last_letter;
+    u.number = ++e->replies->last_number;
     sw_utf8_copy(u.phone, sizeof(u.phone), phone);
     snprintf(u.text, sizeof(u.text), "%.*s", SW_STR_ARG(begin));
-    *SW_ADD(e->letters) = u;
+    *SW_ADD(e->replies->unhandled) = u;
     sw_touch(e, KEPT_LETTER, u.number);
     return true;
 }
 
 bool sw_letter_is_listed(const struct sw_engine *e, struct sw_str phone, struct sw_str text)
 {
-    for (uint32_t i = 0; i < e->letters.n; i++) {
-        if (sw_str_is(phone, e->letters.at[i].phone) &&
-            sw_str_is(sw_utf8_prefix(text, LETTER_CHARACTERS), e->letters.at[i].text))
+    for (uint32_t i = 0; i < e->replies->unhandled.n; i++) {
+        if (sw_str_is(phone, e->replies->unhandled.at[i].phone) &&
+            sw_str_is(sw_utf8_prefix(text, LETTER_CHARACTERS), e->replies->unhandled.at[i].text))
             return true;
     }
     return false;
@@ -105,17 +104,19 @@ bool sw_letter_is_listed(const struct sw_engine *e, struct sw_str phone, struct 
 
 void sw_letters_settle(struct sw_engine *e, struct sw_str phone)
 {
-    for (uint32_t i = e->letters.n; i-- > 0;) {
-        if (quota_of[e->letters.at[i].why] == &answers && sw_str_is(phone, e->letters.at[i].phone))
+    for (uint32_t i = e->replies->unhandled.n; i-- > 0;) {
+        if (quota_of[e->replies->unhandled.at[i].why] == &answers &&
+            sw_str_is(phone, e->replies->unhandled.at[i].phone))
             sw_letter_drop(e, i);
     }
 }
 
 void sw_letters_pass_day(struct sw_engine *e)
 {
-    for (uint32_t i = e->letters.n; i-- > 0;) {
-        if (quota_of[e->letters.at[i].why]->expires &&
-            sw_zone_day(e->rules->schema->zone, e->letters.at[i].at) < e->today - LETTER_DAYS)
+    for (uint32_t i = e->replies->unhandled.n; i-- > 0;) {
+        if (quota_of[e->replies->unhandled.at[i].why]->expires &&
+            sw_zone_day(e->rules->schema->zone, e->replies->unhandled.at[i].at) <
+                e->today - LETTER_DAYS)
             sw_letter_drop(e, i);
     }
 }
@@ -129,8 +130,8 @@ uint32_t sw_letter_of(struct sw_engine *e, const struct sw_envelope *env)
     e->ctx.why = sw_act_read(env, "reply", UINT32_MAX, &number, &by, &reason, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_NONE;
-    for (uint32_t i = 0; i < e->letters.n; i++) {
-        if (e->letters.at[i].number == number + 1)
+    for (uint32_t i = 0; i < e->replies->unhandled.n; i++) {
+        if (e->replies->unhandled.at[i].number == number + 1)
             return i;
     }
     (void)sw_refuse(e, SW_REFUSED_CONFLICT, _("nobody waits for an answer to it any more"));
@@ -149,7 +150,7 @@ enum sw_verdict sw_letter_apply(struct sw_engine *e, const struct sw_envelope *e
 
 struct sw_reply_counts sw_engine_replies(const struct sw_engine *e)
 {
-    return (struct sw_reply_counts){e->letters.n, e->letters_dropped};
+    return (struct sw_reply_counts){e->replies->unhandled.n, e->replies->dropped};
 }
 
 /* ---- rows ---------------------------------------------------------------------------------- */
@@ -165,16 +166,16 @@ static const struct sw_member letter_columns[] = {
 
 static void keep_letter(struct sw_engine *e, uint64_t number)
 {
-    for (uint32_t i = 0; i < e->letters.n; i++) {
-        if (e->letters.at[i].number == number)
-            sw_put_row(e, &sw_letter_table, &e->letters.at[i], 0, false);
+    for (uint32_t i = 0; i < e->replies->unhandled.n; i++) {
+        if (e->replies->unhandled.at[i].number == number)
+            sw_put_row(e, &sw_letter_table, &e->replies->unhandled.at[i], 0, false);
     }
 }
 
 static bool take_letter(struct sw_engine *e, void *object, uint64_t which)
 {
     (void)which;
-    *SW_ADD(e->letters) = *(const struct sw_letter *)object;
+    *SW_ADD(e->replies->unhandled) = *(const struct sw_letter *)object;
     return true;
 }
 

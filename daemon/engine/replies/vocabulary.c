@@ -5,7 +5,7 @@
  * that is a common surname (王, 高, 周) or forms nicknames (老, 小, 阿, 子, 头), nor 家, 户, 那, 也
  * or 另. The few surnames that are everyday words (钱, 万) do not count at the start of a clause.
  * A county adds its own words under `words:` in cases.yaml. Blanks separate the words. */
-#include "mentions.h"
+#include "engine/replies/replies_internal.h"
 
 static const char *const ordinary[] = {
     /* Function words and numerals. */

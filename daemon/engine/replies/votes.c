@@ -6,25 +6,8 @@
  *                               "3", "没有"     all of them cope
  *
  * People answer days later, when others have decided some of it and newer questions have come. */
-#include "engine/replies/parse.h"
-#include "engine/rooms.h"
+#include "engine/replies/replies_internal.h"
 #include <shouwang/base/utf8.h>
-
-const struct sw_asked *sw_voice_by_phone(const struct sw_engine *e, uint32_t index, uint32_t phone)
-{
-    const struct sw_case *c = sw_case_at(e, index);
-    uint32_t cadre = c->voice[0].cadre == SW_NONE ? SW_NONE : sw_told_by_phone(e, c, phone);
-    const struct sw_asked *voice = sw_voice_of(c, cadre);
-    const struct sw_notice *n = voice == NULL ? NULL : sw_notice_of(e, cadre, index);
-
-    if (n == NULL || sw_case_is_asking(e, c) ||
-        (n->kind == NOTICE_QUESTION && voice->said <= VOICE_LATE))
-        return voice;
-    return n->sent == 0 && (n->kind == NOTICE_QUESTION || n->kind == NOTICE_WITHDRAWN ||
-                            (n->kind == NOTICE_ALERT && n->waits != SETTLED))
-               ? voice
-               : NULL;
-}
 
 bool sw_owes_voice(const struct sw_engine *e, uint32_t index, uint32_t phone)
 {
@@ -44,36 +27,26 @@ bool sw_is_voice(const struct sw_engine *e, uint32_t index, uint32_t phone, stru
             !sw_has_word(text, "去过 去了 看过 看了 入户"));
 }
 
-bool sw_has_word(struct sw_str text, const char *words)
+/* Stores the cases of the message with this id in `index`, and returns their number. */
+static uint32_t sent_with(const struct sw_engine *e, int64_t id, uint32_t *index)
 {
-    struct sw_str all = sw_str(words), word;
-
-    while (text.n > 0 && sw_str_split(&all, ' ', &word)) {
-        if (word.n > 0 && memmem(text.p, text.n, word.p, word.n) != NULL)
-            return true;
-    }
-    return false;
-}
-
-/* The cases of the text that this entry of what was sent belongs to; how many. */
-static uint32_t sent_with(const struct sw_engine *e, uint32_t entry, uint32_t *index)
-{
-    int64_t id = e->sent.at[entry].id;
+    const struct sw_sent *s;
     uint32_t n = 0;
 
-    for (uint32_t i = sw_sent_find(e, id); i < e->sent.n && e->sent.at[i].id == id && n < MEANT_MAX;
-         i++)
-        index[n++] = e->sent.at[i].index;
+    while (n < MEANT_MAX && (s = sw_sent_at(e, id, n)) != NULL)
+        index[n++] = s->index;
     return n;
 }
 
 uint32_t sw_question_owed(const struct sw_engine *e, uint32_t phone, uint32_t *index)
 {
-    for (uint32_t i = e->sent.n; i-- > 0 && e->today - e->sent.at[i].day <= VOICE_DAYS;) {
-        const struct sw_sent *m = &e->sent.at[i];
+    uint32_t n_sent;
+    const struct sw_sent *sent = sw_sent_list(e, &n_sent);
+    for (uint32_t i = n_sent; i-- > 0 && e->today - sent[i].day <= VOICE_DAYS;) {
+        const struct sw_sent *m = &sent[i];
 
         if (m->phone == phone && m->index != SW_NONE && sw_owes_voice(e, m->index, phone))
-            return sent_with(e, i, index);
+            return sent_with(e, m->id, index);
     }
     return 0;
 }
@@ -82,6 +55,8 @@ uint32_t sw_question_owed(const struct sw_engine *e, uint32_t phone, uint32_t *i
 static uint32_t asked_with(const struct sw_engine *e, uint32_t phone, int64_t number,
                            uint32_t *index)
 {
+    uint32_t n_sent;
+    const struct sw_sent *sent = sw_sent_list(e, &n_sent);
     uint32_t about = sw_case_find(e, number);
     uint32_t first = SW_NONE;
     sw_day opened;
@@ -89,11 +64,11 @@ static uint32_t asked_with(const struct sw_engine *e, uint32_t phone, int64_t nu
     if (about == SW_NONE || sw_voice_by_phone(e, about, phone) == NULL)
         return 0;
     opened = sw_zone_day(e->rules->schema->zone, sw_case_at(e, about)->opened);
-    for (uint32_t i = e->sent.n; i-- > 0 && e->sent.at[i].day >= opened;) {
-        if (e->sent.at[i].phone == phone && e->sent.at[i].index == about)
+    for (uint32_t i = n_sent; i-- > 0 && sent[i].day >= opened;) {
+        if (sent[i].phone == phone && sent[i].index == about)
             first = i;
     }
-    return first == SW_NONE ? 0 : sent_with(e, first, index);
+    return first == SW_NONE ? 0 : sent_with(e, sent[first].id, index);
 }
 
 static bool is_named(const struct sw_said *said, size_t n, int64_t number)
@@ -122,7 +97,7 @@ static struct sw_said unnamed(struct sw_engine *e, uint32_t index, struct sw_str
 static bool was_warned(const struct sw_engine *e, uint32_t index, uint32_t phone)
 {
     const struct sw_notice *n =
-        sw_notice_of(e, sw_told_by_phone(e, sw_case_at(e, index), phone), index);
+        sw_notice_find(e, sw_told_by_phone(e, sw_case_at(e, index), phone), index);
 
     return n != NULL && n->rest_copes;
 }

@@ -1,5 +1,6 @@
 /* walk.c - copies fields, arrays and containers to and from a snapshot. */
 #include "engine/state/walk.h"
+#include <shouwang/base/hash.h>
 #include <shouwang/base/mem.h>
 
 void sw_walk_bytes(struct sw_walk *w, void *p, size_t n)
@@ -60,4 +61,27 @@ void sw_walk_text(struct sw_walk *w, char **text)
     if (w->put == NULL)
         *text = w->good && length > 0 ? sw_calloc(1, (size_t)length + 1) : NULL;
     sw_walk_bytes(w, *text, length);
+}
+
+void sw_fold(uint64_t *digest, const void *p, size_t n)
+{
+    struct sw_hash_key key = {*digest, n};
+
+    *digest = sw_siphash(key, p, n);
+}
+
+void sw_fold_history(uint64_t *digest, const struct sw_history *h)
+{
+    uint32_t length = sw_history_length(h);
+
+    sw_fold(digest, &length, sizeof(length));
+    if (length > 0)
+        sw_fold(digest, sw_history_records(h), length);
+}
+
+void sw_fold_text(uint64_t *digest, const struct sw_registry *r, uint32_t text)
+{
+    struct sw_str s = sw_registry_text(r, text);
+
+    sw_fold(digest, s.p, s.n);
 }

@@ -9,7 +9,7 @@
 
 #include <shouwang/base/heap.h>
 #include <shouwang/base/intern.h>
-#include <shouwang/model/history.h>
+#include <shouwang/model/registry.h>
 
 /* A snapshot that is being saved (`put` is set) or loaded (`put` is NULL and `get` is set). */
 struct sw_walk {
@@ -36,5 +36,15 @@ void sw_walk_text(struct sw_walk *w, char **text);
 #define WALK_FIELD(w, x)             sw_walk_bytes((w), &(x), sizeof(x))
 #define WALK_ARRAY(w, p, count, cap) ((p) = sw_walk_array((w), (p), (count), sizeof(*(p)), &(cap)))
 #define WALK_ROWS(w, rows)           (WALK_FIELD(w, (rows).n), WALK_ARRAY(w, (rows).at, (rows).n, (rows).cap))
+
+/* Mixes the `n` bytes at `p` into a digest of the engine's state. */
+void sw_fold(uint64_t *digest, const void *p, size_t n);
+/* Mixes the records of a history into the digest. */
+void sw_fold_history(uint64_t *digest, const struct sw_history *h);
+/* Mixes a text of the register into the digest by its content. The id itself would differ after a
+ * restart, because decisions add texts as well. */
+void sw_fold_text(uint64_t *digest, const struct sw_registry *r, uint32_t text);
+
+#define FOLD(digest, p, count) sw_fold((digest), (p), (count) * sizeof(*(p)))
 
 #endif

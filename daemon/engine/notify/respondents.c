@@ -1,0 +1,49 @@
+/* respondents.c - finds out in which capacity a phone answers for a case.
+ *
+ * Several cadres can share one phone, and one person can be both an informant and the owner of a
+ * case. The notices record which messages each of them was sent, and that decides. */
+#include "engine/notify/notify_internal.h"
+
+uint32_t sw_told_by_phone(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
+{
+    const struct sw_notice *at = e->notify->notices.at;
+    uint32_t first = SW_NONE;
+
+    for (uint32_t i = c->notices; i != SW_NONE; i = at[i].next) {
+        if (!at[i].answers || e->registry.cadre[at[i].to].phone != phone ||
+            !sw_has_charge(e, c, at[i].to))
+            continue;
+        /* An informant who is also the cadre speaks as the cadre once the visit is ordered. */
+        if (sw_case_is_asking(e, c) || (at[i].knows && !at[i].only_asked))
+            return at[i].to;
+        first = first == SW_NONE ? at[i].to : first;
+    }
+    return first;
+}
+
+const struct sw_asked *sw_voice_by_phone(const struct sw_engine *e, uint32_t index, uint32_t phone)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    uint32_t cadre = c->voice[0].cadre == SW_NONE ? SW_NONE : sw_told_by_phone(e, c, phone);
+    const struct sw_asked *voice = sw_voice_of(c, cadre);
+    const struct sw_notice *n = voice == NULL ? NULL : sw_notice_of(e, cadre, index);
+
+    if (n == NULL || sw_case_is_asking(e, c) ||
+        (n->kind == NOTICE_QUESTION && voice->said <= VOICE_LATE))
+        return voice;
+    return n->sent == 0 && (n->kind == NOTICE_QUESTION || n->kind == NOTICE_WITHDRAWN ||
+                            (n->kind == NOTICE_ALERT && n->waits != SETTLED))
+               ? voice
+               : NULL;
+}
+
+uint8_t sw_dialogue_stage(struct sw_engine *e, uint32_t cadre)
+{
+    return sw_receiver_of(e, cadre)->asked_back;
+}
+
+void sw_dialogue_set_stage(struct sw_engine *e, uint32_t cadre, uint8_t stage)
+{
+    sw_touch(e, KEPT_RECEIVER, cadre);
+    sw_receiver_of(e, cadre)->asked_back = stage;
+}

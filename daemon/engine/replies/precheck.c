@@ -1,0 +1,56 @@
+/* precheck.c - checks a reply or a delivery report from a gateway before it is written to the log.
+ *
+ * Anyone can send a text to a gateway, and gateways repeat their reports. Inputs that would change
+ * nothing are turned away here, so that they cannot fill the log. */
+#include "engine/replies/replies_internal.h"
+#include <shouwang/base/i18n.h>
+#include <shouwang/base/pseudonym.h>
+#include <shouwang/base/utf8.h>
+
+static enum sw_verdict expects_reply(const struct sw_engine *e, struct sw_arena *arena,
+                                     const struct sw_json *reply, enum sw_refusal *why,
+                                     struct sw_err *err)
+{
+    struct sw_str from = sw_json_text(reply, "from");
+    char phone[SW_PHONE_SIZE];
+
+    if (sw_phone_read(from, phone) && sw_registry_phone(&e->registry, sw_str(phone)) != SW_NONE)
+        return SW_VERDICT_ACCEPTED;
+    if (sw_veil_is_token(from) &&
+        sw_letters_have_room(e, from,
+                             sw_stranger_why(arena, e->rules, sw_json_text(reply, "text"))))
+        return SW_VERDICT_ACCEPTED;
+    *why = SW_REFUSED_UNKNOWN_SUBJECT;
+    sw_fail(err, SW_ENOTFOUND, _("%.*s is no phone of a cadre, or the county has enough to read"),
+            SW_STR_ARG(from));
+    return SW_VERDICT_REJECTED;
+}
+
+/* Gives the reason for an entry or an answer that delivery/inbound.c could not read. */
+static enum sw_verdict refuse_unread(const struct sw_json *input, enum sw_refusal *why,
+                                     struct sw_err *err)
+{
+    *why = SW_REFUSED_ENVELOPE;
+    sw_fail(err, SW_EINVALID, _("gateway %.*s sent something that could not be read: %.*s"),
+            SW_STR_ARG(sw_json_text(input, "gateway")), SW_STR_ARG(sw_json_text(input, "unread")));
+    return SW_VERDICT_REJECTED;
+}
+
+enum sw_verdict sw_engine_expects(const struct sw_engine *e, enum sw_input_kind kind,
+                                  struct sw_str body, enum sw_refusal *why, struct sw_err *err)
+{
+    enum sw_verdict verdict = SW_VERDICT_ACCEPTED;
+    struct sw_arena arena = {0};
+    struct sw_json *v;
+
+    if (sw_json_parse(&arena, body, &v, err) != SW_OK)
+        verdict = SW_VERDICT_ACCEPTED; /* applying it says what is wrong */
+    else if (sw_json_get(v, "unread") != NULL)
+        verdict = refuse_unread(v, why, err);
+    else if (kind == SW_IN_REPLY)
+        verdict = expects_reply(e, &arena, v, why, err);
+    else if (kind == SW_IN_FATE && sw_delivery_report_is_repeat(e, v))
+        verdict = SW_VERDICT_DUPLICATE;
+    sw_arena_free(&arena);
+    return verdict;
+}

@@ -1,0 +1,79 @@
+/* replies.h - the replies module, as the later stages and the engine root see it.
+ *
+ * The module reads the text messages that people send back, and turns them into answers on cases.
+ * A reply that it cannot handle goes on a list for a person to read. Its state is private
+ * (replies_internal.h). See README.md in this folder. */
+#ifndef ENGINE_REPLIES_H
+#define ENGINE_REPLIES_H
+
+#include "engine/notify/notify.h"
+
+struct sw_replies;
+
+/* The event types of the commands about unhandled replies. */
+#define SW_REPLY_DONE  "reply.done"
+#define SW_REPLY_PLACE "reply.place"
+
+/* The reason why a person has to read a reply. */
+enum sw_letter_why {
+    LETTER_UNCLEAR,  /* a cadre's reply was not understood */
+    LETTER_REFUSED,  /* a cadre's answer was understood, but the case could not accept it */
+    LETTER_OTHER,    /* the reply may be about a family that is not among the sender's cases */
+    LETTER_LEAD,     /* it names one other household; the sender was asked to confirm a lead */
+    LETTER_STRANGER, /* it came from a number that belongs to no cadre */
+    LETTER_HELP      /* it came from such a number and reads like a call for help */
+};
+
+/* The names of enum sw_letter_why in rows and lists, ending with NULL. */
+extern const char *const sw_letter_words[];
+
+enum { LETTER_CHARACTERS = 100 };
+
+/* An unhandled reply: a text message that a person has to read. */
+struct sw_letter {
+    sw_time at;
+    uint32_t number; /* the N of reply/N in commands; increases with each listed reply */
+    uint8_t why;     /* enum sw_letter_why */
+    char phone[40];  /* a cadre's number, or the pseudonym of any other number */
+    char text[LETTER_CHARACTERS * 4 + 1]; /* the first LETTER_CHARACTERS characters, in UTF-8 */
+};
+
+/* Applies a text message from a phone (SW_IN_REPLY). Returns SW_VERDICT_DUPLICATE if the gateway
+ * has delivered the same message id recently, and refuses a body that is not JSON. */
+enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in);
+/* Applies "reply.done", which takes a reply off the list. Refuses a reply that is not listed. */
+enum sw_verdict sw_letter_apply(struct sw_engine *e, const struct sw_envelope *env);
+/* Applies "reply.place": a listed reply becomes a report about the household that a clerk names,
+ * and leaves the list. The command is refused, and changes nothing, if the reply, household or kind
+ * is unknown, or if the report would leave the household without an active case. */
+enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *env);
+/* Deletes unhandled replies after 30 days, except reports and calls for help. Call it daily. */
+void sw_letters_pass_day(struct sw_engine *e);
+/* Returns the number of unhandled replies. */
+uint32_t sw_n_unhandled(const struct sw_engine *e);
+/* Returns unhandled reply `i`, counting from the oldest. The pointer is valid until the list
+ * changes. */
+const struct sw_letter *sw_unhandled_get(const struct sw_engine *e, uint32_t i);
+
+/* ---- the module's state, for the engine root (module.c) ------------------------------------- */
+
+/* The persisted table of unhandled replies. */
+extern const struct sw_table sw_letter_table;
+
+/* Returns an empty module. Free it with sw_replies_free(). */
+struct sw_replies *sw_replies_new(void);
+/* Frees the module and everything it owns. */
+void sw_replies_free(struct sw_replies *m);
+/* Copies the highest number given to an unhandled reply out of the `county` row if `is_load`, and
+ * into the row otherwise. */
+void sw_replies_copy_county_row(struct sw_replies *m, struct sw_county_row *row, bool is_load);
+/* Writes the row of every unhandled reply to the current effects. */
+void sw_replies_persist_all(struct sw_engine *e);
+/* Empties the list of unhandled replies, before it is loaded from the store. */
+void sw_replies_clear(struct sw_engine *e);
+/* Writes the module to a snapshot, or reads an empty module from one. */
+void sw_replies_walk(struct sw_walk *w, struct sw_replies *m);
+/* Mixes the state that a replay of the log rebuilds, the ids of recent replies, into *digest. */
+void sw_replies_fold(uint64_t *digest, const struct sw_engine *e);
+
+#endif

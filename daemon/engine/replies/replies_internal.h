@@ -1,0 +1,182 @@
+/* replies_internal.h - the state of the replies module, and the functions that its files share.
+ *
+ * Only files in replies/ include this header. As in notify/notify.h, `index` is the position of a
+ * case in the engine's case array, and a numeric `phone` is the text id of a cadre's number. */
+#ifndef ENGINE_REPLIES_INTERNAL_H
+#define ENGINE_REPLIES_INTERNAL_H
+
+#include "engine/replies/parse.h"
+#include "engine/replies/replies.h"
+#include "engine/rooms.h"
+
+enum { REPLIES_REMEMBERED = 4096 };
+
+struct sw_replies {
+    SW_ROWS(struct sw_letter) unhandled; /* the oldest first */
+    uint32_t last_number;                /* the highest number given to an unhandled reply */
+    uint64_t dropped; /* replies lost to a full list since the daemon started; not persisted */
+    uint64_t recent[REPLIES_REMEMBERED]; /* a ring of the keys of recent replies, to find repeats */
+    uint32_t n_recent;                   /* the number of keys ever put into the ring */
+};
+
+/* ---- unhandled.c ---------------------------------------------------------------------------- */
+
+/* Checks whether an unhandled reply is a cadre's report about another family. */
+static inline bool sw_letter_is_report(const struct sw_letter *u)
+{
+    return u->why == LETTER_OTHER || u->why == LETTER_LEAD;
+}
+
+/* Classifies a text from an unknown number: LETTER_HELP for a call for help, and LETTER_STRANGER
+ * for anything else. `arena` is used as scratch memory. */
+enum sw_letter_why sw_stranger_why(struct sw_arena *arena, const struct sw_ruleset *rs,
+                                   struct sw_str text);
+/* Checks whether sw_letter_add() would list another reply of this phone and kind. */
+bool sw_letters_have_room(const struct sw_engine *e, struct sw_str phone, enum sw_letter_why why);
+/* Lists a copy of a reply, dropping an older one of its kind if the quota allows that. Returns
+ * false if the list is full and the reply was not added. */
+bool sw_letter_add(struct sw_engine *e, struct sw_str phone, struct sw_str text,
+                   enum sw_letter_why why);
+/* Checks whether this text from this phone is on the list already. */
+bool sw_letter_is_listed(const struct sw_engine *e, struct sw_str phone, struct sw_str text);
+/* Removes the reply at `position` from the list and deletes its row. */
+void sw_letter_drop(struct sw_engine *e, uint32_t position);
+/* Returns the position of the reply/NUMBER that a command is about. Returns SW_NONE, with the
+ * input's refusal set, if the command is malformed or the reply is not listed. */
+uint32_t sw_letter_of(struct sw_engine *e, const struct sw_envelope *env);
+/* Removes the phone's unclear and refused replies after a clear answer. Reports stay listed. */
+void sw_letters_settle(struct sw_engine *e, struct sw_str phone);
+
+/* ---- resolve_case.c ------------------------------------------------------------------------- */
+
+/* The most cases that one answer can refer to. Every `index` array below must have this size. */
+enum { MEANT_MAX = 64 };
+
+/* The open cases that a phone may answer for. Those that wait for its answer come first. Within
+ * each of the two groups the newest comes first, because the sender has read about it last. */
+struct sw_answerable {
+    struct sw_due *at; /* read it with sw_answerable_at() */
+    uint32_t waiting, others;
+};
+
+/* Returns the open cases that the phone may answer for. The caller must free() the member `at`. */
+struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone);
+/* Returns the index of the case at position `i` of the list. */
+uint32_t sw_answerable_at(const struct sw_answerable *a, uint32_t i);
+/* Returns the index of the case with this number, or SW_NONE if there is no such case or the phone
+ * may not answer for it. */
+uint32_t sw_case_of_phone(const struct sw_engine *e, int64_t number, uint32_t phone);
+/* Finds the last message to the phone about a case that it may still answer with `event`
+ * (CASE_EVENTS if the answer is not known yet). Stores those cases of the message in `index` and
+ * returns their number, which is 0 if there is no such message. */
+uint32_t sw_sent_last(const struct sw_engine *e, uint32_t phone, uint8_t event, uint32_t *index);
+/* Finds the cases that an answer without a case number refers to. Stores them in `index` and
+ * returns their number, or 0 if the answer is ambiguous. */
+uint32_t sw_meant(const struct sw_engine *e, const struct sw_said *said, uint32_t phone,
+                  const struct sw_answerable *found, uint32_t *index);
+/* Stores in `index` those of the answer's numbered cases that the phone may answer for, and returns
+ * their number. */
+uint32_t sw_named(const struct sw_engine *e, const struct sw_said *said, uint32_t phone,
+                  uint32_t *index);
+/* Guesses the case of an answer that could not be resolved: the only candidate whose number differs
+ * by a typing error or, if the answer has no number, the only candidate. Returns SW_NONE if there
+ * is no single guess. */
+uint32_t sw_likeliest(const struct sw_engine *e, const struct sw_said *said,
+                      const struct sw_answerable *found);
+
+/* ---- family_names.c ------------------------------------------------------------------------- */
+
+/* The `n` cases that a sender was notified of. The first `waiting` of them wait for an answer. */
+struct sw_families {
+    const uint32_t *index;
+    size_t waiting, n;
+};
+
+/* Returns the text with case numbers in place of the surnames, household numbers and counts
+ * ("三户") that refer to these families. A text that has one of their case numbers is returned
+ * unchanged. *unsure is set if a surname fits several of them. */
+struct sw_str sw_families_called(struct sw_engine *e, struct sw_str text,
+                                 const struct sw_families *known, bool *unsure);
+
+/* ---- votes.c -------------------------------------------------------------------------------- */
+
+/* Checks whether the phone was asked a question about the case and has not answered it. */
+bool sw_owes_voice(const struct sw_engine *e, uint32_t index, uint32_t phone);
+/* Checks whether a reply is an informant's vote and not the result of a visit. It is also a vote if
+ * it uses the words of the question and crossed with an alert sent within the last day. */
+bool sw_is_voice(const struct sw_engine *e, uint32_t index, uint32_t phone, struct sw_str text);
+/* Finds the last recent message to the phone about a case for which its vote is outstanding. Stores
+ * all cases of that message in `index` (MEANT_MAX entries) and returns their number, or 0. */
+uint32_t sw_question_owed(const struct sw_engine *e, uint32_t phone, uint32_t *index);
+/* Returns a normalised text with a digit in place of "没有" or "说不准", if the phone was last sent
+ * a question. A closing "其他没事" ("the others are fine") is removed and sets *rest_copes. */
+struct sw_str sw_voice_in_digits(struct sw_engine *e, uint32_t phone, struct sw_str text,
+                                 bool *rest_copes);
+/* Checks whether each of the `n` answers only names a case, or says that it needs help. */
+bool sw_picks_families(const struct sw_said *said, size_t n);
+/* Completes `n` answers that pick families out of a bundled question; the array must have SAID_MAX
+ * entries. The other families count as coping only if the question said so, or the reply does
+ * (`rest_copes`). Returns the new number of answers. */
+size_t sw_complete_voices(struct sw_engine *e, uint32_t phone, struct sw_str text, bool rest_copes,
+                          struct sw_said *said, size_t n);
+
+/* ---- name_list.c ---------------------------------------------------------------------------- */
+
+/* Handles a reply that answers an open question to a village with a list of households. Each gets a
+ * family.named event, and the sender is asked about unknown or ambiguous names. Returns false if
+ * the reply is not such a list. */
+bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text);
+
+/* ---- vocabulary.c --------------------------------------------------------------------------- */
+
+/* The classes of known words. Where two words of the same length match, the later class wins. */
+enum sw_word_class {
+    WORD_ORDINARY,
+    WORD_MEMBER, /* a member of the household: "儿子" (son), but "儿子家" is another household */
+    WORD_TITLE,     /* the title of an official, which may follow a surname */
+    WORD_VERB,      /* a verb that may have any short word as its object: "养了蜜蜂" */
+    WORD_OPENER,    /* introduces a new person at the start of a clause: "有个…" (there is a) */
+    WORD_ELSEWHERE, /* points to another household: "另一" (another), "我家" (my family) */
+    WORD_CLASSES
+};
+
+/* For each class, strings of blank-separated words, ending with NULL. */
+extern const char *const *const sw_vocabulary[WORD_CLASSES];
+/* Characters that suggest a person or another household when they are not part of a known word. */
+extern const char sw_name_characters[];
+
+/* ---- mentions.c ----------------------------------------------------------------------------- */
+
+/* The families that a reply mentions. */
+struct sw_mentions {
+    bool has_other;      /* the text names another family, or has words that could be a name */
+    uint32_t households; /* the number of other registered households that the text names */
+    uint32_t household;  /* the first of those households, or SW_NONE */
+    bool are_namesakes;  /* those households share one name, or one ending of their number */
+    uint32_t
+        own[MEANT_MAX]; /* the sender's cases that the text names by name or household number */
+    uint32_t n_own;
+    bool has_case_number; /* the text has the number of one of the sender's cases */
+};
+
+/* Finds the families that a reply from a cadre's phone mentions. Registered households are looked
+ * for only where the sender works. Costs one pass over the households. */
+struct sw_mentions sw_mentions_find(struct sw_engine *e, uint32_t phone, struct sw_str text);
+
+/* ---- leads.c -------------------------------------------------------------------------------- */
+
+/* Whether the sender's previous reply was set aside because it may be about another family. */
+enum sw_aside {
+    ASIDE_NONE,
+    ASIDE_LAST,   /* it was, and our message about that is the last one the sender got */
+    ASIDE_CROSSED /* it was, but a message about a case has followed, which "是" (yes) may answer */
+};
+
+/* Lists a reply for a person to read, without changing any case, and informs the sender. Offers to
+ * report the household as a lead if the reply names exactly one registered household. */
+void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,
+                        const struct sw_mentions *m);
+/* Handles the confirmation of an offered lead. Returns false if the text is no confirmation. */
+bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text, enum sw_aside aside);
+
+#endif
