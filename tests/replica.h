@@ -35,6 +35,7 @@ static inline void replica_compare(struct replica *l, const struct sw_engine *li
         note("other facts after input %lld", (long long)lived->ctx.seq);
 }
 
+/* Checks whether any household or place has been evaluated. */
 static inline bool replica_has_hits(const struct sw_engine *e)
 {
     bool any = false;

@@ -19,6 +19,7 @@
 /* Weak, so that a test program made of several files has one count. */
 __attribute__((weak)) int tap_count, tap_failures;
 
+/* Prints the result of one check and returns `passed`. */
 static inline bool tap_result(bool passed, const char *file, int line, const char *what)
 {
     printf("%sok %d - %s\n", passed ? "" : "not ", ++tap_count, what);
@@ -30,6 +31,7 @@ static inline bool tap_result(bool passed, const char *file, int line, const cha
     return passed;
 }
 
+/* Checks that two integers are equal, and prints both if not. */
 static inline bool tap_int(int64_t got, int64_t want, const char *file, int line, const char *what)
 {
     if (tap_result(got == want, file, line, what))
@@ -38,6 +40,7 @@ static inline bool tap_int(int64_t got, int64_t want, const char *file, int line
     return false;
 }
 
+/* Prints a labelled string as TAP comment lines. */
 static inline void tap_text(const char *label, struct sw_str s)
 {
     printf("# %s \"", label);
@@ -46,6 +49,7 @@ static inline void tap_text(const char *label, struct sw_str s)
     printf("\"\n");
 }
 
+/* Checks that two strings are equal, and prints both if not. */
 static inline bool tap_str(struct sw_str got, struct sw_str want, const char *file, int line,
                            const char *what)
 {
@@ -86,6 +90,7 @@ struct tap_random {
 #define TAP_SLOW 1
 #endif
 
+/* Returns a generator seeded from $SEED or the clock, and prints the seed. */
 static inline struct tap_random tap_seed(void)
 {
     const char *given = getenv("SEED");
@@ -95,6 +100,7 @@ static inline struct tap_random tap_seed(void)
     return (struct tap_random){seed * UINT64_C(0x9e3779b97f4a7c15) + 1};
 }
 
+/* Returns 64 random bits. */
 static inline uint64_t tap_next(struct tap_random *r)
 {
     r->state ^= r->state >> 12;

@@ -5,6 +5,7 @@
 
 #include <shouwang/base/def.h>
 
-uint64_t allocs(void); /* Returns the number of allocations since the program started. */
+/* Returns the number of allocations since the program started. */
+uint64_t allocs(void);
 
 #endif

@@ -21,32 +21,44 @@ struct bench {
     size_t rounds;
 };
 
+/* Reads the settings from the arguments and the environment. Exits on a usage error. */
 struct bench bench_begin(int argc, char **argv);
 /* Returns the environment variable `name` as a number. The default is `full`, or `smoke` if
  * BENCH_SMOKE is set. */
 long bench_number(const char *name, long full, long smoke);
+/* Prints the message and exits with status 2 unless `good`. */
 void bench_must(bool good, const char *fmt, ...) SW_PRINTF(2, 3);
 
-double bench_now(void); /* Returns monotonic time in seconds, comparable between processes. */
-double bench_cpu(void); /* Returns the CPU time of this process in seconds. */
+/* Returns monotonic time in seconds, comparable between processes. */
+double bench_now(void);
+/* Returns the CPU time of this process in seconds. */
+double bench_cpu(void);
+/* Sleeps for that many seconds. */
 void bench_pause(double seconds);
 /* Flushes dirty pages, then waits up to 2 s for the machine to be three quarters idle for 0.3 s.
  * bench_noise() reports how often that failed. */
 void bench_wait_quiet(const struct bench *b);
+/* Prints a note if bench_wait_quiet() ever found the machine busy. */
 void bench_noise(void);
 
 /* Returns the median of `v` without modifying it. */
 double bench_median(const double *v, size_t n);
+/* Returns the percentile `p` (0 to 1) of `v` without modifying it. */
 double bench_percentile(const double *v, size_t n, double p);
 /* Prints a result row: the median of the per-round ratios ours / reference, or of `ours` itself if
  * `reference_values` is NULL. */
 void bench_row(int number, const char *measured, const char *reference, const double *ours,
                const double *reference_values, size_t rounds);
+/* Prints a note for row `number`. */
 void bench_note(int number, const char *fmt, ...) SW_PRINTF(2, 3);
 
+/* Returns a file's size in bytes, or 0 if it is missing. */
 double bench_file_size(const char *path);
-void bench_copy(const char *from, const char *to); /* Copies a folder. */
+/* Copies a folder. */
+void bench_copy(const char *from, const char *to);
+/* Removes a folder with its contents. */
 void bench_remove(const char *folder);
+/* Returns an unused TCP port of 127.0.0.1. */
 uint16_t bench_free_port(void);
 
 #endif

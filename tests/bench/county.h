@@ -20,9 +20,12 @@ struct county {
 
 /* Starts an empty county at noon on a November day. Takes ownership of `rules`. */
 void county_open(struct county *c, struct sw_ruleset *rules);
+/* Frees the county's engine. */
 void county_close(struct county *c);
-uint32_t county_below(struct county *c, uint32_t n); /* Returns a random number below `n`. */
+/* Returns a random number below `n`. */
+uint32_t county_below(struct county *c, uint32_t n);
 
+/* Applies one input to the engine. */
 void county_apply(struct county *c, enum sw_input_kind kind, struct sw_str body);
 /* Applies an event with its data, dated `day`. */
 void county_add_event(struct county *c, const char *type, const char *subject, sw_day day,
@@ -30,6 +33,7 @@ void county_add_event(struct county *c, const char *type, const char *subject, s
 /* Ticks until nothing is due. */
 void county_settle(struct county *c);
 
+/* Writes the area code of a village. */
 void county_village_code(char code[24], uint32_t village);
 /* Registers enough villages, with their teams, for that many households. */
 void county_villages(struct county *c, uint32_t households);

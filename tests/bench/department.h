@@ -8,9 +8,13 @@
 
 enum endpoint { ENDPOINT_LOCAL, ENDPOINT_SECURED, ENDPOINT_HTTP, ENDPOINTS };
 
+/* Connects to one endpoint of the service. `key` is a KEY_OF_… index. */
 struct department *department_open(const struct service *s, enum endpoint via, int key);
+/* Sends one event. */
 void department_send(struct department *d, struct sw_str event);
-void department_flush(struct department *d); /* Waits until every event is answered. */
+/* Waits until every event is answered. */
+void department_flush(struct department *d);
+/* Disconnects and frees `d`. */
 void department_close(struct department *d);
 
 struct waited {
@@ -26,7 +30,9 @@ struct slow {
     struct waited quiet, flooded;
 };
 
+/* Measures the slow feed alone, then keeps it running on a thread. */
 void slow_begin(struct slow *slow, const struct service *s);
+/* Stops the slow feed's thread and disconnects. */
 void slow_end(struct slow *slow);
 
 #endif

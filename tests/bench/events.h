@@ -9,6 +9,7 @@
 void events_villages(struct feed *f, uint32_t households);
 /* Registers the households first … first + n - 1. */
 void events_households(struct feed *f, uint32_t first, uint32_t n);
+/* Registers the persons of the households first … first + n - 1. */
 void events_persons(struct feed *f, uint32_t first, uint32_t n);
 
 enum { BILL_BYTES = 470, BILL_DAYS_MAX = 1090 /* schema.yaml retains bills for three years */ };
@@ -22,6 +23,7 @@ struct bills {
     uint32_t today;
 };
 
+/* Returns a generator of bills that are spread over the last `days` days. */
 struct bills bills_new(const char source[5], uint32_t days);
 /* Writes a bill of 100 to 300 yuan, which raises no alert. */
 void bills_small(struct bills *b, char out[BILL_BYTES], uint32_t household);
@@ -29,6 +31,7 @@ void bills_small(struct bills *b, char out[BILL_BYTES], uint32_t household);
 void events_other(struct feed *f, struct bills *b, uint32_t pass, uint32_t household);
 /* Writes a bill of 25 000 yuan dated today. A household's first one raises an alert. */
 void bills_large(struct bills *b, char out[BILL_BYTES], uint32_t household);
-uint32_t bills_below(struct bills *b, uint32_t n); /* Returns a random number below `n`. */
+/* Returns a random number below `n`. */
+uint32_t bills_below(struct bills *b, uint32_t n);
 
 #endif

@@ -15,13 +15,16 @@ struct feed_counts {
     uint64_t bytes; /* total size of the events sent */
 };
 
+/* Connects to the acknowledged endpoint on that port of 127.0.0.1. */
 struct feed *feed_open(uint16_t port);
 /* Returns a buffer of n bytes for the next event, which must be filled before the next call. Once a
  * message is full, sends it as soon as there is credit. */
 char *feed_event(struct feed *f, size_t n);
 /* Sends the remaining events and waits until all are answered. */
 void feed_flush(struct feed *f);
+/* Returns the counts so far, owned by `f`. */
 const struct feed_counts *feed_counts(const struct feed *f);
+/* Disconnects and frees `f`. */
 void feed_close(struct feed *f);
 
 #endif

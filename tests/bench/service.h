@@ -40,6 +40,7 @@ double service_memory(const struct service *s);
 struct service_work {
     double loop, writer, zmq, all;
 };
+/* Returns the daemon's CPU time so far. */
 struct service_work service_work(const struct service *s);
 
 #endif

@@ -46,6 +46,7 @@ static inline void county_open(struct county *c, struct sw_ruleset *rules)
     *c = (struct county){.e = sw_engine_new((struct sw_hash_key){1, 2}, rules), .rules = rules};
 }
 
+/* Frees the county's engine and effects. */
 static inline void county_close(struct county *c)
 {
     sw_engine_free(c->e);
@@ -146,6 +147,7 @@ static inline void pass_to_day(struct county *c, sw_day day)
     }
 }
 
+/* Like pass_to_day(), for a date such as "2024-01-10". */
 static inline void pass_to_date(struct county *c, const char *date)
 {
     sw_day day = 0;

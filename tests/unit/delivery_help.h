@@ -13,6 +13,7 @@
 /* A temporary folder for profile files and secrets. */
 static char help_folder[64];
 
+/* Creates the temporary folder. */
 static inline void help_begin(void)
 {
     snprintf(help_folder, sizeof(help_folder), "/tmp/shouwang-test-XXXXXX");
@@ -20,6 +21,7 @@ static inline void help_begin(void)
         abort();
 }
 
+/* Writes a file with the given mode into the temporary folder. */
 static inline void help_write(const char *name, const char *text, mode_t mode)
 {
     char path[160];
@@ -32,6 +34,7 @@ static inline void help_write(const char *name, const char *text, mode_t mode)
         abort();
 }
 
+/* Removes a file from the temporary folder. */
 static inline void help_remove(const char *name)
 {
     char path[160];
@@ -40,6 +43,7 @@ static inline void help_remove(const char *name)
     unlink(path);
 }
 
+/* Removes the temporary folder, which should be empty. */
 static inline void help_end(void)
 {
     if (rmdir(help_folder) != 0)
@@ -74,6 +78,7 @@ static inline enum sw_code help_request(const struct sw_gateway *gw, const struc
     return sw_gateway_request(gw, &attempt, arena, out, NULL, err);
 }
 
+/* Classifies a gateway's response to one message. */
 static inline struct sw_outcome help_classify(const struct sw_gateway *gw,
                                               const struct sw_http_result *r,
                                               struct sw_arena *arena)
@@ -93,6 +98,7 @@ static inline void help_tired(struct ev_loop *loop, ev_timer *w, int events)
     ev_break(loop, EVBREAK_ONE);
 }
 
+/* Runs the loop until *done is true or `seconds` have passed. Returns *done. */
 static inline bool help_run(struct ev_loop *loop, const bool *done, double seconds)
 {
     double until = ev_time() + seconds;
@@ -108,6 +114,7 @@ static inline bool help_run(struct ev_loop *loop, const bool *done, double secon
     return *done;
 }
 
+/* Runs the loop for `seconds`. */
 static inline void help_rest(struct ev_loop *loop, double seconds)
 {
     bool never = false;
@@ -122,6 +129,7 @@ struct help_reply {
     char body[1024], error[256], retry_after[32];
 };
 
+/* HTTP callback that copies the result into the struct help_reply in `ctx`. */
 static inline void help_done(void *ctx, const struct sw_http_result *r)
 {
     struct help_reply *reply = ctx;
@@ -133,6 +141,7 @@ static inline void help_done(void *ctx, const struct sw_http_result *r)
     reply->done = true;
 }
 
+/* Sends a request and runs the loop until its result arrives. */
 static inline struct help_reply help_fetch(struct ev_loop *loop, struct sw_http *http,
                                            const struct sw_http_request *r)
 {

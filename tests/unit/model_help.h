@@ -38,6 +38,7 @@ struct county {
     int serial;
 };
 
+/* Parses a schema and prints its diagnostics. The caller frees the schema. */
 static inline struct sw_schema *load_small(const char *text)
 {
     struct sw_diag diag = {0};
@@ -48,6 +49,7 @@ static inline struct sw_schema *load_small(const char *text)
     return s;
 }
 
+/* Exempts cadres' phone numbers from pseudonymisation. */
 static inline bool spare_cadre(void *ctx, const struct sw_veil_found *f)
 {
     const char *const *type = ctx;
@@ -92,6 +94,7 @@ static inline enum sw_refusal offer(struct county *c, const char *type, const ch
     return sw_event_read(&c->arena, c->schema, &c->r, &env, NOON, &c->event, &c->err);
 }
 
+/* Loads the small schema and registers the test county. */
 static inline void open_county(struct county *c)
 {
     *c = (struct county){.schema = load_small(small_schema)};
@@ -107,6 +110,7 @@ static inline void open_county(struct county *c)
     offer(c, "registry.person", "person/P2", "{\"household\":\"H2\"}", "");
 }
 
+/* Frees the county. */
 static inline void close_county(struct county *c)
 {
     sw_registry_free(&c->r);

@@ -21,6 +21,7 @@ static inline struct sw_ruleset *plain_rules(void)
     return rs;
 }
 
+/* Hook that leases no message. */
 static inline bool claim_none(void *ctx, const struct sw_message_row *m,
                               struct sw_outbox_change *lease)
 {
@@ -30,6 +31,7 @@ static inline bool claim_none(void *ctx, const struct sw_message_row *m,
     return false;
 }
 
+/* Hook that ignores a committed message. */
 static inline void keep_message(void *ctx, const struct sw_outbox_row *m, bool claimed)
 {
     (void)ctx;
@@ -37,6 +39,7 @@ static inline void keep_message(void *ctx, const struct sw_outbox_row *m, bool c
     (void)claimed;
 }
 
+/* Hook that ignores a committed outbox change. */
 static inline void keep_change(void *ctx, uint64_t token)
 {
     (void)ctx;
@@ -57,6 +60,7 @@ static inline struct sw_service *open_service_with(const struct sw_service_conf 
     return p;
 }
 
+/* Prints a TAP "Bail out!" and ends the test. */
 static inline void bail_out(void *ctx, const char *why)
 {
     (void)ctx;
@@ -66,6 +70,7 @@ static inline void bail_out(void *ctx, const char *why)
 
 static sw_time clock_now = INT64_C(1700014400) * SW_SECOND;
 
+/* Hook that returns the test's clock. */
 static inline sw_time read_test_clock(void *ctx)
 {
     (void)ctx;

@@ -17,6 +17,7 @@ enum { PER_BATCH = 3, T0 = 1700000000 };
 static char folder[512];
 static char db_path[600];
 
+/* Removes the temporary folder with its contents. */
 static inline void remove_folder(void)
 {
     char command[600];
@@ -41,6 +42,7 @@ static inline void make_folder(void)
     atexit(remove_folder);
 }
 
+/* Removes the database and its side files. */
 static inline void remove_database(void)
 {
     static const char *const suffix[] = {"", "-wal", "-shm", "-journal", ".lock"};
@@ -208,6 +210,7 @@ static inline void batch_make(struct batch *b, int64_t epoch, int64_t k, size_t 
     SET_ROWS(b->commit.bundles, &b->bundle, k == 0);
 }
 
+/* Builds batch `k` and commits it. Returns the backend's result. */
 static inline enum sw_code batch_commit(void *handle, int64_t epoch, int64_t k, size_t filler,
                                         struct sw_err *err)
 {

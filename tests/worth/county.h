@@ -35,6 +35,7 @@ struct county {
 
 /* Reads the county in `dir`. `official` selects the official definition of need. */
 void county_read(struct county *c, const char *dir, bool official);
+/* Frees the county's data. */
 void county_free(struct county *c);
 /* Returns the household with this id, or NULL. */
 const struct home *county_home(const struct county *c, struct sw_str id);

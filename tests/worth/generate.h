@@ -23,11 +23,15 @@ enum { GEN_UNKNOWN = -1 }; /* missing from the register, as is a NULL text or a 
 
 struct gen;
 
+/* Starts writing a county into `dir`. */
 struct gen *gen_open(const char *dir);
-void gen_close(struct gen *t); /* Writes the remaining files and frees `t`. */
+/* Writes the remaining files and frees `t`. */
+void gen_close(struct gen *t);
 
 /* Adds a town and returns its index. A town may have up to 99 villages. */
 uint32_t gen_town(struct gen *t);
+/* Adds a village to a town and returns its county-wide index, counted from 0. A village may have up
+ * to 9999 households. */
 uint32_t gen_village(struct gen *t, uint32_t town);
 
 /* A household's entry in the register, which may be wrong or outdated. The columns are those of
@@ -59,13 +63,21 @@ struct gen_person {
     const char *student, *job;
 };
 
+/* Adds a household and returns its index. */
 uint32_t gen_household(struct gen *t, const struct gen_household *h);
+/* Adds a person to a household and returns the person's index. */
 uint32_t gen_person(struct gen *t, uint32_t household, const struct gen_person *p);
 
 /* The kinds of subject that an event can have. */
 enum gen_of { GEN_PERSON, GEN_HOUSEHOLD, GEN_VILLAGE, GEN_TOWN };
+/* Adds an event of a type in schema.yaml. `reported` is the day on which its office sends it, no
+ * earlier than `happened`. Only events reported from GEN_FIRST to the day before GEN_END are
+ * written. `data` is a printf format for the members of a JSON object, such as
+ * "\"kind\":\"inpatient\",\"self_paid\":812.50"; the person is added automatically. Returns a
+ * number for gen_retraction(). */
 uint32_t gen_event(struct gen *t, const char *type, enum gen_of of, uint32_t who, sw_day happened,
                    sw_day reported, const char *data, ...) SW_PRINTF(7, 8);
+/* Adds a retraction of an event, sent on the day `reported`. */
 void gen_retraction(struct gen *t, uint32_t event, sw_day reported);
 
 /* The ground truth about a household that is in need or close to it. There are two definitions,
@@ -86,6 +98,7 @@ struct gen_need {
     sw_day known;
 };
 
+/* Adds a row to truth.csv. */
 void gen_need(struct gen *t, const struct gen_need *n);
 
 /* ---- random numbers: the same for a seed on every machine ----------------------------------- */
@@ -96,9 +109,13 @@ struct gen_dice {
 
 /* Returns an independent random stream for one module of a county. */
 struct gen_dice gen_dice(uint64_t seed, uint32_t part);
-double gen_random(struct gen_dice *d); /* Returns a uniform number in [0, 1). */
+/* Returns a uniform number in [0, 1). */
+double gen_random(struct gen_dice *d);
+/* Returns a uniform number from `low` to `high`. */
 double gen_between(struct gen_dice *d, double low, double high);
+/* Returns a uniform integer from 0 to n - 1. */
 uint32_t gen_below(struct gen_dice *d, uint32_t n);
+/* Returns true with probability `p`. */
 bool gen_chance(struct gen_dice *d, double p);
 /* Returns a normal variate with mean 0 and deviation 1. */
 double gen_normal(struct gen_dice *d);

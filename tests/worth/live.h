@@ -82,18 +82,22 @@ struct life {
 };
 
 /* ---- live.c */
+/* Runs the whole simulated year. */
 void life_live(struct life *l);
 /* Publishes an event. `data` is a printf format for the members of its data. */
 void life_event(struct life *l, const char *type, const char *subject, const char *data, ...)
     SW_PRINTF(4, 5);
 
 /* ---- people.c */
+/* Registers the simulated staff and their assignments. */
 void people_register(struct life *l);
+/* Lets the recipient read a text and plan a reaction. `life` is the simulation. */
 void people_read(void *life, const struct sw_message_row *m);
 /* Carries out a plan that is due now. */
 void people_act(struct life *l, uint32_t plan);
 
 /* ---- check.c */
+/* Prints the year's results. */
 void check_print(const struct life *l);
 
 #endif

@@ -16,11 +16,16 @@ struct matter {
  * `history`, all events until service_go_live() are a backfill. */
 void service_start(const char *build, const char *folder, const char *rules, sw_time now,
                    bool history);
+/* Ends the backfill. */
 void service_go_live(void);
+/* Stops the daemon. */
 void service_stop(void);
 
+/* Sets the daemon's clock. */
 void service_clock(sw_time now);
+/* Publishes one event. */
 void service_publish(struct sw_str event);
+/* Delivers a reply from a phone through the gateway callback. */
 void service_reply(uint64_t phone, const char *text);
 /* Waits until all due work is done and sent, then calls `read` for each new text in order of
  * creation. */

@@ -93,9 +93,13 @@ struct county {
     uint32_t vacant, rotated; /* households without a cadre today; assignments that ended */
 };
 
+/* Generates the towns and villages. */
 void land_build(struct county *c);
+/* Generates the households and persons. Call it after land_build(). */
 void people_build(struct county *c);
+/* Generates the cadres and assignments. Call it after people_build(). */
 void posts_build(struct county *c);
+/* Frees the county's arrays. */
 void county_free(struct county *c);
 
 /* These functions write an id to `out` and return it. In order: "610999101203-0147",

@@ -25,12 +25,15 @@ enum part {
     PART_LIVE
 };
 
+/* Returns the random stream of one module for a seed. */
 struct dice dice_new(uint64_t seed, enum part part);
+/* Returns 64 random bits. */
 uint64_t dice_next(struct dice *d);
 /* Returns 0 … n - 1. `n` must be positive. */
 uint32_t dice_below(struct dice *d, uint32_t n);
 /* Returns a number from lo to hi, inclusive. */
 int32_t dice_between(struct dice *d, int32_t lo, int32_t hi);
+/* Returns true with a probability of `permille` in 1000. */
 bool dice_chance(struct dice *d, uint32_t permille);
 /* Returns a random index of `weight`, in proportion to the weights. They must not all be zero. */
 uint32_t dice_choose(struct dice *d, const uint16_t *weight, size_t n);
@@ -42,6 +45,7 @@ struct quantile {
     int64_t value;
 };
 
+/* Draws a value from the distribution given by the quantiles `q`. */
 int64_t dice_tail(struct dice *d, const struct quantile *q);
 
 #endif

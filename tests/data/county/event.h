@@ -81,6 +81,7 @@ struct event_list {
 
 /* Appends a copy of `e` and returns it. The pointer is valid until the next event is added. */
 struct event *event_add(struct event_list *l, struct event e);
+/* Frees the list's events. */
 void event_free(struct event_list *l);
 /* Returns the events' indices, stably sorted by `recorded`. The caller frees the array. */
 uint32_t *event_order(const struct event_list *l);
@@ -111,8 +112,10 @@ struct fault {
 extern const struct fault faults[];
 extern const size_t n_faults;
 
-const char *event_type_name(enum type t); /* Returns a type's name, such as "registry.team". */
-uint8_t event_has(enum type t);           /* Returns the NEEDS_… flags that a type satisfies. */
+/* Returns a type's name, such as "registry.team". */
+const char *event_type_name(enum type t);
+/* Returns the NEEDS_… flags that a type satisfies. */
+uint8_t event_has(enum type t);
 /* Appends the JSON line of `e` to `out`, without a newline. */
 void event_write(const struct county *c, const struct event_list *l, const struct event *e,
                  struct sw_buf *out);

@@ -22,9 +22,11 @@ struct out {
     struct sw_err err; /* SW_OK until a failure */
 };
 
+/* Creates the file `name` in `dir`. A failure is reported by out_close(). */
 void out_open(struct out *o, const char *dir, const char *name);
 /* Writes the buffer if it holds more than `keep` bytes. */
 void out_flush(struct out *o, size_t keep);
+/* Flushes and closes the file. Returns the first failure, with `err` set, or SW_OK. */
 enum sw_code out_close(struct out *o, struct sw_err *err) SW_MUST_USE;
 
 /* Writes the six register files. Returns SW_OK, or an error with `err` set. */

@@ -34,7 +34,9 @@ struct live {
     size_t backs, back_cap;
 };
 
+/* Generates the events of the live day. */
 void live_generate(struct live *l, struct county *c);
+/* Frees the live day's events and scenes. */
 void live_free(struct live *l);
 
 #endif

@@ -42,6 +42,7 @@ struct source_habit {
 
 extern const struct source_habit sources[SOURCES];
 
+/* Returns the department that reports events of this type. */
 enum source event_source(enum type t);
 /* Returns the time at which a source records an event that happened at `at`. Both are local
  * seconds. */

@@ -18,7 +18,9 @@ struct year {
     uint32_t listed;          /* lines of a whole list that was sent twice */
 };
 
+/* Generates the county's whole history. */
 void year_generate(struct year *y, struct county *c);
+/* Frees the history's events. */
 void year_free(struct year *y);
 
 /* These functions each generate one topic. Call them in this order, so that the dead get no later
@@ -40,8 +42,10 @@ struct event *year_add(struct year *y, enum type t, uint32_t subject, uint32_t p
 /* Like year_add(), at a given time in local seconds. */
 struct event *year_add_at(struct year *y, enum type t, uint32_t subject, uint32_t person,
                           int64_t at);
+/* Like year_add(), with an amount in fen. */
 struct event *year_money(struct year *y, enum type t, uint32_t subject, uint32_t person, sw_day day,
                          int64_t fen);
+/* Like year_add(), with an enum value. */
 struct event *year_word(struct year *y, enum type t, uint32_t subject, uint32_t person, sw_day day,
                         uint8_t word);
 
@@ -50,13 +54,17 @@ struct event *year_word(struct year *y, enum type t, uint32_t subject, uint32_t 
 uint32_t year_count(const struct year *y, uint32_t base, uint32_t per_100k);
 /* Draws a day of the period, weighted by month (0 … 100). */
 sw_day year_day(struct year *y, const uint8_t month[12]);
+/* Draws any day of the period. */
 sw_day year_any_day(struct year *y);
 /* Draws a household, favouring the unlucky ones. */
 uint32_t year_household(struct year *y);
+/* Draws a member of the household. */
 uint32_t year_person_of(struct year *y, uint32_t household);
 /* Returns the first day of Spring Festival in that year. */
 sw_day spring_festival(int32_t year);
+/* Checks whether a person is alive and aged 18 to 59 on `day`. */
 bool is_worker(const struct person *p, sw_day day);
+/* Marks a household as troubled, so that the live day avoids it. */
 void year_trouble(struct year *y, uint32_t household);
 
 /* These functions let one topic's misfortune trigger events of another topic. */

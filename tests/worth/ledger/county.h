@@ -257,7 +257,8 @@ void compute_truth(struct county *c);
 
 /* Draws a day of the simulated period. */
 sw_day some_day(struct county *c);
-sw_day next_day(sw_day from, int month, int day); /* Returns the first such date from `from` on. */
+/* Returns the first such date from `from` on. */
+sw_day next_day(sw_day from, int month, int day);
 sw_day days(struct county *c, double median, double sigma);
 static inline sw_day sooner(sw_day a, sw_day b)
 {

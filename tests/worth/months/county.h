@@ -142,8 +142,10 @@ struct county {
 
 /* places.c */
 void county_found(struct county *c, uint32_t households);
-sw_day month_day(int month);  /* Returns the first day of a simulated month. */
-int month_of_year(int month); /* Returns the calendar month, 1 to 12. */
+/* Returns the first day of a simulated month. */
+sw_day month_day(int month);
+/* Returns the calendar month, 1 to 12. */
+int month_of_year(int month);
 sw_day some_day(struct gen_dice *d, int month);
 
 /* people.c */
