@@ -326,7 +326,7 @@ lint:
 	@.ci/packages lint
 	@$(MAKE) --no-print-directory all
 	tests/lint/layers
-	tests/lint/rooms $(B)
+	tests/lint/stages $(B)
 	tests/lint/pure $(B)
 	tests/lint/sizes
 	tests/lint/texts
