@@ -2,6 +2,7 @@
  *
  * To add an input or a command to the simulation, write a function that emits its line and add a
  * row to `actions` at the end of this file. */
+#include "engine/replies/replies_internal.h"
 #include "simulation.h"
 #include <shouwang/base/date.h>
 
@@ -450,7 +451,7 @@ static void text_from_stranger(struct generator *g)
 
 static void handle_listed_reply(struct generator *g)
 {
-    uint32_t newest = engine(g)->last_letter;
+    uint32_t newest = engine(g)->replies->last_number;
 
     if (newest > 0 && one_in(g, 2))
         emit(g, "event reply.done reply/%u by=X1 reason=已回电\n", newest);
