@@ -1,18 +1,21 @@
-/* before.c - the rules that were replaced go on judging, unseen.
+/* shadow.c - keeps evaluating the previous ruleset in the background, so that a change of rules can
+ * be rolled back exactly.
  *
- * What a rule finds hangs on what it found before: a line that was crossed once, days that passed,
- * a level that is held. So whoever takes back a change needs more than the old texts. Hits and
- * levels of the old rules live on beside today's, with every judgement, tell and ask nobody, and
- * are what holds when the old rules come back (reload.c). Only rules that judge otherwise today are
- * judged twice; what the others find is taken over. Rules that read our own decisions
- * (alert.raised) read those that were made. */
+ * A rule's result depends on its past: a threshold that was crossed once, days that have passed, a
+ * level that is being held. Restoring the old rule files is therefore not enough. The hits and
+ * levels of the old rules are updated with every evaluation, without creating any case, task or
+ * message, and they become active again if the old rules return (reload.c).
+ *
+ * Only the rules that differ from the active ones are evaluated twice; the hits of the others are
+ * copied. Shadow rules that read the engine's own events, such as alert.raised, see the decisions
+ * that were really made. */
 #include "engine/evaluate/evaluate_internal.h"
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/rules/describe.h>
 #include <stdlib.h>
 
-/* ---- made and ended ------------------------------------------------------------------------ */
+/* ---- creating and freeing ------------------------------------------------------------------- */
 
 static struct sw_engine *begin(const struct sw_engine *e, struct sw_ruleset *rules)
 {
@@ -21,7 +24,7 @@ static struct sw_engine *begin(const struct sw_engine *e, struct sw_ruleset *rul
     v->ctx.is_shadow = true;
     v->ctx.no_pruning = false;
     v->ctx.fx = NULL;
-    v->ctx.dirty = NULL; /* its rows are written by comparing, see sw_judge_before() */
+    v->ctx.dirty = NULL; /* sw_judge_before() writes the shadow's rows itself */
     v->subjects = sw_subjects_new();
     v->evaluator = sw_evaluator_new();
     v->evaluator->heard = e->evaluator->heard;
@@ -29,7 +32,6 @@ static struct sw_engine *begin(const struct sw_engine *e, struct sw_ruleset *rul
     return v;
 }
 
-/* With hits and levels as they are now. */
 struct sw_engine *sw_before_of(const struct sw_engine *e)
 {
     struct sw_engine *v = begin(e, sw_ruleset_ref(e->rules));
@@ -61,13 +63,15 @@ void sw_before_free(struct sw_engine *v)
     sw_view_close(v);
 }
 
-/* ---- which rules judge otherwise ----------------------------------------------------------- */
+/* ---- comparing rulesets --------------------------------------------------------------------- */
 
-/* Rules of two sets, and which of them judge alike. */
+/* The comparison of two rulesets. Two rules are equivalent if they have the same name and
+ * fingerprint. */
 struct likeness {
-    uint32_t there[RULES_MAX]; /* by rule of the first: the like in the second, SW_NONE */
-    struct sw_rule_set others; /* of the second: those without a like */
-    bool is_same;              /* all are, and levels, too */
+    /* by rule of the first: its equivalent in the second, or SW_NONE */
+    uint32_t there[RULES_MAX];
+    struct sw_rule_set others; /* the rules of the second that have no equivalent */
+    bool is_same;              /* all rules and all levels are equivalent */
 };
 
 static bool are_levels_alike(const struct sw_ruleset *a, const struct sw_ruleset *b)
@@ -105,9 +109,10 @@ static void compare(const struct sw_ruleset *a, const struct sw_ruleset *b, stru
         out->is_same = out->is_same && out->others.word[w] == 0;
 }
 
-/* ---- judging beside -------------------------------------------------------------------------- */
+/* ---- evaluating the shadow ------------------------------------------------------------------ */
 
-/* Everybody who is registered has a standing there, too; facts and time are today's. */
+/* Gives the shadow engine the current register, feeds and time, and a subject for every household
+ * and area. Returns the shadow engine. */
 static struct sw_engine *catch_up(const struct sw_engine *e)
 {
     struct sw_engine *v = e->evaluator->before.judge;
@@ -122,7 +127,8 @@ static struct sw_engine *catch_up(const struct sw_engine *e)
     return v;
 }
 
-/* What rules found that are alike there. */
+/* Copies a subject's hits from `e` to `v`, for the rules that have an equivalent according to
+ * `there`. */
 static void take_over(const struct sw_engine *e, struct sw_engine *v, const uint32_t *there,
                       uint32_t subject)
 {
@@ -143,7 +149,8 @@ static void take_over(const struct sw_engine *e, struct sw_engine *v, const uint
     }
 }
 
-/* Its own are hits of rules that judge otherwise today. */
+/* Drops the hits that were copied from the active ruleset, and keeps those of the rules that
+ * differ. */
 static void leave_own(const struct sw_before *b, uint32_t subject)
 {
     struct sw_subject *st = sw_subject_of(b->judge, subject);
@@ -154,12 +161,12 @@ static void leave_own(const struct sw_before *b, uint32_t subject)
             st->hits[kept++] = st->hits[i];
     }
     st->n_hits = kept;
-    if (kept == 0) /* it is stored with the hits only: as after a restart */
+    if (kept == 0) /* not persisted without hits, so a restart would clear it too */
         st->gone = NOT_GONE;
 }
 
-/* These rules would have taken the case back, and today's had nothing to correct: that is owed
- * when they come back. */
+/* Remembers that the shadow rules would have withdrawn the case while the active rules had no
+ * correction to make. That correction is made if the shadow rules return. */
 static void note_correction(struct sw_subject *st, const struct sw_judged *unseen,
                             const struct sw_judged *now)
 {
@@ -180,7 +187,9 @@ static void keep(struct sw_engine *e, const struct sw_was *was)
     v->ctx.fx = NULL;
 }
 
-/* Those it judges itself, of the ones asked for today; what is gone today is asked once a day. */
+/* Returns the differing shadow rules to evaluate. If `asked` is not NULL, only those with a
+ * namesake in that set of active rules are returned; deleted rules wait for the next full
+ * evaluation. */
 static struct sw_rule_set own_rules(const struct sw_engine *e, const struct sw_rule_set *asked)
 {
     const struct sw_before *b = &e->evaluator->before;
@@ -226,15 +235,16 @@ void sw_judge_before(struct sw_engine *e, uint32_t subject, const struct sw_occa
         sw_set_due(e, subject, sw_subject_of(v, subject)->due);
 }
 
-/* ---- other rules ----------------------------------------------------------------------------- */
+/* ---- a change of rules ---------------------------------------------------------------------- */
 
-/* Today's rules, those they replaced (`was`) and the ones before those (`then`, may be NULL). */
+/* A change of rules. `e` has the new ruleset, `was` the one being replaced, and `then` the previous
+ * shadow, which may be NULL. */
 struct change {
     struct sw_engine *e, *was, *then;
     sw_case_time_fn *opened_at;
-    struct likeness to_was, to_then; /* today's beside them */
-    uint32_t back[RULES_MAX];        /* by rule of `then`: today's that judges so again; SW_NONE */
-    bool is_back;                    /* all that had been changed since then is taken back */
+    struct likeness to_was, to_then; /* the new ruleset compared with each of the two */
+    uint32_t back[RULES_MAX]; /* by rule of `then`: the new rule that restores it, or SW_NONE */
+    bool is_back;             /* every change from `then` to `was` has been undone */
 };
 
 static bool has(const struct sw_ruleset *rs, struct sw_str name)
@@ -247,7 +257,7 @@ static void compare_with_then(struct change *c)
     const struct sw_ruleset *now = c->e->rules;
     const struct sw_ruleset *then = c->then->rules;
     const struct sw_ruleset *was = c->was->rules;
-    struct likeness changed; /* since then */
+    struct likeness changed; /* `was` compared with `then` */
 
     compare(now, then, &c->to_then);
     compare(was, then, &changed);
@@ -265,7 +275,8 @@ static void compare_with_then(struct change *c)
         c->is_back = c->is_back && (has(then, was->rule[i].name) || !has(now, was->rule[i].name));
 }
 
-/* What the rule would have found. NULL: it never mattered. */
+/* Gives a hit the state that the shadow had computed for its rule. `found` is NULL if the shadow
+ * has no such hit. */
 static void take_up_hit(struct sw_hit *h, const struct sw_hit *found)
 {
     static const struct sw_hit none;
@@ -278,13 +289,15 @@ static void take_up_hit(struct sw_hit *h, const struct sw_hit *found)
     h->told = h->told > found->told ? h->told : found->told;
 }
 
-/* It counts, or ended by itself: it has been true. */
+/* Checks whether the hit counts or has ended naturally. */
 static bool was_true(const struct sw_hit *h)
 {
     return sw_hit_counted(h, 1);
 }
 
-/* True: something that was true never was. */
+/* Updates a subject's hits for the changed rules: a restored rule gets the shadow's hit, and any
+ * other counting hit becomes HIT_CARRIED. Returns true if a hit that had been true was thereby
+ * retracted. */
 static bool take_up_hits(const struct change *c, uint32_t subject)
 {
     size_t n;
@@ -315,7 +328,8 @@ static bool take_up_hits(const struct change *c, uint32_t subject)
     return lost;
 }
 
-/* Its case is open for what only the rules in between took for a risk, though that may be over. */
+/* Checks whether the subject has an open case that only the rules being rolled back would have
+ * opened, even if its risk has since ended. */
 static bool has_stray_case(const struct change *c, uint32_t subject)
 {
     uint32_t index = sw_open_case(c->e, subject);
@@ -343,7 +357,7 @@ static void take_up(const struct change *c, uint32_t subject)
     }
 }
 
-/* Also who was registered since it judged. */
+/* Calls `one` for every subject, including those registered since the shadow was last evaluated. */
 static void each_subject(struct sw_engine *e, void (*one)(struct sw_engine *e, uint32_t subject))
 {
     const struct sw_engine *v = catch_up(e);
@@ -379,7 +393,8 @@ static void settle(struct sw_engine *e, uint32_t subject)
     keep_rows(e, subject);
 }
 
-/* The judge's own rules are those that differ from today's. False: none does. */
+/* Compares the shadow ruleset with the active one, and stores which rules differ. Returns false if
+ * the two are equivalent. */
 static bool look_at_own(struct sw_before *b, const struct sw_ruleset *now)
 {
     const struct sw_ruleset *then = b->judge->rules;
@@ -404,8 +419,9 @@ static void forget(struct sw_before *b)
     memset(b->rules, 0, sizeof(b->rules));
 }
 
-/* A change that lived for less than a day is no past to go back to: who corrects twice means the
- * rules before both. */
+/* Chooses the new shadow ruleset. A ruleset that was active for less than a day does not replace
+ * the existing shadow: after two corrections on one day, a rollback should return to the rules from
+ * before both. */
 static void choose(struct change *c)
 {
     struct sw_before *b = &c->e->evaluator->before;
@@ -426,7 +442,8 @@ void sw_before_follow(struct sw_engine *e, struct sw_engine *was, sw_case_time_f
     struct change c = {
         .e = e, .was = was, .then = e->evaluator->before.judge, .opened_at = opened_at};
 
-    if (was->rules->schema->digest != e->rules->schema->digest) { /* histories are others now */
+    /* the old rules cannot read the converted histories */
+    if (was->rules->schema->digest != e->rules->schema->digest) {
         sw_before_end(e);
         sw_before_free(was);
         return;
@@ -453,8 +470,7 @@ void sw_before_end(struct sw_engine *e)
     forget(&e->evaluator->before);
 }
 
-/* ---- read back ---------------------------------------------------------------------------------
- */
+/* ---- loading -------------------------------------------------------------------------------- */
 
 const char *sw_engine_rules_before(const struct sw_engine *e)
 {

@@ -1,4 +1,5 @@
-/* concerned.c - whom an event concerns: who is due today because of it. */
+/* affected.c - finds the subjects that an event affects, and makes them due for evaluation
+ * today. */
 #include "engine/rooms.h"
 
 bool sw_has_rules(const struct sw_engine *e, uint32_t area, const struct sw_rule_set *rules)
@@ -62,7 +63,7 @@ void sw_expiry_fire(struct sw_engine *e, uint32_t minute)
 {
     const struct sw_due *top;
 
-    /* Every area of a warning has set the same timer. */
+    /* A warning for several areas has set the same timer once for each area. */
     while ((top = sw_timer_at(e, 0)) != NULL &&
            top->who == ((uint64_t)SW_WAKE_EXPIRY << 32 | minute))
         sw_timer_pop(e);

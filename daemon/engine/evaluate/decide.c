@@ -1,13 +1,14 @@
-/* decide.c - what the engine decides, as events that rules can read like any other: those of
- * rules/decisions.c.
+/* own_events.c - records the engine's decisions as events, so that rules can read them like any
+ * other. rules/decisions.c declares their streams.
  *
- * A measure that somebody logs on a case is an event, too: of the stream measure.logged, if there
- * is one, whose field `kind` (an enum) has the names of cases.yaml. So is the visit of whoever
- * answered what they found: visit.done. Departments may send both as well. Who is monitored since
- * the county agreed is a fact of the household, as if the registry had told it. */
+ * A measure that is logged on a case becomes an event of the stream measure.logged, if the schema
+ * has one; its enum field `kind` uses the names from cases.yaml. An answer that reports a finding
+ * at the house becomes a visit.done event. Departments may send both types as well. The county's
+ * decision to monitor a household becomes a fact of the household, as if the register had reported
+ * it. */
 #include "engine/rooms.h"
 
-/* ---- kept ----------------------------------------------------------------------------------- */
+/* ---- recording ------------------------------------------------------------------------------ */
 
 static struct sw_value word_of(const struct sw_field *f, struct sw_str word)
 {
@@ -16,7 +17,8 @@ static struct sw_value word_of(const struct sw_field *f, struct sw_str word)
     return i < 0 ? sw_value_unknown(0) : (struct sw_value){.kind = SW_KENUM, .i = i};
 }
 
-/* Those that are known by name, of a household that is monitored since the row, or not any more. */
+/* Fills an event of the facts stream with the values that starting or stopping monitoring sets. All
+ * other facts are unknown. */
 static void read_facts(const struct sw_engine *e, const struct kept_event *row, struct sw_event *ev)
 {
     const uint32_t *fact = e->rules->fact;
@@ -32,7 +34,7 @@ static void read_facts(const struct sw_engine *e, const struct kept_event *row, 
         ev->value[fact[FACT_KIND]] = word_of(&ev->stream->fields[fact[FACT_KIND]], row->word);
 }
 
-/* What a row says, as an event of today's schema; *ev is in the engine's arena. */
+/* Converts a row to an event of the active schema. The event's values are in the engine's arena. */
 static void read_row(struct sw_engine *e, const struct sw_stream *st, const struct kept_event *row,
                      struct sw_event *ev)
 {
@@ -62,7 +64,9 @@ static void read_row(struct sw_engine *e, const struct sw_stream *st, const stru
     }
 }
 
-/* False: it was there, or there is no room for it; or was not, of what is taken back. */
+/* Adds the row's event to the household's history, or removes it if the row is a retraction.
+ * Returns false if the history did not change: the event was a repeat, did not fit, or was not
+ * there to remove. */
 static bool record(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
                    const struct kept_event *row)
 {
@@ -84,7 +88,8 @@ static bool record(struct sw_engine *e, uint32_t household, const struct sw_stre
     return true;
 }
 
-/* Today, at the moment in hand where that is one of today's. */
+/* Returns the engine's present instant if it lies on the engine's day, and else the start of that
+ * day. */
 static sw_time moment_of(const struct sw_engine *e)
 {
     const struct sw_zone *zone = e->rules->schema->zone;
@@ -103,7 +108,7 @@ static void keep(struct sw_engine *e, uint32_t household, const struct sw_stream
     row->seq = e->ctx.seq;
     row->n = e->ctx.n_own_events++;
     sw_put_row(e, &sw_event_table, row, 0, false);
-    sw_set_due(e, household, e->today); /* rules may read it */
+    sw_set_due(e, household, e->today); /* rules may read the new event */
     sw_around_due(e, sw_place_of(e, household), &e->rules->area_by_stream[st->id], NOT_GONE);
 }
 
@@ -115,13 +120,13 @@ void sw_decide(struct sw_engine *e, uint32_t subject, enum sw_decision what, uin
 
     if (stream == 0 || sw_is_area(subject))
         return;
-    /* one of a kind, level and day: judging again cannot make another */
+    /* The id allows one event per type, level and day, so evaluating again adds no second one. */
     row.id = sw_arena_printf(&e->arena, "%.*s/%d", SW_STR_ARG(row.word), e->today);
     row.score = sw_score(e, subject);
     keep(e, subject, &e->rules->schema->streams[stream], &row);
 }
 
-/* Of a stream of the engine's own the records' levels and days, newest last. */
+/* The level and day of one alert.raised or alert.eased event. */
 struct raised {
     uint8_t level;
     sw_day day;
@@ -199,9 +204,9 @@ void sw_keep_report(struct sw_engine *e, uint32_t household, const struct sw_str
     keep(e, household, st, &row);
 }
 
-/* ---- who is monitored ----------------------------------------------------------------------- */
+/* ---- monitoring ----------------------------------------------------------------------------- */
 
-/* As it is today. `which`: FACT_KIND … */
+/* Returns today's value of a well-known fact, such as FACT_KIND. */
 static struct sw_value fact_of(const struct sw_engine *e, uint32_t household, uint32_t which)
 {
     const struct sw_stream *facts = &e->rules->schema->streams[SW_FACTS];
@@ -221,7 +226,8 @@ bool sw_is_monitored(const struct sw_engine *e, uint32_t household)
     return v.kind == SW_KBOOL && v.b;
 }
 
-/* What cases.yaml makes of its kind; empty: it stays. */
+/* Returns the kind that the household becomes when it is monitored, according to cases.yaml, or an
+ * empty string if its kind stays. */
 static struct sw_str kind_then(const struct sw_engine *e, uint32_t household)
 {
     const struct sw_life *l = e->rules->workflow;
@@ -247,7 +253,7 @@ bool sw_monitor(struct sw_engine *e, uint32_t household, bool on)
     return true;
 }
 
-/* ---- read back ------------------------------------------------------------------------------ */
+/* ---- replay --------------------------------------------------------------------------------- */
 
 void sw_decision_back(struct sw_engine *e, const struct kept_event *row)
 {
@@ -255,7 +261,8 @@ void sw_decision_back(struct sw_engine *e, const struct kept_event *row)
     const struct sw_stream *st =
         sw_str_eq(row->type, facts->name) ? facts : sw_schema_stream(e->rules->schema, row->type);
 
-    /* the very household, though it be part of another now: its case may have ended with that */
+    /* Do not follow a merge: the event may record that this household's case ended with the
+     * merge. */
     if (row->household != SW_NONE && st != NULL && st->scope == SW_HOUSEHOLD)
         record(e, row->household, st, row);
 }

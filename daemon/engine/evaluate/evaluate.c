@@ -1,10 +1,11 @@
-/* judge.c - rules to hits, hits to score, score to level, for one subject (household or area) on
- * one day.
+/* evaluate.c - evaluates one household or area on one day: from rules to hits, from hits to a
+ * score, and from the score to a level.
  *
- * A rule's condition is true, false or unknown. Unknown changes nothing: no alert, no clear, no
- * points; it asks for the missing facts. The level rises at once and falls only after the score has
- * stayed below the leave line for the level's hold. The next day on which any of this can change by
- * time alone becomes the subject's due day. */
+ * A rule's condition is true, false or unknown. Unknown leaves the hit as it is, so it neither
+ * raises nor clears an alert; it can create a task to find out the missing facts. The level rises
+ * at once, and falls only after the score has stayed below the `leave` threshold for the level's
+ * hold period. The next day on which time alone can change any of this becomes the subject's due
+ * day. */
 #include "engine/evaluate/evaluate_internal.h"
 #include "engine/rooms.h"
 #include <math.h>
@@ -17,9 +18,9 @@ struct judging {
     struct sw_frame frame;
     struct sw_judged found;
     const struct sw_rule_set *read_new; /* as in struct sw_occasion */
-    struct sw_rule_set begun;           /* what counts since now */
-    enum sw_gone gone;                  /* how, of rules that are as they were */
-    bool by_time;                       /* and nothing befell the place */
+    struct sw_rule_set begun;           /* the rules that began to count in this evaluation */
+    enum sw_gone gone;                  /* why hits of unchanged rules end, if not naturally */
+    bool by_time;                       /* the cause is time or new rules, and not an area event */
     sw_day due;
 };
 
@@ -31,7 +32,6 @@ static void due_by(struct judging *j, sw_day day)
 
 /* ---- tasks -------------------------------------------------------------------------------- */
 
-/* A task about a household; an area's own tasks are those of the households it lists. */
 void sw_task_put(struct sw_engine *e, uint32_t subject, struct sw_str rule, struct sw_str text,
                  sw_time closed)
 {
@@ -69,7 +69,7 @@ static void add_task(struct judging *j, uint32_t subject, uint32_t rule, struct 
         j->e->ctx.fx->tasks.at[j->e->ctx.fx->tasks.n - 1].unseen = hit->task != TASK_OPEN;
 }
 
-/* What was asked is known now, or need not be done any more. */
+/* Closes the hit's task, because the missing fact is known or the work is no longer needed. */
 static void end_task(struct judging *j, uint32_t subject, struct sw_hit *hit)
 {
     sw_touch_subject(j->e, subject);
@@ -83,7 +83,8 @@ static bool may_ask(const struct judging *j, const struct sw_hit *hit, int32_t a
     return hit->asked == NEVER_ASKED || j->e->today - hit->asked >= again;
 }
 
-/* "核实：近12个月家庭总收入": what is not known and decides. */
+/* Returns the text of a task that asks for the facts which the condition lacked, such as
+ * "请核实：近12个月家庭总收入". */
 static struct sw_str question(const struct judging *j, const struct sw_rule *r)
 {
     const struct sw_lang *lang = sw_rule_lang(j->e->rules, r);
@@ -96,7 +97,8 @@ static struct sw_str question(const struct judging *j, const struct sw_rule *r)
     return sw_buf_move(&out, &j->e->arena);
 }
 
-/* Now, and again as long as nobody knows. */
+/* Creates a task to find out the missing facts, and repeats it every ASK_AGAIN_DAYS while they are
+ * unknown. */
 static void ask_for_missing(struct judging *j, uint32_t rule)
 {
     if (j->e->ctx.is_shadow)
@@ -138,7 +140,8 @@ static enum sw_truth condition(struct judging *j, uint32_t rule)
         return SW_FALSE;
     j->frame.n_missing = 0;
     t = sw_eval_truth(r->when, &j->frame, &error);
-    if (error != NULL) { /* division by zero, overflow: nothing changes, the rule is unwell */
+    /* a run-time error, such as division by zero, leaves the hit as it is */
+    if (error != NULL) {
         j->e->evaluator->rule_errors++;
         return SW_TRUTH_UNKNOWN;
     }
@@ -178,7 +181,8 @@ static void turn_on(struct judging *j, uint32_t rule)
     struct sw_hit *hit = sw_hit_of(j->e, j->subject, rule);
     const struct sw_rule *r = &j->e->rules->rule[rule];
     bool was_counting = sw_hit_counts(hit);
-    /* A house that fell in today: nobody waits to hear whether it was mended. */
+    /* A new event that sets a `hard` level, such as a house collapse, counts at once, even if the
+     * feed that would report the repair is silent. */
     bool is_blow = hit->state == HIT_OFF && r->hard > 0 && !j->by_time;
 
     if (hit->state == HIT_OFF) {
@@ -190,7 +194,7 @@ static void turn_on(struct judging *j, uint32_t rule)
         return;
     }
     if (!was_counting && !is_blow && sw_rule_held_by(j->e, j->subject, r) != SW_NONE) {
-        hit->state = HIT_HELD; /* looked at again when the feed is heard of */
+        hit->state = HIT_HELD; /* evaluated again when the feed sends data */
         return;
     }
     hit->state = HIT_ON;
@@ -202,7 +206,8 @@ static void turn_on(struct judging *j, uint32_t rule)
     set_score(j, rule);
 }
 
-/* It ended by itself, or what made it true was taken back: then it never was. */
+/* Handles a false condition for a hit that is not off. The hit may last, because of the rule's
+ * `clear` or `keep`. Otherwise it ends, naturally or as retracted. */
 static void turn_off(struct judging *j, uint32_t rule, struct sw_hit *hit)
 {
     const struct sw_rule *r = &j->e->rules->rule[rule];
@@ -233,7 +238,7 @@ static void turn_off(struct judging *j, uint32_t rule, struct sw_hit *hit)
     if (hit->gone == 0)
         hit->score = 0;
     if (gone != NOT_GONE || hit->told == SW_DAY_NEVER)
-        hit->told = 0; /* it never was, or nobody was told: news when it comes */
+        hit->told = 0; /* retracted or discarded, so a recurrence is a new cause */
     sw_frame_set_fired(j->e, rule, false);
 }
 
@@ -244,19 +249,20 @@ static void do_task(struct judging *j, uint32_t rule)
     int32_t again = r->cooldown > 0 ? r->cooldown : ASK_AGAIN_DAYS;
 
     if (!sw_hit_counts(hit) || j->e->ctx.is_shadow)
-        return; /* waiting for its days, or for a feed that is silent */
+        return; /* still within its `for` days, or held for a silent feed, or a shadow */
     if (may_ask(j, hit, again))
         add_task(j, j->subject, rule, message_of(j, r));
     due_by(j, sw_hit_of(j->e, j->subject, rule)->asked + again);
 }
 
-/* Work is open while the rule counts, a question while nobody knows. */
+/* Closes the rule's task unless it is still needed: a task rule still counts, or the condition is
+ * still unknown. */
 static void settle_task(struct judging *j, uint32_t rule, enum sw_truth t)
 {
     struct sw_hit *hit = sw_hit_of(j->e, j->subject, rule);
     bool is_open = t == SW_TRUTH_UNKNOWN || (j->e->rules->rule[rule].task && sw_hit_counts(hit));
 
-    if (hit->task != TASK_NONE && !is_open && !sw_is_area(j->subject)) /* lists: ask_lists() */
+    if (hit->task != TASK_NONE && !is_open && !sw_is_area(j->subject)) /* see ask_lists() */
         end_task(j, j->subject, hit);
 }
 
@@ -279,7 +285,7 @@ static void step_rule(struct judging *j, uint32_t rule)
         settle_task(j, rule, t);
 }
 
-/* ---- news ---------------------------------------------------------------------------------- */
+/* ---- new causes ----------------------------------------------------------------------------- */
 
 bool sw_answer_holds(const struct sw_engine *e, uint32_t subject)
 {
@@ -300,8 +306,8 @@ static int32_t hundredths(const struct sw_engine *e, uint32_t subject)
     return (int32_t)lround(fmin(sw_score(e, subject), 1e6) * 100);
 }
 
-/* People said that the household copes with what there was: news is what came since, however much
- * was paid back meanwhile; or their word is old. */
+/* Checks whether the answer that the household can cope has expired for this rule: it is older than
+ * `again.after`, or enough points have been gained since. */
 static bool is_more(struct judging *j, const struct sw_subject *st, const struct sw_rule *r)
 {
     sw_day old = st->borne_on + r->again_after;
@@ -316,11 +322,13 @@ static bool is_more(struct judging *j, const struct sw_subject *st, const struct
     return more.kind == SW_KDOUBLE && st->spent >= round(more.d * 100);
 }
 
-/* Whatever comes adds to what was spent since their word. What is paid back or long ago takes
- * nothing from it, what never was does; other rules measure anew, and nobody spent anything. */
+/* Updates the points gained since people answered that the household can cope. Every increase is
+ * added. A reimbursement or an expired window subtracts nothing, but a retraction does. A change of
+ * rules is ignored, because it changes the measure and not the costs. */
 static void note_spent(struct judging *j, const struct sw_occasion *why, int32_t before)
 {
-    struct sw_subject *st = sw_subject_of(j->e, j->subject); /* it was touched */
+    /* sw_judge() has marked it dirty */
+    struct sw_subject *st = sw_subject_of(j->e, j->subject);
     double more;
 
     if (st->borne_on == SW_DAY_NEVER || (j->by_time && j->e->evaluator->rules_since == j->e->today))
@@ -330,8 +338,8 @@ static void note_spent(struct judging *j, const struct sw_occasion *why, int32_t
         st->spent = (int32_t)fmin(fmax(0, st->spent + more), 1e8);
 }
 
-/* A hit that counts and that nobody was told of, or so long ago that it is news again. One that
- * came back sooner is news when the cooldown is over. */
+/* Checks whether a hit is a new cause: it counts, and people have not been notified of it. A hit
+ * that ended and began again is new once the level's cooldown has passed. */
 static bool is_news(struct judging *j, const struct sw_subject *st, const struct sw_hit *h,
                     bool is_borne)
 {
@@ -341,12 +349,13 @@ static bool is_news(struct judging *j, const struct sw_subject *st, const struct
     if (!sw_is_cause(j->e, h))
         return false;
     if (r->hard == 0 && sw_is_part(j->e->rules, h->rule))
-        return false; /* what it adds up to is */
+        return false; /* the rule that adds it up is the cause */
     if (r->each_time && sw_rules_has(&j->begun, h->rule))
         return true;
     if (is_borne && r->again_after > 0)
         return is_more(j, st, r);
-    if (h->told == SW_DAY_NEVER) /* discarded, which up to 0.2.0 also closed orange and red cases */
+    /* discarded, which up to 0.2.0 also closed orange and red cases */
+    if (h->told == SW_DAY_NEVER)
         return st->level > 1 && sw_open_case(j->e, j->subject) == SW_NONE;
     if (h->told == 0 || h->since <= h->told)
         return h->told == 0;
@@ -376,10 +385,10 @@ static void find_news(struct judging *j, bool by_time)
     j->found.by_standard = !real;
 }
 
-/* ---- households an area's rules choose ----------------------------------------------------- */
+/* ---- households that an area rule lists ----------------------------------------------------- */
 
-/* The household remembers that it was asked about, in a hit of the area's rule that never counts.
- */
+/* Opens or closes a household's task for an area rule, depending on whether the rule's list has
+ * `chosen` it. The task is recorded in a hit of the household that never counts. */
 static void ask_listed(struct judging *j, uint32_t rule, uint32_t household, bool chosen,
                        struct sw_str text)
 {
@@ -393,7 +402,7 @@ static void ask_listed(struct judging *j, uint32_t rule, uint32_t household, boo
         return;
     }
     if (hit != NULL && hit->task != TASK_NONE)
-        return; /* is open; who looks once more, as a start does, asks nothing new */
+        return; /* the task is open; evaluating again, as after a start, must not repeat it */
     hit = sw_hit_of(j->e, household, rule);
     if (may_ask(j, hit, again))
         add_task(j, household, rule, text);
@@ -401,7 +410,7 @@ static void ask_listed(struct judging *j, uint32_t rule, uint32_t household, boo
         due_by(j, hit->asked + again);
 }
 
-/* All households of the place, whether the rule chooses them or not. */
+/* Calls ask_listed() for every household of the area, whether or not the rule's list selects it. */
 static void ask_all(struct judging *j, uint32_t rule, bool counts, struct sw_str text)
 {
     const struct sw_registry *r = &j->e->registry;
@@ -418,9 +427,9 @@ static void ask_all(struct judging *j, uint32_t rule, bool counts, struct sw_str
     }
 }
 
-/* While the rule counts, who is chosen has a task; when it does not any more, nobody has. An event
- * of one household changes only whether that one is on the list of a rule that counted already:
- * sw_judge_lists() looks at it. */
+/* Updates the tasks from the area's list rules: each listed household has a task while the rule
+ * counts. If `of_household` is set, one household's event caused the evaluation. Rules that counted
+ * already are then skipped, since sw_judge_lists() checks that one household. */
 static void ask_lists(struct judging *j, bool of_household)
 {
     size_t n;
@@ -436,7 +445,8 @@ static void ask_lists(struct judging *j, bool of_household)
             (counts && of_household && !sw_rules_has(&j->begun, rule)))
             continue;
         if (counts) {
-            sw_frame_for(j->e, j->subject, &j->frame); /* listing households used its storage */
+            /* listing households has invalidated the frame */
+            sw_frame_for(j->e, j->subject, &j->frame);
             text = message_of(j, r);
         }
         ask_all(j, rule, counts, text);
@@ -476,7 +486,8 @@ void sw_judge_lists(struct sw_engine *e, uint32_t household)
     }
 }
 
-/* Those of `rules` (NULL: all) that are about such a subject and awake. */
+/* Returns those of `rules` (NULL for all) that apply to this kind of subject and were not
+ * pruned. */
 static struct sw_rule_set rules_to_ask(const struct sw_engine *e, enum sw_subject_kind kind,
                                        const struct sw_rule_set *rules)
 {
@@ -500,9 +511,9 @@ bool sw_judge(struct sw_engine *e, uint32_t subject, const struct sw_occasion *w
     if (e->ctx.replaying)
         return false;
     if (kind == SUBJECT_KINDS)
-        return false; /* a place deeper than a village */
+        return false; /* no rules apply to such an area */
     if (!sw_is_area(subject) && e->registry.household[subject].merged_into != SW_NONE)
-        return false; /* another household stands for it */
+        return false; /* it was merged into another household */
     e->evaluator->evaluations++;
     sw_touch_subject(e, subject);
     j.found.level_before = st->level;
@@ -512,7 +523,8 @@ bool sw_judge(struct sw_engine *e, uint32_t subject, const struct sw_occasion *w
     j.found.is_back = st->back > 0;
     if (j.found.is_back)
         sw_level_back(e, subject);
-    if (st->level < j.found.level_before) { /* only the rules in between had held it there */
+    /* only the rolled-back rules supported the higher level */
+    if (st->level < j.found.level_before) {
         j.found.gone = GONE_RULES;
         j.found.lost_cause = true;
     }
@@ -536,7 +548,8 @@ bool sw_judge(struct sw_engine *e, uint32_t subject, const struct sw_occasion *w
     find_news(&j, why->by_time);
     if (sw_is_area(subject))
         ask_lists(&j, why->rules != NULL);
-    /* Judging some rules says nothing of when the others change: the nearer day stays. */
+    /* After a partial evaluation the other rules may be due sooner, so the due day can only move
+     * nearer. */
     if (why->rules == NULL || j.due < st->due)
         sw_set_due(e, subject, j.due);
     sw_judge_before(e, subject, why, &j.found);

@@ -1,70 +1,79 @@
-/* judge.h - which rules hold, how many points that gives, and on which level. Private to engine. */
+/* evaluate.h - the second stage of the engine: finds the rules that hold for a subject, and from
+ * them its score and level. */
 #ifndef ENGINE_JUDGE_H
 #define ENGINE_JUDGE_H
 
 #include "engine/state/kept.h"
 
-/* Why something that counted may count no more, beside time and other events: for the case's words.
- */
+/* The reason why data or a rule was removed. A hit that ends for such a reason is treated as if it
+ * had never been true, unlike a hit that ends naturally, through time or a new event. */
 enum sw_gone {
     NOT_GONE,
-    GONE_TAKEN_BACK, /* an event was taken back */
-    GONE_REPLACED,   /* a newer statement stands in its place */
-    GONE_UNLISTED,   /* a newer whole list has it not any more */
-    GONE_RULES       /* the rule is another, or none any more */
+    GONE_TAKEN_BACK, /* an event was retracted */
+    GONE_REPLACED,   /* a newer statement has replaced the event */
+    GONE_UNLISTED,   /* a newer full list no longer contains the row */
+    GONE_RULES       /* the rule was changed or deleted */
 };
 
-/* What judging found, for the case. */
+/* The result of evaluating a subject, from which its case is updated. */
 struct sw_judged {
     uint8_t level_before;
-    bool new_cause;   /* a rule is on that nobody was told of */
-    bool by_standard; /* … and only because numbers or rules changed */
-    bool lost_cause;  /* a rule that was on is off */
-    bool lost_alike;  /* … that never was, and that the rules before have as well */
-    bool is_back;     /* rules came back, and with them the level that they had found */
+    bool new_cause;   /* a rule counts that people have not been notified of */
+    bool by_standard; /* all new causes stem from changed parameters or rules */
+    bool lost_cause;  /* a rule that counted has stopped counting */
+    bool lost_alike;  /* a retraction ended a rule that the shadow ruleset shares */
+    bool is_back;     /* a rollback has restored the level of the earlier rules */
     enum sw_gone gone;
 };
 
-/* Something that was true never was. */
+/* Checks whether a cause was lost through a retraction or a change of rules, rather than
+ * naturally. */
 static inline bool sw_never_was(const struct sw_judged *f)
 {
     return f->gone != NOT_GONE && f->lost_cause;
 }
 
-/* Why a household is judged: shapes what the case says. */
+/* The reason for an evaluation, and the rules to evaluate. */
 struct sw_occasion {
-    const struct sw_rule_set *rules; /* NULL: all; of a place: of an event of one household there */
+    /* The rules to evaluate, or NULL for all. For an area, it is set only if the cause is an event
+     * of one of its households. */
+    const struct sw_rule_set *rules;
     enum sw_gone gone;
-    bool by_time;                       /* nothing came: a day passed, or rules changed */
-    bool lost;                          /* a cause went that way, by a rule that is not asked */
-    const struct sw_rule_set *read_new; /* those that read an event just received; may be NULL */
+    bool by_time; /* the cause is a new day or new rules, not an event */
+    bool lost;    /* a rule that is not evaluated now has lost its hit by retraction */
+    /* the rules that read a newly received event; may be NULL */
+    const struct sw_rule_set *read_new;
 };
 
-/* One page in the making. */
+/* The context for writing the evidence about one subject as JSON, for an explanation or a case
+ * step. */
 struct sw_page {
-    struct sw_engine *view;    /* a copy with working storage of its own; state is only read */
-    uint32_t subject, rule;    /* rule: SW_NONE: all */
-    enum sw_subject_kind kind; /* of the subject; SUBJECT_KINDS: no rules are about such an area */
-    uint32_t budget;           /* of each rule */
+    struct sw_engine *view;    /* the engine or a view of it; its state is only read */
+    uint32_t subject, rule;    /* `rule` is SW_NONE to cover all rules */
+    enum sw_subject_kind kind; /* SUBJECT_KINDS if no rules apply to the subject */
+    uint32_t budget;           /* the evaluation budget of each rule */
     sw_day day;
-    bool is_today; /* the engine's own day: hits are known */
+    bool is_today; /* `day` is the engine's day, so the stored hits apply */
     struct sw_frame frame;
-    struct sw_ahead *ahead; /* by rule; explain's */
+    struct sw_ahead *ahead; /* by rule: the forecast, which only explain/ fills in */
     sw_day looked_until;
     struct sw_jw w;
 };
 
-/* What the engine decided about a household and put into its history, where rules read it. Those of
- * one input are numbered in order. */
+/* An event that the engine itself has added to a household's history, so that rules can read it. It
+ * is persisted under the key (`seq`, `n`): the input that caused it, and its position within that
+ * input. */
 struct kept_event {
     int64_t seq;
     sw_time at;
-    double score;       /* it had then; of a measure 0; of a roll 1: it is on it */
-    struct sw_str id;   /* tells it from others of its type */
-    struct sw_str type; /* alert.raised, alert.eased, case.cleared, measure.logged, household */
+    /* For a decision, the household's score at the time. For a change of monitoring, 1 if the
+     * household is now monitored. Otherwise 0. */
+    double score;
+    struct sw_str id;   /* unique among the household's events of this type */
+    struct sw_str type; /* the stream's name, such as alert.raised or measure.logged */
     struct sw_str word; /* the level, outcome, measure or kind of household; may be empty */
     uint32_t n, household;
-    bool is_back; /* the one of that type and id never was */
+    bool is_back; /* retracts the earlier event with this type and id */
 };
 
 /* Returns an instant of the case with this index. */
@@ -96,84 +105,105 @@ struct sw_engine *sw_shadow_engine(const struct sw_engine *e);
  * added, renamed or moved, since overrides are looked up by area. */
 void sw_forget_params(struct sw_engine *e);
 
-/* ---- judge.c -------------------------------------------------------------------------------- */
+/* ---- evaluate.c ----------------------------------------------------------------------------- */
 
-/* False: there is nobody to judge. */
+/* Evaluates the rules for a subject and updates its hits, tasks, level and due day, and those of
+ * the shadow ruleset. Stores the result in *now and does not touch the case. Returns false, without
+ * evaluating, during replay, for a merged household, and for an area that no rules apply to. */
 bool sw_judge(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
               struct sw_judged *now);
-/* People said that it copes, and some rule that counts says for how long that is an answer: a
- * higher level or more causes are no news until then. */
+/* Checks whether people have answered that the household can cope, and a counting rule has
+ * `again.after` to say how long such an answer lasts. While that is so, a higher level alone does
+ * not raise a new alert. */
 bool sw_answer_holds(const struct sw_engine *e, uint32_t subject);
-/* Something befell a household: is it on the list now of a rule that counts with its village …? */
+/* Opens or closes the household's tasks from the `list` of each counting rule of the areas that
+ * contain it. Call it after the household's data has changed. */
 void sw_judge_lists(struct sw_engine *e, uint32_t household);
-/* The open task of a rule is settled. */
+/* Adds a task row for a household and a rule name to the input's effects. `closed` is 0 to open the
+ * task, or the instant at which its open task is closed. Does nothing for an area. */
 void sw_task_put(struct sw_engine *e, uint32_t subject, struct sw_str rule, struct sw_str text,
                  sw_time closed);
+/* Closes the household's open task for this rule name. Does nothing for an area. */
 void sw_task_end(struct sw_engine *e, uint32_t subject, struct sw_str rule);
 
 /* ---- level.c -------------------------------------------------------------------------------- */
 
-/* The level as hits and points are now. Returns the day on which it falls by time alone. */
+/* Updates the subject's level from its current hits. Returns the day on which the level will fall
+ * if the score stays as it is, or SW_DAY_NEVER. */
 sw_day sw_level_step(struct sw_engine *e, uint32_t subject);
-/* The same, when something that it rose by never was. */
+/* Lowers the level at once after a cause was retracted, to the level that the other hits support
+ * now or supported within the hold period. Returns a day as sw_level_step() does, or SW_DAY_NEVER
+ * if the level stays. */
 sw_day sw_level_fall(struct sw_engine *e, uint32_t subject);
-/* The rules are those before the last ones: it goes on from the level that they had left it on. */
+/* After a rollback of rules, sets the subject's level to the one that the restored rules had
+ * computed in the shadow. */
 void sw_level_back(struct sw_engine *e, uint32_t subject);
 /* Converts *level from the ruleset `old` to the level of the same name in the active ruleset.
  * Returns true, and sets *level to 0, if that name no longer exists. */
 bool sw_level_carry(const struct sw_engine *e, const struct sw_ruleset *old, uint8_t *level);
-/* None, at once, whatever its hold. */
+/* Removes the subject's level at once, ignoring the hold period. */
 void sw_level_clear(struct sw_engine *e, uint32_t subject);
-/* The level of all that counts or ended by itself since that day, taken together. */
+/* Returns the level that results from the counting hits together with those that ended naturally on
+ * `day` or later. */
 uint8_t sw_level_since(const struct sw_engine *e, uint32_t subject, sw_day day);
 
-/* ---- before.c ------------------------------------------------------------------------------- */
+/* ---- shadow.c ------------------------------------------------------------------------------- */
 
-/* The rules in force, with hits and levels as they are now, apart from the engine. */
+/* Returns a shadow engine for the active ruleset, with its own copy of all hits and levels. Free it
+ * with sw_before_free(), or pass it to sw_before_follow(). */
 struct sw_engine *sw_before_of(const struct sw_engine *e);
+/* Frees a shadow engine and releases its ruleset. `v` may be NULL. */
 void sw_before_free(struct sw_engine *v);
-/* Other rules are in force than in `was`, which is taken over: who finds what they found before is
- * where they had left it. */
+/* Completes a change of rules. `was` is the result of sw_before_of() from before the change, and is
+ * taken over. Rules that have been changed back to their shadow version get the shadow's hits.
+ * `was` normally becomes the new shadow. `opened_at` returns when a case was opened. */
 void sw_before_follow(struct sw_engine *e, struct sw_engine *was, sw_case_time_fn *opened_at);
-/* Nobody judges by rules before. */
+/* Drops the shadow ruleset, and deletes its rows if an input is being applied. */
 void sw_before_end(struct sw_engine *e);
-/* All rows of what they find, as they stand. */
+/* Writes all rows of the shadow ruleset's subjects and hits. */
 void sw_keep_before(struct sw_engine *e);
-/* The subject is judged by the rules before, too; `now`: what today's have found. */
+/* Evaluates the subject under the shadow ruleset, if there is one. `now` is the result under the
+ * active ruleset. */
 void sw_judge_before(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
                      const struct sw_judged *now);
 
-/* ---- concerned.c ---------------------------------------------------------------------------- */
+/* ---- affected.c ----------------------------------------------------------------------------- */
 
-/* Whether some of these rules (NULL: of all) are about such an area. */
+/* Checks whether any of these rules applies to areas of this area's kind. `rules` may be NULL for
+ * all rules. */
 bool sw_has_rules(const struct sw_engine *e, uint32_t area, const struct sw_rule_set *rules);
-/* Mark a subject due today, and say of what is gone how it went. */
+/* Makes a subject due today. Unless `gone` is NOT_GONE, records it as the reason for any hit that
+ * the evaluation will end. */
 void sw_due_today(struct sw_engine *e, uint32_t subject, enum sw_gone gone);
-/* The same of the area and those around it that some of the rules (NULL: of all) are about. */
+/* Calls sw_due_today() for the area and for each area that contains it, if any of `rules` (NULL for
+ * all) applies to that area. */
 void sw_around_due(struct sw_engine *e, uint32_t area, const struct sw_rule_set *rules,
                    enum sw_gone gone);
-/* The same of whom an event over an area concerns: its households, the areas around and inside. */
+/* Calls sw_due_today() for the subjects whose rules read an event of `stream` in this area: its
+ * households, the area itself, and the areas inside and around it. */
 void sw_area_due(struct sw_engine *e, uint32_t area, uint32_t stream, enum sw_gone gone);
-/* Marks as due the areas of the events that end now (state/expiry.c). */
+/* Handles an expiry timer: makes the subjects due that are affected by the area events which end
+ * now. See state/expiry.c. */
 void sw_expiry_fire(struct sw_engine *e, uint32_t minute);
 
 /* ---- standards.c ---------------------------------------------------------------------------- */
 
-/* The rule may be on, today for the first time, because a number or the rules changed.
- */
+/* Checks whether a change of standards can explain why the rule begins to count today: new rules, a
+ * rule's start date, or a parameter's new dated value. */
 bool sw_by_standard(const struct sw_engine *e, uint32_t subject, uint32_t rule);
 /* Checks whether, on the day `since` or later, a cause ended on the very day on which its rule
  * expired or one of its parameters took a new dated value. */
 bool sw_lost_cause_by_date(const struct sw_engine *e, uint32_t subject, sw_day since);
 
-/* ---- decide.c ------------------------------------------------------------------------------- */
+/* ---- own_events.c --------------------------------------------------------------------------- */
 
-/* Keep a decision about a household as an event of its history, when a stream is declared for it.
- */
+/* Records a decision, such as a raised alert, as an event in the household's history. The event
+ * carries the name of `level` for an alert and `outcome` otherwise. Does nothing for an area, or if
+ * the schema declares no stream for this decision. */
 void sw_decide(struct sw_engine *e, uint32_t subject, enum sw_decision what, uint8_t level,
                struct sw_str outcome);
-/* The household is on no higher level, by mistake and not by time: the alerts above it that were
- * raised since it last eased never were. */
+/* Retracts the household's alert.raised events above `level` since its last alert.eased. Call it
+ * when the level has fallen because a cause was retracted. */
 void sw_decide_back(struct sw_engine *e, uint32_t subject, uint8_t level);
 /* Records a measure or a visit on the case `number` as an event of `stream` in the household's
  * history. `kind` fills the field of that name. A second call with the same `number` and `serial`
@@ -183,10 +213,14 @@ void sw_record_case_event(struct sw_engine *e, uint32_t subject, uint16_t stream
 /* Records a self-report of this kind, which a clerk made of a listed reply, as an event. */
 void sw_keep_report(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
                     struct sw_str kind);
-/* By the county's word the household is monitored from today on, or not any more: facts that the
- * registry did not send, and that hold until it says otherwise. False: so it was. */
+/* Records the county's decision to start or stop monitoring the household, as a fact dated today.
+ * The fact holds until the register reports another value. Returns false if the fact has that value
+ * already or is not in the schema. */
 bool sw_monitor(struct sw_engine *e, uint32_t household, bool on);
+/* Returns today's value of the household's fact `monitored`, or false if it is unknown. */
 bool sw_is_monitored(const struct sw_engine *e, uint32_t household);
+/* Puts a persisted event of the engine back into the household's history during replay. Ignores the
+ * row if its household or stream no longer exists. */
 void sw_decision_back(struct sw_engine *e, const struct kept_event *row);
 
 /* ---- feeds.c -------------------------------------------------------------------------------- */
@@ -200,30 +234,38 @@ void sw_feed_set_last_heard(struct sw_engine *e, uint32_t feed, sw_day day);
 bool sw_feed_mark_heard(struct sw_engine *e, uint32_t feed);
 /* Checks whether the feed has a period and has been silent for longer than that. */
 bool sw_feed_is_stale(const struct sw_engine *e, uint32_t feed);
-/* The first stale feed a rule about the subject waits for, SW_NONE: none. */
+/* Returns the first stale feed whose events could make this rule false for the subject, or
+ * SW_NONE. */
 uint32_t sw_rule_held_by(const struct sw_engine *e, uint32_t subject, const struct sw_rule *r);
 /* Moves the days on which feeds last sent data to the feeds of the same name in a new schema. */
 void sw_feeds_heard_carry(struct sw_engine *e, const struct sw_schema *old,
                           const struct sw_schema *now);
 
-/* ---- grounds.c ------------------------------------------------------------------------------ */
+/* ---- evidence.c ----------------------------------------------------------------------------- */
 
-/* "params" and "facts": what a rule read of them. */
+/* Writes the JSON members "params" and, for a household, "facts": the values that the rule
+ * reads. */
 void sw_explain_reads(struct sw_page *p, const struct sw_rule *r);
-/* "events": the newest ones of the streams that the page's rules look at. */
+/* Writes the JSON member "events": the newest events of each stream that the page's rules read.
+ * Writes nothing for an area. */
 void sw_explain_events(struct sw_page *p);
-/* "value": as JSON has it, and "text": as people read it. */
+/* Writes a value as the JSON members "value" and "text" (formatted for people). An unknown or
+ * failed value is written as null, with "missing" or "error". */
 void sw_put_value(struct sw_page *p, struct sw_value v);
-void sw_put_day(struct sw_jw *w, const char *key, sw_day day); /* nothing for SW_DAY_NEVER */
-/* To hundredths, null when it is no number. */
+/* Writes a JSON member with a date, unless the date is SW_DAY_NEVER or INT32_MIN. */
+void sw_put_day(struct sw_jw *w, const char *key, sw_day day);
+/* Writes a JSON member with a number rounded to hundredths, or null if it is not finite. */
 void sw_put_number(struct sw_jw *w, const char *key, double d);
 
 /* ---- rows.c --------------------------------------------------------------------------------- */
 
-/* What the input changed of a subject. */
+/* Writes the rows of the subject and its hits that differ from the copy `was`, and clears the
+ * subject's dirty mark. */
 void sw_keep_subject(struct sw_engine *e, const struct sw_was *was);
-/* At once, of what is gone and cannot be looked up any more. */
+/* Writes the subject's own row at once, or deletes it if the subject is blank. A change of rules
+ * needs this when the subject's level no longer exists. */
 void sw_keep_level(struct sw_engine *e, uint32_t subject);
+/* Deletes the row of the subject's hit for a rule that the active ruleset no longer contains. */
 void sw_keep_rule_gone(struct sw_engine *e, uint32_t subject, struct sw_str rule);
 
 #endif

@@ -4,15 +4,17 @@
 
 #include "engine/evaluate/evaluate.h"
 
-/* What the rules before say; evaluate/before.c. */
+/* The shadow ruleset: the rules that were active before the last change. See shadow.c. */
 struct sw_before {
-    struct sw_engine *judge;   /* with hits and levels of its own; NULL: nobody */
-    char rules[65];            /* digest of its rules, or empty */
-    sw_day since;              /* when others replaced them */
-    struct sw_buf texts;       /* its rules, packed: a snapshot takes them along */
-    struct sw_rule_set own;    /* of its rules: no rule of today judges like it */
-    uint32_t there[RULES_MAX]; /* by today's rule: the one there that does; SW_NONE */
-    uint32_t now[RULES_MAX];   /* by its rule: today's of that name; SW_NONE */
+    /* Evaluates the shadow rules, with its own hits and levels. It is NULL if there is no shadow
+     * ruleset. */
+    struct sw_engine *judge;
+    char rules[65];            /* the shadow ruleset's digest, or empty */
+    sw_day since;              /* the day on which it was replaced */
+    struct sw_buf texts;       /* its packed rule files, for snapshots */
+    struct sw_rule_set own;    /* the shadow rules that have no equivalent active rule */
+    uint32_t there[RULES_MAX]; /* by active rule: the equivalent shadow rule, or SW_NONE */
+    uint32_t now[RULES_MAX];   /* by shadow rule: the active rule of that name, or SW_NONE */
 };
 
 struct sw_evaluator {

@@ -1,8 +1,9 @@
-/* feeds.c - who has been heard of, and what waits while a feed is silent.
+/* feeds.c - tracks when each feed last sent data, and holds back the rules that depend on a silent
+ * feed.
  *
- * "Lost the job and not hired again" is only known while the bureau that tells of new jobs is heard
- * of. A rule that such silence could make true does not begin to count while the feed is stale for
- * whom it would speak of; it is held, and looked at again when the feed speaks. What counted before
+ * "Lost the job and was not hired again" is known only while the bureau that reports new jobs is
+ * sending. A rule that such silence could make true does not begin to count while the feed is
+ * stale. Its hit is held, and evaluated again when the feed resumes. A hit that counted already
  * goes on counting. */
 #include "engine/evaluate/evaluate_internal.h"
 #include "engine/rooms.h"
@@ -30,7 +31,8 @@ bool sw_feed_is_stale(const struct sw_engine *e, uint32_t feed)
     return period > 0 && (heard == 0 || e->today > heard + period);
 }
 
-/* Is there anything for the feed to speak of? Who lost no job needs none. */
+/* Checks whether the subject has any event in the stream `of`, which the awaited events would
+ * cancel. A household that lost no job does not need the feed of new jobs. */
 static bool is_about(const struct sw_engine *e, uint32_t subject, uint16_t of)
 {
     const struct sw_stream *st = &e->rules->schema->streams[of];

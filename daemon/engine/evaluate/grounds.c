@@ -1,5 +1,5 @@
-/* grounds.c - on what a rule's verdict rests, as JSON: which parameters in force, facts and newest
- * events it has read. */
+/* evidence.c - writes the evidence for a rule's result as JSON: the parameter values, facts and
+ * newest events that it read. */
 #include "engine/rooms.h"
 #include <math.h>
 #include <shouwang/base/i18n.h>
@@ -71,7 +71,8 @@ void sw_put_value(struct sw_page *p, struct sw_value v)
 
 /* ---- parameters and facts ------------------------------------------------------------------ */
 
-/* Everything the rule's texts look at in one bank, each once. */
+/* Stores in `out` the distinct variables of one bank that the rule's expressions read, up to
+ * `most`, and returns their number. */
 static size_t slots_of(const struct sw_rule *r, unsigned bank, uint32_t *out, size_t most)
 {
     const struct sw_prog *progs[] = {r->when, r->clear, r->score, r->again, r->message};
@@ -93,7 +94,7 @@ static size_t slots_of(const struct sw_rule *r, unsigned bank, uint32_t *out, si
     return n_out;
 }
 
-/* What the county's value rests on. */
+/* Returns the cited source of the county's value of the parameter on that day. */
 static struct sw_str source_of(const struct sw_param *param, sw_day day)
 {
     struct sw_str source = param->source;
@@ -105,7 +106,8 @@ static struct sw_str source_of(const struct sw_param *param, sw_day day)
     return source;
 }
 
-/* What people call the place that areas.yaml names, perhaps by its code. */
+/* Returns the registered name of an area that areas.yaml gives by code, or the text itself if it is
+ * no known code. */
 static struct sw_str place_named(const struct sw_registry *r, struct sw_str area)
 {
     uint32_t a = sw_registry_area(r, area);
@@ -123,7 +125,8 @@ static void put_params(struct sw_page *p, const struct sw_rule *r)
     sw_jw_array(&p->w);
     for (size_t i = 0; i < n; i++) {
         const struct sw_param *param = &p->view->rules->param[slot[i]];
-        const sw_day *until = p->frame.until[BANK_PARAMS]; /* NULL: nothing is dated ahead */
+        /* NULL if no value changes on a later day */
+        const sw_day *until = p->frame.until[BANK_PARAMS];
         struct sw_str source = source_of(param, p->day);
         const struct sw_override *o = sw_override_at(
             p->view->rules, registry, sw_place_of(p->view, p->subject), p->day, slot[i]);
@@ -146,13 +149,14 @@ static void put_params(struct sw_page *p, const struct sw_rule *r)
     sw_jw_end(&p->w);
 }
 
-/* A fact as its bank has it: there an item does not tell of which enum it is. */
+/* Writes the value of a fact. An enum value does not carry its type, so its name and label are
+ * looked up through the field. */
 static void put_fact(struct sw_page *p, const struct sw_field *f, struct sw_value v)
 {
     const struct sw_enum_item *item;
 
     if (v.kind == SW_KUNKNOWN)
-        v.i = -1; /* itself is what is missing */
+        v.i = -1; /* omits "missing", which would only name this fact again */
     if (f->type != SW_FENUM || v.kind != SW_KENUM || v.i < 0 || (size_t)v.i >= f->of->n) {
         sw_put_value(p, v);
         return;
@@ -162,7 +166,8 @@ static void put_fact(struct sw_page *p, const struct sw_field *f, struct sw_valu
     sw_jw_member(&p->w, "text", item->label.n > 0 ? item->label : item->name);
 }
 
-/* The name of a household's head is on the page once, and masked. */
+/* Writes the household's facts that the rule reads, except the head's name, which may only be shown
+ * masked. */
 static void put_facts(struct sw_page *p, const struct sw_rule *r)
 {
     const struct sw_stream *facts = &p->view->rules->schema->streams[SW_FACTS];
@@ -170,14 +175,14 @@ static void put_facts(struct sw_page *p, const struct sw_rule *r)
     size_t n = slots_of(r, BANK_HOUSEHOLD, slot, SW_COUNTOF(slot));
 
     if (sw_is_area(p->subject))
-        return; /* its name and size are not facts that anybody told */
+        return; /* an area has no reported facts */
     sw_jw_key(&p->w, "facts");
     sw_jw_array(&p->w);
     for (size_t i = 0; i < n; i++) {
         const struct sw_field *f = &facts->fields[slot[i]];
 
         if (slot[i] == p->view->rules->fact[FACT_NAME] || slot[i] >= facts->n_fields)
-            continue; /* members are behind the fields */
+            continue; /* skips the name, and `members`, which follows the declared fields */
         sw_jw_object(&p->w);
         sw_jw_member(&p->w, "name", f->name);
         sw_jw_member(&p->w, "label", f->label.n > 0 ? f->label : f->name);
@@ -195,13 +200,13 @@ void sw_explain_reads(struct sw_page *p, const struct sw_rule *r)
     put_facts(p, r);
 }
 
-/* ---- the newest events: which bills, which losses ------------------------------------------ */
+/* ---- the newest events ---------------------------------------------------------------------- */
 
 enum { NEWEST = 6 };
 
-/* The last records up to the day in hand, a ring. */
+/* A ring with the last NEWEST records of a stream up to the page's day. */
 struct newest {
-    size_t n; /* of all records */
+    size_t n; /* the number of all records seen */
     sw_day day[NEWEST];
     struct sw_str text[NEWEST];
 };
@@ -221,8 +226,8 @@ static void put_field(struct sw_page *p, const struct sw_field *f, struct sw_val
         sw_buf_cstr(out, "元");
 }
 
-/* "住院，自付费用6000元": amounts, days, kinds. Neither persons nor free texts: who wrote them did
- * not write them for this. */
+/* Describes an event by its amounts, dates and kinds, such as "住院，自付费用6000元". Persons,
+ * areas and free text are left out, because they were not reported for display here. */
 static struct sw_str describe(struct sw_page *p, const struct sw_stream *st,
                               const struct sw_value *field)
 {
@@ -303,7 +308,7 @@ void sw_explain_events(struct sw_page *p)
             note_streams(&p->view->rules->rule[i], seen);
     }
     if (sw_is_area(p->subject))
-        return; /* the events of hundreds of households */
+        return; /* an area would list the events of hundreds of households */
     sw_jw_key(&p->w, "events");
     sw_jw_array(&p->w);
     for (size_t s = 1; s < p->view->rules->schema->n_streams; s++) {

@@ -1,8 +1,10 @@
-/* level.c - a score becomes a level: it rises at once, and falls only after the score has stayed
- * below its line for the level's days of hold. What was taken back never held it. */
+/* level.c - turns a score into a level. The level rises at once, and falls only after the score has
+ * stayed below its `leave` threshold for the hold period. A retracted cause does not hold a
+ * level. */
 #include "engine/rooms.h"
 
-/* By what counts, or ended by itself on that day or later. */
+/* Returns the highest `hard` level among the hits that count, or that ended naturally on `day` or
+ * later. */
 static uint8_t held_level(const struct sw_engine *e, uint32_t subject, sw_day day)
 {
     uint8_t level = 0;
@@ -18,7 +20,8 @@ static uint8_t held_level(const struct sw_engine *e, uint32_t subject, sw_day da
     return level;
 }
 
-/* The highest level up to `most` whose line (enter or leave) the score reaches, or that is held. */
+/* Returns the highest level, up to `most`, that the score or the `hard` level reaches. The score is
+ * compared with `leave` if `to_stay` is set, and else with `enter`. */
 static uint8_t reached(const struct sw_ruleset *rs, double score, uint8_t hard, uint8_t most,
                        bool to_stay)
 {
@@ -63,7 +66,7 @@ sw_day sw_level_step(struct sw_engine *e, uint32_t subject)
     return SW_DAY_NEVER;
 }
 
-/* When the last of what ended by itself did; SW_DAY_NEVER: nothing has. */
+/* Returns the last day on which one of the subject's hits ended naturally, or SW_DAY_NEVER. */
 static sw_day last_end(const struct sw_engine *e, uint32_t subject)
 {
     sw_day last = SW_DAY_NEVER;
@@ -78,8 +81,6 @@ static sw_day last_end(const struct sw_engine *e, uint32_t subject)
     return last;
 }
 
-/* What made it rise never was: what else counts carries the level, or has within its days of hold.
- */
 sw_day sw_level_fall(struct sw_engine *e, uint32_t subject)
 {
     const struct sw_ruleset *rs = e->rules;
@@ -100,7 +101,6 @@ sw_day sw_level_fall(struct sw_engine *e, uint32_t subject)
     return sw_level_step(e, subject);
 }
 
-/* The rules are those before the last ones: it goes on from the level that they had left it on. */
 void sw_level_back(struct sw_engine *e, uint32_t subject)
 {
     struct sw_subject *st = sw_subject_of(e, subject);

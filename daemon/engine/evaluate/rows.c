@@ -1,4 +1,4 @@
-/* rows.c - subjects, their hits, and what the engine told rules of them, as rows. */
+/* rows.c - the persisted tables of this stage: the engine's own events, subjects and hits. */
 #include "engine/rooms.h"
 
 static const char *const hit_states[] = {"off", "waiting", "on", "kept", "held", "carried", NULL};
@@ -68,7 +68,7 @@ static bool take_subject(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
-/* In the order in which they began to matter, which is that of the words about them. */
+/* Inserts a loaded hit in order of creation, since texts list the causes in that order. */
 static bool take_hit(struct sw_engine *e, void *object, uint64_t which)
 {
     const struct sw_hit *row = object;
@@ -90,7 +90,7 @@ const struct sw_table sw_subject_table = {
     take_subject};
 const struct sw_table sw_hit_table = {TABLE("hit", KEPT_HIT, hit_columns, 2, sizeof(struct sw_hit)),
                                       NULL, take_hit};
-/* The same by the rules before. */
+/* The shadow ruleset has two tables with the same columns. */
 const struct sw_table sw_subject_before_table = {
     TABLE("subject_before", KEPT_SUBJECT_BEFORE, subject_columns, 1, sizeof(struct sw_subject)),
     NULL, take_subject};
@@ -107,8 +107,9 @@ static const struct sw_table *hits_of(const struct sw_engine *e)
     return e->ctx.is_shadow ? &sw_hit_before_table : &sw_hit_table;
 }
 
-/* How something went counts only where something is to be taken back, and households are too many
- * to write down when each is due: all are after a start. */
+/* Returns the subject as it is persisted. A reason for removal matters only if there are hits. The
+ * due day of a household is not stored, because that would take too many writes; all households are
+ * due after a start. */
 static struct sw_subject row_of(const struct sw_engine *e, const struct sw_subject *st,
                                 uint32_t subject)
 {
@@ -133,7 +134,6 @@ void sw_keep_level(struct sw_engine *e, uint32_t subject)
     sw_put_row(e, subjects(e), &row, subject, is_same(&row, &sw_subject_new));
 }
 
-/* Its name is one that the rules in force do not have. */
 void sw_keep_rule_gone(struct sw_engine *e, uint32_t subject, struct sw_str rule)
 {
     struct sw_cell *cell;
@@ -164,7 +164,7 @@ void sw_keep_subject(struct sw_engine *e, const struct sw_was *was)
     st->is_touched = false;
     if (!is_same(&before, &now))
         sw_keep_level(e, was->subject);
-    /* hits are added behind the others, or go together */
+    /* Hits are only appended or dropped all at once, so they can be compared by position. */
     for (size_t i = 0; i < n; i++) {
         if (i >= was->is.n_hits || !is_same_hit(&hits[i], &was->is.hits[i]))
             sw_put_row(e, hits_of(e), &hits[i], was->subject, false);

@@ -1,8 +1,8 @@
-/* standards.c - did something happen to this household, or did somebody move a line?
+/* standards.c - distinguishes a change in a household's situation from a change of the standards.
  *
- * A new standard, or new rules, can make a rule true for half a county in one night. Whoever rises
- * by it is told; that a household which stays on its level has one cause more is kept in its case
- * and sent to nobody. */
+ * A new parameter value or a new ruleset can make a rule true for half a county overnight. A rise
+ * of level is notified as usual. If a household stays on its level and only gains a cause that way,
+ * the cause is recorded in its case and no message is sent. */
 #include "engine/rooms.h"
 
 static bool param_changes(const struct sw_engine *e, uint32_t area, uint32_t param, sw_day day)
@@ -69,7 +69,7 @@ bool sw_by_standard(const struct sw_engine *e, uint32_t subject, uint32_t rule)
     uint32_t area = sw_place_of(e, subject);
 
     if (e->ctx.event_day != SW_DAY_NEVER)
-        return false; /* over a whole place, so that ticks judge whom it concerns */
+        return false; /* this tick is evaluating the households under an area event */
     for (uint32_t k = 0; k < rs->n_rules; k++) {
         if (sw_rules_has(&rs->needs[rule], k) &&
             (rule_changes(e, area, &rs->rule[k], e->today) ||

@@ -1,17 +1,18 @@
-/* areas.c - rules about a village, township or county: their streams, and the households they list.
+/* areas.c - the streams that rules about a village, township or county read, and the households
+ * that such rules list.
  *
- * A rule about an area reads the events of all its households as one stream, with the household as
- * one more field, and events over areas around or inside. Nothing is copied: the events stay in
- * their histories, and `seen` tells for each stream that such rules read which households have any
- * at all. The cost of a read is the number of those households; streams that count by area (new
- * severe diseases, lost jobs) are rare ones. */
+ * An area rule reads the events of all its households as one stream, with the household as an
+ * additional field. It also reads the events of the areas around and inside it. The events stay in
+ * their histories. For each stream that area rules read, the index `seen` lists the households that
+ * have any event at all, and the cost of a read is proportional to their number. The streams that
+ * are counted by area (new severe diseases, lost jobs) have few events. */
 #include "engine/rooms.h"
 #include "engine/state/frame_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* ---- who has events at all ------------------------------------------------------------------ */
+/* ---- the index of households by stream ------------------------------------------------------ */
 
 static void note(struct sw_seen *s, uint32_t household)
 {
@@ -85,15 +86,16 @@ void sw_seen_borrow(struct sw_engine *view, const struct sw_engine *e)
     view->frames->seen = e->frames->seen;
 }
 
-/* From so many on it is shorter to ask a village's own households than all who have events. */
+/* If more households than this are in the index, it is faster to scan a village's own
+ * households. */
 enum { SEEN_FEW = 500 };
 
 /* ---- streams -------------------------------------------------------------------------------- */
 
 struct row {
     sw_day day;
-    uint32_t household; /* of one day by household, whatever way they were found; SW_NONE: none */
-    uint32_t order;     /* of arrival here: those of one stay as they were */
+    uint32_t household; /* orders the rows of one day; SW_NONE for an area event */
+    uint32_t order;     /* keeps the sort stable within one household */
     const struct sw_value *field;
 };
 
@@ -109,7 +111,8 @@ static const struct sw_stream *stream_of(const struct rows *g)
     return &g->e->rules->schema->streams[g->want->stream];
 }
 
-/* The records of one history; `household` becomes the field behind the declared ones. */
+/* Appends the records of one history to `g`. `household` is added as a field after the declared
+ * ones. */
 static void gather(struct rows *g, const struct sw_history *h, struct sw_value household)
 {
     struct sw_cursor c = *g->want;
@@ -200,7 +203,7 @@ static bool next_of_area(void *ctx, struct sw_cursor *c)
     struct rows *g;
 
     (void)ctx;
-    /* The cursor holds it as const for hosts whose records are; this one made it in open_area. */
+    /* The cursor stores this pointer as const, but open_area() allocated it as writable. */
     memcpy(&g, &c->from, sizeof(g));
     if (g->next == g->n)
         return false;
@@ -220,7 +223,7 @@ const struct sw_host *sw_area_host(void)
 
 bool sw_area_chooses(struct sw_engine *e, uint32_t rule, uint32_t household, sw_day *until)
 {
-    const struct sw_arena was = e->arena; /* a place has hundreds of them */
+    const struct sw_arena was = e->arena; /* rewound below, as this is called per household */
     struct sw_frame f;
     bool chosen;
 

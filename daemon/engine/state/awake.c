@@ -1,17 +1,18 @@
-/* awake.c - which rules have to be asked about a household at all.
+/* prune.c - finds the candidate rules, those that need to be evaluated for a household at all.
  *
- * Most rules look for events that most households never had, and are false without them whatever
- * else is known. Who these are is found out once for the parameters of a day: each rule is asked
- * with no events at all and an error for every fact. Only what decides by itself absorbs an error
- * in && and ||, so false then means false for every household without such events. Facts that are
- * unknown would not do: known() and orValue() turn them into values.
+ * Most rules look for events that most households never had, and are false without those events
+ * regardless of any fact. Such rules are found once for each day's parameters, by evaluating every
+ * rule with no events and with an error value for every fact. The operators && and || absorb an
+ * error only if the other operand decides the result alone, so a result of false holds for every
+ * household without such events. Unknown values would not work in place of errors, because known()
+ * and orValue() turn them into ordinary values.
  *
- * A rule sleeps with a household when it is such a one, no stream that it or a rule it asks about
- * reads has an event, and none of these rules has a hit. No hit, task or point that judging it
- * could bring about is lost; only days on which it would have been looked at in vain. Because of
- * these the engine's state depends on who slept, so who sleeps must follow from state and day
- * alone: finding out costs as much as judging one household and is done each day, whether it will
- * pay or not. */
+ * Such a rule is pruned for a household if the household has no event in any stream that the rule,
+ * or a rule it refers to, reads, and if none of those rules has a hit. Pruning never loses a hit, a
+ * task or a point. It does lose due days on which the rule would have been evaluated in vain, so
+ * the engine's state depends on which rules were pruned. Pruning must therefore follow from the
+ * state and the day alone. The search costs as much as evaluating one household, and is done every
+ * day whether or not it pays off. */
 #include "engine/rooms.h"
 #include "engine/state/frame_internal.h"
 #include <shouwang/base/i18n.h>

@@ -1,4 +1,4 @@
-/* effects.c - rows an input brings about. */
+/* effects.c - collects the rows and messages that an input produces. */
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
@@ -25,7 +25,7 @@ void sw_effects_free(struct sw_effects *fx)
     *fx = (struct sw_effects){0};
 }
 
-/* Returns the text as valid UTF-8 without NUL, which is all that a database has to accept. */
+/* Returns the text as valid UTF-8 without NUL bytes, since a database may reject any other text. */
 static struct sw_str repaired(struct sw_engine *e, struct sw_str text)
 {
     char *copy;

@@ -1,5 +1,5 @@
-/* events.c - what is asked of an event before anybody judges by it: whether it came before, and
- * what it took back. */
+/* events.c - checks on an event before rules see it: whether it is a repeat, and which stream it
+ * retracts from. */
 #include "engine/rooms.h"
 
 bool sw_came_before(struct sw_engine *e, const struct sw_history *keys,
@@ -14,7 +14,6 @@ bool sw_came_before(struct sw_engine *e, const struct sw_history *keys,
     return was != SW_RECORDED;
 }
 
-/* What `reverses` took back, when it is not of the stream `own`. */
 const struct sw_stream *sw_stream_taken(const struct sw_engine *e, const struct sw_history *h,
                                         uint64_t reverses, uint32_t own)
 {

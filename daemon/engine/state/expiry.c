@@ -1,7 +1,8 @@
-/* expiry.c - events over areas that end at an hour of their last day (`end_hour:` in schema.yaml).
+/* expiry.c - area events that end at a given hour of their last day (`end_hour:` in schema.yaml).
  *
- * Rules count in days. So from that hour on they are shown the event as having ended yesterday, and
- * a timer has the area evaluated again. The timer's index is the minute since 1970. */
+ * Rules count in whole days. From that hour on, they are therefore shown the event as having ended
+ * yesterday, and a timer has the area evaluated again. The timer's index is the minute since
+ * 1970. */
 #include "engine/rooms.h"
 #include <math.h>
 
@@ -21,7 +22,7 @@ sw_time sw_expiry_of(const struct sw_engine *e, const struct sw_stream *st,
 
 void sw_expiry_apply(const struct sw_engine *e, const struct sw_stream *st, struct sw_value *field)
 {
-    /* A view of an earlier day shows that day as a whole. */
+    /* A view of an earlier day must show the event as lasting for all of that day. */
     if (sw_expiry_of(e, st, field) <= e->now && field[st->end - 1].i == e->today &&
         sw_zone_day(e->rules->schema->zone, e->now) == e->today)
         field[st->end - 1].i--;

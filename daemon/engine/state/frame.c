@@ -1,5 +1,8 @@
-/* frame.c - a subject as the rule language sees it on one day. A household: its facts, its members,
- * its area's parameters, its streams and those of the areas around it. Areas' streams: areas.c. */
+/* frame.c - builds the frame, which is the data that the rule language sees of one subject on one
+ * day.
+ *
+ * For a household, that is its facts, its members, its area's parameters, its own streams and the
+ * streams of the areas that contain it. The streams of an area are read in areas.c. */
 #include "engine/rooms.h"
 #include "engine/state/frame_internal.h"
 #include <shouwang/base/mem.h>
@@ -29,7 +32,8 @@ void sw_frames_drop_params(struct sw_engine *e)
     drop_caches(e->frames);
 }
 
-/* Mostly nothing is dated ahead; then no rule has to ask what is. */
+/* Checks whether any of the values changes on a later day. Usually none does, and rules can then
+ * skip looking up the dates. */
 static bool any_change(const sw_day *until, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
@@ -61,8 +65,8 @@ static void fill_cache(struct sw_engine *e, struct sw_param_cache *c, uint32_t a
     sw_put_to_sleep(e, c);
 }
 
-/* The county's values, unless something near the household differs. New areas are looked at once;
- * a change of areas or rules forgets everything (sw_forget_params). */
+/* Returns today's parameter values for an area: the county's, unless an override applies to the
+ * area. Each area is checked for overrides once, until sw_forget_params() is called. */
 static struct sw_param_cache *params_of(struct sw_engine *e, uint32_t area)
 {
     struct sw_param_cache *c;
@@ -81,7 +85,8 @@ static struct sw_param_cache *params_of(struct sw_engine *e, uint32_t area)
 
 /* ---- streams ------------------------------------------------------------------------------ */
 
-/* Events over the areas around a household, gathered and sorted: there are few. */
+/* The events of one stream in the areas that contain a household, sorted by day. There are few of
+ * them. */
 struct gathered {
     size_t n;
     struct row {
@@ -90,12 +95,13 @@ struct gathered {
     } row[];
 };
 
-/* Rules read the same few streams again and again: where each begins is found once a frame. */
+/* The context of a household's frame. Rules read the same streams many times, so the start of each
+ * stream is looked up once per frame. */
 struct household {
     struct about of;
-    bool *present;                /* by stream: there are events */
-    struct gathered **around;     /* by stream over areas; NULL: not asked for yet */
-    const unsigned char *begin[]; /* by stream, in the household's own history */
+    bool *present;                /* by stream: the household has events */
+    struct gathered **around;     /* by area stream; NULL until a rule reads it */
+    const unsigned char *begin[]; /* by stream: its first record in the history */
 };
 
 static size_t count_records(struct sw_engine *e, const struct sw_stream *st, uint32_t area)
@@ -150,7 +156,7 @@ static const struct gathered *gathered(const struct household *s, const struct s
     return s->around[st->id] = g;
 }
 
-/* A stream of the household's own history. */
+/* Opens a cursor on a stream of the household's own history. */
 static void open_own(const struct household *h, struct sw_cursor *c)
 {
     c->at = h->begin[c->stream];
@@ -203,7 +209,8 @@ static bool is_around(struct sw_engine *e, const struct sw_stream *st, uint32_t 
     return found;
 }
 
-/* The nearest area from `area` upwards over which anything ever happened: few have any. */
+/* Returns the nearest area, from `area` upwards, that has any history, or SW_NONE. Few areas have
+ * one. */
 static uint32_t eventful(const struct sw_engine *e, uint32_t area)
 {
     while (area != SW_NONE && e->registry.area[area].history.bytes == NULL)
@@ -238,14 +245,15 @@ static struct sw_value *member_of(const struct sw_list *members, struct sw_value
         if (record[i].record[SW_FACT_PERSON].i == person) {
             struct sw_value *field;
 
-            memcpy(&field, &record[i].record, sizeof(field)); /* this file made it */
+            /* drops const; list_members() allocated it */
+            memcpy(&field, &record[i].record, sizeof(field));
             return field;
         }
     }
     return NULL;
 }
 
-/* Everybody registered in the household, with nothing known of them. */
+/* Returns a list of the household's registered persons, with all their facts unknown. */
 static struct sw_list *list_members(struct sw_engine *e, const struct sw_stream *facts,
                                     uint32_t household, struct sw_value **record)
 {
@@ -270,7 +278,8 @@ static struct sw_list *list_members(struct sw_engine *e, const struct sw_stream 
     return list;
 }
 
-/* Who died or moved away is no member any more; taken back, they are again. */
+/* Removes the members that an event of `st` reports as dead or moved away. Lowers *until to the day
+ * of the next such event, if it is dated in the future. */
 static void leave_out(const struct household *h, const struct sw_stream *st,
                       struct sw_list *members, struct sw_value *record, sw_day *until)
 {
@@ -295,7 +304,8 @@ static void leave_out(const struct household *h, const struct sw_stream *st,
     }
 }
 
-/* The household's members with what is known of them today; unknown when nobody is registered. */
+/* Sets the fact `members` to the household's members and their facts as of today. The fact is
+ * unknown if no person is registered. */
 static void fill_members(struct sw_engine *e, const struct household *h)
 {
     uint32_t household = h->of.number;
@@ -335,14 +345,15 @@ static void fill_members(struct sw_engine *e, const struct household *h)
 
 /* ---- the frame ---------------------------------------------------------------------------- */
 
-/* Names of the areas stand in for facts nobody told. */
+/* Uses an area's name for the fact `village` or `township` if no source has reported that fact. */
 static void fill_place(struct sw_engine *e, uint32_t fact, uint32_t area)
 {
     if (fact != SW_NONE && area != SW_NONE && e->frames->facts[fact].kind == SW_KUNKNOWN)
         e->frames->facts[fact] = sw_value_str(sw_area_name(&e->registry, area));
 }
 
-/* True when some of them change by time. */
+/* Fills in the household's facts as of today. Returns true if any of them changes on a later
+ * day. */
 static bool fill_facts(struct sw_engine *e, const struct household *h)
 {
     uint32_t household = h->of.number;
@@ -353,7 +364,8 @@ static bool fill_facts(struct sw_engine *e, const struct household *h)
 
     sw_history_facts(&r->household[household].history, &rs->schema->streams[SW_FACTS], e->today,
                      e->frames->facts, e->frames->facts_until);
-    if (up != SW_NONE && r->area[up].parent != SW_NONE) { /* county, town, village */
+    /* the area is a village, two levels below the county */
+    if (up != SW_NONE && r->area[up].parent != SW_NONE) {
         fill_place(e, rs->fact[FACT_VILLAGE], area);
         fill_place(e, rs->fact[FACT_TOWNSHIP], up);
     } else if (up != SW_NONE) {
@@ -364,7 +376,7 @@ static bool fill_facts(struct sw_engine *e, const struct household *h)
            e->frames->facts_until[SW_FIELDS_MAX] != SW_DAY_NEVER;
 }
 
-/* area.name, area.households */
+/* Fills in the two facts of an area, `area.name` and `area.households`. */
 static void fill_area(struct sw_engine *e, uint32_t area)
 {
     e->frames->facts[AREA_NAME] = sw_value_str(sw_area_name(&e->registry, area));
@@ -403,7 +415,7 @@ enum sw_subject_kind sw_subject_kind(const struct sw_engine *e, uint32_t subject
     if (!sw_is_area(subject))
         return OF_HOUSEHOLD;
     if (e->registry.area[sw_area_of(subject)].is != sw_area_of(subject))
-        return SUBJECT_KINDS; /* a later code of a place, not another place */
+        return SUBJECT_KINDS; /* an additional code of a recoded area */
     for (area = sw_area_of(subject); e->registry.area[area].parent != SW_NONE; depth++)
         area = e->registry.area[area].parent;
     return depth < SW_COUNTOF(by_depth) ? by_depth[depth] : SUBJECT_KINDS;

@@ -4,26 +4,28 @@
 
 #include "engine/state/state.h"
 
-/* Households that have ever had an event of a stream. */
+/* The households that have ever had an event of one stream. */
 struct sw_seen {
     bool is_kept;
     SW_ROWS(uint32_t) household;
-    SW_ROWS(uint64_t) bit; /* by household */
+    SW_ROWS(uint64_t) bit; /* the same set as a bitmap, indexed by household */
 };
 
-/* Whom a frame is about: what hosts get as their context. */
+/* The subject of a frame. The callbacks that read streams receive it as their context. */
 struct about {
     struct sw_engine *e;
-    uint32_t number; /* of the household or area */
+    uint32_t number; /* the household's or area's index in the register */
 };
 
-/* Parameters of one area for one day. */
+/* The parameter values of one area on one day. */
 struct sw_param_cache {
     sw_day day;
-    bool own, changes; /* has overrides, else the county's are used; some change by time */
+    /* `own` is set if the area has overrides; otherwise the county's cache is used. `changes` is
+     * set if a value will change on a later day. */
+    bool own, changes;
     struct sw_value *value;
     sw_day *until;
-    struct sw_rule_set asleep; /* that day; see awake.c */
+    struct sw_rule_set asleep; /* rules that are false without events; see prune.c */
 };
 
 /* Scratch memory and caches. All of it can be rebuilt from the register and the rules. */
@@ -39,11 +41,13 @@ struct sw_frames {
     size_t n_seen;                              /* 0 if `seen` is borrowed from another engine */
 };
 
-/* ---- awake.c -------------------------------------------------------------------------------- */
+/* ---- prune.c -------------------------------------------------------------------------------- */
 
-/* Who sleeps under these parameters (uses the storage for facts); who does not for a
- * household with events in the streams of `present` (NULL: an area, whose rules do not sleep). */
+/* Finds the rules that, with these parameter values, are false for every household that has none of
+ * the events they read. Stores them in the cache. Invalidates the current frame. */
 void sw_put_to_sleep(struct sw_engine *e, struct sw_param_cache *c);
+/* Computes the candidate rules of the current frame. `present` shows, by stream, whether the
+ * household has any event. It is NULL for an area, whose rules are never pruned. */
 void sw_wake(struct sw_engine *e, uint32_t subject, const struct sw_param_cache *c,
              const bool *present);
 

@@ -1,8 +1,9 @@
-/* hint.c - the cache misses of an event, ahead of it and side by side with those of others. */
+/* hint.c - prefetches the memory that upcoming events will need. See <shouwang/engine/hint.h>. */
 #include "engine/rooms.h"
 #include <shouwang/engine/hint.h>
 
-/* The household's id in "subject":"household/H1"; empty: another subject. Slashes are few. */
+/* Returns the id from "subject":"household/ID" without parsing the JSON, or an empty string for any
+ * other subject. It searches for slashes, because an event has few of them. */
 static struct sw_str subject_in(struct sw_str event)
 {
     static const struct sw_str before = {"\"household", 10};

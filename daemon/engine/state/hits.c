@@ -1,4 +1,5 @@
-/* hits.c - the rules that matter to one subject. Most have none. */
+/* hits.c - the hits of one subject, and the score and main cause that follow from them. Most
+ * subjects have no hits. */
 #include "engine/rooms.h"
 #include <math.h>
 #include <shouwang/base/mem.h>
@@ -38,8 +39,6 @@ struct sw_hit *sw_hit_of(struct sw_engine *e, uint32_t subject, uint32_t rule)
     return &st->hits[n];
 }
 
-/* Points add up within a category as far as its cap, and over the categories; to hundredths, as
- * they are shown. */
 double sw_score_since(const struct sw_engine *e, uint32_t subject, sw_day day)
 {
     const struct sw_ruleset *rs = e->rules;
@@ -73,8 +72,6 @@ bool sw_is_part(const struct sw_ruleset *rs, uint32_t rule)
     return false;
 }
 
-/* The news with the most points; without news the cause with the most points. When nothing counts,
- * the most of what ended by itself since that day. */
 uint32_t sw_main_cause_since(const struct sw_engine *e, uint32_t subject, sw_day day)
 {
     const struct sw_ruleset *rs = e->rules;

@@ -1,7 +1,8 @@
-/* kept.c - what the engine decided as rows: members as cells, and back.
+/* persist.c - tracks which objects an input has changed, and converts their members to and from
+ * database cells.
  *
- * Households, rules, states … are numbers in memory that each start and each set of rules gives
- * anew: a row has their names. */
+ * In memory, households, rules, states and the like are indexes, which can differ after a restart
+ * or a change of rules. A row therefore holds their names. */
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
@@ -106,7 +107,8 @@ static const struct sw_intern *registered(const struct sw_engine *e, enum sw_mem
                               : &r->texts;
 }
 
-/* The i-th of a kind; *n: how many there are. */
+/* Returns the name of the i-th rule, level, state or other item of the ruleset, or an empty string
+ * if there are not that many. Sets *n to the number of such items. */
 static struct sw_str ruled(const struct sw_engine *e, enum sw_member_is is, size_t i, size_t *n)
 {
     const struct sw_ruleset *rs = e->rules;
@@ -124,7 +126,8 @@ static struct sw_str ruled(const struct sw_engine *e, enum sw_member_is is, size
 #undef OF
 }
 
-/* Of two kinds in one member, the second has the highest bit: AREA_BIT, TEAM_BIT. */
+/* Member types that hold an index of one of two kinds. The highest bit (AREA_BIT, TEAM_BIT) marks
+ * the second kind. */
 static const struct {
     enum sw_member_is is[2];
     const char *word[2];
@@ -168,7 +171,7 @@ static uint32_t called_as_one(struct sw_engine *e, const struct sw_member *c, st
     return i == SW_NONE ? SW_NONE : i | bit << 31;
 }
 
-/* SW_NONE: there is none of this name any more. */
+/* Returns the index that a stored name stands for, or SW_NONE if that name no longer exists. */
 static uint32_t called(struct sw_engine *e, const struct sw_member *c, struct sw_str name)
 {
     size_t n = 1;
@@ -227,7 +230,7 @@ static bool is_number(const struct sw_member *c)
     return c->is == IS_INT || c->is == IS_ORDER;
 }
 
-/* What a number of this kind is when there is nothing. */
+/* Returns the value in memory that corresponds to NULL in a column of this type. */
 static int64_t nothing(const struct sw_member *c)
 {
     return c->is == IS_DAY ? SW_DAY_NEVER : c->is == IS_TIME ? SW_TIME_NEVER : (int32_t)SW_NONE;
@@ -272,7 +275,7 @@ void sw_cell_take(struct sw_engine *e, const struct sw_member *c, void *object, 
     if (cell->kind == SW_CELL_NULL && !is_number(c)) {
         if (c->is == IS_DAY || c->is == IS_TIME || c->is >= IS_INDEX)
             write_int(c, object, which, c->size > 2 ? nothing(c) : 0);
-        return; /* the rest is 0 or empty already */
+        return; /* members of the other types are left as they are */
     }
     if (c->is == IS_REAL) {
         *(double *)p = cell->d;
@@ -288,7 +291,7 @@ void sw_cell_take(struct sw_engine *e, const struct sw_member *c, void *object, 
         else if (c->is == IS_CASE)
             i = (int32_t)e->ctx.dirty->cases->find(e, i);
         if (c->size == 1 && c->is >= IS_NAMED && c->is != IS_STATE && i == (int32_t)SW_NONE)
-            i = 0; /* a name that new rules do not have: as when they came */
+            i = 0; /* the name is not in the active ruleset; a reload also gives 0 */
         write_int(c, object, which, i);
     }
 }

@@ -1,15 +1,17 @@
-/* kept.h - what was decided, as rows that are read back at a start. Private to engine.
+/* persist.h - turns the engine's decisions into database rows, and loads them again at a start.
  *
- * Facts are in the log and are folded again. Decisions are never made again: whoever changes one
- * touches it, and when its input ends it goes to the store as a row of its table, by the names of
- * its members. Each room tells the tables of what it owns (rows.c); the columns are told once. */
+ * Facts are in the log and are replayed, but decisions are never made twice. Code that changes a
+ * decision first marks it dirty. When the input ends, every dirty object is written as a row of its
+ * table. Each module declares the tables for its own objects in its rows.c, and one list of columns
+ * serves for both writing and loading. */
 #ifndef ENGINE_KEPT_H
 #define ENGINE_KEPT_H
 
 #include "engine/state/state.h"
 #include <shouwang/base/heap.h>
 
-/* In the order in which they are read back: rows name others of the tables before. */
+/* The persisted tables, in the order in which they are loaded. A row may refer only to rows of
+ * earlier tables. */
 enum sw_kept {
     KEPT_EVENT = SW_KEPT_EVENTS,
     KEPT_COUNTY,
@@ -35,45 +37,48 @@ enum sw_kept {
     KEPT_TABLES
 };
 
-/* What a column is, and so how it is written: numbers in memory depend on the order in which a
- * program took the log, names do not. */
+/* The type of a persisted member, which determines how it is stored. Indexes in memory depend on
+ * the order in which the log was read, so an index is stored as the name that it stands for. */
 enum sw_member_is {
-    IS_INT,   /* of its size; bool, too */
-    IS_ORDER, /* the same, but says only what came before what: no part of the digest */
+    IS_INT,   /* an integer of any size, or a bool */
+    IS_ORDER, /* an integer sort key, which the digest ignores */
     IS_REAL,
-    IS_DAY,     /* SW_DAY_NEVER: NULL */
-    IS_TIME,    /* SW_TIME_NEVER: NULL */
+    IS_DAY,     /* SW_DAY_NEVER is stored as NULL */
+    IS_TIME,    /* SW_TIME_NEVER is stored as NULL */
     IS_STR,     /* a struct sw_str */
-    IS_CHARS,   /* char[] */
-    IS_TEXT_OF, /* char *, owned; NULL: empty */
-    IS_INDEX,   /* SW_NONE: NULL, like those below */
-    IS_CASE,    /* its index as its number */
+    IS_CHARS,   /* a NUL-terminated char array */
+    IS_TEXT_OF, /* a malloc'ed char *; NULL is stored as "" */
+    IS_INDEX,   /* for this and all later types, SW_NONE is stored as NULL */
+    IS_CASE,    /* a case's index, stored as its number */
     IS_NAMED,
-    IS_HOUSEHOLD = IS_NAMED, /* the registry's */
+    IS_HOUSEHOLD = IS_NAMED, /* this and the next four are named in the register */
     IS_AREA,
     IS_CADRE,
     IS_TEAM,
     IS_TEXT,
     IS_RULED,
-    IS_RULE = IS_RULED, /* the ruleset's */
+    IS_RULE = IS_RULED, /* this and the next six are named in the ruleset */
     IS_LEVEL,
     IS_STATE,
     IS_OUTCOME,
     IS_ROUTE,
     IS_ROLE,
     IS_FEED,
-    IS_SUBJECT,  /* household/ID, area/CODE */
-    IS_RECEIVER, /* cadre/ID, team/ID */
-    IS_WORD,     /* of the column's `words` */
+    IS_SUBJECT,  /* stored as household/ID or area/CODE */
+    IS_RECEIVER, /* stored as cadre/ID or team/ID */
+    IS_WORD,     /* an enum, stored as one of the column's `words` */
     MEMBER_KINDS
 };
 
 struct sw_member {
     const char *name;
     const char *const *words;
-    uint16_t at, size; /* at: OF_WHICH: it is no member, but what tells the object from others */
-    uint8_t is;        /* enum sw_member_is */
-    bool is_there;     /* written with the case's own row */
+    /* The member's offset and size. An offset of OF_WHICH means that the column holds the object's
+     * key (`which`) rather than a member. */
+    uint16_t at, size;
+    uint8_t is; /* enum sw_member_is */
+    /* The store writes this column from struct sw_case_row, so it is only loaded here. */
+    bool is_there;
 };
 
 enum { OF_WHICH = UINT16_MAX, SW_PROGRAM_MAX = 96 };
@@ -95,24 +100,26 @@ enum { OF_WHICH = UINT16_MAX, SW_PROGRAM_MAX = 96 };
         name, NULL, OF_WHICH, sizeof(uint64_t), is, false                                          \
     }
 
-/* A room's objects of a kind. */
+/* Describes how one kind of object is persisted. */
 struct sw_table {
     const char *name;
     enum sw_kept kept;
     const struct sw_member *column;
-    uint16_t n, keys; /* the first `keys` tell a row from the others */
-    uint32_t size;    /* of the object */
-    /* Writes the rows of what was touched; NULL: they are written at once. */
+    uint16_t n, keys; /* the number of columns; the first `keys` are the primary key */
+    uint32_t size;    /* the size of the object in bytes */
+    /* Writes the row of the dirty object with the key `which`. It is NULL if the table's rows are
+     * written without sw_touch(). */
     void (*keep)(struct sw_engine *e, uint64_t which);
-    /* Gives a row back to its room; false: it names who is not registered. */
+    /* Hands a loaded row to its module. Returns false if the row is unusable, for example because
+     * it names an unregistered household. */
     bool (*take)(struct sw_engine *e, void *object, uint64_t which);
 };
 #define TABLE(name, kept, columns, keys, object)                                                   \
     name, kept, columns, SW_COUNTOF(columns), keys, object
 
-/* A subject as it was before the input in hand. */
+/* A copy of a subject from before the current input, to find out which rows have changed. */
 struct sw_was {
-    struct sw_subject is; /* with its hits as they were */
+    struct sw_subject is; /* its `hits` point to a copy as well */
     uint32_t subject;
 };
 
@@ -156,19 +163,25 @@ void sw_dirty_flush(struct sw_engine *e,
  * is by bytes, so the caller must zero the padding. */
 bool sw_county_row_changed(struct sw_engine *e, const struct sw_county_row *row);
 
-/* What the input in hand changes goes to the store. */
+/* Checks whether changes are being persisted, which is the case while an input is applied but not
+ * replayed. */
 bool sw_keeps(const struct sw_engine *e);
-/* Before level, hits or what was told of a subject change. */
+/* Marks a subject dirty. Call it before changing the subject's level, hits or other persisted
+ * members, because it takes the copy that the changes are compared with. */
 void sw_touch_subject(struct sw_engine *e, uint32_t subject);
-/* What its room knows by this number (index, cadre …) changes, or is gone. */
+/* Marks the object with the key `which` in a table as changed or deleted. Its row is written once,
+ * when the input ends. */
 void sw_touch(struct sw_engine *e, enum sw_kept table, uint64_t which);
-/* The object's row. `gone`: only its keys count, and the row is deleted. */
+/* Appends the object's row to the input's effects, unless sw_keeps() is false. If `gone` is set,
+ * only the key columns are filled in and the store deletes the row. */
 void sw_put_row(struct sw_engine *e, const struct sw_table *t, const void *object, uint64_t which,
                 bool gone);
 
-/* A member as a cell, and back; texts of cells are in `arena`. */
+/* Returns one member of the object as a database cell. Text is allocated in `arena`. */
 struct sw_cell sw_cell_of(const struct sw_engine *e, const struct sw_member *c, const void *object,
                           uint64_t which, struct sw_arena *arena);
+/* Stores a database cell in a member of the object, or in *which for a key column. A name that no
+ * longer exists becomes SW_NONE, or 0 in a one-byte member other than a workflow state. */
 void sw_cell_take(struct sw_engine *e, const struct sw_member *c, void *object, uint64_t *which,
                   const struct sw_cell *cell);
 

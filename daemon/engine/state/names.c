@@ -1,5 +1,5 @@
-/* names.c - how places and families are called in texts, nobody by the whole name; and what the
- * names that lists show stand for. */
+/* names.c - the names of places and households as they appear in texts, and the lookup of ids by
+ * name. */
 #include "engine/rooms.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/utf8.h>
@@ -11,7 +11,7 @@ struct sw_str sw_place_name(struct sw_engine *e, uint32_t subject, bool with_tow
     uint32_t town = area == SW_NONE ? SW_NONE : r->area[area].parent;
 
     if (town == SW_NONE || r->area[town].parent == SW_NONE)
-        with_town = false; /* the parent is the county, which everybody knows */
+        with_town = false; /* the parent is the county, whose name is left out */
     return sw_arena_printf(&e->arena, "%.*s%.*s",
                            SW_STR_ARG(with_town ? sw_area_name(r, town) : SW_STR("")),
                            SW_STR_ARG(sw_area_name(r, area)));
@@ -39,7 +39,7 @@ struct sw_str sw_masked_name(struct sw_engine *e, uint32_t subject)
                        : sw_arena_printf(&e->arena, "%.*s*", SW_STR_ARG(sw_utf8_prefix(name, 1)));
 }
 
-/* ---- back to ids -------------------------------------------------------------------------- */
+/* ---- from names to ids ---------------------------------------------------------------------- */
 
 static bool drop_end(struct sw_str *s, struct sw_str end)
 {
@@ -50,7 +50,8 @@ static bool drop_end(struct sw_str *s, struct sw_str end)
     return there;
 }
 
-/* 东沟村, 大溪镇东沟村 and 平川县大溪镇东沟村 are one place. */
+/* Checks whether `name` is the area's name, optionally preceded by the names of the areas that
+ * contain it: 东沟村, 大溪镇东沟村 or 平川县大溪镇东沟村. */
 static bool is_called(const struct sw_registry *r, uint32_t area, struct sw_str name)
 {
     for (; area != SW_NONE && drop_end(&name, sw_area_name(r, area)); area = r->area[area].parent) {

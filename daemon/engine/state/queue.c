@@ -1,8 +1,8 @@
-/* queue.c - what is to be done when: subjects that are due on a day, owners of timers who want to
- * be woken at an instant.
+/* schedule.c - the two queues of future work: subjects that are due on a day, and timers that fire
+ * at an instant.
  *
- * Either keeps its day or instant itself, and an entry counts only while it still is what they
- * want: so it is moved or stopped by changing the owner's mind. */
+ * Entries are never removed from the middle of a queue. The subject, or the module that owns a
+ * timer, stores the day or instant itself, and an entry that no longer matches it is skipped. */
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
@@ -47,7 +47,7 @@ void sw_set_due(struct sw_engine *e, uint32_t subject, sw_day day)
     if (sw_is_area(subject))
         sw_touch_subject(e, subject);
     st->due = day;
-    if (day >= st->queued) /* looked at again when its entry comes up */
+    if (day >= st->queued) /* sw_take_due() requeues it when the earlier entry comes up */
         return;
     st->queued = day;
     sw_heap_push(&e->schedule->due, day, subject);
@@ -85,7 +85,7 @@ uint32_t sw_take_due(struct sw_engine *e)
 
         sw_heap_pop(&e->schedule->due);
         if (st->queued != queued)
-            continue; /* an earlier entry took its place */
+            continue; /* stale: an earlier entry has replaced this one */
         if (sw_is_area(subject))
             sw_touch_subject(e, subject);
         st->queued = st->due = SW_DAY_NEVER;

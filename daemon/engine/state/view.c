@@ -1,6 +1,5 @@
-/* view.c - a copy of the engine's own struct whose working storage (arena, reads, caches of
- * parameters) is its own. The state behind it - registry, histories, standings, cases - is shared
- * and only read, so nothing of the engine changes. */
+/* view.c - views: shallow copies of the engine for queries. A view has its own arena and frames. It
+ * shares the register, histories, subjects and cases with the engine, and must only read them. */
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-/* webhook.c - the body of what teams' groups are sent. */
+/* webhook.c - builds the JSON body of messages to webhooks and to the group chats of teams. */
 #include "engine/rooms.h"
 
 void sw_put_time(const struct sw_engine *e, struct sw_jw *w, const char *key, sw_time at)
@@ -41,7 +41,7 @@ struct sw_str sw_webhook_worded(struct sw_engine *e, struct sw_str body, struct 
     struct sw_json *data;
 
     if (sw_json_parse(&e->arena, body, &event, NULL) != SW_OK)
-        return body; /* its gateway will say so */
+        return body; /* the gateway will report the invalid body */
     data = sw_json_get(event, "data");
     if (sw_json_get(data, "text") != NULL)
         return body;
