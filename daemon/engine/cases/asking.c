@@ -1,18 +1,19 @@
-/* asking.c - before anybody visits, those who know the household are asked whether it copes.
+/* asking.c - before a visit, asks informants who know the household whether it can cope.
  *
- *     a rule with `ask` ─► asking ─► as many as could decide it ◄─── silent, cannot say, disagree
- *                                      ├─► enough say that it does not: a visit
- *                                      └─► enough say that it does: remembered
- * (evaluate/evaluate.c)
+ * A rule with `ask` opens its case in the asking state. As many informants are asked as could
+ * decide the case, and further ones if they are silent, unsure or disagree. Enough "needs help"
+ * votes lead to a visit. Enough "can cope" votes close the case, and that answer is remembered
+ * (evaluate/evaluate.c).
  *
- *                     a visit takes                               "copes" takes
- *         ask: 2      two                                         two; three when one disagrees
- *         ask: 1      one; two when anybody says that it copes    three
+ *              votes for a visit                 votes for "can cope"
+ *     ask: 2   two                               two; three if one disagrees
+ *     ask: 1   one; two after any "can cope"     three
  *
- * An office knows the blow, a neighbour whether this family can take it, nine times of ten. So no
- * single word decides against another: with three people that is two of three, and a fourth, where
- * there is one, finds most of whom two of them overlooked. When nobody is left, voices for less
- * voices against decide, so that silence about what is heavy means a visit. */
+ * An office knows the size of the shock, but a neighbour knows, nine times out of ten, whether this
+ * family can absorb it. No single vote therefore decides against another. With three informants the
+ * majority decides, and a fourth, where there is one, finds most of the households that two of them
+ * overlooked. When no informant is left, the difference between the votes for and against decides,
+ * so silence about a heavy burden leads to a visit. */
 #include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 
@@ -53,7 +54,7 @@ static const struct sw_case *earlier(const struct sw_engine *e, const struct sw_
     return c->earlier == SW_NONE ? NULL : &e->cases->at[c->earlier];
 }
 
-/* The case before found that the household copes, by a visit or by what people said. */
+/* Checks whether the previous case found that the household can cope, by a visit or by votes. */
 static bool has_coped(const struct sw_case *was)
 {
     return was != NULL && (was->verdict == VERDICT_NONE ? sw_voices(was, VOICE_COPES) > 0
@@ -67,8 +68,9 @@ bool sw_is_dealt_with(const struct sw_engine *e, const struct sw_case *c, const 
     return was != NULL && e->rules->rule[h->rule].again_after == 0 && h->since < was->closed;
 }
 
-/* As its rules say. What the case before has dealt with for good has a say only where nothing else
- * has; and to who has coped with a heavy burden nobody goes unasked when it grows. */
+/* The smallest `ask` among the causes applies. A cause that the previous case has dealt with
+ * matters only if there is no other. If a household has coped with a heavy burden before,
+ * informants are asked before a visit even when the rule would visit at once. */
 int32_t sw_ask_of(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_case *was = earlier(e, c);
@@ -78,7 +80,7 @@ int32_t sw_ask_of(const struct sw_engine *e, const struct sw_case *c)
     const struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
     if (e->rules->routing.route[sw_route_for(e, c)].ask.n == 0)
-        return 0; /* the county asks nobody */
+        return 0; /* the route names no informants */
     for (size_t i = 0; i < n; i++) {
         const struct sw_rule *r = &e->rules->rule[hits[i].rule];
         int32_t ask = r->ask + (r->ask == 0 && r->again != NULL && has_coped(was) &&
@@ -144,9 +146,10 @@ void sw_voices_forget(struct sw_engine *e, uint32_t index, bool keeps_answers)
     }
 }
 
-/* ---- who is asked ---------------------------------------------------------------------------- */
+/* ---- choosing informants -------------------------------------------------------------------- */
 
-/* Phones are asked, and once each. */
+/* Checks whether the cadre's phone was asked already. Two registrations with one phone count as one
+ * informant. */
 static bool was_asked(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
 {
     const struct sw_cadre *who = e->registry.cadre;
@@ -158,7 +161,8 @@ static bool was_asked(const struct sw_engine *e, const struct sw_case *c, uint32
     return false;
 }
 
-/* A visit found this very household otherwise than they had said: they would say it again. */
+/* Checks whether a visit disproved this informant's last checked vote on the household. Such an
+ * informant would probably repeat the mistake. */
 static bool was_wrong(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
 {
     while ((c = earlier(e, c)) != NULL) {
@@ -170,7 +174,8 @@ static bool was_wrong(const struct sw_engine *e, const struct sw_case *c, uint32
     return false;
 }
 
-/* By role; of one role first who was not asked the last time, for another pair of eyes. */
+/* Returns the next informant to ask, or SW_NONE. Roles are tried in the route's order. Within a
+ * role, a person who was not asked in the previous case comes first, for a second opinion. */
 static uint32_t next_of(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_role_list *roles = &sw_route_of(e, c)->ask;
@@ -194,9 +199,9 @@ static uint32_t next_of(const struct sw_engine *e, const struct sw_case *c)
     return next;
 }
 
-/* ---- what the voices say --------------------------------------------------------------------- */
+/* ---- counting votes ------------------------------------------------------------------------- */
 
-/* Somebody is to go there: as an alert from the first. */
+/* Turns the question into an ordinary alert, which asks for a visit. */
 static void send_there(struct sw_engine *e, uint32_t index)
 {
     sw_case_by_engine(e, index, ON_NEEDS_HELP);
@@ -205,7 +210,8 @@ static void send_there(struct sw_engine *e, uint32_t index)
     sw_case_mark_told(e, index, true);
 }
 
-/* Nobody had a word for it: that is no answer that lasts. */
+/* Backdates the "can cope" answer so that it expires after SILENT_DAYS, because the case ended
+ * through silence and not through a vote. */
 static void forget_soon(struct sw_engine *e, uint32_t subject)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
@@ -220,7 +226,7 @@ static void forget_soon(struct sw_engine *e, uint32_t subject)
             lasts = after;
     }
     if (lasts > SILENT_DAYS)
-        st->borne_on -= lasts - SILENT_DAYS; /* it was touched */
+        st->borne_on -= lasts - SILENT_DAYS; /* closing the case has marked it dirty */
 }
 
 static void end_unanswered(struct sw_engine *e, uint32_t index)
@@ -232,9 +238,10 @@ static void end_unanswered(struct sw_engine *e, uint32_t index)
     forget_soon(e, c->subject);
 }
 
-/* A county's first month: whatever people say of a heavy burden, somebody goes there and sees,
- * once. Only their first word about a household shows how they judge: the next is the same again.
- */
+/* Checks whether the case falls in the county's calibration period, and adds a step if so. In that
+ * period, typically the first month, a household with a heavy burden is visited once however the
+ * informants vote. Only their first vote on a household shows how reliable they are, since later
+ * votes repeat it. */
 static bool is_checked(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -247,7 +254,7 @@ static bool is_checked(struct sw_engine *e, uint32_t index)
     return true;
 }
 
-/* How many more have to say that it copes. */
+/* Returns how many more "can cope" votes would close the case. */
 static int32_t copes_lacking(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -256,8 +263,9 @@ static int32_t copes_lacking(const struct sw_engine *e, uint32_t index)
     return COPES_ENOUGH + is_doubtful - sw_voices(c, VOICE_COPES);
 }
 
-/* How many answers it takes at least until it is decided. Each knows of other households, so of a
- * place as many are heard as its rule says, whatever they answer. */
+/* Returns the least number of further answers that could decide the case. For a question about an
+ * area, as many informants are heard as its rule says, regardless of their answers, since each
+ * knows different households. */
 static int32_t lacking(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -271,7 +279,7 @@ static int32_t lacking(const struct sw_engine *e, uint32_t index)
     return needed - needy < copes ? needed - needy : copes;
 }
 
-/* Enough have answered, or nobody is left. */
+/* Decides the case, when enough informants have answered or none is left to ask. */
 static void decide(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -317,7 +325,7 @@ static bool ask_one(struct sw_engine *e, uint32_t index)
     c->voice[i] = (struct sw_asked){.cadre = who};
     if (sw_case_is_asking(e, c))
         sw_clock_start(e, index, sw_life_deadline(e->rules, c->state, sw_case_level(c), e->now));
-    if (sw_case_is_asking(e, c) && e->ctx.outage) /* the question cannot be sent before it ends */
+    if (sw_case_is_asking(e, c) && e->ctx.outage) /* it cannot be sent during the outage */
         sw_clock_pause(e, index, SW_TIME_NEVER);
     sw_step(e, index, STEP_QUESTION, "问%.*s",
             SW_STR_ARG(sw_registry_text(&e->registry, e->registry.cadre[who].name)));
@@ -362,7 +370,8 @@ void sw_case_pass_over(struct sw_engine *e, uint32_t index, uint32_t cadre)
 
 /* ---- answers --------------------------------------------------------------------------------- */
 
-/* A late word for them is heard though the others have decided: it may be the one that lacked. */
+/* Records a vote. A late "needs help" can reopen a case that the other votes have closed, since it
+ * may be the deciding one. */
 static void hear(struct sw_engine *e, uint32_t index, uint32_t by, enum sw_voice said,
                  struct sw_str text)
 {
@@ -390,7 +399,7 @@ void sw_case_named(struct sw_engine *e, uint32_t index, uint32_t by, uint32_t n)
     hear(e, index, by, VOICE_NEEDY, sw_arena_printf(&e->arena, "指出%u户，逐户入户", n));
 }
 
-/* Lets the vote of an informant who was not asked count too, if there is room for it. */
+/* Lets the vote of an informant who was not asked count too, if the case has a free slot. */
 static void admit_voter(struct sw_engine *e, uint32_t index, uint32_t cadre)
 {
     struct sw_case *c = sw_touch_case(e, index);
@@ -412,7 +421,7 @@ bool sw_case_hear(struct sw_engine *e, uint32_t index, const struct sw_act *a)
     enum sw_voice said = says[a->event];
 
     if (said == VOICE_NONE || (said == VOICE_NEEDY && sw_is_area(e->cases->at[index].subject)))
-        return false; /* of a place names are asked for */
+        return false; /* for an area, "needs help" must name the households */
     admit_voter(e, index, a->by);
     hear(e, index, a->by, said, a->text);
     return true;

@@ -1,5 +1,5 @@
-/* basis.c - what a case rests on: which rule files, parameters and numbers of its place, so that it
- * can be explained years later. */
+/* basis.c - describes the rule files, parameters and local overrides that a case is based on, so
+ * that it can be explained years later. */
 #include "engine/rooms.h"
 
 static void put_between(struct sw_buf *out)
@@ -20,8 +20,8 @@ static bool is_read_by_causes(const struct sw_engine *e, uint32_t subject, uint3
     return false;
 }
 
-/* "青山镇 一般农户年自付医疗费预警线=15000元（2024-01-01至2024-12-31，高寒山区，县专班第12次会议）"
- */
+/* Appends an override with its period, reason and authority, such as
+ * "青山镇 医疗费预警线=15000元（2024-01-01起，高寒山区，县专班第12次会议）". */
 static void put_override(const struct sw_ruleset *rs, const struct sw_override *o,
                          struct sw_buf *out)
 {

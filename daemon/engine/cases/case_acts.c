@@ -1,10 +1,10 @@
-/* case_acts.c - what moves a case: acts of people, and what the engine itself brings about. Where
- * to, says the table of cases.yaml.
+/* actions.c - moves a case through the workflow of cases.yaml, on the actions of people and on
+ * events of the engine.
  *
- * An act that the table, the person or the moment does not allow changes nothing but leaves a step
- * with the reason. Two who look after a household and disagree whether it is true are a matter of
- * its own: the second answer is no answer but a contradiction, and the next area upwards decides.
- */
+ * An action that the workflow, the person's role or the case's state does not allow changes
+ * nothing, but leaves a step with the reason. If two people who look after a household disagree on
+ * whether the alert is true, the second answer is treated as a contradiction, and the next higher
+ * area decides. */
 #include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 #include <shouwang/base/i18n.h>
@@ -32,7 +32,8 @@ static enum sw_verdict_said verdict_of(enum sw_case_event event)
                                                         : VERDICT_NONE;
 }
 
-/* To agree to what was applied is to say that it is true. */
+/* Checks whether the event approves an application in a state of the team, township or county. That
+ * implies the alert was true. */
 static bool grants(const struct sw_life_state *st, enum sw_case_event event)
 {
     return event == ON_AGREED && st->role >= ROLE_TEAM && st->role <= ROLE_COUNTY;
@@ -40,7 +41,8 @@ static bool grants(const struct sw_life_state *st, enum sw_case_event event)
 
 /* ---- moving ------------------------------------------------------------------------------- */
 
-/* Whose it is in the new state: owner.c finds them, and who stands in. */
+/* Assigns the case to the role that its new state names, and asks the new acting person to act if
+ * the state says so. */
 static void hand_over(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_touch_case(e, index);
@@ -56,7 +58,7 @@ static void hand_over(struct sw_engine *e, uint32_t index)
     }
     sw_settle_owner(e, index);
     if (st->cleared && c->acting == c->proposer)
-        c->notified = c->acting; /* it is theirs again, with nothing to do */
+        c->notified = c->acting; /* back with the proposer, who needs no handover message */
     if (!st->asks || c->acting == SW_NONE)
         return;
     if (st->role == ROLE_OTHER && sw_is_same_person(e, c->acting, c->proposer)) {
@@ -67,7 +69,8 @@ static void hand_over(struct sw_engine *e, uint32_t index)
     c->notified = c->acting;
 }
 
-/* To who is above its place and its owner; false: there is nobody. */
+/* Passes the case up to the next higher role and alerts it. Returns false if no person holds such a
+ * role. */
 static bool hand_up(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_touch_case(e, index);
@@ -80,8 +83,7 @@ static bool hand_up(struct sw_engine *e, uint32_t index)
     return true;
 }
 
-/* The county agreed that the household be monitored, or it was agreed that nothing is left to
- * monitor. */
+/* Starts or stops monitoring the case's household, and adds a step if that is a change. */
 static void monitor(struct sw_engine *e, uint32_t index, bool on)
 {
     uint32_t subject = e->cases->at[index].subject;
@@ -90,7 +92,8 @@ static void monitor(struct sw_engine *e, uint32_t index, bool on)
         sw_step(e, index, STEP_MONITORED, on ? "登记为监测户" : "不再是监测户");
 }
 
-/* `said`: by people, and not by what came or by rules. */
+/* Marks the case as cleared today. `said` means that people cleared it, rather than an event or a
+ * change of rules; their answer is then remembered. */
 static void settle(struct sw_engine *e, struct sw_case *c, bool said)
 {
     struct sw_subject *st = sw_subject_of(e, c->subject);
@@ -102,7 +105,7 @@ static void settle(struct sw_engine *e, struct sw_case *c, bool said)
         st->borne_on = e->today;
         st->spent = 0;
         if (sw_answer_holds(e, c->subject))
-            sw_set_due(e, c->subject, e->today); /* to find out until when */
+            sw_set_due(e, c->subject, e->today); /* the evaluation schedules its expiry */
     }
     sw_decide(e, c->subject, CASE_CLEARED, 0, e->rules->workflow->outcome[c->outcome].name);
 }
@@ -115,7 +118,8 @@ static uint8_t next_state(const struct sw_engine *e, struct sw_case *c,
     return m->last;
 }
 
-/* What was withdrawn was no matter to be settled. `who` is the cadre who acted, or SW_NONE. */
+/* Moves the case into the state `next`. A withdrawn case is not marked as cleared. `who` is the
+ * cadre who acted, or SW_NONE. */
 static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event, uint8_t next,
                   uint32_t who)
 {
@@ -144,14 +148,14 @@ static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event,
         hand_over(e, index);
 }
 
-/* As the table says; the state allows it. */
+/* Carries out the workflow's transition for the event, which the case's state must allow. */
 static void move(struct sw_engine *e, uint32_t index, enum sw_case_event event, uint32_t who)
 {
     struct sw_case *c = sw_touch_case(e, index);
     const struct sw_life_move *m = &e->rules->workflow->move[c->state][event];
     uint8_t next = next_state(e, c, m);
 
-    if (m->outcome != LIFE_OUTCOMES && m->action != DO_ASK_NEXT) /* that is for after the last */
+    if (m->outcome != LIFE_OUTCOMES && m->action != DO_ASK_NEXT) /* see sw_case_to_last() */
         c->outcome = m->outcome;
     if (m->action == DO_PROPOSE)
         c->proposer = who;
@@ -179,7 +183,7 @@ void sw_case_by_engine(struct sw_engine *e, uint32_t index, enum sw_case_event e
     struct sw_case *c = sw_touch_case(e, index);
 
     if (e->rules->workflow->state[e->rules->workflow->move[c->state][event].next].end)
-        c->reason = OWN_WORDS; /* the step before says it */
+        c->reason = OWN_WORDS; /* the preceding step gives the reason */
     move(e, index, event, SW_NONE);
 }
 
@@ -206,7 +210,7 @@ bool sw_case_due(struct sw_engine *e, uint32_t index)
     return true;
 }
 
-/* ---- what was done for the household ------------------------------------------------------- */
+/* ---- measures ------------------------------------------------------------------------------- */
 
 bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_life_measure *m)
 {
@@ -223,7 +227,7 @@ bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_life
         if (m->categories >> r->category & 1)
             return true;
     }
-    return !has_cause; /* nothing to be against */
+    return !has_cause; /* without a cause, any measure fits */
 }
 
 static void log_measure(struct sw_engine *e, uint32_t index, struct sw_str named)
@@ -239,14 +243,15 @@ static void log_measure(struct sw_engine *e, uint32_t index, struct sw_str named
     record_measure(e, index, i == SW_NONE ? SW_STR("") : l->measure[i].name);
 }
 
-/* ---- allowed or not ----------------------------------------------------------------------- */
+/* ---- checking an action --------------------------------------------------------------------- */
 
 static bool is_newest(const struct sw_engine *e, const struct sw_case *c)
 {
     return sw_subject_of(e, c->subject)->newest_case == (uint32_t)(c - e->cases->at);
 }
 
-/* A contradiction, where it is one and the table knows of it. */
+/* Returns ON_CONTRADICTED if the action contradicts another person's finding and the workflow
+ * handles that. Otherwise returns the action's own event. */
 static enum sw_case_event heard(const struct sw_engine *e, const struct sw_case *c,
                                 const struct sw_act *a, uint8_t roles)
 {
@@ -258,7 +263,7 @@ static enum sw_case_event heard(const struct sw_engine *e, const struct sw_case 
         l->move[c->state][ON_CONTRADICTED].next == LIFE_REFUSED)
         return a->event;
     if (l->state[c->state].end && (c->verdict != VERDICT_FALSE || !is_newest(e, c)))
-        return a->event; /* it was true, and is over; or there was another since */
+        return a->event; /* a case that was true, or has a successor, stays closed */
     return ON_CONTRADICTED;
 }
 
@@ -282,7 +287,8 @@ static bool is_among(struct sw_str name, struct sw_str names)
     return sw_str_eq(one, name);
 }
 
-/* The case is not what the sender saw. */
+/* Returns a refusal text if the case no longer matches the action's `if_state` or `if_step`, and
+ * else an empty string. */
 static struct sw_str has_changed(struct sw_engine *e, const struct sw_case *c,
                                  const struct sw_act *a)
 {
@@ -303,7 +309,7 @@ static struct sw_str not_in_this_state(struct sw_engine *e, const struct sw_case
                    : sw_arena_printf(&e->arena, "现在是“%.*s”，不能这样办", SW_STR_ARG(st->label));
 }
 
-/* Empty: it may be done. */
+/* Returns the reason why the action is not allowed, or an empty string if it is. */
 static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct sw_act *a,
                              enum sw_case_event event, uint8_t roles)
 {
@@ -336,8 +342,8 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
     return SW_STR("");
 }
 
-/* Somebody went whom nobody had sent: while people were still asked, or after they had said that
- * the household copes. */
+/* Checks whether the action is a finding from a visit that was not requested: informants are still
+ * being asked, or their votes have closed the case. */
 static bool is_unsent(const struct sw_engine *e, const struct sw_case *c, const struct sw_act *a)
 {
     return !a->is_voice && verdict_of(a->event) != VERDICT_NONE &&
@@ -369,7 +375,8 @@ bool sw_case_offers(struct sw_engine *e, uint32_t index, uint32_t cadre, enum sw
 
 /* ---- acting ------------------------------------------------------------------------------- */
 
-/* What was written, and what a digit of it stands for. */
+/* Returns the text for the action's step: the person's words, followed by the label of a reason
+ * that was given as a digit. */
 static struct sw_str words_of(struct sw_engine *e, const struct sw_act *a)
 {
     struct sw_str label = e->rules->workflow->reason[a->reason_digit];
@@ -405,7 +412,8 @@ bool sw_case_is_fresh(const struct sw_engine *e, const struct sw_case *c)
            c->verdict_by != SW_NONE;
 }
 
-/* Whoever ended it by a slip of the finger says so within a day: as if they had not. */
+/* Reopens a case if the person who closed it as "not true" gives another answer by the next day,
+ * since the first was probably a typing error. */
 static void take_back(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
     struct sw_case *c = sw_touch_case(e, index);
@@ -453,7 +461,8 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
 {
     struct sw_case *c = sw_touch_case(e, index);
     uint8_t roles = sw_case_roles(e, index, a->by);
-    bool was_voted_closed = sw_case_ended_asking(e, c); /* others have said the same already */
+    /* the votes count as the second person */
+    bool was_voted_closed = sw_case_ended_asking(e, c);
     struct sw_str why = has_changed(e, c, a);
     enum sw_case_event event;
 
@@ -471,7 +480,7 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
     }
     if (sw_case_is_withdrawn(c) && verdict_of(a->event) == VERDICT_TRUE &&
         sw_open_case(e, c->subject) == SW_NONE)
-        sw_case_revive(e, index); /* who was there knows better than any record */
+        sw_case_revive(e, index); /* a finding at the house outweighs a retracted record */
     take_back(e, index, a);
     event = heard(e, c, a, roles);
     why = why_not(e, index, a, event, roles);
@@ -493,9 +502,10 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
     return SW_STR("");
 }
 
-/* ---- as an event -------------------------------------------------------------------------- */
+/* ---- the event "case.act" ------------------------------------------------------------------- */
 
-/* "pause", "resume" and "remind" move no case: they are about its clock. */
+/* Checks whether the action is "pause", "resume" or "remind". These affect the clock and not the
+ * case's state. */
 static bool is_of_clock(const struct sw_act_told *told)
 {
     return sw_str_is(told->act, "pause") || sw_str_is(told->act, "resume") ||
@@ -534,7 +544,7 @@ static bool read_act(struct sw_engine *e, const struct sw_act_told *told, struct
     return true;
 }
 
-/* A reason given as one of the list's labels counts as that. */
+/* Returns the digit of the listed reason whose label equals the text, or 0 if there is none. */
 static uint8_t reason_digit(const struct sw_life *l, struct sw_str reason)
 {
     for (size_t i = 1; i < LIFE_REASONS; i++) {
@@ -544,7 +554,8 @@ static uint8_t reason_digit(const struct sw_life *l, struct sw_str reason)
     return 0;
 }
 
-/* Who was asked about a place names one of its households; also when others have decided. */
+/* Handles an informant who was asked about an area and names one of its households. This is
+ * accepted for VOTE_DAYS after the case has closed, too. */
 static enum sw_refusal name_household(struct sw_engine *e, uint32_t index, const struct sw_act *a,
                                       struct sw_str id)
 {
@@ -564,9 +575,10 @@ static enum sw_refusal name_household(struct sw_engine *e, uint32_t index, const
     return SW_ACCEPTED;
 }
 
-/* An answer may be hours on its way. As from a phone, a voice is heard though the asking is over,
- * and who found need at the house is heard though the alert has ended as not true or withdrawn.
- * A finding also counts while somebody else's "not true" waits for confirmation. */
+/* Decides whether the action is a vote, and whether its `if_state` applies. An answer from a page
+ * may arrive hours late. As with a text reply, a vote still counts after the asking has ended, and
+ * a finding of need still counts after the case has ended as not true or withdrawn. A finding also
+ * counts while another person's "not true" awaits confirmation. */
 static void read_if_state(const struct sw_engine *e, uint32_t index, struct sw_str if_state,
                           struct sw_act *a)
 {
@@ -593,7 +605,8 @@ enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope 
     e->ctx.why = sw_case_act_read(&e->arena, &e->registry, env, &told, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    /* First of all: since it was taken the case may have gone on, and its sender may have left. */
+    /* Check for a repeat first: since the original, the case may have moved on and its sender may
+     * have left. */
     if (sw_came_before(e, &e->registry.keys, env, &verdict))
         return verdict;
     if (!read_act(e, &told, &a))

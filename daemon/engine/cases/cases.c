@@ -1,9 +1,10 @@
-/* cases.c - the life of a case: opened by a rise of level, moved by answers as the table of
- * workflow.h says, closed by a person.
+/* cases.c - opens a case when a subject's level rises, and updates it as the subject's causes come
+ * and go.
  *
- * A household (or area) has at most one open case; new facts join it. The engine never closes a
- * case: when the risk is gone it says so in a step and waits for a person. (Only inside a told
- * history, which nobody could answer to, a case ends with its risk.) */
+ * A household or area has at most one open case, and new causes join it. When the risk is gone, the
+ * engine records that in a step and waits for a person. It ends a case by itself only if no person
+ * has examined it yet and its cause was resolved or retracted, or during backfill, when people
+ * could not answer. */
 #include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 #include <shouwang/base/json.h>
@@ -11,7 +12,7 @@
 
 enum { SPLIT_TOLD_DAYS = 183, RELAPSE_DAYS = 365 };
 
-/* ---- rows --------------------------------------------------------------------------------- */
+/* ---- steps ---------------------------------------------------------------------------------- */
 
 void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct sw_str actor,
                 struct sw_str text)
@@ -19,7 +20,7 @@ void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct s
     struct sw_change *c = sw_change_of(e, index);
 
     if (c->step == SW_NONE && kind != STEP_MESSAGE && kind != STEP_RECEIPT)
-        c->step = e->ctx.fx->steps.n; /* those have data of their own */
+        c->step = e->ctx.fx->steps.n; /* steps about messages carry their own data */
     e->cases->at[index].steps++;
     sw_fx_step(e, &(struct sw_step_row){
                       .number = sw_case_number(e, index),
@@ -43,7 +44,8 @@ void sw_step(struct sw_engine *e, uint32_t index, enum sw_step kind, const char 
     sw_buf_free(&text);
 }
 
-/* "橙色 48.14分：近12个月自付医疗费过高、失业后长期未再就业" */
+/* Describes the subject's level, score and causes, such as
+ * "橙色 48.14分：近12个月自付医疗费过高、失业后长期未再就业". */
 static struct sw_str describe(struct sw_engine *e, uint32_t subject)
 {
     const struct sw_subject *st = sw_subject_of(e, subject);
@@ -67,7 +69,7 @@ static struct sw_str describe(struct sw_engine *e, uint32_t subject)
     return sw_buf_move(&out, &e->arena);
 }
 
-/* Who verifies is told that the household came from another not long ago. */
+/* Appends a note if the household recently split from another, which the visitor should know. */
 static struct sw_str describe_split(struct sw_engine *e, uint32_t subject, struct sw_str what)
 {
     const struct sw_household *h = sw_is_area(subject) ? NULL : &e->registry.household[subject];
@@ -80,7 +82,8 @@ static struct sw_str describe_split(struct sw_engine *e, uint32_t subject, struc
                            SW_STR_ARG(sw_intern_text(&e->registry.household_id, h->split_from)));
 }
 
-/* Windows go by the day something happened, deadlines by the day it was told. */
+/* Appends a note if the event was reported late. Rules use the day on which it happened, but
+ * deadlines run from the day on which it arrived. */
 static struct sw_str describe_late(struct sw_engine *e, struct sw_str what)
 {
     char day[SW_DATE_SIZE];
@@ -94,8 +97,8 @@ static struct sw_str describe_late(struct sw_engine *e, struct sw_str what)
                            sw_date_format(e->ctx.event_day, day), e->today - e->ctx.event_day);
 }
 
-/* An alert also says by which rules and numbers it came about, so that it can be explained years
- * later. */
+/* Describes an alert in full, including the versions of the rules and parameters behind it, so that
+ * it can be explained years later. */
 static struct sw_str describe_with_versions(struct sw_engine *e, uint32_t subject)
 {
     struct sw_str what = describe_late(e, describe_split(e, subject, describe(e, subject)));
@@ -108,7 +111,6 @@ static struct sw_str describe_with_versions(struct sw_engine *e, uint32_t subjec
 
 /* ---- following the household -------------------------------------------------------------- */
 
-/* Among the open ones, which are in order. */
 void sw_case_list(struct sw_engine *e, uint32_t index)
 {
     struct sw_subject *st = sw_subject_of(e, e->cases->at[index].subject);
@@ -122,7 +124,8 @@ void sw_case_list(struct sw_engine *e, uint32_t index)
     st->has_open_case = true;
 }
 
-/* The subject's newest case that was none by mistake, if it was closed within a year. */
+/* Returns the subject's newest case that was not withdrawn, if it closed within the last year, and
+ * else SW_NONE. */
 static uint32_t closed_before(const struct sw_engine *e, uint32_t subject)
 {
     uint32_t index = sw_subject_of(e, subject)->newest_case;
@@ -133,7 +136,8 @@ static uint32_t closed_before(const struct sw_engine *e, uint32_t subject)
                                                                                      : SW_NONE;
 }
 
-/* As on the first day: asked about, or an alert at once. */
+/* Prepares a new or reopened case: it starts by asking informants if its rules require votes, and
+ * otherwise as an alert. */
 static void begin(struct sw_engine *e, uint32_t index, bool keeps_answers)
 {
     struct sw_case *c = sw_touch_case(e, index);
@@ -151,7 +155,8 @@ static uint32_t open_case(struct sw_engine *e, uint32_t subject, const struct sw
     uint32_t index = sw_case_withdrawn(e, subject);
 
     if (index != SW_NONE) {
-        /* Only a line has moved, there and back: it is the matter that people answered to. */
+        /* If a threshold has only moved and moved back, the votes given before the withdrawal still
+         * apply. */
         bool is_same =
             (f->is_back || f->by_standard) && e->today - e->cases->at[index].closed <= VOICE_DAYS;
 
@@ -201,7 +206,8 @@ void sw_case_reopen(struct sw_engine *e, uint32_t index)
     sw_case_tells(e, index, NOTICE_RECEIPT, TELL_NOBODY, SW_NONE);
 }
 
-/* What came of the earlier case belongs to what is to be looked into now. */
+/* Links a new case and the subject's previous case with a step in each, so that the earlier outcome
+ * is considered. */
 static void tell_earlier(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -232,8 +238,8 @@ void sw_case_mark_told(struct sw_engine *e, uint32_t index, bool alert)
     }
 }
 
-/* A rise to a level that was told not long ago is not told again by itself; nor one that only rules
- * had taken away, if nobody heard of that. */
+/* Checks whether a rise needs no message, because people were alerted about this level or a higher
+ * one within the cooldown, or because a rollback of rules has only restored the level. */
 static bool is_cooling(const struct sw_engine *e, const struct sw_subject *st, bool is_back)
 {
     const struct sw_case *c = st->newest_case == SW_NONE ? NULL : &e->cases->at[st->newest_case];
@@ -243,9 +249,9 @@ static bool is_cooling(const struct sw_engine *e, const struct sw_subject *st, b
                            e->rules->level[st->level].cooldown);
 }
 
-/* While nobody has answered, a rise never gives more time than there was; after the risk was gone,
- * or once somebody has answered, it is a matter of its own. The rule whose time it is; SW_NONE:
- * that of a level or state. */
+/* Sets the deadline after a rise. While the alert is unanswered, a rise never extends it; after an
+ * answer, or after the risk was gone, the rise gets a full deadline. Returns the rule whose own
+ * deadline applies, or SW_NONE. */
 static uint32_t set_deadline(struct sw_engine *e, uint32_t index, uint8_t level_before)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -256,13 +262,14 @@ static uint32_t set_deadline(struct sw_engine *e, uint32_t index, uint8_t level_
     if (c->due > 0 && level_before > 0 && sw_case_waits(e, c) && (due.at == 0 || due.at >= c->due))
         return SW_NONE;
     if (due.at == 0 && e->rules->workflow->state[c->state].clock >=
-                           CLOCK_CHECKS) /* the state's own time is more than none */
+                           CLOCK_CHECKS) /* keep the state's own deadline */
         return SW_NONE;
     sw_clock_start(e, index, due);
     return rule;
 }
 
-/* On the same level only a new cause with a time of its own brings the deadline nearer. */
+/* Shortens the deadline if a new cause on the same level has a shorter one of its own. Returns that
+ * rule, or SW_NONE. */
 static uint32_t hasten(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -275,7 +282,8 @@ static uint32_t hasten(struct sw_engine *e, uint32_t index)
     return rule;
 }
 
-/* Who has to act sooner than the level says is told whose time that is. */
+/* Appends the name and deadline of the rule, if a rule's own deadline applies instead of the
+ * level's. */
 static struct sw_str describe_term(struct sw_engine *e, uint32_t rule, struct sw_str what)
 {
     const struct sw_rule *r = &e->rules->rule[rule];
@@ -286,7 +294,7 @@ static struct sw_str describe_term(struct sw_engine *e, uint32_t rule, struct sw
                                  SW_STR_ARG(r->label), SW_STR_ARG(r->deadline.text));
 }
 
-/* Cleared, and now there is a level again: it begins anew. */
+/* Restarts a cleared case if the subject's level has risen again. Returns true if it did. */
 static bool relapses(struct sw_engine *e, uint32_t index, bool risen)
 {
     if (!risen || !e->rules->workflow->state[e->cases->at[index].state].cleared)
@@ -316,14 +324,16 @@ void sw_case_task_end(struct sw_engine *e, uint32_t index)
     c->has_task = false;
 }
 
-/* Risk alone never clears a case: whoever helps is asked to propose it. */
+/* Creates a task to propose clearance, if the case's state allows a proposal. The end of the risk
+ * alone never clears a case. */
 static void propose_clearance(struct sw_engine *e, uint32_t index)
 {
     if (e->rules->workflow->move[e->cases->at[index].state][ON_PROPOSED].next != LIFE_REFUSED)
         sw_case_task(e, index, "风险已消除，请核实后提出解除");
 }
 
-/* In a told history nobody can be asked: sw_clocks_live(). */
+/* Asks the informants, starting over if `is_new` is set. During backfill the asking is left to
+ * sw_clocks_live(). */
 static void follow_question(struct sw_engine *e, uint32_t index, bool is_new)
 {
     if (is_new)
@@ -332,8 +342,8 @@ static void follow_question(struct sw_engine *e, uint32_t index, bool is_new)
         sw_case_ask(e, index);
 }
 
-/* What came that the case has not taken note of: a question to who lives there, more of a sum that
- * rules remember, anything else. */
+/* The kinds of new cause: a rule with a question for residents, a sum or one of its summands (see
+ * sw_is_part()), and any other rule. */
 enum { NEW_QUESTION = 1, NEW_SUM = 2, NEW_OTHER = 4 };
 
 static int news_of(const struct sw_engine *e, uint32_t subject)
@@ -353,13 +363,14 @@ static int news_of(const struct sw_engine *e, uint32_t subject)
     return news;
 }
 
-/* Then it is not visited anew for each line that its costs pass. */
+/* Checks whether the household was found in need and is being helped. It is then not visited again
+ * each time its costs pass another threshold. */
 static bool is_helped(const struct sw_engine *e, const struct sw_case *c)
 {
     return c->verdict == VERDICT_TRUE && !e->rules->workflow->state[c->state].cleared;
 }
 
-/* Why nobody hears of what is new in an open case; NULL: they do. */
+/* Returns the reason why a new cause in an open case is not notified, or NULL if it is. */
 static const char *why_quiet(const struct sw_engine *e, const struct sw_case *c,
                              const struct sw_judged *f, bool is_known)
 {
@@ -389,19 +400,19 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_j
     uint32_t rule = SW_NONE;
     bool again;
 
-    st->borne_on = SW_DAY_NEVER; /* it was touched */
+    st->borne_on = SW_DAY_NEVER; /* the evaluation has marked it dirty */
     st->spent = 0;
     sw_touch_case(e, index)->level = st->level;
     again = relapses(e, index, !asks && (risen || was_borne)) || (is_new && !is_first);
     if (asks || is_known || quiet != NULL)
-        ; /* its time begins when somebody is asked, or goes on */
-    else if ((risen && !f->is_back) || is_new) /* which a new cause opens on the same level */
+        ; /* the clock starts when an informant is asked, or keeps running */
+    else if ((risen && !f->is_back) || is_new) /* a new cause can open a case without a rise */
         rule = set_deadline(e, index, f->level_before);
     else if (f->new_cause)
         rule = hasten(e, index);
     if (risen) {
         sw_decide(e, subject, ALERT_RAISED, st->level, SW_STR(""));
-        sw_case_task_end(e, index); /* to propose clearance, perhaps */
+        sw_case_task_end(e, index); /* a task to propose clearance is obsolete */
     }
     sw_step_by(e, index,
                is_new  ? STEP_RAISED
@@ -425,7 +436,7 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_j
     } else {
         sw_step(e, index, STEP_NOT_SENT, "已经通知过，不再重复发送");
     }
-    if (asks || (news & NEW_QUESTION) != 0) /* whatever else is being done there */
+    if (asks || (news & NEW_QUESTION) != 0) /* a question is asked in any state */
         follow_question(e, index, (news & NEW_QUESTION) != 0);
     sw_case_changed(e, index);
 }
@@ -442,8 +453,8 @@ bool sw_has_causes(const struct sw_engine *e, uint32_t subject)
     return false;
 }
 
-/* Checks whether an orange or red household lost its level through a dated change of the rules.
- * Nobody has approved the end of its case, so a person still has to look. */
+/* Checks whether an orange or red household lost its level through a dated change of the rules. No
+ * person has approved the end of its case, so it still has to be examined. */
 static bool awaits_person(const struct sw_engine *e, const struct sw_case *c,
                           const struct sw_judged *f)
 {
@@ -452,8 +463,9 @@ static bool awaits_person(const struct sw_engine *e, const struct sw_case *c,
            sw_lost_cause_by_date(e, c->subject, sw_zone_day(e->rules->schema->zone, c->opened));
 }
 
-/* Something came that ended the risk, and nobody has looked into it yet. A question needs no
- * answer any more when time alone did. A correction ends no risk that was true. */
+/* Checks whether the engine may end an unanswered case because its risk is gone. That normally
+ * takes an event; time alone suffices only while informants are being asked. A retraction is
+ * handled by sw_case_correct() instead. */
 static bool is_over(const struct sw_engine *e, const struct sw_case *c, const struct sw_judged *f)
 {
     bool came = !sw_never_was(f) && (!e->ctx.by_time || e->ctx.event_day != SW_DAY_NEVER);
@@ -467,7 +479,8 @@ static bool is_over(const struct sw_engine *e, const struct sw_case *c, const st
            !awaits_person(e, c, f);
 }
 
-/* The risk grew smaller: the case says so and stays open. */
+/* Updates an open case after its score or level has fallen, a cause was lost, or the points changed
+ * without a new cause. */
 static void follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_judged *f)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
@@ -492,7 +505,7 @@ static void follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_j
     } else if (c->closed == SW_DAY_NEVER && st->level == 0 && f->level_before > 0)
         propose_clearance(e, index);
     if (c->closed == SW_DAY_NEVER && e->ctx.backfill &&
-        st->level == 0) { /* nobody was told of it */
+        st->level == 0) { /* people were never alerted */
         sw_step(e, index, STEP_CLOSED, "补录期间风险已消除");
         sw_case_by_engine(e, index, ON_PAST);
     }
@@ -514,9 +527,10 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_judge
         follow_fall(e, subject, f);
 }
 
-/* ---- another table ------------------------------------------------------------------------ */
+/* ---- a change of rules ---------------------------------------------------------------------- */
 
-/* A state that is gone: of a case that is over, nothing but the name. */
+/* Returns the replacement for a state that no longer exists: the first end state for a closed case,
+ * and the start state otherwise. */
 static uint8_t state_instead(const struct sw_life *l, bool end)
 {
     uint8_t s = 0;
@@ -528,7 +542,8 @@ static uint8_t state_instead(const struct sw_life *l, bool end)
     return s;
 }
 
-/* As a new alert: whose it was and how far its time had gone belong to a state that is no more. */
+/* Restarts the case like a new alert, because its owner and deadline belonged to a state that no
+ * longer exists. */
 static void begin_anew(struct sw_engine *e, uint32_t index)
 {
     sw_case_task_end(e, index);
@@ -539,7 +554,7 @@ static void begin_anew(struct sw_engine *e, uint32_t index)
 static void carry_case(struct sw_engine *e, const struct sw_life *old, uint32_t index)
 {
     const struct sw_life *now = e->rules->workflow;
-    struct sw_case *c = &e->cases->at[index]; /* its row has names: most stay */
+    struct sw_case *c = &e->cases->at[index]; /* not marked dirty: its row stores names */
     const struct sw_life_state *was = &old->state[c->state];
     uint8_t state = sw_life_state(now, was->name);
     uint8_t outcome = sw_life_outcome(now, old->outcome[c->outcome].name);
@@ -553,7 +568,7 @@ static void carry_case(struct sw_engine *e, const struct sw_life *old, uint32_t 
                 SW_STR_ARG(was->label), SW_STR_ARG(now->state[state].label));
     }
     if (is_gone && c->state == old->asking)
-        c->notified = SW_NONE; /* whose it is has never heard of it */
+        c->notified = SW_NONE; /* the owner has not been alerted yet */
     c->state = state;
     c->outcome = outcome == LIFE_OUTCOMES ? 0 : outcome;
     if (is_gone && !was->end)

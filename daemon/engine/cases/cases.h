@@ -1,6 +1,5 @@
-/* cases.h - a case: opened by a rise of level, followed until a person closes it. Private to
- * engine.
- */
+/* cases.h - the third stage of the engine: a case is opened when a subject's level rises, and is
+ * followed until it is closed. */
 #ifndef ENGINE_CASES_H
 #define ENGINE_CASES_H
 
@@ -11,127 +10,140 @@
 
 enum { FIRST_CASE = 100, DUE_PER_TICK = 500 };
 
-/* How far the time of a case's deadline has gone; see clocks.c. */
+/* The progress of a case towards its deadline. See clocks.c. */
 struct sw_clock {
-    sw_time began;         /* when the deadline was set, or the clock went on after a pause */
-    sw_time spent;         /* what had passed of it before that */
-    sw_time paused;        /* since when it stands, 0: it goes */
-    sw_time until;         /* when a pause ends by itself */
-    uint32_t escalated_to; /* the area it was escalated to last, SW_NONE: none */
-    int32_t done;          /* stages up to this percentage are over */
-    bool runs;             /* somebody has to act until `due` */
+    sw_time began;  /* when the deadline was set, or the clock resumed after a pause */
+    sw_time spent;  /* the time that had already elapsed before `began` */
+    sw_time paused; /* when the clock was paused; 0 if it is not paused */
+    sw_time until;  /* when the pause ends; SW_TIME_NEVER if it lasts until a message leaves */
+    uint32_t escalated_to; /* the area of the last escalation, or SW_NONE */
+    int32_t done;          /* the stages up to this percentage have been carried out */
+    bool runs;             /* a person has to act by the case's `due` */
     bool late;
-    uint8_t pace; /* enum sw_pace */
+    uint8_t pace; /* enum sw_pace: which kind of time counts */
 };
 
-/* What whoever was there found. */
+/* The finding of a visit: whether the alert was true. */
 enum sw_verdict_said { VERDICT_NONE, VERDICT_TRUE, VERDICT_FALSE };
 
-/* What somebody who was asked about a household said. */
-/* VOICE_LATE: silent for so long that others were asked; may still answer. */
+/* An informant's answer to the question whether a household can cope. VOTE_NONE means that the
+ * answer is still awaited. VOTE_LATE means that others were asked in the meantime, but the
+ * informant may still answer. */
 enum sw_voice { VOICE_NONE, VOICE_LATE, VOICE_NEEDY, VOICE_COPES, VOICE_UNSURE };
 
-enum { VOICE_DAYS = 14 }; /* a late answer still counts */
+enum { VOICE_DAYS = 14 }; /* days after closing during which a vote still counts */
 
 struct sw_asked {
-    uint32_t cadre; /* SW_NONE: nobody */
+    uint32_t cadre; /* SW_NONE if the slot is empty */
     uint8_t said;   /* enum sw_voice */
     uint8_t pad[3];
 };
 
 struct sw_case {
     sw_time opened;
-    sw_time due;  /* until when somebody has to have looked, 0: not said */
-    sw_time wake; /* when its clock strikes next, SW_TIME_NEVER: not at all */
+    sw_time due;  /* the deadline for the next action; 0 if there is none */
+    sw_time wake; /* when the case's timer fires next, or SW_TIME_NEVER */
     struct sw_clock clock;
-    double score;    /* as last written */
-    uint32_t number; /* by which people call it; rises from case to case */
+    double score;    /* the subject's score when the row was last written */
+    uint32_t number; /* the number by which people refer to the case; ascending */
     uint32_t subject;
-    uint32_t owner;    /* cadre, SW_NONE */
-    uint32_t acting;   /* who does the owner's work: the owner, or who stands in; SW_NONE */
-    sw_time told_at;   /* the last alert or rise; 0: never, or it was taken back */
-    uint32_t notified; /* who was told last to be acting */
-    uint32_t notices;  /* the first about it, SW_NONE */
-    uint32_t steps;    /* how many it has */
-    uint32_t earlier;  /* index of the case it is a relapse of, SW_NONE: of none */
-    uint32_t proposer; /* cadre who proposed clearance, SW_NONE */
+    uint32_t owner;    /* the responsible cadre, or SW_NONE */
+    uint32_t acting;   /* the owner, or a stand-in during an absence; SW_NONE if unowned */
+    sw_time told_at;   /* the last alert or rise; 0 if there was none or it was withdrawn */
+    uint32_t notified; /* the last acting person who was notified of having the case */
+    uint32_t notices;  /* the index of the case's first notice, or SW_NONE */
+    uint32_t steps;    /* the number of steps in the case's record */
+    uint32_t earlier;  /* the subject's previous case if it closed within a year, or SW_NONE */
+    uint32_t proposer; /* the cadre whose proposal awaits approval, or SW_NONE */
     uint32_t verdict_by;
-    uint32_t asked_of; /* cadre who was asked for the words behind a digit, SW_NONE */
-    sw_day cleared;    /* SW_DAY_NEVER */
+    uint32_t asked_of; /* the cadre who was asked to add a reason or a measure, or SW_NONE */
+    /* when the case was cleared or ended, unless withdrawn; else SW_DAY_NEVER */
+    sw_day cleared;
     sw_day closed;
-    uint8_t state, outcome, level, told_level; /* state, outcome, reason: of workflow.h */
-    uint8_t reason, verdict, checks;           /* checks: passed after clearance */
-    uint8_t asked;                             /* behind which digit's event */
-    bool has_task;                             /* it was proposed to propose clearance */
-    uint8_t route, role;                       /* in people.yaml: its way, and what its owner is */
-    uint8_t nearest; /* kind of subject: roles of a nearer one do not own it: passed up, or asked */
-    bool is_settled; /* has had its owner looked for */
-    struct sw_asked voice[ASKED_MAX]; /* in the order in which they were asked: asking.c */
-    uint32_t change; /* what the input in hand did to it: its place among them, from 1 */
+    /* `state`, `outcome` and `reason` are indexes into the workflow. Of the two levels, the first
+     * is the subject's, and the second is the one that people were last alerted about. */
+    uint8_t state, outcome, level, told_level;
+    uint8_t reason, verdict, checks; /* `checks` counts the re-checks passed after clearance */
+    uint8_t asked;                   /* the enum sw_case_event that `asked_of` has to complete */
+    bool has_task;                   /* a task is open that asks to propose clearance */
+    uint8_t route, role;             /* indexes in people.yaml: the route, and the owner's role */
+    /* An enum sw_subject_kind: the lowest administrative level whose roles may own the case. It is
+     * raised when the case is passed up, or its state needs a higher role. */
+    uint8_t nearest;
+    bool is_settled;                  /* an owner has been looked for at least once */
+    struct sw_asked voice[ASKED_MAX]; /* the informants, in the order asked; see asking.c */
+    uint32_t change; /* 1 plus its position among the current input's changes, or 0 */
 };
 
-/* A case that the input in hand changes; record.c. */
+/* The changes that the current input has made to one case. See record.c. */
 struct sw_change {
     uint32_t index;
-    uint32_t step; /* the first since its row was last written, SW_NONE */
-    uint32_t kept; /* … that keeps where the case stands, SW_NONE */
-    uint32_t row;  /* among the effects, SW_NONE */
-    bool is_due;   /* its row is to be written */
+    uint32_t step; /* the first new step since the row was last written, or SW_NONE */
+    uint32_t kept; /* the step whose data records the row, or SW_NONE */
+    uint32_t row;  /* the row's position in the effects, or SW_NONE */
+    bool is_due;   /* the row has to be written */
 };
 
-/* Whom a case tells: everybody whom its route names, a person (`to`), a person and the others of
- * the owner's role, the teams of an area, whoever was told of it and what they were told; or
- * nobody: it is open again, and who was told may answer as before. TELL_ALERTED is everybody who
- * was alerted except the person `to`. */
+/* The recipients of a notice request:
+ *
+ *     NOTIFY_ALL      all the roles that the case's route notifies
+ *     NOTIFY_CADRE    the person `to`
+ *     NOTIFY_ROLE     the person `to`, and the others who hold the owner's role
+ *     NOTIFY_AREA     the teams of the area `to`
+ *     NOTIFY_PREVIOUS the people who were notified of the case before
+ *     NOTIFY_NONE     no message: the case has reopened, and earlier recipients may answer again
+ *     NOTIFY_ALERTED  the people who were alerted, except the person `to`
+ */
 enum sw_whom { TELL_ALL, TELL_CADRE, TELL_ROLE, TELL_AREA, TELL_TOLD, TELL_NOBODY, TELL_ALERTED };
 
-/* Somebody is to be told of a case. Cases lay them down, notify takes them up: tell.c. */
+/* A request to notify people of a case. This stage queues it, and notify/ handles it. See
+ * requests.c. */
 struct sw_telling {
     uint32_t index;
-    uint32_t rule; /* the cause to name, SW_NONE */
+    uint32_t rule; /* the cause to name in the message, or SW_NONE */
     uint32_t to;
     uint8_t kind;     /* enum sw_notice_kind */
     uint8_t whom;     /* enum sw_whom */
-    bool by_time;     /* nothing came: a day passed, or rules changed */
-    bool by_standard; /* … or numbers did */
-    bool is_wrong;    /* a cause that people were told of never was */
+    bool by_time;     /* the cause was a new day or new rules, not an event */
+    bool by_standard; /* the cause was a change of rules or parameter values */
+    bool is_wrong;    /* a cause that an earlier message named has been retracted */
 };
 
 struct sw_act {
-    enum sw_case_event event; /* of those that people do */
-    uint32_t by;              /* cadre */
-    struct sw_str text;       /* what they wrote, for the step */
-    struct sw_str reason;     /* in own words */
-    uint8_t reason_digit;     /* or one of the list; 0: none */
-    struct sw_str measure;    /* its name or label */
-    bool is_voice;            /* the opinion of who was asked; else what they found or did */
-    bool is_bulk;             /* said of a range of cases, or of "all" */
-    /* compare and set: only if the case still stands so */
-    struct sw_str if_state; /* empty: whatever it is */
-    int64_t if_step;        /* number of its steps, 0: whatever it is */
+    enum sw_case_event event; /* one of the events that people may trigger */
+    uint32_t by;              /* the cadre who acts */
+    struct sw_str text;       /* the person's own words, which the step records */
+    struct sw_str reason;     /* a reason in free text */
+    uint8_t reason_digit;     /* a reason from the workflow's list; 0 for none */
+    struct sw_str measure;    /* the name or label of a measure */
+    bool is_voice;            /* an informant's opinion, as opposed to a finding or an action */
+    bool is_bulk;             /* the answer was given for a range of cases, or for "all" */
+    /* Compare-and-set: the action is refused unless the case matches these two. */
+    struct sw_str if_state; /* comma-separated state names; empty for any state */
+    int64_t if_step;        /* the case's number of steps; 0 for any */
 };
 
-/* What a notice says. */
+/* The kinds of notice. */
 enum sw_notice_kind {
     NOTICE_ALERT,
     NOTICE_RISE,
     NOTICE_CAUSE,
     NOTICE_WITHDRAWN,
-    NOTICE_CORRECTED, /* what they were told is not so; the case is */
+    NOTICE_CORRECTED, /* an earlier message was wrong, but the case stays open */
     NOTICE_REMIND,
     NOTICE_ESCALATE,
     NOTICE_COPY,
     NOTICE_HANDOVER,
-    NOTICE_ASK,      /* whoever acts next */
-    NOTICE_QUESTION, /* whether the household copes */
+    NOTICE_ASK,      /* asks a person to take the next action */
+    NOTICE_QUESTION, /* asks an informant whether the household can cope */
     NOTICE_ENDED,    /* the case was closed, or its household released: notify/endings.c */
-    /* about no case */
+    /* The remaining kinds are not about one case. */
     NOTICE_STORM,
     NOTICE_OWNERS,
     NOTICE_PHONES,
     NOTICE_FEED,
     NOTICE_WARNING, /* is sent in quiet hours, too */
-    NOTICE_RECEIPT  /* of what they answered: receipts.c */
+    NOTICE_RECEIPT  /* confirms a reply to its sender: notify/confirmations.c */
 };
 
 /* ---- dry_run.c ------------------------------------------------------------------------------ */
@@ -187,55 +199,73 @@ uint32_t sw_open_index(const struct sw_engine *e, uint32_t i);
 
 /* ---- review.c ------------------------------------------------------------------------------- */
 
-/* A subject is judged, and its case follows; one whose day has come; the areas that a household's
- * new event concerns. */
+/* Evaluates a subject, and opens or updates its case according to the result. */
 void sw_review(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why);
+/* Calls sw_review() with all rules for a subject whose due day has come. */
 void sw_review_due(struct sw_engine *e, uint32_t subject);
+/* Evaluates the areas that contain the household, for the rules that read `stream`. Rules with
+ * `daily: true` are not evaluated now; their area becomes due tomorrow. */
 void sw_review_around(struct sw_engine *e, uint32_t household, uint32_t stream, enum sw_gone gone);
 
 /* ---- cases.c -------------------------------------------------------------------------------- */
 
+/* Opens, updates or ends the subject's case after an evaluation with the result `f`, and requests
+ * the notices. */
 void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_judged *f);
-/* Whoever hears of it now hears of all that counts; `alert`: on its level. */
+/* Records that the case has taken all counting hits into account, so that they are no longer new
+ * causes. If `alert` is set, also records that people were alerted now, on the case's level. */
 void sw_case_mark_told(struct sw_engine *e, uint32_t index, bool alert);
-/* Its task, "个案163的" and what: there is one at most, of households. It is done, or
- * needless. */
+/* Opens a task for the case's household, with the text "个案NUMBER的" followed by `what`. Does
+ * nothing if the case has such a task already or is about an area. */
 void sw_case_task(struct sw_engine *e, uint32_t index, const char *what);
+/* Closes the case's task, if it has one. */
 void sw_case_task_end(struct sw_engine *e, uint32_t index);
-/* Some rule counts that is more than a task. */
+/* Checks whether any rule counts for the subject, other than rules that only create tasks. */
 bool sw_has_causes(const struct sw_engine *e, uint32_t subject);
-/* It is over; it is not over after all. */
+/* Closes an open case as of today and stops its clock. The caller sets its state and outcome. */
 void sw_case_close(struct sw_engine *e, uint32_t index);
+/* Makes a closed case open again. The caller sets its state. */
 void sw_case_reopen(struct sw_engine *e, uint32_t index);
+/* Adds a case to the list of open cases, and makes it its subject's open case. */
 void sw_case_list(struct sw_engine *e, uint32_t index);
-/* Another ruleset may name other states and outcomes: cases keep theirs by name. */
+/* Converts the levels, state and outcome of every case from the ruleset `old`, by name. An open
+ * case whose state no longer exists starts again like a new alert. */
 void sw_case_carry(struct sw_engine *e, const struct sw_ruleset *old);
-/* A step of its record, by the engine; its words. */
+/* Appends a step by the engine to the case's record. The text is formatted as by printf(). */
 void sw_step(struct sw_engine *e, uint32_t index, enum sw_step kind, const char *format, ...)
     SW_PRINTF(4, 5);
-/* The same by somebody else. */
+/* Appends a step to the case's record. `actor` and `text` are copied. */
 void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct sw_str actor,
                 struct sw_str text);
 
-/* ---- case_acts.c ---------------------------------------------------------------------------- */
+/* ---- actions.c ------------------------------------------------------------------------------ */
 
-/* Empty: done. Else why not, in words for people: the case has a step that says so, nothing more
- * happened. */
+/* Applies a person's action or vote to a case. Returns an empty string on success. Otherwise
+ * returns the reason for the refusal, in Chinese, and records it as a step. */
 struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_act *a);
-/* It ended as not true so short a time ago that whoever said so may still correct it. */
+/* Checks whether the case was closed as "not true" today or yesterday, so that the person who
+ * closed it may still correct that answer. */
 bool sw_case_is_fresh(const struct sw_engine *e, const struct sw_case *c);
-/* Whether the act is to say more than a digit does: a reason, or which measure. */
+/* Checks whether the action lacks a reason or a measure that the workflow requires. */
 bool sw_case_wants_words(const struct sw_engine *e, uint32_t index, const struct sw_act *a);
-/* Whether they could do it now, and it would change something. */
+/* Checks whether the cadre may trigger this event now, and whether that would have any effect. The
+ * pages use it to choose their buttons. */
 bool sw_case_offers(struct sw_engine *e, uint32_t index, uint32_t cadre, enum sw_case_event event);
+/* Checks whether the measure addresses the category of one of the subject's causes. Returns true if
+ * the subject has no cause. */
 bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_life_measure *m);
-/* What the engine itself brings about; the table allows it. */
+/* Triggers a workflow event on the engine's behalf. The caller must know that the case's state
+ * allows the event. */
 void sw_case_by_engine(struct sw_engine *e, uint32_t index, enum sw_case_event event);
-/* The same where the table's row has no next. */
+/* Like sw_case_by_engine(), but takes the transition's `last` state instead of `next`, because
+ * there is no informant left to ask. */
 void sw_case_to_last(struct sw_engine *e, uint32_t index, enum sw_case_event event);
-/* The state's time is over: true when the table says where to go now. */
+/* Moves the case on when its state's time has run out. Returns false, and does nothing, if the
+ * workflow has no such transition. */
 bool sw_case_due(struct sw_engine *e, uint32_t index);
-/* "case.act" about case/NUMBER. */
+/* Applies a "case.act" event about case/NUMBER. An action that the workflow refuses is still
+ * accepted as an input, and leaves a step. An unknown case, cadre or action, or a missing field, is
+ * rejected. */
 enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope *env);
 
 /* ---- safeguards.c --------------------------------------------------------------------------- */
@@ -256,115 +286,150 @@ bool sw_waits_for_township(const struct sw_engine *e, const struct sw_case *c);
 
 /* ---- asking.c ------------------------------------------------------------------------------- */
 
-/* People who know the household are asked before anybody visits. */
+/* Checks whether the case is in the state in which informants are asked before any visit. */
 bool sw_case_is_asking(const struct sw_engine *e, const struct sw_case *c);
-/* It ended by what they said, or did not, and is the household's last; it goes on after all. */
+/* Checks whether the case is a household's newest, and was closed by the informants' votes or their
+ * silence, without a visit. */
 bool sw_case_ended_asking(const struct sw_engine *e, const struct sw_case *c);
+/* Puts a case into `state`, reopening it if it was closed, and discards the answer that the
+ * household can cope. */
 void sw_case_resume(struct sw_engine *e, uint32_t index, uint8_t state);
-/* By the case before, and its rule does not ask again. */
+/* Checks whether the subject's previous case already covered this hit, and its rule has no `again`
+ * to raise it once more. */
 bool sw_is_dealt_with(const struct sw_engine *e, const struct sw_case *c, const struct sw_hit *h);
-/* So many must say that it needs help; 0: somebody is to go there at once. By its rules
- * alone; and after what others said. */
+/* Returns the number of "needs help" votes that the case's rules require before a visit, or 0 to
+ * visit without asking. */
 int32_t sw_ask_of(const struct sw_engine *e, const struct sw_case *c);
+/* Like sw_ask_of(), but one required vote becomes two if an informant, or the previous case, has
+ * found that the household can cope. */
 int32_t sw_voices_needed(const struct sw_engine *e, uint32_t index);
-/* The voices decide, or the next are asked. */
+/* Asks as many further informants as could decide the case. Decides it if the votes suffice or no
+ * answer is awaited. */
 void sw_case_ask(struct sw_engine *e, uint32_t index);
-/* Whoever was silent until now is passed over; or one whom the question does not reach. */
+/* Marks all informants who have not answered as late, and calls sw_case_ask(). */
 void sw_case_ask_others(struct sw_engine *e, uint32_t index);
+/* Marks one informant as late because the question cannot be delivered, and calls sw_case_ask().
+ * Does nothing unless that informant's answer is awaited. */
 void sw_case_pass_over(struct sw_engine *e, uint32_t index, uint32_t cadre);
-/* Somebody who was asked says something. False: it is no answer to a question. */
+/* Records a vote, which may decide or reopen the case. Returns false if the action is not a valid
+ * vote. */
 bool sw_case_hear(struct sw_engine *e, uint32_t index, const struct sw_act *a);
-/* Whoever was asked about a place named so many of its households: they are matters of their own.
- */
+/* Records that an informant who was asked about an area has named `n` households that need help.
+ * The caller records an event for each of them. */
 void sw_case_named(struct sw_engine *e, uint32_t index, uint32_t by, uint32_t n);
-/* NULL: was not asked about it. */
+/* Returns the cadre's vote on the case, or NULL if the cadre was not asked. */
 const struct sw_asked *sw_voice_of(const struct sw_case *c, uint32_t cadre);
-/* The newest rule that counts and has a question to who lives there; SW_NONE. */
+/* Returns the subject's newest counting rule that has a `question` for residents, or SW_NONE. */
 uint32_t sw_open_question(const struct sw_engine *e, uint32_t subject);
-/* Nobody was asked, or it was about something else; or only those who still owe an answer. */
+/* Clears the list of informants. With `keeps_answers`, removes only those whose answer is still
+ * awaited. */
 void sw_voices_forget(struct sw_engine *e, uint32_t index, bool keeps_answers);
-/* How many said so. */
+/* Returns the number of informants with this vote. */
 int32_t sw_voices(const struct sw_case *c, enum sw_voice said);
 
 /* ---- clocks.c ------------------------------------------------------------------------------- */
 
-/* The case has this deadline from now on. */
+/* Restarts the case's clock with a new deadline. If `due.at` is 0, the case has no deadline. */
 void sw_clock_start(struct sw_engine *e, uint32_t index, struct sw_until due);
-/* On which level the case stands, or what it was told on: never none. */
+/* Returns the case's level. If the risk is gone, returns the level that people were last alerted
+ * about, and at least 1. */
 uint8_t sw_case_level(const struct sw_case *c);
-/* The case moved from another state: whether its clock goes, and from when. */
+/* Starts, keeps or stops the clock, as the workflow requires for the state that the case has just
+ * entered. */
 void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before);
-/* Somebody did what was waited for, and the state stays. */
+/* Handles an answer that leaves the state unchanged. Restarts the state's full time if a rise of
+ * level had shortened it, or if a further measure was logged. */
 void sw_clock_met(struct sw_engine *e, uint32_t index, enum sw_case_event event);
+/* Stops the clock and cancels the case's timer. */
 void sw_clock_stop(struct sw_engine *e, uint32_t index);
-/* As much time as an alert leaves, from now on. */
+/* Restarts the clock with the deadline that a new alert on the case's level would get now. */
 void sw_clock_anew(struct sw_engine *e, uint32_t index);
-/* Other rules: other stages, another calendar than `was`. */
+/* Reschedules all running clocks after a change of rules. Deadlines move if the calendar differs
+ * from `was`. */
 void sw_clocks_rules(struct sw_engine *e, const struct sw_calendar *was);
-/* A told history is over: nobody could answer till now, so the clocks begin. */
+/* Called when backfill ends. Starts the deadline of every open case, or its questions to
+ * informants, since no messages were sent during backfill. */
 void sw_clocks_live(struct sw_engine *e);
-/* The clock stands until then, or until it is told to go on. False: there is none, or it does
- * (not) stand already, or `until` is no later time. */
+/* Pauses the clock until an instant, or with SW_TIME_NEVER until sw_clock_resume(). Returns false
+ * if the clock is not running, is paused already, or `until` is not in the future. */
 bool sw_clock_pause(struct sw_engine *e, uint32_t index, sw_time until);
+/* Resumes a paused clock with as much time left as it had. Returns false if it was not paused. */
 bool sw_clock_resume(struct sw_engine *e, uint32_t index);
-/* What says the deadline (enum sw_notice) went to somebody, or never will: a clock that stood
- * meanwhile goes. True: it did. */
+/* Reports that a notice which states the deadline (an enum sw_notice_kind) was sent, or never will
+ * be. Restarts the clock if it was waiting for that notice, and returns true if so. */
 bool sw_clock_told(struct sw_engine *e, uint32_t index, uint8_t notice, bool sent);
-/* "case.act" with pause, resume or remind, by who is so much to the case (SW_IS(role)). */
+/* Applies a "case.act" event that pauses or resumes the clock, or reminds the owner. `roles` is the
+ * result of sw_case_roles() for the sender. Returns SW_ACCEPTED, or a refusal with its text in the
+ * context. */
 enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index, const struct sw_act_told *told,
                              uint8_t roles);
-/* Until when somebody has to act; 0: nobody has to, or the clock stands. */
+/* Returns the case's deadline, or 0 if its clock is stopped or paused. */
 sw_time sw_clock_due(const struct sw_case *c);
+/* Checks whether the clock is running and has passed its deadline. */
 bool sw_clock_is_late(const struct sw_case *c);
 /* Checks whether the clock is paused until a message leaves, rather than until a date. */
 bool sw_clock_is_held(const struct sw_case *c);
-/* Gives an open case that has no timer its next last day. */
+/* Ensures that an open case has a timer: if it has none, sets one for its next last day (see
+ * clocks.c). */
 void sw_clock_bound(struct sw_engine *e, uint32_t index);
 /* Calls sw_clock_bound() for every open case, since backfill and version 0.2.0 set no last days. */
 void sw_clocks_bound(struct sw_engine *e);
-/* The deadline of a clock that stands, were it to go on now; 0: there is no deadline. */
+/* Returns the case's deadline; for a paused clock, the deadline it would have if it resumed now.
+ * Returns 0 if there is none. */
 sw_time sw_clock_end(const struct sw_engine *e, const struct sw_case *c);
-/* "还剩3个工作日", "已超时限2小时" */
+/* Returns the time left or overdue as text for a message, such as "还剩3个工作日" or
+ * "已超时限2小时". The text is static or in the engine's arena. */
 struct sw_str sw_clock_left(struct sw_engine *e, uint32_t index);
-/* What ticks.c asks. */
+/* Returns the instant of the case's timer, or SW_TIME_NEVER. */
 sw_time sw_clock_wanted(const struct sw_engine *e, uint32_t index);
-/* `is_withheld`: a storm or silence holds the case's first message, so no reminder may reveal it.
- */
+/* Handles the case's timer: reminds, escalates, ends a pause or moves the case on. `is_withheld`
+ * means that a storm or silence holds the case's first message; the end of a pause and a last day
+ * then send no message. */
 void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld);
-/* Returns when the case's clock next notifies somebody; SW_TIME_NEVER if there is nobody. */
+/* Returns when the case's clock next notifies a person, or SW_TIME_NEVER if there is no person to
+ * notify. */
 sw_time sw_clock_next_notice(const struct sw_engine *e, uint32_t index);
 
 /* ---- deadline.c ----------------------------------------------------------------------------- */
 
-/* Until when to act on a case about the subject that entered a state then: as level and state say,
- * or sooner if a rule that counts says so and the state asks what the alert asked. `rule` (or
- * NULL): whose time it is, SW_NONE: that of level or state. */
+/* Returns the deadline of a case about the subject that enters `state` on `level` at the instant
+ * `from`. In a state that has the alert's deadline, a cause with a shorter deadline of its own
+ * takes precedence. If `rule` is not NULL, *rule is set to that cause, or to SW_NONE. */
 struct sw_until sw_case_deadline(const struct sw_engine *e, uint32_t subject, uint8_t state,
                                  uint8_t level, sw_time from, uint32_t *rule);
-/* The nearest of what those rules say that nobody was told of yet. */
+/* Returns the nearest deadline, counted from now, among the subject's new causes that have their
+ * own, and sets *rule to that cause. Its `at` is 0 if there is none. */
 struct sw_until sw_news_deadline(const struct sw_engine *e, uint32_t subject, uint32_t *rule);
-/* The same in the words of a message. */
+/* Returns the wording of the deadline for an alert on `level`: the level's, or that of a cause with
+ * a shorter deadline. */
 struct sw_str sw_deadline_words(const struct sw_engine *e, uint32_t subject, uint8_t level);
 
 /* ---- corrections.c -------------------------------------------------------------------------- */
 
-/* Something that made it true was taken back. */
+/* Updates a case after one of its causes was retracted. Withdraws the case if no other cause
+ * supports it and its state allows that. Otherwise corrects its level and deadline. Requests the
+ * notices in either case. */
 void sw_case_correct(struct sw_engine *e, uint32_t index, enum sw_gone gone);
-/* Somebody heard that it was nothing: when it comes again it is no repetition. */
+/* Forgets that people were alerted, after they have been notified of a withdrawal. If the risk
+ * returns, it is then a new alert rather than a repeat. */
 void sw_case_forget_told(struct sw_engine *e, uint32_t index);
-/* It was withdrawn, and never true. */
+/* Checks whether the case was closed as withdrawn, because its causes were retracted. */
 bool sw_case_is_withdrawn(const struct sw_case *c);
-/* The subject's withdrawn case that what counts now belongs to; SW_NONE. */
+/* Returns the subject's newest case if it was withdrawn and should be reopened instead of opening a
+ * new one, and else SW_NONE. */
 uint32_t sw_case_withdrawn(const struct sw_engine *e, uint32_t subject);
-/* It is open as on the first day. */
+/* Reopens a closed case in the workflow's first state, without outcome or deadline. */
 void sw_case_revive(struct sw_engine *e, uint32_t index);
 
 /* ---- record.c ------------------------------------------------------------------------------- */
 
-/* The case stands otherwise now: its row is written when what happened is done with. */
+/* Marks the case as changed, so that its row is written once the current piece of work is done. */
 void sw_case_changed(struct sw_engine *e, uint32_t index);
+/* Returns the current input's record of changes to the case, creating it if necessary, and marks
+ * the case dirty. The pointer is valid until another case changes. */
 struct sw_change *sw_change_of(struct sw_engine *e, uint32_t index);
-/* Then: finds the owner anew, and has a step keep where the case stands, and on which facts. */
+/* Updates the case's owner and score, and writes its row to the effects. Attaches the row's digest
+ * and the evidence to one of the case's new steps. */
 void sw_case_write(struct sw_engine *e, struct sw_change *c);
 /* Calls sw_case_write() for every case that has changed since its row was last written. */
 void sw_cases_write(struct sw_engine *e);
@@ -375,11 +440,14 @@ typedef void sw_case_publish_fn(struct sw_engine *e, uint32_t index, const struc
  * changed cases. */
 void sw_cases_publish(struct sw_engine *e, sw_case_publish_fn *publish);
 
-/* ---- tell.c --------------------------------------------------------------------------------- */
+/* ---- requests.c ----------------------------------------------------------------------------- */
 
-/* People are to be told of a case as it stands now. `to`: a cadre or an area. */
+/* Queues a request to notify people of the case as it is now. `to` is a cadre, an area or SW_NONE,
+ * depending on `whom`. */
 void sw_case_tells(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind, enum sw_whom whom,
                    uint32_t to);
+/* Returns a notice request for the case, with its main cause and the default recipients, without
+ * queueing it. */
 struct sw_telling sw_telling_of(const struct sw_engine *e, uint32_t index,
                                 enum sw_notice_kind kind);
 /* Returns the i-th queued notice request, or NULL if there are not that many. The pointer is valid
@@ -390,27 +458,34 @@ void sw_notice_requests_clear(struct sw_engine *e);
 
 /* ---- basis.c -------------------------------------------------------------------------------- */
 
-/* "规则集 2026.1，参数第7版，青山镇 灾损线=1（…）"; in the engine's arena. */
+/* Returns the versions of the rules and parameters, and the area's overrides that the subject's
+ * causes read, such as "规则集 2026.1，参数第7版，青山镇 灾损线=1（…）". The text is in the
+ * engine's arena. */
 struct sw_str sw_versions_of(struct sw_engine *e, uint32_t subject);
 
 /* ---- missed.c ------------------------------------------------------------------------------- */
 
-/* The registry said something new of a household, or registered it just now. */
+/* Checks the fact `monitored` after a household's facts have changed. Records a missed household if
+ * the fact has become true without a case in the last year. `is_new` means that the household was
+ * just registered, which is never a miss. */
 void sw_monitored_look(struct sw_engine *e, uint32_t household, bool is_new);
 
 /* ---- moves.c -------------------------------------------------------------------------------- */
 
-/* After persons or households moved. */
+/* Updates subjects, cases and the surrounding areas after a person or household has moved, or two
+ * households have merged. */
 void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c);
-/* An event of the household took back something of the stream `also`; before it is judged. */
+/* Follows a retraction in the stream `also`, which may be NULL. If registered facts were retracted,
+ * the household's area and owner may change. Call it before the household is evaluated. */
 void sw_follow_taken(struct sw_engine *e, uint32_t household, const struct sw_stream *also);
-/* A place has another code, name or parent than before. */
+/* Updates parameters, due days and open cases after an area's code, name or parent has changed. */
 void sw_follow_recode(struct sw_engine *e, uint32_t area);
-/* A household became part of another: its open case is the other's, or ends in the one that has. */
+/* Moves the open case of a merged household to the household `into`. If both have an open case, one
+ * ends and the other absorbs it. */
 void sw_case_merge(struct sw_engine *e, uint32_t from, uint32_t into);
-/* Open cases of a place, and of those inside, say which code and name it has now. */
+/* Adds a step with the new code and name to every open case in the area. */
 void sw_case_recode(struct sw_engine *e, uint32_t area);
-/* The open case of a household that lives elsewhere now says where. */
+/* Adds a step with the new area to the open case of a household that has moved. */
 void sw_case_move(struct sw_engine *e, uint32_t household);
 
 #endif

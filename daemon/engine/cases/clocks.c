@@ -1,21 +1,20 @@
-/* clocks.c - the clock of a case: what happens when nobody answers in time.
+/* clocks.c - the clock of a case: reminders and escalation when no answer comes in time.
  *
- *      began ────50────────100 = due────────150──────►    percent of the time the deadline leaves
- *              remind    late, remind,     escalate       stages.c: what a level's clock does when
- *                        escalate          further up
+ *      began ────50────────100 = due────────150──────►    percent of the time allowed
+ *              remind    late, remind,     escalate       (rules/stages.c defines the stages
+ *                        escalate          further up      of each level)
  *
- * A deadline in working days or hours is counted in working time: nights, weekends and holidays do
- * not bring it nearer, and what comes after it comes when people are at work. One in hours of any
- * day goes by the wall clock. The clock stands while the case is paused, and ends with an answer.
+ * A deadline in working days or hours is counted in working time. Nights, weekends and holidays do
+ * not bring it nearer, and the stages after it fall in working hours too. A deadline in plain hours
+ * follows the wall clock. The clock can be paused, and an answer stops it.
  *
- * Escalating tells the team of the next area upwards; whose the case is stays as it was. `done` is
- * all that is kept of the stages, so other stages can be put in force at any time. In a told
- * history no clock goes; those of the cases that are open at its end begin then.
+ * An escalation notifies the team of the next higher area, and does not change the owner. Only the
+ * percentage `done` is stored of the stages, so they can be reconfigured at any time. No clock runs
+ * during backfill; the clocks of the cases that are still open start when it ends.
  *
- * No wait is unbounded. Where the stages set no timer (the clock is held until a message leaves,
- * the state has no deadline, or the last stage is over), the case has a *last day* instead.
- * Somebody is notified on that day, and again at the same interval for as long as the wait lasts.
- */
+ * No wait is unbounded. If the stages set no timer (the clock is held until a message leaves, the
+ * state has no deadline, or the last stage is over), the case has a *last day* instead. A person is
+ * notified on that day, and again at the same interval for as long as the wait lasts. */
 #include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 #include <shouwang/base/i18n.h>
@@ -26,11 +25,12 @@ enum { MINUTES = 60, HOURS = 60 * MINUTES, PAUSE_MAX = 180 };
  * question to wait for next month's budget. */
 enum { WAIT_DAYS_LOWEST = 20, WAIT_DAYS = 10, WAIT_DAYS_HIGHEST = 2 };
 
-#define NEAR (45 * 86400 * SW_SECOND) /* to a deadline: nobody is urged who has months left */
+/* Reminders are placed within this much time before a deadline, so that a person with months left
+ * is not urged. */
+#define NEAR (45 * 86400 * SW_SECOND)
 
-/* ---- how long ----------------------------------------------------------------------------- */
+/* ---- measuring time ------------------------------------------------------------------------- */
 
-/* The risk may be gone; what was asked still is. */
 uint8_t sw_case_level(const struct sw_case *c)
 {
     return c->level > 0 ? c->level : c->told_level > 0 ? c->told_level : 1;
@@ -41,7 +41,8 @@ static const struct sw_stage *stages_of(const struct sw_engine *e, const struct 
     return e->rules->wording.stage[sw_case_level(c)];
 }
 
-/* Time that counts between two instants. */
+/* Returns the time between two instants that counts for this clock: working time or wall-clock
+ * time. */
 static sw_time passed(const struct sw_engine *e, const struct sw_clock *k, sw_time from, sw_time to)
 {
     if (k->pace == PACE_WALL)
@@ -57,8 +58,9 @@ static sw_time later(const struct sw_engine *e, const struct sw_clock *k, sw_tim
     return sw_work_add(e->rules->calendar, e->rules->schema->zone, from, time);
 }
 
-/* When so many percent have passed. From 100 on it is counted from the deadline itself; before, of
- * a long time only what is near to it counts. */
+/* Returns the instant at which this percentage of the allowed time has passed. From 100 on it is
+ * counted from the deadline. Below 100 it refers only to the part of the time that lies within NEAR
+ * of the deadline. */
 static sw_time moment_of(const struct sw_engine *e, const struct sw_case *c, int32_t percent)
 {
     const struct sw_clock *k = &c->clock;
@@ -67,7 +69,7 @@ static sw_time moment_of(const struct sw_engine *e, const struct sw_case *c, int
     sw_time far = all > near ? all - near : 0;
     sw_time at;
 
-    if (all < HOURS * SW_SECOND) /* another calendar may leave nothing */
+    if (all < HOURS * SW_SECOND) /* a new calendar may leave no working time */
         all = HOURS * SW_SECOND;
     if (percent >= 100)
         return later(e, k, c->due, all * (percent - 100) / 100);
@@ -78,7 +80,8 @@ static sw_time moment_of(const struct sw_engine *e, const struct sw_case *c, int
 
 /* ---- starting and stopping ---------------------------------------------------------------- */
 
-/* Its time is no deadline for anybody: nobody is reminded. */
+/* Checks whether the case's state moves on by itself when its time is up. No person is then
+ * reminded. */
 static bool passes_by_itself(const struct sw_engine *e, const struct sw_case *c)
 {
     return e->rules->workflow->move[c->state][ON_DUE].next != LIFE_REFUSED;
@@ -184,13 +187,14 @@ void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before)
     }
     if (s->clock != CLOCK_KEEP && c->state != state_before)
         sw_clock_start(e, index, due);
-    /* It was answered, and has to be answered again: months to help in are no time for that. */
+    /* A case that needs an answer again gets an alert's deadline, not the months that were allowed
+     * for helping. */
     if (!c->clock.runs ||
         (s->clock == CLOCK_KEEP && !e->rules->workflow->state[state_before].waits))
         sw_clock_anew(e, index);
 }
 
-/* The state is one that this event brings cases into. */
+/* Checks whether the event leads into this state from another state. */
 static bool is_reached_by(const struct sw_life *l, uint8_t state, enum sw_case_event event)
 {
     for (size_t from = 0; from < l->n_states; from++) {
@@ -200,8 +204,7 @@ static bool is_reached_by(const struct sw_life *l, uint8_t state, enum sw_case_e
     return false;
 }
 
-/* A rise had cut the state's time short, and is answered; or more help gives as much time as the
- * first did. Nobody gains time by saying the same again. */
+/* Repeating an earlier answer must not gain any time. */
 void sw_clock_met(struct sw_engine *e, uint32_t index, enum sw_case_event event)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -215,7 +218,8 @@ void sw_clock_met(struct sw_engine *e, uint32_t index, enum sw_case_event event)
         sw_clock_follow(e, index, l->start);
 }
 
-/* The end of the day so many working days later; without any, of the first from then on. */
+/* Returns the end of the day that is `days` working days after `day`. If `days` is not positive,
+ * returns the end of the first working day from `day` on. */
 static sw_time end_after(const struct sw_engine *e, sw_day day, int32_t days)
 {
     const struct sw_calendar *calendar = e->rules->calendar;
@@ -227,8 +231,8 @@ static sw_time end_after(const struct sw_engine *e, sw_day day, int32_t days)
     return sw_day_end(e->rules->schema->zone, day);
 }
 
-/* When as much working time has passed by today's calendar as lay before the deadline by the one
- * `was`. */
+/* Returns the deadline that allows as much working time under the active calendar as the present
+ * one did under the calendar `was`. */
 static sw_time recounted(const struct sw_engine *e, const struct sw_case *c,
                          const struct sw_calendar *was)
 {
@@ -247,8 +251,8 @@ static sw_time recounted(const struct sw_engine *e, const struct sw_case *c,
     return end_after(e, day, days);
 }
 
-/* A holiday was prolonged, or a weekend is worked: two cases of one day are due on one day. Nobody
- * is late by that alone. */
+/* Moves the deadline after a change of holidays or working weekends, so that old and new cases of
+ * one day are due together. It is never moved into the past. */
 static void recount(struct sw_engine *e, uint32_t index, const struct sw_calendar *was)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -321,13 +325,13 @@ void sw_clocks_live(struct sw_engine *e)
         if (sw_case_is_asking(e, &e->cases->at[index])) {
             sw_case_ask(e, index);
             sw_case_changed(e, index);
-            i -= e->cases->at[index].closed != SW_DAY_NEVER; /* there was nobody to ask */
+            i -= e->cases->at[index].closed != SW_DAY_NEVER; /* closed for lack of informants */
             continue;
         }
         if (!e->cases->at[e->cases->open.at[i]].clock.runs)
             continue;
         sw_clock_anew(e, e->cases->open.at[i]);
-        if (e->cases->at[e->cases->open.at[i]].acting != SW_NONE) { /* who has never heard of it */
+        if (e->cases->at[e->cases->open.at[i]].acting != SW_NONE) { /* not alerted yet */
             stand(e, e->cases->open.at[i], SW_TIME_NEVER);
             sw_touch_case(e, e->cases->open.at[i])->notified = SW_NONE;
             sw_handover_at(e, e->now);
@@ -347,7 +351,7 @@ bool sw_clock_pause(struct sw_engine *e, uint32_t index, sw_time until)
     return true;
 }
 
-/* The end of the day that so many working days ago was the last to act on. */
+/* Returns the end of the day that was `late` working days before today. */
 static sw_time late_since(const struct sw_engine *e, sw_day today, int32_t late)
 {
     sw_day day = today - 1;
@@ -357,8 +361,8 @@ static sw_time late_since(const struct sw_engine *e, sw_day today, int32_t late)
     return sw_day_end(e->rules->schema->zone, day);
 }
 
-/* As much is left as there was: so many hours, or so many working days after that of the pause; and
- * what was late is as late as it was, to the working day. */
+/* Returns the deadline if the paused clock resumed now. As many hours or working days are left as
+ * at the start of the pause. An overdue case stays overdue by the same number of working days. */
 static sw_time due_after_pause(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_calendar *calendar = e->rules->calendar;
@@ -396,8 +400,8 @@ bool sw_clock_resume(struct sw_engine *e, uint32_t index)
     return true;
 }
 
-/* As it went before a rise that nobody heard of: from when they were told, on that level. What was
- * over when the clock stood still is over. */
+/* Restores the clock from before a rise that was never sent: the deadline of the last alert,
+ * counted from that alert. Stages that had passed when the clock was paused are not repeated. */
 static void go_back(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_touch_case(e, index);
@@ -433,7 +437,8 @@ bool sw_clock_told(struct sw_engine *e, uint32_t index, uint8_t notice, bool sen
     return true;
 }
 
-/* Nobody stops the clock that goes for themselves: the team, the township or the county does. */
+/* Sends the acting person a reminder that a colleague has requested. Refuses if the case waits for
+ * no owner. */
 static enum sw_refusal remind_by_hand(struct sw_engine *e, uint32_t index, struct sw_str by)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -484,7 +489,7 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index, const struct s
     return SW_ACCEPTED;
 }
 
-/* ---- striking ----------------------------------------------------------------------------- */
+/* ---- reminding and escalating --------------------------------------------------------------- */
 
 static void remind(struct sw_engine *e, uint32_t index, int32_t percent)
 {
@@ -497,8 +502,8 @@ static void remind(struct sw_engine *e, uint32_t index, int32_t percent)
             told ? "提醒责任人" : "没有责任人可提醒");
 }
 
-/* The first area to tell: above the one that was told last, and above those whose team the owner
- * leads; the last one again when there is none above. */
+/* Returns the first area to try for an escalation: above the last one escalated to, and above every
+ * area whose team the owner leads. Returns the last one again if there is none higher. */
 static uint32_t next_area(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_registry *r = &e->registry;
@@ -521,7 +526,7 @@ static bool has_other_team(const struct sw_engine *e, const struct sw_case *c, u
     return sw_other_team(e, c, area, &at) != SW_NONE;
 }
 
-/* Returns false if there was nobody to escalate to. */
+/* Notifies the next higher area that has another team. Returns false if there is none. */
 static bool escalate(struct sw_engine *e, uint32_t index, const struct sw_stage *s)
 {
     struct sw_case *c = sw_touch_case(e, index);
@@ -545,7 +550,7 @@ static bool escalate(struct sw_engine *e, uint32_t index, const struct sw_stage 
     return area != SW_NONE;
 }
 
-/* Carries out the stages of one percentage. If an escalation finds nobody, the owner is reminded
+/* Carries out the stages of one percentage. If an escalation finds no team, the owner is reminded
  * instead. */
 static void strike(struct sw_engine *e, uint32_t index, int32_t percent)
 {
@@ -587,8 +592,8 @@ static bool waits_for_last_day(const struct sw_engine *e, const struct sw_case *
             (passes_by_itself(e, c) || sw_stages_next(stages_of(e, c), c->clock.done) == 0));
 }
 
-/* Notifies a supervisor of a case that is held or overdue, and otherwise the owner. If the one does
- * not exist, the other is notified. */
+/* Handles a last day: notifies a supervisor if the case is held or overdue, and otherwise the
+ * owner. If one of the two does not exist, the other is notified. */
 static void report_wait(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -630,7 +635,7 @@ sw_time sw_clock_next_notice(const struct sw_engine *e, uint32_t index)
         c->wake < c->due)
         return c->wake;
     return percent > 0 ? moment_of(e, c, percent)
-                       : last_day(e, c, c->due); /* not the deadline itself */
+                       : last_day(e, c, c->due); /* the deadline itself sends no message */
 }
 
 void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld)
@@ -663,7 +668,7 @@ void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld)
     sw_case_changed(e, index);
 }
 
-/* ---- words -------------------------------------------------------------------------------- */
+/* ---- texts ---------------------------------------------------------------------------------- */
 
 static struct sw_str left_words(struct sw_engine *e, bool late, int64_t n, const char *unit)
 {

@@ -1,15 +1,15 @@
-/* corrections.c - what made a case true was taken back: a record, a rule, a number.
+/* corrections.c - updates a case when a record, rule or parameter value behind it is retracted.
  *
- * When nothing else was ever behind it and nobody has answered, the case ends as withdrawn; when
- * the same matter comes after all it is open again, under the number people know. When something
- * else carries it, it stays. Whoever was told hears once what holds. */
+ * If the case never had another cause and is still unanswered, it ends as withdrawn. If the same
+ * risk then appears after all, the case reopens under the number that people know. If another cause
+ * supports the case, it stays open. Each person who was notified gets one correction. */
 #include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 
 enum { BACK_DAYS = 30 };
 
-/* On which level the case would have been without what was taken back; 0: there would be none. A
- * question does not outlast its causes. */
+/* Returns the level that the case would have reached without the retracted cause, or 0 if there
+ * would have been no case. While informants are being asked, only the present level counts. */
 static uint8_t true_level(const struct sw_engine *e, const struct sw_case *c)
 {
     uint8_t level = sw_level_since(e, c->subject, sw_zone_day(e->rules->schema->zone, c->opened));
@@ -25,12 +25,12 @@ void sw_case_forget_told(struct sw_engine *e, uint32_t index)
 
     sw_touch_subject(e, c->subject);
     for (size_t i = 0; i < n && sw_subject_of(e, c->subject)->newest_case == index; i++)
-        hits[i].told = 0; /* of a later case they know */
+        hits[i].told = 0; /* skipped if the hits belong to a later case */
     c->told_level = 0;
     c->told_at = 0;
 }
 
-/* A cause that people were told of never was; from now on they are not told of it. */
+/* Checks whether a cause that a message has named was retracted, and clears that mark. */
 static bool was_named(struct sw_engine *e, uint32_t subject)
 {
     size_t n;
@@ -47,7 +47,7 @@ static bool was_named(struct sw_engine *e, uint32_t subject)
     return any;
 }
 
-/* Steps that say why the causes are no more. */
+/* The step that records each reason for losing a cause. */
 static const struct {
     enum sw_step step;
     const char *text;
@@ -58,8 +58,8 @@ static const struct {
     [GONE_RULES] = {STEP_WITHDRAWN, "规则或标准改了，按现在的不成立"},
 };
 
-/* By mistake they were told of a higher level, whose clock goes: there is as much time again as the
- * true one leaves, or as the answer did that was given before. */
+/* If people were alerted about a higher level than the true one, restarts the clock with the time
+ * that the true level, or the answer already given, allows. Returns true if it did. */
 static bool calm(struct sw_engine *e, uint32_t index, uint8_t level)
 {
     struct sw_case *c = sw_touch_case(e, index);
@@ -87,7 +87,7 @@ void sw_case_correct(struct sw_engine *e, uint32_t index, enum sw_gone gone)
     if (!ends || level > 0) {
         if (!calm(e, index, level) && !sw_case_waits(e, c))
             return;
-        if (c->level == 0) /* that risk is over, and nobody has looked into it */
+        if (c->level == 0) /* the remaining risk has passed, but was never examined */
             c->told_level = level;
         sw_case_tells(e, index, NOTICE_CORRECTED, TELL_TOLD, SW_NONE);
         e->cases->requests.at[e->cases->requests.n - 1].is_wrong = was_wrong;
@@ -97,7 +97,7 @@ void sw_case_correct(struct sw_engine *e, uint32_t index, enum sw_gone gone)
     sw_case_by_engine(e, index, ON_WITHDRAWN);
 }
 
-/* ---- after all ------------------------------------------------------------------------------- */
+/* ---- reopening ------------------------------------------------------------------------------ */
 
 bool sw_case_is_withdrawn(const struct sw_case *c)
 {
@@ -113,7 +113,7 @@ uint32_t sw_case_withdrawn(const struct sw_engine *e, uint32_t subject)
 
     if (c == NULL || !sw_case_is_withdrawn(c))
         return SW_NONE;
-    for (size_t i = 0; i < n; i++) { /* rules came back, and have never been without it */
+    for (size_t i = 0; i < n; i++) { /* a rollback restored an older cause */
         if (sw_is_cause(e, &hits[i]) && hits[i].since <= c->closed)
             return index;
     }

@@ -1,15 +1,16 @@
-/* deadline.c - until when somebody has to act on a case: as its level or state says, or sooner
- * where a rule that counts says so. */
+/* deadline.c - computes the deadline of a case: that of its level or state, or a shorter one that a
+ * counting rule sets. */
 #include "engine/rooms.h"
 
-/* Became a cause since it was told last. */
+/* Checks whether the hit began to count after the case last took it into account. */
 static bool is_news(const struct sw_hit *h)
 {
     return h->told < h->since;
 }
 
-/* The nearest of `due` and what the rules say, from then on, that count with a subject (`news`:
- * those that nobody was told of yet); of equal ones the first. */
+/* Returns the earliest of `due` and the deadlines of the subject's causes, counted from `from`.
+ * With `news`, only new causes are considered. Sets *rule to the first cause with that deadline, or
+ * SW_NONE. */
 static struct sw_until nearest(const struct sw_engine *e, uint32_t subject, bool news, sw_time from,
                                struct sw_until due, uint32_t *rule)
 {

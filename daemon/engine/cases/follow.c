@@ -1,10 +1,11 @@
-/* follow.c - open cases follow the people: rotations, vacancies, leave and return.
+/* reassign.c - keeps the owners of open cases current through rotations, vacancies, absences and
+ * returns.
  *
- * Whatever changes who is registered is followed at once: every open case it may concern has its
- * owner found anew, and says so. Telling waits a little (SETTLE), so that a table of three hundred
- * rows, old people out and new people in, ends as one message to each newcomer about all the cases
- * they have now. Nobody who left is written to. Assignments and leave begin and end on days: the
- * next of these days is a timer. */
+ * Every change of the register at once reassigns the open cases that it may affect, and each
+ * reassignment is recorded as a step. The messages wait for HANDOVER_DELAY, so that an import of
+ * three hundred staff changes ends in one message to each newcomer about all their cases. People
+ * who have left get no message. Assignments and absences begin and end on whole days, so each new
+ * day is checked for them. */
 #include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 
@@ -22,8 +23,9 @@ static struct sw_str role_label(const struct sw_engine *e, uint8_t role)
     return e->rules->routing.role[role].label;
 }
 
-/* "没有帮扶责任人，由驻村工作队负责": the first role of the route that could own the case stands
- * empty, or is passed over because who holds it proposed what another is to agree to. */
+/* Returns the reason why the case does not go to the first role of its route, such as
+ * "没有帮扶责任人，由驻村工作队负责", or an empty string if it does. That role may be vacant, or
+ * its holder may have made the proposal that another person has to approve. */
 static struct sw_str vacancy(struct sw_engine *e, const struct sw_case *c, uint8_t role)
 {
     const struct sw_role_list *roles = &e->rules->routing.route[c->route].owner;
@@ -96,7 +98,7 @@ void sw_handover_clear(struct sw_engine *e)
     e->cases->handover_at = SW_TIME_NEVER;
 }
 
-/* Steps and messages about a change; nobody is told at the opening: sw_notify() does. */
+/* Records the steps for a change of the owner or the acting person. */
 static void tell_change(struct sw_engine *e, uint32_t index, const struct sw_case *now)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -114,7 +116,8 @@ static void tell_change(struct sw_engine *e, uint32_t index, const struct sw_cas
 
 bool sw_settle_owner(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = &e->cases->at[index]; /* many are looked at, and few change */
+    /* not marked dirty yet: most cases stay as they are */
+    struct sw_case *c = &e->cases->at[index];
     struct sw_case now;
 
     if (sw_open_case(e, c->subject) != index)
@@ -141,7 +144,7 @@ bool sw_settle_owner(struct sw_engine *e, uint32_t index)
     return true;
 }
 
-/* ---- what may concern cases --------------------------------------------------------------- */
+/* ---- changes that affect many cases --------------------------------------------------------- */
 
 static void settle_one(struct sw_engine *e, uint32_t index)
 {
@@ -166,7 +169,7 @@ bool sw_people_follow(struct sw_engine *e, const struct sw_changed *c)
     return c->people || c->assigned != SW_NONE || c->household != SW_NONE || c->recoded != SW_NONE;
 }
 
-/* Some assignment or absence begins today, or ended yesterday. */
+/* Checks whether any assignment or absence begins today or ended yesterday. */
 static bool is_turning_day(const struct sw_engine *e)
 {
     const struct sw_registry *r = &e->registry;
@@ -194,8 +197,8 @@ bool sw_people_pass_day(struct sw_engine *e)
     return true;
 }
 
-/* Routes and roles are found by name; a case whose route is gone takes the first that fits. Those
- * that are over are among them: who contradicts opens them again. */
+/* A case whose route no longer exists takes the first that matches. Closed cases are converted too,
+ * because a contradiction can reopen them. */
 void sw_people_carry(struct sw_engine *e, const struct sw_ruleset *old)
 {
     const struct sw_routing *now = &e->rules->routing;

@@ -1,8 +1,9 @@
-/* missed.c - households that were found to be in need by another way, without an alert before.
+/* missed.c - records households that were found to be in need without a preceding alert.
  *
- * The fact `monitored` turning true says so: somebody applied, or was visited. When there was no
- * case in the year before, the engine says what it knew, which is the most that can be learned from
- * a miss. A household that is registered as monitored is stock, not news. */
+ * The sign is that the fact `monitored` turns true, after an application or a visit. If the
+ * household had no case in the preceding year, the engine records why it raised no alert, so that
+ * the county can learn from the miss. A household that is already monitored when it is registered
+ * is not a miss. */
 #include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 #include <math.h>
@@ -18,7 +19,7 @@ static bool had_case(const struct sw_engine *e, uint32_t household)
                sw_zone_midnight(e->rules->schema->zone, e->today - CASE_WITHIN_DAYS);
 }
 
-/* Something that a department told of it within the year. */
+/* Checks whether any department has reported an event of the household within the last year. */
 static bool has_data(const struct sw_engine *e, uint32_t household)
 {
     const struct sw_schema *schema = e->rules->schema;
@@ -38,7 +39,7 @@ static bool has_data(const struct sw_engine *e, uint32_t household)
     return false;
 }
 
-/* A rule that is switched off and would have held; NULL: none. */
+/* Returns a disabled rule whose condition is true for the household, or NULL. */
 static const struct sw_rule *switched_off(struct sw_engine *e, uint32_t household)
 {
     struct sw_frame f;

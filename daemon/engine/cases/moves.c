@@ -1,8 +1,9 @@
-/* moves.c - what follows when persons and households move: standings, cases, the areas around.
+/* moves.c - updates subjects, cases and the surrounding areas when persons and households move or
+ * merge.
  *
- * The histories have moved already (model/households.c). A household that became part of another
- * has no standing of its own any more; its open case goes to the other, or ends there when that has
- * one. */
+ * The histories have already been moved (model/households.c). A household that is merged into
+ * another loses its hits and level. Its open case moves to the other household, or is absorbed if
+ * that household has one too. */
 #include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
@@ -23,7 +24,8 @@ static void drop_subject(struct sw_engine *e, uint32_t household)
     st->n_hits = 0;
 }
 
-/* What the case stood on may have gone with them: whoever looks after it can see where. */
+/* Notes in the open case that a member has moved to another household, since the records behind the
+ * case may have moved too. */
 static void tell_member_gone(struct sw_engine *e, uint32_t left, uint32_t to)
 {
     struct sw_str id = sw_intern_text(&e->registry.household_id, to);
@@ -37,7 +39,7 @@ void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c)
 {
     const struct sw_household *household = e->registry.household;
 
-    /* rules about areas count who lives there */
+    /* Area rules count the households that live in the area. */
     if (c->area_changed)
         sw_around_due(e, c->area, NULL, NOT_GONE);
     if (c->area_changed || c->left != SW_NONE)
@@ -68,8 +70,9 @@ void sw_follow_taken(struct sw_engine *e, uint32_t household, const struct sw_st
     sw_people_follow(e, &changed);
 }
 
-/* Its number stays, so only what depends on codes and on places around it is done anew: parameters
- * of its own, rules about the areas it left and joined, and what its open cases say. */
+/* The area keeps its index, so only the things that depend on codes and on the surrounding areas
+ * are updated: parameter overrides, the rules of the areas that it left and joined, and its open
+ * cases. */
 void sw_follow_recode(struct sw_engine *e, uint32_t area)
 {
     sw_forget_params(e);
@@ -81,17 +84,16 @@ void sw_follow_recode(struct sw_engine *e, uint32_t area)
     sw_case_recode(e, area);
 }
 
-/* ---- households that become one ----------------------------------------------------------- */
+/* ---- merged households ---------------------------------------------------------------------- */
 
-/* One case ends in the other. */
+/* Closes the case `index` as merged into the case `other`. */
 static void join(struct sw_engine *e, uint32_t index, uint32_t other, struct sw_str household)
 {
     sw_step(e, index, STEP_MERGED, "并户：并入 %.*s 的个案 %u", SW_STR_ARG(household),
             sw_case_number(e, other));
     sw_step(e, other, STEP_JOINED, "并户：个案 %u 并入本案", sw_case_number(e, index));
     sw_case_by_engine(e, index, ON_MERGED);
-    sw_case_write(e,
-                  sw_change_of(e, index)); /* while it has its causes: they are the other's next */
+    sw_case_write(e, sw_change_of(e, index)); /* now, before its causes pass to the other case */
 }
 
 void sw_case_merge(struct sw_engine *e, uint32_t from, uint32_t into)
@@ -107,7 +109,7 @@ void sw_case_merge(struct sw_engine *e, uint32_t from, uint32_t into)
         join(e, index, there, id);
         return;
     }
-    if (there != SW_NONE) /* a question does not swallow a visit */
+    if (there != SW_NONE) /* a case that needs a visit absorbs one that is only asking */
         join(e, there, index, id);
     sw_step(e, index, STEP_MOVED, "并户：个案随户转到 %.*s", SW_STR_ARG(id));
     sw_subject_of(e, from)->newest_case = SW_NONE;
@@ -118,7 +120,7 @@ void sw_case_merge(struct sw_engine *e, uint32_t from, uint32_t into)
     sw_case_changed(e, index);
 }
 
-/* ---- another place, or another code of it -------------------------------------------------- */
+/* ---- moved and recoded areas ---------------------------------------------------------------- */
 
 static void tell_place(struct sw_engine *e, uint32_t index, enum sw_step step, const char *why)
 {

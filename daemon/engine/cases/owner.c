@@ -1,18 +1,19 @@
-/* owner.c - whose a case is.
+/* owner.c - determines the owner of a case.
  *
- * The route of a case (people.yaml, routes.c) names roles, the nearest first. The *owner* is the
- * first person found in them: the cadre of the household, else the team of the village, the
- * township, the county. Who *acts* is the owner, or whoever stands in while the owner is away. Both
- * follow from who is registered today, so they are found anew whenever that may have changed
- * (follow.c); a case has one owner at every moment, or stands on the county's list. */
+ * A case's route (people.yaml, rules/routes.c) lists roles, the nearest first. The *owner* is the
+ * first person found in them: typically the household's cadre, or else the team of the village, the
+ * township or the county. The *acting* person is the owner, or a stand-in while the owner is
+ * absent. Both follow from today's register, so they are recomputed whenever it may have changed
+ * (reassign.c). At every moment a case has one owner, or is on the county's list of cases without
+ * one. */
 #include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 
-enum { STAND_INS_MAX = 4 }; /* who stands in may be away as well */
+enum { STAND_INS_MAX = 4 }; /* the longest chain; a stand-in may be absent too */
 
-/* ---- who there is ------------------------------------------------------------------------- */
+/* ---- finding people by role ----------------------------------------------------------------- */
 
-/* Deeper places than villages are parts of one. */
+/* Returns the kind of an area. An area below village level counts as a village. */
 static enum sw_subject_kind kind_of(const struct sw_engine *e, uint32_t area)
 {
     enum sw_subject_kind kind = sw_subject_kind(e, AREA_BIT | area);
@@ -20,7 +21,8 @@ static enum sw_subject_kind kind_of(const struct sw_engine *e, uint32_t area)
     return kind == SUBJECT_KINDS ? OF_VILLAGE : kind;
 }
 
-/* A team that names a role has that one, whether by its name or by its label. */
+/* Checks whether the team has the role. A team may give its role by name or label; a team that
+ * gives none has the default role. */
 static bool has_role(const struct sw_engine *e, uint32_t team, const struct sw_role *r)
 {
     struct sw_str named = sw_registry_text(&e->registry, e->registry.team[team].role);
@@ -29,7 +31,6 @@ static bool has_role(const struct sw_engine *e, uint32_t team, const struct sw_r
                         : sw_str_eq(named, r->name) || sw_str_eq(named, r->label);
 }
 
-/* Of the teams of a place those that are answerable for it; the others are departments and such. */
 bool sw_is_usual(const struct sw_engine *e, uint32_t area, uint32_t team)
 {
     const struct sw_routing *w = &e->rules->routing;
@@ -50,7 +51,7 @@ struct sw_search sw_search_for(const struct sw_engine *e, uint32_t subject, uint
     if (s.role->of != OF_HOUSEHOLD) {
         s.area = sw_place_of(e, subject);
         s.at = s.area == SW_NONE ? SW_NONE : e->registry.area[s.area].assignment;
-    } else if (!sw_is_area(subject)) /* an area is its team's */
+    } else if (!sw_is_area(subject)) /* an area has no household cadre */
         s.at = e->registry.household[subject].assignment;
     return s;
 }
@@ -61,7 +62,6 @@ static bool found_cadre(const struct sw_engine *e, struct sw_search *s)
     return s->cadre != SW_NONE;
 }
 
-/* False: there are no more. Only teams of one place are found: the nearest that has any. */
 bool sw_search_next(const struct sw_engine *e, struct sw_search *s)
 {
     const struct sw_registry *r = &e->registry;
@@ -87,7 +87,6 @@ bool sw_search_next(const struct sw_engine *e, struct sw_search *s)
     return false;
 }
 
-/* Who does a cadre's work today: the cadre, or who stands in; SW_NONE: nobody does. */
 uint32_t sw_stands_in(const struct sw_engine *e, uint32_t cadre)
 {
     for (int n = 0; n < STAND_INS_MAX && cadre != SW_NONE; n++) {
@@ -105,7 +104,7 @@ bool sw_is_same_person(const struct sw_engine *e, uint32_t a, uint32_t b)
     return a != SW_NONE && b != SW_NONE && e->registry.cadre[a].phone == e->registry.cadre[b].phone;
 }
 
-/* Who looks after the case, anybody but one cadre (SW_NONE: anybody). */
+/* Like sw_charge_of(), but never chooses the person `but`, which may be SW_NONE. */
 static struct sw_case charge_but(const struct sw_engine *e, const struct sw_case *c, uint32_t but)
 {
     const struct sw_role_list *roles = &sw_route_of(e, c)->owner;
@@ -117,7 +116,7 @@ static struct sw_case charge_but(const struct sw_engine *e, const struct sw_case
         struct sw_search s = sw_search_for(e, c->subject, roles->role[i]);
 
         if (s.role->of < c->nearest)
-            continue; /* passed up beyond it */
+            continue; /* the case has been passed up beyond this role */
         while (charge.acting == SW_NONE && sw_search_next(e, &s)) {
             if (sw_is_same_person(e, s.cadre, but) ||
                 sw_is_same_person(e, sw_stands_in(e, s.cadre), but))
@@ -130,12 +129,12 @@ static struct sw_case charge_but(const struct sw_engine *e, const struct sw_case
         }
     }
     if (charge.acting == SW_NONE)
-        charge.acting = charge.owner; /* away, but there is nobody else */
+        charge.acting = charge.owner; /* absent, but no other person is available */
     return charge;
 }
 
-/* Who proposed does not decide. It stays theirs all the same where there is nobody else: a case
- * without an owner is nobody's, and reminders of this one go up until somebody decides. */
+/* The person who made a proposal must not decide on it. If there is no other person, the proposer
+ * still owns the case, because the reminders of an owned case escalate until a decision is made. */
 struct sw_case sw_charge_of(const struct sw_engine *e, const struct sw_case *c)
 {
     bool is_others = e->rules->workflow->state[c->state].role == ROLE_OTHER;
@@ -201,7 +200,7 @@ uint8_t sw_case_roles(const struct sw_engine *e, uint32_t index, uint32_t cadre)
 
 bool sw_has_charge(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
 {
-    bool is_over = e->rules->workflow->state[c->state].end; /* it follows the people no more */
+    bool is_over = e->rules->workflow->state[c->state].end; /* `owner` is then stale */
 
     if (!is_over && (cadre == c->owner || cadre == c->acting))
         return true;

@@ -1,5 +1,5 @@
-/* owner.h - whose a case is, who else has to do with it, and what follows when people change.
- * Private to engine; a part of cases.h. */
+/* owner.h - finds the owner of a case and the other people who have a role in it, and reassigns
+ * cases when staff change. Included by cases.h. */
 #ifndef ENGINE_OWNER_H
 #define ENGINE_OWNER_H
 
@@ -7,57 +7,69 @@
 
 struct sw_case;
 
-/* The people of one role around a subject, one after the other. */
+/* An iterator over the people who hold one role for a subject. */
 struct sw_search {
     const struct sw_role *role;
-    uint32_t area;  /* being searched; SW_NONE: the household itself, or the end */
-    uint32_t at;    /* its next assignment */
-    uint32_t team;  /* found last; SW_NONE: a cadre of the household */
-    uint32_t cadre; /* the team's leader; SW_NONE: it has none */
+    uint32_t area;  /* the area being searched; SW_NONE for a household role, or at the end */
+    uint32_t at;    /* the next assignment to examine */
+    uint32_t team;  /* the team found last; SW_NONE for a household's cadre */
+    uint32_t cadre; /* the person found last; SW_NONE if the team has no leader */
 };
 
 /* ---- owner.c -------------------------------------------------------------------------------- */
 
-/* What a person is to a case, a set of SW_IS(role) and SW_IS_INFORMANT; 0: a stranger. */
+/* Returns the cadre's roles in the case, as a set of SW_IS(role) and SW_IS_INFORMANT bits. Returns
+ * 0 if the cadre has no role in it. */
 uint8_t sw_case_roles(const struct sw_engine *e, uint32_t index, uint32_t cadre);
 /* Returns true if a set of roles includes the township's or the county's. */
 bool sw_is_above_village(uint8_t roles);
 /* Returns true if two registered cadres have one phone, and so count as one person. Returns false
  * if either is SW_NONE. */
 bool sw_is_same_person(const struct sw_engine *e, uint32_t a, uint32_t b);
-/* The case with its owner, their role and who acts by its route and today's registry. */
+/* Returns a copy of the case in which `owner`, `role` and `acting` are as the case's route and
+ * today's register determine. Changes nothing. */
 struct sw_case sw_charge_of(const struct sw_engine *e, const struct sw_case *c);
+/* Starts an iteration over the people who hold a role of people.yaml for the subject today. */
 struct sw_search sw_search_for(const struct sw_engine *e, uint32_t subject, uint8_t role);
-/* False: there are no more. Only teams of one place are found: the nearest that has any. */
+/* Advances to the next holder of the role, and returns false if there is none. Teams are taken from
+ * one area only: the nearest that has a team in this role. */
 bool sw_search_next(const struct sw_engine *e, struct sw_search *s);
-/* Who does a cadre's work today: the cadre, or who stands in; SW_NONE: nobody does. */
+/* Returns the person who does this cadre's work today: the cadre, or a stand-in during an absence.
+ * Returns SW_NONE if the cadre is absent and no stand-in is available. */
 uint32_t sw_stands_in(const struct sw_engine *e, uint32_t cadre);
-/* The cadre has this role, or stands in for who has. */
+/* Checks whether the cadre holds this role for the subject, or stands in for a person who does. */
 bool sw_works_as(const struct sw_engine *e, uint32_t subject, uint8_t role, uint32_t cadre);
-/* Of the teams of a place those that are answerable for it; the others are departments and such. */
+/* Checks whether the team is one that is responsible for the area, as opposed to a department or
+ * another special role. */
 bool sw_is_usual(const struct sw_engine *e, uint32_t area, uint32_t team);
-/* True while somebody has to do with a case: may answer, may be told about it. */
+/* Checks whether the cadre currently has any role in the case, and so may answer it and be notified
+ * of it. */
 bool sw_has_charge(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre);
-/* The next team of an area that has somebody to tell beside who has the case; SW_NONE: there is no
- * more. *at: the area's next assignment. */
+/* Returns the next responsible team of the area whose acting leader is neither the case's owner nor
+ * its acting person, or SW_NONE. *at is the iteration's position and starts at the area's
+ * `assignment`. */
 uint32_t sw_other_team(const struct sw_engine *e, const struct sw_case *c, uint32_t area,
                        uint32_t *at);
 /* Whether a cadre leads a team of this area today. */
 bool sw_is_leader(const struct sw_engine *e, uint32_t cadre, uint32_t area);
-/* The case goes to who is above its place and its owner: people nearer than that do not own it any
- * more. False: there is nobody. */
+/* Passes the case up: from now on only roles above both its area and its present owner can own it.
+ * Returns false, and changes nothing, if there is no such person. sw_settle_owner() then assigns
+ * the new owner. */
 bool sw_case_rise(struct sw_engine *e, uint32_t index);
 
 /* ---- route.c -------------------------------------------------------------------------------- */
 
-/* The first route of people.yaml that fits a case as it stands. */
+/* Returns the index of the first route in people.yaml that matches the case's level, area and
+ * causes. The last route matches every case. */
 uint8_t sw_route_for(const struct sw_engine *e, const struct sw_case *c);
 
-/* ---- follow.c ------------------------------------------------------------------------------- */
+/* ---- reassign.c ----------------------------------------------------------------------------- */
 
-/* Finds the owner of an open case anew and tells it in steps; true: its row changed. */
+/* Recomputes the owner and the acting person of an open case, and records any change as a step.
+ * Returns true if either has changed, or was assigned for the first time. */
 bool sw_settle_owner(struct sw_engine *e, uint32_t index);
-/* Newcomers are told of their cases then, or before. */
+/* Schedules the messages to new owners about their cases for `at`, unless they are already
+ * scheduled earlier. */
 void sw_handover_at(struct sw_engine *e, sw_time at);
 /* Returns when new owners are next notified of their cases, or SW_TIME_NEVER. */
 sw_time sw_handover_due(const struct sw_engine *e);
@@ -69,6 +81,7 @@ bool sw_people_follow(struct sw_engine *e, const struct sw_changed *c);
 /* Updates the owners of all open cases, and returns true, if an assignment or absence begins today
  * or ended yesterday. */
 bool sw_people_pass_day(struct sw_engine *e);
+/* Converts every case's route and role from the ruleset `old` by name, and reassigns open cases. */
 void sw_people_carry(struct sw_engine *e, const struct sw_ruleset *old);
 
 #endif

@@ -1,9 +1,9 @@
-/* record.c - a case as the county has it in its books: one row of where it stands, and steps that
- * say how it came there.
+/* record.c - writes the record of a case: one row with its present state, and the steps that led to
+ * it.
  *
- * However much an input does to a case, its row is written once, when that is done with. One of the
- * steps then keeps, as JSON in its `data`, where the case stood and on which facts, parameters and
- * rules. The store chains the steps; nothing here knows of that. */
+ * However much an input changes a case, its row is written once, at the end. One of the new steps
+ * then stores, as JSON in its `data`, the state of the case and the facts, parameters and rules
+ * behind it. The store links the steps into a hash chain, which this file does not need to know. */
 #include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 #include <shouwang/base/crypt.h>
@@ -41,9 +41,10 @@ bool sw_engine_case(const struct sw_engine *e, int64_t number, struct sw_case_ro
     return true;
 }
 
-/* ---- where the case stands ---------------------------------------------------------------- */
+/* ---- the evidence in a step ----------------------------------------------------------------- */
 
-/* What a rule that counts has read: parameters in force, facts, the newest events. */
+/* Writes the evidence for one cause: the parameter values, facts and newest events that its rule
+ * reads. */
 static void put_ground(struct sw_page *p, uint32_t rule)
 {
     p->rule = rule;
@@ -93,7 +94,7 @@ void sw_case_row_digest(const struct sw_case_row *row, char out[65])
     sw_buf_free(&bytes);
 }
 
-/* What the owner is in people.yaml. */
+/* Writes the owner's role from people.yaml, if the case has an owner. */
 static void put_role(const struct sw_engine *e, const struct sw_case *c, struct sw_jw *w)
 {
     const struct sw_routing *r = &e->rules->routing;
@@ -104,14 +105,15 @@ static void put_role(const struct sw_engine *e, const struct sw_case *c, struct 
     sw_jw_member(w, "owner_role_label", r->role[c->role].label);
 }
 
-/* Whom an id means, for who reads the step: the registry may have forgotten them by then. */
+/* Writes a cadre's name, since the register may no longer have it when the step is read. */
 static void put_name(const struct sw_engine *e, const char *key, uint32_t cadre, struct sw_jw *w)
 {
     if (cadre != SW_NONE)
         sw_jw_member(w, key, sw_registry_text(&e->registry, e->registry.cadre[cadre].name));
 }
 
-/* Words of the files in force stay with the step: they may be others when somebody reads it. */
+/* Writes the state of the case. Labels are included, because the rule files may have changed when
+ * the step is read. */
 static void put_row(const struct sw_engine *e, const struct sw_case *c,
                     const struct sw_case_row *row, struct sw_jw *w)
 {
@@ -135,9 +137,9 @@ static void put_row(const struct sw_engine *e, const struct sw_case *c,
     sw_jw_member(w, "rules", row->rules);
 }
 
-/* ---- its row ------------------------------------------------------------------------------- */
+/* ---- the row -------------------------------------------------------------------------------- */
 
-/* The households an area's rule chose. */
+/* Writes the ids of the households that an area rule lists, if it has a `list`. */
 static void put_listed(struct sw_engine *e, uint32_t subject, uint32_t rule, struct sw_jw *w)
 {
     sw_day until = SW_DAY_NEVER;
@@ -154,7 +156,7 @@ static void put_listed(struct sw_engine *e, uint32_t subject, uint32_t rule, str
     sw_jw_end(w);
 }
 
-/* [{"rule":…,"label":…,"points":…,"text":…}] of the hits that count. */
+/* Returns the subject's causes as JSON: [{"rule":…,"label":…,"points":…,"text":…}]. */
 static struct sw_str causes_json(struct sw_engine *e, uint32_t subject, struct sw_arena *arena)
 {
     struct sw_buf out = {0};
@@ -170,7 +172,7 @@ static struct sw_str causes_json(struct sw_engine *e, uint32_t subject, struct s
 
         if (!sw_is_cause(e, &hits[i]))
             continue;
-        sw_frame_for(e, subject, &frame); /* listing households used the frame's storage */
+        sw_frame_for(e, subject, &frame); /* listing households invalidates the frame */
         v = sw_eval(r->message, &frame);
         sw_jw_object(&w);
         sw_jw_member(&w, "rule", r->name);
@@ -213,7 +215,7 @@ static struct sw_case_row row_of(struct sw_engine *e, uint32_t index)
     };
 }
 
-/* ---- written once -------------------------------------------------------------------------- */
+/* ---- writing each case once ----------------------------------------------------------------- */
 
 struct sw_change *sw_change_of(struct sw_engine *e, uint32_t index)
 {
@@ -232,8 +234,9 @@ void sw_case_changed(struct sw_engine *e, uint32_t index)
     sw_change_of(e, index)->is_due = true;
 }
 
-/* The first step since the row was last written, else the one that kept it then. When points came
- * and went with a new fact, but neither level nor causes, there is none yet. */
+/* Returns the step that is to carry the evidence: the first step since the row was last written, or
+ * else the step that carried it then. If only the points have changed, there is no step yet, and
+ * one is added. */
 static struct sw_step_row *keeper(struct sw_engine *e, struct sw_change *c)
 {
     if (c->step == SW_NONE && c->kept == SW_NONE)
@@ -244,8 +247,8 @@ static struct sw_step_row *keeper(struct sw_engine *e, struct sw_change *c)
     return &e->ctx.fx->steps.at[c->kept];
 }
 
-/* What the step proves beside its words: where the case stands and, where the engine found it so,
- * on which grounds. */
+/* Returns the data of a step: the state of the case and, for a step by the engine, its causes and
+ * their evidence. */
 static struct sw_str proof_of(struct sw_engine *e, uint32_t index, const struct sw_case_row *row,
                               struct sw_str actor)
 {
@@ -292,7 +295,8 @@ void sw_cases_write(struct sw_engine *e)
 
 void sw_cases_publish(struct sw_engine *e, sw_case_publish_fn *publish)
 {
-    for (uint32_t i = 0; i < e->cases->changes.n; i++) { /* telling departments adds to them */
+    /* publishing can append further changes */
+    for (uint32_t i = 0; i < e->cases->changes.n; i++) {
         const struct sw_change c = e->cases->changes.at[i];
 
         e->cases->at[c.index].change = 0;

@@ -1,4 +1,4 @@
-/* review.c - somebody is looked at again: a household or place is judged, and its case follows. */
+/* review.c - evaluates a household or area and then updates its case. */
 #include "engine/rooms.h"
 
 void sw_review(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why)
@@ -22,8 +22,8 @@ void sw_review_due(struct sw_engine *e, uint32_t subject)
         sw_judge_lists(e, subject);
 }
 
-/* Rules that are judged once a day wait for tomorrow: bills come by the thousand, and such a rule
- * reads all of a year's. */
+/* Daily rules wait for tomorrow because bills arrive by the thousand, and such a rule reads a whole
+ * year of them. */
 void sw_review_around(struct sw_engine *e, uint32_t household, uint32_t stream, enum sw_gone gone)
 {
     const struct sw_rule_set *all = &e->rules->area_by_stream[stream];

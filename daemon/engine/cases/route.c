@@ -1,4 +1,4 @@
-/* route.c - which way of people.yaml a case goes. */
+/* route.c - chooses the route of people.yaml for a case. */
 #include "engine/rooms.h"
 
 static bool is_there(const struct sw_engine *e, const struct sw_route *r, uint32_t area)

@@ -1,4 +1,4 @@
-/* rows.c - cases as rows. */
+/* rows.c - the persisted columns of a case. */
 #include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 #include <shouwang/base/mem.h>
@@ -71,7 +71,7 @@ static bool take_case(struct sw_engine *e, void *object, uint64_t which)
     (void)which;
     if (row->subject == SW_NONE || row->state >= e->rules->workflow->n_states ||
         row->due == SW_TIME_NEVER || row->clock.began == SW_TIME_NEVER)
-        return false; /* a clock without an end would be wound for ever */
+        return false; /* damaged; with an endless clock the timers would never stop */
     row->notices = SW_NONE;
     *SW_ADD(*e->cases) = *row;
     newest = sw_subject_of(e, row->subject)->newest_case;

@@ -1,8 +1,9 @@
-/* safeguards.c - which endings of an orange or red case one person may not bring about alone.
+/* safeguards.c - prevents one person from ending an orange or red case alone.
  *
- * These checks apply on top of cases.yaml, so they also protect a county that keeps an older table:
+ * These checks apply on top of cases.yaml, so they also protect a county that uses an older
+ * workflow:
  *
- *     "not true" on a red case       needs a second person, and is never taken for a range
+ *     "not true" on a red case       needs a second person, and is never accepted for a range
  *     releasing an orange or red     needs the township or the county; so does a "not true" after
  *     household                      help has begun, which is a release by another name
  */
@@ -97,7 +98,7 @@ bool sw_needs_confirmation(const struct sw_engine *e, const struct sw_case *c, u
     if (l->confirming == LIFE_REFUSED || c->state == l->confirming ||
         !would_end(l, c->state, ON_NOT_TRUE))
         return false;
-    if (is_disputed(l, c->state)) /* unless the ruling comes from the one who said "not true" */
+    if (is_disputed(l, c->state)) /* needed only if the same person denied it before */
         return is_red(e, c) && c->verdict == VERDICT_FALSE &&
                sw_is_same_person(e, by, c->verdict_by);
     return is_red(e, c) ||
@@ -118,7 +119,8 @@ bool sw_needs_township(const struct sw_engine *e, const struct sw_case *c, enum 
 
 bool sw_waits_for_township(const struct sw_engine *e, const struct sw_case *c)
 {
-    /* With `calm` not even the township may agree while there is a level. */
+    /* If the transition requires `calm`, not even the township may agree while the household has a
+     * level. */
     return sw_needs_township(e, c, ON_NOT_TRUE) ||
            (sw_needs_township(e, c, ON_AGREED) &&
             !e->rules->workflow->move[c->state][ON_AGREED].calm);

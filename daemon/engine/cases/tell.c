@@ -1,6 +1,6 @@
-/* tell.c - what a case has to say to people. Who they are, when they hear of it and in which words
- * is not for it to know: notify/ takes up what is laid down here as soon as the case is done with.
- */
+/* requests.c - the queue of requests to notify people of a case. This stage decides only that a
+ * notice is needed. notify/ takes the requests when the case has been updated, and chooses the
+ * recipients, the time and the wording. */
 #include "engine/cases/cases_internal.h"
 #include "engine/rooms.h"
 
