@@ -11,7 +11,9 @@ struct sw_calls {
     struct sw_child *children;         /* running in a child process or waiting for one */
     struct sw_submission *submissions; /* waiting for a commit, the oldest first */
     struct sw_source source;
-    ev_timer full_disk; /* answers waiting commands while the disk is full */
+    ev_timer full_disk;     /* answers waiting commands while the disk is full */
+    struct sw_query *query; /* shared by the handlers on the loop; opened on first use */
+    char key[65];           /* for sw_call_sign() */
     bool is_stopping;
 };
 
@@ -23,6 +25,8 @@ enum sw_status sw_call_handle(struct sw_call *call);
 void sw_call_seal(struct sw_call *call, enum sw_status status);
 /* Passes a sealed call to its client, if one is waiting. */
 void sw_call_respond(struct sw_call *call);
+/* Records that the daemon is busy or its disk is full, and returns SW_STATUS_UNAVAILABLE. */
+enum sw_status sw_call_fail_unavailable(struct sw_call *call);
 /* Submits the queued events. The call is finished after they are committed. */
 void sw_submission_start(struct sw_submission *s);
 /* Runs the handler in a child process. The call is finished when the child ends. */

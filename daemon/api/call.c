@@ -2,10 +2,12 @@
 #include "api_internal.h"
 #include "config/config.h"
 #include "service/rulecheck.h"
+#include <shouwang/api/audit.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/store/query.h>
 #include <stdlib.h>
+#include <time.h>
 
 struct sw_call *sw_call_new(const struct sw_operation *op, struct sw_api *api,
                             const char *config_path)
@@ -21,6 +23,17 @@ struct sw_call *sw_call_new(const struct sw_operation *op, struct sw_api *api,
     sw_jw_object(&call->w);
     sw_jw_array(&call->rows);
     return call;
+}
+
+void sw_call_set_viewer(struct sw_call *call, const struct sw_viewer *viewer)
+{
+    struct sw_viewer *copy = SW_ARENA_NEW(&call->arena, struct sw_viewer);
+    struct sw_str *const text[] = {&copy->id, &copy->name, &copy->phone, &copy->role};
+
+    *copy = *viewer;
+    for (size_t i = 0; i < SW_COUNTOF(text); i++)
+        *text[i] = sw_arena_str(&call->arena, *text[i]);
+    call->viewer = copy;
 }
 
 static void close_text(struct sw_call *call)
@@ -82,16 +95,23 @@ const struct sw_ruleset *sw_call_rules(struct sw_call *call)
 struct sw_query *sw_call_database(struct sw_call *call)
 {
     const struct sw_config *config = sw_call_config(call);
+    struct sw_query **query = call->api != NULL ? &call->api->calls->query : &call->query;
     struct sw_err err;
 
-    if (config == NULL || call->query != NULL)
-        return call->query;
-    if (sw_query_open(&call->query, config->database, &err) != SW_OK) {
-        sw_call_error(call, &err);
-        return call->query = NULL;
+    if (call->api != NULL && call->api->calls->is_stopping) {
+        sw_call_fail(call, SW_STATUS_UNAVAILABLE, _("the daemon is stopping"));
+        return NULL;
     }
-    sw_query_key_file(call->query, config->key_file);
-    return call->query;
+    if (config == NULL || *query != NULL)
+        return *query;
+    if (sw_query_open(query, config->database, &err) != SW_OK) {
+        sw_call_error(call, &err);
+        return *query = NULL;
+    }
+    sw_query_key_file(*query, config->key_file);
+    if (call->api != NULL) /* protects the loop from a disk that hangs */
+        sw_query_limit(*query, SW_SECOND);
+    return *query;
 }
 
 const struct sw_engine *sw_call_engine(struct sw_call *call)
@@ -108,6 +128,30 @@ const struct sw_engine *sw_call_engine(struct sw_call *call)
         call->engine = NULL;
     }
     return call->engine;
+}
+
+const struct sw_viewer *sw_call_viewer(struct sw_call *call)
+{
+    if (call->viewer == NULL) {
+        struct sw_viewer *viewer = SW_ARENA_NEW(&call->arena, struct sw_viewer);
+        sw_time offset;
+
+        sw_viewer_administrator(sw_call_engine(call),
+                                call->api != NULL ? sw_service_clock(call->api->service, &offset)
+                                                  : (sw_time)time(NULL) * SW_SECOND,
+                                viewer);
+        call->viewer = viewer;
+    }
+    return call->viewer;
+}
+
+bool sw_call_may(struct sw_call *call, unsigned int permissions, const char *kind, struct sw_str id)
+{
+    struct sw_str subject =
+        sw_arena_printf(&call->arena, "%s/%s", kind, sw_arena_str(&call->arena, id).p);
+
+    return call->caller == SW_CALLER_LOCAL ||
+           (sw_viewer_can(sw_call_engine(call), call->viewer, subject) & permissions) != 0;
 }
 
 /* ---- the result -------------------------------------------------------------------------------
@@ -249,11 +293,20 @@ void sw_call_respond(struct sw_call *call)
 
 void sw_call_finish(struct sw_call *call, enum sw_status status)
 {
+    if (call->has_store_failed) {
+        enum sw_language before = sw_language_use(call->language);
+
+        sw_buf_clear(&call->detail);
+        status = sw_call_fail_unavailable(call);
+        sw_language_use(before);
+    }
     if (call->submission != NULL && status == SW_STATUS_OK) {
         sw_submission_start(call->submission);
         return;
     }
-    if (call->status == SW_STATUS_PENDING || call->status == SW_STATUS_STILL_RUNNING)
+    /* A child's result is sealed already, but is withheld if its audit record was not stored. */
+    if (call->status == SW_STATUS_PENDING || call->status == SW_STATUS_STILL_RUNNING ||
+        (call->status == SW_STATUS_OK && status != SW_STATUS_OK))
         sw_call_seal(call, status);
     sw_call_respond(call);
     sw_call_free(call);
@@ -271,8 +324,23 @@ enum sw_status sw_call_handle(struct sw_call *call)
     return call->op->handler(call);
 }
 
-/* Checks the permission of a person or token, and records that caller as the author. An object
- * outside the caller's area is reported as not found, so that its existence is not revealed. */
+/* Queues the audit record of a query. `object` is the object that its scope argument names. */
+static void audit(struct sw_call *call, struct sw_str object)
+{
+    struct sw_str subject = sw_str(call->op->audit);
+
+    if (sw_str_starts(subject, SW_STR("export/")))
+        sw_audit_add(call, "viewed", subject,
+                     SW_OBJECT(call, {"area", sw_json_text(&call->args, "area")}));
+    else if (strchr(subject.p, '/') != NULL)
+        sw_audit_view(call, subject);
+    else
+        sw_audit_view(call, object.n > 0 ? object : subject);
+}
+
+/* Checks the permission of a person or token, and queues the audit record if there is one. An
+ * object outside the caller's area is reported as not found, so that its existence is not revealed.
+ */
 static enum sw_status authorize(struct sw_call *call)
 {
     const struct sw_operation *op = call->op;
@@ -285,8 +353,12 @@ static enum sw_status authorize(struct sw_call *call)
         if (strcmp(arg->name, op->scope) == 0 && sw_arg(call, arg->name).n > 0)
             subject = sw_arena_printf(&call->arena, "%s/%s", arg->kind, sw_arg(call, arg->name).p);
     }
-    if ((sw_viewer_can(sw_call_engine(call), call->viewer, subject) & op->permission) != 0)
+    if ((op->filters_by_area && subject.n == 0) ||
+        (sw_viewer_can(sw_call_engine(call), call->viewer, subject) & op->permission) != 0) {
+        if (op->audit != NULL)
+            audit(call, subject);
         return SW_STATUS_OK;
+    }
     if (subject.n > 0)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("%s does not exist in your area"),
                             subject.p);
@@ -303,6 +375,8 @@ static enum sw_status run_in_daemon(struct sw_call *call)
     if (call->caller != SW_CALLER_LOCAL && (call->viewer->can & call->op->permission) == 0)
         return sw_call_fail(call, SW_STATUS_FORBIDDEN, _("you have no permission for \"%s\""),
                             call->op->name);
+    if (call->caller == SW_CALLER_PERSON && call->op->needs_fresh_login && !call->has_fresh_login)
+        return sw_call_fail(call, SW_STATUS_UNAUTHORIZED, _("verify your phone again to do this"));
     status = sw_call_check_args(call);
     if (status == SW_STATUS_OK)
         status = authorize(call);
@@ -354,6 +428,15 @@ void sw_call_run(struct sw_call *call)
 /* ---- a handler that several rows share --------------------------------------------------------
  */
 
+static bool is_in_callers_area(struct sw_call *call, const struct sw_json *row)
+{
+    bool is_in = sw_call_may(call, call->op->permission, "area", sw_json_text(row, "area"));
+
+    for (const struct sw_json *c = sw_json_first(row, "cases"); c != NULL && !is_in; c = c->next)
+        is_in = sw_call_may(call, call->op->permission, "case", c->text);
+    return is_in;
+}
+
 enum sw_status sw_call_county_list(struct sw_call *call)
 {
     const struct sw_county_list *list = call->op->list;
@@ -365,7 +448,7 @@ enum sw_status sw_call_county_list(struct sw_call *call)
     for (const struct sw_json *row = sw_list_read(engine, list, &call->arena)->first; row != NULL;
          row = row->next) {
         if ((wants_all || !sw_str_is(sw_json_text(row, "state"), list->settled)) &&
-            sw_call_next_row(call))
+            (!call->op->filters_by_area || is_in_callers_area(call, row)) && sw_call_next_row(call))
             sw_jw_value(&call->rows, row);
     }
     sw_jw_member_int(&call->w, "total", call->n_rows);

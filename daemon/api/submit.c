@@ -1,8 +1,10 @@
 /* submit.c - turns commands into events. A command is answered only after its events are committed,
  * and its outcome is the engine's acknowledgement of them. */
 #include "api_internal.h"
+#include <shouwang/api/audit.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/store/query.h>
 #include <stdlib.h>
 
 enum { WAITING_MAX = 200 }; /* calls that wait for a commit; their clients may have left */
@@ -36,19 +38,31 @@ static struct sw_submission *submission_of(struct sw_call *call)
  * and the engine recognises the repeat. */
 static struct sw_str event_id(struct sw_call *call, struct sw_str content)
 {
-    unsigned char digest[SW_DIGEST_MAX];
-    struct sw_buf id = {0};
+    unsigned long long dice[2];
 
-    sw_random(digest, sizeof(digest));
-    if (call->idempotency_key.n > 0)
-        sw_digest("sha256",
-                  sw_arena_printf(&call->arena, "%s %s %s",
-                                  call->viewer == NULL ? "" : call->viewer->id.p, content.p,
-                                  call->idempotency_key.p),
-                  digest);
-    for (size_t i = 0; i < 16; i++) /* no digits, which could be mistaken for a phone number */
-        sw_buf_printf(&id, "%c%c", 'a' + digest[i] / 16, 'a' + digest[i] % 16);
-    return sw_buf_move(&id, &call->arena);
+    if (call->idempotency_key.n > 0 && call->op->kind == SW_OP_COMMAND)
+        return sw_call_sign(call, "event %s %s %s", sw_call_viewer(call)->id.p,
+                            sw_arena_str(&call->arena, content).p, call->idempotency_key.p);
+    sw_random(dice, sizeof(dice));
+    return sw_call_sign(call, "dice %llu %llu", dice[0], dice[1]);
+}
+
+struct sw_json *sw_call_object(struct sw_call *call, const struct sw_member_text *members, size_t n)
+{
+    struct sw_json *object = SW_ARENA_ARRAY(&call->arena, struct sw_json, n + 1);
+
+    object->kind = SW_JOBJECT;
+    for (; n > 0; n--) {
+        if (members[n - 1].text.n == 0)
+            continue;
+        object[n] = (struct sw_json){.kind = SW_JSTRING,
+                                     .key = sw_str(members[n - 1].key),
+                                     .text = members[n - 1].text,
+                                     .next = object->first};
+        object->first = &object[n];
+        object->count++;
+    }
+    return object;
 }
 
 void sw_call_submit(struct sw_call *call, const char *type, struct sw_str subject,
@@ -96,11 +110,12 @@ enum sw_status sw_call_event_command(struct sw_call *call)
 /* ---- waiting for the commit -------------------------------------------------------------------
  */
 
-static enum sw_status fail_unavailable(struct sw_call *call)
+enum sw_status sw_call_fail_unavailable(struct sw_call *call)
 {
-    struct sw_service_counts counts;
+    struct sw_service_counts counts = {.store_full = false};
 
-    sw_service_count(call->api->service, &counts);
+    if (!call->api->calls->is_stopping)
+        sw_service_count(call->api->service, &counts);
     return sw_call_fail(call, SW_STATUS_UNAVAILABLE, "%s",
                         counts.store_full ? _("the disk is full; try again when there is space")
                                           : _("the daemon is busy; try again in a moment"));
@@ -123,7 +138,7 @@ static void finish_if_done(struct sw_submission *s)
     call->submission = NULL;
     before = sw_language_use(call->language);
     if (status == SW_STATUS_UNAVAILABLE)
-        fail_unavailable(call);
+        sw_call_fail_unavailable(call);
     else if (status == SW_STATUS_OK && s->then != NULL && call->client != NULL)
         status = s->then(call);
     sw_language_use(before);
@@ -244,6 +259,7 @@ void sw_calls_start(struct sw_api *api)
     struct sw_calls *calls = sw_calloc(1, sizeof(*calls));
 
     api->calls = calls;
+    sw_service_secret(api->service, "pages", calls->key);
     calls->source = (struct sw_source){.name = "api", .ctx = api, .ack = on_ack, .resume = resume};
     ev_timer_init(&calls->full_disk, on_full_disk_timer, 1., 1.);
     calls->full_disk.data = api;
@@ -258,6 +274,8 @@ void sw_calls_stop(struct sw_api *api)
     ev_timer_stop(api->loop, &api->calls->full_disk);
     sw_children_fail(api->calls);
     resume(api);
+    sw_query_close(api->calls->query);
+    api->calls->query = NULL;
 }
 
 void sw_calls_free(struct sw_api *api)

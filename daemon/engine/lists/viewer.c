@@ -92,6 +92,22 @@ bool sw_viewer_screen(const struct sw_engine *e, struct sw_str area, sw_time now
     return out->place[0].area != SW_NONE;
 }
 
+void sw_viewer_administrator(const struct sw_engine *e, sw_time now, struct sw_viewer *out)
+{
+    *out = (struct sw_viewer){.id = SW_STR("shouwang"),
+                              .name = SW_STR("shouwang"),
+                              .phone = SW_STR(""),
+                              .role = SW_STR(""),
+                              .number = SW_NONE,
+                              .can = SW_CAN_ALL,
+                              .now = now};
+    for (uint32_t a = 0; a < sw_area_count(e) && out->n_places < SW_VIEWER_PLACES; a++) {
+        out->place[out->n_places].area = a;
+        out->place[out->n_places].can = SW_CAN_ALL;
+        out->n_places += e->registry.area[a].parent == SW_NONE;
+    }
+}
+
 /* ---- what they may ----------------------------------------------------------------------------
  */
 

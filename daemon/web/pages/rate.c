@@ -10,10 +10,10 @@
 enum { POST_COSTS = 5 /* requests */ };
 
 /* Uses the monotonic clock, because the county's time may stand still. */
-bool sw_rate_allows(struct sw_request *r, bool is_post)
+bool sw_rate_allows(struct sw_request *r, struct sw_str caller, bool is_post)
 {
     struct sw_pages *p = r->pages;
-    uint32_t person = sw_intern_add(&p->persons, r->viewer.id);
+    uint32_t person = sw_intern_add(&p->persons, caller);
     sw_time cost = MINUTE / p->conf.requests_per_minute * (is_post ? POST_COSTS : 1);
     struct timespec ts;
     sw_time now;

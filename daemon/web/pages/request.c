@@ -19,6 +19,7 @@ struct sw_request *sw_request_new(struct sw_pages *p, struct sw_exchange *x,
 
     r->pages = p;
     r->x = x;
+    r->incoming = in;
     r->path = text_of(r, in->path);
     r->form = sw_arena_str(&r->arena, in->body.n > 0 ? in->body : in->query);
     r->etags = text_of(r, sw_exchange_get(x, "If-None-Match"));

@@ -10,10 +10,11 @@
 #include <shouwang/web/api.h>
 #include <shouwang/web/pages.h>
 
-#define MINUTE (60 * SW_SECOND)
-#define HOUR   (60 * MINUTE)
-#define DAY    (24 * HOUR)
-#define FRESH  (15 * MINUTE) /* after a code: time for what cannot be undone */
+#define MINUTE            (60 * SW_SECOND)
+#define HOUR              (60 * MINUTE)
+#define DAY               (24 * HOUR)
+#define WORKBENCH_SESSION (12 * HOUR)   /* how long a login is valid for the workbench */
+#define FRESH             (15 * MINUTE) /* after a code: time for what cannot be undone */
 
 struct sw_request;
 
@@ -34,7 +35,8 @@ struct sw_deed {
 
 struct sw_request {
     struct sw_pages *pages;
-    struct sw_exchange *x; /* NULL: it was answered early */
+    struct sw_exchange *x;                   /* NULL: it was answered early */
+    const struct sw_http_incoming *incoming; /* valid until the handler returns */
     struct sw_request *next_waiting;
     struct sw_request *next;  /* at the door */
     struct sw_arena arena;    /* all texts of the request */
@@ -61,7 +63,7 @@ struct sw_request {
 
 struct sw_pages {
     struct sw_pages_conf conf;
-    const struct sw_api *api;
+    struct sw_api *api;
     struct sw_http *http;
     struct sw_query *query; /* NULL: we are stopping */
     char key[65];
@@ -101,11 +103,8 @@ struct sw_str sw_field_next(struct sw_request *r, struct sw_str *rest, const cha
 int64_t sw_number(struct sw_str text); /* 0 unless it is from 1 to INT32_MAX */
 const struct sw_json *sw_parsed(struct sw_request *r, struct sw_str text); /* or NULL */
 /* An object of n members that are texts; the empty ones are left out. */
-struct sw_member_text {
-    const char *key;
-    struct sw_str text;
-};
 struct sw_json *sw_object_of(struct sw_request *r, const struct sw_member_text *m, size_t n);
+#undef SW_OBJECT
 #define SW_OBJECT(r, ...)                                                                          \
     sw_object_of(r, (const struct sw_member_text[]){__VA_ARGS__},                                  \
                  SW_COUNTOF(((const struct sw_member_text[]){__VA_ARGS__})))
@@ -147,7 +146,7 @@ struct sw_str sw_session_token(struct sw_request *r); /* that all their forms ca
 /* ---- rate.c --------------------------------------------------------------------------------- */
 
 /* Counts a request of r->viewer. Returns false if that person has made too many lately. */
-bool sw_rate_allows(struct sw_request *r, bool is_post);
+bool sw_rate_allows(struct sw_request *r, struct sw_str caller, bool is_post);
 
 /* ---- deeds.c ----------------------------------------------------------------------------------
  */
@@ -186,6 +185,8 @@ void sw_children_stop(struct sw_pages *p);
 /* ---- the handlers -----------------------------------------------------------------------------
  */
 
+/* api.c */
+sw_handler sw_serve_api;
 /* login.c */
 sw_handler sw_get_login, sw_post_login, sw_post_logout, sw_control_login, sw_control_logout;
 int sw_say_log_in(struct sw_request *r);

@@ -24,7 +24,7 @@ static int get_file(struct sw_request *r)
 /* How long ago they may have logged in. */
 #define ANYBODY 0
 #define PHONE   SW_TIME_NEVER /* as long as a session lasts */
-#define DESK    (12 * HOUR)
+#define DESK    WORKBENCH_SESSION
 
 /* `can`: somewhere; whether it is there where the case or the place lies, the handler asks. */
 static const struct route {
@@ -76,6 +76,9 @@ static const struct route {
     {"POST", "/api/v1/params/back", FRESH, SW_CAN_TUNE, sw_post_take_back},
     {"GET", "/api/v1/export", FRESH, SW_CAN_EXPORT, sw_get_export},
     {"GET", "/api/v1/rejected", FRESH, SW_CAN_SETTLE, sw_get_rejected},
+
+    {"GET", "/api/v1/*", ANYBODY, 0, sw_serve_api},
+    {"POST", "/api/v1/*", ANYBODY, 0, sw_serve_api},
 };
 
 static const struct route *find_route(struct sw_request *r, struct sw_str method)
@@ -115,7 +118,8 @@ static int guard(struct sw_request *r, struct sw_str method)
         return sw_say_log_in(r);
     if (sw_str_is(method, "POST") && !sw_is_same_secret(sw_field(r, "token"), sw_session_token(r)))
         return sw_say(r, 403, "这一页是别人登录时打开的，请重新打开。");
-    if (t->handler != sw_post_logout && !sw_rate_allows(r, sw_str_is(method, "POST"))) {
+    if (t->handler != sw_post_logout &&
+        !sw_rate_allows(r, r->viewer.id, sw_str_is(method, "POST"))) {
         sw_exchange_set(r->x, "Retry-After", "60");
         return sw_say(r, 429, "操作太频繁，请过一分钟再试。");
     }
@@ -145,7 +149,7 @@ static void on_control(void *ctx, struct sw_exchange *x, const struct sw_http_in
  */
 
 struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_httpd *control,
-                                  const struct sw_api *api, struct sw_http *http,
+                                  struct sw_api *api, struct sw_http *http,
                                   const struct sw_pages_conf *conf)
 {
     struct sw_pages *p = sw_calloc(1, sizeof(*p));

@@ -27,6 +27,7 @@ struct sw_call {
     struct sw_json args; /* an object of strings, and of arrays of strings */
     enum sw_caller_kind caller;
     const struct sw_viewer *viewer; /* name, areas and permissions; NULL for a local caller */
+    bool has_fresh_login;           /* see needs_fresh_login in struct sw_operation */
     struct sw_str idempotency_key;  /* if set, repeating a command with it changes nothing */
     enum sw_output output;          /* the format in which the client will show the result */
     enum sw_language language;      /* of messages */
@@ -42,10 +43,11 @@ struct sw_call {
     struct sw_engine *engine;
 
     /* The result. */
-    struct sw_jw w;    /* the result object, already open */
-    struct sw_jw rows; /* the array of a list's rows, already open */
-    FILE *text;        /* for operations whose result is text; becomes the member "text" */
-    int exit_code;     /* the CLI's, if a successful call found faults; normally 0 */
+    struct sw_jw w;        /* the result object, already open */
+    struct sw_jw rows;     /* the array of a list's rows, already open */
+    FILE *text;            /* for operations whose result is text; becomes the member "text" */
+    int exit_code;         /* the CLI's, if a successful call found faults; normally 0 */
+    bool has_store_failed; /* a query failed, so the call ends with 503 whatever its handler says */
     enum sw_status status;
     struct sw_buf out; /* after sw_call_finish(): the result or the problem, as JSON */
 
@@ -68,6 +70,8 @@ struct sw_call {
  * (borrowed) is read when it is first needed. */
 struct sw_call *sw_call_new(const struct sw_operation *op, struct sw_api *api,
                             const char *config_path);
+/* Sets call->viewer to a copy of `viewer` and its strings. */
+void sw_call_set_viewer(struct sw_call *call, const struct sw_viewer *viewer);
 /* Adds a value of an argument; both strings are copied. It is checked when the call runs. */
 void sw_call_add_arg(struct sw_call *call, struct sw_str name, struct sw_str value);
 /* Adds the members of a JSON object as arguments. Returns false if `text` is not an object of
@@ -106,12 +110,19 @@ const struct sw_config *sw_call_config(struct sw_call *call);
 /* Returns the active rules in the daemon, and elsewhere those of the configured folder. Returns
  * NULL, without recording an error, if they do not compile. */
 const struct sw_ruleset *sw_call_rules(struct sw_call *call);
-/* Returns a read-only connection to the database, which the call owns, or NULL after recording the
- * error. */
+/* Returns a read-only connection to the database, or NULL after recording the error. Do not close
+ * it. In the daemon all calls share one connection, which is only for quick queries on an index. */
 struct sw_query *sw_call_database(struct sw_call *call);
 /* Returns the daemon's engine, or outside the daemon one that is loaded from the database and that
  * the call owns. Returns NULL after recording the error. */
 const struct sw_engine *sw_call_engine(struct sw_call *call);
+/* Returns call->viewer. For a local caller it is first set to a viewer with every permission in the
+ * whole county. sw_call_engine() must be able to return an engine. */
+const struct sw_viewer *sw_call_viewer(struct sw_call *call);
+/* Returns whether the caller has one of the `permissions` (enum sw_can) for an object, such as kind
+ * "area" and its code. An empty or unknown id stands for the whole county. */
+bool sw_call_may(struct sw_call *call, unsigned int permissions, const char *kind,
+                 struct sw_str id);
 /* Runs another operation in the daemon, from outside it, and waits for the result. `args` is a JSON
  * object or NULL. Returns the status and stores the result or problem in *result. Returns
  * SW_STATUS_UNAVAILABLE, with *result NULL and the reason in *err, if the daemon does not answer.
@@ -143,6 +154,17 @@ uint32_t sw_call_rows_needed(const struct sw_call *call);
 /* ---- for handlers: commands -------------------------------------------------------------------
  */
 
+struct sw_member_text {
+    const char *key;
+    struct sw_str text;
+};
+/* Returns a JSON object of `n` string members, without the empty ones. The strings are borrowed. */
+struct sw_json *sw_call_object(struct sw_call *call, const struct sw_member_text *members,
+                               size_t n);
+/* Calls sw_call_object() with a list of pairs: SW_OBJECT(call, {"area", code}, {"label", name}). */
+#define SW_OBJECT(call, ...)                                                                       \
+    sw_call_object(call, (const struct sw_member_text[]){__VA_ARGS__},                             \
+                   SW_COUNTOF(((const struct sw_member_text[]){__VA_ARGS__})))
 /* Queues a CloudEvent that is submitted to the engine once the handler has returned SW_STATUS_OK.
  * `data` is a JSON object and is copied. If the engine refuses the event, the call fails with the
  * engine's reason. Only in the daemon. */
@@ -156,7 +178,8 @@ void sw_call_then(struct sw_call *call, enum sw_status (*then)(struct sw_call *c
  * is its subject, and all other arguments are its data. */
 enum sw_status sw_call_event_command(struct sw_call *call);
 /* Handles a query that returns the rows of op->list. Finished rows are left out, unless the
- * operation has a flag "all" and it is set. */
+ * operation has a flag "all" and it is set. With op->filters_by_area, a row is returned only if its
+ * "area" or one of its "cases" lies in the caller's areas. */
 enum sw_status sw_call_county_list(struct sw_call *call);
 
 /* ---- for the daemon ---------------------------------------------------------------------------

@@ -108,6 +108,15 @@ struct sw_operation {
     /* The argument that names the case, area, household or silence where the caller needs that
      * permission. If it is NULL or not given, the permission must hold for the whole county. */
     const char *scope;
+    /* The handler returns only what lies in the caller's areas. If no `scope` argument is given,
+     * the permission is then sufficient wherever the caller has it. */
+    bool filters_by_area;
+    /* A person must have entered a login code within the last 15 minutes. */
+    bool needs_fresh_login;
+    /* If set, a person or token gets the result only after an audit record with this subject is on
+     * disk. "list/NAME" is recorded once an hour per caller, and "export/NAME" every time. "case"
+     * stands for the object that the `scope` argument names, and is recorded once an hour. */
+    const char *audit;
 
     /* Reads the arguments, writes the result and returns the outcome. See call.h. */
     enum sw_status (*handler)(struct sw_call *call);

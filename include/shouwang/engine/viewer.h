@@ -34,6 +34,8 @@ bool sw_viewer_find(const struct sw_engine *e, struct sw_str who, sw_time now,
 /* A wall screen: nobody, at the desk of this place. False: no place has that code. */
 bool sw_viewer_screen(const struct sw_engine *e, struct sw_str area, sw_time now,
                       struct sw_viewer *out);
+/* Makes a viewer with every permission in the whole county, for callers on the control socket. */
+void sw_viewer_administrator(const struct sw_engine *e, sw_time now, struct sw_viewer *out);
 /* What they may (enum sw_can) about "area/CODE", "household/ID", "case/N" or "silence/N". About
  * anything else, and what is not there: what they may in the whole county. */
 unsigned int sw_viewer_can(const struct sw_engine *e, const struct sw_viewer *v,

@@ -18,7 +18,7 @@ struct sw_pages;
  *                POST /-/logout?cadre=ID   all their sessions end; 404
  * api->loop is libev's default one. NULL: a file with a secret cannot be used, which was logged. */
 struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_httpd *control,
-                                  const struct sw_api *api, struct sw_http *http,
+                                  struct sw_api *api, struct sw_http *http,
                                   const struct sw_pages_conf *conf);
 /* Before the part is closed: who waits is told to come again. Both take NULL. */
 void sw_pages_stop(struct sw_pages *p);
