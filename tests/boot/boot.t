@@ -23,12 +23,12 @@ block() { # block NUMBER: prints that code block of the chapter on standard inpu
 }
 
 followed=""
-follow() { # follow CHAPTER [BLOCK]: runs the guide's commands; $said holds the last output
+follow() { # follow CHAPTER [BLOCK]: runs the guide's commands; $output holds the last output
     chapter=$(awk -v title="## $1、" '/^## / { on = index($0, title) == 1 } on' "$guide")
     for n in ${2:-$(seq "$(grep -c '^```sh$' <<<"$chapter")")}; do
         commands=$(block "$n" <<<"$chapter")
-        said=$(inside "set -e; $commands")
-        passes $? "$(sed -n '1s/^## //p' <<<"$chapter"): $(head -n 1 <<<"$commands")" "$said"
+        output=$(inside "set -e; $commands")
+        passes $? "$(sed -n '1s/^## //p' <<<"$chapter"): $(head -n 1 <<<"$commands")" "$output"
         followed="$followed$1 $n"$'\n'
     done
 }
@@ -72,15 +72,15 @@ case_is() { inside "shouwang cases show $1" | grep -q "$2"; }
 # ---- the first day ----------------------------------------------------------------------------------
 
 follow 一
-like "$said" "条生效" "it runs, and speaks Chinese"
+like "$output" "条生效" "it runs, and speaks Chinese"
 is "$(inside 'journalctl -b -q --no-pager -p warning _PID=1 UNIT=shouwangd.service')" "" \
     "systemd has nothing to say against the unit"
 [ $failed -eq 0 ] || exit 1 # everything below would only time out
 follow 二
-printf '%s\n' "$said" >"$work/inbox"
+printf '%s\n' "$output" >"$work/inbox"
 has_text 13800138001 "红色预警.*编号100"
-passes $? "the phone rings" "$said"
-like "$said" 属实待帮扶 "its answer moves the case"
+passes $? "the phone rings" "$output"
+like "$output" 属实待帮扶 "its answer moves the case"
 phones_on
 
 # ---- the whole county -------------------------------------------------------------------------------
@@ -93,7 +93,7 @@ collapse() { # collapse NUMBER HOUSEHOLD: reports a collapsed house, which alert
 status_is() { [ "$(inside 'shouwang status --json' | jq -r "$1")" = "$2" ]; }
 follow 三
 status_is .county.households 300
-passes $? "the county is there" "$said"
+passes $? "the county is there" "$output"
 collapse 1 610999100201-0001
 wait_for has_text 1 "红色预警.*0001)"
 read -r phone number <<<"$("$kannel" inbox "$work" | sed -n 's/\t.*0001).*编号\([0-9]*\).*/ \1/p')"
@@ -123,21 +123,21 @@ own_key=$(as yibao 'shouwang keygen ~yibao/key 2>/dev/null')
 config=$machine/etc/shouwang/shouwang.yaml
 sed -i -E 's/^  # (secure:|  - \{listen: "tcp)/  \1/' "$config"
 sed -i '/^intake:/r /dev/stdin' "$config" <<<"  feeds: {医保局: [{key: \"$own_key\"}]}"
-said=$(inside 'shouwang check config && systemctl restart shouwangd')
-passes $? "the secured endpoint opens" "$said"
+output=$(inside 'shouwang check config && systemctl restart shouwangd')
+passes $? "the secured endpoint opens" "$output"
 yibao_source=$(sed -n 's/^  医保局: {.*source: \([^,}]*\).*/\1/p' "$machine/etc/shouwang/rules/schema.yaml")
 event b2 medical.bill person/P1 '{"kind":"outpatient","self_paid":1}' | cat - "$machine/srv/event" |
     jq -c --arg own "$yibao_source" '.source = $own' >"$machine/srv/bills"
-said=$(as yibao "shouwang publish --endpoint tcp://127.0.0.1:7412 --key ~yibao/key --server-key '$server_key' /srv/bills")
-like "$said" "存入 1 条" "a department may report its bill"
+output=$(as yibao "shouwang publish --endpoint tcp://127.0.0.1:7412 --key ~yibao/key --server-key '$server_key' /srv/bills")
+like "$output" "存入 1 条" "a department may report its bill"
 like "$(inside 'shouwang rejected list')" "visit.done" "but no visit"
-! said=$(as yibao "sh -c 'cat /var/lib/shouwang/shouwang.db || shouwang status'")
-passes $? "and sees nobody" "$said"
+! output=$(as yibao "sh -c 'cat /var/lib/shouwang/shouwang.db || shouwang status'")
+passes $? "and sees nobody" "$output"
 
 inside "$(grep -o "usermod -aG [a-z,-]* 谁" "$guide" | sed s/谁/zhang/)"
 for verb in status "cases list" "why $number" "queue show" "test rules" reload "publish /srv/event"; do
-    said=$(as zhang "shouwang $verb")
-    passes $? "a colleague may: shouwang $verb" "$said"
+    output=$(as zhang "shouwang $verb")
+    passes $? "a colleague may: shouwang $verb" "$output"
 done
 
 # ---- rules ------------------------------------------------------------------------------------------
@@ -146,8 +146,8 @@ tuned=$machine/etc/shouwang/rules/params.yaml
 sed -i '/^med_line_other:/s/value: 20000/value: 18000/' "$tuned"
 follow 五
 sed -i.good '/^med_line_other:/s/value: 18000/value: 18/' "$tuned"
-! said=$(inside 'systemctl reload shouwangd')
-passes $? "a reload with a mistake fails" "$said"
+! output=$(inside 'systemctl reload shouwangd')
+passes $? "a reload with a mistake fails" "$output"
 like "$(inside 'systemctl status --no-pager shouwangd')" "params.yaml:$(grep -n ^med_line_other: "$tuned" | cut -d: -f1):" "and says where it is"
 status_is .rules.last_reload_good false
 passes $? "status reports that the old rules go on" "$(inside 'shouwang status --json')"
@@ -179,7 +179,7 @@ passes $? "so is one that died"
 known=$(cases)
 like "$known" 610999100201-0002 "with what it had just acknowledged"
 follow 六
-like "$said" "已核对" "a backup is good"
+like "$output" "已核对" "a backup is good"
 inside 'systemctl start shouwang-backup'
 passes $? "so is that of every night" "$(inside 'systemctl status --no-pager shouwang-backup')"
 inside 'systemctl stop shouwangd; mv /var/lib/shouwang/shouwang.key /etc/shouwang/secrets/
@@ -207,7 +207,7 @@ clock 0
 rm "$machine/etc/systemd/system/shouwangd.service.d/test.conf"
 inside 'systemctl daemon-reload'
 follow 七 1
-like "$said" "接下来" "it says what is to be done after a restore"
+like "$output" "接下来" "it says what is to be done after a restore"
 is "$(cases)" "$known" "after a restore the county is what it was"
 
 # ---- upgrade -------------------------------------------------------------------------------------
@@ -215,9 +215,9 @@ is "$(cases)" "$known" "after a restore the county is what it was"
 rm "$home"/shouwang_*.deb
 cp "$package" "$home"
 follow 八
-like "$said" "$(dpkg-deb -f "$package" Version)" "an upgrade"
-like "$said" NEWS.md "says where to read what is new"
-like "$said" "params.yaml.dpkg-dist" "what was tuned has the new default beside it"
+like "$output" "$(dpkg-deb -f "$package" Version)" "an upgrade"
+like "$output" NEWS.md "says where to read what is new"
+like "$output" "params.yaml.dpkg-dist" "what was tuned has the new default beside it"
 is "$(grep -c '^med_line_other:.*value: 18000' "$tuned")" 1 "and stays as it was tuned"
 is "$(grep -c '^    profile: kannel' "$machine/etc/shouwang/shouwang.yaml")" 1 "so does the gateway"
 ! grep -q "^# old" "$machine/etc/shouwang/rules/calendar.yaml"
@@ -243,9 +243,9 @@ known=$(cases)
 follow 十一
 [ ! -e "$machine/usr/bin/shouwangd" ] && [ -s "$machine/var/lib/shouwang/shouwang.db" ]
 ok $? "removed, it leaves the data"
-said=$(inside 'apt-get purge -y shouwang')
+output=$(inside 'apt-get purge -y shouwang')
 [ -s "$machine/var/lib/shouwang/shouwang.db" ] && [ ! -e "$machine/etc/shouwang/shouwang.yaml" ]
-passes $? "purged, it leaves the county's records and nothing of its own" "$said"
+passes $? "purged, it leaves the county's records and nothing of its own" "$output"
 
 # ---- the same county on another machine ---------------------------------------------------------------
 

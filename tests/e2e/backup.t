@@ -25,13 +25,13 @@ done >"$work/bills"
 shouwang publish "$work/bills" >"$work/bills.log" 2>&1 &
 publisher=$!
 wait_for sh -c "[ \$(sqlite3 -readonly '$data/shouwang.db' 'select count(*) from event') -gt 200 ]"
-said=$(shouwang backup "$work/backups/")
+output=$(shouwang backup "$work/backups/")
 is $? 0 "a backup while events come in"
 wait "$publisher"
 is $? 0 "which are all taken"
 first=$(newest)
-like "$said" "$first: the county until 20" "it says what it made"
-like "$said" "the key $data/shouwang.key" "and that the key is to be kept apart"
+like "$output" "$first: the county until 20" "it says what it made"
+like "$output" "the key $data/shouwang.key" "and that the key is to be kept apart"
 is "$(whole "$first")" "$good" "it is whole"
 is "$(ls "$first" | tr '\n' ' ')" "rules shouwang.db shouwang.yaml " "it has database and settings"
 is "$(diff -r -x secrets "$work/rules" "$first/rules")$(diff "$SHOUWANG_CONFIG" "$first/shouwang.yaml")" "" "as they are"
@@ -59,16 +59,16 @@ before=$(backups)
 ok $? "one is killed while it is written"
 is "$(backups | grep -v unfinished)" "$before" "it does not look like a backup, and older ones stay"
 like "$(backups)" .unfinished "what it left says so"
-said=$(trap '' XFSZ && ulimit -f 200 && shouwang backup --keep 1 "$work/backups" 2>&1)
+output=$(trap '' XFSZ && ulimit -f 200 && shouwang backup --keep 1 "$work/backups" 2>&1)
 is $? 1 "one fails half-way"
-like "$said" "no backup was made: " "and says why"
+like "$output" "no backup was made: " "and says why"
 is "$(backups)" "$before" "nothing is left of either"
 if [ "$(id -u)" -eq 0 ] && unshare -m true 2>/dev/null; then
     mkdir "$work/small"
-    said=$(unshare -m sh -c 'mount -t tmpfs -o size=300k none "$1/small" && "$0" backup "$1/small"; ls -A "$1/small"' \
+    output=$(unshare -m sh -c 'mount -t tmpfs -o size=300k none "$1/small" && "$0" backup "$1/small"; ls -A "$1/small"' \
         "$build/shouwang" "$work" 2>&1)
-    like "$said" "there is no room for $work/small/20" "a full disk is reported"
-    is "$(echo "$said" | wc -l)" 1 "and has nothing of it"
+    like "$output" "there is no room for $work/small/20" "a full disk is reported"
+    is "$(echo "$output" | wc -l)" 1 "and has nothing of it"
 fi
 like "$(shouwang backup "$work/none" 2>&1)" "there is no folder $work/none" "a folder that is not there is not made"
 like "$(flock "$work/backups" "$build/shouwang" backup "$work/backups" 2>&1)" "another backup is being written" \
@@ -79,9 +79,9 @@ refused() { # refused SUBSTRING NAME ARGUMENT…
     part=$1 name=$2
     shift 2
     was=$(cd "$data" && ls -A -i)
-    said=$(shouwang restore "$@" 2>&1)
+    output=$(shouwang restore "$@" 2>&1)
     is $? 1 "$name"
-    like "$said" "$part" "which is reported"
+    like "$output" "$part" "which is reported"
     is "$(cd "$data" && ls -A -i)" "$was" "and nothing was touched"
 }
 refused "is in use by process $daemon_pid" "no restore while the service runs" "$first"
@@ -108,10 +108,10 @@ refused "is that of another database; name the backup's own with --key" "nor wit
 chmod 750 "$data"
 rm -f "$data/shouwang.db.lock"
 began=$(date +%s)
-said=$(shouwang restore --key "$work/kept.key" "$first")
+output=$(shouwang restore --key "$work/kept.key" "$first")
 is $? 0 "with its own key it takes the database's place"
-like "$said" "shouwang queue release" "it says what is to be done now"
-like "$said" "to send again what they sent after 20" "and by the departments"
+like "$output" "shouwang queue release" "it says what is to be done now"
+like "$output" "to send again what they sent after 20" "and by the departments"
 owner=$(stat -c %u:%g "$data")
 is "$(cd "$data" && stat -c '%u:%g %a %n' shouwang.db shouwang.key shouwang.db.lock)" \
     "$owner 640 shouwang.db
@@ -132,8 +132,8 @@ stop_daemon
 # A restore that is killed between two renames leaves no database, and possibly the old one's WAL.
 mv "$data/shouwang.db" "$work/away.db"
 echo "of another" >"$data/shouwang.db-wal"
-said=$(shouwang restore "$work/backups/")
-like "$said" "from $(newest)/shouwang.db" "of a folder of backups the newest is taken"
+output=$(shouwang restore "$work/backups/")
+like "$output" "from $(newest)/shouwang.db" "of a folder of backups the newest is taken"
 is "$(cat "$data"/shouwang.db.20*-wal | tail -n 1) $(db 'select count(*) from cases')" "of another 1" \
     "also after one that was killed"
 rm "$data/shouwang.key"

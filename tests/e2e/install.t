@@ -20,10 +20,10 @@ for tool in dpkg-query rpm dnf apt-get; do # stubs that report every package as 
     chmod +x "$work/$tool/$tool"
 done
 ln -s "$(command -v id)" "$work/rpm/id"
-said=$(env -u MAKEFLAGS -u MAKEOVERRIDES PATH="$work/dpkg-query:$work/apt-get:$PATH" \
+output=$(env -u MAKEFLAGS -u MAKEOVERRIDES PATH="$work/dpkg-query:$work/apt-get:$PATH" \
     make -C "$top" B="$work/none" CC=false install DESTDIR="$root" 2>&1)
 is $? 2 "nothing is installed where nothing can be built"
-like "$said" "as root: apt-get install gcc make libc6-dev libev-dev" "and what is missing has its packages' names"
+like "$output" "as root: apt-get install gcc make libc6-dev libev-dev" "and what is missing has its packages' names"
 like "$(PATH=$work/rpm:$work/dnf "$top/.ci/packages" -n 2>&1)" "dnf install gcc make glibc-devel libev-devel" \
     "where there is rpm, those that it knows"
 [ ! -e "$root" ]
@@ -50,8 +50,8 @@ for file in rules/params.yaml rules/serious.yaml rules/village.yaml; do echo '# 
 echo '# new' >rules/new.yaml
 rm rules/lines.yaml rules/gateways/kannel.vectors.yaml
 echo '# tuned' >>"$etc/rules/lines.yaml"
-said=$(install_tree)
-like "$said" "their defaults are others now: rules/lines.yaml rules/params.yaml" \
+output=$(install_tree)
+like "$output" "their defaults are others now: rules/lines.yaml rules/params.yaml" \
     "a newer version names what was tuned and has another default now"
 is "$(diff "$work/tuned/rules/params.yaml" "$etc/rules/params.yaml")" "" "and keeps it"
 like "$(cat "$etc/shouwang.yaml")" "10.1.2.3:80" "the gateway's address, too"

@@ -30,8 +30,8 @@ for client in $clients; do
     cd "$work/$language" || exit 1
     wait "${sender[$language]}"
     is "$? $(jq .stored said) $(($(wc -l <"$file") <= 10))" "0 1 1" "$language: ten lines wait for the daemon and report"
-    said=$(TOKEN=old timeout "$patience" "$program" "$file" 2>&1) && said="it went well"
-    like "$said" "was good until" "$language: and fail with the reason"
+    output=$(TOKEN=old timeout "$patience" "$program" "$file" 2>&1) && output="it went well"
+    like "$output" "was good until" "$language: and fail with the reason"
 done
 
 # ---- certificates --------------------------------------------------------------------------------

@@ -7,9 +7,9 @@ mkdir "$work"/{phone,inbox,sent,error}
 gateways="  sms: {profile: gammu, params: {outbox: $work/outbox, our_base: US}}"
 write_config
 sed -i "s,US},\"http://127.0.0.1:$http_port\"}," "$SHOUWANG_CONFIG"
-said=$(shouwang gateways test sms 13800138001 2>&1)
-like "$said" "out of order" "without its folder"
-like "$said" "OUTC_<number>_" "which is named, but not the phone"
+output=$(shouwang gateways test sms 13800138001 2>&1)
+like "$output" "out of order" "without its folder"
+like "$output" "OUTC_<number>_" "which is named, but not the phone"
 mkdir "$work/outbox"
 small_county
 start_daemon && shouwang import "$work/county"

@@ -153,7 +153,7 @@ static void loss(struct simulation *l)
         "\"data\":{\"kind\":\"hail\",\"loss\":%u}", 1000 + below(l, 50000));
 }
 
-/* ---- the registry ------------------------------------------------------------------------- */
+/* ---- the register ------------------------------------------------------------------------- */
 
 static void register_household(struct simulation *l, uint32_t i)
 {

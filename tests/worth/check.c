@@ -35,7 +35,7 @@ static const struct need *need_of(const struct home *h)
 
 /* Returns the order date of the first visit that takes place after the trouble began, or
  * SW_DAY_NEVER. */
-static sw_day reached(const struct life *l, const struct home *h, const struct need *n)
+static sw_day reached(const struct simulation *l, const struct home *h, const struct need *n)
 {
     for (size_t i = 0; i < l->visits.n; i++) {
         const struct visit *v = &l->visits.at[i];
@@ -69,7 +69,7 @@ static void count(struct tally *t, const struct need *n, sw_day day)
 
 /* Describes the questions that informants were asked about the household while there was still
  * time. */
-static const char *was_asked(const struct life *l, const struct home *h, const struct need *n)
+static const char *was_asked(const struct simulation *l, const struct home *h, const struct need *n)
 {
     const char *what = "nobody asked";
 
@@ -87,7 +87,7 @@ static const char *was_asked(const struct life *l, const struct home *h, const s
 
 /* With MISSED set, prints a missed household for investigation. Its steps are in the folder's
  * shouwang.db. */
-static void print_missed(const struct life *l, const struct home *h, const struct need *n,
+static void print_missed(const struct simulation *l, const struct home *h, const struct need *n,
                          sw_day day)
 {
     char text[4][SW_DATE_SIZE];
@@ -120,7 +120,7 @@ static bool is_in_year(sw_day day)
     return day >= GEN_YEAR && day < GEN_END;
 }
 
-static bool was_vain_before(const struct life *l, size_t i)
+static bool was_vain_before(const struct simulation *l, size_t i)
 {
     const struct visit *v = &l->visits.at[i];
 
@@ -133,7 +133,7 @@ static bool was_vain_before(const struct life *l, size_t i)
     return false;
 }
 
-static struct cost cost_of(const struct life *l)
+static struct cost cost_of(const struct simulation *l)
 {
     struct cost c = {0};
 
@@ -167,7 +167,7 @@ static int by_size(const void *a, const void *b)
 }
 
 /* Returns the 95th percentile of texts per person and month for one post. */
-static uint32_t texts_of(const struct life *l, enum post post, double *mean, uint32_t *most)
+static uint32_t texts_of(const struct simulation *l, enum post post, double *mean, uint32_t *most)
 {
     SW_ROWS(uint16_t) all = {0};
     uint64_t sum = 0;
@@ -189,7 +189,7 @@ static uint32_t texts_of(const struct life *l, enum post post, double *mean, uin
     return p95;
 }
 
-static uint32_t print_texts(const struct life *l)
+static uint32_t print_texts(const struct simulation *l)
 {
     static const char *const names[POSTS] = {"informant", "team", "cadre", "township", "county"};
     uint32_t worst = 0;
@@ -208,7 +208,7 @@ static uint32_t print_texts(const struct life *l)
     return worst;
 }
 
-void check_print(const struct life *l)
+void check_print(const struct simulation *l)
 {
     struct tally cause[TALLIES] = {0}, town[TALLIES] = {0};
     struct tally all = {.name = "all"};

@@ -17,7 +17,7 @@ static sw_time midnight(sw_day day)
 }
 
 /* Publishes an event. Backfilled events get a recordedtime. */
-static void publish(const struct life *l, struct sw_str event)
+static void publish(const struct simulation *l, struct sw_str event)
 {
     char now[SW_RFC3339_SIZE];
     struct sw_buf b = {0};
@@ -29,7 +29,8 @@ static void publish(const struct life *l, struct sw_str event)
     sw_buf_free(&b);
 }
 
-void life_event(struct life *l, const char *type, const char *subject, const char *data, ...)
+void simulation_event(struct simulation *l, const char *type, const char *subject, const char *data,
+                      ...)
 {
     static uint64_t serial;
     struct sw_buf b = {0};
@@ -72,7 +73,7 @@ static void put_row(struct sw_buf *b, struct sw_str head, struct sw_str row)
     }
 }
 
-static void register_table(struct life *l, const char *file, const char *entity)
+static void register_table(struct simulation *l, const char *file, const char *entity)
 {
     struct sw_str text = county_file(l->county, file);
     struct sw_str head, row;
@@ -85,23 +86,23 @@ static void register_table(struct life *l, const char *file, const char *entity)
         snprintf(type, sizeof(type), "registry.%s", entity);
         snprintf(subject, sizeof(subject), "%s/%.*s", entity, (int)strcspn(row.p, ","), row.p);
         put_row(&data, head, row);
-        life_event(l, type, subject, "%.*s", SW_STR_ARG(sw_buf_view(&data)));
+        simulation_event(l, type, subject, "%.*s", SW_STR_ARG(sw_buf_view(&data)));
         sw_buf_free(&data);
     }
 }
 
 /* Sends a heartbeat for every feed, so that quiet ones do not count as silent. */
-static void greet(struct life *l)
+static void greet(struct simulation *l)
 {
     static const char *const feeds[] = {"feed/医保局", "feed/人社局", "feed/教育局", "feed/住建局",
                                         "feed/民政局", "feed/银行",   "feed/乡镇"};
 
     for (size_t i = 0; i < SW_COUNTOF(feeds); i++)
-        life_event(l, "feed.heartbeat", feeds[i], " ");
+        simulation_event(l, "feed.heartbeat", feeds[i], " ");
 }
 
 /* Publishes one day's events from the start of `left`, and advances `left` past them. */
-static void publish_day(struct life *l, struct sw_str *left, const char day[SW_DATE_SIZE])
+static void publish_day(struct simulation *l, struct sw_str *left, const char day[SW_DATE_SIZE])
 {
     while (left->n > 11 && memcmp(left->p, day, 10) == 0) {
         struct sw_str line;
@@ -115,7 +116,7 @@ static void publish_day(struct life *l, struct sw_str *left, const char day[SW_D
 /* ---- the year -------------------------------------------------------------------------------- */
 
 /* People read new texts and carry out the plans that are due. */
-static void live_hour(struct life *l)
+static void live_hour(struct simulation *l)
 {
     service_texts(people_read, l);
     while (l->due.n > 0 && sw_heap_top(&l->due)->when <= l->now) {
@@ -126,7 +127,7 @@ static void live_hour(struct life *l)
     }
 }
 
-void life_live(struct life *l)
+void simulation_run(struct simulation *l)
 {
     struct sw_str left = l->county->events;
     char text[SW_DATE_SIZE];

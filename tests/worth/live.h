@@ -65,7 +65,7 @@ struct plan {
     char *text;
 };
 
-struct life {
+struct simulation {
     const struct county *county;
     const char *build, *rules; /* folders */
     const char *meanwhile;     /* a shell command to run in the eighth week, or NULL */
@@ -83,21 +83,21 @@ struct life {
 
 /* ---- live.c */
 /* Runs the whole simulated year. */
-void life_live(struct life *l);
+void simulation_run(struct simulation *l);
 /* Publishes an event. `data` is a printf format for the members of its data. */
-void life_event(struct life *l, const char *type, const char *subject, const char *data, ...)
-    SW_PRINTF(4, 5);
+void simulation_event(struct simulation *l, const char *type, const char *subject, const char *data,
+                      ...) SW_PRINTF(4, 5);
 
 /* ---- people.c */
 /* Registers the simulated staff and their assignments. */
-void people_register(struct life *l);
-/* Lets the recipient read a text and plan a reaction. `life` is the simulation. */
-void people_read(void *life, const struct sw_message_row *m);
+void people_register(struct simulation *l);
+/* Lets the recipient read a text and plan a reaction. `simulation` is the struct simulation. */
+void people_read(void *simulation, const struct sw_message_row *m);
 /* Carries out a plan that is due now. */
-void people_act(struct life *l, uint32_t plan);
+void people_act(struct simulation *l, uint32_t plan);
 
 /* ---- check.c */
 /* Prints the year's results. */
-void check_print(const struct life *l);
+void check_print(const struct simulation *l);
 
 #endif

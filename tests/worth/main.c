@@ -15,7 +15,7 @@ static double number(const char *name, double usual)
 int main(int argc, char **argv)
 {
     static struct county county;
-    static struct life l = {.county = &county};
+    static struct simulation l = {.county = &county};
     const char *need = getenv("NEED");
     bool is_quarter = getenv("QUARTER") != NULL;
 
@@ -39,7 +39,7 @@ int main(int argc, char **argv)
         .informants = (uint32_t)number("INFORMANTS", 3),
     };
     county_read(&county, argv[2], need != NULL && strcmp(need, "official") == 0);
-    life_live(&l);
+    simulation_run(&l);
     if (!is_quarter)
         check_print(&l);
     service_stop();

@@ -19,7 +19,7 @@ static uint64_t phone_of(enum post post, uint32_t n)
     return UINT64_C(13000000000) + (uint64_t)post * 10000000 + n;
 }
 
-static struct reader *reader_of(struct life *l, uint64_t phone)
+static struct reader *reader_of(struct simulation *l, uint64_t phone)
 {
     uint64_t n = phone - UINT64_C(13000000000);
 
@@ -28,34 +28,34 @@ static struct reader *reader_of(struct life *l, uint64_t phone)
 }
 
 /* Registers a person with a phone and returns their index within the post. */
-static uint32_t hire(struct life *l, enum post post, uint32_t village)
+static uint32_t hire(struct simulation *l, enum post post, uint32_t village)
 {
     uint32_t n = (uint32_t)l->readers[post].n;
     char subject[40];
 
     *SW_ADD(l->readers[post]) = (struct reader){.village = village};
     snprintf(subject, sizeof(subject), "cadre/%d%u", post, n);
-    life_event(l, "registry.cadre", subject, "\"name\":\"王%d%u\",\"phone\":\"%llu\"", post, n,
-               (unsigned long long)phone_of(post, n));
+    simulation_event(l, "registry.cadre", subject, "\"name\":\"王%d%u\",\"phone\":\"%llu\"", post,
+                     n, (unsigned long long)phone_of(post, n));
     return n;
 }
 
-static void post_team(struct life *l, enum post post, uint32_t village, struct sw_str area)
+static void post_team(struct simulation *l, enum post post, uint32_t village, struct sw_str area)
 {
     uint32_t n = hire(l, post, village);
     char subject[40];
 
     snprintf(subject, sizeof(subject), "team/T%d%u", post, n);
-    life_event(l, "registry.team", subject, "\"name\":\"工作队\",\"leader\":\"%d%u\"%s", post, n,
-               post == INFORMANT ? ",\"role\":\"village\"" : "");
+    simulation_event(l, "registry.team", subject, "\"name\":\"工作队\",\"leader\":\"%d%u\"%s", post,
+                     n, post == INFORMANT ? ",\"role\":\"village\"" : "");
     snprintf(subject, sizeof(subject), "assignment/T%d%u", post, n);
-    life_event(l, "registry.assignment", subject, "\"area\":\"%.*s\",\"team\":\"T%d%u\"",
-               SW_STR_ARG(area), post, n);
+    simulation_event(l, "registry.assignment", subject, "\"area\":\"%.*s\",\"team\":\"T%d%u\"",
+                     SW_STR_ARG(area), post, n);
 }
 
 /* Assigns one cadre to every few poor households of a village. The other households belong to the
  * village team. */
-static void post_cadres(struct life *l)
+static void post_cadres(struct simulation *l)
 {
     uint32_t village = UINT32_MAX;
     uint32_t cadre = 0;
@@ -74,12 +74,13 @@ static void post_cadres(struct life *l)
         }
         left--;
         snprintf(subject, sizeof(subject), "assignment/H%u", i);
-        life_event(l, "registry.assignment", subject, "\"household\":\"%.*s\",\"cadre\":\"%d%u\"",
-                   SW_STR_ARG(h->id), CADRE, cadre);
+        simulation_event(l, "registry.assignment", subject,
+                         "\"household\":\"%.*s\",\"cadre\":\"%d%u\"", SW_STR_ARG(h->id), CADRE,
+                         cadre);
     }
 }
 
-void people_register(struct life *l)
+void people_register(struct simulation *l)
 {
     struct sw_str town = {NULL, 0};
     char code[16];
@@ -104,7 +105,7 @@ void people_register(struct life *l)
 /* ---- chance ---------------------------------------------------------------------------------- */
 
 /* Returns a number in [0, 1) that is fixed for the seed and these three values. */
-static double lot(const struct life *l, uint64_t a, uint64_t b, uint64_t c)
+static double lot(const struct simulation *l, uint64_t a, uint64_t b, uint64_t c)
 {
     struct gen_dice d = gen_dice(
         l->seed ^ a * UINT64_C(0x9e3779b97f4a7c15) ^ b * UINT64_C(0xc2b2ae3d27d4eb4f), (uint32_t)c);
@@ -112,13 +113,13 @@ static double lot(const struct life *l, uint64_t a, uint64_t b, uint64_t c)
     return gen_random(&d);
 }
 
-static sw_day today(const struct life *l)
+static sw_day today(const struct simulation *l)
 {
     return (sw_day)((l->now + EAST) / DAY);
 }
 
 /* Returns the time after `wait`, moved into waking hours. */
-static sw_time later(const struct life *l, sw_time wait)
+static sw_time later(const struct simulation *l, sw_time wait)
 {
     sw_time at = l->now + wait;
     sw_time of_day = (at + EAST) % DAY;
@@ -130,14 +131,14 @@ static sw_time later(const struct life *l, sw_time wait)
     return at;
 }
 
-static void plan(struct life *l, sw_time at, struct plan p)
+static void plan(struct simulation *l, sw_time at, struct plan p)
 {
     *SW_ADD(l->plans) = p;
     sw_heap_push(&l->due, at, l->plans.n - 1);
 }
 
 SW_PRINTF(4, 5)
-static void say(struct life *l, sw_time wait, uint64_t phone, const char *format, ...)
+static void say(struct simulation *l, sw_time wait, uint64_t phone, const char *format, ...)
 {
     struct sw_buf b = {0};
     va_list ap;
@@ -154,7 +155,7 @@ static void say(struct life *l, sw_time wait, uint64_t phone, const char *format
 
 /* Returns whether this person votes that the family cannot cope. Errors are likelier near the
  * edge. */
-static bool says_needy(const struct life *l, uint64_t phone, const struct home *h,
+static bool says_needy(const struct simulation *l, uint64_t phone, const struct home *h,
                        const char *cause)
 {
     const struct need *n = home_need(h, today(l), cause);
@@ -170,7 +171,7 @@ static bool says_needy(const struct life *l, uint64_t phone, const struct home *
     return (u < wrong) != (strain >= 1);
 }
 
-static bool is_needy(const struct life *l, const struct home *h)
+static bool is_needy(const struct simulation *l, const struct home *h)
 {
     const struct need *n = home_need(h, today(l), NULL);
 
@@ -190,7 +191,7 @@ static bool is(const char *word, const char *other)
 }
 
 /* Returns a case's household, or NULL if the case is about a place. */
-static const struct home *home_of(const struct life *l, int64_t number)
+static const struct home *home_of(const struct simulation *l, int64_t number)
 {
     struct matter m;
 
@@ -222,7 +223,7 @@ static uint32_t listed(const struct sw_message_row *m, int64_t number[LISTED_MAX
 /* ---- questions ------------------------------------------------------------------------------- */
 
 /* Records a question and returns the digit that this person answers. */
-static int vote(struct life *l, uint64_t phone, int64_t number)
+static int vote(struct simulation *l, uint64_t phone, int64_t number)
 {
     const struct home *h = home_of(l, number);
     struct question *q = SW_ADD(l->questions);
@@ -238,7 +239,7 @@ static int vote(struct life *l, uint64_t phone, int64_t number)
 
 /* Answers "哪户扛不住?" with the numbers of the needy cases, or 3 for none. A person who is unsure
  * about one case answers each separately. */
-static void answer_many(struct life *l, uint64_t phone, sw_time wait,
+static void answer_many(struct simulation *l, uint64_t phone, sw_time wait,
                         const struct sw_message_row *m)
 {
     int64_t number[LISTED_MAX];
@@ -263,7 +264,7 @@ static void answer_many(struct life *l, uint64_t phone, sw_time wait,
 
 /* Answers "哪些户…?请回姓名" with the names of the village's needy households, and occasionally a
  * wrong one. If a name was ambiguous, answers with household codes. */
-static void answer_open(struct life *l, uint64_t phone, sw_time wait,
+static void answer_open(struct simulation *l, uint64_t phone, sw_time wait,
                         const struct sw_message_row *m)
 {
     struct reader *r = reader_of(l, phone);
@@ -286,7 +287,7 @@ static void answer_open(struct life *l, uint64_t phone, sw_time wait,
     sw_buf_free(&b);
 }
 
-static void read_question(struct life *l, const struct sw_message_row *m, uint64_t phone)
+static void read_question(struct simulation *l, const struct sw_message_row *m, uint64_t phone)
 {
     double u = lot(l, phone, (uint64_t)m->number, 7);
     sw_time wait = (sw_time)(exp(2.5 * (u - 0.3)) * 3 * (double)HOUR);
@@ -304,7 +305,7 @@ static void read_question(struct life *l, const struct sw_message_row *m, uint64
 /* ---- visits ---------------------------------------------------------------------------------- */
 
 /* Returns the case's outstanding visit, or NULL. */
-static struct visit *visit_of(const struct life *l, int64_t number)
+static struct visit *visit_of(const struct simulation *l, int64_t number)
 {
     for (size_t i = l->visits.n; i-- > 0;) {
         struct visit *v = &l->visits.at[i];
@@ -322,7 +323,7 @@ static bool is_escalation(const struct sw_message_row *m)
 
 /* Plans the owner's visit. Most go soon, some only after a reminder, and all after an escalation. A
  * case that is already being helped gets only a reply, unless the text asks for a visit. */
-static void see_to(struct life *l, const struct sw_message_row *m, const struct matter *c,
+static void see_to(struct simulation *l, const struct sw_message_row *m, const struct matter *c,
                    struct plan p)
 {
     const struct home *h = home_of(l, p.number);
@@ -348,7 +349,7 @@ static void see_to(struct life *l, const struct sw_message_row *m, const struct 
     plan(l, later(l, (sw_time)(u * days * (double)DAY)), p);
 }
 
-static void read_alert(struct life *l, const struct sw_message_row *m, uint64_t phone)
+static void read_alert(struct simulation *l, const struct sw_message_row *m, uint64_t phone)
 {
     int64_t number[LISTED_MAX];
     uint32_t n = listed(m, number);
@@ -368,7 +369,7 @@ static void read_alert(struct life *l, const struct sw_message_row *m, uint64_t 
     }
 }
 
-static void go(struct life *l, struct plan p)
+static void go(struct simulation *l, struct plan p)
 {
     struct visit *v = visit_of(l, p.number);
 
@@ -383,7 +384,7 @@ static void go(struct life *l, struct plan p)
 }
 
 /* Continues help while there is need, then proposes its end and agrees to it. */
-static void follow_up(struct life *l, const struct plan *p)
+static void follow_up(struct simulation *l, const struct plan *p)
 {
     const struct home *h = home_of(l, p->number);
     bool goes_on = h != NULL && is_needy(l, h);
@@ -404,16 +405,16 @@ static void follow_up(struct life *l, const struct plan *p)
 }
 
 /* Releases a held storm. The departments' data is correct here, so the county always does. */
-static void release(struct life *l, int64_t storm)
+static void release(struct simulation *l, int64_t storm)
 {
     char subject[32];
 
     snprintf(subject, sizeof(subject), "storm/%lld", (long long)storm);
-    life_event(l, "storm.release", subject, "\"by\":\"县专干\",\"reason\":\"核对无误\"");
+    simulation_event(l, "storm.release", subject, "\"by\":\"县专干\",\"reason\":\"核对无误\"");
     service_texts(people_read, l);
 }
 
-void people_act(struct life *l, uint32_t i)
+void people_act(struct simulation *l, uint32_t i)
 {
     struct plan p = l->plans.at[i];
 
@@ -438,9 +439,9 @@ static int32_t month_of(sw_day day)
     return (c.year - first.year) * 12 + c.month - first.month;
 }
 
-void people_read(void *life, const struct sw_message_row *m)
+void people_read(void *simulation, const struct sw_message_row *m)
 {
-    struct life *l = life;
+    struct simulation *l = simulation;
     const char *storm = strstr(m->body.p, "激增号");
     uint64_t phone = strtoull(m->to.p, NULL, 10);
 

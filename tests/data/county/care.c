@@ -82,7 +82,7 @@ static void generate_visits(struct year *y, uint32_t household)
         year_add(y, VISIT, household, NOBODY, day);
 }
 
-/* ---- the registry ------------------------------------------------------------------------- */
+/* ---- the register ------------------------------------------------------------------------- */
 
 /* Puts 990 of 100 000 households a year on the monitoring list (domain.md 2.7), most for a sudden
  * event. */

@@ -43,7 +43,7 @@ enum sw_code out_close(struct out *o, struct sw_err *err)
     return o->err.code;
 }
 
-/* ---- rows of the registry ----------------------------------------------------------------- */
+/* ---- rows of the register ----------------------------------------------------------------- */
 
 static void put(struct out *o, const char *text, bool first)
 {
