@@ -2,7 +2,8 @@
 #ifndef ENGINE_PIPELINE_H
 #define ENGINE_PIPELINE_H
 
-#include "engine/rooms.h"
+#include "engine/feeds/feeds.h"
+#include "engine/replies/replies.h"
 
 /* Events of one household that are recorded, but not evaluated yet; take.c. */
 struct sw_unevaluated {

@@ -2,7 +2,7 @@
 #ifndef EXPLAIN_EXPLAIN_H
 #define EXPLAIN_EXPLAIN_H
 
-#include "engine/rooms.h"
+#include "engine/cases/cases.h"
 #include <shouwang/base/json.h>
 
 enum { AHEAD_DAYS = 3 * 366 };

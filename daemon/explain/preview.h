@@ -2,7 +2,7 @@
 #ifndef EXPLAIN_PREVIEW_H
 #define EXPLAIN_PREVIEW_H
 
-#include "engine/rooms.h"
+#include "engine/notify/notify.h"
 #include <shouwang/base/json.h>
 #include <shouwang/explain/preview.h>
 

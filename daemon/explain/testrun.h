@@ -7,7 +7,7 @@
 #ifndef EXPLAIN_TESTRUN_H
 #define EXPLAIN_TESTRUN_H
 
-#include "engine/rooms.h"
+#include "engine/cases/cases.h"
 #include "rules/tests.h"
 #include <shouwang/explain/ruletest.h>
 

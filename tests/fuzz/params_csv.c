@@ -4,7 +4,7 @@
  * Input: the file's bytes in any encoding. A first line "%yaml" makes the rest params.yaml. Build
  * with clang -fsanitize=fuzzer -DSW_LIBFUZZER; otherwise main() replays files. */
 #include "../unit/ruleset_help.h"
-#include "engine/rooms.h"
+#include "engine/cases/cases.h"
 #include "replay.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

@@ -4,7 +4,8 @@
 
 #include "../scenario/play.h"
 #include "../tap.h"
-#include "engine/rooms.h"
+#include "engine/feeds/feeds.h"
+#include "engine/replies/replies.h"
 
 /* Ends a reply line whose text is about a family that has no open case with the sender. */
 #define OTHER_FAMILY "# another family"

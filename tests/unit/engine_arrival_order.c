@@ -27,7 +27,7 @@ static bool forgets_drops;
 
 /* the oracle's world generator is not used here */
 #pragma GCC diagnostic ignored "-Wunused-function"
-#include "engine/rooms.h"
+#include "engine/cases/cases.h"
 #include "lang_oracle.h"
 #include "ruleset_help.h"
 #include "snapshot_help.h"

@@ -1,7 +1,7 @@
 /* Tests parameters in YAML and CSV: the message and position of each mistake, that both forms load
  * to the same values, and that params.csv can be read however a spreadsheet saves it. */
 #include "../tap.h"
-#include "engine/rooms.h"
+#include "engine/cases/cases.h"
 #include "ruleset_help.h"
 #include <shouwang/base/charset.h>
 #include <shouwang/base/mem.h>

@@ -3,7 +3,7 @@
  * be notified once. The expected owner is computed independently from plain lists, following the
  * description in people.yaml. */
 #include "../tap.h"
-#include "engine/rooms.h"
+#include "engine/notify/notify.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/lists.h>
 

@@ -3,7 +3,7 @@
  * only the days of fruitless evaluations may differ. A third engine is repeatedly reloaded from its
  * snapshot and must equal the first byte for byte. SEED=n repeats a run. */
 #include "../tap.h"
-#include "engine/rooms.h"
+#include "engine/cases/cases.h"
 #include "engine/state/frame_internal.h"
 #include "ruleset_help.h"
 #include "snapshot_help.h"

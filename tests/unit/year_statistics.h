@@ -4,7 +4,7 @@
 #define TESTS_YEAR_STATISTICS_H
 
 #include "../tap.h"
-#include "engine/rooms.h"
+#include "engine/cases/cases.h"
 #include "service_help.h"
 #include "store_fixture.h"
 #include <shouwang/base/mem.h>

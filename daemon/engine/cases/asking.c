@@ -15,7 +15,6 @@
  * overlooked. When no informant is left, the difference between the votes for and against decides,
  * so silence about a heavy burden leads to a visit. */
 #include "engine/cases/cases_internal.h"
-#include "engine/rooms.h"
 
 enum { COPES_ENOUGH = 2, SILENT_DAYS = 30 };
 

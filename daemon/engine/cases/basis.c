@@ -1,6 +1,6 @@
 /* basis.c - describes the rule files, parameters and local overrides that a case is based on, so
  * that it can be explained years later. */
-#include "engine/rooms.h"
+#include "engine/cases/cases.h"
 
 static void put_between(struct sw_buf *out)
 {

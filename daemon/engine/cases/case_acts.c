@@ -6,7 +6,6 @@
  * whether the alert is true, the second answer is treated as a contradiction, and the next higher
  * area decides. */
 #include "engine/cases/cases_internal.h"
-#include "engine/rooms.h"
 #include <shouwang/base/i18n.h>
 
 /* Makes a measure visible to rules. `measure` is its name in cases.yaml, or empty if unlisted. */

@@ -75,6 +75,24 @@ struct sw_case {
     uint32_t change; /* 1 plus its position among the current input's changes, or 0 */
 };
 
+/* Returns the role of people.yaml with this index. */
+static inline const struct sw_role *sw_role_at(const struct sw_engine *e, uint8_t role)
+{
+    return &e->rules->routing.role[role];
+}
+
+/* Returns the case's route in people.yaml. */
+static inline const struct sw_route *sw_route_of(const struct sw_engine *e, const struct sw_case *c)
+{
+    return &e->rules->routing.route[c->route];
+}
+
+/* Checks whether the case's state still awaits an answer on whether the alert is true. */
+static inline bool sw_case_waits(const struct sw_engine *e, const struct sw_case *c)
+{
+    return e->rules->workflow->state[c->state].waits;
+}
+
 /* The changes that the current input has made to one case. See record.c. */
 struct sw_change {
     uint32_t index;
@@ -163,6 +181,7 @@ void sw_dry_run_close(struct sw_engine *copy, uint32_t household);
  * and persisted rows identify it by its number. */
 
 extern const struct sw_case_lookup sw_case_lookup;
+extern const struct sw_table sw_case_table;
 
 /* Creates an empty table of cases. */
 struct sw_cases *sw_cases_new(void);

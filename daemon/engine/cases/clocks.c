@@ -16,7 +16,6 @@
  * state has no deadline, or the last stage is over), the case has a *last day* instead. A person is
  * notified on that day, and again at the same interval for as long as the wait lasts. */
 #include "engine/cases/cases_internal.h"
-#include "engine/rooms.h"
 #include <shouwang/base/i18n.h>
 
 enum { MINUTES = 60, HOURS = 60 * MINUTES, PAUSE_MAX = 180 };

@@ -4,7 +4,6 @@
  * risk then appears after all, the case reopens under the number that people know. If another cause
  * supports the case, it stays open. Each person who was notified gets one correction. */
 #include "engine/cases/cases_internal.h"
-#include "engine/rooms.h"
 
 enum { BACK_DAYS = 30 };
 

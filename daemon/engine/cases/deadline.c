@@ -1,6 +1,6 @@
 /* deadline.c - computes the deadline of a case: that of its level or state, or a shorter one that a
  * counting rule sets. */
-#include "engine/rooms.h"
+#include "engine/cases/cases.h"
 
 /* Checks whether the hit began to count after the case last took it into account. */
 static bool is_news(const struct sw_hit *h)

@@ -2,7 +2,7 @@
  *
  * A command that is refused must change nothing. If its outcome depends on the rules, the command
  * first records its event on a copy of the engine and evaluates the household there. */
-#include "engine/rooms.h"
+#include "engine/cases/cases.h"
 #include <stdlib.h>
 
 struct sw_engine *sw_dry_run_open(const struct sw_engine *e, uint32_t household)

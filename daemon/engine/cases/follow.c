@@ -7,7 +7,6 @@
  * who have left get no message. Assignments and absences begin and end on whole days, so each new
  * day is checked for them. */
 #include "engine/cases/cases_internal.h"
-#include "engine/rooms.h"
 
 #define SETTLE (10 * 60 * SW_SECOND)
 

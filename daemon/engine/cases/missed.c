@@ -5,7 +5,6 @@
  * the county can learn from the miss. A household that is already monitored when it is registered
  * is not a miss. */
 #include "engine/cases/cases_internal.h"
-#include "engine/rooms.h"
 #include <math.h>
 
 enum { CASE_WITHIN_DAYS = 365 };

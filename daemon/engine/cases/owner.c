@@ -7,7 +7,6 @@
  * (reassign.c). At every moment a case has one owner, or is on the county's list of cases without
  * one. */
 #include "engine/cases/cases_internal.h"
-#include "engine/rooms.h"
 
 enum { STAND_INS_MAX = 4 }; /* the longest chain; a stand-in may be absent too */
 

@@ -5,7 +5,6 @@
  * then stores, as JSON in its `data`, the state of the case and the facts, parameters and rules
  * behind it. The store links the steps into a hash chain, which this file does not need to know. */
 #include "engine/cases/cases_internal.h"
-#include "engine/rooms.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>

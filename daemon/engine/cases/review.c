@@ -1,5 +1,5 @@
 /* review.c - evaluates a household or area and then updates its case. */
-#include "engine/rooms.h"
+#include "engine/cases/cases.h"
 
 void sw_review(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why)
 {

@@ -1,5 +1,5 @@
 /* route.c - chooses the route of people.yaml for a case. */
-#include "engine/rooms.h"
+#include "engine/cases/cases.h"
 
 static bool is_there(const struct sw_engine *e, const struct sw_route *r, uint32_t area)
 {

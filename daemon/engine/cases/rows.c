@@ -1,6 +1,5 @@
 /* rows.c - the persisted columns of a case. */
 #include "engine/cases/cases_internal.h"
-#include "engine/rooms.h"
 #include <shouwang/base/mem.h>
 
 static const char *const paces[] = {"days", "wall", "work", NULL};

@@ -8,7 +8,6 @@
  *     household                      help has begun, which is a release by another name
  */
 #include "engine/cases/cases_internal.h"
-#include "engine/rooms.h"
 
 bool sw_level_is_serious(const struct sw_engine *e, uint8_t level)
 {

@@ -1,6 +1,5 @@
 /* table.c - creates and saves the table of cases, and gives other modules access to it. */
 #include "engine/cases/cases_internal.h"
-#include "engine/rooms.h"
 #include <stdlib.h>
 
 const struct sw_case_lookup sw_case_lookup = {sw_case_number, sw_case_find};

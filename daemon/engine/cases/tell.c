@@ -2,7 +2,6 @@
  * notice is needed. notify/ takes the requests when the case has been updated, and chooses the
  * recipients, the time and the wording. */
 #include "engine/cases/cases_internal.h"
-#include "engine/rooms.h"
 
 struct sw_telling sw_telling_of(const struct sw_engine *e, uint32_t index, enum sw_notice_kind kind)
 {

@@ -10,7 +10,6 @@
  * copied. Shadow rules that read the engine's own events, such as alert.raised, see the decisions
  * that were really made. */
 #include "engine/evaluate/evaluate_internal.h"
-#include "engine/rooms.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/rules/describe.h>
 #include <stdlib.h>

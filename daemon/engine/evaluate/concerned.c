@@ -1,6 +1,6 @@
 /* affected.c - finds the subjects that an event affects, and makes them due for evaluation
  * today. */
-#include "engine/rooms.h"
+#include "engine/evaluate/evaluate.h"
 
 bool sw_has_rules(const struct sw_engine *e, uint32_t area, const struct sw_rule_set *rules)
 {

@@ -6,7 +6,7 @@
  * at the house becomes a visit.done event. Departments may send both types as well. The county's
  * decision to monitor a household becomes a fact of the household, as if the register had reported
  * it. */
-#include "engine/rooms.h"
+#include "engine/evaluate/evaluate.h"
 
 /* ---- recording ------------------------------------------------------------------------------ */
 

@@ -7,7 +7,6 @@
  * hold period. The next day on which time alone can change any of this becomes the subject's due
  * day. */
 #include "engine/evaluate/evaluate_internal.h"
-#include "engine/rooms.h"
 #include <math.h>
 
 enum { ASK_AGAIN_DAYS = 30, NEVER_ASKED = 0 };

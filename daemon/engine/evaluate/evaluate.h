@@ -1,7 +1,7 @@
 /* evaluate.h - the second stage of the engine: finds the rules that hold for a subject, and from
  * them its score and level. */
-#ifndef ENGINE_JUDGE_H
-#define ENGINE_JUDGE_H
+#ifndef ENGINE_EVALUATE_H
+#define ENGINE_EVALUATE_H
 
 #include "engine/state/kept.h"
 
@@ -59,6 +59,18 @@ struct sw_page {
     sw_day looked_until;
     struct sw_jw w;
 };
+
+/* Checks whether the rule applies to the page's kind of subject. */
+static inline bool sw_on_page(const struct sw_page *p, uint32_t rule)
+{
+    return p->view->rules->rule[rule].subject == p->kind;
+}
+
+/* Returns the language environment of the rules for the page's kind of subject. */
+static inline struct sw_lang *sw_page_lang(const struct sw_page *p)
+{
+    return p->kind == OF_HOUSEHOLD ? p->view->rules->lang : p->view->rules->area_lang;
+}
 
 /* An event that the engine itself has added to a household's history, so that rules can read it. It
  * is persisted under the key (`seq`, `n`): the input that caused it, and its position within that
@@ -258,6 +270,9 @@ void sw_put_day(struct sw_jw *w, const char *key, sw_day day);
 void sw_put_number(struct sw_jw *w, const char *key, double d);
 
 /* ---- rows.c --------------------------------------------------------------------------------- */
+
+extern const struct sw_table sw_event_table, sw_subject_table, sw_hit_table,
+    sw_subject_before_table, sw_hit_before_table;
 
 /* Writes the rows of the subject and its hits that differ from the copy `was`, and clears the
  * subject's dirty mark. */

@@ -1,6 +1,5 @@
 /* evaluator.c - creates, saves and reports the state of the evaluate stage. */
 #include "engine/evaluate/evaluate_internal.h"
-#include "engine/rooms.h"
 #include <stdlib.h>
 
 struct sw_evaluator *sw_evaluator_new(void)

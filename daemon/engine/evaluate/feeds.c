@@ -6,7 +6,6 @@
  * stale. Its hit is held, and evaluated again when the feed resumes. A hit that counted already
  * goes on counting. */
 #include "engine/evaluate/evaluate_internal.h"
-#include "engine/rooms.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/model/rights.h>
 #include <stdlib.h>

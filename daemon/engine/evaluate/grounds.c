@@ -1,6 +1,6 @@
 /* evidence.c - writes the evidence for a rule's result as JSON: the parameter values, facts and
  * newest events that it read. */
-#include "engine/rooms.h"
+#include "engine/evaluate/evaluate.h"
 #include <math.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>

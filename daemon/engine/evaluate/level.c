@@ -1,7 +1,7 @@
 /* level.c - turns a score into a level. The level rises at once, and falls only after the score has
  * stayed below its `leave` threshold for the hold period. A retracted cause does not hold a
  * level. */
-#include "engine/rooms.h"
+#include "engine/evaluate/evaluate.h"
 
 /* Returns the highest `hard` level among the hits that count, or that ended naturally on `day` or
  * later. */

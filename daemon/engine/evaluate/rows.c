@@ -1,5 +1,5 @@
 /* rows.c - the persisted tables of this stage: the engine's own events, subjects and hits. */
-#include "engine/rooms.h"
+#include "engine/evaluate/evaluate.h"
 
 static const char *const hit_states[] = {"off", "waiting", "on", "kept", "held", "carried", NULL};
 static const char *const ways[] = {"", "taken_back", "replaced", "unlisted", "rules", NULL};

@@ -3,7 +3,7 @@
  * A new parameter value or a new ruleset can make a rule true for half a county overnight. A rise
  * of level is notified as usual. If a household stays on its level and only gains a cause that way,
  * the cause is recorded in its case and no message is sent. */
-#include "engine/rooms.h"
+#include "engine/evaluate/evaluate.h"
 
 static bool param_changes(const struct sw_engine *e, uint32_t area, uint32_t param, sw_day day)
 {

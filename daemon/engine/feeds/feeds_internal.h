@@ -6,7 +6,6 @@
 
 #include "engine/feeds/feeds.h"
 #include "engine/notify/notify.h"
-#include "engine/rooms.h"
 
 enum { AMOUNTS_PER_DECADE = 8, AMOUNT_STEPS = 13 * AMOUNTS_PER_DECADE };
 

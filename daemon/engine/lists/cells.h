@@ -2,7 +2,8 @@
 #ifndef ENGINE_CELLS_H
 #define ENGINE_CELLS_H
 
-#include "engine/rooms.h"
+#include "engine/feeds/feeds.h"
+#include "engine/replies/replies.h"
 #include <shouwang/engine/lists.h>
 
 /* Values that take some making; texts are in the view's arena. */

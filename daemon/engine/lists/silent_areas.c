@@ -1,6 +1,7 @@
 /* silent_areas.c - villages of which a department has told nothing for long, while it tells of
  * others: nobody there can be warned of what it knows. */
-#include "engine/rooms.h"
+#include "engine/feeds/feeds.h"
+#include "engine/replies/replies.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/lists.h>

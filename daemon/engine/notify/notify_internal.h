@@ -5,7 +5,6 @@
 #define ENGINE_NOTIFY_INTERNAL_H
 
 #include "engine/notify/notify.h"
-#include "engine/rooms.h"
 
 /* The value of sw_notice.next_to for a notice that is not in its receiver's list. */
 #define UNLISTED (SW_NONE - 1)

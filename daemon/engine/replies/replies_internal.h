@@ -7,7 +7,6 @@
 
 #include "engine/replies/parse.h"
 #include "engine/replies/replies.h"
-#include "engine/rooms.h"
 
 enum { REPLIES_REMEMBERED = 4096 };
 

@@ -6,7 +6,6 @@
  * their histories. For each stream that area rules read, the index `seen` lists the households that
  * have any event at all, and the cost of a read is proportional to their number. The streams that
  * are counted by area (new severe diseases, lost jobs) have few events. */
-#include "engine/rooms.h"
 #include "engine/state/frame_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>

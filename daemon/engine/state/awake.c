@@ -13,7 +13,6 @@
  * the engine's state depends on which rules were pruned. Pruning must therefore follow from the
  * state and the day alone. The search costs as much as evaluating one household, and is done every
  * day whether or not it pays off. */
-#include "engine/rooms.h"
 #include "engine/state/frame_internal.h"
 #include <shouwang/base/i18n.h>
 

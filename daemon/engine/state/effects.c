@@ -1,5 +1,5 @@
 /* effects.c - collects the rows and messages that an input produces. */
-#include "engine/rooms.h"
+#include "engine/state/state.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>

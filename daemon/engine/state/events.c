@@ -1,6 +1,6 @@
 /* events.c - checks on an event before rules see it: whether it is a repeat, and which stream it
  * retracts from. */
-#include "engine/rooms.h"
+#include "engine/state/state.h"
 
 bool sw_came_before(struct sw_engine *e, const struct sw_history *keys,
                     const struct sw_envelope *env, enum sw_verdict *verdict)

@@ -3,7 +3,7 @@
  * Rules count in whole days. From that hour on, they are therefore shown the event as having ended
  * yesterday, and a timer has the area evaluated again. The timer's index is the minute since
  * 1970. */
-#include "engine/rooms.h"
+#include "engine/state/state.h"
 #include <math.h>
 
 #define MINUTE (60 * SW_SECOND)

@@ -3,7 +3,6 @@
  *
  * For a household, that is its facts, its members, its area's parameters, its own streams and the
  * streams of the areas that contain it. The streams of an area are read in areas.c. */
-#include "engine/rooms.h"
 #include "engine/state/frame_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* hint.c - prefetches the memory that upcoming events will need. See <shouwang/engine/hint.h>. */
-#include "engine/rooms.h"
+#include "engine/state/state.h"
 #include <shouwang/engine/hint.h>
 
 /* Returns the id from "subject":"household/ID" without parsing the JSON, or an empty string for any

@@ -1,6 +1,6 @@
 /* names.c - the names of places and households as they appear in texts, and the lookup of ids by
  * name. */
-#include "engine/rooms.h"
+#include "engine/state/state.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/utf8.h>
 

@@ -1,5 +1,5 @@
 /* webhook.c - builds the JSON body of messages to webhooks and to the group chats of teams. */
-#include "engine/rooms.h"
+#include "engine/state/state.h"
 
 void sw_put_time(const struct sw_engine *e, struct sw_jw *w, const char *key, sw_time at)
 {

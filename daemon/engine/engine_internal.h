@@ -1,12 +1,16 @@
-/* rooms.h - the engine and its rooms: state ► judge ► cases ► notify ► feeds ► lists. A room may
- * call those before it. Private to engine. */
-#ifndef ENGINE_ROOMS_H
-#define ENGINE_ROOMS_H
+/* engine_internal.h - the engine's central struct, which every stage receives.
+ *
+ * It holds only the data that all stages read: the register, the rules, the time and the current
+ * input. The other members point to modules whose structs are private to their own file or folder.
+ * An input passes through the stages state/, evaluate/, cases/, notify/, replies/ and feeds/, and a
+ * stage may call only the stages before it in that list (tests/lint/stages checks this). */
+#ifndef ENGINE_ENGINE_INTERNAL_H
+#define ENGINE_ENGINE_INTERNAL_H
 
-#include "engine/feeds/feeds.h"
-#include "engine/notify/notify.h"
-#include "engine/replies/replies.h"
-#include "engine/state/kept.h"
+#include "rules/rules.h"
+#include <shouwang/engine/engine.h>
+
+enum { PROGRAM_WAITS = 0 }; /* a value of `upgrade_day` below */
 
 /* The input that is being applied, and the modes that change how inputs are handled. A view or a
  * shadow engine has its own copy. */
@@ -59,53 +63,9 @@ struct sw_engine {
     struct sw_pipeline *pipeline; /* work that is carried from one input to the next */
 };
 
-/* The input in hand is refused, and in which words. */
+/* Records why the current input is refused, with a printf-style text, and evaluates to
+ * SW_VERDICT_REJECTED. */
 #define sw_refuse(e, refusal, ...)                                                                 \
     ((e)->ctx.why = (refusal), sw_fail((e)->ctx.err, SW_EINVALID, __VA_ARGS__), SW_VERDICT_REJECTED)
-
-static inline const struct sw_role *sw_role_at(const struct sw_engine *e, uint8_t role)
-{
-    return &e->rules->routing.role[role];
-}
-
-static inline const struct sw_route *sw_route_of(const struct sw_engine *e, const struct sw_case *c)
-{
-    return &e->rules->routing.route[c->route];
-}
-
-enum { PROGRAM_WAITS = 0 };
-
-/* A rule by the text number of its name; SW_NONE: of none, or it is gone. */
-static inline uint32_t sw_rule_called(const struct sw_engine *e, uint32_t text)
-{
-    return text == SW_NONE ? SW_NONE : sw_rule_find(e->rules, sw_registry_text(&e->registry, text));
-}
-
-/* The hit counts, and is more than a task. */
-static inline bool sw_is_cause(const struct sw_engine *e, const struct sw_hit *h)
-{
-    return sw_hit_counts(h) && !e->rules->rule[h->rule].task;
-}
-
-/* Nobody has said yet whether it is true. */
-static inline bool sw_case_waits(const struct sw_engine *e, const struct sw_case *c)
-{
-    return e->rules->workflow->state[c->state].waits;
-}
-
-/* Is the rule on the page's subject? */
-static inline bool sw_on_page(const struct sw_page *p, uint32_t rule)
-{
-    return p->view->rules->rule[rule].subject == p->kind;
-}
-
-/* Of rules about such subjects. */
-static inline struct sw_lang *sw_page_lang(const struct sw_page *p)
-{
-    return p->kind == OF_HOUSEHOLD ? p->view->rules->lang : p->view->rules->area_lang;
-}
-
-extern const struct sw_table sw_event_table, sw_subject_table, sw_hit_table,
-    sw_subject_before_table, sw_hit_before_table, sw_case_table;
 
 #endif

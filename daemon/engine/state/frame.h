@@ -1,0 +1,60 @@
+/* frame.h - frames, through which rules read the facts, parameters and events of a subject. */
+#ifndef ENGINE_STATE_FRAME_H
+#define ENGINE_STATE_FRAME_H
+
+#include "engine/state/subjects.h"
+
+/* ---- frame.c -------------------------------------------------------------------------------- */
+
+/* Prepares *f for evaluating rules about the subject as of today. An engine has storage for one
+ * frame only, so this call invalidates the previous frame. The frame also uses the engine's
+ * arena. */
+void sw_frame_for(struct sw_engine *e, uint32_t subject, struct sw_frame *f);
+/* Records in the current frame whether a rule's hit counts, for the rules that refer to it. */
+void sw_frame_set_fired(struct sw_engine *e, uint32_t rule, bool counts);
+/* Returns the rules that have to be evaluated for the subject of the current frame. */
+const struct sw_rule_set *sw_frame_candidates(const struct sw_engine *e);
+/* Creates the storage for frames of this ruleset. Call sw_seen_begin() or sw_seen_borrow() next. */
+struct sw_frames *sw_frames_new(const struct sw_ruleset *rules);
+/* Frees the storage for frames. */
+void sw_frames_free(struct sw_frames *f);
+/* Drops the cached parameter values of this engine alone. See also sw_forget_params(). */
+void sw_frames_drop_params(struct sw_engine *e);
+/* Returns whether the subject is a household, village, township or county. Returns SUBJECT_KINDS
+ * for an area below village level and for an additional code of a recoded area; no rules apply to
+ * those. */
+enum sw_subject_kind sw_subject_kind(const struct sw_engine *e, uint32_t subject);
+/* Returns the area that the subject is, or that the household lives in. Returns SW_NONE if the
+ * household has no area. */
+uint32_t sw_place_of(const struct sw_engine *e, uint32_t subject);
+
+/* ---- areas.c -------------------------------------------------------------------------------- */
+
+/* Builds the index of which households have events in the streams that area rules read. Scans every
+ * history. Call it after loading a snapshot and after a change of rules. */
+void sw_seen_begin(struct sw_engine *e);
+/* Lets a view use the engine's index, until the engine calls sw_seen_begin() or changes rules. */
+void sw_seen_borrow(struct sw_engine *view, const struct sw_engine *e);
+/* Records in the index that the household has an event in this stream. */
+void sw_seen_add(struct sw_engine *e, uint32_t stream, uint32_t household);
+/* Checks whether the `list` condition of an area rule selects the household. Lowers *until to the
+ * first day on which time alone can change the answer. Invalidates the current frame. */
+bool sw_area_chooses(struct sw_engine *e, uint32_t rule, uint32_t household, sw_day *until);
+/* Returns the households of the area that the rule's `list` selects, in the engine's arena, and
+ * sets *n to their number. Lowers *until as sw_area_chooses() does. Invalidates the current
+ * frame. */
+const uint32_t *sw_area_list(struct sw_engine *e, uint32_t area, uint32_t rule, uint32_t *n,
+                             sw_day *until);
+/* Returns the size of the largest household list among the area's counting rules, or the number of
+ * all its households if none of those rules has a `list`. */
+uint32_t sw_area_listed(struct sw_engine *e, uint32_t area);
+/* Returns the number of households in the area and in the areas inside it. */
+uint32_t sw_area_households(const struct sw_registry *r, uint32_t area);
+/* Returns the callbacks through which rules read an area's streams: the events of all its
+ * households, and those of the areas that contain it or lie inside it. */
+const struct sw_host *sw_area_host(void);
+/* Updates the index for all streams of a household that has received records from another
+ * household. */
+void sw_seen_all(struct sw_engine *e, uint32_t household);
+
+#endif

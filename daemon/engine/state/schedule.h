@@ -1,0 +1,78 @@
+/* schedule.h - future work: the subjects that are due on a day, and timers. */
+#ifndef ENGINE_STATE_SCHEDULE_H
+#define ENGINE_STATE_SCHEDULE_H
+
+#include "engine/state/subjects.h"
+
+/* The kinds of timer. Each has a row in the table `timers` of ticks.c. */
+enum sw_wake {
+    SW_WAKE_CASE,
+    SW_WAKE_PEOPLE,
+    SW_WAKE_NOTICE,
+    SW_WAKE_PHONES,
+    SW_WAKE_STORMS,
+    SW_WAKE_CHANNEL,
+    SW_WAKE_DRILL,
+    SW_WAKE_EXPIRY,
+    SW_WAKES
+};
+
+/* The two timers of SW_WAKE_PEOPLE: notify new owners of their cases, and count the households that
+ * have no owner. */
+enum { PEOPLE_HANDOVER, PEOPLE_COUNT };
+
+/* ---- schedule.c ----------------------------------------------------------------------------- */
+
+/* Creates an empty schedule: no subject is due and no timer is set. */
+struct sw_schedule *sw_schedule_new(void);
+/* Frees the schedule. */
+void sw_schedule_free(struct sw_schedule *s);
+/* Empties both queues before decisions are loaded. Does not reset the subjects' due days. */
+void sw_schedule_clear(struct sw_schedule *s);
+/* Saves both queues to a snapshot, or loads them into a new schedule. */
+void sw_schedule_walk(struct sw_walk *w, struct sw_schedule *s);
+/* Removes and returns the next subject that is due today or earlier, or SW_NONE if there is none.
+ */
+uint32_t sw_take_due(struct sw_engine *e);
+/* Cancels the due day of every subject. */
+void sw_nothing_due(struct sw_engine *e);
+/* Returns the i-th entry of the timer queue, or NULL past the end. Entry 0 is the earliest; the
+ * others are unordered. `who` is the enum sw_wake shifted left by 32 bits, plus the index. An entry
+ * may be stale: see sw_wake_at(). */
+const struct sw_due *sw_timer_at(const struct sw_engine *e, size_t i);
+/* Removes the earliest entry of the timer queue, which must not be empty. */
+void sw_timer_pop(struct sw_engine *e);
+/* Sets a timer of the given kind for the instant `when`; does nothing for SW_TIME_NEVER. The module
+ * that owns the timer must store the instant too. An entry fires only if it still equals the stored
+ * instant, so a timer is moved or cancelled by changing that value. */
+void sw_wake_at(struct sw_engine *e, sw_time when, enum sw_wake what, uint32_t index);
+/* Makes every household due for evaluation today. */
+void sw_households_due(struct sw_engine *e);
+/* Makes every household and every area due for evaluation today. */
+void sw_all_due(struct sw_engine *e);
+/* Sets the day on which the subject is next evaluated, replacing the previous day. SW_DAY_NEVER
+ * cancels it. Does nothing during replay. */
+void sw_set_due(struct sw_engine *e, uint32_t subject, sw_day day);
+
+/* ---- expiry.c ------------------------------------------------------------------------------- */
+
+/* Returns the instant at which an event with these field values ends, or SW_TIME_NEVER if it has no
+ * end hour within its last day. */
+sw_time sw_expiry_of(const struct sw_engine *e, const struct sw_stream *st,
+                     const struct sw_value *field);
+/* Changes the last day in `field` to yesterday if the event ended earlier today, so that rules see
+ * it as over. */
+void sw_expiry_apply(const struct sw_engine *e, const struct sw_stream *st, struct sw_value *field);
+/* Sets a timer for the end of one event, if that end lies in the future. */
+void sw_expiry_plan(struct sw_engine *e, const struct sw_stream *st, const struct sw_value *field);
+/* Sets the timers for the ends of all events. Called after a start or a change of rules. */
+void sw_expiries_plan(struct sw_engine *e);
+/* Returns the instant of the expiry timer with this index, which is a minute since 1970. */
+sw_time sw_expiry_wanted(const struct sw_engine *e, uint32_t minute);
+/* Receives the field values of one event of the stream `st` in the history of `area`. */
+typedef void sw_expiry_visit(struct sw_engine *e, uint32_t area, const struct sw_stream *st,
+                             const struct sw_value *field);
+/* Calls `visit` for every area event of a type that declares `end_hour:`. */
+void sw_expiries_each(struct sw_engine *e, sw_expiry_visit *visit);
+
+#endif

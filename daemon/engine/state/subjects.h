@@ -1,0 +1,170 @@
+/* subjects.h - the evaluation state of households and areas: their hits, score and level.
+ *
+ * A *subject* is a household or an area that rules are evaluated for. It is identified by the
+ * household's index in the register, or by AREA_BIT plus the area's index. */
+#ifndef ENGINE_STATE_SUBJECTS_H
+#define ENGINE_STATE_SUBJECTS_H
+
+#include "engine/engine_internal.h"
+#include "engine/state/walk.h"
+
+#define AREA_BIT UINT32_C(0x80000000)
+
+/* Checks whether a subject is an area rather than a household. */
+static inline bool sw_is_area(uint32_t subject)
+{
+    return (subject & AREA_BIT) != 0;
+}
+
+/* Returns the register index of a subject that is an area. */
+static inline uint32_t sw_area_of(uint32_t subject)
+{
+    return subject & ~AREA_BIT;
+}
+
+/* The state of one rule for one subject:
+ *
+ *     HIT_OFF      the condition is false
+ *     HIT_WAITING  the condition is true, but has not yet lasted the rule's `for` days
+ *     HIT_ON       the condition is true and the rule counts
+ *     HIT_KEPT     the condition has become false, but the rule counts for its `keep` days
+ *     HIT_HELD     the condition is true, but a feed that could disprove it is silent
+ *     HIT_CARRIED  the rule counted before it was changed, and has not been evaluated since
+ */
+enum sw_hit_state { HIT_OFF, HIT_WAITING, HIT_ON, HIT_KEPT, HIT_HELD, HIT_CARRIED };
+
+/* The state of the task that a rule has created. TASK_NEW is a task that a new day or new rules
+ * have brought, and that is hidden until all due subjects are evaluated. TASK_HELD is a task that
+ * the storm guard holds back because there were too many. */
+enum sw_hit_task { TASK_NONE, TASK_OPEN, TASK_NEW, TASK_HELD };
+
+/* The state of one rule for one subject. A subject has no hit for a rule that has always been false
+ * for it. */
+struct sw_hit {
+    /* The rule's points. In HIT_OFF: the last points if the hit ended naturally, else 0. */
+    double score;
+    /* In HIT_WAITING, the day on which the condition became true; later, the day on which the hit
+     * began to count. */
+    sw_day since;
+    /* In HIT_KEPT, the day on which the condition became false. In HIT_OFF, the day on which the
+     * hit ended naturally, or 0 if it was retracted or never counted. */
+    sw_day gone;
+    sw_day asked; /* the day of the rule's last task; 0 if there was none */
+    sw_day
+        /* The day on which the case last took this hit into account. It is 0 if that never
+         * happened, and SW_DAY_NEVER if a supervisor discarded the alert. */
+        told;
+    uint16_t rule;
+    uint8_t state;
+    uint8_t task;  /* enum sw_hit_task */
+    bool is_named; /* a message has named this rule as a cause */
+    uint32_t n;    /* sort key: a subject's hits are in order of creation */
+};
+
+/* The evaluation state of a household or area. Its events are in the register. */
+struct sw_subject {
+    struct sw_hit *hits; /* owned; NULL if there are none */
+    /* The next day on which time alone can change the evaluation, or SW_DAY_NEVER. */
+    sw_day due;
+    /* The day of the subject's entry in the schedule, never later than `due`; SW_DAY_NEVER if it
+     * has no entry. */
+    sw_day queued;
+    /* The day since which the score has been below the level's `leave` threshold, or
+     * SW_DAY_NEVER. */
+    sw_day low_since;
+    /* The index of the open case, or else of the case that closed last; SW_NONE if there is no
+     * case. */
+    uint32_t newest_case;
+    /* The day on which people answered that the household can cope. It is SW_DAY_NEVER if they
+     * never did, or if there has been a new alert since. */
+    sw_day borne_on;
+    int32_t spent; /* hundredths of points gained since that answer */
+    uint16_t n_hits;
+    uint8_t level;
+    /* An enum sw_gone: why data was removed since the last evaluation, if it was. */
+    uint8_t gone;
+    /* After a rollback of rules, 1 plus the level that the restored rules had computed. It is 0
+     * otherwise, and after the next evaluation. */
+    uint8_t back;
+    bool monitored : 1;     /* the last known value of the fact `monitored` */
+    bool has_open_case : 1; /* `newest_case` is open */
+    bool is_touched : 1;    /* the current input has marked the subject dirty */
+};
+
+/* The state of a subject that has never been evaluated. */
+extern const struct sw_subject sw_subject_new;
+
+/* Checks whether the hit contributes to the subject's score and level. */
+static inline bool sw_hit_counts(const struct sw_hit *h)
+{
+    return h->state == HIT_ON || h->state == HIT_KEPT || h->state == HIT_CARRIED;
+}
+
+/* Checks whether the hit counts and its rule does more than create a task. */
+static inline bool sw_is_cause(const struct sw_engine *e, const struct sw_hit *h)
+{
+    return sw_hit_counts(h) && !e->rules->rule[h->rule].task;
+}
+
+/* ---- subjects.c ----------------------------------------------------------------------------- */
+
+/* Creates an empty table of subjects. */
+struct sw_subjects *sw_subjects_new(void);
+/* Frees the table and the hits of its subjects. */
+void sw_subjects_free(struct sw_subjects *all);
+/* Saves the subjects and their hits to a snapshot, or replaces them with those of a snapshot. */
+void sw_subjects_walk(struct sw_walk *w, struct sw_subjects *all);
+/* Adds blank subjects until there are this many households and areas. Invalidates pointers. */
+void sw_subjects_grow(struct sw_engine *e, uint32_t households, uint32_t areas);
+/* Makes every subject blank before decisions are loaded. Keeps `monitored`, which is a fact. */
+void sw_subjects_reset(struct sw_engine *e);
+/* Returns the number of households, including those that were merged into others. */
+uint32_t sw_household_count(const struct sw_engine *e);
+/* Returns the number of area codes, including additional codes of a recoded area. */
+uint32_t sw_area_count(const struct sw_engine *e);
+/* Returns the state of a subject. Call sw_touch_subject() before changing a persisted member. */
+struct sw_subject *sw_subject_of(const struct sw_engine *e, uint32_t subject);
+/* Iterates over all households and then all areas. Returns the subject after `subject`, the first
+ * one if `subject` is SW_NONE, and SW_NONE at the end. */
+uint32_t sw_subject_next(const struct sw_engine *e, uint32_t subject);
+/* Returns the index of the subject's open case, or SW_NONE if it has none. */
+uint32_t sw_open_case(const struct sw_engine *e, uint32_t subject);
+/* Sets the subject's level, ends its hold period and marks it dirty. */
+void sw_level_set(struct sw_engine *e, uint32_t subject, uint8_t level);
+/* Returns the number of households on a level. Level 0 counts those without a level. */
+uint32_t sw_level_count(const struct sw_engine *e, size_t level);
+/* Recounts the households on each level, after levels were set without sw_level_set(). */
+void sw_levels_recount(struct sw_engine *e);
+
+/* ---- hits.c --------------------------------------------------------------------------------- */
+
+/* Returns the rule to name in a message: the new cause with the most points, or else the counting
+ * cause with the most points. A rule with `again`, which adds up other rules, comes last. Returns
+ * SW_NONE if no rule counts. */
+uint32_t sw_main_cause(const struct sw_engine *e, uint32_t subject);
+/* Like sw_main_cause(), but if no rule counts, chooses among the hits that ended naturally on `day`
+ * or later. */
+uint32_t sw_main_cause_since(const struct sw_engine *e, uint32_t subject, sw_day day);
+/* Checks whether the rule is a summand: another rule, which has `again`, refers to it. A summand
+ * does not raise a new alert by itself; the rule that adds it up does. */
+bool sw_is_part(const struct sw_ruleset *rs, uint32_t rule);
+/* Returns the subject's hits in order of creation and sets *n to their number. The array is valid
+ * until a hit is added to the subject. */
+struct sw_hit *sw_hits(const struct sw_engine *e, uint32_t subject, size_t *n);
+/* Returns the subject's hit for a rule, or NULL if it has none. */
+struct sw_hit *sw_hit_find(const struct sw_engine *e, uint32_t subject, uint32_t rule);
+/* Returns the subject's hit for a rule, and marks the subject dirty. Creates the hit if necessary,
+ * which invalidates pointers to the subject's other hits. */
+struct sw_hit *sw_hit_of(struct sw_engine *e, uint32_t subject, uint32_t rule);
+/* Returns the subject's score: the points of its counting hits, capped per category and rounded to
+ * hundredths. Rules that only create tasks add no points. */
+double sw_score(const struct sw_engine *e, uint32_t subject);
+/* Like sw_score(), but also includes the hits that ended naturally on `day` or later. */
+double sw_score_since(const struct sw_engine *e, uint32_t subject, sw_day day);
+/* Checks whether the hit counts now, or ended naturally on `day` or later. */
+static inline bool sw_hit_counted(const struct sw_hit *h, sw_day day)
+{
+    return sw_hit_counts(h) || (h->state == HIT_OFF && h->gone != 0 && h->gone >= day);
+}
+
+#endif
