@@ -3,7 +3,7 @@
 #ifndef ENGINE_EVALUATE_H
 #define ENGINE_EVALUATE_H
 
-#include "engine/state/kept.h"
+#include "engine/state/persist.h"
 
 /* The reason why data or a rule was removed. A hit that ends for such a reason is treated as if it
  * had never been true, unlike a hit that ends naturally, through time or a new event. */

@@ -11,7 +11,7 @@
 #define ENGINE_FEEDS_H
 
 #include "engine/cases/cases.h"
-#include "engine/state/kept.h"
+#include "engine/state/persist.h"
 #include "engine/state/walk.h"
 #include <shouwang/engine/warnings.h>
 

@@ -3,7 +3,7 @@
  * What a told history left open nobody has ever heard of: its clocks stand until its people are
  * told, of a few cases a day, the most urgent first.
  *
- * Telling waits a little (SETTLE in cases/follow.c), so that a table of three hundred rows, old
+ * Telling waits a little (SETTLE in cases/reassign.c), so that a table of three hundred rows, old
  * people out and new people in, ends as one message to each newcomer about all the cases they have
  * now. Nobody who left is written to. */
 #include "engine/notify/notify_internal.h"

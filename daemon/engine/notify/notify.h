@@ -13,7 +13,7 @@
 #define ENGINE_NOTIFY_H
 
 #include "engine/cases/cases.h"
-#include "engine/state/kept.h"
+#include "engine/state/persist.h"
 #include "engine/state/walk.h"
 #include <shouwang/engine/delivery_status.h>
 

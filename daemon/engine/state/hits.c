@@ -1,6 +1,6 @@
 /* hits.c - the hits of one subject, and the score and main cause that follow from them. Most
  * subjects have no hits. */
-#include "engine/state/kept.h"
+#include "engine/state/persist.h"
 #include <math.h>
 #include <shouwang/base/mem.h>
 

@@ -1,5 +1,5 @@
 /* subjects.c - the evaluation state of every household and area. */
-#include "engine/state/kept.h"
+#include "engine/state/persist.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

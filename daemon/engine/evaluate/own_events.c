@@ -7,6 +7,7 @@
  * decision to monitor a household becomes a fact of the household, as if the register had reported
  * it. */
 #include "engine/evaluate/evaluate.h"
+#include "rules/workflow.h"
 
 /* ---- recording ------------------------------------------------------------------------------ */
 

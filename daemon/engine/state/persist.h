@@ -4,8 +4,8 @@
  * decision first marks it dirty. When the input ends, every dirty object is written as a row of its
  * table. Each module declares the tables for its own objects in its rows.c, and one list of columns
  * serves for both writing and loading. */
-#ifndef ENGINE_KEPT_H
-#define ENGINE_KEPT_H
+#ifndef ENGINE_STATE_PERSIST_H
+#define ENGINE_STATE_PERSIST_H
 
 #include "engine/state/state.h"
 #include <shouwang/base/heap.h>

@@ -3,7 +3,8 @@
  *
  * In memory, households, rules, states and the like are indexes, which can differ after a restart
  * or a change of rules. A row therefore holds their names. */
-#include "engine/state/kept.h"
+#include "engine/state/persist.h"
+#include "rules/workflow.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
