@@ -1,10 +1,10 @@
-/* events.c - the HTTP door: whose request it is, its events to the part, one answer after the
- * commit.
+/* events.c - the HTTP intake endpoint. It authenticates a feed, submits the request's events to the
+ * service, and responds once after they are committed.
  *
- * Requests wait in one line. In each turn of the loop the oldest small one of every feed offers its
- * events, then the oldest large one some of its own: what happened just now waits behind nobody's
- * month end. Sending again is always safe, so whenever we cannot go on the answer is "later",
- * whatever was stored by then. */
+ * Requests wait in one queue. In each turn of the loop, the oldest small request of every feed
+ * submits its events, and then the oldest large request of every feed submits some. A fresh event
+ * therefore never waits behind a month-end batch. Resending is always safe, so a request that
+ * cannot be completed gets "try again later", even if some of its events were stored. */
 #include <ev.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/date.h>
@@ -18,41 +18,46 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#define PATIENCE 20. /* seconds until "later"; the server's own would say 504 */
+/* seconds until a waiting request gets 429; this must be less than the server's limit, which gives
+ * 504 */
+#define WAIT_SECONDS 20.
 
 enum {
-    EVENTS_PER_TURN = 250, /* of one request */
-    SMALL = 8192           /* bytes */
+    EVENTS_PER_TURN = 250, /* events that one request may submit in one turn of the loop */
+    SMALL = 8192           /* the largest body, in bytes, that counts as a small request */
 };
 
-/* Owner: the door's line, until it is answered and every verdict on it has come. */
+/* One POST request. It stays in the endpoint's queue until it is answered and all its submitted
+ * events are acknowledged. */
 struct request {
     struct request *next;
-    struct sw_exchange *x; /* NULL: answered */
+    struct sw_exchange *x; /* NULL after the response was sent */
     uint64_t number;
-    struct sw_post post; /* in the arena of `posted` */
-    bool is_small;       /* or an alert: those stay in order */
-    ev_timer patience;
-    enum sw_refusal why; /* of the whole, which is then offered as one refusal … */
-    struct sw_err err;   /* … with this text */
+    struct sw_post post; /* the body and the feed; allocated in the arena of `posted` */
+    bool is_small;       /* also true for every CAP alert, so that alerts stay in order */
+    ev_timer deadline;
+    enum sw_refusal why; /* why the whole body was rejected, or SW_ACCEPTED */
+    struct sw_err err;   /* the message that goes with `why` */
     size_t offered, stored, repeated, refused, waiting;
     size_t verdicts;
     int status;
-    struct sw_buf errors; /* JSON objects with commas between them */
+    /* the entries of the response's "errors" array, separated by commas */
+    struct sw_buf errors;
     struct sw_posted posted;
 };
 
 struct sw_events {
     struct sw_events_conf conf;
     struct sw_source source;
-    struct request *line; /* the oldest first */
+    struct request *queue; /* the requests in order of arrival */
     uint64_t requests;
     ev_timer turn;
 };
 
-/* ---- answers: problem details, RFC 9457 --------------------------------------------------- */
+/* ---- responses and RFC 9457 problems ---- */
 
-/* With no `type`, the title is that of the status. */
+/* The title and extra header of each error status. A problem without a `type` must use the status
+ * phrase as its title. */
 static const struct {
     int status;
     const char *title, *header, *value;
@@ -100,7 +105,7 @@ static void send_problem(struct sw_exchange *x, int status, const char *detail)
     send_object(x, status, &w);
 }
 
-static void give_up(struct request *r, int status, const char *detail)
+static void fail_request(struct request *r, int status, const char *detail)
 {
     if (r->x != NULL)
         send_problem(r->x, status, detail);
@@ -142,30 +147,31 @@ static void add_error(struct request *r, size_t index, const struct sw_ack *a)
     sw_jw_end(&w);
 }
 
-/* ---- the line ----------------------------------------------------------------------------- */
+/* ---- the request queue ---- */
 
 static void turn_soon(void *ctx)
 {
-    struct sw_events *d = ctx;
+    struct sw_events *endpoint = ctx;
 
-    if (ev_is_active(&d->turn) || ev_is_pending(&d->turn))
+    if (ev_is_active(&endpoint->turn) || ev_is_pending(&endpoint->turn))
         return;
-    ev_timer_set(&d->turn, 0., 0.);
-    ev_timer_start(d->conf.loop, &d->turn);
+    ev_timer_set(&endpoint->turn, 0., 0.);
+    ev_timer_start(endpoint->conf.loop, &endpoint->turn);
 }
 
-static int status_of_whole(enum sw_refusal why)
+static int status_of_rejection(enum sw_refusal why)
 {
     if (why == SW_REFUSED_UNKNOWN_TYPE)
         return 415;
     return why == SW_REFUSED_TOO_MANY ? 413 : 400;
 }
 
-/* May be called from inside a push, so requests are freed by turns alone. */
+/* Counts the acknowledgement of one event. The service may call this from inside sw_service_push(),
+ * so requests are freed only in on_turn(). */
 static void on_ack(void *ctx, uint64_t token, const struct sw_ack *a)
 {
-    struct sw_events *d = ctx;
-    struct request *r = d->line;
+    struct sw_events *endpoint = ctx;
+    struct request *r = endpoint->queue;
 
     while (r->number != token / SW_POSTED_MAX)
         r = r->next;
@@ -173,14 +179,14 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *a)
     r->waiting += a->kind == SW_ACK_STORED && a->reason[0] != '\0';
     r->repeated += a->kind == SW_ACK_REPEATED;
     if (a->kind == SW_ACK_LATER || r->why != SW_ACCEPTED)
-        give_up(r, a->kind == SW_ACK_LATER ? 503 : status_of_whole(r->why),
-                sw_arena_str(&r->posted.arena, a->text).p);
+        fail_request(r, a->kind == SW_ACK_LATER ? 503 : status_of_rejection(r->why),
+                     sw_arena_str(&r->posted.arena, a->text).p);
     else if (a->kind == SW_ACK_REFUSED)
         add_error(r, token % SW_POSTED_MAX, a);
     if (++r->verdicts == r->posted.n && r->x != NULL)
         send_verdicts(r);
     if (r->x == NULL)
-        turn_soon(d);
+        turn_soon(endpoint);
 }
 
 static bool has_more(const struct request *r)
@@ -188,27 +194,27 @@ static bool has_more(const struct request *r)
     return r->x != NULL && (r->offered < r->posted.n || r->posted.is_alert);
 }
 
-static bool has_turn(const struct sw_events *d, const struct request *r)
+static bool has_turn(const struct sw_events *endpoint, const struct request *r)
 {
-    for (const struct request *before = d->line; before != r; before = before->next) {
-        if (has_more(before) && before->is_small == r->is_small &&
-            sw_str_eq(before->post.feed, r->post.feed))
+    for (const struct request *earlier = endpoint->queue; earlier != r; earlier = earlier->next) {
+        if (has_more(earlier) && earlier->is_small == r->is_small &&
+            sw_str_eq(earlier->post.feed, r->post.feed))
             return false;
     }
     return has_more(r);
 }
 
-static const struct sw_schema *schema_of(const struct sw_events *d)
+static const struct sw_schema *schema_of(const struct sw_events *endpoint)
 {
-    return sw_ruleset_schema(sw_engine_rules(sw_service_engine(d->conf.service)));
+    return sw_ruleset_schema(sw_engine_rules(sw_service_engine(endpoint->conf.service)));
 }
 
 static void end_reading(struct request *r, enum sw_refusal why)
 {
     r->why = why;
     if (why != SW_ACCEPTED) {
-        /* An alert is public. In anything else that cannot be read nobody knows where names stand.
-         */
+        /* A rejected CAP alert is stored, because alerts are public. Any other unreadable body is
+         * dropped, because names in it could not be found and pseudonymised. */
         bool is_alert = strstr(r->post.body.p, ":emergency:cap:") != NULL ||
                         strstr(r->post.body.p, "<msgType>") != NULL;
 
@@ -219,111 +225,116 @@ static void end_reading(struct request *r, enum sw_refusal why)
         send_verdicts(r);
 }
 
-/* What it takes back may have stood before it in the line. */
-static void read_alert(const struct sw_events *d, struct request *r)
+/* Converts a CAP alert to events. This happens only when its turn comes, because it may cancel an
+ * alert that was ahead of it in the queue. */
+static void read_alert(const struct sw_events *endpoint, struct request *r)
 {
     r->posted.is_alert = false;
-    r->post.schema = schema_of(d);
-    r->post.registry = sw_engine_registry(sw_service_engine(d->conf.service));
-    r->post.engine = sw_service_engine(d->conf.service);
-    r->post.now = (sw_time)(ev_now(d->conf.loop) * SW_SECOND);
+    r->post.schema = schema_of(endpoint);
+    r->post.registry = sw_engine_registry(sw_service_engine(endpoint->conf.service));
+    r->post.engine = sw_service_engine(endpoint->conf.service);
+    r->post.now = (sw_time)(ev_now(endpoint->conf.loop) * SW_SECOND);
     end_reading(r, sw_cap_read(&r->post, &r->posted, &r->err));
 }
 
-static void offer_some(struct sw_events *d, struct request *r)
+static void offer_some(struct sw_events *endpoint, struct request *r)
 {
     if (r->posted.is_alert)
-        read_alert(d, r);
+        read_alert(endpoint, r);
     for (size_t n = 0; n < EVENTS_PER_TURN && has_more(r); n++) {
-        struct sw_offer o = {.source = &d->source,
+        struct sw_offer o = {.source = &endpoint->source,
                              .token = r->number * SW_POSTED_MAX + r->offered,
                              .kind = SW_IN_EVENT,
                              .body = r->posted.event[r->offered],
                              .feed = r->post.feed};
 
-        if (r->why == SW_ACCEPTED ? !sw_service_push(d->conf.service, &o)
-                                  : !sw_service_refuse(d->conf.service, &o, r->why, r->err.text))
-            return; /* until we are resumed */
+        if (r->why == SW_ACCEPTED
+                ? !sw_service_push(endpoint->conf.service, &o)
+                : !sw_service_refuse(endpoint->conf.service, &o, r->why, r->err.text))
+            return; /* the service is full and calls turn_soon() when it has capacity again */
         r->offered++;
     }
     if (has_more(r))
-        turn_soon(d);
+        turn_soon(endpoint);
 }
 
-static void leave_line(struct sw_events *d, struct request **at)
+static void dequeue(struct sw_events *endpoint, struct request **at)
 {
     struct request *r = *at;
 
     *at = r->next;
-    ev_timer_stop(d->conf.loop, &r->patience);
+    ev_timer_stop(endpoint->conf.loop, &r->deadline);
     sw_arena_free(&r->posted.arena);
     sw_buf_free(&r->errors);
     free(r);
 }
 
-static bool is_over(const struct request *r)
+static bool is_finished(const struct request *r)
 {
     return r->x == NULL && r->verdicts == r->offered;
 }
 
 static void on_turn(struct ev_loop *loop, ev_timer *w, int events)
 {
-    struct sw_events *d = SW_CONTAINER(w, struct sw_events, turn);
+    struct sw_events *endpoint = SW_CONTAINER(w, struct sw_events, turn);
 
     (void)loop;
     (void)events;
-    for (struct request *r = d->line; r != NULL; r = r->next) {
-        if (r->is_small && has_turn(d, r))
-            offer_some(d, r);
+    for (struct request *r = endpoint->queue; r != NULL; r = r->next) {
+        if (r->is_small && has_turn(endpoint, r))
+            offer_some(endpoint, r);
     }
-    for (struct request **at = &d->line; *at != NULL;) {
-        if (!(*at)->is_small && has_turn(d, *at))
-            offer_some(d, *at);
-        if (is_over(*at))
-            leave_line(d, at);
+    for (struct request **at = &endpoint->queue; *at != NULL;) {
+        if (!(*at)->is_small && has_turn(endpoint, *at))
+            offer_some(endpoint, *at);
+        if (is_finished(*at))
+            dequeue(endpoint, at);
         else
             at = &(*at)->next;
     }
 }
 
-static const char *const no_room =
+static const char *const overloaded =
     N_("more has come than can be stored now; send all of this again");
 
-static void on_patience(struct ev_loop *loop, ev_timer *w, int events)
+static void on_deadline(struct ev_loop *loop, ev_timer *w, int events)
 {
     (void)loop;
     (void)events;
-    give_up(SW_CONTAINER(w, struct request, patience), 429, _(no_room));
+    fail_request(SW_CONTAINER(w, struct request, deadline), 429, _(overloaded));
     turn_soon(w->data);
 }
 
-static bool has_room(const struct sw_events *d, struct sw_str feed, size_t body)
+static bool has_capacity(const struct sw_events *endpoint, struct sw_str feed, size_t body)
 {
     size_t bytes = 2 * body;
     size_t all = 0;
     size_t own = 0;
 
-    for (const struct request *r = d->line; r != NULL; r = r->next) {
-        if (is_over(r))
+    for (const struct request *r = endpoint->queue; r != NULL; r = r->next) {
+        if (is_finished(r))
             continue;
         all++;
         own += sw_str_eq(r->post.feed, feed) && (body > SMALL || r->post.body.n <= SMALL);
         bytes += sizeof(*r) + 2 * r->posted.arena.used +
-                 r->errors.cap; /* the server has the body, too */
+                 r->errors.cap; /* counted twice, because the HTTP server also holds the body */
     }
-    return own == 0 || (own < d->conf.connections / 4 && all < d->conf.connections / 2 &&
-                        bytes <= d->conf.memory);
+    return own == 0 || (own < endpoint->conf.connections / 4 &&
+                        all < endpoint->conf.connections / 2 && bytes <= endpoint->conf.memory);
 }
 
-/* ---- who it is ---------------------------------------------------------------------------- */
+/* ---- authentication ---- */
 
-/* Anybody can write a header. A browser shows its certificate for whatever page asks. */
-static struct sw_str certified(const struct sw_events *d, const struct sw_exchange *x)
+/* Returns the subject of the client certificate that the proxy has verified, or an empty string.
+ * The header is trusted only together with the proxy's token. Requests with an Origin are refused,
+ * because a browser presents its certificate on behalf of any page. */
+static struct sw_str certificate_subject(const struct sw_events *endpoint,
+                                         const struct sw_exchange *x)
 {
     struct sw_str token = sw_exchange_get(x, "X-Proxy-Token");
     char digest[65];
 
-    if (token.n == 0 || !sw_str_eq(sw_sha256_hex(token, digest), d->conf.proxy_token) ||
+    if (token.n == 0 || !sw_str_eq(sw_sha256_hex(token, digest), endpoint->conf.proxy_token) ||
         sw_exchange_get(x, "Origin").p != NULL)
         return SW_STR("");
     return sw_exchange_get(x, "X-Client-Subject");
@@ -331,20 +342,21 @@ static struct sw_str certified(const struct sw_events *d, const struct sw_exchan
 
 static struct sw_str bearer(const struct sw_exchange *x)
 {
-    struct sw_str said = sw_exchange_get(x, "Authorization");
+    struct sw_str header = sw_exchange_get(x, "Authorization");
     const size_t n = strlen("Bearer ");
 
-    return said.n > n && strncasecmp(said.p, "Bearer ", n) == 0
-               ? sw_str_trim(sw_str_sub(said, n, said.n))
+    return header.n > n && strncasecmp(header.p, "Bearer ", n) == 0
+               ? sw_str_trim(sw_str_sub(header, n, header.n))
                : SW_STR("");
 }
 
-/* The feed that asks by this method; NULL: it was answered. */
-static const struct sw_feed *admit(struct sw_events *d, struct sw_exchange *x, struct sw_str asked,
-                                   const char *method)
+/* Checks the request's method and credentials, and returns its feed. Returns NULL after sending an
+ * error response. */
+static const struct sw_feed *admit(struct sw_events *endpoint, struct sw_exchange *x,
+                                   struct sw_str asked, const char *method)
 {
     struct sw_str token = bearer(x);
-    struct sw_str shown = token.n > 0 ? token : certified(d, x);
+    struct sw_str shown = token.n > 0 ? token : certificate_subject(endpoint, x);
     char from[SW_ADDRESS_SIZE];
     const struct sw_feed *feed;
     struct sw_str name;
@@ -355,7 +367,7 @@ static const struct sw_feed *admit(struct sw_events *d, struct sw_exchange *x, s
         send_problem(x, 405, "POST /events, GET /events/last");
         return NULL;
     }
-    name = sw_credentials_feed(d->conf.credentials, d->conf.service,
+    name = sw_credentials_feed(endpoint->conf.credentials, endpoint->conf.service,
                                token.n > 0 ? SW_TOKEN : SW_CERTIFICATE, shown,
                                sw_exchange_from(x, from), &err);
     if (name.n == 0) {
@@ -363,7 +375,7 @@ static const struct sw_feed *admit(struct sw_events *d, struct sw_exchange *x, s
                      shown.n > 0 ? err.text : _("say who you are: Authorization: Bearer TOKEN"));
         return NULL;
     }
-    feed = sw_schema_feed(schema_of(d), name);
+    feed = sw_schema_feed(schema_of(endpoint), name);
     if (feed != NULL && feed->source.n > 0)
         return feed;
     sw_fail(&err, SW_ENOTFOUND,
@@ -374,7 +386,7 @@ static const struct sw_feed *admit(struct sw_events *d, struct sw_exchange *x, s
     return NULL;
 }
 
-/* ---- requests ----------------------------------------------------------------------------- */
+/* ---- handlers ---- */
 
 static struct sw_str header_of(const void *x, const char *name)
 {
@@ -396,29 +408,29 @@ static void read_events(struct request *r, const struct sw_feed *feed, struct sw
 
 static void on_events(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
-    struct sw_events *d = ctx;
-    const struct sw_feed *feed = admit(d, x, in->method, "POST");
-    struct request **last = &d->line;
+    struct sw_events *endpoint = ctx;
+    const struct sw_feed *feed = admit(endpoint, x, in->method, "POST");
+    struct request **last = &endpoint->queue;
     struct request *r;
 
     if (feed == NULL)
         return;
-    if (!has_room(d, feed->name, in->body.n)) {
-        sw_service_put_off(d->conf.service, feed->name);
-        send_problem(x, 429, _(no_room));
+    if (!has_capacity(endpoint, feed->name, in->body.n)) {
+        sw_service_put_off(endpoint->conf.service, feed->name);
+        send_problem(x, 429, _(overloaded));
         return;
     }
     while (*last != NULL)
         last = &(*last)->next;
     *last = r = sw_calloc(1, sizeof(*r));
     r->x = x;
-    r->number = d->requests++;
+    r->number = endpoint->requests++;
     r->status = 202;
-    ev_timer_init(&r->patience, on_patience, PATIENCE, 0.);
-    r->patience.data = d;
-    ev_timer_start(d->conf.loop, &r->patience);
+    ev_timer_init(&r->deadline, on_deadline, WAIT_SECONDS, 0.);
+    r->deadline.data = endpoint;
+    ev_timer_start(endpoint->conf.loop, &r->deadline);
     read_events(r, feed, in->body);
-    turn_soon(d);
+    turn_soon(endpoint);
 }
 
 static void put_time(struct sw_jw *w, const char *key, sw_time at, bool is_known)
@@ -432,12 +444,13 @@ static void put_time(struct sw_jw *w, const char *key, sw_time at, bool is_known
         sw_jw_raw(w, SW_STR("null"));
 }
 
-/* What CREDIT tells at the other door. */
+/* Handles GET /events/last, which reports what a feed has to send again. The ZeroMQ endpoint gives
+ * the same information in its CREDIT message. */
 static void on_last(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
-    struct sw_events *d = ctx;
-    const struct sw_feed *feed = admit(d, x, in->method, "GET");
-    const struct sw_engine *e = sw_service_engine(d->conf.service);
+    struct sw_events *endpoint = ctx;
+    const struct sw_feed *feed = admit(endpoint, x, in->method, "GET");
+    const struct sw_engine *e = sw_service_engine(endpoint->conf.service);
     sw_time restored = sw_engine_restored(e).at;
     struct sw_buf source = {0};
     struct sw_buf out = {0};
@@ -454,7 +467,7 @@ static void on_last(void *ctx, struct sw_exchange *x, const struct sw_http_incom
         put_time(&w, "restored", restored, restored != 0);
         put_time(&w, "send_again_from", sw_engine_send_again(e), restored != 0);
         sw_jw_member(&w, "missing",
-                     sw_service_missing(d->conf.service, feed->name, sw_buf_view(&source)));
+                     sw_service_missing(endpoint->conf.service, feed->name, sw_buf_view(&source)));
         send_object(x, 200, &w);
     } else {
         send_problem(x, 403, _("this source is not yours; ask without one to learn which is"));
@@ -464,24 +477,24 @@ static void on_last(void *ctx, struct sw_exchange *x, const struct sw_http_incom
 
 struct sw_events *sw_events_open(struct sw_httpd *server, const struct sw_events_conf *conf)
 {
-    struct sw_events *d = sw_calloc(1, sizeof(*d));
+    struct sw_events *endpoint = sw_calloc(1, sizeof(*endpoint));
 
-    d->conf = *conf;
-    d->source = (struct sw_source){"http", d, on_ack, turn_soon};
-    ev_timer_init(&d->turn, on_turn, 0., 0.);
-    sw_httpd_route(server, "/events", on_events, d);
-    sw_httpd_route(server, "/events/last", on_last, d);
-    return d;
+    endpoint->conf = *conf;
+    endpoint->source = (struct sw_source){"http", endpoint, on_ack, turn_soon};
+    ev_timer_init(&endpoint->turn, on_turn, 0., 0.);
+    sw_httpd_route(server, "/events", on_events, endpoint);
+    sw_httpd_route(server, "/events/last", on_last, endpoint);
+    return endpoint;
 }
 
-void sw_events_close(struct sw_events *d)
+void sw_events_close(struct sw_events *endpoint)
 {
-    if (d == NULL)
+    if (endpoint == NULL)
         return;
-    while (d->line != NULL) {
-        give_up(d->line, 503, "shutting down");
-        leave_line(d, &d->line);
+    while (endpoint->queue != NULL) {
+        fail_request(endpoint->queue, 503, "shutting down");
+        dequeue(endpoint, &endpoint->queue);
     }
-    ev_timer_stop(d->conf.loop, &d->turn);
-    free(d);
+    ev_timer_stop(endpoint->conf.loop, &endpoint->turn);
+    free(endpoint);
 }

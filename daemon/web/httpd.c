@@ -1,15 +1,15 @@
-/* httpd.c - libmicrohttpd in external epoll mode inside libev.
+/* httpd.c - the HTTP server: libmicrohttpd in external epoll mode, driven by libev.
  *
- * A connection always waits for one of two: for the client, who is to send a request or to take an
- * answer, or for a handler, who owes one. Both have a time that no single byte prolongs.
+ * A connection always waits either for its client to send a request or read a response, or for a
+ * handler to respond. Both waits have a fixed deadline, which a trickle of bytes does not extend.
  *
- * One ev_io on the library's epoll descriptor and one ev_timer for its time-outs; MHD_run() is
- * called from these two and nowhere else, because a handler runs inside it. An answer that comes
- * later than its handler resumes the connection and pulls the timer to "now": without a run right
- * after it the client would hang until its own time-out.
+ * One ev_io watches the library's epoll descriptor, and one ev_timer its time-outs. While the
+ * server runs, only these two call MHD_run(), because handlers run inside that call. A response
+ * that is given after the handler has returned resumes the connection and makes the timer fire at
+ * once. Without that extra run, the client would hang until its own time-out.
  *
- * An exchange has two ends, the library's (until `completed`) and the handler's (until the answer);
- * it is freed when both are done, whichever comes first. */
+ * An exchange has two owners: the library until on_completed(), and the handler until it responds.
+ * The exchange is freed when both have released it, in either order. */
 #include "listen.h"
 #include <ev.h>
 #include <microhttpd.h>
@@ -25,16 +25,20 @@
 #include <time.h>
 #include <unistd.h>
 
-#ifndef PATIENCE     /* tests have less */
-#define PATIENCE 30. /* seconds a handler may take */
-#define HURRY    10. /* seconds a client may take: for a request line, the rest, the answer */
+#ifndef HANDLER_SECONDS     /* Tests compile this file with shorter time-outs. */
+#define HANDLER_SECONDS 30. /* seconds that a handler may take to respond */
+/* seconds that a client may take to send the request line, to send the rest of the request, and to
+ * read the response */
+#define CLIENT_SECONDS 10.
 #endif
-#define NEVER 1e9 /* seconds */
+#define NEVER 1e9 /* a number of seconds that means "no deadline" */
 
 enum {
-    SPARE = 16,            /* connections that are being closed to make room */
-    OVERRUN_MAX = 8 << 20, /* bytes read and dropped so that a 413 can still be told */
-    FAREWELL_TURNS = 20,   /* of 5 ms at most, to get the last answers out */
+    SPARE = 16, /* extra connection slots for evicted clients that are still being closed */
+    /* excess body bytes that are read and dropped, so that the client can still receive a 413 */
+    OVERRUN_MAX = 8 << 20,
+    /* runs of at most 5 ms each that send the last responses at shutdown */
+    SHUTDOWN_RUNS = 20,
 };
 
 struct route {
@@ -43,7 +47,7 @@ struct route {
     void *ctx;
 };
 
-/* Connections that wait for the same, longest first. */
+/* A list of connections that share a time-out, ordered by how long they have waited. */
 struct queue {
     struct client *first, *last;
     size_t n;
@@ -51,24 +55,24 @@ struct queue {
 
 struct client {
     int fd;
-    struct queue *queue; /* NULL: it was cut */
+    struct queue *queue; /* NULL after the client was disconnected */
     struct client *prev, *next;
-    ev_tstamp since; /* in that queue */
+    ev_tstamp since; /* monotonic time at which the client entered its queue */
     struct sw_exchange *exchange;
 };
 
 struct sw_exchange {
     struct sw_httpd *httpd;
-    struct MHD_Connection *connection; /* NULL: the library has done with it */
-    struct client *client;             /* as long as there is a connection */
+    struct MHD_Connection *connection; /* NULL after the library has completed the request */
+    struct client *client;             /* NULL whenever `connection` is NULL */
     char *query;
     struct sw_buf body;
-    size_t dropped;        /* bytes beyond the limit */
-    struct sw_buf headers; /* of the answer: name NUL value NUL … */
+    size_t dropped;        /* number of body bytes beyond SW_HTTPD_BODY_MAX */
+    struct sw_buf headers; /* extra response headers, as NUL-terminated names and values */
     struct MHD_Response *response;
     int status;
     bool has_begun;
-    bool is_owned; /* a handler owes an answer */
+    bool is_owned; /* a handler holds the exchange and has not responded yet */
 };
 
 struct sw_httpd {
@@ -78,18 +82,19 @@ struct sw_httpd {
     ev_timer timer;
     struct route *routes;
     size_t n_routes, cap_routes;
-    const char *const *names;       /* see sw_httpd_names() */
-    struct queue clients, handlers; /* who is waited for */
-    size_t room;                    /* in both; who was cut takes none */
-    size_t open;                    /* exchanges the library has */
-    char *socket_path;              /* NULL: TCP */
+    const char *const *names; /* accepted host names; see sw_httpd_names() */
+    /* connections that wait for their client, and those that wait for a handler */
+    struct queue clients, handlers;
+    size_t capacity;   /* maximum number of connections in both queues together */
+    size_t open;       /* number of exchanges that the library has not completed */
+    char *socket_path; /* path of the unix socket, or NULL for TCP */
     bool is_stopping;
 };
 
-/* ---- who is waited for ---- */
+/* ---- connection queues ---- */
 
-/* Not ev_now(), which leaps when the machine's clock is set. */
-static ev_tstamp steady(void)
+/* Returns monotonic time in seconds. ev_now() would jump when the system clock is set. */
+static ev_tstamp monotonic_seconds(void)
 {
     struct timespec ts;
 
@@ -97,7 +102,7 @@ static ev_tstamp steady(void)
     return (ev_tstamp)ts.tv_sec + (ev_tstamp)ts.tv_nsec / 1e9;
 }
 
-static void leave(struct client *c)
+static void dequeue(struct client *c)
 {
     struct queue *q = c->queue;
 
@@ -110,11 +115,11 @@ static void leave(struct client *c)
     q->n--;
 }
 
-/* Its time begins now. */
-static void wait_in(struct queue *q, struct client *c)
+/* Moves a connection to the end of a queue and restarts its time-out. */
+static void enqueue(struct queue *q, struct client *c)
 {
-    leave(c);
-    c->since = steady();
+    dequeue(c);
+    c->since = monotonic_seconds();
     c->queue = q;
     c->prev = q->last;
     *(q->last == NULL ? &q->first : &q->last->next) = c;
@@ -122,15 +127,17 @@ static void wait_in(struct queue *q, struct client *c)
     q->n++;
 }
 
-/* The library finds the connection ended at its next run, and tidies up. */
-static void cut(struct client *c)
+/* Shuts down a client's socket. The library notices this in its next run and frees the
+ * connection. */
+static void disconnect(struct client *c)
 {
-    leave(c);
+    dequeue(c);
     shutdown(c->fd, SHUT_RDWR);
 }
 
-/* Whoever has kept us waiting longest; not one whose words we just have not read yet. */
-static struct client *most_silent(const struct queue *q)
+/* Returns the client that has waited longest, skipping clients whose data has arrived but has not
+ * been read yet. */
+static struct client *longest_idle(const struct queue *q)
 {
     for (struct client *c = q->first; c != q->last; c = c->next) {
         if (recv(c->fd, &(char){0}, 1, MSG_PEEK | MSG_DONTWAIT) <= 0)
@@ -139,7 +146,8 @@ static struct client *most_silent(const struct queue *q)
     return q->first;
 }
 
-/* A newcomer always finds room. */
+/* Tracks connections as they open and close. If a new connection exceeds the limit, the longest
+ * idle client is disconnected, so that new clients are always served. */
 static void on_connection(void *ctx, struct MHD_Connection *connection, void **slot,
                           enum MHD_ConnectionNotificationCode what)
 {
@@ -149,16 +157,16 @@ static void on_connection(void *ctx, struct MHD_Connection *connection, void **s
     if (what == MHD_CONNECTION_NOTIFY_STARTED) {
         *slot = c = sw_calloc(1, sizeof(*c));
         c->fd = MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD)->connect_fd;
-        wait_in(&h->clients, c);
-        if (h->clients.n + h->handlers.n > h->room)
-            cut(most_silent(&h->clients));
+        enqueue(&h->clients, c);
+        if (h->clients.n + h->handlers.n > h->capacity)
+            disconnect(longest_idle(&h->clients));
         return;
     }
-    leave(c);
+    dequeue(c);
     free(c);
 }
 
-/* ---- the exchange ---- */
+/* ---- exchanges ---- */
 
 static void release(struct sw_exchange *x)
 {
@@ -175,27 +183,29 @@ static void release(struct sw_exchange *x)
 static void suspend(struct sw_exchange *x)
 {
     MHD_suspend_connection(x->connection);
-    wait_in(&x->httpd->handlers, x->client);
+    enqueue(&x->httpd->handlers, x->client);
 }
 
-/* The library goes on with it at the next run, which is to be soon. */
+/* Resumes a suspended connection and schedules an immediate run of the library to send its
+ * response. */
 static void resume(struct sw_exchange *x)
 {
     struct sw_httpd *h = x->httpd;
 
-    wait_in(&h->clients, x->client);
+    enqueue(&h->clients, x->client);
     MHD_resume_connection(x->connection);
     ev_timer_stop(h->loop, &h->timer);
     ev_timer_set(&h->timer, 0., 0.);
     ev_timer_start(h->loop, &h->timer);
 }
 
-/* Nobody is to reinterpret an answer, nor to keep one unless its handler says so. */
+/* Builds the response. Browsers must not guess its type, and must not cache it unless the handler
+ * has set Cache-Control. */
 static void put_response(struct sw_exchange *x, int status, const char *type, struct sw_str body)
 {
     union {
         const char *in;
-        void *out; /* the library wants void * and copies */
+        void *out; /* the library takes a non-const pointer, but copies the bytes */
     } bytes = {.in = body.n == 0 ? "" : body.p};
 
     x->status = status;
@@ -214,7 +224,7 @@ static void put_response(struct sw_exchange *x, int status, const char *type, st
         MHD_add_response_header(x->response, "Cache-Control", "no-store");
 }
 
-static void put_words(struct sw_exchange *x, int status, const char *words)
+static void put_text(struct sw_exchange *x, int status, const char *words)
 {
     put_response(x, status, "text/plain; charset=utf-8", sw_str(words));
 }
@@ -253,15 +263,16 @@ void sw_exchange_answer(struct sw_exchange *x, int status, const char *type, str
         return;
     }
     if (x->response != NULL)
-        return; /* too late: 503 or 504 is on its way */
+        return; /* too late: a 503 or 504 response is already being sent */
     put_response(x, status, type, body);
     if (x->client->queue == &x->httpd->handlers)
         resume(x);
 }
 
-/* ---- what libmicrohttpd calls ---- */
+/* ---- callbacks of libmicrohttpd ---- */
 
-/* The first call of a request; the raw URI is given only here. */
+/* Creates the exchange. This is the first callback of a request, and the only one that gets the raw
+ * query string. */
 static void *on_uri(void *ctx, const char *uri, struct MHD_Connection *connection)
 {
     struct sw_exchange *x = sw_calloc(1, sizeof(*x));
@@ -273,13 +284,13 @@ static void *on_uri(void *ctx, const char *uri, struct MHD_Connection *connectio
         MHD_get_connection_info(connection, MHD_CONNECTION_INFO_SOCKET_CONTEXT)->socket_context;
     x->client->exchange = x;
     if (x->client->queue != NULL)
-        wait_in(&x->httpd->clients, x->client);
+        enqueue(&x->httpd->clients, x->client);
     x->query = sw_strdup(query == NULL ? "" : query + 1);
     x->httpd->open++;
     return x;
 }
 
-/* The last call of a request, whatever became of it. */
+/* Releases the library's hold on the exchange. This is the last callback of every request. */
 static void on_completed(void *ctx, struct MHD_Connection *connection, void **slot,
                          enum MHD_RequestTerminationCode why)
 {
@@ -293,7 +304,7 @@ static void on_completed(void *ctx, struct MHD_Connection *connection, void **sl
     *slot = NULL;
     h->open--;
     if (x->client->queue != NULL)
-        wait_in(&h->clients, x->client); /* for its next request */
+        enqueue(&h->clients, x->client); /* the connection now waits for its next request */
     x->client->exchange = NULL;
     x->client = NULL;
     x->connection = NULL;
@@ -318,7 +329,8 @@ static const struct route *find_route(const struct sw_httpd *h, struct sw_str pa
 
 static const char too_large[] = "the body is too large\n";
 
-/* The whole request is here: to its handler, and into the queue or to sleep. */
+/* Passes a complete request to its handler. Queues the response, or suspends the connection if the
+ * handler will respond later. */
 static enum MHD_Result dispatch(struct sw_exchange *x, const char *url, const char *method)
 {
     struct sw_http_incoming in = {
@@ -331,11 +343,11 @@ static enum MHD_Result dispatch(struct sw_exchange *x, const char *url, const ch
     const struct route *r = find_route(x->httpd, in.path);
 
     if (x->dropped > 0) {
-        put_words(x, 413, too_large);
+        put_text(x, 413, too_large);
     } else if (x->httpd->is_stopping) {
-        put_words(x, 503, "shutting down\n");
+        put_text(x, 503, "shutting down\n");
     } else if (r == NULL) {
-        put_words(x, 404, "no such page\n");
+        put_text(x, 404, "no such page\n");
     } else {
         x->is_owned = true;
         r->handler(r->ctx, x, &in);
@@ -358,9 +370,10 @@ static enum MHD_Result count_length(void *ctx, enum MHD_ValueKind kind, const ch
     return MHD_YES;
 }
 
-/* Only the headers are here. Said in two ways where a body ends, what one of us takes for its rest
- * is to the other a request of its own. */
-static enum MHD_Result begin(struct sw_exchange *x)
+/* Checks the request headers before the body is read. A request that gives the body's length twice
+ * is rejected, because a proxy and this server might disagree on where it ends (request
+ * smuggling). */
+static enum MHD_Result check_headers(struct sw_exchange *x)
 {
     struct sw_str host = sw_exchange_get(x, "Host");
     int lengths = 0;
@@ -369,26 +382,27 @@ static enum MHD_Result begin(struct sw_exchange *x)
     x->has_begun = true;
     MHD_get_connection_values(x->connection, MHD_HEADER_KIND, count_length, &lengths);
     if (lengths > 1)
-        put_words(x, 400, "the length of the body is told twice\n");
+        put_text(x, 400, "the length of the body is given twice\n");
     else if (host.p != NULL && !sw_is_own_host(host, x->httpd->names))
-        put_words(x, 421,
-                  "this name is not one of ours; list it in the configuration, http: names:\n");
+        put_text(x, 421,
+                 "this name is not one of ours; list it in the configuration, http: names:\n");
     else if (sw_str_int(sw_exchange_get(x, "Content-Length"), &length) &&
              length > SW_HTTPD_BODY_MAX)
-        put_words(x, 413, too_large);
+        put_text(x, 413, too_large);
     else
         return MHD_YES;
-    MHD_add_response_header(x->response, "Connection", "close"); /* its body is not read */
+    /* the request body remains unread */
+    MHD_add_response_header(x->response, "Connection", "close");
     return queue_response(x);
 }
 
 static enum MHD_Result take_body(struct sw_exchange *x, const char *bytes, size_t n)
 {
-    size_t room = SW_HTTPD_BODY_MAX - x->body.n;
-    size_t kept = n < room ? n : room;
+    size_t space = SW_HTTPD_BODY_MAX - x->body.n;
+    size_t taken = n < space ? n : space;
 
-    sw_buf_put(&x->body, bytes, kept);
-    x->dropped += n - kept;
+    sw_buf_put(&x->body, bytes, taken);
+    x->dropped += n - taken;
     return x->dropped <= OVERRUN_MAX ? MHD_YES : MHD_NO;
 }
 
@@ -403,9 +417,9 @@ static enum MHD_Result on_request(void *ctx, struct MHD_Connection *connection, 
     (void)connection;
     (void)version;
     if (x->response != NULL)
-        return queue_response(x); /* resumed with its answer */
+        return queue_response(x); /* the connection was resumed because its response is ready */
     if (!x->has_begun)
-        return begin(x);
+        return check_headers(x);
     if (got == 0)
         return dispatch(x, url, method);
     *n = 0;
@@ -423,17 +437,19 @@ static void on_log(void *ctx, const char *fmt, va_list ap)
     sw_log(SW_LOG_DEBUG, "httpd", "libmicrohttpd says", "text=\"%s\"", text);
 }
 
-/* ---- the loop ---- */
+/* ---- event loop ---- */
 
-/* Seconds until the first of a queue has had its time; not less than 0. */
-static ev_tstamp left_of(const struct queue *q, ev_tstamp allowed)
+/* Returns the seconds until the first connection in a queue times out, 0 if it is overdue, or NEVER
+ * if the queue is empty. */
+static ev_tstamp seconds_left(const struct queue *q, ev_tstamp allowed)
 {
-    ev_tstamp left = q->first == NULL ? NEVER : q->first->since + allowed - steady();
+    ev_tstamp left = q->first == NULL ? NEVER : q->first->since + allowed - monotonic_seconds();
 
     return left > 0. ? left : 0.;
 }
 
-/* When the library wants to run again, or somebody has been waited for long enough. */
+/* Sets the timer to the earliest of the library's next time-out and the deadlines of both
+ * queues. */
 static void arm(struct sw_httpd *h)
 {
     MHD_UNSIGNED_LONG_LONG ms;
@@ -441,8 +457,8 @@ static void arm(struct sw_httpd *h)
     ev_tstamp left;
 
     ev_now_update(h->loop);
-    after = left_of(&h->clients, HURRY);
-    left = left_of(&h->handlers, PATIENCE);
+    after = seconds_left(&h->clients, CLIENT_SECONDS);
+    left = seconds_left(&h->handlers, HANDLER_SECONDS);
     after = left < after ? left : after;
     if (MHD_get_timeout(h->daemon, &ms) == MHD_YES && (ev_tstamp)ms / 1000. < after)
         after = (ev_tstamp)ms / 1000.;
@@ -472,12 +488,12 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 
     (void)loop;
     (void)events;
-    while (left_of(&h->clients, HURRY) <= 0.)
-        cut(h->clients.first);
-    while (left_of(&h->handlers, PATIENCE) <= 0.) {
+    while (seconds_left(&h->clients, CLIENT_SECONDS) <= 0.)
+        disconnect(h->clients.first);
+    while (seconds_left(&h->handlers, HANDLER_SECONDS) <= 0.) {
         struct sw_exchange *x = h->handlers.first->exchange;
 
-        put_words(x, 504, "no answer in time; whether it was done is unknown\n");
+        put_text(x, 504, "no answer in time; whether it was done is unknown\n");
         resume(x);
     }
     run(h);
@@ -508,7 +524,7 @@ enum sw_code sw_httpd_start(struct sw_httpd **out, struct ev_loop *loop, struct 
         return sw_fail(err, why.code, "%s", why.text);
     h = sw_calloc(1, sizeof(*h));
     h->loop = loop;
-    h->room = connections;
+    h->capacity = connections;
     h->daemon = start_daemon(h, fd, connections);
     if (h->daemon == NULL) {
         close(fd);
@@ -542,18 +558,19 @@ void sw_httpd_route(struct sw_httpd *h, const char *path, sw_http_handler handle
     h->routes[h->n_routes++] = (struct route){sw_str(sw_strdup(path)), handler, ctx};
 }
 
-/* Answers in the sockets' buffers need the library to run a few times more. */
-static void say_farewell(struct sw_httpd *h)
+/* Responds with 503 to all suspended requests, and runs the library a few more times to send the
+ * pending responses. */
+static void flush_responses(struct sw_httpd *h)
 {
     struct pollfd fd = {.fd = h->io.fd, .events = POLLIN};
 
     while (h->handlers.first != NULL) {
         struct sw_exchange *x = h->handlers.first->exchange;
 
-        put_words(x, 503, "shutting down\n");
+        put_text(x, 503, "shutting down\n");
         resume(x);
     }
-    for (int i = 0; i < FAREWELL_TURNS && h->open > 0; i++) {
+    for (int i = 0; i < SHUTDOWN_RUNS && h->open > 0; i++) {
         MHD_run(h->daemon);
         poll(&fd, 1, 5);
     }
@@ -572,7 +589,7 @@ void sw_httpd_stop(struct sw_httpd *h)
     if (h->socket_path != NULL)
         unlink(h->socket_path);
     free(h->socket_path);
-    say_farewell(h);
+    flush_responses(h);
     ev_io_stop(h->loop, &h->io);
     ev_timer_stop(h->loop, &h->timer);
     MHD_stop_daemon(h->daemon);

@@ -1,4 +1,4 @@
-/* listen.c - sockets to listen on, and the names that are ours. */
+/* listen.c - opens listening sockets and checks Host headers. */
 #include "listen.h"
 #include <arpa/inet.h>
 #include <errno.h>
@@ -19,7 +19,8 @@ union address {
     struct sockaddr_un path;
 };
 
-/* "127.0.0.1:7480" without its port, "[::1]:7480" also without its brackets. */
+/* Splits "127.0.0.1:7480" or "[::1]:7480" into the host, without brackets, and *port. A missing
+ * part is {NULL, 0}. */
 static struct sw_str split_host(struct sw_str text, struct sw_str *port)
 {
     bool is_v6 = text.n > 0 && text.p[0] == '[';
@@ -36,7 +37,7 @@ static struct sw_str split_host(struct sw_str text, struct sw_str *port)
                                               : (struct sw_str){NULL, 0};
 }
 
-/* Names are not looked up. */
+/* Parses a numeric IP address. Returns false for a host name, which is never resolved. */
 static bool parse_host(struct sw_str host, bool is_v6, union address *out)
 {
     char text[64];
@@ -56,7 +57,7 @@ static enum sw_code fail(struct sw_err *err, struct sw_str where)
                    SW_STR_ARG(where), strerror(errno));
 }
 
-/* The socket is the caller's also when this fails. */
+/* Binds a TCP socket and listens on it. The caller closes `fd` if this fails. */
 static enum sw_code listen_tcp(int fd, struct sw_str where, union address *at, struct sw_err *err)
 {
     socklen_t size = at->any.sa_family == AF_INET6 ? sizeof(at->v6) : sizeof(at->v4);
@@ -70,7 +71,7 @@ static enum sw_code listen_tcp(int fd, struct sw_str where, union address *at, s
     return SW_OK;
 }
 
-/* What a daemon that was killed left behind is a file nobody listens on. */
+/* Removes a socket file that refuses connections, as left behind by a daemon that was killed. */
 static void remove_dead(int fd, const union address *at)
 {
     struct stat st;
@@ -80,7 +81,8 @@ static void remove_dead(int fd, const union address *at)
         unlink(at->path.sun_path);
 }
 
-/* For owner and group; nobody can connect before listen(), so the mode is never too wide. */
+/* Binds a unix socket for its owner and group, and listens on it. No client can connect before
+ * listen(), so the earlier, wider file mode is harmless. */
 static enum sw_code listen_unix(int fd, struct sw_str where, const union address *at,
                                 struct sw_err *err)
 {
@@ -156,8 +158,9 @@ static bool is_same_name(struct sw_str a, struct sw_str b)
     return a.p != NULL && b.p != NULL && a.n == b.n && strncasecmp(a.p, b.p, a.n) == 0;
 }
 
-/* A page of a stranger can have its own name point at us (DNS rebinding), and the browser then
- * takes what we say for that page's; it cannot do so with an address. */
+/* This check prevents DNS rebinding: a hostile site can point its own name at this server, and the
+ * browser would then let that site read the responses. The attack does not work with a numeric
+ * address. */
 bool sw_is_own_host(struct sw_str host, const char *const *names)
 {
     union address at;

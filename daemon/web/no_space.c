@@ -1,4 +1,4 @@
-/* no_space.c - what the HTTP servers answer while the service waits for disk space at its start. */
+/* no_space.c - answers HTTP requests while the daemon cannot start because the disk is full. */
 #include <shouwang/base/i18n.h>
 #include <shouwang/web/httpd.h>
 #include <shouwang/web/no_space.h>
@@ -8,7 +8,8 @@ static void on_request(void *ctx, struct sw_exchange *x, const struct sw_http_in
     static const char type[] = "text/plain; charset=utf-8";
 
     (void)ctx;
-    if (sw_str_is(in->path, "/-/healthy")) { /* a restart would not help */
+    /* reported as healthy, because a restart would not help */
+    if (sw_str_is(in->path, "/-/healthy")) {
         sw_exchange_answer(x, 200, type, SW_STR("healthy\n"));
         return;
     }

@@ -1,7 +1,7 @@
 /* Tests HTTP timeouts. If a handler never answers, the client gets 504 and a late answer is
  * harmless. Clients that send endlessly or not at all are disconnected. */
-#define PATIENCE 0.3
-#define HURRY    0.3
+#define HANDLER_SECONDS 0.3
+#define CLIENT_SECONDS  0.3
 #include <ev.h>
 
 static double leap; /* offset added to the wall clock that the loop sees */

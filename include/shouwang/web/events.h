@@ -1,4 +1,5 @@
-/* events.h - the HTTP door: POST /events and GET /events/last, as daemon/intake/http.md tells them.
+/* events.h - the HTTP intake endpoint: POST /events and GET /events/last, as specified in
+ * daemon/intake/http.md.
  * Layer: web. */
 #ifndef SHOUWANG_WEB_EVENTS_H
 #define SHOUWANG_WEB_EVENTS_H
@@ -8,20 +9,23 @@
 
 struct sw_events;
 
-/* What it points to is the caller's, and outlives the server. */
+/* Settings of the endpoint. All pointers are borrowed and must outlive the HTTP server. */
 struct sw_events_conf {
     struct ev_loop *loop;
     struct sw_service *service;
     struct sw_credentials *credentials;
-    struct sw_str proxy_token; /* its SHA-256 in hex; empty: no proxy is believed */
-    /* Beyond a first request of each feed and a first small one, those that wait take half of the
-     * server's connections at most, a feed's large ones a quarter, and all of them so many bytes.
-     */
+    /* SHA-256, in hex, of the reverse proxy's token; if empty, no proxy is trusted */
+    struct sw_str proxy_token;
+    /* The server's connection limit, and a limit in bytes. Waiting requests may take half of the
+     * connections, one feed a quarter, and all together `memory` bytes. A feed's first request and
+     * its first small request are always admitted. */
     size_t connections, memory;
 };
 
+/* Adds the endpoint's routes to `server`, and returns the endpoint. `conf` is copied. */
 struct sw_events *sw_events_open(struct sw_httpd *server, const struct sw_events_conf *conf);
-/* After the part was closed and the server stopped. NULL: does nothing. */
+/* Answers waiting requests with 503 and frees the endpoint, which may be NULL. Call this after the
+ * service is closed and the server is stopped. */
 void sw_events_close(struct sw_events *d);
 
 #endif

@@ -1,5 +1,6 @@
-/* httpd.h - the HTTP server on the loop.
- * Layer: web. TLS and who may come belong to a reverse proxy in front, or to a socket's mode. */
+/* httpd.h - an HTTP server that runs on the event loop.
+ * Layer: web. TLS and access control are left to a reverse proxy, or to the file mode of a unix
+ * socket. */
 #ifndef SHOUWANG_WEB_HTTPD_H
 #define SHOUWANG_WEB_HTTPD_H
 
@@ -8,47 +9,58 @@
 
 struct ev_loop;
 struct sw_httpd;
-struct sw_exchange; /* one request and its answer to come */
+struct sw_exchange; /* one request and its response */
 
-#define SW_HTTPD_BODY_MAX (256U << 10) /* each connection may hold one */
+/* the largest request body in bytes; each connection may buffer this much */
+#define SW_HTTPD_BODY_MAX (256U << 10)
 
-/* Everything in it is borrowed and valid until the handler returns. */
+/* A complete request. The strings are borrowed and valid until the handler returns. */
 struct sw_http_incoming {
-    struct sw_str method, path, query, body; /* path: decoded; query: raw, without '?' */
+    /* `path` is percent-decoded; `query` is raw and lacks the '?' */
+    struct sw_str method, path, query, body;
     struct sw_str content_type;
 };
 
 typedef void (*sw_http_handler)(void *ctx, struct sw_exchange *x,
                                 const struct sw_http_incoming *in);
 
-/* `listen`: "127.0.0.1:7480", "[::1]:0" (port 0 takes a free one), or the path of a unix socket for
- * its owner and group; one that a dead process left is replaced. At most `connections` at once:
- * when one more comes, the client that has kept us waiting longest is cut off. A client has 10 s to
- * send a request and as long to take the answer, a handler 30 s to give it (504). Bodies up to
- * SW_HTTPD_BODY_MAX (413). SW_EINVALID: no address; SW_EBUSY: somebody listens there; SW_EIO. */
+/* Starts a server and stores it in *out. `listen` is "127.0.0.1:7480", "[::1]:0" (port 0 picks a
+ * free port) or the path of a unix socket. That socket gets mode 0660 and replaces one left by a
+ * dead process.
+ *
+ * If more than `connections` are open, the longest idle client is disconnected. A client has 10 s
+ * to send a request and 10 s to read the response. A handler has 30 s to respond, after which the
+ * client gets 504. A body larger than SW_HTTPD_BODY_MAX gets 413.
+ *
+ * Returns SW_EINVALID for a malformed address, SW_EBUSY if the address is in use, and SW_EIO for
+ * other failures. */
 enum sw_code sw_httpd_start(struct sw_httpd **out, struct ev_loop *loop, struct sw_str listen,
                             unsigned int connections, struct sw_err *err) SW_MUST_USE;
-/* Names (the last is NULL, borrowed) under which requests may come besides any address and
- * "localhost"; others get 421. */
+/* Sets the host names that are accepted besides numeric addresses and "localhost". Requests for
+ * other names get 421. `names` is NULL-terminated and borrowed. */
 void sw_httpd_names(struct sw_httpd *h, const char *const *names);
+/* Returns the TCP port that the server listens on. */
 uint16_t sw_httpd_port(const struct sw_httpd *h);
-/* Requests whose path equals `path`, or begins with it when it ends in '/'; the longest wins; the
- * method is the handler's business. Handlers answer at once or keep `x` and answer later. */
+/* Registers a handler for requests to `path`, or to all paths below it if it ends in '/'. The
+ * longest match wins. The handler checks the method itself, and may respond at once or keep `x` and
+ * respond later. */
 void sw_httpd_route(struct sw_httpd *h, const char *path, sw_http_handler handler, void *ctx);
-/* A header of the request, empty when absent; valid until the handler returns. */
+/* Returns a request header, or {NULL, 0} if it is absent. Valid until the handler returns. */
 struct sw_str sw_exchange_get(const struct sw_exchange *x, const char *name);
-/* The client's address in `out`, for the log; empty on a unix socket. Until the handler returns. */
+/* Writes the client's numeric address to `out` and returns it; it is empty on a unix socket. Call
+ * this only before the handler returns. */
 #define SW_ADDRESS_SIZE 64
 struct sw_str sw_exchange_from(const struct sw_exchange *x, char out[SW_ADDRESS_SIZE]);
-/* A further header of the answer, before sw_exchange_answer(); copied. Without a Cache-Control it
- * gets "no-store". */
+/* Adds a response header; both strings are copied. Call this before sw_exchange_answer(). A
+ * response without Cache-Control gets "no-store". */
 void sw_exchange_set(struct sw_exchange *x, const char *name, const char *value);
-/* Exactly once per exchange, also when the client has gone or the server has been stopped
- * meanwhile; `body` is copied; `type` is a MIME type. Later than the handler is allowed, from any
- * place on the loop's thread. */
+/* Sends the response and releases `x`. `type` is a MIME type, and `body` is copied. Call this
+ * exactly once per exchange, even if the client has left or the server has stopped. It may be
+ * called after the handler has returned, from anywhere on the loop's thread. */
 void sw_exchange_answer(struct sw_exchange *x, int status, const char *type, struct sw_str body);
-/* Answers what is open with 503 and closes. Exchanges still kept stay valid for their one
- * sw_exchange_answer(). Never from inside a handler. */
+/* Answers open requests with 503, closes all sockets and frees the server, which may be NULL.
+ * Exchanges that handlers still hold stay valid for their sw_exchange_answer(). Never call this
+ * from a handler. */
 void sw_httpd_stop(struct sw_httpd *h);
 
 #endif

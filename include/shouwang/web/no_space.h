@@ -1,4 +1,4 @@
-/* no_space.h - what the HTTP servers answer while the disk is full. Layer: web. */
+/* no_space.h - the responses of the HTTP servers while the disk is full. Layer: web. */
 #ifndef SHOUWANG_WEB_NO_SPACE_H
 #define SHOUWANG_WEB_NO_SPACE_H
 
@@ -6,11 +6,11 @@
 
 struct sw_httpd;
 
-/* For cadres. Text messages cannot be stored either, so it does not suggest one. */
+/* The message for cadres. It suggests a phone call, because SMS replies cannot be stored either. */
 #define SW_NO_SPACE_SAYS "县里的服务器存不进数据（多半是磁盘满了），请过一会儿再试；急事请打电话。"
 
-/* Makes a server answer every request with 503 and the reason, for people if `for_pages`. For the
- * time before the database can be opened. */
+/* Makes a server answer requests with 503 and the reason, until the database can be opened. With
+ * `for_pages`, the response is a Chinese page for cadres. Without it, /-/healthy still gets 200. */
 void sw_no_space_install(struct sw_httpd *h, bool for_pages);
 
 #endif
