@@ -1,6 +1,9 @@
-/* take.c - an event or a change of the registry is taken: into a history, then whom it concerns is
- * judged. What concerns many households (an event over an area) only marks them due; ticks then
- * judge a bounded number each, so that no single input takes long. */
+/* apply.c - applies a CloudEvent: a department's event, a change of the register, or a command.
+ *
+ * An event is added to a history, and the subjects that it affects are then evaluated. An area
+ * event can affect many households, so it only makes them due. Ticks then evaluate a bounded number
+ * each, and no single input takes long. The table `handlers` at the end lists the event types that
+ * the engine handles itself. */
 #include "engine/pipeline.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
@@ -8,10 +11,10 @@
 #include <shouwang/engine/erase.h>
 #include <shouwang/model/rights.h>
 
-/* A household with a history no longer than this is cheap to evaluate and is never deferred. So
- * what is decided about an ordinary household does not depend on how its events were split into
- * batches. */
-enum { SHORT_HISTORY = 512 /* bytes: about 25 bills */ };
+/* A household whose history has at most this many bytes (about 25 bills) is cheap to evaluate and
+ * is never deferred. The decisions about an ordinary household therefore do not depend on how its
+ * events were split into batches. */
+enum { SHORT_HISTORY = 512 };
 
 /* Gives every newly registered household and area its evaluation state. */
 static void grow_subjects(struct sw_engine *e)
@@ -19,7 +22,8 @@ static void grow_subjects(struct sw_engine *e)
     sw_subjects_grow(e, e->registry.household_id.count, e->registry.area_code.count);
 }
 
-/* The identity number of the person a change is about, before it; SW_NONE: none. */
+/* Returns the identity number that the person of a "registry.person" event has before the change,
+ * or SW_NONE. */
 static uint32_t idno_of(const struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_str id = env->subject;
@@ -41,7 +45,8 @@ static bool is_empty(const struct sw_rule_set *s)
     return any == 0;
 }
 
-/* The registry took back an event of a household: rules about the places around it read it, too. */
+/* Evaluates the areas around a household after a register event has retracted one of its events, if
+ * area rules read that stream. */
 static void judge_around_taken(struct sw_engine *e, const struct sw_changed *c)
 {
     const struct sw_household *h = &e->registry.household[c->household];
@@ -99,7 +104,8 @@ static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envel
     return SW_VERDICT_ACCEPTED;
 }
 
-/* Whoever is tested with a rule is made up by the test: nobody comes later. */
+/* Checks whether an event with an unknown subject may wait for its registration. In a rule test it
+ * may not, because no registration will follow. */
 static bool may_wait(const struct sw_engine *e, const struct sw_event *ev)
 {
     return ev->missing.n > 0 && !e->rules->schema->refuse_unknown && !e->registry.lenient;
@@ -187,8 +193,8 @@ enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in
     return SW_VERDICT_ACCEPTED;
 }
 
-/* Whom an event over an area concerns is judged by the ticks that come next, before anything else.
- */
+/* Remembers an area event for the ticks that evaluate the affected households. Those ticks come
+ * before any other input. */
 static void spread(struct sw_engine *e)
 {
     e->pipeline->spread = sw_engine_due(e) <= e->today ? e->ctx.event_day : SW_DAY_NEVER;
@@ -208,14 +214,16 @@ static void follow_area_event(struct sw_engine *e, const struct sw_envelope *env
     spread(e);
 }
 
-/* Nobody could tell it from a repeat of what was forgotten. */
+/* Checks whether the event is older than its stream's retention period. It could then be a repeat
+ * of an event that has been purged. */
 static bool is_too_old(const struct sw_engine *e, const struct sw_event *ev)
 {
     return ev->stream->keep > 0 && !e->ctx.replaying && !e->registry.lenient &&
            ev->day <= sw_kept_since(e->today, ev->stream->keep);
 }
 
-/* A clinic's bills are no sign that the insurer is there, and no rows of its batch. */
+/* Credits the event to the feed that sent it. A clinic's bills, for example, do not show that the
+ * insurer's feed is alive, and are not rows of its batch. */
 static void credit_feed(struct sw_engine *e, const struct sw_envelope *env,
                         const struct sw_event *ev)
 {
@@ -248,7 +256,7 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     if (!ev.is_area)
-        __builtin_prefetch(sw_subject_of(e, ev.subject)); /* judging comes next */
+        __builtin_prefetch(sw_subject_of(e, ev.subject)); /* the evaluation needs it next */
     history = ev.is_area ? &r->area[ev.subject].history : &r->household[ev.subject].history;
     ev.is_row = sw_str_starts(env->source, SW_STR(SW_TABLE_SOURCE));
     switch (sw_history_add(history, &ev)) {
@@ -287,8 +295,8 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
     return SW_VERDICT_ACCEPTED;
 }
 
-/* "feed.heartbeat" about feed/NAME: nothing happened there, and that is known. Of the time that a
- * restore lost: nothing more. */
+/* Applies "feed.heartbeat" about feed/NAME, which reports that the feed has had no events. A
+ * heartbeat dated in the period that a restore lost reports that there is no data to resend. */
 static enum sw_verdict apply_heartbeat(struct sw_engine *e, const struct sw_envelope *env)
 {
     uint32_t feed = sw_feed_find(e->rules->schema, env, e->ctx.err);
@@ -307,7 +315,7 @@ static enum sw_verdict apply_heartbeat(struct sw_engine *e, const struct sw_enve
     return SW_VERDICT_ACCEPTED;
 }
 
-/* "feed.batch.closed": these were all its rows. */
+/* Applies "feed.batch.closed", which declares that all rows of a batch have been sent. */
 static enum sw_verdict apply_batch(struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_batch_told told;
@@ -327,7 +335,8 @@ static enum sw_verdict apply_batch(struct sw_engine *e, const struct sw_envelope
     return SW_VERDICT_ACCEPTED;
 }
 
-/* Of what people did about a case, storm or silence, that they did. */
+/* Records the id of a command, so that a repeat is recognised. Returns SW_VERDICT_DUPLICATE if the
+ * id was known. */
 static enum sw_verdict record_id(struct sw_engine *e, const struct sw_envelope *env)
 {
     return sw_history_note(&e->registry.keys, sw_event_key(&e->registry, env->source, env->id),
@@ -336,7 +345,7 @@ static enum sw_verdict record_id(struct sw_engine *e, const struct sw_envelope *
                : SW_VERDICT_DUPLICATE;
 }
 
-/* It becomes a row, and the engine remembers nothing of it. */
+/* Turns a "page.*" event into an audit record. The engine's state does not change. */
 static enum sw_verdict apply_trace(struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_str by = sw_json_text(env->data, "by");
@@ -360,8 +369,8 @@ static enum sw_verdict apply_trace(struct sw_engine *e, const struct sw_envelope
     return SW_VERDICT_ACCEPTED;
 }
 
-/* Who was erased is called otherwise in the log, and is not named again at the door; *verdict: of
- * an input that is done with. */
+/* Handles erasure requests and events about erased subjects. Returns true, and sets *verdict, if
+ * the input needs no further handling. */
 static bool follow_erased(struct sw_engine *e, const struct sw_envelope *env,
                           enum sw_verdict *verdict)
 {
@@ -374,7 +383,7 @@ static bool follow_erased(struct sw_engine *e, const struct sw_envelope *env,
         return erases;
     }
     if (erases && !sw_came_before(e, &e->registry.keys, env, verdict))
-        *verdict = SW_VERDICT_ERASES; /* the log has it when it is done */
+        *verdict = SW_VERDICT_ERASES; /* the store logs the request once it is carried out */
     if (erases || !sw_is_about_erased(e, env))
         return erases;
     *verdict = sw_refuse(e, SW_REFUSED_ERASED,
@@ -463,7 +472,7 @@ enum sw_verdict sw_text_apply(struct sw_engine *e, const struct sw_input *in)
     enum sw_verdict verdict;
 
     if (e->ctx.replaying && in->body.n == 0)
-        return SW_VERDICT_ACCEPTED; /* what it said was erased */
+        return SW_VERDICT_ACCEPTED; /* the event's content was erased */
     e->ctx.why = sw_envelope_read(&e->arena, in->body, &env, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;

@@ -1,4 +1,5 @@
-/* engine.c - the fold: one input in, effects out; and the log read again for its facts alone. */
+/* engine.c - creates and frees the engine, applies or replays one input, and answers simple
+ * queries. */
 #include "engine/pipeline.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
@@ -62,7 +63,8 @@ static enum sw_verdict (*const apply[SW_INPUTS])(struct sw_engine *e, const stru
     [SW_IN_BATCH] = sw_deferral_apply,
 };
 
-/* All but what tells time and rules needs a day. */
+/* Checks that the kind of input is valid. Events, replies and delivery reports also need a first
+ * tick to have set the day. */
 static bool is_known(const struct sw_engine *e, const struct sw_input *in)
 {
     return in->kind > 0 && in->kind < SW_INPUTS &&
@@ -98,11 +100,11 @@ enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
     return verdict;
 }
 
-/* Facts and judging share most of their way: an event that waited for a household is a fact of it
- * as soon as that is registered, a list that is whole takes rows away. So learning is applying with
- * `learns` set, at which the few places return that judge, mark due, ask or tell; without hits,
- * cases and notices nothing else finds anything to do. What people did about cases, and what became
- * of messages, is evidence: only that it came is kept, so that a repeat is one. */
+/* Facts and decisions share most of their code path: a pending event becomes a fact when its
+ * household is registered, and a full list removes rows. Replay therefore runs the normal handlers
+ * with `replaying` set. The few functions that evaluate, schedule or notify then return early, and
+ * without hits, cases and notices the others have no work. Of commands and replies only the id is
+ * recorded, so that a repeat is still recognised. */
 bool sw_engine_learn(struct sw_engine *e, const struct sw_input *in)
 {
     struct sw_effects none = {0};
@@ -125,7 +127,7 @@ bool sw_engine_learn(struct sw_engine *e, const struct sw_input *in)
     return good;
 }
 
-/* ---- what is asked of it ------------------------------------------------------------------- */
+/* ---- queries -------------------------------------------------------------------------------- */
 
 sw_time sw_engine_now(const struct sw_engine *e)
 {

@@ -1,8 +1,9 @@
-/* erase.c - what is left of a text when somebody is forgotten: erase.h.
+/* erase.c - computes the remainder of each stored text when a household or person is erased. See
+ * <shouwang/engine/erase.h>.
  *
- * What is about them is reduced to its kind, what only names them (the household that split from
- * theirs) calls them otherwise. Ids are compared where ids stand; in free words they are looked for
- * as words. */
+ * An event about the erased subject is reduced to its type. An event that only mentions the
+ * subject, such as the split of another household from it, gets the placeholder id. In structured
+ * fields ids are compared exactly; in free text they are searched for as whole words. */
 #include "engine/pipeline.h"
 #include <ctype.h>
 #include <shouwang/base/i18n.h>
@@ -14,24 +15,24 @@
 
 enum { LONG_ID = 6, NAME_MAX = 24, TAIL_DIGITS = 4, NAME_CHARACTERS = 16 };
 
-/* One of the ways in which they are named. */
+/* One identifier of the erased subject, such as ("person", "P1"). */
 struct called {
     struct sw_str kind, id;
 };
 
 struct sw_erasure {
     const struct sw_engine *e;
-    struct sw_arena arena;      /* as long as it is there */
-    struct sw_arena text;       /* the one in hand */
-    uint32_t household, person; /* person SW_NONE: all of it */
+    struct sw_arena arena;      /* lives as long as the erasure */
+    struct sw_arena text;       /* reset for each input that is rewritten */
+    uint32_t household, person; /* `person` is SW_NONE if the whole household is erased */
     SW_ROWS(struct called) called;
-    SW_ROWS(uint64_t) told; /* what the county decided to be about them */
-    char name[NAME_MAX];    /* "~412" */
+    SW_ROWS(uint64_t) told; /* identity hashes that the county has matched to the subject */
+    char name[NAME_MAX];    /* the placeholder id, such as "~412" */
     int64_t seq;
     struct sw_str body;
     struct sw_str households; /* see sw_erasure_households() */
     SW_ROWS(uint32_t) persons;
-    /* How texts call a household that is erased as a whole; empty otherwise. */
+    /* The forms in which texts name a household that is erased as a whole; otherwise empty. */
     struct sw_str head;   /* "刘大山" */
     struct sw_str masked; /* "石桥村刘*" */
     struct sw_str code;   /* "户号0102" */
@@ -39,7 +40,7 @@ struct sw_erasure {
     void *token_ctx;
 };
 
-/* ---- who ---------------------------------------------------------------------------------- */
+/* ---- the subject's identifiers -------------------------------------------------------------- */
 
 static void call(struct sw_erasure *x, struct sw_str kind, struct sw_str id)
 {
@@ -55,7 +56,8 @@ static bool is_called(const struct sw_erasure *x, struct sw_str kind, struct sw_
     return false;
 }
 
-/* A number that others are registered with, too, is not only theirs. */
+/* Adds a person's identifiers. An identity number that other persons are registered with too is not
+ * erased. */
 static void call_person(struct sw_erasure *x, uint32_t person)
 {
     const struct sw_registry *r = &x->e->registry;
@@ -73,7 +75,8 @@ static void call_person(struct sw_erasure *x, uint32_t person)
     }
 }
 
-/* Lists the household and those merged into it. Their ids are erased only if all of it is. */
+/* Lists the household and those merged into it. Their ids are erased only if the whole household
+ * is. */
 static void list_households(struct sw_erasure *x)
 {
     const struct sw_registry *r = &x->e->registry;
@@ -116,7 +119,7 @@ static void describe_household(struct sw_erasure *x)
     x->code = sw_arena_printf(&x->arena, "户号%.*s", SW_STR_ARG(sw_utf8_suffix(id, TAIL_DIGITS)));
 }
 
-/* ---- the order ---------------------------------------------------------------------------- */
+/* ---- the request ---------------------------------------------------------------------------- */
 
 static void put_hash(struct sw_jw *w, uint64_t key)
 {
@@ -126,8 +129,8 @@ static void put_hash(struct sw_jw *w, uint64_t key)
     sw_jw_cstr(w, letters);
 }
 
-/* The order without whom it is about: with hashes of what they were called. `key`: of one who is
- * not registered, 0. */
+/* Builds the request as it is logged, with hashes in place of the subject's identifiers. `key` is
+ * the hash of an unregistered subject, or 0. */
 static void put_body(struct sw_erasure *x, const struct sw_envelope *env, sw_time at, uint64_t key)
 {
     struct sw_buf out = {0};
@@ -174,7 +177,8 @@ void sw_erasure_free(struct sw_erasure *x)
     free(x);
 }
 
-/* False: nobody is registered so. */
+/* Resolves household/ID or person/ID and collects its identifiers. Returns false if the subject is
+ * not registered. */
 static bool find(struct sw_erasure *x, struct sw_str subject)
 {
     const struct sw_registry *r = &x->e->registry;
@@ -200,7 +204,7 @@ static bool find(struct sw_erasure *x, struct sw_str subject)
     return true;
 }
 
-/* The name of who heads the household, as the registry told it. */
+/* Returns the registered name of the household's head, or an empty string. */
 static struct sw_str head_of(const struct sw_erasure *x, struct sw_value value[SW_FIELDS_MAX])
 {
     const struct sw_engine *e = x->e;
@@ -264,7 +268,8 @@ struct sw_erasure *sw_erasure_new(const struct sw_engine *e, const struct sw_inp
     return NULL;
 }
 
-/* "household/H1" of a hash; empty: nobody is registered so. */
+/* Returns the subject, such as "household/H1", whose id has this hash, or an empty string if none
+ * is registered. */
 static struct sw_str subject_of(struct sw_erasure *x, uint64_t key)
 {
     const struct sw_registry *r = &x->e->registry;
@@ -360,7 +365,8 @@ struct sw_str sw_erasure_mark(const struct sw_erasure *x)
 
 /* ---- inputs ------------------------------------------------------------------------------- */
 
-/* The county decided that it is about them, whatever they are called in it. */
+/* Checks whether the county has matched the event's person to the erased subject, although the
+ * event identifies the person differently. */
 static bool is_decided(const struct sw_erasure *x, const struct sw_envelope *env,
                        struct sw_str kind, struct sw_str id)
 {
@@ -395,7 +401,8 @@ static bool is_head(const struct sw_erasure *x, const struct sw_envelope *env, s
     return shown.n == 0 || sw_str_eq(sw_utf8_prefix(shown, 1), sw_utf8_prefix(name, 1));
 }
 
-/* Who is named in an event's data. */
+/* Classifies an event by one member of its data: whether that member makes it an event about the
+ * erased subject, only mentions the subject, or neither. */
 static enum whose about_member(const struct sw_erasure *x, const struct sw_envelope *env,
                                const struct sw_json *m)
 {
@@ -429,8 +436,9 @@ static enum whose about(const struct sw_erasure *x, const struct sw_envelope *en
     return is;
 }
 
-/* That it came is what its department's batches and lists are counted by. Of a whole list it must
- * be known which. */
+/* Writes the remainder of an event about the erased subject: its type and source, because a
+ * department's batches are counted by them. A row of a full list also keeps its times, which
+ * identify the list. */
 static void put_left(struct sw_erasure *x, const struct sw_envelope *env, int64_t seq,
                      struct sw_buf *out)
 {
@@ -454,7 +462,8 @@ static void put_left(struct sw_erasure *x, const struct sw_envelope *env, int64_
     sw_jw_end(&w);
 }
 
-/* The same value, in which they are called otherwise; without what somebody wrote in own words. */
+/* Copies a JSON value, with the placeholder for the household's id, without the erased head's name,
+ * and without free text. */
 static void put_renamed(const struct sw_erasure *x, const struct sw_envelope *env,
                         const struct sw_json *v, struct sw_jw *w)
 {
@@ -482,7 +491,8 @@ static void put_renamed(const struct sw_erasure *x, const struct sw_envelope *en
     }
 }
 
-/* Most inputs name none of them, which is seen without reading them. */
+/* Checks cheaply whether the input can concern the subject. Most inputs contain none of its ids,
+ * and need not be parsed. */
 static bool may_be_theirs(const struct sw_erasure *x, struct sw_str body, bool told)
 {
     if (told || x->told.n > 0 || x->person != SW_NONE)
@@ -499,7 +509,8 @@ static bool contains(struct sw_str text, struct sw_str part)
     return part.n > 0 && text.n > 0 && memmem(text.p, text.n, part.p, part.n) != NULL;
 }
 
-/* Checks whether the text begins with the person's name, of which only the token is registered. */
+/* Checks whether the text begins with the person's name, of which the register has only the
+ * pseudonym. */
 static bool begins_with_name(struct sw_erasure *x, const struct sw_person *p, struct sw_str text)
 {
     for (size_t length = 2; length <= NAME_CHARACTERS; length++) {
@@ -526,8 +537,8 @@ static bool names_person(struct sw_erasure *x, const struct sw_person *p, struct
     return false;
 }
 
-/* Checks whether the text of a reply has one of their names or ids. A text that is nothing but a
- * short id is taken for an answer digit or a case number. */
+/* Checks whether the text of a reply contains a name or id of the erased subject. A text that
+ * consists only of a short id is taken for an answer digit or a case number. */
 static bool reply_names_them(struct sw_erasure *x, struct sw_str text)
 {
     for (uint32_t i = 0; i < x->persons.n; i++) {
@@ -569,7 +580,8 @@ bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool told
 
 /* ---- other texts -------------------------------------------------------------------------- */
 
-/* An id of a few letters may be any word: it must stand alone, or behind its kind. */
+/* Checks whether the `n` bytes at `at` are a whole word. A short id could be any word, so it must
+ * also be a whole JSON string or follow a slash. */
 static bool is_word_at(struct sw_str text, size_t at, size_t n)
 {
     unsigned char before = at == 0 ? '/' : (unsigned char)text.p[at - 1];
@@ -594,7 +606,8 @@ bool sw_erasure_names(const struct sw_erasure *x, struct sw_str text)
             at++;
         }
     }
-    return contains(text, x->code) && contains(text, x->masked); /* the offer of a lead */
+    /* a message about a lead names it so */
+    return contains(text, x->code) && contains(text, x->masked);
 }
 
 static void put_rest(const struct sw_json *v, struct sw_jw *w)

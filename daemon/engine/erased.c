@@ -1,13 +1,16 @@
-/* erased.c - who was erased stays so: at the door, where they are not named again, and in the log,
- * where they are called otherwise. Whoever is registered anew later is somebody new: what is told
- * of the time before is not taken, so nothing of it comes back. */
+/* erased.c - keeps erased households and persons erased. New events that name them are refused, and
+ * the placeholders that replace them in the log are registered during replay.
+ *
+ * A subject that is registered again later counts as a new one. Events dated before the erasure are
+ * still refused, so that none of the erased data comes back. */
 #include "engine/pipeline.h"
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/engine/erase.h>
 
 enum { ID_MAX = 256 };
 
-/* Told of the time before, or while nobody is registered so. */
+/* Checks whether this id was erased, and the event dates from before that or the id is not
+ * registered again. `registers` means that the event itself registers the id. */
 static bool is_of_erased(const struct sw_engine *e, const struct sw_envelope *env,
                          struct sw_str kind, struct sw_str id, bool registers)
 {

@@ -1,8 +1,8 @@
-/* settle.c - the last stair of an input: people are told of what it did to cases, and each case
- * that changed is written, once.
+/* flush.c - the last stage of an input: sends the notices that its changes to cases call for, and
+ * writes each changed case once.
  *
- * Within a tick time passes: that is done before it goes on, too. What other systems are told of a
- * case is the last word of an input. */
+ * Time passes within a tick, so a tick also flushes before each advance. Cases are published to
+ * other systems only at the very end of an input. */
 #include "engine/pipeline.h"
 
 bool sw_settle_cases(struct sw_engine *e)
@@ -13,7 +13,7 @@ bool sw_settle_cases(struct sw_engine *e)
         sw_tell_all(e);
         all = sw_notices_flush(e);
     } while (sw_notice_request_at(e, 0) != NULL &&
-             all); /* what ended with a notice has something to say itself */
+             all); /* sending can end a case, which adds requests */
     sw_tell_all(e);
     sw_cases_write(e);
     return all;

@@ -5,10 +5,10 @@
 #include "engine/feeds/feeds.h"
 #include "engine/replies/replies.h"
 
-/* Events of one household that are recorded, but not evaluated yet; take.c. */
+/* The events of one household that are recorded but not yet evaluated. See apply.c. */
 struct sw_unevaluated {
     uint32_t household;
-    sw_day happened; /* of the last one, as in struct sw_engine */
+    sw_day happened; /* this and `is_statement` are of the last event; see struct sw_context */
     bool is_statement;
     bool all_rules; /* registered facts were retracted, which concerns every rule */
     enum sw_gone gone;
@@ -29,27 +29,33 @@ struct sw_pipeline {
     uint32_t evaluated;                      /* the result of sw_engine_evaluated() */
 };
 
-/* ---- take.c --------------------------------------------------------------------------------- */
+/* ---- apply.c -------------------------------------------------------------------------------- */
 
+/* Applies an SW_IN_EVENT input: parses the CloudEvent and calls the handler for its type. */
 enum sw_verdict sw_text_apply(struct sw_engine *e, const struct sw_input *in);
-enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in); /* SW_IN_BATCH */
+/* Applies an SW_IN_BATCH input: defers a household, or evaluates the deferred ones. */
+enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in);
 
 /* ---- ticks.c -------------------------------------------------------------------------------- */
 
-/* After each input: what is on top of the queue holds. */
+/* Drops stale entries from the front of the timer queue. Called after each input, so that
+ * sw_engine_next() sees a valid timer. */
 void sw_wakes_settle(struct sw_engine *e);
-/* An input came: when that is. */
+/* Stores the number and arrival time of a new input, and advances the engine's time if the input's
+ * kind allows that. */
 void sw_time_comes(struct sw_engine *e, const struct sw_input *in);
-/* It was accepted, and is in the log. */
+/* Remembers the fingerprint of an accepted input, for sw_engine_ends_with(). */
 void sw_note_last(struct sw_engine *e, const struct sw_input *in);
+/* Applies an SW_IN_TICK input. Rejects a malformed tick and one for a past day. */
 enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in);
-/* SW_IN_HISTORY and SW_IN_OUTAGE. */
+/* Applies an SW_IN_HISTORY or SW_IN_OUTAGE input, which begins or ends backfill or an outage. */
 enum sw_verdict sw_bound_apply(struct sw_engine *e, const struct sw_input *in);
 
-/* ---- settle.c ------------------------------------------------------------------------------- */
+/* ---- flush.c -------------------------------------------------------------------------------- */
 
-/* Before time goes on, and when the input ends: who is to know is told, rows are written. False:
- * that is too much for one input; the next tick goes on. */
+/* Turns the queued notice requests into messages, and writes the rows of changed cases. Called
+ * before time advances within a tick, and when an input ends. Returns false if there were too many
+ * messages for one input; the next tick then continues. */
 bool sw_settle_cases(struct sw_engine *e);
 
 /* ---- rows.c --------------------------------------------------------------------------------- */
@@ -57,30 +63,41 @@ bool sw_settle_cases(struct sw_engine *e);
 /* Copies the scalar state of all modules from the county row if `is_load`, and else into the row.
  */
 void sw_county_row_copy(struct sw_engine *e, struct sw_county_row *row, bool is_load);
+/* Writes all dirty rows, and the county row if it has changed. Called when an input ends. */
 void sw_keep_end(struct sw_engine *e);
-/* Rows of what was touched so far: before what tells them from others changes. */
+/* Writes the rows that are dirty so far. Call it before the meaning of their keys changes. */
 void sw_keep_now(struct sw_engine *e);
 
 /* ---- reload.c ------------------------------------------------------------------------------- */
 
+/* Applies an SW_IN_RULES input. Rejects it unless sw_engine_set_rules() has set the ruleset with
+ * that digest. */
 enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in);
 
-/* ---- erase.c -------------------------------------------------------------------------------- */
+/* ---- erased.c ------------------------------------------------------------------------------- */
 
-/* About somebody who was erased: told of the time before, or while nobody is registered so. */
+/* Checks whether an event must be refused because it names an erased household or person: it dates
+ * from before the erasure, or the id has not been registered again. */
 bool sw_is_about_erased(const struct sw_engine *e, const struct sw_envelope *env);
-/* Of an event of the log: who is called "~412" in it is there; whom it erased. */
+/* Prepares the replay of an event: registers a placeholder for each erased id such as "~412" that
+ * it names. If the event is an erasure, records the erased hashes. */
 void sw_erased_learn(struct sw_engine *e, const struct sw_envelope *env);
 
-/* ---- program.c ------------------------------------------------------------------------------ */
+/* ---- upgrade.c ------------------------------------------------------------------------------ */
 
+/* Records this program as the one that runs a new engine. */
 void sw_program_begin(struct sw_engine *e);
-/* Everybody is still to be judged anew, and can be: by the next tick. */
+/* Checks whether the re-evaluation after an upgrade is pending, and the next tick can begin it. */
 bool sw_program_waits(const struct sw_engine *e);
+/* Begins the re-evaluation after an upgrade, by making every subject due today. */
 void sw_program_judges(struct sw_engine *e);
-/* Until then nobody is due. */
+/* Cancels all due days if the re-evaluation after an upgrade is pending, so that no subject is
+ * evaluated for the days on which the machine was off. */
 void sw_program_rests(struct sw_engine *e);
+/* Applies an SW_IN_PROGRAM input. Schedules a re-evaluation if the program's fingerprint has
+ * changed. */
 enum sw_verdict sw_program_apply(struct sw_engine *e, const struct sw_input *in);
+/* Applies an SW_IN_RESTORED input, which records a restore or releases the messages held since. */
 enum sw_verdict sw_restored_apply(struct sw_engine *e, const struct sw_input *in);
 
 #endif

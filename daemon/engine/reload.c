@@ -1,12 +1,12 @@
-/* reload.c - a new set of rules: everything that names a rule, level, state or role follows by
- * name; then everybody is due. */
+/* reload.c - activates a new ruleset. All state that refers to a rule, level, workflow state or
+ * role is converted by name, and every subject then becomes due. */
 #include "engine/pipeline.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* Hits follow their rule by name, now[its number before]; those of rules that are gone are
- * dropped. */
+/* Renumbers a subject's hits, and drops those of deleted rules. `now` maps each old rule's index to
+ * the new one, or to SW_NONE. */
 static void carry_hits(struct sw_engine *e, const struct sw_ruleset *old, const uint32_t *now,
                        uint32_t subject)
 {
@@ -87,7 +87,7 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
     sw_people_carry(e, old);
     sw_owners_mark_changed(e);
     sw_expiries_plan(e);
-    sw_feeds_pass_day(e); /* other periods: other troubles */
+    sw_feeds_pass_day(e); /* changed periods can make a feed late or healthy */
     sw_feeds_tell(e);
     sw_ruleset_free(old);
     return SW_VERDICT_ACCEPTED;

@@ -1,13 +1,13 @@
-/* rows.c - what was decided, kept and read back: after each input the rows of what it changed, at a
- * start all of them. Each room has the tables of what it owns; the county's own row is here.
+/* rows.c - writes the persisted rows that an input has changed, and loads all rows at a start. Each
+ * module declares its own tables; this file lists them and declares the county row.
  *
- * Everything else the engine knows follows from facts, or from these rows: which cases are open,
- * how many households are on a level, what is to happen when. */
+ * All other state is derived from the facts or from these rows: the list of open cases, the number
+ * of households on each level, and the schedule. */
 #include "engine/pipeline.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* ---- the county --------------------------------------------------------------------------- */
+/* ---- the county row ------------------------------------------------------------------------- */
 
 #define COUNTY(name, m, is_) COLUMN(name, struct sw_county_row, m, is_)
 static const struct sw_member county_columns[] = {
@@ -93,7 +93,8 @@ static const struct sw_table *const tables[KEPT_TABLES] = {
     [KEPT_VISITS] = &sw_visit_count_table,
 };
 
-/* Equal rows, equal prints; what says only what came before what is left out. */
+/* Returns a hash of the row. Columns that only record ordering, or that the store writes itself,
+ * are skipped. */
 static uint64_t print_of(const struct sw_kept_row *row)
 {
     struct sw_hash_key key = {row->table, row->n};
@@ -122,7 +123,7 @@ static void keep_county(struct sw_engine *e, uint64_t which)
         sw_put_row(e, &county_table, &row, which, false);
 }
 
-/* ---- an input ----------------------------------------------------------------------------- */
+/* ---- the rows of one input ------------------------------------------------------------------ */
 
 void sw_keep_now(struct sw_engine *e)
 {
@@ -135,7 +136,7 @@ void sw_keep_end(struct sw_engine *e)
     keep_county(e, 1);
 }
 
-/* ---- everything --------------------------------------------------------------------------- */
+/* ---- all rows ------------------------------------------------------------------------------- */
 
 static void write_all(struct sw_engine *e)
 {
@@ -167,7 +168,7 @@ uint64_t sw_engine_digest(const struct sw_engine *e)
 
     sw_engine_keep_all(e, &fx);
     for (size_t i = 0; i < fx.kept.n; i++)
-        digest += fx.kept.at[i].gone ? 0 : print_of(&fx.kept.at[i]); /* in any order */
+        digest += fx.kept.at[i].gone ? 0 : print_of(&fx.kept.at[i]); /* a sum ignores order */
     sw_effects_free(&fx);
     return digest;
 }
@@ -199,7 +200,7 @@ size_t sw_kept_shape(size_t table, struct sw_kept_shape *out)
     return out->n = t->n;
 }
 
-/* ---- read back ---------------------------------------------------------------------------- */
+/* ---- loading -------------------------------------------------------------------------------- */
 
 void sw_engine_forget(struct sw_engine *e)
 {
@@ -221,7 +222,7 @@ bool sw_engine_recall(struct sw_engine *e, size_t table, const struct sw_cell *c
     bool good;
 
     if (is_before && sw_shadow_engine(e) == NULL)
-        return true; /* nobody reads those rules any more */
+        return true; /* the shadow ruleset was not loaded, so its rows are skipped */
     e = is_before ? sw_shadow_engine(e) : e;
     if (t->kept == KEPT_COUNTY) /* a text column that is NULL keeps its present value */
         sw_county_row_copy(e, object, false);
@@ -232,8 +233,8 @@ bool sw_engine_recall(struct sw_engine *e, size_t table, const struct sw_cell *c
     return good;
 }
 
-/* Households are looked at today, since nobody remembers when they are to be: that changes nothing.
- */
+/* Rebuilds the level counts and due days. The due days of households are not persisted, so all of
+ * them are evaluated today, which changes no decision. */
 static void look_at_all(struct sw_engine *e)
 {
     sw_levels_recount(e);
@@ -241,7 +242,8 @@ static void look_at_all(struct sw_engine *e)
     for (uint32_t a = 0; a < sw_area_count(e); a++) {
         sw_day due = sw_subject_of(e, AREA_BIT | a)->due;
 
-        sw_subject_of(e, AREA_BIT | a)->due = SW_DAY_NEVER; /* it has no entry in the queue yet */
+        /* Clear the day first, or sw_set_due() would not queue it. */
+        sw_subject_of(e, AREA_BIT | a)->due = SW_DAY_NEVER;
         sw_set_due(e, AREA_BIT | a, due);
     }
 }

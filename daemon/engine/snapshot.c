@@ -1,10 +1,10 @@
-/* snapshot.c - the engine's state as bytes and back.
+/* snapshot.c - saves the engine's state as bytes and loads it again, and computes the digest of its
+ * facts.
  *
- * One walk over the state serves both directions, so that what is written and what is read cannot
- * drift apart. Arrays go out as they lie in memory; the pointers in them are made
- * anew from what follows. A snapshot is tied to this machine's byte order, to the ruleset and to
- * the program (another one may read the same facts otherwise), and is thrown away when any of them
- * differs. The store guards the bytes with a checksum. */
+ * Each module walks its own state (state/walk.h). Arrays are copied as they lie in memory, so a
+ * snapshot is tied to this machine's byte order. It is also tied to the ruleset and to the program,
+ * since another version may read the same facts differently. It is discarded if any of these
+ * differs. The store protects the bytes with a checksum. */
 #include "engine/pipeline.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -69,10 +69,11 @@ static void walk_engine(struct sw_walk *w, struct sw_engine *e)
     sw_evaluator_walk(w, e);
 }
 
-/* Program, rules, and how the structs are laid out: a snapshot is for the same of all. */
+/* Writes the header that identifies the program, the ruleset and the layout of the structs. A
+ * snapshot is loaded only if all three match. */
 static void put_maker(const struct sw_ruleset *rules, char out[MADE_BY_MAX])
 {
-    uint32_t layout = 0; /* another compiler may have another */
+    uint32_t layout = 0; /* differs if a compiler pads the structs differently */
     const size_t sizes[] = {
         sizeof(struct sw_household),  sizeof(struct sw_area),      sizeof(struct sw_assignment),
         sizeof(struct sw_subject),    sizeof(struct sw_case),      sizeof(struct sw_hit),
@@ -95,7 +96,7 @@ bool sw_engine_save(const struct sw_engine *e, int64_t seq,
 {
     struct sw_walk w = {.put = put, .ctx = ctx, .good = true};
     char made_by[MADE_BY_MAX];
-    struct sw_engine copy = *e; /* the walk writes back what it read: into the copy */
+    struct sw_engine copy = *e; /* the walk needs a non-const engine */
 
     put_maker(e->rules, made_by);
     WALK_FIELD(&w, made_by);
@@ -128,16 +129,14 @@ struct sw_engine *sw_engine_load(struct sw_hash_key key, struct sw_ruleset *rule
         return e;
     }
     sw_fail(err, SW_EBAD, _("the snapshot is damaged"));
-    e->rules = NULL; /* stays the caller's */
+    e->rules = NULL; /* the caller keeps its reference */
     sw_engine_free(e);
     return NULL;
 }
 
-/* ---- equal states, equal digests ---------------------------------------------------------- */
+/* ---- the digest of facts -------------------------------------------------------------------- */
 
-/* ---- facts -------------------------------------------------------------------------------- */
-
-/* Who has which number. */
+/* Hashes the ids of the register in the order of their indexes. */
 static void fold_ids(uint64_t *digest, const struct sw_registry *r)
 {
     const struct sw_intern *tables[] = {&r->household_id,  &r->person_id, &r->area_code,

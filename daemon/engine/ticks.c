@@ -1,15 +1,15 @@
-/* ticks.c - what time brings by itself: days, subjects that are due on them, timers.
+/* ticks.c - the passing of time: new days, the subjects that are due on them, and timers.
  *
- * A tick says how far time has come: a day (its midnight) or an instant. Whatever is due up to then
- * happens in order and at its own time, which is what the state remembers; so neither how often the
- * clock ticked nor how long the machine was down can be seen in it. At one instant a new day comes
- * first, then the subjects due on it, then the timers. A tick does a bounded amount of work: the
- * rest is due again (sw_engine_next). */
+ * A tick states how far time has advanced, to a day's midnight or to an instant. All work that is
+ * due by then is done in order, each piece at its own time. The state therefore shows neither how
+ * often ticks came nor how long the machine was down. At one instant, a new day comes first, then
+ * the subjects due on it, and then the timers. A tick does a bounded amount of work, and
+ * sw_engine_next() asks for another tick for the rest. */
 #include "engine/pipeline.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 
-enum { AREA_WEIGHS = 25 /* households */ };
+enum { AREA_WEIGHS = 25 /* evaluating an area costs as much as this many households */ };
 
 /* ---- timers ------------------------------------------------------------------------------- */
 
@@ -18,10 +18,10 @@ static void fire_case(struct sw_engine *e, uint32_t index)
     sw_clock_fire(e, index, sw_is_withheld(e, index));
 }
 
-/* Owners of timers keep their instant themselves: an entry counts only while the owner still wants
- * to be woken then, so a timer is moved or stopped by changing the owner's mind. */
+/* The handlers for each kind of timer. A queue entry fires only if `wanted` still returns its
+ * instant, so a module moves or cancels a timer by changing the instant that it stores. */
 static const struct {
-    sw_time (*wanted)(const struct sw_engine *e, uint32_t index); /* SW_TIME_NEVER: not at all */
+    sw_time (*wanted)(const struct sw_engine *e, uint32_t index); /* SW_TIME_NEVER if none */
     void (*fire)(struct sw_engine *e, uint32_t index);
 } timers[SW_WAKES] = {
     [SW_WAKE_CASE] = {sw_clock_wanted, fire_case},
@@ -34,7 +34,7 @@ static const struct {
     [SW_WAKE_EXPIRY] = {sw_expiry_wanted, sw_expiry_fire},
 };
 
-/* The next timer that holds; entries before it that do not are forgotten. */
+/* Drops stale entries from the front of the queue, and returns the first valid timer or NULL. */
 static const struct sw_due *next_timer(struct sw_engine *e)
 {
     const struct sw_due *top;
@@ -50,8 +50,9 @@ void sw_wakes_settle(struct sw_engine *e)
     next_timer(e);
 }
 
-/* Time goes on. What was to be told before goes before, however far one tick goes; false: that is
- * too much for one tick. */
+/* Advances the engine's time to `when`, but not beyond the arrival of the input. Messages of the
+ * earlier time are sent first. Returns false, without advancing, if they were too many for one
+ * tick. */
 static bool reach(struct sw_engine *e, sw_time when)
 {
     if (when > e->ctx.received)
@@ -64,7 +65,8 @@ static bool reach(struct sw_engine *e, sw_time when)
     return true;
 }
 
-/* Fires the timers that are due before `end`, in order; false: that was too much for one tick. */
+/* Fires the timers that are due before `end`, in order. Returns false if another tick is needed to
+ * finish. */
 static bool fire_before(struct sw_engine *e, sw_time end)
 {
     const struct sw_due *top;
@@ -78,17 +80,17 @@ static bool fire_before(struct sw_engine *e, sw_time end)
             return false;
         top = next_timer(e);
         if (top == NULL || top->when != due.when || top->who != due.who)
-            continue; /* what was told brought another before it, or stopped it */
+            continue; /* sending messages has added an earlier timer or cancelled this one */
         sw_timer_pop(e);
-        n += due.who >> 32 != SW_WAKE_NOTICE; /* these only have their turn */
-        if (day > e->today)                   /* a day on which nothing else was due */
+        n += due.who >> 32 != SW_WAKE_NOTICE; /* these only queue a notice */
+        if (day > e->today)                   /* no tick was needed for the start of that day */
             e->today = day;
-        e->ctx.by_time = false; /* whoever else this tick looked at */
+        e->ctx.by_time = false; /* left over from an evaluation earlier in this tick */
         timers[due.who >> 32].fire(e, (uint32_t)due.who);
         sw_tell_all(e);
         sw_arena_reset(&e->arena);
         if (due.who >> 32 == SW_WAKE_EXPIRY && sw_engine_due(e) <= e->today)
-            return false; /* they are evaluated before time goes on */
+            return false; /* evaluate the affected subjects before time advances */
     }
     return true;
 }
@@ -107,7 +109,7 @@ static bool begin_day(struct sw_engine *e, sw_day day)
     if (sw_people_pass_day(e))
         sw_owners_mark_changed(e);
     sw_owners_pass_day(e);
-    sw_keep_now(e); /* rows of alerts are of their day */
+    sw_keep_now(e); /* the counts of alerts are keyed by the old day */
     sw_alerts_pass_day(e);
     sw_storm_review_plan(e);
     sw_feeds_pass_day(e);
@@ -118,8 +120,8 @@ static bool begin_day(struct sw_engine *e, sw_day day)
     return true;
 }
 
-/* False: so many are due today that it takes more ticks. Rules about a place look at all who live
- * there. */
+/* Evaluates the subjects that are due today, up to the limit of one tick. Returns false if some are
+ * left. */
 static bool judge_due(struct sw_engine *e)
 {
     uint32_t subject;
@@ -152,9 +154,8 @@ bool sw_engine_ends_with(const struct sw_engine *e, const struct sw_input *in)
     return e->pipeline->last_input == print_of(in);
 }
 
-/* In a tick time passes step by step. A word on a message comes whenever a gateway has one, perhaps
- * before the ticks for what was missed, and an outage begins before them: they must not bring time
- * nearer than the ticks do. */
+/* A tick advances time step by step by itself. A delivery report or the start of an outage can
+ * arrive before the ticks for missed time, and must not move the time past those ticks. */
 void sw_time_comes(struct sw_engine *e, const struct sw_input *in)
 {
     bool any_time = in->kind == SW_IN_FATE || in->kind >= SW_IN_OUTAGE;
@@ -180,7 +181,7 @@ static bool read_tick(const struct sw_engine *e, struct sw_str body, sw_day *day
     return e->today == SW_DAY_NEVER || *day >= e->today;
 }
 
-/* What of a tick is fact: the day and the time, and what a day brings to places and feeds. */
+/* Replays the facts of a tick: the day and time, recoded areas, and the state of feeds. */
 static enum sw_verdict learn_tick(struct sw_engine *e, sw_day day, sw_time when)
 {
     uint32_t area;
@@ -226,7 +227,7 @@ enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in)
     return SW_VERDICT_ACCEPTED;
 }
 
-/* ---- times in which nobody is told anything ------------------------------------------------- */
+/* ---- backfill and outages ------------------------------------------------------------------- */
 
 enum sw_verdict sw_bound_apply(struct sw_engine *e, const struct sw_input *in)
 {
@@ -234,7 +235,7 @@ enum sw_verdict sw_bound_apply(struct sw_engine *e, const struct sw_input *in)
 
     if (in->kind == SW_IN_OUTAGE && sw_str_is(in->body, "restart")) {
         sw_households_due(e);
-        sw_program_rests(e); /* after an upgrade, nobody is evaluated until the outage has ended */
+        sw_program_rests(e); /* after an upgrade, evaluation waits until the outage has ended */
         return SW_VERDICT_ACCEPTED;
     }
     if (!begins && !sw_str_is(in->body, "end"))
@@ -253,7 +254,7 @@ enum sw_verdict sw_bound_apply(struct sw_engine *e, const struct sw_input *in)
     return SW_VERDICT_ACCEPTED;
 }
 
-/* ---- what is next --------------------------------------------------------------------------- */
+/* ---- the next tick -------------------------------------------------------------------------- */
 
 sw_time sw_engine_next(const struct sw_engine *e)
 {
@@ -272,7 +273,7 @@ sw_time sw_engine_next_moment(const struct sw_engine *e)
     if (e->today == SW_DAY_NEVER)
         return SW_TIME_NEVER;
     midnight = sw_zone_midnight(zone, e->today);
-    if (top != NULL && top->when <= e->now) /* set into the past: all of them at once */
+    if (top != NULL && top->when <= e->now) /* one tick fires all overdue timers */
         return e->now > midnight ? e->now : midnight;
     midnight = sw_zone_midnight(zone, e->today + 1);
     return top != NULL && top->when < midnight ? top->when : midnight;
@@ -289,7 +290,7 @@ static sw_time notice_by(const struct sw_engine *e, const struct sw_due *timer, 
     if (timer->who >> 32 == SW_WAKE_CASE && which == index && !sw_is_withheld(e, index))
         return sw_clock_next_notice(e, index);
     if (timer->who >> 32 == SW_WAKE_STORMS && sw_is_held(e, index))
-        return timer->when; /* the county is reminded of what storms hold */
+        return timer->when; /* the county is reminded of held storms */
     n = timer->who >> 32 == SW_WAKE_NOTICE ? sw_notice_get(e, which) : NULL;
     if (n == NULL || n->index != index ||
         (n->waits == WAIT_MORNING && !sw_question_is_pressing(e, n)))

@@ -1,10 +1,11 @@
-/* program.c - another program goes on with the county.
+/* upgrade.c - handles a new version of the program taking over a county, and the restore of a
+ * backup.
  *
- * What was decided stays: cases, numbers, who was told. Like new rules, the program judges
- * everybody anew from today on, under the storm guard; what comes of it is a step of today that
- * says so. Today is when the days are gone through on which the machine was off: a deadline does
- * not begin before anybody can know. A program that reads and judges as the one before (its print
- * is the same) has nothing to look at. */
+ * An upgrade keeps all decisions: cases, their numbers and their notifications. Like a new ruleset,
+ * the new program re-evaluates every subject from today on, under the storm guard, and the
+ * resulting steps mention the upgrade. The re-evaluation waits until the days on which the machine
+ * was off have been processed, so that no deadline begins before people can know of it. A program
+ * with the same fingerprint reads and evaluates facts identically, and re-evaluates nothing. */
 #include "engine/pipeline.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/version.h>
@@ -62,7 +63,7 @@ enum sw_verdict sw_program_apply(struct sw_engine *e, const struct sw_input *in)
     return SW_VERDICT_ACCEPTED;
 }
 
-/* ---- a backup was put back ---------------------------------------------------------------- */
+/* ---- restoring a backup --------------------------------------------------------------------- */
 
 enum sw_verdict sw_restored_apply(struct sw_engine *e, const struct sw_input *in)
 {

@@ -1,89 +1,93 @@
-/* effects.h - what an input brings about, as rows for the store and messages for delivery.
- * Layer: engine. Everything is in the arena and valid until sw_effects_reset(). */
+/* effects.h - the results of applying an input: rows for the store and messages for delivery.
+ *
+ * All strings are static or in the arena of struct sw_effects, and are valid until
+ * sw_effects_reset(). */
 #ifndef SHOUWANG_ENGINE_EFFECTS_H
 #define SHOUWANG_ENGINE_EFFECTS_H
 
 #include <shouwang/base/arena.h>
 #include <shouwang/base/mem.h>
 
-/* A case as it stands now: insert or replace by number. */
+/* The present state of a case. The store inserts or replaces it by its number. */
 struct sw_case_row {
     int64_t number;
-    struct sw_str household, area; /* id, code */
-    struct sw_str place, name;     /* for lists: 大溪镇石桥村, 张* */
+    struct sw_str household, area; /* the household's id and the area's code */
+    struct sw_str place, name;     /* for display, such as 大溪镇石桥村 and 张* */
     struct sw_str state, level, outcome;
-    struct sw_str owner;      /* cadre id, empty: nobody */
-    struct sw_str owner_name; /* in lists of the store alone */
-    struct sw_str causes;     /* JSON array of {rule, label, points, text} */
-    struct sw_str rules;      /* digest of the ruleset that judged it last */
+    struct sw_str owner;      /* the owner's cadre id; empty if there is no owner */
+    struct sw_str owner_name; /* filled in only by the store's queries */
+    struct sw_str causes;     /* a JSON array of {rule, label, points, text} */
+    struct sw_str rules;      /* the digest of the ruleset under which the row was written */
     double score;
     sw_time opened, updated;
-    sw_time due;  /* until when somebody has to have looked, 0: not said */
-    bool is_held; /* a storm holds a message about it; in lists of the store alone */
+    sw_time due;  /* the deadline for the next action; 0 if there is none */
+    bool is_held; /* a storm holds a message about it; only in the store's queries */
 };
 
-/* One change of a case, never altered afterwards. */
+/* One entry in a case's record. It is never changed afterwards. */
 struct sw_step_row {
-    int64_t number; /* of the case */
+    int64_t number; /* the case's number */
     sw_time at;
-    struct sw_str kind;  /* raised, risen, cause, eased, replied, receipt … */
-    struct sw_str actor; /* cadre id, "engine", feed */
+    struct sw_str kind;  /* a name from rules/steps.c, such as "raised" or "eased" */
+    struct sw_str actor; /* a cadre's id, "engine" or another source */
     struct sw_str text;
-    int64_t seq; /* of the input that brought it about */
+    int64_t seq; /* the input that caused the step */
     struct sw_str
-        data; /* what it proves, a JSON object, may be empty: cases/record.c, notify/sent.c */
+        /* The step's evidence as a JSON object, or empty. See cases/record.c and notify/sent.c. */
+        data;
 };
 
-/* Kinds of steps about a message: it was made, its fate moved forward. */
-
-/* What goes first when many wait: the highest level and who is waiting for an answer, then alerts,
- * then reminders and all else. */
+/* The priority of a message in the outbox. Urgent messages are those on the highest level and those
+ * that a person is waiting for. Alerts come next, then reminders and all others. */
 enum sw_rank { SW_RANK_URGENT, SW_RANK_ALERT, SW_RANK_REMINDER, SW_RANKS };
 
-/* One text to one receiver. The id is made from the input's seq: the same after every replay. */
+/* One text to one recipient. Its id is derived from the input's `seq`, so it is the same whenever
+ * the input is applied again. */
 struct sw_message_row {
     struct sw_str id;
-    int64_t number;        /* of the case, 0: none */
-    struct sw_str kind;    /* alert, rise, cause, clarify, withdrawn */
-    struct sw_str gateway; /* its name in the configuration */
-    struct sw_str to;      /* a phone of 11 digits; empty for a webhook */
+    int64_t number;        /* the case's number; 0 if it is about no case */
+    struct sw_str kind;    /* such as "alert", "rise", "cause" or "withdrawn" */
+    struct sw_str gateway; /* the gateway's name in the configuration */
+    struct sw_str to;      /* a phone number of 11 digits; empty for a webhook */
     struct sw_str body;    /* the text, or the webhook's JSON */
     sw_time created, expires;
     uint8_t rank; /* enum sw_rank */
 };
 
-/* Work that is no alert: missing data to be found out, a visit that is overdue. */
-/* One is open for a household and rule at a time. With `closed` the text does not matter: the open
- * one is settled. Without household: so it is with all `n` unseen ones of the rule since `opened`,
- * or they are seen from now on. */
+/* A task: work that needs no alert, such as finding out missing data or making an overdue visit.
+ *
+ * A household has at most one open task per rule. A row with `closed` set closes that task, and its
+ * text is ignored. A row without a household applies to all `n` unseen tasks of the rule since
+ * `opened`: it closes them, or else makes them visible. */
 struct sw_task_row {
-    struct sw_str household, area, rule, text; /* area: its code, may be empty */
-    sw_time opened, closed;                    /* closed: 0 while it is open */
+    struct sw_str household, area, rule, text; /* `area` is a code, and may be empty */
+    sw_time opened, closed;                    /* `closed` is 0 while the task is open */
     uint32_t n;
-    bool unseen; /* in no list yet: there may be too many */
+    bool unseen; /* hidden from lists until the storm guard has counted the tasks */
 };
-/* As a rule's name: the household was found by another way, without an alert. No work: over at
- * once. */
+/* The rule name of a task that records a household which was found in need without an alert. Such a
+ * task needs no work, and is closed at once. */
 #define SW_TASK_MISSED "missed"
 
-/* A word on a message's fate; states only move forward. */
+/* A change of a message's delivery status. The status only ever moves forward. */
 struct sw_fate_row {
     struct sw_str message;
-    struct sw_str state; /* accepted, buffered, delivered, failed … */
+    struct sw_str state; /* such as "accepted", "buffered", "delivered" or "failed" */
     struct sw_str detail;
     sw_time at;
 };
 
-/* What other systems are told: where a case stands, as a CloudEvent. One a case and input, the last
- * word of it. Not stored: whoever needs each of them reads the record. */
+/* A CloudEvent that publishes the state of a case to other systems, as of the end of an input. It
+ * is not stored; a consumer that needs every change reads the case's record. */
 struct sw_published_row {
-    struct sw_str id;   /* "SEQ-CASE" */
-    struct sw_str type; /* "case.step", "visit.result" */
+    struct sw_str id;   /* the input's `seq` and the case's number: "SEQ-CASE" */
+    struct sw_str type; /* such as "case.step" or "visit.result" */
     struct sw_str body;
 };
 
-/* What somebody did on the pages that changes nothing in the county: looked at a case, proposed a
- * number, gave a screen its pass. An event "page.KIND" with `by` among its data. */
+/* An audit record of an action on the pages that changes no state, such as viewing a case,
+ * proposing a parameter value or authorising a display screen. It comes from an event "page.KIND"
+ * that has `by` in its data. */
 struct sw_trace_row {
     int64_t seq;
     sw_time at;
@@ -91,7 +95,7 @@ struct sw_trace_row {
     struct sw_str data; /* a JSON object */
 };
 
-/* A value in a row. */
+/* One value in a database row. */
 enum sw_cell_kind { SW_CELL_NULL, SW_CELL_INT, SW_CELL_REAL, SW_CELL_TEXT, SW_CELL_BYTES };
 struct sw_cell {
     enum sw_cell_kind kind;
@@ -102,11 +106,11 @@ struct sw_cell {
     };
 };
 
-/* What was decided, as it stands now: insert or replace by its keys, or delete. The tables and
- * their columns: sw_kept_shape(). */
+/* A persisted decision. The store inserts or replaces it by its key, or deletes it. sw_kept_shape()
+ * describes the tables and their columns. */
 struct sw_kept_row {
-    size_t table, n; /* cells */
-    bool gone;       /* they are the keys alone */
+    size_t table, n; /* `n` is the number of cells */
+    bool gone;       /* delete the row; the cells are only its key */
     const struct sw_cell *cell;
 };
 
@@ -122,10 +126,13 @@ struct sw_effects {
     SW_ROWS(struct sw_trace_row) traces;
 };
 
-/* SHA-256 in hex over everything in a case's row: each step keeps that of the row it left. */
+/* Writes to `out` the SHA-256, in hex, of the stored members of a case's row. The step that records
+ * a change of the row contains this digest. */
 void sw_case_row_digest(const struct sw_case_row *row, char out[65]);
 
+/* Empties the effects, and keeps their memory for the next input. */
 void sw_effects_reset(struct sw_effects *fx);
+/* Frees the memory of the effects, and leaves them empty and usable. */
 void sw_effects_free(struct sw_effects *fx);
 
 #endif

@@ -1,64 +1,76 @@
-/* erase.h - a household, or one person of it, is forgotten on request.
- * Layer: engine.
+/* erase.h - erases a household, or one of its members, on request.
  *
- * Nothing is taken out of the engine's memory. The store takes the words out of every row that has
- * them, in the transaction of the order, and the county is read anew: what the log does not say any
- * more, nobody knows. An erasure says of each text what is left of it.
+ * The engine's memory is not edited. Instead, the store rewrites every row that contains the
+ * personal data, in the transaction of the request, and the county is then loaded again from the
+ * rewritten log. A struct sw_erasure computes the remainder of each text.
  *
- * Whoever was erased is called after the number of the input that did it: "~412". So much stays of
- * them, without any fact: that a department reported something (its batches are counted), and where
- * and on which level a case was, with which rules and outcome, for the figures. */
+ * An erased household is renamed after the number of the input that erased it, such as "~412". Two
+ * things remain of it, without any facts: that a department reported an event, because batches are
+ * counted; and the area, level, rules and outcome of its cases, for the statistics. */
 #ifndef SHOUWANG_ENGINE_ERASE_H
 #define SHOUWANG_ENGINE_ERASE_H
 
 #include <shouwang/base/intern.h>
 #include <shouwang/engine/engine.h>
 
-#define SW_PERSON_ERASE "person.erase" /* about household/ID or person/ID, with by and reason */
+/* The event type of an erasure request. Its subject is household/ID or person/ID, and its data has
+ * `by` and `reason`. */
+#define SW_PERSON_ERASE "person.erase"
 
 struct sw_erasure;
 
-/* What the order asks for, as input in->seq; NULL with *why and *err: it is refused. Good as long
- * as the engine does not change. */
+/* Prepares the erasure that the request `in` asks for. Returns NULL, with *why and *err, if the
+ * subject is unknown, its household has an open case, or the reason names it. The result is valid
+ * until the engine changes, and must be freed with sw_erasure_free(). */
 struct sw_erasure *sw_erasure_new(const struct sw_engine *e, const struct sw_input *in,
                                   enum sw_refusal *why, struct sw_err *err);
-/* The same once more, for an older database that does not know of it: `key` and `at` as
- * sw_engine_erased() gives them. Also of who is not registered, so that they do not come back. */
+/* Prepares to repeat an earlier erasure as input `seq`, in a restored database that predates it.
+ * `key` and `at` come from sw_engine_erased(). This succeeds even if the subject is not registered,
+ * so that its data cannot come back later. */
 struct sw_erasure *sw_erasure_again(const struct sw_engine *e, int64_t seq, uint64_t key,
                                     sw_time at);
-/* Returns the rest of the erasure that input `seq` ordered, or NULL if nothing is left. It covers
- * those of `ids` that belong to an erased household which is not registered again. */
+/* Prepares the rest of the erasure that input `seq` ordered. It covers those of `ids` that belong
+ * to an erased household which is not registered again. Returns NULL if there are none. */
 struct sw_erasure *sw_erasure_of_leftovers(const struct sw_engine *e, int64_t seq,
                                            const struct sw_intern *ids);
+/* Frees an erasure. `x` may be NULL. */
 void sw_erasure_free(struct sw_erasure *x);
 
-/* Returns the token under which the registry would hold a person's name. */
+/* Returns the pseudonym under which the register would hold a person's name. */
 typedef struct sw_str sw_name_token(void *ctx, struct sw_str name, struct sw_arena *arena);
-/* Lets the erasure find the names of persons in replies; the engine has no key to make tokens. */
+/* Lets the erasure find the names of persons in replies. The engine has no key to compute
+ * pseudonyms itself. */
 void sw_erasure_set_tokens(struct sw_erasure *x, sw_name_token *token_of, void *ctx);
 
-/* The order as it goes into the log, without whom it was about. */
+/* Returns the request as it is to be logged, with hashes in place of the subject's ids. Like all
+ * strings below, the result belongs to the erasure. */
 struct sw_str sw_erasure_body(const struct sw_erasure *x);
 /* Returns a JSON array with the ids of the household and of all households that were merged into
- * it. Their cases lose their words. Empty if nobody is registered under the erased id. */
+ * it. The texts of their cases are to be erased. Returns an empty string if the erased id is not
+ * registered. */
 struct sw_str sw_erasure_households(const struct sw_erasure *x);
-/* What it is called from now on, empty: it stays, one person of it goes; and what stands in place
- * of a text that is gone. */
+/* Returns the household's new id, such as "~412", or an empty string if only one person is
+ * erased. */
 struct sw_str sw_erasure_renamed(const struct sw_erasure *x);
+/* Returns the placeholder for an erased text, such as "~412". */
 struct sw_str sw_erasure_mark(const struct sw_erasure *x);
 
-/* What is left of an input of the log, appended to `out`, perhaps nothing; false: all of it.
- * `told`: it is among what came of it that a case of theirs has a step. */
+/* Rewrites one input of the log. Returns false if the input stays as it is. Otherwise appends its
+ * remainder, which may be empty, to `out`. `in_case` means that the input caused a step in a case
+ * of the erased household. */
 bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool told,
                       struct sw_buf *out);
-/* Whether a text names them. */
+/* Checks whether a text contains an id of the erased subject, or the household's masked name
+ * together with the end of its id. */
 bool sw_erasure_names(const struct sw_erasure *x, struct sw_str text);
-/* What is left of a step's data or a case's causes: what figures are made of. `seq`: of the input
- * that erased it; 0: the time was over for which it is kept. */
+/* Appends to `out` the part of a step's data, or of a case's causes, that the statistics need.
+ * `seq` is the input that erased the rest, or 0 if its retention period has ended. */
 void sw_erased_rest(int64_t seq, struct sw_str json, struct sw_buf *out);
+/* Returns the number of the input that ordered the erasure. */
 int64_t sw_erasure_seq(const struct sw_erasure *x);
 
-/* Who was erased, for whoever keeps it beside the database; *at begins with 0. */
+/* Iterates over the hashes of erased ids and the instants of their erasure, so that the list can be
+ * stored outside the database. *at must start at 0. Returns false at the end. */
 bool sw_engine_erased(const struct sw_engine *e, uint32_t *at, uint64_t *key, sw_time *when);
 
 #endif

@@ -1,25 +1,27 @@
-/* hint.h - touching the memory of events to come, so that it is there when they are applied.
- * Layer: engine. A county's households lie all over a gigabyte; half of what an event costs would
- * be waiting for its household and its first person, one cache miss after the other. Whoever holds
- * several events calls each step for one event while it applies those before it; nothing is read
- * from a hint, so a wrong one only wastes it. Cost: about 50 ns an event, all steps. */
+/* hint.h - prefetches the memory that upcoming events will need.
+ *
+ * A county's households are spread over a gigabyte. Without prefetching, half the cost of an event
+ * would be a chain of cache misses for its household and that household's first person. A caller
+ * that holds several events runs the steps for one event while it applies the earlier ones. A hint
+ * never affects a result, so a wrong one only wastes time. All steps together cost about 50 ns per
+ * event. */
 #ifndef SHOUWANG_ENGINE_HINT_H
 #define SHOUWANG_ENGINE_HINT_H
 
 #include <shouwang/engine/engine.h>
 
-/* All zero for an event not looked at. */
+/* The progress of prefetching for one event. It is all zero before sw_hint_begin(). */
 struct sw_hint {
-    uint64_t hash;              /* of its household's id */
-    uint32_t household, person; /* SW_NONE: not known */
+    uint64_t hash;              /* the hash of the household's id */
+    uint32_t household, person; /* indexes in the register; SW_NONE until found */
     uint32_t step;
 };
 
 enum { SW_HINT_STEPS = 4 };
 
-/* The event as it came. */
+/* Starts prefetching for an event, given as its unparsed JSON text. */
 void sw_hint_begin(const struct sw_engine *e, struct sw_hint *h, struct sw_str event);
-/* SW_HINT_STEPS times; more do nothing. */
+/* Performs the next step of prefetching. Calls after the first SW_HINT_STEPS do nothing. */
 void sw_hint_step(const struct sw_engine *e, struct sw_hint *h);
 
 #endif
