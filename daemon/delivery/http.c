@@ -11,6 +11,7 @@
  *
  * Requests are never cancelled, but left to time out. Removing one early may make curl wait for a
  * resolver thread and stall the loop (curl issue 4852). */
+#include "eval.h"
 #include <curl/curl.h>
 #include <ev.h>
 #include <shouwang/base/arena.h>
@@ -20,6 +21,7 @@
 #include <shouwang/delivery/http.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/queue.h>
 
 #define CONNECT_TIMEOUT (5 * SW_SECOND)
 #define TIMEOUT         (20 * SW_SECOND)
@@ -31,7 +33,7 @@ enum {
 };
 
 struct transfer {
-    struct transfer *prev, *next; /* links in the list of active transfers */
+    LIST_ENTRY(transfer) link; /* links in the list of active transfers */
     CURL *easy;
     /* allocated in `texts`, which is safe because curl only reads them */
     struct curl_slist *headers;
@@ -52,7 +54,7 @@ struct transfer {
 struct watch {
     ev_io io;
     struct sw_http *http;
-    struct watch *prev, *next;
+    LIST_ENTRY(watch) link;
 };
 
 struct sw_http {
@@ -61,31 +63,14 @@ struct sw_http {
     char *ca_file;
     ev_timer timer; /* the timer that curl asked for */
     ev_timer soon;  /* reports malformed requests after sw_http_send() has returned */
-    struct transfer *active;
+    LIST_HEAD(transfers, transfer) active;
     size_t n_active;
-    struct watch *watches;
+    LIST_HEAD(watches, watch) watches;
     CURL *idle[IDLE_HANDLES];
     size_t n_idle;
 };
 
 /* ---- finishing a transfer ---- */
-
-static void link_transfer(struct sw_http *h, struct transfer *t)
-{
-    t->next = h->active;
-    if (h->active != NULL)
-        h->active->prev = t;
-    h->active = t;
-    h->n_active++;
-}
-
-static void unlink_transfer(struct sw_http *h, struct transfer *t)
-{
-    *(t->prev == NULL ? &h->active : &t->prev->next) = t->next;
-    if (t->next != NULL)
-        t->next->prev = t->prev;
-    h->n_active--;
-}
 
 static void cache_handle(struct sw_http *h, CURL *easy)
 {
@@ -113,7 +98,8 @@ static void free_transfer(struct transfer *t)
 static void deliver(struct sw_http *h, struct transfer *t, struct sw_http_result *r)
 {
     r->took = (sw_time)((ev_time() - t->since) * (double)SW_SECOND);
-    unlink_transfer(h, t);
+    LIST_REMOVE(t, link);
+    h->n_active--;
     cache_handle(h, t->easy);
     t->done(t->ctx, r);
     free_transfer(t);
@@ -215,9 +201,7 @@ static void on_timer(struct ev_loop *loop, ev_timer *timer, int events)
 static void free_watch(struct sw_http *h, struct watch *w)
 {
     ev_io_stop(h->loop, &w->io);
-    *(w->prev == NULL ? &h->watches : &w->prev->next) = w->next;
-    if (w->next != NULL)
-        w->next->prev = w->prev;
+    LIST_REMOVE(w, link);
     free(w);
 }
 
@@ -227,10 +211,7 @@ static struct watch *new_watch(struct sw_http *h, curl_socket_t fd)
 
     ev_init(&w->io, on_io);
     w->http = h;
-    w->next = h->watches;
-    if (h->watches != NULL)
-        h->watches->prev = w;
-    h->watches = w;
+    LIST_INSERT_HEAD(&h->watches, w, link);
     curl_multi_assign(h->multi, fd, w);
     return w;
 }
@@ -297,9 +278,9 @@ static CURLM *new_multi(struct sw_http *h)
  * may start new requests meanwhile, which go to the new multi handle. */
 static void abandon(struct sw_http *h, CURLM *old, const char *why)
 {
-    struct transfer *first = h->active;
+    struct transfer *first = LIST_FIRST(&h->active);
 
-    for (struct transfer *t = first; t != NULL; t = t->next) {
+    for (struct transfer *t = first; t != NULL; t = LIST_NEXT(t, link)) {
         if (t->easy != NULL)
             curl_multi_remove_handle(old, t->easy);
     }
@@ -307,7 +288,8 @@ static void abandon(struct sw_http *h, CURLM *old, const char *why)
         struct transfer *t = first;
         struct sw_http_result r = {.end = SW_HTTP_UNKNOWN, .error = why};
 
-        first = t->next; /* new transfers are inserted at the head, so this loop skips them */
+        first = LIST_NEXT(
+            t, link); /* new transfers are inserted at the head, so this loop skips them */
         deliver(h, t, &r);
     }
 }
@@ -340,15 +322,6 @@ static size_t on_body(char *bytes, size_t size, size_t n, void *ctx)
     return 0;
 }
 
-static bool has_control(struct sw_str s)
-{
-    for (size_t i = 0; i < s.n; i++) {
-        if ((unsigned char)s.p[i] < 0x20 || s.p[i] == 0x7f)
-            return true;
-    }
-    return false;
-}
-
 /* Adds a header at the front of the transfer's list. */
 static void add_header(struct transfer *t, struct sw_str name, struct sw_str colon,
                        struct sw_str value)
@@ -370,7 +343,7 @@ static bool add_headers(struct transfer *t, const struct sw_http_request *r)
     for (size_t i = r->n_headers; i-- > 0;) {
         const struct sw_http_header *h = &r->headers[i];
 
-        if (has_control(h->name) || has_control(h->value))
+        if (sw_has_control(h->name) || sw_has_control(h->value))
             return false;
         /* "Name;" is curl's syntax for a header with an empty value. */
         add_header(t, h->name, sw_str(h->value.n > 0 ? ": " : ";"), h->value);
@@ -466,7 +439,7 @@ static bool set_request(struct transfer *t, const struct sw_http_request *r)
 {
     CURL *e = t->easy;
 
-    if (has_control(r->url) || !add_headers(t, r))
+    if (sw_has_control(r->url) || !add_headers(t, r))
         return false;
     curl_easy_setopt(e, CURLOPT_PRIVATE, t);
     curl_easy_setopt(e, CURLOPT_ERRORBUFFER, t->error);
@@ -492,7 +465,8 @@ void sw_http_send(struct sw_http *h, const struct sw_http_request *r, sw_http_do
     t->answer_max = r->answer_max == 0 ? SW_HTTP_ANSWER_MAX : r->answer_max;
     t->since = ev_time();
     t->easy = h->n_idle > 0 ? h->idle[--h->n_idle] : new_handle(h);
-    link_transfer(h, t);
+    LIST_INSERT_HEAD(&h->active, t, link);
+    h->n_active++;
     if (set_request(t, r) && curl_multi_add_handle(h->multi, t->easy) == CURLM_OK)
         return;
     t->is_malformed = true;
@@ -503,7 +477,7 @@ void sw_http_send(struct sw_http *h, const struct sw_http_request *r, sw_http_do
 
 static struct transfer *find_malformed(struct sw_http *h)
 {
-    for (struct transfer *t = h->active; t != NULL; t = t->next) {
+    for (struct transfer *t = LIST_FIRST(&h->active); t != NULL; t = LIST_NEXT(t, link)) {
         if (t->is_malformed)
             return t;
     }
@@ -554,9 +528,8 @@ void sw_http_free(struct sw_http *h)
     for (size_t i = 0; i < h->n_idle; i++)
         curl_easy_cleanup(h->idle[i]);
     curl_multi_cleanup(h->multi);
-    while (h->watches != NULL)
-        /* NOLINT(clang-analyzer-unix.Malloc): it advances the head */
-        free_watch(h, h->watches);
+    while (!LIST_EMPTY(&h->watches))
+        free_watch(h, LIST_FIRST(&h->watches)); /* NOLINT(clang-analyzer-unix.Malloc) */
     ev_timer_stop(h->loop, &h->timer);
     ev_timer_stop(h->loop, &h->soon);
     free(h->ca_file);

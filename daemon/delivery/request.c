@@ -156,15 +156,6 @@ void sw_load_request(struct profile_loader *l, const struct sw_yaml *y, struct r
 
 /* ---- the body ---- */
 
-static void put_node(struct eval *e, struct sw_jw *w, const struct node *node);
-
-static void put_children(struct eval *e, struct sw_jw *w, const struct node *parent)
-{
-    for (const struct node *c = parent->first; c != NULL; c = c->next)
-        put_node(e, w, c);
-    sw_jw_end(w);
-}
-
 static void put_key(struct sw_jw *w, const struct node *node)
 {
     if (w->depth > 0 && !w->is_array[w->depth - 1])
@@ -212,7 +203,9 @@ static void put_node(struct eval *e, struct sw_jw *w, const struct node *node)
         sw_jw_object(w);
     else
         sw_jw_array(w);
-    put_children(e, w, node);
+    for (const struct node *c = node->first; c != NULL; c = c->next)
+        put_node(e, w, c);
+    sw_jw_end(w);
 }
 
 /* Appends the pairs as percent-encoded name=value&…, omitting absent values. */

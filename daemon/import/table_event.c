@@ -187,17 +187,6 @@ static void read_stated(struct row *r)
 
 /* ---- data --------------------------------------------------------------------------------- */
 
-static void put_value(struct sw_jw *w, struct sw_str name, const struct sw_json *v)
-{
-    sw_jw_key_str(w, name);
-    if (v->kind == SW_JNUMBER)
-        sw_jw_raw(w, v->text);
-    else if (v->kind == SW_JSTRING)
-        sw_jw_str(w, v->text);
-    else
-        sw_jw_bool(w, v->kind == SW_JTRUE);
-}
-
 static void read_fields(struct row *r)
 {
     struct sw_jw w = {.out = &r->t->data};
@@ -215,10 +204,12 @@ static void read_fields(struct row *r)
             continue;
         here.shift = r->t->shift[i];
         if (!table_value(&r->t->row_arena, r->l, &here,
-                         c->n_headers == 0 ? c->constant : whole_cell(r, i), &v, &why))
+                         c->n_headers == 0 ? c->constant : whole_cell(r, i), &v, &why)) {
             refuse(r, c, why.text);
-        else if (v.kind != SW_JNULL)
-            put_value(&w, c->field->name, &v);
+        } else if (v.kind != SW_JNULL) {
+            sw_jw_key_str(&w, c->field->name);
+            sw_jw_value(&w, &v);
+        }
     }
     sw_jw_end(&w);
 }

@@ -211,10 +211,7 @@ static void XMLCALL on_workbook(void *ctx, const XML_Char *name, const XML_Char 
     sheet = SW_ADD(r->w->sheets);
     *sheet =
         (struct archive_entry){.name = sw_arena_str(&r->w->arena, attribute(attributes, "name"))};
-    for (size_t i = 0; attributes[i] != NULL; i += 2) {
-        if (is(attributes[i], "id")) /* r:id, with any prefix */
-            sheet->id = sw_arena_str(&r->w->arena, sw_str(attributes[i + 1]));
-    }
+    sheet->id = sw_arena_str(&r->w->arena, attribute(attributes, "id")); /* r:id, with any prefix */
     for (size_t i = 0; i < r->w->relations.n; i++) {
         if (sw_str_eq(r->w->relations.at[i].id, sheet->id))
             sheet->file = r->w->relations.at[i].file;

@@ -103,7 +103,7 @@ static void begin_event(struct cap_reader *r, struct sw_jw *w, struct sw_str id,
 
 static enum sw_refusal end_event(struct cap_reader *r, struct sw_jw *w)
 {
-    sw_jw_end(w);
+    sw_cloudevent_end(w);
     return sw_posted_add(r->out, sw_buf_move(w->out, &r->out->arena), r->err);
 }
 
@@ -424,8 +424,7 @@ static enum sw_refusal put_unmatched(struct cap_reader *r, bool is_ambiguous)
     begin_event(r, &w, sw_arena_printf(arena, "%s-unmatched", r->name),
                 SW_STR(SW_WARNING_UNMATCHED),
                 sw_arena_printf(arena, "feed/%.*s", SW_STR_ARG(r->in->feed)));
-    sw_jw_key(&w, "data");
-    sw_jw_object(&w);
+    sw_cloudevent_data(&w);
     sw_jw_member(&w, "text", sw_str_trim(text));
     sw_jw_member(&w, "references",
                  sw_utf8_prefix(xml_text(r->alert, "references"), REFERENCES_STORED));
@@ -433,7 +432,6 @@ static enum sw_refusal put_unmatched(struct cap_reader *r, bool is_ambiguous)
     sw_jw_bool(&w, sw_str_is(xml_text(r->alert, "msgType"), "Cancel"));
     sw_jw_key(&w, "ambiguous");
     sw_jw_bool(&w, is_ambiguous);
-    sw_jw_end(&w);
     return end_event(r, &w);
 }
 

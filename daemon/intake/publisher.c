@@ -63,7 +63,7 @@ static void free_batch(struct batch *b)
     if (b == NULL)
         return;
     for (size_t i = 0; i < b->n; i++)
-        free(b->event[i].p == NULL ? NULL : (void *)(uintptr_t)b->event[i].p);
+        free((void *)(uintptr_t)b->event[i].p);
     free(b->event);
     free(b->mark);
     free(b);
@@ -179,12 +179,11 @@ static void report_refusals(struct sw_publisher *p, const struct batch *b, const
 /* Handles: SW1 ANSWER tag stored repeated refused (index reason text)* [waiting] */
 static void on_answer(struct sw_publisher *p, const struct zframes *f)
 {
-    struct batch *b = find_batch(p, (uint64_t)frame_number(f, 2));
+    struct batch *b = unlink_batch(p, (uint64_t)frame_number(f, 2));
     bool *refused;
 
     if (b == NULL)
         return; /* the batch was sent twice and is answered already */
-    unlink_batch(p, b->tag);
     p->outstanding -= b->n;
     p->outstanding_bytes -= b->bytes;
     p->counts.stored += (uint64_t)frame_number(f, 3);

@@ -9,6 +9,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/intake/spool.h>
+#include <shouwang/model/cloudevent.h>
 #include <shouwang/model/event.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -188,7 +189,6 @@ bool sw_spool_add(struct sw_spool *s, struct sw_str event, sw_time now, struct s
 {
     struct sw_jw w = {.out = &s->lines};
     const size_t before = s->lines.n;
-    char time[SW_RFC3339_SIZE];
     struct sw_envelope env;
 
     sw_arena_reset(&s->arena);
@@ -202,7 +202,7 @@ bool sw_spool_add(struct sw_spool *s, struct sw_str event, sw_time now, struct s
         sw_jw_value(&w, m);
     }
     if (!env.has_time)
-        sw_jw_member(&w, "time", sw_str(sw_rfc3339_format(now, 0, time)));
+        sw_cloudevent_time(&w, "time", now, 0);
     sw_jw_member(&w, "publisher", sw_buf_view(&s->name));
     sw_jw_member(&w, "sequence", sw_arena_printf(&s->arena, "%010lld", (long long)s->added + 1));
     sw_jw_end(&w);
