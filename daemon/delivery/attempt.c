@@ -22,7 +22,7 @@ static void finish(struct sw_outbox *o, struct sw_item *it, enum sw_fate status,
     it->queue->counts.ended[status]++;
     if (sw_fate_kinds[status].is_lost)
         sw_log(SW_LOG_WARN, "outbox", "message not sent",
-               "message=%.*s gateway=%s fate=%s detail=\"%.*s\"", SW_STR_ARG(it->m.id),
+               "message=%.*s gateway=%s status=%s detail=\"%.*s\"", SW_STR_ARG(it->m.id),
                it->queue->name, sw_fate_words[status], SW_STR_ARG(detail));
     sw_jw_object(&w);
     sw_jw_member(&w, "message", it->m.id);

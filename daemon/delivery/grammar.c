@@ -18,8 +18,8 @@ static const struct sw_keys needs = {SW_EACH("needs", WORDS("required", "optiona
 static const struct sw_keys phrases = {SW_EACH("phrases", SW_SCALAR)};
 
 static const struct sw_key param_rows[] = {
-    {"required", N_("the configuration has to give it"), SW_BOOL, SW_ONE_OF},
-    {"optional", N_("without it, whatever refers to it is left out"), SW_BOOL, SW_ONE_OF},
+    {"required", N_("the configuration must set this parameter"), SW_BOOL, SW_ONE_OF},
+    {"optional", N_("if it is not set, values that refer to it are omitted"), SW_BOOL, SW_ONE_OF},
 };
 TABLE(param);
 static const struct sw_keys params = {SW_EACH("params", SW_SCALAR, SW_OR(SW_MAP(param)))};
@@ -30,48 +30,49 @@ static const struct sw_keys operand;
 static const struct sw_key operand_rows[] = {
     {"body", N_("the bytes of the body"), SW_BOOL, SW_ONE_OF},
     {"ref", N_("the bytes of another step"), SW_TEXT, SW_ONE_OF},
-    {"concat", N_("these behind one another"), SW_LIST(OPERAND), SW_ONE_OF},
+    {"concat", N_("the concatenation of these values"), SW_LIST(OPERAND), SW_ONE_OF},
 };
 TABLE(operand);
 
 static const struct sw_key coded_rows[] = {
-    {"value", N_("what it works on"), OPERAND, SW_MUST},
-    {"strip_prefix", N_("taken from its front first"), SW_TEXT},
+    {"value", N_("the input of the step"), OPERAND, SW_MUST},
+    {"strip_prefix", N_("a prefix to remove before decoding"), SW_TEXT},
 };
 TABLE(coded);
 
 static const struct sw_key step_rows[] = {
-    {"text", N_("a text with ${names} in it"), OPERAND, SW_ONE_OF},
-    {"concat", N_("these behind one another"), SW_LIST(OPERAND), SW_ONE_OF},
+    {"text", N_("a string in which ${names} are substituted"), OPERAND, SW_ONE_OF},
+    {"concat", N_("the concatenation of these values"), SW_LIST(OPERAND), SW_ONE_OF},
     {"now", N_("the time: unix_s, unix_ms or a form as of strftime, in UTC"), SW_FILLED_TO(64),
      SW_ONE_OF},
-    {"random_hex", N_("so many random bytes"), SW_INT(4, 16), SW_ONE_OF},
-    {"join", N_("a list, or texts, as one text"), SW_TEXT, SW_OR(SW_LIST(SW_SCALAR)), SW_ONE_OF},
+    {"random_hex", N_("this number of random bytes"), SW_INT(4, 16), SW_ONE_OF},
+    {"join", N_("a list, or several strings, joined into one string"), SW_TEXT,
+     SW_OR(SW_LIST(SW_SCALAR)), SW_ONE_OF},
     {"json", N_("a list or JSON as text"), SW_TEXT, SW_ONE_OF},
     {"field", N_("a value of the event, by its path"), PATH, SW_ONE_OF},
-    {"map", N_("a text that is looked up in values"), SW_TEXT, SW_ONE_OF},
+    {"map", N_("a string to look up in values"), SW_TEXT, SW_ONE_OF},
     {"digest", N_("md5, sha1, sha256 or sm3"), SW_TEXT, SW_ONE_OF},
     {"hmac", N_("md5, sha1, sha256 or sm3"), SW_TEXT, SW_ONE_OF},
-    {"base64", N_("what it works on"), OPERAND, SW_ONE_OF},
-    {"base64_decode", N_("what it works on"), SW_TEXT, SW_OR(SW_MAP(coded)), SW_ONE_OF},
-    {"url_encode", N_("what it works on"), OPERAND, SW_ONE_OF},
+    {"base64", N_("the input of the step"), OPERAND, SW_ONE_OF},
+    {"base64_decode", N_("the input of the step"), SW_TEXT, SW_OR(SW_MAP(coded)), SW_ONE_OF},
+    {"url_encode", N_("the input of the step"), OPERAND, SW_ONE_OF},
     {"canon_query", N_("these parameters of the request, sorted by name"), WORDS("query", "body"),
      SW_ONE_OF},
     {"canon_headers", N_("these headers of the request (a;b), a line each"), SW_TEXT, SW_ONE_OF},
     {"header", N_("a header of the gateway's call"), SW_TEXT, SW_ONE_OF},
 
-    {"when", N_("only when this name has a value"), SW_TEXT},
-    {"plus_s", N_("so many seconds later; 28800 for Beijing time"), SW_INT(1, 366 * 86400)},
-    {"sep", N_("between two items"), SW_TEXT},
-    {"prefix", N_("before each item"), SW_TEXT},
-    {"values", N_("what each text becomes"), SW_MAP(phrases)},
-    {"else", N_("what all others mean"), SW_SCALAR},
-    {"data", N_("what it works on"), OPERAND},
+    {"when", N_("run the step only if this name has a value"), SW_TEXT},
+    {"plus_s", N_("seconds to add; 28800 for Beijing time"), SW_INT(1, 366 * 86400)},
+    {"sep", N_("the separator between items"), SW_TEXT},
+    {"prefix", N_("a prefix for each item"), SW_TEXT},
+    {"values", N_("the replacement for each string"), SW_MAP(phrases)},
+    {"else", N_("the result if nothing else matches"), SW_SCALAR},
+    {"data", N_("the input of the step"), OPERAND},
     {"key", N_("the key"), OPERAND},
-    {"key_bytes", N_("the key has at least so many bytes"), SW_INT(1, 64)},
-    {"out", N_("how the result is written"), SW_WORD(sw_encodings)},
+    {"key_bytes", N_("the minimum length of the key in bytes"), SW_INT(1, 64)},
+    {"out", N_("the encoding of the result"), SW_WORD(sw_encodings)},
     {"except", N_("the parameter that carries the signature"), SW_TEXT},
-    {"equals", N_("between name and value"), SW_TEXT},
+    {"equals", N_("the separator between name and value"), SW_TEXT},
     {"plain", N_("values are not percent-encoded"), SW_BOOL},
     {"lower", N_("values in lower case"), SW_BOOL},
 };
@@ -81,34 +82,34 @@ static const struct sw_keys named_step = {SW_EACH("named_step", SW_MAP(step))};
 /* ---- request ---- */
 
 static const struct sw_key body_rows[] = {
-    {"json", N_("JSON, built as it stands here"), ANYTHING, SW_ONE_OF},
+    {"json", N_("a JSON body with this structure"), ANYTHING, SW_ONE_OF},
     {"form", N_("names and values; the program encodes them"), SW_MAP(phrases), SW_ONE_OF},
-    {"raw", N_("a text with ${names} in it"), SW_TEXT, SW_ONE_OF},
-    {"json_value", N_("an input that is JSON, as it is"), SW_TEXT, SW_ONE_OF},
-    {"wrap", N_("how the result is written"), WORDS("base64", "utf16")},
+    {"raw", N_("a string in which ${names} are substituted"), SW_TEXT, SW_ONE_OF},
+    {"json_value", N_("a JSON input, sent unchanged"), SW_TEXT, SW_ONE_OF},
+    {"wrap", N_("the encoding of the result"), WORDS("base64", "utf16")},
 };
 TABLE(body);
 
 static const struct sw_key request_rows[] = {
-    {"method", N_("POST unless it is said"), WORDS("GET", "POST", "PUT", "PATCH")},
-    {"url", N_("where it is sent"), SW_TEXT, SW_ONE_OF},
-    {"file", N_("the body is written there instead, for a modem's daemon"), SW_TEXT, SW_ONE_OF},
+    {"method", N_("the HTTP method; POST by default"), WORDS("GET", "POST", "PUT", "PATCH")},
+    {"url", N_("the URL of the request"), SW_TEXT, SW_ONE_OF},
+    {"file", N_("a file to write the body to instead, for a modem's daemon"), SW_TEXT, SW_ONE_OF},
     {"query", N_("names and values; the program encodes them"), SW_MAP(phrases)},
     {"headers", N_("the headers"), SW_MAP(phrases)},
     {"body", N_("the body"), SW_MAP(body)},
     {"pinned_key", N_("sha256//… of the server's key, trusted instead of its certificate"),
      SW_TEXT},
-    {"timeout_s", N_("seconds that it may take"), SW_INT(1, 120)},
-    {"connect_timeout_s", N_("seconds that it may take"), SW_INT(1, 120)},
+    {"timeout_s", N_("the timeout in seconds"), SW_INT(1, 120)},
+    {"connect_timeout_s", N_("the timeout in seconds"), SW_INT(1, 120)},
     {"follow_redirects",
      N_("redirects are never followed: a signed request belongs to one address"), SW_BOOL},
 };
 TABLE(request);
 
 static const struct sw_key token_rows[] = {
-    {"request", N_("what is sent"), SW_MAP(request), SW_MUST},
+    {"request", N_("the HTTP request"), SW_MAP(request), SW_MUST},
     {"value", N_("path of the token in the answer"), PATH, SW_MUST},
-    {"ttl", N_("path of the seconds that it lasts"), PATH, SW_MUST},
+    {"ttl", N_("path of the token's lifetime in seconds"), PATH, SW_MUST},
 };
 TABLE(token);
 
@@ -119,13 +120,13 @@ TABLE(token);
 
 enum { CONDITION_ROWS = 5 };
 static const struct sw_key entry_rows[] = {
-    {"path", N_("the value that is looked at"), PATH},
-    {"eq", N_("it is this"), SW_SCALAR},
-    {"in", N_("it is one of these"), ONE_OR_MORE(SW_SCALAR)},
-    {"exists", N_("it is there"), SW_BOOL},
-    {"match", N_("a regular expression that the body holds"), SW_TEXT},
+    {"path", N_("path of the value to test"), PATH},
+    {"eq", N_("the value must equal this"), SW_SCALAR},
+    {"in", N_("the value must be one of these"), ONE_OR_MORE(SW_SCALAR)},
+    {"exists", N_("whether the value must exist"), SW_BOOL},
+    {"match", N_("a regular expression that must match in the body"), SW_TEXT},
 
-    {"code", N_("it is one of these"), ONE_OR_MORE(SW_SCALAR)},
+    {"code", N_("the value must be one of these"), ONE_OR_MORE(SW_SCALAR)},
     {"status", N_("the HTTP status"), SW_LIST(STATUS), SW_OR(STATUS)},
     {"wait_s", N_("seconds to wait, unless Retry-After says otherwise"), SECONDS},
 };
@@ -144,16 +145,17 @@ static const struct sw_key success_rows[] = {
 TABLE(success);
 
 static const struct sw_key classes_rows[] = {
-    {"stale_token", N_("a new token is fetched, and it is sent once more"), CLASS},
-    {"recipient_limited", N_("too much for this receiver: others need not wait"), CLASS},
+    {"stale_token", N_("fetch a new token and send the request once more"), CLASS},
+    {"recipient_limited", N_("a limit for this recipient was reached; others need not wait"),
+     CLASS},
     {"rate_limited", N_("too fast: the whole gateway waits"), CLASS},
-    {"retry", N_("it is sent again later"), CLASS},
+    {"retry", N_("send the message again later"), CLASS},
     {"clock", N_("our clock is wrong"), CLASS},
-    {"renonce", N_("it is sent again later"), CLASS},
-    {"disabled", N_("the gateway is out of order until somebody mends it"), CLASS},
+    {"renonce", N_("send the message again later"), CLASS},
+    {"disabled", N_("the gateway is out of order until an administrator fixes it"), CLASS},
     {"unfit", N_("the gateway will not take this text; the phone may be good"), CLASS},
-    {"permanent", N_("this receiver cannot be reached so"), CLASS},
-    {"default", N_("what all others mean"), SW_WORD(sw_class_words), SW_MUST},
+    {"permanent", N_("this recipient cannot be reached through this gateway"), CLASS},
+    {"default", N_("the result if nothing else matches"), SW_WORD(sw_class_words), SW_MUST},
 };
 TABLE(classes);
 
@@ -167,19 +169,19 @@ TABLE(regex);
 static const struct sw_key per_recipient_rows[] = {
     {"items", N_("path of the list; the other paths begin at its entries"), PATH, SW_MUST},
     {"to", N_("path of the phone number"), PATH, SW_MUST},
-    {"gateway_id", N_("where the gateway's own id of the message is"), PATH},
-    {"code", N_("where the code is"), PATH, SW_MUST},
-    {"ok", N_("what success looks like"), ONE_OR_MORE(SW_SCALAR), SW_MUST},
+    {"gateway_id", N_("path of the gateway's own id of the message"), PATH},
+    {"code", N_("path of the result code"), PATH, SW_MUST},
+    {"ok", N_("the criteria for success"), ONE_OR_MORE(SW_SCALAR), SW_MUST},
 };
 TABLE(per_recipient);
 
 static const struct sw_key response_rows[] = {
-    {"parse", N_("how it is read"), WORDS("json", "text", "none")},
-    {"success", N_("what success looks like"), SW_MAP(success), SW_MUST},
-    {"code", N_("where the code is"), PICK},
-    {"message_id", N_("where the gateway's own id of the message is"), PICK},
+    {"parse", N_("the format to parse"), WORDS("json", "text", "none")},
+    {"success", N_("the criteria for success"), SW_MAP(success), SW_MUST},
+    {"code", N_("path of the result code"), PICK},
+    {"message_id", N_("path of the gateway's own id of the message"), PICK},
     {"per_recipient", N_("each number has a result of its own"), SW_MAP(per_recipient)},
-    {"classes", N_("what each kind of failure means"), SW_MAP(classes), SW_MUST},
+    {"classes", N_("the classification of failures"), SW_MAP(classes), SW_MUST},
 };
 TABLE(response);
 
@@ -187,10 +189,10 @@ TABLE(response);
 
 const char *const sw_rate_scopes[] = {"endpoint", "account", "recipient", NULL};
 static const struct sw_key rate_rows[] = {
-    {"scope", N_("what the gateway counts by"), SW_WORD(sw_rate_scopes)},
-    {"count", N_("so many requests at most"), SW_INT(1, 10000), SW_MUST},
-    {"window_s", N_("within so many seconds"), SECONDS, SW_MUST},
-    {"cooldown_s", N_("seconds to pause when the gateway says it was too much"), SW_INT(1, 3600)},
+    {"scope", N_("the scope of the limit"), SW_WORD(sw_rate_scopes)},
+    {"count", N_("the maximum number of requests"), SW_INT(1, 10000), SW_MUST},
+    {"window_s", N_("the length of the window in seconds"), SECONDS, SW_MUST},
+    {"cooldown_s", N_("seconds to pause when the gateway reports a rate limit"), SW_INT(1, 3600)},
 };
 const struct sw_keys sw_rate_keys = {SW_TABLE("rate", rate_rows)};
 
@@ -209,43 +211,44 @@ static const struct sw_key variable_rows[] = {
 TABLE(variable);
 
 static const struct sw_key limits_rows[] = {
-    {"rate", N_("most requests in a time"), SW_LIST_TO(SW_RATES_MAX, SW_MAP(sw_rate_keys))},
-    {"account", N_("what names the account: gateways of one share its rates"), SW_TEXT},
+    {"rate", N_("the rate limits"), SW_LIST_TO(SW_RATES_MAX, SW_MAP(sw_rate_keys))},
+    {"account", N_("the account's identifier; gateways of one account share its rate limits"),
+     SW_TEXT},
     {"concurrency", N_("most requests under way at once"), SW_INT(1, 1000)},
     {"batch", N_("most receivers of one request"), SW_INT(1, 5000)},
-    {"text", N_("how long it may be"), SW_MAP(length)},
-    {"body", N_("how long it may be"), SW_MAP(bytes)},
-    {"template_var", N_("what a variable of a template may hold"), SW_MAP(variable)},
+    {"text", N_("the maximum length"), SW_MAP(length)},
+    {"body", N_("the maximum length"), SW_MAP(bytes)},
+    {"template_var", N_("the limits of a template variable"), SW_MAP(variable)},
 };
 TABLE(limits);
 
 static const struct sw_key retry_rows[] = {
     {"delays_s", N_("seconds before each attempt, 0 first"), SW_LIST_TO(32, SW_INT(0, 86400))},
-    {"jitter", N_("by which share they are moved at random"), SW_NUMBER(0, 0.5)},
+    {"jitter", N_("the fraction by which delays vary at random"), SW_NUMBER(0, 0.5)},
 };
 TABLE(retry);
 
 /* ---- delivery reports and replies ---- */
 
 static const struct sw_key poll_rows[] = {
-    {"request", N_("what is sent"), SW_MAP(request), SW_MUST},
-    {"every_s", N_("asks for all that is new, every so many seconds"), SECONDS, SW_ONE_OF},
-    {"after_s", N_("asks about each message, after each of these pauses"), SW_LIST_TO(32, SECONDS),
-     SW_ONE_OF},
+    {"request", N_("the HTTP request"), SW_MAP(request), SW_MUST},
+    {"every_s", N_("poll for all new entries at this interval in seconds"), SECONDS, SW_ONE_OF},
+    {"after_s", N_("poll for each message after each of these delays in seconds"),
+     SW_LIST_TO(32, SECONDS), SW_ONE_OF},
 };
 TABLE(poll);
 
 static const struct sw_key verify_rows[] = {
     {"given", N_("the signature of the call"), SW_TEXT, SW_MUST},
-    {"expected", N_("what it has to be"), SW_TEXT, SW_MUST},
+    {"expected", N_("the expected signature"), SW_TEXT, SW_MUST},
     {"at", N_("when it was signed (unix_s or unix_ms): within an hour of now"), SW_TEXT},
 };
 TABLE(verify);
 
 static const struct sw_key envelope_rows[] = {
-    {"token", N_("what calls are signed with"), SW_TEXT, SW_MUST},
+    {"token", N_("the token that signs callbacks"), SW_TEXT, SW_MUST},
     {"key", N_("the key"), SW_TEXT, SW_MUST},
-    {"receiver", N_("whom they have to be for"), SW_TEXT, SW_MUST},
+    {"receiver", N_("the receiver id that callbacks must carry"), SW_TEXT, SW_MUST},
 };
 TABLE(envelope);
 
@@ -257,7 +260,7 @@ TABLE(reply);
 
 static const struct sw_key match_rows[] = {
     {"msg_id", N_("path of our id of the message"), PATH, SW_ONE_OF},
-    {"gateway_id", N_("where the gateway's own id of the message is"), PATH, SW_ONE_OF},
+    {"gateway_id", N_("path of the gateway's own id of the message"), PATH, SW_ONE_OF},
     {"to", N_("path of the phone number"), PATH},
     {"part", N_("path of the segment's number, from 1"), PATH},
     {"parts", N_("path of how many segments there are"), PATH},
@@ -265,14 +268,14 @@ static const struct sw_key match_rows[] = {
 TABLE(match);
 
 static const struct sw_key state_rows[] = {
-    {"accepted", N_("the gateway has it"), ONE_OR_MORE(SW_SCALAR)},
-    {"buffered", N_("the carrier has it"), ONE_OR_MORE(SW_SCALAR)},
-    {"failed", N_("it will not arrive"), ONE_OR_MORE(SW_SCALAR)},
-    {"delivered", N_("the phone has it"), ONE_OR_MORE(SW_SCALAR)},
-    {"read", N_("it was opened"), ONE_OR_MORE(SW_SCALAR)},
+    {"accepted", N_("the gateway has accepted the message"), ONE_OR_MORE(SW_SCALAR)},
+    {"buffered", N_("the carrier has the message"), ONE_OR_MORE(SW_SCALAR)},
+    {"failed", N_("the message will not arrive"), ONE_OR_MORE(SW_SCALAR)},
+    {"delivered", N_("the phone has received the message"), ONE_OR_MORE(SW_SCALAR)},
+    {"read", N_("the message was opened"), ONE_OR_MORE(SW_SCALAR)},
 
-    {"from", N_("the value that is looked at"), PATH, SW_MUST},
-    {"else", N_("what all others mean"), SW_WORD(sw_state_words)},
+    {"from", N_("path of the value to test"), PATH, SW_MUST},
+    {"else", N_("the result if nothing else matches"), SW_WORD(sw_state_words)},
 };
 TABLE(state);
 static const struct sw_keys lists = {"lists", state_rows, .n = STATES};
@@ -281,22 +284,22 @@ static const struct sw_keys lists = {"lists", state_rows, .n = STATES};
  * two. */
 enum { RECEIPT_ROWS = 4, ENDPOINT_ROWS = 8, REPLY_ROWS = 3 };
 static const struct sw_key endpoint_rows[RECEIPT_ROWS + ENDPOINT_ROWS + REPLY_ROWS] = {
-    {"match", N_("which message it is about"), SW_MAP(match)},
+    {"match", N_("the fields that identify the message"), SW_MAP(match)},
     {"state", N_("which word means which state"), SW_MAP(state)},
     {"lists", N_("by state, paths of lists of receivers"), SW_MAP(lists)},
-    {"code", N_("where the code is"), PATH},
+    {"code", N_("path of the result code"), PATH},
 
-    {"path", N_("the gateway calls us there"), SW_TEXT, SW_ONE_OF},
-    {"poll", N_("we ask the gateway"), SW_MAP(poll), SW_ONE_OF},
+    {"path", N_("the path on which the gateway calls back"), SW_TEXT, SW_ONE_OF},
+    {"poll", N_("poll the gateway instead of receiving callbacks"), SW_MAP(poll), SW_ONE_OF},
     {"verify", N_("calls are signed"), SW_MAP(verify)},
     {"envelope", N_("calls are encrypted XML, as those of WeCom"), SW_MAP(envelope)},
-    {"parse", N_("how it is read"), WORDS("json", "query", "form")},
+    {"parse", N_("the format to parse"), WORDS("json", "query", "form")},
     {"items", N_("path of the list; the other paths begin at its entries"), PATH},
-    {"only", N_("entries of which these do not hold are passed over"), CONDITIONS},
-    {"reply", N_("what we answer"), SW_MAP(reply)},
+    {"only", N_("skip entries that do not meet these conditions"), CONDITIONS},
+    {"reply", N_("the response to a callback"), SW_MAP(reply)},
 
-    {"from", N_("path of who wrote"), PATH, SW_MUST},
-    {"text", N_("path of what they wrote"), PATH, SW_MUST},
+    {"from", N_("path of the sender"), PATH, SW_MUST},
+    {"text", N_("path of the reply's text"), PATH, SW_MUST},
     {"dedup", N_("paths that together name a reply"), ONE_OR_MORE(PATH), SW_MUST},
 };
 static const struct sw_keys receipts = {"receipts", endpoint_rows,
@@ -310,23 +313,25 @@ static const struct sw_keys variants = {SW_EACH("variants", .kind = SW_KEY_MAP)}
 
 static const struct sw_key profile_rows[] = {
     {"profile", N_("the name of its file"), SW_TEXT, SW_MUST},
-    {"version", N_("of this format"), SW_INT(1, 1), SW_MUST},
+    {"version", N_("the version of the profile format"), SW_INT(1, 1), SW_MUST},
     {"kind", N_("sms: texts for persons; webhook: events for groups and systems"),
      WORDS("sms", "webhook"), SW_MUST},
-    {"secrets", N_("names of what is never shown"), SW_LIST(SW_TEXT), SW_OR(SW_MAP(needs))},
-    {"params", N_("what each county sets, with defaults"), SW_MAP(params)},
-    {"input", N_("what it needs of a message"), SW_MAP(needs), SW_MUST},
-    {"signature", N_("what the provider puts in front of a text: ours is left out"), SW_TEXT},
+    {"secrets", N_("names of the secrets, which are never shown"), SW_LIST(SW_TEXT),
+     SW_OR(SW_MAP(needs))},
+    {"params", N_("the parameters that each county sets, with their defaults"), SW_MAP(params)},
+    {"input", N_("the inputs that the profile needs from a message"), SW_MAP(needs), SW_MUST},
+    {"signature",
+     N_("the signature that the provider puts before a text; the text's own is removed"), SW_TEXT},
     {"sign", N_("values that are computed, each with a name"), SW_LIST(SW_MAP(named_step))},
     {"token", N_("how ${token} is fetched"), SW_MAP(token)},
-    {"request", N_("what is sent"), SW_MAP(request), SW_MUST},
-    {"response", N_("what answers mean"), SW_MAP(response), SW_MUST},
-    {"limits", N_("what the gateway allows"), SW_MAP(limits)},
-    {"retry", N_("when it is sent again"), SW_MAP(retry)},
-    {"receipts", N_("how we hear what became of a message"), SW_MAP(receipts), SW_OR(WORDS("none")),
+    {"request", N_("the HTTP request"), SW_MAP(request), SW_MUST},
+    {"response", N_("the classification of responses"), SW_MAP(response), SW_MUST},
+    {"limits", N_("the gateway's limits"), SW_MAP(limits)},
+    {"retry", N_("the retry schedule"), SW_MAP(retry)},
+    {"receipts", N_("how delivery reports arrive"), SW_MAP(receipts), SW_OR(WORDS("none")),
      SW_MUST},
-    {"inbound", N_("how replies reach us"), SW_MAP(inbound), SW_OR(WORDS("none")), SW_MUST},
-    {"setup", N_("what is to be written into the gateway's own configuration"), SW_TEXT},
+    {"inbound", N_("how replies arrive"), SW_MAP(inbound), SW_OR(WORDS("none")), SW_MUST},
+    {"setup", N_("the settings to enter on the gateway's side"), SW_TEXT},
     {"variants", N_("changes to this file that a configuration can choose by name"),
      SW_MAP(variants)},
 };

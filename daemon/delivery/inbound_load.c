@@ -93,7 +93,9 @@ static void load_match(struct profile_loader *l, const struct sw_yaml *y,
         LOAD_ERROR(l, y->at,
                    _("gateway_id: response has to say where the answer has it (message_id)"));
     if (l->p->limits.batch > 1 && (d->id.is_given || !(d->to.is_given || r->each.id.is_given)))
-        LOAD_ERROR(l, y->at, _("match: receivers of a batch are told apart by gateway_id and to"));
+        LOAD_ERROR(
+            l, y->at,
+            _("match: the recipients of a batch must be distinguished by gateway_id and to"));
 }
 
 static void load_receipts(struct profile_loader *l, const struct sw_yaml *y,

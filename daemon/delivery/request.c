@@ -50,7 +50,7 @@ static bool load_directive(struct profile_loader *l, const struct sw_yaml *y, st
                    node->kind == NODE_LIST ? _("%s is no list") : _("%s is a list; use list"),
                    name->text.p);
     if (node->input != NULL && node->input->shape == SHAPE_RAW)
-        LOAD_ERROR(l, name->at, _("%s is bytes and cannot stand in JSON"), name->text.p);
+        LOAD_ERROR(l, name->at, _("%s is binary and cannot be used in JSON"), name->text.p);
     node->prefix = sw_arena_str(l->keep, sw_tree_text(y, "prefix"));
     return true;
 }

@@ -112,8 +112,8 @@ static void begin_token(struct profile_loader *l, const struct sw_yaml *map, str
         LOAD_ERROR(l, map->at, _("secrets: path_token is made of letters, digits, - and _"));
     if (gw->secrets[s->index].p != NULL && gw->secrets[s->index].n < TOKEN_MIN)
         sw_diag_add(l->diag, SW_WARNING, map->at,
-                    _("secrets: path_token has less than %d characters: whoever guesses it answers "
-                      "as any cadre"),
+                    _("secrets: path_token has less than %d characters; guessing it allows replies "
+                      "in any cadre's name"),
                     TOKEN_MIN);
     if (gw->secrets[s->index].p != NULL)
         return;
@@ -140,7 +140,7 @@ static void add_user(struct profile_loader *l, struct sw_place at, const struct 
         LOAD_ERROR(l, at, _("expected a mobile number of 11 digits, a comma, and one user id"));
     } else if (sw_intern_find(&gw->phones, phone) != SW_NONE ||
                sw_intern_find(&gw->users, user) != SW_NONE) {
-        LOAD_ERROR(l, at, _("this phone or user id stands in an earlier line too"));
+        LOAD_ERROR(l, at, _("this phone or user id also appears in an earlier line"));
     } else {
         sw_intern_add(&gw->phones, phone);
         sw_intern_add(&gw->users, user);

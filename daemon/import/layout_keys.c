@@ -13,7 +13,7 @@ static const char *const units[] = {"元", "千元", "万元", "%", NULL};
 static const struct sw_key field[] = {
     {"header", N_("the column's title, or a list of the spellings it has"), HEADERS, SW_ONE_OF},
     {"value", N_("the same for every row; the table has no such column"), SW_SCALAR, SW_ONE_OF},
-    {"unit", N_("what the table's numbers count; amounts are stored in yuan"), SW_WORD(units),
+    {"unit", N_("the unit of the table's numbers; amounts are stored in yuan"), SW_WORD(units),
      SW_INTO(layout_field, unit)},
     {"words",
      N_("words of the table and the value each stands for; labels in schema.yaml are "
@@ -55,25 +55,24 @@ static const struct sw_key file[] = {
      SW_LIST_TO(50, SW_FILLED)},
     {"header_rows", N_("2: two header lines, with cells merged; titles are 医疗费用/总额 then"),
      SW_INT(1, 2), SW_INTO(layout_file, header_rows)},
-    {"subject", N_("whom a row is about"), SW_MAP(subject_map), SW_MUST},
+    {"subject", N_("the column that identifies a row's subject"), SW_MAP(subject_map), SW_MUST},
     {"who",
-     N_("columns that tell who the person is; a row whose number is missing or spoilt goes "
-        "to the county's list of mismatches by its name with birth or village"),
+     N_("columns that identify the person; a row whose number is missing or damaged goes to the "
+        "county's list of mismatches with its name and date of birth or village"),
      SW_MAP(who_map)},
-    {"time", N_("the column that tells when it happened"), HEADERS, SW_MUST},
+    {"time", N_("the column with the date of the event"), HEADERS, SW_MUST},
     {"stated",
-     N_("of an event with replaces: in schema.yaml: the column that tells when the list was "
-        "drawn up, of which the newest counts; without, the time"),
+     N_("for an event with replaces: in schema.yaml, the column with the date of the list; the "
+        "newest list counts. The default is the time column"),
      HEADERS},
     {"key",
-     N_("columns that together make a repeat a repeat, such as the bill's number; without, "
-        "all that is read"),
+     N_("columns that together identify a row, such as the bill's number; the default is all "
+        "columns that are read"),
      SW_LIST_TO(20, SW_FILLED_TO(100), SW_OR(SW_LIST_TO(50, SW_FILLED_TO(100))))},
-    {"takes_back", N_("the column with the key of the row that this one takes back; empty: none"),
+    {"takes_back",
+     N_("the column with the key of the row that this one retracts; empty in ordinary rows"),
      HEADERS},
-    {"batch",
-     N_("true: a file is a whole batch, which is told to the daemon when its rows are in "
-        "(feed.batch.closed)"),
+    {"batch", N_("true: a file is a whole batch, and feed.batch.closed is sent after its rows"),
      SW_BOOL, SW_INTO(layout_file, batch)},
     {"fields", N_("the event's fields and the columns they come from"), SW_MAP(fields)},
     {"ignore", N_("titles of columns that are known and not read"),

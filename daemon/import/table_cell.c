@@ -447,7 +447,7 @@ bool table_value(struct sw_arena *arena, const struct sw_layout *l,
     if (!worded && table_is_blank(l, arena, cell)) {
         out->kind = SW_JNULL;
         if (!c->field->optional)
-            sw_fail(why, SW_EINVALID, _("nothing stands here"));
+            sw_fail(why, SW_EINVALID, _("the cell is empty"));
         return c->field->optional;
     }
     if (!convert(arena, l, c, cell, out, why))

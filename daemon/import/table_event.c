@@ -146,7 +146,7 @@ static void read_subject(struct row *r)
         r->by_name = true;
         return;
     }
-    refuse(r, c, is_blank ? _("nothing stands here") : why.text);
+    refuse(r, c, is_blank ? _("the cell is empty") : why.text);
     if (r->l->who_column[SW_WHO_NAME] != SIZE_MAX)
         refuse(r, NULL, _("nor is there a name with a day of birth or a village"));
 }
@@ -271,7 +271,7 @@ static void put_key_cell(struct row *r, size_t column, struct sw_buf *key)
     if (r->by_name && r->t->cell[column] == r->t->cell[r->l->subject_column]) {
         put_person(r, key);
     } else if (table_is_blank(r->l, &r->t->row_arena, cell)) {
-        refuse(r, &r->l->column[column], _("nothing stands here, and it is part of the key"));
+        refuse(r, &r->l->column[column], _("the cell is empty, and it is part of the key"));
     } else if (column == r->l->time_column &&
                sw_cell_date(cell, r->l->schema->zone, &day, &of_day)) {
         sw_buf_cstr(key, r->time);

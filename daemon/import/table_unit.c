@@ -163,7 +163,7 @@ static enum sw_code read_note(struct sw_table *t, const struct sw_csv_row *row, 
                                row->line, SW_STR_ARG(word));
             if (unit != NULL && t->unit != NULL && strcmp(unit->word, t->unit) != 0)
                 return sw_fail(err, SW_EINVALID,
-                               _("beside the table stand two units, %s and %s; write the unit of "
+                               _("the table's notes give two units, %s and %s; write the unit of "
                                  "each column into its title, such as 金额(万元)"),
                                t->unit, unit->word);
             if (unit != NULL)

@@ -87,7 +87,7 @@ struct sw_str sw_credentials_feed(struct sw_credentials *all, const struct sw_se
 
     if (c == NULL) {
         all->unknown++;
-        sw_log(SW_LOG_WARN, "intake", "a stranger is kept out", "from=%.*s %s=\"%.*s\"",
+        sw_log(SW_LOG_WARN, "intake", "an unknown credential is rejected", "from=%.*s %s=\"%.*s\"",
                SW_STR_ARG(from), credential[kind].name, SW_STR_ARG(sw_utf8_cut(text, 200)));
         sw_fail(err, SW_ENOTFOUND, _("no feed has this credential; ask the county for one"));
         return SW_STR("");

@@ -119,7 +119,7 @@ static void send_answer(struct sw_router *r, const struct queued_message *msg)
         sw_ranges_put(&msg->unexplained, &places);
         put(r, sw_buf_move(&places, &r->texts));
         put(r, SW_STR("more"));
-        put(r, sw_str(_("refused as well; `shouwang rejected list` tells why")));
+        put(r, sw_str(_("refused as well; `shouwang rejected list` shows why")));
     }
     if (msg->waiting > 0)
         put_number(r, msg->waiting);
@@ -173,7 +173,7 @@ static bool is_live(const struct sw_router *r)
  * because a backfill suspends all alerts and live events. */
 static const char *not_for_feeds(void)
 {
-    return _("a history is told and ended at the county's own door");
+    return _("a backfill can be started and ended only at the county's own endpoint");
 }
 
 /* Handles: HELLO [live|history [publisher [oldest]]]
@@ -188,7 +188,7 @@ static const char *on_hello(struct sw_router *r, struct sw_str feed, const struc
     if (backfill && feed.n > 0)
         return not_for_feeds();
     if (backfill && is_live(r))
-        return _("this county is live already; a history is told to an empty one");
+        return _("this county is live already; a backfill needs an empty one");
     peer = peers_greet(&r->peers, zframes_at(m, AT_IDENTITY));
     if (peer == NULL || (peer->outstanding > 0 && !sw_str_eq(peer->feed, feed)) ||
         (peer->first != NULL && !fair_queue_has_capacity(&r->queue, feed)))

@@ -78,11 +78,11 @@ table("assignments.csv", "utf8", sub {
 my @bad = (
     [0, "1.1E+17", "Excel has turned a long number into 1.1E+17"],
     [0, "610998193001010010", "check digit"],
-    [0, "", "证件号码: nothing stands here"],
+    [0, "", "证件号码: the cell is empty"],
     [2, "3月", "3月"],
     [2, "2099/3/5", "2099-03-05"],
     [3, "五百", "五百"],
-    [3, "", "个人负担: nothing stands here"],
+    [3, "", "个人负担: the cell is empty"],
     [1, "看病", "看病"],
 );
 open my $expected, ">:utf8", "$dir/bad.tsv" or die "$dir/bad.tsv: $!\n";

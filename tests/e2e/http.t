@@ -37,7 +37,7 @@ refused() { # refused TOKEN REASON EVENT
 refused qixiang foreign_source "$(bill x1 outpatient ',"reverses":"b4"')"
 refused yibao foreign_type "$(event x2 registry.cadre cadre/C1 '{"phone":"13900139000"}' | from yibao)"
 refused daxi foreign_area "$(event x3 visit.done household/H100423 {} | from daxi)"
-is "$(bill x4 | post guess) $(grep -c 'stranger is kept out.*from=127.0.0.1' "$work/daemon.log")" "401 1" "an unknown token"
+is "$(bill x4 | post guess) $(grep -c 'unknown credential is rejected.*from=127.0.0.1' "$work/daemon.log")" "401 1" "an unknown token"
 like "$(bill x4 | post old) $(grep -c 'has expired' "$work/daemon.log") $(answer .detail)" "401 1 this credential was good until 2026-01-01" "an expired one"
 is "$(curl -s "${url%events}metrics" | grep -c '^shouwang_credentials_.* 1$')" 2 "both are counted"
 is "$(bill x4 | post '' json -H 'X-Client-Subject: CN=yibao' -H 'X-Proxy-Token: yibao')" 401 "a certificate that no proxy saw"

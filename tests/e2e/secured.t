@@ -58,7 +58,7 @@ like "$(wait=1 server_key=$stranger bill yibao /yibao x)" "is --server-key its k
 like "$(event x visit.done household/H9 {} | shouwang publish --wait 1 --endpoint "$secure" - 2>&1)" "0 stored" "or has no key"
 wait_for metric_is 'door_bad_handshakes_total{door="secure"}' -gt 0
 ok $? "is counted too"
-like "$(echo {} | send yibao --history -)" "at the county's own door" "no feed may backfill"
+like "$(echo {} | send yibao --history -)" "at the county's own endpoint" "no feed may backfill"
 
 # ---- authorisation -------------------------------------------------------------------------------
 like "$(says yibao /yibao c registry.cadre cadre/C2 '{"name":"x","phone":"13900000000"}')" "(foreign_type)" "no alerts to one's own phone"

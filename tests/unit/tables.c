@@ -416,11 +416,11 @@ static void test_refused_rows(void)
         const char *row, *part;
     } cases[] = {
         {"1.1E+17,2024-03-01,住院,5,A1\n", "column 身份证号: Excel has turned"},
-        {",2024-03-01,住院,5,A1\n", "column 身份证号: nothing stands here"},
+        {",2024-03-01,住院,5,A1\n", "column 身份证号: the cell is empty"},
         {"P1,三月,住院,5,A1\n", "column 结算日期: a date such as"},
         {"P1,三月,针灸,x,A1\n", "column 类别"},
         {"P1,三月,针灸,x,A1\n", "column 自付: an amount"},
-        {"P1,2024-03-01,住院,5,\n", "column 结算单号: nothing stands here, and"},
+        {"P1,2024-03-01,住院,5,\n", "column 结算单号: the cell is empty, and"},
         {"P1,2024-03-01,住院,5,6.2E+15\n", "column 结算单号: Excel has turned"},
         {"P1,2024-03-01,住院,1,200,A1\n", "more cells"},
         {"P=\"1\",2024-03-01,住院,5,A1\n", "a quote inside"},
@@ -645,7 +645,7 @@ static void test_who(void)
         {"张三,/,,６１０９９９１０１２０１,2026-03-01\n",
          "person-name/张三\",\"personarea\":\"610999101201\",\"time\"", SW_ROW_EVENT},
         {"张三,,19620301,,2026-03-01\n", "\"personbirth\":\"1962-03-01\",\"time\"", SW_ROW_EVENT},
-        {"张三,,,,2026-03-01\n", "column 号码: nothing stands here; nor is there a name",
+        {"张三,,,,2026-03-01\n", "column 号码: the cell is empty; nor is there a name",
          SW_ROW_REFUSED},
         {",1.1E+17,1962/3/1,东沟村,2026-03-01\n", "nor is there a name with", SW_ROW_REFUSED},
         {"张三,,六二年,,2026-03-01\n", "column 出生: a date such as", SW_ROW_REFUSED},
