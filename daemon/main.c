@@ -15,7 +15,6 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/notify.h>
-#include <shouwang/base/url.h>
 #include <shouwang/base/version.h>
 #include <shouwang/report/local_time.h>
 #include <shouwang/web/api.h>
@@ -48,6 +47,7 @@ struct daemon {
     struct sw_pages *pages;
     struct sw_api api;
     struct sw_activator *activator;
+    struct sw_buf held; /* the text of api.held */
     struct sw_api_state *api_state;
     struct sw_events *events;
     void *zmq;
@@ -210,27 +210,35 @@ static bool reload_gateways(struct daemon *d, struct sw_diag *diag)
     return good;
 }
 
-static void reload(void *ctx, struct sw_exchange *x, struct sw_str query)
+static void reload(void *ctx, const struct sw_activation_request *request)
 {
     struct daemon *d = ctx;
     struct sw_diag diag = {0};
     struct sw_buf why = {0};
 
-    /* a slip in the configuration must not keep a rollback of rules out */
-    if ((sw_query_get(query, "origin", &why) && !sw_str_is(sw_buf_view(&why), "reload")) ||
-        reload_gateways(d, &diag)) {
-        sw_activator_ask(d->activator, x, query);
+    /* Only a reload reads the configuration, so that a mistake in it cannot block a rollback. */
+    if (!sw_str_is(request->origin, "reload") || reload_gateways(d, &diag)) {
+        sw_activator_request(d->activator, request);
     } else {
-        sw_buf_clear(&why);
         sw_diag_format(&diag, &why);
         sw_buf_cstr(&why, _("the configuration is refused: gateways and rules stay as they are\n"));
         sw_log_text(SW_LOG_ERROR, sw_buf_view(&why));
         d->api.last_reload_good = false;
-        if (x != NULL)
-            sw_exchange_answer(x, 422, "text/plain; charset=utf-8", sw_buf_view(&why));
+        if (request->done != NULL)
+            request->done(request->ctx, SW_ACTIVATION_REFUSED, sw_buf_view(&why));
     }
     sw_diag_free(&diag);
     sw_buf_free(&why);
+}
+
+static void on_folder_tried(void *ctx, bool is_active, struct sw_str held)
+{
+    struct daemon *d = ctx;
+
+    d->api.last_reload_good = is_active;
+    sw_buf_clear(&d->held);
+    sw_buf_str(&d->held, held);
+    d->api.held = sw_buf_view(&d->held);
 }
 
 /* ---- signals and the watchdog ------------------------------------------------------------- */
@@ -284,7 +292,7 @@ static void on_hangup(struct ev_loop *loop, ev_signal *w, int revents)
 {
     (void)loop;
     (void)revents;
-    reload(w->data, NULL, SW_STR(""));
+    reload(w->data, &(struct sw_activation_request){.origin = SW_STR("reload")});
 }
 
 /* Alive means: batches reach the disk (or the disk is known to be full) and the scheduler runs. */
@@ -434,7 +442,8 @@ static bool open_part(struct daemon *d)
     d->api.loop = d->loop;
     d->api.service = d->service;
     sw_calls_start(&d->api);
-    d->activator = sw_activator_new(&d->api, d->config->rules);
+    d->activator = sw_activator_new(
+        &(struct sw_activator_conf){d->loop, d->service, d->config->rules, on_folder_tried, d});
     sw_activator_begin(d->activator);
     return true;
 }
@@ -563,6 +572,7 @@ static void shut_down(struct daemon *d)
     sw_service_close(d->service); /* answers go out through the doors, so these close later */
     d->service = NULL;
     sw_activator_free(d->activator);
+    sw_buf_free(&d->held);
     sw_calls_free(&d->api);
     sw_httpd_stop(d->pages_httpd);
     sw_httpd_stop(d->httpd);

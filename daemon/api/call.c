@@ -248,7 +248,7 @@ static void put_problem(struct sw_call *call)
 static void put_result(struct sw_call *call)
 {
     if (call->op->kind == SW_OP_COMMAND)
-        sw_jw_member(&call->w, "outcome", SW_STR("done"));
+        sw_jw_member(&call->w, "outcome", sw_str(call->is_unfinished ? "running" : "done"));
     if (call->captured_size > 0)
         sw_jw_member(&call->w, "text", (struct sw_str){call->captured, call->captured_size});
     if (call->op->kind != SW_OP_LIST)

@@ -1,4 +1,5 @@
 /* check.c - check rules, check config: promtool's verbs and exit codes. */
+#include "api/nouns/rules.h"
 #include "cli.h"
 #include "service/rulecheck.h"
 #include <shouwang/base/i18n.h>
@@ -29,7 +30,7 @@ int cli_print_rules(struct sw_call *c, int argc, char **argv,
     dir = cli_rules_folder(c, argc, argv);
     if (dir == NULL)
         return CLI_FAILED;
-    rs = sw_rules_tuned(dir, cli_tuned(c), &diag);
+    rs = sw_rules_tuned(dir, c->config == NULL ? SW_STR("") : sw_call_tuned(c), &diag);
     status = rs == NULL ? CLI_FAILED : CLI_GOOD;
     if (rs == NULL)
         sw_diag_print(&diag, stderr);

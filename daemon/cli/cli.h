@@ -87,11 +87,7 @@ int cli_rules_list(struct sw_call *c, int argc, char **argv);
 int cli_rules_read(struct sw_call *c, int argc, char **argv);
 int cli_rules_explain(struct sw_call *c, int argc, char **argv);
 int cli_rules_preview(struct sw_call *c, int argc, char **argv);
-int cli_rules_history(struct sw_call *c, int argc, char **argv);
-int cli_rules_diff(struct sw_call *c, int argc, char **argv);
-int cli_rules_rollback(struct sw_call *c, int argc, char **argv);
 int cli_gateways_setup(struct sw_call *c, int argc, char **argv);
-int cli_reload(struct sw_call *c, int argc, char **argv);
 int cli_queue_release(struct sw_call *c, int argc, char **argv);
 int cli_queue_shape(struct sw_call *c, int argc, char **argv);
 int cli_queue_pause(struct sw_call *c, int argc, char **argv);
@@ -106,16 +102,6 @@ int cli_schema(struct sw_call *c, int argc, char **argv);
 struct sw_gateways *cli_gateways(struct sw_call *c);
 /* The rule folder named on a verb's command line, else the configuration's; NULL: there is none. */
 const char *cli_rules_folder(struct sw_call *c, int argc, char **argv);
-/* versions.c: the rules of a folder or, by its number, of an activation; `called` gets how people
- * know them. `typed` NULL: the configuration's folder, or the newest activation. NULL: told why. */
-struct sw_ruleset *cli_rules_of(struct sw_call *c, const char *typed, bool newest,
-                                struct sw_buf *called);
-/* What was set on the pages and holds now; empty also while no configuration has been read. */
-struct sw_str cli_tuned(struct sw_call *c);
-/* A line of `status`: since when the rules are active, and by whom. */
-void cli_show_activation(struct sw_call *c);
-/* Whether that is such a number, and no folder. */
-bool cli_is_activation(const char *typed, int64_t *number);
 /* A verb that prints something of the rules in that folder. */
 int cli_print_rules(struct sw_call *c, int argc, char **argv,
                     void (*put)(const struct sw_ruleset *rs, struct sw_buf *out));

@@ -1,6 +1,7 @@
 /* contract.c - `feeds show`: what a department really sends, beside what the rules count on. Read
  * from the log, which has each event as it came and when; the daemon, if it runs, adds what it
  * finds wrong and which numbered events are missing. */
+#include "api/nouns/rules.h"
 #include "cli.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -305,7 +306,7 @@ static int check(struct sw_call *c, const struct sw_ruleset *rules, uint32_t fee
 int cli_feeds_show(struct sw_call *c, int argc, char **argv)
 {
     const char *typed = cli_option(&argc, argv, "--days");
-    struct sw_buf called = {0};
+    const char *called;
     struct sw_ruleset *rules;
     int64_t days = DAYS;
     uint32_t feed;
@@ -314,10 +315,9 @@ int cli_feeds_show(struct sw_call *c, int argc, char **argv)
     if (cli_unknown_options(argc, argv) || argc != 2 ||
         (typed != NULL && (!sw_str_int(sw_str(typed), &days) || days < 1 || days > 36500)))
         return CLI_USAGE;
-    rules = cli_rules_of(c, NULL, true, &called);
+    rules = sw_call_named_rules(c, NULL, true, &called);
     feed = rules == NULL ? SW_NONE : sw_filter_feed(c, rules, argv[1]);
     status = feed == SW_NONE ? CLI_FAILED : check(c, rules, feed, days);
     sw_ruleset_free(rules);
-    sw_buf_free(&called);
     return status;
 }

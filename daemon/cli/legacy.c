@@ -173,28 +173,12 @@ static const struct cli_verb own_verbs[] = {
     {"rules preview", "[FOLDER|NUMBER] [--on DATE] [--limit N] [--json]",
      N_("whom rules would concern if they became active now; nothing is changed or sent"),
      cli_rules_preview},
-    {"rules history", "[--limit N] [--json]",
-     N_("which rules became active when, who wanted it and why, and what was to come of it"),
-     cli_rules_history},
-    {"rules diff", "[OLD [NEW]]",
-     N_("what changed between two activations or folders, on one page to sign; without names: from "
-        "the active rules to the folder"),
-     cli_rules_diff},
-    {"rules rollback", "[NUMBER] --by WHO --reason WHY [--release] [--end-cases CODE] [--force]",
-     N_("the rule files as they were at an activation, and active again; without a number: at the "
-        "one before the present. --force: also over files that were never active"),
-     cli_rules_rollback},
     {"eval", "[--code] 'EXPRESSION' | --cases FILE.jsonl",
      N_("what an expression gives, and the byte code of it"), cli_eval},
     {"schema",
      "rules|params|areas|messages|people|cases|calendar|schema|feed|gateway|tests|config|events "
      "[FOLDER]",
      N_("the JSON Schema of a kind of file, for editors and publishers"), cli_schema},
-    {"reload", "[--by WHO --reason WHY] [--release] [--end-cases CODE]",
-     N_("let the daemon take rule files, gateways and their passwords anew; --release: whatever "
-        "the rules bring about; --end-cases: also close the orange and red cases listed with this "
-        "code"),
-     cli_reload},
     {"backup", "[--keep N] FOLDER",
      N_("a checked copy of database and settings, without the key; the service goes on. --keep: "
         "the newest N"),

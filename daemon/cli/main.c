@@ -318,7 +318,7 @@ static void add_defaults(struct sw_call *call)
 
     for (size_t i = 0; (arg = sw_operation_arg(op, i)) != NULL; i++) {
         if (strcmp(arg->name, "by") == 0 && !arg->is_required && sw_arg(call, "by").n == 0 &&
-            (user = getpwuid(getuid())) != NULL)
+            !op->may_be_anonymous && (user = getpwuid(getuid())) != NULL)
             sw_arg_set(call, "by", sw_str(user->pw_name));
     }
     if (op->default_limit > 0 && call->output != SW_OUTPUT_CSV && sw_arg(call, "limit").p == NULL)

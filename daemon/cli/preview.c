@@ -2,6 +2,7 @@
  *
  * The county is read from the database and the snapshot beside it, as every list is: the service
  * need not run, and is not asked. The rules become active in this process's memory only. */
+#include "api/nouns/rules.h"
 #include "cli.h"
 #include "service/activate.h"
 #include "service/rulecheck.h"
@@ -380,7 +381,7 @@ int cli_rules_preview(struct sw_call *c, int argc, char **argv)
     struct cli_progress progress = {.total = 0};
     struct sw_preview asked = {
         .now = (sw_time)time(NULL) * SW_SECOND, .passed = on_day, .ctx = &progress};
-    struct sw_buf called = {0};
+    const char *called = NULL;
     const char *typed;
     const char *on;
     int64_t number;
@@ -390,9 +391,8 @@ int cli_rules_preview(struct sw_call *c, int argc, char **argv)
         return CLI_USAGE;
     typed = argc == 2 ? argv[1] : NULL;
     if (sw_call_config(c) != NULL)
-        asked.rules = cli_rules_of(c, typed, false, &called);
+        asked.rules = sw_call_named_rules(c, typed, false, &called);
     if (asked.rules == NULL) {
-        sw_buf_free(&called);
         return CLI_FAILED;
     }
     if (on != NULL) {
@@ -401,14 +401,12 @@ int cli_rules_preview(struct sw_call *c, int argc, char **argv)
         if (!sw_date_parse(sw_str(on), &asked.until) || asked.until < today ||
             asked.until - today > AHEAD_DAYS) {
             sw_ruleset_free(asked.rules);
-            sw_buf_free(&called);
             return cli_fail(_("--on: expected a day like 2026-08-01, within a year from today"));
         }
     }
-    status = preview(c, &asked, called.p);
-    if (status == CLI_GOOD && (typed == NULL || !cli_is_activation(typed, &number)))
-        status = run_tests(asked.rules, called.p); /* those of then have passed theirs */
+    status = preview(c, &asked, called);
+    if (status == CLI_GOOD && (typed == NULL || !sw_is_activation_number(typed, &number)))
+        status = run_tests(asked.rules, called); /* those of then have passed theirs */
     sw_ruleset_free(asked.rules);
-    sw_buf_free(&called);
     return status;
 }

@@ -1,6 +1,7 @@
 /* rules.c - rules as people ask for them: which there are, what each says in words, and everything
  * a technician may want to know of one. The read-back itself is Chinese whatever LANG says: it is
  * the text that is signed. */
+#include "api/nouns/rules.h"
 #include "cli.h"
 #include "service/rulecheck.h"
 #include <shouwang/base/date.h>
@@ -48,7 +49,8 @@ static struct sw_ruleset *load(struct sw_call *c, const char *folder)
     if (folder == NULL && sw_call_config(c) == NULL)
         return NULL;
     rs = folder != NULL ? sw_rules_compile(folder, &diag)
-                        : sw_rules_tuned(c->config->rules, cli_tuned(c), &diag);
+                        : sw_rules_tuned(c->config->rules,
+                                         c->config == NULL ? SW_STR("") : sw_call_tuned(c), &diag);
     if (rs == NULL)
         sw_diag_print(&diag, stderr);
     sw_diag_free(&diag);

@@ -287,6 +287,28 @@ int cli_gateways_list(struct sw_call *c, int argc, char **argv)
     return cli_show_member(c, argc, argv, "/api/v1/status", "gateways", put_gateways);
 }
 
+static void print_activation(void *ctx, const struct sw_activation *a)
+{
+    char when[32];
+
+    (void)ctx;
+    printf(_("            since %s, activation %lld%s%.*s%s%.*s\n"), sw_local_time(a->at, when),
+           (long long)a->number, a->by.n > 0 ? _(", by ") : "", SW_STR_ARG(a->by),
+           a->reason.n > 0 ? _(": ") : "", SW_STR_ARG(a->reason));
+}
+
+/* Prints nothing if the account may use the control socket but not read the database. */
+static void show_activation(struct sw_call *c)
+{
+    struct sw_query *q;
+    struct sw_err err;
+
+    if (sw_query_open(&q, c->config->database, &err) != SW_OK)
+        return;
+    sw_query_activations(q, 0, 1, print_activation, NULL, &err);
+    sw_query_close(q);
+}
+
 /* "rules  59 active (digest)", which edition of them, and what is odd about the numbers. */
 static void put_rules(struct sw_call *c, const struct sw_json *rules)
 {
@@ -303,7 +325,7 @@ static void put_rules(struct sw_call *c, const struct sw_json *rules)
                                                      : "");
     while (held.n > 0 && sw_str_split(&held, '\n', &line))
         printf("            %.*s\n", SW_STR_ARG(line));
-    cli_show_activation(c);
+    show_activation(c);
     for (const struct sw_json *v = sets == NULL ? NULL : sets->first; v != NULL; v = v->next)
         printf(_("            %.*s %.*s (%.*s)\n"), SW_STR_ARG(sw_json_text(v, "name")),
                SW_STR_ARG(sw_json_text(v, "version")), SW_STR_ARG(sw_json_text(v, "file")));

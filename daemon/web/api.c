@@ -80,12 +80,19 @@ static void on_ready(void *ctx, struct sw_exchange *x, const struct sw_http_inco
         answer_text(x, 200, "ready\n");
 }
 
+/* Serves `rules reload` at the path that Prometheus uses, with a result in plain text. */
 static void on_reload(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
     struct sw_api_state *s = ctx;
+    struct sw_http_incoming request = *in;
+    struct sw_call *call;
 
-    if (is_method(x, in, "POST"))
-        s->api->reload(s->api->ctx, x, in->query);
+    request.path = SW_STR("/api/v1/rules/reload");
+    call = sw_http_call_new(s->api, x, &request);
+    if (call != NULL) {
+        call->output = SW_OUTPUT_TABLE;
+        sw_call_run(call);
+    }
 }
 
 static void on_clock(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)

@@ -33,7 +33,7 @@ done | shouwang publish -
 line 19000
 out=$(shouwang reload --by 李主任 2>&1)
 is "$? $(active)" "1 $first" "--by requires --reason"
-like "$out" "--by and --reason are wanted" "which is reported"
+like "$out" "--by and --reason are both required" "which is reported"
 shouwang reload --by 李主任 --reason "县专班第3次会议" >/dev/null
 is "$?" 0 "with both it is done"
 is "$(history '"\(.number) \(.origin) \(.by) \(.reason) \(.preview.new)"' | head -1)" "4 reload 李主任 县专班第3次会议 0" \
@@ -53,8 +53,8 @@ good=$(active)
 line 2000
 out=$(shouwang reload 2>&1)
 is "$? $(active)" "1 $good" "rules that concern forty households are held"
-like "$out" "households that come to a level or rise: 40; more than 10" "with the numbers"
-like "$out" "shouwang reload --release" "and the way to release them"
+like "$out" "households that get a level or a higher one: 40; more than 10" "with the numbers"
+like "$out" "shouwang rules reload --release" "and the way to release them"
 like "$(shouwang status)" "WAIT FOR A WORD" "status says so"
 is "$(status_of .county.open_cases)" 0 "no household was evaluated with them"
 shouwang reload --release >/dev/null 2>&1
@@ -63,7 +63,7 @@ cp "$work/params.yaml" "$work/rules/params.yaml"
 line 18000
 before=$(folder)
 out=$(back 2 2>&1)
-is "$? $(grep -c "more than 10 wait" <<<"$out") $(active)" "1 2 $good" "nor do rules of then, whom they concern today"
+is "$? $(grep -c "more than 10 need" <<<"$out") $(active)" "1 2 $good" "nor do rules of then, whom they concern today"
 is "$(folder)" "$before" "and the files are as before"
 line 2000
 stop_daemon
@@ -105,7 +105,7 @@ like "$(shouwang rules preview 1)" "40 of 42 households stand otherwise" "the ru
 # ---- rollback ------------------------------------------------------------------------------------
 wrong=$(folder)
 out=$(shouwang rules rollback 2>&1)
-is "$? $(grep -c "are wanted" <<<"$out")" "1 1" "a rollback requires --by and --reason"
+is "$? $(grep -c "by is required" <<<"$out")" "2 1" "a rollback requires --by and --reason"
 echo "随手记" >"$work/rules/notes.txt"
 shouwang rules preview 6 --limit 1000 --json >"$work/preview.json"
 back >"$work/out" 2>&1

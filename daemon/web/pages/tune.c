@@ -8,8 +8,8 @@
  * A change that closes orange or red cases takes effect only if each person involved was sent their
  * list by a preview of their own, and the list is still the same. */
 #include "request.h"
+#include "service/activate.h"
 #include <shouwang/base/crypt.h>
-#include <shouwang/base/url.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/explain/preview.h>
 #include <shouwang/rules/tuned.h>
@@ -183,18 +183,25 @@ int sw_post_decline(struct sw_request *r)
     return t == NULL ? 409 : 200;
 }
 
-/* The exchange is the activator's from here on. */
-static int activate(struct sw_request *r, const struct sw_json *words)
+static void on_activated(void *exchange, enum sw_activation_result result, struct sw_str text)
+{
+    sw_exchange_answer(exchange,
+                       result == SW_ACTIVATION_DONE      ? 200
+                       : result == SW_ACTIVATION_REFUSED ? 422
+                                                         : 503,
+                       "text/plain; charset=utf-8", text);
+}
+
+/* Requests a change of the tuned values and frees `r`. The client is answered after the decision.
+ */
+static int activate(struct sw_request *r, struct sw_activation_request request)
 {
     const struct sw_api *api = r->pages->api;
-    struct sw_buf query = {0};
 
-    sw_buf_printf(&query, "after=%lld", (long long)sw_ruleset_activation(rules_of(r)));
-    for (const struct sw_json *w = words->first; w != NULL; w = w->next) {
-        sw_buf_printf(&query, "&%s=", w->key.p);
-        sw_url_encode(&query, w->text);
-    }
-    api->reload(api->ctx, r->x, sw_buf_move(&query, &r->arena));
+    request.after = sw_ruleset_activation(rules_of(r));
+    request.done = on_activated;
+    request.ctx = r->x;
+    api->reload(api->ctx, &request);
     sw_request_free(r);
     return SW_PENDING;
 }
@@ -216,6 +223,7 @@ int sw_post_agree(struct sw_request *r)
     const struct sw_json *data;
     struct sw_viewer first;
     struct sw_str tuned;
+    int64_t concerned = -1;
 
     if (t == NULL)
         return 409;
@@ -227,12 +235,15 @@ int sw_post_agree(struct sw_request *r)
     data = sw_parsed(r, t->data);
     tuned = tuned_by(r, sw_json_text(data, "changes"), &diag);
     sw_diag_free(&diag);
+    sw_str_int(sw_json_text(data, "concerned"), &concerned);
     return activate(
-        r, SW_OBJECT(
-               r, {"origin", SW_STR("pages")}, {"tuned", tuned},
-               {"by", sw_arena_printf(&r->arena, "%s提出，%s同意", first.name.p, r->viewer.name.p)},
-               {"reason", with_changes(r, data)}, {"concerned", sw_json_text(data, "concerned")},
-               {"ending", seen_ending(r, sw_json_text(data, "ending"))}));
+        r, (struct sw_activation_request){
+               .origin = SW_STR("pages"),
+               .tuned = tuned,
+               .by = sw_arena_printf(&r->arena, "%s提出，%s同意", first.name.p, r->viewer.name.p),
+               .reason = with_changes(r, data),
+               .concerned = concerned,
+               .ending = seen_ending(r, sw_json_text(data, "ending"))});
 }
 
 /* ---- what was ---------------------------------------------------------------------------------
@@ -309,7 +320,11 @@ int sw_post_take_back(struct sw_request *r)
         return status;
     if (reason_of(r).n == 0)
         return sw_say(r, 422, "请写明为什么撤回。");
-    return activate(r, SW_OBJECT(r, {"origin", SW_STR("rollback")}, {"tuned", tuned},
-                                 {"by", r->viewer.name}, {"reason", reason_of(r)},
-                                 {"ending", seen_ending(r, sw_field(r, "ending"))}));
+    return activate(
+        r, (struct sw_activation_request){.origin = SW_STR("rollback"),
+                                          .tuned = tuned,
+                                          .by = r->viewer.name,
+                                          .reason = reason_of(r),
+                                          .concerned = -1,
+                                          .ending = seen_ending(r, sw_field(r, "ending"))});
 }

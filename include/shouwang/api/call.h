@@ -10,6 +10,7 @@
 #include <shouwang/api/operation.h>
 #include <shouwang/engine/viewer.h>
 
+struct sw_activation_request;
 struct sw_api;
 struct sw_config;
 struct sw_query;
@@ -48,6 +49,7 @@ struct sw_call {
     FILE *text;            /* for operations whose result is text; becomes the member "text" */
     int exit_code;         /* the CLI's, if a successful call found faults; normally 0 */
     bool has_store_failed; /* a query failed, so the call ends with 503 whatever its handler says */
+    bool is_unfinished;    /* the outcome of a command is "running" instead of "done" */
     enum sw_status status;
     struct sw_buf out; /* after sw_call_finish(): the result or the problem, as JSON */
 
@@ -173,6 +175,11 @@ void sw_call_submit(struct sw_call *call, const char *type, struct sw_str subjec
 /* Sets a function that runs after the queued events were committed and accepted. It may add to the
  * result, and returns the final status. */
 void sw_call_then(struct sw_call *call, enum sw_status (*then)(struct sw_call *call));
+
+/* Requests a change of rules (service/activate.h) and returns SW_STATUS_PENDING. The activator's
+ * report becomes the result's text, or the detail of the problem. If the decision takes longer than
+ * an HTTP client may wait, the call succeeds with the outcome "running". Only in the daemon. */
+enum sw_status sw_call_activate(struct sw_call *call, struct sw_activation_request request);
 
 /* Handles a command that is a single event of type op->event. The first argument, which has a kind,
  * is its subject, and all other arguments are its data. */

@@ -7,9 +7,9 @@
 #include <shouwang/intake/endpoints.h>
 #include <shouwang/service/service.h>
 
+struct sw_activation_request;
 struct sw_calls;
 struct sw_config;
-struct sw_exchange;
 
 struct sw_api {
     const struct sw_config *config;
@@ -25,11 +25,11 @@ struct sw_api {
     const char *database, *snapshot; /* paths */
     sw_time started;
 
-    /* Loads the rule files again, and answers when that is decided. */
-    void (*reload)(void *ctx, struct sw_exchange *x, struct sw_str query);
+    /* Queues a change of rules (service/activate.h). A request with the origin "reload" first
+     * reloads gateways and credentials, and is refused at once if that fails. */
+    void (*reload)(void *ctx, const struct sw_activation_request *request);
     void *ctx;
     bool last_reload_good;
-    sw_time last_reload;
     struct sw_str held; /* why the newest rule files wait for a release; empty if they do not */
 };
 

@@ -118,6 +118,8 @@ struct sw_operation {
      * stands for the object that the `scope` argument names, and is recorded once an hour. */
     const char *audit;
 
+    bool may_be_anonymous; /* the CLI does not fill in the login name for a missing --by */
+
     /* Reads the arguments, writes the result and returns the outcome. See call.h. */
     enum sw_status (*handler)(struct sw_call *call);
     const char *event;                 /* for sw_call_event_command(): the event type */

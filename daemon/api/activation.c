@@ -1,0 +1,61 @@
+/* activation.c - lets a command wait until the activator has decided on a change of rules. */
+#include "service/activate.h"
+#include <ev.h>
+#include <shouwang/api/call.h>
+#include <shouwang/api/daemon.h>
+#include <shouwang/base/mem.h>
+#include <stdlib.h>
+
+enum { WAIT_SECONDS = 25 }; /* less than PATIENCE in web/httpd.c, after which a request fails */
+
+struct waiting {
+    struct sw_call *call; /* NULL once it was finished with the outcome "running" */
+    ev_timer timeout;
+};
+
+static void on_timeout(struct ev_loop *loop, ev_timer *timer, int events)
+{
+    struct waiting *w = SW_CONTAINER(timer, struct waiting, timeout);
+    enum sw_language previous = sw_language_use(w->call->language);
+
+    (void)loop;
+    (void)events;
+    fputs(_("The daemon is still trying the rules. `shouwang rules history` will list them once "
+            "they are active, or `shouwang status` will say why they are held.\n"),
+          w->call->text);
+    sw_language_use(previous);
+    w->call->is_unfinished = true;
+    sw_call_finish(w->call, SW_STATUS_OK);
+    w->call = NULL;
+}
+
+static void on_decided(void *ctx, enum sw_activation_result result, struct sw_str text)
+{
+    struct waiting *w = ctx;
+    enum sw_status status = result == SW_ACTIVATION_DONE      ? SW_STATUS_OK
+                            : result == SW_ACTIVATION_REFUSED ? SW_STATUS_INVALID
+                                                              : SW_STATUS_UNAVAILABLE;
+
+    if (w->call != NULL) {
+        ev_timer_stop(w->call->api->loop, &w->timeout);
+        if (status == SW_STATUS_OK)
+            fprintf(w->call->text, "%.*s", SW_STR_ARG(text));
+        else
+            sw_call_fail(w->call, status, "%.*s", SW_STR_ARG(text));
+        sw_call_finish(w->call, status);
+    }
+    free(w);
+}
+
+enum sw_status sw_call_activate(struct sw_call *call, struct sw_activation_request request)
+{
+    struct waiting *w = sw_calloc(1, sizeof(*w));
+
+    w->call = call;
+    ev_timer_init(&w->timeout, on_timeout, WAIT_SECONDS, 0.);
+    ev_timer_start(call->api->loop, &w->timeout);
+    request.done = on_decided;
+    request.ctx = w;
+    call->api->reload(call->api->ctx, &request);
+    return SW_STATUS_PENDING;
+}

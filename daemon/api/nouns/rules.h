@@ -1,0 +1,43 @@
+/* rules.h - the handlers of the noun "rules" that have files of their own, and the functions that
+ * find a version of the rules for a call. Private to api/. */
+#ifndef API_NOUNS_RULES_H
+#define API_NOUNS_RULES_H
+
+#include <shouwang/api/call.h>
+#include <shouwang/rules/ruleset.h>
+
+/* The values of `number` that select an activation without naming it. */
+enum { SW_ACTIVATION_NEWEST = 0, SW_ACTIVATION_PREVIOUS = -1 };
+
+/* The rule files of one activation, as stored in the database. */
+struct sw_stored_rules {
+    struct sw_bundle *bundle; /* the caller frees it; NULL if the files could not be read */
+    int64_t number;           /* of the activation */
+    const char *title;        /* its number, time, author and reason in Chinese; the call owns it */
+};
+
+/* Reads the rule files of an activation. If that fails, it records the error. */
+struct sw_stored_rules sw_call_stored_rules(struct sw_call *call, int64_t number);
+/* Returns the values that are currently tuned in the workbench (rules/tuned.h). Returns an empty
+ * string, without recording an error, if the database cannot be read. */
+struct sw_str sw_call_tuned(struct sw_call *call);
+/* Returns whether `typed` is a number from 1 and not the name of a folder, and stores the number.
+ */
+bool sw_is_activation_number(const char *typed, int64_t *number);
+/* Compiles the rules of the activation or folder that `typed` names. A folder gets the currently
+ * tuned values. NULL selects the newest activation if `newest`, and otherwise the configured
+ * folder. *title receives the folder or the activation's title. The caller frees the rules. Returns
+ * NULL after reporting the error. Only in the CLI. */
+struct sw_ruleset *sw_call_named_rules(struct sw_call *call, const char *typed, bool newest,
+                                       const char **title);
+/* Appends the version of stored rules by compiling them. This serves activations from before the
+ * database recorded versions. Appends nothing if the rules cannot be read. */
+void sw_stored_version_put(struct sw_query *q, struct sw_str digest, int64_t number,
+                           struct sw_buf *out);
+
+/* Handles `rules diff`: writes the changes between two versions as a page for signature. */
+enum sw_status sw_rules_diff(struct sw_call *call);
+/* Handles `rules rollback`: restores the rule files of an earlier activation and activates them. */
+enum sw_status sw_rules_rollback(struct sw_call *call);
+
+#endif

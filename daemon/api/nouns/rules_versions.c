@@ -1,0 +1,196 @@
+/* rules_versions.c - reads earlier versions of the rules from the database, and compares versions.
+ */
+#include "config/config.h"
+#include "rules.h"
+#include "service/rulecheck.h"
+#include <shouwang/report/local_time.h>
+#include <shouwang/rules/describe.h>
+#include <shouwang/rules/tuned.h>
+#include <shouwang/store/query.h>
+#include <unistd.h>
+
+/* The last row of a query for activations. */
+struct found {
+    struct sw_arena *arena; /* holds the strings */
+    int64_t number;         /* 0 if there was no row */
+    struct sw_str digest, title;
+};
+
+/* The title reads like "第3次启用（2026-12-22 10:00:00，李主任：按第3次会议）". */
+static void on_found(void *ctx, const struct sw_activation *a)
+{
+    struct found *f = ctx;
+    struct sw_buf title = {0};
+    char when[32];
+
+    sw_buf_printf(&title, "第%lld次启用（%s", (long long)a->number, sw_local_time(a->at, when));
+    if (a->by.n > 0)
+        sw_buf_printf(&title, "，%.*s：%.*s", SW_STR_ARG(a->by), SW_STR_ARG(a->reason));
+    sw_buf_cstr(&title, "）");
+    f->title = sw_buf_move(&title, f->arena);
+    f->digest = sw_arena_str(f->arena, a->digest);
+    f->number = a->number;
+}
+
+static enum sw_code find_activation(struct sw_query *q, int64_t number, struct found *f,
+                                    struct sw_err *err)
+{
+    enum sw_code rc = sw_query_activations(q, number > 0 ? number + 1 : 0, 1, on_found, f, err);
+
+    if (rc != SW_OK)
+        return rc;
+    if (number == SW_ACTIVATION_PREVIOUS)
+        return f->number > 1 ? find_activation(q, f->number - 1, f, err)
+                             : sw_fail(err, SW_ENOTFOUND, _("no other rules were active before"));
+    if (f->number == 0 || (number > 0 && f->number != number))
+        return sw_fail(err, SW_ENOTFOUND,
+                       _("there is no activation %lld; `shouwang rules history` lists them"),
+                       (long long)number);
+    return SW_OK;
+}
+
+static struct sw_bundle *read_bundle(struct sw_query *q, struct sw_str digest, struct sw_err *err)
+{
+    struct sw_buf packed = {0};
+    struct sw_bundle *b = NULL;
+
+    if (sw_query_bundle(q, digest, &packed, err) == SW_OK)
+        b = sw_bundle_unpack(sw_buf_view(&packed), err);
+    sw_buf_free(&packed);
+    return b;
+}
+
+struct sw_stored_rules sw_call_stored_rules(struct sw_call *call, int64_t number)
+{
+    struct sw_query *q = sw_call_database(call);
+    struct found f = {.arena = &call->arena};
+    struct sw_bundle *bundle = NULL;
+    struct sw_err err;
+
+    if (q != NULL && find_activation(q, number, &f, &err) == SW_OK)
+        bundle = read_bundle(q, f.digest, &err);
+    if (q != NULL && bundle == NULL)
+        sw_call_error(call, &err);
+    return (struct sw_stored_rules){bundle, f.number, f.title.p};
+}
+
+struct sw_str sw_call_tuned(struct sw_call *call)
+{
+    const struct sw_config *config = sw_call_config(call);
+    struct found f = {.arena = &call->arena};
+    struct sw_str tuned = SW_STR("");
+    struct sw_bundle *b = NULL;
+    struct sw_query *q;
+    struct sw_err err;
+
+    if (config == NULL || sw_query_open(&q, config->database, &err) != SW_OK)
+        return tuned;
+    if (find_activation(q, SW_ACTIVATION_NEWEST, &f, &err) == SW_OK)
+        b = read_bundle(q, f.digest, &err);
+    if (b != NULL)
+        tuned = sw_arena_str(&call->arena, sw_bundle_tuned(b));
+    sw_bundle_free(b);
+    sw_query_close(q);
+    return tuned;
+}
+
+bool sw_is_activation_number(const char *typed, int64_t *number)
+{
+    return typed != NULL && access(typed, F_OK) != 0 && sw_str_int(sw_str(typed), number) &&
+           *number > 0;
+}
+
+struct sw_ruleset *sw_call_named_rules(struct sw_call *call, const char *typed, bool newest,
+                                       const char **title)
+{
+    const struct sw_config *config = sw_call_config(call);
+    int64_t number = SW_ACTIVATION_NEWEST;
+    bool is_stored = typed == NULL ? newest : sw_is_activation_number(typed, &number);
+    struct sw_diag diag = {0};
+    struct sw_ruleset *rs;
+
+    if (config == NULL)
+        return NULL;
+    if (is_stored) {
+        struct sw_stored_rules stored = sw_call_stored_rules(call, number);
+
+        *title = stored.title;
+        rs = stored.bundle == NULL ? NULL : sw_ruleset_build(stored.bundle, "", &diag);
+    } else {
+        *title = typed == NULL ? config->rules : typed;
+        rs = sw_rules_tuned(*title, sw_call_tuned(call), &diag);
+    }
+    if (rs == NULL || !is_stored)
+        sw_diag_print(&diag, stderr);
+    sw_diag_free(&diag);
+    return rs;
+}
+
+void sw_stored_version_put(struct sw_query *q, struct sw_str digest, int64_t number,
+                           struct sw_buf *out)
+{
+    struct sw_diag diag = {0};
+    struct sw_err err;
+    struct sw_bundle *b = read_bundle(q, digest, &err);
+    struct sw_ruleset *rs = b == NULL ? NULL : sw_ruleset_build(b, "", &diag);
+
+    if (rs != NULL) {
+        sw_ruleset_number(rs, number);
+        sw_ruleset_version_put(rs, out);
+    }
+    sw_ruleset_free(rs);
+    sw_diag_free(&diag);
+}
+
+/* ---- rules diff ----------------------------------------------------------------------------- */
+
+static void put_version(const char *title, const char *name, const struct sw_ruleset *rs,
+                        struct sw_buf *out)
+{
+    sw_buf_printf(out, "%s：%s\n      ", title, name);
+    sw_ruleset_version_put(rs, out);
+    sw_buf_char(out, '\n');
+}
+
+/* Appends the change form. It is in Chinese regardless of LANG, because officials sign it. */
+static void put_page(struct sw_ruleset *const rs[2], const char *const title[2], struct sw_buf *out)
+{
+    struct sw_buf changes = {0};
+    struct sw_buf stale = {0};
+    unsigned int found = sw_ruleset_compare(rs[0], rs[1], &changes);
+
+    sw_buf_cstr(out, "规则变更单\n\n");
+    put_version("原来", title[0], rs[0], out);
+    put_version("改为", title[1], rs[1], out);
+    sw_ruleset_stale(rs[0], rs[1], found, &stale);
+    if (stale.n > 0)
+        sw_buf_printf(out, "注意：%s 的内容变了，版本号没有改\n", stale.p);
+    sw_buf_printf(out, "\n%.*s\n",
+                  SW_STR_ARG(found == 0 ? SW_STR("两者一样，没有变更。") : sw_buf_view(&changes)));
+    if (found != 0)
+        sw_buf_cstr(out, "经办：____________    审核：____________    批准：____________\n\n"
+                         "日期：______年____月____日\n");
+    sw_buf_free(&changes);
+    sw_buf_free(&stale);
+}
+
+enum sw_status sw_rules_diff(struct sw_call *call)
+{
+    struct sw_ruleset *rs[2] = {NULL, NULL};
+    const char *title[2];
+    struct sw_buf page = {0};
+    enum sw_status status = SW_STATUS_FAILED;
+
+    rs[0] = sw_call_named_rules(call, sw_arg(call, "old").p, true, &title[0]);
+    if (rs[0] != NULL)
+        rs[1] = sw_call_named_rules(call, sw_arg(call, "new").p, false, &title[1]);
+    if (rs[1] != NULL) {
+        put_page(rs, title, &page);
+        fputs(page.p, call->text);
+        status = SW_STATUS_OK;
+    }
+    sw_ruleset_free(rs[0]);
+    sw_ruleset_free(rs[1]);
+    sw_buf_free(&page);
+    return status;
+}
