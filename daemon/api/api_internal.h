@@ -11,9 +11,10 @@ struct sw_calls {
     struct sw_child *children;         /* running in a child process or waiting for one */
     struct sw_submission *submissions; /* waiting for a commit, the oldest first */
     struct sw_source source;
-    ev_timer full_disk;     /* answers waiting commands while the disk is full */
-    struct sw_query *query; /* shared by the handlers on the loop; opened on first use */
-    char key[65];           /* for sw_call_sign() */
+    ev_timer full_disk;           /* answers waiting commands while the disk is full */
+    struct sw_query *query;       /* shared by the handlers on the loop; opened on first use */
+    char key[65];                 /* for sw_call_sign() */
+    struct sw_ruleset *explained; /* cached by `explain`; NULL until it is first called */
     bool is_stopping;
 };
 

@@ -92,6 +92,17 @@ const struct sw_ruleset *sw_call_rules(struct sw_call *call)
     return call->rules;
 }
 
+const struct sw_ruleset *sw_call_valid_rules(struct sw_call *call)
+{
+    const struct sw_ruleset *rules = sw_call_rules(call);
+
+    if (rules == NULL && call->config != NULL)
+        sw_call_fail(call, SW_STATUS_FAILED,
+                     _("%s: these rules cannot be used; `shouwang rules check` says why"),
+                     call->config->rules);
+    return rules;
+}
+
 struct sw_query *sw_call_database(struct sw_call *call)
 {
     const struct sw_config *config = sw_call_config(call);

@@ -216,3 +216,21 @@ void sw_filter_area_codes(struct sw_call *c, struct sw_str code, struct sw_buf *
             c, _("the daemon does not answer: what stands under other codes of %.*s is left out"),
             SW_STR_ARG(code));
 }
+
+bool sw_filter_area_arg(struct sw_call *c, struct sw_str *prefix, struct sw_str *codes)
+{
+    struct sw_buf list = {0};
+
+    *prefix = sw_arg(c, "area");
+    if (!sw_filter_area(c, *prefix))
+        return false;
+    /* A township's full code ends in three zeros, and a county's in six (GB/T 10114). */
+    while ((prefix->n == 12 || prefix->n == 9) &&
+           sw_str_is(sw_str_sub(*prefix, prefix->n - 3, 3), "000"))
+        prefix->n -= 3;
+    if (codes != NULL) {
+        sw_filter_area_codes(c, *prefix, &list);
+        *codes = sw_buf_move(&list, &c->arena);
+    }
+    return true;
+}

@@ -7,7 +7,6 @@
 #include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/rules/describe.h>
-#include <shouwang/store/query.h>
 
 /* Words in front of ids: in subjects of events ("household/H1"), and in what people read. */
 static const struct {
@@ -255,21 +254,4 @@ const char *sw_call_rule(struct sw_call *c, const struct sw_ruleset *rs, const c
             return sw_arena_str(&c->arena, line.name).p;
     }
     return name;
-}
-
-static void keep_subject(void *ctx, const struct sw_case_row *r)
-{
-    struct sw_buf *subject = ctx;
-
-    sw_buf_clear(subject);
-    sw_buf_str(subject, r->household.n > 0 ? r->household : r->area);
-}
-
-bool sw_call_case_subject(struct sw_call *c, const char *typed, struct sw_buf *subject)
-{
-    struct sw_err err;
-    int64_t number;
-
-    return sw_call_number(c, "case", typed, &number) && sw_call_database(c) != NULL &&
-           sw_query_case(c->query, number, keep_subject, subject, &err) == SW_OK;
 }

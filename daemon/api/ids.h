@@ -24,9 +24,6 @@ bool sw_call_number(struct sw_call *c, const char *kind, const char *typed, int6
 const char *sw_call_phone(struct sw_call *c, const char *typed);
 /* Returns the name of a rule that is given by its name or, if `rs` is not NULL, by its label. */
 const char *sw_call_rule(struct sw_call *c, const struct sw_ruleset *rs, const char *typed);
-/* Stores the household id or area code that a case is about. Returns false if there is no such
- * case. Uses the database. */
-bool sw_call_case_subject(struct sw_call *c, const char *typed, struct sw_buf *subject);
 
 /* ---- filters.c ----------------------------------------------------------------------------------
  * A filter word that can never match is an error, because an empty list would be believed. These
@@ -48,6 +45,15 @@ bool sw_filter_area(struct sw_call *c, struct sw_str code);
 /* Appends, as a JSON array, the other codes that the areas under this code had or have. If the
  * daemon is down, it appends nothing and records a note. */
 void sw_filter_area_codes(struct sw_call *c, struct sw_str code, struct sw_buf *out);
+/* Declares the argument that sw_filter_area_arg() reads. */
+#define SW_ARG_AREA                                                                                \
+    {                                                                                              \
+        "area", "AREA", N_("only this area: its code, the beginning of its code, or its name"),    \
+            .kind = "area"                                                                         \
+    }
+/* Checks the argument "area" and stores the prefix that all codes inside that area have. Unless
+ * `codes` is NULL, it receives the result of sw_filter_area_codes(). */
+bool sw_filter_area_arg(struct sw_call *c, struct sw_str *prefix, struct sw_str *codes);
 /* Stores the first instant of a month such as "2026-11" or, if `after`, of the following month. */
 bool sw_filter_month(struct sw_call *c, const char *text, bool after, sw_time *out);
 /* Appends, as a JSON array, the rules that have this name, label or category (such as 因病). */

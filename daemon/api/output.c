@@ -70,7 +70,8 @@ static struct sw_text_table *table_of(const struct sw_operation *op, const struc
 void sw_operation_print(const struct sw_operation *op, const struct sw_json *result,
                         enum sw_output output, FILE *out)
 {
-    struct sw_str text = sw_json_text(result, "text");
+    struct sw_str text = sw_json_word(result, "text");
+    bool has_values = result->count > (sw_json_get(result, "notes") != NULL);
 
     if (output == SW_OUTPUT_JSON_LINES && op->kind == SW_OP_LIST) {
         for (const struct sw_json *row = sw_json_first(result, "items"); row != NULL;
@@ -84,9 +85,9 @@ void sw_operation_print(const struct sw_operation *op, const struct sw_json *res
         sw_text_table_print_csv(table_of(op, result), out);
     } else if (op->render != NULL) {
         op->render(result, out);
-    } else if (text.n > 0) {
+    } else if (text.n > 0 || (op->kind == SW_OP_LIST && op->has_own_csv)) {
         fwrite(text.p, 1, text.n, out);
-    } else if (op->kind == SW_OP_LIST || (op->kind == SW_OP_DOCUMENT && result->count > 0)) {
+    } else if (op->kind == SW_OP_LIST || (op->kind == SW_OP_DOCUMENT && has_values)) {
         sw_text_table_print(table_of(op, result), out);
     }
 }

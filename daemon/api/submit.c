@@ -280,5 +280,7 @@ void sw_calls_stop(struct sw_api *api)
 
 void sw_calls_free(struct sw_api *api)
 {
+    if (api->calls != NULL)
+        sw_ruleset_free(api->calls->explained);
     free(api->calls);
 }

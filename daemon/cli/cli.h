@@ -29,22 +29,13 @@ struct cli_verb {
 };
 
 int cli_status(struct sw_call *c, int argc, char **argv);
-int cli_cases_list(struct sw_call *c, int argc, char **argv);
-int cli_cases_sample(struct sw_call *c, int argc, char **argv);
-int cli_case_act(struct sw_call *c, int argc, char **argv);
 int cli_case_states(struct sw_call *c, int argc, char **argv);
 int cli_login(struct sw_call *c, int argc, char **argv);
 int cli_logout(struct sw_call *c, int argc, char **argv);
 int cli_texts(struct sw_call *c, int argc, char **argv);
 int cli_measures(struct sw_call *c, int argc, char **argv);
-int cli_cases_show(struct sw_call *c, int argc, char **argv);
 int cli_queue_show(struct sw_call *c, int argc, char **argv);
-int cli_figures(struct sw_call *c, int argc, char **argv);
-int cli_households_list(struct sw_call *c, int argc, char **argv);
 int cli_feeds_areas(struct sw_call *c, int argc, char **argv);
-int cli_report(struct sw_call *c, int argc, char **argv);
-int cli_tasks_list(struct sw_call *c, int argc, char **argv);
-int cli_tasks_areas(struct sw_call *c, int argc, char **argv);
 int cli_rejected_list(struct sw_call *c, int argc, char **argv);
 int cli_rejected_show(struct sw_call *c, int argc, char **argv);
 int cli_rejected_retry(struct sw_call *c, int argc, char **argv);
@@ -53,7 +44,6 @@ int cli_feeds_show(struct sw_call *c, int argc, char **argv);
 int cli_feeds_tap(struct sw_call *c, int argc, char **argv);
 int cli_feeds_compare(struct sw_call *c, int argc, char **argv);
 int cli_feeds_settle(struct sw_call *c, int argc, char **argv);
-int cli_person_erase(struct sw_call *c, int argc, char **argv);
 int cli_parked_drop(struct sw_call *c, int argc, char **argv);
 int cli_mismatch_accept(struct sw_call *c, int argc, char **argv);
 int cli_mismatch_decline(struct sw_call *c, int argc, char **argv);
@@ -66,12 +56,9 @@ int cli_replies_place(struct sw_call *c, int argc, char **argv);
 int cli_retract(struct sw_call *c, int argc, char **argv);
 int cli_silence_add(struct sw_call *c, int argc, char **argv);
 int cli_silence_end(struct sw_call *c, int argc, char **argv);
-int cli_explain(struct sw_call *c, int argc, char **argv);
-int cli_case_proof(struct sw_call *c, int argc, char **argv);
 int cli_verify(struct sw_call *c, int argc, char **argv);
 int cli_backup(struct sw_call *c, int argc, char **argv);
 int cli_restore(struct sw_call *c, int argc, char **argv);
-int cli_why(struct sw_call *c, int argc, char **argv);
 int cli_publish(struct sw_call *c, int argc, char **argv);
 int cli_gaps_list(struct sw_call *c, int argc, char **argv);
 int cli_gaps_drop(struct sw_call *c, int argc, char **argv);
@@ -176,11 +163,6 @@ int cli_show_asked(struct sw_call *c, int argc, char **argv, const struct cli_as
                    void *filter);
 /* The county as the log has it, beside the service; the caller's own. */
 int cli_open_engine(struct sw_call *c, struct sw_engine **e);
-/* Members for a case's row, all but its number and causes: lists and proofs show each in their way.
- */
-struct sw_case_row;
-struct sw_jw;
-void cli_put_case(struct sw_jw *w, const struct sw_case_row *r);
 /* "138****8001"; empty when it is no phone. */
 void cli_mask_phone(struct sw_str to, char out[16]);
 

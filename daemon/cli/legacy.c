@@ -11,20 +11,6 @@
 /* All but the lists of lists.h, which tell their own. */
 static const struct cli_verb own_verbs[] = {
     {"status", "[--json]", N_("how the daemon and the county are"), cli_status},
-    {"cases list",
-     "[--state S] [--outcome O] [--level L] [--area CODE] [--owner CADRE] [--month 2026-11] "
-     "[--name N] [--cause C] [--overdue] [--all] [--limit N] [--csv|--json]",
-     N_("cases, the newest first"), cli_cases_list},
-    {"cases show", "NUMBER [--json]", N_("one case with every step and message"), cli_cases_show},
-    {"cases sample", "2026-11 [--csv|--json]",
-     N_("of a month's cases some drawn by lot: ten to visit, of whom people said that they cope, "
-        "and ten to telephone"),
-     cli_cases_sample},
-    {"case act",
-     "NUMBER ACT --by CADRE [--reason TEXT] [--measure NAME] [--until DATE] [--if-state STATE] "
-     "[--endpoint "
-     "ADDRESS]",
-     N_("act on a case for somebody who was told of it"), cli_case_act},
     {"login", "CADRE|PHONE", N_("a code for the pages, when no text message arrives"), cli_login},
     {"logout", "CADRE|PHONE", N_("end all sessions of somebody on the pages: a phone is lost"),
      cli_logout},
@@ -35,13 +21,6 @@ static const struct cli_verb own_verbs[] = {
      cli_texts},
     {"measures", "[FOLDER]", N_("what can be done for a household, and how to get it: a booklet"),
      cli_measures},
-    {"explain", "HOUSEHOLD|PERSON|CASE|AREA [--at DATE] [--rule RULE] [--json]",
-     N_("why a household or area stands where it stands, rule by rule"), cli_explain},
-    {"why", "CASE|MESSAGE|HOUSEHOLD|PERSON|AREA [--json]",
-     N_("every decision about it and its cause, also why nothing was sent"), cli_why},
-    {"case proof", "NUMBER [--json]",
-     N_("a case as a page for the paper file that proves itself; --json: the record alone"),
-     cli_case_proof},
     {"verify", "[--log [--key-file FILE]] [--head STEPS:LINK] [DATABASE|PROOF] [--json]",
      N_("is the record of cases, or a printed proof, as it was written? --log: also by the log"),
      cli_verify},
@@ -62,18 +41,6 @@ static const struct cli_verb own_verbs[] = {
      N_("give up a message, or all dead letters. --until, after a restore: what was made until "
         "then is not sent again, the rest is"),
      cli_queue_drop},
-    {"figures",
-     "[--worth] [--by all|month|level|rule|role|town|village] [--from 2026-01] [--until 2026-12] "
-     "[--area CODE] [--csv|--json]",
-     N_("what became of alerts, by month, rule or place; --worth: how many visits find a household "
-        "in need, and how well people judge"),
-     cli_figures},
-    {"report", "[2026-11] [--area CODE] [--csv]",
-     N_("the month on one page: families by cause, town and month, and the shares offices ask for"),
-     cli_report},
-    {"households list", "[--monitored] [--area CODE] [--csv|--json]",
-     N_("households in the columns of roll.csv; --monitored --csv: the county's roll"),
-     cli_households_list},
     {"feeds show", "NAME [--days 90] [--json]",
      N_("what a department sends, how late and how well, beside what the rules read"),
      cli_feeds_show},
@@ -89,10 +56,6 @@ static const struct cli_verb own_verbs[] = {
     {"feeds areas", "[--days 90] [--csv]",
      N_("villages of which a department has told nothing for so long, while it told of others"),
      cli_feeds_areas},
-    {"tasks list", "[--area CODE] [--rule RULE] [--all] [--limit N] [--csv|--json]",
-     N_("what is to be found out or done; --all: settled ones too"), cli_tasks_list},
-    {"tasks areas", "[--area CODE] [--rule RULE] [--csv|--json]",
-     N_("the same, counted by village: where families wait for a visit"), cli_tasks_areas},
     {"parked drop", "ID… --reason TEXT [--by NAME] [--endpoint ADDRESS]",
      N_("let events that wait for nobody wait no longer"), cli_parked_drop},
     {"mismatch accept", "ID --as PERSON [--reason TEXT] [--by NAME] [--endpoint ADDRESS]",
@@ -100,9 +63,6 @@ static const struct cli_verb own_verbs[] = {
      cli_mismatch_accept},
     {"mismatch decline", "ID --reason TEXT [--by NAME] [--endpoint ADDRESS]",
      N_("decide that it is nobody who is registered"), cli_mismatch_decline},
-    {"person erase", "PERSON|household/ID --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("erase a person, or a whole household, on request; prints the answer to hand over"),
-     cli_person_erase},
     {"silence add",
      "[--rule R] [--area A] [--household H] [--level L] --until DATE --reason WHY --by WHO "
      "[--preview] [--endpoint ADDRESS]",

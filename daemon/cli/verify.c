@@ -1,13 +1,14 @@
 /* verify.c - `verify`: is the record of cases as it was written? Of a database, by its chains, by
  * loading it as a start does and, when asked, by its log; of a printed proof, by nothing but
  * itself. */
-#include "proof.h"
+#include "cli.h"
 #include <errno.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/version.h>
+#include <shouwang/report/proof.h>
 #include <shouwang/rules/steps.h>
 #include <stdlib.h>
 #include <unistd.h>

@@ -35,7 +35,6 @@ struct sw_api_state {
     struct pending **pending;
     size_t n, cap;
     struct pending *spare;
-    struct sw_ruleset *explained; /* the active rules with their parts; NULL until asked for */
 };
 
 static void answer_text(struct sw_exchange *x, int status, const char *text)
@@ -314,14 +313,6 @@ static void on_inbound(void *ctx, struct sw_exchange *x, const struct sw_http_in
 
 /* ---- what tells about persons, or changes something ---------------------------------------- */
 
-static void on_explain(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
-{
-    struct sw_api_state *s = ctx;
-
-    if (is_method(x, in, "GET"))
-        sw_api_explain(s->api->service, &s->explained, x, in->query);
-}
-
 /* What is to be written into the gateways' own configuration: it holds secrets. */
 static void on_gateways(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
@@ -431,7 +422,6 @@ static const struct {
     {"/-/gaps", on_gaps_drop, false},
     {"/-/release", on_release, false},
     {"/-/reload", on_reload, false},
-    {"/api/v1/explain", on_explain, false},
     {"/api/v1/gaps", on_gaps, false},
     {"/api/v1/gateways", on_gateways, false},
     {"/api/v1/mismatches", on_mismatches, false},
@@ -466,6 +456,5 @@ void sw_api_free(struct sw_api_state *s)
         free(s->pending[i]);
     }
     free(s->pending);
-    sw_ruleset_free(s->explained);
     free(s);
 }

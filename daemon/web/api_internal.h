@@ -8,10 +8,6 @@
 void sw_operations_install(struct sw_httpd *control, struct sw_api *api);
 /* `open`: as OpenMetrics, else in the older text format 0.0.4 of Prometheus. */
 void sw_api_metrics(const struct sw_api *api, bool open, struct sw_buf *out);
-/* Answers with a household's page. *explained: the ruleset it was made with last, replaced when
- * other rules have become active. */
-void sw_api_explain(struct sw_service *service, struct sw_ruleset **explained,
-                    struct sw_exchange *x, struct sw_str query);
 /* Answers with whom a silence would hush. */
 void sw_api_silence_preview(const struct sw_engine *e, struct sw_exchange *x, struct sw_str query);
 /* Offers refused inputs again or drops them, and answers after the commit. */

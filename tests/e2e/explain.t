@@ -87,8 +87,8 @@ out=$(shouwang explain H999 2>&1)
 is $? 1 "a household that is not there"
 is "$out" "shouwang: there is no household or area H999" "is named"
 out=$(shouwang explain H100421 --at 2026-02-30 2>&1)
-is $? 1 "a day that is not there"
-like "$out" '"2026-02-30" is no date' "is named too"
+is $? 2 "a day that is not there"
+like "$out" 'expected a date such as 2026-11-21, not "2026-02-30"' "is named too"
 out=$(shouwang explain H100421 --rule med_oop_12n 2>&1)
 like "$out" "did you mean med_oop_12m?" "a rule with a slip of the pen"
 shouwang explain 2>/dev/null

@@ -46,10 +46,10 @@ refused "a delivery status" "--fate: there is no foo; there is accepted" queue s
 refused "an area of figures" '"石桥村" is no area' figures --area 石桥村
 out=$(shouwang figures --from 2026-05 --until 2026-04 2>&1)
 is $? 2 "a period that ends before it begins"
-like "$out" "--from 2026-05 lies behind --until 2026-04" "and says so"
+like "$out" "--from 2026-05 is after --until 2026-04" "and says so"
 out=$(shouwang figures --from 2026-13 2>&1)
 is $? 2 "no month"
-like "$out" "2026-13 is no month" "and says so"
+like "$out" 'expected a month such as 2026-11, not "2026-13"' "and says so"
 is "$(shouwang figures --by rule --csv | head -c 8 | od -An -tx1 | tr -d ' \n')" "efbbbf72756c652c" \
     "CSV figures are marked as UTF-8"
 is "$(shouwang cases list --state visited --level orange --area 610999 --json 2>/dev/null | jq .case)" 100 "right words"

@@ -117,11 +117,11 @@ while IFS='|' read -r id verb; do
     out=$(shouwang why "$id" 2>&1)
     is "$?$out" "1shouwang: ${id#*/} is no case, message, household or area; see shouwang $verb" "why $id"
 done <<END
-C1|queue show --to C1
-cadre/C2|queue show --to C2
-med_stay|rules read med_stay
-$pending|parked list
-13800138001|queue show --to 13800138001
+C1|message list --to C1
+cadre/C2|message list --to C2
+med_stay|rules show med_stay
+$pending|event list --pending
+13800138001|message list --to 13800138001
 storm/3|storm list
 END
 out=$(shouwang cases show storm/3 2>&1)

@@ -1,6 +1,425 @@
-/* case.c - operations of the noun "case". */
-#include <shouwang/api/call.h>
+/* case.c - operations on cases: the follow-up of an alert, from the first message to the outcome.
+ */
+#include "api/ids.h"
+#include <shouwang/base/clock.h>
+#include <shouwang/base/utf8.h>
+#include <shouwang/report/local_time.h>
+#include <shouwang/report/proof.h>
+#include <shouwang/report/rows.h>
+#include <shouwang/report/sample.h>
+#include <shouwang/report/text_table.h>
+#include <shouwang/rules/steps.h>
+#include <stdlib.h>
+
+enum { MESSAGES_SHOWN = 1000, STEPS_SEARCHED = 100 };
+
+/* ---- case list ---------------------------------------------------------------------------- */
+
+static void add_case(void *ctx, const struct sw_case_row *r)
+{
+    struct sw_call *call = ctx;
+
+    if (!sw_call_next_row(call))
+        return;
+    sw_jw_object(&call->rows);
+    sw_case_put_members(&call->rows, r, false);
+    sw_jw_end(&call->rows);
+}
+
+/* Checks and completes the filter. Returns false after recording the error. */
+static bool read_filter(struct sw_call *call, struct sw_case_filter *f)
+{
+    const char *month = sw_arg(call, "month").p;
+    const char *cause = sw_arg(call, "cause").p;
+    struct sw_buf list = {0};
+    bool good = cause == NULL || sw_filter_causes(call, cause, &list);
+
+    f->rules = sw_buf_move(&list, &call->arena);
+    if (!good || !sw_filter_area_arg(call, &f->area, &f->codes) ||
+        !sw_filter_state(call, &f->state) || !sw_filter_outcome(call, &f->outcome) ||
+        !sw_filter_level(call, &f->level))
+        return false;
+    f->open_only = !sw_arg_flag(call, "all") && month == NULL && f->state.n + f->outcome.n == 0;
+    return month == NULL || (sw_filter_month(call, month, false, &f->from) &&
+                             sw_filter_month(call, month, true, &f->until));
+}
+
+static enum sw_status case_list(struct sw_call *call)
+{
+    struct sw_case_filter f = {.state = sw_arg(call, "state"),
+                               .outcome = sw_arg(call, "outcome"),
+                               .level = sw_arg(call, "level"),
+                               .owner = sw_arg(call, "owner"),
+                               .name = sw_utf8_prefix(sw_arg(call, "name"), 1),
+                               .due_before = sw_arg_flag(call, "overdue") ? sw_realtime() : 0,
+                               .limit = sw_call_rows_needed(call)};
+    struct sw_err err;
+
+    if (!read_filter(call, &f))
+        return SW_STATUS_INVALID;
+    if (sw_call_database(call) == NULL)
+        return SW_STATUS_FAILED;
+    if (sw_query_cases(call->query, &f, add_case, call, &err) != SW_OK)
+        return sw_call_error(call, &err);
+    if (f.name.n < sw_arg(call, "name").n)
+        sw_call_note(call, _("names are stored masked, so this lists every %.*s*"),
+                     SW_STR_ARG(f.name));
+    if (call->n_rows == 0 && f.area.n > 0) /* the code may be mistyped */
+        sw_call_note(call, _("no such case in an area whose code begins with %.*s"),
+                     SW_STR_ARG(f.area));
+    if (call->n_rows == 0 && f.owner.n > 0)
+        sw_call_note(call, _("no such case of an owner %s"), f.owner.p);
+    return SW_STATUS_OK;
+}
+
+/* ---- case show and case proof ------------------------------------------------------------- */
+
+/* `data` is included only for the printed page, which takes the names of people from it. */
+#define STEP(COLUMN)                                                                               \
+    COLUMN("at_us", sw_cell_int(s->at), "时间", "TIME", SW_FORMAT_CLOCK)                           \
+    COLUMN("kind", sw_cell_text(s->kind), "步骤", "STEP", .tell = format_step)                     \
+    COLUMN("actor", sw_cell_text(s->actor), "操作人", "BY", .tell = format_actor)                  \
+    COLUMN("text", sw_cell_text(s->text), "内容", "TEXT")                                          \
+    COLUMN("data", SW_CELL_IF(has_data, sw_cell_json(s->data)), NULL)
+
+static void format_step(const struct sw_json *row, struct sw_buf *out)
+{
+    sw_buf_cstr(out, sw_step_label(sw_json_text(row, "kind")));
+}
+
+static void format_actor(const struct sw_json *row, struct sw_buf *out)
+{
+    struct sw_str name = sw_json_text(sw_json_get(row, "data"), "actor_name");
+
+    sw_buf_printf(out, "%s%s%.*s", sw_label(sw_json_text(row, "actor")), name.n > 0 ? " " : "",
+                  SW_STR_ARG(name));
+}
+
+static const struct sw_column step_columns[] = {STEP(SW_COLUMN)};
+
+static void put_step(void *ctx, const struct sw_step_row *s)
+{
+    struct sw_call *call = ctx;
+    struct sw_json *data;
+    bool has_data = call->output == SW_OUTPUT_TABLE && s->data.n > 0 &&
+                    sw_json_parse(&call->arena, s->data, &data, NULL) == SW_OK;
+
+    SW_PUT_ROW(&call->w, step_columns, STEP);
+}
+
+static void put_case(void *w, const struct sw_case_row *r)
+{
+    sw_case_put_members(w, r, false);
+}
+
+static void put_message(void *w, const struct sw_queue_row *m)
+{
+    sw_message_put_row(w, m);
+}
+
+static enum sw_status case_show(struct sw_call *call)
+{
+    struct sw_queue_filter f = {.number = sw_arg_number(call, "case", 0), .limit = MESSAGES_SHOWN};
+    struct sw_query *q = sw_call_database(call);
+    struct sw_err err;
+    enum sw_code rc;
+
+    if (q == NULL)
+        return SW_STATUS_FAILED;
+    rc = sw_query_case(q, f.number, put_case, &call->w, &err);
+    sw_jw_list(&call->w, "steps");
+    if (rc == SW_OK)
+        rc = sw_query_steps(q, f.number, put_step, call, &err);
+    sw_jw_end(&call->w);
+    sw_jw_list(&call->w, "messages");
+    if (rc == SW_OK)
+        rc = sw_query_queue(q, &f, put_message, &call->w, &err);
+    sw_jw_end(&call->w);
+    return rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &err);
+}
+
+/* Appends the owner's id and name, from the newest step that records an owner. */
+static void put_owner(const struct sw_json *c, struct sw_buf *out)
+{
+    const struct sw_json *newest = NULL;
+
+    for (const struct sw_json *s = sw_json_first(c, "steps"); s != NULL; s = s->next) {
+        if (sw_json_get(sw_json_get(s, "data"), "owner") != NULL)
+            newest = sw_json_get(s, "data");
+    }
+    if (sw_json_text(c, "owner").n == 0)
+        sw_buf_cstr(out, _("nobody"));
+    else
+        sw_buf_printf(out, "%.*s %.*s",
+                      SW_STR_ARG(sw_json_text(newest != NULL ? newest : c, "owner")),
+                      SW_STR_ARG(sw_json_text(newest, "owner_name")));
+}
+
+static void print_case(const struct sw_json *c, FILE *out)
+{
+    struct sw_buf owner = {0};
+    char when[32];
+
+    put_owner(c, &owner);
+    fprintf(out, _("case %lld   %.*s %.*s (%.*s)\n"), (long long)sw_json_int(c, "case"),
+            SW_STR_ARG(sw_json_text(c, "place")), SW_STR_ARG(sw_json_text(c, "name")),
+            SW_STR_ARG(sw_json_text(c, "household")));
+    fprintf(out, _("level %s, %.4g points; %s"), sw_label(sw_json_text(c, "level")),
+            strtod(sw_json_word(c, "score").p, NULL), sw_label(sw_json_text(c, "state")));
+    if (sw_json_text(c, "outcome").n > 0)
+        fprintf(out, _(", outcome %s"), sw_label(sw_json_text(c, "outcome")));
+    fprintf(out, _("\nowner %.*s; opened %s; rules %.12s\n"), SW_STR_ARG(sw_buf_view(&owner)),
+            sw_local_time(sw_json_int(c, "opened_us"), when), sw_json_word(c, "rules").p);
+    if (sw_json_int(c, "due_us") > 0)
+        fprintf(out, _("due %s\n"), sw_local_time(sw_json_int(c, "due_us"), when));
+    for (const struct sw_json *v = sw_json_first(c, "causes"); v != NULL; v = v->next)
+        fprintf(out, "  %.*s +%.4g  %.*s\n", SW_STR_ARG(sw_json_text(v, "label")),
+                strtod(sw_json_word(v, "points").p, NULL), SW_STR_ARG(sw_json_text(v, "text")));
+    fputc('\n', out);
+    sw_rows_print(step_columns, SW_COUNTOF(step_columns), sw_json_get(c, "steps"), out);
+    fputc('\n', out);
+    sw_rows_print(sw_message_columns, SW_MESSAGE_COLUMNS, sw_json_get(c, "messages"), out);
+    sw_buf_free(&owner);
+}
+
+static enum sw_status case_proof(struct sw_call *call)
+{
+    struct sw_err err;
+
+    if (sw_call_database(call) == NULL)
+        return SW_STATUS_FAILED;
+    return sw_proof_make(call->query, sw_arg_number(call, "case", 0), &call->w, &err) == SW_OK
+               ? SW_STATUS_OK
+               : sw_call_error(call, &err);
+}
+
+/* ---- case act ----------------------------------------------------------------------------- */
+
+static void find_reminder(void *newest, const struct sw_step_row *s)
+{
+    if (sw_step_called(s->kind) == STEP_REMINDED && *(sw_time *)newest == 0)
+        *(sw_time *)newest = s->at;
+}
+
+/* A person needs a further permission to send a reminder, and a case gets at most one a day. */
+static enum sw_status check_reminder(struct sw_call *call, int64_t number, struct sw_str subject)
+{
+    const struct sw_zone *zone = sw_ruleset_schema(sw_call_rules(call))->zone;
+    sw_day today = sw_zone_day(zone, call->viewer->now);
+    sw_time newest = 0;
+    struct sw_err err;
+
+    if ((sw_viewer_can(sw_call_engine(call), call->viewer, subject) & SW_CAN_STEER) == 0)
+        return sw_call_fail(call, SW_STATUS_FORBIDDEN, _("you have no permission for \"%s\""),
+                            "case act remind");
+    if (sw_call_database(call) == NULL)
+        return SW_STATUS_FAILED;
+    if (sw_query_newest_steps(call->query, number, STEPS_SEARCHED, find_reminder, &newest, &err) !=
+        SW_OK)
+        return sw_call_error(call, &err);
+    if (sw_zone_day(zone, newest) == today)
+        return sw_call_fail(call, SW_STATUS_CONFLICT, _("a reminder was already sent today"));
+    /* The key catches a second request that arrives before the first is committed. */
+    call->idempotency_key = sw_arena_printf(&call->arena, "%d", (int)today);
+    return SW_STATUS_OK;
+}
+
+/* Makes a logged-in person act as the cadre that they are in this case. Only a local caller may
+ * name the cadre, so a token cannot stand in for a person's finding or agreement. */
+static enum sw_status set_actor(struct sw_call *call, int64_t number, struct sw_str subject)
+{
+    struct sw_str cadre;
+
+    if (call->caller == SW_CALLER_LOCAL)
+        return SW_STATUS_OK;
+    if (call->caller == SW_CALLER_TOKEN)
+        return sw_call_fail(call, SW_STATUS_FORBIDDEN, _("only a cadre can act on a case"));
+    if (sw_viewer_sight(sw_call_engine(call), call->viewer, number, &cadre) < SW_SEES_BRIEF)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("%s does not exist in your area"),
+                            subject.p);
+    sw_arg_set(call, "by", cadre);
+    return sw_str_is(sw_arg(call, "act"), "remind") ? check_reminder(call, number, subject)
+                                                    : SW_STATUS_OK;
+}
+
+static enum sw_status put_new_state(struct sw_call *call)
+{
+    struct sw_case_row row;
+
+    sw_engine_case(sw_call_engine(call), sw_arg_number(call, "case", 0), &row);
+    sw_jw_member_int(&call->w, "case", row.number);
+    sw_jw_member(&call->w, "state", row.state);
+    return SW_STATUS_OK;
+}
+
+static enum sw_status case_act(struct sw_call *call)
+{
+    int64_t number = sw_arg_number(call, "case", 0);
+    struct sw_str id = sw_arg(call, "case");
+    struct sw_str subject = sw_arena_printf(&call->arena, "case/%lld", (long long)number);
+    const char *action = sw_filter_case_action(call, sw_arg(call, "act").p);
+    struct sw_str if_state = sw_arg(call, "if_state");
+    enum sw_status status;
+
+    if (action == NULL || !sw_filter_state(call, &if_state))
+        return SW_STATUS_INVALID;
+    sw_arg_set(call, "act", sw_str(action));
+    sw_arg_set(call, "if_state", if_state);
+    status = set_actor(call, number, subject);
+    if (status != SW_STATUS_OK)
+        return status;
+    sw_arg_set(call, "case", SW_STR("")); /* the other arguments are the event's data */
+    sw_call_submit(call, SW_CASE_ACT, subject, &call->args);
+    sw_arg_set(call, "case", id);
+    sw_call_then(call, put_new_state);
+    return SW_STATUS_OK;
+}
+
+static void print_new_state(const struct sw_json *result, FILE *out)
+{
+    fprintf(out, _("case %lld: %s\n"), (long long)sw_json_int(result, "case"),
+            sw_label(sw_json_text(result, "state")));
+}
+
+/* ---- case sample -------------------------------------------------------------------------- */
+
+#define SAMPLE(COLUMN)                                                                             \
+    COLUMN("do", sw_cell_text(sw_str(kind == SW_SAMPLE_VISIT ? "visit" : "call")), "做什么",       \
+           "TO DO", SW_FORMAT_WORD)                                                                \
+    COLUMN("area", sw_cell_text(r->area), NULL)                                                    \
+    COLUMN("place", sw_cell_text(r->place), "地点", "PLACE")                                       \
+    COLUMN("name", sw_cell_text(r->name), "户主", "NAME")                                          \
+    COLUMN("household", sw_cell_text(r->household), "户", "HOUSEHOLD")                             \
+    COLUMN("case", sw_cell_int(r->number), "个案", "CASE", SW_FORMAT_NUMBER)                       \
+    COLUMN("causes", sw_cell_json(r->causes), "原因", "CAUSE", .tell = format_main_cause)
+
+/* The causes are sorted by points, so the first is the main one. */
+static void format_main_cause(const struct sw_json *row, struct sw_buf *out)
+{
+    sw_buf_str(out, sw_json_text(sw_json_first(row, "causes"), "label"));
+}
+
+/* No column names a cadre, because the sample checks on households and not on staff. */
+static const struct sw_column sample_columns[] = {SAMPLE(SW_COLUMN)};
+
+static void add_sampled(void *ctx, enum sw_sample kind, const struct sw_case_row *r)
+{
+    struct sw_call *call = ctx;
+
+    SW_CALL_ROW(call, sample_columns, SAMPLE);
+}
+
+static enum sw_status case_sample(struct sw_call *call)
+{
+    const char *month = sw_arg(call, "month").p;
+    struct sw_err err;
+    sw_time from, until;
+
+    if (!sw_filter_month(call, month, false, &from) ||
+        !sw_filter_month(call, month, true, &until) || sw_call_database(call) == NULL)
+        return SW_STATUS_FAILED;
+    if (until > sw_realtime())
+        sw_call_note(call, _("%s is not over, so the sample may still change"), month);
+    return sw_query_sample(call->query, from, until, add_sampled, call, &err) == SW_OK
+               ? SW_STATUS_OK
+               : sw_call_error(call, &err);
+}
+
+static void print_sample(const struct sw_json *result, FILE *out)
+{
+    sw_rows_print(sample_columns, SW_COUNTOF(sample_columns), sw_json_get(result, "items"), out);
+    fprintf(out, _("\nVisit: people said that these cope; do they?\n"
+                   "Telephone: did somebody come, did it help, are you content?\n"));
+    fprintf(out, _("What a visit found: shouwang case act NUMBER needs_help|not_true --by CADRE "
+                   "--reason WHY\n"));
+}
+
+#define CASE                                                                                       \
+    {                                                                                              \
+        "case", "CASE", N_("the case's number"), SW_ARG_NUMBER, "case", .is_required = true,       \
+                                                                        .is_positional = true      \
+    }
 
 const struct sw_operation sw_case_operations[] = {
+    {
+        .name = "case list",
+        .summary = N_("List the open cases, newest first"),
+        .details = N_("With --state, --outcome or --month, closed cases are listed too."),
+        .args = SW_ARGS(
+            {"state", "STATE", .help = N_("only cases in this state")},
+            {"outcome", "OUTCOME", .help = N_("only cases with this outcome")},
+            {"level", "LEVEL", .help = N_("only cases of this level")}, SW_ARG_AREA,
+            {"owner", "CADRE", N_("only cases of this cadre"), .kind = "cadre"},
+            {"month", "MONTH", N_("only cases opened in this month"), .type = SW_ARG_MONTH},
+            {"name", "NAME", .help = N_("only households whose head has this surname")},
+            {"cause", "CAUSE", .help = N_("only cases with this rule or category as a cause")},
+            {"overdue", NULL, N_("only cases past their deadline"), .type = SW_ARG_FLAG},
+            {"all", NULL, N_("include closed cases"), .type = SW_ARG_FLAG}),
+        .example = "--level orange --area 522327101",
+        .place = SW_RUNS_ON_DATABASE,
+        .permission = SW_CAN_DESK,
+        .scope = "area",
+        .handler = case_list,
+        SW_COLUMNS(sw_case_columns),
+        .default_limit = 50,
+    },
+    {
+        .name = "case show",
+        .summary = N_("Show one case with every step and message"),
+        .args = SW_ARGS(CASE),
+        .example = "1",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_ON_DATABASE,
+        .handler = case_show, /* no permission, because the messages have full phone numbers */
+        SW_COLUMNS(sw_case_columns),
+        .render = print_case,
+    },
+    {
+        .name = "case act",
+        .summary = N_("Record a cadre's answer or action on a case"),
+        .details = N_("Common actions are acknowledged, needs_help, helped, not_true, unreached, "
+                      "passed_up and measure; cases.yaml defines which a state allows. pause, "
+                      "resume and remind affect only the deadline."),
+        .args = SW_ARGS(
+            CASE,
+            {"act", "ACTION", N_("the action, by its name or Chinese label"), .is_required = true,
+             .is_positional = true},
+            {"by", "CADRE", N_("the cadre who acts"), .kind = "cadre", .is_required = true},
+            SW_ARG_REASON(false), {"measure", "NAME", .help = N_("the help that was given")},
+            {"until", "DATE", .help = N_("the day on which a pause ends")},
+            {"if_state", "STATE", .help = N_("act only if the case is still in this state")}),
+        .example = "1 acknowledged --by C1",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_CAN_DESK,
+        .scope = "case",
+        .handler = case_act,
+        .render = print_new_state,
+    },
+    {
+        .name = "case proof",
+        .summary = N_("Print a case's record, with hashes, for the paper file"),
+        .details = N_("`shouwang db verify FILE` checks that a saved proof was not altered."),
+        .args = SW_ARGS(CASE),
+        .example = "1",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_ON_DATABASE,
+        .permission = SW_CAN_DESK,
+        .scope = "case",
+        .handler = case_proof,
+        .render = sw_proof_print,
+    },
+    {
+        .name = "case sample",
+        .summary = N_("Draw a random sample of a month's closed cases for checking"),
+        .details = N_("Draws ten households to visit, whose cases ended because informants said "
+                      "that they cope, and ten visited households to telephone."),
+        .args = SW_ARGS({"month", "MONTH", N_("the month in which the cases ended"), SW_ARG_MONTH,
+                         .is_required = true, .is_positional = true}),
+        .example = "2026-11",
+        .place = SW_RUNS_ON_DATABASE,
+        .handler = case_sample,
+        SW_COLUMNS(sample_columns),
+        .render = print_sample,
+    },
     {NULL},
 };

@@ -1,6 +1,251 @@
-/* household.c - operations of the noun "household". */
-#include <shouwang/api/call.h>
+/* household.c - operations on registered households: listing them, and erasing them on request. */
+#include "api/ids.h"
+#include "config/config.h"
+#include <glob.h>
+#include <shouwang/base/charset.h>
+#include <shouwang/base/csv.h>
+#include <shouwang/base/file.h>
+#include <shouwang/engine/erase.h>
+#include <shouwang/report/text_table.h>
+#include <shouwang/store/record.h>
+
+enum { FILE_MAX = 1 << 20, COLUMNS_MAX = 64 };
+
+/* ---- household list ----------------------------------------------------------------------- */
+
+struct household_listing {
+    struct sw_call *call;
+    struct sw_str area;          /* a code prefix; empty matches all */
+    struct sw_csv_row cells;     /* the second line of roll.csv */
+    struct sw_text_table *table; /* NULL if the output is JSON */
+    struct sw_str unknown;       /* a placeholder in roll.csv that names no field; NULL if none */
+};
+
+/* Returns the value for a cell of roll.csv: a field for "{{name}}", or else the cell's own text. */
+static struct sw_str fill_cell(struct household_listing *l, struct sw_str cell,
+                               const struct sw_named_text *text, size_t n)
+{
+    struct sw_str name = sw_str_trim(cell);
+    const struct sw_named_text *found;
+
+    if (!sw_str_starts(name, SW_STR("{{")) || name.n < 4)
+        return cell;
+    name = sw_str_trim(sw_str_sub(name, 2, name.n - 4));
+    found = sw_text_named(text, n, name);
+    if (found == NULL)
+        l->unknown = name;
+    return found == NULL ? SW_STR("") : found->value;
+}
+
+static void add_household(void *ctx, const struct sw_named_text *text, size_t n)
+{
+    struct household_listing *l = ctx;
+    const struct sw_named_text *monitored = sw_text_named(text, n, SW_STR("monitored"));
+    bool is_monitored = monitored != NULL && sw_str_is(monitored->value, SW_YES);
+
+    if (!sw_str_starts(sw_text_named(text, n, SW_STR("area"))->value, l->area) ||
+        (sw_arg_flag(l->call, "monitored") && !is_monitored) || !sw_call_next_row(l->call))
+        return;
+    for (size_t i = 0; i < l->cells.n; i++)
+        sw_text_table_add(l->table, fill_cell(l, l->cells.field[i], text, n));
+    if (l->table != NULL)
+        return;
+    sw_jw_object(&l->call->rows);
+    for (size_t i = 0; i < n; i++) {
+        sw_jw_key_str(&l->call->rows, text[i].name);
+        sw_jw_str(&l->call->rows, text[i].value);
+    }
+    sw_jw_end(&l->call->rows);
+}
+
+/* Reads roll.csv, and creates the table with its titles. Records an error if that fails. */
+static enum sw_status start_table(struct household_listing *l)
+{
+    struct sw_arena *arena = &l->call->arena;
+    const char *path = sw_arena_printf(arena, "%s/roll.csv", l->call->config->rules).p;
+    struct sw_heading headings[COLUMNS_MAX];
+    struct sw_buf raw = {0};
+    struct sw_buf text = {0};
+    struct sw_csv_row titles;
+    struct sw_err err;
+    bool is_read = sw_file_read(path, FILE_MAX, &raw, &err) == SW_OK &&
+                   sw_charset_utf8(sw_buf_view(&raw), &text, &err) == SW_OK;
+    struct sw_csv csv = {.rest = sw_buf_move(&text, arena)};
+
+    sw_buf_free(&raw);
+    if (!is_read)
+        return sw_call_error(l->call, &err);
+    if (!sw_csv_next(&csv, arena, &titles) || !sw_csv_next(&csv, arena, &l->cells) ||
+        titles.fault != NULL || l->cells.fault != NULL || titles.n != l->cells.n ||
+        titles.n > COLUMNS_MAX)
+        return sw_call_fail(l->call, SW_STATUS_FAILED,
+                            _("%s: one line of titles, and one that says what stands below each, "
+                              "such as {{town}}"),
+                            path);
+    for (size_t i = 0; i < titles.n; i++)
+        headings[i] = (struct sw_heading){sw_arena_str(arena, titles.field[i]).p, SW_ALIGN_LEFT};
+    l->table = sw_text_table_new(headings, titles.n);
+    return SW_STATUS_OK;
+}
+
+static enum sw_status household_list(struct sw_call *call)
+{
+    struct household_listing l = {.call = call};
+
+    if (!sw_filter_area_arg(call, &l.area, NULL))
+        return SW_STATUS_INVALID;
+    if (sw_call_engine(call) == NULL ||
+        ((call->output == SW_OUTPUT_TABLE || call->output == SW_OUTPUT_CSV) &&
+         start_table(&l) != SW_STATUS_OK))
+        return SW_STATUS_FAILED;
+    sw_engine_households(call->engine, add_household, &l);
+    if (call->output == SW_OUTPUT_CSV)
+        sw_text_table_print_csv(l.table, call->text);
+    else if (l.table != NULL)
+        sw_text_table_print(l.table, l.unknown.p == NULL ? call->text : NULL);
+    if (l.unknown.p == NULL)
+        return SW_STATUS_OK;
+    return sw_call_fail(call, SW_STATUS_FAILED,
+                        _("roll.csv: nothing is called %.*s; `shouwang household list --format "
+                          "json` shows the fields"),
+                        SW_STR_ARG(l.unknown));
+}
+
+/* ---- household erase ---------------------------------------------------------------------- */
+
+/* The written answer to the applicant. It is always in Chinese and contains no erased detail. */
+static const char answer[] =
+    "关于删除个人信息的答复\n"
+    "\n"
+    "您好：\n"
+    "\n"
+    "    您要求删除%s在本县防止返贫监测预警系统里的信息，%d年%d月%d日已经办结。\n"
+    "\n"
+    "一、已经删除，而且不能恢复的：\n"
+    "    登记的姓名、身份证号、家庭情况；各部门报来的事项和金额；\n"
+    "    预警、走访、答复里写过的文字；发出的短信内容。\n"
+    "二、留下的：\n"
+    "    哪个村、哪一天有过一次预警，是哪一类、结果如何，用于统计。里面没有姓名、编号和金额。\n"
+    "    本次删除的时间、经办人和理由。\n"
+    "三、不在这个系统里，没有随之删除的：\n"
+    "    1. 系统的备份。每天一份，留35天，到期自动覆盖；其间只用来恢复系统，\n"
+    "       万一恢复了，会自动再删一次。\n"
+    "    2. 纸质材料：申请书、入户核查表、签过字的个案记录，由乡镇和村按档案规定保管。\n"
+    "    3. 县里从系统导出的表格，和已经报送上级的数据。\n"
+    "    4. 帮扶干部手机上已经收到的短信。\n"
+    "    5. 医保、民政、教育等部门自己的系统，和全国防返贫监测信息系统。\n"
+    "    要删除或更正这些，请向保管单位提出；不清楚找谁的，由我们转办。\n"
+    "\n"
+    "    办理编号：%lld        经办人：%s\n"
+    "    联系电话：____________        单位（盖章）：____________\n";
+
+static void note_erasure(void *newest, const struct sw_erased_row *r)
+{
+    *(struct sw_erased_row *)newest =
+        (struct sw_erased_row){.seq = r->seq, .at = r->at, .household = r->household};
+}
+
+/* Lists the files that a restore left beside the database. Only the operator may delete them. */
+static void warn_of_copies(struct sw_call *call)
+{
+    const char *database = sw_call_config(call)->database;
+    size_t n = 0;
+    glob_t found;
+
+    if (glob(sw_arena_printf(&call->arena, "%s.*", database).p, 0, NULL, &found) != 0)
+        return;
+    for (size_t i = 0; i < found.gl_pathc; i++) {
+        if (strcmp(found.gl_pathv[i] + strlen(database), ".lock") == 0)
+            continue;
+        if (n++ == 0)
+            sw_call_note(call, _("these copies of the database still hold the erased data; delete "
+                                 "those that are no longer needed:"));
+        sw_call_note(call, "  %s", found.gl_pathv[i]);
+    }
+    globfree(&found);
+}
+
+/* Runs right after the commit, so the newest erasure in the database is this call's. */
+static enum sw_status put_answer(struct sw_call *call)
+{
+    struct sw_erased_row done = {0};
+    struct sw_civil day;
+    struct sw_err err;
+
+    if (sw_call_database(call) == NULL)
+        return SW_STATUS_FAILED;
+    if (sw_query_erased(call->query, 0, note_erasure, &done, &err) != SW_OK)
+        return sw_call_error(call, &err);
+    day = sw_civil_of(sw_zone_day(sw_ruleset_schema(sw_call_rules(call))->zone, done.at));
+    sw_jw_member_int(&call->w, "number", done.seq);
+    fprintf(call->text, answer, done.household ? "全家" : "本人", day.year, day.month, day.day,
+            (long long)done.seq, sw_arg(call, "by").p);
+    warn_of_copies(call);
+    return SW_STATUS_OK;
+}
+
+/* The first argument's name, "household" or "person", is the kind of an id that has no prefix. */
+static enum sw_status erase(struct sw_call *call)
+{
+    const char *name = call->op->args[0].name;
+    struct sw_named_id named = sw_call_named(call, sw_arg(call, name).p);
+    const char *kind = named.kind[0] == '\0' ? name : named.kind;
+
+    sw_arg_set(call, name, SW_STR("")); /* the other arguments are the event's data */
+    sw_call_submit(call, SW_PERSON_ERASE, sw_arena_printf(&call->arena, "%s/%s", kind, named.id),
+                   &call->args);
+    sw_call_then(call, put_answer);
+    return SW_STATUS_OK;
+}
+
+#define ERASURE N_("This cannot be undone. It prints the written answer to hand to the applicant.")
 
 const struct sw_operation sw_household_operations[] = {
+    {
+        .name = "household list",
+        .summary = N_("List the registered households"),
+        .details = N_("Tables and CSV have the columns that roll.csv in the rule folder defines. "
+                      "JSON has every field."),
+        .args = SW_ARGS(SW_ARG_AREA,
+                        {"monitored", NULL, N_("only monitored households"), .type = SW_ARG_FLAG}),
+        .example = "--monitored --format csv",
+        .place = SW_RUNS_ON_DATABASE,
+        .handler = household_list,
+        .has_own_csv = true,
+    },
+    {
+        .name = "household unowned",
+        .summary = N_("List the households that lack a cadre, and their stand-ins"),
+        .example = "",
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_CAN_DESK,
+        .handler = sw_call_county_list,
+        .list = &sw_list_owners,
+        .old_names = "owners missing|household list --unowned",
+        .old_path = "/api/v1/owners",
+    },
+    {
+        .name = "household erase-member",
+        .summary = N_("Erase one person's data on request"),
+        .details = ERASURE,
+        .args = SW_ARGS(
+            {"person", "PERSON", N_("the person's id"), .is_required = true, .is_positional = true},
+            SW_ARGS_SIGNED),
+        .example = "P9 --by 王芳 --reason 本人书面申请",
+        .kind = SW_OP_COMMAND,
+        .handler = erase,
+        .old_names = "person erase",
+    },
+    {
+        .name = "household erase",
+        .summary = N_("Erase a whole household's data on request"),
+        .details = ERASURE,
+        .args = SW_ARGS({"household", "HOUSEHOLD", N_("the household's id"), .is_required = true,
+                         .is_positional = true},
+                        SW_ARGS_SIGNED),
+        .example = "H9 --by 王芳 --reason 户主书面申请",
+        .kind = SW_OP_COMMAND,
+        .handler = erase,
+    },
     {NULL},
 };

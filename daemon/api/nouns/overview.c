@@ -1,6 +1,40 @@
 /* overview.c - operations of the noun "overview". */
-#include <shouwang/api/call.h>
+#include "why.h"
+#include <shouwang/report/explanation.h>
 
 const struct sw_operation sw_overview_operations[] = {
+    {
+        .name = "explain",
+        .summary = N_("Explain the level of a household or area, rule by rule"),
+        .details =
+            N_("Shows which rules hold, which nearly hold, which facts are missing, and when "
+               "time alone will change that."),
+        .args = SW_ARGS(
+            {"household", "ID", N_("a household, person, case or area"), .is_positional = true},
+            {"case", "CASE", N_("a case, instead of ID; people and tokens must use this"),
+             SW_ARG_NUMBER, .kind = "case"},
+            {"date", "DATE", N_("the day to explain; by default today"), SW_ARG_DATE,
+             .old_name = "at"},
+            {"rule", "RULE", .help = N_("only this rule, by its name or label")}),
+        .example = "H1",
+        .kind = SW_OP_DOCUMENT,
+        .permission = SW_CAN_DESK,
+        .scope = "case",
+        .handler = sw_call_explain,
+        .render = sw_explanation_print,
+    },
+    {
+        .name = "why",
+        .summary = N_("Show every decision about a case or household, and its cause"),
+        .details =
+            N_("Also shows why nothing was sent: rejected and pending events, and rules that "
+               "are waiting."),
+        .args = SW_ARGS({"id", "ID", N_("a case, message, household, person or area"),
+                         .is_required = true, .is_positional = true}),
+        .example = "H1",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_ON_DATABASE,
+        .handler = sw_call_why,
+    },
     {NULL},
 };

@@ -112,6 +112,8 @@ const struct sw_config *sw_call_config(struct sw_call *call);
 /* Returns the active rules in the daemon, and elsewhere those of the configured folder. Returns
  * NULL, without recording an error, if they do not compile. */
 const struct sw_ruleset *sw_call_rules(struct sw_call *call);
+/* Returns the same rules, or NULL after recording that they do not compile. */
+const struct sw_ruleset *sw_call_valid_rules(struct sw_call *call);
 /* Returns a read-only connection to the database, or NULL after recording the error. Do not close
  * it. In the daemon all calls share one connection, which is only for quick queries on an index. */
 struct sw_query *sw_call_database(struct sw_call *call);

@@ -130,7 +130,8 @@ struct sw_operation {
     uint32_t default_limit; /* rows that the CLI prints without --limit; 0 prints all */
     /* Prints a result for people. If NULL, the columns or the result's "text" are printed. */
     void (*render)(const struct sw_json *result, FILE *out);
-    bool has_own_csv; /* if CSV is wanted, the handler writes it to call->text */
+    /* The handler writes CSV, and for a list also the table, to call->text if that is wanted. */
+    bool has_own_csv;
 
     const char *old_names; /* spellings of version 0.2, separated by '|' */
     const char *old_path;  /* the path on the control socket in version 0.2 */

@@ -23,7 +23,6 @@ struct sw_api_state;
  *   POST /-/rejected?numbers=1,2&drop=WHO: WHY   refused inputs are dropped or, without `drop`,
  *                                     offered again. JSON: the first `done` of them were got to;
  *                                     so many `ended`, were `refused` again, are `unfit` for it
- *   GET  /api/v1/explain?household=ID&at=DATE&rule=NAME   JSON; 400, 404 and why
  *   GET  each list of engine/lists.h  JSON
  *   GET  /api/v1/mismatches?person=ID JSON: who that is, or 404
  *   GET  /api/v1/areas?code=BEGINNING JSON: the other codes that the same places had or have

@@ -1,26 +1,30 @@
 /* proof.c - `case proof`: everything about a case in one document that proves itself. */
-#include "proof.h"
+#include <shouwang/base/clock.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/version.h>
+#include <shouwang/report/local_time.h>
+#include <shouwang/report/proof.h>
+#include <shouwang/report/rows.h>
 #include <shouwang/rules/ruleset.h>
 #include <shouwang/rules/steps.h>
 #include <stdlib.h>
-#include <time.h>
 
-/* A document in the making. */
-struct making {
+/* A rule that a step names as a cause, with the digest of the ruleset that was active then. */
+struct cited_rule {
+    struct sw_str digest, rule;
+};
+
+/* The state of sw_proof_make(). */
+struct proof_writer {
     struct sw_query *q;
-    struct sw_jw w;
-    struct sw_arena arena; /* what steps said, until the end */
-    /* Rules that some step gave as a cause, and under which rule texts. */
-    struct {
-        struct sw_str digest, rule;
-    } * cause;
-    size_t n_causes, cap_causes;
-    struct sw_str *message; /* ids of the messages that steps tell of */
-    size_t n_messages, cap_messages;
+    struct sw_jw *w;
+    struct sw_arena arena; /* holds the strings of the members below */
+    SW_ROWS(struct cited_rule) causes;
+    /* The ids of the messages that the steps mention. They are not found by the case's number,
+     * because a message about several cases is stored under only one of them. */
+    SW_ROWS(struct sw_str) messages;
     struct sw_str salt;
 };
 
@@ -28,12 +32,12 @@ struct making {
 
 static void on_case(void *ctx, const struct sw_case_row *r)
 {
-    struct sw_jw *w = &((struct making *)ctx)->w;
+    struct sw_jw *w = ((struct proof_writer *)ctx)->w;
 
     sw_jw_key(w, "case");
     sw_jw_object(w);
     sw_jw_member_int(w, "number", r->number);
-    cli_put_case(w, r);
+    sw_case_put_members(w, r, true);
     sw_jw_member(w, "causes", r->causes); /* as bytes: the row's digest goes over them */
     sw_jw_end(w);
 }
@@ -67,42 +71,31 @@ void sw_proof_step_json(struct sw_jw *w, const struct sw_sealed_step *s)
     sw_jw_end(w);
 }
 
-static void note_cause(struct making *m, struct sw_str digest, struct sw_str rule)
+static void note_cause(struct proof_writer *m, struct sw_str digest, struct sw_str rule)
 {
-    for (size_t i = 0; i < m->n_causes; i++) {
-        if (sw_str_eq(m->cause[i].digest, digest) && sw_str_eq(m->cause[i].rule, rule))
+    for (size_t i = 0; i < m->causes.n; i++) {
+        if (sw_str_eq(m->causes.at[i].digest, digest) && sw_str_eq(m->causes.at[i].rule, rule))
             return;
     }
-    m->cause = sw_grow(m->cause, &m->cap_causes, m->n_causes + 1, sizeof(*m->cause));
-    m->cause[m->n_causes].digest = sw_arena_str(&m->arena, digest);
-    m->cause[m->n_causes++].rule = sw_arena_str(&m->arena, rule);
-}
-
-/* Some are about several cases, and in the row of one. */
-static void note_message(struct making *m, struct sw_str id)
-{
-    m->message = sw_grow(m->message, &m->cap_messages, m->n_messages + 1, sizeof(*m->message));
-    m->message[m->n_messages++] = sw_arena_str(&m->arena, id);
+    *SW_ADD(m->causes) =
+        (struct cited_rule){sw_arena_str(&m->arena, digest), sw_arena_str(&m->arena, rule)};
 }
 
 static void on_step(void *ctx, const struct sw_sealed_step *s)
 {
-    struct making *m = ctx;
+    struct proof_writer *m = ctx;
     struct sw_arena arena = {0};
     struct sw_json *data = NULL;
     struct sw_err err;
 
-    sw_proof_step_json(&m->w, s);
+    sw_proof_step_json(m->w, s);
     if (m->salt.n == 0)
         m->salt = sw_arena_str(&m->arena, s->salt);
     if (!sw_step_is_blank(&s->step) && s->step.data.n > 0 &&
         sw_json_parse(&arena, s->step.data, &data, &err) == SW_OK) {
-        const struct sw_json *causes = sw_json_get(data, "causes");
-
         if (sw_step_called(s->step.kind) == STEP_MESSAGE)
-            note_message(m, sw_json_text(data, "message"));
-        for (const struct sw_json *c = causes == NULL ? NULL : causes->first; c != NULL;
-             c = c->next)
+            *SW_ADD(m->messages) = sw_arena_str(&m->arena, sw_json_text(data, "message"));
+        for (const struct sw_json *c = sw_json_first(data, "causes"); c != NULL; c = c->next)
             note_cause(m, sw_json_text(data, "rules"), sw_json_text(c, "rule"));
     }
     sw_arena_free(&arena);
@@ -112,11 +105,11 @@ static void on_step(void *ctx, const struct sw_sealed_step *s)
 
 static void on_message(void *ctx, const struct sw_queue_row *r)
 {
-    struct sw_jw *w = &((struct making *)ctx)->w;
+    struct sw_jw *w = ((struct proof_writer *)ctx)->w;
     const struct sw_message_row *m = &r->out.message;
     char to[16];
 
-    cli_mask_phone(m->to, to);
+    sw_mask_phone(m->to, to);
     sw_jw_object(w);
     sw_jw_member(w, "id", m->id);
     sw_jw_member(w, "kind", m->kind);
@@ -192,137 +185,96 @@ static void put_rule(struct sw_jw *w, const struct sw_bundle *b, struct sw_str r
     sw_jw_end(w);
 }
 
-static enum sw_code put_rules(struct making *m, struct sw_err *err)
+static enum sw_code put_rules(struct proof_writer *m, struct sw_err *err)
 {
     enum sw_code rc = SW_OK;
 
-    sw_jw_key(&m->w, "rules");
-    sw_jw_array(&m->w);
-    for (size_t i = 0; rc == SW_OK && i < m->n_causes; i++) {
+    sw_jw_list(m->w, "rules");
+    for (size_t i = 0; rc == SW_OK && i < m->causes.n; i++) {
         struct sw_buf packed = {0};
         struct sw_bundle *b = NULL;
 
-        rc = sw_query_bundle(m->q, m->cause[i].digest, &packed, err);
+        rc = sw_query_bundle(m->q, m->causes.at[i].digest, &packed, err);
         if (rc == SW_OK)
             b = sw_bundle_unpack(sw_buf_view(&packed), err);
         if (rc == SW_OK && b == NULL)
             rc = err->code;
-        if (b != NULL && !sw_str_is(m->cause[i].digest, b->digest))
+        if (b != NULL && !sw_str_is(m->causes.at[i].digest, b->digest))
             rc = sw_fail(err, SW_EBAD, _("the stored rule texts are not those of digest %.*s"),
-                         SW_STR_ARG(m->cause[i].digest));
+                         SW_STR_ARG(m->causes.at[i].digest));
         if (b != NULL && rc == SW_OK)
-            put_rule(&m->w, b, m->cause[i].rule);
+            put_rule(m->w, b, m->causes.at[i].rule);
         sw_bundle_free(b);
         sw_buf_free(&packed);
     }
-    sw_jw_end(&m->w);
+    sw_jw_end(m->w);
     return rc;
 }
 
 /* ---- the document ------------------------------------------------------------------------- */
 
-static enum sw_code put_record(struct making *m, struct sw_err *err)
+static enum sw_code put_record(struct proof_writer *m, struct sw_err *err)
 {
     struct sw_record_head head;
     char link[2 * SW_SEAL_SIZE + 1];
     enum sw_code rc = sw_query_record_head(m->q, &head, err);
 
     sw_seal_hex(&head.link, link);
-    sw_jw_key(&m->w, "record");
-    sw_jw_object(&m->w);
-    sw_jw_member_int(&m->w, "steps", head.steps);
-    sw_jw_member(&m->w, "link", sw_str(link));
-    sw_jw_end(&m->w);
+    sw_jw_key(m->w, "record");
+    sw_jw_object(m->w);
+    sw_jw_member_int(m->w, "steps", head.steps);
+    sw_jw_member(m->w, "link", sw_str(link));
+    sw_jw_end(m->w);
     return rc;
 }
 
-static enum sw_code put_lists(struct making *m, int64_t number, struct sw_err *err)
+static enum sw_code put_lists(struct proof_writer *m, int64_t number, struct sw_err *err)
 {
     enum sw_code rc;
 
-    sw_jw_key(&m->w, "steps");
-    sw_jw_array(&m->w);
+    sw_jw_list(m->w, "steps");
     rc = sw_query_record(m->q, number, on_step, m, err);
-    sw_jw_end(&m->w);
-    put_hex(&m->w, "salt", m->salt);
-    sw_jw_key(&m->w, "messages");
-    sw_jw_array(&m->w);
-    for (size_t i = 0; rc == SW_OK && i < m->n_messages; i++)
-        rc = sw_query_message(m->q, m->message[i], on_message, m, err);
-    sw_jw_end(&m->w);
+    sw_jw_end(m->w);
+    put_hex(m->w, "salt", m->salt);
+    sw_jw_list(m->w, "messages");
+    for (size_t i = 0; rc == SW_OK && i < m->messages.n; i++)
+        rc = sw_query_message(m->q, m->messages.at[i], on_message, m, err);
+    sw_jw_end(m->w);
     return rc == SW_OK ? put_rules(m, err) : rc;
 }
 
-enum sw_code sw_proof_make(struct sw_query *q, int64_t number, struct sw_buf *out,
-                           struct sw_err *err)
+enum sw_code sw_proof_make(struct sw_query *q, int64_t number, struct sw_jw *w, struct sw_err *err)
 {
-    struct making m = {.q = q, .w = {.out = out}};
+    struct proof_writer m = {.q = q, .w = w};
+    sw_time now = sw_realtime() / SW_SECOND * SW_SECOND;
     enum sw_code rc = sw_query_begin(q, err);
 
     if (rc != SW_OK)
         return rc;
-    sw_jw_object(&m.w);
-    sw_jw_member(&m.w, "format", SW_STR(PROOF_FORMAT));
-    sw_jw_member(&m.w, "program", sw_str(sw_version));
-    sw_jw_member_int(&m.w, "printed_us", (int64_t)time(NULL) * SW_SECOND);
-    sw_jw_member_int(&m.w, "utc_offset_s", sw_local_utc_offset((sw_time)time(NULL) * SW_SECOND));
+    sw_jw_member(w, "format", SW_STR(PROOF_FORMAT));
+    sw_jw_member(w, "program", sw_str(sw_version));
+    sw_jw_member_int(w, "printed_us", now);
+    sw_jw_member_int(w, "utc_offset_s", sw_local_utc_offset(now));
     rc = sw_query_case(q, number, on_case, &m, err);
     if (rc == SW_OK)
         rc = put_lists(&m, number, err);
     if (rc == SW_OK)
         rc = put_record(&m, err);
-    sw_jw_end(&m.w);
     sw_query_end(q);
-    free(m.cause);
-    free(m.message);
+    free(m.causes.at);
+    free(m.messages.at);
     sw_arena_free(&m.arena);
     return rc;
 }
 
-/* ---- the verb ----------------------------------------------------------------------------- */
-
-static int print(const struct sw_buf *json, bool json_only)
+void sw_proof_print(const struct sw_json *proof, FILE *out)
 {
-    struct sw_arena arena = {0};
-    struct sw_json *proof;
     struct sw_buf page = {0};
-    struct sw_err err;
-    int result = CLI_GOOD;
 
-    if (sw_json_parse(&arena, sw_buf_view(json), &proof, &err) != SW_OK) {
-        result = cli_fail("%s", err.text);
-    } else {
-        if (!json_only) {
-            sw_proof_page(proof, &page);
-            sw_buf_cstr(&page, "\n" PROOF_MARK "\n");
-        }
-        sw_buf_str(&page, sw_buf_view(json));
-        sw_buf_char(&page, '\n');
-        fwrite(page.p, 1, page.n, stdout);
-    }
+    sw_proof_page(proof, &page);
+    sw_buf_cstr(&page, "\n" PROOF_MARK "\n");
+    sw_jw_value(&(struct sw_jw){.out = &page}, proof);
+    sw_buf_char(&page, '\n');
+    fwrite(page.p, 1, page.n, out);
     sw_buf_free(&page);
-    sw_arena_free(&arena);
-    return result;
-}
-
-int cli_case_proof(struct sw_call *c, int argc, char **argv)
-{
-    struct sw_query *q;
-    struct sw_buf json = {0};
-    struct sw_err err;
-    int64_t number;
-    int result;
-
-    if (cli_unknown_options(argc, argv) || argc != 2 ||
-        !sw_call_number(c, "case", argv[1], &number))
-        return CLI_USAGE;
-    if (cli_open_store(c, &q) != CLI_GOOD)
-        return CLI_FAILED;
-    if (sw_proof_make(q, number, &json, &err) == SW_OK)
-        result = print(&json, (c->output == SW_OUTPUT_JSON_LINES));
-    else
-        result = cli_fail("%s", err.text);
-    sw_query_close(q);
-    sw_buf_free(&json);
-    return result;
 }

@@ -1,8 +1,8 @@
 /* proof_page.c - a case's proof as a page for the paper file. Chinese whatever the locale says: it
  * is read in the county, and it must come out the same wherever it is checked. */
-#include "proof.h"
 #include <shouwang/base/zone.h>
 #include <shouwang/engine/delivery_status.h>
+#include <shouwang/report/proof.h>
 #include <shouwang/rules/steps.h>
 #include <stdlib.h>
 

@@ -1,0 +1,515 @@
+/* why.c - the two operations that explain a subject. `explain` evaluates the rules for one day.
+ * `why` lists past decisions in order of time, each with the input that caused it.
+ *
+ * `why` reads the past from the database, and asks the daemon, if it runs, for the current state.
+ * Its page is always in Chinese, like the steps that it quotes. */
+#include "why.h"
+#include "api/api_internal.h"
+#include "api/ids.h"
+#include <shouwang/base/clock.h>
+#include <shouwang/base/number.h>
+#include <shouwang/explain/explain.h>
+#include <shouwang/report/local_time.h>
+#include <shouwang/report/proof.h>
+#include <shouwang/report/rows.h>
+#include <shouwang/report/text_table.h>
+#include <stdlib.h>
+
+enum { CASES_MAX = 50, REJECTED_SEARCHED = 100000, REJECTED_SHOWN = 20 };
+
+/* ---- explain ------------------------------------------------------------------------------ */
+
+/* Returns the active rules, compiled again with the subexpressions that an explanation needs. The
+ * result is cached until the rules change. Returns NULL if they do not compile. */
+static struct sw_ruleset *explained_rules(struct sw_call *call)
+{
+    const struct sw_ruleset *active = sw_call_rules(call);
+    struct sw_ruleset **cached = &call->api->calls->explained;
+
+    if (*cached == NULL || strcmp(sw_ruleset_digest(*cached), sw_ruleset_digest(active)) != 0) {
+        sw_ruleset_free(*cached);
+        *cached = sw_ruleset_explained(active);
+    }
+    return *cached;
+}
+
+/* Appends the explanation. An id without a kind is tried as a household, person or area first, and
+ * then as a case number. */
+static enum sw_code explain(struct sw_call *call, struct sw_named_id named, struct sw_buf *out,
+                            struct sw_err *err)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    struct sw_ruleset *rules = explained_rules(call);
+    struct sw_explain_ask ask = {
+        .household = sw_service_veil_household(call->api->service, sw_str(named.id), &call->arena),
+        .rule = sw_str(sw_call_rule(call, rules, sw_arg(call, "rule").p))};
+    bool is_case = strcmp(named.kind, "case") == 0;
+    struct sw_case_row row;
+    int64_t number;
+    enum sw_code rc;
+
+    if (rules == NULL)
+        return sw_fail(err, SW_EBAD, _("the active rules do not build a second time"));
+    if (!sw_date_parse(sw_arg(call, "date"), &ask.day))
+        ask.day = SW_DAY_NEVER;
+    rc = is_case ? sw_fail(err, SW_ENOTFOUND, _("there is no %.*s"),
+                           SW_STR_ARG(sw_arena_printf(&call->arena, "case/%s", named.id)))
+                 : sw_engine_explain(e, rules, &ask, out, err);
+    if (rc != SW_ENOTFOUND || (!is_case && named.kind[0] != '\0') ||
+        !sw_str_int(sw_str(named.id), &number) || !sw_engine_case(e, number, &row))
+        return rc;
+    ask.household = row.household.n > 0 ? row.household : row.area;
+    return sw_engine_explain(e, rules, &ask, out, err);
+}
+
+enum sw_status sw_call_explain(struct sw_call *call)
+{
+    struct sw_named_id named = {"case", sw_arg(call, "case").p};
+    struct sw_buf text = {0};
+    struct sw_json *result;
+    struct sw_err err;
+    enum sw_code rc;
+
+    /* Staff may see the details of households with a case, but not of every household. */
+    if (named.id == NULL && call->caller == SW_CALLER_LOCAL && sw_arg(call, "household").n > 0)
+        named = sw_call_named(call, sw_arg(call, "household").p);
+    if (named.id == NULL)
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, "%s",
+                            call->caller == SW_CALLER_LOCAL
+                                ? _("name a household, person, case or area")
+                                : _("the argument \"case\" is required"));
+    rc = explain(call, named, &text, &err);
+    if (rc == SW_OK)
+        rc = sw_json_parse(&call->arena, sw_buf_move(&text, &call->arena), &result, &err);
+    sw_buf_free(&text);
+    if (rc != SW_OK)
+        return sw_call_error(call, &err);
+    for (const struct sw_json *m = result->first; m != NULL; m = m->next) {
+        sw_jw_key_str(&call->w, m->key);
+        sw_jw_value(&call->w, m);
+    }
+    return SW_STATUS_OK;
+}
+
+/* ---- why: the input behind a step --------------------------------------------------------- */
+
+/* The state of one `why`. The page and the JSON are both written, and one of them is discarded. */
+struct why {
+    struct sw_call *call;
+    struct sw_query *q;
+    struct sw_jw *w;
+    struct sw_buf page;
+    struct sw_str subject;     /* a household id or area code; empty if it is not known */
+    int64_t number[CASES_MAX]; /* the cases to show, newest first */
+    size_t n_numbers, n_rejected;
+    int64_t last_input; /* the log position of the input that was printed last */
+    double score;       /* the case's score after the previous step */
+    struct sw_err err;
+    enum sw_code rc;
+};
+
+static void put_event(struct why *y, struct sw_str body)
+{
+    struct sw_arena arena = {0};
+    struct sw_json *e = NULL;
+    struct sw_err err;
+
+    if (sw_json_parse(&arena, body, &e, &err) == SW_OK)
+        sw_buf_printf(&y->page, "%.*s %.*s（来源 %.*s，编号 %.*s）",
+                      SW_STR_ARG(sw_json_word(e, "type")), SW_STR_ARG(sw_json_word(e, "subject")),
+                      SW_STR_ARG(sw_json_word(e, "source")), SW_STR_ARG(sw_json_word(e, "id")));
+    sw_arena_free(&arena);
+}
+
+static void on_input(void *ctx, const struct sw_input *in)
+{
+    static const char *const kinds[] = {
+        [SW_IN_EVENT] = "收到 ",
+        [SW_IN_REPLY] = "短信答复",
+        [SW_IN_FATE] = "网关的话",
+        [SW_IN_TICK] = "时间推进到 ",
+        [SW_IN_RULES] = "规则集 ",
+        [SW_IN_HISTORY] = "补录历史 ",
+        [SW_IN_OUTAGE] = "停机（开始、结束或重新启动）",
+        [SW_IN_RESTORED] = "恢复备份 ",
+        [SW_IN_PROGRAM] = "换用程序 ",
+        [SW_IN_REFUSALS] = "部门数据被拒收 ",
+        [SW_IN_BATCH] = "同一批里这一户的多条数据，合在一起判断",
+    };
+    struct why *y = ctx;
+
+    if ((size_t)in->kind >= SW_COUNTOF(kinds) || kinds[in->kind] == NULL)
+        return;
+    sw_buf_cstr(&y->page, kinds[in->kind]);
+    if (in->kind == SW_IN_EVENT)
+        put_event(y, in->body);
+    else if (in->kind == SW_IN_RULES)
+        sw_buf_printf(&y->page, "%.12s 生效", in->body.p);
+    else if (in->kind != SW_IN_REPLY && in->kind != SW_IN_FATE && in->kind != SW_IN_BATCH)
+        sw_buf_str(&y->page, in->body);
+}
+
+static void put_cause(struct why *y, int64_t seq)
+{
+    struct sw_err err;
+
+    if (seq == 0 || seq == y->last_input)
+        return;
+    y->last_input = seq;
+    sw_buf_printf(&y->page, "← 第%lld条输入：", (long long)seq);
+    if (sw_query_input(y->q, seq, on_input, y, &err) != SW_OK)
+        sw_buf_cstr(&y->page, err.text);
+    sw_buf_char(&y->page, '\n');
+}
+
+/* ---- why: the cases ----------------------------------------------------------------------- */
+
+/* Checks whether a step of the kind "changed" left the score as it was, and so only recorded a
+ * change of some other field. */
+static bool is_same_score(struct why *y, const struct sw_step_row *s, struct sw_arena *arena)
+{
+    struct sw_json *data;
+    double before = y->score;
+
+    return s->data.n > 0 && sw_json_parse(arena, s->data, &data, NULL) == SW_OK &&
+           sw_double_parse(sw_json_word(data, "score"), &y->score) && y->score == before &&
+           sw_str_is(s->kind, "changed");
+}
+
+static void on_step(void *ctx, const struct sw_sealed_step *s)
+{
+    struct why *y = ctx;
+    struct sw_arena arena = {0};
+    struct sw_buf text = {0};
+    struct sw_json *step;
+
+    sw_proof_step_json(y->w, s);
+    put_cause(y, s->step.seq);
+    sw_proof_step_json(&(struct sw_jw){.out = &text}, s);
+    if (sw_json_parse(&arena, sw_buf_move(&text, &arena), &step, NULL) == SW_OK &&
+        !is_same_score(y, &s->step, &arena))
+        sw_proof_step(step, sw_local_utc_offset(sw_realtime()), true, &arena, &y->page);
+    sw_arena_free(&arena);
+}
+
+static void on_case(void *ctx, const struct sw_case_row *r)
+{
+    struct why *y = ctx;
+
+    sw_jw_member_int(y->w, "case", r->number);
+    sw_jw_member(y->w, "household", r->household.n > 0 ? r->household : r->area);
+    sw_buf_printf(&y->page, "\n== 个案 %lld  %.*s %.*s %.*s\n", (long long)r->number,
+                  SW_STR_ARG(r->place), SW_STR_ARG(r->name), SW_STR_ARG(r->household));
+}
+
+/* Writes the cases with their steps, oldest first. */
+static void put_cases(struct why *y)
+{
+    sw_jw_list(y->w, "cases");
+    for (size_t i = y->n_numbers; i > 0 && y->rc == SW_OK; i--) {
+        y->last_input = 0;
+        sw_jw_object(y->w);
+        y->rc = sw_query_case(y->q, y->number[i - 1], on_case, y, &y->err);
+        sw_jw_list(y->w, "steps");
+        if (y->rc == SW_OK)
+            y->rc = sw_query_record(y->q, y->number[i - 1], on_step, y, &y->err);
+        sw_jw_end(y->w);
+        sw_jw_end(y->w);
+    }
+    sw_jw_end(y->w);
+    if (y->n_numbers == 0)
+        sw_buf_cstr(&y->page,
+                    "\n没有个案：没有这个编号，或者从未达到预警等级，因此没有通知任何人。\n");
+}
+
+/* ---- why: the current state --------------------------------------------------------------- */
+
+/* Prints the state of a rule's hit, which shows why a true condition may not count yet. */
+static void put_hit(struct why *y, const struct sw_json *rule)
+{
+    static const struct {
+        const char *state, *text;
+    } states[] = {{"on", "成立，计"},
+                  {"kept", "已不成立，仍保留"},
+                  {"waiting", "成立，尚在等待"},
+                  {"held", "成立，但相关部门数据中断，暂缓"}};
+    const struct sw_json *hit = sw_json_get(rule, "hit");
+
+    for (size_t i = 0; i < SW_COUNTOF(states); i++) {
+        if (!sw_str_is(sw_json_word(hit, "state"), states[i].state))
+            continue;
+        sw_buf_printf(&y->page, "   %.*s：%s", SW_STR_ARG(sw_json_word(rule, "label")),
+                      states[i].text);
+        if (sw_json_word(hit, "points").n > 0)
+            sw_buf_printf(&y->page, "%.*s分", SW_STR_ARG(sw_json_word(hit, "points")));
+        if (sw_json_word(hit, "until").n > 0)
+            sw_buf_printf(&y->page, "，到 %.*s", SW_STR_ARG(sw_json_word(hit, "until")));
+        if (sw_json_word(hit, "held_by").n > 0)
+            sw_buf_printf(&y->page, "（%.*s）", SW_STR_ARG(sw_json_word(hit, "held_by")));
+        sw_buf_char(&y->page, '\n');
+    }
+}
+
+/* Returns the daemon's explanation of a subject, or NULL if it is down or does not know the id. */
+static const struct sw_json *ask_explain(struct why *y, struct sw_str id)
+{
+    struct sw_json arg = {SW_JSTRING, .key = SW_STR("household"),
+                          .text = sw_arena_printf(&y->call->arena, "household/%s", id.p)};
+    struct sw_json *result;
+    struct sw_err err;
+
+    return sw_call_daemon(y->call, sw_operation_find(SW_STR("explain")),
+                          &(struct sw_json){SW_JOBJECT, .first = &arg}, &result,
+                          &err) == SW_STATUS_OK
+               ? result
+               : NULL;
+}
+
+static void put_current_state(struct why *y)
+{
+    const struct sw_json *now = ask_explain(y, y->subject);
+    const struct sw_json *h = sw_json_get(now, "household");
+    const struct sw_json *next = sw_json_get(h, "next_level");
+
+    if (h == NULL) {
+        sw_buf_cstr(&y->page, "\n== 现在：服务没有运行，或没有登记过这个编号，无法说明\n");
+        return;
+    }
+    sw_jw_key(y->w, "standing");
+    sw_jw_value(y->w, h);
+    sw_buf_printf(&y->page, "\n== 现在（%.*s）：%.*s %.*s分", SW_STR_ARG(sw_json_word(now, "day")),
+                  SW_STR_ARG(sw_json_word(h, "level_label")), SW_STR_ARG(sw_json_word(h, "score")));
+    if (next != NULL)
+        sw_buf_printf(&y->page, "，到%.*s线 %.*s分", SW_STR_ARG(sw_json_word(next, "label")),
+                      SW_STR_ARG(sw_json_word(next, "enter")));
+    sw_buf_printf(&y->page, "；%s\n",
+                  sw_json_get(h, "case") != NULL ? "有在办个案" : "没有在办个案");
+    for (const struct sw_json *r = sw_json_first(now, "rules"); r != NULL; r = r->next)
+        put_hit(y, r);
+}
+
+/* ---- why: events that never reached the rules --------------------------------------------- */
+
+/* Checks whether `body` contains the id as a whole word: "household/H1", but not "H12". */
+static bool names_subject(struct sw_str body, struct sw_str subject)
+{
+    const char *at = body.p;
+    const char *end = body.n == 0 ? body.p : body.p + body.n;
+
+    while (at != NULL && subject.n > 0 && at < end &&
+           (at = memmem(at, (size_t)(end - at), subject.p, subject.n)) != NULL) {
+        bool begins = at == body.p || at[-1] == '/' || at[-1] == '"';
+        bool ends = at + subject.n == end || at[subject.n] == '"';
+
+        if (begins && ends)
+            return true;
+        at++;
+    }
+    return false;
+}
+
+static void on_rejected(void *ctx, const struct sw_rejected_row *r)
+{
+    struct why *y = ctx;
+    bool was_accepted_later = r->ended != 0 && r->note.n == 0;
+    char when[32];
+
+    if (was_accepted_later || !names_subject(r->body, y->subject) ||
+        y->n_rejected++ >= REJECTED_SHOWN)
+        return;
+    sw_jw_object(y->w);
+    sw_jw_member_int(y->w, "at_us", r->at);
+    sw_jw_member(y->w, "reason", r->reason);
+    sw_jw_member(y->w, "text", r->text);
+    sw_jw_end(y->w);
+    sw_buf_printf(&y->page, "%s%s  %.*s：%.*s\n", y->n_rejected == 1 ? "\n== 没有受理的输入\n" : "",
+                  sw_local_time(r->at, when), SW_STR_ARG(r->reason), SW_STR_ARG(r->text));
+}
+
+static void put_pending(struct why *y)
+{
+    const char *title = "\n== 等候登记、尚未起作用的事件\n";
+    struct sw_json *list;
+    struct sw_err err;
+
+    sw_call_daemon(y->call, &(struct sw_operation){.name = "parked"}, NULL, &list, &err);
+    for (const struct sw_json *p = list == NULL ? NULL : list->first; p != NULL; p = p->next) {
+        if (!names_subject(sw_json_word(p, "subject"), y->subject) &&
+            !names_subject(sw_json_word(p, "waits_for"), y->subject))
+            continue;
+        sw_buf_printf(&y->page, "%s%.*s  %.*s 等 %.*s\n", title,
+                      SW_STR_ARG(sw_json_word(p, "arrived")), SW_STR_ARG(sw_json_word(p, "type")),
+                      SW_STR_ARG(sw_json_word(p, "waits_for")));
+        title = "";
+    }
+}
+
+/* ---- why: finding the object that an id names --------------------------------------------- */
+
+static void on_message(void *ctx, const struct sw_queue_row *r)
+{
+    struct why *y = ctx;
+    const struct sw_message_row *m = &r->out.message;
+    char when[32];
+    char to[16];
+
+    if (m->number != 0)
+        y->number[y->n_numbers++] = m->number;
+    sw_mask_phone(m->to, to);
+    sw_jw_member(y->w, "message", m->id);
+    sw_jw_member(y->w, "fate", r->status);
+    sw_buf_printf(&y->page, "消息 %.*s（%s，%.*s %s，%s）\n   %.*s\n   %s %.*s（试发%u次）\n",
+                  SW_STR_ARG(m->id), sw_label(m->kind), SW_STR_ARG(m->gateway), to,
+                  sw_local_time(m->created, when), SW_STR_ARG(m->body),
+                  r->status.n > 0 ? sw_label(r->status) : "尚无回执", SW_STR_ARG(r->detail),
+                  r->out.attempts);
+}
+
+static void add_case(void *ctx, const struct sw_case_row *r)
+{
+    struct why *y = ctx;
+
+    if (y->n_numbers < CASES_MAX)
+        y->number[y->n_numbers++] = r->number;
+    if (y->subject.n == 0)
+        y->subject = sw_arena_str(&y->call->arena, r->household.n > 0 ? r->household : r->area);
+}
+
+/* Checks whether `id` has the form of a message id, such as "17-0". */
+static bool is_message(struct sw_str id)
+{
+    struct sw_str first;
+    int64_t n;
+
+    return sw_str_split(&id, '-', &first) && id.n > 0 && sw_str_int(first, &n) &&
+           sw_str_int(id, &n);
+}
+
+/* Returns the id of the registered household or area that has this id or a member with this id.
+ * The result is empty if there is none, or if the daemon is down. */
+static struct sw_str registered(struct why *y, const char *id)
+{
+    return sw_json_word(sw_json_get(ask_explain(y, sw_str(id)), "household"), "id");
+}
+
+/* Guesses the kind of an id that names no case, household or area. Returns "" if it cannot. */
+static const char *guess_kind(struct why *y, const char *id)
+{
+    const struct sw_ruleset *rs = sw_call_rules(y->call);
+    struct sw_case_filter f = {.owner = sw_str(id), .limit = 1};
+
+    if (rs != NULL && sw_rule_find(rs, sw_str(sw_call_rule(y->call, rs, id))) != SW_NONE)
+        return "rule";
+    if (strspn(id, "abcdefghijklmnop") == 12 && id[12] == '\0')
+        return "parked";
+    if (strlen(id) == 11 && strspn(id, "0123456789*") == 11)
+        return "phone";
+    y->rc = sw_query_cases(y->q, &f, add_case, y, &y->err);
+    return y->n_numbers > 0 ? "cadre" : "";
+}
+
+/* Fails with the name of the command that shows objects of this kind, if there is one. */
+static void suggest_command(struct why *y, const char *kind, const char *id)
+{
+    static const struct {
+        const char *kind, *command;
+        bool takes_id;
+    } of[] = {
+        {"rule", "rules show", true},
+        {"cadre", "message list --to", true},
+        {"phone", "message list --to", true},
+        {"gateway", "message list --gateway", true},
+        {"parked", "event list --pending", false},
+        {"match", "match list", false},
+        {"storm", "storm list", false},
+        {"silence", "silence list", false},
+        {"feed", "feed list", false},
+        {"team", "status", false},
+    };
+
+    for (size_t i = 0; i < SW_COUNTOF(of) && y->rc == SW_OK; i++) {
+        if (strcmp(kind, of[i].kind) == 0)
+            y->rc = sw_fail(&y->err, SW_ENOTFOUND,
+                            _("%s is no case, message, household or area; see shouwang %s%s%s"), id,
+                            of[i].command, of[i].takes_id ? " " : "", of[i].takes_id ? id : "");
+    }
+}
+
+/* Finds the cases of an area, or of a household that is given by its id or a member's. */
+static void find_subject(struct why *y, const char *kind, const char *id)
+{
+    struct sw_case_filter f = {.limit = CASES_MAX};
+    struct sw_str found;
+
+    if (kind[0] != '\0' && strcmp(kind, "household") != 0 && strcmp(kind, "person") != 0 &&
+        strcmp(kind, "area") != 0) {
+        suggest_command(y, kind, id);
+        return;
+    }
+    found = registered(y, id);
+    f.subject = y->subject = found.n > 0 ? found : sw_str(id);
+    y->rc = sw_query_cases(y->q, &f, add_case, y, &y->err);
+    if (y->rc != SW_OK || y->n_numbers > 0 || found.n > 0)
+        return;
+    if (is_message(sw_str(id)))
+        y->rc =
+            sw_fail(&y->err, SW_ENOTFOUND, _("there is no message %.*s"), SW_STR_ARG(sw_str(id)));
+    else if (kind[0] == '\0')
+        suggest_command(y, guess_kind(y, id), id);
+}
+
+/* Looks the id up as a message or case. Returns true if it is one, or is marked as one. */
+static bool find_message_or_case(struct why *y, const char *kind, const char *id)
+{
+    bool any = kind[0] == '\0';
+    int64_t number;
+
+    if (is_message(sw_str(id)) && (any || strcmp(kind, "message") == 0)) {
+        y->rc = sw_query_message(y->q, sw_str(id), on_message, y, &y->err);
+        if (y->rc == SW_OK)
+            put_cause(y, strtoll(id, NULL, 10));
+        kind = "message";
+    } else if (sw_str_int(sw_str(id), &number) && (any || strcmp(kind, "case") == 0)) {
+        y->rc = sw_query_case(y->q, number, add_case, y, &y->err);
+        kind = "case";
+    } else {
+        return false;
+    }
+    if (any && y->rc == SW_OK && registered(y, id).n > 0)
+        sw_call_note(y->call,
+                     _("%s is taken as a %s; for the household: shouwang why household/%s"), id,
+                     sw_label(sw_str(kind)), id);
+    return y->rc == SW_OK || !any;
+}
+
+enum sw_status sw_call_why(struct sw_call *call)
+{
+    bool is_page = call->output == SW_OUTPUT_TABLE;
+    struct sw_buf unused = {0};
+    struct sw_jw discarded = {.out = &unused};
+    struct why y = {
+        .call = call, .q = sw_call_database(call), .w = is_page ? &discarded : &call->w};
+    struct sw_named_id named;
+
+    if (y.q == NULL)
+        return SW_STATUS_FAILED;
+    named = sw_call_named(call, sw_arg(call, "id").p);
+    sw_jw_object(&discarded);
+    if (!find_message_or_case(&y, named.kind, named.id))
+        find_subject(&y, named.kind, named.id);
+    if (y.rc == SW_OK && (y.n_numbers > 0 || y.subject.n > 0))
+        put_cases(&y);
+    if (y.rc == SW_OK && y.subject.n > 0) {
+        put_current_state(&y);
+        sw_jw_list(y.w, "refused");
+        y.rc = sw_query_rejected(y.q, &(struct sw_rejected_filter){.limit = REJECTED_SEARCHED},
+                                 on_rejected, &y, &y.err);
+        sw_jw_end(y.w);
+        put_pending(&y);
+    }
+    if (y.rc == SW_OK && is_page)
+        fprintf(call->text, "%.*s", SW_STR_ARG(sw_buf_view(&y.page)));
+    sw_buf_free(&y.page);
+    sw_buf_free(&unused);
+    return y.rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &y.err);
+}

@@ -1,0 +1,13 @@
+/* explanation.h - prints the explanation of a household or area for people. Layer: report. */
+#ifndef SHOUWANG_REPORT_EXPLANATION_H
+#define SHOUWANG_REPORT_EXPLANATION_H
+
+#include <shouwang/base/json.h>
+#include <stdio.h>
+
+/* Prints the JSON of sw_engine_explain() as a page in the current language. Rules are grouped by
+ * how close they are to holding, and those far from it get one line each. If the JSON has only one
+ * rule, that rule is printed in full. */
+void sw_explanation_print(const struct sw_json *root, FILE *out);
+
+#endif

@@ -1,0 +1,39 @@
+/* proof.h - the proof of a case: one document with its steps, messages and rules, whose hashes
+ * allow it to be checked without the database.
+ * Layer: report.
+ *
+ * The document is JSON. The printed page is derived from that JSON alone, so that `shouwang db
+ * verify FILE` can render it again and compare. Old proofs must keep passing that check, so the
+ * page's wording must not change. A step's `data` and the case's `causes` are JSON texts inside
+ * strings, because the hashes cover their exact bytes. */
+#ifndef SHOUWANG_REPORT_PROOF_H
+#define SHOUWANG_REPORT_PROOF_H
+
+#include <shouwang/base/json.h>
+#include <shouwang/store/record.h>
+#include <stdio.h>
+
+#define PROOF_FORMAT "shouwang proof 2"
+/* The earlier format, whose hashes have no salt and no content digest; see store/record.h. */
+#define PROOF_FORMAT_1 "shouwang proof 1"
+/* The first line of the page begins with this title. */
+#define PROOF_TITLE "防返贫预警个案台账"
+/* The line that separates the page from the JSON in a printed proof. */
+#define PROOF_MARK "-----以下为机读记录，请勿改动-----"
+
+/* Writes the proof of a case as members of the open object. Returns SW_ENOTFOUND if there is no
+ * such case, and SW_EBAD if stored rule files do not match their digest. */
+enum sw_code sw_proof_make(struct sw_query *q, int64_t number, struct sw_jw *w, struct sw_err *err);
+/* Writes one step with its hashes as an object, as it appears in a proof's "steps". */
+void sw_proof_step_json(struct sw_jw *w, const struct sw_sealed_step *s);
+/* Appends the page of a proof, in Chinese, to `out`. */
+void sw_proof_page(const struct sw_json *proof, struct sw_buf *out);
+/* Prints a complete proof: the page, PROOF_MARK and the JSON. */
+void sw_proof_print(const struct sw_json *proof, FILE *out);
+/* Appends one step, given as sw_proof_step_json() writes it, in the wording of the page. `in_brief`
+ * leaves out the parameters and facts that its rules read. `offset` is the time zone in seconds
+ * east of UTC, and `arena` is used for parsing. */
+void sw_proof_step(const struct sw_json *step, int32_t offset, bool in_brief,
+                   struct sw_arena *arena, struct sw_buf *out);
+
+#endif
