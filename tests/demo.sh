@@ -112,7 +112,7 @@ await() { # await PHONE PART: a text with it, which is shown
     has_text "$2" | tail -n 1 | sed "s/\t/$plain  /; s/^/  $dim/"
 }
 
-tell_family() {
+send_family() {
     mkdir -p "$work/family/people"
     cd "$work/family/people" || exit 1
     printf '%s\n' code,name,parent 610999000000,平川县, 610999101000,大溪镇,610999000000 \
@@ -131,7 +131,7 @@ one_family() {
     clock=(env "LD_PRELOAD=$build/tests/e2e/clock.so" "CLOCK_OFF=$work/clock")
     set_clock 07:50
     start_daemon "$work/family"
-    tell_family
+    send_family
     say "07:50  The insurance office tells of a hospital bill: the family of 张三 paid 16000 yuan of it." \
         "07:50  医保局报来一笔住院费：张三家自己付了16000元。"
     echo '{"specversion":"1.0","id":"1","source":"医保局","type":"medical.bill","subject":"household/H1","data":{"person":"P1","kind":"inpatient","self_paid":16000}}' |
@@ -157,7 +157,7 @@ one_family() {
 
 # ---- a county -----------------------------------------------------------------------------------
 
-tell_history() {
+send_history() {
     first=$(jq -r .history.first_day "$work/county/expected.json")
     SHOUWANG_PROGRESS=1 shouwang import --history --as-of "$first" "$work/county" ||
         die "the registry was not loaded" "名册没有装进去"
@@ -320,7 +320,7 @@ title "2. A county of nobody: 11 towns, 87 villages" "二、一个虚构的县�
 make_county
 start_daemon "$work"
 title "3. Its registry and a year of its past" "三、名册和一年的历史"
-tell_history
+send_history
 title "4. Where it stands" "四、现在的情况"
 shouwang status
 title "5. Live: events arrive, phones ring, cadres answer" "五、上线：事件到来，手机响起，干部回复"

@@ -56,15 +56,15 @@ static double hail(const char *rules, uint32_t households, double *longest)
             put_cadre(&c, h / TO_A_CADRE);
         put_household(&c, h);
     }
-    county_settle(&c);
+    county_run_due(&c);
     began = bench_cpu();
     county_add_event(&c, "disaster.hail", "area/" COUNTY_CODE, c.today, "\"severity\":5");
     c.longest = bench_cpu() - began;
-    county_settle(&c);
+    county_run_due(&c);
     sw_engine_count(c.e, &n);
     for (int i = 0; n.notices > 0 && i < HOURS; i++) {
         c.now += 3600 * SW_SECOND;
-        county_settle(&c);
+        county_run_due(&c);
         sw_engine_count(c.e, &n);
     }
     began = bench_cpu() - began;

@@ -40,7 +40,7 @@ void county_add_event(struct county *c, const char *type, const char *subject, s
     county_apply(c, SW_IN_EVENT, (struct sw_str){text, (size_t)n});
 }
 
-void county_settle(struct county *c)
+void county_run_due(struct county *c)
 {
     char text[SW_RFC3339_SIZE];
     sw_time next;

@@ -31,7 +31,7 @@ void county_apply(struct county *c, enum sw_input_kind kind, struct sw_str body)
 void county_add_event(struct county *c, const char *type, const char *subject, sw_day day,
                       const char *data);
 /* Ticks until nothing is due. */
-void county_settle(struct county *c);
+void county_run_due(struct county *c);
 
 /* Writes the area code of a village. */
 void county_village_code(char code[24], uint32_t village);

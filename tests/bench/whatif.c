@@ -242,7 +242,7 @@ static double activate(struct county *c, struct sw_ruleset *rules)
 
     sw_engine_set_rules(c->e, sw_ruleset_ref(rules));
     county_apply(c, SW_IN_RULES, sw_str(sw_ruleset_digest(rules)));
-    county_settle(c);
+    county_run_due(c);
     return bench_cpu() - began;
 }
 

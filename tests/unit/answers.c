@@ -219,10 +219,10 @@ struct tally {
     size_t n, right, moved;
 };
 
-static void try_answer(const struct kept_snapshot *from, struct county *c, struct sw_str text,
+static void try_answer(const struct saved_snapshot *from, struct county *c, struct sw_str text,
                        struct sw_str want, struct tally *t)
 {
-    struct kept_snapshot kept = {.text = from->text};
+    struct saved_snapshot kept = {.text = from->text};
     struct sw_err err = {.code = SW_OK};
     struct sw_buf out = {0};
     struct sw_str got;
@@ -261,7 +261,7 @@ static struct sw_str written(struct sw_str s, char out[WRITTEN_MAX])
 
 static struct tally try_file(struct sw_ruleset *rules, const char *path)
 {
-    struct kept_snapshot kept[SW_COUNTOF(situations)] = {{{0}, 0}};
+    struct saved_snapshot kept[SW_COUNTOF(situations)] = {{{0}, 0}};
     struct county c[SW_COUNTOF(situations)];
     struct sw_err err = {.code = SW_OK};
     struct sw_buf file = {0};
@@ -345,11 +345,11 @@ static size_t steps_on_case(const struct county *c)
 }
 
 /* Sends the text, then what might continue it. Checks that it is listed and case 100 untouched. */
-static bool is_kept_from_case(const struct kept_snapshot *from, struct county *c,
+static bool is_kept_from_case(const struct saved_snapshot *from, struct county *c,
                               struct sw_str text)
 {
     static const char *const then[] = {"32", "1", "是的"};
-    struct kept_snapshot kept = {.text = from->text};
+    struct saved_snapshot kept = {.text = from->text};
     struct sw_err err = {.code = SW_OK};
     uint64_t listed;
     int64_t seq;
@@ -375,7 +375,7 @@ static bool is_kept_from_case(const struct kept_snapshot *from, struct county *c
  * NULL if the sender was asked to vote instead. */
 static void try_other_families(struct sw_ruleset *rules, const char *path, const char *first)
 {
-    struct kept_snapshot kept = {{0}, 0};
+    struct saved_snapshot kept = {{0}, 0};
     struct sw_err err = {.code = SW_OK};
     struct sw_buf file = {0};
     size_t n = 0, reached = 0;

@@ -687,7 +687,7 @@ static bool is_early_reversal(const struct county *c, int arrival)
 
 static void save_and_load(struct run *r)
 {
-    struct kept_snapshot b = {.at = 0};
+    struct saved_snapshot b = {.at = 0};
     struct sw_err err = {.code = SW_OK};
     int64_t seq = 0;
     bool saved = sw_engine_save(r->e, r->seq, put_snapshot, &b);

@@ -121,7 +121,7 @@ static bool is_list(const struct sw_message_row *m)
            sw_str_is(m->kind, "handover") || sw_str_is(m->kind, "overdue");
 }
 
-static void look_at_message(struct county *c, const struct sw_message_row *m)
+static void inspect_message(struct county *c, const struct sw_message_row *m)
 {
     const struct sw_zone *zone = c->rules->schema->zone;
     sw_day day = sw_zone_day(zone, m->created);
@@ -155,7 +155,7 @@ static void look_at_message(struct county *c, const struct sw_message_row *m)
         ++c->seen.in_month[cadre][civil.month + 12 * (civil.year - 2026)] > PER_MONTH;
 }
 
-static void look_at_step(struct county *c, const struct sw_step_row *s)
+static void inspect_step(struct county *c, const struct sw_step_row *s)
 {
     bool ends = sw_str_is(s->kind, "not_sent") || sw_str_is(s->kind, "discarded");
 
@@ -170,9 +170,9 @@ static void look_at_step(struct county *c, const struct sw_step_row *s)
 static void observe(struct county *c)
 {
     for (size_t i = 0; i < c->fx.messages.n; i++)
-        look_at_message(c, &c->fx.messages.at[i]);
+        inspect_message(c, &c->fx.messages.at[i]);
     for (size_t i = 0; i < c->fx.steps.n; i++)
-        look_at_step(c, &c->fx.steps.at[i]);
+        inspect_step(c, &c->fx.steps.at[i]);
     if (c->seq % 16 == 0)
         county_restart(c);
 }

@@ -611,7 +611,7 @@ static void test_tasks(void)
 static void test_cut(void)
 {
     struct county c;
-    struct kept_snapshot saved = {.at = 0};
+    struct saved_snapshot saved = {.at = 0};
     struct sw_err err = {.code = SW_OK};
     size_t taken = 0;
     size_t whole;

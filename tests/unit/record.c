@@ -114,7 +114,7 @@ static void on_wrong(void *ctx, const struct sw_wrong *w)
     snprintf(f->what, sizeof(f->what), "%.*s", SW_STR_ARG(w->what));
 }
 
-static struct found look_through(struct sw_query *q, const struct sw_record_head *noted, bool log)
+static struct found verify_query(struct sw_query *q, const struct sw_record_head *noted, bool log)
 {
     struct found f = {0};
     struct sw_err err = {.code = SW_OK};
@@ -144,7 +144,7 @@ static struct sw_query *open_copy(void)
 static struct found look(const struct sw_record_head *noted, bool log)
 {
     struct sw_query *q = open_copy();
-    struct found f = look_through(q, noted, log);
+    struct found f = verify_query(q, noted, log);
 
     sw_query_close(q);
     return f;
@@ -258,7 +258,7 @@ static size_t flip_column(struct sw_query *q, int64_t id, const char *column, st
 
         bytes[i] ^= (unsigned char)(1U << tap_below(r, 8));
         put_column(id, column, bytes, n, type);
-        f = look_through(q, NULL, false);
+        f = verify_query(q, NULL, false);
         if (f.n == 0 || f.n == SIZE_MAX || f.position != id ||
             (f.number != number && strcmp(column, "number") != 0)) {
             if (missed++ < 3)
@@ -297,7 +297,7 @@ static void test_every_byte(void)
     sqlite3_exec(copy, "PRAGMA journal_mode = MEMORY", NULL, NULL, NULL);
     q = open_copy();
     steps = ask("SELECT count(*) FROM step");
-    is_int(look_through(q, NULL, false).n, 0);
+    is_int(verify_query(q, NULL, false).n, 0);
     for (int64_t id = 1; id <= steps; id++) {
         for (size_t c = 0; c < SW_COUNTOF(columns); c++)
             missed += flip_column(q, id, columns[c], &r, &tried);

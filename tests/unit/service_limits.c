@@ -316,7 +316,7 @@ static int64_t receipt(struct sw_service *p, const char *id, const char *state)
     return grows_by(p, SW_IN_FATE, body);
 }
 
-static void look_at_refused(void *ctx, const struct sw_rejected_row *r)
+static void inspect_refused(void *ctx, const struct sw_rejected_row *r)
 {
     size_t *longest = ctx;
 
@@ -385,7 +385,7 @@ static void test_strangers(void)
     sw_service_close(p);
     if (sw_query_open(&q, db_path, &err) != SW_OK)
         bail_out(NULL, err.text);
-    is_int(sw_query_rejected(q, &(struct sw_rejected_filter){.limit = 10}, look_at_refused,
+    is_int(sw_query_rejected(q, &(struct sw_rejected_filter){.limit = 10}, inspect_refused,
                              &longest, &err),
            SW_OK);
     ok_named(longest > 4000 && longest < 4200, "of garbage the beginning is kept");

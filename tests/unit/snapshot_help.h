@@ -7,21 +7,21 @@
 #include <shouwang/engine/engine.h>
 #include <string.h>
 
-struct kept_snapshot {
+struct saved_snapshot {
     struct sw_buf text;
     size_t at; /* read position */
 };
 
-/* Callbacks for sw_engine_save() and sw_engine_load(). `ctx` is a struct kept_snapshot. */
+/* Callbacks for sw_engine_save() and sw_engine_load(). `ctx` is a struct saved_snapshot. */
 static bool put_snapshot(void *ctx, const void *bytes, size_t n)
 {
-    sw_buf_put(&((struct kept_snapshot *)ctx)->text, bytes, n);
+    sw_buf_put(&((struct saved_snapshot *)ctx)->text, bytes, n);
     return true;
 }
 
 static bool get_snapshot(void *ctx, void *bytes, size_t n)
 {
-    struct kept_snapshot *k = ctx;
+    struct saved_snapshot *k = ctx;
 
     if (k->text.n - k->at < n)
         return false;
@@ -34,7 +34,7 @@ static bool get_snapshot(void *ctx, void *bytes, size_t n)
 static inline struct sw_engine *through_snapshot(struct sw_engine *e, struct sw_ruleset *rules,
                                                  int64_t seq)
 {
-    struct kept_snapshot kept = {.at = 0};
+    struct saved_snapshot kept = {.at = 0};
     struct sw_err err = {.code = SW_OK};
     int64_t saved;
 

@@ -42,7 +42,7 @@ struct year {
     struct books books;
     struct replica replica;
     struct again again;
-    struct kept_snapshot saved;
+    struct saved_snapshot saved;
     struct sw_input *log; /* inputs since the last snapshot */
     struct sw_arena bodies;
     size_t logged, log_cap;
@@ -108,7 +108,7 @@ static bool is_end_of(const struct sw_step_row *s, const struct sw_case_row *r,
 }
 
 /* Checks that each closed case has an outcome, a reason, and a step that produced both. */
-static void look_at_ends(struct year *y)
+static void inspect_ends(struct year *y)
 {
     struct sw_arena arena = {0};
 
@@ -246,7 +246,7 @@ static void react(struct year *y, const struct sw_message_row *m)
 
 static void take_effects(struct year *y)
 {
-    look_at_ends(y);
+    inspect_ends(y);
     for (size_t i = 0; i < y->fx.messages.n; i++) {
         y->alerts += is_alert_kind(y->fx.messages.at[i].kind);
         if (y->fx.messages.at[i].to.n > 0)

@@ -15,7 +15,7 @@ struct again {
 };
 
 /* Returns a hash of the step texts and message texts that an input produced. */
-static inline uint64_t again_said(const struct sw_effects *fx)
+static inline uint64_t again_output_hash(const struct sw_effects *fx)
 {
     struct sw_hash_key key = {fx->steps.n, fx->messages.n};
 
@@ -101,7 +101,7 @@ static inline void again_print_diff(struct again *a, struct sw_engine *lived)
 static inline void again_compare(struct again *a, struct sw_engine *lived,
                                  const struct sw_effects *fx)
 {
-    bool said = fx == NULL || again_said(fx) == again_said(&a->fx);
+    bool said = fx == NULL || again_output_hash(fx) == again_output_hash(&a->fx);
 
     if (said && a->compared++ % COMPARED_EVERY != 0)
         return;
