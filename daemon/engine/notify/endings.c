@@ -97,20 +97,10 @@ void sw_endings_queue(struct sw_engine *e, const struct sw_telling *t)
 
 /* ---- the text ------------------------------------------------------------------------------- */
 
-/* One receiver's end notices, sorted by outcome and then by case; `who` is the notice. */
-struct bundle {
-    struct sw_due *at;
-    size_t n;
-};
-
-static struct sw_notice *member(const struct sw_engine *e, const struct bundle *b, size_t i)
+static const struct sw_case *case_at(const struct sw_engine *e, const struct sw_notice_bundle *b,
+                                     size_t i)
 {
-    return &e->notify->notices.at[(uint32_t)b->at[i].who];
-}
-
-static const struct sw_case *case_at(const struct sw_engine *e, const struct bundle *b, size_t i)
-{
-    return sw_case_at(e, member(e, b, i)->index);
+    return sw_case_at(e, sw_bundled_notice(e, b, i)->index);
 }
 
 static bool has_ended(const struct sw_engine *e, const struct sw_notice *n)
@@ -120,33 +110,19 @@ static bool has_ended(const struct sw_engine *e, const struct sw_notice *n)
     return st->end || st->cleared;
 }
 
-static bool is_pending(const struct sw_engine *e, const struct sw_notice *n)
+/* Selects the end notices that are still due, in order of outcome and then of case. */
+static bool select_ending(struct sw_engine *e, struct sw_notice *n, const void *ctx, int64_t *key)
 {
-    return n->kind == NOTICE_ENDED && n->waits != SETTLED && has_ended(e, n);
-}
-
-static struct bundle gather(struct sw_engine *e, uint32_t to)
-{
-    const struct sw_notice *at = e->notify->notices.at;
-    const uint32_t first = sw_notices_to(e, to);
-    struct bundle b = {0};
-    size_t n = 0;
-
-    for (uint32_t i = first; i != SW_NONE; i = at[i].next_to)
-        n += is_pending(e, &at[i]);
-    b.at = SW_ARENA_ARRAY(&e->arena, struct sw_due, n);
-    for (uint32_t i = first; i != SW_NONE; i = at[i].next_to) {
-        if (is_pending(e, &at[i]))
-            b.at[b.n++] = (struct sw_due){
-                (int64_t)sw_case_at(e, at[i].index)->outcome << 32 | at[i].index, i};
-    }
-    qsort(b.at, b.n, sizeof(*b.at), sw_due_order);
-    return b;
+    (void)ctx;
+    if (n->kind != NOTICE_ENDED || n->waits == SETTLED || !has_ended(e, n))
+        return false;
+    *key = (int64_t)sw_case_at(e, n->index)->outcome << 32 | n->index;
+    return true;
 }
 
 /* Appends one case to a list like "不属实:石桥村张*100、李*101;并户:王*103". */
-static void put_case(struct sw_engine *e, const struct bundle *b, size_t i, bool with_name,
-                     struct sw_buf *out)
+static void put_case(struct sw_engine *e, const struct sw_notice_bundle *b, size_t i,
+                     bool with_name, struct sw_buf *out)
 {
     const struct sw_case *c = case_at(e, b, i);
     const struct sw_case *before = case_at(e, b, i == 0 ? 0 : i - 1);
@@ -177,7 +153,7 @@ static struct sw_str fill(struct sw_engine *e, size_t count, struct sw_str cases
 }
 
 /* Returns the text for as many cases as fit, at least one, and stores their number in *listed. */
-static struct sw_str text_of(struct sw_engine *e, const struct bundle *b, bool with_names,
+static struct sw_str text_of(struct sw_engine *e, const struct sw_notice_bundle *b, bool with_names,
                              size_t *listed)
 {
     size_t frame = sw_utf8_length(fill(e, b->n, SW_STR("")));
@@ -199,7 +175,7 @@ static struct sw_str text_of(struct sw_engine *e, const struct bundle *b, bool w
  * them. */
 static void send_bundle(struct sw_engine *e, uint32_t cadre, bool is_digest)
 {
-    struct bundle b = gather(e, cadre);
+    struct sw_notice_bundle b = sw_notices_collect(e, cadre, select_ending, NULL);
 
     sw_budget_spend(e, cadre, is_digest);
     while (b.n > 0) {
@@ -208,11 +184,12 @@ static void send_bundle(struct sw_engine *e, uint32_t cadre, bool is_digest)
 
         if (listed < b.n)
             text = text_of(e, &b, false, &listed);
-        sw_send_text(e, cadre, member(e, &b, 0)->index, sw_notice_kinds[NOTICE_ENDED], text);
+        sw_send_text(e, cadre, sw_bundled_notice(e, &b, 0)->index, sw_notice_kinds[NOTICE_ENDED],
+                     text);
         for (size_t i = 0; i < listed; i++) {
             if (i > 0)
-                sw_record_also(e, member(e, &b, i)->index);
-            sw_notice_end(e, member(e, &b, i), STEP_SENT, SW_STR(""));
+                sw_record_also(e, sw_bundled_notice(e, &b, i)->index);
+            sw_notice_end(e, sw_bundled_notice(e, &b, i), STEP_SENT, SW_STR(""));
         }
         b.at += listed;
         b.n -= listed;

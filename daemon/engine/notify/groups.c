@@ -52,9 +52,11 @@ static int64_t place_in_digest(const struct sw_engine *e, const struct sw_notice
 }
 
 /* May go in one text with `first`. NULL: belongs into the digest that is due. */
-static bool is_like(const struct sw_engine *e, const struct sw_notice *n,
-                    const struct sw_notice *first)
+static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void *ctx, int64_t *key)
 {
+    const struct sw_notice *first = ctx;
+
+    *key = n->index;
     if (first == NULL)
         return n->waits == WAIT_BUDGET && n->until <= e->now;
     return n->index != SW_NONE && n->kind == first->kind &&
@@ -64,24 +66,13 @@ static bool is_like(const struct sw_engine *e, const struct sw_notice *n,
 
 /* Those that a receiver is sent together, in order of their cases or of the digest; in the engine's
  * arena. */
-static struct group gather(struct sw_engine *e, uint32_t to, const struct sw_notice *first)
+static struct group collect_group(struct sw_engine *e, uint32_t to, const struct sw_notice *first)
 {
-    struct sw_notice *at = e->notify->notices.at;
-    uint32_t begin = sw_notices_to(e, to);
-    struct group g = {.level = first == NULL ? 0 : sw_notice_level(e, first)};
-    size_t n = 0;
+    const struct sw_notice_bundle all = sw_notices_collect(e, to, select_similar, first);
+    struct group g = {.at = all.at, .level = first == NULL ? 0 : sw_notice_level(e, first)};
 
-    for (uint32_t i = begin; i != SW_NONE; i = at[i].next_to)
-        n += is_like(e, &at[i], first);
-    g.at = SW_ARENA_ARRAY(&e->arena, struct sw_due, n);
-    for (uint32_t i = begin; i != SW_NONE; i = at[i].next_to) {
-        if (is_like(e, &at[i], first))
-            g.at[g.n++] = (struct sw_due){at[i].index, i};
-    }
-    qsort(g.at, n, sizeof(*g.at), sw_due_order);
-    g.n = 0;
-    for (size_t i = 0; i < n; i++) {
-        struct sw_notice *m = &at[(uint32_t)g.at[i].who];
+    for (size_t i = 0; i < all.n; i++) {
+        struct sw_notice *m = sw_bundled_notice(e, &all, i);
 
         if (sw_notice_is_obsolete(e, m))
             continue;
@@ -380,7 +371,8 @@ static bool may_be_many(const struct sw_engine *e, const struct sw_notice *n)
 
 void sw_send_group(struct sw_engine *e, struct sw_notice *first)
 {
-    struct group g = may_be_many(e, first) ? gather(e, first->to, first) : (struct group){.n = 0};
+    struct group g =
+        may_be_many(e, first) ? collect_group(e, first->to, first) : (struct group){.n = 0};
 
     if (first->index != SW_NONE && (first->to & TEAM_BIT) == 0 &&
         !(g.n > 1 && first->kind == NOTICE_HANDOVER))
@@ -434,7 +426,7 @@ static size_t put_parts(struct sw_engine *e, struct sw_buf *out, const struct gr
 
 void sw_send_digest(struct sw_engine *e, uint32_t cadre)
 {
-    struct group g = gather(e, cadre, NULL);
+    struct group g = collect_group(e, cadre, NULL);
     const uint32_t *index = cases_of(e, &g);
     struct sw_buf cases = {0};
     struct naming how = {.place = SW_NONE, .causes = true};

@@ -75,6 +75,32 @@ uint32_t sw_notices_to(struct sw_engine *e, uint32_t to)
     return r->first;
 }
 
+struct sw_notice_bundle sw_notices_collect(struct sw_engine *e, uint32_t to,
+                                           sw_notice_filter *filter, const void *ctx)
+{
+    struct sw_notice *at = e->notify->notices.at;
+    const uint32_t first = sw_notices_to(e, to);
+    struct sw_notice_bundle b = {0};
+    size_t most = 0;
+    int64_t key;
+
+    for (uint32_t i = first; i != SW_NONE; i = at[i].next_to)
+        most++;
+    b.at = SW_ARENA_ARRAY(&e->arena, struct sw_due, most);
+    for (uint32_t i = first; i != SW_NONE; i = at[i].next_to) {
+        if (filter(e, &at[i], ctx, &key))
+            b.at[b.n++] = (struct sw_due){key, i};
+    }
+    qsort(b.at, b.n, sizeof(*b.at), sw_due_order);
+    return b;
+}
+
+struct sw_notice *sw_bundled_notice(const struct sw_engine *e, const struct sw_notice_bundle *b,
+                                    size_t i)
+{
+    return &e->notify->notices.at[(uint32_t)b->at[i].who];
+}
+
 static void list_to(struct sw_engine *e, uint32_t i)
 {
     struct sw_notice *n = &e->notify->notices.at[i];

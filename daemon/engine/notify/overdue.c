@@ -8,65 +8,50 @@
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
-/* A supervisor's notices, the most urgent first. */
-struct digest {
-    struct sw_due *at; /* `who`: the notice */
-    size_t n;
-    size_t waiting; /* how many of them have not been sent yet */
-};
-
-static struct sw_notice *entry(const struct sw_engine *e, const struct digest *d, size_t i)
-{
-    return &e->notify->notices.at[(uint32_t)d->at[i].who];
-}
-
 bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n)
 {
     return sw_is_prompt(n->kind) && (n->to & TEAM_BIT) == 0 && sw_notice_is_overdue(e, n) &&
            (sw_case_roles(e, n->index, n->to) & (SW_IS(ROLE_TOWNSHIP) | SW_IS(ROLE_COUNTY))) != 0;
 }
 
-/* Returns a sort key: the highest level first, then the earliest deadline. */
-static int64_t urgency(const struct sw_case *c)
+/* Selects the notices about overdue cases: the highest level first, then the earliest deadline. */
+static bool select_overdue(struct sw_engine *e, struct sw_notice *n, const void *ctx, int64_t *key)
 {
-    return (int64_t)(LEVELS_MAX - sw_case_level(c)) << 56 | c->due;
+    (void)ctx;
+    if (n->waits != WAIT_OVERDUE && !sw_is_for_overdue_digest(e, n))
+        return false;
+    *key = (int64_t)(LEVELS_MAX - sw_case_level(sw_case_at(e, n->index))) << 56 |
+           sw_case_at(e, n->index)->due;
+    return true;
 }
 
-static struct digest gather(struct sw_engine *e, uint32_t cadre)
+/* Drops the obsolete notices from a digest, and returns how many of the rest have not been sent
+ * yet. They are dropped in sorted order, which a restart does not change. */
+static size_t drop_obsolete(struct sw_engine *e, struct sw_notice_bundle *d)
 {
-    struct sw_notice *at = e->notify->notices.at;
-    struct digest d = {0};
-    size_t n = 0;
+    size_t waiting = 0;
+    size_t kept = 0;
 
-    for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = at[i].next_to)
-        n++;
-    d.at = SW_ARENA_ARRAY(&e->arena, struct sw_due, n);
-    for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = at[i].next_to) {
-        if (at[i].waits == WAIT_OVERDUE || sw_is_for_overdue_digest(e, &at[i]))
-            d.at[d.n++] = (struct sw_due){urgency(sw_case_at(e, at[i].index)), i};
-    }
-    qsort(d.at, d.n, sizeof(*d.at), sw_due_order);
-    n = d.n;
-    d.n = 0;
-    for (size_t i = 0; i < n; i++) { /* in this order, which a restart does not change */
-        struct sw_notice *m = entry(e, &d, i);
+    for (size_t i = 0; i < d->n; i++) {
+        struct sw_notice *n = sw_bundled_notice(e, d, i);
 
-        if (m->waits == WAIT_OVERDUE && sw_notice_is_obsolete(e, m))
+        if (n->waits == WAIT_OVERDUE && sw_notice_is_obsolete(e, n))
             continue;
-        d.waiting += m->waits == WAIT_OVERDUE;
-        d.at[d.n++] = d.at[i];
+        waiting += n->waits == WAIT_OVERDUE;
+        d->at[kept++] = d->at[i];
     }
-    return d;
+    d->n = kept;
+    return waiting;
 }
 
 /* Returns the counts by level: "红色5件、橙色1件". */
-static struct sw_str levels_text(struct sw_engine *e, const struct digest *d)
+static struct sw_str levels_text(struct sw_engine *e, const struct sw_notice_bundle *d)
 {
     size_t count[LEVELS_MAX + 1] = {0};
     struct sw_buf out = {0};
 
     for (size_t i = 0; i < d->n; i++)
-        count[sw_case_level(sw_case_at(e, entry(e, d, i)->index))]++;
+        count[sw_case_level(sw_case_at(e, sw_bundled_notice(e, d, i)->index))]++;
     for (size_t level = e->rules->n_levels; level > 0; level--) {
         if (count[level] > 0)
             sw_buf_printf(&out, "%s%.*s%zu件", out.n > 0 ? "、" : "",
@@ -91,7 +76,8 @@ static void put_case(struct sw_engine *e, struct sw_buf *out, uint32_t index)
 }
 
 /* Returns the text, naming as many cases as two SMS segments hold but at least one. */
-static struct sw_str digest_text(struct sw_engine *e, const struct digest *d, size_t *named)
+static struct sw_str digest_text(struct sw_engine *e, const struct sw_notice_bundle *d,
+                                 size_t *named)
 {
     struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%zu", d->n)},
                               {"levels", levels_text(e, d)},
@@ -103,7 +89,7 @@ static struct sw_str digest_text(struct sw_engine *e, const struct digest *d, si
         struct sw_str longer;
 
         sw_buf_cstr(&cases, *named > 0 ? "、" : "");
-        put_case(e, &cases, entry(e, d, *named)->index);
+        put_case(e, &cases, sw_bundled_notice(e, d, *named)->index);
         pairs[2].value = sw_arena_printf(&e->arena, "%.*s%s", SW_STR_ARG(sw_buf_view(&cases)),
                                          *named + 1 < d->n ? "等" : "");
         longer = sw_fill(e, e->rules->wording.text[TEXT_OVERDUE], pairs, SW_COUNTOF(pairs));
@@ -115,14 +101,15 @@ static struct sw_str digest_text(struct sw_engine *e, const struct digest *d, si
     return text;
 }
 
-static void send_digest(struct sw_engine *e, uint32_t cadre, const struct digest *d)
+static void send_digest(struct sw_engine *e, uint32_t cadre, const struct sw_notice_bundle *d)
 {
     size_t named = 1;
 
-    sw_send_text(e, cadre, entry(e, d, 0)->index, "overdue",
-                 d->n == 1 ? sw_notice_sms(e, entry(e, d, 0)) : digest_text(e, d, &named));
+    sw_send_text(e, cadre, sw_bundled_notice(e, d, 0)->index, "overdue",
+                 d->n == 1 ? sw_notice_sms(e, sw_bundled_notice(e, d, 0))
+                           : digest_text(e, d, &named));
     for (size_t i = 0; i < d->n; i++) {
-        struct sw_notice *n = entry(e, d, i);
+        struct sw_notice *n = sw_bundled_notice(e, d, i);
         bool knew = n->knows;
 
         if (i > 0 && i < named) /* a bare answer must not reach a case that was only counted */
@@ -138,9 +125,9 @@ static void send_digest(struct sw_engine *e, uint32_t cadre, const struct digest
 
 void sw_overdue_send(struct sw_engine *e, uint32_t cadre)
 {
-    struct digest d = gather(e, cadre);
+    struct sw_notice_bundle d = sw_notices_collect(e, cadre, select_overdue, NULL);
 
-    if (d.waiting == 0)
+    if (drop_obsolete(e, &d) == 0)
         return;
     if (!sw_receiver_today(e, cadre)->had_overdue) {
         sw_budget_spend(e, cadre, true);
@@ -149,7 +136,8 @@ void sw_overdue_send(struct sw_engine *e, uint32_t cadre)
         return;
     }
     for (size_t i = 0; i < d.n; i++) {
-        if (entry(e, &d, i)->waits == WAIT_OVERDUE)
-            sw_notice_wait(e, entry(e, &d, i), WAIT_OVERDUE, sw_digest_at(e), SW_STR(""));
+        if (sw_bundled_notice(e, &d, i)->waits == WAIT_OVERDUE)
+            sw_notice_wait(e, sw_bundled_notice(e, &d, i), WAIT_OVERDUE, sw_digest_at(e),
+                           SW_STR(""));
     }
 }

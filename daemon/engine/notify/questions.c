@@ -9,17 +9,6 @@
 
 #define PATIENCE (4 * 86400 * SW_SECOND)
 
-/* Their notices that are due, the heaviest first. */
-struct questions {
-    struct sw_due *at; /* `who`: the notice */
-    size_t n;
-};
-
-static struct sw_notice *notice(const struct sw_engine *e, const struct questions *q, size_t i)
-{
-    return &e->notify->notices.at[(uint32_t)q->at[i].who];
-}
-
 /* This one voice could send somebody there. */
 static bool may_send(const struct sw_engine *e, const struct sw_notice *n)
 {
@@ -48,28 +37,21 @@ static int64_t weight(const struct sw_engine *e, const struct sw_notice *n)
            (int64_t)fmin(sw_score(e, c->subject) * 100, 1e9);
 }
 
-static struct questions gather(struct sw_engine *e, uint32_t cadre)
+/* Selects the questions that are due today, the most important first, and drops obsolete ones. */
+static bool select_question(struct sw_engine *e, struct sw_notice *n, const void *ctx, int64_t *key)
 {
-    struct sw_notice *at = e->notify->notices.at;
-    struct questions q = {0};
-    size_t n = 0;
-
-    for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = at[i].next_to)
-        n++;
-    q.at = SW_ARENA_ARRAY(&e->arena, struct sw_due, n);
-    for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = at[i].next_to) {
-        if (sw_waits_for_today(e, &at[i], WAIT_MORNING) && !sw_notice_is_obsolete(e, &at[i]))
-            q.at[q.n++] = (struct sw_due){weight(e, &at[i]), i};
-    }
-    qsort(q.at, q.n, sizeof(*q.at), sw_due_order);
-    return q;
+    (void)ctx;
+    if (!sw_waits_for_today(e, n, WAIT_MORNING) || sw_notice_is_obsolete(e, n))
+        return false;
+    *key = weight(e, n);
+    return true;
 }
 
 /* Those of the first one's village go with it; they are taken out. */
-static size_t choose(struct sw_engine *e, struct questions *q, uint32_t index[BUNDLE_MAX],
+static size_t choose(struct sw_engine *e, struct sw_notice_bundle *q, uint32_t index[BUNDLE_MAX],
                      struct sw_notice *chosen[BUNDLE_MAX])
 {
-    const struct sw_notice *first = notice(e, q, 0);
+    const struct sw_notice *first = sw_bundled_notice(e, q, 0);
     bool is_open = sw_is_area(sw_case_at(e, first->index)->subject); /* it asks for names */
     size_t bundle = (size_t)e->rules->sending.bundle;
     size_t most = is_open ? 1 : bundle > 0 ? bundle : BUNDLE_MAX;
@@ -77,7 +59,7 @@ static size_t choose(struct sw_engine *e, struct questions *q, uint32_t index[BU
     size_t n = 0;
 
     for (size_t i = 0; i < q->n; i++) {
-        struct sw_notice *m = notice(e, q, i);
+        struct sw_notice *m = sw_bundled_notice(e, q, i);
 
         if (m == first || (n < most && m->place == first->place &&
                            !sw_is_area(sw_case_at(e, m->index)->subject))) {
@@ -139,7 +121,7 @@ static bool says_rest_copes(const struct sw_engine *e)
     return wording.n > 0 && memmem(wording.p, wording.n, "算扛得住", strlen("算扛得住")) != NULL;
 }
 
-static void ask(struct sw_engine *e, uint32_t cadre, struct questions *q)
+static void ask(struct sw_engine *e, uint32_t cadre, struct sw_notice_bundle *q)
 {
     struct sw_notice *chosen[BUNDLE_MAX];
     uint32_t index[BUNDLE_MAX];
@@ -170,12 +152,13 @@ void sw_question_wait(struct sw_engine *e, struct sw_notice *n)
 
 void sw_questions_send(struct sw_engine *e, uint32_t cadre)
 {
-    struct questions q = gather(e, cadre);
+    struct sw_notice_bundle q = sw_notices_collect(e, cadre, select_question, NULL);
 
     if (q.n > 0 && !sw_receiver_today(e, cadre)->had_questions &&
-        (sw_question_is_pressing(e, notice(e, &q, 0)) ||
-         sw_budget_has_questions(e, cadre, e->now - notice(e, &q, 0)->since >= 2 * PATIENCE)))
+        (sw_question_is_pressing(e, sw_bundled_notice(e, &q, 0)) ||
+         sw_budget_has_questions(e, cadre,
+                                 e->now - sw_bundled_notice(e, &q, 0)->since >= 2 * PATIENCE)))
         ask(e, cadre, &q);
     for (size_t i = 0; i < q.n; i++)
-        sw_question_wait(e, notice(e, &q, i));
+        sw_question_wait(e, sw_bundled_notice(e, &q, i));
 }
