@@ -40,8 +40,8 @@ struct sw_gateway_queue {
 
     const struct sw_items *items;
     struct sw_intern receivers;
-    SW_ROWS(struct sw_recipient_queue)
-    recipients; /* indexed by the recipient's number in `receivers` */
+    /* indexed by the recipient's number in `receivers` */
+    SW_ROWS(struct sw_recipient_queue) recipients;
     /* per urgency, the recipients in round-robin order: (turn number, recipient) */
     struct sw_heap turns[SW_RANKS];
     struct sw_heap asleep; /* paused or rate-limited recipients: (wake-up time, recipient) */

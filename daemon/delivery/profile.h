@@ -129,8 +129,8 @@ struct step {
 struct node {
     enum { NODE_TEXT, NODE_NUMBER, NODE_WORD, NODE_OBJECT, NODE_ARRAY, NODE_LIST, NODE_VALUE } kind;
     struct sw_str key;
-    struct template_string
-        text; /* the value; for NODE_WORD the literal true, false, null or number */
+    /* the value; for NODE_WORD the literal true, false, null or number */
+    struct template_string text;
     const struct symbol *input; /* the symbol that a NODE_LIST or NODE_VALUE inserts */
     struct sw_str prefix;       /* added before each item of a NODE_LIST */
     struct node *first, *next;

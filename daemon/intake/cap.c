@@ -435,7 +435,7 @@ static enum sw_refusal put_unmatched(struct cap_reader *r, bool is_ambiguous)
     return end_event(r, &w);
 }
 
-/* Retracts each warning that a reference matches alone, and has the message listed for a person if
+/* Retracts each warning that is the only match of a reference. Lists the message for review if
  * a reference matches none or several. */
 static enum sw_refusal read_references(struct cap_reader *r)
 {

@@ -60,11 +60,11 @@ struct fair_queue {
 
     struct sw_source source;
     ev_check round;
-    ev_idle
-        keep_running; /* active while a round can make progress, so that the loop does not sleep */
+    /* active while a round can make progress, so that the loop does not sleep */
+    ev_idle keep_running;
     SW_ROWS(struct feed_queue) feeds;
-    SW_ROWS(struct queued_message *)
-    messages;                 /* indexed by message number; NULL for unused numbers */
+    /* indexed by message number; NULL for unused numbers */
+    SW_ROWS(struct queued_message *) messages;
     SW_ROWS(uint32_t) unused; /* the unused message numbers */
     size_t bytes;
     uint64_t rounds, events;
