@@ -1,11 +1,12 @@
-/* batches.c - whether what departments send is whole and looks as it always does.
+/* batches.c - checks that the data a department sends is complete and looks as it usually does.
  *
- * A batch that is closed is compared with the events that came from that feed since the batch
- * before: fewer, more, other amounts. Its size and the median of its amounts are compared with the
- * feed's own last batches. With silence and lateness these are the *troubles* of a feed. A
- * trouble is told to the county's teams once and goes away by itself when the feed is well again.
+ * When a batch is closed, its declared row count and sum are compared with the events that have
+ * arrived from the feed since the previous batch. Its size and the median of its amounts are
+ * compared with the feed's recent batches. Together with silence and lateness, these are the
+ * troubles of a feed. The county's teams are notified of a trouble once, and it ends by itself when
+ * the feed recovers.
  *
- * Refused events leave no trace in the state: they are rows that did not come. */
+ * Refused events are not recorded in the state, so they count as rows that did not arrive. */
 #include "engine/feeds/feeds_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -13,8 +14,8 @@
 #include <stdlib.h>
 
 enum {
-    BATCHES_TO_JUDGE = 3, /* so many batches make a habit */
-    FAR = 3,              /* times the usual number of rows, or a part of it */
+    BATCHES_TO_JUDGE = 3, /* the earlier batches that are needed to know the usual values */
+    FAR = 3, /* A batch is unusual if it has this many times more, or fewer, rows than usual. */
     ROWS_THAT_MATTER = 20,
     NAMES_IN_TEXT = 3,
     AMOUNTS_TO_JUDGE = 10
@@ -63,8 +64,8 @@ enum sw_verdict sw_refusals_apply(struct sw_engine *e, const struct sw_input *in
 
 /* ---- counting ------------------------------------------------------------------------------- */
 
-/* Steps of a ratio: AMOUNTS_PER_DECADE of them make ten times as much. The bounds are those of the
- * first decade in thousandths of a fen; in the others the decimal point is elsewhere. */
+/* Returns the step of an amount on a logarithmic scale with AMOUNTS_PER_DECADE steps per factor of
+ * ten. `bound` holds the steps of the first decade in thousandths of a fen. */
 static uint8_t step_of(int64_t fen)
 {
     static const int64_t bound[AMOUNTS_PER_DECADE] = {1000, 1334, 1778, 2371,
@@ -80,7 +81,8 @@ static uint8_t step_of(int64_t fen)
     return (uint8_t)(decade * AMOUNTS_PER_DECADE + step);
 }
 
-/* The amount of an event: its first field of money that must be there, else its first at all. */
+/* Stores the amount of an event in *fen: its first required money field, or else its first optional
+ * one. Returns false if it has none or the value is unknown. */
 static bool amount_of(const struct sw_event *ev, int64_t *fen)
 {
     const struct sw_stream *st = ev->stream;
@@ -97,8 +99,8 @@ static bool amount_of(const struct sw_event *ev, int64_t *fen)
     return true;
 }
 
-/* A list now and then of a feed that else tells what is new: its rows are counted by what they say
- * of themselves (full_lists.c), and are none of the batch in hand. */
+/* Checks whether an event type is an occasional full list from a feed that otherwise sends only new
+ * events. Its rows are counted by full_lists.c and do not belong to the open batch. */
 static bool is_apart(const struct sw_engine *e, const struct sw_stream *st)
 {
     return st->replaces != SW_REPLACES_NONE && !e->rules->schema->feeds[st->feed_number].cumulative;
@@ -119,7 +121,7 @@ void sw_batch_count(struct sw_engine *e, const struct sw_event *ev)
         e->feeds->amounts[ev->stream->id].seen[step_of(fen)]++;
 }
 
-/* ---- a batch against those before it -------------------------------------------------------- */
+/* ---- comparing a batch with earlier ones ----------------------------------------------------- */
 
 static int by_number(const void *a, const void *b)
 {
@@ -135,7 +137,7 @@ static uint32_t median(uint32_t *of, uint32_t n)
     return of[n / 2];
 }
 
-/* Of the batches before the newest; 0: too few of them. */
+/* Returns the median declared size of the batches before the newest, or 0 if there are too few. */
 static uint32_t usual_rows(const struct sw_feed_watch *w)
 {
     uint32_t told[BATCHES_KEPT];
@@ -163,7 +165,8 @@ static uint8_t median_step(const struct sw_amounts *a, uint64_t n)
     return 0;
 }
 
-/* By how many steps the amounts of the batch differ from those before; they become history. */
+/* Closes the histogram of a batch and remembers its median. Returns by how many steps that differs
+ * from the usual median, or 0 if there is too little data. */
 static int32_t close_amounts(struct sw_amounts *a)
 {
     uint32_t before[BATCHES_KEPT];
@@ -175,7 +178,7 @@ static int32_t close_amounts(struct sw_amounts *a)
     for (size_t s = 0; s < AMOUNT_STEPS; s++)
         n += a->seen[s];
     if (n < AMOUNTS_TO_JUDGE)
-        return 0; /* the next batch's are added to them */
+        return 0; /* There are too few amounts, so they are counted with the next batch. */
     now = median_step(a, n);
     for (uint32_t i = 0; i < kept; i++)
         before[i] = a->median[i];
@@ -186,7 +189,7 @@ static int32_t close_amounts(struct sw_amounts *a)
     return by;
 }
 
-/* The stream whose amounts differ most speaks for the feed. */
+/* Updates the trouble SW_FEED_AMOUNTS from the feed's event type with the most unusual amounts. */
 static void judge_amounts(struct sw_engine *e, uint32_t feed)
 {
     const struct sw_schema *s = e->rules->schema;
@@ -203,7 +206,9 @@ static void judge_amounts(struct sw_engine *e, uint32_t feed)
     w->is_less = most < 0;
     w->times = 1;
     for (int32_t i = AMOUNTS_PER_DECADE; i <= abs(most) + 1; i += AMOUNTS_PER_DECADE)
-        w->times *= 10; /* one step short of ten times is ten times: medians are steps wide */
+        /* One step short of tenfold counts as tenfold, since a median is only accurate to one
+         * step. */
+        w->times *= 10;
     set(e, w, SW_FEED_AMOUNTS, w->times > 1);
 }
 
@@ -227,7 +232,8 @@ static void judge_batch(struct sw_engine *e, uint32_t feed)
 
     set(e, w, SW_FEED_LATE, false);
     sw_judge_short(e, feed);
-    set(e, w, SW_FEED_LONG, w->n > 1 && b->rows > b->told); /* nobody knows when the first began */
+    /* The first batch is exempt, because the time at which it began is unknown. */
+    set(e, w, SW_FEED_LONG, w->n > 1 && b->rows > b->told);
     set(e, w, SW_FEED_SUM, b->has_sum && b->rows == b->told && b->sum != b->sum_told);
     set(e, w, SW_FEED_MANY,
         f->rows_max > 0 ? b->told > (uint32_t)f->rows_max
@@ -238,8 +244,9 @@ static void judge_batch(struct sw_engine *e, uint32_t feed)
     judge_amounts(e, feed);
 }
 
-/* Rows of a whole list are known by what they say of themselves, whenever they came; of a list that
- * is older than one known whole nothing is asked. Its sum is compared when nothing else came. */
+/* Sets a batch's row count from its full list. The rows of a full list identify their list
+ * themselves, whenever they arrive. A list that is older than a complete one counts as complete.
+ * The sum is compared only if no other rows arrived with the batch. */
 static void count_by_list(const struct sw_engine *e, const struct sw_batch_told *told,
                           struct sw_batch *b)
 {
@@ -249,7 +256,6 @@ static void count_by_list(const struct sw_engine *e, const struct sw_batch_told 
     b->rows = arrived == SW_NONE ? b->told : arrived;
 }
 
-/* The same period closed again: what came meanwhile is added to what came before. */
 bool sw_batch_close(struct sw_engine *e, const struct sw_batch_told *told)
 {
     struct sw_feed_watch *w = &e->feeds->watch[told->feed];
@@ -265,7 +271,8 @@ bool sw_batch_close(struct sw_engine *e, const struct sw_batch_told *told)
 
     if (told->full_list != NULL && !e->rules->schema->feeds[told->feed].cumulative)
         return sw_full_list_told(e, told);
-    /* told twice, however long ago and whatever closed its period since */
+    /* The event's key identifies a repeat, however old it is and even if its period has been closed
+     * again since. */
     if (sw_history_note(&e->registry.keys, told->key, 0) == SW_RECORDED_REPEAT)
         return false;
     if (told->full_list != NULL)
@@ -286,7 +293,7 @@ bool sw_batch_close(struct sw_engine *e, const struct sw_batch_told *told)
     return true;
 }
 
-/* ---- time ----------------------------------------------------------------------------------- */
+/* ---- silent and late feeds ------------------------------------------------------------------- */
 
 static sw_day last_batch(const struct sw_feed_watch *w)
 {
@@ -314,7 +321,8 @@ void sw_feeds_pass_day(struct sw_engine *e)
 {
     const struct sw_schema *s = e->rules->schema;
 
-    if (e->ctx.backfill || e->today == SW_DAY_NEVER) /* rules come before the first day */
+    /* The first rules arrive before the first day. */
+    if (e->ctx.backfill || e->today == SW_DAY_NEVER)
         return;
     for (uint32_t i = 0; i < s->n_feeds; i++) {
         struct sw_feed_watch *w = &e->feeds->watch[i];
@@ -329,7 +337,7 @@ void sw_feeds_pass_day(struct sw_engine *e)
     }
 }
 
-/* ---- told ----------------------------------------------------------------------------------- */
+/* ---- notifying the county -------------------------------------------------------------------- */
 
 static struct sw_str since_text(const struct sw_engine *e, sw_day last, int32_t period,
                                 const char *what, struct sw_arena *arena)
@@ -373,7 +381,8 @@ struct sw_str sw_feed_trouble_text(const struct sw_engine *e, uint32_t feed,
     return SW_STR("");
 }
 
-/* One feed's new troubles: "一批应有300条，只到290条；金额约为…" */
+/* Returns the descriptions of one feed's new troubles, such as
+ * "一批应有300条，只到290条；金额约为…". */
 static struct sw_str fresh_text(struct sw_engine *e, uint32_t feed)
 {
     struct sw_buf out = {0};
@@ -418,7 +427,8 @@ static struct sw_str group_text(struct sw_engine *e)
     return sw_webhook_end(e, &hook);
 }
 
-/* One department with its trouble; of several, as when the network was down, the first names. */
+/* Returns the SMS about `n` feeds with new troubles, of which `first` is the first. One feed is
+ * named with its troubles. Of several, as after a network failure, only the first few are named. */
 static struct sw_str phone_text(struct sw_engine *e, uint32_t first, uint32_t n)
 {
     const struct sw_schema *s = e->rules->schema;

@@ -1,12 +1,12 @@
-/* full_lists.c - what departments say anew each time: rows that replace older ones, and whole lists
- * that also say who is not in them any more (model/replace.h has the meaning).
+/* full_lists.c - handles data that departments restate each time: rows that replace older ones, and
+ * full lists, which also imply that an absent household is no longer listed. model/replace.h
+ * defines which rows replace which.
  *
- * A list that becomes whole is compared with every history at once; whoever lost a row by it is
- * only marked due, and judged by the ticks that follow. */
+ * When a list becomes complete, it is compared with every history at once. A subject that loses a
+ * row is only marked as due, and is evaluated by the ticks that follow. */
 #include "engine/feeds/feeds_internal.h"
 #include <shouwang/base/i18n.h>
 
-/* A statement speaks of how things stand: for the case it matters when it was made. */
 sw_day sw_said_on(const struct sw_engine *e, const struct sw_event *ev)
 {
     return ev->stream->replaces == SW_REPLACES_NONE
@@ -14,7 +14,7 @@ sw_day sw_said_on(const struct sw_engine *e, const struct sw_event *ev)
                : sw_zone_day(e->rules->schema->zone, ev->stated * SW_SECOND);
 }
 
-/* ---- whole lists -------------------------------------------------------------------------- */
+/* ---- full lists ------------------------------------------------------------------------------ */
 
 static void household_lost(struct sw_engine *e, uint32_t household, uint32_t stream)
 {
@@ -57,7 +57,7 @@ void sw_full_list_row(struct sw_engine *e, const struct sw_event *ev)
         take_effect(e, whole);
 }
 
-/* Rows of the list that wait for who is not registered. */
+/* Returns how many rows of the declared list are pending events. */
 static uint32_t count_parked(struct sw_engine *e, const struct sw_batch_told *told)
 {
     const struct sw_schema *s = e->rules->schema;
@@ -83,12 +83,13 @@ static uint32_t count_parked(struct sw_engine *e, const struct sw_batch_told *to
 
 uint32_t sw_rows_needed(const struct sw_feed *f, uint32_t told)
 {
-    const double rounding = 1e-6; /* 0.29 of 100 are 29, not 28.999… */
+    const double rounding = 1e-6; /* Makes 0.29 of 100 come out as 29 and not as 28.999…. */
 
     return told - (uint32_t)((double)told * f->missing + rounding);
 }
 
-/* A list that is shorter than any should be, by `rows: {min: …}`, takes nobody away. */
+/* Returns how many rows must arrive before a list takes effect. A cumulative feed's list that is
+ * shorter than `rows: {min: …}` never does, so it removes no household. */
 static uint32_t rows_of_list(const struct sw_feed *f, uint32_t told)
 {
     uint32_t needed = sw_rows_needed(f, told);
@@ -126,7 +127,7 @@ enum sw_verdict sw_difference_settle(struct sw_engine *e, const struct sw_envelo
     return noted == SW_RECORDED ? SW_VERDICT_ACCEPTED : SW_VERDICT_DUPLICATE;
 }
 
-/* ---- rows --------------------------------------------------------------------------------- */
+/* ---- rows that replace older ones ------------------------------------------------------------ */
 
 bool sw_replace(struct sw_engine *e, const struct sw_event *ev, struct sw_history *h,
                 enum sw_gone *gone)

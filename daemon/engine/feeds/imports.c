@@ -56,7 +56,8 @@ static void delete_details(struct sw_imports *m, uint32_t from, uint32_t to, uin
     m->list.n = n;
 }
 
-/* Forgets the files that are too old to be retracted, and makes room for one more. */
+/* Forgets the files that are too old to be retracted. If the table is full, also forgets its oldest
+ * eighth. */
 static void expire(struct sw_engine *e)
 {
     struct sw_imports *m = &e->feeds->imports;
@@ -72,7 +73,8 @@ static void expire(struct sw_engine *e)
     memmove(m->file.at, m->file.at + n, m->file.n * sizeof(*m->file.at));
 }
 
-/* Returns the index of the event's import, which is added if it is new. SW_NONE: it has none. */
+/* Returns the index of the event's import, which is added if it is new, or SW_NONE if the event has
+ * no import id. */
 static uint32_t file_of(struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_imports *m = &e->feeds->imports;
@@ -170,7 +172,9 @@ static uint32_t holder_of(struct sw_engine *e, const struct sw_import_row *row)
     person = sw_history_went(history_of(e, household), row->key);
     if (person == SW_NONE)
         return household;
-    if (row->effect == IMPORT_ADDED) /* its forwarding note would make the row a repeat */
+    /* The old household's forwarding record would make a new import of the row look like a
+     * repeat. */
+    if (row->effect == IMPORT_ADDED)
         sw_history_forget(history_of(e, household), row->key);
     return r->person[person].household;
 }
@@ -192,7 +196,8 @@ static void undo_row(struct sw_engine *e, const struct sw_import_row *row)
     mark_changed(e, subject, &s->streams[stream]);
 }
 
-/* Puts the whole list before this one in force again, and with it the rows this one had removed. */
+/* Puts the previous full list in force again, which restores the rows that this list had
+ * removed. */
 static void undo_list(struct sw_engine *e, const struct sw_import_list *list)
 {
     const struct sw_schema *s = e->rules->schema;
@@ -200,7 +205,7 @@ static void undo_list(struct sw_engine *e, const struct sw_import_list *list)
     uint32_t kind = st != NULL && st->scope == SW_AREA ? AREA_BIT : 0;
 
     for (uint32_t i = 0; i < e->feeds->imports.list.n;
-         i++) { /* a later list must not fall back on it */
+         i++) { /* If a later list is retracted too, it must not fall back on this one. */
         struct sw_import_list *later = &e->feeds->imports.list.at[i];
 
         if (later->type == list->type && later->period == list->period &&
@@ -222,7 +227,8 @@ static void retract(struct sw_engine *e, uint32_t file)
 {
     struct sw_imports *m = &e->feeds->imports;
 
-    /* Records first: a row that the same file reversed must not leave a pending reversal behind. */
+    /* Added records are undone first, so that a row which the same file reversed leaves no pending
+     * reversal behind. */
     for (int effect = IMPORT_ADDED; effect <= IMPORT_CLOSED_BATCH; effect++) {
         for (uint32_t i = 0; i < m->row.n; i++) {
             const struct sw_import_row *row = &m->row.at[i];
@@ -241,7 +247,8 @@ static void retract(struct sw_engine *e, uint32_t file)
     }
     delete_details(m, file, file + 1, 0);
     if (!e->ctx.replaying)
-        sw_expiries_plan(e); /* a warning that the file had cancelled is in force again */
+        /* A warning that the file had cancelled is in force again and needs its timer. */
+        sw_expiries_plan(e);
 }
 
 enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope *env)
@@ -273,7 +280,8 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
     sw_history_note(&e->registry.keys, sw_event_key(&e->registry, env->source, env->id),
                     sw_event_content(&e->registry, env));
     if (file == NULL)
-        return SW_VERDICT_ACCEPTED; /* in a replay: retention has purged its events */
+        /* This is a replay, and retention has purged the file's events. */
+        return SW_VERDICT_ACCEPTED;
     file->retracted = e->ctx.received;
     file->by = sw_intern_add(&e->registry.texts, by);
     file->reason = sw_intern_add(&e->registry.texts, reason);

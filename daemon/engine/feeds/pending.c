@@ -1,12 +1,13 @@
-/* parked.c - events that came before whoever they are about was registered.
+/* pending.c - holds events that arrived before their household or person was registered.
  *
- * They are right in all else, so they are kept, and told to have been: at-least-once sources need
- * not send them again. What waits is found by who is missing, whatever way they were named. When
- * they come, everything that waited for them goes into the history in order of arrival and is
- * judged once, so that a bill and its reversal that waited together alarm nobody. Nothing goes by
- * itself: what does not fit when its turn comes stays in the list and says why, until somebody
- * drops it by name. Events of which it is not certain whom they are about wait here too, for the
- * county's decision (lists/mismatches.c). */
+ * Such an event is otherwise valid, so it is stored and acknowledged, and its source need not send
+ * it again. It is found again by a hash of the missing household, person or identity number. When
+ * that is registered, all the events that waited for it enter the history in order of arrival. The
+ * household is evaluated once, so a bill and its reversal that waited together raise no alert.
+ *
+ * Pending events never expire. One that turns out to be invalid stays listed with the reason, until
+ * a person drops it. Events with a doubtful identity also wait here, for the county's decision
+ * (lists/mismatches.c). */
 #include "engine/feeds/feeds_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
@@ -17,7 +18,8 @@
 
 enum { PARKED_MAX = 10000, PARKED_BYTES_MAX = 16 << 20 };
 
-/* Of "a" + "/" + "b", so that ("household", "H1") is the subject household/H1. */
+/* Returns the hash of "a/b", or of "a" if `b` is empty, so that ("household", "H1") matches the
+ * subject household/H1. The hash is never 0. */
 static uint64_t hash_of(struct sw_engine *e, struct sw_str a, struct sw_str b)
 {
     struct sw_str text =
@@ -46,9 +48,10 @@ bool sw_parked_is_open(const struct sw_engine *e, const struct sw_parked *p)
     return p->told != 0 && sw_match_find(&e->registry, p->told) == NULL;
 }
 
-/* ---- somebody has to look ----------------------------------------------------------------- */
+/* ---- tasks about serious pending events ------------------------------------------------------ */
 
-/* The condition of a rule reads the stream that holds households on the highest level by itself. */
+/* Checks whether the stream is read by a rule that puts a household on the highest level by
+ * itself. */
 static bool is_red(const struct sw_engine *e, uint32_t stream)
 {
     for (uint32_t r = 0; r < e->rules->n_rules; r++) {
@@ -71,7 +74,8 @@ static void put_task(struct sw_engine *e, const struct sw_envelope *env, struct 
                                         .closed = closed});
 }
 
-/* One task for all events of a type about one subject; over when the last of them is. */
+/* Detaches a pending event from its task. All events of one type and subject share a task, which is
+ * closed with the last of them. */
 static void settle(struct sw_engine *e, struct sw_parked *p)
 {
     uint64_t task = p->task;
@@ -118,7 +122,7 @@ static void ask_the_county(struct sw_engine *e, struct sw_parked *p, const struc
              0);
 }
 
-/* ---- coming ------------------------------------------------------------------------------- */
+/* ---- adding events --------------------------------------------------------------------------- */
 
 static struct sw_parked *find(struct sw_engine *e, uint64_t key, uint64_t subject)
 {
@@ -145,7 +149,7 @@ void sw_parked_withdraw(struct sw_engine *e, const struct sw_envelope *env, uint
         withdraw(e, reverses, hash_of(e, env->subject, SW_STR("")));
 }
 
-/* Whom it waits for. */
+/* Records which household or person the event is waiting for, and the kind of doubt. */
 static void note_missing(struct sw_engine *e, struct sw_parked *p, const struct sw_event *ev)
 {
     p->waits = hash_of(e, sw_str(ev->missing_kind), ev->missing);
@@ -214,20 +218,22 @@ enum sw_verdict sw_park(struct sw_engine *e, struct sw_str body, const struct sw
     return SW_VERDICT_ACCEPTED;
 }
 
-/* ---- going -------------------------------------------------------------------------------- */
+/* ---- applying and dropping events ------------------------------------------------------------ */
 
-/* An event that took effect late. */
+/* A pending event that has now been added to a household's history. */
 struct late {
     uint32_t household;
-    const struct sw_stream *stream, *also; /* and of what it took back: sw_also_taken() */
+    /* The event's stream, and that of the event it retracted if that is another
+     * (sw_also_taken()). */
+    const struct sw_stream *stream, *also;
     sw_time arrived;
-    sw_day day; /* it happened, or was stated */
+    sw_day day; /* the day on which the event happened or was stated */
 };
 
 struct unparking {
-    uint64_t name[4]; /* of who came; 0 behind the last */
-    uint64_t told;    /* what the county decided about, 0: it did not */
-    struct sw_str by; /* who decided */
+    uint64_t name[4]; /* the hashes under which events may have waited, ending with 0 */
+    uint64_t told;    /* the identity on which the county has decided, or 0 */
+    struct sw_str by; /* the author of that decision */
     struct late *late;
     size_t n;
     enum sw_gone gone;
@@ -242,7 +248,8 @@ static bool is_meant(const struct unparking *u, const struct sw_parked *p)
     return u->told != 0 && u->told == p->told;
 }
 
-/* True when it is done with; else it goes on waiting, perhaps for somebody else. */
+/* Tries to add a pending event to its household's history. Returns true if the event can leave the
+ * list. Otherwise it stays pending, possibly for another person or household. */
 static bool take_effect(struct sw_engine *e, struct unparking *u, struct sw_parked *p)
 {
     struct sw_registry *r = &e->registry;
@@ -262,7 +269,7 @@ static bool take_effect(struct sw_engine *e, struct unparking *u, struct sw_park
         return false;
     switch (sw_history_add(&r->household[ev.subject].history, &ev)) {
     case SW_RECORDED_REPEAT:
-    case SW_RECORDED_REUSED: return true; /* it came again and was taken then */
+    case SW_RECORDED_REUSED: return true; /* It was sent again and stored then. */
     case SW_RECORDED_FULL: p->refused = SW_REFUSED_TOO_MANY; return false;
     case SW_RECORDED: break;
     }
@@ -283,10 +290,10 @@ static void discard(struct sw_engine *e, struct sw_parked *p)
     settle(e, p);
     e->feeds->pending_bytes -= p->n;
     free(p->body);
-    p->key = 0; /* which no event has */
+    p->key = 0; /* No event has this key, so it marks the entry for close_gaps(). */
 }
 
-/* The others stay in order. */
+/* Removes the discarded entries from the list, keeping the others in order. */
 static void close_gaps(struct sw_engine *e)
 {
     struct sw_parked *at = e->feeds->pending.at;
@@ -312,7 +319,8 @@ static void go_through(struct sw_engine *e, struct unparking *u)
         close_gaps(e);
 }
 
-/* "住院结算：2026-03-01收到，当时人或户没有登记，迟到12天" */
+/* Adds a step to the household's open case that says when the event arrived and how late it took
+ * effect: "住院结算：2026-03-01收到，当时人或户没有登记，迟到12天". */
 static void tell_case(struct sw_engine *e, const struct unparking *u, const struct late *l)
 {
     uint32_t index = sw_open_case(e, l->household);
@@ -395,7 +403,7 @@ void sw_unpark_match(struct sw_engine *e, const struct sw_changed *changed)
     go_through(e, &u);
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         if (e->feeds->pending.at[i].told == changed->match)
-            settle(e, &e->feeds->pending.at[i]); /* somebody has looked */
+            settle(e, &e->feeds->pending.at[i]); /* The county's decision completes the task. */
     }
     judge_late(e, &u);
 }
@@ -428,7 +436,8 @@ enum sw_verdict sw_parked_drop(struct sw_engine *e, const struct sw_envelope *en
         struct sw_parked *p = &e->feeds->pending.at[i];
 
         if (sw_parked_number(e, p) != which && (which == 0 || p->told != which))
-            continue; /* 0 is what every event says that is of no person */
+            /* An identity of 0 must not match, because every event about no person has it. */
+            continue;
         if (sw_history_note(&e->feeds->dropped, sw_parked_number(e, p), 0) == SW_RECORDED_FULL) {
             e->ctx.why = SW_REFUSED_TOO_MANY;
             break;

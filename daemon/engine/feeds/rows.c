@@ -1,5 +1,5 @@
-/* rows.c - what is wrong with feeds, and that somebody was asked about an event that waits, as
- * rows. */
+/* rows.c - the persisted tables of the feeds module: the troubles of each feed, and the open tasks
+ * about pending events. The rest of the module's state is rebuilt from the log. */
 #include "engine/feeds/feeds_internal.h"
 
 #define FEED(name, m, is_) COLUMN(name, struct sw_feed_watch, m, is_)
@@ -30,7 +30,7 @@ static bool take_feed(struct sw_engine *e, void *object, uint64_t which)
     struct sw_feed_watch *w;
 
     if ((uint32_t)which == SW_NONE)
-        return true; /* it is not declared any more */
+        return true; /* The schema no longer has this feed. */
     w = &e->feeds->watch[which];
     memcpy(w->trouble, row->trouble, sizeof(w->trouble));
     w->times = row->times;

@@ -8,7 +8,11 @@
 #include <shouwang/base/utf8.h>
 #include <shouwang/model/rights.h>
 
-enum { WARNINGS_MAX = 5000, WARNING_DAYS = 90, TITLE_IN_SMS = 12 /* characters */ };
+enum {
+    WARNINGS_MAX = 5000,
+    WARNING_DAYS = 90,
+    TITLE_IN_SMS = 12 /* characters of a title in an SMS */
+};
 
 static bool is_recent(const struct sw_engine *e, const struct sw_warning *w)
 {
@@ -20,7 +24,7 @@ bool sw_warning_is_listed(const struct sw_engine *e, const struct sw_warning *w)
     return w->number != 0 && !w->is_done && is_recent(e, w);
 }
 
-/* Returns the entry of this name, which is added if it is new. */
+/* Returns the warning with this source and name, which is added if it is new. */
 static struct sw_warning *entry_of(struct sw_engine *e, struct sw_str source, struct sw_str name)
 {
     struct sw_feeds *all = e->feeds;
@@ -34,7 +38,8 @@ static struct sw_warning *entry_of(struct sw_engine *e, struct sw_str source, st
     while (all->warnings.n == WARNINGS_MAX ||
            (all->warnings.n > 0 && !is_recent(e, all->warnings.at)))
         memmove(all->warnings.at, all->warnings.at + 1, --all->warnings.n * sizeof(*w));
-    w = memset(SW_ADD(all->warnings), 0, sizeof(*w)); /* the digest reads its padding */
+    /* The digest of the state reads the padding too. */
+    w = memset(SW_ADD(all->warnings), 0, sizeof(*w));
     w->key = key;
     w->at = e->now;
     w->day = e->today;
@@ -59,7 +64,7 @@ size_t sw_engine_find_warning(const struct sw_engine *e, struct sw_str source, s
     return n;
 }
 
-/* ---- the list ----------------------------------------------------------------------------- */
+/* ---- the review list ------------------------------------------------------------------------- */
 
 static void add_to_list(struct sw_engine *e, struct sw_warning *w, enum sw_warning_why why,
                         uint32_t feed, struct sw_str text)
@@ -207,7 +212,9 @@ enum sw_verdict sw_warning_apply(struct sw_engine *e, const struct sw_envelope *
     if (sw_came_before(e, &e->registry.keys, env, &verdict))
         return verdict;
     verdict = sw_str_is(env->type, SW_WARNING_DONE) ? apply_done(e, env) : apply_unmatched(e, env);
-    if (verdict == SW_VERDICT_ACCEPTED) /* without content: matches may differ when it is resent */
+    /* The content is not recorded, because a resent alert may match other warnings and still be a
+     * repeat. */
+    if (verdict == SW_VERDICT_ACCEPTED)
         sw_history_note(&e->registry.keys, sw_event_key(&e->registry, env->source, env->id), 0);
     return verdict;
 }

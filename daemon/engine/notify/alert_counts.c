@@ -1,9 +1,11 @@
-/* alerts.c - how many alerts a rule gave, by days and places: what storm.c calls usual. */
+/* alert_counts.c - counts the alerts of each rule by day and place. The storm guard (storm.c)
+ * compares today's count with the usual one. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* By name: a rule that comes back goes on where it was. "*": any. */
+/* Returns the text id of a name. Counts are keyed by name, so a rule that is removed and added
+ * again keeps its counts. */
 static uint32_t name_of(struct sw_engine *e, struct sw_str name)
 {
     return sw_intern_add(&e->registry.texts, name);
@@ -26,7 +28,7 @@ static int compare(const struct sw_alerts *a, const struct sw_alerts *b)
     return a->place < b->place ? -1 : a->place > b->place;
 }
 
-/* Where such ones are, or belong. */
+/* Returns the position at which the count with the key of `like` is, or would be inserted. */
 static uint32_t place_for(const struct sw_notify *m, const struct sw_alerts *like)
 {
     uint32_t from = 0;
@@ -43,7 +45,7 @@ static uint32_t place_for(const struct sw_notify *m, const struct sw_alerts *lik
     return from;
 }
 
-/* NULL: there were none. */
+/* Returns the count with the key of `like`, or NULL if there is none. */
 static struct sw_alerts *find(const struct sw_notify *m, const struct sw_alerts *like)
 {
     uint32_t i = place_for(m, like);
@@ -119,7 +121,7 @@ void sw_alerts_take_back(struct sw_engine *e, uint32_t index)
         name_of(e, place == SW_NONE ? SW_STR("") : sw_intern_text(&e->registry.area_code, place));
     counted = find(e->notify, &here);
     if (counted == NULL || counted->n == 0)
-        return; /* it was counted for another cause */
+        return; /* The alert was counted under another rule. */
     counted->n--;
     touch(e, here.rule, here.place);
     for (int all = 0; all < 2; all++) {
@@ -130,7 +132,7 @@ void sw_alerts_take_back(struct sw_engine *e, uint32_t index)
     }
 }
 
-/* ---- what is usual ------------------------------------------------------------------------ */
+/* ---- the usual number of alerts -------------------------------------------------------------- */
 
 static int by_size(const void *a, const void *b)
 {
@@ -140,7 +142,6 @@ static int by_size(const void *a, const void *b)
     return x < y ? -1 : x > y;
 }
 
-/* What was held and never released is not usual. */
 uint32_t sw_alerts_usual(struct sw_engine *e, uint32_t rule)
 {
     struct sw_alerts like = {.rule = sw_alerts_name(e, rule), .place = name_of(e, SW_STR("*"))};
@@ -183,7 +184,7 @@ bool sw_alerts_are_local(struct sw_engine *e, uint32_t rule)
     return false;
 }
 
-/* ---- days --------------------------------------------------------------------------------- */
+/* ---- a new day ------------------------------------------------------------------------------- */
 
 void sw_alerts_pass_day(struct sw_engine *e)
 {
@@ -205,7 +206,7 @@ void sw_alerts_pass_day(struct sw_engine *e)
     m->alerts_day = e->today;
 }
 
-/* ---- as rows ------------------------------------------------------------------------------ */
+/* ---- persisted rows -------------------------------------------------------------------------- */
 
 #define ALERTS(name, m, is_) COLUMN(name, struct sw_alerts, m, is_)
 static const struct sw_member alerts_columns[] = {

@@ -1,10 +1,11 @@
-/* budget.c - when a person is left in peace: quiet hours, and how many texts are enough. */
+/* budget.c - protects people from too many messages: quiet hours, and the daily and monthly budgets
+ * of each cadre. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 
 /* ---- quiet hours -------------------------------------------------------------------------- */
 
-/* The county a notice is about; SW_NONE: about none. */
+/* Returns the county that contains the notice's place, or SW_NONE if the notice has no place. */
 static uint32_t county_of(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_registry *r = &e->registry;
@@ -109,9 +110,9 @@ bool sw_budget_allows(struct sw_engine *e, uint32_t cadre)
     return m->per_day == 0 || (r->in_day < m->per_day && r->in_month < m->per_month);
 }
 
-/* The month's texts are spread over its days: spent in its first week, they would be half empty,
- * and whoever fell ill in the second would wait for three. Three of eight are left for what cannot
- * wait, or has for long. */
+/* The month's budget is spread over its days. If it were spent in the first week, those messages
+ * would be half empty, and a family that fell ill in the second week would wait three weeks. Three
+ * eighths of it are reserved for questions that are pressing or have waited long. */
 bool sw_budget_has_questions(struct sw_engine *e, uint32_t cadre, bool is_old)
 {
     int32_t most = e->rules->sending.questions;
@@ -139,7 +140,8 @@ void sw_budget_spend(struct sw_engine *e, uint32_t cadre, bool digest)
     sw_touch(e, KEPT_RECEIVER, cadre);
     r->in_day++;
     if (digest)
-        r->digests++; /* the month's bound is why there is one: it does not count there */
+        /* Digests exist because of the monthly limit, so they do not count against it. */
+        r->digests++;
     else
         r->in_month++;
 }

@@ -1,14 +1,17 @@
-/* channels.c - a text that does not arrive goes by the next of `channels` in people.yaml: when it
- * has failed, or when the channel's minutes have passed without the word that is waited for.
+/* channels.c - sends a message that does not arrive by the next of the `channels` in people.yaml.
+ * That happens when the message has failed, or when the channel's time limit has passed without the
+ * expected delivery report.
  *
- * That is a new message with the same words, and the old one leaves the queue. Behind the last
- * channel it is a dead letter, which the county sends again or gives up. A team's group has one
- * channel: its leader is written to anyway. */
+ * The copy is a new message with the same text, and the old one leaves the outbox. A message that
+ * fails on the last channel becomes a dead letter, which the county retries or drops. A team's chat
+ * group has only one channel, because its leader gets an SMS anyway. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/i18n.h>
 
 #define MINUTE (60 * SW_SECOND)
-#define GRACE  (5 * MINUTE) /* after we were away: for the queue to go out, and receipts to come */
+/* The delay after an outage or restore, during which the outbox can drain and reports can
+ * arrive. */
+#define GRACE (5 * MINUTE)
 
 static struct sw_str gateway_of(const struct sw_engine *e, const struct sw_unsettled *u)
 {
@@ -20,7 +23,8 @@ static bool is_drill(const struct sw_engine *e, const struct sw_unsettled *u)
     return sw_str_is(sw_intern_text(&e->notify->names, u->kind), SW_DRILL);
 }
 
-/* NULL: it goes to a group, or by a gateway that is no channel any more. */
+/* Returns the channel that the message uses, or NULL if it goes to a chat group or its gateway is
+ * no longer a channel. */
 static const struct sw_channel *channel_of(const struct sw_engine *e, const struct sw_unsettled *u)
 {
     const struct sw_routing *r = &e->rules->routing;
@@ -32,7 +36,8 @@ static const struct sw_channel *channel_of(const struct sw_engine *e, const stru
     return NULL;
 }
 
-/* A drill is to show that a channel fails, not to get round it. */
+/* Returns the channel to try next, or NULL. A test message has no next channel, because a drill is
+ * meant to reveal a failing channel. */
 static const struct sw_channel *next_of(const struct sw_engine *e, const struct sw_unsettled *u)
 {
     const struct sw_routing *r = &e->rules->routing;
@@ -48,7 +53,8 @@ static sw_time due_by(const struct sw_engine *e, const struct sw_channel *c)
     return c == NULL || c->minutes == 0 ? SW_TIME_NEVER : e->now + c->minutes * MINUTE;
 }
 
-/* In the last channel's queue a text waits as long as it lives. */
+/* The last channel has no time limit for sending: the message stays in the outbox until it
+ * expires. */
 void sw_channel_begin(struct sw_engine *e, const struct sw_message_row *m)
 {
     struct sw_unsettled *u = sw_unsettled_add(e, m);
@@ -57,9 +63,10 @@ void sw_channel_begin(struct sw_engine *e, const struct sw_message_row *m)
                      next_of(e, u) == NULL ? SW_TIME_NEVER : due_by(e, channel_of(e, u)));
 }
 
-/* ---- once more ------------------------------------------------------------------------------ */
+/* ---- sending again --------------------------------------------------------------------------- */
 
-/* Its cases say why; a fate that is known to be bad stays. */
+/* Stops following a message and records the reason on its cases. Its delivery status is set only if
+ * that raises the rank, so a known failure is not overwritten. */
 static void give_up(struct sw_engine *e, struct sw_unsettled *u, enum sw_fate fate,
                     struct sw_str by, struct sw_str why)
 {
@@ -93,7 +100,8 @@ static void send_again(struct sw_engine *e, struct sw_unsettled *u, struct sw_st
         sw_record_also(e, s->index);
 }
 
-/* When it may go, if not now: a receipt that comes at night wakes nobody. */
+/* Returns the time before which no copy may be sent, or 0 if one may go now. A failure that is
+ * reported at night must not wake the receiver. */
 static sw_time held_until(const struct sw_engine *e, const struct sw_unsettled *u)
 {
     struct sw_notice like = {.index = sw_sent_at(e, u->id, 0)->index, .place = SW_NONE};
@@ -105,14 +113,15 @@ static sw_time held_until(const struct sw_engine *e, const struct sw_unsettled *
     return sw_quiet_until(e, &like);
 }
 
-/* Its channel has failed, or has had its time. False: no other is tried. */
+/* Tries the next channel after the current one has failed or timed out. Returns false if no other
+ * channel will be tried. */
 static bool fall_back(struct sw_engine *e, struct sw_unsettled *u)
 {
     const struct sw_channel *next = next_of(e, u);
     bool is_lost = sw_fate_kinds[u->fate].is_lost;
 
     if (sw_sent_at(e, u->id, 0)->rank == 0 && sw_unsettled_is_stale(e, u)) {
-        /* it would come after what took it back */
+        /* The message is still in the outbox, and would arrive after the news that overtook it. */
         give_up(e, u, SW_FATE_DROPPED, SW_STR("engine"), SW_STR("发出前个案已有进展或已换人"));
         return false;
     }
@@ -166,10 +175,11 @@ void sw_channel_fire(struct sw_engine *e, uint32_t index)
         }
         fall_back(e, u);
     }
-    sw_wake_at(e, sw_unsettled_wanted(e, index), SW_WAKE_CHANNEL, index); /* of the same instant */
+    /* Another message may be due at the same instant. */
+    sw_wake_at(e, sw_unsettled_wanted(e, index), SW_WAKE_CHANNEL, index);
 }
 
-/* ---- what the county says ------------------------------------------------------------------- */
+/* ---- the commands message.retry and message.drop --------------------------------------------- */
 
 static void decide(struct sw_engine *e, struct sw_unsettled *u, const struct sw_envelope *env)
 {

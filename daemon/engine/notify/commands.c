@@ -1,5 +1,5 @@
-/* acts.c - what supervisors do about storms, silences, messages and gateways: CloudEvents like
- * any other, so that the log has who and why. */
+/* commands.c - parses the commands that supervisors give about storms, silences, messages and
+ * gateways. A command is a CloudEvent like any other, so the log records its author and reason. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
@@ -41,7 +41,8 @@ enum sw_refusal sw_act_read(const struct sw_envelope *env, const char *kind, uin
     return sw_act_who(env, by, reason, err);
 }
 
-/* What a silence is to be; names are resolved, nothing is judged yet. */
+/* Initialises *s from the rule, area and household that a silence names. Refuses unknown names; the
+ * breadth of the silence is checked later. */
 static enum sw_refusal read_matchers(const struct sw_engine *e, const struct sw_json *data,
                                      struct sw_silence *s, uint32_t *rule, struct sw_err *err)
 {

@@ -1,6 +1,9 @@
-/* receipts.c - who answered hears that the answer arrived, how the case stands by it, and what
- * comes next until when. One text for all that was answered since the last: at once by day, in the
- * morning for what came at night. It is made when it goes, so it says what is true then. */
+/* confirmations.c - confirms to a cadre that an answer has arrived, and gives the new state of the
+ * case, the next step and its deadline.
+ *
+ * One message covers all answers since the previous confirmation. It is sent at once by day, and in
+ * the morning for answers that came at night. It is worded when it is sent, so it describes the
+ * case as it is then. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/utf8.h>
 
@@ -12,13 +15,14 @@ void sw_receipt_owe(struct sw_engine *e, uint32_t cadre, uint32_t index)
 
     if (n == NULL || e->rules->sending.receipts == RECEIPTS_NONE)
         return;
-    sw_notices_recall(e, index); /* perhaps the answer opened it again */
+    sw_notices_recall(e, index); /* The answer may have reopened an old case. */
     if (!n->replied)
         sw_touch_notice(e, n);
     n->replied = true;
 }
 
-/* Cases of theirs that a receipt is owed for, in order; how many there are. */
+/* Stores the lowest `max` indexes of the cases with an unconfirmed answer from the cadre, in
+ * ascending order. Returns the number of all such cases, which may exceed `max`. */
 static uint32_t owed(struct sw_engine *e, uint32_t cadre, uint32_t *index, uint32_t max)
 {
     struct sw_notice *at = e->notify->notices.at;
@@ -56,7 +60,9 @@ void sw_receipts_ask(struct sw_engine *e, uint32_t cadre)
         sw_notice_text(e, cadre, NOTICE_RECEIPT, SW_STR("回执"));
 }
 
-/* The first measure that is meant for the cause, else the first for any; NULL: none says how. */
+/* Returns the measure to suggest: the first one meant for the category of the case's cause, or else
+ * the first general one. Only measures with instructions (`how`) qualify. Returns NULL if there is
+ * none. */
 static const struct sw_life_measure *advice(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_life *l = e->rules->workflow;
@@ -77,7 +83,7 @@ static const struct sw_life_measure *advice(const struct sw_engine *e, uint32_t 
     return any;
 }
 
-/* What is done for the household takes the case on from here. */
+/* Checks whether logging a measure would move the case to its next state. */
 static bool wants_measure(const struct sw_engine *e, const struct sw_case *c)
 {
     uint8_t next = e->rules->workflow->move[c->state][ON_MEASURE].next;
@@ -85,7 +91,8 @@ static bool wants_measure(const struct sw_engine *e, const struct sw_case *c)
     return c->closed == SW_DAY_NEVER && next != LIFE_REFUSED && next != c->state;
 }
 
-/* Whose the next step is decides what there is to say. */
+/* Returns the confirmation for one case. The template depends on whether the case has ended, and on
+ * whether the next step is up to this cadre or another. */
 static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
@@ -106,7 +113,8 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
     return sw_case_text(e, index, e->rules->wording.text[text], &who, 1);
 }
 
-/* Whoever was only asked hears what they said, and not what became of it. */
+/* Returns the result to quote for one case. An informant gets the vote repeated and does not learn
+ * the outcome. Any other sender gets the state of the case. */
 static struct sw_str word_for(const struct sw_engine *e, uint32_t phone, uint32_t index)
 {
     static const char *const said[][2] = {[VOICE_NEEDY] = {"扛不住", "您说的户会有人去看"},
@@ -120,7 +128,8 @@ static struct sw_str word_for(const struct sw_engine *e, uint32_t phone, uint32_
                : sw_str(said[voice->said][sw_is_area(c->subject)]);
 }
 
-/* "5155属实待帮扶、5157未遇到人等": as many as have room. */
+/* Returns the confirmation for several cases, listing as many as fit in one SMS segment:
+ * "张*5155属实待帮扶、李*5157未遇到人等". */
 static struct sw_str text_of_many(struct sw_engine *e, uint32_t phone, const uint32_t *index,
                                   uint32_t n, uint32_t all)
 {
@@ -161,7 +170,7 @@ void sw_receipts_send(struct sw_engine *e, uint32_t cadre)
     uint32_t n = all < RECEIPTS_MAX ? all : RECEIPTS_MAX;
 
     if (n == 0)
-        return; /* another told it */
+        return; /* An earlier confirmation has covered these answers. */
     sw_send_text(e, cadre, index[0], "receipt",
                  n == 1 && sw_voice_by_phone(e, index[0], phone) == NULL
                      ? text_of_one(e, cadre, index[0])

@@ -1,11 +1,14 @@
-/* fates.c - words on messages, as engine/delivery_status.h tells them: which message is meant,
- * whether the word is news, and what follows for the number and the case. */
+/* delivery_status.c - applies the delivery reports that gateways send. It finds the message, checks
+ * whether the report is new, and updates the message, the phone's record and the cases. The format
+ * of a report is described in <shouwang/engine/delivery_status.h>. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
 
-enum { EARLY_MAX = 10000 }; /* an account that others use, too, has receipts without end */
+/* The most reports to keep about gateway ids that match no message yet. A gateway account that is
+ * shared with other senders produces such reports without end. */
+enum { EARLY_MAX = 10000 };
 
 #define FATE(name, word, ...) word,
 const char *const sw_fate_words[] = {SW_FATES(FATE) NULL};
@@ -23,13 +26,13 @@ enum sw_fate sw_fate_called(struct sw_str word)
     return fate;
 }
 
-/* ---- a word --------------------------------------------------------------------------------- */
+/* ---- parsing a report ------------------------------------------------------------------------ */
 
 struct word {
     struct sw_str message, ref, state, detail;
-    int64_t id;       /* 0: of no message that we know */
-    uint16_t arrived; /* the bit of the segment that has; 0: it says something else */
-    uint16_t all;     /* the bits of all segments */
+    int64_t id;       /* the message, or 0 if the report matches none */
+    uint16_t arrived; /* the bit of the segment that is reported as delivered, or 0 */
+    uint16_t all;     /* the bits of all segments of the message */
     enum sw_fate fate;
 };
 
@@ -58,7 +61,8 @@ static bool read_word(const struct sw_engine *e, const struct sw_json *body, str
     return true;
 }
 
-/* What it says of the whole text, of which these segments had arrived. */
+/* Returns the status of the whole message, given this report and the `segments` that were delivered
+ * before. A partly delivered message counts as accepted. */
 static enum sw_fate of_whole(const struct word *w, uint16_t segments)
 {
     return ((segments | w->arrived) & w->all) == w->all ? w->fate : SW_FATE_ACCEPTED;
@@ -87,10 +91,12 @@ static bool is_news(const struct sw_engine *e, const struct word *w)
                         : adds_to(w, sw_fate_kinds[ref->fate].rank, ref->segments));
 }
 
-/* ---- what follows --------------------------------------------------------------------------- */
+/* ---- applying a report ----------------------------------------------------------------------- */
 
-/* Somebody else is asked; and what no gateway would carry goes to the next person, since nothing
- * says that the gateway will do better. One text that a phone did not get is left to the clock. */
+/* Reacts to a lost message about one case. If the fault lies with the gateway, an unanswered alert
+ * to the acting cadre is passed to the next person, since the gateway may keep failing. A single
+ * message that the phone did not get is left to the case's reminders. If the cadre was asked a
+ * question, another informant is asked. */
 static void reach_others(struct sw_engine *e, struct sw_sent s, enum sw_fate fate)
 {
     const struct sw_case *c = sw_case_at(e, s.index);
@@ -115,7 +121,8 @@ static void move_on(struct sw_engine *e, int64_t id, struct sw_str state, struct
         return;
     sw_record_fate(e, id, state, detail, SW_STR("gateway"));
     is_last = sw_channel_heard(e, id, fate);
-    /* the carrier's word counts by any channel: the next may be one that never tells */
+    /* A carrier's failure report counts against the phone even if another channel is tried, because
+     * that channel may never report a result. */
     if (phone == SW_NONE || (!is_last && fate != SW_FATE_FAILED))
         return;
     sw_phone_heard(e, phone, fate, detail.n > 0 ? detail : state);
@@ -139,7 +146,8 @@ static void keep_early(struct sw_engine *e, const struct word *w)
              SW_STR_ARG(sw_utf8_prefix(w->detail, sizeof(ref->detail) / 4)));
 }
 
-/* The gateway's answer has its name for the message: receipts that came before count now. */
+/* Links a gateway's id to our message, and applies the reports that arrived under that id
+ * earlier. */
 static void learn_ref(struct sw_engine *e, const struct word *w)
 {
     struct sw_ref *ref = sw_ref_of(e, w->ref);
@@ -172,7 +180,8 @@ enum sw_verdict sw_fate_apply(struct sw_engine *e, const struct sw_input *in)
     struct word w;
 
     if (e->ctx.replaying)
-        return SW_VERDICT_ACCEPTED; /* nothing of it is a fact */
+        /* A replay loads the report's results from the persisted rows. */
+        return SW_VERDICT_ACCEPTED;
     if (sw_json_parse(&e->arena, in->body, &body, e->ctx.err) != SW_OK) {
         e->ctx.why = SW_REFUSED_NOT_JSON;
         return SW_VERDICT_REJECTED;
@@ -182,7 +191,8 @@ enum sw_verdict sw_fate_apply(struct sw_engine *e, const struct sw_input *in)
                          _("a word on a message names the message and its state"));
     if (sw_sent_at(e, w.id, 0) != NULL)
         take_word(e, &w);
-    else if (w.id != 0) /* from long ago: it has only its row */
+    /* The message is too old to be in memory, so only its stored row is updated. */
+    else if (w.id != 0)
         sw_record_fate(e, w.id, w.state, w.detail, SW_STR("gateway"));
     else if (is_news(e, &w))
         keep_early(e, &w);

@@ -1,18 +1,22 @@
-/* drill.c - once a month (`drill_day` of people.yaml) what was not used is tried: a spare channel
- * whose contract ran out, or a number that was given up, is otherwise found on the day of the
- * flood.
+/* drill.c - tests unused channels and phones once a month, on `drill_day` of people.yaml. Otherwise
+ * an expired contract for a spare channel, or an abandoned number, would be discovered on the day
+ * of a flood.
  *
- * Who owns the dead letters gets a text by every channel; everybody in office whom nothing reached
- * for a month gets one by the first. Nobody is asked to answer. What fails is a dead letter. */
+ * The leader of the county's team gets a test message by every channel. Each assigned cadre and
+ * team leader that no message has reached for a month gets one by the first channel. No answer is
+ * requested. A test message that fails becomes a dead letter. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-#define HOUR       (3600 * SW_SECOND)
-#define DRILL_AT   (10 * HOUR)
-#define DRILL_ENDS (18 * HOUR)              /* none is to come at night */
-#define RETRY      (60 * SW_SECOND)         /* after an outage */
-#define LATELY     (27 * 86400 * SW_SECOND) /* less than any month: the last drill does not count */
+#define HOUR     (3600 * SW_SECOND)
+#define DRILL_AT (10 * HOUR)
+/* Test messages expire at this time of day, so that none arrives at night. */
+#define DRILL_ENDS (18 * HOUR)
+#define RETRY      (60 * SW_SECOND) /* how soon a drill is tried again during an outage */
+/* A phone reached within this time needs no test. It is shorter than any month, so that the
+ * previous drill does not count. */
+#define LATELY (27 * 86400 * SW_SECOND)
 
 void sw_drill_pass_day(struct sw_engine *e)
 {
@@ -36,8 +40,8 @@ static sw_time life(const struct sw_engine *e)
     return left > HOUR ? left : HOUR;
 }
 
-/* Returns until when the drill has to wait, 0 if it can run now. One that an outage prevented is
- * made up for afterwards, outside quiet hours. */
+/* Returns the time until which the drill has to wait, or 0 if it can run now. A drill that an
+ * outage prevented is made up for afterwards, outside quiet hours. */
 static sw_time postponed_until(const struct sw_engine *e)
 {
     const struct sw_notice any = {.index = SW_NONE, .place = SW_NONE};
@@ -60,7 +64,8 @@ static void try_channel(struct sw_engine *e, uint32_t phone, const struct sw_cha
             life(e));
 }
 
-/* `tried`: by text number of the phone. */
+/* Sends the cadre a test message unless the phone was reached recently. `tried` is indexed by the
+ * text id of the phone, and stops a shared phone from being tested twice. */
 static void try_cadre(struct sw_engine *e, uint32_t cadre, bool *tried)
 {
     uint32_t phone = cadre == SW_NONE ? SW_NONE : e->registry.cadre[cadre].phone;

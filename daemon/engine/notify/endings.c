@@ -1,19 +1,21 @@
-/* endings.c - everybody who was alerted about a case is notified when it ends.
+/* endings.c - notifies every receiver that was alerted about a case when the case ends.
  *
- * An end notice asks for nothing, so it waits for the next morning, when all of a person's go in
- * one text that does not count against the month's budget. It leaves at once only where it may save
- * a visit: the case was red, or the receiver was the one to go. Quiet hours always apply. No
- * silence or storm holds it, and it is dropped only if the case has opened again. */
+ * An end notice asks for no action, so it waits for the next morning. All of a person's end notices
+ * then go in one message, which does not count against the monthly budget. An end notice is sent at
+ * once only if it may save a visit: the case was red, or the receiver was due to make the visit.
+ * Quiet hours always apply. No silence or storm holds an end notice, and it is dropped only if the
+ * case has opened again. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
-/* The morning's text leaves just before the questions, so that a bare digit answers those. */
+/* The morning's end notices are sent this long before the questions, so that a reply of a bare
+ * digit answers the questions. */
 #define BEFORE_QUESTIONS (60 * SW_SECOND)
 
-/* ---- who is notified ------------------------------------------------------------------------ */
+/* ---- choosing the receivers ------------------------------------------------------------------ */
 
-/* Returns true if the cadre holds any post today, or stands in for somebody who does. */
+/* Checks whether the cadre holds any post today, or stands in for a person that does. */
 static bool is_on_duty(const struct sw_engine *e, uint32_t cadre)
 {
     const struct sw_registry *r = &e->registry;
@@ -30,8 +32,8 @@ static bool is_on_duty(const struct sw_engine *e, uint32_t cadre)
     return false;
 }
 
-/* Returns true if the receiver was sent more than a question about the case and can be written to.
- */
+/* Checks whether the receiver was sent more than a question about the case, and can still be
+ * written to. */
 static bool was_alerted(const struct sw_engine *e, const struct sw_notice *n)
 {
     uint8_t roles;
@@ -42,7 +44,7 @@ static bool was_alerted(const struct sw_engine *e, const struct sw_notice *n)
         return e->registry.team[n->to & ~TEAM_BIT].gateway != SW_NONE;
     roles = sw_case_roles(e, n->index, n->to);
     if (roles == SW_IS_INFORMANT && n->kind == NOTICE_QUESTION)
-        return false; /* rows written before version 0.3 lack `only_asked` */
+        return false; /* Rows written before version 0.3 lack `only_asked`. */
     return roles != 0 || is_on_duty(e, n->to);
 }
 
@@ -65,7 +67,8 @@ static bool reports_end(const struct sw_notice *n)
     return n->waits != SETTLED && (n->kind == NOTICE_WITHDRAWN || n->kind == NOTICE_ENDED);
 }
 
-/* Returns true if the cadre's phone is about to hear of the end under any registration. */
+/* Checks whether a notice of the case's end is already waiting for this person, under any cadre
+ * record with the same phone. */
 static bool will_hear(const struct sw_engine *e, uint32_t index, uint32_t cadre)
 {
     const struct sw_notice *at = e->notify->notices.at;
@@ -86,7 +89,8 @@ void sw_endings_queue(struct sw_engine *e, const struct sw_telling *t)
     for (uint32_t i = sw_case_at(e, t->index)->notices; i != SW_NONE; i = at[i].next) {
         uint32_t to = at[i].to;
 
-        /* A notice that has not waited leaves unchecked, and would be an alert after the end. */
+        /* A notice that has not waited is sent without a check for being obsolete, so it would be
+         * an alert about a case that has ended. */
         if (is_closed && at[i].waits != SETTLED && !at[i].waited && !reports_end(&at[i]))
             sw_notice_end(e, &at[i], STEP_NOT_SENT, SW_STR("发送前个案已结束，不再发送"));
         if ((to & TEAM_BIT) != 0 ? !reports_end(&at[i])
@@ -95,7 +99,7 @@ void sw_endings_queue(struct sw_engine *e, const struct sw_telling *t)
     }
 }
 
-/* ---- the text ------------------------------------------------------------------------------- */
+/* ---- the text -------------------------------------------------------------------------------- */
 
 static const struct sw_case *case_at(const struct sw_engine *e, const struct sw_notice_bundle *b,
                                      size_t i)
@@ -120,7 +124,8 @@ static bool select_ending(struct sw_engine *e, struct sw_notice *n, const void *
     return true;
 }
 
-/* Appends one case to a list like "不属实:石桥村张*100、李*101;并户:王*103". */
+/* Appends one case to a list that is grouped by outcome, such as
+ * "不属实:石桥村张*100、李*101;并户:王*103". */
 static void put_case(struct sw_engine *e, const struct sw_notice_bundle *b, size_t i,
                      bool with_name, struct sw_buf *out)
 {
@@ -171,8 +176,8 @@ static struct sw_str text_of(struct sw_engine *e, const struct sw_notice_bundle 
     return fill(e, *listed, sw_buf_move(&cases, &e->arena));
 }
 
-/* Sends all of a cadre's end notices: in one text with names, or else by number in as few as hold
- * them. */
+/* Sends all of a cadre's end notices: in one message with names if they fit, and otherwise by case
+ * number in as few messages as possible. */
 static void send_bundle(struct sw_engine *e, uint32_t cadre, bool is_digest)
 {
     struct sw_notice_bundle b = sw_notices_collect(e, cadre, select_ending, NULL);
@@ -196,7 +201,7 @@ static void send_bundle(struct sw_engine *e, uint32_t cadre, bool is_digest)
     }
 }
 
-/* ---- when it leaves ------------------------------------------------------------------------- */
+/* ---- when an end notice is sent -------------------------------------------------------------- */
 
 static bool may_save_visit(struct sw_engine *e, const struct sw_notice *n)
 {
@@ -216,7 +221,7 @@ static sw_time next_morning(const struct sw_engine *e)
 
 void sw_ending_decide(struct sw_engine *e, struct sw_notice *n)
 {
-    /* Quiet hours apply as to a text about no case, whatever the level was. */
+    /* Quiet hours apply as they do to a notice about no case, regardless of the case's level. */
     const struct sw_notice plain = {.to = n->to, .index = SW_NONE, .place = n->place};
     const sw_time quiet = sw_quiet_until(e, &plain);
     const bool to_group = (n->to & TEAM_BIT) != 0;

@@ -1,9 +1,11 @@
-/* refs.c - gateways' own names for our messages: most of them say no other in their receipts. */
+/* gateway_refs.c - maps gateways' own message ids to ours. Most gateways give only their own id in
+ * a delivery report. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 
-/* Carriers try for 72 hours, and people read later. A name that no answer of the gateway has
- * brought by tomorrow is of somebody else's message on the same account. */
+/* A gateway's id is kept for REF_DAYS, because carriers retry for 72 hours and people read later
+ * still. An id that is not linked to a message after EARLY_DAYS belongs to another sender on the
+ * same account. */
 enum { REF_DAYS = 7, EARLY_DAYS = 1 };
 
 struct sw_ref *sw_ref_find(const struct sw_engine *e, struct sw_str name)

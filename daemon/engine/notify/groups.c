@@ -1,24 +1,27 @@
-/* groups.c - one text for several cases: those of one cause in one place, what somebody takes over,
- * and a morning's digest of what was too much for a person. Case numbers in a row are written
- * 142-155. */
+/* groups.c - builds one message about several cases: alerts with the same cause and place, cases
+ * that a cadre takes over, and the morning digest of notices that exceeded a budget. Consecutive
+ * case numbers are written as a range, such as 142-155. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
-enum { NAMED_MAX = 8, FIRST_NAMED = 4 }; /* all by name, or the first of many */
+/* Up to NAMED_MAX cases are all listed with names. Of a longer list only the first FIRST_NAMED
+ * are. */
+enum { NAMED_MAX = 8, FIRST_NAMED = 4 };
 
-/* How cases are listed in a text. */
+/* The format of a list of cases in a message. */
 struct naming {
-    size_t room;    /* in characters, of all that the text lists */
-    uint32_t place; /* where all are, as the text says already; SW_NONE */
-    size_t named;   /* so many by name */
+    size_t room;    /* the most characters that the whole list may have */
+    uint32_t place; /* the village that the message already names, or SW_NONE */
+    size_t named;   /* how many cases are listed with a name; the rest get only a number */
     bool causes;
 };
 
-/* ---- what goes together ------------------------------------------------------------------- */
+/* ---- choosing the notices of one message ----------------------------------------------------- */
 
-/* Notices in the order of `when`; `who` is their number. */
+/* The notices of one message and the highest level among their cases. In `at`, `when` is the sort
+ * key and `who` is the index of the notice. */
 struct group {
     struct sw_due *at;
     size_t n;
@@ -35,13 +38,15 @@ static uint32_t number(const struct sw_engine *e, const struct sw_due *member)
     return sw_case_number(e, e->notify->notices.at[(uint32_t)member->who].index);
 }
 
-/* Withdrawn ones last, then by level, by time left, by case. The risk may be gone that a reminder
- * is about; the level is what was asked for on it. */
+/* Returns the level under which a digest lists the notice. That is the level at which action was
+ * requested, even if the risk has gone since. */
 static uint8_t level_of(const struct sw_engine *e, const struct sw_notice *n)
 {
     return sw_case_level(sw_case_at(e, n->index));
 }
 
+/* Returns the sort key of a notice in a digest: by level, then by deadline, with withdrawals
+ * last. */
 static int64_t place_in_digest(const struct sw_engine *e, const struct sw_notice *n)
 {
     const int64_t latest = (INT64_C(1) << 56) - 1;
@@ -51,7 +56,8 @@ static int64_t place_in_digest(const struct sw_engine *e, const struct sw_notice
            (int64_t)(LEVELS_MAX - level_of(e, n)) << 56 | (due == 0 || due > latest ? latest : due);
 }
 
-/* May go in one text with `first`. NULL: belongs into the digest that is due. */
+/* Selects the notices that may share a message with the notice `ctx`, in order of case. If `ctx` is
+ * NULL, selects those that belong in the digest that is due. */
 static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void *ctx, int64_t *key)
 {
     const struct sw_notice *first = ctx;
@@ -64,8 +70,8 @@ static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void 
            (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
 }
 
-/* Those that a receiver is sent together, in order of their cases or of the digest; in the engine's
- * arena. */
+/* Returns the notices to send together with `first` or, if `first` is NULL, those of the digest in
+ * its order. Obsolete notices are dropped. The array is in the engine's arena. */
 static struct group collect_group(struct sw_engine *e, uint32_t to, const struct sw_notice *first)
 {
     const struct sw_notice_bundle all = sw_notices_collect(e, to, select_similar, first);
@@ -88,10 +94,11 @@ static struct group collect_group(struct sw_engine *e, uint32_t to, const struct
     return g;
 }
 
-/* ---- lists of cases ----------------------------------------------------------------------- */
+/* ---- lists of cases -------------------------------------------------------------------------- */
 
-/* "石桥村张*因病102": whose it is, where, and why where the text does not say it already. A village
- * is said once. */
+/* Appends one case as village, masked name, cause and number: "石桥村张*因病102". The village is
+ * left out if it is the same as that of the `previous` case, and the cause unless `how` asks for
+ * it. */
 static void put_case(struct sw_engine *e, struct sw_buf *out, uint32_t index,
                      const struct naming *how, uint32_t before)
 {
@@ -106,11 +113,12 @@ static void put_case(struct sw_engine *e, struct sw_buf *out, uint32_t index,
     if (rule != SW_NONE)
         sw_buf_str(out, e->rules->category[e->rules->rule[rule].category].label);
     else if (name.n == 0)
-        sw_buf_cstr(out, "编号"); /* it would run into the place's name */
+        /* Without a word in between, the number would run into the village's name. */
+        sw_buf_cstr(out, "编号");
     sw_buf_printf(out, "%u", sw_case_number(e, index));
 }
 
-/* "142-155" */
+/* Appends `n` consecutive case numbers as a range, such as "142-155", or one number alone. */
 static void put_numbers(struct sw_engine *e, struct sw_buf *out, const uint32_t *index, size_t n)
 {
     sw_buf_printf(out, "%u", sw_case_number(e, index[0]));
@@ -118,8 +126,8 @@ static void put_numbers(struct sw_engine *e, struct sw_buf *out, const uint32_t 
         sw_buf_printf(out, "-%u", sw_case_number(e, index[n - 1]));
 }
 
-/* Appends the first `how->named` of them with their names, the others by number, as many as have
- * room; how many. */
+/* Appends as many cases as fit, the first `how->named` with names and the others by number. Returns
+ * how many were appended. */
 static size_t put_cases(struct sw_engine *e, struct sw_buf *out, const uint32_t *index, size_t n,
                         const struct naming *how)
 {
@@ -148,7 +156,8 @@ static size_t put_cases(struct sw_engine *e, struct sw_buf *out, const uint32_t 
     return done;
 }
 
-/* So many by name at first; and when that leaves no room for the others. */
+/* Returns how many of `n` cases are listed with a name at the first attempt. fewer_named() lowers
+ * that number when the list does not fit. */
 static size_t first_named(size_t n)
 {
     return n <= NAMED_MAX ? n : FIRST_NAMED;
@@ -202,9 +211,10 @@ static size_t room_beside(struct sw_engine *e, enum sw_template text, const stru
     return used < SMS_TWO ? SMS_TWO - used : 0;
 }
 
-/* ---- of one cause in one place ------------------------------------------------------------ */
+/* ---- alerts with the same cause and place ---------------------------------------------------- */
 
-/* Of cases of one cause on one level: that of the one that is due first. */
+/* Returns the wording of the deadline for a group. It is taken from the case that is due first
+ * among those on the group's level. */
 static struct sw_str deadline_of(const struct sw_engine *e, const struct group *g)
 {
     const struct sw_case *first = sw_case_at(e, member(e, g, 0)->index);
@@ -218,7 +228,7 @@ static struct sw_str deadline_of(const struct sw_engine *e, const struct group *
     return sw_deadline_words(e, first->subject, g->level);
 }
 
-/* The cases of a group, in its order. */
+/* Returns the indexes of a group's cases in the group's order, in the engine's arena. */
 static uint32_t *cases_of(struct sw_engine *e, const struct group *g)
 {
     uint32_t *index = SW_ARENA_ARRAY(&e->arena, uint32_t, g->n);
@@ -228,8 +238,8 @@ static uint32_t *cases_of(struct sw_engine *e, const struct group *g)
     return index;
 }
 
-/* As many as have room, in order of their numbers; but the one whose turn it is does not wait for
- * another text. */
+/* Appends as many of the group's cases as fit, in order of number, and returns how many. If `first`
+ * would be left out it is moved to the front, because it is the notice being sent now. */
 static size_t list_cases(struct sw_engine *e, struct sw_buf *out, struct group *g,
                          const struct sw_notice *first, size_t room)
 {
@@ -275,7 +285,7 @@ static struct sw_str many_text(struct sw_engine *e, const struct sw_notice *firs
     return text;
 }
 
-/* {"type":"case.many","data":{"level","place","cause","cases":[…]}} for a team's group. */
+/* Returns the "case.many" webhook body, which reports the group's cases to a team's chat group. */
 static struct sw_str many_event(struct sw_engine *e, const struct sw_notice *first,
                                 const struct group *g)
 {
@@ -297,7 +307,8 @@ static struct sw_str many_event(struct sw_engine *e, const struct sw_notice *fir
 
 /* ---- sending ------------------------------------------------------------------------------- */
 
-/* One message for the first `listed`; `why` is what their cases say of it. */
+/* Sends one message about the first `listed` notices of the group and finishes them. Unless `why`
+ * is empty, each case gets it as a step. */
 static void send(struct sw_engine *e, const struct group *g, size_t listed, const char *kind,
                  struct sw_str text, struct sw_str why)
 {
@@ -321,7 +332,7 @@ static void send_many(struct sw_engine *e, const struct sw_notice *first, struct
                          SW_STR_ARG(sw_receiver_name(e, first->to))));
 }
 
-/* Until when the first of them is to be done. */
+/* Returns the earliest deadline among the group's cases, in words. */
 static struct sw_str soonest(struct sw_engine *e, const struct group *g)
 {
     sw_time first = 0;
@@ -335,7 +346,7 @@ static struct sw_str soonest(struct sw_engine *e, const struct group *g)
     return sw_until_words(e, first);
 }
 
-/* Several cases are somebody else's now: the first few of them. */
+/* Sends one message about all the cases that a cadre has taken over. It names the first few. */
 static void send_handover(struct sw_engine *e, const struct group *g)
 {
     size_t n = g->n < NAMED_MAX ? g->n : NAMED_MAX;
@@ -345,7 +356,8 @@ static void send_handover(struct sw_engine *e, const struct group *g)
 
     pairs[2].value = sw_list_cases(e, cases_of(e, g), &n,
                                    room_beside(e, TEXT_HANDOVER_MANY, pairs, SW_COUNTOF(pairs)));
-    if (n == NAMED_MAX && g->n > n) /* else the list says so itself */
+    /* A list that sw_list_cases() has shortened already ends with "等" (and others). */
+    if (n == NAMED_MAX && g->n > n)
         pairs[2].value = sw_arena_printf(&e->arena, "%.*s等", SW_STR_ARG(pairs[2].value));
     send(e, g, g->n, "handover",
          sw_fill(e, e->rules->wording.text[TEXT_HANDOVER_MANY], pairs, SW_COUNTOF(pairs)),
@@ -385,7 +397,7 @@ void sw_send_group(struct sw_engine *e, struct sw_notice *first)
         send_many(e, first, &g);
 }
 
-/* ---- a morning's digest ------------------------------------------------------------------- */
+/* ---- the morning digest ---------------------------------------------------------------------- */
 
 static bool is_same_part(const struct sw_engine *e, const struct sw_notice *a,
                          const struct sw_notice *b)
@@ -394,7 +406,8 @@ static bool is_same_part(const struct sw_engine *e, const struct sw_notice *a,
            (a->kind == NOTICE_WITHDRAWN) == (b->kind == NOTICE_WITHDRAWN);
 }
 
-/* "橙色石桥村张*因病142、143;黄色160;撤销139": as many as have room. */
+/* Appends the digest's cases under a heading for each level, as in
+ * "橙色石桥村张*因病142、143;黄色160;撤销139". Returns how many cases fit. */
 static size_t put_parts(struct sw_engine *e, struct sw_buf *out, const struct group *g,
                         const uint32_t *index, struct naming how)
 {
@@ -436,11 +449,12 @@ void sw_send_digest(struct sw_engine *e, uint32_t cadre)
     enum sw_template wording;
     size_t listed;
 
-    if (g.n == 1 && member(e, &g, 0)->missed) /* no list */
+    /* A single notice that an outage delayed is sent as it is, not as a digest. */
+    if (g.n == 1 && member(e, &g, 0)->missed)
         sw_send_group(e, member(e, &g, 0));
     if (g.n == 0 || (g.n == 1 && member(e, &g, 0)->missed))
         return;
-    /* Withdrawals come last. If there is nothing else, the text must not ask for a visit. */
+    /* Withdrawals come last. If the digest has only withdrawals, it must not ask for a visit. */
     wording = member(e, &g, 0)->kind == NOTICE_WITHDRAWN ? TEXT_ENDED : TEXT_DIGEST;
     how.room = room_beside(e, wording, pairs, SW_COUNTOF(pairs));
     how.named = first_named(g.n);

@@ -1,22 +1,26 @@
-/* handover.c - whoever has cases of others now is told once of all of them.
+/* handover.c - notifies a cadre, in one message, of all the cases that the cadre has taken over.
  *
- * What a told history left open nobody has ever heard of: its clocks stand until its people are
- * told, of a few cases a day, the most urgent first.
+ * The message is delayed a little (see cases/follow.c). An import of three hundred rows that
+ * replaces the old staff with new staff therefore results in one message to each newcomer. People
+ * that have left get no message.
  *
- * Telling waits a little (SETTLE in cases/reassign.c), so that a table of three hundred rows, old
- * people out and new people in, ends as one message to each newcomer about all the cases they have
- * now. Nobody who left is written to. */
+ * Cases that a backfill left open are handled here too, because no message has been sent about
+ * them. Their clocks are paused until their cadres are notified, of a few cases a day, the most
+ * urgent first. */
 #include "engine/notify/notify_internal.h"
 #include <stdlib.h>
 
 enum { NEW_A_DAY = 4 };
 
+/* Returns the cadre of an entry. Its `when` holds the cadre and the case's urgency, and its `who`
+ * the case. */
 static uint32_t cadre_of(const struct sw_due *t)
 {
     return (uint32_t)(t->when >> 8);
 }
 
-/* All but those that are new to everybody and have their turn another day; they stand in front. */
+/* Limits the cases with a paused clock to NEW_A_DAY, and plans another round for the rest. Moves
+ * the chosen cases to the front of `t` and returns their number. */
 static size_t choose(struct sw_engine *e, struct sw_due *t, size_t n)
 {
     size_t kept = 0;
@@ -32,7 +36,7 @@ static size_t choose(struct sw_engine *e, struct sw_due *t, size_t n)
     return kept;
 }
 
-/* Of the cases that are due to a cadre. Several are one text: groups.c. */
+/* Queues handover notices for the `n` cases of one cadre. groups.c merges them into one message. */
 static void brief(struct sw_engine *e, struct sw_due *t, size_t n)
 {
     uint32_t cadre = cadre_of(t);
@@ -51,8 +55,9 @@ static void brief(struct sw_engine *e, struct sw_due *t, size_t n)
     }
 }
 
-/* One message to each who acts for cases now and was not told so. At night several cases wait for
- * the morning: until then they may go to others. Of a case that a storm holds nobody is told. */
+/* Queues handover notices for every acting cadre that has not been notified of a case. During quiet
+ * hours a cadre with several cases waits for the morning, since the cases may change hands again.
+ * Cases that a storm holds, or that are still at the stage of questions, are skipped. */
 static void brief_all(struct sw_engine *e)
 {
     const struct sw_notice many = {.index = SW_NONE, .place = SW_NONE};

@@ -1,13 +1,14 @@
-/* notices.c - the one memory of who is to be told, or was told, what of which case: a notice for a
- * receiver and a case, as long as the case is remembered. It waits for something, or is settled.
+/* notices.c - the table of notices, which records the news that each receiver is due to get, or has
+ * got, about each case. A notice is either waiting or finished.
  *
- * A correction meets the notice that has not gone yet: both are settled, neither is sent. When a
- * notice goes: deciding.c. */
+ * News for a receiver is merged into a notice that has not been sent yet. A withdrawal cancels such
+ * a notice, and neither message is sent. schedule.c decides when a notice is sent. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-enum { REMEMBERED_DAYS = 183 }; /* of a closed case, for who answers with a digit alone */
+/* The notices of a closed case stay in their receivers' lists for this many days. */
+enum { REMEMBERED_DAYS = 183 };
 
 void sw_touch_notice(struct sw_engine *e, const struct sw_notice *n)
 {
@@ -36,9 +37,8 @@ uint8_t sw_notice_level(const struct sw_engine *e, const struct sw_notice *n)
     return n->index == SW_NONE ? 0 : sw_case_at(e, n->index)->level;
 }
 
-/* ---- where they are looked for -------------------------------------------------------------- */
+/* ---- the lists by receiver and by case ------------------------------------------------------- */
 
-/* Cadres at even places, teams at odd ones. */
 struct sw_receiver *sw_receiver_of(struct sw_engine *e, uint32_t to)
 {
     struct sw_notify *m = e->notify;
@@ -119,7 +119,7 @@ void sw_notices_recall(struct sw_engine *e, uint32_t index)
         list_to(e, i);
 }
 
-/* Among those of its case, and of its receiver. */
+/* Links notice `i` into the list of its case and the list of its receiver. */
 static void list(struct sw_engine *e, uint32_t i)
 {
     struct sw_notice *n = &e->notify->notices.at[i];
@@ -149,7 +149,7 @@ const struct sw_notice *sw_notice_find(const struct sw_engine *e, uint32_t to, u
     return sw_notice_of(e, to, index);
 }
 
-/* The alert of the case itself waits for that. */
+/* Checks whether the first alert or question about the case is in the given state of waiting. */
 static bool alert_waits(const struct sw_engine *e, uint32_t index, enum sw_wait waits)
 {
     const struct sw_notice *at = e->notify->notices.at;
@@ -181,7 +181,7 @@ bool sw_notice_is_one_of(const struct sw_engine *e, const struct sw_notice *n, e
     return i != SW_NONE;
 }
 
-/* ---- what becomes of one -------------------------------------------------------------------- */
+/* ---- changes of state ------------------------------------------------------------------------ */
 
 void sw_notice_news(struct sw_engine *e, struct sw_notice *n)
 {
@@ -212,8 +212,8 @@ void sw_notice_wait(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits
         sw_step_by(e, n->index, step, SW_STR("engine"), why);
 }
 
-/* One did not go after all: the case was told what went before, and what nobody heard of is news
- * when it comes again. */
+/* Recomputes the level and time of the case's last alert from the notices that were really sent. It
+ * is called when an alert is dropped, so that the same risk is alerted if it comes back. */
 static void recount_told(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_touch_case(e, index);
@@ -255,7 +255,7 @@ void sw_notice_end(struct sw_engine *e, struct sw_notice *n, enum sw_step step, 
     sw_touch_notice(e, n);
     sw_storm_leave(e, n);
     n->waits = SETTLED;
-    if (n->index == SW_NONE) { /* nobody asks for it again */
+    if (n->index == SW_NONE) { /* A notice about no case is never needed again. */
         n->to = SW_NONE;
         free(n->text);
         n->text = NULL;
@@ -280,11 +280,12 @@ void sw_notice_end(struct sw_engine *e, struct sw_notice *n, enum sw_step step, 
     if (step != STEP_SENT && n->kind == NOTICE_WITHDRAWN &&
         sw_case_at(e, n->index)->closed != SW_DAY_NEVER)
         sw_ending_queue(e, n);
-    if (n->waits == WAIT_NOTHING) /* new notices were lined up already for this input */
+    /* The new notices of this input have been queued already, so the end notice is queued here. */
+    if (n->waits == WAIT_NOTHING)
         sw_notice_turn(e, n);
 }
 
-/* ---- new ones ------------------------------------------------------------------------------- */
+/* ---- adding notices -------------------------------------------------------------------------- */
 
 static bool looks_after(const struct sw_engine *e, uint32_t cadre, uint32_t subject)
 {
@@ -298,7 +299,7 @@ static bool looks_after(const struct sw_engine *e, uint32_t cadre, uint32_t subj
     return false;
 }
 
-/* The area whose team looks after a place. */
+/* Returns the nearest area at or above `place` that has a team, or `place` itself if none has. */
 static uint32_t area_of_team(const struct sw_engine *e, uint32_t place)
 {
     const struct sw_registry *r = &e->registry;
@@ -324,7 +325,7 @@ static uint32_t add(struct sw_engine *e, const struct sw_notice *n)
     return i;
 }
 
-/* The receiver's notice of the case, made when there is none. */
+/* Returns the receiver's notice about the case. If there is none, adds a finished one. */
 static struct sw_notice *notice_for(struct sw_engine *e, uint32_t to, uint32_t index)
 {
     struct sw_notice *n = sw_notice_of(e, to, index);
@@ -353,7 +354,7 @@ void sw_notice_answers(struct sw_engine *e, uint32_t cadre, uint32_t index)
     n->answers = true;
 }
 
-/* What is to be said now, and why. */
+/* Sets the kind, cause and place of a notice from the request `t`. */
 static void say(struct sw_engine *e, struct sw_notice *n, const struct sw_telling *t)
 {
     uint32_t subject = sw_case_at(e, n->index)->subject;
@@ -371,7 +372,7 @@ static void say(struct sw_engine *e, struct sw_notice *n, const struct sw_tellin
         n->place = area_of_team(e, n->place);
 }
 
-/* Whether a notice that has not gone says the newer instead of what it was to say. */
+/* Checks whether new news of kind `now` replaces the kind of an unsent notice of kind `old`. */
 static bool says_newer(enum sw_notice_kind old, enum sw_notice_kind now)
 {
     if (now == NOTICE_ASK || now == NOTICE_ALERT)
@@ -382,7 +383,8 @@ static bool says_newer(enum sw_notice_kind old, enum sw_notice_kind now)
            (old == NOTICE_WITHDRAWN && (now == NOTICE_CAUSE || now == NOTICE_HANDOVER));
 }
 
-/* What they were told last of the case is not so any more, by mistake and not by time. */
+/* Checks whether the last alert that the receiver got needs a correction: its cause was wrong or no
+ * longer exists, or its level was higher than the case's is now. */
 static bool is_wrong(const struct sw_engine *e, const struct sw_notice *n,
                      const struct sw_telling *t)
 {
@@ -405,7 +407,8 @@ static void meet(struct sw_engine *e, struct sw_notice *n, const char *why)
                                   SW_STR_ARG(sw_receiver_name(e, n->to)), why));
 }
 
-/* It has not gone yet: the news joins it. True when the news needs no notice any more. */
+/* Merges the request `t` into a notice that has not been sent yet. Returns true if that has dealt
+ * with the request, and false if the caller still has to queue it. */
 static bool join(struct sw_engine *e, struct sw_notice *n, const struct sw_telling *t)
 {
     enum sw_notice_kind old = n->kind;
@@ -427,7 +430,8 @@ static bool join(struct sw_engine *e, struct sw_notice *n, const struct sw_telli
         meet(e, n, "原因又成立了");
         return true;
     }
-    if (n->waits == WAIT_OVERDUE) /* the digest covers further prompts, but no other news */
+    /* The digest of overdue cases covers further reminders and copies, but no other news. */
+    if (n->waits == WAIT_OVERDUE)
         return sw_is_prompt(t->kind) || t->kind == NOTICE_COPY;
     say(e, n, t);
     n->kind = (uint8_t)(says_newer(old, t->kind) ? t->kind : old);
@@ -436,13 +440,14 @@ static bool join(struct sw_engine *e, struct sw_notice *n, const struct sw_telli
         (n->waits == WAIT_MORNING && n->kind != NOTICE_QUESTION) ||
         (n->waits != WAIT_NOTHING && n->waits != WAIT_TURN &&
          sw_level_is_urgent(e, sw_notice_level(e, n)))) {
-        n->waited = false; /* what it says now is news */
+        n->waited = false; /* The notice has new content, so it is treated as new. */
         sw_notice_news(e, n);
     }
     return true;
 }
 
-/* Nobody is reminded of an alert that was held back or hushed. */
+/* Checks whether a storm or silence still holds the case's alert, in which case no reminder is
+ * sent. If so, records that as a step. */
 static bool is_untold(struct sw_engine *e, uint32_t to, uint32_t index)
 {
     if (!sw_is_withheld(e, index))
@@ -458,7 +463,8 @@ void sw_notice_ask(struct sw_engine *e, uint32_t to, const struct sw_telling *t)
 
     if (e->ctx.backfill || (sw_is_prompt(t->kind) && is_untold(e, to, t->index)))
         return;
-    if (n->kind == NOTICE_ENDED && n->waits != SETTLED) /* the case goes on after all */
+    /* The case has been reopened, so its end notice is dropped. */
+    if (n->kind == NOTICE_ENDED && n->waits != SETTLED)
         sw_notice_end(e, n, STEP_NOT_SENT, SW_STR(""));
     if (n->waits != SETTLED ? join(e, n, t)
                             : (t->kind == NOTICE_CORRECTED && !is_wrong(e, n, t)) ||
@@ -489,7 +495,7 @@ void sw_notice_text(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind, 
     sw_notice_news(e, &e->notify->notices.at[i]);
 }
 
-/* ---- read back ------------------------------------------------------------------------------ */
+/* ---- loading --------------------------------------------------------------------------------- */
 
 void sw_notice_back(struct sw_engine *e, uint32_t i)
 {
@@ -504,7 +510,8 @@ void sw_notice_back(struct sw_engine *e, uint32_t i)
 
 /* ---- new rules ------------------------------------------------------------------------------ */
 
-/* Rows have the names of rules: they are written only where one is gone. */
+/* Rows refer to rules and levels by name, so a row is rewritten only if one of its names has
+ * gone. */
 void sw_notices_carry(struct sw_engine *e, const struct sw_ruleset *old, const uint32_t *now)
 {
     struct sw_notify *m = e->notify;
@@ -528,5 +535,6 @@ void sw_notices_carry(struct sw_engine *e, const struct sw_ruleset *old, const u
         sw_touch(e, KEPT_SILENCE, i);
     }
     m->recheck = true;
-    sw_task_recount_request(e); /* of rules that are gone nothing is held any more */
+    /* Storms must stop holding the tasks of rules that have gone. */
+    sw_task_recount_request(e);
 }

@@ -1,14 +1,15 @@
-/* obsolete.c - notices that waited until there was nothing left to say. */
+/* obsolete.c - drops notices that have lost their purpose while they were waiting. */
 #include "engine/notify/notify_internal.h"
 
-/* It says why the case is there: of no use when that is no more. Whose the case is, and until when,
- * is to be said as long as it is open. */
+/* Checks whether a kind of notice reports the causes of a case, and so is useless once they have
+ * gone. Notices about ownership and deadlines stay valid as long as the case is open. */
 static bool tells_causes(uint8_t kind)
 {
     return sw_is_alert(kind) || kind == NOTICE_COPY;
 }
 
-/* Somebody acted since: the time that had passed is another's. */
+/* Checks whether the case's clock has been stopped or restarted since the last reminder, which
+ * means that a person has acted. */
 static bool is_answered(const struct sw_case *c)
 {
     return sw_clock_due(c) == 0 || (c->clock.done == 0 && !c->clock.late);
@@ -22,7 +23,8 @@ bool sw_notice_is_overdue(const struct sw_engine *e, const struct sw_notice *n)
            (n->kind == NOTICE_ESCALATE && sw_clock_is_held(c) && n->since > c->clock.paused);
 }
 
-/* Empty while there is still something to say. */
+/* Returns the reason why a notice is obsolete, as the text of a step, or an empty string if the
+ * notice should still be sent. */
 static struct sw_str why_unwanted(const struct sw_engine *e, const struct sw_notice *n)
 {
     uint32_t subject = sw_case_at(e, n->index)->subject;
@@ -60,7 +62,8 @@ bool sw_notice_is_obsolete(struct sw_engine *e, struct sw_notice *n)
     if (why.n == 0)
         return false;
     if (sw_case_at(e, n->index)->notified == n->to && n->waits != WAIT_OVERDUE)
-        sw_touch_case(e, n->index)->notified = SW_NONE; /* was not told after all */
+        /* The cadre was not notified after all. */
+        sw_touch_case(e, n->index)->notified = SW_NONE;
     sw_notice_end(e, n, STEP_NOT_SENT, why);
     sw_case_pass_over(e, n->index, n->to);
     return true;

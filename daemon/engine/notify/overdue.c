@@ -60,7 +60,8 @@ static struct sw_str levels_text(struct sw_engine *e, const struct sw_notice_bun
     return sw_buf_move(&out, &e->arena);
 }
 
-/* Appends one case: "红色石桥村张*因灾101(王干部,已超时限24小时)". */
+/* Appends one case with its acting cadre and its delay:
+ * "红色石桥村张*因灾101(王干部,已超时限24小时)". */
 static void put_case(struct sw_engine *e, struct sw_buf *out, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
@@ -75,7 +76,8 @@ static void put_case(struct sw_engine *e, struct sw_buf *out, uint32_t index)
     sw_buf_char(out, ')');
 }
 
-/* Returns the text, naming as many cases as two SMS segments hold but at least one. */
+/* Returns the text of the digest, naming as many cases as two SMS segments hold but at least one.
+ * Stores that number in *named. */
 static struct sw_str digest_text(struct sw_engine *e, const struct sw_notice_bundle *d,
                                  size_t *named)
 {
@@ -112,11 +114,15 @@ static void send_digest(struct sw_engine *e, uint32_t cadre, const struct sw_not
         struct sw_notice *n = sw_bundled_notice(e, d, i);
         bool knew = n->knows;
 
-        if (i > 0 && i < named) /* a bare answer must not reach a case that was only counted */
+        /* Only named cases are linked to the message, so that a reply without a number cannot reach
+         * a case that was merely counted. */
+        if (i > 0 && i < named)
             sw_record_also(e, n->index);
         if (n->waits == WAIT_OVERDUE)
             sw_notice_end(e, n, STEP_SENT, SW_STR(""));
-        if (knew != n->knows || i < named) { /* a case that was only counted needs no correction */
+        /* The supervisor does not know of a case that was merely counted, so it will need no
+         * correction. */
+        if (knew != n->knows || i < named) {
             sw_touch_notice(e, n);
             n->knows = i < named;
         }

@@ -1,8 +1,8 @@
-/* owners.c - households that somebody should look after and nobody does.
+/* owners.c - counts the households that need an owner and have none.
  *
- * `needs_owner` of people.yaml says which households must have a cadre of their own. Beside them
- * stands everybody with an open case that is nobody's at all. The county is told once, the morning
- * after their number changed; lists/owners.c has the list itself. */
+ * `needs_owner` in people.yaml says which households must have a cadre of their own. A household
+ * also counts if it has an open case without an owner. The county is notified once, on the morning
+ * after the number has changed. lists/owners.c lists the households. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 
@@ -36,7 +36,7 @@ bool sw_owner_is_missing(struct sw_engine *e, uint32_t household)
     return sw_eval_truth(e->rules->routing.needs_owner, &f, NULL) == SW_TRUE;
 }
 
-/* ---- once a day --------------------------------------------------------------------------- */
+/* ---- the daily count ------------------------------------------------------------------------- */
 
 static struct sw_str event_text(struct sw_engine *e, uint32_t households, uint32_t cases)
 {

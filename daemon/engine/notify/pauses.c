@@ -1,5 +1,6 @@
-/* pauses.c - gateways that somebody has stopped for a while. Only delivery looks at them: messages
- * are made as ever, wait, and go by the next channel when their minutes are over. */
+/* pauses.c - records which gateways an operator has paused. Only delivery/ acts on a pause:
+ * messages are created as usual, wait in the outbox, and move to the next channel when their time
+ * limit has passed. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>

@@ -1,21 +1,22 @@
-/* phones.c - numbers that messages do not reach.
+/* phones.c - detects phone numbers that messages do not reach.
  *
- * The gateway's words on texts to a cadre's number are counted. So many failures in a row
- * (`bad_number_after` of people.yaml), and it is bad: what its owner is told goes on to the next
- * channel or person as well (recipients.c), and the county gets the list on Monday mornings. The
- * number itself is still written to, since only a receipt, an answer or another number in the
- * registry shows that all is well again: a gateway that refused everything for an hour leaves
- * nobody out. */
+ * Delivery reports are counted for each cadre's number. After `bad_number_after` (people.yaml)
+ * consecutive failures the number is bad. Notices for its owner then also go to the next person or
+ * chat group (recipients.c), and the county gets a list on Monday mornings.
+ *
+ * Messages are still sent to a bad number, because only a delivery, a reply or a new number in the
+ * register can clear it. A gateway that refuses everything for an hour therefore cuts no cadre
+ * off. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
-#define LISTED_AT (9 * 3600 * SW_SECOND) /* on a Monday */
+#define LISTED_AT (9 * 3600 * SW_SECOND) /* the time of day of Monday's report */
 
 enum { MONDAY = 1, NAMES_MAX = 3 };
 
-/* ---- what is known of a number ------------------------------------------------------------ */
+/* ---- the record of a number ------------------------------------------------------------------ */
 
 static uint32_t place_of(const struct sw_engine *e, uint32_t phone)
 {
@@ -51,7 +52,6 @@ bool sw_number_is_bad(const struct sw_engine *e, const struct sw_phone *p)
     return p != NULL && p->failures >= (uint32_t)e->rules->routing.bad_number_after;
 }
 
-/* The first cadre who has the number, SW_NONE: nobody has. */
 uint32_t sw_number_cadre(const struct sw_engine *e, uint32_t phone)
 {
     return phone < e->registry.phones ? e->registry.cadre_of_phone[phone] : SW_NONE;
@@ -69,7 +69,7 @@ bool sw_phone_is_bad(const struct sw_engine *e, uint32_t cadre)
     return sw_number_is_bad(e, sw_phone_find(e, e->registry.cadre[cadre].phone));
 }
 
-/* ---- news of it --------------------------------------------------------------------------- */
+/* ---- deliveries, failures and replies -------------------------------------------------------- */
 
 void sw_phones_plan(struct sw_engine *e)
 {
@@ -85,14 +85,15 @@ void sw_phones_plan(struct sw_engine *e)
     sw_wake_at(e, at, SW_WAKE_PHONES, 0);
 }
 
-/* What was told to the number alone reaches somebody else now. */
+/* Passes on the unanswered alerts of every cadre with this phone, which has just turned bad. */
 static void turn_bad(struct sw_engine *e, uint32_t phone)
 {
     const struct sw_notice *at = e->notify->notices.at;
 
     for (uint32_t cadre = sw_number_cadre(e, phone); cadre != SW_NONE;
          cadre = e->registry.cadre[cadre].next_same_phone) {
-        uint32_t *index = NULL; /* telling makes notices */
+        /* The cases are collected first, because passing them on may move the notices. */
+        uint32_t *index = NULL;
         size_t cap = 0;
         size_t n = 0;
 
@@ -105,7 +106,7 @@ static void turn_bad(struct sw_engine *e, uint32_t phone)
             index = sw_grow(index, &cap, n + 1, sizeof(*index));
             index[n++] = at[i].index;
         }
-        while (n-- > 0) /* the oldest first */
+        while (n-- > 0) /* the oldest case first */
             sw_pass_alert_on(e, index[n], cadre);
         free(index);
     }
@@ -133,7 +134,8 @@ void sw_phone_heard(struct sw_engine *e, uint32_t phone, enum sw_fate fate, stru
         return;
     }
     if (fate == SW_FATE_EXPIRED && p->reached)
-        return; /* the number's fault only if nothing ever arrived */
+        /* An expired message counts against the number only if it has never been reached. */
+        return;
     if (p->failures++ == 0)
         p->since = e->now;
     word = sw_utf8_prefix(word, NUMBER_WORD_MAX / 4);
@@ -168,9 +170,10 @@ void sw_phones_follow(struct sw_engine *e)
     e->notify->phones.n = n;
 }
 
-/* ---- the county's list -------------------------------------------------------------------- */
+/* ---- the county's weekly report -------------------------------------------------------------- */
 
-/* "王干部、李干部、赵干部等" */
+/* Returns the names of the first few cadres with a bad number, such as
+ * "王干部、李干部、赵干部等". */
 static struct sw_str names(struct sw_engine *e)
 {
     struct sw_buf out = {0};
@@ -207,7 +210,8 @@ static struct sw_str event_text(struct sw_engine *e, uint32_t count)
     return sw_webhook_end(e, &hook);
 }
 
-/* Those to bad numbers are told of with the numbers. */
+/* Notifies the county of the number of dead letters. Those addressed to bad numbers are left out,
+ * because the numbers are reported separately. Returns false if there are none. */
 static bool report_dead_letters(struct sw_engine *e)
 {
     struct sw_webhook hook;
@@ -235,7 +239,8 @@ sw_time sw_phones_wanted(const struct sw_engine *e, uint32_t index)
     return e->notify->phones_at;
 }
 
-/* As long as some number fails it is looked at every week: a few more, and it is bad. */
+/* The check is repeated every week while any number has failures, because a few more make it
+ * bad. */
 void sw_phones_fire(struct sw_engine *e, uint32_t index)
 {
     uint32_t bad = 0;

@@ -1,8 +1,9 @@
-/* published.c - what other systems are told: CloudEvents about cases.
+/* published.c - publishes CloudEvents about cases to other systems.
  *
- * Whenever a case's row changes, whoever subscribed is told where it stands (best effort). What a
- * visit found goes back to the departments whose data raised the case, through a gateway of theirs
- * like any message: they learn which of their rows were true. */
+ * Whenever a case's row changes, subscribers get its new state (best effort). The result of a visit
+ * also goes to each department that supplied data behind the case. It is sent through that
+ * department's gateway like any other message, so the department learns which of its rows were
+ * true. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/utf8.h>
@@ -10,7 +11,7 @@
 
 #define VISIT_RESULT "visit.result"
 
-/* What somebody found who was there. */
+/* Checks whether a step of this kind records the result of a visit. */
 static bool is_visit(struct sw_str kind)
 {
     enum sw_step step = sw_step_called(kind);
@@ -49,7 +50,8 @@ static void put_data(const struct sw_engine *e, uint32_t index, const struct sw_
     sw_jw_end(w);
 }
 
-/* The county is the source: the first six digits of the area's code. */
+/* Returns the CloudEvent in the arena of the effects. Its source names the county by the first six
+ * digits of the area's code. */
 static struct sw_str body_of(struct sw_engine *e, uint32_t index, const struct sw_step_row *step,
                              const struct sw_case_row *row, const struct sw_published_row *said)
 {
@@ -70,7 +72,7 @@ static struct sw_str body_of(struct sw_engine *e, uint32_t index, const struct s
     return sw_buf_move(&out, &e->ctx.fx->arena);
 }
 
-/* A rule that counts reads something of this feed. */
+/* Checks whether any rule that holds for the subject reads an event type of this feed. */
 static bool is_concerned(const struct sw_engine *e, uint32_t subject, uint32_t feed)
 {
     const struct sw_schema *schema = e->rules->schema;

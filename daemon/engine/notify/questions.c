@@ -1,22 +1,24 @@
-/* questions.c - whoever knows a household is asked whether it copes: in the morning, several of a
- * village in one text, the heavier first.
+/* questions.c - asks informants whether a household can cope. Questions are sent in the morning,
+ * several about one village in one message, the most important first.
  *
- * One text a morning, so that a bare "3" says what it is about. What is faint waits for the month's
- * budget; but where a text goes anyway, it takes as many as it has room for. */
+ * A person gets at most one such message a day, so that a reply of a bare "3" is unambiguous. A
+ * question about a weak signal waits until the monthly budget allows it. When a message is sent
+ * anyway, it is filled with as many questions as fit. */
 #include "engine/notify/notify_internal.h"
 #include <math.h>
 #include <stdlib.h>
 
 #define PATIENCE (4 * 86400 * SW_SECOND)
 
-/* This one voice could send somebody there. */
+/* Checks whether a "needs help" vote from this receiver would be enough to order a visit. */
 static bool may_send(const struct sw_engine *e, const struct sw_notice *n)
 {
     return sw_voices_needed(e, n->index) - sw_voices(sw_case_at(e, n->index), VOICE_NEEDY) < 2;
 }
 
-/* It waits for no budget: it is above the lowest level, and nobody has said that they cope. Once
- * somebody has, or where this voice may send somebody, it waits some days for others to go with. */
+/* At first a question is pressing only if its case is above the lowest level and has no "copes"
+ * vote. Others wait for PATIENCE, in the hope of sharing a message. After that, a question is
+ * pressing if its case is above the lowest level, concerns an area, or is one vote from a visit. */
 bool sw_question_is_pressing(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
@@ -26,10 +28,12 @@ bool sw_question_is_pressing(const struct sw_engine *e, const struct sw_notice *
     return c->level > 1 || sw_is_area(c->subject) || may_send(e, n);
 }
 
+/* Returns the sort key of a question. Pressing questions come first; then questions about areas,
+ * those that could order a visit, and the rest; then the higher score. */
 static int64_t weight(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
-    int rank = sw_is_area(c->subject) ? 0 /* about many */
+    int rank = sw_is_area(c->subject) ? 0 /* An area's question concerns many households. */
                : may_send(e, n)       ? 1
                                       : 2;
 
@@ -47,12 +51,14 @@ static bool select_question(struct sw_engine *e, struct sw_notice *n, const void
     return true;
 }
 
-/* Those of the first one's village go with it; they are taken out. */
+/* Chooses the questions for one message: the first, and others about the same village. Removes them
+ * from `q`, stores their cases and notices in the arrays, and returns their number. */
 static size_t choose(struct sw_engine *e, struct sw_notice_bundle *q, uint32_t index[BUNDLE_MAX],
                      struct sw_notice *chosen[BUNDLE_MAX])
 {
     const struct sw_notice *first = sw_bundled_notice(e, q, 0);
-    bool is_open = sw_is_area(sw_case_at(e, first->index)->subject); /* it asks for names */
+    /* A question about an area asks for names, and is sent alone. */
+    bool is_open = sw_is_area(sw_case_at(e, first->index)->subject);
     size_t bundle = (size_t)e->rules->sending.bundle;
     size_t most = is_open ? 1 : bundle > 0 ? bundle : BUNDLE_MAX;
     size_t kept = 0;
@@ -73,7 +79,8 @@ static size_t choose(struct sw_engine *e, struct sw_notice_bundle *q, uint32_t i
     return n;
 }
 
-/* A flood takes the harvest and the water: two questions go in one text. */
+/* Returns the text of a rule's open question to an area. The question of one other rule is added if
+ * that also applies, as when a flood takes both the harvest and the drinking water. */
 static struct sw_str open_question(struct sw_engine *e, uint32_t index, uint32_t rule)
 {
     const struct sw_case *c = sw_case_at(e, index);
@@ -142,7 +149,7 @@ static void ask(struct sw_engine *e, uint32_t cadre, struct sw_notice_bundle *q)
     }
 }
 
-/* Nobody is passed over for what they were not asked. */
+/* The clock is paused so that an informant is not passed over before the question has been sent. */
 void sw_question_wait(struct sw_engine *e, struct sw_notice *n)
 {
     sw_notice_wait(e, n, WAIT_MORNING, sw_daily_text_at(e, n), SW_STR(""));

@@ -1,21 +1,25 @@
-/* recipients.c - who is told of a case: whose it is, whom its route of people.yaml names, and who
- * is next to somebody whose number is bad. When only rules count that say `tell: owner`, the
- * owner's role alone is told. In which words: texts.c. */
+/* recipients.c - decides which people and chat groups are notified about a case: its owner, the
+ * roles that its route in people.yaml names, and the next person in place of a cadre with a bad
+ * number. If all the rules that hold say `tell: owner`, only the owner's role is notified. texts.c
+ * supplies the wording. */
 #include "engine/notify/notify_internal.h"
 
-/* ---- telling ------------------------------------------------------------------------------ */
+/* ---- handling one request -------------------------------------------------------------------- */
 
 enum { TOLD_AT_ONCE_MAX = 48 };
 
-/* Phones and groups already written to are not written to twice. */
+/* The state of handling one notification request. It ensures that no phone or chat group gets the
+ * same news twice. */
 struct telling {
     struct sw_engine *e;
     struct sw_telling is;
-    uint32_t told[TOLD_AT_ONCE_MAX]; /* text numbers of phones; TEAM_BIT and a team's */
+    /* The phones (as text ids) and chat groups (as TEAM_BIT | team) that have been notified. */
+    uint32_t told[TOLD_AT_ONCE_MAX];
     size_t n;
 };
 
-/* False: it is there already, or there is no room. */
+/* Adds a phone or chat group to those notified. Returns false if it was there already or the table
+ * is full. */
 static bool is_new(struct telling *t, uint32_t who)
 {
     for (size_t i = 0; i < t->n; i++) {
@@ -28,7 +32,7 @@ static bool is_new(struct telling *t, uint32_t who)
     return true;
 }
 
-/* An event to a team's group, if it has one. */
+/* Queues a notice for the team's chat group, if the team has one. */
 static void tell_group(struct telling *t, uint32_t team)
 {
     if (t->e->registry.team[team].gateway != SW_NONE)
@@ -48,8 +52,8 @@ static void say_why(struct telling *t, uint32_t cadre, const char *then, struct 
                 then, SW_STR_ARG(who));
 }
 
-/* Next to a cadre whose number is bad: the group of the team that was found, else its person, if
- * that number is good. False: neither. */
+/* Notifies the search result `s` in place of an unreachable cadre: the team's chat group or else
+ * the person, provided that the person's number is good. Returns false if neither is possible. */
 static bool pass_to(struct telling *t, uint32_t cadre, const struct sw_search *s)
 {
     struct sw_engine *e = t->e;
@@ -70,7 +74,8 @@ static bool pass_to(struct telling *t, uint32_t cadre, const struct sw_search *s
     return true;
 }
 
-/* The nearest role of the route in which the cadre works. */
+/* Returns the position, among the owner roles of the case's route, of the first role that the cadre
+ * holds, or 0. */
 static uint8_t nearest_role(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
 {
     const struct sw_role_list *roles = &sw_route_of(e, c)->owner;
@@ -121,7 +126,8 @@ void sw_pass_on(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind, u
     pass_on(&t, cadre);
 }
 
-/* A copy asks for nothing, so who gets one is not among those who may answer by number alone. */
+/* Queues a notice for a cadre, and passes it on as well if the cadre's number is bad. A copy asks
+ * for no action, so it does not entitle the cadre to answer and is not passed on. */
 static void tell_cadre(struct telling *t, uint32_t cadre)
 {
     if (cadre == SW_NONE)
@@ -134,7 +140,8 @@ static void tell_cadre(struct telling *t, uint32_t cadre)
         pass_on(t, cadre);
 }
 
-/* False: nobody fills this role. */
+/* Notifies every holder of a role, and their teams' chat groups. Returns false if the role is
+ * vacant. */
 static bool tell_role(struct telling *t, uint8_t role)
 {
     struct sw_search s = sw_search_for(t->e, sw_case_at(t->e, t->is.index)->subject, role);
@@ -149,7 +156,8 @@ static bool tell_role(struct telling *t, uint8_t role)
     return any;
 }
 
-/* The role's people, or those of the next role above it who are there. */
+/* Notifies the holders of a role or, if it is vacant, those of the next higher role that is
+ * filled. */
 static void tell_nearest(struct telling *t, const struct sw_route *r, uint8_t role)
 {
     enum sw_subject_kind of = sw_role_at(t->e, role)->of;
@@ -162,7 +170,7 @@ static void tell_nearest(struct telling *t, const struct sw_route *r, uint8_t ro
     }
 }
 
-/* True when nothing counts with the household but what its cadre alone is to be told. */
+/* Checks whether the subject has causes and all of them are rules with `tell: owner`. */
 static bool is_for_owner_alone(const struct sw_engine *e, uint32_t subject)
 {
     size_t n;
@@ -232,8 +240,8 @@ static void tell_area(struct telling *t)
     }
 }
 
-/* Whoever knows of the case, or is to hear of it: phones that two of them have once. Who has left
- * is not written to. */
+/* Notifies every receiver that has a notice about the case, each phone once. Cadres that are no
+ * longer responsible for the case are skipped. */
 static void tell_told(struct telling *t)
 {
     struct sw_engine *e = t->e;
@@ -248,7 +256,7 @@ static void tell_told(struct telling *t)
         next = e->notify->notices.at[i].next;
         if (voice != NULL && voice->said > VOICE_LATE &&
             e->notify->notices.at[i].kind == NOTICE_QUESTION)
-            continue; /* has answered, and was sent nowhere */
+            continue; /* This informant has voted and was not sent on a visit. */
         if ((to & TEAM_BIT) != 0 || (sw_has_charge(e, sw_case_at(e, t->is.index), to) &&
                                      is_new(t, e->registry.cadre[to].phone)))
             sw_notice_ask(e, to, &t->is);
@@ -265,7 +273,8 @@ static void tell_nobody(struct telling *t)
     sw_notices_recall(t->e, t->is.index);
 }
 
-/* Several people are asked about one household: that is one alert. */
+/* Checks whether request `i` is a further question about the same case as the previous request.
+ * Asking several people about one household counts as one alert. */
 static bool asks_again(const struct sw_engine *e, uint32_t i)
 {
     const struct sw_telling *t = sw_notice_request_at(e, i);

@@ -13,7 +13,8 @@ uint32_t sw_told_by_phone(const struct sw_engine *e, const struct sw_case *c, ui
         if (!at[i].answers || e->registry.cadre[at[i].to].phone != phone ||
             !sw_has_charge(e, c, at[i].to))
             continue;
-        /* An informant who is also the cadre speaks as the cadre once the visit is ordered. */
+        /* An informant that is also the household's cadre answers as the cadre once the visit is
+         * ordered. */
         if (sw_case_is_asking(e, c) || (at[i].knows && !at[i].only_asked))
             return at[i].to;
         first = first == SW_NONE ? at[i].to : first;

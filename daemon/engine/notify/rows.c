@@ -1,4 +1,5 @@
-/* rows.c - who is told what, and what holds it up, as rows. */
+/* rows.c - the persisted tables of notices, sent messages, receivers, phones, storms and
+ * silences. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
@@ -97,7 +98,7 @@ static bool take_sent(struct sw_engine *e, void *object, uint64_t which)
 const struct sw_table sw_sent_table = {
     TABLE("sent", KEPT_SENT, sent_columns, 2, sizeof(struct sw_sent)), keep_sent, take_sent};
 
-/* ---- receivers ----------------------------------------------------------------------------- */
+/* ---- receivers and phones -------------------------------------------------------------------- */
 
 #define RECEIVER(name, m, is_) COLUMN(name, struct sw_receiver, m, is_)
 static const struct sw_member receiver_columns[] = {

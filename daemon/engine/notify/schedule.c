@@ -1,11 +1,13 @@
-/* deciding.c - when a notice goes: now, or what it waits for.
+/* schedule.c - decides whether a notice is sent now or has to wait.
  *
- * Notices are looked at when their input ends, so that what came together is seen together. What a
- * day or new rules brought (nobody did anything) is looked at only when the whole county has been
- * judged: a wrong number shows itself by how many it raises, and then not one message has left. In
- * order: storm, an area's case that says it already, silence, quiet hours, the like sent a moment
- * ago, budget. An input sends so many; the rest has its turn with the ticks that follow at once,
- * the most urgent first. */
+ * Notices are scheduled when their input ends, so that those created together are handled together.
+ * Notices caused by a new day or by new rules are scheduled only after the whole county has been
+ * evaluated. A wrong parameter then shows in the number of alerts, before any message has been
+ * sent.
+ *
+ * The checks are, in order: the storm guard, an area's case that already covers the alert,
+ * silences, quiet hours, a similar alert sent a moment ago, and the receiver's budget. One input
+ * handles a limited number of notices, the most urgent first. Ticks follow at once for the rest. */
 #include "engine/notify/notify_internal.h"
 
 enum { DECIDED_AT_ONCE = 500 };
@@ -21,9 +23,10 @@ bool sw_notice_is_ready(const struct sw_engine *e, const struct sw_notice *n)
            (n->waits == WAIT_NOTHING && !(n->by_time && sw_engine_due(e) <= e->today));
 }
 
-/* ---- one notice ---------------------------------------------------------------------------- */
+/* ---- scheduling one notice ------------------------------------------------------------------- */
 
-/* When an alert of the same cause in the same place went to them that still holds; 0: never. */
+/* Returns when the receiver was last sent an alert with the same cause and place that has not been
+ * withdrawn, or 0 if there was none. */
 static sw_time sent_lately(struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_notice *at = e->notify->notices.at;
@@ -36,7 +39,8 @@ static sw_time sent_lately(struct sw_engine *e, const struct sw_notice *n)
     return sent;
 }
 
-/* Until when the like is gathered, 0: not at all. */
+/* Returns the time until which an alert waits to be grouped with similar ones, or 0 if it need not
+ * wait. */
 static sw_time gathers_until(struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_sending *m = &e->rules->sending;
@@ -75,7 +79,8 @@ static bool is_hushed(struct sw_engine *e, struct sw_notice *n)
     return true;
 }
 
-/* "免打扰时段，给王干部的消息推迟到2026-03-02 07:00" */
+/* Delays a notice and adds a step such as "免打扰时段，给王干部的消息推迟到2026-03-02 07:00" (the
+ * reason, the receiver and the new time). */
 static void put_off(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits, sw_time until,
                     const char *why)
 {
@@ -118,7 +123,8 @@ static void decide(struct sw_engine *e, struct sw_notice *n)
         sw_send_group(e, n);
 }
 
-/* The area's open case that says the same, SW_NONE: there is none. */
+/* Returns the open case of an enclosing area that reports the same event as the notice, or
+ * SW_NONE. */
 static uint32_t area_case(const struct sw_engine *e, const struct sw_notice *n)
 {
     for (uint32_t a = sw_place_of(e, sw_case_at(e, n->index)->subject); a != SW_NONE;
@@ -135,7 +141,8 @@ static uint32_t area_case(const struct sw_engine *e, const struct sw_notice *n)
     return SW_NONE;
 }
 
-/* The big hushes the small: a team that is told of its area is not told of each household there. */
+/* Drops a team's alert about one household if the case of an enclosing area already reports the
+ * same disaster. Returns true if the notice was dropped. */
 static bool is_said_of_area(struct sw_engine *e, struct sw_notice *n)
 {
     uint32_t index;
@@ -153,10 +160,11 @@ static bool is_said_of_area(struct sw_engine *e, struct sw_notice *n)
     return true;
 }
 
-/* ---- whose turn it is ----------------------------------------------------------------------- */
+/* ---- the send queue -------------------------------------------------------------------------- */
 
-/* The highest level first, then who has the least time. Before all, below 0, what a storm holds: it
- * is let go together, and then sent together. */
+/* Returns the notice's key in the send queue: the highest level first, then the earliest deadline.
+ * Notices that a storm holds get a negative key and come before all others, so that a storm's
+ * notices are released together and can then be grouped. */
 static int64_t turn_of(const struct sw_engine *e, const struct sw_notice *n)
 {
     const int64_t latest = (INT64_C(1) << 56) - 1;
@@ -181,7 +189,8 @@ void sw_notice_turn(struct sw_engine *e, struct sw_notice *n)
     sw_notice_line_up(e, n);
 }
 
-/* What a day or new rules brought gathers over many ticks. */
+/* Checks whether any new notice can be scheduled now. Those caused by a new day or new rules
+ * accumulate over many ticks before that. */
 static bool is_any_ready(const struct sw_engine *e)
 {
     const struct sw_notify *m = e->notify;
@@ -192,8 +201,8 @@ static bool is_any_ready(const struct sw_engine *e)
     return i < m->fresh.n;
 }
 
-/* In the order of their cases, whatever way and when they became news: a program that is stopped in
- * between, or judges fewer at a time, holds the same. */
+/* Sorts the new notices by case. The storm guard then holds the same cases, regardless of restarts
+ * and of how many subjects each tick evaluated. */
 static void sort_news(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
@@ -208,7 +217,7 @@ static void sort_news(struct sw_engine *e)
     sw_heap_free(&order);
 }
 
-/* What is new, and need not wait until everybody is judged, has its turn. */
+/* Moves the new notices that are ready into the send queue, and leaves the others for later. */
 static void line_up(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
@@ -248,7 +257,7 @@ bool sw_notices_flush(struct sw_engine *e)
 
         sw_heap_pop(&m->queue);
         if (next->waits != (is_held ? WAIT_STORM : WAIT_TURN))
-            continue; /* it went with another */
+            continue; /* It was sent with another notice, or has changed state. */
         if (is_held)
             sw_storm_look(e, next);
         else
@@ -258,7 +267,7 @@ bool sw_notices_flush(struct sw_engine *e)
     return m->queue.n == 0;
 }
 
-/* ---- time ----------------------------------------------------------------------------------- */
+/* ---- timers ---------------------------------------------------------------------------------- */
 
 sw_time sw_notice_wanted(const struct sw_engine *e, uint32_t i)
 {
@@ -267,7 +276,6 @@ sw_time sw_notice_wanted(const struct sw_engine *e, uint32_t i)
     return n->waits == WAIT_NOTHING || n->waits >= WAIT_TURN ? SW_TIME_NEVER : n->until;
 }
 
-/* Its wait is over: it is decided about anew; a digest is one for all that waits for it. */
 void sw_notice_fire(struct sw_engine *e, uint32_t i)
 {
     struct sw_notice *n = &e->notify->notices.at[i];

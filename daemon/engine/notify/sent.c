@@ -1,5 +1,5 @@
-/* sent.c - what was sent, and what became of it: every message about a case is a step when it is
- * made, and one more when its fate moves forward. */
+/* sent.c - records the messages that were created and their delivery status. A message adds a step
+ * to each of its cases, and another step each time its status advances. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/mem.h>
@@ -7,11 +7,12 @@
 
 enum { SENT_KEPT_DAYS = 60, SENT_ID_BITS = 20 };
 
-/* What went out after the backup had numbers, too: no message is to have one of those. Its input is
- * counted from the millisecond of the restore, which no county's log gets ahead of. */
+/* Messages sent after a backup was made have used ids that the restored log would issue again.
+ * After a restore, the milliseconds from 2026 to the restore are therefore added to the input's
+ * sequence number. No county's log grows by more than one input per millisecond. */
 int64_t sw_message_number(const struct sw_engine *e)
 {
-    const sw_time since = INT64_C(1767225600) * SW_SECOND; /* 2026 */
+    const sw_time since = INT64_C(1767225600) * SW_SECOND; /* 2026-01-01T00:00:00Z */
 
     return e->notify->restored.at > since ? e->ctx.seq + (e->notify->restored.at - since) / 1000
                                           : e->ctx.seq;
@@ -45,7 +46,8 @@ struct sw_str sw_masked_phone(struct sw_engine *e, struct sw_str phone)
                                  SW_STR_ARG(sw_utf8_suffix(phone, 4)));
 }
 
-/* The text itself is in the message's row: its digest binds it. */
+/* Adds the step for a new message to a case. The step's data has the SHA-256 of the text, which
+ * ties it to the message's row. */
 static void message_step(struct sw_engine *e, uint32_t index, const struct sw_message_row *m)
 {
     const struct sw_registry *r = &e->registry;
@@ -93,7 +95,6 @@ void sw_record_also(struct sw_engine *e, uint32_t index)
         sw_record_message(e, index, &e->ctx.fx->messages.at[e->ctx.fx->messages.n - 1]);
 }
 
-/* The first of the entries with this id, in ascending order; n_sent: there is none. */
 uint32_t sw_sent_find(const struct sw_engine *e, int64_t id)
 {
     return (uint32_t)SW_FIRST(struct sw_sent, id, e->notify->sent.at, e->notify->sent.n,

@@ -1,16 +1,16 @@
-/* silences.c - what is known already and need not be told for a while: by rule, place or household,
- * with an end, a reason and a name.
+/* silences.c - holds back messages about a known matter for a while. A silence matches by rule,
+ * area or household, and has an end date, a reason and an author.
  *
- * A silence hushes messages, never the risk: cases open and points add up as ever. It hushes up to
- * a level; what rises above it, and the highest level always, is told. What it hushed waits for its
- * end and is told then, if it still is so. One that is too broad is refused: nobody may hush what
- * they have not looked at. */
+ * A silence holds back only messages: cases open and points add up as usual. It applies up to a
+ * level. A case above that level, and any case on the highest level, is still reported. Held
+ * notices are sent when the silence ends, if they are still valid. A silence that is too broad is
+ * refused, so that a supervisor cannot silence households without having looked at them. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 
-/* ---- whom it concerns --------------------------------------------------------------------- */
+/* ---- matching -------------------------------------------------------------------------------- */
 
 static bool concerns(const struct sw_engine *e, const struct sw_silence *s, uint32_t subject)
 {
@@ -36,10 +36,8 @@ uint32_t sw_silence_of(const struct sw_engine *e, const struct sw_notice *n)
     return SW_NONE;
 }
 
-/* ---- how broad it is ---------------------------------------------------------------------- */
+/* ---- the breadth of a silence ---------------------------------------------------------------- */
 
-/* Whom it would hush now or may: with a rule, those with whom it is on; else all that live there.
- */
 bool sw_silence_hushes(const struct sw_engine *e, const struct sw_silence *s, uint32_t rule,
                        uint32_t household)
 {
@@ -53,7 +51,6 @@ bool sw_silence_hushes(const struct sw_engine *e, const struct sw_silence *s, ui
     return hit != NULL && sw_hit_counts(hit);
 }
 
-/* Of how many is it a share: of the households on a level when it is about a rule, else of all. */
 uint32_t sw_silence_of_all(const struct sw_engine *e, uint32_t rule)
 {
     uint32_t n = 0;
@@ -90,8 +87,6 @@ enum sw_refusal sw_silence_check(const struct sw_engine *e, const struct sw_sile
     return SW_ACCEPTED;
 }
 
-/* Where no level is named: the one the household stands on, or the one the rule holds, or the
- * lowest; never the highest. */
 uint8_t sw_silence_level(const struct sw_engine *e, const struct sw_silence *s, uint32_t rule)
 {
     uint8_t level = s->level > 0              ? s->level
@@ -104,7 +99,7 @@ uint8_t sw_silence_level(const struct sw_engine *e, const struct sw_silence *s, 
     return sw_level_is_urgent(e, level) && level > 1 ? (uint8_t)(level - 1) : level;
 }
 
-/* ---- beginning and ending ----------------------------------------------------------------- */
+/* ---- the commands silence.add and silence.end ------------------------------------------------ */
 
 static enum sw_verdict add(struct sw_engine *e, const struct sw_envelope *env)
 {
@@ -128,7 +123,7 @@ static enum sw_verdict add(struct sw_engine *e, const struct sw_envelope *env)
     return SW_VERDICT_ACCEPTED;
 }
 
-/* What it hushed is decided about anew. */
+/* Ends a silence early, and has the notices that it held scheduled again. */
 static void end(struct sw_engine *e, uint32_t number, struct sw_str by, struct sw_str reason)
 {
     struct sw_notify *m = e->notify;

@@ -1,21 +1,23 @@
-/* storm.c - a rule that suddenly gives far more alerts than it usually does in a day.
+/* storm.c - the storm guard, which holds the alerts of a rule that suddenly raises far more than it
+ * usually does in a day.
  *
- * Usual is what nine of ten days with any alerts stayed within. More than `factor` times that (and
- * more than `least`) is held: cases without messages, until a supervisor releases or discards them.
- * The county is notified at once, and reminded by storm_review.c. What an event brought is held
- * from there on; what rules, numbers or a day brought is counted before anything of it is sent, and
- * held as a whole.
+ * The usual number is the 90th percentile of the recent days that had alerts. Alerts beyond
+ * `factor` times that number, and beyond `least`, are held: their cases open, but no message is
+ * sent until a supervisor releases or discards the storm. The county is notified at once, and is
+ * reminded by storm_review.c. Alerts caused by events are held from the moment the bound is passed.
+ * Alerts caused by a new day, rule or parameter are counted before any is sent, and are held as a
+ * whole.
  *
- * Not a storm is what befell a place: an event over it, or alerts that nearly all lie in one
- * village or township and came of events. There every household has one case, so many alerts are
- * many households: that is spread, no repetition. */
+ * A local disaster is not a storm. That covers alerts caused by an event over the whole area, and
+ * alerts caused by events that nearly all lie in one village or township. Each household has only
+ * one case, so many such alerts mean many affected households. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-enum { DISASTER_DAYS = 7, COUNTY_LEAST = 5 /* times the least of one rule */ };
+enum { DISASTER_DAYS = 7, COUNTY_LEAST = 5 /* the county's `least` as a multiple of one rule's */ };
 
 static uint32_t bound_of(const struct sw_engine *e, uint32_t rule, uint32_t usual)
 {
@@ -26,7 +28,7 @@ static uint32_t bound_of(const struct sw_engine *e, uint32_t rule, uint32_t usua
     return (uint32_t)(bound > least ? bound : least);
 }
 
-/* ---- what befell a place ------------------------------------------------------------------ */
+/* ---- local disasters ------------------------------------------------------------------------- */
 
 bool sw_rules_share(const struct sw_ruleset *rs, uint32_t a, uint32_t b)
 {
@@ -104,7 +106,8 @@ uint32_t sw_storm_of(struct sw_engine *e, uint32_t rule)
     return m->storms.n - 1;
 }
 
-/* A case counts once, wherever its notices stand. */
+/* Holds a notice in today's storm for the rule. The storm counts each case once, however many
+ * notices the case has. */
 static void hold(struct sw_engine *e, struct sw_notice *n, uint32_t rule)
 {
     uint32_t number = sw_storm_of(e, rule);
@@ -121,7 +124,8 @@ static void hold(struct sw_engine *e, struct sw_notice *n, uint32_t rule)
             sw_touch_alerts(e, SW_NONE)->held++;
     }
     if (sw_is_first(n->kind) || n->kind == NOTICE_RISE)
-        sw_clock_pause(e, n->index, SW_TIME_NEVER); /* nobody knows of the case, or the deadline */
+        /* The deadline must not run before it has been announced. */
+        sw_clock_pause(e, n->index, SW_TIME_NEVER);
     sw_notice_wait(e, n, WAIT_STORM, SW_TIME_NEVER,
                    sw_arena_printf(&e->arena,
                                    "预警激增%u：%.*s今日%u户，平常一天%u户，暂扣待县里放行",
@@ -145,13 +149,14 @@ static bool is_guarded(const struct sw_engine *e, const struct sw_notice *n)
                                  : sw_is_correction(n->kind) && n->by_time);
 }
 
-/* Of cases that somebody knows of. */
+/* Counts, once per case, the new withdrawals and corrections that a new day or new rules have
+ * caused. */
 static void count_corrections(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
     uint32_t last = SW_NONE;
 
-    for (uint32_t i = 0; i < m->fresh.n; i++) { /* by case */
+    for (uint32_t i = 0; i < m->fresh.n; i++) { /* The notices are sorted by case. */
         const struct sw_notice *n = &m->notices.at[m->fresh.at[i]];
 
         if (!is_guarded(e, n) || !sw_is_correction(n->kind) || n->index == last)
@@ -203,8 +208,10 @@ void sw_storm_guard(struct sw_engine *e)
     enum { UNKNOWN, NO, YES };
     struct sw_notify *m = e->notify;
     uint32_t storms = m->storms.n;
-    uint8_t *local = NULL;   /* by rule: what befell a place is no storm */
-    uint32_t held = SW_NONE; /* the last case: it counts no more, but all its notices stay */
+    uint8_t *local = NULL; /* By rule, a cache of whether its alerts are local and so exempt. */
+    /* The case that was held last. Holding it may bring the county's count back within the bound,
+     * but its other notices must be held too. */
+    uint32_t held = SW_NONE;
 
     count_corrections(e);
     for (uint32_t i = 0; i < m->fresh.n && e->rules->sending.storm_factor != 0; i++) {
@@ -237,10 +244,10 @@ void sw_storm_guard(struct sw_engine *e)
     sw_storms_tell(e, storms);
 }
 
-/* ---- ending ------------------------------------------------------------------------------- */
+/* ---- releasing and discarding ---------------------------------------------------------------- */
 
-/* Nobody was told of these causes, and nobody is to be while they last. When nothing is left that
- * counts, it was a mistake: there is no level to hold. */
+/* Marks the causes that arose since the case's last alert as discarded, so that they raise no alert
+ * while they last. If the subject has no cause left, its level is cleared at once. */
 static void dismiss(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
@@ -257,7 +264,8 @@ static void dismiss(struct sw_engine *e, uint32_t index)
         sw_level_clear(e, c->subject);
 }
 
-/* Of a case whose alert was held and went to nobody: with it it is over, or its time begins. */
+/* Handles a case that has had no message because its alert was held. With `discard` the case is
+ * closed, if the workflow allows that; otherwise its clock starts. */
 static void end_case(struct sw_engine *e, uint32_t index, bool discard)
 {
     if (discard &&
@@ -268,8 +276,8 @@ static void end_case(struct sw_engine *e, uint32_t index, bool discard)
     sw_case_changed(e, index);
 }
 
-/* What a storm (SW_NONE: any) holds is looked at case by case, as notices have their turn: a
- * month's end can hold tens of thousands. */
+/* Puts the notices that a storm (SW_NONE: any storm) holds into the send queue. They are then
+ * handled over several ticks, because a storm at the end of a month can hold tens of thousands. */
 static void line_up(struct sw_engine *e, uint32_t number)
 {
     const struct sw_notify *m = e->notify;
@@ -311,7 +319,7 @@ void sw_storms_end(struct sw_engine *e)
         struct sw_storm *s = &m->storms.at[i];
 
         if (s->state == STORM_DISCARDED && s->left > 0 && m->queue.n == 0)
-            hold_again(e, i); /* the cases that the discard spared */
+            hold_again(e, i); /* It goes on holding the cases that the discard spared. */
         if (!m->storm_shrank || s->state != STORM_HELD || s->left > 0)
             continue;
         s->state = STORM_OVER;
@@ -321,7 +329,8 @@ void sw_storms_end(struct sw_engine *e)
     m->storm_shrank = false;
 }
 
-/* Rules are new: what has no cause any more is settled. */
+/* Drops a case's held notices that new rules have made obsolete. The case is closed if it has no
+ * cause left and no message about it was sent. */
 static void look_again(struct sw_engine *e, uint32_t index)
 {
     struct sw_notice *at = e->notify->notices.at;
@@ -338,7 +347,7 @@ static void look_again(struct sw_engine *e, uint32_t index)
 void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number)
 {
     struct sw_notice *at = e->notify->notices.at;
-    bool is_unknown = false; /* nobody knows of the case */
+    bool is_unknown = false; /* no message about the case has been sent yet */
 
     for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
         if (at[i].waits != WAIT_STORM || at[i].holder != number)
@@ -366,7 +375,7 @@ static bool is_spared(const struct sw_engine *e, uint32_t index, uint32_t number
            (level > 1 || sw_level_is_urgent(e, level)) && sw_has_causes(e, c->subject);
 }
 
-/* Adds the step that says what a supervisor decided about the storm, and why. */
+/* Adds a step that records a supervisor's decision about the storm, with its reason. */
 static void note_decision(struct sw_engine *e, uint32_t index, uint32_t number, enum sw_step step,
                           const char *what)
 {
@@ -377,7 +386,8 @@ static void note_decision(struct sw_engine *e, uint32_t index, uint32_t number, 
                                SW_STR_ARG(sw_registry_text(&e->registry, s->reason))));
 }
 
-/* Drops what the storm holds of the case, and closes the case if nobody has heard of it. */
+/* Drops the notices that the storm holds about a case, and closes the case if no message about it
+ * has been sent. */
 static void discard_case(struct sw_engine *e, uint32_t index, uint32_t number)
 {
     struct sw_notice *at = e->notify->notices.at;
@@ -413,7 +423,8 @@ void sw_storm_look(struct sw_engine *e, const struct sw_notice *n)
     }
 }
 
-/* Of the case's notices that the storm holds. */
+/* Checks whether `n` is the first of its case's notices that its storm holds. This lets callers
+ * count each case once. */
 static bool is_first(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_notice *at = e->notify->notices.at;
@@ -528,7 +539,7 @@ static void undo_discard(struct sw_engine *e, uint32_t number)
     struct sw_notify *m = e->notify;
 
     m->storms.at[number].discarded = 0;
-    m->storm_shrank = true; /* it is over if nothing comes back */
+    m->storm_shrank = true; /* The storm is over if no case comes back. */
     hold_again(e, number);
     sw_tasks_undo(e, &m->storms.at[number]);
     for (uint32_t i = 0; i < m->notices.n; i++) {

@@ -1,7 +1,8 @@
-/* storm_review.c - what happens to a storm that nobody decides about.
+/* storm_review.c - handles a storm on which no supervisor has decided.
  *
- * One working day after a storm began, and then on each working morning, its red cases leave as far
- * as the townships' visit budgets allow, and the county is reminded of whatever is still held. */
+ * One working day after a storm began, and then on each working morning, its red cases are released
+ * as far as the townships' visit budgets allow. The county is reminded of the cases that are still
+ * held. */
 #include "engine/notify/notify_internal.h"
 #include <stdlib.h>
 
@@ -30,7 +31,8 @@ sw_time sw_storm_next_review(const struct sw_engine *e, const struct sw_storm *s
 void sw_storm_review_plan(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
-    sw_time at = m->review_at <= e->now ? m->review_at : SW_TIME_NEVER; /* missed in an outage */
+    /* A review that an outage delayed stays due. */
+    sw_time at = m->review_at <= e->now ? m->review_at : SW_TIME_NEVER;
 
     for (uint32_t i = 0; i < m->storms.n && !e->ctx.is_legacy; i++) {
         sw_time next = m->storms.at[i].state == STORM_HELD
@@ -49,10 +51,10 @@ sw_time sw_storm_review_wanted(const struct sw_engine *e, uint32_t index)
     return e->notify->review_at;
 }
 
-/* ---- red cases leave ---------------------------------------------------------------------- */
+/* ---- releasing red cases --------------------------------------------------------------------- */
 
 struct candidate {
-    sw_time due; /* its deadline if it left now */
+    sw_time due; /* the case's deadline if it were released now */
     double score;
     uint32_t index, storm;
 };
@@ -163,7 +165,7 @@ void sw_storm_review_fire(struct sw_engine *e, uint32_t index)
 
     (void)index;
     if (e->ctx.outage)
-        return; /* it stays due: sw_notices_after_outage() */
+        return; /* The review stays due, and sw_notices_after_outage() restarts its timer. */
     overdue = SW_ARENA_ARRAY(&e->arena, bool, m->storms.n + 1);
     for (uint32_t i = 0; i < m->storms.n; i++)
         overdue[i] =

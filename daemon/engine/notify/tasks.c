@@ -1,9 +1,10 @@
-/* tasks.c - what a day or new rules ask of people, counted before anybody sees it.
+/* tasks.c - the storm guard for tasks that a new day or new rules raise.
  *
- * A rule that asks for a fact nobody has, or has a mistake in it, would put every household on the
- * county's list of tasks. So what time brings is laid down unseen, and when everybody has been
- * judged it is let go rule by rule, or held as a storm: a usual day's is as usual as of alerts.
- * A rule whose tasks are a list by nature, as of whom to visit, says `storm: false`. */
+ * A rule that needs a fact which no household has, or that contains a mistake, would put every
+ * household on the county's task list. Such tasks are therefore stored hidden at first. When every
+ * subject has been evaluated, they are shown rule by rule, or held as a storm if there are far more
+ * than usual. The bound is the same as for alerts. A rule that is meant to list many households,
+ * such as those due for a visit, opts out with `storm: false`. */
 #include "engine/notify/notify_internal.h"
 
 #define PREFIX "task/"
@@ -38,7 +39,7 @@ static void each_hit(struct sw_engine *e,
     }
 }
 
-/* New ones by rule, and behind them those that are held. */
+/* Counts one hit's task. n[rule] counts the new tasks, and n[n_rules + rule] the held ones. */
 static void count(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uint32_t *n)
 {
     (void)subject;
@@ -46,7 +47,7 @@ static void count(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uin
     n[e->rules->n_rules + hit->rule] += hit->task == TASK_HELD;
 }
 
-/* Their state from now on, by rule. */
+/* Moves a new task to the state `to[rule]`, which is TASK_OPEN or TASK_HELD. */
 static void settle(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uint32_t *to)
 {
     if (hit->task != TASK_NEW)
@@ -55,7 +56,8 @@ static void settle(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, ui
     hit->task = (uint8_t)to[hit->rule];
 }
 
-/* All of a rule that were laid down since the day began. */
+/* Writes the effect that shows the `n` hidden tasks that a rule has raised since the start of the
+ * day of `since`. If `closed` is not 0, the tasks are closed at that time instead. */
 static void let_go(struct sw_engine *e, uint32_t rule, sw_time since, uint32_t n, sw_time closed)
 {
     sw_fx_task(e, &(struct sw_task_row){
@@ -78,7 +80,8 @@ static void hold(struct sw_engine *e, uint32_t rule, uint32_t n)
     s->left += n;
 }
 
-/* Storms know how many they hold; what needs not be done any more is no task. */
+/* Updates the number of tasks that each storm holds from `held`, which is indexed by rule. Tasks
+ * may have ended by themselves meanwhile. */
 static void recount(struct sw_engine *e, const uint32_t *held)
 {
     struct sw_notify *m = e->notify;
@@ -100,7 +103,7 @@ void sw_tasks_back(struct sw_engine *e)
 
     each_hit(e, count, n);
     recount(e, n + e->rules->n_rules);
-    sw_task_recount_request(e); /* some may be new */
+    sw_task_recount_request(e); /* Some of the loaded tasks may still be new. */
 }
 
 void sw_tasks_guard(struct sw_engine *e)
@@ -131,7 +134,8 @@ void sw_tasks_guard(struct sw_engine *e)
     sw_storms_tell(e, storms);
 }
 
-/* The county has decided: they are asked, or not until it is time to ask again. */
+/* Moves a held task of the rule to[0] to the state to[1]. A dropped task is raised again only when
+ * its rule is next due to ask. */
 static void end(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uint32_t *to)
 {
     if (hit->rule != to[0] || hit->task != TASK_HELD)
@@ -152,7 +156,8 @@ void sw_tasks_end(struct sw_engine *e, struct sw_storm *s, bool release)
     s->left = 0;
 }
 
-/* Makes a task of the rule of[0] that was dropped since the day of[1] due again. */
+/* Makes a dropped task due again if it belongs to the rule of[0] and was raised on or after the day
+ * of[1]. */
 static void ask_again(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uint32_t *of)
 {
     if (hit->rule != of[0] || hit->task != TASK_NONE || hit->asked < (sw_day)of[1])

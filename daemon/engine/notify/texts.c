@@ -1,5 +1,5 @@
-/* texts.c - in which words people are told: by text message to phones, as an event to a team's
- * group. Who they are is found by recipients.c. */
+/* texts.c - words notices and creates the messages: an SMS for a phone, and a webhook event for a
+ * team's chat group. recipients.c chooses the receivers. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -7,7 +7,7 @@
 
 #define ANSWER_LIFE (86400 * SW_SECOND)
 
-/* Of what is told about a case. */
+/* The templates for each kind of notice, about a household and about an area. */
 static const struct {
     enum sw_template text, of_area;
 } templates[] = {
@@ -34,7 +34,7 @@ struct sw_str sw_fill(struct sw_engine *e, struct sw_str wording, const struct s
     return sw_buf_move(&out, &e->arena);
 }
 
-/* ---- words -------------------------------------------------------------------------------- */
+/* ---- wording --------------------------------------------------------------------------------- */
 
 static struct sw_str tail_of(struct sw_engine *e, uint32_t subject)
 {
@@ -55,7 +55,8 @@ struct sw_str sw_rule_cause(struct sw_engine *e, uint32_t rule)
                                           SW_STR_ARG(e->rules->category[r->category].label));
 }
 
-/* Of a place its households to look at; of a household who said that it does not cope. */
+/* Returns the value of the placeholder `count`: for an area, the households to check; for a
+ * household, the "needs help" votes. */
 static size_t count_of(struct sw_engine *e, const struct sw_case *c)
 {
     return sw_is_area(c->subject) ? sw_area_listed(e, sw_area_of(c->subject))
@@ -75,7 +76,7 @@ struct sw_str sw_until_words(struct sw_engine *e, sw_time due)
     return sw_arena_printf(&e->arena, "%d月%d日前", month, day);
 }
 
-/* It asks which others hold: they are the cause. */
+/* Checks whether a rule depends on other rules. Those rules are then the better cause to name. */
 static bool is_about_rules(const struct sw_ruleset *rs, uint32_t rule)
 {
     struct sw_rule_set alone = {{0}};
@@ -84,9 +85,10 @@ static bool is_about_rules(const struct sw_ruleset *rs, uint32_t rule)
     return memcmp(&alone, &rs->needs[rule], sizeof(alone)) != 0;
 }
 
-/* The rule that alone holds the level the case is on; SW_NONE: points do. What people were asked
- * about before is not the matter now, and where a place is asked while something else is seen to
- * there, that is. */
+/* Returns a rule that puts the case on its level by itself (`hard`). Causes that informants have
+ * already dealt with are skipped. While an area has an open question, any other hard rule is
+ * preferred, and the question's rule is the fallback. Returns SW_NONE if points alone set the
+ * level. */
 static uint32_t level_setter(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
@@ -116,7 +118,9 @@ uint32_t sw_leading_cause(const struct sw_engine *e, uint32_t index)
                : sw_main_cause_since(e, c->subject, sw_zone_day(e->rules->schema->zone, c->opened));
 }
 
-/* News names itself; so does what the notice was made for, while it counts. */
+/* Returns the cause to name in a notice. That is the rule for which the notice was created, if it
+ * still holds and either is the news itself or no hard rule sets the level. Otherwise it is the
+ * case's leading cause. */
 static uint32_t cause_of(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_hit *hit =
@@ -128,7 +132,8 @@ static uint32_t cause_of(const struct sw_engine *e, const struct sw_notice *n)
                : sw_leading_cause(e, n->index);
 }
 
-/* What is to be looked into anew is answered as at first, wherever that leads somewhere. */
+/* Returns the list of possible answers for the case's state. After a new cause the initial list is
+ * used, if the state still accepts the answer "needs help". */
 static struct sw_str menu(const struct sw_engine *e, const struct sw_case *c, bool is_news)
 {
     const struct sw_life *l = e->rules->workflow;
@@ -146,14 +151,14 @@ static struct sw_str owner_name(const struct sw_engine *e, const struct sw_case 
     return c->owner == SW_NONE ? SW_STR("责任人") : sw_registry_text(r, r->cadre[c->owner].name);
 }
 
-/* What a text says of a case beside its wording. */
+/* The details of a message that do not follow from the case alone. */
 struct topic {
     uint32_t cause;
     uint8_t level;
     bool is_news;
 };
 
-/* What a text may say of a case; the values of `more` go before. */
+/* Fills a template with all the placeholders of a case, and with the `n` extra pairs in `more`. */
 static struct sw_str case_text(struct sw_engine *e, uint32_t index, const struct topic *a,
                                struct sw_str wording, const struct sw_pair *more, size_t n,
                                bool with_town)
@@ -184,7 +189,8 @@ static struct sw_str case_text(struct sw_engine *e, uint32_t index, const struct
     return sw_fill(e, wording, pairs, SW_COUNTOF(pairs));
 }
 
-/* Without the town's name when only so one message holds it. */
+/* Fills a template like case_text(). The township's name is left out if that brings the text down
+ * to one SMS segment, or if the text would exceed two. */
 static struct sw_str fitting(struct sw_engine *e, uint32_t index, const struct topic *a,
                              struct sw_str wording, const struct sw_pair *more, size_t n)
 {
@@ -208,7 +214,7 @@ struct sw_str sw_case_text(struct sw_engine *e, uint32_t index, struct sw_str wo
 struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
-    /* what is to be done by now was asked for on the level that was told */
+    /* A reminder names the level that was alerted, because the deadline was set for that level. */
     const struct topic a = {
         .cause = cause_of(e, n),
         .level = sw_is_prompt(n->kind) && c->told_level > 0 ? c->told_level : sw_case_level(c),
@@ -218,13 +224,14 @@ struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n)
     enum sw_template text = of_area ? templates[n->kind].of_area : templates[n->kind].text;
 
     if (n->kind == NOTICE_WITHDRAWN && c->cleared != SW_DAY_NEVER)
-        text = of_area ? TEXT_AREA_OVER : TEXT_OVER; /* it was so */
+        /* The risk was real and has ended, so the message must not call it a mistake. */
+        text = of_area ? TEXT_AREA_OVER : TEXT_OVER;
     if (text == TEXT_ALERT && c->verdict_by == SW_NONE && sw_voices(c, VOICE_NEEDY) > 0)
         text = TEXT_VISIT;
     return fitting(e, n->index, &a, e->rules->wording.text[text], NULL, 0);
 }
 
-/* Rules may have the same words. */
+/* Checks whether an earlier hit has the same wording as hit `i`. Different rules may share one. */
 static bool is_said_before(struct sw_engine *e, const struct sw_hit *hits, size_t i)
 {
     struct sw_str words = sw_rule_cause(e, hits[i].rule);
@@ -249,7 +256,6 @@ static void put_causes(struct sw_engine *e, uint32_t subject, struct sw_jw *w)
     sw_jw_end(w);
 }
 
-/* Everybody in a group reads along: no wording can have a name or a household's number. */
 struct sw_str sw_team_text(struct sw_engine *e, const struct sw_notice *n, size_t cases,
                            uint8_t level)
 {
@@ -303,7 +309,8 @@ static struct sw_str event_text(struct sw_engine *e, const struct sw_notice *n)
 
 /* ---- messages ----------------------------------------------------------------------------- */
 
-/* A reminder of what is red is one. */
+/* Returns a message's priority in the outbox. Reminders and similar kinds get the lowest, even if
+ * their case is red. */
 static enum sw_rank rank_of(const struct sw_engine *e, uint32_t index, struct sw_str kind)
 {
     static const char *const later[] = {"remind", "escalate", "copy", "handover", "digest",
@@ -356,7 +363,8 @@ void sw_send_event(struct sw_engine *e, uint32_t index, const char *kind, struct
     send(e, sw_case_number(e, index), kind, gateway, SW_STR(""), body, ALERT_LIFE);
 }
 
-/* To whom it is: a team's group by its gateway, a cadre by phone. */
+/* Sends a text to a receiver: to a chat group through its gateway, and to a cadre's phone by the
+ * first channel. */
 static void send_to(struct sw_engine *e, uint32_t to, int64_t number, const char *kind,
                     struct sw_str text)
 {

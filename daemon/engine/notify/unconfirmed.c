@@ -1,11 +1,15 @@
-/* unsettled.c - messages of which it is not known that they arrived, with their texts: what
- * channels.c sends once more. They are kept as columns of the message's own row, so a text is
- * stored once, and who is erased there is erased here. */
+/* unconfirmed.c - the table of messages that are not known to have arrived, with their texts, so
+ * that channels.c can send them again.
+ *
+ * The table is persisted as columns of the message's own row. Each text is therefore stored once,
+ * and erasing a person from that row erases the person here too. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-enum { RECEIPT_DAYS = 6 }; /* three in our queue at most, and carriers try for 72 hours */
+/* How long a delivery report can take: up to three days in the outbox, and 72 hours of retries by
+ * the carrier. */
+enum { RECEIPT_DAYS = 6 };
 
 static struct sw_unsettled *entry_of(const struct sw_engine *e, int64_t id)
 {
@@ -61,7 +65,9 @@ bool sw_unsettled_is_stale(const struct sw_engine *e, const struct sw_unsettled 
 
     if (u->stage != CASE_UNANSWERED && s->rank > 0 && u->fate <= SW_FATE_UNKNOWN && p != NULL &&
         p->answered > u->made)
-        return true; /* only its receipt is missing; an alert needs an answer of its own */
+        /* The phone has replied since, so only the report is missing. An unanswered alert is
+         * excluded, because it needs an answer of its own. */
+        return true;
     for (uint32_t i = 0; (s = sw_sent_at(e, u->id, i)) != NULL; i++) {
         if (stage_of(e, s->index) <= u->stage && (s->phone == SW_NONE || is_in_charge(e, s)))
             return false;
@@ -69,7 +75,7 @@ bool sw_unsettled_is_stale(const struct sw_engine *e, const struct sw_unsettled 
     return true;
 }
 
-/* ---- time ----------------------------------------------------------------------------------- */
+/* ---- the timer ------------------------------------------------------------------------------- */
 
 sw_time sw_unsettled_wanted(const struct sw_engine *e, uint32_t index)
 {
@@ -79,7 +85,8 @@ sw_time sw_unsettled_wanted(const struct sw_engine *e, uint32_t index)
     return top == NULL ? SW_TIME_NEVER : top->when;
 }
 
-/* One timer of the engine stands for all of them, since their places change. */
+/* Adds a message's due time to the heap, and removes outdated entries from its top. One engine
+ * timer serves the whole heap, because the messages change position in their array. */
 static void plan(struct sw_engine *e, const struct sw_unsettled *u)
 {
     const struct sw_due *top;
@@ -130,7 +137,8 @@ void sw_unsettled_pass_day(struct sw_engine *e, sw_day oldest)
     struct sw_unsettled *at = e->notify->unconfirmed.at;
     uint32_t n = 0;
 
-    /* the rows of those that were settled before are written; today's go tomorrow */
+    /* Entries finished on earlier days have had their rows written and can go. Those that the
+     * second loop finishes are removed tomorrow. */
     for (uint32_t i = 0; i < e->notify->unconfirmed.n; i++) {
         if (at[i].course != COURSE_SETTLED)
             at[n++] = at[i];
@@ -156,7 +164,7 @@ bool sw_is_dead_letter(const struct sw_engine *e, const struct sw_unsettled *u)
     return u->course == COURSE_DEAD && !sw_unsettled_is_stale(e, u);
 }
 
-/* ---- rows ----------------------------------------------------------------------------------- */
+/* ---- persisted rows -------------------------------------------------------------------------- */
 
 struct row {
     struct sw_unsettled u;
@@ -192,7 +200,8 @@ static bool take(struct sw_engine *e, void *object, uint64_t which)
     struct row *row = object;
 
     (void)which;
-    if (row->u.course == COURSE_SETTLED || sw_str_starts(row->body, SW_STR("~")) /* erased */ ||
+    if (row->u.course == COURSE_SETTLED ||
+        sw_str_starts(row->body, SW_STR("~")) /* erased on request */ ||
         sw_sent_at(e, row->u.id, 0) == NULL)
         return true;
     row->u.kind = sw_intern_add(&e->notify->names, row->kind);

@@ -1,11 +1,11 @@
 /* visit_budget.c - counts the visits that each township was given from work that had been held back
  * (`visit_budget:` in messages.yaml).
  *
- * A caller ranks its waiting cases and offers them here, most urgent first. The account is shared:
- * whatever one caller takes is no longer there for the others in that day or week. */
+ * A caller ranks its waiting cases and offers them here, most urgent first. All callers share one
+ * budget per township and day or week. */
 #include "engine/notify/notify_internal.h"
 
-/* Returns the subject's township. Subjects outside any township share the county's account. */
+/* Returns the subject's township. Subjects outside any township share the county's budget. */
 static uint32_t township_of(const struct sw_engine *e, uint32_t subject)
 {
     const struct sw_area *area = e->registry.area;
@@ -51,7 +51,7 @@ bool sw_visit_budget_take(struct sw_engine *e, uint32_t subject)
     return true;
 }
 
-/* ---- as rows ------------------------------------------------------------------------------ */
+/* ---- persisted rows -------------------------------------------------------------------------- */
 
 static const struct sw_member columns[] = {
     WHICH("township", IS_AREA),

@@ -1,7 +1,9 @@
-/* families.c - families that a text calls as people do: by name ("李家", "老李", "李*"), by the end
- * of their household's code, or by how many there are ("三户都"). For who reads it, the numbers of
- * their cases stand there instead. Only families that the writer was told of are looked for, and
- * only in texts that name no case. */
+/* family_names.c - replaces everyday references to families with their case numbers, so that the
+ * parser can read the reply.
+ *
+ * A family may be referred to by surname ("李家", "老李", "李*"), by the end of its household
+ * number, or by a count ("三户都", all three). Only families that the sender was notified of are
+ * looked for, and only in a text that has none of their case numbers. */
 #include "engine/replies/replies_internal.h"
 #include <shouwang/base/utf8.h>
 
@@ -12,15 +14,16 @@ struct calling {
     const struct sw_families *told;
     struct sw_str s;
     struct sw_buf out;
-    uint32_t last; /* case whose number was written last, SW_NONE: none yet */
-    bool unsure;   /* who is meant is a guess */
+    uint32_t last; /* the case that was written last, or SW_NONE */
+    bool unsure;   /* a surname fits more than one family */
 };
 
 static const char *const behind[] = {"家",   "*",    "某",   "姓",   "大爷", "大娘", "大叔",
                                      "大妈", "大婶", "大哥", "大嫂", "老汉", "老头", "老太",
                                      "婆婆", "爷爷", "奶奶", "婶",   "嫂",   "叔",   "伯"};
 static const char *const before[] = {"老", "小", "姓"};
-/* "李家湾" is a place. */
+/* Characters that make a place name when they follow "家": "李家湾" is a village, not the Li
+ * family. */
 static const char places[] = "湾村坡沟坝庄屯寨岭沱塘坪堡岗营圩镇乡组院河山";
 
 static bool begins(const struct calling *c, size_t at, const char *word)
@@ -33,7 +36,8 @@ static struct sw_str character_at(const struct calling *c, size_t at)
     return sw_utf8_prefix(sw_str_sub(c->s, at, c->s.n), 1);
 }
 
-/* The only told family of that name, SW_NONE: none, or (*several) more than one. */
+/* Returns the case of the only known family with this surname. Returns SW_NONE if there is none, or
+ * if there are several, which also sets *several. */
 static uint32_t family(const struct calling *c, struct sw_str name, bool *several)
 {
     uint32_t found = SW_NONE;
@@ -52,7 +56,8 @@ static uint32_t family(const struct calling *c, struct sw_str name, bool *severa
     return found;
 }
 
-/* How many bytes behind the surname belong to the name; 0: it is none. */
+/* Returns the length in bytes of the suffix at `at` that makes a surname refer to a family, such as
+ * "家" or "大爷". Returns 0 if there is none. */
 static size_t name_end(const struct calling *c, size_t at)
 {
     for (size_t i = 0; i < SW_COUNTOF(behind); i++) {
@@ -61,7 +66,7 @@ static size_t name_end(const struct calling *c, size_t at)
         if (begins(c, at, behind[i]))
             return i == 0 && sw_is_one_of(character_at(c, at + end), places) ? 0 : end;
     }
-    /* 李四家 */
+    /* A given name of one or two characters may come first, as in "李四家". */
     for (size_t given = 3; given <= 6; given += 3) {
         if (begins(c, at + given, "家") && character_at(c, at).n == 3)
             return given + strlen("家");
@@ -78,7 +83,7 @@ static size_t title_before(const struct calling *c, size_t at)
     return 0;
 }
 
-/* "张*(户号0421)" calls the same family twice. */
+/* Writes a case number unless it was just written. "张*(户号0421)" refers to one family twice. */
 static void put_number(struct calling *c, uint32_t index)
 {
     if (index != c->last)
@@ -86,7 +91,8 @@ static void put_number(struct calling *c, uint32_t index)
     c->last = index;
 }
 
-/* Writes the number for a name that begins here; its length, 0: there is none. */
+/* Writes the case number for a family name that begins at `at`. Returns the length of the name in
+ * bytes, or 0 if there is none. */
 static size_t put_name(struct calling *c, size_t at)
 {
     size_t title = title_before(c, at);
@@ -102,7 +108,8 @@ static size_t put_name(struct calling *c, size_t at)
     return title + name.n + end;
 }
 
-/* "0422", "户号0422": how the household's code ends. Other figures stay. */
+/* Writes the case number for the last four digits of a household number at `at`, as in "0422" or
+ * "户号0422". Other digits are copied. Returns the bytes consumed, or 0 if there are no digits. */
 static size_t put_tail(struct calling *c, size_t at)
 {
     size_t words = begins(c, at, "户号") || begins(c, at, "尾号") ? strlen("户号") : 0;
@@ -124,12 +131,15 @@ static size_t put_tail(struct calling *c, size_t at)
     return n > 0 ? words + n : 0;
 }
 
-/* "三户", "3家": all that wait, when there are as many. */
+/* Writes the numbers of all waiting cases for a count such as "三户" or "3家" (three families), if
+ * exactly that many are waiting. Returns the bytes consumed, or 0. */
 static size_t put_count(struct calling *c, size_t at)
 {
     static const char *const numerals[] = {"二", "两", "三", "四", "五", "六", "七", "八"};
     static const char *const units[] = {"户", "家", "条", "件"};
-    static const char within[] = "里庭人中属长口务"; /* "3家里有存款" */
+    /* Characters that make "家" or "户" part of another word: "3家里有存款" is answer 3 and "the
+     * family has savings". */
+    static const char within[] = "里庭人中属长口务";
     struct sw_str first = character_at(c, at);
     size_t count =
         first.n == 1 && first.p[0] >= '2' && first.p[0] <= '8' ? (size_t)(first.p[0] - '0') : 0;

@@ -1,12 +1,13 @@
-/* leads.c - replies about a family that is not one of the sender's cases.
+/* leads.c - handles replies about a family that is not among the sender's cases.
  *
- *     "刘大山家扛不住了" ─► listed for a person ─► "是请回“上报”" ─► "上报" ─► family.named ─► a
- * case
+ * A reply such as "刘大山家扛不住了" (Liu Dashan's family cannot cope) is listed for a person to
+ * read. If it names one registered household, the sender is asked to confirm with "上报" (report
+ * it). The confirmation records a family.named event, for which the rules open a case.
  *
- * The reply is listed before anything is asked and leaves the list only when the household has an
- * open case, so a confirmation that never comes loses nothing. The listed reply is the only state:
- * its household is looked up again on confirmation, after any merger, erasure or change of staff.
- * A digit never confirms, because digits are answers on cases. */
+ * The reply is listed before the sender is asked, and leaves the list only when the household has
+ * an open case, so a confirmation that never comes loses nothing. The listed reply is the only
+ * state: its household is looked up again on confirmation, after any merger, erasure or change of
+ * staff. A digit never confirms, because digits are answers on cases. */
 #include "engine/replies/replies_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
@@ -14,7 +15,8 @@
 #include <stdlib.h>
 
 #define CONFIRM_WITHIN (86400 * SW_SECOND)
-#define RECENT         (3 * CONFIRM_WITHIN) /* later, "上报" is about one of the sender's cases again */
+/* After this time, "上报" refers to one of the sender's own cases again and not to the report. */
+#define RECENT (3 * CONFIRM_WITHIN)
 
 enum { LIST_CHARACTERS = 60, TAIL_DIGITS = 4 };
 
@@ -23,7 +25,8 @@ static struct sw_str phone_of(const struct sw_engine *e, uint32_t cadre)
     return sw_registry_text(&e->registry, e->registry.cadre[cadre].phone);
 }
 
-/* Sends a text that belongs to no case, so that a bare digit is not taken as an answer to it. */
+/* Sends the cadre a message that belongs to no case, so that a bare digit is not taken as an answer
+ * to it. */
 static void say(struct sw_engine *e, uint32_t cadre, enum sw_template wording,
                 const struct sw_pair *pairs, size_t n)
 {
@@ -46,7 +49,8 @@ static void say_about(struct sw_engine *e, uint32_t cadre, enum sw_template word
     say(e, cadre, wording, pairs, SW_COUNTOF(pairs));
 }
 
-/* Tells the sender that a person will read the reply, and how to answer on their own cases. */
+/* Informs the sender that a person will read the reply, and explains how to answer on the sender's
+ * own cases. */
 static void say_listed(struct sw_engine *e, uint32_t cadre)
 {
     struct sw_answerable open = sw_find_answerable(e, e->registry.cadre[cadre].phone);
@@ -105,8 +109,8 @@ static bool follow_report(struct sw_engine *e, uint32_t household, struct sw_str
     return has_active_case(e, household);
 }
 
-/* Checks whether the text has nothing but signs, words that agree or are polite, and "上报".
- * Returns how often "上报" occurs, or -1 if there is anything else or no agreement at all. */
+/* Checks whether the text has only punctuation, words of agreement or politeness, and "上报".
+ * Returns how often "上报" occurs, or -1 if there is any other word or no agreement at all. */
 static int count_confirmations(struct sw_engine *e, struct sw_str text)
 {
     static const char *const words[] = {"上报", "确认", "确定", "没错", "谢谢", "是", "的",
@@ -170,7 +174,7 @@ bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text, en
     return true;
 }
 
-/* ---- a clerk places a listed reply ---------------------------------------------------------- */
+/* ---- a clerk assigns a listed reply to a household ------------------------------------------- */
 
 /* Checks that the schema has the event type of a self-report, and this kind of it. */
 static enum sw_refusal check_kind(struct sw_engine *e, const struct sw_stream *st,

@@ -1,30 +1,36 @@
 /* mentions.c - decides whether all of a reply is about the sender's own cases.
  *
- * Names, nicknames and descriptions of other families cannot be listed, so the test is the reverse:
- * every piece of the text must be a figure, a known word (vocabulary.c, cases.yaml), or the name,
- * number or place of one of the sender's cases. Whatever is left over may be another family,
- * except a lone character that is not typical of names.
+ * Names, nicknames and descriptions of other families cannot be enumerated, so the test is the
+ * reverse. Every piece of the text must be a number, a known word (vocabulary.c, cases.yaml), or
+ * the name, number or place of one of the sender's cases. Any text that is left over may be another
+ * family, except a lone character that is not typical of names.
+ *
  * Independently, the text is searched for the heads and numbers of registered households. */
 #include "engine/replies/replies_internal.h"
 #include <ctype.h>
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
-enum { HAN = 3 /* bytes of a Chinese character */, TAIL_DIGITS = 4, OBJECT_MAX = 4, NAME_MAX = 3 };
+enum {
+    HAN = 3 /* the bytes of a Chinese character in UTF-8 */,
+    TAIL_DIGITS = 4,
+    OBJECT_MAX = 4,
+    NAME_MAX = 3
+};
 
 struct scan {
     struct sw_engine *e;
     uint32_t phone;
     struct sw_str s;
-    SW_ROWS(uint32_t) cases; /* the sender's */
-    uint32_t waiting;        /* how many of them wait for an answer */
-    size_t clause;           /* where the current clause begins */
-    size_t own_end;          /* where the last reference to one of those cases ends */
+    SW_ROWS(uint32_t) cases; /* the indexes of the sender's cases */
+    uint32_t waiting;        /* how many of those cases wait for an answer */
+    size_t clause;           /* the offset at which the current clause begins */
+    size_t own_end;          /* the offset at which the last reference to one of those cases ends */
     struct sw_mentions found;
 };
 
 struct word {
-    size_t n; /* bytes; 0: none */
+    size_t n; /* its length in bytes; 0 if no word matched */
     enum sw_word_class is;
 };
 
@@ -115,7 +121,8 @@ static void add_case(struct scan *c, uint32_t index)
         *SW_ADD(c->cases) = index;
 }
 
-/* Collects the open cases, those of the last text sent, and those whose number is in the reply. */
+/* Collects the sender's cases: the open ones, those of the last message sent, and those that the
+ * reply names by number. */
 static void find_cases(struct scan *c)
 {
     struct sw_answerable open = sw_find_answerable(c->e, c->phone);
@@ -161,8 +168,9 @@ static bool is_only_of_surname(const struct scan *c, uint32_t household, struct 
     return true;
 }
 
-/* Returns the length of a way to call the household that begins at `at`: "张建国", "老张", "张家",
- * "张*". "张婶" counts only where nobody else is called 张. */
+/* Returns the length of a name for the household that begins at `at`, such as "张建国", "老张",
+ * "张家" or "张*", or 0. "张婶" (Aunt Zhang) counts only if no other household in the place is
+ * called 张. */
 static size_t name_at(const struct scan *c, size_t at, uint32_t household)
 {
     struct sw_str name = sw_head_name(c->e, household);
@@ -193,7 +201,8 @@ static size_t take_own_name(struct scan *c, size_t at)
         size_t n = sw_is_area(subject_of(c, i)) ? 0 : name_at(c, at, subject_of(c, i));
 
         if (n >= best)
-            which = n > best ? i : SW_NONE; /* families.c asks back which of two is meant */
+            /* A name that fits two cases is left to family_names.c, which has the sender asked. */
+            which = n > best ? i : SW_NONE;
         best = n > best ? n : best;
     }
     if (which != SW_NONE)
@@ -245,7 +254,7 @@ static bool follows(const struct scan *c, size_t at, const char *words)
     return at >= 2 * HAN && match(c, at - 2 * HAN, words) > 0;
 }
 
-/* Checks whether the figures at `at` are the first after a word for a household number, as in
+/* Checks whether the digits at `at` are the first after a word for a household number, as in
  * "户号0421" or "户号后四位是0421". */
 static bool is_called_code(const struct scan *c, size_t at)
 {
@@ -256,8 +265,9 @@ static bool is_called_code(const struct scan *c, size_t at)
     return sw_has_word(sw_str_sub(c->s, from, at - from), "户号 户编 尾号 尾数");
 }
 
-/* Checks whether the letters and figures at `at` could be a household number: they are called one,
- * or stand at the start of a clause and are no case number, amount or date. */
+/* Checks whether the letters and digits at `at` could be a household number. They could if the text
+ * calls them one, if they include a letter, or if they begin a clause and are no case number,
+ * amount or date. */
 static bool may_be_code(const struct scan *c, size_t at, size_t n)
 {
     if (is_called_code(c, at))
@@ -269,23 +279,26 @@ static bool may_be_code(const struct scan *c, size_t at, size_t n)
            sw_case_of_phone(c->e, sw_number_at(c->s, at, n), c->phone) == SW_NONE;
 }
 
-/* Checks whether figures that are not the sender's number a household, a house or another case. */
+/* Checks whether digits that match none of the sender's cases refer to another household, house or
+ * case. */
 static bool is_other_number(const struct scan *c, size_t at, size_t digits)
 {
     size_t end = at + digits;
 
     if (is_called_code(c, at))
         return true;
-    if (match(c, end, "号") > 0 && digits < 3) /* unless it is a date */
+    /* "12号" is a house number, unless the context makes it a day of the month. */
+    if (match(c, end, "号") > 0 && digits < 3)
         return (at < HAN || match(c, at - HAN, "月") == 0) &&
                match(c, end + HAN, "去 早 晚 上午 中午 下午 入户 再 才 已 前 以前 左右") == 0;
     if (digits >= 3 && digits <= TAIL_DIGITS && c->s.p[at] == '0')
-        return match(c, end, "-") == 0; /* unless it is an area code */
+        /* A leading zero marks a household number, unless it is a telephone area code. */
+        return match(c, end, "-") == 0;
     return digits >= 3 && c->cases.n > 0 && (at == 0 || follows(c, at, "编号")) &&
            sw_case_find(c->e, sw_number_at(c->s, at, digits)) != SW_NONE;
 }
 
-/* Returns the length of the letters and figures at `at` if they are accounted for, or 0. */
+/* Returns the length of the letters and digits at `at` if they point to no other family, or 0. */
 static size_t take_code(struct scan *c, size_t at)
 {
     struct sw_str code = sw_str_sub(c->s, at, code_length(c, at));
@@ -293,7 +306,7 @@ static size_t take_code(struct scan *c, size_t at)
     size_t letters = match(c, at, "ok no hi l yes");
     int64_t number = sw_number_at(c->s, at, digits);
 
-    if (match(c, at, "tel-") > 0) /* the pseudonym of a phone number */
+    if (match(c, at, "tel-") > 0) /* Skip the pseudonym of a phone number. */
         return strlen("tel-") + code_length(c, at + strlen("tel-")) + strlen("-0000");
     if (digits >= 3 && sw_case_of_phone(c->e, number, c->phone) != SW_NONE) {
         c->own_end = at + digits + match(c, at + digits, "号");
@@ -328,7 +341,7 @@ static bool is_stray(const struct scan *c, size_t at)
            !is_unknown(c, at + HAN) && match(c, at + HAN, "家 屋") == 0;
 }
 
-/* Returns the length of up to `most` unknown characters. */
+/* Returns the length in bytes of up to `most` unknown characters at `at`. */
 static size_t unknown_run(const struct scan *c, size_t at, size_t most)
 {
     size_t n = 0;
@@ -338,8 +351,9 @@ static size_t unknown_run(const struct scan *c, size_t at, size_t most)
     return n;
 }
 
-/* Checks whether the words at `at` make a household of the person before them: "儿子家". Where the
- * family has moved to ("搬到儿子家") is still about the family. */
+/* Returns `n`, the length of a word for a person at `at`, or 0 if the next word turns it into
+ * another household, as in "儿子家" (the son's family). A place that the family has moved to
+ * ("搬到儿子家") is accepted and included in the length. */
 static size_t take_person(const struct scan *c, size_t at, size_t n)
 {
     size_t home = match(c, at + n, "家 屋 那 的家 的房 一家 他家 她家 他们 全家 两口 自己");
@@ -351,8 +365,8 @@ static size_t take_person(const struct scan *c, size_t at, size_t n)
                : 0;
 }
 
-/* Returns the length of a signature after the name of the village, or 0: "2 石桥村陈建国" at the
- * end, "石桥村陈建国:" or "我是石桥村的老陈" at the start. */
+/* Returns the length of the sender's signature after the name of a village, or 0. Examples are "2
+ * 石桥村陈建国" at the end, and "石桥村陈建国:" or "我是石桥村的老陈" at the start. */
 static size_t signature_at(const struct scan *c, size_t place, size_t at)
 {
     size_t gap = match(c, at, "的") + (at < c->s.n && c->s.p[at] == ' ');
@@ -367,7 +381,9 @@ static size_t signature_at(const struct scan *c, size_t place, size_t at)
     return (place > 0 && end == c->s.n) || (place == 0 && match(c, end, ":") > 0) ? end - at : 0;
 }
 
-/* Returns the length of "三户" or "3家" if so many cases wait, or of "三组" before one's name. */
+/* Returns the length of a count such as "三户" or "3家" if that many cases are waiting, or of the
+ * "组" in "三组" (group three) before the name of one of the sender's families. Otherwise returns
+ * 0. */
 static size_t take_count(struct scan *c, size_t at)
 {
     static const char *const counts[] = {"2 两 二", "3 三", "4 四", "5 五", "6 六", "7 七", "8 八"};
@@ -378,7 +394,8 @@ static size_t take_count(struct scan *c, size_t at)
     return match(c, at, "组 社 队") > 0 && take_own_name(c, at + HAN) > 0 ? HAN : 0;
 }
 
-/* Checks whether the "的" at `at` ends the description of somebody: "养猪的扛不住", "卖菜的 1". */
+/* Checks whether the "的" at `at` ends the description of a person, as in "养猪的扛不住" (the pig
+ * farmer cannot cope) or "卖菜的 1". */
 static bool ends_description(const struct scan *c, size_t at)
 {
     const struct sw_life *life = c->e->rules->workflow;
@@ -395,7 +412,8 @@ static bool ends_description(const struct scan *c, size_t at)
     return false;
 }
 
-/* Returns the length of a known word with what may follow it, or 0. */
+/* Returns the length of the known word `w` with any object that follows it, or 0 if it points to
+ * another family. */
 static size_t take_word(const struct scan *c, size_t at, struct word w)
 {
     size_t object;
@@ -411,7 +429,7 @@ static size_t take_word(const struct scan *c, size_t at, struct word w)
     return w.n;
 }
 
-/* Returns the length of the piece of text at `at` if it is accounted for, or 0. */
+/* Returns the length of the piece of text at `at` if it points to no other family, or 0. */
 static size_t take_piece(struct scan *c, size_t at)
 {
     struct word w = word_at(c, at);
@@ -435,8 +453,10 @@ static size_t take_piece(struct scan *c, size_t at)
     if (w.n > 0)
         return take_word(c, at, w);
     if (at >= HAN && (w = word_at(c, at - HAN)).n > HAN && w.is == WORD_ORDINARY)
-        return w.n - HAN;     /* "在家" overlaps "人不在" */
-    w = word_at(c, at + HAN); /* "王书记" */
+        /* Known words may overlap, as "人不在" and "在家" do in "人不在家". */
+        return w.n - HAN;
+    /* An unknown character may be the surname before a title, as in "王书记". */
+    w = word_at(c, at + HAN);
     if (is_unknown(c, at) && w.is == WORD_TITLE)
         return take_person(c, at, HAN + w.n);
     return is_stray(c, at) ? HAN : 0;
@@ -461,7 +481,7 @@ static bool is_accounted_for(struct scan *c)
 
 /* ---- registered households ------------------------------------------------------------------ */
 
-/* Marks an area in `works`; for a village group, its village. */
+/* Marks an area in `works`. For a group within a village, marks the village. */
 static void mark_area(const struct sw_engine *e, uint32_t area, bool *works)
 {
     while (area != SW_NONE && sw_subject_kind(e, AREA_BIT | area) == SUBJECT_KINDS)
@@ -470,8 +490,9 @@ static void mark_area(const struct sw_engine *e, uint32_t area, bool *works)
         works[area] = true;
 }
 
-/* Marks the areas whose households the sender may report on: those of the teams they lead, and the
- * villages of the households assigned to them and of their cases. */
+/* Returns a flag per area that says whether the sender may report on its households. That holds for
+ * the areas of the teams that the sender leads, and for the villages of the sender's households and
+ * cases. */
 static bool *find_areas(const struct scan *c)
 {
     const struct sw_engine *e = c->e;
@@ -505,7 +526,8 @@ static bool is_within_own(const struct scan *c, size_t at, size_t n)
     return false;
 }
 
-/* Returns the part of the text that names the household by its head or its number, or nothing. */
+/* Returns the piece of the text that names the household by its head or its number, or an empty
+ * string. */
 static struct sw_str naming(const struct scan *c, uint32_t household)
 {
     struct sw_str name = sw_head_name(c->e, household);
@@ -531,7 +553,8 @@ static bool is_own(const struct scan *c, uint32_t household)
     return i < c->cases.n;
 }
 
-/* Checks whether the text is the number of one of the sender's households, which comes first. */
+/* Checks whether `code` fits the number of one of the sender's households. Those take precedence
+ * over other households with the same ending. */
 static bool is_own_code(const struct scan *c, struct sw_str code)
 {
     for (uint32_t i = 0; i < c->cases.n; i++) {
@@ -559,7 +582,7 @@ static void find_registered(struct scan *c)
             (name.p == first.p && name.n < first.n))
             continue;
         if (name.p == first.p && name.n > first.n && m->are_namesakes)
-            m->households = 0; /* "李德福" is not "李德" */
+            m->households = 0; /* The longer name wins: "李德福" does not also name "李德". */
         if (m->households++ == 0) {
             m->household = h;
             first = name;
@@ -568,7 +591,8 @@ static void find_registered(struct scan *c)
     }
 }
 
-/* Checks whether the text is only answer digits and the sender's case numbers, as most are. */
+/* Checks whether the text has only answer digits and the sender's case numbers, as most replies
+ * do. */
 static bool is_only_figures(const struct scan *c)
 {
     for (size_t at = 0, n; at < c->s.n; at += n + (n == 0)) {

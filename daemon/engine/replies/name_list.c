@@ -1,9 +1,10 @@
-/* named.c - an open question to a village: which households cannot help themselves?
+/* name_list.c - handles the answer to an open question to a village, such as "which households
+ * cannot fetch water themselves?". The answer is a list of names ("张三、李四家"). Each household
+ * gets a family.named event, for which the rules order a visit.
  *
- *     哪些户自己挑不了水…？ ─► "张三、李四家" ─► family.named in their histories ─► a visit each
- *
- * The door has put the end of a household's code in place of each name (store/names.c): names
- * of people are kept nowhere. */
+ * Before the reply is logged, the service replaces each name with the end of the household's number
+ * (service/names.c), using the two sw_engine_* functions in this file. The names of household
+ * members are therefore never stored. */
 #include "engine/replies/replies_internal.h"
 #include <ctype.h>
 #include <shouwang/base/utf8.h>
@@ -28,7 +29,8 @@ static bool is_open_question(const struct sw_engine *e, uint32_t index)
            sw_case_at(e, index)->voice[0].cadre != SW_NONE;
 }
 
-/* The last one that the phone was sent, if that was lately; SW_NONE. */
+/* Returns the case of the last open question that the phone was sent within VOICE_DAYS, or
+ * SW_NONE. */
 static uint32_t asked_lately(const struct sw_engine *e, uint32_t phone)
 {
     uint32_t n_sent;
@@ -41,8 +43,9 @@ static uint32_t asked_lately(const struct sw_engine *e, uint32_t phone)
     return SW_NONE;
 }
 
-/* The open question that names in this text would answer; SW_NONE. It is named by its number, or
- * was the last text; or others came since, and there is no figure as an answer to those has. */
+/* Returns the case of the open question that the names in this text would answer, or SW_NONE. The
+ * text may give its case number, or the question may be the last message sent. An earlier question
+ * counts only if the text has no digits, since those would answer a later message. */
 static uint32_t question_to(const struct sw_engine *e, uint32_t phone, struct sw_str text)
 {
     uint32_t index[MEANT_MAX];
@@ -64,8 +67,8 @@ static uint32_t question_to(const struct sw_engine *e, uint32_t phone, struct sw
     return has_figure ? SW_NONE : asked_lately(e, phone);
 }
 
-/* The case of a household that the phone has to answer for, while its last text was no open
- * question; SW_NONE. */
+/* Returns the household's newest case if the phone may answer for it or was last sent a message
+ * about it. Returns SW_NONE otherwise, and always if the last message was an open question. */
 static uint32_t case_of(const struct sw_engine *e, uint32_t phone, uint32_t household)
 {
     uint32_t last[MEANT_MAX];
@@ -98,7 +101,7 @@ bool sw_engine_asks_for_names(const struct sw_engine *e, struct sw_str phone, st
         return false;
     out->is_question = out->is_open || sw_voice_by_phone(e, index[0], out->phone) != NULL;
     if (!out->is_question && sw_is_area(sw_case_at(e, index[0])->subject))
-        return false; /* the place may be a whole county: too many people to search */
+        return false; /* The area may be a whole county, which has too many people to search. */
     number = sw_number_at(text, 0, sw_digits_at(text, 0));
     out->is_numbered = out->is_open && number == sw_case_number(e, index[0]);
     out->area = sw_place_of(e, sw_case_at(e, index[0])->subject);
@@ -114,7 +117,8 @@ static bool is_called(const struct sw_registry *r, uint32_t household, uint64_t 
     return p != SW_NONE;
 }
 
-/* The only one of the area whose code ends so; SW_NONE. */
+/* Returns the household of the area with the number `end`, or the only one with a number that ends
+ * in it. Returns SW_NONE if there is no such household or there are several. */
 static uint32_t household_of(const struct sw_registry *r, uint32_t area, struct sw_str end)
 {
     uint32_t found = SW_NONE;
@@ -134,8 +138,9 @@ static uint32_t household_of(const struct sw_registry *r, uint32_t area, struct 
     return n == 1 ? found : SW_NONE;
 }
 
-/* Returns how many households of the place have a member of that name, and sets *household to one.
- * Outside an open question, a household that the sender was told of comes before its namesakes. */
+/* Returns how many households of the area have a member with this name hash, and sets *household to
+ * one of them. Outside an open question, households that the sender was notified of hide their
+ * namesakes. */
 static uint32_t count_called(const struct sw_engine *e, const struct sw_names_asked *asked,
                              uint64_t hash, uint32_t *household)
 {
@@ -169,7 +174,7 @@ uint32_t sw_engine_put_called(const struct sw_engine *e, const struct sw_names_a
         return 0;
     if (!asked->is_open &&
         sw_str_eq(name, sw_registry_text(r, r->cadre[sw_number_cadre(e, asked->phone)].name))) {
-        sw_buf_str(out, name); /* a signature */
+        sw_buf_str(out, name); /* The sender has signed the message. */
         return n;
     }
     head = sw_head_name(e, household);
@@ -180,7 +185,8 @@ uint32_t sw_engine_put_called(const struct sw_engine *e, const struct sw_names_a
          tail.n < id.n && household_of(r, asked->area, tail) != household; length++)
         tail = sw_utf8_suffix(id, length);
     if (!asked->is_open && sw_str_eq(head, name) && (n > 1 || index == SW_NONE))
-        sw_buf_str(out, name); /* the register has it in the clear, and mentions.c finds it */
+        /* The register stores a head's name in clear anyway, and mentions.c will find it. */
+        sw_buf_str(out, name);
     else if (n > 1)
         sw_buf_printf(out, "同名的%.*s*", SW_STR_ARG(sw_utf8_prefix(name, 1)));
     else if (index != SW_NONE)
@@ -192,8 +198,9 @@ uint32_t sw_engine_put_called(const struct sw_engine *e, const struct sw_names_a
     return n;
 }
 
-/* Each household of the area that the text names is a matter of its own, unless the words behind
- * it say that it is well; how many. */
+/* Records a family.named event for each household of the area that the text names, unless the next
+ * words say that it is fine. Returns the number recorded. Sets *is_unclear if a household number
+ * matches no single household. */
 static uint32_t look_into(struct sw_engine *e, uint32_t area, struct sw_str text, bool *is_unclear)
 {
     const char *next = memmem(text.p, text.n, CODE, strlen(CODE));
@@ -215,7 +222,8 @@ static uint32_t look_into(struct sw_engine *e, uint32_t area, struct sw_str text
     return n;
 }
 
-/* Two or three characters that stand alone and are no word that we know: a name, misspelt. */
+/* Checks whether the text has two or three characters that stand alone and are no known word. They
+ * are probably a misspelt name. */
 static bool has_stranger(struct sw_engine *e, struct sw_str text)
 {
     struct sw_written w = {
@@ -247,12 +255,14 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
 
     if (by == SW_NONE)
         return false;
-    is_unclear = memchr(text.p, '*', text.n) != NULL; /* what the door leaves of a shared name */
+    /* A name that several households share has been masked with "*". */
+    is_unclear = memchr(text.p, '*', text.n) != NULL;
     n = look_into(e, sw_area_of(sw_case_at(e, index)->subject), text, &is_unclear);
     if (n == 0 &&
         (!is_unclear || (sw_digits_at(text, 0) == 0 &&
                          sw_sent_last(e, phone, CASE_EVENTS, last) > 0 && last[0] != index)))
-        return false; /* "张*" may be how a later text called somebody */
+        /* A masked name such as "张*" may be quoted from a later message about another case. */
+        return false;
     if (n > 0) {
         sw_case_named(e, index, by, n);
         sw_case_changed(e, index);

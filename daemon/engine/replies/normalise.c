@@ -1,10 +1,10 @@
-/* plain.c - a message from any keyboard in plain characters: half-width, without what cannot be
- * seen, without our own text that it quotes and the telephone's signature. */
+/* normalise.c - converts a reply from any keyboard to plain characters. It also removes quotations
+ * of our own messages and the signature that a phone appends. */
 #include "engine/replies/parse.h"
 #include <shouwang/base/utf8.h>
 
-/* Characters from `first` to `last` stand for `to`, '\0': for nothing; or for `to`, the one after
- * it … */
+/* Maps the code points from `first` to `last` to the ASCII character `to`; '\0' deletes them. If
+ * `counts` is set, they map to consecutive characters starting at `to`. */
 static const struct {
     int32_t first, last;
     char to;
@@ -28,7 +28,7 @@ static const struct {
     {0x278a, 0x2792, '1', true},     {0x3000, 0x3000, ' ', false},
     {0x3001, 0x3002, ',', false},    {0x3008, 0x3011, ' ', false},
     {0x301c, 0x301c, '-', false},    {0x30fb, 0x30fb, ',', false},
-    {0x5417, 0x5417, '?', false}, /* 吗 */
+    {0x5417, 0x5417, '?', false}, /* The question particle 吗 counts as a question mark. */
     {0xfe00, 0xfe0f, '\0', false},   {0xfeff, 0xfeff, '\0', false},
     {0xff01, 0xff5d, '!', true},     {0xff5e, 0xff5e, '-', false},
     {0xff64, 0xff64, ',', false},    {0xfffc, 0xfffd, ' ', false},
@@ -42,7 +42,8 @@ static void put_plain(struct sw_buf *out, struct sw_str s, size_t from, size_t e
     for (size_t i = 0; i < SW_COUNTOF(signs); i++) {
         if (cp < signs[i].first || cp > signs[i].last)
             continue;
-        if (cp >= 0x2460 && cp < 0x2800) /* "5157①" */
+        /* A circled digit is set apart from the number before it, as in "5157①". */
+        if (cp >= 0x2460 && cp < 0x2800)
             sw_buf_char(out, ' ');
         if (signs[i].counts)
             put_plain(out, s, from, end, signs[i].to + (cp - signs[i].first));
@@ -62,14 +63,16 @@ static void put_plain(struct sw_buf *out, struct sw_str s, size_t from, size_t e
         sw_buf_str(out, sw_str_sub(s, from, end - from));
 }
 
-/* A character of three bytes with nothing but spaces around, or the text's ends. */
+/* Checks whether the three-byte character at `at` has a space or the edge of the text on both
+ * sides. */
 static bool is_lone(struct sw_str s, size_t at)
 {
     return (s.p[at] & 0xf0) == 0xe0 && (at == 0 || s.p[at - 1] == ' ') &&
            (at + 3 >= s.n || s.p[at + 3] == ' ');
 }
 
-/* "需 要 帮 扶" is "需要帮扶". */
+/* Removes the spaces between single Chinese characters, so that "需 要 帮 扶" becomes
+ * "需要帮扶". */
 static struct sw_str joined(struct sw_arena *arena, struct sw_str s)
 {
     struct sw_buf out = {0};
@@ -81,7 +84,8 @@ static struct sw_str joined(struct sw_arena *arena, struct sw_str s)
     return sw_buf_move(&out, arena);
 }
 
-/* "五一五五": a number as people say it; how many bytes, 0: fewer than three figures. */
+/* Writes a number that is spelt digit by digit, such as "五一五五", in ASCII digits. Returns the
+ * bytes consumed, or 0 if there are fewer than three numerals at `at`. */
 static size_t put_spoken(struct sw_buf *out, struct sw_str text, size_t at)
 {
     static const char figures[] = "零一二三四五六七八九";
@@ -114,7 +118,7 @@ struct sw_str sw_plain(struct sw_arena *arena, struct sw_str text)
     return joined(arena, sw_str_trim(sw_buf_move(&out, arena)));
 }
 
-/* Where `part` begins in `s`; s.n: nowhere. */
+/* Returns the offset of `needle` in `s`, or s.n if it does not occur or is empty. */
 static size_t find(struct sw_str s, struct sw_str part)
 {
     const char *at = part.n == 0 ? NULL : memmem(s.p, s.n, part.p, part.n);
@@ -122,7 +126,7 @@ static size_t find(struct sw_str s, struct sw_str part)
     return at == NULL ? s.n : (size_t)(at - s.p);
 }
 
-/* What telephones and mail programs add below. */
+/* Returns the text without the "sent from my …" line that phones and mail programs append. */
 static struct sw_str unsigned_text(struct sw_str s)
 {
     static const char *const signatures[] = {"发自我的", "来自我的", "发送自", "sent from"};
@@ -132,7 +136,8 @@ static struct sw_str unsigned_text(struct sw_str s)
     return sw_str_trim(s);
 }
 
-/* Our own text before the list of answers names a case, and nothing else that was meant. */
+/* Returns the case reference ("编号142") in a quotation of our own message, or an empty string. It
+ * is the only piece of a quotation that the sender can have meant. */
 static struct sw_str quoted_case(struct sw_str quoted)
 {
     const struct sw_str number = SW_STR("编号");
@@ -163,7 +168,8 @@ struct sw_str sw_unquoted(struct sw_arena *arena, const struct sw_ruleset *rs, s
             s = sw_arena_printf(arena, "%.*s\n%.*s\n%.*s", (int)from, s.p, SW_STR_ARG(number),
                                 (int)(s.n - end - menu.n), s.p + end + menu.n);
     }
-    for (size_t from = find(s, mark); from < s.n; from = find(s, mark)) { /* one without answers */
+    /* Now remove the quoted messages that have no list of answers. */
+    for (size_t from = find(s, mark); from < s.n; from = find(s, mark)) {
         struct sw_str rest = sw_str_sub(s, from, s.n);
         size_t end = from + find(rest, SW_STR("\n"));
         struct sw_str number = quoted_case(sw_str_sub(s, from, end - from));

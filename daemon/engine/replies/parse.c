@@ -1,33 +1,37 @@
-/* reading.c - what somebody wrote back: which cases, which answer, how certain.
+/* parse.c - parses a reply into answers: which cases, which answer, and how certain the reading is.
+ * It depends only on the ruleset, not on the state of the county. Typical replies are:
  *
  *     1   142 1   1需帮   收到 1   5157已去过,确实困难   101-102 1   4699   是哪家
  *
- * Each case gets the answer that stands with it. What contradicts itself, is asked or denied is not
- * sure. Nothing that would end a case is read out of words that only may mean it. */
+ * Each case number gets the answer next to it. An answer that contradicts itself, is negated or is
+ * phrased as a question is marked as unsure. An answer that would close a case is never inferred
+ * from words that only hint at it. */
 #include "engine/replies/parse.h"
 #include <shouwang/base/utf8.h>
 
-/* Fewer characters give no reason; "1还是2": more make the second a number among words. */
+/* Free text of fewer than REASON_MIN characters is no reason. A second digit that follows more than
+ * BETWEEN_MAX unknown characters is taken as an ordinary number; a closer one, as in "1还是2" (1 or
+ * 2), is a conflict. */
 enum { REASON_MIN = 4, BETWEEN_MAX = 2 };
 
-/* ---- one answer --------------------------------------------------------------------------- */
+/* ---- one answer ------------------------------------------------------------------------------ */
 
-/* What stands with the same cases. */
+/* A summary of the tokens that make up one answer. */
 struct weighed {
-    const struct sw_reply_token *digit; /* the first; NULL: there is none */
-    uint32_t words;                     /* set of what words say */
-    uint8_t last;                       /* of them */
-    uint8_t hint;                       /* what other words may mean, LIFE_MEANINGS: nothing */
+    const struct sw_reply_token *digit; /* the first answer digit, or NULL */
+    uint32_t words;                     /* a bit for each case event that the words clearly state */
+    uint8_t last; /* the last of those events, other than an acknowledgement */
+    uint8_t hint; /* the event that weaker words suggest, or LIFE_MEANINGS */
     uint8_t reason;
-    size_t rest;    /* characters that are in no table … */
-    size_t between; /* … since the first digit */
-    bool conflicts; /* digits */
-    bool near;      /* doubt, since the last separator */
-    bool doubt;     /* before the digit, or where there is none */
-    bool later;     /* behind it */
-    bool asked;     /* a question mark */
+    size_t rest;    /* the number of characters that belong to no known word */
+    size_t between; /* the number of such characters since the first digit */
+    bool conflicts; /* the answer has digits that contradict each other */
+    bool near;      /* a word of doubt has occurred since the last separator */
+    bool doubt;     /* doubt was expressed before the digit, or there is doubt and no digit */
+    bool later;     /* doubt was expressed after the digit */
+    bool asked;     /* the answer has a question mark */
     bool who, yes, all, polite, named;
-    bool stated; /* "not true" is a clause of its own, and not what somebody speaks about */
+    bool stated; /* "not true" forms a clause of its own, and is not just mentioned */
 };
 
 #define BIT(event) (UINT32_C(1) << (event))
@@ -38,19 +42,21 @@ static void weigh_digit(struct weighed *w, const struct sw_written *r,
     if (w->digit == NULL) {
         w->digit = p;
         if (p->means != ON_NOT_TRUE)
-            w->doubt = w->near; /* "按错了,是1": what was said before is over */
+            /* Doubt in an earlier clause does not count, as in "按错了,是1" (wrong key, it is
+             * 1). */
+            w->doubt = w->near;
         w->reason = p->reason;
         w->doubt = w->doubt || p->hint;
     } else if (p->digit == w->digit->digit && p->reason == w->digit->reason) {
-        return; /* said twice */
+        return; /* The same digit is repeated. */
     } else if (p->hint) {
-        return; /* "2,不是1" */
+        return; /* The second digit is negated, as in "2,不是1" (2, not 1). */
     } else if (w->between > BETWEEN_MAX && w->digit->means != ON_NOT_TRUE) {
-        return; /* a number among other words */
+        return; /* The second digit is an ordinary number within a sentence. */
     } else if (w->digit->means == ON_NOT_TRUE && w->reason == 0 && p->reason == 0 &&
                r->life->reason[p->digit].n > 0 && w->digit->end + 2 >= p->at &&
                memchr(r->s.p + w->digit->end, ',', p->at - w->digit->end) == NULL) {
-        w->reason = p->digit; /* "3 2" is "32" */
+        w->reason = p->digit; /* "3 2" means "32": not true, for reason 2. */
     } else {
         w->conflicts = true;
     }
@@ -75,14 +81,16 @@ static void weigh_word(struct weighed *w, const struct sw_reply_token *p)
     }
     w->words |= BIT(p->means);
     if (p->means == ON_NOT_TRUE && p->end - p->at >= REASON_MIN * strlen("字"))
-        w->hint = ON_NOT_TRUE; /* "没有的事" says more than the digit does */
+        /* A long phrase such as "没有的事" (no such thing) also serves as a reason. */
+        w->hint = ON_NOT_TRUE;
     if (p->means != ON_ACKNOWLEDGED)
         w->last = p->means;
     if (w->reason == 0)
         w->reason = p->reason;
 }
 
-/* Nothing but a case, a separator or polite words touch it. */
+/* Checks whether the token `p` forms a clause of its own: no unknown text precedes it, and only a
+ * separator, a polite word or the end follows it. */
 static bool is_clause(const struct sw_reply_token *p, const struct sw_reply_token *from,
                       const struct sw_reply_token *end)
 {
@@ -93,7 +101,8 @@ static bool is_clause(const struct sw_reply_token *p, const struct sw_reply_toke
     return begins && ends;
 }
 
-/* "王干部", "石桥村王书记": a name, as its title says, is no reason for anything. */
+/* Checks whether unknown text is followed by a title, as in "王干部" or "石桥村王书记". It is then
+ * a person's name and does not count as a reason. */
 static bool is_name(const struct sw_written *r, const struct sw_reply_token *p)
 {
     static const char *const titles[] = {"干部", "书记", "主任", "队长",
@@ -110,7 +119,9 @@ static struct weighed weigh(const struct sw_written *r, const struct sw_reply_to
                             const struct sw_reply_token *end)
 {
     struct weighed w = {.last = LIFE_MEANINGS, .hint = LIFE_MEANINGS};
-    bool below = false; /* the first line that answers: who signs there is no part of it */
+    /* Set after the first line that has an answer. Unknown text on later lines is taken as a
+     * signature. */
+    bool below = false;
 
     for (const struct sw_reply_token *p = from; p < end; p++) {
         if (p->kind == DIGIT)
@@ -133,8 +144,8 @@ static struct weighed weigh(const struct sw_written *r, const struct sw_reply_to
     return w;
 }
 
-/* A digit, unless the words beside it say something else. What would end a case has to be free of
- * any doubt. */
+/* Reads an answer that has a digit. The digit decides, but the answer is unsure if the words beside
+ * it disagree. An answer that would close a case must be free of any doubt. */
 static void decide_digit(const struct weighed *w, struct sw_said *said)
 {
     uint32_t others = w->words & ~BIT(ON_ACKNOWLEDGED);
@@ -148,7 +159,8 @@ static void decide_digit(const struct weighed *w, struct sw_said *said)
     if (w->hint == ON_NOT_TRUE && others == 0 && event != ON_NOT_TRUE && event != ON_HELPED)
         fits = false;
     if (event > ON_UNREACHED)
-        fits = true; /* what was done, or agreed to: in any words */
+        /* Later steps, such as a measure or an approval, may be described in any words. */
+        fits = true;
     said->sure = fits && !w->conflicts && !w->doubt && !(w->digit->glued && others == 0) &&
                  !(w->asked && event == ON_NOT_TRUE) && !(w->later && event == ON_NOT_TRUE) &&
                  !((w->asked || w->later) && w->rest < REASON_MIN / 2 && others == 0);
@@ -156,7 +168,8 @@ static void decide_digit(const struct weighed *w, struct sw_said *said)
         said->means = w->last;
 }
 
-/* "属实,已帮扶" is the second answer; other words that differ are no answer. */
+/* Reads an answer that has no digit. "属实,已帮扶" (true, and helped) counts as "helped"; any other
+ * mix of meanings is unsure. */
 static void decide_words(const struct weighed *w, struct sw_said *said)
 {
     uint32_t others = w->words & ~BIT(ON_ACKNOWLEDGED);
@@ -169,7 +182,8 @@ static void decide_words(const struct weighed *w, struct sw_said *said)
         said->means = (others & BIT(ON_NEEDS_HELP)) != 0 && !one ? ON_NEEDS_HELP : w->last;
         said->reason = said->means == ON_NOT_TRUE ? w->reason : 0;
         said->sure = said->sure && (w->hint != ON_NOT_TRUE || said->means == ON_NOT_TRUE);
-        if (said->means == ON_NOT_TRUE) /* the label of a reason is one alone */
+        /* The label of a listed reason is a sure answer only if no other text comes with it. */
+        if (said->means == ON_NOT_TRUE)
             said->sure =
                 said->sure && w->stated && w->words == others && (w->reason == 0 || w->rest == 0);
     } else if (w->who) {
@@ -185,7 +199,7 @@ static void decide_words(const struct weighed *w, struct sw_said *said)
     }
 }
 
-/* ---- all answers -------------------------------------------------------------------------- */
+/* ---- the whole reply ------------------------------------------------------------------------- */
 
 bool sw_is_nobodys(const void *ctx, int64_t number)
 {
@@ -216,7 +230,7 @@ static bool is_answer(const struct sw_reply_token *p)
            (p->kind == WORD && p->means < CASE_EVENTS && p->means != ON_ACKNOWLEDGED);
 }
 
-/* "1 5157, 3 5161": answers stand before their cases, none behind the last. */
+/* Checks whether the answers come before their case numbers, as in "1 5157, 3 5161". */
 static bool is_answer_first(const struct sw_written *r)
 {
     bool before = false;
@@ -235,8 +249,9 @@ static bool is_answer_first(const struct sw_written *r)
     return any && before && !since;
 }
 
-/* Where the answer that begins at `i` ends: at the next number of a case behind it, or at the next
- * answer behind its cases. */
+/* Returns the position of the token after the answer that begins at token `i`. The answer ends at
+ * the next case number after it or, if `answer_first` is set, at the next answer after its
+ * cases. */
 static size_t answer_end(const struct sw_written *r, size_t i, bool answer_first)
 {
     bool answered = false;
@@ -259,7 +274,8 @@ static bool says_nothing(const struct sw_reply_token *p)
     return p->kind == SEPARATOR || (p->kind == WORD && p->means == WORDS_POLITE);
 }
 
-/* What was written, and what of it stands behind the digit. */
+/* Sets the answer's `text`, and its `words` if the free text is substantial enough to be a
+ * reason. */
 static void take_texts(const struct sw_written *r, const struct sw_reply_token *from,
                        const struct sw_reply_token *end, const struct weighed *w,
                        struct sw_said *said)
@@ -278,7 +294,8 @@ static void take_texts(const struct sw_written *r, const struct sw_reply_token *
     said->words = end[-1].end <= at ? SW_STR("") : sw_str_sub(r->s, at, end[-1].end - at);
     if (!sw_says_something(said->words) || (w->digit == NULL && w->rest < REASON_MIN) ||
         (said->means == ON_NOT_TRUE && w->rest < REASON_MIN / 2 &&
-         (w->hint == LIFE_MEANINGS || w->hint == ON_NEEDS_HELP))) /* "3 已核实" gives none */
+         /* A short remark, as in "3 已核实" (3, checked), is no reason. */
+         (w->hint == LIFE_MEANINGS || w->hint == ON_NEEDS_HELP)))
         said->words = SW_STR("");
 }
 
@@ -292,7 +309,8 @@ static struct sw_said read_answer_of(const struct sw_written *r, const struct sw
         decide_digit(&w, &said);
     else
         decide_words(&w, &said);
-    if (w.named && said.means == LIFE_MEANINGS && w.rest == 0 && !w.doubt) { /* "4699", "4699 ?" */
+    /* A case number alone, as in "4699" or "4699 ?", asks which family the case is about. */
+    if (w.named && said.means == LIFE_MEANINGS && w.rest == 0 && !w.doubt) {
         said.means = WORDS_WHO;
         said.bare = !w.asked;
     }

@@ -1,4 +1,5 @@
-/* reading.h - what somebody wrote back, as a person would read it. Private to engine. */
+/* parse.h - the reply parser, which turns the text of a reply into answers. It needs only a
+ * ruleset, and is used by replies/ and its unit test. */
 #ifndef ENGINE_READING_H
 #define ENGINE_READING_H
 
@@ -6,44 +7,52 @@
 
 enum { SAID_MAX = 64, SAID_CHARACTERS = 500, NO_DIGIT = 10 };
 
-/* One answer, and the cases that are named for it. */
+/* One answer in a reply, with the case number or range of numbers that it names. */
 struct sw_said {
-    int64_t from, to;    /* their numbers; 0: none is named */
-    struct sw_str text;  /* the part of the message that says it, in plain characters */
-    struct sw_str words; /* behind the digit, or a reason in own words */
-    uint8_t means;       /* an event that people bring about, WORDS_WHO, LIFE_MEANINGS: unclear */
-    uint8_t digit;       /* that said so, NO_DIGIT: words did */
-    uint8_t reason;      /* of the list, 0: none */
-    bool sure;           /* false: the likeliest reading, to be asked about */
-    bool doubt;          /* it is asked, or denied */
-    bool yes;            /* to a question of ours */
-    bool all;            /* of everything that was told at once */
-    bool bare;           /* nothing but the number */
+    int64_t from, to;   /* the first and last case number; 0 if none is named */
+    struct sw_str text; /* the piece of the normalised reply that holds this answer */
+    /* the free text after the digit, or a reason in the sender's own words */
+    struct sw_str words;
+    /* An enum sw_case_event, or WORDS_WHO for "which family is that?", or LIFE_MEANINGS if the
+     * answer was not understood. */
+    uint8_t means;
+    uint8_t digit;  /* the answer digit, or NO_DIGIT if the answer was given in words */
+    uint8_t reason; /* the number of a listed reason for "not true", or 0 */
+    bool sure;      /* if false, this is only the likeliest reading and must be confirmed */
+    bool doubt;     /* the answer is phrased as a question or with doubt */
+    bool yes;       /* the answer has a word for "yes" */
+    bool all;       /* the answer applies to all cases of the last message */
+    bool bare;      /* the reply has only the case number */
 };
 
-/* Whether the writer was told of the case with this number. */
+/* Checks whether the sender may answer for the case with this number. */
 typedef bool sw_is_told(const void *ctx, int64_t number);
-sw_is_told sw_is_nobodys; /* of none */
+/* A callback of that type which always returns false, for a sender without cases. */
+sw_is_told sw_is_nobodys;
 
-/* Up to SAID_MAX answers to `said`, in their order; how many, at least one. */
+/* Parses a reply into at most SAID_MAX answers, in the order of the text, and returns their number,
+ * which is at least 1. Only the first SAID_CHARACTERS characters are read. `ctx` is passed to the
+ * callback. The strings in the answers are allocated in `arena`. */
 size_t sw_reply_read(struct sw_arena *arena, const struct sw_ruleset *rs, struct sw_str text,
                      sw_is_told *is_told, const void *ctx, struct sw_said *said);
-/* Words without a letter or figure, such as "?" or a thumb, do not. */
+/* Checks whether the text has a letter, a digit or a Chinese character. Punctuation and emoji do
+ * not count. */
 bool sw_says_something(struct sw_str words);
-/* The measure of the table that the words name, or the words. */
+/* Returns the label of the one measure of the workflow that occurs in `words`. Returns `words`
+ * itself if there is none or there are several. */
 struct sw_str sw_measure_named(const struct sw_life *life, struct sw_str words);
 
-/* ---- parts.c -------------------------------------------------------------------------------- */
+/* ---- tokens.c -------------------------------------------------------------------------------- */
 
 enum sw_part_kind { SEPARATOR, OTHER, CASES, DIGIT, WORD };
 
 struct sw_reply_token {
     uint8_t kind;
     uint8_t means, digit, reason;
-    bool hint;        /* not enough by itself */
-    bool glued;       /* a digit right behind words that are in no table */
-    size_t at, end;   /* bytes */
-    int64_t from, to; /* cases */
+    bool hint;        /* the token only suggests its meaning, and is no sure answer alone */
+    bool glued;       /* the token is a digit that directly follows unknown text */
+    size_t at, end;   /* the token's byte offsets in the text */
+    int64_t from, to; /* for CASES, the first and last case number */
 };
 
 struct sw_written {
@@ -55,21 +64,26 @@ struct sw_written {
     size_t n;
 };
 
-/* Cuts r->s into r->part. */
+/* Splits the normalised text r->s into tokens, which are allocated in `arena` and stored in `r`. */
 void sw_parts_read(struct sw_arena *arena, struct sw_written *r);
+/* Checks whether `c` is a space, a newline or an ASCII punctuation mark that separates tokens. */
 bool sw_is_separator(char c);
-size_t sw_digits_at(struct sw_str s, size_t at); /* how many begin there */
+/* Returns the number of consecutive ASCII digits at offset `at`. */
+size_t sw_digits_at(struct sw_str s, size_t at);
+/* Returns the value of the `n` digits at offset `at`, or 0 if they do not form a number. */
 int64_t sw_number_at(struct sw_str s, size_t at, size_t n);
+/* Checks whether one UTF-8 character occurs in `characters`. Returns false if it is empty. */
 bool sw_is_one_of(struct sw_str character, const char *characters);
 /* Checks whether the text contains any of the blank-separated `words`. */
 bool sw_has_word(struct sw_str text, const char *words);
 
-/* ---- plain.c -------------------------------------------------------------------------------- */
+/* ---- normalise.c ----------------------------------------------------------------------------- */
 
-/* Half-width small letters, any kind of digit as a digit, nothing that cannot be seen. */
+/* Returns the text with full-width characters as ASCII, letters in lower case, every kind of digit
+ * as an ASCII digit, and without invisible characters. The result is allocated in `arena`. */
 struct sw_str sw_plain(struct sw_arena *arena, struct sw_str text);
-/* A plain text without our own that it quotes, but for its cases, and without a phone's signature.
- */
+/* Returns a normalised text without the phone's signature and without quotations of our own
+ * messages, of which only the case numbers are kept. The result may be allocated in `arena`. */
 struct sw_str sw_unquoted(struct sw_arena *arena, const struct sw_ruleset *rs, struct sw_str s);
 
 #endif

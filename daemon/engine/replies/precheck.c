@@ -26,7 +26,8 @@ static enum sw_verdict expects_reply(const struct sw_engine *e, struct sw_arena 
     return SW_VERDICT_REJECTED;
 }
 
-/* Gives the reason for an entry or an answer that delivery/inbound.c could not read. */
+/* Refuses an input that only says that delivery/inbound.c could not parse a gateway's data, and
+ * puts the details in *err. */
 static enum sw_verdict refuse_unread(const struct sw_json *input, enum sw_refusal *why,
                                      struct sw_err *err)
 {
@@ -44,7 +45,7 @@ enum sw_verdict sw_engine_expects(const struct sw_engine *e, enum sw_input_kind 
     struct sw_json *v;
 
     if (sw_json_parse(&arena, body, &v, err) != SW_OK)
-        verdict = SW_VERDICT_ACCEPTED; /* applying it says what is wrong */
+        verdict = SW_VERDICT_ACCEPTED; /* Applying the input will report the syntax error. */
     else if (sw_json_get(v, "unread") != NULL)
         verdict = refuse_unread(v, why, err);
     else if (kind == SW_IN_REPLY)

@@ -1,14 +1,14 @@
-/* reply.c - what a cadre writes back from a button phone, and what they hear of it. What a text
- * says is read by reading.c; here it meets the cases that this phone was told of.
+/* reply.c - handles a text message from a phone and answers it. parse.c reads the text, and this
+ * file applies the answers to the cases that the phone was notified of.
  *
- * An answer without a number is about the last thing the phone was sent. What is not certain is
- * asked about, with the likeliest reading as the offer; who leaves out the words that a digit needs
- * is asked for them once. A second text in a row that cannot be understood is passed on to the
- * county, and its writer is told so; more of them get silence and stay on the list. So does what a
- * number writes that belongs to no cadre.
+ * An answer without a case number refers to the last message that the phone was sent. If an answer
+ * is unsure, the sender is asked to confirm the likeliest reading. If a digit needs a reason and
+ * has none, the sender is asked for it once. A reply that cannot be understood is listed for the
+ * county. After the second in a row the sender is informed of that, and further ones get no
+ * response. A text from a number that belongs to no cadre is only listed.
  *
- * A reply that may be about another family (mentions.c) reaches no case. Nor does what the sender
- * writes next without naming one of their cases, since it may continue that reply. */
+ * A reply that may be about another family (mentions.c) reaches no case. Nor does the sender's next
+ * reply, unless it names one of the sender's cases, because it may continue the first. */
 #include "engine/replies/replies_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
@@ -18,7 +18,8 @@
 
 enum { WHO_MAX = 3, LIST_CHARACTERS = 80 };
 
-/* How far a talk with somebody has come who was not understood: struct sw_receiver. */
+/* The stages of the dialogue with a cadre, as stored by sw_dialogue_set_stage(). Each reply that is
+ * not understood advances the stage, and an accepted answer resets it. */
 enum {
     TALK_CLEAR,
     TALK_OFFERED,
@@ -27,22 +28,21 @@ enum {
     TALK_SET_ASIDE /* the last reply may have been about another family */
 };
 
-/* A text in hand, and who wrote it. */
+/* The reply that is being handled, and its sender. */
 struct talk {
     struct sw_engine *e;
-    uint32_t phone; /* text number */
+    uint32_t phone; /* the text id of the sender's number */
     uint32_t cadre;
-    struct sw_str text; /* as it came */
+    struct sw_str text; /* the reply as it arrived, not normalised */
 };
 
-/* ---- answering ---------------------------------------------------------------------------- */
+/* ---- responding to the sender ---------------------------------------------------------------- */
 
 static void say(const struct talk *t, uint32_t index, struct sw_str text)
 {
     sw_text_phone(t->e, sw_registry_text(&t->e->registry, t->phone), index, "clarify", text);
 }
 
-/* How far the talk is; something clear begins it anew. */
 static void note_stage(const struct talk *t, uint8_t stage)
 {
     sw_dialogue_set_stage(t->e, t->cadre, stage);
@@ -61,7 +61,8 @@ static void text_about(const struct talk *t, enum sw_template wording, uint32_t 
                      (const struct sw_pair[]){{name, value}}, 1));
 }
 
-/* Which of these, as many as one text names beside its wording? */
+/* Returns the message that asks which of the first `n` cases in `found` the sender means. It lists
+ * as many as fit. */
 static struct sw_str which_text(struct sw_engine *e, const struct sw_answerable *found, size_t n)
 {
     uint32_t *index = SW_ARENA_ARRAY(&e->arena, uint32_t, n);
@@ -75,7 +76,9 @@ static struct sw_str which_text(struct sw_engine *e, const struct sw_answerable 
     return sw_fill(e, e->rules->wording.text[TEXT_CLARIFY_MANY], pairs, SW_COUNTOF(pairs));
 }
 
-/* Whoever was asked something is asked it once more: their answers are others than a visitor's. */
+/* Repeats the question that the sender was asked about the case `about`, or in the last message if
+ * `about` is SW_NONE. Informants have other answers to choose from than visitors do. Returns false
+ * if there was no such question. */
 static bool ask_again(const struct talk *t, uint32_t about)
 {
     uint32_t index[MEANT_MAX] = {about};
@@ -90,7 +93,8 @@ static bool ask_again(const struct talk *t, uint32_t about)
     return true;
 }
 
-/* Nothing can be made of it: the possible answers, once; then the county has to read it. */
+/* Handles a reply that was not understood, and lists it for the county. The first time, the sender
+ * gets the possible answers; the second time, a notice that the county will read it. */
 static void ask_back(const struct talk *t, const struct sw_answerable *found, uint32_t index)
 {
     struct sw_engine *e = t->e;
@@ -113,7 +117,8 @@ static void ask_back(const struct talk *t, const struct sw_answerable *found, ui
     note_stage(t, stage >= TALK_ASKED ? TALK_PASSED_ON : TALK_ASKED);
 }
 
-/* Whoever is asked about an answer, and for which. */
+/* Records on the case that the cadre `by` has been asked to confirm or complete the answer
+ * `event`. */
 static void note_asked(struct sw_engine *e, uint32_t index, uint32_t by, uint8_t event)
 {
     struct sw_case *c = sw_touch_case(e, index);
@@ -122,7 +127,8 @@ static void note_asked(struct sw_engine *e, uint32_t index, uint32_t by, uint8_t
     c->asked = event;
 }
 
-/* A digit that needs words behind it: once they are asked for, then it is silence. */
+/* Asks for the reason or measure that must follow an answer digit. The sender is asked only once
+ * per answer. */
 static void ask_words(const struct talk *t, uint32_t index, const struct sw_said *said,
                       const struct sw_act *a)
 {
@@ -133,7 +139,8 @@ static void ask_words(const struct talk *t, uint32_t index, const struct sw_said
     struct sw_buf reasons = {0};
 
     sw_step_by(e, index, STEP_WORDS_MISSING, sw_intern_text(&e->registry.cadre_id, a->by), a->text);
-    if (said->sure) /* words alone give no reason for what was not said */
+    /* After an unsure answer, a later text without a digit must not be taken as its reason. */
+    if (said->sure)
         note_asked(e, index, a->by, (uint8_t)a->event);
     if (asked)
         return;
@@ -145,8 +152,8 @@ static void ask_words(const struct talk *t, uint32_t index, const struct sw_said
         text_about(t, TEXT_WORDS, index, "digit", sw_arena_printf(&e->arena, "%u", digit));
 }
 
-/* The case for which this phone owes an answer to a question: the one asked about last, or the only
- * one; SW_NONE. Who has left since owes nothing. */
+/* Returns the case on which this phone was asked to confirm or complete an answer: that of the last
+ * message, or else the only one. Returns SW_NONE if there is none or there are several. */
 static uint32_t owed_by(const struct sw_engine *e, uint32_t phone,
                         const struct sw_answerable *found)
 {
@@ -167,8 +174,9 @@ static uint32_t owed_by(const struct sw_engine *e, uint32_t phone,
     return owed == several ? SW_NONE : owed;
 }
 
-/* What was asked for came: a yes, the bare words, or a digit with its reason. True: the answer is
- * about the case that was asked about. */
+/* Checks whether a reply completes the earlier answer on the case `owed`: with a yes, with the
+ * missing words, or with the digit and its reason. If so, turns *answer into the complete answer
+ * and returns true. */
 static bool fill_in(const struct talk *t, uint32_t owed, struct sw_said *said)
 {
     const struct sw_case *c = owed == SW_NONE ? NULL : sw_case_at(t->e, owed);
@@ -194,8 +202,9 @@ static bool fill_in(const struct talk *t, uint32_t owed, struct sw_said *said)
     return true;
 }
 
-/* Not certain: the likeliest reading is offered, unless the case cannot take it now. Words behind
- * an offer that would end a case are asked for, which is a question, too. */
+/* Asks the sender to confirm the likeliest reading of an unsure answer. If that answer needs a
+ * reason, asks for the reason instead. Returns false if no offer is made, for example because the
+ * case cannot accept the answer now. */
 static bool offer(const struct talk *t, uint32_t index, const struct sw_said *said)
 {
     struct sw_engine *e = t->e;
@@ -236,7 +245,7 @@ static void act(const struct talk *t, uint32_t index, const struct sw_said *said
 
     if (said->means == ON_ACKNOWLEDGED && said->digit == NO_DIGIT &&
         (a.is_voice || !e->rules->workflow->state[sw_case_at(e, index)->state].waits))
-        return; /* a thank you */
+        return; /* The reply is only a thank-you. */
     if (sw_case_wants_words(e, index, &a)) {
         ask_words(t, index, said, &a);
         return;
@@ -258,8 +267,8 @@ static void act(const struct talk *t, uint32_t index, const struct sw_said *said
                                                  : TALK_PASSED_ON);
 }
 
-/* Applies an answer to the n cases it is about. A "not true" for a range or "all" is refused for
- * the red ones among them, in one text. */
+/* Applies an answer to the `n` cases that it refers to. A "not true" for a range or for "all" is
+ * refused for the red cases among them, in one message. */
 static void act_on_all(const struct talk *t, const uint32_t *index, uint32_t n,
                        const struct sw_said *said)
 {
@@ -315,9 +324,10 @@ static void answer(const struct talk *t, struct sw_said *said)
     }
     if (n > 0 && said->yes && said->means == ON_ACKNOWLEDGED &&
         sw_owes_voice(e, index[0], t->phone))
-        said->sure = false; /* yes, they cope; or yes, it is hard? */
+        /* A bare "yes" to a question is ambiguous: yes, they cope, or yes, it is hard. */
+        said->sure = false;
     if (n == 0 && said->means == ON_ACKNOWLEDGED && said->digit == NO_DIGIT) {
-        ; /* thanks for what is over */
+        ; /* A thank-you that refers to no case needs no response. */
     } else if (n > 0 && said->means == WORDS_WHO) {
         for (uint32_t i = 0; i < n && i < WHO_MAX; i++) {
             if (!ask_again(t, index[i]))
@@ -343,7 +353,8 @@ static bool is_told(const void *ctx, int64_t number)
     return sw_case_of_phone(t->e, number, t->phone) != SW_NONE;
 }
 
-/* What was written, without the name of who signs it: that is no reason for anything. */
+/* Returns the reply without the sender's own name, so that a signature is not taken for a
+ * reason. */
 static struct sw_str unsigned_text(const struct talk *t)
 {
     const struct sw_registry *r = &t->e->registry;
@@ -367,7 +378,8 @@ static bool has_number_of(const struct sw_engine *e, struct sw_str text, uint32_
     return false;
 }
 
-/* In plain characters, with the numbers of cases for families that are called otherwise. */
+/* Returns the normalised reply with case numbers in place of other references to the sender's
+ * families. Sets *unsure if a surname fits several of them. */
 static struct sw_str with_numbers(const struct talk *t, const struct sw_mentions *m, bool *unsure)
 {
     struct sw_engine *e = t->e;
@@ -382,12 +394,15 @@ static struct sw_str with_numbers(const struct talk *t, const struct sw_mentions
     for (uint32_t i = sw_sent_last(e, t->phone, CASE_EVENTS, last); i-- > 0;) {
         if (sw_voice_by_phone(e, last[i], t->phone) != NULL &&
             !sw_case_is_asking(e, sw_case_at(e, last[i])))
-            index[n++] = last[i]; /* they do not know that it is decided */
+            /* The informant does not know that the case has been decided. */
+            index[n++] = last[i];
     }
     text = sw_families_called(e, text, &(struct sw_families){index, found.waiting, n}, unsure);
     free(found.at);
     if (m->n_own == 1 && !m->has_case_number && !sw_has_word(text, "哪 谁") &&
-        !has_number_of(e, text, m->own[0])) /* "李四需帮扶" */
+        /* The reply names one family in another way, as in "李四需帮扶", so its case number is
+         * prefixed. */
+        !has_number_of(e, text, m->own[0]))
         text =
             sw_arena_printf(&e->arena, "%u %.*s", sw_case_number(e, m->own[0]), SW_STR_ARG(text));
     return text;
@@ -409,8 +424,8 @@ static enum sw_aside aside_of(const struct talk *t)
 }
 
 /* Checks whether every one of the sender's families that the reply names gets one of its answers.
- * "100 李家不属实" does not, if 100 is the case of 张. Among families picked out of a bundled
- * question, voices.c asks back about such a one instead. */
+ * "100 李家不属实" fails that test if case 100 is the 张 family's. If the reply picks families out
+ * of a bundled question, votes.c asks about the extra family instead. */
 static bool answers_all_named(const struct talk *t, const struct sw_mentions *m,
                               const struct sw_said *said, size_t n)
 {
@@ -427,8 +442,9 @@ static bool answers_all_named(const struct talk *t, const struct sw_mentions *m,
     return true;
 }
 
-/* A text that comes again gets no answer, unless there is a household to offer: an automatic reply
- * would otherwise keep the exchange going for ever. */
+/* Sets a reply aside for a person to read. A repeated text gets no response, unless there is a
+ * household to offer as a lead, because an automatic reply would otherwise keep the exchange going
+ * for ever. */
 static void set_aside(const struct talk *t, const struct sw_mentions *m, enum sw_aside aside)
 {
     if (aside != ASIDE_LAST || m->households > 0 ||
@@ -445,7 +461,8 @@ static bool keep_from_cases(const struct talk *t, const struct sw_mentions *m, e
 
     for (size_t i = 0; i < n; i++)
         only_asks = only_asks && said[i].means == WORDS_WHO && said[i].sure;
-    if (only_asks && m->households == 0) { /* which family a case is: that changes nothing */
+    /* Asking which family a case is about changes nothing, so it is always allowed. */
+    if (only_asks && m->households == 0) {
         if (m->has_other)
             sw_letter_add(t->e, sw_registry_text(&t->e->registry, t->phone), t->text, LETTER_OTHER);
         return false;
@@ -456,7 +473,8 @@ static bool keep_from_cases(const struct talk *t, const struct sw_mentions *m, e
     }
     if (aside != ASIDE_LAST || m->has_case_number || m->n_own > 0)
         return false;
-    if (said[0].means != ON_ACKNOWLEDGED || said[0].digit != NO_DIGIT) /* thanks need no reader */
+    /* A thank-you does not have to be read by a person. */
+    if (said[0].means != ON_ACKNOWLEDGED || said[0].digit != NO_DIGIT)
         set_aside(t, m, aside);
     return true;
 }
@@ -496,7 +514,8 @@ static void handle(const struct talk *t)
         sw_receipts_ask(t->e, i);
 }
 
-/* One without an id never is. */
+/* Checks whether the gateway has delivered a reply with this id recently, and remembers the id. A
+ * reply without an id never counts as a repeat. */
 static bool is_repeated(struct sw_engine *e, const struct sw_json *body)
 {
     uint32_t n =
@@ -529,10 +548,12 @@ enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in)
     from = sw_json_text(body, "from");
     if (is_repeated(e, body))
         return SW_VERDICT_DUPLICATE;
-    if (e->ctx.replaying) /* that it came, so that a repeat is one; what it said is in the cases */
+    /* A replay needs only the id; the effects of the reply are in the persisted rows. */
+    if (e->ctx.replaying)
         return SW_VERDICT_ACCEPTED;
     cadre = sw_phone_read(from, phone) ? sw_registry_phone(&e->registry, sw_str(phone)) : SW_NONE;
-    if (cadre == SW_NONE) { /* a stranger's number is never stored, so there can be no answer */
+    /* An unknown number is stored only as a pseudonym, so no response can be sent. */
+    if (cadre == SW_NONE) {
         struct sw_str text = sw_json_text(body, "text");
 
         sw_letter_add(e, from, text, sw_stranger_why(&e->arena, e->rules, text));

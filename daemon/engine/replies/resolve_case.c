@@ -1,5 +1,6 @@
-/* meant.c - which cases a text from a phone is about: what it names, what the phone was sent last,
- * what alone waits for a word. Nobody answers for what they were not told of. */
+/* resolve_case.c - finds the cases that a reply refers to: those it names by number, those of the
+ * last message to the phone, or the only one that waits for an answer. A phone can answer only for
+ * cases that it was notified of. */
 #include "engine/replies/replies_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
@@ -11,8 +12,8 @@ uint32_t sw_answerable_at(const struct sw_answerable *a, uint32_t i)
     return UINT32_MAX - (uint32_t)a->at[i].who;
 }
 
-/* Something about the case was sent to this phone: what a told history left open may be nobody's
- * news yet. */
+/* Checks whether a message about the case has been sent to this phone. A case left open by a
+ * backfill may not have been announced yet. */
 static bool has_heard(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
 {
     for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
@@ -24,7 +25,7 @@ static bool has_heard(const struct sw_engine *e, const struct sw_case *c, uint32
     return false;
 }
 
-/* A word is expected from this phone. */
+/* Checks whether the case is waiting for an answer from this phone. */
 static bool is_waiting(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
 {
     const struct sw_life_state *st = &e->rules->workflow->state[c->state];
@@ -54,7 +55,8 @@ struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone)
                 continue;
             waits = is_waiting(e, c, phone);
             if (!sw_case_is_asking(e, c) && sw_voice_by_phone(e, index, phone) != NULL)
-                continue; /* it is in other hands */
+                /* The questions are over, and the case is now another person's job. */
+                continue;
             a.at = sw_grow(a.at, &cap, a.waiting + a.others + 1, sizeof(*a.at));
             a.at[a.waiting + a.others] = (struct sw_due){!waits, UINT32_MAX - index};
             a.waiting += waits;
@@ -66,7 +68,6 @@ struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone)
     return a;
 }
 
-/* The case of that number, SW_NONE: it is none of this phone's. */
 uint32_t sw_case_of_phone(const struct sw_engine *e, int64_t number, uint32_t phone)
 {
     uint32_t index = sw_case_find(e, number);
@@ -76,15 +77,16 @@ uint32_t sw_case_of_phone(const struct sw_engine *e, int64_t number, uint32_t ph
     return sw_told_by_phone(e, sw_case_at(e, index), phone) == SW_NONE ? SW_NONE : index;
 }
 
-/* Answers that end the waiting for one. */
+/* Checks whether an answer reports the result of a first visit, which ends the wait for one. */
 static bool is_first_word(uint8_t event)
 {
     return event == ON_NEEDS_HELP || event == ON_HELPED || event == ON_NOT_TRUE ||
            event == ON_UNREACHED;
 }
 
-/* The case is open, or was asked about lately, or this phone's own answer ended it a moment ago and
- * this one puts it right. */
+/* Checks whether the phone may still answer for the case. It may if the case is open, if the phone
+ * was asked about it and it closed recently, or if the phone's own answer has just closed it and
+ * `event` corrects that answer. */
 static bool may_answer(const struct sw_engine *e, uint32_t index, uint32_t phone, uint8_t event)
 {
     const struct sw_case *c = sw_case_at(e, index);
@@ -96,7 +98,6 @@ static bool may_answer(const struct sw_engine *e, uint32_t index, uint32_t phone
              e->registry.cadre[c->verdict_by].phone == phone));
 }
 
-/* What the last text was about that this phone was sent and may answer: its cases; how many. */
 uint32_t sw_sent_last(const struct sw_engine *e, uint32_t phone, uint8_t event, uint32_t *index)
 {
     uint32_t n_sent;
@@ -111,13 +112,15 @@ uint32_t sw_sent_last(const struct sw_engine *e, uint32_t phone, uint8_t event, 
             !may_answer(e, m->index, phone, event))
             continue;
         id = m->id;
-        memmove(index + 1, index, n++ * sizeof(*index)); /* they come from the last to the first */
+        /* The entries are visited backwards, so each is inserted at the front. */
+        memmove(index + 1, index, n++ * sizeof(*index));
         index[0] = m->index;
     }
     return n;
 }
 
-/* Of what was told at once only what still waits is meant; how many. */
+/* Removes from `index` the cases that are not waiting for this phone, and returns how many
+ * remain. */
 static uint32_t keep_waiting(const struct sw_engine *e, uint32_t phone, uint32_t *index, uint32_t n)
 {
     uint32_t kept = 0;
@@ -138,7 +141,9 @@ static bool are_asked(const struct sw_engine *e, uint32_t phone, const uint32_t 
     return i == n;
 }
 
-/* The last text was a question: what is open of it; else the answer puts the one before right. */
+/* Resolves an answer to a question about the `n` cases in `index`. It refers to the cases that are
+ * still unanswered. If there are none and no other case is `waiting`, it corrects the earlier
+ * answer. Returns the number of cases, or 0 if the answer is ambiguous. */
 static uint32_t meant_of_question(const struct sw_engine *e, const struct sw_said *said,
                                   uint32_t phone, uint32_t waiting, uint32_t *index, uint32_t n)
 {
@@ -151,8 +156,10 @@ static uint32_t meant_of_question(const struct sw_engine *e, const struct sw_sai
                                                                                                : 0;
 }
 
-/* A bare "3" is for the last question that is open, unless the text after it waits for this very
- * person; so is any answer after a receipt for several. How many cases. */
+/* Checks whether an answer belongs to an earlier question and not to the last message, which was
+ * about the `n` cases in `index`. That holds for a bare "3", and for any bare answer after a
+ * message about several questions, unless the last message waits for this very person. Returns the
+ * number of the question's cases and stores them in `index`, or returns 0. */
 static uint32_t meant_before(const struct sw_engine *e, const struct sw_said *said, uint32_t phone,
                              uint32_t *index, uint32_t n)
 {
@@ -169,7 +176,6 @@ static uint32_t meant_before(const struct sw_engine *e, const struct sw_said *sa
     return sw_question_owed(e, phone, index);
 }
 
-/* The cases that an answer without a number is about; 0: cannot be told. */
 uint32_t sw_meant(const struct sw_engine *e, const struct sw_said *said, uint32_t phone,
                   const struct sw_answerable *found, uint32_t *index)
 {
@@ -190,15 +196,15 @@ uint32_t sw_meant(const struct sw_engine *e, const struct sw_said *said, uint32_
     }
     if (n == 1 && said->all && found->waiting > 1 &&
         (said->means == ON_NOT_TRUE || said->digit != NO_DIGIT))
-        return 0; /* more than that is meant */
-    /* it has its answer, and others wait: a second one may be theirs */
+        return 0; /* "All" must mean more than the one case of the last message. */
+    /* The last message's case has its answer and other cases are waiting, so a second answer may be
+     * meant for one of those. */
     if (n == 1 && is_first_word(said->means) && found->waiting > 0 &&
         !is_waiting(e, sw_case_at(e, index[0]), phone))
         return 0;
     return n;
 }
 
-/* The cases of this phone with these numbers; how many. */
 uint32_t sw_named(const struct sw_engine *e, const struct sw_said *said, uint32_t phone,
                   uint32_t *index)
 {
@@ -212,7 +218,8 @@ uint32_t sw_named(const struct sw_engine *e, const struct sw_said *said, uint32_
     return n;
 }
 
-/* One digit is wrong, or two changed places. */
+/* Checks whether two numbers differ by a typing error: one wrong digit, or two wrong digits with
+ * the same sum, as when they are swapped. */
 static bool is_slip(int64_t a, int64_t b)
 {
     uint32_t wrong = 0;
@@ -225,7 +232,6 @@ static bool is_slip(int64_t a, int64_t b)
     return a == b && (wrong == 1 || (wrong == 2 && sum == 0));
 }
 
-/* The one case that a number which is none was to be, or that alone waits; SW_NONE. */
 uint32_t sw_likeliest(const struct sw_engine *e, const struct sw_said *said,
                       const struct sw_answerable *found)
 {

@@ -1,5 +1,5 @@
-/* parts.c - a plain text cut into numbers of cases, digits that answer, words of the table (the
- * longest first), and whatever else people write. */
+/* tokens.c - splits a normalised reply into tokens: case numbers, answer digits, words from the
+ * table in cases.yaml (longest match first), separators, and other text. */
 #include "engine/replies/parse.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
@@ -44,7 +44,8 @@ static void add(struct sw_written *r, struct sw_reply_token p)
 
 /* ---- words -------------------------------------------------------------------------------- */
 
-/* "一", "贰": what it counts; 10: it is none. */
+/* Returns the value of the Chinese numeral at `at`, such as "一" or "贰", or 10 if there is
+ * none. */
 static int64_t numeral_at(struct sw_str s, size_t at)
 {
     static const char numerals[] = "零一二三四五六七八九〇壹贰叁肆伍陆柒捌玖";
@@ -53,13 +54,15 @@ static int64_t numeral_at(struct sw_str s, size_t at)
     return found == NULL ? 10 : (found - numerals) / 3 % 10;
 }
 
-/* Nothing touches it. */
+/* Checks whether the bytes from `at` to `end` have a separator or the edge of the text on both
+ * sides. */
 static bool stands_alone(struct sw_str s, size_t at, size_t end)
 {
     return (at == 0 || sw_is_separator(s.p[at - 1])) && (end == s.n || sw_is_separator(s.p[end]));
 }
 
-/* A word of one character is an answer only alone: "好", but not "好多". */
+/* Checks whether a match at `at` counts as the word `w`. A word of one character usually counts
+ * only if it stands alone: "好" (good) does, but not in "好多" (many). */
 static bool is_whole(struct sw_str s, size_t at, const struct sw_life_word *w)
 {
     size_t end = at + w->text.n;
@@ -70,7 +73,7 @@ static bool is_whole(struct sw_str s, size_t at, const struct sw_life_word *w)
             (is_digit(s.p[end]) || (end + 3 == s.n && numeral_at(s, end) < 10)));
 }
 
-/* The longest of the table that begins here; NULL: none does. */
+/* Returns the longest word of the table that begins at `at`, or NULL. */
 static const struct sw_life_word *word_at(const struct sw_written *r, size_t at)
 {
     struct sw_str rest = sw_str_sub(r->s, at, r->s.n);
@@ -86,7 +89,7 @@ static const struct sw_life_word *word_at(const struct sw_written *r, size_t at)
     return best;
 }
 
-/* The character of three bytes that ends there; empty: none does. */
+/* Returns the three-byte character that ends at `at`, or an empty string if there is none. */
 static struct sw_str character_before(struct sw_str s, size_t at)
 {
     return at < 3 || (s.p[at - 3] & 0xf0) != 0xe0 ? SW_STR("") : sw_str_sub(s, at - 3, 3);
@@ -97,7 +100,8 @@ bool sw_is_one_of(struct sw_str character, const char *characters)
     return character.n > 0 && memmem(characters, strlen(characters), character.p, character.n);
 }
 
-/* "不是很困难", "还没有帮过": a word of denial stands before it, with little between. */
+/* Checks whether a negation comes shortly before `at`, as in "不是很困难" (not very hard) or
+ * "还没有帮过" (not helped yet). */
 static bool is_denied(struct sw_str s, size_t at)
 {
     for (int i = 0; i < 4; i++, at -= 3) {
@@ -130,7 +134,8 @@ static void add_word(struct sw_written *r, size_t at, const struct sw_life_word 
 
 /* ---- digits ------------------------------------------------------------------------------- */
 
-/* "2人", "3天": something is counted. Not "4人不在", "1家里困难". */
+/* Checks whether the number that ends at `end` is followed by a unit, as in "2人" or "3天", and so
+ * is no answer digit. In "4人不在" and "1家里困难" the character begins a word instead. */
 static bool is_counted(const struct sw_written *r, size_t end)
 {
     static const char units[] = "个人口户家天日月年号元块万千百亿斤亩次回点岁名位间头只季周星小时分"
@@ -151,7 +156,8 @@ static bool is_money(struct sw_str s, size_t end)
     return sw_is_one_of(sw_utf8_prefix(sw_str_sub(s, end, s.n), 1), "元块万千百斤亩人天岁年");
 }
 
-/* "8:30", "3.5万", "12-23": bytes of a time, an amount or a date that begins here; 0: none does. */
+/* Returns the length in bytes of a time, amount or date at `at`, such as "8:30", "3.5万" or
+ * "12-23", or 0 if there is none. */
 static size_t figure_at(const struct sw_written *r, size_t at)
 {
     size_t n = sw_digits_at(r->s, at);
@@ -164,7 +170,8 @@ static size_t figure_at(const struct sw_written *r, size_t at)
     return m == 2 || is_counted(r, next + m) ? n + 1 + m : 0;
 }
 
-/* "1" or, with a reason of the list, "31". False: neither. */
+/* Fills *p if the number is an answer digit such as "1", or "not true" with a listed reason such as
+ * "31". Returns false otherwise. */
 static bool read_answer(const struct sw_life *l, int64_t number, size_t digits,
                         struct sw_reply_token *p)
 {
@@ -198,15 +205,18 @@ static void add_digit(struct sw_written *r, size_t at, size_t n)
     else if (!is_counted(r, at + n) && !read_answer(r->life, sw_number_at(r->s, at, n), n, &p) &&
              n == 2 && (r->s.p[at] == r->s.p[at + 1] || r->s.p[at] == '0') &&
              read_answer(r->life, r->s.p[at + 1] - '0', 1, &p))
-        p.hint = true;                      /* "11", "01" */
-    p.hint = p.hint || is_denied(r->s, at); /* "不是1" */
+        p.hint = true; /* "11" and "01" are probably typing errors for "1". */
+    /* A negated digit, as in "不是1", is no sure answer. */
+    p.hint = p.hint || is_denied(r->s, at);
     add(r, p);
 }
 
-/* Where the second number of "101-102" begins; 0: there is none. */
+/* Returns the offset of the second number of a range such as "101-102", given the `end` of the
+ * first, or 0 if there is no range. */
 static size_t range_at(struct sw_str s, size_t end)
 {
-    static const char *const between[] = {"-", " - ", "--", "到", "至", "一" /* for a dash */};
+    static const char *const between[] = {"-",  " - ", "--",
+                                          "到", "至",  "一" /* typed in place of a dash */};
 
     for (size_t i = 0; i < SW_COUNTOF(between); i++) {
         size_t at = end + strlen(between[i]);
@@ -222,7 +232,8 @@ static bool is_told(const struct sw_written *r, int64_t number)
     return r->is_told(r->ctx, number);
 }
 
-/* "51571" for "5157 1": the answer stuck to a number that is one. */
+/* Splits digits such as "51571" into one of the sender's case numbers and an answer ("5157 1"), and
+ * adds both tokens. Returns false if they cannot be split that way. */
 static bool add_stuck(struct sw_written *r, size_t at, size_t n)
 {
     for (size_t k = 1; k <= 2 && n - k >= 3; k++) {
@@ -239,13 +250,15 @@ static bool add_stuck(struct sw_written *r, size_t at, size_t n)
     return false;
 }
 
-/* Words in no table, up to the number at `at`. */
+/* Checks whether the token before position `token` is unknown text that ends exactly at offset
+ * `at`. */
 static bool is_glued(const struct sw_written *r, size_t part, size_t at)
 {
     return part > 0 && r->part[part - 1].kind == OTHER && r->part[part - 1].end == at;
 }
 
-/* "李*因灾5156", as our texts list families, or "李四5156,王五5157": each behind its name. */
+/* Checks whether the reply lists families with each number behind a name, either as our messages do
+ * ("李*因灾5156") or as in "李四5156,王五5157". */
 static bool is_listed(const struct sw_written *r)
 {
     const struct sw_reply_token *before = r->n < 2 ? NULL : &r->part[r->n - 2];
@@ -257,8 +270,9 @@ static bool is_listed(const struct sw_written *r)
            (first < r->n && is_glued(r, first, r->part[first].at));
 }
 
-/* Whether a number that is none of the writer's cases was to name one: it comes first, or stands
- * behind "编号". One of theirs is none where it is stuck to other words and a case was named. */
+/* Checks whether the number at `at` is meant as a case number. One of the sender's cases (`is_own`)
+ * is, unless it is attached to unknown text after another case was named and the reply is no list.
+ * Any other number is only if it comes first or follows a word such as "编号". */
 static bool names_case(const struct sw_written *r, size_t at, bool told)
 {
     const struct sw_reply_token *last = r->n == 0 ? NULL : &r->part[r->n - 1];
@@ -296,9 +310,10 @@ static size_t add_cases(struct sw_written *r, size_t at, size_t n)
     return p.end;
 }
 
-/* ---- parts -------------------------------------------------------------------------------- */
+/* ---- the tokenizer --------------------------------------------------------------------------- */
 
-/* "一", "回二": a digit written as a word, with nothing else around. */
+/* Adds an answer digit that is written as a Chinese numeral, as in "一" or "回二". Returns false
+ * unless the numeral stands alone or ends the text after a polite word. */
 static bool add_numeral(struct sw_written *r, size_t at)
 {
     const struct sw_reply_token *last = r->n == 0 ? NULL : &r->part[r->n - 1];
@@ -314,7 +329,7 @@ static bool add_numeral(struct sw_written *r, size_t at)
     return true;
 }
 
-/* Adds what begins here; returns where it ends. */
+/* Adds the token that begins at `at`, and returns the offset at which it ends. */
 static size_t add_part(struct sw_written *r, size_t at)
 {
     size_t n = sw_digits_at(r->s, at);

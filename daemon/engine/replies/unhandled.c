@@ -1,9 +1,11 @@
-/* letters.c - texts from phones that a person has to read: what was not understood or not accepted,
- * and what people write whom nobody registered. The county sees them as a list (lists/replies.c)
- * and says when one is done; an answer that is understood afterwards does it by itself.
+/* unhandled.c - the list of replies that a person has to read: those that were not understood or
+ * not accepted, reports about other families, and texts from unknown numbers.
  *
- * Anybody can write to a gateway, so each kind of text has a capacity of its own and cannot push
- * out another kind. Reports and calls for help stay until a person has dealt with them. */
+ * The county sees the list (lists/replies.c) and closes each entry. A cadre's unclear or refused
+ * reply is also closed by a later answer that is understood.
+ *
+ * Anyone can write to a gateway, so each kind of reply has its own quota and cannot push out
+ * another kind. Reports and calls for help do not expire. */
 #include "engine/replies/replies_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
@@ -13,11 +15,12 @@ enum { LETTER_DAYS = 30 };
 const char *const sw_letter_words[] = {"unclear", "refused", "other_family", "lead", "stranger",
                                        "help",    NULL};
 
-/* What happens at a limit: the oldest text gives way, or the new one is refused. */
+/* The limits for one kind of reply, in total and per phone. At a limit the oldest reply is dropped
+ * if the matching `replaces` flag is set; otherwise the new one is refused. */
 static const struct quota {
     uint32_t most, most_of_phone;
     bool replaces, replaces_of_phone;
-    bool expires; /* after LETTER_DAYS */
+    bool expires; /* replies of this kind are deleted after LETTER_DAYS */
 } answers = {1000, 5, true, true, true}, reports = {2000, 50, false, false, false},
   strangers = {500, 5, true, false, true}, calls = {1000, 5, true, false, false};
 
@@ -43,7 +46,8 @@ enum sw_letter_why sw_stranger_why(struct sw_arena *arena, const struct sw_rules
                                                                        : LETTER_STRANGER;
 }
 
-/* Checks whether another text fits. Sets *replaced to the one that must go for it, or SW_NONE. */
+/* Checks whether another reply fits the quota. Sets *replaced to the position of the oldest reply
+ * at the limit that was reached, or to SW_NONE if none was reached. */
 static bool find_room(const struct sw_engine *e, struct sw_str phone, const struct quota *q,
                       uint32_t *replaced)
 {
@@ -153,7 +157,7 @@ struct sw_reply_counts sw_engine_replies(const struct sw_engine *e)
     return (struct sw_reply_counts){e->replies->unhandled.n, e->replies->dropped};
 }
 
-/* ---- rows ---------------------------------------------------------------------------------- */
+/* ---- persisted rows -------------------------------------------------------------------------- */
 
 #define LETTER(name, m, is_) COLUMN(name, struct sw_letter, m, is_)
 static const struct sw_member letter_columns[] = {

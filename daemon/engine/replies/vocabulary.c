@@ -70,7 +70,7 @@ static const char *const ordinary[] = {
     "红包 "
     "组织 哪个组 墙壁 老板 小本 多头 不齐 肇事方 新 工 民政办 "
     "钱不 钱紧 钱都 钱已 钱还 钱花 钱够 钱也 万一 于是 叶子 烟叶 茶叶 秋收 春耕 过冬 冬天 夏天",
-    /* The household that is being talked about. */
+    /* Words for the household that the reply is about. */
     "他家 她家 他们家 她们家 其家 这家 这户 这一户 这一家 该户 此户 本户 此人 本人 户主 农户 全家 "
     "一家人 一家子 整户 人家 家里 家中 家庭 家人 家属 家境 家底 家访 屋里 屋头 家里头 在家 在屋 "
     "回家 到家 居家 搬家 入户 到户 上户 户口 户号 尾号 门户 国家 两口子 老两口 这个人 自己 自家 "

@@ -1,11 +1,15 @@
-/* voices.c - what somebody writes back to a question. It is their opinion, where the same digit of
- * a visitor is a finding; and of several households in one text much goes without saying:
+/* votes.c - interprets replies to questions. An informant's answer is a vote, whereas the same
+ * digit from a visitor is the result of a visit.
  *
- *     asked about 142 143 145:  "143", "李家"   143 does not cope; the others do, if the question
- *                                               said that they would be counted so
- *                               "3", "没有"     all of them cope
+ * A question may cover several households, and a reply often leaves some of them implicit. After a
+ * question about the cases 142, 143 and 145:
  *
- * People answer days later, when others have decided some of it and newer questions have come. */
+ *     "143" or "李家"   143 cannot cope; the others can, if the question said that
+ *                       families left out would be counted so
+ *     "3" or "没有"     all of them can cope
+ *
+ * People may answer days later, when some of the cases are decided and newer questions have been
+ * sent. */
 #include "engine/replies/replies_internal.h"
 #include <shouwang/base/utf8.h>
 
@@ -51,7 +55,8 @@ uint32_t sw_question_owed(const struct sw_engine *e, uint32_t phone, uint32_t *i
     return 0;
 }
 
-/* The cases of the text in which the phone was asked about this one; how many. */
+/* Finds the first message in which the phone was asked about the case with this number. Stores all
+ * cases of that message in `index` and returns their number, or 0. */
 static uint32_t asked_with(const struct sw_engine *e, uint32_t phone, int64_t number,
                            uint32_t *index)
 {
@@ -78,8 +83,9 @@ static bool is_named(const struct sw_said *said, size_t n, int64_t number)
     return n > 0;
 }
 
-/* Of one that was asked about with those named. Where its surname stands in the text after all,
- * nothing goes without saying: it is asked back. */
+/* Returns the implicit answer for a case that was in the question but that the reply did not pick:
+ * "copes". If the family's surname occurs in the reply after all, the answer makes the sender be
+ * asked again. */
 static struct sw_said unnamed(struct sw_engine *e, uint32_t index, struct sw_str text)
 {
     struct sw_str surname = sw_utf8_prefix(sw_masked_name(e, sw_case_at(e, index)->subject), 1);
@@ -123,7 +129,8 @@ size_t sw_complete_voices(struct sw_engine *e, uint32_t phone, struct sw_str tex
         uint32_t asked = asked_with(e, phone, said[i].from, index);
 
         if (asked < 2)
-            continue; /* the number of a single one asks whose it is */
+            /* After a question about one case, its bare number asks which family it is. */
+            continue;
         said[i].means = ON_NEEDS_HELP;
         said[i].sure = true;
         for (uint32_t k = 0; k < asked && all < SAID_MAX; k++) {
@@ -138,9 +145,10 @@ size_t sw_complete_voices(struct sw_engine *e, uint32_t phone, struct sw_str tex
     return all;
 }
 
-/* ---- words that are answers to a question only ----------------------------------------------- */
+/* ---- words that only answer a question ------------------------------------------------------- */
 
-/* Takes the longest of these words from its end. */
+/* Removes trailing separators, and then the longest of the blank-separated `words`, from the end of
+ * *text. Returns false if no word matched. */
 static bool take_end(struct sw_str *text, const char *words)
 {
     struct sw_str all = sw_str(words), word;
@@ -157,7 +165,7 @@ static bool take_end(struct sw_str *text, const char *words)
     return longest > 0;
 }
 
-/* Nothing, or the number of a case that the phone was asked about. */
+/* Checks whether the text is empty, or is the number of a case that the phone was asked about. */
 static bool is_address(const struct sw_engine *e, uint32_t phone, struct sw_str text)
 {
     uint32_t index[MEANT_MAX];

@@ -1,22 +1,26 @@
-/* fates.h - what can become of a message, told once.
+/* delivery_status.h - the delivery statuses of a message, and counts of messages and replies that
+ * need a person's attention.
  * Layer: engine.
  *
  *   accepted ─► buffered, unknown ─► failed, rejected, unfit, expired ─► delivered ─► read
  *                                    superseded, dropped
  *
- * Words come twice and in any order; a fate moves only to the right. None of them stops a case's
- * clock: only a person's answer does.
+ * Gateways repeat their delivery reports and send them in any order, so a status only ever moves to
+ * the right. No status stops the clock of a case; only a person's answer does.
  *
- * A word is an input SW_IN_FATE: {"message": ID, "state": WORD, "detail": TEXT}. "ref" (at most 31
- * bytes) is the gateway's own name for the message: beside "message" it is remembered, alone it
- * stands for it. With "part": i, "parts": n (1 ≤ i ≤ n ≤ 16) the word is on one segment: a text has
- * arrived when all of them have, and has failed when one has. */
+ * A delivery report is an input of kind SW_IN_FATE: {"message": ID, "state": STATUS, "detail":
+ * TEXT}. The optional "ref" (at most 31 bytes) is the gateway's own id for the message. Together
+ * with "message" it is remembered; alone, it identifies the message. With "part": i and "parts": n
+ * (1 ≤ i ≤ n ≤ 16) the report is about one SMS segment. A message is delivered when all its
+ * segments are, and has failed when any one has. */
 #ifndef SHOUWANG_ENGINE_FATES_H
 #define SHOUWANG_ENGINE_FATES_H
 
 #include <shouwang/base/str.h>
 
-/* Name, word in rows, for people, how far it is (kept in rows), and whether nobody got it. */
+/* The table of delivery statuses. The columns are the name of the constant, the name in rows and
+ * reports, the Chinese label, the rank (which is persisted), and whether the message counts as
+ * lost. */
 #define SW_FATES(FATE)                                                                             \
     FATE(ACCEPTED, "accepted", "网关已受理", 1, false)                                             \
     FATE(BUFFERED, "buffered", "运营商待投", 2, false)                                             \
@@ -34,7 +38,7 @@ enum sw_fate {
 #define FATE(name, ...) SW_FATE_##name,
     SW_FATES(FATE)
 #undef FATE
-        SW_FATE_OTHER /* a word that has no meaning here; it is kept as it is */
+        SW_FATE_OTHER /* an unknown status, which is stored as it was reported */
 };
 
 struct sw_fate_kind {
@@ -43,23 +47,27 @@ struct sw_fate_kind {
     bool is_lost;
 };
 extern const struct sw_fate_kind sw_fate_kinds[SW_FATE_OTHER + 1];
-extern const char *const sw_fate_words[SW_FATE_OTHER + 1]; /* ends with NULL */
+/* The name of each status in rows and reports, ending with NULL. */
+extern const char *const sw_fate_words[SW_FATE_OTHER + 1];
 
+/* Returns the status with this name, or SW_FATE_OTHER if there is none. */
 enum sw_fate sw_fate_called(struct sw_str word);
 
 struct sw_engine;
 
-/* Since when nothing is to go by this gateway, because somebody said so; 0: nobody did. */
+/* Returns the time since which an operator has paused the gateway, or 0 if it is not paused. */
 sw_time sw_engine_paused(const struct sw_engine *e, struct sw_str gateway);
-/* Messages that no channel brought to anybody, and of which nobody has said what is to happen.
- * Looks at all that are on their way. */
+/* Returns the number of dead letters: messages that failed on every channel and have not been
+ * retried or dropped. Visits every unconfirmed message. */
 size_t sw_engine_dead_letters(const struct sw_engine *e);
 
-/* The list of replies that a person has to read. */
+/* The size of the list of replies that a person has to read. */
 struct sw_reply_counts {
     uint64_t listed;
-    uint64_t dropped; /* since the start: pushed out or not listed, for lack of capacity */
+    /* replies pushed out of a full list, or not added, since the daemon started */
+    uint64_t dropped;
 };
+/* Returns the counts of the list of unhandled replies. */
 struct sw_reply_counts sw_engine_replies(const struct sw_engine *e);
 
 #endif

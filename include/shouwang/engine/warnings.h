@@ -7,19 +7,23 @@
 
 struct sw_engine;
 
-/* Extension attributes of the events that are made from an alert. The first three are digests of
- * SW_WARNING_LETTERS letters. */
-#define SW_WARNING_NAME                                                                            \
-    "capname"                       /* of its sender and identifier; the events' ids begin with it \
-                                     */
-#define SW_WARNING_FULL  "capfull"  /* of the same without punctuation */
-#define SW_WARNING_SHORT "capshort" /* of the identifier alone, without punctuation */
-#define SW_WARNING_TITLE "captitle" /* what the alert calls the hazard */
+/* Extension attributes of the events that are made from a CAP alert. The first three are digests of
+ * SW_WARNING_LETTERS letters.
+ *   SW_WARNING_NAME   the alert's sender and identifier; the events' ids begin with it
+ *   SW_WARNING_FULL   the same two fields without punctuation
+ *   SW_WARNING_SHORT  the identifier alone, without punctuation
+ *   SW_WARNING_TITLE  the alert's own name for the hazard, as plain text
+ */
+#define SW_WARNING_NAME  "capname"
+#define SW_WARNING_FULL  "capfull"
+#define SW_WARNING_SHORT "capshort"
+#define SW_WARNING_TITLE "captitle"
 
 enum { SW_WARNING_LETTERS = 24 };
 
-/* Counts the warnings of `source` from the last 90 days whose full or short digest is `digest`,
- * except the one named `own`. If there is any, writes the name of the last to `name`. */
+/* Counts the recent warnings of `source` (normally those of the last 90 days) that have `digest` as
+ * their full or short digest, except the one named `own`. If there are any, writes the name of the
+ * newest to `name`. */
 size_t sw_engine_find_warning(const struct sw_engine *e, struct sw_str source, struct sw_str digest,
                               const char *own, char name[SW_WARNING_LETTERS + 1]);
 
