@@ -321,9 +321,17 @@ const char *sw_step_label(struct sw_str word)
 
 const char *sw_label(struct sw_str word)
 {
+    static char copies[4][256];
+    static unsigned int next;
+    char *copy;
+
     for (size_t i = 0; i < SW_COUNTOF(labels); i++) {
         if (sw_str_is(word, labels[i].word))
             return _(labels[i].label);
     }
-    return word.p == NULL ? "" : word.p;
+    if (word.n == 0 || word.p[word.n] == '\0')
+        return word.n == 0 ? "" : word.p;
+    copy = copies[next++ % SW_COUNTOF(copies)];
+    sw_utf8_copy(copy, sizeof(copies[0]), word);
+    return copy;
 }

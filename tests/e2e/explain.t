@@ -8,7 +8,7 @@ small_county
 sed -i 's/^\(H100422,.*\),60000,true$/\1,,true/' "$work/county/households.csv"
 out=$(shouwang explain H100421 2>&1)
 is $? 1 "without a daemon there is no page"
-like "$out" "explain asks the running shouwangd" "and it is said why"
+like "$out" "the daemon does not answer" "and it is said why"
 start_daemon
 shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 {

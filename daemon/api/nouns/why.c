@@ -254,7 +254,8 @@ static void put_hit(struct why *y, const struct sw_json *rule)
 static const struct sw_json *ask_explain(struct why *y, struct sw_str id)
 {
     struct sw_json arg = {SW_JSTRING, .key = SW_STR("household"),
-                          .text = sw_arena_printf(&y->call->arena, "household/%s", id.p)};
+                          .text =
+                              sw_arena_printf(&y->call->arena, "household/%.*s", SW_STR_ARG(id))};
     struct sw_json *result;
     struct sw_err err;
 

@@ -32,7 +32,8 @@ void sw_text_table_print_csv(struct sw_text_table *t, FILE *to);
 void sw_rows_print(const struct sw_column *column, size_t n, const struct sw_json *rows, FILE *to);
 
 /* Returns the label of a stored word in the current language: "open" becomes 待核实. An unknown
- * word, which must be NUL-terminated, is returned as it is. */
+ * word is returned as it is. It must be NUL-terminated or lie inside a parsed JSON text; in the
+ * latter case the result is a copy that lasts for three more calls. Not thread-safe. */
 const char *sw_label(struct sw_str word);
 /* Returns the label of a kind of step in the same way: "raised" becomes 预警. */
 const char *sw_step_label(struct sw_str word);
