@@ -23,7 +23,7 @@ gone() { [ "$(old)" = 0 ]; }
 wait_for gone
 ok $? "more than a year later they leave it, while the service runs"
 refund new-1 27182.81 >/dev/null
-forgotten() { grep -q "forgotten.*rows=40" "$work/daemon.log"; }
+forgotten() { grep -q "purged.*rows=40" "$work/daemon.log"; }
 wait_for forgotten
 ok $? "memory forgets them, too"
 like "$(refund old-1 1.5)" "1 stored, 0 known already" "an id of theirs is a new one"
