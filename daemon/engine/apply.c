@@ -47,7 +47,7 @@ static bool is_empty(const struct sw_rule_set *s)
 
 /* Evaluates the areas around a household after a register event has retracted one of its events, if
  * area rules read that stream. */
-static void judge_around_taken(struct sw_engine *e, const struct sw_changed *c)
+static void evaluate_areas_after_retraction(struct sw_engine *e, const struct sw_changed *c)
 {
     const struct sw_household *h = &e->registry.household[c->household];
     const struct sw_stream *st = sw_stream_taken(e, &h->history, c->reverses, SW_FACTS);
@@ -58,7 +58,7 @@ static void judge_around_taken(struct sw_engine *e, const struct sw_changed *c)
 
 static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envelope *env)
 {
-    struct sw_occasion anew = {.gone = NOT_GONE};
+    struct sw_occasion occasion = {.gone = NOT_GONE};
     uint32_t areas = e->registry.area_code.count;
     uint32_t households = e->registry.household_id.count;
     uint32_t idno = idno_of(e, env);
@@ -81,19 +81,19 @@ static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envel
         sw_follow_recode(e, changed.recoded);
     sw_follow_moves(e, &changed);
     if (changed.reverses != 0) {
-        anew.gone = GONE_TAKEN_BACK;
+        occasion.gone = GONE_TAKEN_BACK;
         sw_parked_withdraw(e, env, changed.reverses);
     }
     if (changed.household != SW_NONE) {
         sw_monitored_look(e, changed.household, changed.household >= households);
-        sw_review(e, changed.household, &anew);
+        sw_review(e, changed.household, &occasion);
     }
     if (changed.left != SW_NONE && !changed.merged) {
-        sw_review(e, changed.left, &anew);
+        sw_review(e, changed.left, &occasion);
         sw_judge_lists(e, changed.left);
     }
     if (changed.household != SW_NONE) {
-        judge_around_taken(e, &changed);
+        evaluate_areas_after_retraction(e, &changed);
         sw_judge_lists(e, changed.household);
     }
     if (sw_people_follow(e, &changed))
@@ -243,7 +243,7 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
     struct sw_history *history;
     struct sw_event ev;
     enum sw_gone gone;
-    bool news = true;
+    bool is_new = true;
 
     e->ctx.why = sw_event_read(&e->arena, e->rules->schema, r, env, e->now, &ev, e->ctx.err);
     if ((e->ctx.why == SW_ACCEPTED || ev.missing.n > 0) && is_too_old(e, &ev))
@@ -275,13 +275,13 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
     gone = ev.reverses != 0 ? GONE_TAKEN_BACK : NOT_GONE;
     credit_feed(e, env, &ev);
     if (sw_may_replace(e->rules->schema, &ev)) {
-        news = sw_replace(e, &ev, history, &gone);
+        is_new = sw_replace(e, &ev, history, &gone);
         sw_full_list_row(e, &ev);
     }
     e->ctx.event_day = sw_said_on(e, &ev);
     e->ctx.is_statement = ev.stream->replaces != SW_REPLACES_NONE;
     if (ev.is_area) {
-        if (news)
+        if (is_new)
             sw_area_due(e, ev.subject, ev.stream->id, gone);
         follow_area_event(e, env, &ev, also, gone);
         return SW_VERDICT_ACCEPTED;
@@ -290,7 +290,7 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
         sw_parked_withdraw(e, env, ev.reverses);
     sw_seen_add(e, ev.stream->id, ev.subject);
     sw_follow_taken(e, ev.subject, also);
-    if (news)
+    if (is_new)
         follow_event(e, &ev, also, gone);
     return SW_VERDICT_ACCEPTED;
 }
@@ -318,19 +318,19 @@ static enum sw_verdict apply_heartbeat(struct sw_engine *e, const struct sw_enve
 /* Applies "feed.batch.closed", which declares that all rows of a batch have been sent. */
 static enum sw_verdict apply_batch(struct sw_engine *e, const struct sw_envelope *env)
 {
-    struct sw_batch_told told;
+    struct sw_batch_told report;
     struct sw_full_list before;
 
     e->ctx.why =
-        sw_batch_read(&e->arena, e->rules->schema, &e->registry, env, e->now, &told, e->ctx.err);
+        sw_batch_read(&e->arena, e->rules->schema, &e->registry, env, e->now, &report, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    before = sw_full_list_in_force(&e->registry, e->rules->schema, &told);
-    if (!sw_batch_close(e, &told))
+    before = sw_full_list_in_force(&e->registry, e->rules->schema, &report);
+    if (!sw_batch_close(e, &report))
         return SW_VERDICT_DUPLICATE;
-    sw_import_record_batch(e, env, &told, &before);
-    sw_feed_heard(e, told.feed);
-    sw_feed_tells_again(e, told.feed, env);
+    sw_import_record_batch(e, env, &report, &before);
+    sw_feed_heard(e, report.feed);
+    sw_feed_tells_again(e, report.feed, env);
     sw_feeds_tell(e);
     return SW_VERDICT_ACCEPTED;
 }
@@ -346,7 +346,7 @@ static enum sw_verdict record_id(struct sw_engine *e, const struct sw_envelope *
 }
 
 /* Turns a "page.*" event into an audit record. The engine's state does not change. */
-static enum sw_verdict apply_trace(struct sw_engine *e, const struct sw_envelope *env)
+static enum sw_verdict apply_audit(struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_str by = sw_json_text(env->data, "by");
     struct sw_buf data = {0};
@@ -371,13 +371,13 @@ static enum sw_verdict apply_trace(struct sw_engine *e, const struct sw_envelope
 
 /* Handles erasure requests and events about erased subjects. Returns true, and sets *verdict, if
  * the input needs no further handling. */
-static bool follow_erased(struct sw_engine *e, const struct sw_envelope *env,
+static bool handle_erased(struct sw_engine *e, const struct sw_envelope *env,
                           enum sw_verdict *verdict)
 {
     bool erases = sw_str_is(env->type, SW_PERSON_ERASE);
 
     if (e->ctx.replaying) {
-        sw_erased_learn(e, env);
+        sw_erased_replay(e, env);
         grow_subjects(e);
         *verdict = SW_VERDICT_ACCEPTED;
         return erases;
@@ -412,7 +412,7 @@ static const struct handler {
         name, sizeof(name) - 1                                                                     \
     }
     {TYPE("registry."), apply_registry, IS_PREFIX},
-    {TYPE(SW_PAGE), apply_trace, IS_PREFIX},
+    {TYPE(SW_PAGE), apply_audit, IS_PREFIX},
     {TYPE(SW_HEARTBEAT), apply_heartbeat, 0},
     {TYPE(SW_BATCH_CLOSED), apply_batch, 0},
     {TYPE(SW_PARKED_DROP), sw_parked_drop, 0},
@@ -465,7 +465,7 @@ static enum sw_verdict apply_command(struct sw_engine *e, const struct handler *
     return verdict;
 }
 
-enum sw_verdict sw_text_apply(struct sw_engine *e, const struct sw_input *in)
+enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *in)
 {
     const struct handler *h;
     struct sw_envelope env;
@@ -476,7 +476,7 @@ enum sw_verdict sw_text_apply(struct sw_engine *e, const struct sw_input *in)
     e->ctx.why = sw_envelope_read(&e->arena, in->body, &env, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    if (follow_erased(e, &env, &verdict))
+    if (handle_erased(e, &env, &verdict))
         return verdict;
     h = find_handler(env.type);
     if (h == NULL)

@@ -25,7 +25,7 @@ struct sw_engine *sw_engine_new(struct sw_hash_key key, struct sw_ruleset *rules
     e->pipeline = sw_calloc(1, sizeof(*e->pipeline));
     e->pipeline->evaluated = SW_NONE;
     e->pipeline->spread = SW_DAY_NEVER;
-    sw_program_begin(e);
+    sw_upgrade_init(e);
     sw_seen_begin(e);
     return e;
 }
@@ -55,11 +55,11 @@ void sw_engine_free(struct sw_engine *e)
 /* ---- inputs ------------------------------------------------------------------------------- */
 
 static enum sw_verdict (*const apply[SW_INPUTS])(struct sw_engine *e, const struct sw_input *in) = {
-    [SW_IN_EVENT] = sw_text_apply,      [SW_IN_REPLY] = sw_reply_apply,
-    [SW_IN_FATE] = sw_fate_apply,       [SW_IN_TICK] = sw_tick_apply,
-    [SW_IN_RULES] = sw_rules_apply,     [SW_IN_HISTORY] = sw_bound_apply,
-    [SW_IN_OUTAGE] = sw_bound_apply,    [SW_IN_RESTORED] = sw_restored_apply,
-    [SW_IN_PROGRAM] = sw_program_apply, [SW_IN_REFUSALS] = sw_refusals_apply,
+    [SW_IN_EVENT] = sw_cloudevent_apply, [SW_IN_REPLY] = sw_reply_apply,
+    [SW_IN_FATE] = sw_fate_apply,        [SW_IN_TICK] = sw_tick_apply,
+    [SW_IN_RULES] = sw_rules_apply,      [SW_IN_HISTORY] = sw_mode_apply,
+    [SW_IN_OUTAGE] = sw_mode_apply,      [SW_IN_RESTORED] = sw_restored_apply,
+    [SW_IN_PROGRAM] = sw_upgrade_apply,  [SW_IN_REFUSALS] = sw_refusals_apply,
     [SW_IN_BATCH] = sw_deferral_apply,
 };
 
@@ -85,15 +85,15 @@ enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
     e->ctx.by_time = false;
     if (in->kind != SW_IN_BATCH)
         e->pipeline->evaluated = SW_NONE;
-    sw_time_comes(e, in);
+    sw_input_begin(e, in);
     verdict = apply[in->kind](e, in);
     if (verdict == SW_VERDICT_ACCEPTED) {
-        sw_note_last(e, in);
-        sw_settle_cases(e);
+        sw_input_remember(e, in);
+        sw_flush_cases(e);
     }
     sw_cases_publish(e, sw_publish_case);
-    sw_wakes_settle(e);
-    sw_keep_end(e);
+    sw_timers_drop_stale(e);
+    sw_persist_input(e);
     sw_arena_reset(&e->arena);
     *why = e->ctx.why;
     e->ctx.fx = NULL;
@@ -112,7 +112,7 @@ bool sw_engine_learn(struct sw_engine *e, const struct sw_input *in)
     bool good = is_known(e, in);
 
     if (good) {
-        sw_time_comes(e, in);
+        sw_input_begin(e, in);
         e->ctx.replaying = true;
         e->ctx.fx = &none;
         e->ctx.err = &err;
@@ -121,7 +121,7 @@ bool sw_engine_learn(struct sw_engine *e, const struct sw_input *in)
         e->ctx.err = NULL;
         e->ctx.replaying = false;
     }
-    sw_note_last(e, in);
+    sw_input_remember(e, in);
     sw_effects_free(&none);
     sw_arena_reset(&e->arena);
     return good;

@@ -10,7 +10,7 @@
 #include "rules/rules.h"
 #include <shouwang/engine/engine.h>
 
-enum { PROGRAM_WAITS = 0 }; /* a value of `upgrade_day` below */
+enum { UPGRADE_PENDING = 0 }; /* a value of `upgrade_day` below */
 
 /* The input that is being applied, and the modes that change how inputs are handled. A view or a
  * shadow engine has its own copy. */
@@ -32,7 +32,7 @@ struct sw_context {
     bool outage;    /* missed time is being caught up, and messages wait for its end */
     bool is_legacy; /* the input was decided before 0.3.0: see sw_engine_set_legacy() */
     bool is_shadow; /* this engine evaluates the shadow ruleset, and creates no task or case */
-    /* The day on which all subjects are being re-evaluated after an upgrade. It is PROGRAM_WAITS
+    /* The day on which all subjects are being re-evaluated after an upgrade. It is UPGRADE_PENDING
      * until that can begin, and SW_DAY_NEVER when it is over or not needed. */
     sw_day upgrade_day;
 

@@ -16,7 +16,7 @@
 enum { LONG_ID = 6, NAME_MAX = 24, TAIL_DIGITS = 4, NAME_CHARACTERS = 16 };
 
 /* One identifier of the erased subject, such as ("person", "P1"). */
-struct called {
+struct identifier {
     struct sw_str kind, id;
 };
 
@@ -25,9 +25,9 @@ struct sw_erasure {
     struct sw_arena arena;      /* lives as long as the erasure */
     struct sw_arena text;       /* reset for each input that is rewritten */
     uint32_t household, person; /* `person` is SW_NONE if the whole household is erased */
-    SW_ROWS(struct called) called;
-    SW_ROWS(uint64_t) told; /* identity hashes that the county has matched to the subject */
-    char name[NAME_MAX];    /* the placeholder id, such as "~412" */
+    SW_ROWS(struct identifier) ids;
+    SW_ROWS(uint64_t) matched; /* identity hashes that the county has matched to the subject */
+    char name[NAME_MAX];       /* the placeholder id, such as "~412" */
     int64_t seq;
     struct sw_str body;
     struct sw_str households; /* see sw_erasure_households() */
@@ -42,15 +42,15 @@ struct sw_erasure {
 
 /* ---- the subject's identifiers -------------------------------------------------------------- */
 
-static void call(struct sw_erasure *x, struct sw_str kind, struct sw_str id)
+static void add_id(struct sw_erasure *x, struct sw_str kind, struct sw_str id)
 {
-    *SW_ADD(x->called) = (struct called){kind, sw_arena_str(&x->arena, id)};
+    *SW_ADD(x->ids) = (struct identifier){kind, sw_arena_str(&x->arena, id)};
 }
 
-static bool is_called(const struct sw_erasure *x, struct sw_str kind, struct sw_str id)
+static bool has_id(const struct sw_erasure *x, struct sw_str kind, struct sw_str id)
 {
-    for (uint32_t i = 0; i < x->called.n; i++) {
-        if (sw_str_eq(x->called.at[i].kind, kind) && sw_str_eq(x->called.at[i].id, id))
+    for (uint32_t i = 0; i < x->ids.n; i++) {
+        if (sw_str_eq(x->ids.at[i].kind, kind) && sw_str_eq(x->ids.at[i].id, id))
             return true;
     }
     return false;
@@ -58,20 +58,20 @@ static bool is_called(const struct sw_erasure *x, struct sw_str kind, struct sw_
 
 /* Adds a person's identifiers. An identity number that other persons are registered with too is not
  * erased. */
-static void call_person(struct sw_erasure *x, uint32_t person)
+static void add_person(struct sw_erasure *x, uint32_t person)
 {
     const struct sw_registry *r = &x->e->registry;
     struct sw_str id = sw_intern_text(&r->person_id, person);
     uint32_t idno = r->person[person].idno;
 
-    call(x, SW_STR("person"), id);
+    add_id(x, SW_STR("person"), id);
     *SW_ADD(x->persons) = person;
     if (idno != SW_NONE && r->person_of_idno[idno] == person &&
         r->person[person].next_same_idno == SW_NONE)
-        call(x, SW_STR(SW_IDNO_SUBJECT), sw_intern_text(&r->idno, idno));
+        add_id(x, SW_STR(SW_IDNO_SUBJECT), sw_intern_text(&r->idno, idno));
     for (uint32_t i = 0; i < r->matches; i++) {
         if (sw_str_eq(sw_registry_text(r, r->match[i].person), id))
-            *SW_ADD(x->told) = r->match[i].identity_hash;
+            *SW_ADD(x->matched) = r->match[i].identity_hash;
     }
 }
 
@@ -92,19 +92,19 @@ static void list_households(struct sw_erasure *x)
             continue;
         sw_jw_str(&w, id);
         if (x->person == SW_NONE)
-            call(x, SW_STR("household"), id);
+            add_id(x, SW_STR("household"), id);
     }
     sw_jw_end(&w);
     x->households = sw_buf_move(&ids, &x->arena);
 }
 
-static void call_members(struct sw_erasure *x)
+static void add_members(struct sw_erasure *x)
 {
     const struct sw_registry *r = &x->e->registry;
 
     for (uint32_t p = r->household[x->household].first_person; p != SW_NONE;
          p = r->person[p].next_in_household)
-        call_person(x, p);
+        add_person(x, p);
 }
 
 static void describe_household(struct sw_erasure *x)
@@ -145,8 +145,8 @@ static void put_body(struct sw_erasure *x, const struct sw_envelope *env, sw_tim
     sw_jw_member(&w, "of", x->person == SW_NONE ? SW_STR("household") : SW_STR("person"));
     sw_jw_key(&w, "who");
     sw_jw_array(&w);
-    for (uint32_t i = 0; i < x->called.n; i++)
-        put_hash(&w, sw_event_key(&x->e->registry, x->called.at[i].kind, x->called.at[i].id));
+    for (uint32_t i = 0; i < x->ids.n; i++)
+        put_hash(&w, sw_event_key(&x->e->registry, x->ids.at[i].kind, x->ids.at[i].id));
     if (key != 0)
         put_hash(&w, key);
     sw_jw_end(&w);
@@ -171,8 +171,8 @@ void sw_erasure_free(struct sw_erasure *x)
         return;
     sw_arena_free(&x->arena);
     sw_arena_free(&x->text);
-    free(x->called.at);
-    free(x->told.at);
+    free(x->ids.at);
+    free(x->matched.at);
     free(x->persons.at);
     free(x);
 }
@@ -196,9 +196,9 @@ static bool find(struct sw_erasure *x, struct sw_str subject)
         return false;
     list_households(x);
     if (x->person != SW_NONE) {
-        call_person(x, x->person);
+        add_person(x, x->person);
     } else {
-        call_members(x);
+        add_members(x);
         describe_household(x);
     }
     return true;
@@ -322,11 +322,11 @@ struct sw_erasure *sw_erasure_of_leftovers(const struct sw_engine *e, int64_t se
             sw_registry_erased(r, sw_event_key(r, SW_STR("household"), id)) == 0)
             continue;
         sw_jw_str(&w, id);
-        call(x, SW_STR("household"), id);
+        add_id(x, SW_STR("household"), id);
     }
     sw_jw_end(&w);
     x->households = sw_buf_move(&left, &x->arena);
-    if (x->called.n > 0)
+    if (x->ids.n > 0)
         return x;
     sw_erasure_free(x);
     return NULL;
@@ -371,15 +371,15 @@ static bool is_decided(const struct sw_erasure *x, const struct sw_envelope *env
                        struct sw_str kind, struct sw_str id)
 {
     struct sw_who who = env->who;
-    uint64_t told;
+    uint64_t identity;
 
-    if (x->told.n == 0 || !sw_str_starts(kind, SW_STR("person")))
+    if (x->matched.n == 0 || !sw_str_starts(kind, SW_STR("person")))
         return false;
     if (sw_str_is(kind, SW_NAME_SUBJECT))
         who.name = id;
-    told = sw_told_of(&x->e->registry, env->subject, &who);
-    for (uint32_t i = 0; i < x->told.n; i++) {
-        if (x->told.at[i] == told)
+    identity = sw_told_of(&x->e->registry, env->subject, &who);
+    for (uint32_t i = 0; i < x->matched.n; i++) {
+        if (x->matched.at[i] == identity)
             return true;
     }
     return false;
@@ -412,9 +412,9 @@ static enum whose about_member(const struct sw_erasure *x, const struct sw_envel
     if (m->kind != SW_JSTRING)
         return OF_OTHERS;
     if ((f != NULL ? f->type == SW_FPERSON : sw_str_is(m->key, "person")) &&
-        is_called(x, SW_STR("person"), m->text))
+        has_id(x, SW_STR("person"), m->text))
         return THEIRS;
-    if (is_called(x, SW_STR("household"), m->text))
+    if (has_id(x, SW_STR("household"), m->text))
         return sw_str_is(env->type, "registry.assignment") ? THEIRS : OTHERS_WITH_THEM;
     return sw_str_is(m->key, "name") && is_head(x, env, m->text) ? OTHERS_WITH_THEM : OF_OTHERS;
 }
@@ -425,7 +425,7 @@ static enum whose about(const struct sw_erasure *x, const struct sw_envelope *en
     struct sw_str id = env->subject;
     struct sw_str kind;
 
-    if (sw_str_split(&id, '/', &kind) && (is_called(x, kind, id) || is_decided(x, env, kind, id)))
+    if (sw_str_split(&id, '/', &kind) && (has_id(x, kind, id) || is_decided(x, env, kind, id)))
         return THEIRS;
     for (const struct sw_json *m = env->data == NULL ? NULL : env->data->first; m != NULL;
          m = m->next) {
@@ -439,8 +439,8 @@ static enum whose about(const struct sw_erasure *x, const struct sw_envelope *en
 /* Writes the remainder of an event about the erased subject: its type and source, because a
  * department's batches are counted by them. A row of a full list also keeps its times, which
  * identify the list. */
-static void put_left(struct sw_erasure *x, const struct sw_envelope *env, int64_t seq,
-                     struct sw_buf *out)
+static void put_remainder(struct sw_erasure *x, const struct sw_envelope *env, int64_t seq,
+                          struct sw_buf *out)
 {
     const struct sw_stream *st = sw_schema_stream(x->e->rules->schema, env->type);
     struct sw_jw w = {.out = out};
@@ -481,7 +481,7 @@ static void put_renamed(const struct sw_erasure *x, const struct sw_envelope *en
         sw_jw_end(w);
     } else if (is_word) {
         sw_jw_str(w, SW_STR("-"));
-    } else if (v->kind == SW_JSTRING && is_called(x, SW_STR("household"), v->text)) {
+    } else if (v->kind == SW_JSTRING && has_id(x, SW_STR("household"), v->text)) {
         sw_jw_cstr(w, x->name);
     } else if (env != NULL && v->kind == SW_JSTRING && sw_str_is(v->key, "name") &&
                is_head(x, env, v->text)) {
@@ -493,12 +493,12 @@ static void put_renamed(const struct sw_erasure *x, const struct sw_envelope *en
 
 /* Checks cheaply whether the input can concern the subject. Most inputs contain none of its ids,
  * and need not be parsed. */
-static bool may_be_theirs(const struct sw_erasure *x, struct sw_str body, bool told)
+static bool may_be_theirs(const struct sw_erasure *x, struct sw_str body, bool in_case)
 {
-    if (told || x->told.n > 0 || x->person != SW_NONE)
+    if (in_case || x->matched.n > 0 || x->person != SW_NONE)
         return true;
-    for (uint32_t i = 0; i < x->called.n; i++) {
-        if (memmem(body.p, body.n, x->called.at[i].id.p, x->called.at[i].id.n) != NULL)
+    for (uint32_t i = 0; i < x->ids.n; i++) {
+        if (memmem(body.p, body.n, x->ids.at[i].id.p, x->ids.at[i].id.n) != NULL)
             return true;
     }
     return false;
@@ -549,7 +549,7 @@ static bool reply_names_them(struct sw_erasure *x, struct sw_str text)
            (text.n >= LONG_ID && sw_erasure_names(x, text));
 }
 
-bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool told,
+bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool in_case,
                       struct sw_buf *out)
 {
     struct sw_jw w = {.out = out};
@@ -558,20 +558,21 @@ bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool told
     struct sw_err err;
     enum whose is;
 
-    if (in->body.n == 0 || !may_be_theirs(x, in->body, told || in->kind == SW_IN_REPLY))
+    if (in->body.n == 0 || !may_be_theirs(x, in->body, in_case || in->kind == SW_IN_REPLY))
         return false;
     sw_arena_reset(&x->text);
     if (sw_json_parse(&x->text, in->body, &body, &err) != SW_OK)
         return false;
-    told = told || (in->kind == SW_IN_REPLY && reply_names_them(x, sw_json_text(body, "text")));
-    if (in->kind == SW_IN_REPLY && told)
+    in_case =
+        in_case || (in->kind == SW_IN_REPLY && reply_names_them(x, sw_json_text(body, "text")));
+    if (in->kind == SW_IN_REPLY && in_case)
         put_renamed(x, NULL, body, &w);
     if (in->kind != SW_IN_EVENT || sw_envelope_read(&x->text, in->body, &env, &err) != SW_ACCEPTED)
-        return in->kind == SW_IN_REPLY && told;
+        return in->kind == SW_IN_REPLY && in_case;
     is = about(x, &env);
     if (is == THEIRS)
-        put_left(x, &env, in->seq, out);
-    else if (is == OTHERS_WITH_THEM || (told && sw_str_is(env.type, SW_CASE_ACT)))
+        put_remainder(x, &env, in->seq, out);
+    else if (is == OTHERS_WITH_THEM || (in_case && sw_str_is(env.type, SW_CASE_ACT)))
         put_renamed(x, &env, body, &w);
     else
         return false;
@@ -594,8 +595,8 @@ static bool is_word_at(struct sw_str text, size_t at, size_t n)
 
 bool sw_erasure_names(const struct sw_erasure *x, struct sw_str text)
 {
-    for (uint32_t i = 0; i < x->called.n; i++) {
-        struct sw_str id = x->called.at[i].id;
+    for (uint32_t i = 0; i < x->ids.n; i++) {
+        struct sw_str id = x->ids.at[i].id;
         size_t at = 0;
         const char *found;
 
@@ -610,7 +611,7 @@ bool sw_erasure_names(const struct sw_erasure *x, struct sw_str text)
     return contains(text, x->code) && contains(text, x->masked);
 }
 
-static void put_rest(const struct sw_json *v, struct sw_jw *w)
+static void put_statistics(const struct sw_json *v, struct sw_jw *w)
 {
     static const char *const kept[] = {"due_us", "level",      "level_label",      "state",
                                        "to",     "owner_role", "owner_role_label", "causes",
@@ -633,7 +634,7 @@ static void put_rest(const struct sw_json *v, struct sw_jw *w)
             sw_jw_object(w);
         else
             sw_jw_array(w);
-        put_rest(m, w);
+        put_statistics(m, w);
         sw_jw_end(w);
     }
 }
@@ -654,7 +655,7 @@ void sw_erased_rest(int64_t seq, struct sw_str json, struct sw_buf *out)
         sw_jw_member_int(&w, "erased", seq);
     }
     if (good)
-        put_rest(v, &w);
+        put_statistics(v, &w);
     sw_jw_end(&w);
     sw_arena_free(&arena);
 }

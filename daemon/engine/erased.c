@@ -15,7 +15,7 @@ static bool is_of_erased(const struct sw_engine *e, const struct sw_envelope *en
                          struct sw_str kind, struct sw_str id, bool registers)
 {
     const struct sw_registry *r = &e->registry;
-    sw_time told = env->has_known ? env->known : env->has_time ? env->time : e->now;
+    sw_time stated = env->has_known ? env->known : env->has_time ? env->time : e->now;
     uint32_t n;
     sw_time at;
 
@@ -23,8 +23,8 @@ static bool is_of_erased(const struct sw_engine *e, const struct sw_envelope *en
         return false;
     at = sw_registry_erased(r, sw_event_key(r, kind, id));
     if (at == 0 || registers)
-        return at != 0 && told < at + SW_SECOND;
-    return told < at + SW_SECOND ||
+        return at != 0 && stated < at + SW_SECOND;
+    return stated < at + SW_SECOND ||
            (sw_str_is(kind, "household") ? sw_registry_household(r, id) == SW_NONE
             : sw_str_is(kind, "person")  ? sw_registry_person(r, id) == SW_NONE
                                          : sw_registry_idno(r, id, &n) == SW_NONE && n == 0);
@@ -58,7 +58,7 @@ bool sw_is_about_erased(const struct sw_engine *e, const struct sw_envelope *env
     return false;
 }
 
-static void learn_who(struct sw_engine *e, const struct sw_envelope *env)
+static void record_erased_ids(struct sw_engine *e, const struct sw_envelope *env)
 {
     uint64_t key;
 
@@ -69,7 +69,7 @@ static void learn_who(struct sw_engine *e, const struct sw_envelope *env)
     }
 }
 
-void sw_erased_learn(struct sw_engine *e, const struct sw_envelope *env)
+void sw_erased_replay(struct sw_engine *e, const struct sw_envelope *env)
 {
     const struct sw_str named[] = {env->subject, sw_json_text(env->data, "household"),
                                    sw_json_text(env->data, "from"),
@@ -84,7 +84,7 @@ void sw_erased_learn(struct sw_engine *e, const struct sw_envelope *env)
             sw_registry_nobody(&e->registry, id);
     }
     if (sw_str_is(env->type, SW_PERSON_ERASE))
-        learn_who(e, env);
+        record_erased_ids(e, env);
 }
 
 bool sw_engine_erased(const struct sw_engine *e, uint32_t *at, uint64_t *key, sw_time *when)

@@ -5,7 +5,7 @@
  * other systems only at the very end of an input. */
 #include "engine/pipeline.h"
 
-bool sw_settle_cases(struct sw_engine *e)
+bool sw_flush_cases(struct sw_engine *e)
 {
     bool all;
 

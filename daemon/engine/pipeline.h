@@ -32,7 +32,7 @@ struct sw_pipeline {
 /* ---- apply.c -------------------------------------------------------------------------------- */
 
 /* Applies an SW_IN_EVENT input: parses the CloudEvent and calls the handler for its type. */
-enum sw_verdict sw_text_apply(struct sw_engine *e, const struct sw_input *in);
+enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *in);
 /* Applies an SW_IN_BATCH input: defers a household, or evaluates the deferred ones. */
 enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in);
 
@@ -40,23 +40,23 @@ enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in
 
 /* Drops stale entries from the front of the timer queue. Called after each input, so that
  * sw_engine_next() sees a valid timer. */
-void sw_wakes_settle(struct sw_engine *e);
+void sw_timers_drop_stale(struct sw_engine *e);
 /* Stores the number and arrival time of a new input, and advances the engine's time if the input's
  * kind allows that. */
-void sw_time_comes(struct sw_engine *e, const struct sw_input *in);
+void sw_input_begin(struct sw_engine *e, const struct sw_input *in);
 /* Remembers the fingerprint of an accepted input, for sw_engine_ends_with(). */
-void sw_note_last(struct sw_engine *e, const struct sw_input *in);
+void sw_input_remember(struct sw_engine *e, const struct sw_input *in);
 /* Applies an SW_IN_TICK input. Rejects a malformed tick and one for a past day. */
 enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in);
 /* Applies an SW_IN_HISTORY or SW_IN_OUTAGE input, which begins or ends backfill or an outage. */
-enum sw_verdict sw_bound_apply(struct sw_engine *e, const struct sw_input *in);
+enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in);
 
 /* ---- flush.c -------------------------------------------------------------------------------- */
 
 /* Turns the queued notice requests into messages, and writes the rows of changed cases. Called
  * before time advances within a tick, and when an input ends. Returns false if there were too many
  * messages for one input; the next tick then continues. */
-bool sw_settle_cases(struct sw_engine *e);
+bool sw_flush_cases(struct sw_engine *e);
 
 /* ---- rows.c --------------------------------------------------------------------------------- */
 
@@ -64,9 +64,9 @@ bool sw_settle_cases(struct sw_engine *e);
  */
 void sw_county_row_copy(struct sw_engine *e, struct sw_county_row *row, bool is_load);
 /* Writes all dirty rows, and the county row if it has changed. Called when an input ends. */
-void sw_keep_end(struct sw_engine *e);
+void sw_persist_input(struct sw_engine *e);
 /* Writes the rows that are dirty so far. Call it before the meaning of their keys changes. */
-void sw_keep_now(struct sw_engine *e);
+void sw_persist_dirty(struct sw_engine *e);
 
 /* ---- reload.c ------------------------------------------------------------------------------- */
 
@@ -81,22 +81,22 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in);
 bool sw_is_about_erased(const struct sw_engine *e, const struct sw_envelope *env);
 /* Prepares the replay of an event: registers a placeholder for each erased id such as "~412" that
  * it names. If the event is an erasure, records the erased hashes. */
-void sw_erased_learn(struct sw_engine *e, const struct sw_envelope *env);
+void sw_erased_replay(struct sw_engine *e, const struct sw_envelope *env);
 
 /* ---- upgrade.c ------------------------------------------------------------------------------ */
 
 /* Records this program as the one that runs a new engine. */
-void sw_program_begin(struct sw_engine *e);
+void sw_upgrade_init(struct sw_engine *e);
 /* Checks whether the re-evaluation after an upgrade is pending, and the next tick can begin it. */
-bool sw_program_waits(const struct sw_engine *e);
+bool sw_upgrade_is_pending(const struct sw_engine *e);
 /* Begins the re-evaluation after an upgrade, by making every subject due today. */
-void sw_program_judges(struct sw_engine *e);
+void sw_upgrade_reevaluate(struct sw_engine *e);
 /* Cancels all due days if the re-evaluation after an upgrade is pending, so that no subject is
  * evaluated for the days on which the machine was off. */
-void sw_program_rests(struct sw_engine *e);
+void sw_upgrade_hold(struct sw_engine *e);
 /* Applies an SW_IN_PROGRAM input. Schedules a re-evaluation if the program's fingerprint has
  * changed. */
-enum sw_verdict sw_program_apply(struct sw_engine *e, const struct sw_input *in);
+enum sw_verdict sw_upgrade_apply(struct sw_engine *e, const struct sw_input *in);
 /* Applies an SW_IN_RESTORED input, which records a restore or releases the messages held since. */
 enum sw_verdict sw_restored_apply(struct sw_engine *e, const struct sw_input *in);
 

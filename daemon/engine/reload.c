@@ -13,7 +13,7 @@ static void carry_hits(struct sw_engine *e, const struct sw_ruleset *old, const 
     struct sw_subject *st = sw_subject_of(e, subject);
     size_t n;
     struct sw_hit *hits = sw_hits(e, subject, &n);
-    uint16_t kept = 0;
+    uint16_t n_left = 0;
 
     for (size_t i = 0; i < n; i++) {
         uint32_t rule = now[hits[i].rule];
@@ -26,10 +26,10 @@ static void carry_hits(struct sw_engine *e, const struct sw_ruleset *old, const 
             sw_keep_rule_gone(e, subject, old->rule[hits[i].rule].name);
             continue;
         }
-        hits[kept] = hits[i];
-        hits[kept++].rule = (uint16_t)rule;
+        hits[n_left] = hits[i];
+        hits[n_left++].rule = (uint16_t)rule;
     }
-    st->n_hits = kept;
+    st->n_hits = n_left;
 }
 
 static void carry_subject(struct sw_engine *e, const struct sw_ruleset *old, const uint32_t *now,
@@ -82,7 +82,7 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
     carry_over(e, old);
     if (was != NULL)
         sw_before_follow(e, was, sw_case_opened_at);
-    sw_program_rests(e);
+    sw_upgrade_hold(e);
     sw_clocks_rules(e, old->calendar);
     sw_people_carry(e, old);
     sw_owners_mark_changed(e);

@@ -56,9 +56,9 @@ void sw_county_row_copy(struct sw_engine *e, struct sw_county_row *row, bool is_
     sw_replies_copy_county_row(e->replies, row, is_load);
 }
 
-static void keep_county(struct sw_engine *e, uint64_t which);
+static void persist_county(struct sw_engine *e, uint64_t which);
 
-static bool take_county(struct sw_engine *e, void *object, uint64_t which)
+static bool load_county(struct sw_engine *e, void *object, uint64_t which)
 {
     (void)which;
     sw_county_row_copy(e, object, true);
@@ -66,8 +66,8 @@ static bool take_county(struct sw_engine *e, void *object, uint64_t which)
 }
 
 static const struct sw_table county_table = {
-    TABLE("county", KEPT_COUNTY, county_columns, 1, sizeof(struct sw_county_row)), keep_county,
-    take_county};
+    TABLE("county", KEPT_COUNTY, county_columns, 1, sizeof(struct sw_county_row)), persist_county,
+    load_county};
 
 static const struct sw_table *const tables[KEPT_TABLES] = {
     [KEPT_EVENT] = &sw_event_table,
@@ -95,7 +95,7 @@ static const struct sw_table *const tables[KEPT_TABLES] = {
 
 /* Returns a hash of the row. Columns that only record ordering, or that the store writes itself,
  * are skipped. */
-static uint64_t print_of(const struct sw_kept_row *row)
+static uint64_t fingerprint_of(const struct sw_kept_row *row)
 {
     struct sw_hash_key key = {row->table, row->n};
 
@@ -114,7 +114,7 @@ static uint64_t print_of(const struct sw_kept_row *row)
 
 /* Writes the county row if it has changed. Its members are not marked dirty, so this function is
  * called after every input. */
-static void keep_county(struct sw_engine *e, uint64_t which)
+static void persist_county(struct sw_engine *e, uint64_t which)
 {
     struct sw_county_row row;
 
@@ -125,15 +125,15 @@ static void keep_county(struct sw_engine *e, uint64_t which)
 
 /* ---- the rows of one input ------------------------------------------------------------------ */
 
-void sw_keep_now(struct sw_engine *e)
+void sw_persist_dirty(struct sw_engine *e)
 {
     sw_dirty_flush(e, sw_keep_subject, tables);
 }
 
-void sw_keep_end(struct sw_engine *e)
+void sw_persist_input(struct sw_engine *e)
 {
-    sw_keep_now(e);
-    keep_county(e, 1);
+    sw_persist_dirty(e);
+    persist_county(e, 1);
 }
 
 /* ---- all rows ------------------------------------------------------------------------------- */
@@ -148,7 +148,7 @@ static void write_all(struct sw_engine *e)
     sw_notify_persist_all(e);
     sw_replies_persist_all(e);
     sw_feeds_persist_all(e);
-    sw_keep_end(e);
+    sw_persist_input(e);
 }
 
 void sw_engine_keep_all(const struct sw_engine *e, struct sw_effects *fx)
@@ -168,7 +168,7 @@ uint64_t sw_engine_digest(const struct sw_engine *e)
 
     sw_engine_keep_all(e, &fx);
     for (size_t i = 0; i < fx.kept.n; i++)
-        digest += fx.kept.at[i].gone ? 0 : print_of(&fx.kept.at[i]); /* a sum ignores order */
+        digest += fx.kept.at[i].gone ? 0 : fingerprint_of(&fx.kept.at[i]); /* a sum ignores order */
     sw_effects_free(&fx);
     return digest;
 }
@@ -216,14 +216,14 @@ void sw_engine_forget(struct sw_engine *e)
 bool sw_engine_recall(struct sw_engine *e, size_t table, const struct sw_cell *cell)
 {
     const struct sw_table *t = tables[table];
-    bool is_before = t->kept == KEPT_SUBJECT_BEFORE || t->kept == KEPT_HIT_BEFORE;
+    bool is_shadow = t->kept == KEPT_SUBJECT_BEFORE || t->kept == KEPT_HIT_BEFORE;
     void *object = sw_arena_zalloc(&e->arena, t->size);
     uint64_t which = 0;
     bool good;
 
-    if (is_before && sw_shadow_engine(e) == NULL)
+    if (is_shadow && sw_shadow_engine(e) == NULL)
         return true; /* the shadow ruleset was not loaded, so its rows are skipped */
-    e = is_before ? sw_shadow_engine(e) : e;
+    e = is_shadow ? sw_shadow_engine(e) : e;
     if (t->kept == KEPT_COUNTY) /* a text column that is NULL keeps its present value */
         sw_county_row_copy(e, object, false);
     for (size_t i = 0; i < t->n; i++)
@@ -235,7 +235,7 @@ bool sw_engine_recall(struct sw_engine *e, size_t table, const struct sw_cell *c
 
 /* Rebuilds the level counts and due days. The due days of households are not persisted, so all of
  * them are evaluated today, which changes no decision. */
-static void look_at_all(struct sw_engine *e)
+static void rebuild_schedule(struct sw_engine *e)
 {
     sw_levels_recount(e);
     sw_households_due(e);
@@ -254,7 +254,7 @@ void sw_engine_recalled(struct sw_engine *e)
         sw_wake_at(e, sw_case_at(e, sw_open_index(e, i))->wake, SW_WAKE_CASE, sw_open_index(e, i));
     sw_expiries_plan(e);
     sw_notify_loaded(e);
-    look_at_all(e);
-    sw_program_rests(e);
-    sw_wakes_settle(e);
+    rebuild_schedule(e);
+    sw_upgrade_hold(e);
+    sw_timers_drop_stale(e);
 }

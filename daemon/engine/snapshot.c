@@ -11,7 +11,7 @@
 #include <shouwang/base/version.h>
 #include <stdlib.h>
 
-enum { MADE_BY_MAX = 112 };
+enum { HEADER_SIZE = 112 };
 
 static void walk_registry(struct sw_walk *w, struct sw_registry *r)
 {
@@ -71,7 +71,7 @@ static void walk_engine(struct sw_walk *w, struct sw_engine *e)
 
 /* Writes the header that identifies the program, the ruleset and the layout of the structs. A
  * snapshot is loaded only if all three match. */
-static void put_maker(const struct sw_ruleset *rules, char out[MADE_BY_MAX])
+static void put_header(const struct sw_ruleset *rules, char out[HEADER_SIZE])
 {
     uint32_t layout = 0; /* differs if a compiler pads the structs differently */
     const size_t sizes[] = {
@@ -86,8 +86,8 @@ static void put_maker(const struct sw_ruleset *rules, char out[MADE_BY_MAX])
 
     for (size_t i = 0; i < SW_COUNTOF(sizes); i++)
         layout = layout * 131 + (uint32_t)sizes[i];
-    memset(out, 0, MADE_BY_MAX);
-    snprintf(out, MADE_BY_MAX, "SWSNAP %.16s %.64s %08x", sw_program, sw_ruleset_digest(rules),
+    memset(out, 0, HEADER_SIZE);
+    snprintf(out, HEADER_SIZE, "SWSNAP %.16s %.64s %08x", sw_program, sw_ruleset_digest(rules),
              layout);
 }
 
@@ -95,11 +95,11 @@ bool sw_engine_save(const struct sw_engine *e, int64_t seq,
                     bool (*put)(void *ctx, const void *bytes, size_t n), void *ctx)
 {
     struct sw_walk w = {.put = put, .ctx = ctx, .good = true};
-    char made_by[MADE_BY_MAX];
+    char header[HEADER_SIZE];
     struct sw_engine copy = *e; /* the walk needs a non-const engine */
 
-    put_maker(e->rules, made_by);
-    WALK_FIELD(&w, made_by);
+    put_header(e->rules, header);
+    WALK_FIELD(&w, header);
     WALK_FIELD(&w, seq);
     walk_engine(&w, &copy);
     return w.good;
@@ -110,14 +110,14 @@ struct sw_engine *sw_engine_load(struct sw_hash_key key, struct sw_ruleset *rule
                                  struct sw_err *err)
 {
     struct sw_walk w = {.get = get, .ctx = ctx, .good = true};
-    char want[MADE_BY_MAX];
-    char made_by[MADE_BY_MAX];
+    char want[HEADER_SIZE];
+    char header[HEADER_SIZE];
     struct sw_engine *e;
 
-    put_maker(rules, want);
-    WALK_FIELD(&w, made_by);
+    put_header(rules, want);
+    WALK_FIELD(&w, header);
     WALK_FIELD(&w, *seq);
-    if (!w.good || memcmp(made_by, want, sizeof(want)) != 0) {
+    if (!w.good || memcmp(header, want, sizeof(want)) != 0) {
         sw_fail(err, SW_EBAD, _("the snapshot was made by another version or other rules"));
         return NULL;
     }

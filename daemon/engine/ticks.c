@@ -45,7 +45,7 @@ static const struct sw_due *next_timer(struct sw_engine *e)
     return top;
 }
 
-void sw_wakes_settle(struct sw_engine *e)
+void sw_timers_drop_stale(struct sw_engine *e)
 {
     next_timer(e);
 }
@@ -53,13 +53,13 @@ void sw_wakes_settle(struct sw_engine *e)
 /* Advances the engine's time to `when`, but not beyond the arrival of the input. Messages of the
  * earlier time are sent first. Returns false, without advancing, if they were too many for one
  * tick. */
-static bool reach(struct sw_engine *e, sw_time when)
+static bool advance_to(struct sw_engine *e, sw_time when)
 {
     if (when > e->ctx.received)
         when = e->ctx.received;
     if (when <= e->now)
         return true;
-    if (!sw_settle_cases(e))
+    if (!sw_flush_cases(e))
         return false;
     e->now = when;
     return true;
@@ -76,7 +76,7 @@ static bool fire_before(struct sw_engine *e, sw_time end)
         struct sw_due due = *top;
         sw_day day = sw_zone_day(e->rules->schema->zone, due.when);
 
-        if (n == DUE_PER_TICK || !reach(e, due.when))
+        if (n == DUE_PER_TICK || !advance_to(e, due.when))
             return false;
         top = next_timer(e);
         if (top == NULL || top->when != due.when || top->who != due.who)
@@ -101,7 +101,7 @@ static bool begin_day(struct sw_engine *e, sw_day day)
 {
     uint32_t area;
 
-    if (!reach(e, sw_zone_midnight(e->rules->schema->zone, day)))
+    if (!advance_to(e, sw_zone_midnight(e->rules->schema->zone, day)))
         return false;
     e->today = day;
     while ((area = sw_registry_recode(&e->registry, day)) != SW_NONE)
@@ -109,7 +109,7 @@ static bool begin_day(struct sw_engine *e, sw_day day)
     if (sw_people_pass_day(e))
         sw_owners_mark_changed(e);
     sw_owners_pass_day(e);
-    sw_keep_now(e); /* the counts of alerts are keyed by the old day */
+    sw_persist_dirty(e); /* the counts of alerts are keyed by the old day */
     sw_alerts_pass_day(e);
     sw_storm_review_plan(e);
     sw_feeds_pass_day(e);
@@ -122,7 +122,7 @@ static bool begin_day(struct sw_engine *e, sw_day day)
 
 /* Evaluates the subjects that are due today, up to the limit of one tick. Returns false if some are
  * left. */
-static bool judge_due(struct sw_engine *e)
+static bool evaluate_due(struct sw_engine *e)
 {
     uint32_t subject;
 
@@ -137,26 +137,26 @@ static bool judge_due(struct sw_engine *e)
 
 /* ---- inputs ------------------------------------------------------------------------------- */
 
-static uint64_t print_of(const struct sw_input *in)
+static uint64_t fingerprint_of(const struct sw_input *in)
 {
     struct sw_hash_key key = {(uint64_t)in->now, (uint64_t)in->seq << 8 | in->kind};
 
     return sw_siphash(key, in->body.p, in->body.n);
 }
 
-void sw_note_last(struct sw_engine *e, const struct sw_input *in)
+void sw_input_remember(struct sw_engine *e, const struct sw_input *in)
 {
-    e->pipeline->last_input = print_of(in);
+    e->pipeline->last_input = fingerprint_of(in);
 }
 
 bool sw_engine_ends_with(const struct sw_engine *e, const struct sw_input *in)
 {
-    return e->pipeline->last_input == print_of(in);
+    return e->pipeline->last_input == fingerprint_of(in);
 }
 
 /* A tick advances time step by step by itself. A delivery report or the start of an outage can
  * arrive before the ticks for missed time, and must not move the time past those ticks. */
-void sw_time_comes(struct sw_engine *e, const struct sw_input *in)
+void sw_input_begin(struct sw_engine *e, const struct sw_input *in)
 {
     bool any_time = in->kind == SW_IN_FATE || in->kind >= SW_IN_OUTAGE;
 
@@ -182,7 +182,7 @@ static bool read_tick(const struct sw_engine *e, struct sw_str body, sw_day *day
 }
 
 /* Replays the facts of a tick: the day and time, recoded areas, and the state of feeds. */
-static enum sw_verdict learn_tick(struct sw_engine *e, sw_day day, sw_time when)
+static enum sw_verdict replay_tick(struct sw_engine *e, sw_day day, sw_time when)
 {
     uint32_t area;
 
@@ -207,35 +207,35 @@ enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in)
         return sw_refuse(e, SW_REFUSED_BAD_DATE,
                          _("a tick must carry today's date or a later one"));
     if (e->ctx.replaying)
-        return learn_tick(e, day, when);
+        return replay_tick(e, day, when);
     if (e->today == SW_DAY_NEVER || day > e->today) {
         if (!fire_before(e, sw_zone_midnight(e->rules->schema->zone, day)) || !begin_day(e, day))
             return SW_VERDICT_ACCEPTED;
         e->pipeline->spread = SW_DAY_NEVER;
     }
-    if (sw_program_waits(e))
-        sw_program_judges(e);
+    if (sw_upgrade_is_pending(e))
+        sw_upgrade_reevaluate(e);
     e->ctx.event_day = e->pipeline->spread;
     e->ctx.is_statement = e->pipeline->spread_is_statement;
-    if (judge_due(e)) {
+    if (evaluate_due(e)) {
         e->ctx.event_day = e->pipeline->spread = SW_DAY_NEVER;
-        if (e->ctx.upgrade_day != PROGRAM_WAITS)
+        if (e->ctx.upgrade_day != UPGRADE_PENDING)
             e->ctx.upgrade_day = SW_DAY_NEVER;
         if (fire_before(e, when + 1))
-            reach(e, when);
+            advance_to(e, when);
     }
     return SW_VERDICT_ACCEPTED;
 }
 
 /* ---- backfill and outages ------------------------------------------------------------------- */
 
-enum sw_verdict sw_bound_apply(struct sw_engine *e, const struct sw_input *in)
+enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in)
 {
     bool begins = sw_str_is(in->body, "begin");
 
     if (in->kind == SW_IN_OUTAGE && sw_str_is(in->body, "restart")) {
         sw_households_due(e);
-        sw_program_rests(e); /* after an upgrade, evaluation waits until the outage has ended */
+        sw_upgrade_hold(e); /* after an upgrade, evaluation waits until the outage has ended */
         return SW_VERDICT_ACCEPTED;
     }
     if (!begins && !sw_str_is(in->body, "end"))
@@ -258,7 +258,7 @@ enum sw_verdict sw_bound_apply(struct sw_engine *e, const struct sw_input *in)
 
 sw_time sw_engine_next(const struct sw_engine *e)
 {
-    if (e->today != SW_DAY_NEVER && (sw_engine_due(e) <= e->today || sw_program_waits(e) ||
+    if (e->today != SW_DAY_NEVER && (sw_engine_due(e) <= e->today || sw_upgrade_is_pending(e) ||
                                      (sw_notices_are_queued(e) && !e->ctx.outage)))
         return sw_zone_midnight(e->rules->schema->zone, e->today);
     return sw_engine_next_moment(e);

@@ -10,24 +10,24 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/version.h>
 
-void sw_program_begin(struct sw_engine *e)
+void sw_upgrade_init(struct sw_engine *e)
 {
     snprintf(e->pipeline->program, sizeof(e->pipeline->program), "%s %s", sw_program, sw_version);
     e->ctx.upgrade_day = SW_DAY_NEVER;
 }
 
-void sw_program_rests(struct sw_engine *e)
+void sw_upgrade_hold(struct sw_engine *e)
 {
-    if (e->ctx.upgrade_day == PROGRAM_WAITS)
+    if (e->ctx.upgrade_day == UPGRADE_PENDING)
         sw_nothing_due(e);
 }
 
-bool sw_program_waits(const struct sw_engine *e)
+bool sw_upgrade_is_pending(const struct sw_engine *e)
 {
-    return e->ctx.upgrade_day == PROGRAM_WAITS && !e->ctx.outage;
+    return e->ctx.upgrade_day == UPGRADE_PENDING && !e->ctx.outage;
 }
 
-void sw_program_judges(struct sw_engine *e)
+void sw_upgrade_reevaluate(struct sw_engine *e)
 {
     e->ctx.upgrade_day = e->today;
     sw_rules_begin_today(e);
@@ -45,21 +45,21 @@ bool sw_engine_is_own(const struct sw_engine *e, const char **version)
            strncmp(e->pipeline->program, sw_program, strlen(sw_program)) == 0;
 }
 
-enum sw_verdict sw_program_apply(struct sw_engine *e, const struct sw_input *in)
+enum sw_verdict sw_upgrade_apply(struct sw_engine *e, const struct sw_input *in)
 {
     struct sw_str rest = in->body;
-    struct sw_str print;
+    struct sw_str fingerprint;
     bool is_same;
 
-    if (in->body.n >= sizeof(e->pipeline->program) || !sw_str_split(&rest, ' ', &print) ||
+    if (in->body.n >= sizeof(e->pipeline->program) || !sw_str_split(&rest, ' ', &fingerprint) ||
         rest.n == 0)
         return sw_refuse(e, SW_REFUSED_ENVELOPE, _("a program says its print and its version"));
-    is_same = strncmp(e->pipeline->program, print.p, print.n) == 0;
+    is_same = strncmp(e->pipeline->program, fingerprint.p, fingerprint.n) == 0;
     memset(e->pipeline->program, 0, sizeof(e->pipeline->program));
     memcpy(e->pipeline->program, in->body.p, in->body.n);
     if (!is_same && e->today != SW_DAY_NEVER)
-        e->ctx.upgrade_day = PROGRAM_WAITS;
-    sw_program_rests(e);
+        e->ctx.upgrade_day = UPGRADE_PENDING;
+    sw_upgrade_hold(e);
     return SW_VERDICT_ACCEPTED;
 }
 

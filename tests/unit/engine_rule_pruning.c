@@ -233,7 +233,7 @@ static void compare(struct twins *t)
     for (size_t i = 0; i < ENGINES; i++)
         sw_effects_reset(&t->fx[i]);
     for (uint32_t r = 0; r < t->rules->n_rules; r++)
-        t->slept += sw_rules_has(&t->e[SERVICE]->frames->base.asleep, r);
+        t->slept += sw_rules_has(&t->e[SERVICE]->frames->base.pruned, r);
     t->inputs++;
 }
 

@@ -93,7 +93,7 @@ static void monitor(struct sw_engine *e, uint32_t index, bool on)
 
 /* Marks the case as cleared today. `said` means that people cleared it, rather than an event or a
  * change of rules; their answer is then remembered. */
-static void settle(struct sw_engine *e, struct sw_case *c, bool said)
+static void mark_cleared(struct sw_engine *e, struct sw_case *c, bool said)
 {
     struct sw_subject *st = sw_subject_of(e, c->subject);
 
@@ -130,7 +130,7 @@ static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event,
 
     c->state = next;
     if ((now->cleared || now->end) && !was->cleared && event != ON_WITHDRAWN)
-        settle(e, c, event < ON_BY_ENGINE || event == ON_DUE);
+        mark_cleared(e, c, event < ON_BY_ENGINE || event == ON_DUE);
     if (now->cleared && !was->cleared)
         monitor(e, index, false);
     if (was->end && !now->end)
@@ -251,8 +251,8 @@ static bool is_newest(const struct sw_engine *e, const struct sw_case *c)
 
 /* Returns ON_CONTRADICTED if the action contradicts another person's finding and the workflow
  * handles that. Otherwise returns the action's own event. */
-static enum sw_case_event heard(const struct sw_engine *e, const struct sw_case *c,
-                                const struct sw_act *a, uint8_t roles)
+static enum sw_case_event effective_event(const struct sw_engine *e, const struct sw_case *c,
+                                          const struct sw_act *a, uint8_t roles)
 {
     const struct sw_life *l = e->rules->workflow;
     enum sw_verdict_said said = verdict_of(a->event);
@@ -413,7 +413,7 @@ bool sw_case_is_fresh(const struct sw_engine *e, const struct sw_case *c)
 
 /* Reopens a case if the person who closed it as "not true" gives another answer by the next day,
  * since the first was probably a typing error. */
-static void take_back(struct sw_engine *e, uint32_t index, const struct sw_act *a)
+static void undo_slip(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
     struct sw_case *c = sw_touch_case(e, index);
 
@@ -480,8 +480,8 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
     if (sw_case_is_withdrawn(c) && verdict_of(a->event) == VERDICT_TRUE &&
         sw_open_case(e, c->subject) == SW_NONE)
         sw_case_revive(e, index); /* a finding at the house outweighs a retracted record */
-    take_back(e, index, a);
-    event = heard(e, c, a, roles);
+    undo_slip(e, index, a);
+    event = effective_event(e, c, a, roles);
     why = why_not(e, index, a, event, roles);
     if (why.n > 0)
         return refuse(e, index, a, why);
@@ -505,31 +505,32 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
 
 /* Checks whether the action is "pause", "resume" or "remind". These affect the clock and not the
  * case's state. */
-static bool is_of_clock(const struct sw_act_told *told)
+static bool is_of_clock(const struct sw_act_told *request)
 {
-    return sw_str_is(told->act, "pause") || sw_str_is(told->act, "resume") ||
-           sw_str_is(told->act, "remind");
+    return sw_str_is(request->act, "pause") || sw_str_is(request->act, "resume") ||
+           sw_str_is(request->act, "remind");
 }
 
-static bool read_act(struct sw_engine *e, const struct sw_act_told *told, struct sw_act *a)
+static bool read_act(struct sw_engine *e, const struct sw_act_told *request, struct sw_act *a)
 {
-    uint8_t event = sw_life_event(told->act);
-    uint32_t index = sw_case_find(e, told->number);
+    uint8_t event = sw_life_event(request->act);
+    uint32_t index = sw_case_find(e, request->number);
 
     e->ctx.why = SW_REFUSED_UNKNOWN_SUBJECT;
     if (index == SW_NONE) {
-        sw_fail(e->ctx.err, SW_ENOTFOUND, _("no case %lld"), (long long)told->number);
+        sw_fail(e->ctx.err, SW_ENOTFOUND, _("no case %lld"), (long long)request->number);
         return false;
     }
-    a->by = sw_intern_find(&e->registry.cadre_id, told->by);
+    a->by = sw_intern_find(&e->registry.cadre_id, request->by);
     if (a->by == SW_NONE) {
         sw_fail(e->ctx.err, SW_ENOTFOUND, _("%s: \"%.*s\" is not registered"), "by",
-                SW_STR_ARG(told->by));
+                SW_STR_ARG(request->by));
         return false;
     }
     e->ctx.why = SW_REFUSED_BAD_FIELD;
-    if (event >= ON_BY_ENGINE && !is_of_clock(told)) {
-        sw_fail(e->ctx.err, SW_EINVALID, _("act: nobody can do \"%.*s\""), SW_STR_ARG(told->act));
+    if (event >= ON_BY_ENGINE && !is_of_clock(request)) {
+        sw_fail(e->ctx.err, SW_EINVALID, _("act: nobody can do \"%.*s\""),
+                SW_STR_ARG(request->act));
         return false;
     }
     a->event = (enum sw_case_event)event;
@@ -537,7 +538,7 @@ static bool read_act(struct sw_engine *e, const struct sw_act_told *told, struct
     if (sw_case_roles(e, index, a->by) == 0) {
         sw_fail(e->ctx.err, SW_EINVALID,
                 _("%.*s was not told of this case and does not look after the household or place"),
-                SW_STR_ARG(told->by));
+                SW_STR_ARG(request->by));
         return false;
     }
     return true;
@@ -596,42 +597,42 @@ static void read_if_state(const struct sw_engine *e, uint32_t index, struct sw_s
 
 enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope *env)
 {
-    struct sw_act_told told = {.number = 0};
+    struct sw_act_told request = {.number = 0};
     struct sw_act a = {.by = SW_NONE};
     enum sw_verdict verdict;
     uint32_t index;
 
-    e->ctx.why = sw_case_act_read(&e->arena, &e->registry, env, &told, e->ctx.err);
+    e->ctx.why = sw_case_act_read(&e->arena, &e->registry, env, &request, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     /* Check for a repeat first: since the original, the case may have moved on and its sender may
      * have left. */
     if (sw_came_before(e, &e->registry.keys, env, &verdict))
         return verdict;
-    if (!read_act(e, &told, &a))
+    if (!read_act(e, &request, &a))
         return SW_VERDICT_REJECTED;
-    index = sw_case_find(e, told.number);
-    if (is_of_clock(&told) || told.household.n > 0) {
-        e->ctx.why = is_of_clock(&told)
-                         ? sw_clock_act(e, index, &told, sw_case_roles(e, index, a.by))
-                         : name_household(e, index, &a, told.household);
+    index = sw_case_find(e, request.number);
+    if (is_of_clock(&request) || request.household.n > 0) {
+        e->ctx.why = is_of_clock(&request)
+                         ? sw_clock_act(e, index, &request, sw_case_roles(e, index, a.by))
+                         : name_household(e, index, &a, request.household);
         if (e->ctx.why != SW_ACCEPTED)
             return SW_VERDICT_REJECTED;
-        sw_history_note(&e->registry.keys, told.key, sw_event_content(&e->registry, env));
+        sw_history_note(&e->registry.keys, request.key, sw_event_content(&e->registry, env));
         return SW_VERDICT_ACCEPTED;
     }
-    a.text = told.measure.n > 0 ? told.measure : told.reason;
-    a.reason = told.reason;
-    a.reason_digit = reason_digit(e->rules->workflow, told.reason);
+    a.text = request.measure.n > 0 ? request.measure : request.reason;
+    a.reason = request.reason;
+    a.reason_digit = reason_digit(e->rules->workflow, request.reason);
     if (a.reason_digit > 0)
         a.text = SW_STR("");
-    a.measure = told.measure;
-    read_if_state(e, index, told.if_state, &a);
-    a.if_step = told.if_step;
+    a.measure = request.measure;
+    read_if_state(e, index, request.if_state, &a);
+    a.if_step = request.if_step;
     if (sw_case_wants_words(e, index, &a))
         return sw_refuse(e, SW_REFUSED_MISSING_FIELD, _("%.*s: the field %s is missing"),
                          SW_STR_ARG(env->type), a.event == ON_MEASURE ? "measure" : "reason");
-    sw_history_note(&e->registry.keys, told.key, sw_event_content(&e->registry, env));
+    sw_history_note(&e->registry.keys, request.key, sw_event_content(&e->registry, env));
     e->ctx.why = SW_ACCEPTED;
     sw_case_act(e, index, &a);
     return SW_VERDICT_ACCEPTED;

@@ -371,8 +371,8 @@ void sw_case_pass_over(struct sw_engine *e, uint32_t index, uint32_t cadre)
 
 /* Records a vote. A late "needs help" can reopen a case that the other votes have closed, since it
  * may be the deciding one. */
-static void hear(struct sw_engine *e, uint32_t index, uint32_t by, enum sw_voice said,
-                 struct sw_str text)
+static void record_vote(struct sw_engine *e, uint32_t index, uint32_t by, enum sw_voice said,
+                        struct sw_str text)
 {
     static const enum sw_step steps[] = {[VOICE_NEEDY] = STEP_SAID_NEEDY,
                                          [VOICE_COPES] = STEP_SAID_COPES,
@@ -395,7 +395,7 @@ static void hear(struct sw_engine *e, uint32_t index, uint32_t by, enum sw_voice
 
 void sw_case_named(struct sw_engine *e, uint32_t index, uint32_t by, uint32_t n)
 {
-    hear(e, index, by, VOICE_NEEDY, sw_arena_printf(&e->arena, "指出%u户，逐户入户", n));
+    record_vote(e, index, by, VOICE_NEEDY, sw_arena_printf(&e->arena, "指出%u户，逐户入户", n));
 }
 
 /* Lets the vote of an informant who was not asked count too, if the case has a free slot. */
@@ -422,6 +422,6 @@ bool sw_case_hear(struct sw_engine *e, uint32_t index, const struct sw_act *a)
     if (said == VOICE_NONE || (said == VOICE_NEEDY && sw_is_area(e->cases->at[index].subject)))
         return false; /* for an area, "needs help" must name the households */
     admit_voter(e, index, a->by);
-    hear(e, index, a->by, said, a->text);
+    record_vote(e, index, a->by, said, a->text);
     return true;
 }

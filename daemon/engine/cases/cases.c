@@ -9,7 +9,7 @@
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 
-enum { SPLIT_TOLD_DAYS = 183, RELAPSE_DAYS = 365 };
+enum { SPLIT_NOTE_DAYS = 183, RELAPSE_DAYS = 365 };
 
 /* ---- steps ---------------------------------------------------------------------------------- */
 
@@ -74,7 +74,7 @@ static struct sw_str describe_split(struct sw_engine *e, uint32_t subject, struc
     const struct sw_household *h = sw_is_area(subject) ? NULL : &e->registry.household[subject];
     char day[SW_DATE_SIZE];
 
-    if (h == NULL || h->split_from == SW_NONE || e->today - h->split_day > SPLIT_TOLD_DAYS)
+    if (h == NULL || h->split_from == SW_NONE || e->today - h->split_day > SPLIT_NOTE_DAYS)
         return what;
     return sw_arena_printf(&e->arena, "%.*s。%s由 %.*s 分户", SW_STR_ARG(what),
                            sw_date_format(h->split_day, day),
@@ -207,7 +207,7 @@ void sw_case_reopen(struct sw_engine *e, uint32_t index)
 
 /* Links a new case and the subject's previous case with a step in each, so that the earlier outcome
  * is considered. */
-static void tell_earlier(struct sw_engine *e, uint32_t index)
+static void link_earlier(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
     const struct sw_case *was = &e->cases->at[c->earlier];
@@ -391,7 +391,7 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_j
     bool is_new = sw_open_case(e, subject) == SW_NONE;
     uint32_t index = is_new ? open_case(e, subject, f) : sw_open_case(e, subject);
     bool is_first = is_new && e->cases->at[index].steps == 0;
-    bool was_borne = sw_answer_holds(e, subject);
+    bool had_coped = sw_answer_holds(e, subject);
     int news = news_of(e, subject);
     bool is_known = news == NEW_SUM && is_helped(e, &e->cases->at[index]);
     const char *quiet = is_new ? NULL : why_quiet(e, &e->cases->at[index], f, is_known);
@@ -402,7 +402,7 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_j
     st->borne_on = SW_DAY_NEVER; /* the evaluation has marked it dirty */
     st->spent = 0;
     sw_touch_case(e, index)->level = st->level;
-    again = relapses(e, index, !asks && (risen || was_borne)) || (is_new && !is_first);
+    again = relapses(e, index, !asks && (risen || had_coped)) || (is_new && !is_first);
     if (asks || is_known || quiet != NULL)
         ; /* the clock starts when an informant is asked, or keeps running */
     else if ((risen && !f->is_back) || is_new) /* a new cause can open a case without a rise */
@@ -419,7 +419,7 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_j
                        : STEP_CAUSE,
                SW_STR("engine"), describe_term(e, rule, describe_with_versions(e, subject)));
     if (is_first && e->cases->at[index].earlier != SW_NONE)
-        tell_earlier(e, index);
+        link_earlier(e, index);
     if (asks) {
         sw_case_mark_told(e, index, false);
     } else if (quiet != NULL) {
@@ -543,7 +543,7 @@ static uint8_t state_instead(const struct sw_life *l, bool end)
 
 /* Restarts the case like a new alert, because its owner and deadline belonged to a state that no
  * longer exists. */
-static void begin_anew(struct sw_engine *e, uint32_t index)
+static void restart_case(struct sw_engine *e, uint32_t index)
 {
     sw_case_task_end(e, index);
     sw_touch_case(e, index)->nearest = OF_HOUSEHOLD;
@@ -571,7 +571,7 @@ static void carry_case(struct sw_engine *e, const struct sw_life *old, uint32_t 
     c->state = state;
     c->outcome = outcome == LIFE_OUTCOMES ? 0 : outcome;
     if (is_gone && !was->end)
-        begin_anew(e, index);
+        restart_case(e, index);
     if (is_gone)
         sw_case_changed(e, index);
 }

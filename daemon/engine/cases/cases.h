@@ -96,10 +96,10 @@ static inline bool sw_case_waits(const struct sw_engine *e, const struct sw_case
 /* The changes that the current input has made to one case. See record.c. */
 struct sw_change {
     uint32_t index;
-    uint32_t step; /* the first new step since the row was last written, or SW_NONE */
-    uint32_t kept; /* the step whose data records the row, or SW_NONE */
-    uint32_t row;  /* the row's position in the effects, or SW_NONE */
-    bool is_due;   /* the row has to be written */
+    uint32_t step;     /* the first new step since the row was last written, or SW_NONE */
+    uint32_t evidence; /* the step whose data records the row, or SW_NONE */
+    uint32_t row;      /* the row's position in the effects, or SW_NONE */
+    bool is_due;       /* the row has to be written */
 };
 
 /* The recipients of a notice request:
@@ -380,7 +380,7 @@ bool sw_clock_told(struct sw_engine *e, uint32_t index, uint8_t notice, bool sen
 /* Applies a "case.act" event that pauses or resumes the clock, or reminds the owner. `roles` is the
  * result of sw_case_roles() for the sender. Returns SW_ACCEPTED, or a refusal with its text in the
  * context. */
-enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index, const struct sw_act_told *told,
+enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index, const struct sw_act_told *request,
                              uint8_t roles);
 /* Returns the case's deadline, or 0 if its clock is stopped or paused. */
 sw_time sw_clock_due(const struct sw_case *c);

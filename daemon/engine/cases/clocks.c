@@ -302,7 +302,7 @@ bool sw_clock_is_held(const struct sw_case *c)
 
 /* ---- pausing ------------------------------------------------------------------------------ */
 
-static void stand(struct sw_engine *e, uint32_t index, sw_time until)
+static void pause_clock(struct sw_engine *e, uint32_t index, sw_time until)
 {
     struct sw_case *c = sw_touch_case(e, index);
     struct sw_clock *k = &c->clock;
@@ -331,7 +331,7 @@ void sw_clocks_live(struct sw_engine *e)
             continue;
         sw_clock_anew(e, e->cases->open.at[i]);
         if (e->cases->at[e->cases->open.at[i]].acting != SW_NONE) { /* not alerted yet */
-            stand(e, e->cases->open.at[i], SW_TIME_NEVER);
+            pause_clock(e, e->cases->open.at[i], SW_TIME_NEVER);
             sw_touch_case(e, e->cases->open.at[i])->notified = SW_NONE;
             sw_handover_at(e, e->now);
         }
@@ -346,7 +346,7 @@ bool sw_clock_pause(struct sw_engine *e, uint32_t index, sw_time until)
 
     if (!k->runs || k->paused > 0 || until <= e->now)
         return false;
-    stand(e, index, until);
+    pause_clock(e, index, until);
     return true;
 }
 
@@ -368,16 +368,16 @@ static sw_time due_after_pause(const struct sw_engine *e, const struct sw_case *
     const struct sw_zone *zone = e->rules->schema->zone;
     sw_day last = sw_zone_day(zone, c->due);
     sw_day day = sw_zone_day(zone, e->now);
-    sw_day stood = sw_zone_day(zone, c->clock.paused);
+    sw_day paused_at = sw_zone_day(zone, c->clock.paused);
 
     if (c->clock.pace == PACE_WALL)
         return e->now + c->due - c->clock.paused;
     if (c->due <= c->clock.paused)
-        return late_since(e, day, sw_calendar_between(calendar, last, stood));
+        return late_since(e, day, sw_calendar_between(calendar, last, paused_at));
     if (c->clock.pace == PACE_WORK)
         return sw_work_add(calendar, zone, e->now,
                            sw_work_between(calendar, zone, c->clock.paused, c->due));
-    return end_after(e, day, sw_calendar_between(calendar, stood, last));
+    return end_after(e, day, sw_calendar_between(calendar, paused_at, last));
 }
 
 sw_time sw_clock_end(const struct sw_engine *e, const struct sw_case *c)
@@ -404,7 +404,7 @@ bool sw_clock_resume(struct sw_engine *e, uint32_t index)
 static void go_back(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_touch_case(e, index);
-    sw_time stood = c->clock.paused;
+    sw_time paused_at = c->clock.paused;
     int32_t percent;
 
     sw_clock_start(e, index,
@@ -412,7 +412,7 @@ static void go_back(struct sw_engine *e, uint32_t index)
                                     c->told_at, NULL));
     c->clock.began = c->told_at;
     while (c->clock.runs && (percent = sw_stages_next(stages_of(e, c), c->clock.done)) > 0 &&
-           moment_of(e, c, percent) <= stood)
+           moment_of(e, c, percent) <= paused_at)
         c->clock.done = percent;
     if (c->clock.runs)
         arm(e, index);
@@ -451,21 +451,21 @@ static enum sw_refusal remind_by_hand(struct sw_engine *e, uint32_t index, struc
     return SW_ACCEPTED;
 }
 
-enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index, const struct sw_act_told *told,
+enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index, const struct sw_act_told *request,
                              uint8_t roles)
 {
-    bool pauses = sw_str_is(told->act, "pause");
+    bool pauses = sw_str_is(request->act, "pause");
     char day[SW_DATE_SIZE];
 
-    if (sw_str_is(told->act, "remind"))
-        return remind_by_hand(e, index, told->by);
-    if (told->reason.n == 0 || (pauses && told->until == SW_DAY_NEVER)) {
+    if (sw_str_is(request->act, "remind"))
+        return remind_by_hand(e, index, request->by);
+    if (request->reason.n == 0 || (pauses && request->until == SW_DAY_NEVER)) {
         sw_fail(e->ctx.err, SW_EINVALID,
                 _("%s is missing: a clock stands with a reason and an end"),
-                told->reason.n == 0 ? "reason" : "until");
+                request->reason.n == 0 ? "reason" : "until");
         return SW_REFUSED_MISSING_FIELD;
     }
-    if (pauses && (told->until < e->today || told->until > e->today + PAUSE_MAX)) {
+    if (pauses && (request->until < e->today || request->until > e->today + PAUSE_MAX)) {
         sw_fail(e->ctx.err, SW_EINVALID, _("until: a pause ends within %d days"), PAUSE_MAX);
         return SW_REFUSED_BAD_DATE;
     }
@@ -473,17 +473,18 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index, const struct s
         sw_fail(e->ctx.err, SW_EINVALID, _("only the team, the township or the county does this"));
         return SW_REFUSED_CONFLICT;
     }
-    if (!(pauses
-              ? sw_clock_pause(e, index, sw_zone_midnight(e->rules->schema->zone, told->until + 1))
-              : sw_clock_resume(e, index))) {
+    if (!(pauses ? sw_clock_pause(e, index,
+                                  sw_zone_midnight(e->rules->schema->zone, request->until + 1))
+                 : sw_clock_resume(e, index))) {
         sw_fail(e->ctx.err, SW_EINVALID,
                 _("the clock of this case does not go, or does not stand"));
         return SW_REFUSED_CONFLICT;
     }
-    sw_step_by(e, index, pauses ? STEP_PAUSED : STEP_RESUMED, told->by,
+    sw_step_by(e, index, pauses ? STEP_PAUSED : STEP_RESUMED, request->by,
                pauses ? sw_arena_printf(&e->arena, "暂停计时到%s：%.*s",
-                                        sw_date_format(told->until, day), SW_STR_ARG(told->reason))
-                      : sw_arena_printf(&e->arena, "继续计时：%.*s", SW_STR_ARG(told->reason)));
+                                        sw_date_format(request->until, day),
+                                        SW_STR_ARG(request->reason))
+                      : sw_arena_printf(&e->arena, "继续计时：%.*s", SW_STR_ARG(request->reason)));
     sw_case_changed(e, index);
     return SW_ACCEPTED;
 }
@@ -493,12 +494,12 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index, const struct s
 static void remind(struct sw_engine *e, uint32_t index, int32_t percent)
 {
     uint32_t who = e->cases->at[index].acting;
-    bool told = who != SW_NONE;
+    bool has_owner = who != SW_NONE;
 
-    if (told)
+    if (has_owner)
         sw_case_tells(e, index, NOTICE_REMIND, TELL_CADRE, who);
-    sw_step(e, index, told ? STEP_REMINDED : STEP_NOBODY_TO_REMIND, "时限已过%d%%，%s", percent,
-            told ? "提醒责任人" : "没有责任人可提醒");
+    sw_step(e, index, has_owner ? STEP_REMINDED : STEP_NOBODY_TO_REMIND, "时限已过%d%%，%s",
+            percent, has_owner ? "提醒责任人" : "没有责任人可提醒");
 }
 
 /* Returns the first area to try for an escalation: above the last one escalated to, and above every
@@ -551,7 +552,7 @@ static bool escalate(struct sw_engine *e, uint32_t index, const struct sw_stage 
 
 /* Carries out the stages of one percentage. If an escalation finds no team, the owner is reminded
  * instead. */
-static void strike(struct sw_engine *e, uint32_t index, int32_t percent)
+static void run_stages(struct sw_engine *e, uint32_t index, int32_t percent)
 {
     bool notified = false;
 
@@ -662,7 +663,7 @@ void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld)
     }
     percent = sw_stages_next(stages_of(e, c), c->clock.done);
     if (percent > 0 && moment_of(e, c, percent) <= e->now)
-        strike(e, index, percent);
+        run_stages(e, index, percent);
     arm(e, index);
     sw_case_changed(e, index);
 }

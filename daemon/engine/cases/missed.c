@@ -24,9 +24,9 @@ static bool has_data(const struct sw_engine *e, uint32_t household)
     const struct sw_schema *schema = e->rules->schema;
 
     for (uint32_t st = 1; st < schema->n_streams; st++) {
-        struct sw_value room[SW_FIELDS_MAX];
+        struct sw_value fields[SW_FIELDS_MAX];
         struct sw_cursor c = {
-            .stream = (uint8_t)st, .buffer = room, .since = e->today - CASE_WITHIN_DAYS};
+            .stream = (uint8_t)st, .buffer = fields, .since = e->today - CASE_WITHIN_DAYS};
 
         if (schema->streams[st].scope == SW_AREA || schema->streams[st].of_engine ||
             &schema->streams[st] == schema->persons)

@@ -25,7 +25,7 @@ static void drop_subject(struct sw_engine *e, uint32_t household)
 
 /* Notes in the open case that a member has moved to another household, since the records behind the
  * case may have moved too. */
-static void tell_member_gone(struct sw_engine *e, uint32_t left, uint32_t to)
+static void note_member_moved(struct sw_engine *e, uint32_t left, uint32_t to)
 {
     struct sw_str id = sw_intern_text(&e->registry.household_id, to);
 
@@ -50,7 +50,7 @@ void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c)
     sw_around_due(e, household[c->left].area, NULL, NOT_GONE);
     sw_seen_all(e, c->household);
     if (!c->merged) {
-        tell_member_gone(e, c->left, c->household);
+        note_member_moved(e, c->left, c->household);
         return;
     }
     sw_case_merge(e, c->left, c->household);
@@ -121,7 +121,7 @@ void sw_case_merge(struct sw_engine *e, uint32_t from, uint32_t into)
 
 /* ---- moved and recoded areas ---------------------------------------------------------------- */
 
-static void tell_place(struct sw_engine *e, uint32_t index, enum sw_step step, const char *why)
+static void note_place(struct sw_engine *e, uint32_t index, enum sw_step step, const char *why)
 {
     uint32_t subject = e->cases->at[index].subject;
     struct sw_str code = sw_area_code(&e->registry, sw_place_of(e, subject));
@@ -137,12 +137,12 @@ void sw_case_recode(struct sw_engine *e, uint32_t area)
         uint32_t place = sw_place_of(e, e->cases->at[e->cases->open.at[i]].subject);
 
         if (place != SW_NONE && sw_area_within(&e->registry, place, area))
-            tell_place(e, e->cases->open.at[i], STEP_RECODED, "区划调整");
+            note_place(e, e->cases->open.at[i], STEP_RECODED, "区划调整");
     }
 }
 
 void sw_case_move(struct sw_engine *e, uint32_t household)
 {
     if (sw_open_case(e, household) != SW_NONE && sw_place_of(e, household) != SW_NONE)
-        tell_place(e, sw_open_case(e, household), STEP_MOVED, "户迁移");
+        note_place(e, sw_open_case(e, household), STEP_MOVED, "户迁移");
 }

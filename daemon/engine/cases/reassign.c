@@ -8,7 +8,7 @@
  * day is checked for them. */
 #include "engine/cases/cases_internal.h"
 
-#define SETTLE (10 * 60 * SW_SECOND)
+#define HANDOVER_DELAY (10 * 60 * SW_SECOND)
 
 /* ---- one case ----------------------------------------------------------------------------- */
 
@@ -46,7 +46,7 @@ static struct sw_str vacancy(struct sw_engine *e, const struct sw_case *c, uint8
     return SW_STR("");
 }
 
-static void tell_owner(struct sw_engine *e, uint32_t index, const struct sw_case *now)
+static void note_owner(struct sw_engine *e, uint32_t index, const struct sw_case *now)
 {
     const struct sw_case *c = &e->cases->at[index];
     struct sw_str why = now->owner == SW_NONE ? SW_STR("") : vacancy(e, c, now->role);
@@ -61,7 +61,7 @@ static void tell_owner(struct sw_engine *e, uint32_t index, const struct sw_case
         sw_step_by(e, index, STEP_FALLBACK, SW_STR("engine"), why);
 }
 
-static void tell_stand_in(struct sw_engine *e, uint32_t index, const struct sw_case *now)
+static void note_stand_in(struct sw_engine *e, uint32_t index, const struct sw_case *now)
 {
     const struct sw_absence *away = sw_cadre_absence(&e->registry, now->owner, e->today);
     char day[SW_DATE_SIZE];
@@ -74,7 +74,7 @@ static void tell_stand_in(struct sw_engine *e, uint32_t index, const struct sw_c
             SW_STR_ARG(name_of(e, now->acting)));
 }
 
-static void tell_return(struct sw_engine *e, uint32_t index, uint32_t cadre)
+static void note_return(struct sw_engine *e, uint32_t index, uint32_t cadre)
 {
     sw_step(e, index, STEP_RETURNED, "%.*s回岗，由本人办理", SW_STR_ARG(name_of(e, cadre)));
 }
@@ -98,19 +98,19 @@ void sw_handover_clear(struct sw_engine *e)
 }
 
 /* Records the steps for a change of the owner or the acting person. */
-static void tell_change(struct sw_engine *e, uint32_t index, const struct sw_case *now)
+static void note_change(struct sw_engine *e, uint32_t index, const struct sw_case *now)
 {
     const struct sw_case *c = &e->cases->at[index];
     bool same_owner = c->is_settled && now->owner == c->owner;
 
     if (!same_owner)
-        tell_owner(e, index, now);
+        note_owner(e, index, now);
     if (now->owner == SW_NONE)
         return;
     if (same_owner && now->acting == now->owner)
-        tell_return(e, index, now->owner);
+        note_return(e, index, now->owner);
     else
-        tell_stand_in(e, index, now);
+        note_stand_in(e, index, now);
 }
 
 bool sw_settle_owner(struct sw_engine *e, uint32_t index)
@@ -128,10 +128,10 @@ bool sw_settle_owner(struct sw_engine *e, uint32_t index)
         sw_touch_case(e, index)->role = now.role;
     if (c->is_settled && now.owner == c->owner && now.acting == c->acting) {
         if (c->acting != SW_NONE && c->acting != c->notified)
-            sw_handover_at(e, e->now + SETTLE);
+            sw_handover_at(e, e->now + HANDOVER_DELAY);
         return false;
     }
-    tell_change(e, index, &now);
+    note_change(e, index, &now);
     sw_touch_case(e, index);
     if (!c->is_settled)
         c->notified = now.acting;
@@ -139,32 +139,32 @@ bool sw_settle_owner(struct sw_engine *e, uint32_t index)
     c->owner = now.owner;
     c->acting = now.acting;
     if (c->acting != SW_NONE && c->acting != c->notified)
-        sw_handover_at(e, e->now + SETTLE);
+        sw_handover_at(e, e->now + HANDOVER_DELAY);
     return true;
 }
 
 /* ---- changes that affect many cases --------------------------------------------------------- */
 
-static void settle_one(struct sw_engine *e, uint32_t index)
+static void reassign_one(struct sw_engine *e, uint32_t index)
 {
     if (index != SW_NONE && sw_settle_owner(e, index))
         sw_case_changed(e, index);
 }
 
-static void settle_all(struct sw_engine *e)
+static void reassign_all(struct sw_engine *e)
 {
     for (uint32_t i = 0; i < e->cases->open.n; i++)
-        settle_one(e, e->cases->open.at[i]);
+        reassign_one(e, e->cases->open.at[i]);
 }
 
 bool sw_people_follow(struct sw_engine *e, const struct sw_changed *c)
 {
     if (c->people || c->recoded != SW_NONE)
-        settle_all(e);
+        reassign_all(e);
     else if (c->assigned != SW_NONE)
-        settle_one(e, sw_open_case(e, c->assigned));
+        reassign_one(e, sw_open_case(e, c->assigned));
     else if (c->household != SW_NONE)
-        settle_one(e, sw_open_case(e, c->household));
+        reassign_one(e, sw_open_case(e, c->household));
     return c->people || c->assigned != SW_NONE || c->household != SW_NONE || c->recoded != SW_NONE;
 }
 
@@ -192,7 +192,7 @@ bool sw_people_pass_day(struct sw_engine *e)
 {
     if (!is_turning_day(e))
         return false;
-    settle_all(e);
+    reassign_all(e);
     return true;
 }
 
@@ -212,5 +212,5 @@ void sw_people_carry(struct sw_engine *e, const struct sw_ruleset *old)
         if (route == now->n_routes || role == now->n_roles)
             sw_touch_case(e, i);
     }
-    settle_all(e);
+    reassign_all(e);
 }

@@ -44,7 +44,7 @@ bool sw_engine_case(const struct sw_engine *e, int64_t number, struct sw_case_ro
 
 /* Writes the evidence for one cause: the parameter values, facts and newest events that its rule
  * reads. */
-static void put_ground(struct sw_page *p, uint32_t rule)
+static void put_evidence(struct sw_page *p, uint32_t rule)
 {
     p->rule = rule;
     sw_jw_object(&p->w);
@@ -54,7 +54,7 @@ static void put_ground(struct sw_page *p, uint32_t rule)
     sw_jw_end(&p->w);
 }
 
-static void put_grounds(struct sw_engine *e, uint32_t subject, struct sw_jw *w)
+static void put_all_evidence(struct sw_engine *e, uint32_t subject, struct sw_jw *w)
 {
     struct sw_page p = {.view = e,
                         .subject = subject,
@@ -70,7 +70,7 @@ static void put_grounds(struct sw_engine *e, uint32_t subject, struct sw_jw *w)
     sw_jw_array(&p.w);
     for (size_t i = 0; i < n; i++) {
         if (sw_is_cause(e, &hits[i]))
-            put_ground(&p, hits[i].rule);
+            put_evidence(&p, hits[i].rule);
     }
     sw_jw_end(&p.w);
     *w = p.w;
@@ -221,8 +221,8 @@ struct sw_change *sw_change_of(struct sw_engine *e, uint32_t index)
     struct sw_case *c = sw_touch_case(e, index);
 
     if (c->change == 0) {
-        *SW_ADD(e->cases->changes) =
-            (struct sw_change){.index = index, .step = SW_NONE, .kept = SW_NONE, .row = SW_NONE};
+        *SW_ADD(e->cases->changes) = (struct sw_change){
+            .index = index, .step = SW_NONE, .evidence = SW_NONE, .row = SW_NONE};
         c->change = e->cases->changes.n;
     }
     return &e->cases->changes.at[c->change - 1];
@@ -236,14 +236,14 @@ void sw_case_changed(struct sw_engine *e, uint32_t index)
 /* Returns the step that is to carry the evidence: the first step since the row was last written, or
  * else the step that carried it then. If only the points have changed, there is no step yet, and
  * one is added. */
-static struct sw_step_row *keeper(struct sw_engine *e, struct sw_change *c)
+static struct sw_step_row *evidence_step(struct sw_engine *e, struct sw_change *c)
 {
-    if (c->step == SW_NONE && c->kept == SW_NONE)
+    if (c->step == SW_NONE && c->evidence == SW_NONE)
         sw_step(e, c->index, STEP_CHANGED, "现为%.4g分", e->cases->at[c->index].score);
     if (c->step != SW_NONE)
-        c->kept = c->step;
+        c->evidence = c->step;
     c->step = SW_NONE;
-    return &e->ctx.fx->steps.at[c->kept];
+    return &e->ctx.fx->steps.at[c->evidence];
 }
 
 /* Returns the data of a step: the state of the case and, for a step by the engine, its causes and
@@ -260,7 +260,7 @@ static struct sw_str proof_of(struct sw_engine *e, uint32_t index, const struct 
     if (sw_str_is(actor, "engine")) {
         sw_jw_key(&w, "causes");
         sw_jw_raw(&w, row->causes);
-        put_grounds(e, e->cases->at[index].subject, &w);
+        put_all_evidence(e, e->cases->at[index].subject, &w);
     }
     sw_jw_end(&w);
     return sw_buf_move(&out, &e->ctx.fx->arena);
@@ -274,7 +274,7 @@ void sw_case_write(struct sw_engine *e, struct sw_change *c)
     sw_settle_owner(e, c->index);
     e->cases->at[c->index].score = sw_score(e, e->cases->at[c->index].subject);
     row = row_of(e, c->index);
-    step = keeper(e, c);
+    step = evidence_step(e, c);
     step->data = proof_of(e, c->index, &row, step->actor);
     if (c->row == SW_NONE) {
         c->row = e->ctx.fx->cases.n;
@@ -300,7 +300,7 @@ void sw_cases_publish(struct sw_engine *e, sw_case_publish_fn *publish)
 
         e->cases->at[c.index].change = 0;
         if (c.row != SW_NONE)
-            publish(e, c.index, &e->ctx.fx->steps.at[c.kept], &e->ctx.fx->cases.at[c.row]);
+            publish(e, c.index, &e->ctx.fx->steps.at[c.evidence], &e->ctx.fx->cases.at[c.row]);
     }
     e->cases->changes.n = 0;
 }

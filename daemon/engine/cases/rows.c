@@ -3,13 +3,13 @@
 #include <shouwang/base/mem.h>
 
 static const char *const paces[] = {"days", "wall", "work", NULL};
-static const char *const voices[] = {"", "late", "needy", "copes", "unsure", NULL};
+static const char *const votes[] = {"", "late", "needy", "copes", "unsure", NULL};
 static const char *const verdicts[] = {"", "true", "false", NULL};
 
 #define CASE(name, m, is_) COLUMN(name, struct sw_case, m, is_)
-#define VOICE(n, i)                                                                                \
+#define VOTE(n, i)                                                                                 \
     CASE("asked" n, voice[i].cadre, IS_CADRE),                                                     \
-        WORDS("voice" n, struct sw_case, voice[i].said, voices)
+        WORDS("voice" n, struct sw_case, voice[i].said, votes)
 static const struct sw_member case_columns[] = {
     CASE("number", number, IS_INT),
     THERE("state", struct sw_case, state, IS_STATE),
@@ -50,19 +50,19 @@ static const struct sw_member case_columns[] = {
     CASE("role", role, IS_ROLE),
     WORDS("nearest", struct sw_case, nearest, sw_subject_names),
     CASE("has_owner", is_settled, IS_INT),
-    VOICE("1", 0),
-    VOICE("2", 1),
-    VOICE("3", 2),
-    VOICE("4", 3),
-    VOICE("5", 4),
+    VOTE("1", 0),
+    VOTE("2", 1),
+    VOTE("3", 2),
+    VOTE("4", 3),
+    VOTE("5", 4),
 };
 
-static void keep_case(struct sw_engine *e, uint64_t index)
+static void persist_case(struct sw_engine *e, uint64_t index)
 {
     sw_put_row(e, &sw_case_table, &e->cases->at[index], 0, false);
 }
 
-static bool take_case(struct sw_engine *e, void *object, uint64_t which)
+static bool load_case(struct sw_engine *e, void *object, uint64_t which)
 {
     struct sw_case *row = object;
     uint32_t newest;
@@ -82,4 +82,4 @@ static bool take_case(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_case_table = {
-    TABLE("cases", KEPT_CASE, case_columns, 1, sizeof(struct sw_case)), keep_case, take_case};
+    TABLE("cases", KEPT_CASE, case_columns, 1, sizeof(struct sw_case)), persist_case, load_case};

@@ -11,7 +11,7 @@
 
 enum { ASK_AGAIN_DAYS = 30, NEVER_ASKED = 0 };
 
-struct judging {
+struct evaluation {
     struct sw_engine *e;
     uint32_t subject;
     struct sw_frame frame;
@@ -23,7 +23,7 @@ struct judging {
     sw_day due;
 };
 
-static void due_by(struct judging *j, sw_day day)
+static void due_by(struct evaluation *j, sw_day day)
 {
     if (day < j->due)
         j->due = day;
@@ -55,7 +55,7 @@ void sw_task_end(struct sw_engine *e, uint32_t subject, struct sw_str rule)
     sw_task_put(e, subject, rule, SW_STR(""), e->now);
 }
 
-static void add_task(struct judging *j, uint32_t subject, uint32_t rule, struct sw_str text)
+static void add_task(struct evaluation *j, uint32_t subject, uint32_t rule, struct sw_str text)
 {
     struct sw_hit *hit = sw_hit_of(j->e, subject, rule);
 
@@ -69,7 +69,7 @@ static void add_task(struct judging *j, uint32_t subject, uint32_t rule, struct 
 }
 
 /* Closes the hit's task, because the missing fact is known or the work is no longer needed. */
-static void end_task(struct judging *j, uint32_t subject, struct sw_hit *hit)
+static void end_task(struct evaluation *j, uint32_t subject, struct sw_hit *hit)
 {
     sw_touch_subject(j->e, subject);
     j->e->evaluator->tasks_changed |= hit->task == TASK_HELD;
@@ -77,14 +77,14 @@ static void end_task(struct judging *j, uint32_t subject, struct sw_hit *hit)
     sw_task_end(j->e, subject, j->e->rules->rule[hit->rule].name);
 }
 
-static bool may_ask(const struct judging *j, const struct sw_hit *hit, int32_t again)
+static bool may_ask(const struct evaluation *j, const struct sw_hit *hit, int32_t again)
 {
     return hit->asked == NEVER_ASKED || j->e->today - hit->asked >= again;
 }
 
 /* Returns the text of a task that asks for the facts which the condition lacked, such as
  * "请核实：近12个月家庭总收入". */
-static struct sw_str question(const struct judging *j, const struct sw_rule *r)
+static struct sw_str question(const struct evaluation *j, const struct sw_rule *r)
 {
     const struct sw_lang *lang = sw_rule_lang(j->e->rules, r);
     struct sw_buf out = {0};
@@ -98,7 +98,7 @@ static struct sw_str question(const struct judging *j, const struct sw_rule *r)
 
 /* Creates a task to find out the missing facts, and repeats it every ASK_AGAIN_DAYS while they are
  * unknown. */
-static void ask_for_missing(struct judging *j, uint32_t rule)
+static void ask_for_missing(struct evaluation *j, uint32_t rule)
 {
     if (j->e->ctx.is_shadow)
         return;
@@ -107,7 +107,7 @@ static void ask_for_missing(struct judging *j, uint32_t rule)
     due_by(j, sw_hit_of(j->e, j->subject, rule)->asked + ASK_AGAIN_DAYS);
 }
 
-static struct sw_str message_of(struct judging *j, const struct sw_rule *r)
+static struct sw_str message_of(struct evaluation *j, const struct sw_rule *r)
 {
     struct sw_value v = sw_eval(r->message, &j->frame);
 
@@ -116,7 +116,7 @@ static struct sw_str message_of(struct judging *j, const struct sw_rule *r)
 
 /* ---- one rule ----------------------------------------------------------------------------- */
 
-static bool in_force(struct judging *j, const struct sw_rule *r)
+static bool in_force(struct evaluation *j, const struct sw_rule *r)
 {
     sw_day today = j->e->today;
 
@@ -129,7 +129,7 @@ static bool in_force(struct judging *j, const struct sw_rule *r)
     return today >= r->from && today <= r->until;
 }
 
-static enum sw_truth condition(struct judging *j, uint32_t rule)
+static enum sw_truth condition(struct evaluation *j, uint32_t rule)
 {
     const struct sw_rule *r = &j->e->rules->rule[rule];
     const char *error = NULL;
@@ -153,7 +153,7 @@ static enum sw_truth condition(struct judging *j, uint32_t rule)
                                             : SW_TRUTH_UNKNOWN;
 }
 
-static void set_score(struct judging *j, uint32_t rule)
+static void set_score(struct evaluation *j, uint32_t rule)
 {
     const struct sw_rule *r = &j->e->rules->rule[rule];
     struct sw_value v;
@@ -169,20 +169,20 @@ static void set_score(struct judging *j, uint32_t rule)
 
 /* Checks whether a new event makes a rule that already holds begin again. Otherwise a second house
  * collapse would go unnoticed once the case about the first report had been closed. */
-static bool begins_again(const struct judging *j, uint32_t rule)
+static bool begins_again(const struct evaluation *j, uint32_t rule)
 {
     return j->e->rules->rule[rule].each_time && !j->e->ctx.is_shadow && j->read_new != NULL &&
            sw_rules_has(j->read_new, rule) && sw_open_case(j->e, j->subject) == SW_NONE;
 }
 
-static void turn_on(struct judging *j, uint32_t rule)
+static void turn_on(struct evaluation *j, uint32_t rule)
 {
     struct sw_hit *hit = sw_hit_of(j->e, j->subject, rule);
     const struct sw_rule *r = &j->e->rules->rule[rule];
     bool was_counting = sw_hit_counts(hit);
     /* A new event that sets a `hard` level, such as a house collapse, counts at once, even if the
      * feed that would report the repair is silent. */
-    bool is_blow = hit->state == HIT_OFF && r->hard > 0 && !j->by_time;
+    bool is_emergency = hit->state == HIT_OFF && r->hard > 0 && !j->by_time;
 
     if (hit->state == HIT_OFF) {
         hit->state = HIT_WAITING;
@@ -192,7 +192,7 @@ static void turn_on(struct judging *j, uint32_t rule)
         due_by(j, hit->since + r->wait);
         return;
     }
-    if (!was_counting && !is_blow && sw_rule_held_by(j->e, j->subject, r) != SW_NONE) {
+    if (!was_counting && !is_emergency && sw_rule_held_by(j->e, j->subject, r) != SW_NONE) {
         hit->state = HIT_HELD; /* evaluated again when the feed sends data */
         return;
     }
@@ -207,7 +207,7 @@ static void turn_on(struct judging *j, uint32_t rule)
 
 /* Handles a false condition for a hit that is not off. The hit may last, because of the rule's
  * `clear` or `keep`. Otherwise it ends, naturally or as retracted. */
-static void turn_off(struct judging *j, uint32_t rule, struct sw_hit *hit)
+static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
 {
     const struct sw_rule *r = &j->e->rules->rule[rule];
     bool counted = sw_hit_counts(hit);
@@ -228,8 +228,8 @@ static void turn_off(struct judging *j, uint32_t rule, struct sw_hit *hit)
     }
     if (counted && gone != NOT_GONE) {
         j->found.gone = gone;
-        j->found.lost_alike |=
-            j->e->evaluator->before.judge != NULL && j->e->evaluator->before.there[rule] != SW_NONE;
+        j->found.lost_alike |= j->e->evaluator->shadow.engine != NULL &&
+                               j->e->evaluator->shadow.there[rule] != SW_NONE;
     }
     j->found.lost_cause |= counted;
     hit->state = HIT_OFF;
@@ -241,7 +241,7 @@ static void turn_off(struct judging *j, uint32_t rule, struct sw_hit *hit)
     sw_frame_set_fired(j->e, rule, false);
 }
 
-static void do_task(struct judging *j, uint32_t rule)
+static void do_task(struct evaluation *j, uint32_t rule)
 {
     const struct sw_rule *r = &j->e->rules->rule[rule];
     struct sw_hit *hit = sw_hit_of(j->e, j->subject, rule);
@@ -256,7 +256,7 @@ static void do_task(struct judging *j, uint32_t rule)
 
 /* Closes the rule's task unless it is still needed: a task rule still counts, or the condition is
  * still unknown. */
-static void settle_task(struct judging *j, uint32_t rule, enum sw_truth t)
+static void close_task_if_done(struct evaluation *j, uint32_t rule, enum sw_truth t)
 {
     struct sw_hit *hit = sw_hit_of(j->e, j->subject, rule);
     bool is_open = t == SW_TRUTH_UNKNOWN || (j->e->rules->rule[rule].task && sw_hit_counts(hit));
@@ -265,7 +265,7 @@ static void settle_task(struct judging *j, uint32_t rule, enum sw_truth t)
         end_task(j, j->subject, hit);
 }
 
-static void step_rule(struct judging *j, uint32_t rule)
+static void step_rule(struct evaluation *j, uint32_t rule)
 {
     const struct sw_rule *r = &j->e->rules->rule[rule];
     enum sw_truth t = condition(j, rule);
@@ -281,7 +281,7 @@ static void step_rule(struct judging *j, uint32_t rule)
         due_by(j, hit->since + r->wait > j->e->today ? hit->since + r->wait : j->e->today + 1);
     }
     if (hit != NULL)
-        settle_task(j, rule, t);
+        close_task_if_done(j, rule, t);
 }
 
 /* ---- new causes ----------------------------------------------------------------------------- */
@@ -307,7 +307,7 @@ static int32_t hundredths(const struct sw_engine *e, uint32_t subject)
 
 /* Checks whether the answer that the household can cope has expired for this rule: it is older than
  * `again.after`, or enough points have been gained since. */
-static bool is_more(struct judging *j, const struct sw_subject *st, const struct sw_rule *r)
+static bool is_more(struct evaluation *j, const struct sw_subject *st, const struct sw_rule *r)
 {
     sw_day old = st->borne_on + r->again_after;
     struct sw_value more;
@@ -324,7 +324,7 @@ static bool is_more(struct judging *j, const struct sw_subject *st, const struct
 /* Updates the points gained since people answered that the household can cope. Every increase is
  * added. A reimbursement or an expired window subtracts nothing, but a retraction does. A change of
  * rules is ignored, because it changes the measure and not the costs. */
-static void note_spent(struct judging *j, const struct sw_occasion *why, int32_t before)
+static void note_spent(struct evaluation *j, const struct sw_occasion *why, int32_t before)
 {
     /* sw_judge() has marked it dirty */
     struct sw_subject *st = sw_subject_of(j->e, j->subject);
@@ -339,8 +339,8 @@ static void note_spent(struct judging *j, const struct sw_occasion *why, int32_t
 
 /* Checks whether a hit is a new cause: it counts, and people have not been notified of it. A hit
  * that ended and began again is new once the level's cooldown has passed. */
-static bool is_news(struct judging *j, const struct sw_subject *st, const struct sw_hit *h,
-                    bool is_borne)
+static bool is_news(struct evaluation *j, const struct sw_subject *st, const struct sw_hit *h,
+                    bool copes)
 {
     const struct sw_rule *r = &j->e->rules->rule[h->rule];
     int32_t cooldown = j->e->rules->level[st->level].cooldown;
@@ -351,7 +351,7 @@ static bool is_news(struct judging *j, const struct sw_subject *st, const struct
         return false; /* the rule that adds it up is the cause */
     if (r->each_time && sw_rules_has(&j->begun, h->rule))
         return true;
-    if (is_borne && r->again_after > 0)
+    if (copes && r->again_after > 0)
         return is_more(j, st, r);
     /* discarded, which up to 0.2.0 also closed orange and red cases */
     if (h->told == SW_DAY_NEVER)
@@ -363,20 +363,19 @@ static bool is_news(struct judging *j, const struct sw_subject *st, const struct
     return j->e->today - h->told >= cooldown;
 }
 
-static void find_news(struct judging *j, bool by_time)
+static void find_news(struct evaluation *j, bool by_time)
 {
     const struct sw_engine *e = j->e;
     const struct sw_subject *st = sw_subject_of(e, j->subject);
     size_t n;
     const struct sw_hit *hits = sw_hits(e, j->subject, &n);
-    bool is_borne = sw_answer_holds(e, j->subject);
+    bool copes = sw_answer_holds(e, j->subject);
     bool real = !by_time;
 
     if (st->level == 0)
         return;
     for (size_t i = 0; i < n; i++) {
-        if ((e->ctx.is_legacy && hits[i].told == SW_DAY_NEVER) ||
-            !is_news(j, st, &hits[i], is_borne))
+        if ((e->ctx.is_legacy && hits[i].told == SW_DAY_NEVER) || !is_news(j, st, &hits[i], copes))
             continue;
         j->found.new_cause = true;
         real = real || !sw_by_standard(e, j->subject, hits[i].rule);
@@ -388,7 +387,7 @@ static void find_news(struct judging *j, bool by_time)
 
 /* Opens or closes a household's task for an area rule, depending on whether the rule's list has
  * `chosen` it. The task is recorded in a hit of the household that never counts. */
-static void ask_listed(struct judging *j, uint32_t rule, uint32_t household, bool chosen,
+static void ask_listed(struct evaluation *j, uint32_t rule, uint32_t household, bool chosen,
                        struct sw_str text)
 {
     const struct sw_rule *r = &j->e->rules->rule[rule];
@@ -410,7 +409,7 @@ static void ask_listed(struct judging *j, uint32_t rule, uint32_t household, boo
 }
 
 /* Calls ask_listed() for every household of the area, whether or not the rule's list selects it. */
-static void ask_all(struct judging *j, uint32_t rule, bool counts, struct sw_str text)
+static void ask_all(struct evaluation *j, uint32_t rule, bool counts, struct sw_str text)
 {
     const struct sw_registry *r = &j->e->registry;
     uint32_t area = sw_area_of(j->subject);
@@ -429,7 +428,7 @@ static void ask_all(struct judging *j, uint32_t rule, bool counts, struct sw_str
 /* Updates the tasks from the area's list rules: each listed household has a task while the rule
  * counts. If `of_household` is set, one household's event caused the evaluation. Rules that counted
  * already are then skipped, since sw_judge_lists() checks that one household. */
-static void ask_lists(struct judging *j, bool of_household)
+static void ask_lists(struct evaluation *j, bool of_household)
 {
     size_t n;
     const struct sw_hit *hits = sw_hits(j->e, j->subject, &n);
@@ -453,7 +452,7 @@ static void ask_lists(struct judging *j, bool of_household)
     }
 }
 
-static void ask_if_listed(struct judging *j, uint32_t rule, uint32_t household)
+static void ask_if_listed(struct evaluation *j, uint32_t rule, uint32_t household)
 {
     const struct sw_rule *r = &j->e->rules->rule[rule];
 
@@ -472,7 +471,7 @@ void sw_judge_lists(struct sw_engine *e, uint32_t household)
     const struct sw_area *areas = e->registry.area;
 
     for (uint32_t a = sw_place_of(e, household); a != SW_NONE; a = areas[a].parent) {
-        struct judging j = {.e = e, .subject = AREA_BIT | a, .due = SW_DAY_NEVER};
+        struct evaluation j = {.e = e, .subject = AREA_BIT | a, .due = SW_DAY_NEVER};
         size_t n;
         const struct sw_hit *hits = sw_hits(e, j.subject, &n);
 
@@ -501,7 +500,8 @@ static struct sw_rule_set rules_to_ask(const struct sw_engine *e, enum sw_subjec
 bool sw_judge(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
               struct sw_judged *now)
 {
-    struct judging j = {.e = e, .subject = subject, .read_new = why->read_new, .due = SW_DAY_NEVER};
+    struct evaluation j = {
+        .e = e, .subject = subject, .read_new = why->read_new, .due = SW_DAY_NEVER};
     enum sw_subject_kind kind = sw_subject_kind(e, subject);
     struct sw_subject *st = sw_subject_of(e, subject);
     int32_t before = st->borne_on == SW_DAY_NEVER ? 0 : hundredths(e, subject);

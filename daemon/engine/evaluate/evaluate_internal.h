@@ -8,7 +8,7 @@
 struct sw_before {
     /* Evaluates the shadow rules, with its own hits and levels. It is NULL if there is no shadow
      * ruleset. */
-    struct sw_engine *judge;
+    struct sw_engine *engine;
     char rules[65];            /* the shadow ruleset's digest, or empty */
     sw_day since;              /* the day on which it was replaced */
     struct sw_buf texts;       /* its packed rule files, for snapshots */
@@ -18,7 +18,7 @@ struct sw_before {
 };
 
 struct sw_evaluator {
-    struct sw_before before;
+    struct sw_before shadow;
     /* By feed, the last day on which it sent data. A shadow engine only borrows the array. */
     SW_ROWS(sw_day) heard;
     sw_day rules_since; /* when the ruleset became active; SW_DAY_NEVER for the first one */

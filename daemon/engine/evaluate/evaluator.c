@@ -6,14 +6,14 @@ struct sw_evaluator *sw_evaluator_new(void)
 {
     struct sw_evaluator *ev = sw_calloc(1, sizeof(*ev));
 
-    ev->rules_since = ev->before.since = SW_DAY_NEVER;
+    ev->rules_since = ev->shadow.since = SW_DAY_NEVER;
     return ev;
 }
 
 void sw_evaluator_free(struct sw_evaluator *ev)
 {
-    sw_before_free(ev->before.judge);
-    sw_buf_free(&ev->before.texts);
+    sw_before_free(ev->shadow.engine);
+    sw_buf_free(&ev->shadow.texts);
     free(ev->heard.at);
     free(ev);
 }
@@ -21,8 +21,8 @@ void sw_evaluator_free(struct sw_evaluator *ev)
 void sw_evaluator_county(struct sw_evaluator *ev, struct sw_county_row *row, bool is_load)
 {
     COUNTY_COPY(is_load, row->rules_since, ev->rules_since);
-    COUNTY_COPY(is_load, row->shadow_digest, ev->before.rules);
-    COUNTY_COPY(is_load, row->shadow_since, ev->before.since);
+    COUNTY_COPY(is_load, row->shadow_digest, ev->shadow.rules);
+    COUNTY_COPY(is_load, row->shadow_since, ev->shadow.since);
 }
 
 void sw_evaluator_walk(struct sw_walk *w, struct sw_engine *e)
@@ -63,7 +63,7 @@ bool sw_task_recount_take(struct sw_engine *e)
 
 struct sw_engine *sw_shadow_engine(const struct sw_engine *e)
 {
-    return e->evaluator->before.judge;
+    return e->evaluator->shadow.engine;
 }
 
 void sw_forget_params(struct sw_engine *e)

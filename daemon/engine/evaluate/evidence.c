@@ -248,11 +248,11 @@ static struct sw_str describe(struct sw_page *p, const struct sw_stream *st,
 
 static void collect(struct sw_page *p, const struct sw_stream *st, struct newest *l)
 {
-    struct sw_value room[SW_FIELDS_MAX] = {{0}};
-    struct sw_cursor c = {.stream = st->id, .need = UINT64_MAX, .buffer = room};
+    struct sw_value fields[SW_FIELDS_MAX] = {{0}};
+    struct sw_cursor c = {.stream = st->id, .need = UINT64_MAX, .buffer = fields};
 
     p->frame.host->open(p->frame.ctx, &c);
-    for (c.field = room; p->frame.host->next(p->frame.ctx, &c); c.field = room) {
+    for (c.field = fields; p->frame.host->next(p->frame.ctx, &c); c.field = fields) {
         if (c.day > p->day)
             break;
         l->day[l->n % NEWEST] = c.day;

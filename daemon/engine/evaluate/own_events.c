@@ -98,8 +98,8 @@ static sw_time moment_of(const struct sw_engine *e)
     return sw_zone_day(zone, e->now) == e->today ? e->now : sw_zone_midnight(zone, e->today);
 }
 
-static void keep(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
-                 struct kept_event *row)
+static void record_and_persist(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
+                               struct kept_event *row)
 {
     row->household = household;
     row->type = st->name;
@@ -124,7 +124,7 @@ void sw_decide(struct sw_engine *e, uint32_t subject, enum sw_decision what, uin
     /* The id allows one event per type, level and day, so evaluating again adds no second one. */
     row.id = sw_arena_printf(&e->arena, "%.*s/%d", SW_STR_ARG(row.word), e->today);
     row.score = sw_score(e, subject);
-    keep(e, subject, &e->rules->schema->streams[stream], &row);
+    record_and_persist(e, subject, &e->rules->schema->streams[stream], &row);
 }
 
 /* The level and day of one alert.raised or alert.eased event. */
@@ -137,8 +137,8 @@ static size_t read_levels(struct sw_engine *e, uint32_t household, enum sw_decis
                           struct raised **out)
 {
     const struct sw_stream *st = &e->rules->schema->streams[e->rules->decision[what]];
-    struct sw_value room[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = st->id, .buffer = room, .need = UINT64_MAX};
+    struct sw_value fields[SW_FIELDS_MAX];
+    struct sw_cursor c = {.stream = st->id, .buffer = fields, .need = UINT64_MAX};
     const struct sw_field *f;
     uint32_t field = 0;
     size_t n = 0;
@@ -153,8 +153,8 @@ static size_t read_levels(struct sw_engine *e, uint32_t household, enum sw_decis
             memcpy(more, *out, n * sizeof(*more));
         *out = more;
         more[n] = (struct raised){0, c.day};
-        for (size_t l = 1; l <= e->rules->n_levels && room[field].kind == SW_KENUM; l++) {
-            if (sw_str_eq(f->of->items[room[field].i].name, e->rules->level[l].name))
+        for (size_t l = 1; l <= e->rules->n_levels && fields[field].kind == SW_KENUM; l++) {
+            if (sw_str_eq(f->of->items[fields[field].i].name, e->rules->level[l].name))
                 more[n].level = (uint8_t)l;
         }
         n++;
@@ -181,7 +181,8 @@ void sw_decide_back(struct sw_engine *e, uint32_t subject, uint8_t level)
         if (raised[i].day < since || raised[i].level <= level)
             continue;
         row.id = sw_arena_printf(&e->arena, "%.*s/%d", SW_STR_ARG(row.word), raised[i].day);
-        keep(e, subject, &e->rules->schema->streams[e->rules->decision[ALERT_RAISED]], &row);
+        record_and_persist(e, subject, &e->rules->schema->streams[e->rules->decision[ALERT_RAISED]],
+                           &row);
     }
 }
 
@@ -193,7 +194,7 @@ void sw_record_case_event(struct sw_engine *e, uint32_t subject, uint16_t stream
     if (stream == 0 || sw_is_area(subject))
         return;
     row.id = sw_arena_printf(&e->arena, "%u/%d", number, serial);
-    keep(e, subject, &e->rules->schema->streams[stream], &row);
+    record_and_persist(e, subject, &e->rules->schema->streams[stream], &row);
 }
 
 void sw_keep_report(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
@@ -202,7 +203,7 @@ void sw_keep_report(struct sw_engine *e, uint32_t household, const struct sw_str
     struct kept_event row = {.word = kind};
 
     row.id = sw_arena_printf(&e->arena, "%lld", (long long)e->ctx.seq);
-    keep(e, household, st, &row);
+    record_and_persist(e, household, st, &row);
 }
 
 /* ---- monitoring ----------------------------------------------------------------------------- */
@@ -250,7 +251,7 @@ bool sw_monitor(struct sw_engine *e, uint32_t household, bool on)
     if (e->rules->fact[FACT_MONITORED] == SW_NONE || sw_is_monitored(e, household) == on)
         return false;
     row.id = sw_arena_printf(&e->arena, "%lld", (long long)e->ctx.seq);
-    keep(e, household, facts, &row);
+    record_and_persist(e, household, facts, &row);
     return true;
 }
 

@@ -2,7 +2,7 @@
 #include "engine/evaluate/evaluate.h"
 
 static const char *const hit_states[] = {"off", "waiting", "on", "kept", "held", "carried", NULL};
-static const char *const ways[] = {"", "taken_back", "replaced", "unlisted", "rules", NULL};
+static const char *const removals[] = {"", "taken_back", "replaced", "unlisted", "rules", NULL};
 
 static const struct sw_member event_columns[] = {
     COLUMN("seq", struct kept_event, seq, IS_INT),
@@ -16,7 +16,7 @@ static const struct sw_member event_columns[] = {
     COLUMN("taken_back", struct kept_event, is_back, IS_INT),
 };
 
-static bool take_event(struct sw_engine *e, void *object, uint64_t which)
+static bool load_event(struct sw_engine *e, void *object, uint64_t which)
 {
     (void)which;
     sw_decision_back(e, object);
@@ -24,7 +24,7 @@ static bool take_event(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_event_table = {
-    TABLE("own_event", KEPT_EVENT, event_columns, 2, sizeof(struct kept_event)), NULL, take_event};
+    TABLE("own_event", KEPT_EVENT, event_columns, 2, sizeof(struct kept_event)), NULL, load_event};
 
 /* ---- subjects ----------------------------------------------------------------------------- */
 
@@ -34,7 +34,7 @@ static const struct sw_member subject_columns[] = {
     SUBJECT("due", due, IS_DAY),
     SUBJECT("level", level, IS_LEVEL),
     SUBJECT("below_since", low_since, IS_DAY),
-    WORDS("gone", struct sw_subject, gone, ways),
+    WORDS("gone", struct sw_subject, gone, removals),
     SUBJECT("back", back, IS_INT),
     SUBJECT("borne_on", borne_on, IS_DAY),
     SUBJECT("spent", spent, IS_INT),
@@ -50,7 +50,7 @@ static const struct sw_member hit_columns[] = {
     HIT("named", is_named, IS_INT),
 };
 
-static bool take_subject(struct sw_engine *e, void *object, uint64_t which)
+static bool load_subject(struct sw_engine *e, void *object, uint64_t which)
 {
     const struct sw_subject *row = object;
     struct sw_subject *st;
@@ -69,7 +69,7 @@ static bool take_subject(struct sw_engine *e, void *object, uint64_t which)
 }
 
 /* Inserts a loaded hit in order of creation, since texts list the causes in that order. */
-static bool take_hit(struct sw_engine *e, void *object, uint64_t which)
+static bool load_hit(struct sw_engine *e, void *object, uint64_t which)
 {
     const struct sw_hit *row = object;
     struct sw_hit *hits;
@@ -87,15 +87,15 @@ static bool take_hit(struct sw_engine *e, void *object, uint64_t which)
 
 const struct sw_table sw_subject_table = {
     TABLE("subject", KEPT_SUBJECT, subject_columns, 1, sizeof(struct sw_subject)), NULL,
-    take_subject};
+    load_subject};
 const struct sw_table sw_hit_table = {TABLE("hit", KEPT_HIT, hit_columns, 2, sizeof(struct sw_hit)),
-                                      NULL, take_hit};
+                                      NULL, load_hit};
 /* The shadow ruleset has two tables with the same columns. */
 const struct sw_table sw_subject_before_table = {
     TABLE("subject_before", KEPT_SUBJECT_BEFORE, subject_columns, 1, sizeof(struct sw_subject)),
-    NULL, take_subject};
+    NULL, load_subject};
 const struct sw_table sw_hit_before_table = {
-    TABLE("hit_before", KEPT_HIT_BEFORE, hit_columns, 2, sizeof(struct sw_hit)), NULL, take_hit};
+    TABLE("hit_before", KEPT_HIT_BEFORE, hit_columns, 2, sizeof(struct sw_hit)), NULL, load_hit};
 
 static const struct sw_table *subjects(const struct sw_engine *e)
 {

@@ -66,7 +66,7 @@ void sw_before_free(struct sw_engine *v)
 
 /* The comparison of two rulesets. Two rules are equivalent if they have the same name and
  * fingerprint. */
-struct likeness {
+struct comparison {
     /* by rule of the first: its equivalent in the second, or SW_NONE */
     uint32_t there[RULES_MAX];
     struct sw_rule_set others; /* the rules of the second that have no equivalent */
@@ -84,20 +84,20 @@ static bool are_levels_alike(const struct sw_ruleset *a, const struct sw_ruleset
     return alike;
 }
 
-static void compare(const struct sw_ruleset *a, const struct sw_ruleset *b, struct likeness *out)
+static void compare(const struct sw_ruleset *a, const struct sw_ruleset *b, struct comparison *out)
 {
-    uint64_t print_a[RULES_MAX];
-    uint64_t print_b[RULES_MAX];
+    uint64_t fingerprint_a[RULES_MAX];
+    uint64_t fingerprint_b[RULES_MAX];
 
-    sw_rules_print(a, print_a);
-    sw_rules_print(b, print_b);
+    sw_rules_print(a, fingerprint_a);
+    sw_rules_print(b, fingerprint_b);
     out->is_same = are_levels_alike(a, b);
     out->others = (struct sw_rule_set){{0}};
     for (uint32_t i = 0; i < b->n_rules; i++)
         sw_rules_add(&out->others, i);
     for (uint32_t i = 0; i < a->n_rules; i++) {
         uint32_t k = sw_rule_find(b, a->rule[i].name);
-        bool alike = k != SW_NONE && print_a[i] == print_b[k];
+        bool alike = k != SW_NONE && fingerprint_a[i] == fingerprint_b[k];
 
         out->there[i] = alike ? k : SW_NONE;
         out->is_same = out->is_same && alike;
@@ -114,7 +114,7 @@ static void compare(const struct sw_ruleset *a, const struct sw_ruleset *b, stru
  * and area. Returns the shadow engine. */
 static struct sw_engine *catch_up(const struct sw_engine *e)
 {
-    struct sw_engine *v = e->evaluator->before.judge;
+    struct sw_engine *v = e->evaluator->shadow.engine;
 
     v->registry = e->registry;
     v->evaluator->heard = e->evaluator->heard;
@@ -128,7 +128,7 @@ static struct sw_engine *catch_up(const struct sw_engine *e)
 
 /* Copies a subject's hits from `e` to `v`, for the rules that have an equivalent according to
  * `there`. */
-static void take_over(const struct sw_engine *e, struct sw_engine *v, const uint32_t *there,
+static void copy_hits(const struct sw_engine *e, struct sw_engine *v, const uint32_t *there,
                       uint32_t subject)
 {
     size_t n;
@@ -150,34 +150,34 @@ static void take_over(const struct sw_engine *e, struct sw_engine *v, const uint
 
 /* Drops the hits that were copied from the active ruleset, and keeps those of the rules that
  * differ. */
-static void leave_own(const struct sw_before *b, uint32_t subject)
+static void drop_copied_hits(const struct sw_before *b, uint32_t subject)
 {
-    struct sw_subject *st = sw_subject_of(b->judge, subject);
-    uint16_t kept = 0;
+    struct sw_subject *st = sw_subject_of(b->engine, subject);
+    uint16_t n_left = 0;
 
     for (uint16_t i = 0; i < st->n_hits; i++) {
         if (sw_rules_has(&b->own, st->hits[i].rule))
-            st->hits[kept++] = st->hits[i];
+            st->hits[n_left++] = st->hits[i];
     }
-    st->n_hits = kept;
-    if (kept == 0) /* not persisted without hits, so a restart would clear it too */
+    st->n_hits = n_left;
+    if (n_left == 0) /* not persisted without hits, so a restart would clear it too */
         st->gone = NOT_GONE;
 }
 
 /* Remembers that the shadow rules would have withdrawn the case while the active rules had no
  * correction to make. That correction is made if the shadow rules return. */
-static void note_correction(struct sw_subject *st, const struct sw_judged *unseen,
+static void note_correction(struct sw_subject *st, const struct sw_judged *in_shadow,
                             const struct sw_judged *now)
 {
     if (st->level > 0 || sw_never_was(now))
         st->gone = NOT_GONE;
-    else if (sw_never_was(unseen))
+    else if (sw_never_was(in_shadow))
         st->gone = GONE_RULES;
 }
 
-static void keep(struct sw_engine *e, const struct sw_was *was)
+static void persist(struct sw_engine *e, const struct sw_was *was)
 {
-    struct sw_engine *v = e->evaluator->before.judge;
+    struct sw_engine *v = e->evaluator->shadow.engine;
 
     if (!sw_keeps(e))
         return;
@@ -191,10 +191,10 @@ static void keep(struct sw_engine *e, const struct sw_was *was)
  * evaluation. */
 static struct sw_rule_set own_rules(const struct sw_engine *e, const struct sw_rule_set *asked)
 {
-    const struct sw_before *b = &e->evaluator->before;
+    const struct sw_before *b = &e->evaluator->shadow;
     struct sw_rule_set own = b->own;
 
-    for (uint32_t i = 0; asked != NULL && i < b->judge->rules->n_rules; i++) {
+    for (uint32_t i = 0; asked != NULL && i < b->engine->rules->n_rules; i++) {
         uint32_t now = b->now[i];
 
         if (sw_rules_has(&own, i) && (now == SW_NONE || !sw_rules_has(asked, now)))
@@ -206,10 +206,10 @@ static struct sw_rule_set own_rules(const struct sw_engine *e, const struct sw_r
 void sw_judge_before(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
                      const struct sw_judged *now)
 {
-    struct sw_before *b = &e->evaluator->before;
-    struct sw_engine *v = b->judge;
+    struct sw_before *b = &e->evaluator->shadow;
+    struct sw_engine *v = b->engine;
     struct sw_rule_set rules;
-    struct sw_judged unseen = {.gone = NOT_GONE};
+    struct sw_judged in_shadow = {.gone = NOT_GONE};
     struct sw_was was = {.subject = subject};
 
     if (v == NULL)
@@ -220,15 +220,15 @@ void sw_judge_before(struct sw_engine *e, uint32_t subject, const struct sw_occa
     was.is.hits = SW_ARENA_ARRAY(&e->arena, struct sw_hit, was.is.n_hits + 1U);
     if (was.is.n_hits > 0)
         memcpy(was.is.hits, sw_subject_of(v, subject)->hits, was.is.n_hits * sizeof(*was.is.hits));
-    take_over(e, v, b->there, subject);
+    copy_hits(e, v, b->there, subject);
     if (!sw_is_area(subject) || why->rules == NULL)
         sw_subject_of(v, subject)->due = SW_DAY_NEVER;
     sw_judge(v, subject,
              &(struct sw_occasion){&rules, why->gone, why->by_time, now->lost_alike, NULL},
-             &unseen);
-    note_correction(sw_subject_of(v, subject), &unseen, now);
-    leave_own(b, subject);
-    keep(e, &was);
+             &in_shadow);
+    note_correction(sw_subject_of(v, subject), &in_shadow, now);
+    drop_copied_hits(b, subject);
+    persist(e, &was);
     sw_arena_reset(&v->arena);
     if (sw_subject_of(v, subject)->due < sw_subject_of(e, subject)->due)
         sw_set_due(e, subject, sw_subject_of(v, subject)->due);
@@ -241,7 +241,7 @@ void sw_judge_before(struct sw_engine *e, uint32_t subject, const struct sw_occa
 struct change {
     struct sw_engine *e, *was, *then;
     sw_case_time_fn *opened_at;
-    struct likeness to_was, to_then; /* the new ruleset compared with each of the two */
+    struct comparison to_was, to_then; /* the new ruleset compared with each of the two */
     uint32_t back[RULES_MAX]; /* by rule of `then`: the new rule that restores it, or SW_NONE */
     bool is_back;             /* every change from `then` to `was` has been undone */
 };
@@ -256,7 +256,7 @@ static void compare_with_then(struct change *c)
     const struct sw_ruleset *now = c->e->rules;
     const struct sw_ruleset *then = c->then->rules;
     const struct sw_ruleset *was = c->was->rules;
-    struct likeness changed; /* `was` compared with `then` */
+    struct comparison changed; /* `was` compared with `then` */
 
     compare(now, then, &c->to_then);
     compare(was, then, &changed);
@@ -276,7 +276,7 @@ static void compare_with_then(struct change *c)
 
 /* Gives a hit the state that the shadow had computed for its rule. `found` is NULL if the shadow
  * has no such hit. */
-static void take_up_hit(struct sw_hit *h, const struct sw_hit *found)
+static void restore_hit(struct sw_hit *h, const struct sw_hit *found)
 {
     static const struct sw_hit none;
 
@@ -297,7 +297,7 @@ static bool was_true(const struct sw_hit *h)
 /* Updates a subject's hits for the changed rules: a restored rule gets the shadow's hit, and any
  * other counting hit becomes HIT_CARRIED. Returns true if a hit that had been true was thereby
  * retracted. */
-static bool take_up_hits(const struct change *c, uint32_t subject)
+static bool restore_hits(const struct change *c, uint32_t subject)
 {
     size_t n;
     struct sw_hit *hits = sw_hits(c->e, subject, &n);
@@ -310,7 +310,7 @@ static bool take_up_hits(const struct change *c, uint32_t subject)
         if (c->to_was.there[hits[i].rule] != SW_NONE)
             continue;
         if (there != SW_NONE)
-            take_up_hit(&hits[i], sw_hit_find(c->then, subject, there));
+            restore_hit(&hits[i], sw_hit_find(c->then, subject, there));
         else if (sw_hit_counts(&hits[i]))
             hits[i].state = HIT_CARRIED;
         lost |= was && !was_true(&hits[i]);
@@ -322,7 +322,7 @@ static bool take_up_hits(const struct change *c, uint32_t subject)
         uint32_t rule = c->back[hits[i].rule];
 
         if (rule != SW_NONE && sw_hit_find(c->e, subject, rule) == NULL)
-            take_up_hit(sw_hit_of(c->e, subject, rule), &hits[i]);
+            restore_hit(sw_hit_of(c->e, subject, rule), &hits[i]);
     }
     return lost;
 }
@@ -341,13 +341,13 @@ static bool has_stray_case(const struct change *c, uint32_t subject)
            sw_level_since(c->e, subject, opened) == 0;
 }
 
-static void take_up(const struct change *c, uint32_t subject)
+static void restore_subject(const struct change *c, uint32_t subject)
 {
     struct sw_subject *st = sw_subject_of(c->e, subject);
     const struct sw_subject *then = c->is_back ? sw_subject_of(c->then, subject) : NULL;
 
     sw_touch_subject(c->e, subject);
-    if (take_up_hits(c, subject) ||
+    if (restore_hits(c, subject) ||
         (then != NULL && (then->gone != NOT_GONE || has_stray_case(c, subject))))
         st->gone = GONE_RULES;
     if (then != NULL && (then->level > 0 || st->level > 0)) {
@@ -367,42 +367,42 @@ static void each_subject(struct sw_engine *e, void (*one)(struct sw_engine *e, u
 
 static void drop_rows(struct sw_engine *e, uint32_t subject)
 {
-    struct sw_subject *st = sw_subject_of(e->evaluator->before.judge, subject);
+    struct sw_subject *st = sw_subject_of(e->evaluator->shadow.engine, subject);
     const struct sw_was was = {.subject = subject, .is = *st};
 
     *st = sw_subject_new;
-    keep(e, &was);
+    persist(e, &was);
     *st = was.is;
 }
 
-static void keep_rows(struct sw_engine *e, uint32_t subject)
+static void write_rows(struct sw_engine *e, uint32_t subject)
 {
-    keep(e, &(struct sw_was){.subject = subject, .is = sw_subject_new});
+    persist(e, &(struct sw_was){.subject = subject, .is = sw_subject_new});
 }
 
 void sw_keep_before(struct sw_engine *e)
 {
-    if (e->evaluator->before.judge != NULL)
-        each_subject(e, keep_rows);
+    if (e->evaluator->shadow.engine != NULL)
+        each_subject(e, write_rows);
 }
 
-static void settle(struct sw_engine *e, uint32_t subject)
+static void trim_and_write(struct sw_engine *e, uint32_t subject)
 {
-    leave_own(&e->evaluator->before, subject);
-    keep_rows(e, subject);
+    drop_copied_hits(&e->evaluator->shadow, subject);
+    write_rows(e, subject);
 }
 
 /* Compares the shadow ruleset with the active one, and stores which rules differ. Returns false if
  * the two are equivalent. */
-static bool look_at_own(struct sw_before *b, const struct sw_ruleset *now)
+static bool find_differing(struct sw_before *b, const struct sw_ruleset *now)
 {
-    const struct sw_ruleset *then = b->judge->rules;
-    struct likeness l;
+    const struct sw_ruleset *then = b->engine->rules;
+    struct comparison l;
 
     compare(now, then, &l);
     memcpy(b->there, l.there, sizeof(b->there));
     b->own = l.others;
-    b->judge->ctx.only = &b->own;
+    b->engine->ctx.only = &b->own;
     sw_buf_clear(&b->texts);
     sw_bundle_pack(sw_ruleset_bundle(then), &b->texts);
     for (uint32_t i = 0; i < then->n_rules; i++)
@@ -412,8 +412,8 @@ static bool look_at_own(struct sw_before *b, const struct sw_ruleset *now)
 
 static void forget(struct sw_before *b)
 {
-    sw_before_free(b->judge);
-    b->judge = NULL;
+    sw_before_free(b->engine);
+    b->engine = NULL;
     sw_buf_free(&b->texts);
     memset(b->rules, 0, sizeof(b->rules));
 }
@@ -423,23 +423,23 @@ static void forget(struct sw_before *b)
  * before both. */
 static void choose(struct change *c)
 {
-    struct sw_before *b = &c->e->evaluator->before;
+    struct sw_before *b = &c->e->evaluator->shadow;
     bool stays = c->to_was.is_same || (c->then != NULL && b->since == c->e->today);
 
     sw_before_free(stays ? c->was : c->then);
     if (!stays)
         b->since = c->e->today;
-    b->judge = stays ? c->then : c->was;
-    if (b->judge != NULL && !look_at_own(b, c->e->rules))
+    b->engine = stays ? c->then : c->was;
+    if (b->engine != NULL && !find_differing(b, c->e->rules))
         forget(b);
-    else if (b->judge != NULL)
-        snprintf(b->rules, sizeof(b->rules), "%s", sw_ruleset_digest(b->judge->rules));
+    else if (b->engine != NULL)
+        snprintf(b->rules, sizeof(b->rules), "%s", sw_ruleset_digest(b->engine->rules));
 }
 
 void sw_before_follow(struct sw_engine *e, struct sw_engine *was, sw_case_time_fn *opened_at)
 {
     struct change c = {
-        .e = e, .was = was, .then = e->evaluator->before.judge, .opened_at = opened_at};
+        .e = e, .was = was, .then = e->evaluator->shadow.engine, .opened_at = opened_at};
 
     /* the old rules cannot read the converted histories */
     if (was->rules->schema->digest != e->rules->schema->digest) {
@@ -451,36 +451,36 @@ void sw_before_follow(struct sw_engine *e, struct sw_engine *was, sw_case_time_f
     if (c.then != NULL) {
         each_subject(e, drop_rows);
         for (uint32_t s = sw_subject_next(was, SW_NONE); s != SW_NONE; s = sw_subject_next(was, s))
-            take_over(was, c.then, e->evaluator->before.there, s);
+            copy_hits(was, c.then, e->evaluator->shadow.there, s);
         compare_with_then(&c);
     }
     for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE && !c.to_was.is_same;
          s = sw_subject_next(e, s))
-        take_up(&c, s);
+        restore_subject(&c, s);
     choose(&c);
-    if (e->evaluator->before.judge != NULL)
-        each_subject(e, settle);
+    if (e->evaluator->shadow.engine != NULL)
+        each_subject(e, trim_and_write);
 }
 
 void sw_before_end(struct sw_engine *e)
 {
-    if (e->evaluator->before.judge != NULL && sw_keeps(e))
+    if (e->evaluator->shadow.engine != NULL && sw_keeps(e))
         each_subject(e, drop_rows);
-    forget(&e->evaluator->before);
+    forget(&e->evaluator->shadow);
 }
 
 /* ---- loading -------------------------------------------------------------------------------- */
 
 const char *sw_engine_rules_before(const struct sw_engine *e)
 {
-    return e->evaluator->before.judge == NULL ? e->evaluator->before.rules : "";
+    return e->evaluator->shadow.engine == NULL ? e->evaluator->shadow.rules : "";
 }
 
 void sw_engine_set_before(struct sw_engine *e, struct sw_ruleset *rules)
 {
-    e->evaluator->before.judge = begin(e, rules);
+    e->evaluator->shadow.engine = begin(e, rules);
     catch_up(e);
-    look_at_own(&e->evaluator->before, e->rules);
+    find_differing(&e->evaluator->shadow, e->rules);
 }
 
 /* The snapshot contains the shadow's rule files, because the loader has only the active ruleset. */
@@ -498,17 +498,17 @@ static void load_rules(struct sw_walk *w, struct sw_engine *e, struct sw_str pac
 
 void sw_shadow_walk(struct sw_walk *w, struct sw_engine *e)
 {
-    uint32_t length = (uint32_t)e->evaluator->before.texts.n;
+    uint32_t length = (uint32_t)e->evaluator->shadow.texts.n;
     char *packed;
 
     WALK_FIELD(w, length);
     if (!w->good || length == 0)
         return;
-    packed = sw_walk_array(w, e->evaluator->before.texts.p, length, 1, NULL);
+    packed = sw_walk_array(w, e->evaluator->shadow.texts.p, length, 1, NULL);
     if (w->put == NULL && w->good)
         load_rules(w, e, (struct sw_str){packed, length});
     if (w->put == NULL)
         free(packed);
     if (w->good)
-        sw_subjects_walk(w, e->evaluator->before.judge->subjects);
+        sw_subjects_walk(w, e->evaluator->shadow.engine->subjects);
 }

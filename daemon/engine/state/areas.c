@@ -25,14 +25,14 @@ static void note(struct sw_seen *s, uint32_t household)
 
 void sw_seen_add(struct sw_engine *e, uint32_t stream, uint32_t household)
 {
-    if (e->frames->seen[stream].is_kept)
+    if (e->frames->seen[stream].is_indexed)
         note(&e->frames->seen[stream], household);
 }
 
 static bool has_any(const struct sw_history *h, const struct sw_stream *st)
 {
-    struct sw_value room[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = st->id, .buffer = room};
+    struct sw_value fields[SW_FIELDS_MAX];
+    struct sw_cursor c = {.stream = st->id, .buffer = fields};
 
     sw_history_open(h, &c);
     return sw_history_next(st, &c);
@@ -43,7 +43,7 @@ void sw_seen_all(struct sw_engine *e, uint32_t household)
     const struct sw_schema *s = e->rules->schema;
 
     for (size_t st = 1; st < s->n_streams; st++) {
-        if (e->frames->seen[st].is_kept &&
+        if (e->frames->seen[st].is_indexed &&
             has_any(&e->registry.household[household].history, &s->streams[st]))
             note(&e->frames->seen[st], household);
     }
@@ -61,8 +61,8 @@ void sw_seen_begin(struct sw_engine *e)
 
         for (size_t w = 0; w < RULE_WORDS; w++)
             any |= e->rules->area_by_stream[st].word[w];
-        e->frames->seen[st].is_kept = any != 0 && s->streams[st].scope != SW_AREA;
-        for (uint32_t h = 0; e->frames->seen[st].is_kept && h < e->registry.household_id.count;
+        e->frames->seen[st].is_indexed = any != 0 && s->streams[st].scope != SW_AREA;
+        for (uint32_t h = 0; e->frames->seen[st].is_indexed && h < e->registry.household_id.count;
              h++) {
             if (has_any(&e->registry.household[h].history, &s->streams[st]))
                 note(&e->frames->seen[st], h);

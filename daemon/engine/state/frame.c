@@ -61,7 +61,7 @@ static void fill_cache(struct sw_engine *e, struct sw_param_cache *c, uint32_t a
         }
     }
     c->changes = any_change(c->until, n);
-    sw_put_to_sleep(e, c);
+    sw_prune_rules(e, c);
 }
 
 /* Returns today's parameter values for an area: the county's, unless an override applies to the
@@ -284,8 +284,8 @@ static void leave_out(const struct household *h, const struct sw_stream *st,
 {
     const struct sw_engine *e = h->of.e;
     uint32_t field = sw_stream_person(st);
-    struct sw_value room[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = st->id, .buffer = room, .need = UINT64_C(1) << field};
+    struct sw_value fields[SW_FIELDS_MAX];
+    struct sw_cursor c = {.stream = st->id, .buffer = fields, .need = UINT64_C(1) << field};
 
     open_own(h, &c);
     while (sw_history_next(st, &c)) {
@@ -295,7 +295,7 @@ static void leave_out(const struct household *h, const struct sw_stream *st,
             return;
         }
         for (uint32_t i = 0; i < members->n; i++) {
-            if (record[i].record[SW_FACT_PERSON].i != room[field].i)
+            if (record[i].record[SW_FACT_PERSON].i != fields[field].i)
                 continue;
             memmove(&record[i], &record[i + 1], (members->n - i - 1) * sizeof(*record));
             members->n--;
@@ -311,8 +311,8 @@ static void fill_members(struct sw_engine *e, const struct household *h)
     const struct sw_stream *facts = e->rules->schema->persons;
     struct sw_value *value = &e->frames->facts[SW_FIELDS_MAX];
     sw_day *until = &e->frames->facts_until[SW_FIELDS_MAX];
-    struct sw_value room[SW_FIELDS_MAX];
-    struct sw_cursor c = {.buffer = room, .need = UINT64_MAX};
+    struct sw_value fields[SW_FIELDS_MAX];
+    struct sw_cursor c = {.buffer = fields, .need = UINT64_MAX};
     struct sw_value *record;
     struct sw_list *members;
 
@@ -325,15 +325,15 @@ static void fill_members(struct sw_engine *e, const struct household *h)
     c.stream = facts->id;
     open_own(h, &c);
     while (sw_history_next(facts, &c)) {
-        struct sw_value *field = member_of(members, record, room[SW_FACT_PERSON].i);
+        struct sw_value *field = member_of(members, record, fields[SW_FACT_PERSON].i);
 
         if (field != NULL && c.day > e->today) {
             *until = c.day;
             break;
         }
         for (uint32_t i = 1; field != NULL && i < facts->n_fields; i++) {
-            if (room[i].kind != SW_KUNKNOWN)
-                field[i] = room[i];
+            if (fields[i].kind != SW_KUNKNOWN)
+                field[i] = fields[i];
         }
     }
     for (size_t i = 1; i < e->rules->schema->n_streams; i++) {
@@ -435,7 +435,7 @@ void sw_frame_for(struct sw_engine *e, uint32_t subject, struct sw_frame *f)
         facts_change = fill_facts(e, h);
     }
     fill_fired(e, subject);
-    sw_wake(e, subject, params, is_area ? NULL : h->present);
+    sw_find_candidates(e, subject, params, is_area ? NULL : h->present);
     *f = (struct sw_frame){
         .bank = {[BANK_HOUSEHOLD] = e->frames->facts, [BANK_PARAMS] = params->value},
         .until = {[BANK_HOUSEHOLD] = facts_change ? e->frames->facts_until : NULL,

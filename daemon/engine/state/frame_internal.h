@@ -6,7 +6,7 @@
 
 /* The households that have ever had an event of one stream. */
 struct sw_seen {
-    bool is_kept;
+    bool is_indexed;
     SW_ROWS(uint32_t) household;
     SW_ROWS(uint64_t) bit; /* the same set as a bitmap, indexed by household */
 };
@@ -25,7 +25,7 @@ struct sw_param_cache {
     bool own, changes;
     struct sw_value *value;
     sw_day *until;
-    struct sw_rule_set asleep; /* rules that are false without events; see prune.c */
+    struct sw_rule_set pruned; /* rules that are false without events; see prune.c */
 };
 
 /* Scratch memory and caches. All of it can be rebuilt from the register and the rules. */
@@ -45,11 +45,11 @@ struct sw_frames {
 
 /* Finds the rules that, with these parameter values, are false for every household that has none of
  * the events they read. Stores them in the cache. Invalidates the current frame. */
-void sw_put_to_sleep(struct sw_engine *e, struct sw_param_cache *c);
+void sw_prune_rules(struct sw_engine *e, struct sw_param_cache *c);
 /* Computes the candidate rules of the current frame. `present` shows, by stream, whether the
  * household has any event. It is NULL for an area, whose rules are never pruned. */
-void sw_wake(struct sw_engine *e, uint32_t subject, const struct sw_param_cache *c,
-             const bool *present);
+void sw_find_candidates(struct sw_engine *e, uint32_t subject, const struct sw_param_cache *c,
+                        const bool *present);
 
 /* Frees the index of households by stream, unless it is borrowed. */
 void sw_seen_free(struct sw_frames *f);

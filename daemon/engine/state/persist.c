@@ -110,7 +110,8 @@ static const struct sw_intern *registered(const struct sw_engine *e, enum sw_mem
 
 /* Returns the name of the i-th rule, level, state or other item of the ruleset, or an empty string
  * if there are not that many. Sets *n to the number of such items. */
-static struct sw_str ruled(const struct sw_engine *e, enum sw_member_is is, size_t i, size_t *n)
+static struct sw_str ruleset_name(const struct sw_engine *e, enum sw_member_is is, size_t i,
+                                  size_t *n)
 {
     const struct sw_ruleset *rs = e->rules;
 
@@ -149,15 +150,15 @@ static struct sw_str name_of(const struct sw_engine *e, const struct sw_member *
     if (c->is < IS_RULED)
         return sw_arena_str(arena, sw_intern_text(registered(e, c->is), i));
     if (c->is < IS_SUBJECT)
-        return sw_arena_str(arena, ruled(e, c->is, i, &n));
+        return sw_arena_str(arena, ruleset_name(e, c->is, i, &n));
     of.is = (uint8_t)pairs[c->is].is[i >> 31];
     name = name_of(e, &of, i & ~AREA_BIT, arena);
     return sw_arena_printf(arena, "%s/%.*s", pairs[c->is].word[i >> 31], SW_STR_ARG(name));
 }
 
-static uint32_t called(struct sw_engine *e, const struct sw_member *c, struct sw_str name);
+static uint32_t index_of(struct sw_engine *e, const struct sw_member *c, struct sw_str name);
 
-static uint32_t called_as_one(struct sw_engine *e, const struct sw_member *c, struct sw_str name)
+static uint32_t index_of_either(struct sw_engine *e, const struct sw_member *c, struct sw_str name)
 {
     struct sw_member of = *c;
     struct sw_str kind;
@@ -168,12 +169,12 @@ static uint32_t called_as_one(struct sw_engine *e, const struct sw_member *c, st
         return SW_NONE;
     bit = sw_str_is(kind, pairs[c->is].word[1]);
     of.is = (uint8_t)pairs[c->is].is[bit];
-    i = called(e, &of, name);
+    i = index_of(e, &of, name);
     return i == SW_NONE ? SW_NONE : i | bit << 31;
 }
 
 /* Returns the index that a stored name stands for, or SW_NONE if that name no longer exists. */
-static uint32_t called(struct sw_engine *e, const struct sw_member *c, struct sw_str name)
+static uint32_t index_of(struct sw_engine *e, const struct sw_member *c, struct sw_str name)
 {
     size_t n = 1;
 
@@ -182,13 +183,13 @@ static uint32_t called(struct sw_engine *e, const struct sw_member *c, struct sw
     if (c->is < IS_RULED)
         return sw_intern_find(registered(e, c->is), name);
     if (c->is == IS_SUBJECT || c->is == IS_RECEIVER)
-        return called_as_one(e, c, name);
+        return index_of_either(e, c, name);
     for (uint32_t i = 0; c->is == IS_WORD && c->words[i] != NULL; i++) {
         if (sw_str_is(name, c->words[i]))
             return i;
     }
     for (uint32_t i = 0; c->is != IS_WORD && i < n; i++) {
-        if (sw_str_eq(ruled(e, c->is, i, &n), name) && i < n)
+        if (sw_str_eq(ruleset_name(e, c->is, i, &n), name) && i < n)
             return i;
     }
     return SW_NONE;
@@ -232,7 +233,7 @@ static bool is_number(const struct sw_member *c)
 }
 
 /* Returns the value in memory that corresponds to NULL in a column of this type. */
-static int64_t nothing(const struct sw_member *c)
+static int64_t null_value(const struct sw_member *c)
 {
     return c->is == IS_DAY ? SW_DAY_NEVER : c->is == IS_TIME ? SW_TIME_NEVER : (int32_t)SW_NONE;
 }
@@ -258,7 +259,7 @@ struct sw_cell sw_cell_of(const struct sw_engine *e, const struct sw_member *c, 
     if (c->is == IS_TEXT_OF)
         return text_cell(sw_arena_str(arena, sw_str(text == NULL ? "" : text)));
     i = read_int(c, object, which);
-    if (!is_number(c) && i == nothing(c))
+    if (!is_number(c) && i == null_value(c))
         return (struct sw_cell){.kind = SW_CELL_NULL};
     if (c->is == IS_CASE)
         i = e->ctx.dirty->cases->number_of(e, (uint32_t)i);
@@ -275,7 +276,7 @@ void sw_cell_take(struct sw_engine *e, const struct sw_member *c, void *object, 
 
     if (cell->kind == SW_CELL_NULL && !is_number(c)) {
         if (c->is == IS_DAY || c->is == IS_TIME || c->is >= IS_INDEX)
-            write_int(c, object, which, c->size > 2 ? nothing(c) : 0);
+            write_int(c, object, which, c->size > 2 ? null_value(c) : 0);
         return; /* members of the other types are left as they are */
     }
     if (c->is == IS_REAL) {
@@ -288,7 +289,7 @@ void sw_cell_take(struct sw_engine *e, const struct sw_member *c, void *object, 
         *(char **)p = cell->s.n == 0 ? NULL : sw_str_dup(cell->s);
     } else {
         if (c->is >= IS_NAMED)
-            i = (int32_t)called(e, c, cell->s);
+            i = (int32_t)index_of(e, c, cell->s);
         else if (c->is == IS_CASE)
             i = (int32_t)e->ctx.dirty->cases->find(e, i);
         if (c->size == 1 && c->is >= IS_NAMED && c->is != IS_STATE && i == (int32_t)SW_NONE)

@@ -29,7 +29,7 @@ static bool next_of_nothing(void *ctx, struct sw_cursor *c)
     return false;
 }
 
-static const struct sw_value nobody_knows = {.kind = SW_KERROR, .s = N_("not looked at")};
+static const struct sw_value error_value = {.kind = SW_KERROR, .s = N_("not looked at")};
 static const struct sw_host nothing = {open_nothing, next_of_nothing};
 
 static bool is_false(const struct sw_engine *e, const struct sw_rule *r, struct sw_frame *f)
@@ -50,7 +50,7 @@ static bool is_within(const struct sw_rule_set *some, const struct sw_rule_set *
     return others == 0;
 }
 
-void sw_put_to_sleep(struct sw_engine *e, struct sw_param_cache *c)
+void sw_prune_rules(struct sw_engine *e, struct sw_param_cache *c)
 {
     const struct sw_ruleset *rs = e->rules;
     struct sw_frame f = {
@@ -64,44 +64,44 @@ void sw_put_to_sleep(struct sw_engine *e, struct sw_param_cache *c)
         .arena = &e->arena,
     };
 
-    c->asleep = (struct sw_rule_set){{0}};
+    c->pruned = (struct sw_rule_set){{0}};
     if (e->ctx.no_pruning)
         return;
     for (size_t i = 0; i < SW_COUNTOF(e->frames->facts); i++)
-        e->frames->facts[i] = nobody_knows;
+        e->frames->facts[i] = error_value;
     memset(e->frames->fired, SW_FALSE, rs->n_rules);
     for (size_t k = 0; k < rs->n_rules; k++) {
         uint32_t rule = rs->order[k];
-        struct sw_rule_set would = c->asleep;
+        struct sw_rule_set would = c->pruned;
 
         sw_rules_add(&would, rule);
         if (rs->rule[rule].subject == OF_HOUSEHOLD && is_within(&rs->needs[rule], &would) &&
             is_false(e, &rs->rule[rule], &f))
-            c->asleep = would;
+            c->pruned = would;
     }
 }
 
-static void wake(struct sw_rule_set *awake, const struct sw_rule_set *more)
+static void add_rules(struct sw_rule_set *candidates, const struct sw_rule_set *more)
 {
     for (size_t w = 0; w < RULE_WORDS; w++)
-        awake->word[w] |= more->word[w];
+        candidates->word[w] |= more->word[w];
 }
 
-void sw_wake(struct sw_engine *e, uint32_t subject, const struct sw_param_cache *c,
-             const bool *present)
+void sw_find_candidates(struct sw_engine *e, uint32_t subject, const struct sw_param_cache *c,
+                        const bool *present)
 {
     const struct sw_ruleset *rs = e->rules;
     size_t n;
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
     for (size_t w = 0; w < RULE_WORDS; w++)
-        e->frames->candidates.word[w] = sw_is_area(subject) ? UINT64_MAX : ~c->asleep.word[w];
+        e->frames->candidates.word[w] = sw_is_area(subject) ? UINT64_MAX : ~c->pruned.word[w];
     for (size_t st = 1; present != NULL && st < rs->schema->n_streams; st++) {
         if (present[st])
-            wake(&e->frames->candidates, &rs->by_stream[st]);
+            add_rules(&e->frames->candidates, &rs->by_stream[st]);
     }
     for (size_t i = 0; i < n; i++)
-        wake(&e->frames->candidates, &rs->askers[hits[i].rule]);
+        add_rules(&e->frames->candidates, &rs->askers[hits[i].rule]);
     for (size_t w = 0; e->ctx.only != NULL && w < RULE_WORDS; w++)
         e->frames->candidates.word[w] &= e->ctx.only->word[w];
 }

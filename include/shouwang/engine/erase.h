@@ -58,7 +58,7 @@ struct sw_str sw_erasure_mark(const struct sw_erasure *x);
 /* Rewrites one input of the log. Returns false if the input stays as it is. Otherwise appends its
  * remainder, which may be empty, to `out`. `in_case` means that the input caused a step in a case
  * of the erased household. */
-bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool told,
+bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool in_case,
                       struct sw_buf *out);
 /* Checks whether a text contains an id of the erased subject, or the household's masked name
  * together with the end of its id. */
