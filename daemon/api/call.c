@@ -452,13 +452,13 @@ enum sw_status sw_call_county_list(struct sw_call *call)
 {
     const struct sw_county_list *list = call->op->list;
     const struct sw_engine *engine = sw_call_engine(call);
-    bool wants_all = list->settled == NULL || sw_arg_flag(call, "all");
+    bool wants_all = list->finished_state == NULL || sw_arg_flag(call, "all");
 
     if (engine == NULL)
         return SW_STATUS_FAILED;
     for (const struct sw_json *row = sw_list_read(engine, list, &call->arena)->first; row != NULL;
          row = row->next) {
-        if ((wants_all || !sw_str_is(sw_json_text(row, "state"), list->settled)) &&
+        if ((wants_all || !sw_str_is(sw_json_text(row, "state"), list->finished_state)) &&
             (!call->op->filters_by_area || is_in_callers_area(call, row)) && sw_call_next_row(call))
             sw_jw_value(&call->rows, row);
     }

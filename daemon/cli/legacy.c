@@ -162,7 +162,7 @@ static void gather_verbs(void)
     for (size_t i = 0; (l = sw_list_at(i)) != NULL; i++)
         verbs[n_verbs++] =
             (struct cli_verb){.name = l->verb,
-                              .usage = l->settled != NULL ? "[--all] [--json]" : "[--json]",
+                              .usage = l->finished_state != NULL ? "[--all] [--json]" : "[--json]",
                               .help = sw_speaks_chinese() ? l->chinese : l->english};
     SW_ASSERT(n_verbs + SW_COUNTOF(own_verbs) <= SW_COUNTOF(verbs));
     for (size_t i = 1; i < SW_COUNTOF(own_verbs); i++)

@@ -74,10 +74,10 @@ int cli_show_asked(struct sw_call *c, int argc, char **argv, const struct cli_as
     COLUMN("case", sw_cell_int(r->number), "个案", "CASE", SW_FORMAT_NUMBER)                       \
     COLUMN("kind", sw_cell_text(r->kind), "类型", "KIND", SW_FORMAT_WORD)                          \
     COLUMN("gateway", sw_cell_text(r->gateway), "网关", "GATEWAY")                                 \
-    COLUMN("to", sw_cell_text(r->to), "收件人", "TO", .tell = tell_phone)                          \
+    COLUMN("to", sw_cell_text(r->to), "收件人", "TO", .formatter = tell_phone)                     \
     COLUMN("body", sw_cell_text(r->body), NULL)                                                    \
     COLUMN("state", sw_cell_text(sw_str(states[m->out.state])), "状态", "STATE",                   \
-           .tell = tell_fate)                                                                      \
+           .formatter = tell_fate)                                                                 \
     COLUMN("attempts", sw_cell_int(m->out.attempts), "次数", "TRIES", SW_FORMAT_NUMBER)            \
     COLUMN("created_us", sw_cell_int(r->created), "生成时间", "MADE", SW_FORMAT_CLOCK)             \
     COLUMN("expires_us", sw_cell_int(r->expires), NULL)                                            \

@@ -323,7 +323,8 @@ static void add_defaults(struct sw_call *call)
     }
     if (op->default_limit > 0 && call->output != SW_OUTPUT_CSV && sw_arg(call, "limit").p == NULL)
         sw_arg_set(call, "limit", sw_arena_printf(&call->arena, "%u", op->default_limit));
-    if (call->output == SW_OUTPUT_JSON_LINES && op->list != NULL && op->list->settled != NULL)
+    if (call->output == SW_OUTPUT_JSON_LINES && op->list != NULL &&
+        op->list->finished_state != NULL)
         sw_arg_set(call, "all", SW_STR("true")); /* as in version 0.2 */
 }
 

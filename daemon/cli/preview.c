@@ -196,12 +196,12 @@ static void tell_rules(const struct sw_json *row, struct sw_buf *out)
 static void put_list(const struct sw_json *root)
 {
     static const struct sw_column columns[] = {
-        {.key = "household", "户", "HOUSEHOLD", .tell = tell_id},
+        {.key = "household", "户", "HOUSEHOLD", .formatter = tell_id},
         {.key = "place", "地点", "PLACE"},
         {.key = "name", "户主", "NAME"},
-        {.key = "after", "等级", "LEVEL", .tell = tell_level},
-        {.key = "score", "分数", "SCORE", .tell = tell_score},
-        {.key = "begins", "规则", "RULES", .tell = tell_rules},
+        {.key = "after", "等级", "LEVEL", .formatter = tell_level},
+        {.key = "score", "分数", "SCORE", .formatter = tell_score},
+        {.key = "begins", "规则", "RULES", .formatter = tell_rules},
     };
     const struct sw_json *list = sw_json_get(root, "list");
     int64_t all = sw_json_int(sw_json_get(root, "households"), "changed") +

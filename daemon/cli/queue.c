@@ -16,7 +16,7 @@ static void show_shape(const struct sw_json *gateways)
         {.key = "under_360m", "<6时", "<6h", SW_FORMAT_COUNT},
         {.key = "under_1440m", "<1天", "<1d", SW_FORMAT_COUNT},
         {.key = "older", "更久", "OLDER", SW_FORMAT_COUNT},
-        {.key = "down_since", "状态", "STATE", .tell = cli_tell_gateway},
+        {.key = "down_since", "状态", "STATE", .formatter = cli_tell_gateway},
     };
 
     sw_rows_print(columns, SW_COUNTOF(columns), gateways, stdout);

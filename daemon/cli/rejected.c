@@ -22,7 +22,7 @@ enum { AT_ONCE = 200, PAUSE_US = 100000, PAUSES = 300 /* while the daemon has no
     COLUMN("id", sw_cell_text(sw_json_text(event, "id")), "部门的编号", "ITS ID")                  \
     COLUMN("reason", sw_cell_text(r->reason), "原因", "REASON")                                    \
     COLUMN("ended_us", SW_CELL_IF(r->ended != 0, sw_cell_int(r->ended)), "了结", "ENDED",          \
-           .is_rare = true, .tell = tell_end)                                                      \
+           .is_rare = true, .formatter = tell_end)                                                 \
     COLUMN("dropped", SW_CELL_IF(r->note.n > 0, sw_cell_text(r->note)), NULL)                      \
     COLUMN("text", sw_cell_text(r->text), "内容", "TEXT")                                          \
     COLUMN("body", SW_CELL_IF(sw_utf8_check(r->body) == r->body.n, sw_cell_text(r->body)), NULL)

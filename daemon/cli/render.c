@@ -50,7 +50,7 @@ static void tell_text(const struct sw_json *row, struct sw_buf *out)
     COLUMN("shortened", sw_cell_bool(shown.is_shortened), NULL)                                    \
     COLUMN("link_dropped", sw_cell_bool(shown.is_link_dropped), NULL)                              \
     COLUMN("unfit", SOME(sw_str(err.text)), NULL)                                                  \
-    COLUMN("text", sw_cell_text(shown.text), "内容", "TEXT", .tell = tell_text)
+    COLUMN("text", sw_cell_text(shown.text), "内容", "TEXT", .formatter = tell_text)
 
 static const struct sw_column columns[] = {ROW(SW_COLUMN)};
 

@@ -63,9 +63,10 @@ static struct sw_ruleset *load(struct sw_call *c, const char *folder)
     COLUMN("rule", sw_cell_text(line.name), "规则", "RULE")                                        \
     COLUMN("label", sw_cell_text(line.label), "名称", "LABEL")                                     \
     COLUMN("kind", sw_cell_text(line.task ? SW_STR("task") : SW_STR("risk")), NULL)                \
-    COLUMN("category", sw_cell_text(line.category), "类别", "CATEGORY", .tell = tell_category)     \
+    COLUMN("category", sw_cell_text(line.category), "类别", "CATEGORY",                            \
+           .formatter = tell_category)                                                             \
     COLUMN("subject", sw_cell_text(line.subject), "对象", "ABOUT", SW_FORMAT_WORD)                 \
-    COLUMN("enabled", sw_cell_bool(line.enabled), "状态", "STATE", .tell = tell_state)             \
+    COLUMN("enabled", sw_cell_bool(line.enabled), "状态", "STATE", .formatter = tell_state)        \
     COLUMN("from", date_or(line.from, INT32_MIN, from), "自", "FROM")                              \
     COLUMN("until", date_or(line.until, SW_DAY_NEVER, until), "至", "UNTIL")                       \
     COLUMN("tests", sw_cell_int((int64_t)line.tests), "测试", "TESTS", SW_FORMAT_NUMBER)           \

@@ -148,7 +148,7 @@ static void leave_out(struct sw_json *list, const char *state)
 
 int cli_show_list(struct sw_call *c, int argc, char **argv, const struct sw_county_list *l)
 {
-    bool all = l->settled == NULL || cli_flag(&argc, argv, "--all");
+    bool all = l->finished_state == NULL || cli_flag(&argc, argv, "--all");
     struct sw_arena arena = {0};
     struct sw_json *list;
 
@@ -156,7 +156,7 @@ int cli_show_list(struct sw_call *c, int argc, char **argv, const struct sw_coun
         return CLI_USAGE;
     list = sw_call_config(c) == NULL ? NULL : cli_ask(c, &arena, l->path, NULL);
     if (list != NULL && !(c->output == SW_OUTPUT_JSON_LINES) && !all)
-        leave_out(list, l->settled);
+        leave_out(list, l->finished_state);
     if (list != NULL && (c->output == SW_OUTPUT_JSON_LINES))
         show_lines(list);
     else if (list != NULL)
@@ -275,7 +275,7 @@ static void put_gateways(const struct sw_json *list)
         {.key = "expired", "已过期", "EXPIRED", SW_FORMAT_NUMBER, .none = "-"},
         {.key = "taken_p50_us", "P50 毫秒", "P50 MS", SW_FORMAT_MS, .none = "-"},
         {.key = "taken_p99_us", "P99 毫秒", "P99 MS", SW_FORMAT_MS, .none = "-"},
-        {.key = "down_since", "状态", "STATE", .tell = cli_tell_gateway},
+        {.key = "down_since", "状态", "STATE", .formatter = cli_tell_gateway},
     };
 
     if (list != NULL && list->count > 0)

@@ -8,22 +8,22 @@
     COLUMN("case", sw_cell_int(r->number), "个案", "CASE", SW_FORMAT_NUMBER)                       \
     COLUMN("household", sw_cell_text(r->household), NULL)                                          \
     COLUMN("area", sw_cell_text(r->area), NULL)                                                    \
-    COLUMN("place", sw_cell_text(r->place), "地点", "PLACE", .behind = 2)                          \
-    COLUMN("name", sw_cell_text(r->name), "户主", "NAME", .behind = 2)                             \
-    COLUMN("state", sw_cell_text(r->state), "状态", "STATE", SW_FORMAT_WORD, .behind = 1)          \
+    COLUMN("place", sw_cell_text(r->place), "地点", "PLACE", .order = 2)                           \
+    COLUMN("name", sw_cell_text(r->name), "户主", "NAME", .order = 2)                              \
+    COLUMN("state", sw_cell_text(r->state), "状态", "STATE", SW_FORMAT_WORD, .order = 1)           \
     COLUMN("level", sw_cell_text(r->level), "等级", "LEVEL", SW_FORMAT_WORD)                       \
     COLUMN("storm", SW_CELL_IF(r->is_held, sw_cell_text(SW_STR("held"))), "激增", "STORM",         \
-           SW_FORMAT_WORD, .behind = 1, .is_rare = true)                                           \
-    COLUMN("outcome", sw_cell_text(r->outcome), "结果", "OUTCOME", SW_FORMAT_WORD, .behind = 1)    \
-    COLUMN("owner", sw_cell_text(r->owner), "责任人", "OWNER", .behind = 2, .tell = format_owner)  \
+           SW_FORMAT_WORD, .order = 1, .is_rare = true)                                            \
+    COLUMN("outcome", sw_cell_text(r->outcome), "结果", "OUTCOME", SW_FORMAT_WORD, .order = 1)     \
+    COLUMN("owner", sw_cell_text(r->owner), "责任人", "OWNER", .order = 2,                         \
+           .formatter = format_owner)                                                              \
     COLUMN("owner_name", SW_CELL_IF(r->owner_name.n > 0, sw_cell_text(r->owner_name)), NULL)       \
     COLUMN("score", sw_cell_real(r->score), "分数", "SCORE", SW_FORMAT_NUMBER,                     \
-           .tell = format_score)                                                                   \
+           .formatter = format_score)                                                              \
     COLUMN("rules", sw_cell_text(r->rules), NULL)                                                  \
-    COLUMN("opened_us", sw_cell_int(r->opened), "建立时间", "OPENED", SW_FORMAT_CLOCK,             \
-           .behind = 2)                                                                            \
+    COLUMN("opened_us", sw_cell_int(r->opened), "建立时间", "OPENED", SW_FORMAT_CLOCK, .order = 2) \
     COLUMN("updated_us", sw_cell_int(r->updated), NULL)                                            \
-    COLUMN("due_us", sw_cell_int(r->due), "应于", "DUE", SW_FORMAT_CLOCK, .behind = 2)             \
+    COLUMN("due_us", sw_cell_int(r->due), "应于", "DUE", SW_FORMAT_CLOCK, .order = 2)              \
     COLUMN("causes", sw_cell_json(r->causes), NULL)
 
 static void format_owner(const struct sw_json *row, struct sw_buf *out)
@@ -53,10 +53,10 @@ void sw_case_put_members(struct sw_jw *w, const struct sw_case_row *r, bool for_
     COLUMN("case", sw_cell_int(r->number), "个案", "CASE", SW_FORMAT_NUMBER)                       \
     COLUMN("kind", sw_cell_text(r->kind), "类型", "KIND", SW_FORMAT_WORD)                          \
     COLUMN("gateway", sw_cell_text(r->gateway), "网关", "GATEWAY")                                 \
-    COLUMN("to", sw_cell_text(r->to), "收件人", "TO", .tell = format_phone)                        \
+    COLUMN("to", sw_cell_text(r->to), "收件人", "TO", .formatter = format_phone)                   \
     COLUMN("body", sw_cell_text(r->body), NULL)                                                    \
     COLUMN("state", sw_cell_text(sw_str(states[m->out.state])), "状态", "STATE",                   \
-           .tell = format_status)                                                                  \
+           .formatter = format_status)                                                             \
     COLUMN("attempts", sw_cell_int(m->out.attempts), "次数", "TRIES", SW_FORMAT_NUMBER)            \
     COLUMN("created_us", sw_cell_int(r->created), "生成时间", "MADE", SW_FORMAT_CLOCK)             \
     COLUMN("expires_us", sw_cell_int(r->expires), NULL)                                            \

@@ -155,11 +155,11 @@ static void put_value(const struct sw_column *c, const struct sw_json *row, stru
 {
     const struct sw_json *v = sw_json_first(row, c->key);
 
-    if (c->tell != NULL)
-        c->tell(row, out);
+    if (c->formatter != NULL)
+        c->formatter(row, out);
     else if (v == NULL)
-        put_word(c->look, sw_json_word(row, c->key), out);
-    for (; v != NULL && c->tell == NULL; v = v->next)
+        put_word(c->format, sw_json_word(row, c->key), out);
+    for (; v != NULL && c->formatter == NULL; v = v->next)
         sw_buf_printf(out, "%s%.*s", out->n > 0 ? " " : "", SW_STR_ARG(v->text));
     if (out->n == 0 && c->none != NULL)
         sw_buf_cstr(out, _(c->none));
@@ -186,10 +186,10 @@ struct sw_text_table *sw_text_table_of(const struct sw_column *column, size_t n,
         for (size_t i = 0; i < n && k < COLUMNS_MAX; i++) {
             const struct sw_column *c = &column[i];
 
-            if (c->behind != behind || !is_shown(c, rows))
+            if (c->order != behind || !is_shown(c, rows))
                 continue;
             title[k] = (struct sw_heading){sw_speaks_chinese() ? c->chinese : c->english,
-                                           is_number(c->look) ? SW_ALIGN_RIGHT : SW_ALIGN_LEFT};
+                                           is_number(c->format) ? SW_ALIGN_RIGHT : SW_ALIGN_LEFT};
             shown[k++] = c;
         }
     }

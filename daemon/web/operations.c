@@ -138,7 +138,7 @@ struct sw_call *sw_http_call_new(struct sw_api *api, struct sw_exchange *x,
         sw_call_finish(call, status);
         return NULL;
     }
-    if (is_old && call->op->list != NULL && call->op->list->settled != NULL)
+    if (is_old && call->op->list != NULL && call->op->list->finished_state != NULL)
         sw_call_add_arg(call, SW_STR("all"), SW_STR("true"));
     return call;
 }

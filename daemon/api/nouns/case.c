@@ -77,8 +77,8 @@ static enum sw_status case_list(struct sw_call *call)
 /* `data` is included only for the printed page, which takes the names of people from it. */
 #define STEP(COLUMN)                                                                               \
     COLUMN("at_us", sw_cell_int(s->at), "时间", "TIME", SW_FORMAT_CLOCK)                           \
-    COLUMN("kind", sw_cell_text(s->kind), "步骤", "STEP", .tell = format_step)                     \
-    COLUMN("actor", sw_cell_text(s->actor), "操作人", "BY", .tell = format_actor)                  \
+    COLUMN("kind", sw_cell_text(s->kind), "步骤", "STEP", .formatter = format_step)                \
+    COLUMN("actor", sw_cell_text(s->actor), "操作人", "BY", .formatter = format_actor)             \
     COLUMN("text", sw_cell_text(s->text), "内容", "TEXT")                                          \
     COLUMN("data", SW_CELL_IF(has_data, sw_cell_json(s->data)), NULL)
 
@@ -291,7 +291,7 @@ static void print_new_state(const struct sw_json *result, FILE *out)
     COLUMN("name", sw_cell_text(r->name), "户主", "NAME")                                          \
     COLUMN("household", sw_cell_text(r->household), "户", "HOUSEHOLD")                             \
     COLUMN("case", sw_cell_int(r->number), "个案", "CASE", SW_FORMAT_NUMBER)                       \
-    COLUMN("causes", sw_cell_json(r->causes), "原因", "CAUSE", .tell = format_main_cause)
+    COLUMN("causes", sw_cell_json(r->causes), "原因", "CAUSE", .formatter = format_main_cause)
 
 /* The causes are sorted by points, so the first is the main one. */
 static void format_main_cause(const struct sw_json *row, struct sw_buf *out)

@@ -11,11 +11,11 @@
     COLUMN("number", sw_cell_int(a->number), "次", "NO.", SW_FORMAT_NUMBER)                        \
     COLUMN("at", sw_cell_text(sw_str(sw_local_time(a->at, when))), "时间", "WHEN")                 \
     COLUMN("by", sw_cell_text(a->by), "谁", "WHO", .none = "-")                                    \
-    COLUMN("origin", sw_cell_text(a->origin), "方式", "HOW", .tell = format_origin)                \
+    COLUMN("origin", sw_cell_text(a->origin), "方式", "HOW", .formatter = format_origin)           \
     COLUMN("reason", sw_cell_text(a->reason), "原因", "WHY", .none = "-")                          \
     COLUMN("version", sw_cell_text(sw_buf_view(&version)), "版本", "VERSION", .none = "-")         \
     COLUMN("preview", sw_cell_json(a->preview.n > 0 ? a->preview : SW_STR("null")), "试算",        \
-           "PREVIEW", .tell = format_preview)                                                      \
+           "PREVIEW", .formatter = format_preview)                                                 \
     COLUMN("digest", sw_cell_text(a->digest), NULL)                                                \
     COLUMN("input", sw_cell_int(a->seq), NULL)
 

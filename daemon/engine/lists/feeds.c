@@ -25,17 +25,17 @@ static void count_held(struct sw_engine *e, uint32_t subject, uint64_t *held)
            SW_CELL_IF(sw_feed_last_heard(e, i) > 0, sw_cell_day(e, sw_feed_last_heard(e, i))),     \
            "最近消息", "HEARD", .none = "-")                                                       \
     COLUMN("stale", sw_cell_bool(sw_feed_is_stale(e, i)), NULL)                                    \
-    COLUMN("held", sw_cell_int((int64_t)held[i]), "扣住", "HELD", SW_FORMAT_NUMBER, .behind = 1)   \
+    COLUMN("held", sw_cell_int((int64_t)held[i]), "扣住", "HELD", SW_FORMAT_NUMBER, .order = 1)    \
     COLUMN("batch", sw_cell_bool(f->batch), NULL)                                                  \
     COLUMN("closed", SW_CELL_IF(b->day > 0, sw_cell_day(e, b->day)), "最近一批", "LAST BATCH",     \
            .none = "-")                                                                            \
     COLUMN("rows_told", SW_CELL_IF(b->day > 0, sw_cell_int(b->told)), NULL)                        \
     COLUMN("rows_arrived", SW_CELL_IF(b->day > 0, sw_cell_int(b->rows)), "到/应到", "ROWS",        \
-           SW_FORMAT_NUMBER, .tell = tell_rows)                                                    \
+           SW_FORMAT_NUMBER, .formatter = tell_rows)                                               \
     COLUMN("rows_since", sw_cell_int(watch->rows), "其后", "SINCE", SW_FORMAT_NUMBER)              \
     COLUMN("send_again_from_us", SW_CELL_IF(again != 0, sw_cell_int(again)), "补报起点",           \
-           "SEND AGAIN FROM", SW_FORMAT_CLOCK, .behind = 2, .is_rare = true, .none = "-")          \
-    COLUMN("troubles", troubles(e, i), "状态", "STATE", .behind = 1, .tell = tell_state)
+           "SEND AGAIN FROM", SW_FORMAT_CLOCK, .order = 2, .is_rare = true, .none = "-")           \
+    COLUMN("troubles", troubles(e, i), "状态", "STATE", .order = 1, .formatter = tell_state)
 
 /* "990/1000": of the rows the last batch said it has, so many were new. */
 static void tell_rows(const struct sw_json *row, struct sw_buf *out)

@@ -400,23 +400,23 @@ static void tell_who(const struct sw_json *row, struct sw_buf *out)
 
 #define ROW(COLUMN)                                                                                \
     COLUMN("id", sw_cell_text(sw_str(id)), "编号", "ID")                                           \
-    COLUMN("kind", sw_cell_text(sw_str(kind_of(t))), "问题", "MATTER", .behind = 3,                \
-           .tell = tell_matter)                                                                    \
+    COLUMN("kind", sw_cell_text(sw_str(kind_of(t))), "问题", "MATTER", .order = 3,                 \
+           .formatter = tell_matter)                                                               \
     COLUMN("number", sw_cell_text(sw_str(number_of(l, t))), NULL)                                  \
-    COLUMN("state", sw_cell_text(state), "状态", "STATE", .behind = 2, .tell = tell_state)         \
+    COLUMN("state", sw_cell_text(state), "状态", "STATE", .order = 2, .formatter = tell_state)     \
     COLUMN("as",                                                                                   \
            SW_CELL_IF(m != NULL && m->person != SW_NONE, sw_cell_name(&r->texts, m->person)),      \
            NULL)                                                                                   \
     COLUMN("by", SW_CELL_IF(m != NULL, sw_cell_name(&r->texts, m->by)), NULL)                      \
     COLUMN("reason", SW_CELL_IF(m != NULL, sw_cell_name(&r->texts, m->reason)), NULL)              \
     COLUMN("name", sw_cell_text(shown), "报来的人，可能是谁", "WHO, AND WHO IT COULD BE",          \
-           .behind = 4, .tell = tell_who)                                                          \
+           .order = 4, .formatter = tell_who)                                                      \
     COLUMN("last_four", SW_CELL_IF(t->number.n > 0, sw_cell_text(sw_veil_tail(t->number))), NULL)  \
     COLUMN("idno", SW_CELL_IF(t->number.n > 0, sw_cell_text(t->number)), NULL)                     \
     COLUMN("birth_year", SW_CELL_IF(birth != SW_DAY_NEVER, sw_cell_int(sw_civil_of(birth).year)),  \
            NULL)                                                                                   \
     COLUMN("area", sw_cell_text(t->who.area), NULL)                                                \
-    COLUMN("events", sw_cell_int(t->events), "事件", "EVENTS", SW_FORMAT_NUMBER, .behind = 1)      \
+    COLUMN("events", sw_cell_int(t->events), "事件", "EVENTS", SW_FORMAT_NUMBER, .order = 1)       \
     COLUMN("red", sw_cell_int(t->red), NULL)                                                       \
     COLUMN("since", SW_CELL_IF(t->events > 0, sw_cell_utc(e, since)), NULL)                        \
     COLUMN("days", SW_CELL_IF(t->events > 0, sw_cell_int(e->today - sw_zone_day(zone, since))),    \
@@ -472,7 +472,7 @@ SW_COUNTY_LIST(
     mismatches, .path = "/api/v1/mismatches", .verb = "mismatch list",
     .chinese = "号码、姓名或出生日期对不上的人；--all 连已否定的也列出",
     .english = "people whose number, name or birth does not fit; --all: declined ones too",
-    .settled = "declined");
+    .finished_state = "declined");
 
 bool sw_engine_person(const struct sw_engine *e, struct sw_str id, struct sw_buf *out)
 {

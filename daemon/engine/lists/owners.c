@@ -14,9 +14,9 @@ enum { ROWS_MAX = 10000 };
            SW_FORMAT_WORD)                                                                         \
     COLUMN("owner", sw_cell_name(&r->cadre_id, charge.owner), NULL)                                \
     COLUMN("acting", sw_cell_name(&r->cadre_id, charge.acting), NULL)                              \
-    COLUMN("acting_name", sw_cell_text(acting), "眼下", "FOR NOW", .behind = 1,                    \
+    COLUMN("acting_name", sw_cell_text(acting), "眼下", "FOR NOW", .order = 1,                     \
            .none = N_("NOBODY"))                                                                   \
-    COLUMN("role", sw_cell_text(role), "角色", "ROLE", .behind = 1)                                \
+    COLUMN("role", sw_cell_text(role), "角色", "ROLE", .order = 1)                                 \
     COLUMN("case", SW_CELL_IF(c.number != 0, sw_cell_int(c.number)), "个案", "CASE",               \
            SW_FORMAT_NUMBER)
 

@@ -8,18 +8,18 @@
     COLUMN("arrived", sw_cell_utc(e, p->arrived), NULL)                                            \
     COLUMN("days", sw_cell_int(e->today - sw_zone_day(s->zone, p->arrived)), "天数", "DAYS",       \
            SW_FORMAT_NUMBER)                                                                       \
-    COLUMN("subject", sw_cell_text(env.subject), "对象", "SUBJECT", .behind = 1)                   \
-    COLUMN("waits_for", sw_cell_text(missing), "等待", "WAITS FOR", .behind = 1)                   \
+    COLUMN("subject", sw_cell_text(env.subject), "对象", "SUBJECT", .order = 1)                    \
+    COLUMN("waits_for", sw_cell_text(missing), "等待", "WAITS FOR", .order = 1)                    \
     COLUMN("type", sw_cell_text(env.type), NULL)                                                   \
     COLUMN("label", sw_cell_text(st == NULL ? SW_STR("") : st->label), "事件", "EVENT",            \
-           .tell = tell_event)                                                                     \
+           .formatter = tell_event)                                                                \
     COLUMN("source", sw_cell_text(env.source), "来源", "FROM")                                     \
     COLUMN("id", sw_cell_text(env.id), NULL)                                                       \
     COLUMN("red", sw_cell_bool(p->task != 0), NULL)                                                \
     COLUMN("withdrawn", sw_cell_bool(p->withdrawn), NULL)                                          \
     COLUMN("refused", sw_cell_text(sw_str(p->refused == 0 ? "" : err.text)), NULL)                 \
-    COLUMN("doubt", sw_cell_text(sw_str(doubt_of(e, p))), "状态", "STATE", .behind = 1,            \
-           .tell = tell_state)
+    COLUMN("doubt", sw_cell_text(sw_str(doubt_of(e, p))), "状态", "STATE", .order = 1,             \
+           .formatter = tell_state)
 
 static void tell_event(const struct sw_json *row, struct sw_buf *out)
 {

@@ -5,10 +5,10 @@
     COLUMN("cadre", sw_cell_name(&r->cadre_id, cadre), "责任人", "CADRE")                          \
     COLUMN("name", sw_cell_name(&r->texts, r->cadre[cadre].name), "姓名", "NAME")                  \
     COLUMN("phone", sw_cell_text(masked), "手机号", "PHONE")                                       \
-    COLUMN("since", sw_cell_time(e, p->since), "始于", "SINCE", SW_FORMAT_DAY, .behind = 1)        \
+    COLUMN("since", sw_cell_time(e, p->since), "始于", "SINCE", SW_FORMAT_DAY, .order = 1)         \
     COLUMN("failures", sw_cell_int(p->failures), "失败次数", "FAILURES", SW_FORMAT_NUMBER)         \
-    COLUMN("word", sw_cell_text(sw_str(p->word)), "最后的回执", "LAST WORD", .behind = 1)          \
-    COLUMN("cases", open_cases(e, cadre), "个案", "CASES", .behind = 1)
+    COLUMN("word", sw_cell_text(sw_str(p->word)), "最后的回执", "LAST WORD", .order = 1)           \
+    COLUMN("cases", open_cases(e, cadre), "个案", "CASES", .order = 1)
 
 static const struct sw_column columns[] = {ROW(SW_COLUMN)};
 

@@ -13,8 +13,8 @@
     COLUMN("level", sw_cell_text(e->rules->level[s->level].name), "到哪级", "UP TO",               \
            SW_FORMAT_WORD)                                                                         \
     COLUMN("until", sw_cell_day(e, s->until), "至", "UNTIL")                                       \
-    COLUMN("by", sw_cell_name(&r->texts, s->by), "操作人", "BY", .behind = 1)                      \
-    COLUMN("reason", sw_cell_name(&r->texts, s->reason), "原因", "REASON", .behind = 1)            \
+    COLUMN("by", sw_cell_name(&r->texts, s->by), "操作人", "BY", .order = 1)                       \
+    COLUMN("reason", sw_cell_name(&r->texts, s->reason), "原因", "REASON", .order = 1)             \
     COLUMN("ended_by", sw_cell_name(&r->texts, s->ended_by), NULL)                                 \
     COLUMN("hushed", sw_cell_int(s->hushed), "静默了", "HUSHED", SW_FORMAT_NUMBER)
 
@@ -46,7 +46,7 @@ SW_COUNTY_LIST(silences, .path = "/api/v1/silences", .verb = "silence list",
     COLUMN("score", sw_cell_real(sw_score(e, h)), "分数", "SCORE", SW_FORMAT_NUMBER)               \
     COLUMN("level", sw_cell_text(e->rules->level[level].name), "等级", "LEVEL", SW_FORMAT_WORD)    \
     COLUMN("hushed", sw_cell_bool(level <= sw_silence_level(e, s, rule)), "静默了", "HUSHED",      \
-           .tell = tell_hushed)
+           .formatter = tell_hushed)
 
 static void tell_hushed(const struct sw_json *row, struct sw_buf *out)
 {

@@ -18,7 +18,8 @@ static const struct {
     COLUMN("feed", sw_cell_text(sw_str(u->feed)), "部门", "FEED")                                  \
     COLUMN("place", sw_cell_text(places_of(e, u)), "地点", "PLACE", .none = "-")                   \
     COLUMN("text", sw_cell_text(sw_str(u->text)), "内容", "TEXT")                                  \
-    COLUMN("why", sw_cell_text(sw_str(reasons[u->why].name)), "为什么", "WHY", .tell = tell_why)
+    COLUMN("why", sw_cell_text(sw_str(reasons[u->why].name)), "为什么", "WHY",                     \
+           .formatter = tell_why)
 
 static void tell_why(const struct sw_json *row, struct sw_buf *out)
 {

@@ -20,7 +20,7 @@ int sw_get_me(struct sw_request *r)
 
 static bool is_settled(const struct sw_county_list *l, const struct sw_json *row)
 {
-    return l->settled != NULL && sw_str_is(sw_json_text(row, "state"), l->settled);
+    return l->finished_state != NULL && sw_str_is(sw_json_text(row, "state"), l->finished_state);
 }
 
 static void put_waiting(struct sw_request *r)
@@ -102,9 +102,9 @@ static void put_row(struct sw_request *r, const struct sw_county_list *l, const 
     for (const struct sw_column *c = l->column; c < l->column + l->n; c++) {
         struct sw_buf words = {0};
 
-        if (c->tell == NULL)
+        if (c->formatter == NULL)
             continue;
-        c->tell(row, &words);
+        c->formatter(row, &words);
         sw_jw_member(&r->w, c->key, sw_buf_move(&words, &r->arena));
     }
     sw_jw_end(&r->w);

@@ -32,12 +32,18 @@ enum sw_column_format {
 struct sw_column {
     const char *key;
     const char *chinese, *english; /* titles; NULL: not for people */
-    enum sw_column_format look;
-    uint8_t behind;   /* people see columns in this order, equal ones as they stand */
+    enum sw_column_format format;
+    union {
+        uint8_t order;
+        uint8_t behind;
+    };                /* people see columns in this order, equal ones as they stand */
     bool is_rare;     /* they see it only if some row has a value */
     const char *none; /* what they see where there is nothing */
     /* In words made of the whole row; NULL: the value. More lines than one: of the last column. */
-    void (*tell)(const struct sw_json *row, struct sw_buf *out);
+    union {
+        void (*formatter)(const struct sw_json *row, struct sw_buf *out);
+        void (*tell)(const struct sw_json *row, struct sw_buf *out);
+    };
 };
 #define SW_COLUMN(name, value, ...) {.key = (name), __VA_ARGS__},
 #define SW_VALUE(name, value, ...)  value,
@@ -84,7 +90,10 @@ struct sw_county_list {
     const struct sw_column *column;
     size_t n;
     void (*put)(struct sw_engine *view, struct sw_jw *w); /* each row; state is only read */
-    const char *settled; /* people see rows of this state only with --all; NULL: there are none */
+    union {
+        const char *finished_state;
+        const char *settled;
+    }; /* people see rows of this state only with --all; NULL: there are none */
 };
 
 #define SW_LISTS(LIST)                                                                             \
