@@ -264,7 +264,7 @@ static bool is_excused(const struct sw_engine *e, uint32_t index, const char *ph
         const struct sw_notice *n = sw_notice_of(e, cadre, index);
 
         if (sw_str_is(phone_of(e, cadre), phone) && has_post(e, cadre))
-            return n != NULL && n->waits != SETTLED &&
+            return n != NULL && n->waits != WAIT_FINISHED &&
                    (n->waits == WAIT_STORM ? e->notify->review_at : n->until) != SW_TIME_NEVER;
     }
     return true;

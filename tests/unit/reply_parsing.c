@@ -43,7 +43,7 @@ static const struct {
     {"1\n发自我的手机", "needs_help"},
 };
 
-static void put(const struct sw_said *s, struct sw_buf *out)
+static void put(const struct sw_reply_answer *s, struct sw_buf *out)
 {
     const char *other = s->means == WORDS_WHO ? "who" : "unclear";
 
@@ -76,7 +76,7 @@ static void test_anything(const struct sw_ruleset *rules, struct sw_arena *arena
     size_t bad = 0;
 
     for (int i = 0; i < 20000; i++) {
-        struct sw_said said[SAID_MAX];
+        struct sw_reply_answer said[ANSWERS_MAX];
         size_t n;
 
         sw_buf_clear(&text);
@@ -90,8 +90,8 @@ static void test_anything(const struct sw_ruleset *rules, struct sw_arena *arena
                                       ->word[tap_below(&random, (uint32_t)rules->workflow->n_words)]
                                       .text);
         }
-        n = sw_reply_read(arena, rules, sw_buf_view(&text), is_own_case, NULL, said);
-        bad += n == 0 || n > SAID_MAX;
+        n = sw_reply_parse(arena, rules, sw_buf_view(&text), is_own_case, NULL, said);
+        bad += n == 0 || n > ANSWERS_MAX;
         for (size_t k = 0; k < n; k++)
             bad += said[k].from > said[k].to || said[k].means > LIFE_MEANINGS ||
                    said[k].digit > NO_DIGIT || said[k].reason >= LIFE_REASONS ||
@@ -113,8 +113,8 @@ int main(void)
 
     SW_ASSERT(rules != NULL);
     for (size_t i = 0; i < SW_COUNTOF(texts); i++) {
-        struct sw_said said[SAID_MAX];
-        size_t n = sw_reply_read(&arena, rules, sw_str(texts[i].text), is_own_case, NULL, said);
+        struct sw_reply_answer said[ANSWERS_MAX];
+        size_t n = sw_reply_parse(&arena, rules, sw_str(texts[i].text), is_own_case, NULL, said);
 
         sw_buf_clear(&out);
         for (size_t k = 0; k < n; k++)

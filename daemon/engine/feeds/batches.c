@@ -14,11 +14,11 @@
 #include <stdlib.h>
 
 enum {
-    BATCHES_TO_JUDGE = 3, /* the earlier batches that are needed to know the usual values */
+    BATCHES_NEEDED = 3, /* the earlier batches that are needed to know the usual values */
     FAR = 3, /* A batch is unusual if it has this many times more, or fewer, rows than usual. */
     ROWS_THAT_MATTER = 20,
     NAMES_IN_TEXT = 3,
-    AMOUNTS_TO_JUDGE = 10
+    AMOUNTS_NEEDED = 10
 };
 
 static const char *const names[SW_FEED_TROUBLES] = {"silent", "late", "short",   "long",   "sum",
@@ -29,16 +29,16 @@ const char *sw_feed_trouble_name(enum sw_feed_trouble t)
     return names[t];
 }
 
-static void set(struct sw_engine *e, struct sw_feed_watch *w, enum sw_feed_trouble what, bool is)
+static void set(struct sw_engine *e, struct sw_feed_watch *w, enum sw_feed_trouble trouble, bool is)
 {
-    if (is != (w->trouble[what] != 0))
+    if (is != (w->trouble[trouble] != 0))
         sw_touch(e, KEPT_FEED, (uint64_t)(w - e->feeds->watch));
-    if (is && w->trouble[what] == 0) {
-        w->trouble[what] = e->today;
-        w->fresh |= (uint16_t)(1 << what);
+    if (is && w->trouble[trouble] == 0) {
+        w->trouble[trouble] = e->today;
+        w->fresh |= (uint16_t)(1 << trouble);
     } else if (!is) {
-        w->trouble[what] = 0;
-        w->fresh &= (uint16_t) ~(1 << what);
+        w->trouble[trouble] = 0;
+        w->fresh &= (uint16_t) ~(1 << trouble);
     }
 }
 
@@ -140,12 +140,12 @@ static uint32_t median(uint32_t *of, uint32_t n)
 /* Returns the median declared size of the batches before the newest, or 0 if there are too few. */
 static uint32_t usual_rows(const struct sw_feed_watch *w)
 {
-    uint32_t told[BATCHES_KEPT];
+    uint32_t declared[BATCH_RING_SIZE];
     uint32_t n = 0;
 
-    for (uint32_t i = 2; i <= w->n && i <= BATCHES_KEPT; i++)
-        told[n++] = w->batch[(w->n - i) % BATCHES_KEPT].told;
-    return n < BATCHES_TO_JUDGE ? 0 : median(told, n);
+    for (uint32_t i = 2; i <= w->n && i <= BATCH_RING_SIZE; i++)
+        declared[n++] = w->batch[(w->n - i) % BATCH_RING_SIZE].declared;
+    return n < BATCHES_NEEDED ? 0 : median(declared, n);
 }
 
 static bool is_far_more(uint32_t a, uint32_t b)
@@ -169,28 +169,28 @@ static uint8_t median_step(const struct sw_amounts *a, uint64_t n)
  * from the usual median, or 0 if there is too little data. */
 static int32_t close_amounts(struct sw_amounts *a)
 {
-    uint32_t before[BATCHES_KEPT];
-    uint32_t kept = a->n < BATCHES_KEPT ? a->n : BATCHES_KEPT;
+    uint32_t before[BATCH_RING_SIZE];
+    uint32_t n_medians = a->n < BATCH_RING_SIZE ? a->n : BATCH_RING_SIZE;
     uint64_t n = 0;
     int32_t by = 0;
     uint8_t now;
 
     for (size_t s = 0; s < AMOUNT_STEPS; s++)
         n += a->seen[s];
-    if (n < AMOUNTS_TO_JUDGE)
+    if (n < AMOUNTS_NEEDED)
         return 0; /* There are too few amounts, so they are counted with the next batch. */
     now = median_step(a, n);
-    for (uint32_t i = 0; i < kept; i++)
+    for (uint32_t i = 0; i < n_medians; i++)
         before[i] = a->median[i];
-    if (kept >= BATCHES_TO_JUDGE)
-        by = (int32_t)now - (int32_t)median(before, kept);
-    a->median[a->n++ % BATCHES_KEPT] = now;
+    if (n_medians >= BATCHES_NEEDED)
+        by = (int32_t)now - (int32_t)median(before, n_medians);
+    a->median[a->n++ % BATCH_RING_SIZE] = now;
     memset(a->seen, 0, sizeof(a->seen));
     return by;
 }
 
 /* Updates the trouble SW_FEED_AMOUNTS from the feed's event type with the most unusual amounts. */
-static void judge_amounts(struct sw_engine *e, uint32_t feed)
+static void check_amounts(struct sw_engine *e, uint32_t feed)
 {
     const struct sw_schema *s = e->rules->schema;
     struct sw_feed_watch *w = &e->feeds->watch[feed];
@@ -212,84 +212,84 @@ static void judge_amounts(struct sw_engine *e, uint32_t feed)
     set(e, w, SW_FEED_AMOUNTS, w->times > 1);
 }
 
-void sw_judge_short(struct sw_engine *e, uint32_t feed)
+void sw_feed_check_short(struct sw_engine *e, uint32_t feed)
 {
     const struct sw_feed *f = &e->rules->schema->feeds[feed];
     struct sw_feed_watch *w = &e->feeds->watch[feed];
-    const struct sw_batch *b = &w->batch[(w->n + BATCHES_KEPT - 1) % BATCHES_KEPT];
-    bool few = !f->cumulative && (uint64_t)b->rows + b->known < sw_rows_needed(f, b->told);
+    const struct sw_batch *b = &w->batch[(w->n + BATCH_RING_SIZE - 1) % BATCH_RING_SIZE];
+    bool few = !f->cumulative && (uint64_t)b->rows + b->known < sw_rows_needed(f, b->declared);
 
     set(e, w, SW_FEED_SHORT,
         few || sw_full_list_pending(&e->registry, e->rules->schema, feed) != NULL);
 }
 
-static void judge_batch(struct sw_engine *e, uint32_t feed)
+static void check_batch(struct sw_engine *e, uint32_t feed)
 {
     const struct sw_feed *f = &e->rules->schema->feeds[feed];
     struct sw_feed_watch *w = &e->feeds->watch[feed];
-    const struct sw_batch *b = &w->batch[(w->n - 1) % BATCHES_KEPT];
+    const struct sw_batch *b = &w->batch[(w->n - 1) % BATCH_RING_SIZE];
     uint32_t usual = usual_rows(w);
 
     set(e, w, SW_FEED_LATE, false);
-    sw_judge_short(e, feed);
+    sw_feed_check_short(e, feed);
     /* The first batch is exempt, because the time at which it began is unknown. */
-    set(e, w, SW_FEED_LONG, w->n > 1 && b->rows > b->told);
-    set(e, w, SW_FEED_SUM, b->has_sum && b->rows == b->told && b->sum != b->sum_told);
+    set(e, w, SW_FEED_LONG, w->n > 1 && b->rows > b->declared);
+    set(e, w, SW_FEED_SUM, b->has_sum && b->rows == b->declared && b->sum != b->declared_sum);
     set(e, w, SW_FEED_MANY,
-        f->rows_max > 0 ? b->told > (uint32_t)f->rows_max
-                        : usual > 0 && is_far_more(b->told, usual));
+        f->rows_max > 0 ? b->declared > (uint32_t)f->rows_max
+                        : usual > 0 && is_far_more(b->declared, usual));
     set(e, w, SW_FEED_FEW,
-        f->rows_min > 0 ? b->told < (uint32_t)f->rows_min
-                        : usual > 0 && is_far_more(usual, b->told));
-    judge_amounts(e, feed);
+        f->rows_min > 0 ? b->declared < (uint32_t)f->rows_min
+                        : usual > 0 && is_far_more(usual, b->declared));
+    check_amounts(e, feed);
 }
 
 /* Sets a batch's row count from its full list. The rows of a full list identify their list
  * themselves, whenever they arrive. A list that is older than a complete one counts as complete.
  * The sum is compared only if no other rows arrived with the batch. */
-static void count_by_list(const struct sw_engine *e, const struct sw_batch_told *told,
+static void count_by_list(const struct sw_engine *e, const struct sw_batch_told *declared,
                           struct sw_batch *b)
 {
-    uint32_t arrived = sw_full_list_rows(&e->registry, e->rules->schema, told);
+    uint32_t arrived = sw_full_list_rows(&e->registry, e->rules->schema, declared);
 
     b->has_sum = b->has_sum && b->rows == arrived;
-    b->rows = arrived == SW_NONE ? b->told : arrived;
+    b->rows = arrived == SW_NONE ? b->declared : arrived;
 }
 
-bool sw_batch_close(struct sw_engine *e, const struct sw_batch_told *told)
+bool sw_batch_close(struct sw_engine *e, const struct sw_batch_told *declared)
 {
-    struct sw_feed_watch *w = &e->feeds->watch[told->feed];
-    struct sw_batch b = {.period = told->period,
-                         .told = told->rows,
-                         .known = told->known,
-                         .sum_told = told->sum,
-                         .has_sum = told->has_sum,
+    struct sw_feed_watch *w = &e->feeds->watch[declared->feed];
+    struct sw_batch b = {.period = declared->period,
+                         .declared = declared->rows,
+                         .known = declared->known,
+                         .declared_sum = declared->sum,
+                         .has_sum = declared->has_sum,
                          .rows = w->rows,
                          .sum = w->sum,
                          .day = e->today};
-    const struct sw_batch *last = &w->batch[(w->n + BATCHES_KEPT - 1) % BATCHES_KEPT];
+    const struct sw_batch *last = &w->batch[(w->n + BATCH_RING_SIZE - 1) % BATCH_RING_SIZE];
 
-    if (told->full_list != NULL && !e->rules->schema->feeds[told->feed].cumulative)
-        return sw_full_list_told(e, told);
+    if (declared->full_list != NULL && !e->rules->schema->feeds[declared->feed].cumulative)
+        return sw_full_list_declare(e, declared);
     /* The event's key identifies a repeat, however old it is and even if its period has been closed
      * again since. */
-    if (sw_history_note(&e->registry.keys, told->key, 0) == SW_RECORDED_REPEAT)
+    if (sw_history_note(&e->registry.keys, declared->key, 0) == SW_RECORDED_REPEAT)
         return false;
-    if (told->full_list != NULL)
-        sw_full_list_told(e, told);
+    if (declared->full_list != NULL)
+        sw_full_list_declare(e, declared);
     if (e->ctx.backfill)
         return true;
-    if (told->full_list != NULL)
-        count_by_list(e, told, &b);
+    if (declared->full_list != NULL)
+        count_by_list(e, declared, &b);
     if (w->n > 0 && b.period != 0 && b.period == last->period) {
-        b.rows += told->full_list == NULL ? last->rows : 0;
+        b.rows += declared->full_list == NULL ? last->rows : 0;
         b.sum += last->sum;
         w->n--;
     }
-    w->batch[w->n++ % BATCHES_KEPT] = b;
+    w->batch[w->n++ % BATCH_RING_SIZE] = b;
     w->rows = 0;
     w->sum = 0;
-    judge_batch(e, told->feed);
+    check_batch(e, declared->feed);
     return true;
 }
 
@@ -297,7 +297,7 @@ bool sw_batch_close(struct sw_engine *e, const struct sw_batch_told *told)
 
 static sw_day last_batch(const struct sw_feed_watch *w)
 {
-    return w->n == 0 ? w->known : w->batch[(w->n - 1) % BATCHES_KEPT].day;
+    return w->n == 0 ? w->known : w->batch[(w->n - 1) % BATCH_RING_SIZE].day;
 }
 
 static sw_day last_heard(const struct sw_engine *e, uint32_t feed)
@@ -340,38 +340,39 @@ void sw_feeds_pass_day(struct sw_engine *e)
 /* ---- notifying the county -------------------------------------------------------------------- */
 
 static struct sw_str since_text(const struct sw_engine *e, sw_day last, int32_t period,
-                                const char *what, struct sw_arena *arena)
+                                const char *trouble, struct sw_arena *arena)
 {
-    return sw_arena_printf(arena, "已%d天%s，应每%d天一次", e->today - last, what, period);
+    return sw_arena_printf(arena, "已%d天%s，应每%d天一次", e->today - last, trouble, period);
 }
 
 struct sw_str sw_feed_trouble_text(const struct sw_engine *e, uint32_t feed,
-                                   enum sw_feed_trouble what, struct sw_arena *arena)
+                                   enum sw_feed_trouble trouble, struct sw_arena *arena)
 {
     const struct sw_feed_watch *w = &e->feeds->watch[feed];
     const struct sw_feed *f = &e->rules->schema->feeds[feed];
-    const struct sw_batch *b = &w->batch[(w->n + BATCHES_KEPT - 1) % BATCHES_KEPT];
+    const struct sw_batch *b = &w->batch[(w->n + BATCH_RING_SIZE - 1) % BATCH_RING_SIZE];
     const struct sw_full_list *full_list =
         sw_full_list_pending(&e->registry, e->rules->schema, feed);
 
-    switch (what) {
+    switch (trouble) {
     case SW_FEED_SILENT: return since_text(e, last_heard(e, feed), f->period, "没有消息", arena);
     case SW_FEED_LATE: return since_text(e, last_batch(w), f->period, "没有报完一批", arena);
     case SW_FEED_SHORT:
         if (full_list != NULL)
             return sw_arena_printf(arena, "一份名单应有%u条，只到%u条，到齐前不按名单撤",
                                    full_list->rows, full_list->arrived);
-        return sw_arena_printf(arena, "一批应有%u条，只到%u条", b->told, b->rows);
-    case SW_FEED_LONG: return sw_arena_printf(arena, "一批应有%u条，却到%u条", b->told, b->rows);
+        return sw_arena_printf(arena, "一批应有%u条，只到%u条", b->declared, b->rows);
+    case SW_FEED_LONG:
+        return sw_arena_printf(arena, "一批应有%u条，却到%u条", b->declared, b->rows);
     case SW_FEED_SUM: return SW_STR("一批的合计金额与明细不符");
     case SW_FEED_MANY:
         return f->rows_max > 0
-                   ? sw_arena_printf(arena, "一批%u条，多于约定的%d条", b->told, f->rows_max)
-                   : sw_arena_printf(arena, "一批%u条，大大多于以往", b->told);
+                   ? sw_arena_printf(arena, "一批%u条，多于约定的%d条", b->declared, f->rows_max)
+                   : sw_arena_printf(arena, "一批%u条，大大多于以往", b->declared);
     case SW_FEED_FEW:
-        return f->rows_min > 0
-                   ? sw_arena_printf(arena, "一批只有%u条，少于约定的%d条", b->told, f->rows_min)
-                   : sw_arena_printf(arena, "一批只有%u条，大大少于以往", b->told);
+        return f->rows_min > 0 ? sw_arena_printf(arena, "一批只有%u条，少于约定的%d条", b->declared,
+                                                 f->rows_min)
+                               : sw_arena_printf(arena, "一批只有%u条，大大少于以往", b->declared);
     case SW_FEED_AMOUNTS:
         return sw_arena_printf(arena, "金额约为以往的%s%u，单位可能有误", w->is_less ? "1/" : "",
                                w->times);

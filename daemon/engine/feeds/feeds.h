@@ -19,18 +19,18 @@ struct sw_feeds;
 
 /* ---- the health of a feed (batches.c, resend.c) --------------------------------------------- */
 
-enum { BATCHES_KEPT = 12 };
+enum { BATCH_RING_SIZE = 12 };
 
 /* A closed batch: the totals that its sender declared, and the totals that arrived. */
 struct sw_batch {
-    uint64_t period;  /* identifies the period that the batch covers; 0 if it names none */
-    int64_t sum_told; /* the declared sum of the amounts, in fen */
-    int64_t sum;      /* the sum of the amounts that arrived, in fen */
-    uint32_t told;    /* the declared number of rows */
-    uint32_t rows;    /* the number of new rows that arrived */
-    uint32_t known;   /* the rows that, according to the sender, had been stored before */
-    sw_day day;       /* the day on which the batch was closed */
-    bool has_sum;     /* `sum_told` was declared and can be compared with `sum` */
+    uint64_t period;      /* identifies the period that the batch covers; 0 if it names none */
+    int64_t declared_sum; /* the declared sum of the amounts, in fen */
+    int64_t sum;          /* the sum of the amounts that arrived, in fen */
+    uint32_t declared;    /* the declared number of rows */
+    uint32_t rows;        /* the number of new rows that arrived */
+    uint32_t known;       /* the rows that, according to the sender, had been stored before */
+    sw_day day;           /* the day on which the batch was closed */
+    bool has_sum;         /* `declared_sum` was declared and can be compared with `sum` */
     uint8_t pad[7];
 };
 
@@ -46,7 +46,7 @@ struct sw_feed_watch {
     uint16_t fresh; /* one bit for each trouble that the county has not been notified of */
     bool is_less;   /* for SW_FEED_AMOUNTS, the amounts are smaller than usual and not larger */
     uint8_t pad[1];
-    struct sw_batch batch[BATCHES_KEPT]; /* a ring; the newest is at (n - 1) % BATCHES_KEPT */
+    struct sw_batch batch[BATCH_RING_SIZE]; /* a ring; the newest is at (n - 1) % BATCH_RING_SIZE */
 };
 
 /* Returns the health record of a feed. The pointer is valid until the rules change. */
@@ -102,13 +102,13 @@ bool sw_difference_is_resolved(const struct sw_engine *e, uint64_t key);
 /* A pending event: one that is valid, but whose household or person is not registered or is in
  * doubt. The bytes from `key` on are hashed, so all padding is explicit. */
 struct sw_parked {
-    char *body;       /* the event as it arrived; owned by this entry */
-    uint64_t key;     /* the hash of its source and id; with `subject`, it identifies a repeat */
-    uint64_t subject; /* the hash of the subject, as the event spells it */
-    uint64_t waits;   /* the hash of the household, person or identity number that is missing */
-    uint64_t person;  /* for SW_DOUBT_DIFFERS, the hash of the registered person; otherwise 0 */
-    uint64_t task;    /* the hash of subject and type while a task about it is open; otherwise 0 */
-    uint64_t told;    /* the hash of the identity that it claims (sw_told_of()); 0 for no person */
+    char *body;        /* the event as it arrived; owned by this entry */
+    uint64_t key;      /* the hash of its source and id; with `subject`, it identifies a repeat */
+    uint64_t subject;  /* the hash of the subject, as the event spells it */
+    uint64_t waits;    /* the hash of the household, person or identity number that is missing */
+    uint64_t person;   /* for SW_DOUBT_DIFFERS, the hash of the registered person; otherwise 0 */
+    uint64_t task;     /* the hash of subject and type while a task about it is open; otherwise 0 */
+    uint64_t identity; /* the hash of the identity that it claims (sw_told_of()); 0 for no person */
     sw_time arrived;
     uint32_t n;      /* the length of `body` in bytes */
     uint8_t refused; /* the enum sw_refusal it met once its subject was registered; otherwise 0 */

@@ -11,9 +11,9 @@ enum { AMOUNTS_PER_DECADE = 8, AMOUNT_STEPS = 13 * AMOUNTS_PER_DECADE };
 
 /* The amounts of one event type, on a logarithmic scale of AMOUNT_STEPS steps. */
 struct sw_amounts {
-    uint32_t seen[AMOUNT_STEPS];  /* the histogram of the open batch */
-    uint8_t median[BATCHES_KEPT]; /* a ring with the median step of each recent batch */
-    uint32_t n;                   /* the number of medians ever put into the ring */
+    uint32_t seen[AMOUNT_STEPS];     /* the histogram of the open batch */
+    uint8_t median[BATCH_RING_SIZE]; /* a ring with the median step of each recent batch */
+    uint32_t n;                      /* the number of medians ever put into the ring */
 };
 
 /* The changes that a file can make, in the order in which a retraction undoes them. */
@@ -63,13 +63,13 @@ struct sw_feeds {
 /* ---- batches.c ------------------------------------------------------------------------------ */
 
 /* Updates the trouble SW_FEED_SHORT: rows of the feed's last batch or full list are missing. */
-void sw_judge_short(struct sw_engine *e, uint32_t feed);
+void sw_feed_check_short(struct sw_engine *e, uint32_t feed);
 
 /* ---- full_lists.c --------------------------------------------------------------------------- */
 
 /* Closes a full list, which takes effect at once if all its rows have arrived. Returns false if the
  * declaration adds nothing new. */
-bool sw_full_list_told(struct sw_engine *e, const struct sw_batch_told *declared);
+bool sw_full_list_declare(struct sw_engine *e, const struct sw_batch_told *declared);
 /* Returns how many of a batch's `declared` rows must arrive, given the share that the feed's
  * `missing` key tolerates. */
 uint32_t sw_rows_needed(const struct sw_feed *f, uint32_t declared);
@@ -77,11 +77,11 @@ uint32_t sw_rows_needed(const struct sw_feed *f, uint32_t declared);
 /* ---- pending.c ------------------------------------------------------------------------------ */
 
 /* Removes the pending events that came in the file with this import id. */
-void sw_parked_retract(struct sw_engine *e, struct sw_str import);
+void sw_pending_retract(struct sw_engine *e, struct sw_str import);
 
 /* ---- rows.c --------------------------------------------------------------------------------- */
 
 /* Writes the row that records the open task of a pending event, or deletes it if `deleted`. */
-void sw_keep_parked(struct sw_engine *e, const struct sw_parked *p, bool deleted);
+void sw_persist_pending(struct sw_engine *e, const struct sw_parked *p, bool deleted);
 
 #endif

@@ -44,7 +44,7 @@ static void take_effect(struct sw_engine *e, uint32_t number)
         }
     }
     if (!e->ctx.backfill)
-        sw_judge_short(e, st->feed_number);
+        sw_feed_check_short(e, st->feed_number);
 }
 
 void sw_full_list_row(struct sw_engine *e, const struct sw_event *ev)
@@ -58,10 +58,10 @@ void sw_full_list_row(struct sw_engine *e, const struct sw_event *ev)
 }
 
 /* Returns how many rows of the declared list are pending events. */
-static uint32_t count_parked(struct sw_engine *e, const struct sw_batch_told *told)
+static uint32_t count_pending(struct sw_engine *e, const struct sw_batch_told *declared)
 {
     const struct sw_schema *s = e->rules->schema;
-    sw_day period = sw_period_start(s, told->full_list, told->day);
+    sw_day period = sw_period_start(s, declared->full_list, declared->day);
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
@@ -72,43 +72,43 @@ static uint32_t count_parked(struct sw_engine *e, const struct sw_batch_told *to
 
         if (sw_envelope_read(&e->arena, (struct sw_str){p->body, p->n}, &env, &err) !=
                 SW_ACCEPTED ||
-            !sw_str_eq(env.type, told->full_list->name))
+            !sw_str_eq(env.type, declared->full_list->name))
             continue;
         sw_event_read(&e->arena, s, &e->registry, &env, p->arrived, &ev, &err);
-        n += ev.has_data && ev.stated == told->stated &&
-             sw_period_start(s, told->full_list, ev.day) == period;
+        n += ev.has_data && ev.stated == declared->stated &&
+             sw_period_start(s, declared->full_list, ev.day) == period;
     }
     return n;
 }
 
-uint32_t sw_rows_needed(const struct sw_feed *f, uint32_t told)
+uint32_t sw_rows_needed(const struct sw_feed *f, uint32_t declared)
 {
     const double rounding = 1e-6; /* Makes 0.29 of 100 come out as 29 and not as 28.999…. */
 
-    return told - (uint32_t)((double)told * f->missing + rounding);
+    return declared - (uint32_t)((double)declared * f->missing + rounding);
 }
 
 /* Returns how many rows must arrive before a list takes effect. A cumulative feed's list that is
  * shorter than `rows: {min: …}` never does, so it removes no household. */
-static uint32_t rows_of_list(const struct sw_feed *f, uint32_t told)
+static uint32_t rows_of_list(const struct sw_feed *f, uint32_t declared)
 {
-    uint32_t needed = sw_rows_needed(f, told);
+    uint32_t needed = sw_rows_needed(f, declared);
 
     return f->cumulative && needed < (uint32_t)f->rows_min ? (uint32_t)f->rows_min : needed;
 }
 
-bool sw_full_list_told(struct sw_engine *e, const struct sw_batch_told *told)
+bool sw_full_list_declare(struct sw_engine *e, const struct sw_batch_told *declared)
 {
     const struct sw_schema *s = e->rules->schema;
-    uint32_t needed = rows_of_list(&s->feeds[told->feed], told->rows);
-    uint32_t parked = count_parked(e, told);
+    uint32_t needed = rows_of_list(&s->feeds[declared->feed], declared->rows);
+    uint32_t pending = count_pending(e, declared);
     bool news;
-    uint32_t whole = sw_full_list_close(&e->registry, s, told, needed, parked, &news);
+    uint32_t whole = sw_full_list_close(&e->registry, s, declared, needed, pending, &news);
 
     if (whole != SW_NONE)
         take_effect(e, whole);
     else if (!e->ctx.backfill)
-        sw_judge_short(e, told->feed);
+        sw_feed_check_short(e, declared->feed);
     return news;
 }
 
@@ -130,11 +130,11 @@ enum sw_verdict sw_difference_settle(struct sw_engine *e, const struct sw_envelo
 /* ---- rows that replace older ones ------------------------------------------------------------ */
 
 bool sw_replace(struct sw_engine *e, const struct sw_event *ev, struct sw_history *h,
-                enum sw_gone *gone)
+                enum sw_gone *removal)
 {
     struct sw_settled settled = sw_settle(&e->registry, e->rules->schema, h, ev);
 
-    if (settled.replaced && *gone == NOT_GONE)
-        *gone = GONE_REPLACED;
+    if (settled.replaced && *removal == NOT_GONE)
+        *removal = GONE_REPLACED;
     return !settled.silent;
 }

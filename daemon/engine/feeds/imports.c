@@ -119,22 +119,22 @@ void sw_import_record(struct sw_engine *e, const struct sw_envelope *env, const 
 }
 
 void sw_import_record_batch(struct sw_engine *e, const struct sw_envelope *env,
-                            const struct sw_batch_told *told, const struct sw_full_list *before)
+                            const struct sw_batch_told *declared, const struct sw_full_list *before)
 {
     struct sw_imports *m = &e->feeds->imports;
-    const struct sw_stream *st = told->full_list;
+    const struct sw_stream *st = declared->full_list;
     uint32_t file = find(m, import_id(env));
 
     if (file == SW_NONE || m->file.at[file].retracted != 0)
         return;
-    add_row(m, file, IMPORT_CLOSED_BATCH, SW_NONE, told->key);
+    add_row(m, file, IMPORT_CLOSED_BATCH, SW_NONE, declared->key);
     if (st == NULL)
         return;
     *SW_ADD(m->list) = (struct sw_import_list){
         .file = file,
         .type = sw_intern_add(&e->registry.texts, st->name),
-        .period = sw_period_start(e->rules->schema, st, told->day),
-        .stated = told->stated,
+        .period = sw_period_start(e->rules->schema, st, declared->day),
+        .stated = declared->stated,
         .before = *before,
     };
 }
@@ -220,7 +220,7 @@ static void undo_list(struct sw_engine *e, const struct sw_import_list *list)
             mark_changed(e, kind | i, st);
     }
     if (!e->ctx.backfill)
-        sw_judge_short(e, st->feed_number);
+        sw_feed_check_short(e, st->feed_number);
 }
 
 static void retract(struct sw_engine *e, uint32_t file)
@@ -253,7 +253,7 @@ static void retract(struct sw_engine *e, uint32_t file)
 
 enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope *env)
 {
-    struct sw_str letters = env->subject;
+    struct sw_str digits = env->subject;
     struct sw_str kind, by, reason;
     enum sw_verdict verdict;
     struct sw_import *file;
@@ -265,8 +265,8 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
     e->ctx.why = sw_act_who(env, &by, &reason, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    if (sw_str_split(&letters, '/', &kind) && sw_str_is(kind, "import") &&
-        sw_match_number(letters, &id))
+    if (sw_str_split(&digits, '/', &kind) && sw_str_is(kind, "import") &&
+        sw_match_number(digits, &id))
         i = find(&e->feeds->imports, id);
     file = i == SW_NONE ? NULL : &e->feeds->imports.file.at[i];
     if (file == NULL && !e->ctx.replaying)
@@ -285,7 +285,7 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
     file->retracted = e->ctx.received;
     file->by = sw_intern_add(&e->registry.texts, by);
     file->reason = sw_intern_add(&e->registry.texts, reason);
-    sw_parked_retract(e, letters);
+    sw_pending_retract(e, digits);
     retract(e, i);
     return SW_VERDICT_ACCEPTED;
 }

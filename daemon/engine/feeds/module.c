@@ -123,7 +123,7 @@ void sw_feeds_persist_all(struct sw_engine *e)
         sw_feed_table.keep(e, i);
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         if (e->feeds->pending.at[i].task != 0)
-            sw_keep_parked(e, &e->feeds->pending.at[i], false);
+            sw_persist_pending(e, &e->feeds->pending.at[i], false);
     }
 }
 

@@ -16,7 +16,7 @@
 #include <shouwang/model/rights.h>
 #include <stdlib.h>
 
-enum { PARKED_MAX = 10000, PARKED_BYTES_MAX = 16 << 20 };
+enum { PENDING_EVENTS_MAX = 10000, PENDING_EVENT_BYTES_MAX = 16 << 20 };
 
 /* Returns the hash of "a/b", or of "a" if `b` is empty, so that ("household", "H1") matches the
  * subject household/H1. The hash is never 0. */
@@ -45,7 +45,7 @@ uint64_t sw_parked_number(const struct sw_engine *e, const struct sw_parked *p)
 
 bool sw_parked_is_open(const struct sw_engine *e, const struct sw_parked *p)
 {
-    return p->told != 0 && sw_match_find(&e->registry, p->told) == NULL;
+    return p->identity != 0 && sw_match_find(&e->registry, p->identity) == NULL;
 }
 
 /* ---- tasks about serious pending events ------------------------------------------------------ */
@@ -76,14 +76,14 @@ static void put_task(struct sw_engine *e, const struct sw_envelope *env, struct 
 
 /* Detaches a pending event from its task. All events of one type and subject share a task, which is
  * closed with the last of them. */
-static void settle(struct sw_engine *e, struct sw_parked *p)
+static void detach_task(struct sw_engine *e, struct sw_parked *p)
 {
     uint64_t task = p->task;
     struct sw_envelope env;
 
     if (task == 0)
         return;
-    sw_keep_parked(e, p, true);
+    sw_persist_pending(e, p, true);
     p->task = 0;
     e->feeds->pending_red--;
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
@@ -110,11 +110,11 @@ static void ask_the_county(struct sw_engine *e, struct sw_parked *p, const struc
     const struct sw_str name = st->label.n > 0 ? st->label : st->name;
 
     if (e->ctx.replaying || e->ctx.backfill || ev->has_data == false || !is_red(e, st->id) ||
-        (p->told != 0 && !sw_parked_is_open(e, p)))
+        (p->identity != 0 && !sw_parked_is_open(e, p)))
         return;
     p->task = hash_of(e, env->subject, env->type);
     e->feeds->pending_red++;
-    sw_keep_parked(e, p, false);
+    sw_persist_pending(e, p, false);
     put_task(e, env,
              sw_arena_printf(&e->arena, "请核实是谁家%s：收到%.*s（%.*s），%s",
                              p->doubt <= SW_DOUBT_UNKNOWN ? "并补登记" : "", SW_STR_ARG(name),
@@ -140,7 +140,7 @@ static void withdraw(struct sw_engine *e, uint64_t key, uint64_t subject)
     if (p == NULL)
         return;
     p->withdrawn = true;
-    settle(e, p);
+    detach_task(e, p);
 }
 
 void sw_parked_withdraw(struct sw_engine *e, const struct sw_envelope *env, uint64_t reverses)
@@ -189,7 +189,8 @@ enum sw_verdict sw_park(struct sw_engine *e, struct sw_str body, const struct sw
     }
     if (p != NULL || was_dropped(e, ev->key, subject))
         return SW_VERDICT_DUPLICATE;
-    if (e->feeds->pending.n == PARKED_MAX || e->feeds->pending_bytes + body.n > PARKED_BYTES_MAX)
+    if (e->feeds->pending.n == PENDING_EVENTS_MAX ||
+        e->feeds->pending_bytes + body.n > PENDING_EVENT_BYTES_MAX)
         return sw_refuse(
             e, SW_REFUSED_TOO_MANY,
             _("%u events wait for households and persons that are not registered; register "
@@ -200,7 +201,7 @@ enum sw_verdict sw_park(struct sw_engine *e, struct sw_str body, const struct sw
         .body = sw_str_dup(body),
         .key = ev->key,
         .subject = subject,
-        .told = ev->identity_hash,
+        .identity = ev->identity_hash,
         .arrived = e->now,
         .n = (uint32_t)body.n,
     };
@@ -230,27 +231,27 @@ struct late {
     sw_day day; /* the day on which the event happened or was stated */
 };
 
-struct unparking {
-    uint64_t name[4]; /* the hashes under which events may have waited, ending with 0 */
-    uint64_t told;    /* the identity on which the county has decided, or 0 */
-    struct sw_str by; /* the author of that decision */
+struct retry {
+    uint64_t name[4];  /* the hashes under which events may have waited, ending with 0 */
+    uint64_t identity; /* the identity on which the county has decided, or 0 */
+    struct sw_str by;  /* the author of that decision */
     struct late *late;
     size_t n;
     enum sw_gone gone;
 };
 
-static bool is_meant(const struct unparking *u, const struct sw_parked *p)
+static bool is_awaited(const struct retry *u, const struct sw_parked *p)
 {
     for (size_t i = 0; u->name[i] != 0; i++) {
         if (u->name[i] == p->waits || u->name[i] == p->person)
             return true;
     }
-    return u->told != 0 && u->told == p->told;
+    return u->identity != 0 && u->identity == p->identity;
 }
 
 /* Tries to add a pending event to its household's history. Returns true if the event can leave the
  * list. Otherwise it stays pending, possibly for another person or household. */
-static bool take_effect(struct sw_engine *e, struct unparking *u, struct sw_parked *p)
+static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_parked *p)
 {
     struct sw_registry *r = &e->registry;
     const struct sw_stream *also;
@@ -287,7 +288,7 @@ static bool take_effect(struct sw_engine *e, struct unparking *u, struct sw_park
 
 static void discard(struct sw_engine *e, struct sw_parked *p)
 {
-    settle(e, p);
+    detach_task(e, p);
     e->feeds->pending_bytes -= p->n;
     free(p->body);
     p->key = 0; /* No event has this key, so it marks the entry for close_gaps(). */
@@ -306,13 +307,13 @@ static void close_gaps(struct sw_engine *e)
     e->feeds->pending.n = n;
 }
 
-static void go_through(struct sw_engine *e, struct unparking *u)
+static void retry_matching(struct sw_engine *e, struct retry *u)
 {
     u->late = SW_ARENA_ARRAY(&e->arena, struct late, e->feeds->pending.n);
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         struct sw_parked *p = &e->feeds->pending.at[i];
 
-        if (is_meant(u, p) && take_effect(e, u, p))
+        if (is_awaited(u, p) && take_effect(e, u, p))
             discard(e, p);
     }
     if (u->n > 0)
@@ -321,7 +322,7 @@ static void go_through(struct sw_engine *e, struct unparking *u)
 
 /* Adds a step to the household's open case that says when the event arrived and how late it took
  * effect: "住院结算：2026-03-01收到，当时人或户没有登记，迟到12天". */
-static void tell_case(struct sw_engine *e, const struct unparking *u, const struct late *l)
+static void add_late_step(struct sw_engine *e, const struct retry *u, const struct late *l)
 {
     uint32_t index = sw_open_case(e, l->household);
     sw_day came = sw_zone_day(e->rules->schema->zone, l->arrived);
@@ -330,15 +331,15 @@ static void tell_case(struct sw_engine *e, const struct unparking *u, const stru
     if (index == SW_NONE)
         return;
     sw_step_by(
-        e, index, STEP_LATE, u->told != 0 ? u->by : SW_STR("engine"),
+        e, index, STEP_LATE, u->identity != 0 ? u->by : SW_STR("engine"),
         sw_arena_printf(&e->arena, "%.*s：%s收到，%s，迟到%d天",
                         SW_STR_ARG(l->stream->label.n > 0 ? l->stream->label : l->stream->name),
                         sw_date_format(came, day),
-                        u->told != 0 ? "当时不能确定是谁，经县里认定" : "当时人或户没有登记",
+                        u->identity != 0 ? "当时不能确定是谁，经县里认定" : "当时人或户没有登记",
                         e->today - came));
 }
 
-static bool is_first(const struct unparking *u, size_t i, bool same_stream)
+static bool is_first(const struct retry *u, size_t i, bool same_stream)
 {
     for (size_t k = 0; k < i; k++) {
         if (u->late[k].household == u->late[i].household &&
@@ -348,7 +349,7 @@ static bool is_first(const struct unparking *u, size_t i, bool same_stream)
     return true;
 }
 
-static void judge_late(struct sw_engine *e, const struct unparking *u)
+static void evaluate_late(struct sw_engine *e, const struct retry *u)
 {
     const struct sw_occasion why = {.gone = u->gone};
 
@@ -366,14 +367,14 @@ static void judge_late(struct sw_engine *e, const struct unparking *u)
             sw_review_around(e, u->late[i].household, u->late[i].also->id, u->gone);
         if (is_first(u, i, false))
             sw_judge_lists(e, u->late[i].household);
-        tell_case(e, u, &u->late[i]);
+        add_late_step(e, u, &u->late[i]);
     }
 }
 
 void sw_unpark(struct sw_engine *e, const struct sw_envelope *env, uint32_t before)
 {
     const struct sw_registry *r = &e->registry;
-    struct unparking u = {.n = 0};
+    struct retry u = {.n = 0};
     size_t n = 0;
     uint32_t person = SW_NONE;
     struct sw_str id = env->subject;
@@ -389,26 +390,27 @@ void sw_unpark(struct sw_engine *e, const struct sw_envelope *env, uint32_t befo
     if (person != SW_NONE && r->person[person].idno != SW_NONE)
         u.name[n++] =
             hash_of(e, SW_STR(SW_IDNO_SUBJECT), sw_intern_text(&r->idno, r->person[person].idno));
-    go_through(e, &u);
-    judge_late(e, &u);
+    retry_matching(e, &u);
+    evaluate_late(e, &u);
 }
 
 void sw_unpark_match(struct sw_engine *e, const struct sw_changed *changed)
 {
     const struct sw_match *m = sw_match_find(&e->registry, changed->match);
-    struct unparking u = {.told = changed->match, .by = sw_registry_text(&e->registry, m->by)};
+    struct retry u = {.identity = changed->match, .by = sw_registry_text(&e->registry, m->by)};
 
     if (changed->idno.n > 0)
         u.name[0] = hash_of(e, SW_STR(SW_IDNO_SUBJECT), changed->idno);
-    go_through(e, &u);
+    retry_matching(e, &u);
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
-        if (e->feeds->pending.at[i].told == changed->match)
-            settle(e, &e->feeds->pending.at[i]); /* The county's decision completes the task. */
+        if (e->feeds->pending.at[i].identity == changed->match)
+            detach_task(e,
+                        &e->feeds->pending.at[i]); /* The county's decision completes the task. */
     }
-    judge_late(e, &u);
+    evaluate_late(e, &u);
 }
 
-void sw_parked_retract(struct sw_engine *e, struct sw_str import)
+void sw_pending_retract(struct sw_engine *e, struct sw_str import)
 {
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         struct sw_envelope env;
@@ -435,7 +437,7 @@ enum sw_verdict sw_parked_drop(struct sw_engine *e, const struct sw_envelope *en
     for (uint32_t i = 0; i < before; i++) {
         struct sw_parked *p = &e->feeds->pending.at[i];
 
-        if (sw_parked_number(e, p) != which && (which == 0 || p->told != which))
+        if (sw_parked_number(e, p) != which && (which == 0 || p->identity != which))
             /* An identity of 0 must not match, because every event about no person has it. */
             continue;
         if (sw_history_note(&e->feeds->dropped, sw_parked_number(e, p), 0) == SW_RECORDED_FULL) {

@@ -19,12 +19,12 @@ static const struct sw_member feed_columns[] = {
     FEED("refused", trouble[SW_FEED_REFUSED], IS_DAY),
 };
 
-static void keep_feed(struct sw_engine *e, uint64_t feed)
+static void persist_feed(struct sw_engine *e, uint64_t feed)
 {
     sw_put_row(e, &sw_feed_table, &e->feeds->watch[feed], feed, false);
 }
 
-static bool take_feed(struct sw_engine *e, void *object, uint64_t which)
+static bool load_feed(struct sw_engine *e, void *object, uint64_t which)
 {
     const struct sw_feed_watch *row = object;
     struct sw_feed_watch *w;
@@ -40,19 +40,20 @@ static bool take_feed(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_feed_table = {
-    TABLE("feed", KEPT_FEED, feed_columns, 1, sizeof(struct sw_feed_watch)), keep_feed, take_feed};
+    TABLE("feed", KEPT_FEED, feed_columns, 1, sizeof(struct sw_feed_watch)), persist_feed,
+    load_feed};
 
-static const struct sw_member parked_columns[] = {
+static const struct sw_member pending_columns[] = {
     WHICH("event", IS_INT),
     COLUMN("task", struct sw_parked, task, IS_INT),
 };
 
-void sw_keep_parked(struct sw_engine *e, const struct sw_parked *p, bool gone)
+void sw_persist_pending(struct sw_engine *e, const struct sw_parked *p, bool deleted)
 {
-    sw_put_row(e, &sw_parked_table, p, sw_parked_number(e, p), gone);
+    sw_put_row(e, &sw_parked_table, p, sw_parked_number(e, p), deleted);
 }
 
-static bool take_parked(struct sw_engine *e, void *object, uint64_t which)
+static bool load_pending(struct sw_engine *e, void *object, uint64_t which)
 {
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         struct sw_parked *p = &e->feeds->pending.at[i];
@@ -66,4 +67,4 @@ static bool take_parked(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_parked_table = {
-    TABLE("asked", KEPT_PARKED, parked_columns, 1, sizeof(struct sw_parked)), NULL, take_parked};
+    TABLE("asked", KEPT_PARKED, pending_columns, 1, sizeof(struct sw_parked)), NULL, load_pending};

@@ -29,7 +29,7 @@ static void count_held(struct sw_engine *e, uint32_t subject, uint64_t *held)
     COLUMN("batch", sw_cell_bool(f->batch), NULL)                                                  \
     COLUMN("closed", SW_CELL_IF(b->day > 0, sw_cell_day(e, b->day)), "最近一批", "LAST BATCH",     \
            .none = "-")                                                                            \
-    COLUMN("rows_told", SW_CELL_IF(b->day > 0, sw_cell_int(b->told)), NULL)                        \
+    COLUMN("rows_told", SW_CELL_IF(b->day > 0, sw_cell_int(b->declared)), NULL)                    \
     COLUMN("rows_arrived", SW_CELL_IF(b->day > 0, sw_cell_int(b->rows)), "到/应到", "ROWS",        \
            SW_FORMAT_NUMBER, .formatter = tell_rows)                                               \
     COLUMN("rows_since", sw_cell_int(watch->rows), "其后", "SINCE", SW_FORMAT_NUMBER)              \
@@ -95,7 +95,8 @@ static void put(struct sw_engine *e, struct sw_jw *w)
     for (uint32_t i = 0; i < s->n_feeds; i++) {
         const struct sw_feed *f = &s->feeds[i];
         const struct sw_feed_watch *watch = sw_feed_get(e, i);
-        const struct sw_batch *b = &watch->batch[(watch->n + BATCHES_KEPT - 1) % BATCHES_KEPT];
+        const struct sw_batch *b =
+            &watch->batch[(watch->n + BATCH_RING_SIZE - 1) % BATCH_RING_SIZE];
         sw_time again = sw_is_reminded(e, e->now) ? watch->again : 0;
 
         if (f->period > 0 || watch->n > 0 || again != 0 || watch->trouble[SW_FEED_REFUSED] != 0)

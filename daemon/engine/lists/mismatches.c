@@ -44,8 +44,8 @@ static int by_told(const void *a, const void *b)
     const struct sw_parked *const *x = a;
     const struct sw_parked *const *y = b;
 
-    if ((*x)->told != (*y)->told)
-        return (*x)->told < (*y)->told ? -1 : 1;
+    if ((*x)->identity != (*y)->identity)
+        return (*x)->identity < (*y)->identity ? -1 : 1;
     return *x < *y ? -1 : *x > *y; /* in order of arrival */
 }
 
@@ -97,7 +97,7 @@ static void gather(struct list *l)
     size_t shared = 0;
 
     for (uint32_t i = 0; i < sw_n_pending(e); i++) {
-        if (sw_pending_get(e, i)->told != 0)
+        if (sw_pending_get(e, i)->identity != 0)
             p[n++] = sw_pending_get(e, i);
     }
     qsort(p, n, sizeof(const struct sw_parked *), by_told);
@@ -105,9 +105,9 @@ static void gather(struct list *l)
         shared += is_shared(r, i);
     l->at = SW_ARENA_ARRAY(&l->e->arena, struct entry, n + shared + 1);
     for (size_t i = 0; i < n; i++) {
-        if (i == 0 || p[i]->told != p[i - 1]->told)
+        if (i == 0 || p[i]->identity != p[i - 1]->identity)
             l->at[l->n++] = (struct entry){
-                .told = p[i]->told, .event = &p[i], .doubt = (enum sw_doubt)p[i]->doubt};
+                .told = p[i]->identity, .event = &p[i], .doubt = (enum sw_doubt)p[i]->doubt};
         l->at[l->n - 1].events++;
         l->at[l->n - 1].red += p[i]->task != 0;
     }

@@ -54,7 +54,7 @@ static const char *doubt_of(const struct sw_engine *e, const struct sw_parked *p
         [SW_DOUBT_NONE] = "",         [SW_DOUBT_UNKNOWN] = "",    [SW_DOUBT_DIFFERS] = "differs",
         [SW_DOUBT_SHARED] = "shared", [SW_DOUBT_WRONG] = "wrong", [SW_DOUBT_UNNUMBERED] = "none",
     };
-    const struct sw_match *m = p->told == 0 ? NULL : sw_match_find(&e->registry, p->told);
+    const struct sw_match *m = p->identity == 0 ? NULL : sw_match_find(&e->registry, p->identity);
 
     return m != NULL && m->person == SW_NONE ? "declined" : names[p->doubt];
 }

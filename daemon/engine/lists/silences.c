@@ -16,7 +16,7 @@
     COLUMN("by", sw_cell_name(&r->texts, s->by), "操作人", "BY", .order = 1)                       \
     COLUMN("reason", sw_cell_name(&r->texts, s->reason), "原因", "REASON", .order = 1)             \
     COLUMN("ended_by", sw_cell_name(&r->texts, s->ended_by), NULL)                                 \
-    COLUMN("hushed", sw_cell_int(s->hushed), "静默了", "HUSHED", SW_FORMAT_NUMBER)
+    COLUMN("hushed", sw_cell_int(s->silenced), "静默了", "HUSHED", SW_FORMAT_NUMBER)
 
 static const struct sw_column columns[] = {ROW(SW_COLUMN)};
 

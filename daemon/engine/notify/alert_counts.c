@@ -29,7 +29,7 @@ static int compare(const struct sw_alerts *a, const struct sw_alerts *b)
 }
 
 /* Returns the position at which the count with the key of `like` is, or would be inserted. */
-static uint32_t place_for(const struct sw_notify *m, const struct sw_alerts *like)
+static uint32_t position_of(const struct sw_notify *m, const struct sw_alerts *like)
 {
     uint32_t from = 0;
     uint32_t until = m->alerts.n;
@@ -48,14 +48,14 @@ static uint32_t place_for(const struct sw_notify *m, const struct sw_alerts *lik
 /* Returns the count with the key of `like`, or NULL if there is none. */
 static struct sw_alerts *find(const struct sw_notify *m, const struct sw_alerts *like)
 {
-    uint32_t i = place_for(m, like);
+    uint32_t i = position_of(m, like);
 
     return i < m->alerts.n && compare(&m->alerts.at[i], like) == 0 ? &m->alerts.at[i] : NULL;
 }
 
 static struct sw_alerts *make(struct sw_notify *m, const struct sw_alerts *like)
 {
-    uint32_t i = place_for(m, like);
+    uint32_t i = position_of(m, like);
     struct sw_alerts *at;
 
     if (i == m->alerts.n || compare(&m->alerts.at[i], like) != 0) {
@@ -67,7 +67,7 @@ static struct sw_alerts *make(struct sw_notify *m, const struct sw_alerts *like)
     return &m->alerts.at[i];
 }
 
-static void touch(struct sw_engine *e, uint32_t rule, uint32_t place)
+static void mark_dirty(struct sw_engine *e, uint32_t rule, uint32_t place)
 {
     sw_touch(e, KEPT_ALERTS, (uint64_t)rule << 32 | place);
 }
@@ -79,11 +79,11 @@ struct sw_alerts *sw_alerts_of(struct sw_engine *e, uint32_t rule)
                                                .place = name_of(e, SW_STR("*"))});
 }
 
-struct sw_alerts *sw_touch_alerts(struct sw_engine *e, uint32_t rule)
+struct sw_alerts *sw_alerts_edit(struct sw_engine *e, uint32_t rule)
 {
     struct sw_alerts *a = sw_alerts_of(e, rule);
 
-    touch(e, a->rule, a->place);
+    mark_dirty(e, a->rule, a->place);
     return a;
 }
 
@@ -98,12 +98,12 @@ void sw_alerts_count(struct sw_engine *e, const struct sw_telling *t)
     here.place =
         name_of(e, place == SW_NONE ? SW_STR("") : sw_intern_text(&e->registry.area_code, place));
     make(e->notify, &here)->n++;
-    touch(e, here.rule, here.place);
-    sw_touch_alerts(e, t->rule)->n++;
-    sw_touch_alerts(e, SW_NONE)->n++;
+    mark_dirty(e, here.rule, here.place);
+    sw_alerts_edit(e, t->rule)->n++;
+    sw_alerts_edit(e, SW_NONE)->n++;
 }
 
-void sw_alerts_take_back(struct sw_engine *e, uint32_t index)
+void sw_alerts_uncount(struct sw_engine *e, uint32_t index)
 {
     const struct sw_notice *at = e->notify->notices.at;
     const uint32_t place = sw_place_of(e, sw_case_at(e, index)->subject);
@@ -111,7 +111,7 @@ void sw_alerts_take_back(struct sw_engine *e, uint32_t index)
     struct sw_alerts here = {.day = e->notify->alerts_day};
     struct sw_alerts *counted;
 
-    while (i != SW_NONE && (at[i].waits == SETTLED || !sw_is_alert(at[i].kind)))
+    while (i != SW_NONE && (at[i].waits == WAIT_FINISHED || !sw_is_alert(at[i].kind)))
         i = at[i].next;
     if (i == SW_NONE || at[i].rule == SW_NONE || at[i].of_disaster ||
         sw_zone_day(e->rules->schema->zone, at[i].since) != e->notify->alerts_day)
@@ -123,9 +123,9 @@ void sw_alerts_take_back(struct sw_engine *e, uint32_t index)
     if (counted == NULL || counted->n == 0)
         return; /* The alert was counted under another rule. */
     counted->n--;
-    touch(e, here.rule, here.place);
+    mark_dirty(e, here.rule, here.place);
     for (int all = 0; all < 2; all++) {
-        struct sw_alerts *a = sw_touch_alerts(e, all ? SW_NONE : at[i].rule);
+        struct sw_alerts *a = sw_alerts_edit(e, all ? SW_NONE : at[i].rule);
 
         a->n -= a->n > 0;
         a->held -= a->held > 0 && at[i].waits == WAIT_STORM;
@@ -170,7 +170,7 @@ bool sw_alerts_are_local(struct sw_engine *e, uint32_t rule)
     uint32_t *within = SW_ARENA_ARRAY(&e->arena, uint32_t, r->area_code.count);
     struct sw_alerts like = {.day = m->alerts_day, .rule = sw_alerts_name(e, rule)};
 
-    for (uint32_t i = place_for(m, &like); i < m->alerts.n && m->alerts.at[i].rule == like.rule;
+    for (uint32_t i = position_of(m, &like); i < m->alerts.n && m->alerts.at[i].rule == like.rule;
          i++) {
         struct sw_str code = sw_registry_text(r, m->alerts.at[i].place);
 
@@ -190,7 +190,7 @@ void sw_alerts_pass_day(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
     uint32_t any = name_of(e, SW_STR("*"));
-    uint32_t kept = 0;
+    uint32_t n_left = 0;
 
     if (e->today <= m->alerts_day)
         return;
@@ -198,11 +198,11 @@ void sw_alerts_pass_day(struct sw_engine *e)
         const struct sw_alerts *a = &m->alerts.at[i];
 
         if (a->place == any && a->day > e->today - STORM_DAYS_MAX)
-            m->alerts.at[kept++] = *a;
+            m->alerts.at[n_left++] = *a;
         else
             sw_put_row(e, &sw_alerts_table, a, 0, true);
     }
-    m->alerts.n = kept;
+    m->alerts.n = n_left;
     m->alerts_day = e->today;
 }
 
@@ -214,7 +214,7 @@ static const struct sw_member alerts_columns[] = {
     ALERTS("n", n, IS_INT),     ALERTS("held", held, IS_INT),  ALERTS("released", released, IS_INT),
 };
 
-static void keep(struct sw_engine *e, uint64_t which)
+static void persist_row(struct sw_engine *e, uint64_t which)
 {
     const struct sw_alerts like = {
         .day = e->notify->alerts_day, .rule = (uint32_t)(which >> 32), .place = (uint32_t)which};
@@ -223,7 +223,7 @@ static void keep(struct sw_engine *e, uint64_t which)
     sw_put_row(e, &sw_alerts_table, a == NULL ? &like : a, 0, false);
 }
 
-static bool take(struct sw_engine *e, void *object, uint64_t which)
+static bool load_row(struct sw_engine *e, void *object, uint64_t which)
 {
     const struct sw_alerts *row = object;
 
@@ -233,4 +233,5 @@ static bool take(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_alerts_table = {
-    TABLE("alert_count", KEPT_ALERTS, alerts_columns, 3, sizeof(struct sw_alerts)), keep, take};
+    TABLE("alert_count", KEPT_ALERTS, alerts_columns, 3, sizeof(struct sw_alerts)), persist_row,
+    load_row};

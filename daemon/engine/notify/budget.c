@@ -69,7 +69,7 @@ sw_time sw_daily_text_at(struct sw_engine *e, struct sw_notice *n)
 
     if (!n->missed)
         return sw_digest_at(e);
-    sw_touch_notice(e, n);
+    sw_notice_mark_dirty(e, n);
     n->missed = false;
     quiet = sw_quiet_until(e, &any_level);
     return quiet != 0 ? quiet : e->now;

@@ -57,28 +57,28 @@ static sw_time due_by(const struct sw_engine *e, const struct sw_channel *c)
  * expires. */
 void sw_channel_begin(struct sw_engine *e, const struct sw_message_row *m)
 {
-    struct sw_unsettled *u = sw_unsettled_add(e, m);
+    struct sw_unsettled *u = sw_unconfirmed_add(e, m);
 
-    sw_unsettled_set(e, u, COURSE_UNDER_WAY,
-                     next_of(e, u) == NULL ? SW_TIME_NEVER : due_by(e, channel_of(e, u)));
+    sw_unconfirmed_set(e, u, COURSE_UNDER_WAY,
+                       next_of(e, u) == NULL ? SW_TIME_NEVER : due_by(e, channel_of(e, u)));
 }
 
 /* ---- sending again --------------------------------------------------------------------------- */
 
 /* Stops following a message and records the reason on its cases. Its delivery status is set only if
  * that raises the rank, so a known failure is not overwritten. */
-static void give_up(struct sw_engine *e, struct sw_unsettled *u, enum sw_fate fate,
+static void give_up(struct sw_engine *e, struct sw_unsettled *u, enum sw_fate status,
                     struct sw_str by, struct sw_str why)
 {
     const struct sw_sent *s = sw_sent_at(e, u->id, 0);
 
-    sw_unsettled_set(e, u, COURSE_SETTLED, SW_TIME_NEVER);
-    if (s->rank < sw_fate_kinds[fate].rank) {
-        sw_record_fate(e, u->id, sw_str(sw_fate_words[fate]), why, by);
+    sw_unconfirmed_set(e, u, COURSE_FINISHED, SW_TIME_NEVER);
+    if (s->rank < sw_fate_kinds[status].rank) {
+        sw_record_delivery_status(e, u->id, sw_str(sw_fate_words[status]), why, by);
         return;
     }
     for (uint32_t i = 0; (s = sw_sent_at(e, u->id, i)) != NULL && s->index != SW_NONE; i++)
-        sw_step_by(e, s->index, fate == SW_FATE_DROPPED ? STEP_NOT_SENT : STEP_SENT, by, why);
+        sw_step_by(e, s->index, status == SW_FATE_DROPPED ? STEP_NOT_SENT : STEP_SENT, by, why);
 }
 
 static void send_again(struct sw_engine *e, struct sw_unsettled *u, struct sw_str gateway,
@@ -95,7 +95,7 @@ static void send_again(struct sw_engine *e, struct sw_unsettled *u, struct sw_st
         .rank = u->rank};
 
     give_up(e, u, SW_FATE_SUPERSEDED, by, why);
-    sw_send(e, m, ALERT_LIFE);
+    sw_send(e, m, ALERT_LIFETIME);
     for (uint32_t i = 1; (s = sw_sent_at(e, id, i)) != NULL; i++)
         sw_record_also(e, s->index);
 }
@@ -118,19 +118,19 @@ static sw_time held_until(const struct sw_engine *e, const struct sw_unsettled *
 static bool fall_back(struct sw_engine *e, struct sw_unsettled *u)
 {
     const struct sw_channel *next = next_of(e, u);
-    bool is_lost = sw_fate_kinds[u->fate].is_lost;
+    bool is_lost = sw_fate_kinds[u->status].is_lost;
 
-    if (sw_sent_at(e, u->id, 0)->rank == 0 && sw_unsettled_is_stale(e, u)) {
+    if (sw_sent_at(e, u->id, 0)->rank == 0 && sw_unconfirmed_is_stale(e, u)) {
         /* The message is still in the outbox, and would arrive after the news that overtook it. */
         give_up(e, u, SW_FATE_DROPPED, SW_STR("engine"), SW_STR("发出前个案已有进展或已换人"));
         return false;
     }
-    if (next == NULL || sw_unsettled_is_stale(e, u)) {
-        sw_unsettled_set(e, u, is_lost ? COURSE_DEAD : COURSE_UNDER_WAY, SW_TIME_NEVER);
+    if (next == NULL || sw_unconfirmed_is_stale(e, u)) {
+        sw_unconfirmed_set(e, u, is_lost ? COURSE_DEAD : COURSE_UNDER_WAY, SW_TIME_NEVER);
         return false;
     }
     if (held_until(e, u) > 0)
-        sw_unsettled_set(e, u, COURSE_UNDER_WAY, held_until(e, u));
+        sw_unconfirmed_set(e, u, COURSE_UNDER_WAY, held_until(e, u));
     else
         send_again(e, u, next->gateway, SW_STR("engine"),
                    sw_arena_printf(&e->arena, "%.*s%s，改由%.*s发送", SW_STR_ARG(gateway_of(e, u)),
@@ -141,37 +141,37 @@ static bool fall_back(struct sw_engine *e, struct sw_unsettled *u)
     return true;
 }
 
-bool sw_channel_heard(struct sw_engine *e, int64_t id, enum sw_fate fate)
+bool sw_channel_on_status(struct sw_engine *e, int64_t id, enum sw_fate status)
 {
-    struct sw_unsettled *u = sw_unsettled_find(e, id);
+    struct sw_unsettled *u = sw_unconfirmed_find(e, id);
     const struct sw_channel *c = u == NULL ? NULL : channel_of(e, u);
 
     if (u == NULL)
         return true;
-    if (sw_fate_kinds[fate].is_lost) {
-        u->fate = (uint8_t)fate;
+    if (sw_fate_kinds[status].is_lost) {
+        u->status = (uint8_t)status;
         return !fall_back(e, u);
     }
-    if (fate > SW_FATE_BUFFERED)
-        sw_unsettled_set(e, u, COURSE_SETTLED, SW_TIME_NEVER);
+    if (status > SW_FATE_BUFFERED)
+        sw_unconfirmed_set(e, u, COURSE_FINISHED, SW_TIME_NEVER);
     else if (c != NULL && c->minutes > 0 && (!c->has_receipts || u->due == SW_TIME_NEVER))
-        sw_unsettled_set(e, u, COURSE_UNDER_WAY, c->has_receipts ? due_by(e, c) : SW_TIME_NEVER);
+        sw_unconfirmed_set(e, u, COURSE_UNDER_WAY, c->has_receipts ? due_by(e, c) : SW_TIME_NEVER);
     return true;
 }
 
 void sw_channel_fire(struct sw_engine *e, uint32_t index)
 {
     struct sw_unsettled *u =
-        sw_unsettled_find(e, (int64_t)sw_heap_top(&e->notify->channel_due)->who);
+        sw_unconfirmed_find(e, (int64_t)sw_heap_top(&e->notify->channel_due)->who);
 
     if (e->ctx.outage || e->notify->restored.holds) {
-        sw_unsettled_set(e, u, COURSE_UNDER_WAY, held_until(e, u));
+        sw_unconfirmed_set(e, u, COURSE_UNDER_WAY, held_until(e, u));
     } else {
-        if (next_of(e, u) == NULL && !sw_fate_kinds[u->fate].is_lost &&
-            sw_sent_at(e, u->id, 0)->rank > 0 && !sw_unsettled_is_stale(e, u)) {
-            u->fate = SW_FATE_UNKNOWN;
-            sw_record_fate(e, u->id, sw_str(sw_fate_words[u->fate]), SW_STR("到时没有回执"),
-                           SW_STR("engine"));
+        if (next_of(e, u) == NULL && !sw_fate_kinds[u->status].is_lost &&
+            sw_sent_at(e, u->id, 0)->rank > 0 && !sw_unconfirmed_is_stale(e, u)) {
+            u->status = SW_FATE_UNKNOWN;
+            sw_record_delivery_status(e, u->id, sw_str(sw_fate_words[u->status]),
+                                      SW_STR("到时没有回执"), SW_STR("engine"));
         }
         fall_back(e, u);
     }
@@ -223,15 +223,15 @@ enum sw_verdict sw_message_apply(struct sw_engine *e, const struct sw_envelope *
         sw_sent_at(e, sw_sent_id(id), 0) == NULL)
         return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("there is no %.*s"),
                          SW_STR_ARG(env->subject));
-    u = sw_unsettled_find(e, sw_sent_id(id));
+    u = sw_unconfirmed_find(e, sw_sent_id(id));
     if (u == NULL)
         return sw_refuse(e, SW_REFUSED_CONFLICT,
                          _("it has arrived, was sent again or was given up already"));
-    if (sw_str_is(env->type, "message.retry") && sw_unsettled_is_stale(e, u))
+    if (sw_str_is(env->type, "message.retry") && sw_unconfirmed_is_stale(e, u))
         return sw_refuse(e, SW_REFUSED_CONFLICT,
                          _("its case has gone on since, or is no longer this number's"));
     if (sw_str_is(env->type, "message.drop") && sw_sent_at(e, u->id, 0)->rank > 0 &&
-        !sw_fate_kinds[u->fate].is_lost)
+        !sw_fate_kinds[u->status].is_lost)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("the gateway has it: it cannot be called back"));
     decide(e, u, env);
     return SW_VERDICT_ACCEPTED;

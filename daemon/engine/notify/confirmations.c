@@ -7,7 +7,7 @@
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/utf8.h>
 
-enum { RECEIPTS_MAX = 64 }; /* the most cases that one confirmation covers */
+enum { CONFIRMED_CASES_MAX = 64 }; /* the most cases that one confirmation covers */
 
 void sw_receipt_owe(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
@@ -15,15 +15,16 @@ void sw_receipt_owe(struct sw_engine *e, uint32_t cadre, uint32_t index)
 
     if (n == NULL || e->rules->sending.receipts == RECEIPTS_NONE)
         return;
-    sw_notices_recall(e, index); /* The answer may have reopened an old case. */
+    sw_notices_relink(e, index); /* The answer may have reopened an old case. */
     if (!n->replied)
-        sw_touch_notice(e, n);
+        sw_notice_mark_dirty(e, n);
     n->replied = true;
 }
 
 /* Stores the lowest `max` indexes of the cases with an unconfirmed answer from the cadre, in
  * ascending order. Returns the number of all such cases, which may exceed `max`. */
-static uint32_t owed(struct sw_engine *e, uint32_t cadre, uint32_t *index, uint32_t max)
+static uint32_t collect_unconfirmed(struct sw_engine *e, uint32_t cadre, uint32_t *index,
+                                    uint32_t max)
 {
     struct sw_notice *at = e->notify->notices.at;
     uint32_t n = 0;
@@ -44,11 +45,11 @@ static uint32_t owed(struct sw_engine *e, uint32_t cadre, uint32_t *index, uint3
     return n;
 }
 
-static void settle(struct sw_engine *e, uint32_t cadre, uint32_t index)
+static void mark_confirmed(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
     struct sw_notice *n = sw_notice_of(e, cadre, index);
 
-    sw_touch_notice(e, n);
+    sw_notice_mark_dirty(e, n);
     n->replied = false;
 }
 
@@ -56,8 +57,8 @@ void sw_receipts_ask(struct sw_engine *e, uint32_t cadre)
 {
     uint32_t index;
 
-    if (owed(e, cadre, &index, 1) > 0)
-        sw_notice_text(e, cadre, NOTICE_RECEIPT, SW_STR("回执"));
+    if (collect_unconfirmed(e, cadre, &index, 1) > 0)
+        sw_notice_queue_text(e, cadre, NOTICE_RECEIPT, SW_STR("回执"));
 }
 
 /* Returns the measure to suggest: the first one meant for the category of the case's cause, or else
@@ -102,30 +103,30 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
                                 ? (sw_case_is_fresh(e, c) ? TEXT_RECEIPT_END : TEXT_RECEIPT_OVER)
                             : is_theirs ? TEXT_RECEIPT
                                         : TEXT_RECEIPT_OTHER;
-    const struct sw_pair who = {"who", is_theirs ? SW_STR("")
-                                                 : sw_registry_text(r, r->cadre[c->acting].name)};
+    const struct sw_pair actor = {"who", is_theirs ? SW_STR("")
+                                                   : sw_registry_text(r, r->cadre[c->acting].name)};
     const struct sw_life_measure *m =
         text == TEXT_RECEIPT && wants_measure(e, c) ? advice(e, index) : NULL;
 
     if (m != NULL)
         return sw_case_text(e, index, e->rules->wording.text[TEXT_RECEIPT_HELP],
                             (const struct sw_pair[]){{"measure", m->label}, {"how", m->how}}, 2);
-    return sw_case_text(e, index, e->rules->wording.text[text], &who, 1);
+    return sw_case_text(e, index, e->rules->wording.text[text], &actor, 1);
 }
 
 /* Returns the result to quote for one case. An informant gets the vote repeated and does not learn
  * the outcome. Any other sender gets the state of the case. */
-static struct sw_str word_for(const struct sw_engine *e, uint32_t phone, uint32_t index)
+static struct sw_str result_text(const struct sw_engine *e, uint32_t phone, uint32_t index)
 {
-    static const char *const said[][2] = {[VOICE_NEEDY] = {"扛不住", "您说的户会有人去看"},
-                                          [VOICE_COPES] = {"扛得住", "没有要帮的户"},
-                                          [VOICE_UNSURE] = {"说不准", "说不准"}};
+    static const char *const labels[][2] = {[VOICE_NEEDY] = {"扛不住", "您说的户会有人去看"},
+                                            [VOICE_COPES] = {"扛得住", "没有要帮的户"},
+                                            [VOICE_UNSURE] = {"说不准", "说不准"}};
     const struct sw_case *c = sw_case_at(e, index);
-    const struct sw_asked *voice = sw_voice_by_phone(e, index, phone);
+    const struct sw_asked *vote = sw_voice_by_phone(e, index, phone);
 
-    return voice == NULL || voice->said <= VOICE_LATE
+    return vote == NULL || vote->said <= VOICE_LATE
                ? e->rules->workflow->state[c->state].label
-               : sw_str(said[voice->said][sw_is_area(c->subject)]);
+               : sw_str(labels[vote->said][sw_is_area(c->subject)]);
 }
 
 /* Returns the confirmation for several cases, listing as many as fit in one SMS segment:
@@ -138,7 +139,8 @@ static struct sw_str text_of_many(struct sw_engine *e, uint32_t phone, const uin
                                                                              : TEXT_RECEIPT_MANY];
     struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%u", all)},
                               {"cases", SW_STR("")}};
-    size_t room = SMS_CHARACTERS - sw_utf8_length(sw_fill(e, wording, pairs, 2)) - strlen("等") / 3;
+    size_t capacity =
+        SMS_CHARACTERS - sw_utf8_length(sw_fill(e, wording, pairs, 2)) - strlen("等") / 3;
     struct sw_buf cases = {0};
     struct sw_str text;
     uint32_t i = 0;
@@ -148,8 +150,8 @@ static struct sw_str text_of_many(struct sw_engine *e, uint32_t phone, const uin
 
         sw_buf_printf(&cases, "%s%.*s%u%.*s", i == 0 ? "" : "、",
                       SW_STR_ARG(sw_masked_name(e, sw_case_at(e, index[i])->subject)),
-                      sw_case_number(e, index[i]), SW_STR_ARG(word_for(e, phone, index[i])));
-        if (sw_utf8_length(sw_buf_view(&cases)) > room) {
+                      sw_case_number(e, index[i]), SW_STR_ARG(result_text(e, phone, index[i])));
+        if (sw_utf8_length(sw_buf_view(&cases)) > capacity) {
             cases.n = before;
             break;
         }
@@ -162,12 +164,12 @@ static struct sw_str text_of_many(struct sw_engine *e, uint32_t phone, const uin
     return text;
 }
 
-void sw_receipts_send(struct sw_engine *e, uint32_t cadre)
+void sw_confirmation_send(struct sw_engine *e, uint32_t cadre)
 {
     uint32_t phone = e->registry.cadre[cadre].phone;
-    uint32_t index[RECEIPTS_MAX];
-    uint32_t all = owed(e, cadre, index, RECEIPTS_MAX);
-    uint32_t n = all < RECEIPTS_MAX ? all : RECEIPTS_MAX;
+    uint32_t index[CONFIRMED_CASES_MAX];
+    uint32_t all = collect_unconfirmed(e, cadre, index, CONFIRMED_CASES_MAX);
+    uint32_t n = all < CONFIRMED_CASES_MAX ? all : CONFIRMED_CASES_MAX;
 
     if (n == 0)
         return; /* An earlier confirmation has covered these answers. */
@@ -175,9 +177,9 @@ void sw_receipts_send(struct sw_engine *e, uint32_t cadre)
                  n == 1 && sw_voice_by_phone(e, index[0], phone) == NULL
                      ? text_of_one(e, cadre, index[0])
                      : text_of_many(e, phone, index, n, all));
-    settle(e, cadre, index[0]);
+    mark_confirmed(e, cadre, index[0]);
     for (uint32_t i = 1; i < n; i++) {
         sw_record_also(e, index[i]);
-        settle(e, cadre, index[i]);
+        mark_confirmed(e, cadre, index[i]);
     }
 }

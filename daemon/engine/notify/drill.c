@@ -33,7 +33,7 @@ sw_time sw_drill_wanted(const struct sw_engine *e, uint32_t index)
 }
 
 /* Returns how long a test message may stay in the outbox. */
-static sw_time life(const struct sw_engine *e)
+static sw_time lifetime(const struct sw_engine *e)
 {
     sw_time left = sw_zone_midnight(e->rules->schema->zone, e->today) + DRILL_ENDS - e->now;
 
@@ -61,7 +61,7 @@ static void try_channel(struct sw_engine *e, uint32_t phone, const struct sw_cha
                                     .to = sw_registry_text(&e->registry, phone),
                                     .body = sw_fill(e, e->rules->wording.text[TEXT_DRILL], NULL, 0),
                                     .rank = SW_RANK_REMINDER},
-            life(e));
+            lifetime(e));
 }
 
 /* Sends the cadre a test message unless the phone was reached recently. `tried` is indexed by the
@@ -82,7 +82,7 @@ void sw_drill_fire(struct sw_engine *e, uint32_t index)
 {
     const struct sw_registry *r = &e->registry;
     uint32_t owner = sw_county_cadre(e, SW_NONE);
-    uint32_t who;
+    uint32_t assignee;
     bool *tried;
 
     (void)index;
@@ -101,13 +101,13 @@ void sw_drill_fire(struct sw_engine *e, uint32_t index)
     }
     for (uint32_t a = 0; a < r->area_code.count; a++) {
         for (uint32_t at = r->area[a].assignment;
-             (who = sw_assigned_next(r, e->today, &at)) != SW_NONE;)
-            try_cadre(e, r->team[who].leader, tried);
+             (assignee = sw_assigned_next(r, e->today, &at)) != SW_NONE;)
+            try_cadre(e, r->team[assignee].leader, tried);
     }
     for (uint32_t h = 0; h < r->household_id.count; h++) {
         for (uint32_t at = r->household[h].assignment;
-             (who = sw_assigned_next(r, e->today, &at)) != SW_NONE;)
-            try_cadre(e, who, tried);
+             (assignee = sw_assigned_next(r, e->today, &at)) != SW_NONE;)
+            try_cadre(e, assignee, tried);
     }
     free(tried);
 }

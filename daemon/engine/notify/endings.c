@@ -21,12 +21,12 @@ static bool is_on_duty(const struct sw_engine *e, uint32_t cadre)
     const struct sw_registry *r = &e->registry;
 
     for (const struct sw_assignment *a = r->assignment; a < r->assignment + r->assignments; a++) {
-        uint32_t who;
+        uint32_t holder;
 
         if (!sw_assignment_in_force(a, e->today))
             continue;
-        who = a->of_area ? r->team[a->who].leader : a->who;
-        if (who == cadre || sw_stands_in(e, who) == cadre)
+        holder = a->of_area ? r->team[a->who].leader : a->who;
+        if (holder == cadre || sw_stands_in(e, holder) == cadre)
             return true;
     }
     return false;
@@ -52,24 +52,24 @@ void sw_ending_queue(struct sw_engine *e, struct sw_notice *n)
 {
     if (e->ctx.is_legacy || !was_alerted(e, n))
         return;
-    if (n->waits != SETTLED)
-        sw_notice_end(e, n, STEP_NOT_SENT, SW_STR(""));
-    sw_notice_news(e, n);
+    if (n->waits != WAIT_FINISHED)
+        sw_notice_finish(e, n, STEP_NOT_SENT, SW_STR(""));
+    sw_notice_renew(e, n);
     n->kind = NOTICE_ENDED;
     n->since = e->now;
     n->by_time = e->ctx.by_time;
     n->waited = n->missed = false;
-    sw_notices_recall(e, n->index);
+    sw_notices_relink(e, n->index);
 }
 
 static bool reports_end(const struct sw_notice *n)
 {
-    return n->waits != SETTLED && (n->kind == NOTICE_WITHDRAWN || n->kind == NOTICE_ENDED);
+    return n->waits != WAIT_FINISHED && (n->kind == NOTICE_WITHDRAWN || n->kind == NOTICE_ENDED);
 }
 
 /* Checks whether a notice of the case's end is already waiting for this person, under any cadre
  * record with the same phone. */
-static bool will_hear(const struct sw_engine *e, uint32_t index, uint32_t cadre)
+static bool will_be_notified(const struct sw_engine *e, uint32_t index, uint32_t cadre)
 {
     const struct sw_notice *at = e->notify->notices.at;
 
@@ -91,10 +91,11 @@ void sw_endings_queue(struct sw_engine *e, const struct sw_telling *t)
 
         /* A notice that has not waited is sent without a check for being obsolete, so it would be
          * an alert about a case that has ended. */
-        if (is_closed && at[i].waits != SETTLED && !at[i].waited && !reports_end(&at[i]))
-            sw_notice_end(e, &at[i], STEP_NOT_SENT, SW_STR("发送前个案已结束，不再发送"));
-        if ((to & TEAM_BIT) != 0 ? !reports_end(&at[i])
-                                 : !sw_is_same_person(e, to, t->to) && !will_hear(e, t->index, to))
+        if (is_closed && at[i].waits != WAIT_FINISHED && !at[i].waited && !reports_end(&at[i]))
+            sw_notice_finish(e, &at[i], STEP_NOT_SENT, SW_STR("发送前个案已结束，不再发送"));
+        if ((to & TEAM_BIT) != 0
+                ? !reports_end(&at[i])
+                : !sw_is_same_person(e, to, t->to) && !will_be_notified(e, t->index, to))
             sw_ending_queue(e, &at[i]);
     }
 }
@@ -118,7 +119,7 @@ static bool has_ended(const struct sw_engine *e, const struct sw_notice *n)
 static bool select_ending(struct sw_engine *e, struct sw_notice *n, const void *ctx, int64_t *key)
 {
     (void)ctx;
-    if (n->kind != NOTICE_ENDED || n->waits == SETTLED || !has_ended(e, n))
+    if (n->kind != NOTICE_ENDED || n->waits == WAIT_FINISHED || !has_ended(e, n))
         return false;
     *key = (int64_t)sw_case_at(e, n->index)->outcome << 32 | n->index;
     return true;
@@ -194,7 +195,7 @@ static void send_bundle(struct sw_engine *e, uint32_t cadre, bool is_digest)
         for (size_t i = 0; i < listed; i++) {
             if (i > 0)
                 sw_record_also(e, sw_bundled_notice(e, &b, i)->index);
-            sw_notice_end(e, sw_bundled_notice(e, &b, i), STEP_SENT, SW_STR(""));
+            sw_notice_finish(e, sw_bundled_notice(e, &b, i), STEP_SENT, SW_STR(""));
         }
         b.at += listed;
         b.n -= listed;
@@ -219,7 +220,7 @@ static sw_time next_morning(const struct sw_engine *e)
     return at - BEFORE_QUESTIONS > e->now ? at - BEFORE_QUESTIONS : at;
 }
 
-void sw_ending_decide(struct sw_engine *e, struct sw_notice *n)
+void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n)
 {
     /* Quiet hours apply as they do to a notice about no case, regardless of the case's level. */
     const struct sw_notice plain = {.to = n->to, .index = SW_NONE, .place = n->place};
@@ -227,14 +228,14 @@ void sw_ending_decide(struct sw_engine *e, struct sw_notice *n)
     const bool to_group = (n->to & TEAM_BIT) != 0;
 
     if (!has_ended(e, n)) {
-        sw_notice_end(e, n, STEP_NOT_SENT, SW_STR(""));
+        sw_notice_finish(e, n, STEP_NOT_SENT, SW_STR(""));
     } else if (e->ctx.backfill || (!to_group && !n->waited && !may_save_visit(e, n))) {
         sw_notice_wait(e, n, WAIT_GROUP, next_morning(e), SW_STR(""));
     } else if (quiet != 0) {
         sw_notice_wait(e, n, WAIT_QUIET, quiet, SW_STR(""));
     } else if (to_group) {
         sw_send_notice(e, n);
-        sw_notice_end(e, n, STEP_SENT, SW_STR(""));
+        sw_notice_finish(e, n, STEP_SENT, SW_STR(""));
     } else {
         send_bundle(e, n->to, n->waited);
     }

@@ -15,7 +15,7 @@ struct sw_ref *sw_ref_find(const struct sw_engine *e, struct sw_str name)
     return i == SW_NONE ? NULL : &e->notify->refs.at[i];
 }
 
-static bool take(struct sw_engine *e, void *object, uint64_t which)
+static bool load_row(struct sw_engine *e, void *object, uint64_t which)
 {
     const struct sw_ref ref = *(const struct sw_ref *)object;
 
@@ -36,7 +36,7 @@ struct sw_ref *sw_ref_of(struct sw_engine *e, struct sw_str name)
         SW_ASSERT(name.n < sizeof(ref.name));
         memcpy(ref.name, name.p, name.n);
         i = e->notify->refs.n;
-        take(e, &ref, 0);
+        load_row(e, &ref, 0);
     }
     sw_touch(e, KEPT_REF, i);
     return &e->notify->refs.at[i];
@@ -56,7 +56,7 @@ void sw_refs_pass_day(struct sw_engine *e)
         if (ref->day < e->today - (ref->message == 0 ? EARLY_DAYS : REF_DAYS))
             sw_put_row(e, &sw_ref_table, ref, 0, true);
         else
-            take(e, ref, 0);
+            load_row(e, ref, 0);
     }
 }
 
@@ -66,14 +66,14 @@ static const struct sw_member columns[] = {
     REF("message", message, IS_ORDER),
     REF("day", day, IS_DAY),
     REF("segments", segments, IS_INT),
-    WORDS("fate", struct sw_ref, fate, sw_fate_words),
+    WORDS("fate", struct sw_ref, status, sw_fate_words),
     REF("detail", detail, IS_CHARS),
 };
 
-static void keep(struct sw_engine *e, uint64_t i)
+static void persist_row(struct sw_engine *e, uint64_t i)
 {
     sw_put_row(e, &sw_ref_table, &e->notify->refs.at[i], 0, false);
 }
 
 const struct sw_table sw_ref_table = {
-    TABLE("message_ref", KEPT_REF, columns, 1, sizeof(struct sw_ref)), keep, take};
+    TABLE("message_ref", KEPT_REF, columns, 1, sizeof(struct sw_ref)), persist_row, load_row};

@@ -12,9 +12,9 @@ enum { NAMED_MAX = 8, FIRST_NAMED = 4 };
 
 /* The format of a list of cases in a message. */
 struct naming {
-    size_t room;    /* the most characters that the whole list may have */
-    uint32_t place; /* the village that the message already names, or SW_NONE */
-    size_t named;   /* how many cases are listed with a name; the rest get only a number */
+    size_t capacity; /* the most characters that the whole list may have */
+    uint32_t place;  /* the village that the message already names, or SW_NONE */
+    size_t named;    /* how many cases are listed with a name; the rest get only a number */
     bool causes;
 };
 
@@ -80,7 +80,7 @@ static struct group collect_group(struct sw_engine *e, uint32_t to, const struct
     for (size_t i = 0; i < all.n; i++) {
         struct sw_notice *m = sw_bundled_notice(e, &all, i);
 
-        if (sw_notice_is_obsolete(e, m))
+        if (sw_notice_drop_if_obsolete(e, m))
             continue;
         g.at[g.n] = g.at[i];
         if (first == NULL)
@@ -147,7 +147,7 @@ static size_t put_cases(struct sw_engine *e, struct sw_buf *out, const uint32_t 
                 last++;
             put_numbers(e, out, &index[done], last + 1 - done);
         }
-        if (sw_utf8_length(sw_buf_view(out)) > how->room) {
+        if (sw_utf8_length(sw_buf_view(out)) > how->capacity) {
             out->n = before;
             break;
         }
@@ -182,12 +182,12 @@ static size_t put_fitting(struct sw_engine *e, struct sw_buf *out, const uint32_
     }
 }
 
-struct sw_str sw_list_cases(struct sw_engine *e, const uint32_t *index, size_t *n, size_t room)
+struct sw_str sw_list_cases(struct sw_engine *e, const uint32_t *index, size_t *n, size_t capacity)
 {
     struct sw_buf out = {0};
     size_t all = *n;
 
-    *n = put_fitting(e, &out, index, all, (struct naming){room - 1, SW_NONE, 0, true});
+    *n = put_fitting(e, &out, index, all, (struct naming){capacity - 1, SW_NONE, 0, true});
     if (*n < all)
         sw_buf_cstr(&out, "等");
     return sw_buf_move(&out, &e->arena);
@@ -203,8 +203,8 @@ struct sw_str sw_list_households(struct sw_engine *e, const uint32_t *index, siz
     return sw_buf_move(&out, &e->arena);
 }
 
-static size_t room_beside(struct sw_engine *e, enum sw_template text, const struct sw_pair *pairs,
-                          size_t n)
+static size_t capacity_beside(struct sw_engine *e, enum sw_template text,
+                              const struct sw_pair *pairs, size_t n)
 {
     size_t used = sw_utf8_length(sw_fill(e, e->rules->wording.text[text], pairs, n));
 
@@ -241,9 +241,9 @@ static uint32_t *cases_of(struct sw_engine *e, const struct group *g)
 /* Appends as many of the group's cases as fit, in order of number, and returns how many. If `first`
  * would be left out it is moved to the front, because it is the notice being sent now. */
 static size_t list_cases(struct sw_engine *e, struct sw_buf *out, struct group *g,
-                         const struct sw_notice *first, size_t room)
+                         const struct sw_notice *first, size_t capacity)
 {
-    struct naming how = {room, first->place, 0, false};
+    struct naming how = {capacity, first->place, 0, false};
     size_t listed = put_fitting(e, out, cases_of(e, g), g->n, how);
     struct sw_due turn;
     size_t at = 0;
@@ -257,7 +257,7 @@ static size_t list_cases(struct sw_engine *e, struct sw_buf *out, struct group *
     g->at[0] = turn;
     sw_buf_clear(out);
     listed = put_fitting(e, out, cases_of(e, g), g->n, how);
-    how.room = SIZE_MAX;
+    how.capacity = SIZE_MAX;
     return listed > 0 ? listed : put_cases(e, out, cases_of(e, g), 1, &how);
 }
 
@@ -277,7 +277,7 @@ static struct sw_str many_text(struct sw_engine *e, const struct sw_notice *firs
     };
     const size_t n = SW_COUNTOF(pairs);
 
-    *listed = list_cases(e, &cases, g, first, room_beside(e, TEXT_MANY, pairs, n));
+    *listed = list_cases(e, &cases, g, first, capacity_beside(e, TEXT_MANY, pairs, n));
     pairs[1].value = sw_arena_printf(&e->arena, "%zu", *listed);
     pairs[n - 1].value = sw_buf_view(&cases);
     text = sw_fill(e, e->rules->wording.text[TEXT_MANY], pairs, n);
@@ -318,7 +318,7 @@ static void send(struct sw_engine *e, const struct group *g, size_t listed, cons
     for (size_t i = 1; i < listed; i++)
         sw_record_also(e, member(e, g, i)->index);
     for (size_t i = 0; i < listed; i++)
-        sw_notice_end(e, member(e, g, i), STEP_SENT, why);
+        sw_notice_finish(e, member(e, g, i), STEP_SENT, why);
 }
 
 static void send_many(struct sw_engine *e, const struct sw_notice *first, struct group *g)
@@ -354,8 +354,8 @@ static void send_handover(struct sw_engine *e, const struct group *g)
                               {"until", soonest(e, g)},
                               {"cases", SW_STR("")}};
 
-    pairs[2].value = sw_list_cases(e, cases_of(e, g), &n,
-                                   room_beside(e, TEXT_HANDOVER_MANY, pairs, SW_COUNTOF(pairs)));
+    pairs[2].value = sw_list_cases(
+        e, cases_of(e, g), &n, capacity_beside(e, TEXT_HANDOVER_MANY, pairs, SW_COUNTOF(pairs)));
     /* A list that sw_list_cases() has shortened already ends with "等" (and others). */
     if (n == NAMED_MAX && g->n > n)
         pairs[2].value = sw_arena_printf(&e->arena, "%.*s等", SW_STR_ARG(pairs[2].value));
@@ -367,11 +367,11 @@ static void send_handover(struct sw_engine *e, const struct group *g)
 static void send_alone(struct sw_engine *e, struct sw_notice *n)
 {
     sw_send_notice(e, n);
-    sw_notice_end(e, n, STEP_SENT,
-                  n->waited && n->index != SW_NONE
-                      ? sw_arena_printf(&e->arena, "推迟的消息已发给%.*s",
-                                        SW_STR_ARG(sw_receiver_name(e, n->to)))
-                      : SW_STR(""));
+    sw_notice_finish(e, n, STEP_SENT,
+                     n->waited && n->index != SW_NONE
+                         ? sw_arena_printf(&e->arena, "推迟的消息已发给%.*s",
+                                           SW_STR_ARG(sw_receiver_name(e, n->to)))
+                         : SW_STR(""));
 }
 
 static bool may_be_many(const struct sw_engine *e, const struct sw_notice *n)
@@ -399,8 +399,8 @@ void sw_send_group(struct sw_engine *e, struct sw_notice *first)
 
 /* ---- the morning digest ---------------------------------------------------------------------- */
 
-static bool is_same_part(const struct sw_engine *e, const struct sw_notice *a,
-                         const struct sw_notice *b)
+static bool is_same_section(const struct sw_engine *e, const struct sw_notice *a,
+                            const struct sw_notice *b)
 {
     return level_of(e, a) == level_of(e, b) &&
            (a->kind == NOTICE_WITHDRAWN) == (b->kind == NOTICE_WITHDRAWN);
@@ -408,8 +408,8 @@ static bool is_same_part(const struct sw_engine *e, const struct sw_notice *a,
 
 /* Appends the digest's cases under a heading for each level, as in
  * "橙色石桥村张*因病142、143;黄色160;撤销139". Returns how many cases fit. */
-static size_t put_parts(struct sw_engine *e, struct sw_buf *out, const struct group *g,
-                        const uint32_t *index, struct naming how)
+static size_t put_sections(struct sw_engine *e, struct sw_buf *out, const struct group *g,
+                           const uint32_t *index, struct naming how)
 {
     const size_t named = how.named;
     size_t done = 0;
@@ -420,7 +420,7 @@ static size_t put_parts(struct sw_engine *e, struct sw_buf *out, const struct gr
         size_t end = done;
         size_t put;
 
-        while (end < g->n && is_same_part(e, n, member(e, g, end)))
+        while (end < g->n && is_same_section(e, n, member(e, g, end)))
             end++;
         sw_buf_printf(out, "%s%.*s", done == 0 ? "" : ";",
                       SW_STR_ARG(n->kind == NOTICE_WITHDRAWN
@@ -456,9 +456,9 @@ void sw_send_digest(struct sw_engine *e, uint32_t cadre)
         return;
     /* Withdrawals come last. If the digest has only withdrawals, it must not ask for a visit. */
     wording = member(e, &g, 0)->kind == NOTICE_WITHDRAWN ? TEXT_ENDED : TEXT_DIGEST;
-    how.room = room_beside(e, wording, pairs, SW_COUNTOF(pairs));
+    how.capacity = capacity_beside(e, wording, pairs, SW_COUNTOF(pairs));
     how.named = first_named(g.n);
-    while ((listed = put_parts(e, &cases, &g, index, how)) < g.n && how.named > 0) {
+    while ((listed = put_sections(e, &cases, &g, index, how)) < g.n && how.named > 0) {
         how.named = fewer_named(how.named);
         sw_buf_clear(&cases);
     }

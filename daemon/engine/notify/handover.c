@@ -23,42 +23,42 @@ static uint32_t cadre_of(const struct sw_due *t)
  * the chosen cases to the front of `t` and returns their number. */
 static size_t choose(struct sw_engine *e, struct sw_due *t, size_t n)
 {
-    size_t kept = 0;
+    size_t chosen = 0;
     size_t new = 0;
 
     for (size_t i = 0; i < n; i++) {
         if (sw_clock_is_held(sw_case_at(e, (uint32_t)t[i].who)) && ++new > NEW_A_DAY)
             continue;
-        t[kept++] = t[i];
+        t[chosen++] = t[i];
     }
-    if (kept < n)
+    if (chosen < n)
         sw_handover_at(e, sw_digest_at(e));
-    return kept;
+    return chosen;
 }
 
 /* Queues handover notices for the `n` cases of one cadre. groups.c merges them into one message. */
-static void brief(struct sw_engine *e, struct sw_due *t, size_t n)
+static void queue_handover(struct sw_engine *e, struct sw_due *t, size_t n)
 {
     uint32_t cadre = cadre_of(t);
 
     n = choose(e, t, n);
     for (size_t i = 0; i < n; i++) {
-        sw_notice_answers(e, cadre, (uint32_t)t[i].who);
+        sw_notice_allow_answer(e, cadre, (uint32_t)t[i].who);
         sw_touch_case(e, (uint32_t)t[i].who)->notified = cadre;
         if (sw_phone_is_bad(e, cadre))
             sw_pass_on(e, (uint32_t)t[i].who, NOTICE_HANDOVER, cadre);
     }
     for (size_t i = 0; i < n; i++) {
-        const struct sw_telling it = sw_telling_of(e, (uint32_t)t[i].who, NOTICE_HANDOVER);
+        const struct sw_telling request = sw_telling_of(e, (uint32_t)t[i].who, NOTICE_HANDOVER);
 
-        sw_notice_ask(e, cadre, &it);
+        sw_notice_queue(e, cadre, &request);
     }
 }
 
 /* Queues handover notices for every acting cadre that has not been notified of a case. During quiet
  * hours a cadre with several cases waits for the morning, since the cases may change hands again.
  * Cases that a storm holds, or that are still at the stage of questions, are skipped. */
-static void brief_all(struct sw_engine *e)
+static void queue_handovers(struct sw_engine *e)
 {
     const struct sw_notice many = {.index = SW_NONE, .place = SW_NONE};
     struct sw_due *t = SW_ARENA_ARRAY(&e->arena, struct sw_due, sw_open_count(e) + 1);
@@ -79,20 +79,20 @@ static void brief_all(struct sw_engine *e)
         if (end - i > 1 && quiet != 0)
             sw_handover_at(e, quiet);
         else
-            brief(e, t + i, end - i);
+            queue_handover(e, t + i, end - i);
     }
 }
 
-sw_time sw_people_wanted(const struct sw_engine *e, uint32_t what)
+sw_time sw_people_wanted(const struct sw_engine *e, uint32_t task)
 {
-    return what == PEOPLE_HANDOVER ? sw_handover_due(e) : e->notify->count_at;
+    return task == PEOPLE_HANDOVER ? sw_handover_due(e) : e->notify->count_at;
 }
 
-void sw_people_fire(struct sw_engine *e, uint32_t what)
+void sw_people_fire(struct sw_engine *e, uint32_t task)
 {
-    if (what == PEOPLE_HANDOVER) {
+    if (task == PEOPLE_HANDOVER) {
         sw_handover_clear(e);
-        brief_all(e);
+        queue_handovers(e);
     } else {
         e->notify->count_at = SW_TIME_NEVER;
         e->notify->owners_changed = false;

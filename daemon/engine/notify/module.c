@@ -91,9 +91,9 @@ void sw_notify_persist_all(struct sw_engine *e)
     persist_rows(e, &sw_silence_table, m->silences.n);
     persist_rows(e, &sw_visit_count_table, m->visits.n);
     for (uint32_t i = 0; i < m->sent.n; i++)
-        sw_keep_sent(e, i, false);
+        sw_persist_sent(e, i, false);
     for (uint32_t i = 0; i < m->unconfirmed.n; i++) {
-        if (m->unconfirmed.at[i].course != COURSE_SETTLED)
+        if (m->unconfirmed.at[i].course != COURSE_FINISHED)
             sw_unsettled_table.keep(e, (uint64_t)m->unconfirmed.at[i].id);
     }
     for (uint32_t i = 0; i < m->phones.n; i++)
@@ -142,7 +142,7 @@ void sw_notify_loaded(struct sw_engine *e)
     sw_wake_at(e, sw_unsettled_wanted(e, 0), SW_WAKE_CHANNEL, 0);
     sw_wake_at(e, m->drill_at, SW_WAKE_DRILL, 0);
     sw_wake_at(e, m->review_at, SW_WAKE_STORMS, 0);
-    sw_storms_back(e);
+    sw_storms_loaded(e);
 }
 
 /* ---- access for other modules --------------------------------------------------------------- */

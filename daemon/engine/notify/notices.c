@@ -10,7 +10,7 @@
 /* The notices of a closed case stay in their receivers' lists for this many days. */
 enum { REMEMBERED_DAYS = 183 };
 
-void sw_touch_notice(struct sw_engine *e, const struct sw_notice *n)
+void sw_notice_mark_dirty(struct sw_engine *e, const struct sw_notice *n)
 {
     sw_touch(e, KEPT_NOTICE, (uint64_t)(n - e->notify->notices.at));
 }
@@ -20,7 +20,7 @@ uint32_t sw_notices_waiting(const struct sw_engine *e)
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < e->notify->notices.n; i++)
-        n += e->notify->notices.at[i].waits != SETTLED;
+        n += e->notify->notices.at[i].waits != WAIT_FINISHED;
     return n;
 }
 
@@ -53,7 +53,7 @@ static bool matters(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = n->index == SW_NONE ? NULL : sw_case_at(e, n->index);
 
-    return n->waits != SETTLED ||
+    return n->waits != WAIT_FINISHED ||
            (c != NULL && (c->closed == SW_DAY_NEVER || e->today - c->closed <= REMEMBERED_DAYS));
 }
 
@@ -69,7 +69,7 @@ uint32_t sw_notices_to(struct sw_engine *e, uint32_t to)
             link = &n->next_to;
         } else {
             *link = n->next_to;
-            n->next_to = UNLISTED;
+            n->next_to = NOT_LINKED;
         }
     }
     return r->first;
@@ -101,32 +101,32 @@ struct sw_notice *sw_bundled_notice(const struct sw_engine *e, const struct sw_n
     return &e->notify->notices.at[(uint32_t)b->at[i].who];
 }
 
-static void list_to(struct sw_engine *e, uint32_t i)
+static void link_to_receiver(struct sw_engine *e, uint32_t i)
 {
     struct sw_notice *n = &e->notify->notices.at[i];
     struct sw_receiver *r = sw_receiver_of(e, n->to);
 
-    if (n->next_to != UNLISTED)
+    if (n->next_to != NOT_LINKED)
         return;
     n->next_to = r->first;
     r->first = i;
 }
 
-void sw_notices_recall(struct sw_engine *e, uint32_t index)
+void sw_notices_relink(struct sw_engine *e, uint32_t index)
 {
     for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE;
          i = e->notify->notices.at[i].next)
-        list_to(e, i);
+        link_to_receiver(e, i);
 }
 
 /* Links notice `i` into the list of its case and the list of its receiver. */
-static void list(struct sw_engine *e, uint32_t i)
+static void link_notice(struct sw_engine *e, uint32_t i)
 {
     struct sw_notice *n = &e->notify->notices.at[i];
     uint32_t *link = n->index == SW_NONE ? NULL : sw_case_notice_list(e, n->index);
 
-    n->next_to = UNLISTED;
-    list_to(e, i);
+    n->next_to = NOT_LINKED;
+    link_to_receiver(e, i);
     n->next = SW_NONE;
     while (link != NULL && *link != SW_NONE)
         link = &e->notify->notices.at[*link].next;
@@ -171,7 +171,8 @@ bool sw_is_withheld(const struct sw_engine *e, uint32_t index)
     return sw_is_held(e, index) || alert_waits(e, index, WAIT_SILENCE);
 }
 
-bool sw_notice_is_one_of(const struct sw_engine *e, const struct sw_notice *n, enum sw_wait waits)
+bool sw_notice_has_held_sibling(const struct sw_engine *e, const struct sw_notice *n,
+                                enum sw_wait waits)
 {
     const struct sw_notice *at = e->notify->notices.at;
     uint32_t i = sw_case_at(e, n->index)->notices;
@@ -183,11 +184,11 @@ bool sw_notice_is_one_of(const struct sw_engine *e, const struct sw_notice *n, e
 
 /* ---- changes of state ------------------------------------------------------------------------ */
 
-void sw_notice_news(struct sw_engine *e, struct sw_notice *n)
+void sw_notice_renew(struct sw_engine *e, struct sw_notice *n)
 {
     struct sw_notify *m = e->notify;
 
-    sw_touch_notice(e, n);
+    sw_notice_mark_dirty(e, n);
     sw_storm_leave(e, n);
     n->waits = WAIT_NOTHING;
     n->holder = SW_NONE;
@@ -201,20 +202,20 @@ void sw_notice_wait(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits
     enum sw_step step = waits == WAIT_STORM     ? STEP_HELD
                         : waits == WAIT_SILENCE ? STEP_MUTED
                                                 : STEP_DEFERRED;
-    bool is_told = step != STEP_DEFERRED && sw_notice_is_one_of(e, n, waits);
+    bool has_step = step != STEP_DEFERRED && sw_notice_has_held_sibling(e, n, waits);
 
-    sw_touch_notice(e, n);
+    sw_notice_mark_dirty(e, n);
     n->waits = (uint8_t)waits;
     n->until = until;
     n->waited = true;
     sw_wake_at(e, until, SW_WAKE_NOTICE, (uint32_t)(n - e->notify->notices.at));
-    if (n->index != SW_NONE && why.n > 0 && !is_told)
+    if (n->index != SW_NONE && why.n > 0 && !has_step)
         sw_step_by(e, n->index, step, SW_STR("engine"), why);
 }
 
 /* Recomputes the level and time of the case's last alert from the notices that were really sent. It
  * is called when an alert is dropped, so that the same risk is alerted if it comes back. */
-static void recount_told(struct sw_engine *e, uint32_t index)
+static void recompute_last_alert(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_touch_case(e, index);
     const struct sw_notice *at = e->notify->notices.at;
@@ -250,11 +251,12 @@ static void note_sent(struct sw_engine *e, struct sw_notice *n)
     }
 }
 
-void sw_notice_end(struct sw_engine *e, struct sw_notice *n, enum sw_step step, struct sw_str why)
+void sw_notice_finish(struct sw_engine *e, struct sw_notice *n, enum sw_step step,
+                      struct sw_str why)
 {
-    sw_touch_notice(e, n);
+    sw_notice_mark_dirty(e, n);
     sw_storm_leave(e, n);
-    n->waits = SETTLED;
+    n->waits = WAIT_FINISHED;
     if (n->index == SW_NONE) { /* A notice about no case is never needed again. */
         n->to = SW_NONE;
         free(n->text);
@@ -271,7 +273,7 @@ void sw_notice_end(struct sw_engine *e, struct sw_notice *n, enum sw_step step, 
     else if (step == STEP_SENT && n->knows)
         note_sent(e, n);
     else if (sw_is_alert(n->kind))
-        recount_told(e, n->index);
+        recompute_last_alert(e, n->index);
     if (why.n > 0)
         sw_step_by(e, n->index, step, SW_STR("engine"), why);
     if (sw_clock_told(e, n->index, n->kind, step == STEP_SENT))
@@ -282,7 +284,7 @@ void sw_notice_end(struct sw_engine *e, struct sw_notice *n, enum sw_step step, 
         sw_ending_queue(e, n);
     /* The new notices of this input have been queued already, so the end notice is queued here. */
     if (n->waits == WAIT_NOTHING)
-        sw_notice_turn(e, n);
+        sw_notice_make_due(e, n);
 }
 
 /* ---- adding notices -------------------------------------------------------------------------- */
@@ -290,10 +292,10 @@ void sw_notice_end(struct sw_engine *e, struct sw_notice *n, enum sw_step step, 
 static bool looks_after(const struct sw_engine *e, uint32_t cadre, uint32_t subject)
 {
     uint32_t at = sw_is_area(subject) ? SW_NONE : e->registry.household[subject].assignment;
-    uint32_t who;
+    uint32_t assignee;
 
-    while ((who = sw_assigned_next(&e->registry, e->today, &at)) != SW_NONE) {
-        if (who == cadre)
+    while ((assignee = sw_assigned_next(&e->registry, e->today, &at)) != SW_NONE) {
+        if (assignee == cadre)
             return true;
     }
     return false;
@@ -320,8 +322,8 @@ static uint32_t add(struct sw_engine *e, const struct sw_notice *n)
 
     *SW_ADD(m->notices) = *n;
     m->notices.at[i].id = i == 0 ? 1 : m->notices.at[i - 1].id + 1;
-    list(e, i);
-    sw_touch_notice(e, &m->notices.at[i]);
+    link_notice(e, i);
+    sw_notice_mark_dirty(e, &m->notices.at[i]);
     return i;
 }
 
@@ -341,25 +343,25 @@ static struct sw_notice *notice_for(struct sw_engine *e, uint32_t to, uint32_t i
                                    .place = SW_NONE,
                                    .holder = SW_NONE,
                                    .kind = NOTICE_COPY,
-                                   .waits = SETTLED});
+                                   .waits = WAIT_FINISHED});
     return &e->notify->notices.at[i];
 }
 
-void sw_notice_answers(struct sw_engine *e, uint32_t cadre, uint32_t index)
+void sw_notice_allow_answer(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
     struct sw_notice *n = notice_for(e, cadre, index);
 
     if (!n->answers)
-        sw_touch_notice(e, n);
+        sw_notice_mark_dirty(e, n);
     n->answers = true;
 }
 
 /* Sets the kind, cause and place of a notice from the request `t`. */
-static void say(struct sw_engine *e, struct sw_notice *n, const struct sw_telling *t)
+static void set_content(struct sw_engine *e, struct sw_notice *n, const struct sw_telling *t)
 {
     uint32_t subject = sw_case_at(e, n->index)->subject;
 
-    sw_touch_notice(e, n);
+    sw_notice_mark_dirty(e, n);
     n->kind = t->kind;
     n->place = sw_place_of(e, subject);
     n->rule = t->rule;
@@ -373,7 +375,7 @@ static void say(struct sw_engine *e, struct sw_notice *n, const struct sw_tellin
 }
 
 /* Checks whether new news of kind `now` replaces the kind of an unsent notice of kind `old`. */
-static bool says_newer(enum sw_notice_kind old, enum sw_notice_kind now)
+static bool replaces_kind(enum sw_notice_kind old, enum sw_notice_kind now)
 {
     if (now == NOTICE_ASK || now == NOTICE_ALERT)
         return true;
@@ -400,55 +402,55 @@ static bool counts(const struct sw_engine *e, const struct sw_notice *n)
     return h != NULL && sw_hit_counts(h);
 }
 
-static void meet(struct sw_engine *e, struct sw_notice *n, const char *why)
+static void cancel_out(struct sw_engine *e, struct sw_notice *n, const char *why)
 {
-    sw_notice_end(e, n, STEP_NOT_SENT,
-                  sw_arena_printf(&e->arena, "给%.*s的消息还没有发出，%s，两相抵消，都不再发送",
-                                  SW_STR_ARG(sw_receiver_name(e, n->to)), why));
+    sw_notice_finish(e, n, STEP_NOT_SENT,
+                     sw_arena_printf(&e->arena, "给%.*s的消息还没有发出，%s，两相抵消，都不再发送",
+                                     SW_STR_ARG(sw_receiver_name(e, n->to)), why));
 }
 
 /* Merges the request `t` into a notice that has not been sent yet. Returns true if that has dealt
  * with the request, and false if the caller still has to queue it. */
-static bool join(struct sw_engine *e, struct sw_notice *n, const struct sw_telling *t)
+static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_telling *t)
 {
     enum sw_notice_kind old = n->kind;
     uint32_t place = n->place;
 
     if (t->kind == NOTICE_WITHDRAWN) {
-        meet(e, n, "原因已撤销");
+        cancel_out(e, n, "原因已撤销");
         return !n->knows;
     }
     if (t->kind == NOTICE_CORRECTED) {
         if ((old == NOTICE_RISE && n->level >= sw_notice_level(e, n)) ||
             (old == NOTICE_CAUSE && !counts(e, n)))
-            meet(e, n, "原因已撤销");
-        return n->waits != SETTLED || !is_wrong(e, n, t);
+            cancel_out(e, n, "原因已撤销");
+        return n->waits != WAIT_FINISHED || !is_wrong(e, n, t);
     }
     if (old == NOTICE_WITHDRAWN && n->knows && n->alerted == t->rule &&
         n->level == sw_notice_level(e, n)) {
         n->kind = NOTICE_ALERT;
-        meet(e, n, "原因又成立了");
+        cancel_out(e, n, "原因又成立了");
         return true;
     }
     /* The digest of overdue cases covers further reminders and copies, but no other news. */
     if (n->waits == WAIT_OVERDUE)
         return sw_is_prompt(t->kind) || t->kind == NOTICE_COPY;
-    say(e, n, t);
-    n->kind = (uint8_t)(says_newer(old, t->kind) ? t->kind : old);
+    set_content(e, n, t);
+    n->kind = (uint8_t)(replaces_kind(old, t->kind) ? t->kind : old);
     n->place = place;
     if (n->waits == WAIT_STORM || n->waits == WAIT_SILENCE ||
         (n->waits == WAIT_MORNING && n->kind != NOTICE_QUESTION) ||
         (n->waits != WAIT_NOTHING && n->waits != WAIT_TURN &&
          sw_level_is_urgent(e, sw_notice_level(e, n)))) {
         n->waited = false; /* The notice has new content, so it is treated as new. */
-        sw_notice_news(e, n);
+        sw_notice_renew(e, n);
     }
     return true;
 }
 
 /* Checks whether a storm or silence still holds the case's alert, in which case no reminder is
  * sent. If so, records that as a step. */
-static bool is_untold(struct sw_engine *e, uint32_t to, uint32_t index)
+static bool is_alert_withheld(struct sw_engine *e, uint32_t to, uint32_t index)
 {
     if (!sw_is_withheld(e, index))
         return false;
@@ -457,27 +459,28 @@ static bool is_untold(struct sw_engine *e, uint32_t to, uint32_t index)
     return true;
 }
 
-void sw_notice_ask(struct sw_engine *e, uint32_t to, const struct sw_telling *t)
+void sw_notice_queue(struct sw_engine *e, uint32_t to, const struct sw_telling *t)
 {
     struct sw_notice *n = notice_for(e, to, t->index);
 
-    if (e->ctx.backfill || (sw_is_prompt(t->kind) && is_untold(e, to, t->index)))
+    if (e->ctx.backfill || (sw_is_prompt(t->kind) && is_alert_withheld(e, to, t->index)))
         return;
     /* The case has been reopened, so its end notice is dropped. */
-    if (n->kind == NOTICE_ENDED && n->waits != SETTLED)
-        sw_notice_end(e, n, STEP_NOT_SENT, SW_STR(""));
-    if (n->waits != SETTLED ? join(e, n, t)
-                            : (t->kind == NOTICE_CORRECTED && !is_wrong(e, n, t)) ||
-                                  (t->kind == NOTICE_WITHDRAWN && !n->knows))
+    if (n->kind == NOTICE_ENDED && n->waits != WAIT_FINISHED)
+        sw_notice_finish(e, n, STEP_NOT_SENT, SW_STR(""));
+    if (n->waits != WAIT_FINISHED ? merge(e, n, t)
+                                  : (t->kind == NOTICE_CORRECTED && !is_wrong(e, n, t)) ||
+                                        (t->kind == NOTICE_WITHDRAWN && !n->knows))
         return;
-    say(e, n, t);
+    set_content(e, n, t);
     n->since = e->now;
     n->waited = n->missed = false;
-    sw_notice_news(e, n);
-    list_to(e, (uint32_t)(n - e->notify->notices.at));
+    sw_notice_renew(e, n);
+    link_to_receiver(e, (uint32_t)(n - e->notify->notices.at));
 }
 
-void sw_notice_text(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind, struct sw_str text)
+void sw_notice_queue_text(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind,
+                          struct sw_str text)
 {
     uint32_t i;
 
@@ -492,19 +495,19 @@ void sw_notice_text(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind, 
                                    .place = SW_NONE,
                                    .holder = SW_NONE,
                                    .kind = (uint8_t)kind});
-    sw_notice_news(e, &e->notify->notices.at[i]);
+    sw_notice_renew(e, &e->notify->notices.at[i]);
 }
 
 /* ---- loading --------------------------------------------------------------------------------- */
 
-void sw_notice_back(struct sw_engine *e, uint32_t i)
+void sw_notice_loaded(struct sw_engine *e, uint32_t i)
 {
     struct sw_notice *n = &e->notify->notices.at[i];
 
-    list(e, i);
+    link_notice(e, i);
     if (n->waits == WAIT_NOTHING || n->waits == WAIT_TURN)
-        sw_notice_news(e, n);
-    else if (n->waits != SETTLED)
+        sw_notice_renew(e, n);
+    else if (n->waits != WAIT_FINISHED)
         sw_wake_at(e, n->until, SW_WAKE_NOTICE, i);
 }
 
@@ -521,7 +524,7 @@ void sw_notices_carry(struct sw_engine *e, const struct sw_ruleset *old, const u
 
         if (sw_level_carry(e, old, &n->level) || (n->rule != SW_NONE && now[n->rule] == SW_NONE) ||
             (n->alerted != SW_NONE && now[n->alerted] == SW_NONE))
-            sw_touch_notice(e, n);
+            sw_notice_mark_dirty(e, n);
         n->rule = n->rule == SW_NONE ? SW_NONE : now[n->rule];
         n->alerted = n->alerted == SW_NONE ? SW_NONE : now[n->alerted];
     }

@@ -29,15 +29,15 @@ enum sw_wait {
     /* The notice is new. It is scheduled when the input ends or, if the passage of time caused
      * it, once every subject that is due today has been evaluated. */
     WAIT_NOTHING,
-    WAIT_QUIET,   /* the end of quiet hours */
-    WAIT_GROUP,   /* the time at which it is sent together with similar notices */
-    WAIT_BUDGET,  /* the morning digest, because the receiver's message budget is used up */
-    WAIT_MORNING, /* the morning message with the day's questions */
-    WAIT_OVERDUE, /* a supervisor's daily digest of overdue cases */
-    WAIT_STORM,   /* the release of the storm that holds it */
-    WAIT_SILENCE, /* the end of the silence that holds it */
-    WAIT_TURN,    /* its turn in the send queue; one input sends a limited number */
-    SETTLED,      /* no condition: the notice was sent, or dropped as obsolete */
+    WAIT_QUIET,    /* the end of quiet hours */
+    WAIT_GROUP,    /* the time at which it is sent together with similar notices */
+    WAIT_BUDGET,   /* the morning digest, because the receiver's message budget is used up */
+    WAIT_MORNING,  /* the morning message with the day's questions */
+    WAIT_OVERDUE,  /* a supervisor's daily digest of overdue cases */
+    WAIT_STORM,    /* the release of the storm that holds it */
+    WAIT_SILENCE,  /* the end of the silence that holds it */
+    WAIT_TURN,     /* its turn in the send queue; one input sends a limited number */
+    WAIT_FINISHED, /* no condition: the notice was sent, or dropped as obsolete */
     WAITS
 };
 
@@ -181,7 +181,7 @@ struct sw_unsettled {
     uint8_t rank;           /* enum sw_rank: its priority in the outbox */
     uint8_t course;         /* enum sw_course */
     uint8_t stage;          /* enum sw_case_stage of its case when the message was created */
-    uint8_t fate;           /* the delivery status that lost it; SW_FATE_ACCEPTED if not lost */
+    uint8_t status;         /* the delivery status that lost it; SW_FATE_ACCEPTED if not lost */
 };
 
 /* Sends `body` to a phone number at once, by the first channel, regardless of quiet hours and
@@ -213,18 +213,18 @@ bool sw_delivery_report_is_repeat(const struct sw_engine *e, const struct sw_jso
 
 /* ---- phones --------------------------------------------------------------------------------- */
 
-enum { NUMBER_WORD_MAX = 47 };
+enum { FAILURE_DETAIL_MAX = 47 };
 
 /* The delivery record of a cadre's phone number. It is created by the first final delivery report
  * or the first reply. */
 struct sw_phone {
-    sw_time since;              /* the first of the consecutive failures; 0 if there are none */
-    sw_time delivered;          /* the last delivery; 0 if there was none */
-    sw_time answered;           /* the last reply; 0 if there was none */
-    uint32_t phone;             /* the number, as a text id */
-    uint32_t failures;          /* consecutive failed deliveries */
-    bool reached;               /* a message has been delivered or answered at some time */
-    char word[NUMBER_WORD_MAX]; /* the carrier's explanation of the last failure */
+    sw_time since;     /* the first of the consecutive failures; 0 if there are none */
+    sw_time delivered; /* the last delivery; 0 if there was none */
+    sw_time answered;  /* the last reply; 0 if there was none */
+    uint32_t phone;    /* the number, as a text id */
+    uint32_t failures; /* consecutive failed deliveries */
+    bool reached;      /* a message has been delivered or answered at some time */
+    char detail[FAILURE_DETAIL_MAX]; /* the carrier's explanation of the last failure */
 };
 
 /* Returns the number of phones that have a delivery record. */
@@ -292,7 +292,7 @@ struct sw_silence {
     uint32_t rule;                 /* the text id of the rule's name; SW_NONE matches every rule */
     uint32_t area, household;      /* SW_NONE matches every area or household */
     uint32_t by, reason, ended_by; /* text ids */
-    uint32_t hushed;               /* how many times it has held back the notices of a case */
+    uint32_t silenced;             /* how many times it has held back the notices of a case */
     sw_day until;                  /* the last day on which it applies */
     uint8_t level; /* the highest level that it holds back; 0 in a request that names none */
 };

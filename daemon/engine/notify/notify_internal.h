@@ -7,7 +7,7 @@
 #include "engine/notify/notify.h"
 
 /* The value of sw_notice.next_to for a notice that is not in its receiver's list. */
-#define UNLISTED (SW_NONE - 1)
+#define NOT_LINKED (SW_NONE - 1)
 
 /* The message counters and the list of notices of one cadre or chat group. */
 struct sw_receiver {
@@ -17,7 +17,7 @@ struct sw_receiver {
     uint16_t digests;          /* digests sent on that day */
     bool had_questions;        /* that day's questions have been sent */
     bool had_overdue;          /* that day's digest of overdue cases has been sent */
-    uint8_t asked_back;        /* see sw_dialogue_stage() */
+    uint8_t dialogue_stage;    /* see sw_dialogue_stage() */
     uint32_t first;            /* the head of the list of sw_notices_to(), or SW_NONE */
 };
 
@@ -41,7 +41,7 @@ struct sw_visit_count {
 
 /* The progress of an unconfirmed message. */
 enum sw_course {
-    COURSE_SETTLED,   /* it has arrived, or was replaced or given up */
+    COURSE_FINISHED,  /* it has arrived, or was replaced or given up */
     COURSE_UNDER_WAY, /* a channel is still trying */
     COURSE_DEAD       /* every channel has failed, and the county must retry or drop it */
 };
@@ -52,15 +52,15 @@ enum sw_case_stage { CASE_UNANSWERED, CASE_ANSWERED, CASE_ENDED };
 enum { REF_SIZE = 32, SEGMENTS_MAX = 16 };
 
 /* A gateway's own id for a message. A delivery report may mention the id before the gateway's
- * response has linked it to a message. Until then `message` is 0, and `segments`, `fate` and
+ * response has linked it to a message. Until then `message` is 0, and `segments`, `status` and
  * `detail` hold the contents of those early reports. */
 struct sw_ref {
     char name[REF_SIZE];
     int64_t message;
     sw_day day;
     uint16_t segments;
-    uint8_t fate;
-    char detail[NUMBER_WORD_MAX];
+    uint8_t status;
+    char detail[FAILURE_DETAIL_MAX];
 };
 
 /* A gateway that an operator has paused. */
@@ -136,35 +136,38 @@ static inline bool sw_is_prompt(uint8_t notice)
 
 /* ---- notices.c ------------------------------------------------------------------------------ */
 
-/* Works like sw_notice_find(), but the notice may be changed after sw_touch_notice(). */
+/* Works like sw_notice_find(), but the notice may be changed after sw_notice_mark_dirty(). */
 struct sw_notice *sw_notice_of(const struct sw_engine *e, uint32_t to, uint32_t index);
 /* Queues the news in request `t` for one receiver. If the receiver's previous notice about the case
  * has not been sent yet, the two are merged or cancel each other. Adding a notice may move the
  * others. Nothing is queued during backfill. */
-void sw_notice_ask(struct sw_engine *e, uint32_t to, const struct sw_telling *t);
+void sw_notice_queue(struct sw_engine *e, uint32_t to, const struct sw_telling *t);
 /* Allows the cadre to answer for the case, even if the message is addressed to another cadre with
  * the same phone. */
-void sw_notice_answers(struct sw_engine *e, uint32_t cadre, uint32_t index);
+void sw_notice_allow_answer(struct sw_engine *e, uint32_t cadre, uint32_t index);
 /* Queues a text about no case, which is copied. Only quiet hours can delay it. For a chat group the
  * text is a webhook body. Does nothing during backfill. */
-void sw_notice_text(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind, struct sw_str text);
+void sw_notice_queue_text(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind,
+                          struct sw_str text);
 /* Marks a notice as dirty, so that its row is written when the input ends. */
-void sw_touch_notice(struct sw_engine *e, const struct sw_notice *n);
+void sw_notice_mark_dirty(struct sw_engine *e, const struct sw_notice *n);
 /* Links notice `i`, which was just loaded from the store, and restarts its timer. */
-void sw_notice_back(struct sw_engine *e, uint32_t i);
+void sw_notice_loaded(struct sw_engine *e, uint32_t i);
 /* Ends any wait of the notice and has the next sw_notices_flush() treat it as new. */
-void sw_notice_news(struct sw_engine *e, struct sw_notice *n);
+void sw_notice_renew(struct sw_engine *e, struct sw_notice *n);
 /* Finishes a notice. `step` is STEP_SENT if it was sent and STEP_NOT_SENT if it is dropped. Unless
  * `why` is empty, the case gets a step of that kind with that text. */
-void sw_notice_end(struct sw_engine *e, struct sw_notice *n, enum sw_step step, struct sw_str why);
+void sw_notice_finish(struct sw_engine *e, struct sw_notice *n, enum sw_step step,
+                      struct sw_str why);
 /* Delays a notice until `until`. Unless `why` is empty, the case gets a step with that text; a
  * storm or silence adds it only once per case. */
 void sw_notice_wait(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits, sw_time until,
                     struct sw_str why);
 /* Checks whether another notice of the same case waits for the same storm or silence. */
-bool sw_notice_is_one_of(const struct sw_engine *e, const struct sw_notice *n, enum sw_wait waits);
+bool sw_notice_has_held_sibling(const struct sw_engine *e, const struct sw_notice *n,
+                                enum sw_wait waits);
 /* Puts the notices of a case back into their receivers' lists, as when an old case is reopened. */
-void sw_notices_recall(struct sw_engine *e, uint32_t index);
+void sw_notices_relink(struct sw_engine *e, uint32_t index);
 /* Returns a receiver's record, creating it if needed. Creating one may move the others. */
 struct sw_receiver *sw_receiver_of(struct sw_engine *e, uint32_t to);
 /* Returns the name of the cadre or team, borrowed from the register. */
@@ -203,9 +206,9 @@ void sw_pass_alert_on(struct sw_engine *e, uint32_t index, uint32_t cadre);
 
 /* Puts a notice into the send queue without changing its state. The queue is ordered by level and
  * then by deadline; notices that a storm holds come before all others. */
-void sw_notice_line_up(struct sw_engine *e, const struct sw_notice *n);
+void sw_send_queue_push(struct sw_engine *e, const struct sw_notice *n);
 /* Ends any wait of the notice and puts it into the send queue, bypassing the storm guard. */
-void sw_notice_turn(struct sw_engine *e, struct sw_notice *n);
+void sw_notice_make_due(struct sw_engine *e, struct sw_notice *n);
 /* Checks whether a notice is in the send queue, or is new and may be put there now. */
 bool sw_notice_is_ready(const struct sw_engine *e, const struct sw_notice *n);
 
@@ -215,7 +218,7 @@ bool sw_notice_is_ready(const struct sw_engine *e, const struct sw_notice *n);
 bool sw_notice_is_overdue(const struct sw_engine *e, const struct sw_notice *n);
 /* Drops a delayed notice if it has lost its purpose, and records the reason on its case. Returns
  * true if the notice was dropped. */
-bool sw_notice_is_obsolete(struct sw_engine *e, struct sw_notice *n);
+bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n);
 
 /* ---- endings.c ------------------------------------------------------------------------------ */
 
@@ -224,7 +227,7 @@ void sw_endings_queue(struct sw_engine *e, const struct sw_telling *t);
 /* Turns a notice into an end notice, if its receiver was alerted. */
 void sw_ending_queue(struct sw_engine *e, struct sw_notice *n);
 /* Sends an end notice together with the receiver's other end notices, or delays it. */
-void sw_ending_decide(struct sw_engine *e, struct sw_notice *n);
+void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n);
 
 /* ---- budget.c ------------------------------------------------------------------------------- */
 
@@ -261,7 +264,7 @@ bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice 
 /* Sends a supervisor the digest of overdue cases, unless today's has been sent already. */
 void sw_overdue_send(struct sw_engine *e, uint32_t cadre);
 /* Sends the cadre one confirmation of the answers that have not been confirmed yet. */
-void sw_receipts_send(struct sw_engine *e, uint32_t cadre);
+void sw_confirmation_send(struct sw_engine *e, uint32_t cadre);
 
 /* ---- groups.c ------------------------------------------------------------------------------- */
 
@@ -276,7 +279,7 @@ struct sw_str sw_list_households(struct sw_engine *e, const uint32_t *index, siz
 /* ---- texts.c -------------------------------------------------------------------------------- */
 
 /* How long a message may stay in the outbox, unless it answers a reply or belongs to a drill. */
-#define ALERT_LIFE (3 * 86400 * SW_SECOND)
+#define ALERT_LIFETIME (3 * 86400 * SW_SECOND)
 
 /* Creates a message that expires after `lifetime`. Every message is created here: the function
  * assigns the id and the times, and copies the strings. Does nothing during backfill. */
@@ -290,8 +293,8 @@ void sw_send_text(struct sw_engine *e, uint32_t to, uint32_t index, const char *
 void sw_send_event(struct sw_engine *e, uint32_t index, const char *kind, struct sw_str gateway,
                    struct sw_str body);
 /* Queues a notice about no case: `text` for the team's leader and `event` for its chat group. */
-void sw_tell_team(struct sw_engine *e, uint32_t team, enum sw_notice_kind kind, struct sw_str text,
-                  struct sw_str event);
+void sw_notify_team(struct sw_engine *e, uint32_t team, enum sw_notice_kind kind,
+                    struct sw_str text, struct sw_str event);
 /* Returns the SMS text for a notice about one case. */
 struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n);
 /* Returns the text that a chat group reads about `cases` cases, of which `n` is the first notice.
@@ -311,7 +314,7 @@ uint32_t sw_alerts_name(struct sw_engine *e, uint32_t rule);
 /* Returns today's count for the rule, creating it if needed. Creating one may move the others. */
 struct sw_alerts *sw_alerts_of(struct sw_engine *e, uint32_t rule);
 /* Works like sw_alerts_of(), and marks the count as dirty so that it can be changed. */
-struct sw_alerts *sw_touch_alerts(struct sw_engine *e, uint32_t rule);
+struct sw_alerts *sw_alerts_edit(struct sw_engine *e, uint32_t rule);
 /* Returns the rule's usual daily count: the 90th percentile of the recent days that had alerts, or
  * 0 if there were none. Alerts that were held and never released are left out. */
 uint32_t sw_alerts_usual(struct sw_engine *e, uint32_t rule);
@@ -320,7 +323,7 @@ bool sw_alerts_are_local(struct sw_engine *e, uint32_t rule);
 /* Counts the alert in a request, unless an event that covers the whole area caused it. */
 void sw_alerts_count(struct sw_engine *e, const struct sw_telling *t);
 /* Removes a case from today's counts, if its alert is withdrawn before it has been sent. */
-void sw_alerts_take_back(struct sw_engine *e, uint32_t index);
+void sw_alerts_uncount(struct sw_engine *e, uint32_t index);
 
 /* ---- storm.c -------------------------------------------------------------------------------- */
 
@@ -332,7 +335,7 @@ bool sw_storm_is_too_much(struct sw_engine *e, uint32_t rule);
 /* Returns the index of the storm that holds today's alerts of the rule, starting one if needed. */
 uint32_t sw_storm_of(struct sw_engine *e, uint32_t rule);
 /* Notifies the county of every storm from index `from` on, and plans the review. */
-void sw_storms_tell(struct sw_engine *e, uint32_t from);
+void sw_storms_notify(struct sw_engine *e, uint32_t from);
 /* Queues every held notice, so that those that have lost their cause are dropped. */
 void sw_storm_recheck(struct sw_engine *e);
 /* Updates the storm's count of held cases. Call it before a notice changes state; it does nothing
@@ -343,14 +346,14 @@ void sw_storm_leave(struct sw_engine *e, const struct sw_notice *n);
 void sw_storms_end(struct sw_engine *e);
 /* Handles a held notice from the send queue. Depending on the storm's state, the notice's case is
  * released, discarded, or checked against new rules. */
-void sw_storm_look(struct sw_engine *e, const struct sw_notice *n);
+void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n);
 /* Releases the notices of one case from the storm with index `number`. If the first message about
  * the case is among them, the case's deadline starts now. */
 void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number);
 /* Returns the "storm.held" webhook body for the county's chat groups. */
 struct sw_str sw_storm_event(struct sw_engine *e, uint32_t number);
 /* Recounts the held cases after loading, and resumes a release or discard that was interrupted. */
-void sw_storms_back(struct sw_engine *e);
+void sw_storms_loaded(struct sw_engine *e);
 /* Checks whether one of two rules is about areas, the other is about households, and both read the
  * same event type. Returns false if either is SW_NONE. */
 bool sw_rules_share(const struct sw_ruleset *rs, uint32_t a, uint32_t b);
@@ -370,7 +373,7 @@ bool sw_visit_budget_take(struct sw_engine *e, uint32_t subject);
  * raised too many. Does nothing until every subject that is due today has been evaluated. */
 void sw_tasks_guard(struct sw_engine *e);
 /* Recounts the tasks that storms hold, after loading. */
-void sw_tasks_back(struct sw_engine *e);
+void sw_tasks_loaded(struct sw_engine *e);
 /* Shows (`release`) or drops the tasks that a storm holds. Does nothing for a storm of notices. */
 void sw_tasks_end(struct sw_engine *e, struct sw_storm *s, bool release);
 /* Has the tasks that a storm discarded raised again; if they are still too many, a new storm holds
@@ -393,8 +396,8 @@ uint32_t sw_silence_of(const struct sw_engine *e, const struct sw_notice *n);
 void sw_record_message(struct sw_engine *e, uint32_t index, const struct sw_message_row *m);
 /* Sets the delivery status of a message to `state`, even if that lowers its rank, and adds a step
  * by `by` to each of its cases. */
-void sw_record_fate(struct sw_engine *e, int64_t id, struct sw_str state, struct sw_str detail,
-                    struct sw_str by);
+void sw_record_delivery_status(struct sw_engine *e, int64_t id, struct sw_str state,
+                               struct sw_str detail, struct sw_str by);
 /* Works like sw_sent_at(), but the entry may be changed after it has been marked as dirty. */
 struct sw_sent *sw_sent_of(const struct sw_engine *e, int64_t id, uint32_t i);
 /* Returns the position of the first entry with this id or a higher one; if there is none, the
@@ -418,21 +421,21 @@ void sw_refs_pass_day(struct sw_engine *e);
 /* ---- unconfirmed.c -------------------------------------------------------------------------- */
 
 /* Adds an entry for a new message. The pointer is valid until the next message is created. */
-struct sw_unsettled *sw_unsettled_add(struct sw_engine *e, const struct sw_message_row *m);
+struct sw_unsettled *sw_unconfirmed_add(struct sw_engine *e, const struct sw_message_row *m);
 /* Returns the entry of a message, or NULL if the message is unknown or needs no more attention. The
  * pointer is valid until the next message is created. */
-struct sw_unsettled *sw_unsettled_find(const struct sw_engine *e, int64_t id);
+struct sw_unsettled *sw_unconfirmed_find(const struct sw_engine *e, int64_t id);
 /* Sets the progress of a message and the time at which its channel is given up, and updates the
- * timer. COURSE_SETTLED frees the body. */
-void sw_unsettled_set(struct sw_engine *e, struct sw_unsettled *u, enum sw_course course,
-                      sw_time due);
+ * timer. COURSE_FINISHED frees the body. */
+void sw_unconfirmed_set(struct sw_engine *e, struct sw_unsettled *u, enum sw_course course,
+                        sw_time due);
 /* Checks whether another copy of the message would only confuse its reader. That is so if all its
  * cases have moved on or passed to other people, or if only the delivery report is missing for a
  * message that needs no answer and the phone has replied since. */
-bool sw_unsettled_is_stale(const struct sw_engine *e, const struct sw_unsettled *u);
+bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unsettled *u);
 /* Removes finished entries, and gives up stale dead letters, messages from before the day `oldest`
  * and messages for which no delivery report can be expected any more. */
-void sw_unsettled_pass_day(struct sw_engine *e, sw_day oldest);
+void sw_unconfirmed_pass_day(struct sw_engine *e, sw_day oldest);
 
 /* ---- channels.c ----------------------------------------------------------------------------- */
 
@@ -443,13 +446,14 @@ void sw_unsettled_pass_day(struct sw_engine *e, sw_day oldest);
 void sw_channel_begin(struct sw_engine *e, const struct sw_message_row *m);
 /* Reacts to a new delivery status of a message. Returns false if the message was lost but another
  * channel will be tried, so that its receiver may still be reached. */
-bool sw_channel_heard(struct sw_engine *e, int64_t id, enum sw_fate fate);
+bool sw_channel_on_status(struct sw_engine *e, int64_t id, enum sw_fate status);
 
 /* ---- phones.c, owners.c --------------------------------------------------------------------- */
 
 /* Counts a new delivery status for a cadre's phone; `detail` is the carrier's explanation. If the
  * number turns bad, the unanswered alerts of its owner are passed on. */
-void sw_phone_heard(struct sw_engine *e, uint32_t phone, enum sw_fate fate, struct sw_str detail);
+void sw_phone_on_status(struct sw_engine *e, uint32_t phone, enum sw_fate status,
+                        struct sw_str detail);
 /* Returns the delivery record of a phone, creating it if needed, which may move the others. */
 struct sw_phone *sw_phone_of(struct sw_engine *e, uint32_t phone);
 /* Checks whether the cadre's phone has failed `bad_number_after` times in a row. */
@@ -462,6 +466,6 @@ void sw_owners_count(struct sw_engine *e);
 /* ---- rows.c --------------------------------------------------------------------------------- */
 
 /* Writes the row of the sw_sent entry at position `i`, or deletes the row if `deleted` is set. */
-void sw_keep_sent(struct sw_engine *e, uint32_t i, bool deleted);
+void sw_persist_sent(struct sw_engine *e, uint32_t i, bool deleted);
 
 #endif

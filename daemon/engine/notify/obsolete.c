@@ -3,7 +3,7 @@
 
 /* Checks whether a kind of notice reports the causes of a case, and so is useless once they have
  * gone. Notices about ownership and deadlines stay valid as long as the case is open. */
-static bool tells_causes(uint8_t kind)
+static bool reports_causes(uint8_t kind)
 {
     return sw_is_alert(kind) || kind == NOTICE_COPY;
 }
@@ -48,14 +48,14 @@ static struct sw_str why_unwanted(const struct sw_engine *e, const struct sw_not
     if (sw_is_prompt(n->kind) && is_answered(sw_case_at(e, n->index)) &&
         !sw_notice_is_overdue(e, n))
         return SW_STR("发送前已有人办理，不再催");
-    if (tells_causes(n->kind) && !sw_has_causes(e, subject))
+    if (reports_causes(n->kind) && !sw_has_causes(e, subject))
         return SW_STR("发送前原因已消失，不再发送");
     if ((n->to & TEAM_BIT) == 0 && !sw_has_charge(e, sw_case_at(e, n->index), n->to))
         return SW_STR("发送前已换人负责，不再发给原来的人");
     return SW_STR("");
 }
 
-bool sw_notice_is_obsolete(struct sw_engine *e, struct sw_notice *n)
+bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n)
 {
     struct sw_str why = n->index == SW_NONE ? SW_STR("") : why_unwanted(e, n);
 
@@ -64,7 +64,7 @@ bool sw_notice_is_obsolete(struct sw_engine *e, struct sw_notice *n)
     if (sw_case_at(e, n->index)->notified == n->to && n->waits != WAIT_OVERDUE)
         /* The cadre was not notified after all. */
         sw_touch_case(e, n->index)->notified = SW_NONE;
-    sw_notice_end(e, n, STEP_NOT_SENT, why);
+    sw_notice_finish(e, n, STEP_NOT_SENT, why);
     sw_case_pass_over(e, n->index, n->to);
     return true;
 }

@@ -30,17 +30,17 @@ static bool select_overdue(struct sw_engine *e, struct sw_notice *n, const void 
 static size_t drop_obsolete(struct sw_engine *e, struct sw_notice_bundle *d)
 {
     size_t waiting = 0;
-    size_t kept = 0;
+    size_t n_left = 0;
 
     for (size_t i = 0; i < d->n; i++) {
         struct sw_notice *n = sw_bundled_notice(e, d, i);
 
-        if (n->waits == WAIT_OVERDUE && sw_notice_is_obsolete(e, n))
+        if (n->waits == WAIT_OVERDUE && sw_notice_drop_if_obsolete(e, n))
             continue;
         waiting += n->waits == WAIT_OVERDUE;
-        d->at[kept++] = d->at[i];
+        d->at[n_left++] = d->at[i];
     }
-    d->n = kept;
+    d->n = n_left;
     return waiting;
 }
 
@@ -119,11 +119,11 @@ static void send_digest(struct sw_engine *e, uint32_t cadre, const struct sw_not
         if (i > 0 && i < named)
             sw_record_also(e, n->index);
         if (n->waits == WAIT_OVERDUE)
-            sw_notice_end(e, n, STEP_SENT, SW_STR(""));
+            sw_notice_finish(e, n, STEP_SENT, SW_STR(""));
         /* The supervisor does not know of a case that was merely counted, so it will need no
          * correction. */
         if (knew != n->knows || i < named) {
-            sw_touch_notice(e, n);
+            sw_notice_mark_dirty(e, n);
             n->knows = i < named;
         }
     }

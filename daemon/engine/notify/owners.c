@@ -48,7 +48,7 @@ static struct sw_str event_text(struct sw_engine *e, uint32_t households, uint32
     return sw_webhook_end(e, &hook);
 }
 
-static void tell_county(struct sw_engine *e, uint32_t households)
+static void notify_county(struct sw_engine *e, uint32_t households)
 {
     uint32_t cases = 0;
     struct sw_str text;
@@ -75,7 +75,7 @@ void sw_owners_count(struct sw_engine *e)
     }
     e->notify->ownerless = n;
     if (n != before && n > 0)
-        tell_county(e, n);
+        notify_county(e, n);
 }
 
 void sw_owners_mark_changed(struct sw_engine *e)

@@ -57,12 +57,12 @@ static const struct sw_member columns[] = {
     PAUSE("reason", reason, IS_TEXT),
 };
 
-static void keep(struct sw_engine *e, uint64_t i)
+static void persist_row(struct sw_engine *e, uint64_t i)
 {
     sw_put_row(e, &sw_pause_table, &e->notify->pauses.at[i], 0, false);
 }
 
-static bool take(struct sw_engine *e, void *object, uint64_t which)
+static bool load_row(struct sw_engine *e, void *object, uint64_t which)
 {
     (void)which;
     *SW_ADD(e->notify->pauses) = *(const struct sw_pause *)object;
@@ -70,4 +70,4 @@ static bool take(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_pause_table = {
-    TABLE("gateway_pause", KEPT_PAUSE, columns, 1, sizeof(struct sw_pause)), keep, take};
+    TABLE("gateway_pause", KEPT_PAUSE, columns, 1, sizeof(struct sw_pause)), persist_row, load_row};

@@ -18,7 +18,7 @@ enum { MONDAY = 1, NAMES_MAX = 3 };
 
 /* ---- the record of a number ------------------------------------------------------------------ */
 
-static uint32_t place_of(const struct sw_engine *e, uint32_t phone)
+static uint32_t position_of(const struct sw_engine *e, uint32_t phone)
 {
     return (uint32_t)SW_FIRST(struct sw_phone, phone, e->notify->phones.at, e->notify->phones.n,
                               phone);
@@ -26,7 +26,7 @@ static uint32_t place_of(const struct sw_engine *e, uint32_t phone)
 
 const struct sw_phone *sw_phone_find(const struct sw_engine *e, uint32_t phone)
 {
-    uint32_t i = place_of(e, phone);
+    uint32_t i = position_of(e, phone);
 
     return i < e->notify->phones.n && e->notify->phones.at[i].phone == phone
                ? &e->notify->phones.at[i]
@@ -35,7 +35,7 @@ const struct sw_phone *sw_phone_find(const struct sw_engine *e, uint32_t phone)
 
 struct sw_phone *sw_phone_of(struct sw_engine *e, uint32_t phone)
 {
-    uint32_t i = place_of(e, phone);
+    uint32_t i = position_of(e, phone);
     struct sw_phone *at = e->notify->phones.at;
 
     if (i < e->notify->phones.n && at[i].phone == phone)
@@ -112,17 +112,19 @@ static void turn_bad(struct sw_engine *e, uint32_t phone)
     }
 }
 
-static void be_good(struct sw_phone *p)
+static void clear_failures(struct sw_phone *p)
 {
     *p = (struct sw_phone){
         .phone = p->phone, .delivered = p->delivered, .answered = p->answered, .reached = true};
 }
 
-void sw_phone_heard(struct sw_engine *e, uint32_t phone, enum sw_fate fate, struct sw_str word)
+void sw_phone_on_status(struct sw_engine *e, uint32_t phone, enum sw_fate status,
+                        struct sw_str detail)
 {
     struct sw_phone *p;
-    bool arrived = fate == SW_FATE_DELIVERED || fate == SW_FATE_READ;
-    bool failed = fate == SW_FATE_FAILED || fate == SW_FATE_REJECTED || fate == SW_FATE_EXPIRED;
+    bool arrived = status == SW_FATE_DELIVERED || status == SW_FATE_READ;
+    bool failed =
+        status == SW_FATE_FAILED || status == SW_FATE_REJECTED || status == SW_FATE_EXPIRED;
 
     if (!(arrived || failed) || sw_number_cadre(e, phone) == SW_NONE)
         return;
@@ -130,17 +132,17 @@ void sw_phone_heard(struct sw_engine *e, uint32_t phone, enum sw_fate fate, stru
     sw_touch(e, KEPT_PHONE, phone);
     if (arrived) {
         p->delivered = e->now;
-        be_good(p);
+        clear_failures(p);
         return;
     }
-    if (fate == SW_FATE_EXPIRED && p->reached)
+    if (status == SW_FATE_EXPIRED && p->reached)
         /* An expired message counts against the number only if it has never been reached. */
         return;
     if (p->failures++ == 0)
         p->since = e->now;
-    word = sw_utf8_prefix(word, NUMBER_WORD_MAX / 4);
-    memset(p->word, 0, sizeof(p->word));
-    memcpy(p->word, word.p, word.n);
+    detail = sw_utf8_prefix(detail, FAILURE_DETAIL_MAX / 4);
+    memset(p->detail, 0, sizeof(p->detail));
+    memcpy(p->detail, detail.p, detail.n);
     if (e->notify->phones_at == SW_TIME_NEVER)
         sw_phones_plan(e);
     if (p->failures == (uint32_t)e->rules->routing.bad_number_after)
@@ -153,7 +155,7 @@ void sw_phone_answered(struct sw_engine *e, uint32_t phone)
 
     p->answered = e->now;
     sw_touch(e, KEPT_PHONE, phone);
-    be_good(p);
+    clear_failures(p);
 }
 
 void sw_phones_follow(struct sw_engine *e)
@@ -192,10 +194,10 @@ static struct sw_str names(struct sw_engine *e)
     return sw_buf_move(&out, &e->arena);
 }
 
-static struct sw_str text_of(struct sw_engine *e, uint32_t count, struct sw_str whose)
+static struct sw_str text_of(struct sw_engine *e, uint32_t count, struct sw_str cadres)
 {
     const struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%u", count)},
-                                    {"names", whose}};
+                                    {"names", cadres}};
 
     return sw_fill(e, e->rules->wording.text[TEXT_PHONES_BAD], pairs, SW_COUNTOF(pairs));
 }

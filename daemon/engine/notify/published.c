@@ -53,15 +53,15 @@ static void put_data(const struct sw_engine *e, uint32_t index, const struct sw_
 /* Returns the CloudEvent in the arena of the effects. Its source names the county by the first six
  * digits of the area's code. */
 static struct sw_str body_of(struct sw_engine *e, uint32_t index, const struct sw_step_row *step,
-                             const struct sw_case_row *row, const struct sw_published_row *said)
+                             const struct sw_case_row *row, const struct sw_published_row *event)
 {
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
 
     sw_cloudevent_begin(
-        &w, said->id,
+        &w, event->id,
         sw_arena_printf(&e->arena, "shouwang/%.*s", SW_STR_ARG(sw_utf8_prefix(row->area, 6))),
-        said->type,
+        event->type,
         row->household.n > 0
             ? sw_arena_printf(&e->arena, "household/%.*s", SW_STR_ARG(row->household))
             : sw_arena_printf(&e->arena, "area/%.*s", SW_STR_ARG(row->area)));
@@ -95,16 +95,16 @@ void sw_publish_case(struct sw_engine *e, uint32_t index, const struct sw_step_r
 {
     const struct sw_schema *schema = e->rules->schema;
     bool visit = is_visit(step->kind);
-    struct sw_published_row said = {.type = visit ? SW_STR(VISIT_RESULT) : SW_STR("case.step")};
+    struct sw_published_row event = {.type = visit ? SW_STR(VISIT_RESULT) : SW_STR("case.step")};
 
     if (e->ctx.backfill)
         return;
-    said.id = sw_arena_printf(&e->ctx.fx->arena, "%lld-%lld", (long long)e->ctx.seq,
-                              (long long)row->number);
-    said.body = body_of(e, index, step, row, &said);
-    sw_fx_published(e, &said);
+    event.id = sw_arena_printf(&e->ctx.fx->arena, "%lld-%lld", (long long)e->ctx.seq,
+                               (long long)row->number);
+    event.body = body_of(e, index, step, row, &event);
+    sw_fx_published(e, &event);
     for (uint32_t f = 0; visit && f < schema->n_feeds; f++) {
         if (schema->feeds[f].answers.n > 0 && is_concerned(e, sw_case_at(e, index)->subject, f))
-            sw_send_event(e, index, VISIT_RESULT, schema->feeds[f].answers, said.body);
+            sw_send_event(e, index, VISIT_RESULT, schema->feeds[f].answers, event.body);
     }
 }

@@ -11,7 +11,7 @@
 #define PATIENCE (4 * 86400 * SW_SECOND)
 
 /* Checks whether a "needs help" vote from this receiver would be enough to order a visit. */
-static bool may_send(const struct sw_engine *e, const struct sw_notice *n)
+static bool vote_may_order_visit(const struct sw_engine *e, const struct sw_notice *n)
 {
     return sw_voices_needed(e, n->index) - sw_voices(sw_case_at(e, n->index), VOICE_NEEDY) < 2;
 }
@@ -25,7 +25,7 @@ bool sw_question_is_pressing(const struct sw_engine *e, const struct sw_notice *
 
     if (e->now - n->since < PATIENCE)
         return c->level > 1 && sw_voices(c, VOICE_COPES) == 0;
-    return c->level > 1 || sw_is_area(c->subject) || may_send(e, n);
+    return c->level > 1 || sw_is_area(c->subject) || vote_may_order_visit(e, n);
 }
 
 /* Returns the sort key of a question. Pressing questions come first; then questions about areas,
@@ -33,9 +33,9 @@ bool sw_question_is_pressing(const struct sw_engine *e, const struct sw_notice *
 static int64_t weight(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
-    int rank = sw_is_area(c->subject) ? 0 /* An area's question concerns many households. */
-               : may_send(e, n)       ? 1
-                                      : 2;
+    int rank = sw_is_area(c->subject)       ? 0 /* An area's question concerns many households. */
+               : vote_may_order_visit(e, n) ? 1
+                                            : 2;
 
     return (int64_t)(sw_question_is_pressing(e, n) ? rank : 3 + rank) * (INT64_C(1) << 40) -
            (int64_t)fmin(sw_score(e, c->subject) * 100, 1e9);
@@ -45,7 +45,7 @@ static int64_t weight(const struct sw_engine *e, const struct sw_notice *n)
 static bool select_question(struct sw_engine *e, struct sw_notice *n, const void *ctx, int64_t *key)
 {
     (void)ctx;
-    if (!sw_waits_for_today(e, n, WAIT_MORNING) || sw_notice_is_obsolete(e, n))
+    if (!sw_waits_for_today(e, n, WAIT_MORNING) || sw_notice_drop_if_obsolete(e, n))
         return false;
     *key = weight(e, n);
     return true;
@@ -61,7 +61,7 @@ static size_t choose(struct sw_engine *e, struct sw_notice_bundle *q, uint32_t i
     bool is_open = sw_is_area(sw_case_at(e, first->index)->subject);
     size_t bundle = (size_t)e->rules->sending.bundle;
     size_t most = is_open ? 1 : bundle > 0 ? bundle : BUNDLE_MAX;
-    size_t kept = 0;
+    size_t n_left = 0;
     size_t n = 0;
 
     for (size_t i = 0; i < q->n; i++) {
@@ -72,10 +72,10 @@ static size_t choose(struct sw_engine *e, struct sw_notice_bundle *q, uint32_t i
             index[n] = m->index;
             chosen[n++] = m;
         } else {
-            q->at[kept++] = q->at[i];
+            q->at[n_left++] = q->at[i];
         }
     }
-    q->n = kept;
+    q->n = n_left;
     return n;
 }
 
@@ -141,9 +141,9 @@ static void ask(struct sw_engine *e, uint32_t cadre, struct sw_notice_bundle *q)
     for (size_t i = 0; i < n; i++) {
         if (i > 0)
             sw_record_also(e, index[i]);
-        sw_touch_notice(e, chosen[i]);
+        sw_notice_mark_dirty(e, chosen[i]);
         chosen[i]->rest_copes = n > 1 && says_rest_copes(e);
-        sw_notice_end(e, chosen[i], STEP_SENT, SW_STR(""));
+        sw_notice_finish(e, chosen[i], STEP_SENT, SW_STR(""));
         if (sw_case_is_asking(e, sw_case_at(e, index[i])) && sw_clock_resume(e, index[i]))
             sw_case_changed(e, index[i]);
     }

@@ -6,55 +6,56 @@
 
 /* ---- handling one request -------------------------------------------------------------------- */
 
-enum { TOLD_AT_ONCE_MAX = 48 };
+enum { RECEIVERS_MAX = 48 };
 
 /* The state of handling one notification request. It ensures that no phone or chat group gets the
  * same news twice. */
-struct telling {
+struct fanout {
     struct sw_engine *e;
     struct sw_telling is;
     /* The phones (as text ids) and chat groups (as TEAM_BIT | team) that have been notified. */
-    uint32_t told[TOLD_AT_ONCE_MAX];
+    uint32_t notified[RECEIVERS_MAX];
     size_t n;
 };
 
 /* Adds a phone or chat group to those notified. Returns false if it was there already or the table
  * is full. */
-static bool is_new(struct telling *t, uint32_t who)
+static bool is_new(struct fanout *t, uint32_t receiver)
 {
     for (size_t i = 0; i < t->n; i++) {
-        if (t->told[i] == who)
+        if (t->notified[i] == receiver)
             return false;
     }
-    if (t->n == TOLD_AT_ONCE_MAX)
+    if (t->n == RECEIVERS_MAX)
         return false;
-    t->told[t->n++] = who;
+    t->notified[t->n++] = receiver;
     return true;
 }
 
 /* Queues a notice for the team's chat group, if the team has one. */
-static void tell_group(struct telling *t, uint32_t team)
+static void notify_group(struct fanout *t, uint32_t team)
 {
     if (t->e->registry.team[team].gateway != SW_NONE)
-        sw_notice_ask(t->e, TEAM_BIT | team, &t->is);
+        sw_notice_queue(t->e, TEAM_BIT | team, &t->is);
 }
 
-static void say_why(struct telling *t, uint32_t cadre, const char *then, struct sw_str who)
+static void record_pass_on(struct fanout *t, uint32_t cadre, const char *then,
+                           struct sw_str receiver)
 {
     struct sw_engine *e = t->e;
     struct sw_str name = sw_registry_text(&e->registry, e->registry.cadre[cadre].name);
 
     if (sw_phone_is_bad(e, cadre))
         sw_step(e, t->is.index, STEP_BAD_NUMBER, "%.*s的手机号连续%u次送不到，%s%.*s",
-                SW_STR_ARG(name), sw_phone_failures(e, cadre), then, SW_STR_ARG(who));
+                SW_STR_ARG(name), sw_phone_failures(e, cadre), then, SW_STR_ARG(receiver));
     else
         sw_step(e, t->is.index, STEP_NOT_SENT, "给%.*s的消息发不出去，%s%.*s", SW_STR_ARG(name),
-                then, SW_STR_ARG(who));
+                then, SW_STR_ARG(receiver));
 }
 
 /* Notifies the search result `s` in place of an unreachable cadre: the team's chat group or else
  * the person, provided that the person's number is good. Returns false if neither is possible. */
-static bool pass_to(struct telling *t, uint32_t cadre, const struct sw_search *s)
+static bool pass_to(struct fanout *t, uint32_t cadre, const struct sw_search *s)
 {
     struct sw_engine *e = t->e;
     bool to_group = s->team != SW_NONE && e->registry.team[s->team].gateway != SW_NONE;
@@ -62,15 +63,15 @@ static bool pass_to(struct telling *t, uint32_t cadre, const struct sw_search *s
 
     if (!to_group && (next == SW_NONE || next == cadre || sw_phone_is_bad(e, next)))
         return false;
-    say_why(t, cadre, "同时通知", sw_receiver_name(e, to_group ? TEAM_BIT | s->team : next));
+    record_pass_on(t, cadre, "同时通知", sw_receiver_name(e, to_group ? TEAM_BIT | s->team : next));
     if (to_group) {
         if (is_new(t, TEAM_BIT | s->team))
-            tell_group(t, s->team);
+            notify_group(t, s->team);
         return true;
     }
-    sw_notice_answers(e, next, t->is.index);
+    sw_notice_allow_answer(e, next, t->is.index);
     if (is_new(t, e->registry.cadre[next].phone))
-        sw_notice_ask(e, next, &t->is);
+        sw_notice_queue(e, next, &t->is);
     return true;
 }
 
@@ -87,7 +88,7 @@ static uint8_t nearest_role(const struct sw_engine *e, const struct sw_case *c, 
     return 0;
 }
 
-static void pass_on(struct telling *t, uint32_t cadre)
+static void pass_on(struct fanout *t, uint32_t cadre)
 {
     const struct sw_case *c = sw_case_at(t->e, t->is.index);
     const struct sw_role_list *roles = &sw_route_of(t->e, c)->owner;
@@ -100,10 +101,10 @@ static void pass_on(struct telling *t, uint32_t cadre)
                 return;
         }
     }
-    say_why(t, cadre, "没有别的人可以通知", SW_STR(""));
+    record_pass_on(t, cadre, "没有别的人可以通知", SW_STR(""));
 }
 
-static bool told_others(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
+static bool others_may_answer(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
 {
     const struct sw_notice *at = e->notify->notices.at;
     uint32_t i = c->notices;
@@ -115,57 +116,58 @@ static bool told_others(const struct sw_engine *e, const struct sw_case *c, uint
 
 void sw_pass_alert_on(struct sw_engine *e, uint32_t index, uint32_t cadre)
 {
-    sw_pass_on(e, index, told_others(e, sw_case_at(e, index), cadre) ? NOTICE_REMIND : NOTICE_ALERT,
+    sw_pass_on(e, index,
+               others_may_answer(e, sw_case_at(e, index), cadre) ? NOTICE_REMIND : NOTICE_ALERT,
                cadre);
 }
 
 void sw_pass_on(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind, uint32_t cadre)
 {
-    struct telling t = {.e = e, .is = sw_telling_of(e, index, kind)};
+    struct fanout t = {.e = e, .is = sw_telling_of(e, index, kind)};
 
     pass_on(&t, cadre);
 }
 
 /* Queues a notice for a cadre, and passes it on as well if the cadre's number is bad. A copy asks
  * for no action, so it does not entitle the cadre to answer and is not passed on. */
-static void tell_cadre(struct telling *t, uint32_t cadre)
+static void notify_cadre(struct fanout *t, uint32_t cadre)
 {
     if (cadre == SW_NONE)
         return;
     if (t->is.kind != NOTICE_COPY)
-        sw_notice_answers(t->e, cadre, t->is.index);
+        sw_notice_allow_answer(t->e, cadre, t->is.index);
     if (is_new(t, t->e->registry.cadre[cadre].phone))
-        sw_notice_ask(t->e, cadre, &t->is);
+        sw_notice_queue(t->e, cadre, &t->is);
     if (t->is.kind != NOTICE_COPY && !t->e->ctx.backfill && sw_phone_is_bad(t->e, cadre))
         pass_on(t, cadre);
 }
 
 /* Notifies every holder of a role, and their teams' chat groups. Returns false if the role is
  * vacant. */
-static bool tell_role(struct telling *t, uint8_t role)
+static bool notify_role(struct fanout *t, uint8_t role)
 {
     struct sw_search s = sw_search_for(t->e, sw_case_at(t->e, t->is.index)->subject, role);
     bool any = false;
 
     while (sw_search_next(t->e, &s)) {
         any = true;
-        tell_cadre(t, sw_stands_in(t->e, s.cadre));
+        notify_cadre(t, sw_stands_in(t->e, s.cadre));
         if (s.team != SW_NONE && is_new(t, TEAM_BIT | s.team))
-            tell_group(t, s.team);
+            notify_group(t, s.team);
     }
     return any;
 }
 
 /* Notifies the holders of a role or, if it is vacant, those of the next higher role that is
  * filled. */
-static void tell_nearest(struct telling *t, const struct sw_route *r, uint8_t role)
+static void notify_nearest(struct fanout *t, const struct sw_route *r, uint8_t role)
 {
     enum sw_subject_kind of = sw_role_at(t->e, role)->of;
 
-    if (tell_role(t, role))
+    if (notify_role(t, role))
         return;
     for (uint8_t i = 0; i < r->owner.n; i++) {
-        if (sw_role_at(t->e, r->owner.role[i])->of > of && tell_role(t, r->owner.role[i]))
+        if (sw_role_at(t->e, r->owner.role[i])->of > of && notify_role(t, r->owner.role[i]))
             return;
     }
 }
@@ -189,7 +191,7 @@ static bool is_for_owner_alone(const struct sw_engine *e, uint32_t subject)
     return any;
 }
 
-static void tell_all(struct telling *t)
+static void notify_route(struct fanout *t)
 {
     struct sw_engine *e = t->e;
     uint32_t index = t->is.index;
@@ -201,33 +203,33 @@ static void tell_all(struct telling *t)
     sw_settle_owner(e, index);
     if (e->ctx.backfill && c->owner != SW_NONE)
         sw_step(e, index, STEP_NOT_SENT, "补录历史数据，未发送");
-    tell_cadre(t, c->acting);
+    notify_cadre(t, c->acting);
     c->notified = c->acting;
     if (c->owner != SW_NONE && is_for_owner_alone(e, c->subject)) {
-        tell_role(t, c->role);
+        notify_role(t, c->role);
         return;
     }
     for (uint8_t i = 0; i < r->notify.n; i++)
-        tell_nearest(t, r, r->notify.role[i]);
+        notify_nearest(t, r, r->notify.role[i]);
     if (t->is.kind == NOTICE_ALERT || t->is.kind == NOTICE_RISE) {
         t->is.kind = NOTICE_COPY;
         for (uint8_t i = 0; i < r->copy.n; i++)
-            tell_role(t, r->copy.role[i]);
+            notify_role(t, r->copy.role[i]);
     }
 }
 
-static void tell_one(struct telling *t)
+static void notify_one(struct fanout *t)
 {
-    tell_cadre(t, t->is.to);
+    notify_cadre(t, t->is.to);
 }
 
-static void tell_owner_role(struct telling *t)
+static void notify_owner_role(struct fanout *t)
 {
-    tell_cadre(t, t->is.to);
-    tell_role(t, sw_case_at(t->e, t->is.index)->role);
+    notify_cadre(t, t->is.to);
+    notify_role(t, sw_case_at(t->e, t->is.index)->role);
 }
 
-static void tell_area(struct telling *t)
+static void notify_area(struct fanout *t)
 {
     const struct sw_registry *r = &t->e->registry;
     const struct sw_case *c = sw_case_at(t->e, t->is.index);
@@ -235,42 +237,42 @@ static void tell_area(struct telling *t)
     uint32_t team;
 
     while ((team = sw_other_team(t->e, c, t->is.to, &at)) != SW_NONE) {
-        tell_cadre(t, sw_stands_in(t->e, r->team[team].leader));
-        tell_group(t, team);
+        notify_cadre(t, sw_stands_in(t->e, r->team[team].leader));
+        notify_group(t, team);
     }
 }
 
 /* Notifies every receiver that has a notice about the case, each phone once. Cadres that are no
  * longer responsible for the case are skipped. */
-static void tell_told(struct telling *t)
+static void notify_again(struct fanout *t)
 {
     struct sw_engine *e = t->e;
     uint32_t next;
 
     if (t->is.kind == NOTICE_WITHDRAWN)
-        sw_alerts_take_back(e, t->is.index);
+        sw_alerts_uncount(e, t->is.index);
     for (uint32_t i = sw_case_at(e, t->is.index)->notices; i != SW_NONE; i = next) {
         uint32_t to = e->notify->notices.at[i].to;
-        const struct sw_asked *voice = sw_voice_of(sw_case_at(e, t->is.index), to);
+        const struct sw_asked *vote = sw_voice_of(sw_case_at(e, t->is.index), to);
 
         next = e->notify->notices.at[i].next;
-        if (voice != NULL && voice->said > VOICE_LATE &&
+        if (vote != NULL && vote->said > VOICE_LATE &&
             e->notify->notices.at[i].kind == NOTICE_QUESTION)
             continue; /* This informant has voted and was not sent on a visit. */
         if ((to & TEAM_BIT) != 0 || (sw_has_charge(e, sw_case_at(e, t->is.index), to) &&
                                      is_new(t, e->registry.cadre[to].phone)))
-            sw_notice_ask(e, to, &t->is);
+            sw_notice_queue(e, to, &t->is);
     }
 }
 
-static void tell_alerted(struct telling *t)
+static void notify_alerted(struct fanout *t)
 {
     sw_endings_queue(t->e, &t->is);
 }
 
-static void tell_nobody(struct telling *t)
+static void relink_only(struct fanout *t)
 {
-    sw_notices_recall(t->e, t->is.index);
+    sw_notices_relink(t->e, t->is.index);
 }
 
 /* Checks whether request `i` is a further question about the same case as the previous request.
@@ -285,18 +287,19 @@ static bool asks_again(const struct sw_engine *e, uint32_t i)
 
 void sw_tell_all(struct sw_engine *e)
 {
-    static void (*const tell[])(struct telling * t) = {
-        [TELL_ALL] = tell_all,         [TELL_CADRE] = tell_one, [TELL_ROLE] = tell_owner_role,
-        [TELL_AREA] = tell_area,       [TELL_TOLD] = tell_told, [TELL_NOBODY] = tell_nobody,
-        [TELL_ALERTED] = tell_alerted,
+    static void (*const handlers[])(struct fanout * t) = {
+        [TELL_ALL] = notify_route,       [TELL_CADRE] = notify_one,
+        [TELL_ROLE] = notify_owner_role, [TELL_AREA] = notify_area,
+        [TELL_TOLD] = notify_again,      [TELL_NOBODY] = relink_only,
+        [TELL_ALERTED] = notify_alerted,
     };
 
     for (uint32_t i = 0; sw_notice_request_at(e, i) != NULL; i++) {
-        struct telling t = {.e = e, .is = *sw_notice_request_at(e, i)};
+        struct fanout t = {.e = e, .is = *sw_notice_request_at(e, i)};
 
         if (sw_is_alert(t.is.kind) && !asks_again(e, i))
             sw_alerts_count(e, &t.is);
-        tell[t.is.whom](&t);
+        handlers[t.is.whom](&t);
     }
     sw_notice_requests_clear(e);
 }
@@ -330,7 +333,7 @@ void sw_notify_county(struct sw_engine *e, enum sw_notice_kind kind, struct sw_s
 
         while ((team = sw_assigned_next(r, e->today, &at)) != SW_NONE) {
             if (sw_is_usual(e, area, team))
-                sw_tell_team(e, team, kind, text, event);
+                sw_notify_team(e, team, kind, text, event);
         }
     }
 }

@@ -26,25 +26,25 @@ const struct sw_asked *sw_voice_by_phone(const struct sw_engine *e, uint32_t ind
 {
     const struct sw_case *c = sw_case_at(e, index);
     uint32_t cadre = c->voice[0].cadre == SW_NONE ? SW_NONE : sw_told_by_phone(e, c, phone);
-    const struct sw_asked *voice = sw_voice_of(c, cadre);
-    const struct sw_notice *n = voice == NULL ? NULL : sw_notice_of(e, cadre, index);
+    const struct sw_asked *vote = sw_voice_of(c, cadre);
+    const struct sw_notice *n = vote == NULL ? NULL : sw_notice_of(e, cadre, index);
 
     if (n == NULL || sw_case_is_asking(e, c) ||
-        (n->kind == NOTICE_QUESTION && voice->said <= VOICE_LATE))
-        return voice;
+        (n->kind == NOTICE_QUESTION && vote->said <= VOICE_LATE))
+        return vote;
     return n->sent == 0 && (n->kind == NOTICE_QUESTION || n->kind == NOTICE_WITHDRAWN ||
-                            (n->kind == NOTICE_ALERT && n->waits != SETTLED))
-               ? voice
+                            (n->kind == NOTICE_ALERT && n->waits != WAIT_FINISHED))
+               ? vote
                : NULL;
 }
 
 uint8_t sw_dialogue_stage(struct sw_engine *e, uint32_t cadre)
 {
-    return sw_receiver_of(e, cadre)->asked_back;
+    return sw_receiver_of(e, cadre)->dialogue_stage;
 }
 
 void sw_dialogue_set_stage(struct sw_engine *e, uint32_t cadre, uint8_t stage)
 {
     sw_touch(e, KEPT_RECEIVER, cadre);
-    sw_receiver_of(e, cadre)->asked_back = stage;
+    sw_receiver_of(e, cadre)->dialogue_stage = stage;
 }

@@ -41,13 +41,13 @@ static const struct sw_member notice_columns[] = {
     NOTICE("only_asked", only_asked, IS_INT),
 };
 
-static void keep_notice(struct sw_engine *e, uint64_t i)
+static void persist_notice(struct sw_engine *e, uint64_t i)
 {
     sw_put_row(e, &sw_notice_table, &e->notify->notices.at[i], 0,
                e->notify->notices.at[i].to == SW_NONE);
 }
 
-static bool take_notice(struct sw_engine *e, void *object, uint64_t which)
+static bool load_notice(struct sw_engine *e, void *object, uint64_t which)
 {
     const struct sw_notice *row = object;
     struct sw_notify *m = e->notify;
@@ -58,13 +58,13 @@ static bool take_notice(struct sw_engine *e, void *object, uint64_t which)
         return false;
     }
     *SW_ADD(m->notices) = *row;
-    sw_notice_back(e, m->notices.n - 1);
+    sw_notice_loaded(e, m->notices.n - 1);
     return true;
 }
 
 const struct sw_table sw_notice_table = {
-    TABLE("notice", KEPT_NOTICE, notice_columns, 1, sizeof(struct sw_notice)), keep_notice,
-    take_notice};
+    TABLE("notice", KEPT_NOTICE, notice_columns, 1, sizeof(struct sw_notice)), persist_notice,
+    load_notice};
 
 /* ---- messages ------------------------------------------------------------------------------ */
 
@@ -75,20 +75,20 @@ static const struct sw_member sent_columns[] = {
     SENT("segments", segments, IS_INT),
 };
 
-void sw_keep_sent(struct sw_engine *e, uint32_t i, bool gone)
+void sw_persist_sent(struct sw_engine *e, uint32_t i, bool deleted)
 {
     sw_put_row(e, &sw_sent_table, &e->notify->sent.at[i],
-               i - sw_sent_find(e, e->notify->sent.at[i].id), gone);
+               i - sw_sent_find(e, e->notify->sent.at[i].id), deleted);
 }
 
-static void keep_sent(struct sw_engine *e, uint64_t id)
+static void persist_sent(struct sw_engine *e, uint64_t id)
 {
     for (uint32_t i = sw_sent_find(e, (int64_t)id);
          i < e->notify->sent.n && e->notify->sent.at[i].id == (int64_t)id; i++)
-        sw_keep_sent(e, i, false);
+        sw_persist_sent(e, i, false);
 }
 
-static bool take_sent(struct sw_engine *e, void *object, uint64_t which)
+static bool load_sent(struct sw_engine *e, void *object, uint64_t which)
 {
     (void)which;
     *SW_ADD(e->notify->sent) = *(const struct sw_sent *)object;
@@ -96,7 +96,7 @@ static bool take_sent(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_sent_table = {
-    TABLE("sent", KEPT_SENT, sent_columns, 2, sizeof(struct sw_sent)), keep_sent, take_sent};
+    TABLE("sent", KEPT_SENT, sent_columns, 2, sizeof(struct sw_sent)), persist_sent, load_sent};
 
 /* ---- receivers and phones -------------------------------------------------------------------- */
 
@@ -110,10 +110,10 @@ static const struct sw_member receiver_columns[] = {
     RECEIVER("digests", digests, IS_INT),
     RECEIVER("had_questions", had_questions, IS_INT),
     RECEIVER("had_overdue", had_overdue, IS_INT),
-    RECEIVER("asked_back", asked_back, IS_INT),
+    RECEIVER("asked_back", dialogue_stage, IS_INT),
 };
 
-static void keep_receiver(struct sw_engine *e, uint64_t cadre)
+static void persist_receiver(struct sw_engine *e, uint64_t cadre)
 {
     static const struct sw_receiver blank;
     const struct sw_notify *m = e->notify;
@@ -122,7 +122,7 @@ static void keep_receiver(struct sw_engine *e, uint64_t cadre)
                cadre * 2 < m->receivers.n ? &m->receivers.at[cadre * 2] : &blank, cadre, false);
 }
 
-static bool take_receiver(struct sw_engine *e, void *object, uint64_t which)
+static bool load_receiver(struct sw_engine *e, void *object, uint64_t which)
 {
     struct sw_receiver *row = object;
 
@@ -135,17 +135,17 @@ static bool take_receiver(struct sw_engine *e, void *object, uint64_t which)
 
 const struct sw_table sw_receiver_table = {
     TABLE("receiver", KEPT_RECEIVER, receiver_columns, 1, sizeof(struct sw_receiver)),
-    keep_receiver, take_receiver};
+    persist_receiver, load_receiver};
 
 #define PHONE(name, m, is_) COLUMN(name, struct sw_phone, m, is_)
 static const struct sw_member phone_columns[] = {
     PHONE("phone", phone, IS_TEXT),      PHONE("since", since, IS_TIME),
     PHONE("failures", failures, IS_INT), PHONE("reached", reached, IS_INT),
-    PHONE("word", word, IS_CHARS),       PHONE("delivered", delivered, IS_INT),
+    PHONE("word", detail, IS_CHARS),     PHONE("delivered", delivered, IS_INT),
     PHONE("answered", answered, IS_INT),
 };
 
-static void keep_phone(struct sw_engine *e, uint64_t phone)
+static void persist_phone(struct sw_engine *e, uint64_t phone)
 {
     const struct sw_phone *p = sw_phone_find(e, (uint32_t)phone);
 
@@ -153,7 +153,7 @@ static void keep_phone(struct sw_engine *e, uint64_t phone)
                p == NULL);
 }
 
-static bool take_phone(struct sw_engine *e, void *object, uint64_t which)
+static bool load_phone(struct sw_engine *e, void *object, uint64_t which)
 {
     const struct sw_phone *row = object;
 
@@ -163,7 +163,8 @@ static bool take_phone(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_phone_table = {
-    TABLE("phone", KEPT_PHONE, phone_columns, 1, sizeof(struct sw_phone)), keep_phone, take_phone};
+    TABLE("phone", KEPT_PHONE, phone_columns, 1, sizeof(struct sw_phone)), persist_phone,
+    load_phone};
 
 /* ---- storms and silences ------------------------------------------------------------------- */
 
@@ -185,12 +186,12 @@ static const struct sw_member storm_columns[] = {
     WORDS("state", struct sw_storm, state, sw_storm_states),
 };
 
-static void keep_storm(struct sw_engine *e, uint64_t i)
+static void persist_storm(struct sw_engine *e, uint64_t i)
 {
     sw_put_row(e, &sw_storm_table, &e->notify->storms.at[i], i + 1, false);
 }
 
-static bool take_storm(struct sw_engine *e, void *object, uint64_t which)
+static bool load_storm(struct sw_engine *e, void *object, uint64_t which)
 {
     struct sw_notify *m = e->notify;
 
@@ -200,7 +201,8 @@ static bool take_storm(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_storm_table = {
-    TABLE("storm", KEPT_STORM, storm_columns, 1, sizeof(struct sw_storm)), keep_storm, take_storm};
+    TABLE("storm", KEPT_STORM, storm_columns, 1, sizeof(struct sw_storm)), persist_storm,
+    load_storm};
 
 #define SILENCE(name, m, is_) COLUMN(name, struct sw_silence, m, is_)
 static const struct sw_member silence_columns[] = {
@@ -213,17 +215,17 @@ static const struct sw_member silence_columns[] = {
     SILENCE("by", by, IS_TEXT),
     SILENCE("reason", reason, IS_TEXT),
     SILENCE("ended_by", ended_by, IS_TEXT),
-    SILENCE("hushed", hushed, IS_INT),
+    SILENCE("hushed", silenced, IS_INT),
     SILENCE("until", until, IS_DAY),
     SILENCE("level", level, IS_LEVEL),
 };
 
-static void keep_silence(struct sw_engine *e, uint64_t i)
+static void persist_silence(struct sw_engine *e, uint64_t i)
 {
     sw_put_row(e, &sw_silence_table, &e->notify->silences.at[i], i + 1, false);
 }
 
-static bool take_silence(struct sw_engine *e, void *object, uint64_t which)
+static bool load_silence(struct sw_engine *e, void *object, uint64_t which)
 {
     struct sw_notify *m = e->notify;
 
@@ -233,5 +235,5 @@ static bool take_silence(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_silence_table = {
-    TABLE("silence", KEPT_SILENCE, silence_columns, 1, sizeof(struct sw_silence)), keep_silence,
-    take_silence};
+    TABLE("silence", KEPT_SILENCE, silence_columns, 1, sizeof(struct sw_silence)), persist_silence,
+    load_silence};

@@ -55,7 +55,7 @@ static sw_time gathers_until(struct sw_engine *e, const struct sw_notice *n)
     return m->group_first_waits && n->since + length > e->now ? n->since + length : 0;
 }
 
-static bool is_hushed(struct sw_engine *e, struct sw_notice *n)
+static bool hold_if_silenced(struct sw_engine *e, struct sw_notice *n)
 {
     uint32_t silence = n->index == SW_NONE ? SW_NONE : sw_silence_of(e, n);
     struct sw_silence *s;
@@ -66,8 +66,8 @@ static bool is_hushed(struct sw_engine *e, struct sw_notice *n)
         return false;
     s = &e->notify->silences.at[silence];
     n->holder = silence;
-    if (!sw_notice_is_one_of(e, n, WAIT_SILENCE))
-        s->hushed++;
+    if (!sw_notice_has_held_sibling(e, n, WAIT_SILENCE))
+        s->silenced++;
     sw_touch(e, KEPT_SILENCE, silence);
     sw_notice_wait(e, n, WAIT_SILENCE, sw_zone_midnight(e->rules->schema->zone, s->until + 1),
                    sw_arena_printf(&e->arena, "静默%u期内不发，到%s为止（%.*s：%.*s）", silence + 1,
@@ -81,8 +81,8 @@ static bool is_hushed(struct sw_engine *e, struct sw_notice *n)
 
 /* Delays a notice and adds a step such as "免打扰时段，给王干部的消息推迟到2026-03-02 07:00" (the
  * reason, the receiver and the new time). */
-static void put_off(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits, sw_time until,
-                    const char *why)
+static void delay(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits, sw_time until,
+                  const char *why)
 {
     char text[SW_RFC3339_SIZE];
 
@@ -92,7 +92,7 @@ static void put_off(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits
                                    SW_STR_ARG(sw_receiver_name(e, n->to)), text, text + 11));
 }
 
-static void decide(struct sw_engine *e, struct sw_notice *n)
+static void schedule(struct sw_engine *e, struct sw_notice *n)
 {
     bool to_group = (n->to & TEAM_BIT) != 0;
     bool urgent = n->index == SW_NONE ? n->kind == NOTICE_WARNING
@@ -100,25 +100,25 @@ static void decide(struct sw_engine *e, struct sw_notice *n)
     sw_time until;
 
     if (n->kind == NOTICE_ENDED) {
-        sw_ending_decide(e, n);
+        sw_ending_schedule(e, n);
         return;
     }
-    if (sw_notice_is_obsolete(e, n) || is_hushed(e, n))
+    if (sw_notice_drop_if_obsolete(e, n) || hold_if_silenced(e, n))
         return;
     if (n->kind == NOTICE_QUESTION) {
         sw_question_wait(e, n);
         return;
     }
     if (sw_is_for_overdue_digest(e, n))
-        put_off(e, n, WAIT_OVERDUE, sw_daily_text_at(e, n), "督办每天汇总一次");
+        delay(e, n, WAIT_OVERDUE, sw_daily_text_at(e, n), "督办每天汇总一次");
     else if (!urgent && (until = sw_quiet_until(e, n)) != 0)
-        put_off(e, n, WAIT_QUIET, until, "免打扰时段");
+        delay(e, n, WAIT_QUIET, until, "免打扰时段");
     else if (n->missed)
         sw_notice_wait(e, n, WAIT_BUDGET, e->now, SW_STR(""));
     else if (!urgent && (until = gathers_until(e, n)) != 0)
-        put_off(e, n, WAIT_GROUP, until, "同村同因的合并成一条");
+        delay(e, n, WAIT_GROUP, until, "同村同因的合并成一条");
     else if (!urgent && !to_group && n->index != SW_NONE && !sw_budget_allows(e, n->to))
-        put_off(e, n, WAIT_BUDGET, sw_digest_at(e), sw_budget_text(e, n->to));
+        delay(e, n, WAIT_BUDGET, sw_digest_at(e), sw_budget_text(e, n->to));
     else
         sw_send_group(e, n);
 }
@@ -143,7 +143,7 @@ static uint32_t area_case(const struct sw_engine *e, const struct sw_notice *n)
 
 /* Drops a team's alert about one household if the case of an enclosing area already reports the
  * same disaster. Returns true if the notice was dropped. */
-static bool is_said_of_area(struct sw_engine *e, struct sw_notice *n)
+static bool drop_if_covered_by_area(struct sw_engine *e, struct sw_notice *n)
 {
     uint32_t index;
 
@@ -153,10 +153,10 @@ static bool is_said_of_area(struct sw_engine *e, struct sw_notice *n)
     index = area_case(e, n);
     if (index == SW_NONE)
         return false;
-    sw_notice_end(e, n, STEP_NOT_SENT,
-                  sw_arena_printf(&e->arena, "个案%u已把整片情况告知%.*s，不逐户另发",
-                                  sw_case_number(e, index),
-                                  SW_STR_ARG(sw_receiver_name(e, n->to))));
+    sw_notice_finish(e, n, STEP_NOT_SENT,
+                     sw_arena_printf(&e->arena, "个案%u已把整片情况告知%.*s，不逐户另发",
+                                     sw_case_number(e, index),
+                                     SW_STR_ARG(sw_receiver_name(e, n->to))));
     return true;
 }
 
@@ -165,7 +165,7 @@ static bool is_said_of_area(struct sw_engine *e, struct sw_notice *n)
 /* Returns the notice's key in the send queue: the highest level first, then the earliest deadline.
  * Notices that a storm holds get a negative key and come before all others, so that a storm's
  * notices are released together and can then be grouped. */
-static int64_t turn_of(const struct sw_engine *e, const struct sw_notice *n)
+static int64_t queue_key(const struct sw_engine *e, const struct sw_notice *n)
 {
     const int64_t latest = (INT64_C(1) << 56) - 1;
     sw_time due = n->index == SW_NONE ? 0 : sw_case_at(e, n->index)->due;
@@ -175,18 +175,18 @@ static int64_t turn_of(const struct sw_engine *e, const struct sw_notice *n)
            (n->waits == WAIT_STORM ? INT64_MAX : 0);
 }
 
-void sw_notice_line_up(struct sw_engine *e, const struct sw_notice *n)
+void sw_send_queue_push(struct sw_engine *e, const struct sw_notice *n)
 {
-    sw_heap_push(&e->notify->queue, turn_of(e, n), (uint64_t)(n - e->notify->notices.at));
+    sw_heap_push(&e->notify->queue, queue_key(e, n), (uint64_t)(n - e->notify->notices.at));
 }
 
-void sw_notice_turn(struct sw_engine *e, struct sw_notice *n)
+void sw_notice_make_due(struct sw_engine *e, struct sw_notice *n)
 {
-    sw_touch_notice(e, n);
+    sw_notice_mark_dirty(e, n);
     sw_storm_leave(e, n);
     n->waits = WAIT_TURN;
     n->holder = SW_NONE;
-    sw_notice_line_up(e, n);
+    sw_send_queue_push(e, n);
 }
 
 /* Checks whether any new notice can be scheduled now. Those caused by a new day or new rules
@@ -203,7 +203,7 @@ static bool is_any_ready(const struct sw_engine *e)
 
 /* Sorts the new notices by case. The storm guard then holds the same cases, regardless of restarts
  * and of how many subjects each tick evaluated. */
-static void sort_news(struct sw_engine *e)
+static void sort_fresh(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
     struct sw_heap order = {.n = 0};
@@ -218,10 +218,10 @@ static void sort_news(struct sw_engine *e)
 }
 
 /* Moves the new notices that are ready into the send queue, and leaves the others for later. */
-static void line_up(struct sw_engine *e)
+static void queue_fresh(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
-    uint32_t kept = 0;
+    uint32_t n_left = 0;
 
     for (uint32_t i = 0; i < m->fresh.n; i++) {
         struct sw_notice *n = &m->notices.at[m->fresh.at[i]];
@@ -229,12 +229,12 @@ static void line_up(struct sw_engine *e)
         if (n->waits != WAIT_NOTHING)
             continue;
         if (!sw_notice_is_ready(e, n)) {
-            m->fresh.at[kept++] = m->fresh.at[i];
-        } else if (!is_said_of_area(e, n)) {
-            sw_notice_turn(e, n);
+            m->fresh.at[n_left++] = m->fresh.at[i];
+        } else if (!drop_if_covered_by_area(e, n)) {
+            sw_notice_make_due(e, n);
         }
     }
-    m->fresh.n = kept;
+    m->fresh.n = n_left;
 }
 
 bool sw_notices_flush(struct sw_engine *e)
@@ -247,9 +247,9 @@ bool sw_notices_flush(struct sw_engine *e)
         sw_storm_recheck(e);
     sw_tasks_guard(e);
     if (is_any_ready(e)) {
-        sort_news(e);
+        sort_fresh(e);
         sw_storm_guard(e);
-        line_up(e);
+        queue_fresh(e);
     }
     for (int n = 0; n < DECIDED_AT_ONCE && m->queue.n > 0; n++) {
         bool is_held = sw_heap_top(&m->queue)->when < 0;
@@ -259,9 +259,9 @@ bool sw_notices_flush(struct sw_engine *e)
         if (next->waits != (is_held ? WAIT_STORM : WAIT_TURN))
             continue; /* It was sent with another notice, or has changed state. */
         if (is_held)
-            sw_storm_look(e, next);
+            sw_storm_handle_notice(e, next);
         else
-            decide(e, next);
+            schedule(e, next);
     }
     sw_storms_end(e);
     return m->queue.n == 0;
@@ -293,7 +293,7 @@ void sw_notice_fire(struct sw_engine *e, uint32_t i)
         return;
     }
     n->missed = n->missed || n->waits == WAIT_BUDGET;
-    sw_notice_news(e, n);
+    sw_notice_renew(e, n);
 }
 
 void sw_notices_after_outage(struct sw_engine *e)
@@ -305,7 +305,7 @@ void sw_notices_after_outage(struct sw_engine *e)
         if (n->waits != WAIT_NOTHING || n->index == SW_NONE || (n->to & TEAM_BIT) != 0 ||
             (!sw_is_prompt(n->kind) && n->kind != NOTICE_QUESTION))
             continue;
-        sw_touch_notice(e, n);
+        sw_notice_mark_dirty(e, n);
         n->missed = true;
     }
 }

@@ -5,7 +5,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 
-enum { SENT_KEPT_DAYS = 60, SENT_ID_BITS = 20 };
+enum { SENT_RETENTION_DAYS = 60, SENT_ID_BITS = 20 };
 
 /* Messages sent after a backup was made have used ids that the restored log would issue again.
  * After a restore, the milliseconds from 2026 to the restore are therefore added to the input's
@@ -21,11 +21,11 @@ int64_t sw_message_number(const struct sw_engine *e)
 int64_t sw_sent_id(struct sw_str id)
 {
     struct sw_str rest = id;
-    struct sw_str part;
+    struct sw_str prefix;
     int64_t seq;
     int64_t n;
 
-    if (!sw_str_split(&rest, '-', &part) || !sw_str_int(part, &seq) || !sw_str_int(rest, &n) ||
+    if (!sw_str_split(&rest, '-', &prefix) || !sw_str_int(prefix, &seq) || !sw_str_int(rest, &n) ||
         seq < 1 || seq >= INT64_C(1) << (62 - SENT_ID_BITS) || n < 0 ||
         n >= INT64_C(1) << SENT_ID_BITS)
         return 0;
@@ -112,26 +112,26 @@ const struct sw_sent *sw_sent_at(const struct sw_engine *e, int64_t id, uint32_t
     return sw_sent_of(e, id, i);
 }
 
-static void fate_step(struct sw_engine *e, uint32_t index, const struct sw_fate_row *f,
-                      const char *label, struct sw_str by)
+static void status_step(struct sw_engine *e, uint32_t index, const struct sw_fate_row *f,
+                        const char *label, struct sw_str by)
 {
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
-    struct sw_str what = label == NULL ? f->state : sw_str(label);
+    struct sw_str label_text = label == NULL ? f->state : sw_str(label);
 
     sw_jw_object(&w);
     sw_jw_member(&w, "message", f->message);
     sw_jw_member(&w, "state", f->state);
     sw_jw_end(&w);
     sw_step_by(e, index, STEP_RECEIPT, by,
-               f->detail.n == 0 ? what
-                                : sw_arena_printf(&e->arena, "%.*s：%.*s", SW_STR_ARG(what),
+               f->detail.n == 0 ? label_text
+                                : sw_arena_printf(&e->arena, "%.*s：%.*s", SW_STR_ARG(label_text),
                                                   SW_STR_ARG(f->detail)));
     e->ctx.fx->steps.at[e->ctx.fx->steps.n - 1].data = sw_buf_move(&out, &e->ctx.fx->arena);
 }
 
-void sw_record_fate(struct sw_engine *e, int64_t id, struct sw_str state, struct sw_str detail,
-                    struct sw_str by)
+void sw_record_delivery_status(struct sw_engine *e, int64_t id, struct sw_str state,
+                               struct sw_str detail, struct sw_str by)
 {
     const struct sw_fate_kind *kind = &sw_fate_kinds[sw_fate_called(state)];
     struct sw_arena *a = &e->ctx.fx->arena;
@@ -143,7 +143,7 @@ void sw_record_fate(struct sw_engine *e, int64_t id, struct sw_str state, struct
     for (uint32_t i = 0; (s = sw_sent_of(e, id, i)) != NULL; i++) {
         s->rank = kind->rank;
         if (s->index != SW_NONE)
-            fate_step(e, s->index, &f, kind->chinese, by);
+            status_step(e, s->index, &f, kind->chinese, by);
     }
     sw_fx_fate(e, &f);
 }
@@ -152,10 +152,10 @@ void sw_record_pass_day(struct sw_engine *e)
 {
     uint32_t old = 0;
 
-    sw_unsettled_pass_day(e, e->today - SENT_KEPT_DAYS);
+    sw_unconfirmed_pass_day(e, e->today - SENT_RETENTION_DAYS);
     sw_refs_pass_day(e);
-    while (old < e->notify->sent.n && e->notify->sent.at[old].day < e->today - SENT_KEPT_DAYS)
-        sw_keep_sent(e, old++, true);
+    while (old < e->notify->sent.n && e->notify->sent.at[old].day < e->today - SENT_RETENTION_DAYS)
+        sw_persist_sent(e, old++, true);
     if (old == 0)
         return;
     memmove(e->notify->sent.at, e->notify->sent.at + old,

@@ -128,7 +128,7 @@ static void end(struct sw_engine *e, uint32_t number, struct sw_str by, struct s
 {
     struct sw_notify *m = e->notify;
     struct sw_silence *s = &m->silences.at[number];
-    uint32_t told = SW_NONE;
+    uint32_t last_case = SW_NONE;
 
     sw_touch(e, KEPT_SILENCE, number);
     s->ended = e->now;
@@ -138,12 +138,12 @@ static void end(struct sw_engine *e, uint32_t number, struct sw_str by, struct s
 
         if (n->waits != WAIT_SILENCE || n->holder != number)
             continue;
-        if (n->index != told)
+        if (n->index != last_case)
             sw_step_by(
                 e, n->index, STEP_UNMUTED, by,
                 sw_arena_printf(&e->arena, "静默%u提前结束：%.*s", number + 1, SW_STR_ARG(reason)));
-        told = n->index;
-        sw_notice_news(e, n);
+        last_case = n->index;
+        sw_notice_renew(e, n);
     }
 }
 

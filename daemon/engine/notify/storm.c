@@ -115,13 +115,13 @@ static void hold(struct sw_engine *e, struct sw_notice *n, uint32_t rule)
 
     n->holder = number;
     sw_touch(e, KEPT_STORM, number);
-    if (!sw_notice_is_one_of(e, n, WAIT_STORM)) {
+    if (!sw_notice_has_held_sibling(e, n, WAIT_STORM)) {
         s->left++;
         s->held++;
         s->red += sw_level_is_urgent(e, sw_notice_level(e, n));
-        sw_touch_alerts(e, rule)->held++;
+        sw_alerts_edit(e, rule)->held++;
         if (rule < OF_CORRECTIONS)
-            sw_touch_alerts(e, SW_NONE)->held++;
+            sw_alerts_edit(e, SW_NONE)->held++;
     }
     if (sw_is_first(n->kind) || n->kind == NOTICE_RISE)
         /* The deadline must not run before it has been announced. */
@@ -161,7 +161,7 @@ static void count_corrections(struct sw_engine *e)
 
         if (!is_guarded(e, n) || !sw_is_correction(n->kind) || n->index == last)
             continue;
-        sw_touch_alerts(e, OF_CORRECTIONS)->n++;
+        sw_alerts_edit(e, OF_CORRECTIONS)->n++;
         last = n->index;
     }
 }
@@ -180,7 +180,7 @@ struct sw_str sw_storm_event(struct sw_engine *e, uint32_t number)
     return sw_webhook_end(e, &hook);
 }
 
-static void tell_county(struct sw_engine *e, uint32_t number)
+static void notify_county(struct sw_engine *e, uint32_t number)
 {
     const struct sw_storm *s = &e->notify->storms.at[number];
     const struct sw_pair pairs[] = {
@@ -195,12 +195,12 @@ static void tell_county(struct sw_engine *e, uint32_t number)
                      sw_storm_event(e, number));
 }
 
-void sw_storms_tell(struct sw_engine *e, uint32_t from)
+void sw_storms_notify(struct sw_engine *e, uint32_t from)
 {
     if (from < e->notify->storms.n)
         sw_storm_review_plan(e);
     for (; from < e->notify->storms.n; from++)
-        tell_county(e, from);
+        notify_county(e, from);
 }
 
 void sw_storm_guard(struct sw_engine *e)
@@ -241,7 +241,7 @@ void sw_storm_guard(struct sw_engine *e)
         hold(e, n, by_rule ? n->rule : SW_NONE);
         held = n->index;
     }
-    sw_storms_tell(e, storms);
+    sw_storms_notify(e, storms);
 }
 
 /* ---- releasing and discarding ---------------------------------------------------------------- */
@@ -278,26 +278,26 @@ static void end_case(struct sw_engine *e, uint32_t index, bool discard)
 
 /* Puts the notices that a storm (SW_NONE: any storm) holds into the send queue. They are then
  * handled over several ticks, because a storm at the end of a month can hold tens of thousands. */
-static void line_up(struct sw_engine *e, uint32_t number)
+static void queue_held(struct sw_engine *e, uint32_t number)
 {
     const struct sw_notify *m = e->notify;
 
     for (uint32_t i = 0; i < m->notices.n; i++) {
         if (m->notices.at[i].waits == WAIT_STORM &&
             (number == SW_NONE || m->notices.at[i].holder == number))
-            sw_notice_line_up(e, &m->notices.at[i]);
+            sw_send_queue_push(e, &m->notices.at[i]);
     }
 }
 
 void sw_storm_recheck(struct sw_engine *e)
 {
     e->notify->recheck = false;
-    line_up(e, SW_NONE);
+    queue_held(e, SW_NONE);
 }
 
 void sw_storm_leave(struct sw_engine *e, const struct sw_notice *n)
 {
-    if (n->waits == WAIT_STORM && !sw_notice_is_one_of(e, n, WAIT_STORM)) {
+    if (n->waits == WAIT_STORM && !sw_notice_has_held_sibling(e, n, WAIT_STORM)) {
         e->notify->storms.at[n->holder].left--;
         e->notify->storm_shrank = true;
     }
@@ -331,13 +331,13 @@ void sw_storms_end(struct sw_engine *e)
 
 /* Drops a case's held notices that new rules have made obsolete. The case is closed if it has no
  * cause left and no message about it was sent. */
-static void look_again(struct sw_engine *e, uint32_t index)
+static void recheck_case(struct sw_engine *e, uint32_t index)
 {
     struct sw_notice *at = e->notify->notices.at;
     bool is_unknown = false;
 
     for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].waits == WAIT_STORM && sw_notice_is_obsolete(e, &at[i]))
+        if (at[i].waits == WAIT_STORM && sw_notice_drop_if_obsolete(e, &at[i]))
             is_unknown = is_unknown || sw_is_first(at[i].kind);
     }
     if (is_unknown && !sw_has_causes(e, sw_case_at(e, index)->subject))
@@ -353,7 +353,7 @@ void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number)
         if (at[i].waits != WAIT_STORM || at[i].holder != number)
             continue;
         is_unknown = is_unknown || sw_is_first(at[i].kind);
-        sw_notice_turn(e, &at[i]);
+        sw_notice_make_due(e, &at[i]);
     }
     if (is_unknown)
         end_case(e, index, false);
@@ -377,12 +377,12 @@ static bool is_spared(const struct sw_engine *e, uint32_t index, uint32_t number
 
 /* Adds a step that records a supervisor's decision about the storm, with its reason. */
 static void note_decision(struct sw_engine *e, uint32_t index, uint32_t number, enum sw_step step,
-                          const char *what)
+                          const char *decision)
 {
     const struct sw_storm *s = &e->notify->storms.at[number];
 
     sw_step_by(e, index, step, sw_registry_text(&e->registry, s->by),
-               sw_arena_printf(&e->arena, "预警激增%u%s：%.*s", number + 1, what,
+               sw_arena_printf(&e->arena, "预警激增%u%s：%.*s", number + 1, decision,
                                SW_STR_ARG(sw_registry_text(&e->registry, s->reason))));
 }
 
@@ -398,7 +398,7 @@ static void discard_case(struct sw_engine *e, uint32_t index, uint32_t number)
         if (at[i].waits != WAIT_STORM || at[i].holder != number)
             continue;
         is_unknown = is_unknown || sw_is_first(at[i].kind);
-        sw_notice_end(e, &at[i], STEP_NOT_SENT, SW_STR(""));
+        sw_notice_finish(e, &at[i], STEP_NOT_SENT, SW_STR(""));
         at[i].discarded = true;
     }
     sw_touch(e, KEPT_STORM, number);
@@ -409,12 +409,12 @@ static void discard_case(struct sw_engine *e, uint32_t index, uint32_t number)
         end_case(e, index, true);
 }
 
-void sw_storm_look(struct sw_engine *e, const struct sw_notice *n)
+void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n)
 {
     uint8_t state = e->notify->storms.at[n->holder].state;
 
     if (state == STORM_HELD) {
-        look_again(e, n->index);
+        recheck_case(e, n->index);
     } else if (state == STORM_RELEASED) {
         note_decision(e, n->index, n->holder, STEP_RELEASED, "放行");
         sw_storm_release_case(e, n->index, n->holder);
@@ -451,7 +451,7 @@ struct sw_storm_counts sw_storm_count(const struct sw_engine *e, uint32_t number
     return counts;
 }
 
-void sw_storms_back(struct sw_engine *e)
+void sw_storms_loaded(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
 
@@ -460,9 +460,9 @@ void sw_storms_back(struct sw_engine *e)
             m->storms.at[m->notices.at[i].holder].left += is_first(e, &m->notices.at[i]);
         if (m->notices.at[i].waits == WAIT_STORM &&
             m->storms.at[m->notices.at[i].holder].state != STORM_HELD)
-            sw_notice_line_up(e, &m->notices.at[i]);
+            sw_send_queue_push(e, &m->notices.at[i]);
     }
-    sw_tasks_back(e);
+    sw_tasks_loaded(e);
 }
 
 static void end_storm(struct sw_engine *e, uint32_t number, bool release)
@@ -475,9 +475,9 @@ static void end_storm(struct sw_engine *e, uint32_t number, bool release)
     s->ended = e->now;
     if (release && (rule != SW_NONE || s->rule == SW_NONE) &&
         sw_zone_day(e->rules->schema->zone, s->at) == e->notify->alerts_day)
-        sw_touch_alerts(e, rule)->released = true;
+        sw_alerts_edit(e, rule)->released = true;
     sw_tasks_end(e, s, release);
-    line_up(e, number);
+    queue_held(e, number);
 }
 
 /* ---- undoing a discard -------------------------------------------------------------------- */
@@ -516,18 +516,18 @@ static void restore_case(struct sw_engine *e, const struct sw_notice *first, uin
     for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
         if (!was_discarded(&at[i], number))
             continue;
-        sw_touch_notice(e, &at[i]);
+        sw_notice_mark_dirty(e, &at[i]);
         at[i].discarded = false;
         if (!is_back)
             continue;
-        e->notify->storms.at[number].left += !sw_notice_is_one_of(e, &at[i], WAIT_STORM);
+        e->notify->storms.at[number].left += !sw_notice_has_held_sibling(e, &at[i], WAIT_STORM);
         sw_notice_wait(e, &at[i], WAIT_STORM, SW_TIME_NEVER, SW_STR(""));
         if (sw_is_first(at[i].kind) || at[i].kind == NOTICE_RISE)
             sw_clock_pause(e, index, SW_TIME_NEVER);
     }
     if (!is_back)
         return;
-    sw_notices_recall(e, index);
+    sw_notices_relink(e, index);
     if (sw_is_alert(first->kind))
         sw_case_mark_told(e, index, first->kind == NOTICE_ALERT || first->kind == NOTICE_RISE);
     note_decision(e, index, number, STEP_HELD, "撤回作废，重新扣住");

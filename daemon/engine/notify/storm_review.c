@@ -126,7 +126,7 @@ static void drop_overtaken(struct sw_engine *e)
 
         if (c != NULL &&
             (c->closed != SW_DAY_NEVER || (n->kind == NOTICE_QUESTION && !sw_case_is_asking(e, c))))
-            sw_notice_is_obsolete(e, n);
+            sw_notice_drop_if_obsolete(e, n);
     }
 }
 

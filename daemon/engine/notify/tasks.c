@@ -48,7 +48,7 @@ static void count(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uin
 }
 
 /* Moves a new task to the state `to[rule]`, which is TASK_OPEN or TASK_HELD. */
-static void settle(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uint32_t *to)
+static void set_new_state(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uint32_t *to)
 {
     if (hit->task != TASK_NEW)
         return;
@@ -58,7 +58,8 @@ static void settle(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, ui
 
 /* Writes the effect that shows the `n` hidden tasks that a rule has raised since the start of the
  * day of `since`. If `closed` is not 0, the tasks are closed at that time instead. */
-static void let_go(struct sw_engine *e, uint32_t rule, sw_time since, uint32_t n, sw_time closed)
+static void publish_tasks(struct sw_engine *e, uint32_t rule, sw_time since, uint32_t n,
+                          sw_time closed)
 {
     sw_fx_task(e, &(struct sw_task_row){
                       .rule = sw_arena_str(&e->ctx.fx->arena, e->rules->rule[rule].name),
@@ -75,7 +76,7 @@ static void hold(struct sw_engine *e, uint32_t rule, uint32_t n)
     struct sw_storm *s = &e->notify->storms.at[number];
 
     sw_touch(e, KEPT_STORM, number);
-    sw_touch_alerts(e, OF_TASKS + rule)->held += n;
+    sw_alerts_edit(e, OF_TASKS + rule)->held += n;
     s->held += n;
     s->left += n;
 }
@@ -97,7 +98,7 @@ static void recount(struct sw_engine *e, const uint32_t *held)
     }
 }
 
-void sw_tasks_back(struct sw_engine *e)
+void sw_tasks_loaded(struct sw_engine *e)
 {
     uint32_t *n = SW_ARENA_ARRAY(&e->arena, uint32_t, 2 * e->rules->n_rules);
 
@@ -120,18 +121,18 @@ void sw_tasks_guard(struct sw_engine *e)
     for (uint32_t r = 0; r < e->rules->n_rules; r++) {
         if (n[r] == 0)
             continue;
-        sw_touch_alerts(e, OF_TASKS + r)->n += n[r];
+        sw_alerts_edit(e, OF_TASKS + r)->n += n[r];
         to[r] = e->rules->rule[r].storm && sw_storm_is_too_much(e, OF_TASKS + r) ? TASK_HELD
                                                                                  : TASK_OPEN;
         if (to[r] == TASK_HELD)
             hold(e, r, n[r]);
         else
-            let_go(e, r, e->now, n[r], 0);
+            publish_tasks(e, r, e->now, n[r], 0);
         n[e->rules->n_rules + r] += to[r] == TASK_HELD ? n[r] : 0;
     }
-    each_hit(e, settle, to);
+    each_hit(e, set_new_state, to);
     recount(e, n + e->rules->n_rules);
-    sw_storms_tell(e, storms);
+    sw_storms_notify(e, storms);
 }
 
 /* Moves a held task of the rule to[0] to the state to[1]. A dropped task is raised again only when
@@ -150,7 +151,7 @@ void sw_tasks_end(struct sw_engine *e, struct sw_storm *s, bool release)
 
     if (to[0] == SW_NONE)
         return;
-    let_go(e, to[0], s->at, s->left, release ? 0 : e->now);
+    publish_tasks(e, to[0], s->at, s->left, release ? 0 : e->now);
     each_hit(e, end, to);
     s->discarded += release ? 0 : s->left;
     s->left = 0;

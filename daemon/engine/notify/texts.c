@@ -5,7 +5,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 
-#define ANSWER_LIFE (86400 * SW_SECOND)
+#define ANSWER_LIFETIME (86400 * SW_SECOND)
 
 /* The templates for each kind of notice, about a household and about an area. */
 static const struct {
@@ -232,7 +232,7 @@ struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n)
 }
 
 /* Checks whether an earlier hit has the same wording as hit `i`. Different rules may share one. */
-static bool is_said_before(struct sw_engine *e, const struct sw_hit *hits, size_t i)
+static bool repeats_wording(struct sw_engine *e, const struct sw_hit *hits, size_t i)
 {
     struct sw_str words = sw_rule_cause(e, hits[i].rule);
     size_t k = 0;
@@ -250,7 +250,7 @@ static void put_causes(struct sw_engine *e, uint32_t subject, struct sw_jw *w)
     sw_jw_key(w, "causes");
     sw_jw_array(w);
     for (size_t i = 0; i < n; i++) {
-        if (sw_is_cause(e, &hits[i]) && !is_said_before(e, hits, i))
+        if (sw_is_cause(e, &hits[i]) && !repeats_wording(e, hits, i))
             sw_jw_str(w, sw_rule_cause(e, hits[i].rule));
     }
     sw_jw_end(w);
@@ -324,7 +324,7 @@ static enum sw_rank rank_of(const struct sw_engine *e, uint32_t index, struct sw
                                                                                   : SW_RANK_ALERT;
 }
 
-void sw_send(struct sw_engine *e, struct sw_message_row m, sw_time life)
+void sw_send(struct sw_engine *e, struct sw_message_row m, sw_time lifetime)
 {
     struct sw_arena *a = &e->ctx.fx->arena;
 
@@ -336,14 +336,14 @@ void sw_send(struct sw_engine *e, struct sw_message_row m, sw_time life)
     m.to = sw_arena_str(a, m.to);
     m.body = sw_arena_str(a, m.body);
     m.created = e->ctx.received;
-    m.expires = e->ctx.received + life;
+    m.expires = e->ctx.received + lifetime;
     sw_fx_message(e, &m);
     sw_record_message(e, sw_case_find(e, m.number), &m);
     sw_channel_begin(e, &m);
 }
 
 static void send(struct sw_engine *e, int64_t number, const char *kind, struct sw_str gateway,
-                 struct sw_str to, struct sw_str body, sw_time life)
+                 struct sw_str to, struct sw_str body, sw_time lifetime)
 {
     const struct sw_message_row m = {
         .number = number,
@@ -354,13 +354,13 @@ static void send(struct sw_engine *e, int64_t number, const char *kind, struct s
         .rank = (uint8_t)rank_of(e, sw_case_find(e, number), sw_str(kind)),
     };
 
-    sw_send(e, m, life);
+    sw_send(e, m, lifetime);
 }
 
 void sw_send_event(struct sw_engine *e, uint32_t index, const char *kind, struct sw_str gateway,
                    struct sw_str body)
 {
-    send(e, sw_case_number(e, index), kind, gateway, SW_STR(""), body, ALERT_LIFE);
+    send(e, sw_case_number(e, index), kind, gateway, SW_STR(""), body, ALERT_LIFETIME);
 }
 
 /* Sends a text to a receiver: to a chat group through its gateway, and to a cadre's phone by the
@@ -372,10 +372,11 @@ static void send_to(struct sw_engine *e, uint32_t to, int64_t number, const char
 
     if ((to & TEAM_BIT) != 0)
         send(e, number, kind, sw_registry_text(r, r->team[to & ~TEAM_BIT].gateway), SW_STR(""),
-             text, ALERT_LIFE);
+             text, ALERT_LIFETIME);
     else
         send(e, number, kind, e->rules->routing.channel[0].gateway,
-             sw_registry_text(r, r->cadre[to].phone), sw_utf8_prefix(text, SMS_TWO), ALERT_LIFE);
+             sw_registry_text(r, r->cadre[to].phone), sw_utf8_prefix(text, SMS_TWO),
+             ALERT_LIFETIME);
 }
 
 void sw_send_notice(struct sw_engine *e, const struct sw_notice *n)
@@ -383,7 +384,7 @@ void sw_send_notice(struct sw_engine *e, const struct sw_notice *n)
     const char *kind = sw_notice_kinds[n->kind];
 
     if (n->kind == NOTICE_RECEIPT)
-        sw_receipts_send(e, n->to);
+        sw_confirmation_send(e, n->to);
     else if (n->index == SW_NONE)
         send_to(e, n->to, 0, kind, sw_str(n->text));
     else
@@ -397,21 +398,22 @@ void sw_send_text(struct sw_engine *e, uint32_t to, uint32_t index, const char *
     send_to(e, to, sw_case_number(e, index), kind, text);
 }
 
-void sw_tell_team(struct sw_engine *e, uint32_t team, enum sw_notice_kind kind, struct sw_str text,
-                  struct sw_str event)
+void sw_notify_team(struct sw_engine *e, uint32_t team, enum sw_notice_kind kind,
+                    struct sw_str text, struct sw_str event)
 {
     const struct sw_registry *r = &e->registry;
     const struct sw_team *t = &r->team[team];
 
     if (t->leader != SW_NONE)
-        sw_notice_text(e, t->leader, kind, text);
+        sw_notice_queue_text(e, t->leader, kind, text);
     if (t->gateway != SW_NONE)
-        sw_notice_text(e, TEAM_BIT | team, kind, sw_webhook_worded(e, event, text));
+        sw_notice_queue_text(e, TEAM_BIT | team, kind, sw_webhook_worded(e, event, text));
 }
 
 void sw_text_phone(struct sw_engine *e, struct sw_str phone, uint32_t index, const char *kind,
                    struct sw_str body)
 {
     send(e, index == SW_NONE ? 0 : sw_case_number(e, index), kind,
-         e->rules->routing.channel[0].gateway, phone, sw_utf8_prefix(body, SMS_TWO), ANSWER_LIFE);
+         e->rules->routing.channel[0].gateway, phone, sw_utf8_prefix(body, SMS_TWO),
+         ANSWER_LIFETIME);
 }

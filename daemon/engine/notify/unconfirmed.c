@@ -9,7 +9,7 @@
 
 /* How long a delivery report can take: up to three days in the outbox, and 72 hours of retries by
  * the carrier. */
-enum { RECEIPT_DAYS = 6 };
+enum { REPORT_WAIT_DAYS = 6 };
 
 static struct sw_unsettled *entry_of(const struct sw_engine *e, int64_t id)
 {
@@ -19,11 +19,11 @@ static struct sw_unsettled *entry_of(const struct sw_engine *e, int64_t id)
     return i < m->unconfirmed.n && m->unconfirmed.at[i].id == id ? &m->unconfirmed.at[i] : NULL;
 }
 
-struct sw_unsettled *sw_unsettled_find(const struct sw_engine *e, int64_t id)
+struct sw_unsettled *sw_unconfirmed_find(const struct sw_engine *e, int64_t id)
 {
     struct sw_unsettled *u = entry_of(e, id);
 
-    return u != NULL && u->course != COURSE_SETTLED ? u : NULL;
+    return u != NULL && u->course != COURSE_FINISHED ? u : NULL;
 }
 
 static enum sw_case_stage stage_of(const struct sw_engine *e, uint32_t index)
@@ -33,7 +33,7 @@ static enum sw_case_stage stage_of(const struct sw_engine *e, uint32_t index)
     return sw_case_waits(e, sw_case_at(e, index)) ? CASE_UNANSWERED : CASE_ANSWERED;
 }
 
-struct sw_unsettled *sw_unsettled_add(struct sw_engine *e, const struct sw_message_row *m)
+struct sw_unsettled *sw_unconfirmed_add(struct sw_engine *e, const struct sw_message_row *m)
 {
     struct sw_unsettled *u = SW_ADD(e->notify->unconfirmed);
 
@@ -58,12 +58,12 @@ static bool is_in_charge(const struct sw_engine *e, const struct sw_sent *s)
     return cadre != SW_NONE;
 }
 
-bool sw_unsettled_is_stale(const struct sw_engine *e, const struct sw_unsettled *u)
+bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unsettled *u)
 {
     const struct sw_sent *s = sw_sent_at(e, u->id, 0);
     const struct sw_phone *p = sw_phone_find(e, s->phone);
 
-    if (u->stage != CASE_UNANSWERED && s->rank > 0 && u->fate <= SW_FATE_UNKNOWN && p != NULL &&
+    if (u->stage != CASE_UNANSWERED && s->rank > 0 && u->status <= SW_FATE_UNKNOWN && p != NULL &&
         p->answered > u->made)
         /* The phone has replied since, so only the report is missing. An unanswered alert is
          * excluded, because it needs an answer of its own. */
@@ -94,7 +94,7 @@ static void plan(struct sw_engine *e, const struct sw_unsettled *u)
     if (u->due != SW_TIME_NEVER)
         sw_heap_push(&e->notify->channel_due, u->due, (uint64_t)u->id);
     while ((top = sw_heap_top(&e->notify->channel_due)) != NULL) {
-        const struct sw_unsettled *first = sw_unsettled_find(e, (int64_t)top->who);
+        const struct sw_unsettled *first = sw_unconfirmed_find(e, (int64_t)top->who);
 
         if (first != NULL && first->due == top->when)
             break;
@@ -102,15 +102,15 @@ static void plan(struct sw_engine *e, const struct sw_unsettled *u)
     }
 }
 
-void sw_unsettled_set(struct sw_engine *e, struct sw_unsettled *u, enum sw_course course,
-                      sw_time due)
+void sw_unconfirmed_set(struct sw_engine *e, struct sw_unsettled *u, enum sw_course course,
+                        sw_time due)
 {
     sw_time first = sw_unsettled_wanted(e, 0);
 
     sw_touch(e, KEPT_UNSETTLED, (uint64_t)u->id);
     u->course = (uint8_t)course;
     u->due = due;
-    if (course == COURSE_SETTLED) {
+    if (course == COURSE_FINISHED) {
         free(u->body);
         u->body = NULL;
     }
@@ -128,11 +128,11 @@ static bool is_over(const struct sw_engine *e, const struct sw_unsettled *u, sw_
     if (s->day < oldest)
         return true;
     if (u->course == COURSE_DEAD)
-        return sw_unsettled_is_stale(e, u);
-    return s->rank > 0 && u->due == SW_TIME_NEVER && s->day < e->today - RECEIPT_DAYS;
+        return sw_unconfirmed_is_stale(e, u);
+    return s->rank > 0 && u->due == SW_TIME_NEVER && s->day < e->today - REPORT_WAIT_DAYS;
 }
 
-void sw_unsettled_pass_day(struct sw_engine *e, sw_day oldest)
+void sw_unconfirmed_pass_day(struct sw_engine *e, sw_day oldest)
 {
     struct sw_unsettled *at = e->notify->unconfirmed.at;
     uint32_t n = 0;
@@ -140,13 +140,13 @@ void sw_unsettled_pass_day(struct sw_engine *e, sw_day oldest)
     /* Entries finished on earlier days have had their rows written and can go. Those that the
      * second loop finishes are removed tomorrow. */
     for (uint32_t i = 0; i < e->notify->unconfirmed.n; i++) {
-        if (at[i].course != COURSE_SETTLED)
+        if (at[i].course != COURSE_FINISHED)
             at[n++] = at[i];
     }
     e->notify->unconfirmed.n = n;
     for (uint32_t i = 0; i < n; i++) {
         if (is_over(e, &at[i], oldest))
-            sw_unsettled_set(e, &at[i], COURSE_SETTLED, SW_TIME_NEVER);
+            sw_unconfirmed_set(e, &at[i], COURSE_FINISHED, SW_TIME_NEVER);
     }
 }
 
@@ -161,7 +161,7 @@ size_t sw_engine_dead_letters(const struct sw_engine *e)
 
 bool sw_is_dead_letter(const struct sw_engine *e, const struct sw_unsettled *u)
 {
-    return u->course == COURSE_DEAD && !sw_unsettled_is_stale(e, u);
+    return u->course == COURSE_DEAD && !sw_unconfirmed_is_stale(e, u);
 }
 
 /* ---- persisted rows -------------------------------------------------------------------------- */
@@ -183,11 +183,11 @@ static const struct sw_member columns[] = {
     THERE("created", struct row, u.made, IS_TIME),
     WORDS("course", struct row, u.course, courses),
     WORDS("case_stage", struct row, u.stage, stages),
-    WORDS("lost", struct row, u.fate, sw_fate_words),
+    WORDS("lost", struct row, u.status, sw_fate_words),
     COLUMN("channel_until", struct row, u.due, IS_TIME),
 };
 
-static void keep(struct sw_engine *e, uint64_t id)
+static void persist_row(struct sw_engine *e, uint64_t id)
 {
     const struct sw_unsettled *u = entry_of(e, (int64_t)id);
 
@@ -195,12 +195,12 @@ static void keep(struct sw_engine *e, uint64_t id)
     sw_put_row(e, &sw_unsettled_table, &(struct row){.u = *u}, 0, false);
 }
 
-static bool take(struct sw_engine *e, void *object, uint64_t which)
+static bool load_row(struct sw_engine *e, void *object, uint64_t which)
 {
     struct row *row = object;
 
     (void)which;
-    if (row->u.course == COURSE_SETTLED ||
+    if (row->u.course == COURSE_FINISHED ||
         sw_str_starts(row->body, SW_STR("~")) /* erased on request */ ||
         sw_sent_at(e, row->u.id, 0) == NULL)
         return true;
@@ -213,4 +213,4 @@ static bool take(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_unsettled_table = {
-    TABLE("message", KEPT_UNSETTLED, columns, 1, sizeof(struct row)), keep, take};
+    TABLE("message", KEPT_UNSETTLED, columns, 1, sizeof(struct row)), persist_row, load_row};

@@ -59,7 +59,7 @@ static const struct sw_member columns[] = {
     COLUMN("n", struct sw_visit_count, n, IS_INT),
 };
 
-static void keep(struct sw_engine *e, uint64_t township)
+static void persist_row(struct sw_engine *e, uint64_t township)
 {
     if (e->notify->visits.at[township].n > 0)
         sw_put_row(e, &sw_visit_count_table, &e->notify->visits.at[township], township, false);
@@ -67,7 +67,7 @@ static void keep(struct sw_engine *e, uint64_t township)
 
 /* Loads one row. A township that was given a new code has a row under each; the later one counts.
  */
-static bool take(struct sw_engine *e, void *object, uint64_t township)
+static bool load_row(struct sw_engine *e, void *object, uint64_t township)
 {
     const struct sw_visit_count *row = object;
     struct sw_visit_count *count;
@@ -81,4 +81,5 @@ static bool take(struct sw_engine *e, void *object, uint64_t township)
 }
 
 const struct sw_table sw_visit_count_table = {
-    TABLE("visit_count", KEPT_VISITS, columns, 1, sizeof(struct sw_visit_count)), keep, take};
+    TABLE("visit_count", KEPT_VISITS, columns, 1, sizeof(struct sw_visit_count)), persist_row,
+    load_row};

@@ -9,47 +9,47 @@
 
 enum { TAIL_DIGITS = 4 };
 
-struct calling {
+struct rewrite {
     struct sw_engine *e;
-    const struct sw_families *told;
+    const struct sw_families *known;
     struct sw_str s;
     struct sw_buf out;
     uint32_t last; /* the case that was written last, or SW_NONE */
     bool unsure;   /* a surname fits more than one family */
 };
 
-static const char *const behind[] = {"家",   "*",    "某",   "姓",   "大爷", "大娘", "大叔",
-                                     "大妈", "大婶", "大哥", "大嫂", "老汉", "老头", "老太",
-                                     "婆婆", "爷爷", "奶奶", "婶",   "嫂",   "叔",   "伯"};
-static const char *const before[] = {"老", "小", "姓"};
+static const char *const suffixes[] = {"家",   "*",    "某",   "姓",   "大爷", "大娘", "大叔",
+                                       "大妈", "大婶", "大哥", "大嫂", "老汉", "老头", "老太",
+                                       "婆婆", "爷爷", "奶奶", "婶",   "嫂",   "叔",   "伯"};
+static const char *const prefixes[] = {"老", "小", "姓"};
 /* Characters that make a place name when they follow "家": "李家湾" is a village, not the Li
  * family. */
 static const char places[] = "湾村坡沟坝庄屯寨岭沱塘坪堡岗营圩镇乡组院河山";
 
-static bool begins(const struct calling *c, size_t at, const char *word)
+static bool begins(const struct rewrite *c, size_t at, const char *word)
 {
     return sw_str_starts(sw_str_sub(c->s, at, c->s.n), sw_str(word));
 }
 
-static struct sw_str character_at(const struct calling *c, size_t at)
+static struct sw_str character_at(const struct rewrite *c, size_t at)
 {
     return sw_utf8_prefix(sw_str_sub(c->s, at, c->s.n), 1);
 }
 
 /* Returns the case of the only known family with this surname. Returns SW_NONE if there is none, or
  * if there are several, which also sets *several. */
-static uint32_t family(const struct calling *c, struct sw_str name, bool *several)
+static uint32_t family(const struct rewrite *c, struct sw_str name, bool *several)
 {
     uint32_t found = SW_NONE;
 
     *several = false;
-    for (size_t i = 0; i < c->told->n; i++) {
-        struct sw_str masked = sw_masked_name(c->e, sw_case_at(c->e, c->told->index[i])->subject);
+    for (size_t i = 0; i < c->known->n; i++) {
+        struct sw_str masked = sw_masked_name(c->e, sw_case_at(c->e, c->known->index[i])->subject);
 
         if (masked.n == 0 || !sw_str_eq(sw_utf8_prefix(masked, 1), name))
             continue;
         *several = found != SW_NONE;
-        found = *several ? found : c->told->index[i];
+        found = *several ? found : c->known->index[i];
         if (*several)
             return SW_NONE;
     }
@@ -58,12 +58,12 @@ static uint32_t family(const struct calling *c, struct sw_str name, bool *severa
 
 /* Returns the length in bytes of the suffix at `at` that makes a surname refer to a family, such as
  * "家" or "大爷". Returns 0 if there is none. */
-static size_t name_end(const struct calling *c, size_t at)
+static size_t name_end(const struct rewrite *c, size_t at)
 {
-    for (size_t i = 0; i < SW_COUNTOF(behind); i++) {
-        size_t end = strlen(behind[i]);
+    for (size_t i = 0; i < SW_COUNTOF(suffixes); i++) {
+        size_t end = strlen(suffixes[i]);
 
-        if (begins(c, at, behind[i]))
+        if (begins(c, at, suffixes[i]))
             return i == 0 && sw_is_one_of(character_at(c, at + end), places) ? 0 : end;
     }
     /* A given name of one or two characters may come first, as in "李四家". */
@@ -74,17 +74,17 @@ static size_t name_end(const struct calling *c, size_t at)
     return 0;
 }
 
-static size_t title_before(const struct calling *c, size_t at)
+static size_t title_before(const struct rewrite *c, size_t at)
 {
-    for (size_t i = 0; i < SW_COUNTOF(before); i++) {
-        if (begins(c, at, before[i]))
-            return strlen(before[i]);
+    for (size_t i = 0; i < SW_COUNTOF(prefixes); i++) {
+        if (begins(c, at, prefixes[i]))
+            return strlen(prefixes[i]);
     }
     return 0;
 }
 
 /* Writes a case number unless it was just written. "张*(户号0421)" refers to one family twice. */
-static void put_number(struct calling *c, uint32_t index)
+static void put_number(struct rewrite *c, uint32_t index)
 {
     if (index != c->last)
         sw_buf_printf(&c->out, " %u ", sw_case_number(c->e, index));
@@ -93,7 +93,7 @@ static void put_number(struct calling *c, uint32_t index)
 
 /* Writes the case number for a family name that begins at `at`. Returns the length of the name in
  * bytes, or 0 if there is none. */
-static size_t put_name(struct calling *c, size_t at)
+static size_t put_name(struct rewrite *c, size_t at)
 {
     size_t title = title_before(c, at);
     struct sw_str name = character_at(c, at + title);
@@ -110,19 +110,19 @@ static size_t put_name(struct calling *c, size_t at)
 
 /* Writes the case number for the last four digits of a household number at `at`, as in "0422" or
  * "户号0422". Other digits are copied. Returns the bytes consumed, or 0 if there are no digits. */
-static size_t put_tail(struct calling *c, size_t at)
+static size_t put_tail(struct rewrite *c, size_t at)
 {
     size_t words = begins(c, at, "户号") || begins(c, at, "尾号") ? strlen("户号") : 0;
     size_t n = sw_digits_at(c->s, at += words);
 
-    for (size_t i = 0; i < c->told->n && n == TAIL_DIGITS; i++) {
-        uint32_t subject = sw_case_at(c->e, c->told->index[i])->subject;
+    for (size_t i = 0; i < c->known->n && n == TAIL_DIGITS; i++) {
+        uint32_t subject = sw_case_at(c->e, c->known->index[i])->subject;
         struct sw_str id = sw_is_area(subject)
                                ? SW_STR("")
                                : sw_intern_text(&c->e->registry.household_id, subject);
 
         if (id.n > n && memcmp(id.p + id.n - n, c->s.p + at, n) == 0) {
-            put_number(c, c->told->index[i]);
+            put_number(c, c->known->index[i]);
             return words + n;
         }
     }
@@ -133,7 +133,7 @@ static size_t put_tail(struct calling *c, size_t at)
 
 /* Writes the numbers of all waiting cases for a count such as "三户" or "3家" (three families), if
  * exactly that many are waiting. Returns the bytes consumed, or 0. */
-static size_t put_count(struct calling *c, size_t at)
+static size_t put_count(struct rewrite *c, size_t at)
 {
     static const char *const numerals[] = {"二", "两", "三", "四", "五", "六", "七", "八"};
     static const char *const units[] = {"户", "家", "条", "件"};
@@ -148,35 +148,35 @@ static size_t put_count(struct calling *c, size_t at)
         return 0;
     for (size_t i = 0; i < SW_COUNTOF(numerals); i++)
         count = sw_str_is(first, numerals[i]) ? (i < 2 ? 2 : i + 1) : count;
-    for (size_t i = 0; i < SW_COUNTOF(units) && count > 1 && count == c->told->waiting; i++) {
+    for (size_t i = 0; i < SW_COUNTOF(units) && count > 1 && count == c->known->waiting; i++) {
         if (!begins(c, at + first.n, units[i]) ||
             sw_is_one_of(character_at(c, at + first.n + strlen(units[i])), within))
             continue;
         for (size_t k = count; k-- > 0;)
-            put_number(c, c->told->index[k]);
+            put_number(c, c->known->index[k]);
         return first.n + strlen(units[i]);
     }
     return 0;
 }
 
-static bool names_case(const struct calling *c)
+static bool names_case(const struct rewrite *c)
 {
     size_t n;
 
     for (size_t at = 0; at < c->s.n; at += n + 1) {
         n = sw_digits_at(c->s, at);
-        for (size_t k = 0; k < c->told->n && n > 0; k++) {
-            if (sw_case_number(c->e, c->told->index[k]) == sw_number_at(c->s, at, n))
+        for (size_t k = 0; k < c->known->n && n > 0; k++) {
+            if (sw_case_number(c->e, c->known->index[k]) == sw_number_at(c->s, at, n))
                 return true;
         }
     }
     return false;
 }
 
-struct sw_str sw_families_called(struct sw_engine *e, struct sw_str text,
-                                 const struct sw_families *told, bool *unsure)
+struct sw_str sw_number_families(struct sw_engine *e, struct sw_str text,
+                                 const struct sw_families *known, bool *unsure)
 {
-    struct calling c = {.e = e, .told = told, .s = text, .last = SW_NONE};
+    struct rewrite c = {.e = e, .known = known, .s = text, .last = SW_NONE};
 
     if (names_case(&c))
         return text;

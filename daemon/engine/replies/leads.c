@@ -27,15 +27,15 @@ static struct sw_str phone_of(const struct sw_engine *e, uint32_t cadre)
 
 /* Sends the cadre a message that belongs to no case, so that a bare digit is not taken as an answer
  * to it. */
-static void say(struct sw_engine *e, uint32_t cadre, enum sw_template wording,
-                const struct sw_pair *pairs, size_t n)
+static void respond(struct sw_engine *e, uint32_t cadre, enum sw_template wording,
+                    const struct sw_pair *pairs, size_t n)
 {
     sw_text_phone(e, phone_of(e, cadre), SW_NONE, "clarify",
                   sw_fill(e, e->rules->wording.text[wording], pairs, n));
 }
 
-static void say_about(struct sw_engine *e, uint32_t cadre, enum sw_template wording,
-                      uint32_t household)
+static void respond_about(struct sw_engine *e, uint32_t cadre, enum sw_template wording,
+                          uint32_t household)
 {
     struct sw_str id = sw_intern_text(&e->registry.household_id, household);
     uint32_t index = sw_open_case(e, household);
@@ -46,12 +46,12 @@ static void say_about(struct sw_engine *e, uint32_t cadre, enum sw_template word
         {"case", index == SW_NONE ? SW_STR("")
                                   : sw_arena_printf(&e->arena, "%u", sw_case_number(e, index))}};
 
-    say(e, cadre, wording, pairs, SW_COUNTOF(pairs));
+    respond(e, cadre, wording, pairs, SW_COUNTOF(pairs));
 }
 
 /* Informs the sender that a person will read the reply, and explains how to answer on the sender's
  * own cases. */
-static void say_listed(struct sw_engine *e, uint32_t cadre)
+static void respond_listed(struct sw_engine *e, uint32_t cadre)
 {
     struct sw_answerable open = sw_find_answerable(e, e->registry.cadre[cadre].phone);
     size_t n = open.waiting > 0 ? open.waiting : open.others;
@@ -62,7 +62,7 @@ static void say_listed(struct sw_engine *e, uint32_t cadre)
         index[i] = sw_answerable_at(&open, i);
     if (n > 0)
         cases.value = sw_list_cases(e, index, &n, LIST_CHARACTERS);
-    say(e, cadre, cases.value.n > 0 ? TEXT_SET_ASIDE : TEXT_LISTED, &cases, 1);
+    respond(e, cadre, cases.value.n > 0 ? TEXT_SET_ASIDE : TEXT_LISTED, &cases, 1);
     free(open.at);
 }
 
@@ -70,20 +70,20 @@ void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,
                         const struct sw_mentions *m)
 {
     bool offers = m->households == 1 && e->rules->decision[FAMILY_NAMED] != 0;
-    bool listed = sw_letter_add(e, phone_of(e, cadre), text,
-                                offers         ? LETTER_LEAD
-                                : m->has_other ? LETTER_OTHER
-                                               : LETTER_UNCLEAR);
+    bool listed = sw_unhandled_add(e, phone_of(e, cadre), text,
+                                   offers         ? UNHANDLED_LEAD
+                                   : m->has_other ? UNHANDLED_OTHER
+                                                  : UNHANDLED_UNCLEAR);
     const struct sw_pair count = {"count", sw_arena_printf(&e->arena, "%u", m->households)};
 
     if (!listed)
-        say(e, cadre, TEXT_LIST_FULL, NULL, 0);
+        respond(e, cadre, TEXT_LIST_FULL, NULL, 0);
     else if (offers)
-        say_about(e, cadre, TEXT_LEAD_OFFER, m->household);
+        respond_about(e, cadre, TEXT_LEAD_OFFER, m->household);
     else if (m->households > 1 && m->are_namesakes)
-        say(e, cadre, TEXT_NAMESAKES, &count, 1);
+        respond(e, cadre, TEXT_NAMESAKES, &count, 1);
     else
-        say_listed(e, cadre);
+        respond_listed(e, cadre);
 }
 
 /* Checks whether the household has an open case that is not released, and so asks for a visit. */
@@ -115,7 +115,7 @@ static int count_confirmations(struct sw_engine *e, struct sw_str text)
 {
     static const char *const words[] = {"上报", "确认", "确定", "没错", "谢谢", "是", "的",
                                         "对",   "嗯",   "要",   "好",   "请",   "回", "啊"};
-    struct sw_str rest = sw_plain(&e->arena, text);
+    struct sw_str rest = sw_reply_normalise(&e->arena, text);
     bool agrees = sw_has_word(rest, "上报 确 没错 是 对 嗯 要 好") && !sw_has_word(rest, "?");
     int count = 0;
 
@@ -125,7 +125,7 @@ static int count_confirmations(struct sw_engine *e, struct sw_str text)
 
         while (i < SW_COUNTOF(words) && !sw_str_starts(rest, sw_str(words[i])))
             i++;
-        agrees = i < SW_COUNTOF(words) || (next.n > 0 && !sw_says_something(next));
+        agrees = i < SW_COUNTOF(words) || (next.n > 0 && !sw_has_content(next));
         count += i == 0;
         rest = sw_str_sub(rest, i < SW_COUNTOF(words) ? strlen(words[i]) : next.n, rest.n);
     }
@@ -137,7 +137,7 @@ static uint32_t newest_report(const struct sw_engine *e, struct sw_str phone)
 {
     for (uint32_t i = e->replies->unhandled.n;
          i-- > 0 && e->now - e->replies->unhandled.at[i].at <= RECENT;) {
-        if (sw_letter_is_report(&e->replies->unhandled.at[i]) &&
+        if (sw_unhandled_is_report(&e->replies->unhandled.at[i]) &&
             sw_str_is(phone, e->replies->unhandled.at[i].phone))
             return i;
     }
@@ -152,24 +152,24 @@ bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text, en
     struct sw_mentions m = {.households = 0};
     struct sw_str report;
 
-    if (u == NULL || (explicit == 0 && (aside == ASIDE_NONE || u->why != LETTER_LEAD)))
+    if (u == NULL || (explicit == 0 && (aside == ASIDE_NONE || u->why != UNHANDLED_LEAD)))
         return false;
     report = sw_arena_str(&e->arena, sw_str(u->text));
-    if (u->why == LETTER_LEAD && e->now - u->at <= CONFIRM_WITHIN)
+    if (u->why == UNHANDLED_LEAD && e->now - u->at <= CONFIRM_WITHIN)
         m = sw_mentions_find(e, e->registry.cadre[cadre].phone, report);
     if (m.households == 1 && explicit == 0 &&
         (aside == ASIDE_CROSSED || !sw_has_word(text, "是 对 确 没错 要"))) {
-        say_about(e, cadre, TEXT_LEAD_OFFER, m.household);
+        respond_about(e, cadre, TEXT_LEAD_OFFER, m.household);
         return true;
     }
     if (m.households == 1)
         sw_decide(e, m.household, FAMILY_NAMED, 0, SW_STR(""));
     if (m.households == 1 &&
         follow_report(e, m.household, sw_intern_text(&e->registry.cadre_id, cadre), report)) {
-        sw_letter_drop(e, i);
-        say_about(e, cadre, TEXT_LEAD_DONE, m.household);
+        sw_unhandled_remove(e, i);
+        respond_about(e, cadre, TEXT_LEAD_DONE, m.household);
     } else {
-        say(e, cadre, TEXT_LISTED, NULL, 0);
+        respond(e, cadre, TEXT_LISTED, NULL, 0);
     }
     return true;
 }
@@ -233,7 +233,7 @@ enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *en
     struct sw_str id = sw_json_text(env->data, "household");
     struct sw_str kind = sw_json_text(env->data, "kind");
     uint32_t household = sw_registry_household(&e->registry, id);
-    uint32_t i = sw_letter_of(e, env);
+    uint32_t i = sw_unhandled_of_command(e, env);
     const struct sw_letter *u;
     struct report report;
 
@@ -248,7 +248,7 @@ enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *en
     kind = kind.n > 0 ? kind : SW_STR("other");
     if ((e->ctx.why = check_kind(e, st, kind)) != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    report = (struct report){household, sw_letter_is_report(u), st, kind};
+    report = (struct report){household, sw_unhandled_is_report(u), st, kind};
     if (!has_active_case(e, household) && !would_open_case(e, &report))
         return sw_refuse(e, SW_REFUSED_CONFLICT,
                          _("the rules would open no case for household %.*s, for example because "
@@ -258,6 +258,6 @@ enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *en
     record_report(e, &report);
     if (follow_report(e, household, sw_json_text(env->data, "by"),
                       sw_arena_str(&e->arena, sw_str(u->text))))
-        sw_letter_drop(e, i);
+        sw_unhandled_remove(e, i);
     return SW_VERDICT_ACCEPTED;
 }

@@ -126,7 +126,7 @@ static void add_case(struct scan *c, uint32_t index)
 static void find_cases(struct scan *c)
 {
     struct sw_answerable open = sw_find_answerable(c->e, c->phone);
-    uint32_t last[MEANT_MAX];
+    uint32_t last[ANSWER_CASES_MAX];
 
     for (uint32_t i = 0; i < open.waiting + open.others; i++)
         *SW_ADD(c->cases) = sw_answerable_at(&open, i);
@@ -150,7 +150,7 @@ static void note_own(struct scan *c, uint32_t i)
         if (c->found.own[k] == c->cases.at[i])
             return;
     }
-    if (c->found.n_own < MEANT_MAX)
+    if (c->found.n_own < ANSWER_CASES_MAX)
         c->found.own[c->found.n_own++] = c->cases.at[i];
 }
 
@@ -398,15 +398,15 @@ static size_t take_count(struct scan *c, size_t at)
  * farmer cannot cope) or "卖菜的 1". */
 static bool ends_description(const struct scan *c, size_t at)
 {
-    const struct sw_life *life = c->e->rules->workflow;
+    const struct sw_life *workflow = c->e->rules->workflow;
 
     if (at == c->own_end || at < HAN || match(c, at - HAN, "他 她 家 户 真 是 好") > 0)
         return false;
     if (match(c, c->clause, "卖 养 开 修 种 放 做 收") > 0 && at <= c->clause + 5 * HAN)
         return true;
-    for (size_t i = 0; i < life->n_words; i++) {
-        if ((life->word[i].means == ON_NEEDS_HELP || life->word[i].means == ON_NOT_TRUE) &&
-            longer(c, at + HAN, life->word[i].text, 0) > 0)
+    for (size_t i = 0; i < workflow->n_words; i++) {
+        if ((workflow->word[i].means == ON_NEEDS_HELP || workflow->word[i].means == ON_NOT_TRUE) &&
+            longer(c, at + HAN, workflow->word[i].text, 0) > 0)
             return true;
     }
     return false;
@@ -467,7 +467,7 @@ static bool is_accounted_for(struct scan *c)
     for (size_t at = 0, n; at < c->s.n; at += n) {
         struct sw_str character = sw_utf8_prefix(rest_at(c, at), 1);
 
-        if (!sw_says_something(character)) {
+        if (!sw_has_content(character)) {
             n = character.n > 0 ? character.n : 1;
             c->clause = at + n;
         } else if ((n = take_piece(c, at)) == 0) {
@@ -605,10 +605,10 @@ static bool is_only_figures(const struct scan *c)
 
 struct sw_mentions sw_mentions_find(struct sw_engine *e, uint32_t phone, struct sw_str text)
 {
-    struct sw_str read = sw_utf8_prefix(text, SAID_CHARACTERS);
+    struct sw_str read = sw_utf8_prefix(text, REPLY_CHARACTERS);
     struct scan c = {.e = e, .phone = phone, .own_end = SIZE_MAX, .found.household = SW_NONE};
 
-    c.s = sw_unquoted(&e->arena, e->rules, sw_plain(&e->arena, read));
+    c.s = sw_unquoted(&e->arena, e->rules, sw_reply_normalise(&e->arena, read));
     find_cases(&c);
     if (!is_only_figures(&c))
         find_registered(&c);

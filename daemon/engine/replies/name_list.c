@@ -48,7 +48,7 @@ static uint32_t asked_lately(const struct sw_engine *e, uint32_t phone)
  * counts only if the text has no digits, since those would answer a later message. */
 static uint32_t question_to(const struct sw_engine *e, uint32_t phone, struct sw_str text)
 {
-    uint32_t index[MEANT_MAX];
+    uint32_t index[ANSWER_CASES_MAX];
     bool has_figure = false;
 
     for (size_t at = 0, n; at < text.n; at += n == 0 ? 1 : n) {
@@ -71,7 +71,7 @@ static uint32_t question_to(const struct sw_engine *e, uint32_t phone, struct sw
  * about it. Returns SW_NONE otherwise, and always if the last message was an open question. */
 static uint32_t case_of(const struct sw_engine *e, uint32_t phone, uint32_t household)
 {
-    uint32_t last[MEANT_MAX];
+    uint32_t last[ANSWER_CASES_MAX];
     uint32_t index = sw_subject_of(e, household)->newest_case;
     const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
     uint32_t n = sw_sent_last(e, phone, CASE_EVENTS, last);
@@ -89,7 +89,7 @@ bool sw_engine_asks_for_names(const struct sw_engine *e, struct sw_str phone, st
                               struct sw_names_asked *out)
 {
     uint32_t cadre = sw_registry_phone(&e->registry, phone);
-    uint32_t index[MEANT_MAX];
+    uint32_t index[ANSWER_CASES_MAX];
     int64_t number;
 
     if (cadre == SW_NONE)
@@ -145,20 +145,20 @@ static uint32_t count_called(const struct sw_engine *e, const struct sw_names_as
                              uint64_t hash, uint32_t *household)
 {
     const struct sw_registry *r = &e->registry;
-    uint32_t n = 0, told = 0;
+    uint32_t n = 0, own = 0;
 
     for (uint32_t h = sw_area_next(r, asked->area, SW_NONE); h != SW_NONE && hash != 0;
          h = sw_area_next(r, asked->area, h)) {
-        bool is_told;
+        bool is_own;
 
         if (!is_called(r, h, hash))
             continue;
-        is_told = !asked->is_open && case_of(e, asked->phone, h) != SW_NONE;
-        if (n++ == 0 || is_told)
+        is_own = !asked->is_open && case_of(e, asked->phone, h) != SW_NONE;
+        if (n++ == 0 || is_own)
             *household = h;
-        told += is_told;
+        own += is_own;
     }
-    return told > 0 ? told : n;
+    return own > 0 ? own : n;
 }
 
 uint32_t sw_engine_put_called(const struct sw_engine *e, const struct sw_names_asked *asked,
@@ -201,7 +201,8 @@ uint32_t sw_engine_put_called(const struct sw_engine *e, const struct sw_names_a
 /* Records a family.named event for each household of the area that the text names, unless the next
  * words say that it is fine. Returns the number recorded. Sets *is_unclear if a household number
  * matches no single household. */
-static uint32_t look_into(struct sw_engine *e, uint32_t area, struct sw_str text, bool *is_unclear)
+static uint32_t record_named(struct sw_engine *e, uint32_t area, struct sw_str text,
+                             bool *is_unclear)
 {
     const char *next = memmem(text.p, text.n, CODE, strlen(CODE));
     uint32_t n = 0;
@@ -226,17 +227,18 @@ static uint32_t look_into(struct sw_engine *e, uint32_t area, struct sw_str text
  * are probably a misspelt name. */
 static bool has_stranger(struct sw_engine *e, struct sw_str text)
 {
-    struct sw_written w = {
-        .life = e->rules->workflow, .is_told = sw_is_nobodys, .s = sw_plain(&e->arena, text)};
+    struct sw_reply_text w = {.workflow = e->rules->workflow,
+                              .is_own_case = sw_no_own_cases,
+                              .s = sw_reply_normalise(&e->arena, text)};
 
-    sw_parts_read(&e->arena, &w);
-    for (const struct sw_reply_token *p = w.part; p < w.part + w.n; p++) {
+    sw_reply_tokenize(&e->arena, &w);
+    for (const struct sw_reply_token *p = w.token; p < w.token + w.n; p++) {
         struct sw_str word = sw_str_sub(w.s, p->at, p->end - p->at);
         size_t n = sw_utf8_length(word);
 
         if (p->kind == OTHER && word.n == 3 * n && n >= 2 && n <= NAME_CHARACTERS + 1 &&
             !sw_str_starts(word, SW_STR(CODE)) &&
-            (p == w.part || p[-1].kind == SEPARATOR || p[-1].kind == WORD) &&
+            (p == w.token || p[-1].kind == SEPARATOR || p[-1].kind == WORD) &&
             (n <= NAME_CHARACTERS || sw_str_is(sw_str_sub(word, word.n - 3, 3), "家")))
             return true;
     }
@@ -249,7 +251,7 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
     uint32_t by = index == SW_NONE ? SW_NONE : sw_told_by_phone(e, sw_case_at(e, index), phone);
     struct sw_str number = sw_registry_text(&e->registry, phone);
     struct sw_pair count = {.name = "count"};
-    uint32_t last[MEANT_MAX];
+    uint32_t last[ANSWER_CASES_MAX];
     bool is_unclear;
     uint32_t n;
 
@@ -257,7 +259,7 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
         return false;
     /* A name that several households share has been masked with "*". */
     is_unclear = memchr(text.p, '*', text.n) != NULL;
-    n = look_into(e, sw_area_of(sw_case_at(e, index)->subject), text, &is_unclear);
+    n = record_named(e, sw_area_of(sw_case_at(e, index)->subject), text, &is_unclear);
     if (n == 0 &&
         (!is_unclear || (sw_digits_at(text, 0) == 0 &&
                          sw_sent_last(e, phone, CASE_EVENTS, last) > 0 && last[0] != index)))
@@ -270,7 +272,7 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
     if (!is_unclear && !has_stranger(e, text)) {
         sw_receipt_owe(e, by, index);
         sw_receipts_ask(e, by);
-    } else if (sw_letter_add(e, number, text, LETTER_UNCLEAR) || n > 0) {
+    } else if (sw_unhandled_add(e, number, text, UNHANDLED_UNCLEAR) || n > 0) {
         count.value = sw_arena_printf(&e->arena, "%u", n);
         sw_text_phone(e, number, index, "clarify",
                       sw_case_text(e, index, e->rules->wording.text[TEXT_NAMES], &count, 1));

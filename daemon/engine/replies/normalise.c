@@ -104,7 +104,7 @@ static size_t put_spoken(struct sw_buf *out, struct sw_str text, size_t at)
     return 0;
 }
 
-struct sw_str sw_plain(struct sw_arena *arena, struct sw_str text)
+struct sw_str sw_reply_normalise(struct sw_arena *arena, struct sw_str text)
 {
     struct sw_buf out = {0};
 
@@ -119,9 +119,9 @@ struct sw_str sw_plain(struct sw_arena *arena, struct sw_str text)
 }
 
 /* Returns the offset of `needle` in `s`, or s.n if it does not occur or is empty. */
-static size_t find(struct sw_str s, struct sw_str part)
+static size_t find(struct sw_str s, struct sw_str needle)
 {
-    const char *at = part.n == 0 ? NULL : memmem(s.p, s.n, part.p, part.n);
+    const char *at = needle.n == 0 ? NULL : memmem(s.p, s.n, needle.p, needle.n);
 
     return at == NULL ? s.n : (size_t)(at - s.p);
 }
@@ -155,11 +155,11 @@ static struct sw_str quoted_case(struct sw_str quoted)
 struct sw_str sw_unquoted(struct sw_arena *arena, const struct sw_ruleset *rs, struct sw_str s)
 {
     const struct sw_life *l = rs->workflow;
-    struct sw_str mark = sw_plain(arena, rs->wording.text[TEXT_SIGNATURE]);
+    struct sw_str mark = sw_reply_normalise(arena, rs->wording.text[TEXT_SIGNATURE]);
 
     for (size_t i = 0; i <= l->n_states; i++) {
-        struct sw_str menu =
-            sw_plain(arena, i < l->n_states ? l->state[i].reply : rs->wording.text[TEXT_REPLY]);
+        struct sw_str menu = sw_reply_normalise(
+            arena, i < l->n_states ? l->state[i].reply : rs->wording.text[TEXT_REPLY]);
         size_t end = find(s, menu);
         size_t from = find(sw_str_sub(s, 0, end), mark);
         struct sw_str number = quoted_case(sw_str_sub(s, from, end - from));

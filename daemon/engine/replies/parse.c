@@ -36,7 +36,7 @@ struct weighed {
 
 #define BIT(event) (UINT32_C(1) << (event))
 
-static void weigh_digit(struct weighed *w, const struct sw_written *r,
+static void weigh_digit(struct weighed *w, const struct sw_reply_text *r,
                         const struct sw_reply_token *p)
 {
     if (w->digit == NULL) {
@@ -54,7 +54,7 @@ static void weigh_digit(struct weighed *w, const struct sw_written *r,
     } else if (w->between > BETWEEN_MAX && w->digit->means != ON_NOT_TRUE) {
         return; /* The second digit is an ordinary number within a sentence. */
     } else if (w->digit->means == ON_NOT_TRUE && w->reason == 0 && p->reason == 0 &&
-               r->life->reason[p->digit].n > 0 && w->digit->end + 2 >= p->at &&
+               r->workflow->reason[p->digit].n > 0 && w->digit->end + 2 >= p->at &&
                memchr(r->s.p + w->digit->end, ',', p->at - w->digit->end) == NULL) {
         w->reason = p->digit; /* "3 2" means "32": not true, for reason 2. */
     } else {
@@ -103,7 +103,7 @@ static bool is_clause(const struct sw_reply_token *p, const struct sw_reply_toke
 
 /* Checks whether unknown text is followed by a title, as in "王干部" or "石桥村王书记". It is then
  * a person's name and does not count as a reason. */
-static bool is_name(const struct sw_written *r, const struct sw_reply_token *p)
+static bool is_name(const struct sw_reply_text *r, const struct sw_reply_token *p)
 {
     static const char *const titles[] = {"干部", "书记", "主任", "队长",
                                          "会计", "专干", "组长", "村长"};
@@ -115,7 +115,7 @@ static bool is_name(const struct sw_written *r, const struct sw_reply_token *p)
     return false;
 }
 
-static struct weighed weigh(const struct sw_written *r, const struct sw_reply_token *from,
+static struct weighed weigh(const struct sw_reply_text *r, const struct sw_reply_token *from,
                             const struct sw_reply_token *end)
 {
     struct weighed w = {.last = LIFE_MEANINGS, .hint = LIFE_MEANINGS};
@@ -146,69 +146,69 @@ static struct weighed weigh(const struct sw_written *r, const struct sw_reply_to
 
 /* Reads an answer that has a digit. The digit decides, but the answer is unsure if the words beside
  * it disagree. An answer that would close a case must be free of any doubt. */
-static void decide_digit(const struct weighed *w, struct sw_said *said)
+static void decide_digit(const struct weighed *w, struct sw_reply_answer *answer)
 {
     uint32_t others = w->words & ~BIT(ON_ACKNOWLEDGED);
     uint8_t event = w->digit->means;
     bool fits = event == ON_NOT_TRUE ? (others & ~BIT(ON_NOT_TRUE)) == 0
                                      : others == 0 || (others & BIT(event)) != 0;
 
-    said->means = event;
-    said->digit = w->digit->digit;
-    said->reason = w->reason;
+    answer->means = event;
+    answer->digit = w->digit->digit;
+    answer->reason = w->reason;
     if (w->hint == ON_NOT_TRUE && others == 0 && event != ON_NOT_TRUE && event != ON_HELPED)
         fits = false;
     if (event > ON_UNREACHED)
         /* Later steps, such as a measure or an approval, may be described in any words. */
         fits = true;
-    said->sure = fits && !w->conflicts && !w->doubt && !(w->digit->glued && others == 0) &&
-                 !(w->asked && event == ON_NOT_TRUE) && !(w->later && event == ON_NOT_TRUE) &&
-                 !((w->asked || w->later) && w->rest < REASON_MIN / 2 && others == 0);
+    answer->sure = fits && !w->conflicts && !w->doubt && !(w->digit->glued && others == 0) &&
+                   !(w->asked && event == ON_NOT_TRUE) && !(w->later && event == ON_NOT_TRUE) &&
+                   !((w->asked || w->later) && w->rest < REASON_MIN / 2 && others == 0);
     if (!fits && event == ON_NOT_TRUE)
-        said->means = w->last;
+        answer->means = w->last;
 }
 
 /* Reads an answer that has no digit. "属实,已帮扶" (true, and helped) counts as "helped"; any other
  * mix of meanings is unsure. */
-static void decide_words(const struct weighed *w, struct sw_said *said)
+static void decide_words(const struct weighed *w, struct sw_reply_answer *answer)
 {
     uint32_t others = w->words & ~BIT(ON_ACKNOWLEDGED);
     bool one = (others & (others - 1)) == 0 ||
                (others == (BIT(ON_NEEDS_HELP) | BIT(ON_HELPED)) && w->last == ON_HELPED);
 
-    said->digit = NO_DIGIT;
-    said->sure = one && !w->doubt && !w->asked;
+    answer->digit = NO_DIGIT;
+    answer->sure = one && !w->doubt && !w->asked;
     if (others != 0) {
-        said->means = (others & BIT(ON_NEEDS_HELP)) != 0 && !one ? ON_NEEDS_HELP : w->last;
-        said->reason = said->means == ON_NOT_TRUE ? w->reason : 0;
-        said->sure = said->sure && (w->hint != ON_NOT_TRUE || said->means == ON_NOT_TRUE);
+        answer->means = (others & BIT(ON_NEEDS_HELP)) != 0 && !one ? ON_NEEDS_HELP : w->last;
+        answer->reason = answer->means == ON_NOT_TRUE ? w->reason : 0;
+        answer->sure = answer->sure && (w->hint != ON_NOT_TRUE || answer->means == ON_NOT_TRUE);
         /* The label of a listed reason is a sure answer only if no other text comes with it. */
-        if (said->means == ON_NOT_TRUE)
-            said->sure =
-                said->sure && w->stated && w->words == others && (w->reason == 0 || w->rest == 0);
+        if (answer->means == ON_NOT_TRUE)
+            answer->sure =
+                answer->sure && w->stated && w->words == others && (w->reason == 0 || w->rest == 0);
     } else if (w->who) {
-        said->means = WORDS_WHO;
-        said->sure = true;
+        answer->means = WORDS_WHO;
+        answer->sure = true;
     } else if (w->words != 0) {
-        said->means = ON_ACKNOWLEDGED;
+        answer->means = ON_ACKNOWLEDGED;
     } else if (w->hint != LIFE_MEANINGS) {
-        said->means = w->hint;
-        said->sure = false;
+        answer->means = w->hint;
+        answer->sure = false;
     } else if (w->polite && !w->named && w->rest == 0 && !w->asked && !w->doubt) {
-        said->means = ON_ACKNOWLEDGED;
+        answer->means = ON_ACKNOWLEDGED;
     }
 }
 
 /* ---- the whole reply ------------------------------------------------------------------------- */
 
-bool sw_is_nobodys(const void *ctx, int64_t number)
+bool sw_no_own_cases(const void *ctx, int64_t number)
 {
     (void)ctx;
     (void)number;
     return false;
 }
 
-bool sw_says_something(struct sw_str words)
+bool sw_has_content(struct sw_str words)
 {
     for (size_t at = 0; at < words.n;) {
         int32_t cp = sw_utf8_next(words, &at);
@@ -231,17 +231,17 @@ static bool is_answer(const struct sw_reply_token *p)
 }
 
 /* Checks whether the answers come before their case numbers, as in "1 5157, 3 5161". */
-static bool is_answer_first(const struct sw_written *r)
+static bool is_answer_first(const struct sw_reply_text *r)
 {
     bool before = false;
     bool since = false;
     bool any = false;
 
     for (size_t i = 0; i < r->n; i++) {
-        if (r->part[i].kind == CASES) {
+        if (r->token[i].kind == CASES) {
             any = true;
             since = false;
-        } else if (is_answer(&r->part[i])) {
+        } else if (is_answer(&r->token[i])) {
             before = before || !any;
             since = true;
         }
@@ -252,13 +252,13 @@ static bool is_answer_first(const struct sw_written *r)
 /* Returns the position of the token after the answer that begins at token `i`. The answer ends at
  * the next case number after it or, if `answer_first` is set, at the next answer after its
  * cases. */
-static size_t answer_end(const struct sw_written *r, size_t i, bool answer_first)
+static size_t answer_end(const struct sw_reply_text *r, size_t i, bool answer_first)
 {
     bool answered = false;
     bool named = false;
 
     for (; i < r->n; i++) {
-        const struct sw_reply_token *p = &r->part[i];
+        const struct sw_reply_token *p = &r->token[i];
 
         if (answer_first ? named && is_answer(p) : named && answered && p->kind == CASES)
             return i;
@@ -276,95 +276,97 @@ static bool says_nothing(const struct sw_reply_token *p)
 
 /* Sets the answer's `text`, and its `words` if the free text is substantial enough to be a
  * reason. */
-static void take_texts(const struct sw_written *r, const struct sw_reply_token *from,
+static void take_texts(const struct sw_reply_text *r, const struct sw_reply_token *from,
                        const struct sw_reply_token *end, const struct weighed *w,
-                       struct sw_said *said)
+                       struct sw_reply_answer *answer)
 {
     size_t at = w->digit == NULL ? from->at : w->digit->end;
 
-    while (end - 1 > from && end < r->part + r->n && says_nothing(end - 1))
+    while (end - 1 > from && end < r->token + r->n && says_nothing(end - 1))
         end--;
-    said->text = sw_str_trim(sw_str_sub(r->s, from->at, end[-1].end - from->at));
+    answer->text = sw_str_trim(sw_str_sub(r->s, from->at, end[-1].end - from->at));
     for (const struct sw_reply_token *p = w->digit; p != NULL && p < end; p++) {
         if (p->kind == DIGIT && p->at <= at + 2)
             at = p->end;
     }
     while (at < end[-1].end && sw_is_separator(r->s.p[at]))
         at++;
-    said->words = end[-1].end <= at ? SW_STR("") : sw_str_sub(r->s, at, end[-1].end - at);
-    if (!sw_says_something(said->words) || (w->digit == NULL && w->rest < REASON_MIN) ||
-        (said->means == ON_NOT_TRUE && w->rest < REASON_MIN / 2 &&
+    answer->words = end[-1].end <= at ? SW_STR("") : sw_str_sub(r->s, at, end[-1].end - at);
+    if (!sw_has_content(answer->words) || (w->digit == NULL && w->rest < REASON_MIN) ||
+        (answer->means == ON_NOT_TRUE && w->rest < REASON_MIN / 2 &&
          /* A short remark, as in "3 已核实" (3, checked), is no reason. */
          (w->hint == LIFE_MEANINGS || w->hint == ON_NEEDS_HELP)))
-        said->words = SW_STR("");
+        answer->words = SW_STR("");
 }
 
-static struct sw_said read_answer_of(const struct sw_written *r, const struct sw_reply_token *from,
-                                     const struct sw_reply_token *end)
+static struct sw_reply_answer read_answer_of(const struct sw_reply_text *r,
+                                             const struct sw_reply_token *from,
+                                             const struct sw_reply_token *end)
 {
-    struct sw_said said = {.means = LIFE_MEANINGS, .digit = NO_DIGIT};
+    struct sw_reply_answer answer = {.means = LIFE_MEANINGS, .digit = NO_DIGIT};
     struct weighed w = weigh(r, from, end);
 
     if (w.digit != NULL)
-        decide_digit(&w, &said);
+        decide_digit(&w, &answer);
     else
-        decide_words(&w, &said);
+        decide_words(&w, &answer);
     /* A case number alone, as in "4699" or "4699 ?", asks which family the case is about. */
-    if (w.named && said.means == LIFE_MEANINGS && w.rest == 0 && !w.doubt) {
-        said.means = WORDS_WHO;
-        said.bare = !w.asked;
+    if (w.named && answer.means == LIFE_MEANINGS && w.rest == 0 && !w.doubt) {
+        answer.means = WORDS_WHO;
+        answer.bare = !w.asked;
     }
-    said.all = w.all && !w.named;
-    said.yes = w.yes;
-    said.doubt = w.doubt || w.asked;
-    take_texts(r, from, end, &w, &said);
-    return said;
+    answer.all = w.all && !w.named;
+    answer.yes = w.yes;
+    answer.doubt = w.doubt || w.asked;
+    take_texts(r, from, end, &w, &answer);
+    return answer;
 }
 
-static size_t read_parts(const struct sw_written *r, struct sw_said *said)
+static size_t read_answers(const struct sw_reply_text *r, struct sw_reply_answer *answer)
 {
     bool answer_first = is_answer_first(r);
     size_t n = 0;
 
-    for (size_t i = 0; i < r->n && n < SAID_MAX;) {
+    for (size_t i = 0; i < r->n && n < ANSWERS_MAX;) {
         size_t end = answer_end(r, i, answer_first);
-        struct sw_said one = read_answer_of(r, r->part + i, r->part + end);
+        struct sw_reply_answer one = read_answer_of(r, r->token + i, r->token + end);
         size_t before = n;
 
-        for (; i < end && n < SAID_MAX; i++) {
-            if (r->part[i].kind != CASES)
+        for (; i < end && n < ANSWERS_MAX; i++) {
+            if (r->token[i].kind != CASES)
                 continue;
-            said[n] = one;
-            said[n].from = r->part[i].from;
-            said[n++].to = r->part[i].to;
+            answer[n] = one;
+            answer[n].from = r->token[i].from;
+            answer[n++].to = r->token[i].to;
         }
-        if (n == before && n < SAID_MAX)
-            said[n++] = one;
+        if (n == before && n < ANSWERS_MAX)
+            answer[n++] = one;
         i = end;
     }
     return n;
 }
 
-size_t sw_reply_read(struct sw_arena *arena, const struct sw_ruleset *rs, struct sw_str text,
-                     sw_is_told *is_told, const void *ctx, struct sw_said *said)
+size_t sw_reply_parse(struct sw_arena *arena, const struct sw_ruleset *rs, struct sw_str text,
+                      sw_is_own_case_fn *is_own_case, const void *ctx,
+                      struct sw_reply_answer *answer)
 {
-    struct sw_written r = {.life = rs->workflow, .is_told = is_told, .ctx = ctx};
+    struct sw_reply_text r = {.workflow = rs->workflow, .is_own_case = is_own_case, .ctx = ctx};
     size_t n;
 
-    r.s = sw_unquoted(arena, rs, sw_plain(arena, sw_utf8_prefix(text, SAID_CHARACTERS)));
-    sw_parts_read(arena, &r);
-    n = read_parts(&r, said);
+    r.s = sw_unquoted(arena, rs, sw_reply_normalise(arena, sw_utf8_prefix(text, REPLY_CHARACTERS)));
+    sw_reply_tokenize(arena, &r);
+    n = read_answers(&r, answer);
     if (n == 0)
-        said[n++] = (struct sw_said){.means = LIFE_MEANINGS, .digit = NO_DIGIT};
+        answer[n++] = (struct sw_reply_answer){.means = LIFE_MEANINGS, .digit = NO_DIGIT};
     return n;
 }
 
-struct sw_str sw_measure_named(const struct sw_life *life, struct sw_str words)
+struct sw_str sw_measure_named(const struct sw_life *workflow, struct sw_str words)
 {
     struct sw_str found = {NULL, 0};
 
-    for (size_t i = 0; i < life->n_measures && words.n > 0; i++) {
-        struct sw_str label = life->measure[i].label;
+    for (size_t i = 0; i < workflow->n_measures && words.n > 0; i++) {
+        struct sw_str label = workflow->measure[i].label;
 
         if (memmem(words.p, words.n, label.p, label.n) == NULL)
             continue;

@@ -5,10 +5,10 @@
 
 #include "rules/workflow.h"
 
-enum { SAID_MAX = 64, SAID_CHARACTERS = 500, NO_DIGIT = 10 };
+enum { ANSWERS_MAX = 64, REPLY_CHARACTERS = 500, NO_DIGIT = 10 };
 
 /* One answer in a reply, with the case number or range of numbers that it names. */
-struct sw_said {
+struct sw_reply_answer {
     int64_t from, to;   /* the first and last case number; 0 if none is named */
     struct sw_str text; /* the piece of the normalised reply that holds this answer */
     /* the free text after the digit, or a reason in the sender's own words */
@@ -26,25 +26,26 @@ struct sw_said {
 };
 
 /* Checks whether the sender may answer for the case with this number. */
-typedef bool sw_is_told(const void *ctx, int64_t number);
+typedef bool sw_is_own_case_fn(const void *ctx, int64_t number);
 /* A callback of that type which always returns false, for a sender without cases. */
-sw_is_told sw_is_nobodys;
+sw_is_own_case_fn sw_no_own_cases;
 
-/* Parses a reply into at most SAID_MAX answers, in the order of the text, and returns their number,
- * which is at least 1. Only the first SAID_CHARACTERS characters are read. `ctx` is passed to the
- * callback. The strings in the answers are allocated in `arena`. */
-size_t sw_reply_read(struct sw_arena *arena, const struct sw_ruleset *rs, struct sw_str text,
-                     sw_is_told *is_told, const void *ctx, struct sw_said *said);
+/* Parses a reply into at most ANSWERS_MAX answers, in the order of the text, and returns their
+ * number, which is at least 1. Only the first REPLY_CHARACTERS characters are read. `ctx` is passed
+ * to the callback. The strings in the answers are allocated in `arena`. */
+size_t sw_reply_parse(struct sw_arena *arena, const struct sw_ruleset *rs, struct sw_str text,
+                      sw_is_own_case_fn *is_own_case, const void *ctx,
+                      struct sw_reply_answer *answer);
 /* Checks whether the text has a letter, a digit or a Chinese character. Punctuation and emoji do
  * not count. */
-bool sw_says_something(struct sw_str words);
+bool sw_has_content(struct sw_str words);
 /* Returns the label of the one measure of the workflow that occurs in `words`. Returns `words`
  * itself if there is none or there are several. */
-struct sw_str sw_measure_named(const struct sw_life *life, struct sw_str words);
+struct sw_str sw_measure_named(const struct sw_life *workflow, struct sw_str words);
 
 /* ---- tokens.c -------------------------------------------------------------------------------- */
 
-enum sw_part_kind { SEPARATOR, OTHER, CASES, DIGIT, WORD };
+enum sw_reply_token_kind { SEPARATOR, OTHER, CASES, DIGIT, WORD };
 
 struct sw_reply_token {
     uint8_t kind;
@@ -55,17 +56,17 @@ struct sw_reply_token {
     int64_t from, to; /* for CASES, the first and last case number */
 };
 
-struct sw_written {
-    const struct sw_life *life;
-    sw_is_told *is_told;
+struct sw_reply_text {
+    const struct sw_life *workflow;
+    sw_is_own_case_fn *is_own_case;
     const void *ctx;
     struct sw_str s;
-    struct sw_reply_token *part;
+    struct sw_reply_token *token;
     size_t n;
 };
 
 /* Splits the normalised text r->s into tokens, which are allocated in `arena` and stored in `r`. */
-void sw_parts_read(struct sw_arena *arena, struct sw_written *r);
+void sw_reply_tokenize(struct sw_arena *arena, struct sw_reply_text *r);
 /* Checks whether `c` is a space, a newline or an ASCII punctuation mark that separates tokens. */
 bool sw_is_separator(char c);
 /* Returns the number of consecutive ASCII digits at offset `at`. */
@@ -81,7 +82,7 @@ bool sw_has_word(struct sw_str text, const char *words);
 
 /* Returns the text with full-width characters as ASCII, letters in lower case, every kind of digit
  * as an ASCII digit, and without invisible characters. The result is allocated in `arena`. */
-struct sw_str sw_plain(struct sw_arena *arena, struct sw_str text);
+struct sw_str sw_reply_normalise(struct sw_arena *arena, struct sw_str text);
 /* Returns a normalised text without the phone's signature and without quotations of our own
  * messages, of which only the case numbers are kept. The result may be allocated in `arena`. */
 struct sw_str sw_unquoted(struct sw_arena *arena, const struct sw_ruleset *rs, struct sw_str s);

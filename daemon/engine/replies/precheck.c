@@ -17,8 +17,8 @@ static enum sw_verdict expects_reply(const struct sw_engine *e, struct sw_arena 
     if (sw_phone_read(from, phone) && sw_registry_phone(&e->registry, sw_str(phone)) != SW_NONE)
         return SW_VERDICT_ACCEPTED;
     if (sw_veil_is_token(from) &&
-        sw_letters_have_room(e, from,
-                             sw_stranger_why(arena, e->rules, sw_json_text(reply, "text"))))
+        sw_unhandled_has_capacity(
+            e, from, sw_classify_stranger(arena, e->rules, sw_json_text(reply, "text"))))
         return SW_VERDICT_ACCEPTED;
     *why = SW_REFUSED_UNKNOWN_SUBJECT;
     sw_fail(err, SW_ENOTFOUND, _("%.*s is no phone of a cadre, or the county has enough to read"),

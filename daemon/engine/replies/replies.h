@@ -15,27 +15,28 @@ struct sw_replies;
 #define SW_REPLY_PLACE "reply.place"
 
 /* The reason why a person has to read a reply. */
-enum sw_letter_why {
-    LETTER_UNCLEAR,  /* a cadre's reply was not understood */
-    LETTER_REFUSED,  /* a cadre's answer was understood, but the case could not accept it */
-    LETTER_OTHER,    /* the reply may be about a family that is not among the sender's cases */
-    LETTER_LEAD,     /* it names one other household; the sender was asked to confirm a lead */
-    LETTER_STRANGER, /* it came from a number that belongs to no cadre */
-    LETTER_HELP      /* it came from such a number and reads like a call for help */
+enum sw_unhandled_reason {
+    UNHANDLED_UNCLEAR,  /* a cadre's reply was not understood */
+    UNHANDLED_REFUSED,  /* a cadre's answer was understood, but the case could not accept it */
+    UNHANDLED_OTHER,    /* the reply may be about a family that is not among the sender's cases */
+    UNHANDLED_LEAD,     /* it names one other household; the sender was asked to confirm a lead */
+    UNHANDLED_STRANGER, /* it came from a number that belongs to no cadre */
+    UNHANDLED_HELP      /* it came from such a number and reads like a call for help */
 };
 
-/* The names of enum sw_letter_why in rows and lists, ending with NULL. */
+/* The names of enum sw_unhandled_reason in rows and lists, ending with NULL. */
 extern const char *const sw_letter_words[];
 
-enum { LETTER_CHARACTERS = 100 };
+enum { UNHANDLED_CHARACTERS = 100 };
 
 /* An unhandled reply: a text message that a person has to read. */
 struct sw_letter {
     sw_time at;
     uint32_t number; /* the N of reply/N in commands; increases with each listed reply */
-    uint8_t why;     /* enum sw_letter_why */
+    uint8_t why;     /* enum sw_unhandled_reason */
     char phone[40];  /* a cadre's number, or the pseudonym of any other number */
-    char text[LETTER_CHARACTERS * 4 + 1]; /* the first LETTER_CHARACTERS characters, in UTF-8 */
+    char text[UNHANDLED_CHARACTERS * 4 +
+              1]; /* the first UNHANDLED_CHARACTERS characters, in UTF-8 */
 };
 
 /* Applies a text message from a phone (SW_IN_REPLY). Returns SW_VERDICT_DUPLICATE if the gateway

@@ -21,35 +21,36 @@ struct sw_replies {
 /* ---- unhandled.c ---------------------------------------------------------------------------- */
 
 /* Checks whether an unhandled reply is a cadre's report about another family. */
-static inline bool sw_letter_is_report(const struct sw_letter *u)
+static inline bool sw_unhandled_is_report(const struct sw_letter *u)
 {
-    return u->why == LETTER_OTHER || u->why == LETTER_LEAD;
+    return u->why == UNHANDLED_OTHER || u->why == UNHANDLED_LEAD;
 }
 
-/* Classifies a text from an unknown number: LETTER_HELP for a call for help, and LETTER_STRANGER
- * for anything else. `arena` is used as scratch memory. */
-enum sw_letter_why sw_stranger_why(struct sw_arena *arena, const struct sw_ruleset *rs,
-                                   struct sw_str text);
-/* Checks whether sw_letter_add() would list another reply of this phone and kind. */
-bool sw_letters_have_room(const struct sw_engine *e, struct sw_str phone, enum sw_letter_why why);
+/* Classifies a text from an unknown number: UNHANDLED_HELP for a call for help, and
+ * UNHANDLED_STRANGER for anything else. `arena` is used as scratch memory. */
+enum sw_unhandled_reason sw_classify_stranger(struct sw_arena *arena, const struct sw_ruleset *rs,
+                                              struct sw_str text);
+/* Checks whether sw_unhandled_add() would list another reply of this phone and kind. */
+bool sw_unhandled_has_capacity(const struct sw_engine *e, struct sw_str phone,
+                               enum sw_unhandled_reason why);
 /* Lists a copy of a reply, dropping an older one of its kind if the quota allows that. Returns
  * false if the list is full and the reply was not added. */
-bool sw_letter_add(struct sw_engine *e, struct sw_str phone, struct sw_str text,
-                   enum sw_letter_why why);
+bool sw_unhandled_add(struct sw_engine *e, struct sw_str phone, struct sw_str text,
+                      enum sw_unhandled_reason why);
 /* Checks whether this text from this phone is on the list already. */
-bool sw_letter_is_listed(const struct sw_engine *e, struct sw_str phone, struct sw_str text);
+bool sw_unhandled_is_listed(const struct sw_engine *e, struct sw_str phone, struct sw_str text);
 /* Removes the reply at `position` from the list and deletes its row. */
-void sw_letter_drop(struct sw_engine *e, uint32_t position);
+void sw_unhandled_remove(struct sw_engine *e, uint32_t position);
 /* Returns the position of the reply/NUMBER that a command is about. Returns SW_NONE, with the
  * input's refusal set, if the command is malformed or the reply is not listed. */
-uint32_t sw_letter_of(struct sw_engine *e, const struct sw_envelope *env);
+uint32_t sw_unhandled_of_command(struct sw_engine *e, const struct sw_envelope *env);
 /* Removes the phone's unclear and refused replies after a clear answer. Reports stay listed. */
-void sw_letters_settle(struct sw_engine *e, struct sw_str phone);
+void sw_unhandled_resolve(struct sw_engine *e, struct sw_str phone);
 
 /* ---- resolve_case.c ------------------------------------------------------------------------- */
 
 /* The most cases that one answer can refer to. Every `index` array below must have this size. */
-enum { MEANT_MAX = 64 };
+enum { ANSWER_CASES_MAX = 64 };
 
 /* The open cases that a phone may answer for. Those that wait for its answer come first. Within
  * each of the two groups the newest comes first, because the sender has read about it last. */
@@ -71,17 +72,17 @@ uint32_t sw_case_of_phone(const struct sw_engine *e, int64_t number, uint32_t ph
 uint32_t sw_sent_last(const struct sw_engine *e, uint32_t phone, uint8_t event, uint32_t *index);
 /* Finds the cases that an answer without a case number refers to. Stores them in `index` and
  * returns their number, or 0 if the answer is ambiguous. */
-uint32_t sw_meant(const struct sw_engine *e, const struct sw_said *said, uint32_t phone,
-                  const struct sw_answerable *found, uint32_t *index);
+uint32_t sw_resolve_unnumbered(const struct sw_engine *e, const struct sw_reply_answer *answer,
+                               uint32_t phone, const struct sw_answerable *found, uint32_t *index);
 /* Stores in `index` those of the answer's numbered cases that the phone may answer for, and returns
  * their number. */
-uint32_t sw_named(const struct sw_engine *e, const struct sw_said *said, uint32_t phone,
-                  uint32_t *index);
+uint32_t sw_resolve_numbered(const struct sw_engine *e, const struct sw_reply_answer *answer,
+                             uint32_t phone, uint32_t *index);
 /* Guesses the case of an answer that could not be resolved: the only candidate whose number differs
  * by a typing error or, if the answer has no number, the only candidate. Returns SW_NONE if there
  * is no single guess. */
-uint32_t sw_likeliest(const struct sw_engine *e, const struct sw_said *said,
-                      const struct sw_answerable *found);
+uint32_t sw_guess_case(const struct sw_engine *e, const struct sw_reply_answer *answer,
+                       const struct sw_answerable *found);
 
 /* ---- family_names.c ------------------------------------------------------------------------- */
 
@@ -94,30 +95,33 @@ struct sw_families {
 /* Returns the text with case numbers in place of the surnames, household numbers and counts
  * ("三户") that refer to these families. A text that has one of their case numbers is returned
  * unchanged. *unsure is set if a surname fits several of them. */
-struct sw_str sw_families_called(struct sw_engine *e, struct sw_str text,
+struct sw_str sw_number_families(struct sw_engine *e, struct sw_str text,
                                  const struct sw_families *known, bool *unsure);
 
 /* ---- votes.c -------------------------------------------------------------------------------- */
 
 /* Checks whether the phone was asked a question about the case and has not answered it. */
-bool sw_owes_voice(const struct sw_engine *e, uint32_t index, uint32_t phone);
+bool sw_owes_vote(const struct sw_engine *e, uint32_t index, uint32_t phone);
 /* Checks whether a reply is an informant's vote and not the result of a visit. It is also a vote if
  * it uses the words of the question and crossed with an alert sent within the last day. */
-bool sw_is_voice(const struct sw_engine *e, uint32_t index, uint32_t phone, struct sw_str text);
+bool sw_reply_is_vote(const struct sw_engine *e, uint32_t index, uint32_t phone,
+                      struct sw_str text);
 /* Finds the last recent message to the phone about a case for which its vote is outstanding. Stores
- * all cases of that message in `index` (MEANT_MAX entries) and returns their number, or 0. */
+ * all cases of that message in `index` (ANSWER_CASES_MAX entries) and returns their number, or 0.
+ */
 uint32_t sw_question_owed(const struct sw_engine *e, uint32_t phone, uint32_t *index);
 /* Returns a normalised text with a digit in place of "没有" or "说不准", if the phone was last sent
  * a question. A closing "其他没事" ("the others are fine") is removed and sets *rest_copes. */
-struct sw_str sw_voice_in_digits(struct sw_engine *e, uint32_t phone, struct sw_str text,
-                                 bool *rest_copes);
+struct sw_str sw_vote_to_digits(struct sw_engine *e, uint32_t phone, struct sw_str text,
+                                bool *rest_copes);
 /* Checks whether each of the `n` answers only names a case, or says that it needs help. */
-bool sw_picks_families(const struct sw_said *said, size_t n);
-/* Completes `n` answers that pick families out of a bundled question; the array must have SAID_MAX
- * entries. The other families count as coping only if the question said so, or the reply does
+bool sw_picks_families(const struct sw_reply_answer *answer, size_t n);
+/* Completes `n` answers that pick families out of a bundled question; the array must have
+ * ANSWERS_MAX entries. The other families count as coping only if the question said so, or the
+ * reply does
  * (`rest_copes`). Returns the new number of answers. */
-size_t sw_complete_voices(struct sw_engine *e, uint32_t phone, struct sw_str text, bool rest_copes,
-                          struct sw_said *said, size_t n);
+size_t sw_complete_votes(struct sw_engine *e, uint32_t phone, struct sw_str text, bool rest_copes,
+                         struct sw_reply_answer *answer, size_t n);
 
 /* ---- name_list.c ---------------------------------------------------------------------------- */
 
@@ -152,8 +156,8 @@ struct sw_mentions {
     uint32_t households; /* the number of other registered households that the text names */
     uint32_t household;  /* the first of those households, or SW_NONE */
     bool are_namesakes;  /* those households share one name, or one ending of their number */
-    uint32_t
-        own[MEANT_MAX]; /* the sender's cases that the text names by name or household number */
+    uint32_t own[ANSWER_CASES_MAX]; /* the sender's cases that the text names by name or household
+                                       number */
     uint32_t n_own;
     bool has_case_number; /* the text has the number of one of the sender's cases */
 };

@@ -21,15 +21,15 @@ enum { WHO_MAX = 3, LIST_CHARACTERS = 80 };
 /* The stages of the dialogue with a cadre, as stored by sw_dialogue_set_stage(). Each reply that is
  * not understood advances the stage, and an accepted answer resets it. */
 enum {
-    TALK_CLEAR,
-    TALK_OFFERED,
-    TALK_ASKED,
-    TALK_PASSED_ON,
-    TALK_SET_ASIDE /* the last reply may have been about another family */
+    DIALOGUE_CLEAR,
+    DIALOGUE_OFFERED,
+    DIALOGUE_ASKED,
+    DIALOGUE_PASSED_ON,
+    DIALOGUE_SET_ASIDE /* the last reply may have been about another family */
 };
 
 /* The reply that is being handled, and its sender. */
-struct talk {
+struct dialogue {
     struct sw_engine *e;
     uint32_t phone; /* the text id of the sender's number */
     uint32_t cadre;
@@ -38,27 +38,27 @@ struct talk {
 
 /* ---- responding to the sender ---------------------------------------------------------------- */
 
-static void say(const struct talk *t, uint32_t index, struct sw_str text)
+static void respond(const struct dialogue *t, uint32_t index, struct sw_str text)
 {
     sw_text_phone(t->e, sw_registry_text(&t->e->registry, t->phone), index, "clarify", text);
 }
 
-static void note_stage(const struct talk *t, uint8_t stage)
+static void note_stage(const struct dialogue *t, uint8_t stage)
 {
     sw_dialogue_set_stage(t->e, t->cadre, stage);
 }
 
-static uint8_t stage_of(const struct talk *t)
+static uint8_t stage_of(const struct dialogue *t)
 {
     return sw_dialogue_stage(t->e, t->cadre);
 }
 
-static void text_about(const struct talk *t, enum sw_template wording, uint32_t index,
+static void text_about(const struct dialogue *t, enum sw_template wording, uint32_t index,
                        const char *name, struct sw_str value)
 {
-    say(t, index,
-        sw_case_text(t->e, index, t->e->rules->wording.text[wording],
-                     (const struct sw_pair[]){{name, value}}, 1));
+    respond(t, index,
+            sw_case_text(t->e, index, t->e->rules->wording.text[wording],
+                         (const struct sw_pair[]){{name, value}}, 1));
 }
 
 /* Returns the message that asks which of the first `n` cases in `found` the sender means. It lists
@@ -79,15 +79,15 @@ static struct sw_str which_text(struct sw_engine *e, const struct sw_answerable 
 /* Repeats the question that the sender was asked about the case `about`, or in the last message if
  * `about` is SW_NONE. Informants have other answers to choose from than visitors do. Returns false
  * if there was no such question. */
-static bool ask_again(const struct talk *t, uint32_t about)
+static bool ask_again(const struct dialogue *t, uint32_t about)
 {
-    uint32_t index[MEANT_MAX] = {about};
+    uint32_t index[ANSWER_CASES_MAX] = {about};
     uint32_t n = about != SW_NONE ? 1 : sw_sent_last(t->e, t->phone, CASE_EVENTS, index);
 
-    if (n == 0 || (about == SW_NONE ? !sw_owes_voice(t->e, index[0], t->phone)
+    if (n == 0 || (about == SW_NONE ? !sw_owes_vote(t->e, index[0], t->phone)
                                     : sw_voice_by_phone(t->e, about, t->phone) == NULL))
         return false;
-    say(t, index[0], sw_question_text(t->e, index, n));
+    respond(t, index[0], sw_question_text(t->e, index, n));
     for (uint32_t i = 1; i < n; i++)
         sw_record_also(t->e, index[i]);
     return true;
@@ -95,7 +95,7 @@ static bool ask_again(const struct talk *t, uint32_t about)
 
 /* Handles a reply that was not understood, and lists it for the county. The first time, the sender
  * gets the possible answers; the second time, a notice that the county will read it. */
-static void ask_back(const struct talk *t, const struct sw_answerable *found, uint32_t index)
+static void ask_back(const struct dialogue *t, const struct sw_answerable *found, uint32_t index)
 {
     struct sw_engine *e = t->e;
     const struct sw_str *text = e->rules->wording.text;
@@ -104,17 +104,17 @@ static void ask_back(const struct talk *t, const struct sw_answerable *found, ui
 
     if (index == SW_NONE && n == 1)
         index = sw_answerable_at(found, 0);
-    if (stage == TALK_ASKED)
-        say(t, index, sw_fill(e, text[TEXT_PASSED_ON], NULL, 0));
-    else if (stage > TALK_ASKED || ask_again(t, index))
+    if (stage == DIALOGUE_ASKED)
+        respond(t, index, sw_fill(e, text[TEXT_PASSED_ON], NULL, 0));
+    else if (stage > DIALOGUE_ASKED || ask_again(t, index))
         ;
     else if (index != SW_NONE)
         text_about(t, TEXT_CLARIFY, index, "", SW_STR(""));
     else
-        say(t, SW_NONE,
-            n > 0 ? which_text(e, found, n) : sw_fill(e, text[TEXT_NOTHING_OPEN], NULL, 0));
-    sw_letter_add(e, sw_registry_text(&e->registry, t->phone), t->text, LETTER_UNCLEAR);
-    note_stage(t, stage >= TALK_ASKED ? TALK_PASSED_ON : TALK_ASKED);
+        respond(t, SW_NONE,
+                n > 0 ? which_text(e, found, n) : sw_fill(e, text[TEXT_NOTHING_OPEN], NULL, 0));
+    sw_unhandled_add(e, sw_registry_text(&e->registry, t->phone), t->text, UNHANDLED_UNCLEAR);
+    note_stage(t, stage >= DIALOGUE_ASKED ? DIALOGUE_PASSED_ON : DIALOGUE_ASKED);
 }
 
 /* Records on the case that the cadre `by` has been asked to confirm or complete the answer
@@ -129,8 +129,8 @@ static void note_asked(struct sw_engine *e, uint32_t index, uint32_t by, uint8_t
 
 /* Asks for the reason or measure that must follow an answer digit. The sender is asked only once
  * per answer. */
-static void ask_words(const struct talk *t, uint32_t index, const struct sw_said *said,
-                      const struct sw_act *a)
+static void ask_words(const struct dialogue *t, uint32_t index,
+                      const struct sw_reply_answer *answer, const struct sw_act *a)
 {
     struct sw_engine *e = t->e;
     const struct sw_case *c = sw_case_at(e, index);
@@ -140,7 +140,7 @@ static void ask_words(const struct talk *t, uint32_t index, const struct sw_said
 
     sw_step_by(e, index, STEP_WORDS_MISSING, sw_intern_text(&e->registry.cadre_id, a->by), a->text);
     /* After an unsure answer, a later text without a digit must not be taken as its reason. */
-    if (said->sure)
+    if (answer->sure)
         note_asked(e, index, a->by, (uint8_t)a->event);
     if (asked)
         return;
@@ -158,7 +158,7 @@ static uint32_t owed_by(const struct sw_engine *e, uint32_t phone,
                         const struct sw_answerable *found)
 {
     const uint32_t several = SW_NONE - 1;
-    uint32_t last[MEANT_MAX];
+    uint32_t last[ANSWER_CASES_MAX];
     uint32_t n = sw_sent_last(e, phone, CASE_EVENTS, last);
     uint32_t owed = SW_NONE;
 
@@ -177,100 +177,102 @@ static uint32_t owed_by(const struct sw_engine *e, uint32_t phone,
 /* Checks whether a reply completes the earlier answer on the case `owed`: with a yes, with the
  * missing words, or with the digit and its reason. If so, turns *answer into the complete answer
  * and returns true. */
-static bool fill_in(const struct talk *t, uint32_t owed, struct sw_said *said)
+static bool fill_in(const struct dialogue *t, uint32_t owed, struct sw_reply_answer *answer)
 {
     const struct sw_case *c = owed == SW_NONE ? NULL : sw_case_at(t->e, owed);
     struct sw_act bare = {.by = SW_NONE};
 
-    if (c == NULL || said->from > 0)
+    if (c == NULL || answer->from > 0)
         return false;
-    if (said->digit < NO_DIGIT)
-        return said->means == c->asked && (said->reason > 0 || said->words.n > 0);
+    if (answer->digit < NO_DIGIT)
+        return answer->means == c->asked && (answer->reason > 0 || answer->words.n > 0);
     bare.event = (enum sw_case_event)c->asked;
     if (!sw_case_wants_words(t->e, owed, &bare)) {
-        if (said->means != ON_ACKNOWLEDGED || !said->yes || stage_of(t) != TALK_OFFERED)
+        if (answer->means != ON_ACKNOWLEDGED || !answer->yes || stage_of(t) != DIALOGUE_OFFERED)
             return false;
-    } else if (said->doubt || said->means == WORDS_WHO || !sw_says_something(said->text) ||
-               sw_utf8_length(said->text) < 3 || said->means == ON_ACKNOWLEDGED ||
-               (said->sure && said->means < CASE_EVENTS && said->means != c->asked)) {
+    } else if (answer->doubt || answer->means == WORDS_WHO || !sw_has_content(answer->text) ||
+               sw_utf8_length(answer->text) < 3 || answer->means == ON_ACKNOWLEDGED ||
+               (answer->sure && answer->means < CASE_EVENTS && answer->means != c->asked)) {
         return false;
     } else {
-        said->words = said->text;
+        answer->words = answer->text;
     }
-    said->means = c->asked;
-    said->sure = true;
+    answer->means = c->asked;
+    answer->sure = true;
     return true;
 }
 
 /* Asks the sender to confirm the likeliest reading of an unsure answer. If that answer needs a
  * reason, asks for the reason instead. Returns false if no offer is made, for example because the
  * case cannot accept the answer now. */
-static bool offer(const struct talk *t, uint32_t index, const struct sw_said *said)
+static bool offer(const struct dialogue *t, uint32_t index, const struct sw_reply_answer *answer)
 {
     struct sw_engine *e = t->e;
     const struct sw_life *l = e->rules->workflow;
     uint32_t by = sw_told_by_phone(e, sw_case_at(e, index), t->phone);
-    struct sw_act bare = {.event = (enum sw_case_event)said->means, .by = by, .text = said->text};
-    uint8_t digit = sw_life_digit(l, said->means);
+    struct sw_act bare = {
+        .event = (enum sw_case_event)answer->means, .by = by, .text = answer->text};
+    uint8_t digit = sw_life_digit(l, answer->means);
 
-    if (said->means >= CASE_EVENTS || digit == NO_DIGIT || stage_of(t) >= TALK_OFFERED ||
+    if (answer->means >= CASE_EVENTS || digit == NO_DIGIT || stage_of(t) >= DIALOGUE_OFFERED ||
         sw_voice_by_phone(e, index, t->phone) != NULL ||
-        l->move[sw_case_at(e, index)->state][said->means].next == LIFE_REFUSED)
+        l->move[sw_case_at(e, index)->state][answer->means].next == LIFE_REFUSED)
         return false;
     if (sw_case_wants_words(e, index, &bare)) {
-        ask_words(t, index, &(struct sw_said){.sure = false}, &bare);
+        ask_words(t, index, &(struct sw_reply_answer){.sure = false}, &bare);
     } else {
-        sw_step_by(e, index, STEP_UNCLEAR, sw_intern_text(&e->registry.cadre_id, by), said->text);
-        note_asked(e, index, by, said->means);
+        sw_step_by(e, index, STEP_UNCLEAR, sw_intern_text(&e->registry.cadre_id, by), answer->text);
+        note_asked(e, index, by, answer->means);
         text_about(t, TEXT_OFFER, index, "answer",
                    sw_arena_printf(&e->arena, "%s吗?是请回%u",
-                                   sw_case_event_label((enum sw_case_event)said->means), digit));
+                                   sw_case_event_label((enum sw_case_event)answer->means), digit));
     }
-    note_stage(t, TALK_OFFERED);
+    note_stage(t, DIALOGUE_OFFERED);
     return true;
 }
 
-static void act(const struct talk *t, uint32_t index, const struct sw_said *said)
+static void apply_answer(const struct dialogue *t, uint32_t index,
+                         const struct sw_reply_answer *answer)
 {
     struct sw_engine *e = t->e;
-    struct sw_act a = {.event = (enum sw_case_event)said->means,
+    struct sw_act a = {.event = (enum sw_case_event)answer->means,
                        .by = sw_told_by_phone(e, sw_case_at(e, index), t->phone),
-                       .text = said->text,
-                       .reason = said->words,
-                       .reason_digit = said->reason,
-                       .is_voice = sw_is_voice(e, index, t->phone, said->text),
-                       .measure = sw_measure_named(e->rules->workflow, said->words)};
+                       .text = answer->text,
+                       .reason = answer->words,
+                       .reason_digit = answer->reason,
+                       .is_voice = sw_reply_is_vote(e, index, t->phone, answer->text),
+                       .measure = sw_measure_named(e->rules->workflow, answer->words)};
     struct sw_str why;
     uint8_t state;
 
-    if (said->means == ON_ACKNOWLEDGED && said->digit == NO_DIGIT &&
+    if (answer->means == ON_ACKNOWLEDGED && answer->digit == NO_DIGIT &&
         (a.is_voice || !e->rules->workflow->state[sw_case_at(e, index)->state].waits))
         return; /* The reply is only a thank-you. */
     if (sw_case_wants_words(e, index, &a)) {
-        ask_words(t, index, said, &a);
+        ask_words(t, index, answer, &a);
         return;
     }
     state = sw_case_at(e, index)->state;
     why = sw_case_act(e, index, &a);
     if (why.n == 0 &&
-        (said->means != ON_ACKNOWLEDGED || a.is_voice ||
+        (answer->means != ON_ACKNOWLEDGED || a.is_voice ||
          (sw_case_at(e, index)->state != state && e->rules->sending.receipts == RECEIPTS_ALL)))
         sw_receipt_owe(e, a.by, index);
-    if (why.n > 0 && stage_of(t) < TALK_PASSED_ON)
+    if (why.n > 0 && stage_of(t) < DIALOGUE_PASSED_ON)
         text_about(t, TEXT_REFUSED, index, "why", why);
     if (why.n > 0)
-        sw_letter_add(e, sw_registry_text(&e->registry, t->phone), t->text, LETTER_REFUSED);
+        sw_unhandled_add(e, sw_registry_text(&e->registry, t->phone), t->text, UNHANDLED_REFUSED);
     else
-        sw_letters_settle(e, sw_registry_text(&e->registry, t->phone));
-    note_stage(t, why.n == 0                     ? TALK_CLEAR
-                  : stage_of(t) < TALK_PASSED_ON ? (uint8_t)(stage_of(t) + 1)
-                                                 : TALK_PASSED_ON);
+        sw_unhandled_resolve(e, sw_registry_text(&e->registry, t->phone));
+    note_stage(t, why.n == 0                         ? DIALOGUE_CLEAR
+                  : stage_of(t) < DIALOGUE_PASSED_ON ? (uint8_t)(stage_of(t) + 1)
+                                                     : DIALOGUE_PASSED_ON);
 }
 
 /* Applies an answer to the `n` cases that it refers to. A "not true" for a range or for "all" is
  * refused for the red cases among them, in one message. */
-static void act_on_all(const struct talk *t, const uint32_t *index, uint32_t n,
-                       const struct sw_said *said)
+static void apply_to_all(const struct dialogue *t, const uint32_t *index, uint32_t n,
+                         const struct sw_reply_answer *answer)
 {
     struct sw_engine *e = t->e;
     struct sw_str why = SW_STR("");
@@ -278,13 +280,13 @@ static void act_on_all(const struct talk *t, const uint32_t *index, uint32_t n,
     uint32_t refused = 0;
 
     for (uint32_t i = 0; i < n; i++) {
-        const struct sw_act a = {.event = (enum sw_case_event)said->means,
+        const struct sw_act a = {.event = (enum sw_case_event)answer->means,
                                  .by = sw_told_by_phone(e, sw_case_at(e, index[i]), t->phone),
-                                 .is_voice = sw_is_voice(e, index[i], t->phone, said->text),
-                                 .is_bulk = n > 1 || said->to > said->from};
+                                 .is_voice = sw_reply_is_vote(e, index[i], t->phone, answer->text),
+                                 .is_bulk = n > 1 || answer->to > answer->from};
 
         if (!sw_is_bulk_denial(e, index[i], &a)) {
-            act(t, index[i], said);
+            apply_answer(t, index[i], answer);
             continue;
         }
         why = sw_case_act(e, index[i], &a);
@@ -292,70 +294,72 @@ static void act_on_all(const struct talk *t, const uint32_t *index, uint32_t n,
     }
     if (why.n == 0)
         return;
-    if (stage_of(t) < TALK_PASSED_ON)
-        say(t, SW_NONE,
+    if (stage_of(t) < DIALOGUE_PASSED_ON)
+        respond(
+            t, SW_NONE,
             sw_case_text(e, first, e->rules->wording.text[TEXT_REFUSED],
                          (const struct sw_pair[]){
                              {"why", why},
                              {"case", sw_arena_printf(&e->arena, refused > 1 ? "%u等%u件" : "%u",
                                                       sw_case_number(e, first), refused)}},
                          2));
-    sw_letter_add(e, sw_registry_text(&e->registry, t->phone), t->text, LETTER_REFUSED);
-    note_stage(t, stage_of(t) < TALK_PASSED_ON ? (uint8_t)(stage_of(t) + 1) : TALK_PASSED_ON);
+    sw_unhandled_add(e, sw_registry_text(&e->registry, t->phone), t->text, UNHANDLED_REFUSED);
+    note_stage(t,
+               stage_of(t) < DIALOGUE_PASSED_ON ? (uint8_t)(stage_of(t) + 1) : DIALOGUE_PASSED_ON);
 }
 
-static void answer(const struct talk *t, struct sw_said *said)
+static void handle_answer(const struct dialogue *t, struct sw_reply_answer *answer)
 {
     struct sw_engine *e = t->e;
     struct sw_answerable found = sw_find_answerable(e, t->phone);
-    uint32_t index[MEANT_MAX + 1];
+    uint32_t index[ANSWER_CASES_MAX + 1];
     uint32_t owed = owed_by(e, t->phone, &found);
     uint32_t n = 1;
 
-    if (fill_in(t, owed, said))
+    if (fill_in(t, owed, answer))
         index[0] = owed;
     else
-        n = said->from > 0 ? sw_named(e, said, t->phone, index)
-                           : sw_meant(e, said, t->phone, &found, index);
-    if (n == 0 && said->means != ON_ACKNOWLEDGED &&
-        (index[0] = sw_likeliest(e, said, &found)) != SW_NONE) {
-        said->sure = false;
+        n = answer->from > 0 ? sw_resolve_numbered(e, answer, t->phone, index)
+                             : sw_resolve_unnumbered(e, answer, t->phone, &found, index);
+    if (n == 0 && answer->means != ON_ACKNOWLEDGED &&
+        (index[0] = sw_guess_case(e, answer, &found)) != SW_NONE) {
+        answer->sure = false;
         n = 1;
     }
-    if (n > 0 && said->yes && said->means == ON_ACKNOWLEDGED &&
-        sw_owes_voice(e, index[0], t->phone))
+    if (n > 0 && answer->yes && answer->means == ON_ACKNOWLEDGED &&
+        sw_owes_vote(e, index[0], t->phone))
         /* A bare "yes" to a question is ambiguous: yes, they cope, or yes, it is hard. */
-        said->sure = false;
-    if (n == 0 && said->means == ON_ACKNOWLEDGED && said->digit == NO_DIGIT) {
+        answer->sure = false;
+    if (n == 0 && answer->means == ON_ACKNOWLEDGED && answer->digit == NO_DIGIT) {
         ; /* A thank-you that refers to no case needs no response. */
-    } else if (n > 0 && said->means == WORDS_WHO) {
+    } else if (n > 0 && answer->means == WORDS_WHO) {
         for (uint32_t i = 0; i < n && i < WHO_MAX; i++) {
             if (!ask_again(t, index[i]))
                 text_about(t,
                            sw_is_area(sw_case_at(e, index[i])->subject) ? TEXT_AREA_WHO : TEXT_WHO,
                            index[i], "", SW_STR(""));
         }
-    } else if (n > 0 && said->sure && said->means < CASE_EVENTS) {
-        act_on_all(t, index, n, said);
-    } else if (n != 1 || !offer(t, index[0], said)) {
+    } else if (n > 0 && answer->sure && answer->means < CASE_EVENTS) {
+        apply_to_all(t, index, n, answer);
+    } else if (n != 1 || !offer(t, index[0], answer)) {
         for (uint32_t i = 0; i < n; i++)
             sw_step_by(e, index[i], STEP_UNCLEAR, sw_intern_text(&e->registry.cadre_id, t->cadre),
-                       said->text);
+                       answer->text);
         ask_back(t, &found, n == 1 ? index[0] : SW_NONE);
     }
     free(found.at);
 }
 
-static bool is_told(const void *ctx, int64_t number)
+static bool is_own_case(const void *ctx, int64_t number)
 {
-    const struct talk *t = ctx;
+    const struct dialogue *t = ctx;
 
     return sw_case_of_phone(t->e, number, t->phone) != SW_NONE;
 }
 
 /* Returns the reply without the sender's own name, so that a signature is not taken for a
  * reason. */
-static struct sw_str unsigned_text(const struct talk *t)
+static struct sw_str unsigned_text(const struct dialogue *t)
 {
     const struct sw_registry *r = &t->e->registry;
     struct sw_str name = sw_registry_text(r, r->cadre[t->cadre].name);
@@ -380,14 +384,15 @@ static bool has_number_of(const struct sw_engine *e, struct sw_str text, uint32_
 
 /* Returns the normalised reply with case numbers in place of other references to the sender's
  * families. Sets *unsure if a surname fits several of them. */
-static struct sw_str with_numbers(const struct talk *t, const struct sw_mentions *m, bool *unsure)
+static struct sw_str with_numbers(const struct dialogue *t, const struct sw_mentions *m,
+                                  bool *unsure)
 {
     struct sw_engine *e = t->e;
-    struct sw_str text = sw_plain(&e->arena, unsigned_text(t));
+    struct sw_str text = sw_reply_normalise(&e->arena, unsigned_text(t));
     struct sw_answerable found = sw_find_answerable(e, t->phone);
     uint32_t n = found.waiting + found.others;
-    uint32_t *index = SW_ARENA_ARRAY(&e->arena, uint32_t, n + MEANT_MAX);
-    uint32_t last[MEANT_MAX];
+    uint32_t *index = SW_ARENA_ARRAY(&e->arena, uint32_t, n + ANSWER_CASES_MAX);
+    uint32_t last[ANSWER_CASES_MAX];
 
     for (uint32_t i = 0; i < n; i++)
         index[i] = sw_answerable_at(&found, i);
@@ -397,7 +402,7 @@ static struct sw_str with_numbers(const struct talk *t, const struct sw_mentions
             /* The informant does not know that the case has been decided. */
             index[n++] = last[i];
     }
-    text = sw_families_called(e, text, &(struct sw_families){index, found.waiting, n}, unsure);
+    text = sw_number_families(e, text, &(struct sw_families){index, found.waiting, n}, unsure);
     free(found.at);
     if (m->n_own == 1 && !m->has_case_number && !sw_has_word(text, "哪 谁") &&
         /* The reply names one family in another way, as in "李四需帮扶", so its case number is
@@ -409,14 +414,14 @@ static struct sw_str with_numbers(const struct talk *t, const struct sw_mentions
 }
 
 /* Returns whether the previous reply was set aside, today or yesterday. */
-static enum sw_aside aside_of(const struct talk *t)
+static enum sw_aside aside_of(const struct dialogue *t)
 {
     const struct sw_engine *e = t->e;
     uint32_t n_sent;
     const struct sw_sent *sent = sw_sent_list(e, &n_sent);
 
     for (uint32_t i = n_sent;
-         stage_of(t) == TALK_SET_ASIDE && i-- > 0 && e->today - sent[i].day <= 1;) {
+         stage_of(t) == DIALOGUE_SET_ASIDE && i-- > 0 && e->today - sent[i].day <= 1;) {
         if (sent[i].phone == t->phone)
             return sent[i].index == SW_NONE ? ASIDE_LAST : ASIDE_CROSSED;
     }
@@ -426,17 +431,17 @@ static enum sw_aside aside_of(const struct talk *t)
 /* Checks whether every one of the sender's families that the reply names gets one of its answers.
  * "100 李家不属实" fails that test if case 100 is the 张 family's. If the reply picks families out
  * of a bundled question, votes.c asks about the extra family instead. */
-static bool answers_all_named(const struct talk *t, const struct sw_mentions *m,
-                              const struct sw_said *said, size_t n)
+static bool answers_all_named(const struct dialogue *t, const struct sw_mentions *m,
+                              const struct sw_reply_answer *answer, size_t n)
 {
     for (uint32_t k = 0; k < m->n_own; k++) {
         int64_t number = sw_case_number(t->e, m->own[k]);
         size_t i = 0;
 
-        while (i < n && (number < said[i].from || number > said[i].to))
+        while (i < n && (number < answer[i].from || number > answer[i].to))
             i++;
-        if (i == n && !(sw_picks_families(said, n) && sw_owes_voice(t->e, m->own[k], t->phone) &&
-                        said[0].from > 0))
+        if (i == n && !(sw_picks_families(answer, n) && sw_owes_vote(t->e, m->own[k], t->phone) &&
+                        answer[0].from > 0))
             return false;
     }
     return true;
@@ -445,43 +450,45 @@ static bool answers_all_named(const struct talk *t, const struct sw_mentions *m,
 /* Sets a reply aside for a person to read. A repeated text gets no response, unless there is a
  * household to offer as a lead, because an automatic reply would otherwise keep the exchange going
  * for ever. */
-static void set_aside(const struct talk *t, const struct sw_mentions *m, enum sw_aside aside)
+static void set_aside(const struct dialogue *t, const struct sw_mentions *m, enum sw_aside aside)
 {
     if (aside != ASIDE_LAST || m->households > 0 ||
-        !sw_letter_is_listed(t->e, sw_registry_text(&t->e->registry, t->phone), t->text))
+        !sw_unhandled_is_listed(t->e, sw_registry_text(&t->e->registry, t->phone), t->text))
         sw_reply_set_aside(t->e, t->cadre, t->text, m);
-    note_stage(t, TALK_SET_ASIDE);
+    note_stage(t, DIALOGUE_SET_ASIDE);
 }
 
 /* Keeps a reply away from the cases unless it is certainly about them. Returns true if it did. */
-static bool keep_from_cases(const struct talk *t, const struct sw_mentions *m, enum sw_aside aside,
-                            const struct sw_said *said, size_t n)
+static bool keep_from_cases(const struct dialogue *t, const struct sw_mentions *m,
+                            enum sw_aside aside, const struct sw_reply_answer *answer, size_t n)
 {
     bool only_asks = true;
 
     for (size_t i = 0; i < n; i++)
-        only_asks = only_asks && said[i].means == WORDS_WHO && said[i].sure;
+        only_asks = only_asks && answer[i].means == WORDS_WHO && answer[i].sure;
     /* Asking which family a case is about changes nothing, so it is always allowed. */
     if (only_asks && m->households == 0) {
         if (m->has_other)
-            sw_letter_add(t->e, sw_registry_text(&t->e->registry, t->phone), t->text, LETTER_OTHER);
+            sw_unhandled_add(t->e, sw_registry_text(&t->e->registry, t->phone), t->text,
+                             UNHANDLED_OTHER);
         return false;
     }
-    if (m->has_other || !answers_all_named(t, m, said, n)) {
+    if (m->has_other || !answers_all_named(t, m, answer, n)) {
         set_aside(t, m, aside);
         return true;
     }
     if (aside != ASIDE_LAST || m->has_case_number || m->n_own > 0)
         return false;
     /* A thank-you does not have to be read by a person. */
-    if (said[0].means != ON_ACKNOWLEDGED || said[0].digit != NO_DIGIT)
+    if (answer[0].means != ON_ACKNOWLEDGED || answer[0].digit != NO_DIGIT)
         set_aside(t, m, aside);
     return true;
 }
 
-static void handle(const struct talk *t)
+static void handle(const struct dialogue *t)
 {
-    struct sw_said *said = SW_ARENA_ARRAY(&t->e->arena, struct sw_said, SAID_MAX);
+    struct sw_reply_answer *answer =
+        SW_ARENA_ARRAY(&t->e->arena, struct sw_reply_answer, ANSWERS_MAX);
     enum sw_aside aside = aside_of(t);
     bool unsure = false, rest_copes = false;
     struct sw_mentions m;
@@ -489,26 +496,26 @@ static void handle(const struct talk *t)
     size_t n;
 
     if (sw_lead_confirm(t->e, t->cadre, t->text, aside)) {
-        note_stage(t, TALK_SET_ASIDE);
+        note_stage(t, DIALOGUE_SET_ASIDE);
         return;
     }
     if (sw_reply_names(t->e, t->phone, t->text)) {
-        note_stage(t, TALK_CLEAR);
+        note_stage(t, DIALOGUE_CLEAR);
         return;
     }
     m = sw_mentions_find(t->e, t->phone, unsigned_text(t));
-    text = sw_voice_in_digits(t->e, t->phone, with_numbers(t, &m, &unsure), &rest_copes);
-    n = sw_reply_read(&t->e->arena, t->e->rules, text, is_told, t, said);
-    if (keep_from_cases(t, &m, aside, said, n))
+    text = sw_vote_to_digits(t->e, t->phone, with_numbers(t, &m, &unsure), &rest_copes);
+    n = sw_reply_parse(&t->e->arena, t->e->rules, text, is_own_case, t, answer);
+    if (keep_from_cases(t, &m, aside, answer, n))
         return;
-    if (stage_of(t) == TALK_SET_ASIDE)
-        note_stage(t, TALK_CLEAR);
+    if (stage_of(t) == DIALOGUE_SET_ASIDE)
+        note_stage(t, DIALOGUE_CLEAR);
     if (n == 1)
-        said[0].text = t->text;
-    n = sw_complete_voices(t->e, t->phone, text, rest_copes, said, n);
+        answer[0].text = t->text;
+    n = sw_complete_votes(t->e, t->phone, text, rest_copes, answer, n);
     for (size_t i = 0; i < n; i++) {
-        said[i].sure = said[i].sure && !(unsure && said[i].from == 0);
-        answer(t, &said[i]);
+        answer[i].sure = answer[i].sure && !(unsure && answer[i].from == 0);
+        handle_answer(t, &answer[i]);
     }
     for (uint32_t i = t->cadre; i != SW_NONE; i = t->e->registry.cadre[i].next_same_phone)
         sw_receipts_ask(t->e, i);
@@ -556,10 +563,11 @@ enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in)
     if (cadre == SW_NONE) {
         struct sw_str text = sw_json_text(body, "text");
 
-        sw_letter_add(e, from, text, sw_stranger_why(&e->arena, e->rules, text));
+        sw_unhandled_add(e, from, text, sw_classify_stranger(&e->arena, e->rules, text));
         return SW_VERDICT_ACCEPTED;
     }
     sw_phone_answered(e, e->registry.cadre[cadre].phone);
-    handle(&(struct talk){e, e->registry.cadre[cadre].phone, cadre, sw_json_text(body, "text")});
+    handle(
+        &(struct dialogue){e, e->registry.cadre[cadre].phone, cadre, sw_json_text(body, "text")});
     return SW_VERDICT_ACCEPTED;
 }

@@ -14,7 +14,7 @@ uint32_t sw_answerable_at(const struct sw_answerable *a, uint32_t i)
 
 /* Checks whether a message about the case has been sent to this phone. A case left open by a
  * backfill may not have been announced yet. */
-static bool has_heard(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
+static bool was_notified(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
 {
     for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
         const struct sw_notice *n = sw_notice_get(e, i);
@@ -32,7 +32,7 @@ static bool is_waiting(const struct sw_engine *e, const struct sw_case *c, uint3
     uint32_t index = sw_case_find(e, c->number);
 
     if (sw_voice_by_phone(e, index, phone) != NULL)
-        return sw_owes_voice(e, index, phone);
+        return sw_owes_vote(e, index, phone);
     return (st->waits && c->state != e->rules->workflow->confirming) ||
            (st->asks && c->acting != SW_NONE && e->registry.cadre[c->acting].phone == phone);
 }
@@ -51,7 +51,7 @@ struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone)
             bool waits;
 
             if (c == NULL || c->closed != SW_DAY_NEVER || sw_told_by_phone(e, c, phone) != cadre ||
-                !has_heard(e, c, phone))
+                !was_notified(e, c, phone))
                 continue;
             waits = is_waiting(e, c, phone);
             if (!sw_case_is_asking(e, c) && sw_voice_by_phone(e, index, phone) != NULL)
@@ -78,7 +78,7 @@ uint32_t sw_case_of_phone(const struct sw_engine *e, int64_t number, uint32_t ph
 }
 
 /* Checks whether an answer reports the result of a first visit, which ends the wait for one. */
-static bool is_first_word(uint8_t event)
+static bool is_visit_result(uint8_t event)
 {
     return event == ON_NEEDS_HELP || event == ON_HELPED || event == ON_NOT_TRUE ||
            event == ON_UNREACHED;
@@ -94,7 +94,7 @@ static bool may_answer(const struct sw_engine *e, uint32_t index, uint32_t phone
     return sw_told_by_phone(e, c, phone) != SW_NONE &&
            (c->closed == SW_DAY_NEVER ||
             (e->today - c->closed <= VOICE_DAYS && sw_voice_by_phone(e, index, phone) != NULL) ||
-            (is_first_word(event) && sw_case_is_fresh(e, c) &&
+            (is_visit_result(event) && sw_case_is_fresh(e, c) &&
              e->registry.cadre[c->verdict_by].phone == phone));
 }
 
@@ -108,7 +108,7 @@ uint32_t sw_sent_last(const struct sw_engine *e, uint32_t phone, uint8_t event, 
     for (uint32_t i = n_sent; i-- > 0 && (n == 0 || sent[i].id == id);) {
         const struct sw_sent *m = &sent[i];
 
-        if (m->phone != phone || m->index == SW_NONE || n == MEANT_MAX ||
+        if (m->phone != phone || m->index == SW_NONE || n == ANSWER_CASES_MAX ||
             !may_answer(e, m->index, phone, event))
             continue;
         id = m->id;
@@ -123,13 +123,13 @@ uint32_t sw_sent_last(const struct sw_engine *e, uint32_t phone, uint8_t event, 
  * remain. */
 static uint32_t keep_waiting(const struct sw_engine *e, uint32_t phone, uint32_t *index, uint32_t n)
 {
-    uint32_t kept = 0;
+    uint32_t n_left = 0;
 
     for (uint32_t i = 0; i < n; i++) {
         if (is_waiting(e, sw_case_at(e, index[i]), phone))
-            index[kept++] = index[i];
+            index[n_left++] = index[i];
     }
-    return kept;
+    return n_left;
 }
 
 static bool are_asked(const struct sw_engine *e, uint32_t phone, const uint32_t *index, uint32_t n)
@@ -144,74 +144,76 @@ static bool are_asked(const struct sw_engine *e, uint32_t phone, const uint32_t 
 /* Resolves an answer to a question about the `n` cases in `index`. It refers to the cases that are
  * still unanswered. If there are none and no other case is `waiting`, it corrects the earlier
  * answer. Returns the number of cases, or 0 if the answer is ambiguous. */
-static uint32_t meant_of_question(const struct sw_engine *e, const struct sw_said *said,
-                                  uint32_t phone, uint32_t waiting, uint32_t *index, uint32_t n)
+static uint32_t resolve_vote(const struct sw_engine *e, const struct sw_reply_answer *answer,
+                             uint32_t phone, uint32_t waiting, uint32_t *index, uint32_t n)
 {
     uint32_t owed = keep_waiting(e, phone, index, n);
 
     if (owed == 0 && waiting > 0)
         return 0;
     n = owed > 0 ? owed : n;
-    return n == 1 || said->all || said->means == ON_ACKNOWLEDGED || said->means == ON_NOT_TRUE ? n
-                                                                                               : 0;
+    return n == 1 || answer->all || answer->means == ON_ACKNOWLEDGED || answer->means == ON_NOT_TRUE
+               ? n
+               : 0;
 }
 
 /* Checks whether an answer belongs to an earlier question and not to the last message, which was
  * about the `n` cases in `index`. That holds for a bare "3", and for any bare answer after a
  * message about several questions, unless the last message waits for this very person. Returns the
  * number of the question's cases and stores them in `index`, or returns 0. */
-static uint32_t meant_before(const struct sw_engine *e, const struct sw_said *said, uint32_t phone,
-                             uint32_t *index, uint32_t n)
+static uint32_t resolve_earlier_question(const struct sw_engine *e,
+                                         const struct sw_reply_answer *answer, uint32_t phone,
+                                         uint32_t *index, uint32_t n)
 {
-    if ((said->means != ON_NOT_TRUE && !(n > 1 && are_asked(e, phone, index, n))) ||
-        said->reason > 0 || said->words.n > 0)
+    if ((answer->means != ON_NOT_TRUE && !(n > 1 && are_asked(e, phone, index, n))) ||
+        answer->reason > 0 || answer->words.n > 0)
         return 0;
     for (uint32_t i = 0; i < n; i++) {
         const struct sw_case *c = sw_case_at(e, index[i]);
 
         if (is_waiting(e, c, phone) && c->acting != SW_NONE &&
-            e->registry.cadre[c->acting].phone == phone && !(said->all && n == 1))
+            e->registry.cadre[c->acting].phone == phone && !(answer->all && n == 1))
             return 0;
     }
     return sw_question_owed(e, phone, index);
 }
 
-uint32_t sw_meant(const struct sw_engine *e, const struct sw_said *said, uint32_t phone,
-                  const struct sw_answerable *found, uint32_t *index)
+uint32_t sw_resolve_unnumbered(const struct sw_engine *e, const struct sw_reply_answer *answer,
+                               uint32_t phone, const struct sw_answerable *found, uint32_t *index)
 {
-    uint32_t n = sw_sent_last(e, phone, said->means, index);
-    uint32_t before = meant_before(e, said, phone, index, n);
+    uint32_t n = sw_sent_last(e, phone, answer->means, index);
+    uint32_t before = resolve_earlier_question(e, answer, phone, index, n);
 
     if (before > 0)
-        return meant_of_question(e, said, phone, 0, index, before);
+        return resolve_vote(e, answer, phone, 0, index, before);
     if (n == 0 && (found->waiting == 1 || (found->waiting == 0 && found->others == 1))) {
         index[0] = sw_answerable_at(found, 0);
         return 1;
     }
     if (n > 0 && are_asked(e, phone, index, n))
-        return meant_of_question(e, said, phone, found->waiting, index, n);
+        return resolve_vote(e, answer, phone, found->waiting, index, n);
     if (n > 1) {
         n = keep_waiting(e, phone, index, n);
-        return n == 1 || said->all || said->means == ON_ACKNOWLEDGED ? n : 0;
+        return n == 1 || answer->all || answer->means == ON_ACKNOWLEDGED ? n : 0;
     }
-    if (n == 1 && said->all && found->waiting > 1 &&
-        (said->means == ON_NOT_TRUE || said->digit != NO_DIGIT))
+    if (n == 1 && answer->all && found->waiting > 1 &&
+        (answer->means == ON_NOT_TRUE || answer->digit != NO_DIGIT))
         return 0; /* "All" must mean more than the one case of the last message. */
     /* The last message's case has its answer and other cases are waiting, so a second answer may be
      * meant for one of those. */
-    if (n == 1 && is_first_word(said->means) && found->waiting > 0 &&
+    if (n == 1 && is_visit_result(answer->means) && found->waiting > 0 &&
         !is_waiting(e, sw_case_at(e, index[0]), phone))
         return 0;
     return n;
 }
 
-uint32_t sw_named(const struct sw_engine *e, const struct sw_said *said, uint32_t phone,
-                  uint32_t *index)
+uint32_t sw_resolve_numbered(const struct sw_engine *e, const struct sw_reply_answer *answer,
+                             uint32_t phone, uint32_t *index)
 {
     uint32_t n = 0;
 
-    for (int64_t i = said->from; i <= said->to && i - said->from < RANGE_MAX && n < MEANT_MAX;
-         i++) {
+    for (int64_t i = answer->from;
+         i <= answer->to && i - answer->from < RANGE_MAX && n < ANSWER_CASES_MAX; i++) {
         if ((index[n] = sw_case_of_phone(e, i, phone)) != SW_NONE)
             n++;
     }
@@ -232,16 +234,16 @@ static bool is_slip(int64_t a, int64_t b)
     return a == b && (wrong == 1 || (wrong == 2 && sum == 0));
 }
 
-uint32_t sw_likeliest(const struct sw_engine *e, const struct sw_said *said,
-                      const struct sw_answerable *found)
+uint32_t sw_guess_case(const struct sw_engine *e, const struct sw_reply_answer *answer,
+                       const struct sw_answerable *found)
 {
     uint32_t n = found->waiting > 0 ? found->waiting : found->others;
     uint32_t like = SW_NONE;
 
-    if (said->from == 0)
+    if (answer->from == 0)
         return n == 1 ? sw_answerable_at(found, 0) : SW_NONE;
     for (uint32_t i = 0; i < n; i++) {
-        if (!is_slip(said->from, sw_case_number(e, sw_answerable_at(found, i))))
+        if (!is_slip(answer->from, sw_case_number(e, sw_answerable_at(found, i))))
             continue;
         if (like != SW_NONE)
             return SW_NONE;

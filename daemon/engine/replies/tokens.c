@@ -31,15 +31,15 @@ int64_t sw_number_at(struct sw_str s, size_t at, size_t n)
     return value;
 }
 
-static void add(struct sw_written *r, struct sw_reply_token p)
+static void add(struct sw_reply_text *r, struct sw_reply_token p)
 {
-    struct sw_reply_token *last = r->n == 0 ? NULL : &r->part[r->n - 1];
+    struct sw_reply_token *last = r->n == 0 ? NULL : &r->token[r->n - 1];
 
-    SW_ASSERT(r->part != NULL);
+    SW_ASSERT(r->token != NULL);
     if (last != NULL && last->kind == p.kind && p.kind <= OTHER)
         last->end = p.end;
     else
-        r->part[r->n++] = p;
+        r->token[r->n++] = p;
 }
 
 /* ---- words -------------------------------------------------------------------------------- */
@@ -74,13 +74,13 @@ static bool is_whole(struct sw_str s, size_t at, const struct sw_life_word *w)
 }
 
 /* Returns the longest word of the table that begins at `at`, or NULL. */
-static const struct sw_life_word *word_at(const struct sw_written *r, size_t at)
+static const struct sw_life_word *word_at(const struct sw_reply_text *r, size_t at)
 {
     struct sw_str rest = sw_str_sub(r->s, at, r->s.n);
     const struct sw_life_word *best = NULL;
 
-    for (size_t i = 0; i < r->life->n_words; i++) {
-        const struct sw_life_word *w = &r->life->word[i];
+    for (size_t i = 0; i < r->workflow->n_words; i++) {
+        const struct sw_life_word *w = &r->workflow->word[i];
 
         if ((best == NULL || w->text.n > best->text.n) && sw_str_starts(rest, w->text) &&
             is_whole(r->s, at, w))
@@ -115,7 +115,7 @@ static bool is_denied(struct sw_str s, size_t at)
     return false;
 }
 
-static void add_word(struct sw_written *r, size_t at, const struct sw_life_word *w)
+static void add_word(struct sw_reply_text *r, size_t at, const struct sw_life_word *w)
 {
     struct sw_reply_token p = {.kind = WORD,
                                .means = w->means,
@@ -136,7 +136,7 @@ static void add_word(struct sw_written *r, size_t at, const struct sw_life_word 
 
 /* Checks whether the number that ends at `end` is followed by a unit, as in "2人" or "3天", and so
  * is no answer digit. In "4人不在" and "1家里困难" the character begins a word instead. */
-static bool is_counted(const struct sw_written *r, size_t end)
+static bool is_counted(const struct sw_reply_text *r, size_t end)
 {
     static const char units[] = "个人口户家天日月年号元块万千百亿斤亩次回点岁名位间头只季周星小时分"
                                 "秒组队楼社度届级层床套辆期米平多几来余类种项条%";
@@ -158,7 +158,7 @@ static bool is_money(struct sw_str s, size_t end)
 
 /* Returns the length in bytes of a time, amount or date at `at`, such as "8:30", "3.5万" or
  * "12-23", or 0 if there is none. */
-static size_t figure_at(const struct sw_written *r, size_t at)
+static size_t figure_at(const struct sw_reply_text *r, size_t at)
 {
     size_t n = sw_digits_at(r->s, at);
     size_t next = at + n + 1;
@@ -188,9 +188,9 @@ static bool read_answer(const struct sw_life *l, int64_t number, size_t digits,
     return true;
 }
 
-static void add_digit(struct sw_written *r, size_t at, size_t n)
+static void add_digit(struct sw_reply_text *r, size_t at, size_t n)
 {
-    const struct sw_reply_token *last = r->n == 0 ? NULL : &r->part[r->n - 1];
+    const struct sw_reply_token *last = r->n == 0 ? NULL : &r->token[r->n - 1];
     struct sw_reply_token p = {.kind = OTHER,
                                .at = at,
                                .end = at + n,
@@ -202,9 +202,10 @@ static void add_digit(struct sw_written *r, size_t at, size_t n)
     else if (sw_number_at(r->s, at, n) > 1 && sw_is_one_of(sw_str_sub(r->s, at + n, 3), "户件"))
         p = (struct sw_reply_token){
             .kind = WORD, .means = WORDS_DOUBT, .at = at, .end = at + n + 3};
-    else if (!is_counted(r, at + n) && !read_answer(r->life, sw_number_at(r->s, at, n), n, &p) &&
-             n == 2 && (r->s.p[at] == r->s.p[at + 1] || r->s.p[at] == '0') &&
-             read_answer(r->life, r->s.p[at + 1] - '0', 1, &p))
+    else if (!is_counted(r, at + n) &&
+             !read_answer(r->workflow, sw_number_at(r->s, at, n), n, &p) && n == 2 &&
+             (r->s.p[at] == r->s.p[at + 1] || r->s.p[at] == '0') &&
+             read_answer(r->workflow, r->s.p[at + 1] - '0', 1, &p))
         p.hint = true; /* "11" and "01" are probably typing errors for "1". */
     /* A negated digit, as in "不是1", is no sure answer. */
     p.hint = p.hint || is_denied(r->s, at);
@@ -227,20 +228,21 @@ static size_t range_at(struct sw_str s, size_t end)
     return 0;
 }
 
-static bool is_told(const struct sw_written *r, int64_t number)
+static bool is_own_case(const struct sw_reply_text *r, int64_t number)
 {
-    return r->is_told(r->ctx, number);
+    return r->is_own_case(r->ctx, number);
 }
 
 /* Splits digits such as "51571" into one of the sender's case numbers and an answer ("5157 1"), and
  * adds both tokens. Returns false if they cannot be split that way. */
-static bool add_stuck(struct sw_written *r, size_t at, size_t n)
+static bool add_stuck(struct sw_reply_text *r, size_t at, size_t n)
 {
     for (size_t k = 1; k <= 2 && n - k >= 3; k++) {
         int64_t number = sw_number_at(r->s, at, n - k);
         struct sw_reply_token p = {.at = at + n - k, .end = at + n, .hint = true};
 
-        if (!is_told(r, number) || !read_answer(r->life, sw_number_at(r->s, at + n - k, k), k, &p))
+        if (!is_own_case(r, number) ||
+            !read_answer(r->workflow, sw_number_at(r->s, at + n - k, k), k, &p))
             continue;
         add(r, (struct sw_reply_token){
                    .kind = CASES, .at = at, .end = p.at, .from = number, .to = number});
@@ -252,59 +254,59 @@ static bool add_stuck(struct sw_written *r, size_t at, size_t n)
 
 /* Checks whether the token before position `token` is unknown text that ends exactly at offset
  * `at`. */
-static bool is_glued(const struct sw_written *r, size_t part, size_t at)
+static bool is_glued(const struct sw_reply_text *r, size_t token, size_t at)
 {
-    return part > 0 && r->part[part - 1].kind == OTHER && r->part[part - 1].end == at;
+    return token > 0 && r->token[token - 1].kind == OTHER && r->token[token - 1].end == at;
 }
 
 /* Checks whether the reply lists families with each number behind a name, either as our messages do
  * ("李*因灾5156") or as in "李四5156,王五5157". */
-static bool is_listed(const struct sw_written *r)
+static bool is_listed(const struct sw_reply_text *r)
 {
-    const struct sw_reply_token *before = r->n < 2 ? NULL : &r->part[r->n - 2];
+    const struct sw_reply_token *before = r->n < 2 ? NULL : &r->token[r->n - 2];
     size_t first = 0;
 
-    while (first < r->n && r->part[first].kind != CASES)
+    while (first < r->n && r->token[first].kind != CASES)
         first++;
     return (before != NULL && before->kind == SEPARATOR && r->s.p[before->end - 1] == '*') ||
-           (first < r->n && is_glued(r, first, r->part[first].at));
+           (first < r->n && is_glued(r, first, r->token[first].at));
 }
 
 /* Checks whether the number at `at` is meant as a case number. One of the sender's cases (`is_own`)
  * is, unless it is attached to unknown text after another case was named and the reply is no list.
  * Any other number is only if it comes first or follows a word such as "编号". */
-static bool names_case(const struct sw_written *r, size_t at, bool told)
+static bool names_case(const struct sw_reply_text *r, size_t at, bool is_own)
 {
-    const struct sw_reply_token *last = r->n == 0 ? NULL : &r->part[r->n - 1];
+    const struct sw_reply_token *last = r->n == 0 ? NULL : &r->token[r->n - 1];
     bool first = true;
     bool any = false;
 
     for (size_t i = 0; i < r->n; i++) {
-        first = first && (r->part[i].kind == SEPARATOR || r->part[i].kind == WORD);
-        any = any || r->part[i].kind == CASES;
+        first = first && (r->token[i].kind == SEPARATOR || r->token[i].kind == WORD);
+        any = any || r->token[i].kind == CASES;
     }
-    return told ? !(is_glued(r, r->n, at) && any) || is_listed(r)
-                : first || (last != NULL && last->means == WORDS_POLITE && last->end == at);
+    return is_own ? !(is_glued(r, r->n, at) && any) || is_listed(r)
+                  : first || (last != NULL && last->means == WORDS_POLITE && last->end == at);
 }
 
-static size_t add_cases(struct sw_written *r, size_t at, size_t n)
+static size_t add_cases(struct sw_reply_text *r, size_t at, size_t n)
 {
     struct sw_reply_token p = {
         .kind = CASES, .at = at, .end = at + n, .from = sw_number_at(r->s, at, n)};
     size_t next = range_at(r->s, p.end);
-    bool told;
+    bool is_own;
 
     p.to = p.from;
     if (next > 0 && sw_number_at(r->s, next, sw_digits_at(r->s, next)) > p.from) {
         p.end = next + sw_digits_at(r->s, next);
         p.to = sw_number_at(r->s, next, p.end - next);
     }
-    told = is_told(r, p.from) || is_told(r, p.to);
+    is_own = is_own_case(r, p.from) || is_own_case(r, p.to);
     if (n > 9 || is_money(r->s, p.end))
         p.kind = OTHER;
-    else if (!told && add_stuck(r, at, n))
+    else if (!is_own && add_stuck(r, at, n))
         return at + n;
-    else if (!names_case(r, at, told))
+    else if (!names_case(r, at, is_own))
         p.kind = OTHER;
     add(r, p);
     return p.end;
@@ -314,23 +316,23 @@ static size_t add_cases(struct sw_written *r, size_t at, size_t n)
 
 /* Adds an answer digit that is written as a Chinese numeral, as in "一" or "回二". Returns false
  * unless the numeral stands alone or ends the text after a polite word. */
-static bool add_numeral(struct sw_written *r, size_t at)
+static bool add_numeral(struct sw_reply_text *r, size_t at)
 {
-    const struct sw_reply_token *last = r->n == 0 ? NULL : &r->part[r->n - 1];
+    const struct sw_reply_token *last = r->n == 0 ? NULL : &r->token[r->n - 1];
     int64_t digit = numeral_at(r->s, at);
     struct sw_reply_token p = {.at = at, .end = at + 3};
 
     if (digit == 10 ||
         !(stands_alone(r->s, at, p.end) ||
           (p.end == r->s.n && last != NULL && last->means == WORDS_POLITE)) ||
-        !read_answer(r->life, digit, 1, &p))
+        !read_answer(r->workflow, digit, 1, &p))
         return false;
     add(r, p);
     return true;
 }
 
 /* Adds the token that begins at `at`, and returns the offset at which it ends. */
-static size_t add_part(struct sw_written *r, size_t at)
+static size_t add_token(struct sw_reply_text *r, size_t at)
 {
     size_t n = sw_digits_at(r->s, at);
     const struct sw_life_word *w = n > 0 ? NULL : word_at(r, at);
@@ -350,14 +352,14 @@ static size_t add_part(struct sw_written *r, size_t at)
                    .kind = sw_is_separator(r->s.p[at]) ? SEPARATOR : OTHER, .at = at, .end = end});
         return end;
     }
-    return r->part[r->n - 1].end;
+    return r->token[r->n - 1].end;
 }
 
-void sw_parts_read(struct sw_arena *arena, struct sw_written *r)
+void sw_reply_tokenize(struct sw_arena *arena, struct sw_reply_text *r)
 {
-    r->part = SW_ARENA_ARRAY(arena, struct sw_reply_token, r->s.n + 1);
+    r->token = SW_ARENA_ARRAY(arena, struct sw_reply_token, r->s.n + 1);
     for (size_t at = 0; at < r->s.n;)
-        at = add_part(r, at);
+        at = add_token(r, at);
 }
 
 bool sw_has_word(struct sw_str text, const char *words)

@@ -10,7 +10,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 
-enum { LETTER_DAYS = 30 };
+enum { UNHANDLED_DAYS = 30 };
 
 const char *const sw_letter_words[] = {"unclear", "refused", "other_family", "lead", "stranger",
                                        "help",    NULL};
@@ -20,15 +20,15 @@ const char *const sw_letter_words[] = {"unclear", "refused", "other_family", "le
 static const struct quota {
     uint32_t most, most_of_phone;
     bool replaces, replaces_of_phone;
-    bool expires; /* replies of this kind are deleted after LETTER_DAYS */
+    bool expires; /* replies of this kind are deleted after UNHANDLED_DAYS */
 } answers = {1000, 5, true, true, true}, reports = {2000, 50, false, false, false},
   strangers = {500, 5, true, false, true}, calls = {1000, 5, true, false, false};
 
 static const struct quota *const quota_of[] = {
-    [LETTER_UNCLEAR] = &answers, [LETTER_REFUSED] = &answers,    [LETTER_OTHER] = &reports,
-    [LETTER_LEAD] = &reports,    [LETTER_STRANGER] = &strangers, [LETTER_HELP] = &calls};
+    [UNHANDLED_UNCLEAR] = &answers, [UNHANDLED_REFUSED] = &answers,    [UNHANDLED_OTHER] = &reports,
+    [UNHANDLED_LEAD] = &reports,    [UNHANDLED_STRANGER] = &strangers, [UNHANDLED_HELP] = &calls};
 
-void sw_letter_drop(struct sw_engine *e, uint32_t position)
+void sw_unhandled_remove(struct sw_engine *e, uint32_t position)
 {
     struct sw_letter *u = &e->replies->unhandled.at[position];
 
@@ -36,20 +36,20 @@ void sw_letter_drop(struct sw_engine *e, uint32_t position)
     memmove(u, u + 1, (--e->replies->unhandled.n - position) * sizeof(*u));
 }
 
-enum sw_letter_why sw_stranger_why(struct sw_arena *arena, const struct sw_ruleset *rs,
-                                   struct sw_str text)
+enum sw_unhandled_reason sw_classify_stranger(struct sw_arena *arena, const struct sw_ruleset *rs,
+                                              struct sw_str text)
 {
-    struct sw_said *said = SW_ARENA_ARRAY(arena, struct sw_said, SAID_MAX);
+    struct sw_reply_answer *answer = SW_ARENA_ARRAY(arena, struct sw_reply_answer, ANSWERS_MAX);
 
-    sw_reply_read(arena, rs, text, sw_is_nobodys, NULL, said);
-    return said[0].digit == NO_DIGIT && said[0].means == ON_NEEDS_HELP ? LETTER_HELP
-                                                                       : LETTER_STRANGER;
+    sw_reply_parse(arena, rs, text, sw_no_own_cases, NULL, answer);
+    return answer[0].digit == NO_DIGIT && answer[0].means == ON_NEEDS_HELP ? UNHANDLED_HELP
+                                                                           : UNHANDLED_STRANGER;
 }
 
 /* Checks whether another reply fits the quota. Sets *replaced to the position of the oldest reply
  * at the limit that was reached, or to SW_NONE if none was reached. */
-static bool find_room(const struct sw_engine *e, struct sw_str phone, const struct quota *q,
-                      uint32_t *replaced)
+static bool fits_quota(const struct sw_engine *e, struct sw_str phone, const struct quota *q,
+                       uint32_t *replaced)
 {
     uint32_t all = 0, oldest = SW_NONE;
     uint32_t theirs = 0, their_oldest = SW_NONE;
@@ -68,26 +68,27 @@ static bool find_room(const struct sw_engine *e, struct sw_str phone, const stru
     return theirs >= q->most_of_phone ? q->replaces_of_phone : all < q->most || q->replaces;
 }
 
-bool sw_letters_have_room(const struct sw_engine *e, struct sw_str phone, enum sw_letter_why why)
+bool sw_unhandled_has_capacity(const struct sw_engine *e, struct sw_str phone,
+                               enum sw_unhandled_reason why)
 {
     uint32_t replaced;
 
-    return find_room(e, phone, quota_of[why], &replaced);
+    return fits_quota(e, phone, quota_of[why], &replaced);
 }
 
-bool sw_letter_add(struct sw_engine *e, struct sw_str phone, struct sw_str text,
-                   enum sw_letter_why why)
+bool sw_unhandled_add(struct sw_engine *e, struct sw_str phone, struct sw_str text,
+                      enum sw_unhandled_reason why)
 {
     struct sw_letter u = {.at = e->now, .why = (uint8_t)why};
-    struct sw_str begin = sw_utf8_prefix(text, LETTER_CHARACTERS);
+    struct sw_str begin = sw_utf8_prefix(text, UNHANDLED_CHARACTERS);
     uint32_t replaced;
-    bool fits = find_room(e, phone, quota_of[why], &replaced);
+    bool fits = fits_quota(e, phone, quota_of[why], &replaced);
 
     e->replies->dropped += replaced != SW_NONE;
     if (!fits)
         return false;
     if (replaced != SW_NONE)
-        sw_letter_drop(e, replaced);
+        sw_unhandled_remove(e, replaced);
     u.number = ++e->replies->last_number;
     sw_utf8_copy(u.phone, sizeof(u.phone), phone);
     snprintf(u.text, sizeof(u.text), "%.*s", SW_STR_ARG(begin));
@@ -96,22 +97,22 @@ bool sw_letter_add(struct sw_engine *e, struct sw_str phone, struct sw_str text,
     return true;
 }
 
-bool sw_letter_is_listed(const struct sw_engine *e, struct sw_str phone, struct sw_str text)
+bool sw_unhandled_is_listed(const struct sw_engine *e, struct sw_str phone, struct sw_str text)
 {
     for (uint32_t i = 0; i < e->replies->unhandled.n; i++) {
         if (sw_str_is(phone, e->replies->unhandled.at[i].phone) &&
-            sw_str_is(sw_utf8_prefix(text, LETTER_CHARACTERS), e->replies->unhandled.at[i].text))
+            sw_str_is(sw_utf8_prefix(text, UNHANDLED_CHARACTERS), e->replies->unhandled.at[i].text))
             return true;
     }
     return false;
 }
 
-void sw_letters_settle(struct sw_engine *e, struct sw_str phone)
+void sw_unhandled_resolve(struct sw_engine *e, struct sw_str phone)
 {
     for (uint32_t i = e->replies->unhandled.n; i-- > 0;) {
         if (quota_of[e->replies->unhandled.at[i].why] == &answers &&
             sw_str_is(phone, e->replies->unhandled.at[i].phone))
-            sw_letter_drop(e, i);
+            sw_unhandled_remove(e, i);
     }
 }
 
@@ -120,12 +121,12 @@ void sw_letters_pass_day(struct sw_engine *e)
     for (uint32_t i = e->replies->unhandled.n; i-- > 0;) {
         if (quota_of[e->replies->unhandled.at[i].why]->expires &&
             sw_zone_day(e->rules->schema->zone, e->replies->unhandled.at[i].at) <
-                e->today - LETTER_DAYS)
-            sw_letter_drop(e, i);
+                e->today - UNHANDLED_DAYS)
+            sw_unhandled_remove(e, i);
     }
 }
 
-uint32_t sw_letter_of(struct sw_engine *e, const struct sw_envelope *env)
+uint32_t sw_unhandled_of_command(struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_str by;
     struct sw_str reason;
@@ -144,11 +145,11 @@ uint32_t sw_letter_of(struct sw_engine *e, const struct sw_envelope *env)
 
 enum sw_verdict sw_letter_apply(struct sw_engine *e, const struct sw_envelope *env)
 {
-    uint32_t i = sw_letter_of(e, env);
+    uint32_t i = sw_unhandled_of_command(e, env);
 
     if (i == SW_NONE)
         return SW_VERDICT_REJECTED;
-    sw_letter_drop(e, i);
+    sw_unhandled_remove(e, i);
     return SW_VERDICT_ACCEPTED;
 }
 
@@ -159,16 +160,16 @@ struct sw_reply_counts sw_engine_replies(const struct sw_engine *e)
 
 /* ---- persisted rows -------------------------------------------------------------------------- */
 
-#define LETTER(name, m, is_) COLUMN(name, struct sw_letter, m, is_)
-static const struct sw_member letter_columns[] = {
-    LETTER("number", number, IS_INT),
-    LETTER("at", at, IS_TIME),
-    LETTER("phone", phone, IS_CHARS),
-    LETTER("text", text, IS_CHARS),
+#define REPLY(name, m, is_) COLUMN(name, struct sw_letter, m, is_)
+static const struct sw_member columns[] = {
+    REPLY("number", number, IS_INT),
+    REPLY("at", at, IS_TIME),
+    REPLY("phone", phone, IS_CHARS),
+    REPLY("text", text, IS_CHARS),
     WORDS("why", struct sw_letter, why, sw_letter_words),
 };
 
-static void keep_letter(struct sw_engine *e, uint64_t number)
+static void persist_row(struct sw_engine *e, uint64_t number)
 {
     for (uint32_t i = 0; i < e->replies->unhandled.n; i++) {
         if (e->replies->unhandled.at[i].number == number)
@@ -176,7 +177,7 @@ static void keep_letter(struct sw_engine *e, uint64_t number)
     }
 }
 
-static bool take_letter(struct sw_engine *e, void *object, uint64_t which)
+static bool load_row(struct sw_engine *e, void *object, uint64_t which)
 {
     (void)which;
     *SW_ADD(e->replies->unhandled) = *(const struct sw_letter *)object;
@@ -184,5 +185,4 @@ static bool take_letter(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_letter_table = {
-    TABLE("letter", KEPT_LETTER, letter_columns, 1, sizeof(struct sw_letter)), keep_letter,
-    take_letter};
+    TABLE("letter", KEPT_LETTER, columns, 1, sizeof(struct sw_letter)), persist_row, load_row};

@@ -13,14 +13,14 @@
 #include "engine/replies/replies_internal.h"
 #include <shouwang/base/utf8.h>
 
-bool sw_owes_voice(const struct sw_engine *e, uint32_t index, uint32_t phone)
+bool sw_owes_vote(const struct sw_engine *e, uint32_t index, uint32_t phone)
 {
-    const struct sw_asked *voice = sw_voice_by_phone(e, index, phone);
+    const struct sw_asked *vote = sw_voice_by_phone(e, index, phone);
 
-    return voice != NULL && voice->said <= VOICE_LATE;
+    return vote != NULL && vote->said <= VOICE_LATE;
 }
 
-bool sw_is_voice(const struct sw_engine *e, uint32_t index, uint32_t phone, struct sw_str text)
+bool sw_reply_is_vote(const struct sw_engine *e, uint32_t index, uint32_t phone, struct sw_str text)
 {
     const struct sw_case *c = sw_case_at(e, index);
 
@@ -37,7 +37,7 @@ static uint32_t sent_with(const struct sw_engine *e, int64_t id, uint32_t *index
     const struct sw_sent *s;
     uint32_t n = 0;
 
-    while (n < MEANT_MAX && (s = sw_sent_at(e, id, n)) != NULL)
+    while (n < ANSWER_CASES_MAX && (s = sw_sent_at(e, id, n)) != NULL)
         index[n++] = s->index;
     return n;
 }
@@ -49,7 +49,7 @@ uint32_t sw_question_owed(const struct sw_engine *e, uint32_t phone, uint32_t *i
     for (uint32_t i = n_sent; i-- > 0 && e->today - sent[i].day <= VOICE_DAYS;) {
         const struct sw_sent *m = &sent[i];
 
-        if (m->phone == phone && m->index != SW_NONE && sw_owes_voice(e, m->index, phone))
+        if (m->phone == phone && m->index != SW_NONE && sw_owes_vote(e, m->index, phone))
             return sent_with(e, m->id, index);
     }
     return 0;
@@ -76,9 +76,9 @@ static uint32_t asked_with(const struct sw_engine *e, uint32_t phone, int64_t nu
     return first == SW_NONE ? 0 : sent_with(e, sent[first].id, index);
 }
 
-static bool is_named(const struct sw_said *said, size_t n, int64_t number)
+static bool is_named(const struct sw_reply_answer *answer, size_t n, int64_t number)
 {
-    while (n > 0 && (number < said[n - 1].from || number > said[n - 1].to))
+    while (n > 0 && (number < answer[n - 1].from || number > answer[n - 1].to))
         n--;
     return n > 0;
 }
@@ -86,17 +86,17 @@ static bool is_named(const struct sw_said *said, size_t n, int64_t number)
 /* Returns the implicit answer for a case that was in the question but that the reply did not pick:
  * "copes". If the family's surname occurs in the reply after all, the answer makes the sender be
  * asked again. */
-static struct sw_said unnamed(struct sw_engine *e, uint32_t index, struct sw_str text)
+static struct sw_reply_answer unnamed(struct sw_engine *e, uint32_t index, struct sw_str text)
 {
     struct sw_str surname = sw_utf8_prefix(sw_masked_name(e, sw_case_at(e, index)->subject), 1);
     bool is_left_out = surname.n == 0 || memmem(text.p, text.n, surname.p, surname.n) == NULL;
 
-    return (struct sw_said){.from = sw_case_number(e, index),
-                            .to = sw_case_number(e, index),
-                            .text = SW_STR("一起问的几户里，没有点这一户"),
-                            .means = is_left_out ? ON_NOT_TRUE : WORDS_WHO,
-                            .digit = NO_DIGIT,
-                            .sure = true};
+    return (struct sw_reply_answer){.from = sw_case_number(e, index),
+                                    .to = sw_case_number(e, index),
+                                    .text = SW_STR("一起问的几户里，没有点这一户"),
+                                    .means = is_left_out ? ON_NOT_TRUE : WORDS_WHO,
+                                    .digit = NO_DIGIT,
+                                    .sure = true};
 }
 
 /* Checks whether the question that was sent said that families left out count as coping. */
@@ -108,38 +108,38 @@ static bool was_warned(const struct sw_engine *e, uint32_t index, uint32_t phone
     return n != NULL && n->rest_copes;
 }
 
-bool sw_picks_families(const struct sw_said *said, size_t n)
+bool sw_picks_families(const struct sw_reply_answer *answer, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
-        if (!said[i].bare && !(said[i].sure && said[i].means == ON_NEEDS_HELP))
+        if (!answer[i].bare && !(answer[i].sure && answer[i].means == ON_NEEDS_HELP))
             return false;
     }
     return true;
 }
 
-size_t sw_complete_voices(struct sw_engine *e, uint32_t phone, struct sw_str text, bool rest_copes,
-                          struct sw_said *said, size_t n)
+size_t sw_complete_votes(struct sw_engine *e, uint32_t phone, struct sw_str text, bool rest_copes,
+                         struct sw_reply_answer *answer, size_t n)
 {
-    uint32_t index[MEANT_MAX];
+    uint32_t index[ANSWER_CASES_MAX];
     size_t all = n;
 
-    if (!sw_picks_families(said, n))
+    if (!sw_picks_families(answer, n))
         return n;
     for (size_t i = 0; i < n; i++) {
-        uint32_t asked = asked_with(e, phone, said[i].from, index);
+        uint32_t asked = asked_with(e, phone, answer[i].from, index);
 
         if (asked < 2)
             /* After a question about one case, its bare number asks which family it is. */
             continue;
-        said[i].means = ON_NEEDS_HELP;
-        said[i].sure = true;
-        for (uint32_t k = 0; k < asked && all < SAID_MAX; k++) {
+        answer[i].means = ON_NEEDS_HELP;
+        answer[i].sure = true;
+        for (uint32_t k = 0; k < asked && all < ANSWERS_MAX; k++) {
             int64_t number = sw_case_number(e, index[k]);
 
-            if (!sw_owes_voice(e, index[k], phone) || is_named(said, all, number))
+            if (!sw_owes_vote(e, index[k], phone) || is_named(answer, all, number))
                 continue;
-            said[all] = unnamed(e, index[k], text);
-            all += said[all].means == WORDS_WHO || rest_copes || was_warned(e, index[k], phone);
+            answer[all] = unnamed(e, index[k], text);
+            all += answer[all].means == WORDS_WHO || rest_copes || was_warned(e, index[k], phone);
         }
     }
     return all;
@@ -168,17 +168,17 @@ static bool take_end(struct sw_str *text, const char *words)
 /* Checks whether the text is empty, or is the number of a case that the phone was asked about. */
 static bool is_address(const struct sw_engine *e, uint32_t phone, struct sw_str text)
 {
-    uint32_t index[MEANT_MAX];
+    uint32_t index[ANSWER_CASES_MAX];
     int64_t number;
 
     return text.n == 0 ||
            (sw_str_int(sw_str_trim(text), &number) && asked_with(e, phone, number, index) > 0);
 }
 
-struct sw_str sw_voice_in_digits(struct sw_engine *e, uint32_t phone, struct sw_str text,
-                                 bool *rest_copes)
+struct sw_str sw_vote_to_digits(struct sw_engine *e, uint32_t phone, struct sw_str text,
+                                bool *rest_copes)
 {
-    uint32_t index[MEANT_MAX];
+    uint32_t index[ANSWER_CASES_MAX];
     uint32_t n = sw_sent_last(e, phone, CASE_EVENTS, index);
     struct sw_str rest = text;
     uint8_t event = ON_NOT_TRUE;

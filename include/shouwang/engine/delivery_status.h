@@ -13,31 +13,31 @@
  * with "message" it is remembered; alone, it identifies the message. With "part": i and "parts": n
  * (1 ≤ i ≤ n ≤ 16) the report is about one SMS segment. A message is delivered when all its
  * segments are, and has failed when any one has. */
-#ifndef SHOUWANG_ENGINE_FATES_H
-#define SHOUWANG_ENGINE_FATES_H
+#ifndef SHOUWANG_ENGINE_DELIVERY_STATUS_H
+#define SHOUWANG_ENGINE_DELIVERY_STATUS_H
 
 #include <shouwang/base/str.h>
 
 /* The table of delivery statuses. The columns are the name of the constant, the name in rows and
  * reports, the Chinese label, the rank (which is persisted), and whether the message counts as
  * lost. */
-#define SW_FATES(FATE)                                                                             \
-    FATE(ACCEPTED, "accepted", "网关已受理", 1, false)                                             \
-    FATE(BUFFERED, "buffered", "运营商待投", 2, false)                                             \
-    FATE(UNKNOWN, "unknown", "不知是否送达", 2, true)                                              \
-    FATE(FAILED, "failed", "未送达", 3, true)                                                      \
-    FATE(REJECTED, "rejected", "网关拒收", 3, true)                                                \
-    FATE(UNFIT, "unfit", "此网关发不了", 3, true)                                                  \
-    FATE(EXPIRED, "expired", "逾时未发出", 3, true)                                                \
-    FATE(SUPERSEDED, "superseded", "已另发", 3, false)                                             \
-    FATE(DROPPED, "dropped", "不再发送", 3, false)                                                 \
-    FATE(DELIVERED, "delivered", "已送达", 4, false)                                               \
-    FATE(READ, "read", "已读", 5, false)
+#define SW_FATES(STATUS)                                                                           \
+    STATUS(ACCEPTED, "accepted", "网关已受理", 1, false)                                           \
+    STATUS(BUFFERED, "buffered", "运营商待投", 2, false)                                           \
+    STATUS(UNKNOWN, "unknown", "不知是否送达", 2, true)                                            \
+    STATUS(FAILED, "failed", "未送达", 3, true)                                                    \
+    STATUS(REJECTED, "rejected", "网关拒收", 3, true)                                              \
+    STATUS(UNFIT, "unfit", "此网关发不了", 3, true)                                                \
+    STATUS(EXPIRED, "expired", "逾时未发出", 3, true)                                              \
+    STATUS(SUPERSEDED, "superseded", "已另发", 3, false)                                           \
+    STATUS(DROPPED, "dropped", "不再发送", 3, false)                                               \
+    STATUS(DELIVERED, "delivered", "已送达", 4, false)                                             \
+    STATUS(READ, "read", "已读", 5, false)
 
 enum sw_fate {
-#define FATE(name, ...) SW_FATE_##name,
-    SW_FATES(FATE)
-#undef FATE
+#define STATUS(name, ...) SW_FATE_##name,
+    SW_FATES(STATUS)
+#undef STATUS
         SW_FATE_OTHER /* an unknown status, which is stored as it was reported */
 };
 
