@@ -36,15 +36,6 @@ static uint32_t idno_of(const struct sw_engine *e, const struct sw_envelope *env
     return person == SW_NONE ? SW_NONE : e->registry.person[person].idno;
 }
 
-static bool is_empty(const struct sw_rule_set *s)
-{
-    uint64_t any = 0;
-
-    for (size_t i = 0; i < RULE_WORDS; i++)
-        any |= s->word[i];
-    return any == 0;
-}
-
 /* Evaluates the areas around a household after a register event has retracted one of its events, if
  * area rules read that stream. */
 static void evaluate_areas_after_retraction(struct sw_engine *e, const struct sw_changed *c)
@@ -52,7 +43,7 @@ static void evaluate_areas_after_retraction(struct sw_engine *e, const struct sw
     const struct sw_household *h = &e->registry.household[c->household];
     const struct sw_stream *st = sw_stream_taken(e, &h->history, c->reverses, SW_FACTS);
 
-    if (st != NULL && !is_empty(&e->rules->area_by_stream[st->id]))
+    if (st != NULL && !sw_rules_is_empty(&e->rules->area_by_stream[st->id]))
         sw_review_around(e, c->household, st->id, GONE_TAKEN_BACK);
 }
 
@@ -120,17 +111,15 @@ static bool evaluate(struct sw_engine *e, const struct sw_unevaluated *u)
         .rules = u->all_rules ? NULL : &rules, .read_new = &u->read_new, .gone = u->gone};
     bool is_read;
 
-    for (size_t i = 0; i < u->n_streams; i++) {
-        for (size_t w = 0; w < RULE_WORDS; w++)
-            rules.word[w] |= e->rules->by_stream[u->stream[i]].word[w];
-    }
-    is_read = u->all_rules || !is_empty(&rules);
+    for (size_t i = 0; i < u->n_streams; i++)
+        sw_rules_add_all(&rules, &e->rules->by_stream[u->stream[i]]);
+    is_read = u->all_rules || !sw_rules_is_empty(&rules);
     e->ctx.event_day = u->happened;
     e->ctx.is_statement = u->is_statement;
     if (is_read)
         sw_review(e, u->household, &why);
     for (size_t i = 0; i < u->n_streams; i++) {
-        if (!is_empty(&e->rules->area_by_stream[u->stream[i]]))
+        if (!sw_rules_is_empty(&e->rules->area_by_stream[u->stream[i]]))
             sw_review_around(e, u->household, u->stream[i], u->gone);
     }
     sw_judge_lists(e, u->household);
@@ -162,8 +151,8 @@ static void follow_event(struct sw_engine *e, const struct sw_event *ev,
     u->is_statement = e->ctx.is_statement;
     u->gone = gone != NOT_GONE ? gone : u->gone;
     u->all_rules |= also != NULL && also->facts;
-    for (size_t w = 0; gone == NOT_GONE && w < RULE_WORDS; w++)
-        u->read_new.word[w] |= e->rules->by_stream[ev->stream->id].word[w];
+    if (gone == NOT_GONE)
+        sw_rules_add_all(&u->read_new, &e->rules->by_stream[ev->stream->id]);
     add_stream(u, ev->stream);
     if (also != NULL)
         add_stream(u, also);

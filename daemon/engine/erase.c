@@ -204,25 +204,10 @@ static bool find(struct sw_erasure *x, struct sw_str subject)
     return true;
 }
 
-/* Returns the registered name of the household's head, or an empty string. */
-static struct sw_str head_of(const struct sw_erasure *x, struct sw_value value[SW_FIELDS_MAX])
-{
-    const struct sw_engine *e = x->e;
-    sw_day until[SW_FIELDS_MAX];
-    uint32_t name = e->rules->fact[FACT_NAME];
-
-    if (name == SW_NONE)
-        return SW_STR("");
-    sw_history_facts(&e->registry.household[x->household].history,
-                     &e->rules->schema->streams[SW_FACTS], e->today, value, until);
-    return value[name].kind == SW_KSTRING ? sw_value_text(value[name]) : SW_STR("");
-}
-
 static enum sw_refusal refuse(struct sw_erasure *x, const struct sw_envelope *env,
                               struct sw_err *err)
 {
     struct sw_str reason = sw_json_text(env->data, "reason");
-    struct sw_value value[SW_FIELDS_MAX];
     uint32_t open;
     struct sw_str head;
 
@@ -238,7 +223,7 @@ static enum sw_refusal refuse(struct sw_erasure *x, const struct sw_envelope *en
                 sw_case_number(x->e, open));
         return SW_REFUSED_CONFLICT;
     }
-    head = head_of(x, value);
+    head = sw_head_name(x->e, x->household);
     if (sw_erasure_names(x, reason) ||
         (head.n > 0 && memmem(reason.p, reason.n, head.p, head.n) != NULL)) {
         sw_fail(err, SW_EINVALID, _("reason: it is kept, so it must not name whom it is about"));

@@ -46,6 +46,23 @@ static inline bool sw_rules_has(const struct sw_rule_set *s, uint32_t rule)
     return (s->word[rule / 64] >> rule % 64 & 1) != 0;
 }
 
+/* Adds all rules of `more` to the set. */
+static inline void sw_rules_add_all(struct sw_rule_set *s, const struct sw_rule_set *more)
+{
+    for (size_t w = 0; w < RULE_WORDS; w++)
+        s->word[w] |= more->word[w];
+}
+
+/* Returns true if the set contains no rule. */
+static inline bool sw_rules_is_empty(const struct sw_rule_set *s)
+{
+    uint64_t any = 0;
+
+    for (size_t w = 0; w < RULE_WORDS; w++)
+        any |= s->word[w];
+    return any == 0;
+}
+
 struct sw_dated {
     sw_day from; /* first day of the value; INT32_MIN if it has always applied */
     struct sw_value value;

@@ -46,12 +46,6 @@ static void place(struct sw_ruleset *rs, uint32_t rule, enum mark *mark, size_t 
     rs->order[(*n)++] = rule;
 }
 
-static void add_all(struct sw_rule_set *to, const struct sw_rule_set *from)
-{
-    for (size_t w = 0; w < RULE_WORDS; w++)
-        to->word[w] |= from->word[w];
-}
-
 /* Computes `needs` and `askers`, the transitive closure of fired() references in both directions.
  * Each rule is in its own sets. */
 static void index_references(struct sw_ruleset *rs)
@@ -66,7 +60,7 @@ static void index_references(struct sw_ruleset *rs)
         sw_rules_add(&rs->needs[rule], rule);
         for (uint32_t i = 0; i < rs->n_rules; i++) {
             if (sw_rules_has(&asked, i))
-                add_all(&rs->needs[rule], &rs->needs[i]);
+                sw_rules_add_all(&rs->needs[rule], &rs->needs[i]);
         }
         for (uint32_t i = 0; i < rs->n_rules; i++) {
             if (sw_rules_has(&rs->needs[rule], i))
@@ -99,7 +93,7 @@ static void add_streams(struct sw_rule_set *by_stream, const struct sw_rule *r,
         size_t n = progs[p] == NULL ? 0 : sw_prog_streams(progs[p], &ids);
 
         for (size_t k = 0; k < n; k++)
-            add_all(&by_stream[ids[k]], askers);
+            sw_rules_add_all(&by_stream[ids[k]], askers);
     }
 }
 
@@ -157,7 +151,7 @@ static void index_members(struct sw_ruleset *rs, uint32_t rule)
     rs->uses_members = true;
     for (size_t st = 1; st < rs->schema->n_streams; st++) {
         if (rs->schema->streams[st].leaves)
-            add_all(&rs->by_stream[st], &rs->askers[rule]);
+            sw_rules_add_all(&rs->by_stream[st], &rs->askers[rule]);
     }
 }
 

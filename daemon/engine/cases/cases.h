@@ -499,12 +499,5 @@ void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c);
 void sw_follow_taken(struct sw_engine *e, uint32_t household, const struct sw_stream *also);
 /* Updates parameters, due days and open cases after an area's code, name or parent has changed. */
 void sw_follow_recode(struct sw_engine *e, uint32_t area);
-/* Moves the open case of a merged household to the household `into`. If both have an open case, one
- * ends and the other absorbs it. */
-void sw_case_merge(struct sw_engine *e, uint32_t from, uint32_t into);
-/* Adds a step with the new code and name to every open case in the area. */
-void sw_case_recode(struct sw_engine *e, uint32_t area);
-/* Adds a step with the new area to the open case of a household that has moved. */
-void sw_case_move(struct sw_engine *e, uint32_t household);
 
 #endif

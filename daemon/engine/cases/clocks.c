@@ -327,15 +327,15 @@ void sw_clocks_live(struct sw_engine *e)
             i -= e->cases->at[index].closed != SW_DAY_NEVER; /* closed for lack of informants */
             continue;
         }
-        if (!e->cases->at[e->cases->open.at[i]].clock.runs)
+        if (!e->cases->at[index].clock.runs)
             continue;
-        sw_clock_anew(e, e->cases->open.at[i]);
-        if (e->cases->at[e->cases->open.at[i]].acting != SW_NONE) { /* not alerted yet */
-            pause_clock(e, e->cases->open.at[i], SW_TIME_NEVER);
-            sw_touch_case(e, e->cases->open.at[i])->notified = SW_NONE;
+        sw_clock_anew(e, index);
+        if (e->cases->at[index].acting != SW_NONE) { /* not alerted yet */
+            pause_clock(e, index, SW_TIME_NEVER);
+            sw_touch_case(e, index)->notified = SW_NONE;
             sw_handover_at(e, e->now);
         }
-        sw_case_changed(e, e->cases->open.at[i]);
+        sw_case_changed(e, index);
     }
     sw_clocks_bound(e);
 }

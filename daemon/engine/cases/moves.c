@@ -8,6 +8,76 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
+/* ---- merged households ---------------------------------------------------------------------- */
+
+/* Closes the case `index` as merged into the case `other`. */
+static void join(struct sw_engine *e, uint32_t index, uint32_t other, struct sw_str household)
+{
+    sw_step(e, index, STEP_MERGED, "并户：并入 %.*s 的个案 %u", SW_STR_ARG(household),
+            sw_case_number(e, other));
+    sw_step(e, other, STEP_JOINED, "并户：个案 %u 并入本案", sw_case_number(e, index));
+    sw_case_by_engine(e, index, ON_MERGED);
+    sw_case_write(e, sw_change_of(e, index)); /* now, before its causes pass to the other case */
+}
+
+/* Moves the open case of a merged household to the household `into`. If both have an open case,
+ * one ends and the other absorbs it. */
+static void merge_cases(struct sw_engine *e, uint32_t from, uint32_t into)
+{
+    uint32_t index = sw_open_case(e, from);
+    uint32_t there = sw_open_case(e, into);
+    struct sw_str id = sw_intern_text(&e->registry.household_id, into);
+
+    if (index == SW_NONE)
+        return;
+    sw_touch_subject(e, into);
+    if (there != SW_NONE && !sw_case_is_asking(e, &e->cases->at[there])) {
+        join(e, index, there, id);
+        return;
+    }
+    if (there != SW_NONE) /* a case that needs a visit absorbs one that is only asking */
+        join(e, there, index, id);
+    sw_step(e, index, STEP_MOVED, "并户：个案随户转到 %.*s", SW_STR_ARG(id));
+    sw_subject_of(e, from)->newest_case = SW_NONE;
+    sw_subject_of(e, from)->has_open_case = false;
+    sw_touch_case(e, index)->subject = into;
+    sw_subject_of(e, into)->newest_case = index;
+    sw_subject_of(e, into)->has_open_case = true;
+    sw_case_changed(e, index);
+}
+
+/* ---- moved and recoded areas ---------------------------------------------------------------- */
+
+static void note_place(struct sw_engine *e, uint32_t index, enum sw_step step, const char *why)
+{
+    uint32_t subject = e->cases->at[index].subject;
+    struct sw_str code = sw_area_code(&e->registry, sw_place_of(e, subject));
+
+    sw_step(e, index, step, "%s：现为%.*s（%.*s）", why,
+            SW_STR_ARG(sw_place_name(e, subject, true)), SW_STR_ARG(code));
+    sw_case_changed(e, index);
+}
+
+/* Adds a step with the new code and name to every open case in the area. */
+static void note_recode(struct sw_engine *e, uint32_t area)
+{
+    for (uint32_t i = 0; i < e->cases->open.n; i++) {
+        uint32_t place = sw_place_of(e, e->cases->at[e->cases->open.at[i]].subject);
+
+        if (place != SW_NONE && sw_area_within(&e->registry, place, area))
+            note_place(e, e->cases->open.at[i], STEP_RECODED, "区划调整");
+    }
+}
+
+/* Adds a step with the new area to the open case of a household that has moved. */
+static void note_move(struct sw_engine *e, uint32_t household)
+{
+    if (sw_open_case(e, household) != SW_NONE && sw_place_of(e, household) != SW_NONE)
+        note_place(e, sw_open_case(e, household), STEP_MOVED, "户迁移");
+}
+
+/* ---- following the register ----------------------------------------------------------------- */
+
 static void drop_subject(struct sw_engine *e, uint32_t household)
 {
     struct sw_subject *st = sw_subject_of(e, household);
@@ -44,7 +114,7 @@ void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c)
     if (c->area_changed || c->left != SW_NONE)
         sw_around_due(e, household[c->household].area, NULL, NOT_GONE);
     if (c->area_changed && !c->merged)
-        sw_case_move(e, c->household);
+        note_move(e, c->household);
     if (c->left == SW_NONE)
         return;
     sw_around_due(e, household[c->left].area, NULL, NOT_GONE);
@@ -53,7 +123,7 @@ void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c)
         note_member_moved(e, c->left, c->household);
         return;
     }
-    sw_case_merge(e, c->left, c->household);
+    merge_cases(e, c->left, c->household);
     drop_subject(e, c->left);
 }
 
@@ -80,69 +150,5 @@ void sw_follow_recode(struct sw_engine *e, uint32_t area)
         sw_set_due(e, h, e->today);
     for (uint32_t a = 0; a < sw_area_count(e); a++)
         sw_around_due(e, a, NULL, NOT_GONE);
-    sw_case_recode(e, area);
-}
-
-/* ---- merged households ---------------------------------------------------------------------- */
-
-/* Closes the case `index` as merged into the case `other`. */
-static void join(struct sw_engine *e, uint32_t index, uint32_t other, struct sw_str household)
-{
-    sw_step(e, index, STEP_MERGED, "并户：并入 %.*s 的个案 %u", SW_STR_ARG(household),
-            sw_case_number(e, other));
-    sw_step(e, other, STEP_JOINED, "并户：个案 %u 并入本案", sw_case_number(e, index));
-    sw_case_by_engine(e, index, ON_MERGED);
-    sw_case_write(e, sw_change_of(e, index)); /* now, before its causes pass to the other case */
-}
-
-void sw_case_merge(struct sw_engine *e, uint32_t from, uint32_t into)
-{
-    uint32_t index = sw_open_case(e, from);
-    uint32_t there = sw_open_case(e, into);
-    struct sw_str id = sw_intern_text(&e->registry.household_id, into);
-
-    if (index == SW_NONE)
-        return;
-    sw_touch_subject(e, into);
-    if (there != SW_NONE && !sw_case_is_asking(e, &e->cases->at[there])) {
-        join(e, index, there, id);
-        return;
-    }
-    if (there != SW_NONE) /* a case that needs a visit absorbs one that is only asking */
-        join(e, there, index, id);
-    sw_step(e, index, STEP_MOVED, "并户：个案随户转到 %.*s", SW_STR_ARG(id));
-    sw_subject_of(e, from)->newest_case = SW_NONE;
-    sw_subject_of(e, from)->has_open_case = false;
-    sw_touch_case(e, index)->subject = into;
-    sw_subject_of(e, into)->newest_case = index;
-    sw_subject_of(e, into)->has_open_case = true;
-    sw_case_changed(e, index);
-}
-
-/* ---- moved and recoded areas ---------------------------------------------------------------- */
-
-static void note_place(struct sw_engine *e, uint32_t index, enum sw_step step, const char *why)
-{
-    uint32_t subject = e->cases->at[index].subject;
-    struct sw_str code = sw_area_code(&e->registry, sw_place_of(e, subject));
-
-    sw_step(e, index, step, "%s：现为%.*s（%.*s）", why,
-            SW_STR_ARG(sw_place_name(e, subject, true)), SW_STR_ARG(code));
-    sw_case_changed(e, index);
-}
-
-void sw_case_recode(struct sw_engine *e, uint32_t area)
-{
-    for (uint32_t i = 0; i < e->cases->open.n; i++) {
-        uint32_t place = sw_place_of(e, e->cases->at[e->cases->open.at[i]].subject);
-
-        if (place != SW_NONE && sw_area_within(&e->registry, place, area))
-            note_place(e, e->cases->open.at[i], STEP_RECODED, "区划调整");
-    }
-}
-
-void sw_case_move(struct sw_engine *e, uint32_t household)
-{
-    if (sw_open_case(e, household) != SW_NONE && sw_place_of(e, household) != SW_NONE)
-        note_place(e, sw_open_case(e, household), STEP_MOVED, "户迁移");
+    note_recode(e, area);
 }

@@ -41,11 +41,9 @@ static void due_inside(struct sw_engine *e, uint32_t area, uint32_t stream, enum
 
 void sw_area_due(struct sw_engine *e, uint32_t area, uint32_t stream, enum sw_gone gone)
 {
-    uint64_t any = 0;
+    bool is_read = !sw_rules_is_empty(&e->rules->by_stream[stream]);
 
-    for (size_t w = 0; w < RULE_WORDS; w++)
-        any |= e->rules->by_stream[stream].word[w];
-    for (uint32_t h = any == 0 ? SW_NONE : sw_area_next(&e->registry, area, SW_NONE); h != SW_NONE;
+    for (uint32_t h = is_read ? sw_area_next(&e->registry, area, SW_NONE) : SW_NONE; h != SW_NONE;
          h = sw_area_next(&e->registry, area, h))
         sw_due_today(e, h, gone);
     due_inside(e, area, stream, gone);

@@ -153,8 +153,6 @@ void sw_level_back(struct sw_engine *e, uint32_t subject);
 /* Converts *level from the ruleset `old` to the level of the same name in the active ruleset.
  * Returns true, and sets *level to 0, if that name no longer exists. */
 bool sw_level_carry(const struct sw_engine *e, const struct sw_ruleset *old, uint8_t *level);
-/* Removes the subject's level at once, ignoring the hold period. */
-void sw_level_clear(struct sw_engine *e, uint32_t subject);
 /* Returns the level that results from the counting hits together with those that ended naturally on
  * `day` or later. */
 uint8_t sw_level_since(const struct sw_engine *e, uint32_t subject, sw_day day);

@@ -38,11 +38,6 @@ uint8_t sw_level_since(const struct sw_engine *e, uint32_t subject, sw_day day)
                    (uint8_t)e->rules->n_levels, false);
 }
 
-void sw_level_clear(struct sw_engine *e, uint32_t subject)
-{
-    sw_level_set(e, subject, 0);
-}
-
 sw_day sw_level_step(struct sw_engine *e, uint32_t subject)
 {
     const struct sw_ruleset *rs = e->rules;

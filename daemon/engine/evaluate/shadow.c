@@ -104,8 +104,7 @@ static void compare(const struct sw_ruleset *a, const struct sw_ruleset *b, stru
         if (alike)
             out->others.word[k / 64] &= ~(UINT64_C(1) << k % 64);
     }
-    for (size_t w = 0; w < RULE_WORDS; w++)
-        out->is_same = out->is_same && out->others.word[w] == 0;
+    out->is_same = out->is_same && sw_rules_is_empty(&out->others);
 }
 
 /* ---- evaluating the shadow ------------------------------------------------------------------ */

@@ -261,7 +261,7 @@ static void dismiss(struct sw_engine *e, uint32_t index)
             hits[i].told = SW_DAY_NEVER;
     }
     if (!sw_has_causes(e, c->subject))
-        sw_level_clear(e, c->subject);
+        sw_level_set(e, c->subject, 0);
 }
 
 /* Handles a case that has had no message because its alert was held. With `discard` the case is

@@ -57,11 +57,8 @@ void sw_seen_begin(struct sw_engine *e)
     e->frames->n_seen = s->n_streams;
     e->frames->seen = sw_calloc(s->n_streams, sizeof(*e->frames->seen));
     for (size_t st = 1; st < s->n_streams; st++) {
-        uint64_t any = 0;
-
-        for (size_t w = 0; w < RULE_WORDS; w++)
-            any |= e->rules->area_by_stream[st].word[w];
-        e->frames->seen[st].is_indexed = any != 0 && s->streams[st].scope != SW_AREA;
+        e->frames->seen[st].is_indexed =
+            !sw_rules_is_empty(&e->rules->area_by_stream[st]) && s->streams[st].scope != SW_AREA;
         for (uint32_t h = 0; e->frames->seen[st].is_indexed && h < e->registry.household_id.count;
              h++) {
             if (has_any(&e->registry.household[h].history, &s->streams[st]))

@@ -81,12 +81,6 @@ void sw_prune_rules(struct sw_engine *e, struct sw_param_cache *c)
     }
 }
 
-static void add_rules(struct sw_rule_set *candidates, const struct sw_rule_set *more)
-{
-    for (size_t w = 0; w < RULE_WORDS; w++)
-        candidates->word[w] |= more->word[w];
-}
-
 void sw_find_candidates(struct sw_engine *e, uint32_t subject, const struct sw_param_cache *c,
                         const bool *present)
 {
@@ -98,10 +92,10 @@ void sw_find_candidates(struct sw_engine *e, uint32_t subject, const struct sw_p
         e->frames->candidates.word[w] = sw_is_area(subject) ? UINT64_MAX : ~c->pruned.word[w];
     for (size_t st = 1; present != NULL && st < rs->schema->n_streams; st++) {
         if (present[st])
-            add_rules(&e->frames->candidates, &rs->by_stream[st]);
+            sw_rules_add_all(&e->frames->candidates, &rs->by_stream[st]);
     }
     for (size_t i = 0; i < n; i++)
-        add_rules(&e->frames->candidates, &rs->askers[hits[i].rule]);
+        sw_rules_add_all(&e->frames->candidates, &rs->askers[hits[i].rule]);
     for (size_t w = 0; e->ctx.only != NULL && w < RULE_WORDS; w++)
         e->frames->candidates.word[w] &= e->ctx.only->word[w];
 }

@@ -68,9 +68,8 @@ void sw_households_due(struct sw_engine *e)
 
 void sw_all_due(struct sw_engine *e)
 {
-    sw_households_due(e);
-    for (uint32_t a = 0; a < sw_area_count(e); a++)
-        sw_set_due(e, AREA_BIT | a, e->today);
+    for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s))
+        sw_set_due(e, s, e->today);
 }
 
 uint32_t sw_take_due(struct sw_engine *e)
