@@ -226,13 +226,15 @@ enum sw_verdict sw_message_apply(struct sw_engine *e, const struct sw_envelope *
     u = sw_unconfirmed_find(e, sw_sent_id(id));
     if (u == NULL)
         return sw_refuse(e, SW_REFUSED_CONFLICT,
-                         _("it has arrived, was sent again or was given up already"));
+                         _("the message has already been delivered, sent again or dropped"));
     if (sw_str_is(env->type, "message.retry") && sw_unconfirmed_is_stale(e, u))
-        return sw_refuse(e, SW_REFUSED_CONFLICT,
-                         _("its case has gone on since, or is no longer this number's"));
+        return sw_refuse(
+            e, SW_REFUSED_CONFLICT,
+            _("the message is out of date: its case has moved on or has passed to another person"));
     if (sw_str_is(env->type, "message.drop") && sw_sent_at(e, u->id, 0)->rank > 0 &&
         !sw_fate_kinds[u->status].is_lost)
-        return sw_refuse(e, SW_REFUSED_CONFLICT, _("the gateway has it: it cannot be called back"));
+        return sw_refuse(e, SW_REFUSED_CONFLICT,
+                         _("the gateway has accepted the message, so it cannot be called back"));
     decide(e, u, env);
     return SW_VERDICT_ACCEPTED;
 }

@@ -12,7 +12,7 @@ enum sw_refusal sw_act_who(const struct sw_envelope *env, struct sw_str *by, str
     *by = sw_str_trim(sw_json_text(env->data, "by"));
     *reason = sw_str_trim(sw_json_text(env->data, "reason"));
     if (by->n == 0 || reason->n == 0) {
-        sw_fail(err, SW_EINVALID, _("%.*s is missing: who does this, and why, is kept"),
+        sw_fail(err, SW_EINVALID, _("%.*s is missing: every command records its author and reason"),
                 SW_STR_ARG(by->n == 0 ? SW_STR("by") : SW_STR("reason")));
         return SW_REFUSED_MISSING_FIELD;
     }
@@ -85,7 +85,7 @@ static enum sw_refusal read_level(const struct sw_engine *e, const struct sw_jso
     }
     if (word.n > 0 && (s->level == 0 || sw_level_is_urgent(e, s->level))) {
         sw_fail(err, SW_EINVALID,
-                _("level %.*s cannot be silenced: it is none, or the highest one"),
+                _("level %.*s cannot be silenced: it does not exist, or is the highest level"),
                 SW_STR_ARG(word));
         return SW_REFUSED_BAD_FIELD;
     }

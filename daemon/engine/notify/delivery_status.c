@@ -190,7 +190,7 @@ enum sw_verdict sw_fate_apply(struct sw_engine *e, const struct sw_input *in)
     }
     if (!read_report(e, body, &r))
         return sw_refuse(e, SW_REFUSED_ENVELOPE,
-                         _("a word on a message names the message and its state"));
+                         _("a delivery report must name a message and its status"));
     if (sw_sent_at(e, r.id, 0) != NULL)
         apply_report(e, &r);
     /* The message is too old to be in memory, so only its stored row is updated. */

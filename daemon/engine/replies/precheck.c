@@ -21,7 +21,8 @@ static enum sw_verdict expects_reply(const struct sw_engine *e, struct sw_arena 
             e, from, sw_classify_stranger(arena, e->rules, sw_json_text(reply, "text"))))
         return SW_VERDICT_ACCEPTED;
     *why = SW_REFUSED_UNKNOWN_SUBJECT;
-    sw_fail(err, SW_ENOTFOUND, _("%.*s is no phone of a cadre, or the county has enough to read"),
+    sw_fail(err, SW_ENOTFOUND,
+            _("%.*s is not a cadre's phone, and its text cannot be added to the unhandled replies"),
             SW_STR_ARG(from));
     return SW_VERDICT_REJECTED;
 }

@@ -139,7 +139,8 @@ uint32_t sw_unhandled_of_command(struct sw_engine *e, const struct sw_envelope *
         if (e->replies->unhandled.at[i].number == number + 1)
             return i;
     }
-    (void)sw_refuse(e, SW_REFUSED_CONFLICT, _("nobody waits for an answer to it any more"));
+    (void)sw_refuse(e, SW_REFUSED_CONFLICT,
+                    _("this reply is not on the list of unhandled replies"));
     return SW_NONE;
 }
 
