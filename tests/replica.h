@@ -18,8 +18,8 @@ static inline void replica_apply(struct replica *l, const struct sw_input *in,
                                  const struct sw_effects *fx)
 {
     l->unread += !sw_engine_learn(l->e, in);
-    for (size_t i = 0; i < fx->kept.n; i++) {
-        const struct sw_kept_row *row = &fx->kept.at[i];
+    for (size_t i = 0; i < fx->persisted.n; i++) {
+        const struct sw_kept_row *row = &fx->persisted.at[i];
 
         if (row->table == SW_KEPT_EVENTS && row->cell[0].i == in->seq)
             sw_engine_recall(l->e, row->table, row->cell);
@@ -59,7 +59,7 @@ static inline void replica_end(struct replica *l)
     sw_engine_count(e, &counts);
     ok_named(l->compared > 0 && l->differs == 0 && l->unread == 0,
              "who only learns the log knows the same facts");
-    ok_named(counts.judged + sw_case_count(e) + sw_n_notices(e) + sw_n_unconfirmed(e) == 0 &&
+    ok_named(counts.evaluations + sw_case_count(e) + sw_n_notices(e) + sw_n_unconfirmed(e) == 0 &&
                  sw_timer_at(e, 0) == NULL && sw_engine_due(e) == SW_DAY_NEVER &&
                  !replica_has_hits(e),
              "and has evaluated no household");

@@ -49,7 +49,7 @@ static void evaluate_areas_after_retraction(struct sw_engine *e, const struct sw
 
 static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envelope *env)
 {
-    struct sw_occasion occasion = {.gone = NOT_GONE};
+    struct sw_occasion occasion = {.removal = NOT_GONE};
     uint32_t areas = e->registry.area_code.count;
     uint32_t households = e->registry.household_id.count;
     uint32_t idno = idno_of(e, env);
@@ -72,7 +72,7 @@ static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envel
         sw_follow_recode(e, changed.recoded);
     sw_follow_moves(e, &changed);
     if (changed.reverses != 0) {
-        occasion.gone = GONE_TAKEN_BACK;
+        occasion.removal = GONE_TAKEN_BACK;
         sw_parked_withdraw(e, env, changed.reverses);
     }
     if (changed.household != SW_NONE) {
@@ -108,7 +108,7 @@ static bool evaluate(struct sw_engine *e, const struct sw_unevaluated *u)
 {
     struct sw_rule_set rules = {{0}};
     const struct sw_occasion why = {
-        .rules = u->all_rules ? NULL : &rules, .read_new = &u->read_new, .gone = u->gone};
+        .rules = u->all_rules ? NULL : &rules, .read_new = &u->read_new, .removal = u->removal};
     bool is_read;
 
     for (size_t i = 0; i < u->n_streams; i++)
@@ -120,7 +120,7 @@ static bool evaluate(struct sw_engine *e, const struct sw_unevaluated *u)
         sw_review(e, u->household, &why);
     for (size_t i = 0; i < u->n_streams; i++) {
         if (!sw_rules_is_empty(&e->rules->area_by_stream[u->stream[i]]))
-            sw_review_around(e, u->household, u->stream[i], u->gone);
+            sw_review_around(e, u->household, u->stream[i], u->removal);
     }
     sw_judge_lists(e, u->household);
     return is_read;
@@ -149,7 +149,7 @@ static void follow_event(struct sw_engine *e, const struct sw_event *ev,
     }
     u->happened = e->ctx.event_day;
     u->is_statement = e->ctx.is_statement;
-    u->gone = gone != NOT_GONE ? gone : u->gone;
+    u->removal = gone != NOT_GONE ? gone : u->removal;
     u->all_rules |= also != NULL && also->facts;
     if (gone == NOT_GONE)
         sw_rules_add_all(&u->read_new, &e->rules->by_stream[ev->stream->id]);
@@ -346,7 +346,7 @@ static enum sw_verdict apply_audit(struct sw_engine *e, const struct sw_envelope
         return sw_refuse(e, SW_REFUSED_MISSING_FIELD, _("%.*s: the field %s is missing"),
                          SW_STR_ARG(env->type), "by");
     sw_jw_value(&(struct sw_jw){.out = &data}, env->data);
-    *SW_ADD(e->ctx.fx->traces) = (struct sw_trace_row){
+    *SW_ADD(e->ctx.fx->audit) = (struct sw_trace_row){
         .seq = e->ctx.seq,
         .at = e->now,
         .kind =

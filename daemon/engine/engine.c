@@ -196,10 +196,10 @@ void sw_engine_count(const struct sw_engine *e, struct sw_engine_counts *out)
         .teams = e->registry.team_id.count,
         .open_cases = sw_open_count(e),
         .ownerless = sw_n_ownerless(e),
-        .parked = sw_n_pending(e),
-        .parked_red = sw_n_pending_red(e),
+        .pending = sw_n_pending(e),
+        .pending_red = sw_n_pending_red(e),
         .cases = sw_case_count(e),
-        .judging = sw_engine_due(e) <= e->today,
+        .evaluating = sw_engine_due(e) <= e->today,
     };
     for (uint32_t a = 0; a < e->registry.area_code.count; a++)
         out->areas += e->registry.area[a].is == a;

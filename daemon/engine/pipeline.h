@@ -11,7 +11,7 @@ struct sw_unevaluated {
     sw_day happened; /* this and `is_statement` are of the last event; see struct sw_context */
     bool is_statement;
     bool all_rules; /* registered facts were retracted, which concerns every rule */
-    enum sw_gone gone;
+    enum sw_gone removal;
     struct sw_rule_set read_new; /* the rules that read an event which retracts nothing */
     uint16_t n_streams;
     uint16_t stream[SW_STREAMS_MAX + 1];

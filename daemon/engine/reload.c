@@ -20,7 +20,7 @@ static void carry_hits(struct sw_engine *e, const struct sw_ruleset *old, const 
 
         if (rule == SW_NONE) {
             if (sw_hit_counts(&hits[i]) && !e->ctx.replaying)
-                st->gone = GONE_RULES;
+                st->removal = GONE_RULES;
             if (hits[i].task != TASK_NONE)
                 sw_task_end(e, subject, old->rule[hits[i].rule].name);
             sw_keep_rule_gone(e, subject, old->rule[hits[i].rule].name);

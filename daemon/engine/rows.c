@@ -144,7 +144,7 @@ static void write_all(struct sw_engine *e)
         sw_keep_subject(e, &(struct sw_was){.subject = s, .is = sw_subject_new});
     sw_keep_before(e);
     for (uint32_t i = 0; i < sw_case_count(e); i++)
-        sw_case_table.keep(e, i);
+        sw_case_table.persist(e, i);
     sw_notify_persist_all(e);
     sw_replies_persist_all(e);
     sw_feeds_persist_all(e);
@@ -167,8 +167,10 @@ uint64_t sw_engine_digest(const struct sw_engine *e)
     uint64_t digest = sw_engine_facts(e);
 
     sw_engine_keep_all(e, &fx);
-    for (size_t i = 0; i < fx.kept.n; i++)
-        digest += fx.kept.at[i].gone ? 0 : fingerprint_of(&fx.kept.at[i]); /* a sum ignores order */
+    for (size_t i = 0; i < fx.persisted.n; i++)
+        digest += fx.persisted.at[i].deleted
+                      ? 0
+                      : fingerprint_of(&fx.persisted.at[i]); /* a sum ignores order */
     sw_effects_free(&fx);
     return digest;
 }
@@ -216,7 +218,7 @@ void sw_engine_forget(struct sw_engine *e)
 bool sw_engine_recall(struct sw_engine *e, size_t table, const struct sw_cell *cell)
 {
     const struct sw_table *t = tables[table];
-    bool is_shadow = t->kept == KEPT_SUBJECT_BEFORE || t->kept == KEPT_HIT_BEFORE;
+    bool is_shadow = t->id == KEPT_SUBJECT_BEFORE || t->id == KEPT_HIT_BEFORE;
     void *object = sw_arena_zalloc(&e->arena, t->size);
     uint64_t which = 0;
     bool good;
@@ -224,11 +226,11 @@ bool sw_engine_recall(struct sw_engine *e, size_t table, const struct sw_cell *c
     if (is_shadow && sw_shadow_engine(e) == NULL)
         return true; /* the shadow ruleset was not loaded, so its rows are skipped */
     e = is_shadow ? sw_shadow_engine(e) : e;
-    if (t->kept == KEPT_COUNTY) /* a text column that is NULL keeps its present value */
+    if (t->id == KEPT_COUNTY) /* a text column that is NULL keeps its present value */
         sw_county_row_copy(e, object, false);
     for (size_t i = 0; i < t->n; i++)
         sw_cell_take(e, &t->column[i], object, &which, &cell[i]);
-    good = t->take(e, object, which);
+    good = t->load(e, object, which);
     sw_arena_reset(&e->arena);
     return good;
 }

@@ -80,10 +80,10 @@ static void turn_off(struct sw_page *p, struct sw_ahead *a, const struct sw_rule
         return;
     if (a->hit.state == HIT_ON && r->keep > 0) {
         a->hit.state = HIT_KEPT;
-        a->hit.gone = day;
+        a->hit.ended = day;
     }
-    if (a->hit.state == HIT_KEPT && day - a->hit.gone < r->keep)
-        schedule(a, a->hit.gone + r->keep);
+    if (a->hit.state == HIT_KEPT && day - a->hit.ended < r->keep)
+        schedule(a, a->hit.ended + r->keep);
     else
         a->hit.state = HIT_OFF;
 }

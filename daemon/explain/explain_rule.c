@@ -273,7 +273,7 @@ static void put_hit(struct sw_page *p, uint32_t rule)
     if (hit->state == HIT_WAITING)
         sw_put_day(w, "until", hit->since + r->wait);
     if (hit->state == HIT_KEPT)
-        sw_put_day(w, "until", hit->gone + r->keep);
+        sw_put_day(w, "until", hit->ended + r->keep);
     if (sw_hit_counts(hit))
         sw_put_number(w, "points", hit->score);
     else if (p->ahead[rule].held_by != SW_NONE)

@@ -208,11 +208,12 @@ static void compare_alert(struct target *l, const struct sw_yaml *want)
 {
     const struct sw_engine *e = l->t->e;
     uint32_t index = sw_subject_of(e, l->subject)->newest_case;
-    bool is_notified = index != SW_NONE && sw_zone_day(e->rules->schema->zone,
-                                                       sw_case_at(e, index)->told_at) == e->today;
+    bool is_notified =
+        index != SW_NONE &&
+        sw_zone_day(e->rules->schema->zone, sw_case_at(e, index)->alerted_at) == e->today;
 
     compare_word(l, want, _("the alert"),
-                 e->rules->level[is_notified ? sw_case_at(e, index)->told_level : 0].name);
+                 e->rules->level[is_notified ? sw_case_at(e, index)->alerted_level : 0].name);
 }
 
 static void compare_truth(struct target *l, const struct sw_yaml *want)

@@ -159,8 +159,8 @@ static void hand_over_messages(struct sw_service *p, struct batch *b)
 
         p->conf.hooks.message(p->conf.hooks.ctx, &row, b->claimed.at[i]);
     }
-    for (size_t i = 0; i < b->fx.fates.n; i++)
-        sw_service_withdraw(p, b->fx.fates.at[i].message);
+    for (size_t i = 0; i < b->fx.statuses.n; i++)
+        sw_service_withdraw(p, b->fx.statuses.at[i].message);
     for (size_t i = 0; i < b->tokens.n; i++)
         p->conf.hooks.changed(p->conf.hooks.ctx, b->tokens.at[i]);
     for (size_t i = 0; i < b->fx.published.n && p->conf.hooks.published != NULL; i++)

@@ -158,9 +158,9 @@ static void put_county_metrics(struct sheet *s, const struct sw_api *api)
         "1 while deadlines count days of a year that calendar.yaml lacks.",
         sw_ruleset_missing_year(rs, sw_engine_day(e)) != 0);
     one(s, "shouwang_parked", GAUGE,
-        "Events that wait for households and persons that are not registered.", (int64_t)c.parked);
+        "Events that wait for households and persons that are not registered.", (int64_t)c.pending);
     one(s, "shouwang_parked_red", GAUGE, "Of them, those that could raise the top level.",
-        (int64_t)c.parked_red);
+        (int64_t)c.pending_red);
     one(s, "shouwang_doubtful", GAUGE,
         "Events of which the county has to decide whom they are about.", (int64_t)c.doubtful);
     one(s, "shouwang_notices", GAUGE,

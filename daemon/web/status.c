@@ -136,9 +136,9 @@ static void put_engine(struct sw_jw *w, const struct sw_api *api)
     sw_jw_member_int(w, "persons", (int64_t)c.persons);
     sw_jw_member_int(w, "cadres", (int64_t)c.cadres);
     sw_jw_member_int(w, "teams", (int64_t)c.teams);
-    sw_jw_member_int(w, "judged", (int64_t)c.judged);
+    sw_jw_member_int(w, "judged", (int64_t)c.evaluations);
     sw_jw_key(w, "judging");
-    sw_jw_bool(w, c.judging);
+    sw_jw_bool(w, c.evaluating);
     sw_jw_member_int(w, "rule_errors", (int64_t)c.rule_errors);
     sw_jw_member_int(w, "cases", (int64_t)c.cases);
     sw_jw_member_int(w, "open_cases", (int64_t)c.open_cases);
@@ -146,8 +146,8 @@ static void put_engine(struct sw_jw *w, const struct sw_api *api)
     sw_jw_member_int(w, "ownerless", (int64_t)c.ownerless);
     sw_jw_member_int(w, "overdue", (int64_t)c.overdue);
     sw_jw_member_int(w, "paused", (int64_t)c.paused);
-    sw_jw_member_int(w, "parked", (int64_t)c.parked);
-    sw_jw_member_int(w, "parked_red", (int64_t)c.parked_red);
+    sw_jw_member_int(w, "parked", (int64_t)c.pending);
+    sw_jw_member_int(w, "parked_red", (int64_t)c.pending_red);
     sw_jw_member_int(w, "doubtful", (int64_t)c.doubtful);
     sw_jw_member_int(w, "notices", (int64_t)c.notices);
     sw_jw_member_int(w, "storms", (int64_t)c.storms);

@@ -1070,7 +1070,7 @@ static bool expect_pending(struct play *p, struct sw_str *word, size_t n)
     if (n < 3 || !sw_str_int(word[2], &want) || (n > 3 && !sw_str_int(word[3], &red)))
         bail(p, "how many?");
     sw_engine_count(sw_service_engine(p->service), &c);
-    good = (int64_t)c.parked == want && (n <= 3 || (int64_t)c.parked_red == red);
+    good = (int64_t)c.pending == want && (n <= 3 || (int64_t)c.pending_red == red);
     if (!good) {
         put_list(p, &sw_list_parked, &list);
         note("%.*s", SW_STR_ARG(sw_buf_view(&list)));
@@ -1787,7 +1787,7 @@ static void run_batch(struct play *p, const struct sw_str *word, size_t n)
     sw_service_flush(p->service);
     while (sw_service_pass_time(p->service)) {}
     sw_engine_count(sw_service_engine(p->service), &after);
-    p->evaluations = after.judged - before.judged;
+    p->evaluations = after.evaluations - before.evaluations;
 }
 
 void run_line(struct play *p, char *line)

@@ -292,7 +292,7 @@ static void check_ending(const struct view *v, uint32_t index, const struct case
 static bool has_changed(const struct case_memory *m, const struct sw_case *c)
 {
     return m->state != c->state || m->outcome != c->outcome || m->verdict != c->verdict ||
-           memcmp(m->voice, c->voice, sizeof(m->voice)) != 0;
+           memcmp(m->voice, c->vote, sizeof(m->voice)) != 0;
 }
 
 /* Copies the sender of a `reply` line, or the phone behind the by= of an `act` line. */
@@ -364,10 +364,11 @@ static void describe_state(const struct sw_engine *e, struct sw_buf *out)
 
     sw_engine_keep_all(e, &fx);
     sw_buf_printf(out, "\nfacts %" PRIx64 "\n", sw_engine_facts(e));
-    for (const struct sw_kept_row *row = fx.kept.at; row < fx.kept.at + fx.kept.n; row++) {
+    for (const struct sw_kept_row *row = fx.persisted.at; row < fx.persisted.at + fx.persisted.n;
+         row++) {
         struct sw_kept_shape shape;
 
-        if (row->gone)
+        if (row->deleted)
             continue;
         sw_kept_shape(row->table, &shape);
         sw_buf_cstr(out, shape.name);
@@ -494,7 +495,7 @@ static void check_cases(const struct view *v)
         m->state = c->state;
         m->outcome = c->outcome;
         m->verdict = c->verdict;
-        memcpy(m->voice, c->voice, sizeof(m->voice));
+        memcpy(m->voice, c->vote, sizeof(m->voice));
         if (!m->is_open && !v->engine->ctx.outage)
             check_ending(v, i, m);
     }

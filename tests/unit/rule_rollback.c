@@ -292,13 +292,13 @@ static void show(const struct run *r, uint32_t h)
         const struct sw_subject *st = sw_subject_of(e, h);
 
         printf("#   %s level %d low %d back %d gone %d\n", which == 0 ? "lived" : "tried",
-               st->level, st->low_since == SW_DAY_NEVER ? -1 : st->low_since - r->first, st->back,
-               st->gone);
+               st->level, st->low_since == SW_DAY_NEVER ? -1 : st->low_since - r->first,
+               st->rollback_level, st->removal);
         for (size_t i = 0; i < st->n_hits; i++)
             printf("#     %.*s state %d score %g since %d gone %d told %d\n",
                    SW_STR_ARG(e->rules->rule[st->hits[i].rule].name), st->hits[i].state,
-                   st->hits[i].score, st->hits[i].since - r->first, st->hits[i].gone - r->first,
-                   st->hits[i].told - r->first);
+                   st->hits[i].score, st->hits[i].since - r->first, st->hits[i].ended - r->first,
+                   st->hits[i].noted - r->first);
     }
 }
 

@@ -182,7 +182,7 @@ static inline void batch_kept(struct batch *b, int64_t k)
     b->cell[2] = (struct sw_cell){.kind = SW_CELL_NULL};
     b->cell[3] = (struct sw_cell){.kind = SW_CELL_INT, .i = k - 1};
     b->kept[0] = (struct sw_kept_row){.table = 0, .n = 3, .cell = b->cell};
-    b->kept[1] = (struct sw_kept_row){.table = 0, .n = 1, .gone = true, .cell = b->cell + 3};
+    b->kept[1] = (struct sw_kept_row){.table = 0, .n = 1, .deleted = true, .cell = b->cell + 3};
 }
 
 #define SET_ROWS(rows, row, count) ((rows).at = (row), (rows).n = (count))
@@ -194,12 +194,12 @@ static inline void batch_make(struct batch *b, int64_t epoch, int64_t k, size_t 
     batch_inputs(b, k, filler);
     batch_rows(b, k);
     batch_kept(b, k);
-    SET_ROWS(b->fx.kept, b->kept, has_thing() ? 2 : 0);
+    SET_ROWS(b->fx.persisted, b->kept, has_thing() ? 2 : 0);
     SET_ROWS(b->fx.cases, &b->c, 1);
     SET_ROWS(b->fx.steps, &b->s, 1);
     SET_ROWS(b->fx.messages, &b->m, 1);
     SET_ROWS(b->fx.tasks, &b->t, k % 5 == 0);
-    SET_ROWS(b->fx.fates, &b->f, k > 0);
+    SET_ROWS(b->fx.statuses, &b->f, k > 0);
     b->commit.epoch = epoch;
     b->commit.old_pos = PER_BATCH * k;
     b->commit.new_pos = PER_BATCH * (k + 1);

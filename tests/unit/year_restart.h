@@ -38,12 +38,12 @@ static inline struct sw_buf again_rows(struct sw_engine *e)
     struct sw_buf out = {0};
 
     sw_engine_keep_all(e, &fx);
-    for (size_t i = 0; i < fx.kept.n; i++) {
-        const struct sw_kept_row *row = &fx.kept.at[i];
+    for (size_t i = 0; i < fx.persisted.n; i++) {
+        const struct sw_kept_row *row = &fx.persisted.at[i];
         size_t n = sw_kept_shape(row->table, &s);
 
         sw_buf_printf(&out, "%s", s.name);
-        for (size_t k = 0; k < (row->gone ? s.keys : n); k++) {
+        for (size_t k = 0; k < (row->deleted ? s.keys : n); k++) {
             const struct sw_cell *c = &row->cell[k];
 
             if (c->kind == SW_CELL_TEXT && !s.column[k].is_there)

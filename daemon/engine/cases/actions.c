@@ -101,7 +101,7 @@ static void mark_cleared(struct sw_engine *e, struct sw_case *c, bool said)
     c->checks = 0;
     if (said) {
         sw_touch_subject(e, c->subject);
-        st->borne_on = e->today;
+        st->coping_since = e->today;
         st->spent = 0;
         if (sw_answer_holds(e, c->subject))
             sw_set_due(e, c->subject, e->today); /* the evaluation schedules its expiry */

@@ -42,7 +42,7 @@ void sw_case_resume(struct sw_engine *e, uint32_t index, uint8_t state)
     if (c->closed != SW_DAY_NEVER)
         sw_case_revive(e, index);
     sw_touch_subject(e, c->subject);
-    st->borne_on = c->cleared = SW_DAY_NEVER;
+    st->coping_since = c->cleared = SW_DAY_NEVER;
     st->spent = 0;
     c->level = st->level;
     c->state = state;
@@ -122,15 +122,15 @@ int32_t sw_voices(const struct sw_case *c, enum sw_voice said)
     int32_t n = 0;
 
     for (size_t i = 0; i < ASKED_MAX; i++)
-        n += c->voice[i].cadre != SW_NONE && c->voice[i].said == said;
+        n += c->vote[i].cadre != SW_NONE && c->vote[i].answer == said;
     return n;
 }
 
 const struct sw_asked *sw_voice_of(const struct sw_case *c, uint32_t cadre)
 {
     for (size_t i = 0; i < ASKED_MAX && cadre != SW_NONE; i++) {
-        if (c->voice[i].cadre == cadre)
-            return &c->voice[i];
+        if (c->vote[i].cadre == cadre)
+            return &c->vote[i];
     }
     return NULL;
 }
@@ -140,8 +140,8 @@ void sw_voices_forget(struct sw_engine *e, uint32_t index, bool keeps_answers)
     struct sw_case *c = sw_touch_case(e, index);
 
     for (size_t i = 0; i < ASKED_MAX; i++) {
-        if (!keeps_answers || c->voice[i].said == VOICE_NONE)
-            c->voice[i] = (struct sw_asked){.cadre = SW_NONE};
+        if (!keeps_answers || c->vote[i].answer == VOICE_NONE)
+            c->vote[i] = (struct sw_asked){.cadre = SW_NONE};
     }
 }
 
@@ -154,7 +154,7 @@ static bool was_asked(const struct sw_engine *e, const struct sw_case *c, uint32
     const struct sw_cadre *who = e->registry.cadre;
 
     for (size_t i = 0; i < ASKED_MAX; i++) {
-        if (c->voice[i].cadre != SW_NONE && who[c->voice[i].cadre].phone == who[cadre].phone)
+        if (c->vote[i].cadre != SW_NONE && who[c->vote[i].cadre].phone == who[cadre].phone)
             return true;
     }
     return false;
@@ -168,7 +168,7 @@ static bool was_wrong(const struct sw_engine *e, const struct sw_case *c, uint32
         const struct sw_asked *v = sw_voice_of(c, cadre);
 
         if (v != NULL && c->verdict != VERDICT_NONE)
-            return v->said == (c->verdict == VERDICT_TRUE ? VOICE_COPES : VOICE_NEEDY);
+            return v->answer == (c->verdict == VERDICT_TRUE ? VOICE_COPES : VOICE_NEEDY);
     }
     return false;
 }
@@ -225,7 +225,7 @@ static void forget_soon(struct sw_engine *e, uint32_t subject)
             lasts = after;
     }
     if (lasts > SILENT_DAYS)
-        st->borne_on -= lasts - SILENT_DAYS; /* closing the case has marked it dirty */
+        st->coping_since -= lasts - SILENT_DAYS; /* closing the case has marked it dirty */
 }
 
 static void end_unanswered(struct sw_engine *e, uint32_t index)
@@ -317,11 +317,11 @@ static bool ask_one(struct sw_engine *e, uint32_t index)
     uint32_t who = next_of(e, c);
     size_t i = 0;
 
-    while (i < ASKED_MAX && c->voice[i].cadre != SW_NONE)
+    while (i < ASKED_MAX && c->vote[i].cadre != SW_NONE)
         i++;
     if (i == ASKED_MAX || who == SW_NONE)
         return false;
-    c->voice[i] = (struct sw_asked){.cadre = who};
+    c->vote[i] = (struct sw_asked){.cadre = who};
     if (sw_case_is_asking(e, c))
         sw_clock_start(e, index, sw_life_deadline(e->rules, c->state, sw_case_level(c), e->now));
     if (sw_case_is_asking(e, c) && e->ctx.outage) /* it cannot be sent during the outage */
@@ -348,8 +348,8 @@ void sw_case_ask_others(struct sw_engine *e, uint32_t index)
     struct sw_case *c = sw_touch_case(e, index);
 
     for (size_t i = 0; i < ASKED_MAX; i++) {
-        if (c->voice[i].cadre != SW_NONE && c->voice[i].said == VOICE_NONE)
-            c->voice[i].said = VOICE_LATE;
+        if (c->vote[i].cadre != SW_NONE && c->vote[i].answer == VOICE_NONE)
+            c->vote[i].answer = VOICE_LATE;
     }
     sw_case_ask(e, index);
 }
@@ -359,9 +359,9 @@ void sw_case_pass_over(struct sw_engine *e, uint32_t index, uint32_t cadre)
     struct sw_case *c = &e->cases->at[index];
     const struct sw_asked *who = sw_voice_of(c, cadre);
 
-    if (who == NULL || who->said != VOICE_NONE || !sw_case_is_asking(e, c))
+    if (who == NULL || who->answer != VOICE_NONE || !sw_case_is_asking(e, c))
         return;
-    sw_touch_case(e, index)->voice[who - c->voice].said = VOICE_LATE;
+    sw_touch_case(e, index)->vote[who - c->vote].answer = VOICE_LATE;
     sw_clock_resume(e, index);
     sw_case_ask(e, index);
     sw_case_changed(e, index);
@@ -381,7 +381,7 @@ static void record_vote(struct sw_engine *e, uint32_t index, uint32_t by, enum s
     const struct sw_asked *who = sw_voice_of(c, by);
 
     if (who != NULL)
-        c->voice[who - c->voice].said = (uint8_t)said;
+        c->vote[who - c->vote].answer = (uint8_t)said;
     sw_step_by(e, index, steps[said], sw_intern_text(&e->registry.cadre_id, by), text);
     if (said == VOICE_NEEDY && sw_case_ended_asking(e, c) && e->today - c->closed <= VOICE_DAYS &&
         sw_subject_of(e, c->subject)->level > 0 &&
@@ -404,11 +404,11 @@ static void admit_voter(struct sw_engine *e, uint32_t index, uint32_t cadre)
     struct sw_case *c = sw_touch_case(e, index);
     size_t i = 0;
 
-    while (i < ASKED_MAX && c->voice[i].cadre != SW_NONE)
+    while (i < ASKED_MAX && c->vote[i].cadre != SW_NONE)
         i++;
     if (i < ASKED_MAX && !was_asked(e, c, cadre) &&
         (sw_case_is_asking(e, c) || sw_case_ended_asking(e, c)))
-        c->voice[i] = (struct sw_asked){.cadre = cadre};
+        c->vote[i] = (struct sw_asked){.cadre = cadre};
 }
 
 bool sw_case_hear(struct sw_engine *e, uint32_t index, const struct sw_act *a)

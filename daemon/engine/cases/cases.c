@@ -156,8 +156,8 @@ static uint32_t open_case(struct sw_engine *e, uint32_t subject, const struct sw
     if (index != SW_NONE) {
         /* If a threshold has only moved and moved back, the votes given before the withdrawal still
          * apply. */
-        bool is_same =
-            (f->is_back || f->by_standard) && e->today - e->cases->at[index].closed <= VOICE_DAYS;
+        bool is_same = (f->is_rollback || f->by_standard) &&
+                       e->today - e->cases->at[index].closed <= VOICE_DAYS;
 
         sw_case_revive(e, index);
         begin(e, index, is_same);
@@ -229,11 +229,11 @@ void sw_case_mark_told(struct sw_engine *e, uint32_t index, bool alert)
     sw_touch_subject(e, subject);
     for (size_t i = 0; i < n; i++) {
         if (sw_hit_counts(&hits[i]))
-            hits[i].told = e->today;
+            hits[i].noted = e->today;
     }
     if (alert) {
-        c->told_level = c->level;
-        c->told_at = e->now;
+        c->alerted_level = c->level;
+        c->alerted_at = e->now;
     }
 }
 
@@ -243,8 +243,8 @@ static bool is_cooling(const struct sw_engine *e, const struct sw_subject *st, b
 {
     const struct sw_case *c = st->newest_case == SW_NONE ? NULL : &e->cases->at[st->newest_case];
 
-    return c != NULL && c->told_level >= st->level && c->told_at > 0 &&
-           (is_back || e->today - sw_zone_day(e->rules->schema->zone, c->told_at) <
+    return c != NULL && c->alerted_level >= st->level && c->alerted_at > 0 &&
+           (is_back || e->today - sw_zone_day(e->rules->schema->zone, c->alerted_at) <
                            e->rules->level[st->level].cooldown);
 }
 
@@ -354,7 +354,7 @@ static int news_of(const struct sw_engine *e, uint32_t subject)
     for (size_t i = 0; i < n; i++) {
         const struct sw_rule *r = &e->rules->rule[hits[i].rule];
 
-        if (sw_is_cause(e, &hits[i]) && hits[i].since > hits[i].told)
+        if (sw_is_cause(e, &hits[i]) && hits[i].since > hits[i].noted)
             news |= r->question.n > 0                                        ? NEW_QUESTION
                     : r->again != NULL || sw_is_part(e->rules, hits[i].rule) ? NEW_SUM
                                                                              : NEW_OTHER;
@@ -387,7 +387,7 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_j
 {
     struct sw_subject *st = sw_subject_of(e, subject);
     bool risen = st->level > f->level_before;
-    bool loud = risen && !is_cooling(e, st, f->is_back);
+    bool loud = risen && !is_cooling(e, st, f->is_rollback);
     bool is_new = sw_open_case(e, subject) == SW_NONE;
     uint32_t index = is_new ? open_case(e, subject, f) : sw_open_case(e, subject);
     bool is_first = is_new && e->cases->at[index].steps == 0;
@@ -399,13 +399,13 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_j
     uint32_t rule = SW_NONE;
     bool again;
 
-    st->borne_on = SW_DAY_NEVER; /* the evaluation has marked it dirty */
+    st->coping_since = SW_DAY_NEVER; /* the evaluation has marked it dirty */
     st->spent = 0;
     sw_touch_case(e, index)->level = st->level;
     again = relapses(e, index, !asks && (risen || had_coped)) || (is_new && !is_first);
     if (asks || is_known || quiet != NULL)
         ; /* the clock starts when an informant is asked, or keeps running */
-    else if ((risen && !f->is_back) || is_new) /* a new cause can open a case without a rise */
+    else if ((risen && !f->is_rollback) || is_new) /* a new cause can open a case without a rise */
         rule = set_deadline(e, index, f->level_before);
     else if (f->new_cause)
         rule = hasten(e, index);
@@ -431,7 +431,7 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_j
                       : loud && !is_known ? NOTICE_RISE
                                           : NOTICE_CAUSE,
                       TELL_ALL, SW_NONE);
-        sw_case_mark_told(e, index, loud || is_new || e->cases->at[index].told_level == 0);
+        sw_case_mark_told(e, index, loud || is_new || e->cases->at[index].alerted_level == 0);
     } else {
         sw_step(e, index, STEP_NOT_SENT, "已经通知过，不再重复发送");
     }
@@ -488,7 +488,7 @@ static void follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_j
 
     c->level = st->level;
     if (sw_never_was(f))
-        sw_case_correct(e, index, f->gone);
+        sw_case_correct(e, index, f->removal);
     else if (st->level < f->level_before)
         sw_decide(e, subject, ALERT_EASED, st->level, SW_STR(""));
     if (st->level < f->level_before || f->lost_cause)
@@ -585,7 +585,7 @@ void sw_case_carry(struct sw_engine *e, const struct sw_ruleset *old)
             sw_level_carry(e, old, &c->level);
         else if (sw_open_case(e, c->subject) == i)
             c->level = sw_subject_of(e, c->subject)->level;
-        if (sw_level_carry(e, old, &c->told_level))
+        if (sw_level_carry(e, old, &c->alerted_level))
             sw_touch_case(e, i);
     }
     for (uint32_t i = 0; i < e->cases->n; i++)

@@ -35,7 +35,7 @@ enum { VOICE_DAYS = 14 }; /* days after closing during which a vote still counts
 
 struct sw_asked {
     uint32_t cadre; /* SW_NONE if the slot is empty */
-    uint8_t said;   /* enum sw_voice */
+    uint8_t answer; /* enum sw_voice */
     uint8_t pad[3];
 };
 
@@ -47,14 +47,14 @@ struct sw_case {
     double score;    /* the subject's score when the row was last written */
     uint32_t number; /* the number by which people refer to the case; ascending */
     uint32_t subject;
-    uint32_t owner;    /* the responsible cadre, or SW_NONE */
-    uint32_t acting;   /* the owner, or a stand-in during an absence; SW_NONE if unowned */
-    sw_time told_at;   /* the last alert or rise; 0 if there was none or it was withdrawn */
-    uint32_t notified; /* the last acting person who was notified of having the case */
-    uint32_t notices;  /* the index of the case's first notice, or SW_NONE */
-    uint32_t steps;    /* the number of steps in the case's record */
-    uint32_t earlier;  /* the subject's previous case if it closed within a year, or SW_NONE */
-    uint32_t proposer; /* the cadre whose proposal awaits approval, or SW_NONE */
+    uint32_t owner;     /* the responsible cadre, or SW_NONE */
+    uint32_t acting;    /* the owner, or a stand-in during an absence; SW_NONE if unowned */
+    sw_time alerted_at; /* the last alert or rise; 0 if there was none or it was withdrawn */
+    uint32_t notified;  /* the last acting person who was notified of having the case */
+    uint32_t notices;   /* the index of the case's first notice, or SW_NONE */
+    uint32_t steps;     /* the number of steps in the case's record */
+    uint32_t earlier;   /* the subject's previous case if it closed within a year, or SW_NONE */
+    uint32_t proposer;  /* the cadre whose proposal awaits approval, or SW_NONE */
     uint32_t verdict_by;
     uint32_t asked_of; /* the cadre who was asked to add a reason or a measure, or SW_NONE */
     /* when the case was cleared or ended, unless withdrawn; else SW_DAY_NEVER */
@@ -62,7 +62,7 @@ struct sw_case {
     sw_day closed;
     /* `state`, `outcome` and `reason` are indexes into the workflow. Of the two levels, the first
      * is the subject's, and the second is the one that people were last alerted about. */
-    uint8_t state, outcome, level, told_level;
+    uint8_t state, outcome, level, alerted_level;
     uint8_t reason, verdict, checks; /* `checks` counts the re-checks passed after clearance */
     uint8_t asked;                   /* the enum sw_case_event that `asked_of` has to complete */
     bool has_task;                   /* a task is open that asks to propose clearance */
@@ -70,8 +70,8 @@ struct sw_case {
     /* An enum sw_subject_kind: the lowest administrative level whose roles may own the case. It is
      * raised when the case is passed up, or its state needs a higher role. */
     uint8_t nearest;
-    bool is_settled;                  /* an owner has been looked for at least once */
-    struct sw_asked voice[ASKED_MAX]; /* the informants, in the order asked; see asking.c */
+    bool is_assigned;                /* an owner has been looked for at least once */
+    struct sw_asked vote[ASKED_MAX]; /* the informants, in the order asked; see asking.c */
     uint32_t change; /* 1 plus its position among the current input's changes, or 0 */
 };
 

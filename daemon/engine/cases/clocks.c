@@ -32,7 +32,7 @@ enum { WAIT_DAYS_LOWEST = 20, WAIT_DAYS = 10, WAIT_DAYS_HIGHEST = 2 };
 
 uint8_t sw_case_level(const struct sw_case *c)
 {
-    return c->level > 0 ? c->level : c->told_level > 0 ? c->told_level : 1;
+    return c->level > 0 ? c->level : c->alerted_level > 0 ? c->alerted_level : 1;
 }
 
 static const struct sw_stage *stages_of(const struct sw_engine *e, const struct sw_case *c)
@@ -408,9 +408,9 @@ static void go_back(struct sw_engine *e, uint32_t index)
     int32_t percent;
 
     sw_clock_start(e, index,
-                   sw_case_deadline(e, c->subject, e->rules->workflow->start, c->told_level,
-                                    c->told_at, NULL));
-    c->clock.began = c->told_at;
+                   sw_case_deadline(e, c->subject, e->rules->workflow->start, c->alerted_level,
+                                    c->alerted_at, NULL));
+    c->clock.began = c->alerted_at;
     while (c->clock.runs && (percent = sw_stages_next(stages_of(e, c), c->clock.done)) > 0 &&
            moment_of(e, c, percent) <= paused_at)
         c->clock.done = percent;
@@ -429,7 +429,7 @@ bool sw_clock_told(struct sw_engine *e, uint32_t index, uint8_t notice, bool sen
         return false;
     if (sent)
         sw_clock_anew(e, index);
-    else if (c->told_level > 0)
+    else if (c->alerted_level > 0)
         go_back(e, index);
     else
         sw_clock_resume(e, index);

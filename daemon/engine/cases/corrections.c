@@ -24,9 +24,9 @@ void sw_case_forget_told(struct sw_engine *e, uint32_t index)
 
     sw_touch_subject(e, c->subject);
     for (size_t i = 0; i < n && sw_subject_of(e, c->subject)->newest_case == index; i++)
-        hits[i].told = 0; /* skipped if the hits belong to a later case */
-    c->told_level = 0;
-    c->told_at = 0;
+        hits[i].noted = 0; /* skipped if the hits belong to a later case */
+    c->alerted_level = 0;
+    c->alerted_at = 0;
 }
 
 /* Checks whether a cause that a message has named was retracted, and clears that mark. */
@@ -38,7 +38,7 @@ static bool was_named(struct sw_engine *e, uint32_t subject)
 
     sw_touch_subject(e, subject);
     for (size_t i = 0; i < n; i++) {
-        bool is_wrong = hits[i].is_named && hits[i].state == HIT_OFF && hits[i].gone == 0;
+        bool is_wrong = hits[i].is_named && hits[i].state == HIT_OFF && hits[i].ended == 0;
 
         any |= is_wrong;
         hits[i].is_named = hits[i].is_named && !is_wrong;
@@ -63,10 +63,10 @@ static bool calm(struct sw_engine *e, uint32_t index, uint8_t level)
 {
     struct sw_case *c = sw_touch_case(e, index);
 
-    if (c->told_level <= level || level == 0 || c->clock.paused > 0 ||
+    if (c->alerted_level <= level || level == 0 || c->clock.paused > 0 ||
         e->rules->workflow->state[c->state].cleared)
         return false;
-    c->told_level = level;
+    c->alerted_level = level;
     if (sw_case_waits(e, c))
         sw_clock_anew(e, index);
     else
@@ -87,7 +87,7 @@ void sw_case_correct(struct sw_engine *e, uint32_t index, enum sw_gone gone)
         if (!calm(e, index, level) && !sw_case_waits(e, c))
             return;
         if (c->level == 0) /* the remaining risk has passed, but was never examined */
-            c->told_level = level;
+            c->alerted_level = level;
         sw_case_tells(e, index, NOTICE_CORRECTED, TELL_TOLD, SW_NONE);
         e->cases->requests.at[e->cases->requests.n - 1].is_wrong = was_wrong;
         return;

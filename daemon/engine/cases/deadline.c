@@ -5,7 +5,7 @@
 /* Checks whether the hit began to count after the case last took it into account. */
 static bool is_news(const struct sw_hit *h)
 {
-    return h->told < h->since;
+    return h->noted < h->since;
 }
 
 /* Returns the earliest of `due` and the deadlines of the subject's causes, counted from `from`.

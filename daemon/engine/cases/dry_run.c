@@ -31,7 +31,7 @@ bool sw_dry_run_opens_case(struct sw_engine *copy, uint32_t household)
     struct sw_judged found;
     bool risen, copes;
 
-    if (!sw_judge(copy, household, &(struct sw_occasion){.gone = NOT_GONE}, &found))
+    if (!sw_judge(copy, household, &(struct sw_occasion){.removal = NOT_GONE}, &found))
         return false;
     /* These are the conditions of sw_case_follow(), and of a relapse if a case is open. */
     copes = sw_answer_holds(copy, household);

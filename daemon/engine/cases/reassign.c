@@ -101,7 +101,7 @@ void sw_handover_clear(struct sw_engine *e)
 static void note_change(struct sw_engine *e, uint32_t index, const struct sw_case *now)
 {
     const struct sw_case *c = &e->cases->at[index];
-    bool same_owner = c->is_settled && now->owner == c->owner;
+    bool same_owner = c->is_assigned && now->owner == c->owner;
 
     if (!same_owner)
         note_owner(e, index, now);
@@ -121,21 +121,21 @@ bool sw_settle_owner(struct sw_engine *e, uint32_t index)
 
     if (sw_open_case(e, c->subject) != index)
         return false;
-    if (!c->is_settled)
+    if (!c->is_assigned)
         c->route = sw_route_for(e, c);
     now = sw_charge_of(e, c);
     if (c->role != now.role)
         sw_touch_case(e, index)->role = now.role;
-    if (c->is_settled && now.owner == c->owner && now.acting == c->acting) {
+    if (c->is_assigned && now.owner == c->owner && now.acting == c->acting) {
         if (c->acting != SW_NONE && c->acting != c->notified)
             sw_handover_at(e, e->now + HANDOVER_DELAY);
         return false;
     }
     note_change(e, index, &now);
     sw_touch_case(e, index);
-    if (!c->is_settled)
+    if (!c->is_assigned)
         c->notified = now.acting;
-    c->is_settled = true;
+    c->is_assigned = true;
     c->owner = now.owner;
     c->acting = now.acting;
     if (c->acting != SW_NONE && c->acting != c->notified)

@@ -12,13 +12,13 @@ void sw_review(struct sw_engine *e, uint32_t subject, const struct sw_occasion *
 void sw_review_due(struct sw_engine *e, uint32_t subject)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
-    const struct sw_occasion why = {.by_time = st->gone == NOT_GONE || st->gone == GONE_RULES,
-                                    .gone = (enum sw_gone)st->gone};
+    const struct sw_occasion why = {.by_time = st->removal == NOT_GONE || st->removal == GONE_RULES,
+                                    .removal = (enum sw_gone)st->removal};
 
     sw_touch_subject(e, subject);
-    st->gone = NOT_GONE;
+    st->removal = NOT_GONE;
     sw_review(e, subject, &why);
-    if (why.gone != NOT_GONE && !sw_is_area(subject))
+    if (why.removal != NOT_GONE && !sw_is_area(subject))
         sw_judge_lists(e, subject);
 }
 
@@ -37,7 +37,7 @@ void sw_review_around(struct sw_engine *e, uint32_t household, uint32_t stream, 
     }
     for (; area != SW_NONE; area = e->registry.area[area].parent) {
         if (sw_has_rules(e, area, &now))
-            sw_review(e, AREA_BIT | area, &(struct sw_occasion){.rules = &now, .gone = gone});
+            sw_review(e, AREA_BIT | area, &(struct sw_occasion){.rules = &now, .removal = gone});
         if (sw_subject_of(e, AREA_BIT | area)->due > e->today + 1 && sw_has_rules(e, area, &later))
             sw_set_due(e, AREA_BIT | area, e->today + 1);
     }

@@ -8,8 +8,8 @@ static const char *const verdicts[] = {"", "true", "false", NULL};
 
 #define CASE(name, m, is_) COLUMN(name, struct sw_case, m, is_)
 #define VOTE(n, i)                                                                                 \
-    CASE("asked" n, voice[i].cadre, IS_CADRE),                                                     \
-        WORDS("voice" n, struct sw_case, voice[i].said, votes)
+    CASE("asked" n, vote[i].cadre, IS_CADRE),                                                      \
+        WORDS("voice" n, struct sw_case, vote[i].answer, votes)
 static const struct sw_member case_columns[] = {
     CASE("number", number, IS_INT),
     THERE("state", struct sw_case, state, IS_STATE),
@@ -32,8 +32,8 @@ static const struct sw_member case_columns[] = {
     CASE("late", clock.late, IS_INT),
     CASE("acting", acting, IS_CADRE),
     CASE("acting_told", notified, IS_CADRE),
-    CASE("told_level", told_level, IS_LEVEL),
-    CASE("told_at", told_at, IS_TIME),
+    CASE("told_level", alerted_level, IS_LEVEL),
+    CASE("told_at", alerted_at, IS_TIME),
     CASE("steps", steps, IS_INT),
     CASE("previous", earlier, IS_CASE),
     CASE("proposer", proposer, IS_CADRE),
@@ -49,7 +49,7 @@ static const struct sw_member case_columns[] = {
     CASE("route", route, IS_ROUTE),
     CASE("role", role, IS_ROLE),
     WORDS("nearest", struct sw_case, nearest, sw_subject_names),
-    CASE("has_owner", is_settled, IS_INT),
+    CASE("has_owner", is_assigned, IS_INT),
     VOTE("1", 0),
     VOTE("2", 1),
     VOTE("3", 2),

@@ -16,7 +16,7 @@ void sw_due_today(struct sw_engine *e, uint32_t subject, enum sw_gone gone)
 {
     if (gone != NOT_GONE && !e->ctx.replaying) {
         sw_touch_subject(e, subject);
-        sw_subject_of(e, subject)->gone = (uint8_t)gone;
+        sw_subject_of(e, subject)->removal = (uint8_t)gone;
     }
     sw_set_due(e, subject, e->today);
 }

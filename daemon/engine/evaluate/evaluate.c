@@ -18,7 +18,7 @@ struct evaluation {
     struct sw_judged found;
     const struct sw_rule_set *read_new; /* as in struct sw_occasion */
     struct sw_rule_set begun;           /* the rules that began to count in this evaluation */
-    enum sw_gone gone;                  /* why hits of unchanged rules end, if not naturally */
+    enum sw_gone removal;               /* why hits of unchanged rules end, if not naturally */
     bool by_time;                       /* the cause is time or new rules, and not an area event */
     sw_day due;
 };
@@ -211,7 +211,7 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
 {
     const struct sw_rule *r = &j->e->rules->rule[rule];
     bool counted = sw_hit_counts(hit);
-    enum sw_gone gone = hit->state == HIT_CARRIED ? GONE_RULES : j->gone;
+    enum sw_gone gone = hit->state == HIT_CARRIED ? GONE_RULES : j->removal;
 
     if (hit->state == HIT_ON && r->clear != NULL && in_force(j, r) &&
         sw_eval_truth(r->clear, &j->frame, NULL) != SW_TRUE) {
@@ -220,24 +220,24 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
     }
     if (hit->state == HIT_ON && r->keep > 0 && gone != GONE_TAKEN_BACK) {
         hit->state = HIT_KEPT;
-        hit->gone = j->e->today;
+        hit->ended = j->e->today;
     }
-    if (hit->state == HIT_KEPT && j->e->today - hit->gone < r->keep) {
-        due_by(j, hit->gone + r->keep);
+    if (hit->state == HIT_KEPT && j->e->today - hit->ended < r->keep) {
+        due_by(j, hit->ended + r->keep);
         return;
     }
     if (counted && gone != NOT_GONE) {
-        j->found.gone = gone;
+        j->found.removal = gone;
         j->found.lost_alike |= j->e->evaluator->shadow.engine != NULL &&
                                j->e->evaluator->shadow.there[rule] != SW_NONE;
     }
     j->found.lost_cause |= counted;
     hit->state = HIT_OFF;
-    hit->gone = counted && gone == NOT_GONE ? j->e->today : 0;
-    if (hit->gone == 0)
+    hit->ended = counted && gone == NOT_GONE ? j->e->today : 0;
+    if (hit->ended == 0)
         hit->score = 0;
-    if (gone != NOT_GONE || hit->told == SW_DAY_NEVER)
-        hit->told = 0; /* retracted or discarded, so a recurrence is a new cause */
+    if (gone != NOT_GONE || hit->noted == SW_DAY_NEVER)
+        hit->noted = 0; /* retracted or discarded, so a recurrence is a new cause */
     sw_frame_set_fired(j->e, rule, false);
 }
 
@@ -291,7 +291,7 @@ bool sw_answer_holds(const struct sw_engine *e, uint32_t subject)
     size_t n;
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
-    if (sw_subject_of(e, subject)->borne_on == SW_DAY_NEVER)
+    if (sw_subject_of(e, subject)->coping_since == SW_DAY_NEVER)
         return false;
     for (size_t i = 0; i < n; i++) {
         if (sw_is_cause(e, &hits[i]) && e->rules->rule[hits[i].rule].again_after > 0)
@@ -309,7 +309,7 @@ static int32_t hundredths(const struct sw_engine *e, uint32_t subject)
  * `again.after`, or enough points have been gained since. */
 static bool is_more(struct evaluation *j, const struct sw_subject *st, const struct sw_rule *r)
 {
-    sw_day old = st->borne_on + r->again_after;
+    sw_day old = st->coping_since + r->again_after;
     struct sw_value more;
 
     if (j->e->today >= old)
@@ -330,10 +330,11 @@ static void note_spent(struct evaluation *j, const struct sw_occasion *why, int3
     struct sw_subject *st = sw_subject_of(j->e, j->subject);
     double more;
 
-    if (st->borne_on == SW_DAY_NEVER || (j->by_time && j->e->evaluator->rules_since == j->e->today))
+    if (st->coping_since == SW_DAY_NEVER ||
+        (j->by_time && j->e->evaluator->rules_since == j->e->today))
         return;
     more = hundredths(j->e, j->subject) - before;
-    if (more > 0 || why->gone != NOT_GONE)
+    if (more > 0 || why->removal != NOT_GONE)
         st->spent = (int32_t)fmin(fmax(0, st->spent + more), 1e8);
 }
 
@@ -354,13 +355,13 @@ static bool is_news(struct evaluation *j, const struct sw_subject *st, const str
     if (copes && r->again_after > 0)
         return is_more(j, st, r);
     /* discarded, which up to 0.2.0 also closed orange and red cases */
-    if (h->told == SW_DAY_NEVER)
+    if (h->noted == SW_DAY_NEVER)
         return st->level > 1 && sw_open_case(j->e, j->subject) == SW_NONE;
-    if (h->told == 0 || h->since <= h->told)
-        return h->told == 0;
-    if (j->e->today - h->told < cooldown)
-        due_by(j, h->told + cooldown);
-    return j->e->today - h->told >= cooldown;
+    if (h->noted == 0 || h->since <= h->noted)
+        return h->noted == 0;
+    if (j->e->today - h->noted < cooldown)
+        due_by(j, h->noted + cooldown);
+    return j->e->today - h->noted >= cooldown;
 }
 
 static void find_news(struct evaluation *j, bool by_time)
@@ -375,7 +376,7 @@ static void find_news(struct evaluation *j, bool by_time)
     if (st->level == 0)
         return;
     for (size_t i = 0; i < n; i++) {
-        if ((e->ctx.is_legacy && hits[i].told == SW_DAY_NEVER) || !is_news(j, st, &hits[i], copes))
+        if ((e->ctx.is_legacy && hits[i].noted == SW_DAY_NEVER) || !is_news(j, st, &hits[i], copes))
             continue;
         j->found.new_cause = true;
         real = real || !sw_by_standard(e, j->subject, hits[i].rule);
@@ -504,7 +505,7 @@ bool sw_judge(struct sw_engine *e, uint32_t subject, const struct sw_occasion *w
         .e = e, .subject = subject, .read_new = why->read_new, .due = SW_DAY_NEVER};
     enum sw_subject_kind kind = sw_subject_kind(e, subject);
     struct sw_subject *st = sw_subject_of(e, subject);
-    int32_t before = st->borne_on == SW_DAY_NEVER ? 0 : hundredths(e, subject);
+    int32_t before = st->coping_since == SW_DAY_NEVER ? 0 : hundredths(e, subject);
     struct sw_rule_set ask;
 
     if (e->ctx.replaying)
@@ -516,15 +517,15 @@ bool sw_judge(struct sw_engine *e, uint32_t subject, const struct sw_occasion *w
     e->evaluator->evaluations++;
     sw_touch_subject(e, subject);
     j.found.level_before = st->level;
-    j.found.gone = why->gone;
+    j.found.removal = why->removal;
     j.by_time = why->by_time && e->ctx.event_day == SW_DAY_NEVER;
-    j.gone = why->gone == GONE_RULES ? NOT_GONE : why->gone;
-    j.found.is_back = st->back > 0;
-    if (j.found.is_back)
+    j.removal = why->removal == GONE_RULES ? NOT_GONE : why->removal;
+    j.found.is_rollback = st->rollback_level > 0;
+    if (j.found.is_rollback)
         sw_level_back(e, subject);
     /* only the rolled-back rules supported the higher level */
     if (st->level < j.found.level_before) {
-        j.found.gone = GONE_RULES;
+        j.found.removal = GONE_RULES;
         j.found.lost_cause = true;
     }
     sw_frame_for(e, subject, &j.frame);
@@ -534,8 +535,8 @@ bool sw_judge(struct sw_engine *e, uint32_t subject, const struct sw_occasion *w
             step_rule(&j, e->rules->order[k]);
     }
     due_by(&j, sw_level_step(e, subject));
-    j.found.lost_cause |= why->gone == GONE_RULES || why->lost;
-    if (sw_never_was(&j.found) && !j.found.is_back)
+    j.found.lost_cause |= why->removal == GONE_RULES || why->lost;
+    if (sw_never_was(&j.found) && !j.found.is_rollback)
         due_by(&j, sw_level_fall(e, subject));
     due_by(&j, j.frame.horizon);
     if (e->ctx.is_shadow) {

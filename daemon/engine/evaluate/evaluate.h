@@ -22,15 +22,15 @@ struct sw_judged {
     bool by_standard; /* all new causes stem from changed parameters or rules */
     bool lost_cause;  /* a rule that counted has stopped counting */
     bool lost_alike;  /* a retraction ended a rule that the shadow ruleset shares */
-    bool is_back;     /* a rollback has restored the level of the earlier rules */
-    enum sw_gone gone;
+    bool is_rollback; /* a rollback has restored the level of the earlier rules */
+    enum sw_gone removal;
 };
 
 /* Checks whether a cause was lost through a retraction or a change of rules, rather than
  * naturally. */
 static inline bool sw_never_was(const struct sw_judged *f)
 {
-    return f->gone != NOT_GONE && f->lost_cause;
+    return f->removal != NOT_GONE && f->lost_cause;
 }
 
 /* The reason for an evaluation, and the rules to evaluate. */
@@ -38,7 +38,7 @@ struct sw_occasion {
     /* The rules to evaluate, or NULL for all. For an area, it is set only if the cause is an event
      * of one of its households. */
     const struct sw_rule_set *rules;
-    enum sw_gone gone;
+    enum sw_gone removal;
     bool by_time; /* the cause is a new day or new rules, not an event */
     bool lost;    /* a rule that is not evaluated now has lost its hit by retraction */
     /* the rules that read a newly received event; may be NULL */
@@ -85,7 +85,7 @@ struct kept_event {
     struct sw_str type; /* the stream's name, such as alert.raised or measure.logged */
     struct sw_str word; /* the level, outcome, measure or kind of household; may be empty */
     uint32_t n, household;
-    bool is_back; /* retracts the earlier event with this type and id */
+    bool is_retraction; /* retracts the earlier event with this type and id */
 };
 
 /* Returns an instant of the case with this index. */

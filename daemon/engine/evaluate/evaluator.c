@@ -34,7 +34,7 @@ void sw_evaluator_walk(struct sw_walk *w, struct sw_engine *e)
 
 void sw_evaluator_count(const struct sw_engine *e, struct sw_engine_counts *out)
 {
-    out->judged = e->evaluator->evaluations;
+    out->evaluations = e->evaluator->evaluations;
     out->rule_errors = e->evaluator->rule_errors;
 }
 

@@ -69,9 +69,9 @@ static sw_day last_end(const struct sw_engine *e, uint32_t subject)
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
     for (size_t i = 0; i < n; i++) {
-        if (hits[i].state == HIT_OFF && hits[i].gone != 0 &&
-            (last == SW_DAY_NEVER || hits[i].gone > last))
-            last = hits[i].gone;
+        if (hits[i].state == HIT_OFF && hits[i].ended != 0 &&
+            (last == SW_DAY_NEVER || hits[i].ended > last))
+            last = hits[i].ended;
     }
     return last;
 }
@@ -101,9 +101,9 @@ void sw_level_back(struct sw_engine *e, uint32_t subject)
     struct sw_subject *st = sw_subject_of(e, subject);
     sw_day low_since = st->low_since;
 
-    sw_level_set(e, subject, (uint8_t)(st->back - 1));
+    sw_level_set(e, subject, (uint8_t)(st->rollback_level - 1));
     st->low_since = low_since;
-    st->back = 0;
+    st->rollback_level = 0;
 }
 
 bool sw_level_carry(const struct sw_engine *e, const struct sw_ruleset *old, uint8_t *level)

@@ -74,7 +74,7 @@ static bool record(struct sw_engine *e, uint32_t household, const struct sw_stre
     struct sw_event ev;
 
     read_row(e, st, row, &ev);
-    if (row->is_back) {
+    if (row->is_retraction) {
         bool was = sw_history_has(&e->registry.household[household].history, ev.key);
 
         sw_history_forget(&e->registry.household[household].history, ev.key);
@@ -176,7 +176,8 @@ void sw_decide_back(struct sw_engine *e, uint32_t subject, uint8_t level)
         since = eased[n - 1].day;
     n = read_levels(e, subject, ALERT_RAISED, &raised);
     for (size_t i = 0; i < n; i++) {
-        struct kept_event row = {.is_back = true, .word = e->rules->level[raised[i].level].name};
+        struct kept_event row = {.is_retraction = true,
+                                 .word = e->rules->level[raised[i].level].name};
 
         if (raised[i].day < since || raised[i].level <= level)
             continue;

@@ -13,7 +13,7 @@ static const struct sw_member event_columns[] = {
     COLUMN("word", struct kept_event, word, IS_STR),
     COLUMN("score", struct kept_event, score, IS_REAL),
     COLUMN("at", struct kept_event, at, IS_TIME),
-    COLUMN("taken_back", struct kept_event, is_back, IS_INT),
+    COLUMN("taken_back", struct kept_event, is_retraction, IS_INT),
 };
 
 static bool load_event(struct sw_engine *e, void *object, uint64_t which)
@@ -34,9 +34,9 @@ static const struct sw_member subject_columns[] = {
     SUBJECT("due", due, IS_DAY),
     SUBJECT("level", level, IS_LEVEL),
     SUBJECT("below_since", low_since, IS_DAY),
-    WORDS("gone", struct sw_subject, gone, removals),
-    SUBJECT("back", back, IS_INT),
-    SUBJECT("borne_on", borne_on, IS_DAY),
+    WORDS("gone", struct sw_subject, removal, removals),
+    SUBJECT("back", rollback_level, IS_INT),
+    SUBJECT("borne_on", coping_since, IS_DAY),
     SUBJECT("spent", spent, IS_INT),
 };
 
@@ -45,8 +45,8 @@ static const struct sw_member hit_columns[] = {
     WHICH("subject", IS_SUBJECT),   HIT("rule", rule, IS_RULE),
     HIT("n", n, IS_ORDER),          WORDS("state", struct sw_hit, state, hit_states),
     HIT("points", score, IS_REAL),  HIT("since", since, IS_DAY),
-    HIT("gone", gone, IS_DAY),      HIT("asked", asked, IS_DAY),
-    HIT("told", told, IS_DAY),      HIT("task", task, IS_INT),
+    HIT("gone", ended, IS_DAY),     HIT("asked", asked, IS_DAY),
+    HIT("told", noted, IS_DAY),     HIT("task", task, IS_INT),
     HIT("named", is_named, IS_INT),
 };
 
@@ -60,9 +60,9 @@ static bool load_subject(struct sw_engine *e, void *object, uint64_t which)
     st = sw_subject_of(e, (uint32_t)which);
     st->level = row->level;
     st->low_since = row->low_since;
-    st->gone = row->gone;
-    st->back = row->back;
-    st->borne_on = row->borne_on;
+    st->removal = row->removal;
+    st->rollback_level = row->rollback_level;
+    st->coping_since = row->coping_since;
     st->spent = row->spent;
     st->due = row->due;
     return true;
@@ -115,16 +115,16 @@ static struct sw_subject row_of(const struct sw_engine *e, const struct sw_subje
 {
     struct sw_subject row = *st;
 
-    row.gone = st->hits == NULL ? 0 : st->gone;
+    row.removal = st->hits == NULL ? 0 : st->removal;
     row.due = sw_is_area(subject) && !e->ctx.is_shadow ? st->due : SW_DAY_NEVER;
     return row;
 }
 
 static bool is_same(const struct sw_subject *a, const struct sw_subject *b)
 {
-    return a->level == b->level && a->low_since == b->low_since && a->gone == b->gone &&
-           a->back == b->back && a->due == b->due && a->borne_on == b->borne_on &&
-           a->spent == b->spent;
+    return a->level == b->level && a->low_since == b->low_since && a->removal == b->removal &&
+           a->rollback_level == b->rollback_level && a->due == b->due &&
+           a->coping_since == b->coping_since && a->spent == b->spent;
 }
 
 void sw_keep_level(struct sw_engine *e, uint32_t subject)
@@ -143,13 +143,13 @@ void sw_keep_rule_gone(struct sw_engine *e, uint32_t subject, struct sw_str rule
     cell = SW_ARENA_ARRAY(&e->ctx.fx->arena, struct sw_cell, 2);
     cell[0] = sw_cell_of(e, &hit_columns[0], NULL, subject, &e->ctx.fx->arena);
     cell[1] = (struct sw_cell){.kind = SW_CELL_TEXT, .s = sw_arena_str(&e->ctx.fx->arena, rule)};
-    sw_fx_kept(e, &(struct sw_kept_row){.table = KEPT_HIT, .n = 2, .gone = true, .cell = cell});
+    sw_fx_kept(e, &(struct sw_kept_row){.table = KEPT_HIT, .n = 2, .deleted = true, .cell = cell});
 }
 
 static bool is_same_hit(const struct sw_hit *a, const struct sw_hit *b)
 {
-    return a->score == b->score && a->since == b->since && a->gone == b->gone &&
-           a->asked == b->asked && a->told == b->told && a->rule == b->rule &&
+    return a->score == b->score && a->since == b->since && a->ended == b->ended &&
+           a->asked == b->asked && a->noted == b->noted && a->rule == b->rule &&
            a->state == b->state && a->task == b->task && a->is_named == b->is_named;
 }
 

@@ -42,7 +42,7 @@ struct sw_engine *sw_before_of(const struct sw_engine *e)
 
         *to = *from;
         to->is_touched = false;
-        to->gone = NOT_GONE;
+        to->removal = NOT_GONE;
         if (from->hits != NULL) {
             to->hits = sw_calloc(from->n_hits, sizeof(*to->hits));
             memcpy(to->hits, from->hits, from->n_hits * sizeof(*to->hits));
@@ -160,7 +160,7 @@ static void drop_copied_hits(const struct sw_before *b, uint32_t subject)
     }
     st->n_hits = n_left;
     if (n_left == 0) /* not persisted without hits, so a restart would clear it too */
-        st->gone = NOT_GONE;
+        st->removal = NOT_GONE;
 }
 
 /* Remembers that the shadow rules would have withdrawn the case while the active rules had no
@@ -169,9 +169,9 @@ static void note_correction(struct sw_subject *st, const struct sw_judged *in_sh
                             const struct sw_judged *now)
 {
     if (st->level > 0 || sw_never_was(now))
-        st->gone = NOT_GONE;
+        st->removal = NOT_GONE;
     else if (sw_never_was(in_shadow))
-        st->gone = GONE_RULES;
+        st->removal = GONE_RULES;
 }
 
 static void persist(struct sw_engine *e, const struct sw_was *was)
@@ -208,7 +208,7 @@ void sw_judge_before(struct sw_engine *e, uint32_t subject, const struct sw_occa
     struct sw_before *b = &e->evaluator->shadow;
     struct sw_engine *v = b->engine;
     struct sw_rule_set rules;
-    struct sw_judged in_shadow = {.gone = NOT_GONE};
+    struct sw_judged in_shadow = {.removal = NOT_GONE};
     struct sw_was was = {.subject = subject};
 
     if (v == NULL)
@@ -223,7 +223,7 @@ void sw_judge_before(struct sw_engine *e, uint32_t subject, const struct sw_occa
     if (!sw_is_area(subject) || why->rules == NULL)
         sw_subject_of(v, subject)->due = SW_DAY_NEVER;
     sw_judge(v, subject,
-             &(struct sw_occasion){&rules, why->gone, why->by_time, now->lost_alike, NULL},
+             &(struct sw_occasion){&rules, why->removal, why->by_time, now->lost_alike, NULL},
              &in_shadow);
     note_correction(sw_subject_of(v, subject), &in_shadow, now);
     drop_copied_hits(b, subject);
@@ -282,9 +282,9 @@ static void restore_hit(struct sw_hit *h, const struct sw_hit *found)
     found = found == NULL ? &none : found;
     h->state = found->state;
     h->since = found->since;
-    h->gone = found->gone;
+    h->ended = found->ended;
     h->score = found->score;
-    h->told = h->told > found->told ? h->told : found->told;
+    h->noted = h->noted > found->noted ? h->noted : found->noted;
 }
 
 /* Checks whether the hit counts or has ended naturally. */
@@ -347,10 +347,10 @@ static void restore_subject(const struct change *c, uint32_t subject)
 
     sw_touch_subject(c->e, subject);
     if (restore_hits(c, subject) ||
-        (then != NULL && (then->gone != NOT_GONE || has_stray_case(c, subject))))
-        st->gone = GONE_RULES;
+        (then != NULL && (then->removal != NOT_GONE || has_stray_case(c, subject))))
+        st->removal = GONE_RULES;
     if (then != NULL && (then->level > 0 || st->level > 0)) {
-        st->back = (uint8_t)(then->level + 1);
+        st->rollback_level = (uint8_t)(then->level + 1);
         st->low_since = then->low_since;
     }
 }

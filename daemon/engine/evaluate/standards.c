@@ -51,9 +51,9 @@ bool sw_lost_cause_by_date(const struct sw_engine *e, uint32_t subject, sw_day s
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
     for (const struct sw_hit *h = hits; n-- > 0; h++) {
-        sw_day day = h->gone - rs->rule[h->rule].keep;
+        sw_day day = h->ended - rs->rule[h->rule].keep;
 
-        for (uint32_t k = 0; h->state == HIT_OFF && h->gone >= since && k < rs->n_rules; k++) {
+        for (uint32_t k = 0; h->state == HIT_OFF && h->ended >= since && k < rs->n_rules; k++) {
             if (sw_rules_has(&rs->needs[h->rule], k) &&
                 (rs->rule[k].until == day - 1 ||
                  is_dated(e, sw_place_of(e, subject), &rs->rule[k], day)))

@@ -120,7 +120,7 @@ void sw_feeds_fold(uint64_t *digest, const struct sw_engine *e)
 void sw_feeds_persist_all(struct sw_engine *e)
 {
     for (size_t i = 0; i < e->rules->schema->n_feeds; i++)
-        sw_feed_table.keep(e, i);
+        sw_feed_table.persist(e, i);
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         if (e->feeds->pending.at[i].task != 0)
             sw_persist_pending(e, &e->feeds->pending.at[i], false);

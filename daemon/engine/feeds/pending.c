@@ -351,7 +351,7 @@ static bool is_first(const struct retry *u, size_t i, bool same_stream)
 
 static void evaluate_late(struct sw_engine *e, const struct retry *u)
 {
-    const struct sw_occasion why = {.gone = u->gone};
+    const struct sw_occasion why = {.removal = u->gone};
 
     for (size_t i = 0; i < u->n; i++) {
         if (!is_first(u, i, false))

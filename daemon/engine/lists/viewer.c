@@ -152,8 +152,8 @@ uint32_t sw_viewer_asked(const struct sw_engine *e, const struct sw_viewer *v,
                          const struct sw_case *c)
 {
     for (size_t i = 0; i < ASKED_MAX; i++) {
-        if (sw_viewer_is(e, v, c->voice[i].cadre))
-            return c->voice[i].cadre;
+        if (sw_viewer_is(e, v, c->vote[i].cadre))
+            return c->vote[i].cadre;
     }
     return SW_NONE;
 }

@@ -126,7 +126,7 @@ static void put_question(const struct page *p, const struct sw_asked *voice)
     sw_jw_member(p->w, "asks",
                  rule != SW_NONE ? p->e->rules->rule[rule].question
                                  : sw_str(of_place ? "哪些户扛不住？" : "这家扛得住吗？"));
-    sw_jw_flag(p->w, "has_said", voice->said > VOICE_LATE);
+    sw_jw_flag(p->w, "has_said", voice->answer > VOICE_LATE);
     sw_jw_flag(p->w, "ticks", of_place);
     sw_jw_flag(p->w, "in_a_row", !of_place); /* no answer is to be seen before the others */
     if (of_place)

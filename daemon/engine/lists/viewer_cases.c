@@ -92,7 +92,7 @@ static bool is_mine(const struct sw_engine *e, const struct sw_viewer *v, const 
         (told->waits == WAIT_STORM || told->waits == WAIT_SILENCE))
         return false;
     if (sw_case_is_asking(e, c))
-        return voice != NULL && voice->said <= VOICE_LATE && sw_has_charge(e, c, voice->cadre);
+        return voice != NULL && voice->answer <= VOICE_LATE && sw_has_charge(e, c, voice->cadre);
     return sw_viewer_is(e, v, c->acting) ||
            (told != NULL && told->answers && told->kind != NOTICE_QUESTION && sw_case_waits(e, c) &&
             sw_has_charge(e, c, told->to));
@@ -108,7 +108,7 @@ static bool fits(const struct sw_engine *e, const struct sw_cases_asked *a, uint
            (a->role.n == 0 ||
             (c->owner != SW_NONE && sw_str_eq(a->role, sw_role_at(e, c->role)->name))) &&
            (a->rule.n == 0 || (hit != NULL && (sw_hit_counts(hit) ||
-                                               (c->closed != SW_DAY_NEVER && hit->told != 0)))) &&
+                                               (c->closed != SW_DAY_NEVER && hit->noted != 0)))) &&
            (a->storm == 0 || waits_for(e, c, WAIT_STORM, a->storm)) && is_only(e, c, a->only);
 }
 

@@ -124,9 +124,9 @@ static struct sw_str result_text(const struct sw_engine *e, uint32_t phone, uint
     const struct sw_case *c = sw_case_at(e, index);
     const struct sw_asked *vote = sw_voice_by_phone(e, index, phone);
 
-    return vote == NULL || vote->said <= VOICE_LATE
+    return vote == NULL || vote->answer <= VOICE_LATE
                ? e->rules->workflow->state[c->state].label
-               : sw_str(labels[vote->said][sw_is_area(c->subject)]);
+               : sw_str(labels[vote->answer][sw_is_area(c->subject)]);
 }
 
 /* Returns the confirmation for several cases, listing as many as fit in one SMS segment:

@@ -76,7 +76,7 @@ void sw_notify_walk(struct sw_walk *w, struct sw_notify *m)
 static void persist_rows(struct sw_engine *e, const struct sw_table *table, uint32_t n)
 {
     for (uint32_t i = 0; i < n; i++)
-        table->keep(e, i);
+        table->persist(e, i);
 }
 
 void sw_notify_persist_all(struct sw_engine *e)
@@ -94,10 +94,10 @@ void sw_notify_persist_all(struct sw_engine *e)
         sw_persist_sent(e, i, false);
     for (uint32_t i = 0; i < m->unconfirmed.n; i++) {
         if (m->unconfirmed.at[i].course != COURSE_FINISHED)
-            sw_unsettled_table.keep(e, (uint64_t)m->unconfirmed.at[i].id);
+            sw_unsettled_table.persist(e, (uint64_t)m->unconfirmed.at[i].id);
     }
     for (uint32_t i = 0; i < m->phones.n; i++)
-        sw_phone_table.keep(e, m->phones.at[i].phone);
+        sw_phone_table.persist(e, m->phones.at[i].phone);
     for (uint32_t i = 0; i < m->alerts.n; i++) {
         if (m->alerts.at[i].n > 0)
             sw_put_row(e, &sw_alerts_table, &m->alerts.at[i], 0, false);

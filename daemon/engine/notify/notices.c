@@ -220,12 +220,12 @@ static void recompute_last_alert(struct sw_engine *e, uint32_t index)
     struct sw_case *c = sw_touch_case(e, index);
     const struct sw_notice *at = e->notify->notices.at;
 
-    c->told_level = 0;
-    c->told_at = 0;
+    c->alerted_level = 0;
+    c->alerted_at = 0;
     for (uint32_t i = c->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].kind != NOTICE_WITHDRAWN && at[i].sent > c->told_at) {
-            c->told_at = at[i].sent;
-            c->told_level = at[i].level;
+        if (at[i].kind != NOTICE_WITHDRAWN && at[i].sent > c->alerted_at) {
+            c->alerted_at = at[i].sent;
+            c->alerted_level = at[i].level;
         }
     }
 }
@@ -245,9 +245,9 @@ static void note_sent(struct sw_engine *e, struct sw_notice *n)
         return;
     n->sent = e->now;
     n->level = c->level;
-    if (c->told_level < c->level) {
-        c->told_level = c->level;
-        c->told_at = e->now;
+    if (c->alerted_level < c->level) {
+        c->alerted_level = c->level;
+        c->alerted_at = e->now;
     }
 }
 

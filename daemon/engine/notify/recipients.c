@@ -256,7 +256,7 @@ static void notify_again(struct fanout *t)
         const struct sw_asked *vote = sw_voice_of(sw_case_at(e, t->is.index), to);
 
         next = e->notify->notices.at[i].next;
-        if (vote != NULL && vote->said > VOICE_LATE &&
+        if (vote != NULL && vote->answer > VOICE_LATE &&
             e->notify->notices.at[i].kind == NOTICE_QUESTION)
             continue; /* This informant has voted and was not sent on a visit. */
         if ((to & TEAM_BIT) != 0 || (sw_has_charge(e, sw_case_at(e, t->is.index), to) &&

@@ -25,12 +25,12 @@ uint32_t sw_told_by_phone(const struct sw_engine *e, const struct sw_case *c, ui
 const struct sw_asked *sw_voice_by_phone(const struct sw_engine *e, uint32_t index, uint32_t phone)
 {
     const struct sw_case *c = sw_case_at(e, index);
-    uint32_t cadre = c->voice[0].cadre == SW_NONE ? SW_NONE : sw_told_by_phone(e, c, phone);
+    uint32_t cadre = c->vote[0].cadre == SW_NONE ? SW_NONE : sw_told_by_phone(e, c, phone);
     const struct sw_asked *vote = sw_voice_of(c, cadre);
     const struct sw_notice *n = vote == NULL ? NULL : sw_notice_of(e, cadre, index);
 
     if (n == NULL || sw_case_is_asking(e, c) ||
-        (n->kind == NOTICE_QUESTION && vote->said <= VOICE_LATE))
+        (n->kind == NOTICE_QUESTION && vote->answer <= VOICE_LATE))
         return vote;
     return n->sent == 0 && (n->kind == NOTICE_QUESTION || n->kind == NOTICE_WITHDRAWN ||
                             (n->kind == NOTICE_ALERT && n->waits != WAIT_FINISHED))

@@ -251,14 +251,15 @@ void sw_storm_guard(struct sw_engine *e)
 static void dismiss(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
-    sw_day last = c->told_at == 0 ? INT32_MIN : sw_zone_day(e->rules->schema->zone, c->told_at);
+    sw_day last =
+        c->alerted_at == 0 ? INT32_MIN : sw_zone_day(e->rules->schema->zone, c->alerted_at);
     size_t n;
     struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
     sw_touch_subject(e, c->subject);
     for (size_t i = 0; i < n; i++) {
         if (sw_hit_counts(&hits[i]) && hits[i].since > last)
-            hits[i].told = SW_DAY_NEVER;
+            hits[i].noted = SW_DAY_NEVER;
     }
     if (!sw_has_causes(e, c->subject))
         sw_level_set(e, c->subject, 0);

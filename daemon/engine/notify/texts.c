@@ -99,7 +99,7 @@ static uint32_t level_setter(const struct sw_engine *e, uint32_t index)
     for (size_t i = 0; i < n; i++) {
         const struct sw_rule *r = &e->rules->rule[hits[i].rule];
 
-        if (r->question.n > 0 || (c->voice[0].cadre != SW_NONE && sw_is_dealt_with(e, c, &hits[i])))
+        if (r->question.n > 0 || (c->vote[0].cadre != SW_NONE && sw_is_dealt_with(e, c, &hits[i])))
             continue;
         if (sw_hit_counts(&hits[i]) && r->hard > 0 &&
             (r->hard >= c->level || question != SW_NONE) && !is_about_rules(e->rules, hits[i].rule))
@@ -217,7 +217,8 @@ struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n)
     /* A reminder names the level that was alerted, because the deadline was set for that level. */
     const struct topic a = {
         .cause = cause_of(e, n),
-        .level = sw_is_prompt(n->kind) && c->told_level > 0 ? c->told_level : sw_case_level(c),
+        .level =
+            sw_is_prompt(n->kind) && c->alerted_level > 0 ? c->alerted_level : sw_case_level(c),
         .is_news = sw_is_alert(n->kind),
     };
     bool of_area = sw_is_area(c->subject);

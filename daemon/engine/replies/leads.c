@@ -102,7 +102,7 @@ static bool follow_report(struct sw_engine *e, uint32_t household, struct sw_str
 {
     uint32_t index;
 
-    sw_review(e, household, &(struct sw_occasion){.gone = NOT_GONE});
+    sw_review(e, household, &(struct sw_occasion){.removal = NOT_GONE});
     index = sw_open_case(e, household);
     if (index != SW_NONE)
         sw_step_by(e, index, STEP_REPORTED, by, text);

@@ -26,7 +26,7 @@ static struct sw_str code_at(struct sw_str text, size_t at)
 static bool is_open_question(const struct sw_engine *e, uint32_t index)
 {
     return index != SW_NONE && sw_is_area(sw_case_at(e, index)->subject) &&
-           sw_case_at(e, index)->voice[0].cadre != SW_NONE;
+           sw_case_at(e, index)->vote[0].cadre != SW_NONE;
 }
 
 /* Returns the case of the last open question that the phone was sent within VOICE_DAYS, or

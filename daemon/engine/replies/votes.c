@@ -17,7 +17,7 @@ bool sw_owes_vote(const struct sw_engine *e, uint32_t index, uint32_t phone)
 {
     const struct sw_asked *vote = sw_voice_by_phone(e, index, phone);
 
-    return vote != NULL && vote->said <= VOICE_LATE;
+    return vote != NULL && vote->answer <= VOICE_LATE;
 }
 
 bool sw_reply_is_vote(const struct sw_engine *e, uint32_t index, uint32_t phone, struct sw_str text)
@@ -26,7 +26,7 @@ bool sw_reply_is_vote(const struct sw_engine *e, uint32_t index, uint32_t phone,
 
     return sw_voice_by_phone(e, index, phone) != NULL ||
            (sw_voice_of(c, sw_told_by_phone(e, c, phone)) != NULL && c->verdict == VERDICT_NONE &&
-            e->now - c->told_at < 86400 * SW_SECOND &&
+            e->now - c->alerted_at < 86400 * SW_SECOND &&
             sw_has_word(text, "扛得住 扛不住 抗得住 抗不住") &&
             !sw_has_word(text, "去过 去了 看过 看了 入户"));
 }

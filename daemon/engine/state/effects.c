@@ -7,8 +7,8 @@
 void sw_effects_reset(struct sw_effects *fx)
 {
     sw_arena_reset(&fx->arena);
-    fx->cases.n = fx->steps.n = fx->messages.n = fx->tasks.n = fx->fates.n = fx->published.n =
-        fx->kept.n = fx->traces.n = 0;
+    fx->cases.n = fx->steps.n = fx->messages.n = fx->tasks.n = fx->statuses.n = fx->published.n =
+        fx->persisted.n = fx->audit.n = 0;
 }
 
 void sw_effects_free(struct sw_effects *fx)
@@ -18,10 +18,10 @@ void sw_effects_free(struct sw_effects *fx)
     free(fx->steps.at);
     free(fx->messages.at);
     free(fx->tasks.at);
-    free(fx->fates.at);
+    free(fx->statuses.at);
     free(fx->published.at);
-    free(fx->kept.at);
-    free(fx->traces.at);
+    free(fx->persisted.at);
+    free(fx->audit.at);
     *fx = (struct sw_effects){0};
 }
 
@@ -64,12 +64,12 @@ void sw_fx_task(struct sw_engine *e, const struct sw_task_row *row)
 
 void sw_fx_fate(struct sw_engine *e, const struct sw_fate_row *row)
 {
-    *SW_ADD(e->ctx.fx->fates) = *row;
+    *SW_ADD(e->ctx.fx->statuses) = *row;
 }
 
 void sw_fx_kept(struct sw_engine *e, const struct sw_kept_row *row)
 {
-    *SW_ADD(e->ctx.fx->kept) = *row;
+    *SW_ADD(e->ctx.fx->persisted) = *row;
 }
 
 void sw_fx_published(struct sw_engine *e, const struct sw_published_row *row)

@@ -81,7 +81,7 @@ uint32_t sw_main_cause_since(const struct sw_engine *e, uint32_t subject, sw_day
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
     for (size_t i = 0; i < n; i++) {
-        bool is_news = hits[i].told == 0 && !sw_is_part(rs, hits[i].rule);
+        bool is_news = hits[i].noted == 0 && !sw_is_part(rs, hits[i].rule);
         double worth =
             (sw_hit_counts(&hits[i]) ? 2e9 : 0) +
             (rs->rule[hits[i].rule].again != NULL ? -1e9 : hits[i].score + (is_news ? 1e6 : 0));

@@ -79,7 +79,7 @@ void sw_dirty_flush(struct sw_engine *e,
         sw_heap_pop(&d->marks);
         SW_ASSERT(t.when >= 0 && t.when < KEPT_TABLES);
         if (t.when != last.when || t.who != last.who)
-            tables[t.when]->keep(e, t.who);
+            tables[t.when]->persist(e, t.who);
         last = t;
     }
     sw_arena_reset(&d->arena);
@@ -313,5 +313,5 @@ void sw_put_row(struct sw_engine *e, const struct sw_table *t, const void *objec
         if (!t->column[i].is_there)
             cell[i] = sw_cell_of(e, &t->column[i], object, which, &e->ctx.fx->arena);
     }
-    sw_fx_kept(e, &(struct sw_kept_row){.table = t->kept, .n = n, .gone = gone, .cell = cell});
+    sw_fx_kept(e, &(struct sw_kept_row){.table = t->id, .n = n, .deleted = gone, .cell = cell});
 }

@@ -103,16 +103,16 @@ enum { OF_WHICH = UINT16_MAX, SW_PROGRAM_MAX = 96 };
 /* Describes how one kind of object is persisted. */
 struct sw_table {
     const char *name;
-    enum sw_kept kept;
+    enum sw_kept id;
     const struct sw_member *column;
     uint16_t n, keys; /* the number of columns; the first `keys` are the primary key */
     uint32_t size;    /* the size of the object in bytes */
     /* Writes the row of the dirty object with the key `which`. It is NULL if the table's rows are
      * written without sw_touch(). */
-    void (*keep)(struct sw_engine *e, uint64_t which);
+    void (*persist)(struct sw_engine *e, uint64_t which);
     /* Hands a loaded row to its module. Returns false if the row is unusable, for example because
      * it names an unregistered household. */
-    bool (*take)(struct sw_engine *e, void *object, uint64_t which);
+    bool (*load)(struct sw_engine *e, void *object, uint64_t which);
 };
 #define TABLE(name, kept, columns, keys, object)                                                   \
     name, kept, columns, SW_COUNTOF(columns), keys, object

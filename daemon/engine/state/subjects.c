@@ -13,7 +13,7 @@ const struct sw_subject sw_subject_new = {
     .queued = SW_DAY_NEVER,
     .low_since = SW_DAY_NEVER,
     .newest_case = SW_NONE,
-    .borne_on = SW_DAY_NEVER,
+    .coping_since = SW_DAY_NEVER,
 };
 
 struct sw_subjects *sw_subjects_new(void)

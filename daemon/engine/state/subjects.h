@@ -48,12 +48,12 @@ struct sw_hit {
     sw_day since;
     /* In HIT_KEPT, the day on which the condition became false. In HIT_OFF, the day on which the
      * hit ended naturally, or 0 if it was retracted or never counted. */
-    sw_day gone;
+    sw_day ended;
     sw_day asked; /* the day of the rule's last task; 0 if there was none */
     sw_day
         /* The day on which the case last took this hit into account. It is 0 if that never
          * happened, and SW_DAY_NEVER if a supervisor discarded the alert. */
-        told;
+        noted;
     uint16_t rule;
     uint8_t state;
     uint8_t task;  /* enum sw_hit_task */
@@ -77,15 +77,15 @@ struct sw_subject {
     uint32_t newest_case;
     /* The day on which people answered that the household can cope. It is SW_DAY_NEVER if they
      * never did, or if there has been a new alert since. */
-    sw_day borne_on;
+    sw_day coping_since;
     int32_t spent; /* hundredths of points gained since that answer */
     uint16_t n_hits;
     uint8_t level;
     /* An enum sw_gone: why data was removed since the last evaluation, if it was. */
-    uint8_t gone;
+    uint8_t removal;
     /* After a rollback of rules, 1 plus the level that the restored rules had computed. It is 0
      * otherwise, and after the next evaluation. */
-    uint8_t back;
+    uint8_t rollback_level;
     bool monitored : 1;     /* the last known value of the fact `monitored` */
     bool has_open_case : 1; /* `newest_case` is open */
     bool is_touched : 1;    /* the current input has marked the subject dirty */
@@ -164,7 +164,7 @@ double sw_score_since(const struct sw_engine *e, uint32_t subject, sw_day day);
 /* Checks whether the hit counts now, or ended naturally on `day` or later. */
 static inline bool sw_hit_counted(const struct sw_hit *h, sw_day day)
 {
-    return sw_hit_counts(h) || (h->state == HIT_OFF && h->gone != 0 && h->gone >= day);
+    return sw_hit_counts(h) || (h->state == HIT_OFF && h->ended != 0 && h->ended >= day);
 }
 
 #endif

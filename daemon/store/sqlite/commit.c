@@ -312,9 +312,9 @@ static enum sw_code put_effects(struct sw_db *db, const struct sw_effects *fx, s
         rc = sw_store_add_steps(db, fx->steps.at, fx->steps.n, err);
     EACH(rc, db, fx->messages, add_message, err);
     EACH(rc, db, fx->tasks, add_task, err);
-    EACH(rc, db, fx->fates, add_status, err);
-    EACH(rc, db, fx->kept, sw_store_put_persisted, err);
-    EACH(rc, db, fx->traces, add_audit_record, err);
+    EACH(rc, db, fx->statuses, add_status, err);
+    EACH(rc, db, fx->persisted, sw_store_put_persisted, err);
+    EACH(rc, db, fx->audit, add_audit_record, err);
     return rc;
 }
 

@@ -227,7 +227,7 @@ enum sw_code sw_store_migrate_knows(struct sw_db *db, struct sw_err *err)
 enum sw_code sw_store_put_persisted(struct sw_db *db, const struct sw_kept_row *row,
                                     struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, STORE_TEXTS + (int)row->table * 2 + row->gone);
+    struct sw_use u = sw_db_cursor(db, STORE_TEXTS + (int)row->table * 2 + row->deleted);
 
     for (size_t i = 0; i < row->n; i++)
         sw_put_cell(&u, row->cell[i]);

@@ -38,7 +38,7 @@ static void put_waiting(struct sw_request *r)
          f = f->next)
         troubled += sw_json_is_true(f, "stale") || sw_json_first(f, "troubles") != NULL;
     sw_jw_member_int(&r->w, "storms", (int64_t)counts.storms);
-    sw_jw_member_int(&r->w, "parked", (int64_t)counts.parked);
+    sw_jw_member_int(&r->w, "parked", (int64_t)counts.pending);
     sw_jw_member_int(&r->w, "mismatches", doubtful);
     sw_jw_member_int(&r->w, "feeds", troubled);
     sw_jw_member_int(&r->w, "warnings", sw_list_read(e, &sw_list_warnings, &r->arena)->count);

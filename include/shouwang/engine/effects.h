@@ -110,7 +110,7 @@ struct sw_cell {
  * describes the tables and their columns. */
 struct sw_kept_row {
     size_t table, n; /* `n` is the number of cells */
-    bool gone;       /* delete the row; the cells are only its key */
+    bool deleted;    /* delete the row; the cells are only its key */
     const struct sw_cell *cell;
 };
 
@@ -120,10 +120,10 @@ struct sw_effects {
     SW_ROWS(struct sw_step_row) steps;
     SW_ROWS(struct sw_message_row) messages;
     SW_ROWS(struct sw_task_row) tasks;
-    SW_ROWS(struct sw_fate_row) fates;
+    SW_ROWS(struct sw_fate_row) statuses;
     SW_ROWS(struct sw_published_row) published;
-    SW_ROWS(struct sw_kept_row) kept;
-    SW_ROWS(struct sw_trace_row) traces;
+    SW_ROWS(struct sw_kept_row) persisted;
+    SW_ROWS(struct sw_trace_row) audit;
 };
 
 /* Writes to `out` the SHA-256, in hex, of the stored members of a case's row. The step that records

@@ -199,20 +199,20 @@ bool sw_engine_is_own_code(const struct sw_engine *e, struct sw_str begin);
 
 struct sw_engine_counts {
     uint64_t households, persons, areas, cadres, teams;
-    uint64_t judged;      /* evaluations of a household or area since the start */
+    uint64_t evaluations; /* evaluations of a household or area since the start */
     uint64_t rule_errors; /* conditions that failed at run time since the start */
     uint64_t open_cases, cases;
     uint64_t without_owner; /* open cases that have no owner */
     uint64_t ownerless;     /* households without a required cadre, as last counted */
     uint64_t overdue;       /* open cases past their deadline */
     uint64_t paused;        /* open cases whose clock is paused */
-    uint64_t parked;        /* events that wait for their subject to be registered */
-    uint64_t parked_red;    /* pending events that could make a household red at once */
+    uint64_t pending;       /* events that wait for their subject to be registered */
+    uint64_t pending_red;   /* pending events that could make a household red at once */
     uint64_t notices;       /* notices that are waiting to be sent */
     uint64_t storms;        /* storms that await a supervisor's decision */
     uint64_t doubtful;      /* pending events whose person is not identified with certainty */
     uint64_t by_level[8];   /* households on each level; index 0 is for no level */
-    bool judging;           /* subjects are still due for evaluation today */
+    bool evaluating;        /* subjects are still due for evaluation today */
 };
 /* Fills *out with the engine's present counts. Scans the areas, open cases and pending events. */
 void sw_engine_count(const struct sw_engine *e, struct sw_engine_counts *out);
