@@ -316,8 +316,7 @@ static void retry_matching(struct sw_engine *e, struct retry *u)
         if (is_awaited(u, p) && take_effect(e, u, p))
             discard(e, p);
     }
-    if (u->n > 0)
-        close_gaps(e);
+    close_gaps(e);
 }
 
 /* Adds a step to the household's open case that says when the event arrived and how late it took
