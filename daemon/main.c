@@ -1,11 +1,13 @@
-/* main.c - shouwangd: boot order, signals, reload, shutdown. The one file that knows every part.
+/* main.c - the daemon `shouwangd`: start-up, signals, reload and shutdown. This is the only file
+ * that connects all components.
  *
- *   up    configuration, rules, gateways, store (snapshot, log), doors, READY
- *   run   one loop; the writer has a thread of its own
- *   down  doors stop reading, gateways finish what is under way, the last batch is committed and
- *         answered, a snapshot is written. kill -9 at any point is correct too, only slower to
- *         start from.
- */
+ *   start  load the configuration and gateways, open the store (snapshot, then log), try the rule
+ *          files, open the endpoints and HTTP servers, and send READY=1 to the service manager
+ *   run    one event loop; the database writer has its own thread
+ *   stop   endpoints stop reading, gateways finish their requests, the last batch is committed and
+ *          acknowledged, and a snapshot is written
+ *
+ * `kill -9` is safe at any point. It only makes the next start slower. */
 #include "config/config.h"
 #include "service/activate.h"
 #include "service/rulecheck.h"
@@ -30,13 +32,13 @@
 enum {
     DRAIN_SECONDS = 10,
     RETRY_SECONDS_MAX = 10, /* between attempts to start on a full disk */
-    EARLIEST = 20454        /* 2026-01-01: this program did not run on any day before */
+    EARLIEST = 20454 /* 2026-01-01 in days since 1970; a clock that is earlier must be wrong */
 };
 
-#define STALLED (90 * SW_SECOND) /* a commit or scheduler older than this is no progress */
+#define STALLED (90 * SW_SECOND) /* a commit or the scheduler has stalled after this long */
 
 struct daemon {
-    const char *path; /* of the configuration */
+    const char *path; /* path of the configuration file */
     struct sw_config *config;
     struct ev_loop *loop;
     struct sw_gateways *gateways;
@@ -58,7 +60,8 @@ struct daemon {
     ev_signal term, interrupt, hangup;
     ev_timer watchdog, drained;
     bool stopping, failed;
-    bool said_full; /* in the status for the service manager */
+    bool
+        reported_full; /* the service manager was last sent a status saying that the disk is full */
 };
 
 /* ---- time --------------------------------------------------------------------------------- */
@@ -69,8 +72,9 @@ static sw_time now(void *ctx)
     return sw_realtime();
 }
 
-/* Messages are made, expire and are sent by the county's time; after a restore, when somebody
- * says so. */
+/* Stores the county's time, by which messages are created, expire and are sent. Returns false
+ * if nothing may be sent: the system clock is implausibly far ahead, or a restore has not been
+ * released yet. */
 static bool county_clock(void *ctx, sw_time *at)
 {
     const struct daemon *d = ctx;
@@ -81,7 +85,7 @@ static bool county_clock(void *ctx, sw_time *at)
            (d->service == NULL || !sw_engine_restored(sw_service_engine(d->service)).holds);
 }
 
-/* ---- what the part and the outbox ask of each other --------------------------------------- */
+/* ---- callbacks between the service and the outbox ------------------------------------------ */
 
 static bool on_claim(void *ctx, const struct sw_message_row *m, struct sw_outbox_change *lease)
 {
@@ -104,7 +108,7 @@ static void on_changed(void *ctx, uint64_t token)
     sw_outbox_committed(d->outbox, token);
 }
 
-static void on_said(void *ctx, const struct sw_published_row *s)
+static void on_published(void *ctx, const struct sw_published_row *s)
 {
     struct daemon *d = ctx;
 
@@ -125,11 +129,11 @@ static void on_outbox_change(void *ctx, const struct sw_outbox_change *c, uint64
 {
     struct daemon *d = ctx;
 
-    if (d->service != NULL) /* else we are going down: the lease runs out by itself */
+    if (d->service != NULL) /* NULL during shutdown; the message's lease then expires by itself */
         sw_service_outbox(d->service, c, token, (struct sw_str){NULL, 0});
 }
 
-static void on_outbox_fate(void *ctx, struct sw_str body, const struct sw_outbox_change *c)
+static void on_delivery_status(void *ctx, struct sw_str body, const struct sw_outbox_change *c)
 {
     struct daemon *d = ctx;
 
@@ -144,7 +148,7 @@ static bool is_paused(void *ctx, struct sw_str gateway)
     return d->service == NULL || sw_engine_paused(sw_service_engine(d->service), gateway) > 0;
 }
 
-static bool on_heard(void *ctx, enum sw_input_kind kind, struct sw_str body)
+static bool on_polled(void *ctx, enum sw_input_kind kind, struct sw_str body)
 {
     static const struct sw_source source = {.name = "poll"};
     struct daemon *d = ctx;
@@ -158,7 +162,8 @@ static void on_progress(void *ctx, int64_t done, int64_t total)
 {
     const struct daemon *d = ctx;
 
-    if (d->service != NULL) /* somebody was erased: we are up, and busy */
+    if (d->service !=
+        NULL) /* the log is replayed after an erasure; the daemon is running but busy */
         sw_notify_manager("WATCHDOG=1");
     else
         sw_notify_manager("EXTEND_TIMEOUT_USEC=60000000\nSTATUS=reading the log: %lld of %lld",
@@ -177,7 +182,8 @@ static void use_gateways(struct daemon *d)
     d->api.gateways = d->gateways;
 }
 
-/* Doors have borrowed the names of feeds, so the old ones stay in the arena beside the new. */
+/* Replaces the feeds' credentials. The old ones stay allocated in the arena, because endpoints
+ * may still point to their feed names. */
 static void use_credentials(struct sw_config *c, const struct sw_credentials *now)
 {
     struct sw_credential *at = SW_ARENA_ARRAY(&c->arena, struct sw_credential, now->n + 1);
@@ -191,14 +197,15 @@ static void use_credentials(struct sw_config *c, const struct sw_credentials *no
     c->credentials.n = now->n;
 }
 
-/* False: those that there are stay. */
+/* Reads the configuration again, and applies its credentials and gateways. Returns false if the
+ * gateways could not be loaded; the old ones then stay in use. */
 static bool reload_gateways(struct daemon *d, struct sw_diag *diag)
 {
     struct sw_config *c = sw_config_load(d->path, diag);
     struct sw_gateways *g = c == NULL ? NULL : sw_gateways_load(c->gateways, c->profiles, diag);
     bool good = g != NULL && !sw_gateways_lack_credentials(g);
 
-    if (c != NULL) /* a key that has leaked goes, whatever is wrong with gateways */
+    if (c != NULL) /* a leaked key must be revoked even if the gateways are invalid */
         use_credentials(d->config, &c->credentials);
     sw_config_free(c);
     sw_gateways_free(good ? d->gateways : g);
@@ -271,7 +278,7 @@ static void on_stop(struct ev_loop *loop, ev_signal *w, int revents)
     struct daemon *d = w->data;
 
     (void)revents;
-    if (d->stopping) { /* asked twice: do not wait for gateways */
+    if (d->stopping) { /* a second signal stops the daemon without waiting for gateways */
         ev_break(loop, EVBREAK_ALL);
         return;
     }
@@ -295,7 +302,8 @@ static void on_hangup(struct ev_loop *loop, ev_signal *w, int revents)
     reload(w->data, &(struct sw_activation_request){.origin = SW_STR("reload")});
 }
 
-/* Alive means: batches reach the disk (or the disk is known to be full) and the scheduler runs. */
+/* Sends the watchdog its keep-alive, provided that the outbox's scheduler is running and that
+ * batches are being committed or the disk is known to be full. */
 static void on_watchdog(struct ev_loop *loop, ev_timer *w, int revents)
 {
     struct daemon *d = w->data;
@@ -306,16 +314,16 @@ static void on_watchdog(struct ev_loop *loop, ev_timer *w, int revents)
     (void)loop;
     (void)revents;
     sw_service_count(d->service, &counts);
-    if (counts.store_full != d->said_full && !d->stopping)
+    if (counts.store_full != d->reported_full && !d->stopping)
         sw_notify_manager("STATUS=%s",
                           counts.store_full ? "cannot write; is the disk full?" : "running");
-    d->said_full = counts.store_full;
+    d->reported_full = counts.store_full;
     if (counts.oldest_batch != 0 && t - counts.oldest_batch > STALLED && !counts.store_full) {
         sw_log(SW_LOG_ERROR, "main", "no commit for too long", NULL);
         return;
     }
     if (ran != 0 && t - ran > STALLED) {
-        sw_log(SW_LOG_ERROR, "main", "the scheduler stands still", NULL);
+        sw_log(SW_LOG_ERROR, "main", "the scheduler has stalled", NULL);
         return;
     }
     sw_notify_manager("WATCHDOG=1");
@@ -343,7 +351,7 @@ static void start_signals(struct daemon *d)
         ev_timer_start(d->loop, &d->watchdog);
 }
 
-/* ---- boot --------------------------------------------------------------------------------- */
+/* ---- start-up ------------------------------------------------------------------------------ */
 
 static bool load_config(struct daemon *d, const char *path)
 {
@@ -360,10 +368,12 @@ static bool load_config(struct daemon *d, const char *path)
     return d->gateways != NULL;
 }
 
-/* Returns SW_EFULL, with *err, if it is worth another attempt. Logs any other failure. */
-static enum sw_code try_open_part(struct daemon *d, struct sw_err *err)
+/* Opens the service. Returns SW_EFULL, with the reason in *err, if the disk is full, so that
+ * the caller can try again. Logs any other failure. */
+static enum sw_code try_open_service(struct daemon *d, struct sw_err *err)
 {
-    struct sw_buf findings = {0}; /* of rules for an empty county; of others the activator tells */
+    struct sw_buf diagnostics = {
+        0}; /* about the rule files; logged here only if the service cannot open */
     struct sw_service_conf conf = {
         .loop = d->loop,
         .backend = SW_BACKEND,
@@ -371,18 +381,18 @@ static enum sw_code try_open_part(struct daemon *d, struct sw_err *err)
         .snapshot = d->config->snapshot,
         .marks = d->config->marks,
         .key_file = d->config->key_file,
-        .hooks = {d, now, on_claim, on_message, on_changed, on_said, on_fatal},
+        .hooks = {d, now, on_claim, on_message, on_changed, on_published, on_fatal},
         .earliest = (sw_time)EARLIEST * 86400 * SW_SECOND,
-        .rules = sw_rules_load(d->config->rules, &findings),
+        .rules = sw_rules_load(d->config->rules, &diagnostics),
         .progress = on_progress,
     };
     enum sw_code rc = sw_service_open(&d->service, &conf, err);
 
     if (rc != SW_OK && rc != SW_EFULL) {
-        sw_log_text(SW_LOG_ERROR, sw_buf_view(&findings));
+        sw_log_text(SW_LOG_ERROR, sw_buf_view(&diagnostics));
         sw_log(SW_LOG_ERROR, "store", "cannot open", "error=\"%s\"", err->text);
     }
-    sw_buf_free(&findings);
+    sw_buf_free(&diagnostics);
     return rc;
 }
 
@@ -392,8 +402,9 @@ static void on_retry(int revents, void *loop)
     ev_break(loop, EVBREAK_ALL);
 }
 
-/* Tries to open the store until there is space, and meanwhile tells every HTTP client why nothing
- * works. Uses a loop of its own, so that no gateway is polled for replies that cannot be stored. */
+/* Tries to open the store until there is disk space, and meanwhile answers every HTTP request
+ * with that reason. It uses a separate loop, so that no gateway is polled for replies that
+ * could not be stored. */
 static void wait_for_space(struct daemon *d, struct sw_err *err)
 {
     const struct sw_config *c = d->config;
@@ -420,19 +431,19 @@ static void wait_for_space(struct daemon *d, struct sw_err *err)
         ev_now_update(loop);
         ev_once(loop, -1, 0, seconds, on_retry, loop);
         ev_run(loop, 0);
-    } while (try_open_part(d, err) == SW_EFULL);
+    } while (try_open_service(d, err) == SW_EFULL);
     for (size_t i = 0; i < SW_COUNTOF(address); i++)
         sw_httpd_stop(server[i]);
     ev_loop_destroy(loop);
     ev_now_update(d->loop);
 }
 
-static bool open_part(struct daemon *d)
+static bool open_service(struct daemon *d)
 {
     sw_time begun = sw_monotonic();
     struct sw_err err;
 
-    if (try_open_part(d, &err) == SW_EFULL)
+    if (try_open_service(d, &err) == SW_EFULL)
         wait_for_space(d, &err);
     if (d->service == NULL)
         return false;
@@ -450,8 +461,8 @@ static bool open_part(struct daemon *d)
 
 static bool open_delivery(struct daemon *d)
 {
-    struct sw_outbox_sink sink = {d,         on_outbox_change, on_outbox_fate, county_clock,
-                                  is_paused, on_heard};
+    struct sw_outbox_sink sink = {d,         on_outbox_change, on_delivery_status, county_clock,
+                                  is_paused, on_polled};
     uint64_t seed;
 
     sw_random(&seed, sizeof(seed));
@@ -460,8 +471,9 @@ static bool open_delivery(struct daemon *d)
     return true;
 }
 
-/* Whoever connects takes one: as many as may be had, and clients get a quarter of them, so that
- * gateways, departments and the store never lack any. */
+/* Raises the limit on open files to its maximum, and returns the number of connections that one
+ * HTTP server may accept. That is at most a quarter of the limit, so that gateways, feeds and
+ * the store never run out of descriptors. */
 static unsigned int most_connections(const struct sw_config *c)
 {
     struct rlimit files;
@@ -531,7 +543,7 @@ static bool admit(const struct daemon *d, const char *bound, const char *doing, 
     return sw_door_admit(bound, d->config->group, err) == SW_OK;
 }
 
-static bool open_doors(struct daemon *d)
+static bool open_endpoints(struct daemon *d)
 {
     struct sw_config *c = d->config;
     struct sw_door_conf conf = {
@@ -558,7 +570,7 @@ static bool open_doors(struct daemon *d)
     for (; good && d->n_subs < c->n_subs; d->n_subs++)
         good = sw_sub_open(&d->sub[d->n_subs], &conf, &c->sub[d->n_subs], &err) == SW_OK;
     if (!good)
-        sw_log(SW_LOG_ERROR, "intake", "cannot open a door", "error=\"%s\"", err.text);
+        sw_log(SW_LOG_ERROR, "intake", "cannot open an endpoint", "error=\"%s\"", err.text);
     return good;
 }
 
@@ -569,7 +581,8 @@ static void shut_down(struct daemon *d)
     sw_pages_stop(d->pages);
     sw_activator_stop(d->activator);
     sw_calls_stop(&d->api);
-    sw_service_close(d->service); /* answers go out through the doors, so these close later */
+    sw_service_close(
+        d->service); /* its last acknowledgements use the endpoints, which therefore close later */
     d->service = NULL;
     sw_activator_free(d->activator);
     sw_buf_free(&d->held);
@@ -601,7 +614,8 @@ static int run(struct daemon *d)
         return 1;
     }
     d->loop = ev_default_loop(EVFLAG_AUTO);
-    if (!open_delivery(d) || !open_part(d) || !open_doors(d) || !open_web(d) || !open_pages(d))
+    if (!open_delivery(d) || !open_service(d) || !open_endpoints(d) || !open_web(d) ||
+        !open_pages(d))
         return 1;
     start_signals(d);
     sw_notify_manager("READY=1\nSTATUS=running");

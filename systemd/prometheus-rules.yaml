@@ -21,7 +21,7 @@ groups:
       - alert: ShouwangStoreDamaged
         expr: shouwang_store_damaged == 1
         labels: {severity: page}
-        annotations: {summary: "数据库里以前的数据有损坏：shouwang verify 说在哪里，恢复那以前的备份"}
+        annotations: {summary: "数据库里以前的数据有损坏：shouwang db verify 说在哪里，恢复那以前的备份"}
       - alert: ShouwangMessagesHeld
         expr: shouwang_messages_held == 1
         for: 1h

@@ -1,5 +1,5 @@
 # 守望的配置：/etc/shouwang/shouwang.yaml。每个键都列在这里；写错的键会被拒绝。
-# 改完运行 shouwang check config；规则另在 rules 目录，改规则用 shouwang reload，不必重启。
+# 改完运行 shouwang config check；规则另在 rules 目录，改规则用 shouwang rules reload，不必重启。
 
 data: /var/lib/shouwang # 数据库和快照所在的目录
 # 身份证号、电话、姓名代号的密钥，第一次启动时生成；要与数据库分开备份、分开保管，丢了就启动不了
@@ -28,7 +28,7 @@ intake:
   # 给部门的加密入口（CURVE）。密钥用 shouwang keygen 生成；换县里的密钥时，新旧各开一个端口
   # secure:
   #   - {listen: "tcp://*:7412", key_file: secrets/door.key}
-  # 凭什么认出各部门，这里没有秘密；各部门可以报什么写在 schema.yaml 的 feeds:。改完 shouwang reload；intake 的其他键要重启
+  # 凭什么认出各部门，这里没有秘密；各部门可以报什么写在 schema.yaml 的 feeds:。改完 shouwang rules reload；intake 的其他键要重启
   # feeds:
   #   医保局:
   #     - {key: "旧的公钥", until: 2027-01-31}
@@ -64,7 +64,7 @@ delivery: {}
   # ca_file: /etc/shouwang/county-ca.pem # 网关用本地证书时
 
 # 网关：预警从哪里发出去。没有网关也能启动，消息先等着；怎么接见 systemd/README.md。
-# 名叫 sms 的网关发短信；工作队的群用 teams.csv 里 gateway 一栏的名字。改完（包括密码）运行 shouwang reload。
+# 名叫 sms 的网关发短信；工作队的群用 teams.csv 里 gateway 一栏的名字。改完（包括密码）运行 shouwang rules reload。
 # 备用的短信网关另起名字，写进规则目录 people.yaml 的 channels。
 # gateways:
 #   sms:

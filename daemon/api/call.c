@@ -209,6 +209,14 @@ void sw_call_note(struct sw_call *call, const char *fmt, ...)
     sw_buf_char(&call->notes, '\n');
 }
 
+void sw_call_put_members(struct sw_call *call, const struct sw_json *object)
+{
+    for (const struct sw_json *m = object->first; m != NULL; m = m->next) {
+        sw_jw_key_str(&call->w, m->key);
+        sw_jw_value(&call->w, m);
+    }
+}
+
 bool sw_call_next_row(struct sw_call *call)
 {
     uint32_t index = call->n_rows++;

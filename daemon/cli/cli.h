@@ -29,11 +29,8 @@ struct cli_verb {
 };
 
 int cli_status(struct sw_call *c, int argc, char **argv);
-int cli_case_states(struct sw_call *c, int argc, char **argv);
 int cli_login(struct sw_call *c, int argc, char **argv);
 int cli_logout(struct sw_call *c, int argc, char **argv);
-int cli_texts(struct sw_call *c, int argc, char **argv);
-int cli_measures(struct sw_call *c, int argc, char **argv);
 int cli_queue_show(struct sw_call *c, int argc, char **argv);
 int cli_feeds_areas(struct sw_call *c, int argc, char **argv);
 int cli_rejected_list(struct sw_call *c, int argc, char **argv);
@@ -56,24 +53,12 @@ int cli_replies_place(struct sw_call *c, int argc, char **argv);
 int cli_retract(struct sw_call *c, int argc, char **argv);
 int cli_silence_add(struct sw_call *c, int argc, char **argv);
 int cli_silence_end(struct sw_call *c, int argc, char **argv);
-int cli_verify(struct sw_call *c, int argc, char **argv);
-int cli_backup(struct sw_call *c, int argc, char **argv);
-int cli_restore(struct sw_call *c, int argc, char **argv);
 int cli_publish(struct sw_call *c, int argc, char **argv);
 int cli_gaps_list(struct sw_call *c, int argc, char **argv);
 int cli_gaps_drop(struct sw_call *c, int argc, char **argv);
 int cli_keygen(struct sw_call *c, int argc, char **argv);
 int cli_import(struct sw_call *c, int argc, char **argv);
 int cli_history_end(struct sw_call *c, int argc, char **argv);
-int cli_check_rules(struct sw_call *c, int argc, char **argv);
-int cli_check_config(struct sw_call *c, int argc, char **argv);
-int cli_test_rules(struct sw_call *c, int argc, char **argv);
-int cli_params_csv(struct sw_call *c, int argc, char **argv);
-int cli_params_yaml(struct sw_call *c, int argc, char **argv);
-int cli_rules_list(struct sw_call *c, int argc, char **argv);
-int cli_rules_read(struct sw_call *c, int argc, char **argv);
-int cli_rules_explain(struct sw_call *c, int argc, char **argv);
-int cli_rules_preview(struct sw_call *c, int argc, char **argv);
 int cli_gateways_setup(struct sw_call *c, int argc, char **argv);
 int cli_queue_release(struct sw_call *c, int argc, char **argv);
 int cli_queue_shape(struct sw_call *c, int argc, char **argv);
@@ -82,16 +67,9 @@ int cli_queue_resume(struct sw_call *c, int argc, char **argv);
 int cli_queue_retry(struct sw_call *c, int argc, char **argv);
 int cli_queue_drop(struct sw_call *c, int argc, char **argv);
 int cli_clock_confirm(struct sw_call *c, int argc, char **argv);
-int cli_eval(struct sw_call *c, int argc, char **argv);
-int cli_schema(struct sw_call *c, int argc, char **argv);
 
 /* Its gateways, for the caller to free; NULL: findings were printed. */
 struct sw_gateways *cli_gateways(struct sw_call *c);
-/* The rule folder named on a verb's command line, else the configuration's; NULL: there is none. */
-const char *cli_rules_folder(struct sw_call *c, int argc, char **argv);
-/* A verb that prints something of the rules in that folder. */
-int cli_print_rules(struct sw_call *c, int argc, char **argv,
-                    void (*put)(const struct sw_ruleset *rs, struct sw_buf *out));
 /* Print "shouwang: …" to stderr; returns CLI_FAILED. */
 int cli_fail(const char *fmt, ...) SW_PRINTF(1, 2);
 /* Value of `--name value` or `--name=value` taken out of argv; NULL: not given. */

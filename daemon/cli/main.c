@@ -100,6 +100,7 @@ static int match(struct sw_str spelling, const struct words *w)
     struct sw_str word;
     int n = 0;
 
+    sw_str_split(&(struct sw_str){spelling.p, spelling.n}, '=', &spelling);
     for (; sw_str_split(&spelling, ' ', &word); n++) {
         if (word.p[0] == '-' ? find_word(w, word) < 0
                              : n >= w->argc || !is_same_word(word, sw_str(w->argv[n])))
@@ -131,12 +132,21 @@ static const struct sw_operation *find_command(const struct words *w, struct sw_
     return best;
 }
 
+/* Removes the command's words. If the spelling implies an argument, that takes their place. */
 static void drop_command(struct words *w, struct sw_str spelling)
 {
+    static char implied[64];
+    struct sw_str name;
     struct sw_str word;
 
-    while (sw_str_split(&spelling, ' ', &word))
+    sw_str_split(&spelling, '=', &name);
+    while (sw_str_split(&name, ' ', &word))
         drop_words(w, word.p[0] == '-' ? find_word(w, word) : 0, 1);
+    if (spelling.n > 0) {
+        snprintf(implied, sizeof(implied), "%.*s", SW_STR_ARG(spelling));
+        memmove(w->argv + 1, w->argv, (size_t)++w->argc * sizeof(*w->argv));
+        w->argv[0] = implied;
+    }
 }
 
 /* Prints the summaries of the commands of one noun. Returns false if there is no such noun. */

@@ -166,9 +166,10 @@ static void fail(struct sw_gateway_queue *queue, const struct sw_recipient_queue
 static void disable(struct sw_gateway_queue *queue, sw_time now, struct sw_str detail)
 {
     if (!queue->is_disabled)
-        sw_log(SW_LOG_ERROR, "outbox",
-               "gateway is out of order; it is tried every 5 min, and after `shouwang reload`",
-               "gateway=%s detail=\"%.*s\"", queue->name, SW_STR_ARG(detail));
+        sw_log(
+            SW_LOG_ERROR, "outbox",
+            "gateway is out of order; it is tried every 5 min, and after `shouwang rules reload`",
+            "gateway=%s detail=\"%.*s\"", queue->name, SW_STR_ARG(detail));
     record_error(queue, now, detail);
     queue->is_disabled = true;
     slow_down(queue, now + PROBE_EVERY);

@@ -231,7 +231,7 @@ static void take_step(void *ctx, const struct sw_sealed_step *sealed)
         return;
     sw_arena_reset(&c->arena);
     if (s->data.n > 0 && sw_json_parse(&c->arena, s->data, &data, NULL) != SW_OK)
-        data = NULL; /* shouwang verify finds it */
+        data = NULL; /* shouwang db verify finds it */
     if (step == STEP_MESSAGE) {
         t->texts += sw_json_text(data, "to").n > 0;
         t->asked += sw_str_is(sw_json_text(data, "kind"), "question");

@@ -97,7 +97,7 @@ static void take_step(void *ctx, const struct sw_sealed_step *sealed)
     sw_arena_reset(&r->arena);
     if (s->data.n > 0 && step != STEP_MESSAGE && step != STEP_RECEIPT &&
         sw_json_parse(&r->arena, s->data, &data, NULL) != SW_OK)
-        data = NULL; /* shouwang verify finds it */
+        data = NULL; /* shouwang db verify finds it */
     if (step == STEP_RAISED)
         l->seen |= BIT(SW_HAPPENED_ALERT);
     else if (step == STEP_WITHDRAWN || step == STEP_DISCARDED || step == STEP_MERGED)

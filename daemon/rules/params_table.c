@@ -381,7 +381,7 @@ struct sw_yaml *sw_params_table(struct sw_arena *arena, struct sw_str file, stru
         sw_diag_add(diag, SW_ERROR, t->root->at, "%s",
                     sw_str_trim(text).n == 0
                         ? _("this file is empty; take it away, or write it elsewhere with "
-                            "`shouwang params csv` and move it here")
+                            "`shouwang rules export params.csv` and move it here")
                         : _("the first line must name the columns"));
         return t->root;
     }

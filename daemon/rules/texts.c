@@ -213,7 +213,7 @@ void sw_check_texts(const struct sw_ruleset *rs, const struct sw_yaml *root, str
         if (n > SMS_TWO)
             sw_diag_add(diag, SW_WARNING, y->at,
                         _("%s: %zu characters with long names, and two text messages hold %d; "
-                          "`shouwang texts` shows it filled in"),
+                          "`shouwang rules export texts` shows it filled in"),
                         key->name, n, SMS_TWO);
     }
 }

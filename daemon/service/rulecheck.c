@@ -5,18 +5,10 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/rules/tuned.h>
 #include <stdlib.h>
-#include <sys/stat.h>
 
 static void complain(struct sw_diag *diag, const char *path, const char *text)
 {
     sw_diag_add(diag, SW_ERROR, (struct sw_place){.file = sw_str(path)}, "%s", text);
-}
-
-static bool is_folder(const char *path)
-{
-    struct stat st;
-
-    return stat(path, &st) == 0 && S_ISDIR(st.st_mode);
 }
 
 static bool ends(const char *path, const char *end)
@@ -47,7 +39,7 @@ static void warn_unread(const char *dir, const char *within, struct sw_diag *dia
         if (!is_read)
             sw_diag_add(
                 diag, SW_WARNING, (struct sw_place){.file = sw_str(paths[i])}, "%s",
-                is_folder(paths[i])
+                sw_file_is_folder(paths[i])
                     ? _("this folder is not read")
                     : _("this file is not read: names of rule files end in .yaml, the table "
                         "of numbers is params.csv"));
@@ -153,7 +145,7 @@ static struct sw_ruleset *compile_named(const struct sw_test_file *tests, const 
         struct sw_buf own = {0};
 
         folder_of(path, &own);
-        together &= !is_folder(path) && sw_str_eq(sw_buf_view(&own), sw_buf_view(&dir));
+        together &= !sw_file_is_folder(path) && sw_str_eq(sw_buf_view(&own), sw_buf_view(&dir));
         sw_buf_free(&own);
         names[i] = sw_str(slash == NULL ? path : slash + 1);
     }
@@ -173,7 +165,7 @@ struct sw_ruleset *sw_rules_compile_for(const struct sw_test_file *tests, struct
     struct sw_ruleset *rs = NULL;
 
     if (named_paths(tests, &found, diag) && found.gl_pathc > 0)
-        rs = found.gl_pathc == 1 && is_folder(found.gl_pathv[0])
+        rs = found.gl_pathc == 1 && sw_file_is_folder(found.gl_pathv[0])
                  ? sw_rules_compile(found.gl_pathv[0], diag)
                  : compile_named(tests, &found, diag);
     globfree(&found);

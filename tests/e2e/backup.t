@@ -110,7 +110,7 @@ rm -f "$data/shouwang.db.lock"
 began=$(date +%s)
 output=$(shouwang restore --key "$work/kept.key" "$first")
 is $? 0 "with its own key it takes the database's place"
-like "$output" "shouwang queue release" "it says what is to be done now"
+like "$output" "shouwang message release" "it says what is to be done now"
 like "$output" "to send again what they sent after 20" "and by the departments"
 owner=$(stat -c %u:%g "$data")
 is "$(cd "$data" && stat -c '%u:%g %a %n' shouwang.db shouwang.key shouwang.db.lock)" \

@@ -84,7 +84,7 @@ mv "$work/kept" "$work/data/shouwang.snapshot"
 cp "$work/rules/params.yaml" "$work/other/params.yaml"
 soon=$(county_date -d '+30 days' +%F)
 sed -i "s/^    - {from: 2026-01-01, value: 9000.*/&\n    - {from: $soon, value: 20000, source: 试算}/" "$work/other/params.yaml"
-like "$(preview "$work/other")" "Numbers or rules change on $soon, too: --on $soon shows that day" \
+like "$(preview "$work/other")" "Numbers or rules change on $soon, too: --date $soon shows that day" \
     "what changes later is reported"
 preview --json --on "$soon" "$work/other" >"$work/preview.json" 2>"$work/progress"
 is "$(grep -c '^days .* 100%  60/60' "$work/progress")" 1 "with both copies' days counted while they pass"
@@ -107,7 +107,9 @@ printf 'overrides:\n  - {area: 石桥寸, from: 2026-06-01, until: 2027-12-31, s
     >"$work/rules/areas.yaml"
 out=$(preview 2>&1)
 like "$out" "石桥寸" "a place that nobody knows is found before the rules are saved"
-for wrong in "--on tomorrow" "--on 2020-01-01" "--on 2099-01-01"; do
+out=$(preview --on tomorrow 2>&1)
+is "$? $(grep -c 'expected a date' <<<"$out")" "2 1" "--on tomorrow is refused"
+for wrong in "--on 2020-01-01" "--on 2099-01-01"; do
     out=$(preview $wrong 2>&1)
     is "$? $(grep -c 'within a year' <<<"$out")" "1 1" "$wrong is refused"
 done

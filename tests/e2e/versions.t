@@ -100,7 +100,7 @@ sed -i "\$d" "$work/rules/params.yaml"
 like "$(shouwang rules diff 7 "$plain")" "2000元 → 20000元" "a number and a folder are compared, too"
 out=$(shouwang rules diff 99 2>&1)
 is "$? $(grep -c "there is no activation 99" <<<"$out")" "1 1" "what never was is reported"
-like "$(shouwang rules preview 1)" "40 of 42 households stand otherwise" "the rules of then can be tried again"
+like "$(shouwang rules preview 1)" "40 of 42 households are affected" "the rules of then can be tried again"
 
 # ---- rollback ------------------------------------------------------------------------------------
 wrong=$(folder)

@@ -43,7 +43,7 @@ static const struct {
      "params.csv: error: this file is empty; take it away, or write it elsewhere with `shouwang "
      "params csv` and move it here"},
     {"\n\n", "params.csv: error: this file is empty; take it away, or write it elsewhere with "
-             "`shouwang params csv` and move it here"},
+             "`shouwang rules export params.csv` and move it here"},
     {HEAD, "rules.yaml:7:37: error: there is no parameter days"},
     {"名称,含义,单位,数值,最小,生效日期,依据\n" GOOD,
      "params.csv:1:1: error: the column 最大 is missing"},

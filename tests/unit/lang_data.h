@@ -13,6 +13,7 @@ struct data_file {
     struct sw_arena arena;
     struct sw_json **line;
     size_t n, cap;
+    size_t n_malformed; /* lines that were skipped because they are not JSON */
 };
 
 /* Writes the path of data file `name` to `out` and returns it. */
@@ -40,6 +41,8 @@ static inline bool data_load(struct data_file *f, const char *name)
             f->line = sw_grow(f->line, &f->cap, f->n + 1, sizeof(struct sw_json *));
             if (one.n > 0 && sw_json_parse_data(&f->arena, one, &f->line[f->n], &err) == SW_OK)
                 f->n++;
+            else
+                f->n_malformed += sw_str_trim(one).n > 0;
         }
     }
     sw_buf_free(&path);

@@ -1,6 +1,116 @@
-/* config.c - operations of the noun "config". */
-#include <shouwang/api/call.h>
+/* config.c - operations on the daemon's configuration file. */
+#include "config/config.h"
+#include "rules.h"
+#include "service/rulecheck.h"
+#include <shouwang/delivery/gateway.h>
+#include <shouwang/intake/endpoints.h>
+#include <shouwang/model/rights.h>
+
+static void check_key(const char *file, struct sw_place at, struct sw_diag *diag)
+{
+    struct sw_curve pair;
+    struct sw_err err;
+
+    if (file != NULL && sw_curve_load(&pair, file, &err) != SW_OK)
+        sw_diag_add(diag, SW_ERROR, at, "%s", err.text);
+}
+
+static void check_declared(const struct sw_schema *s, struct sw_str name, struct sw_place at,
+                           struct sw_diag *diag)
+{
+    const struct sw_feed *feed = s == NULL ? NULL : sw_schema_feed(s, name);
+
+    if (s != NULL && name.n > 0 && (feed == NULL || feed->source.n == 0))
+        sw_diag_add(diag, SW_WARNING, at,
+                    _("the county has to give %.*s a source: under feeds: in schema.yaml"),
+                    SW_STR_ARG(name));
+}
+
+/* Checks the things outside the configuration that its endpoints refer to: the system group,
+ * the key files, and the feeds in schema.yaml. */
+static void check_endpoints(struct sw_config *c, struct sw_place at, struct sw_diag *diag)
+{
+    struct sw_diag of_schema = {0}; /* discarded, because `rules check` reports these */
+    struct sw_schema *schema =
+        sw_schema_load(sw_arena_printf(&c->arena, "%s/schema.yaml", c->rules).p, &of_schema);
+    struct sw_err err;
+    gid_t gid;
+
+    if (sw_door_group(c->group, &gid, &err) != SW_OK)
+        sw_diag_add(diag, SW_ERROR, at, "%s", err.text);
+    for (size_t i = 0; i < c->n_secure; i++)
+        check_key(c->secure[i].key_file, at, diag);
+    for (size_t i = 0; i < c->n_subs; i++) {
+        check_key(c->sub[i].key_file, at, diag);
+        check_declared(schema, sw_str(c->sub[i].feed), at, diag);
+    }
+    for (size_t i = 0; i < c->credentials.n; i++)
+        check_declared(schema, c->credentials.at[i].feed, at, diag);
+    sw_schema_free(schema);
+    sw_diag_free(&of_schema);
+}
+
+/* Checks the channels of people.yaml against the configured gateways. A missing gateway "sms"
+ * is skipped here, because loading the gateways reports it. */
+static void check_channels(const char *rules, const struct sw_gateways *g, struct sw_diag *diag)
+{
+    const struct sw_place at = {.file = SW_STR("people.yaml")};
+    struct sw_diag of_rules = {0}; /* discarded, because `rules check` reports these */
+    struct sw_ruleset *rs = sw_rules_compile(rules, &of_rules);
+    const struct sw_channel *c;
+
+    for (size_t i = 0; rs != NULL && (c = sw_ruleset_channel(rs, i)) != NULL; i++) {
+        const struct sw_gateway *gw = sw_gateway_find(g, c->gateway);
+
+        if (gw == NULL ? !sw_str_is(c->gateway, "sms") : !sw_gateway_is_sms(gw))
+            sw_diag_add(diag, SW_WARNING, at,
+                        _("channels: the configuration has no gateway %.*s that writes to people"),
+                        SW_STR_ARG(c->gateway));
+        else if (gw != NULL && c->minutes > 0 && c->has_receipts && !sw_gateway_has_receipts(gw))
+            sw_diag_add(diag, SW_WARNING, at,
+                        _("channels: %.*s gives no receipts, so every text would count as lost; "
+                          "write receipts: false"),
+                        SW_STR_ARG(c->gateway));
+    }
+    sw_diag_free(&of_rules);
+    sw_ruleset_free(rs);
+}
+
+static enum sw_status config_check(struct sw_call *call)
+{
+    const char *path = sw_arg(call, "file").n > 0 ? sw_arg(call, "file").p : call->config_path;
+    struct sw_diag diag = {0};
+    struct sw_gateways *gateways = NULL;
+    struct sw_config *config;
+
+    fprintf(call->text, _("Checking %s\n"), path);
+    config = sw_config_load(path, &diag);
+    if (config != NULL) {
+        gateways = sw_gateways_load(config->gateways, config->profiles, &diag);
+        check_endpoints(config, (struct sw_place){.file = sw_str(path)}, &diag);
+    }
+    if (gateways != NULL)
+        check_channels(config->rules, gateways, &diag);
+    if (sw_call_put_diagnostics(call, &diag))
+        fprintf(call->text, _("  SUCCESS: %zu gateways\n"), sw_gateways_count(gateways));
+    sw_diag_free(&diag);
+    sw_gateways_free(gateways);
+    sw_config_free(config);
+    return SW_STATUS_OK;
+}
 
 const struct sw_operation sw_config_operations[] = {
+    {
+        .name = "config check",
+        .summary = N_("Check that the daemon can start with a configuration"),
+        .args = SW_ARGS({"file", "FILE",
+                         N_("the file to check; by default the one that --config selects"),
+                         .is_positional = true}),
+        .example = "",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_LOCALLY,
+        .handler = config_check,
+        .old_names = "check config",
+    },
     {NULL},
 };

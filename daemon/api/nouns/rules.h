@@ -16,6 +16,9 @@ struct sw_stored_rules {
     const char *title;        /* its number, time, author and reason in Chinese; the call owns it */
 };
 
+/* Returns `given` or, if that is NULL, the configured rule folder. Returns NULL after recording
+ * that the configuration is invalid. */
+const char *sw_call_rule_folder(struct sw_call *call, const char *given);
 /* Reads the rule files of an activation. If that fails, it records the error. */
 struct sw_stored_rules sw_call_stored_rules(struct sw_call *call, int64_t number);
 /* Returns the values that are currently tuned in the workbench (rules/tuned.h). Returns an empty
@@ -35,6 +38,16 @@ struct sw_ruleset *sw_call_named_rules(struct sw_call *call, const char *typed, 
 void sw_stored_version_put(struct sw_query *q, struct sw_str digest, int64_t number,
                            struct sw_buf *out);
 
+/* Writes the diagnostics of a check to call->text and, for JSON or CSV, their counts to the result.
+ * If there is an error, it sets the exit code to 1 and returns false. */
+bool sw_call_put_diagnostics(struct sw_call *call, const struct sw_diag *diag);
+
+/* Handles `rules check`: compiles a rule folder and reports its errors and warnings. */
+enum sw_status sw_rules_check(struct sw_call *call);
+/* Handles `rules test`: runs the tests of rules. The exit code is 1 if one fails. */
+enum sw_status sw_rules_test(struct sw_call *call);
+/* Handles `rules preview`: reports the effect that a version of the rules would have now. */
+enum sw_status sw_rules_preview(struct sw_call *call);
 /* Handles `rules diff`: writes the changes between two versions as a page for signature. */
 enum sw_status sw_rules_diff(struct sw_call *call);
 /* Handles `rules rollback`: restores the rule files of an earlier activation and activates them. */

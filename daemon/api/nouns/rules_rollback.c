@@ -9,7 +9,6 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <ftw.h>
 #include <shouwang/base/file.h>
 #include <shouwang/rules/tuned.h>
 #include <shouwang/store/query.h>
@@ -35,19 +34,6 @@ static enum sw_code fail_errno(const char *path, struct sw_err *err)
 }
 
 /* ---- the staging folder -------------------------------------------------------------------- */
-
-static int remove_one(const char *path, const struct stat *st, int kind, struct FTW *at)
-{
-    (void)st;
-    (void)kind;
-    (void)at;
-    return remove(path);
-}
-
-static void remove_folder(const char *path)
-{
-    nftw(path, remove_one, 16, FTW_DEPTH | FTW_PHYS);
-}
 
 static const struct sw_bundle_file *file_of(const struct sw_bundle *b, struct sw_str name)
 {
@@ -184,7 +170,8 @@ static bool may_replace(struct sw_call *call, struct rollback *r)
     strftime(stamp, sizeof(stamp), "%Y%m%d-%H%M%S", localtime(&now));
     sw_buf_printf(&r->staging, "%s.%s", r->folder, was_active ? "rollback" : stamp);
     if (was_active)
-        remove_folder(r->staging.p); /* left by a killed rollback; the database has its rules */
+        sw_file_remove_tree(
+            r->staging.p); /* left by a killed rollback; the database has its rules */
     if (!was_active && !force)
         sw_call_fail(call, SW_STATUS_CONFLICT,
                      _("%s has changes that were never active (shouwang rules diff shows them): "
@@ -242,7 +229,7 @@ static enum sw_status restore_folder(struct sw_call *call, struct rollback *r, i
     if (rc == SW_OK)
         rc = sync_folder(r->staging.p, &err);
     if (rc != SW_OK) {
-        remove_folder(r->staging.p);
+        sw_file_remove_tree(r->staging.p);
         return sw_call_error(call, &err);
     }
     if (swap(r, &err) != SW_OK) /* the staging folder stays, so that it can be copied by hand */
@@ -251,7 +238,7 @@ static enum sw_status restore_folder(struct sw_call *call, struct rollback *r, i
     if (status != SW_STATUS_OK && swap(r, &err) != SW_OK)
         return sw_call_error(call, &err);
     if (status != SW_STATUS_OK || strstr(r->staging.p, ".rollback") != NULL)
-        remove_folder(r->staging.p);
+        sw_file_remove_tree(r->staging.p);
     else
         sw_call_note(call, _("The files that were replaced are in %s"), r->staging.p);
     return status;

@@ -60,6 +60,13 @@ static struct sw_bundle *read_bundle(struct sw_query *q, struct sw_str digest, s
     return b;
 }
 
+const char *sw_call_rule_folder(struct sw_call *call, const char *given)
+{
+    const struct sw_config *config = given == NULL ? sw_call_config(call) : NULL;
+
+    return config == NULL ? given : config->rules;
+}
+
 struct sw_stored_rules sw_call_stored_rules(struct sw_call *call, int64_t number)
 {
     struct sw_query *q = sw_call_database(call);

@@ -182,7 +182,7 @@ enum sw_code sw_store_salt_steps(struct sw_db *db, struct sw_err *err)
         rc = salt_end(&s);
     if (rc == SW_OK && s.mismatches > 0)
         sw_log(SW_LOG_WARN, "store",
-               "the record of cases was not as it was written: shouwang verify names the steps",
+               "the record of cases was not as it was written: shouwang db verify names the steps",
                "seals=%lld", (long long)s.mismatches);
     sw_db_end_view(&s.db);
     free(s.cases);

@@ -86,7 +86,7 @@ enum sw_code sw_store_scrub(struct sw_store *s, struct sw_err *err)
     if (rc == SW_EBAD || rc == SW_EIO) {
         s->scrub.found = true;
         return sw_fail(err, SW_EUNKNOWN,
-                       _("database %s is damaged: table %s behind row %lld; `shouwang verify` "
+                       _("database %s is damaged: table %s behind row %lld; `shouwang db verify` "
                          "shows more, restore a backup from before"),
                        s->db.path, s->scrub.table, (long long)s->scrub.row);
     }

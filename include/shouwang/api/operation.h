@@ -133,8 +133,10 @@ struct sw_operation {
     /* The handler writes CSV, and for a list also the table, to call->text if that is wanted. */
     bool has_own_csv;
 
-    const char *old_names; /* spellings of version 0.2, separated by '|' */
-    const char *old_path;  /* the path on the control socket in version 0.2 */
+    /* Spellings of version 0.2, separated by '|'. A spelling may end with '=' and an argument that
+     * it implies: "rules explain=--technical". */
+    const char *old_names;
+    const char *old_path; /* the path on the control socket in version 0.2 */
 };
 #define SW_COLUMNS(array) .columns = (array), .n_columns = SW_COUNTOF(array)
 

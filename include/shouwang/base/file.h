@@ -15,6 +15,11 @@ enum sw_code sw_file_read(const char *path, size_t max, struct sw_buf *out,
 /* Returns false if the path is a pipe, socket or device, since reading one may block or never end.
  * Returns true otherwise, even for a missing file. */
 bool sw_file_is_regular(const char *path);
+/* Returns whether `path` is a directory, or a symbolic link to one. */
+bool sw_file_is_folder(const char *path);
+/* Deletes `path` and everything below it, without following symbolic links. Returns false, with
+ * errno set, at the first entry that cannot be deleted. */
+bool sw_file_remove_tree(const char *path);
 /* Reads the first line of a secret file, without its newline, into the empty buffer `out`. Returns
  * SW_EINVALID if the line is empty or if other users may read or write the file. */
 enum sw_code sw_file_secret(const char *path, struct sw_buf *out, struct sw_err *err) SW_MUST_USE;

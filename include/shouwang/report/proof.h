@@ -36,4 +36,18 @@ void sw_proof_print(const struct sw_json *proof, FILE *out);
 void sw_proof_step(const struct sw_json *step, int32_t offset, bool in_brief,
                    struct sw_arena *arena, struct sw_buf *out);
 
+struct sw_proof_check {
+    void (*report)(void *ctx, const struct sw_wrong *discrepancy); /* called for each mismatch */
+    void *ctx;
+    /* Results. */
+    const struct sw_json *proof;
+    bool is_page_skipped; /* another version printed the page, so only the JSON was checked */
+};
+
+/* Checks a printed proof, or its JSON alone, against the hashes in it. check->proof is allocated in
+ * `arena` and points into `text`. Returns SW_EINVALID if the text cannot be read as a proof, and
+ * otherwise SW_OK, even if mismatches were reported. */
+enum sw_code sw_proof_check(struct sw_proof_check *check, struct sw_str text,
+                            struct sw_arena *arena, struct sw_err *err);
+
 #endif

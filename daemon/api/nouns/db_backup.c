@@ -1,14 +1,17 @@
-/* backup.c - `backup` and `restore`.
+/* db_backup.c - `db backup` and `db restore`.
  *
- * A backup is a folder named by its minute: the database, checked, and what the configuration
- * names, but no key and no password, so that whoever finds it cannot tell who anybody is. It has
- * another name until it is whole: what a kill or a full disk leaves is never taken for one. */
-#include "cli.h"
+ * A backup is a folder named after the minute in which it was made. It holds a checked copy of
+ * the database, the configuration and the files that the configuration names. It holds no key
+ * or password, so a person who finds it cannot identify anyone. Its name ends in ".unfinished"
+ * until it is complete, so the remains of a killed run or a full disk are never mistaken for a
+ * backup. */
+#include "config/config.h"
+#include "db.h"
 #include <errno.h>
 #include <fcntl.h>
-#include <ftw.h>
+#include <shouwang/base/clock.h>
 #include <shouwang/base/file.h>
-#include <shouwang/base/i18n.h>
+#include <shouwang/report/local_time.h>
 #include <shouwang/store/backup.h>
 #include <stdlib.h>
 #include <sys/file.h>
@@ -34,7 +37,7 @@ static const char *name_of(const char *path)
     return slash == NULL ? path : slash + 1;
 }
 
-/* "2026-12-18T201507", in the county's time. */
+/* Formats a time as "2026-12-18T201507", in the county's time zone. */
 static void stamp(sw_time at, char out[STAMP])
 {
     time_t seconds = (time_t)(at / SW_SECOND) + sw_local_utc_offset(at);
@@ -44,63 +47,55 @@ static void stamp(sw_time at, char out[STAMP])
     strftime(out, STAMP, "%Y-%m-%dT%H%M%S", &tm);
 }
 
-/* A folder as the shell completes it has a slash at its end. */
-static const char *without_slash(struct sw_call *c, const char *path)
+/* Returns `path` without the trailing slashes that shell completion adds. */
+static const char *without_slash(struct sw_call *call, const char *path)
 {
     struct sw_str name = sw_str(path);
 
     while (name.n > 1 && name.p[name.n - 1] == '/')
         name.n--;
-    return sw_arena_str(&c->arena, name).p;
+    return sw_arena_str(&call->arena, name).p;
 }
 
-/* The time of a newest input; "-": there is none. */
-static const char *tell_until(sw_time until, char out[STAMP])
+/* Formats the time of a backup's newest input, or returns "-" if it has no input. */
+static const char *format_until(sw_time until, char out[STAMP])
 {
     return until == 0 ? "-" : sw_local_time(until, out);
 }
 
-static sw_time now(void)
-{
-    struct timespec ts;
-
-    clock_gettime(CLOCK_REALTIME, &ts);
-    return (sw_time)ts.tv_sec * SW_SECOND + ts.tv_nsec / 1000;
-}
-
 /* ---- backups in a folder -------------------------------------------------------------------- */
 
-struct backups {
-    char **path; /* the oldest first */
+struct path_list {
+    char **path; /* sorted by name, so the oldest backup is first */
     size_t n;
 };
 
 static bool is_backup(const char *path)
 {
-    static const char like[] = "dddd-dd-ddTdddd";
+    static const char pattern[] = "dddd-dd-ddTdddd";
     const char *name = name_of(path);
     struct sw_buf database = {0};
-    bool is = strlen(name) >= strlen(like) && strstr(name, UNFINISHED) == NULL;
+    bool is = strlen(name) >= strlen(pattern) && strstr(name, UNFINISHED) == NULL;
 
-    for (size_t i = 0; is && i < strlen(like); i++)
-        is = like[i] == 'd' ? name[i] >= '0' && name[i] <= '9' : name[i] == like[i];
+    for (size_t i = 0; is && i < strlen(pattern); i++)
+        is = pattern[i] == 'd' ? name[i] >= '0' && name[i] <= '9' : name[i] == pattern[i];
     sw_buf_printf(&database, "%s/" DATABASE, path);
     is = is && access(database.p, F_OK) == 0;
     sw_buf_free(&database);
     return is;
 }
 
-static void free_paths(struct backups *b)
+static void free_paths(struct path_list *b)
 {
     for (size_t i = 0; i < b->n; i++)
         free(b->path[i]);
     free(b->path);
-    *b = (struct backups){0};
+    *b = (struct path_list){0};
 }
 
-static enum sw_code list_backups(const char *folder, struct backups *out, struct sw_err *err)
+static enum sw_code list_backups(const char *folder, struct path_list *out, struct sw_err *err)
 {
-    struct backups all = {0};
+    struct path_list all = {0};
     enum sw_code rc = sw_file_list(folder, "", &all.path, &all.n, err);
     size_t n = 0;
 
@@ -115,15 +110,8 @@ static enum sw_code list_backups(const char *folder, struct backups *out, struct
     return rc;
 }
 
-static int remove_one(const char *path, const struct stat *st, int kind, struct FTW *at)
-{
-    (void)st;
-    (void)kind;
-    (void)at;
-    return remove(path);
-}
-
-/* First it stops being a backup, then it goes. */
+/* Deletes a backup. It is first renamed as unfinished, so that an interrupted deletion leaves
+ * nothing that looks like a valid backup. */
 static enum sw_code remove_backup(const char *path, struct sw_err *err)
 {
     struct sw_buf name = {0};
@@ -135,7 +123,7 @@ static enum sw_code remove_backup(const char *path, struct sw_err *err)
         if (rename(path, name.p) != 0)
             rc = fail_errno(path, err);
     }
-    if (rc == SW_OK && nftw(name.p, remove_one, 16, FTW_DEPTH | FTW_PHYS) != 0)
+    if (rc == SW_OK && !sw_file_remove_tree(name.p))
         rc = fail_errno(name.p, err);
     sw_buf_free(&name);
     return rc;
@@ -143,29 +131,29 @@ static enum sw_code remove_backup(const char *path, struct sw_err *err)
 
 /* ---- settings ------------------------------------------------------------------------------- */
 
-static bool is_secret(const struct sw_call *c, const char *path, const struct stat *st)
+static bool is_secret(const struct sw_call *call, const char *path, const struct stat *st)
 {
     struct stat key;
 
     return (S_ISDIR(st->st_mode) && strcmp(name_of(path), "secrets") == 0) ||
-           (stat(c->config->key_file, &key) == 0 && key.st_dev == st->st_dev &&
+           (stat(call->config->key_file, &key) == 0 && key.st_dev == st->st_dev &&
             key.st_ino == st->st_ino);
 }
 
-static enum sw_code copy_into(struct sw_call *c, const char *from, const char *folder,
+static enum sw_code copy_into(struct sw_call *call, const char *from, const char *folder,
                               struct sw_err *err);
 
-static enum sw_code copy_folder(struct sw_call *c, const char *from, const char *to,
+static enum sw_code copy_folder(struct sw_call *call, const char *from, const char *to,
                                 struct sw_err *err)
 {
-    struct backups in = {0};
+    struct path_list in = {0};
     enum sw_code rc;
 
     if (mkdir(to, 0700) != 0)
         return fail_errno(to, err);
     rc = sw_file_list(from, "", &in.path, &in.n, err);
     for (size_t i = 0; rc == SW_OK && i < in.n; i++)
-        rc = copy_into(c, in.path[i], to, err);
+        rc = copy_into(call, in.path[i], to, err);
     free_paths(&in);
     return rc;
 }
@@ -181,8 +169,9 @@ static enum sw_code copy_file(const char *from, const char *to, struct sw_err *e
     return rc;
 }
 
-/* A file or folder under its own name; nothing of a secret. */
-static enum sw_code copy_into(struct sw_call *c, const char *from, const char *folder,
+/* Copies a file or folder into `folder` under the same name. The key file and any folder named
+ * "secrets" are skipped. */
+static enum sw_code copy_into(struct sw_call *call, const char *from, const char *folder,
                               struct sw_err *err)
 {
     struct sw_buf to = {0};
@@ -192,10 +181,10 @@ static enum sw_code copy_into(struct sw_call *c, const char *from, const char *f
     sw_buf_printf(&to, "%s/%s", folder, name_of(from));
     if (stat(from, &st) != 0)
         rc = fail_errno(from, err);
-    else if (is_secret(c, from, &st))
+    else if (is_secret(call, from, &st))
         rc = SW_OK;
     else if (S_ISDIR(st.st_mode))
-        rc = copy_folder(c, from, to.p, err);
+        rc = copy_folder(call, from, to.p, err);
     else if (S_ISREG(st.st_mode))
         rc = copy_file(from, to.p, err);
     sw_buf_free(&to);
@@ -209,36 +198,38 @@ static bool is_below(const char *path, const char *folder)
     return strncmp(path, folder, n) == 0 && path[n] == '/';
 }
 
-/* What the configuration names; gateways' profiles are below the rules unless it says otherwise. */
-static enum sw_code copy_settings(struct sw_call *c, const char *folder, struct sw_err *err)
+/* Copies the configuration and the rule folder, and the gateway profiles and CA file if they
+ * lie outside the rule folder. */
+static enum sw_code copy_settings(struct sw_call *call, const char *folder, struct sw_err *err)
 {
-    const struct sw_config *config = c->config;
-    const char *rules = without_slash(c, config->rules);
-    enum sw_code rc = copy_into(c, config->path, folder, err);
+    const struct sw_config *config = call->config;
+    const char *rules = without_slash(call, config->rules);
+    enum sw_code rc = copy_into(call, config->path, folder, err);
 
     if (rc == SW_OK)
-        rc = copy_into(c, rules, folder, err);
+        rc = copy_into(call, rules, folder, err);
     if (rc == SW_OK && !is_below(config->profiles, rules))
-        rc = copy_into(c, without_slash(c, config->profiles), folder, err);
+        rc = copy_into(call, without_slash(call, config->profiles), folder, err);
     if (rc == SW_OK && config->ca_file != NULL && !is_below(config->ca_file, rules))
-        rc = copy_into(c, config->ca_file, folder, err);
+        rc = copy_into(call, config->ca_file, folder, err);
     return rc;
 }
 
 /* ---- backup --------------------------------------------------------------------------------- */
 
 struct backup {
-    struct sw_call *c;
+    struct sw_call *call;
     const char *folder;
     int lock;
     struct sw_buf path, unfinished;
     sw_time until;
 };
 
-/* One at a time: what has no proper name then is of one that was killed. */
-static enum sw_code take_folder(struct backup *b, struct sw_err *err)
+/* Locks the backup folder against other backups. Any unfinished backup in it must then come
+ * from a killed run, and is deleted. */
+static enum sw_code lock_folder(struct backup *b, struct sw_err *err)
 {
-    struct backups left = {0};
+    struct path_list left = {0};
     enum sw_code rc;
 
     b->lock = open(b->folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -257,10 +248,11 @@ static enum sw_code take_folder(struct backup *b, struct sw_err *err)
     return rc;
 }
 
-/* By the minute; another one within the same minute has a second, too, that is free. */
+/* Names the backup after the current minute. If that name is taken, seconds are added, and
+ * increased until the name is free. */
 static void name_backup(struct backup *b)
 {
-    sw_time at = now();
+    sw_time at = sw_realtime();
     char name[STAMP];
 
     stamp(at, name);
@@ -284,7 +276,7 @@ static enum sw_code write_backup(struct backup *b, struct sw_query *q, struct sw
     if (rc == SW_OK)
         rc = sw_query_backup(q, database.p, err);
     if (rc == SW_OK)
-        rc = copy_settings(b->c, b->unfinished.p, err);
+        rc = copy_settings(b->call, b->unfinished.p, err);
     if (rc == SW_OK)
         rc = sw_file_sync_folder(database.p, err);
     if (rc == SW_OK)
@@ -299,10 +291,11 @@ static enum sw_code write_backup(struct backup *b, struct sw_query *q, struct sw
     return rc;
 }
 
-/* The newest stay, this one among them whatever the clock said when the others were made. */
+/* Deletes all but the newest `keep` backups. The new backup is never deleted, even if a wrong
+ * clock gave the others later names. */
 static enum sw_code drop_older(const struct backup *b, int64_t keep, struct sw_err *err)
 {
-    struct backups all;
+    struct path_list all;
     enum sw_code rc = list_backups(b->folder, &all, err);
     int64_t surplus = (int64_t)all.n - keep;
 
@@ -316,69 +309,65 @@ static enum sw_code drop_older(const struct backup *b, int64_t keep, struct sw_e
     return rc;
 }
 
-static void tell_backup(const struct backup *b)
+static enum sw_status run_backup(struct backup *b, struct sw_query *q, int64_t keep)
 {
+    struct sw_call *call = b->call;
     char until[STAMP];
-
-    printf(_("%s: the county until %s, checked, and its settings\n"), b->path.p,
-           tell_until(b->until, until));
-    printf(_("Not in it, and to be kept in another place: the key %s and the gateways' passwords. "
-             "Without the key the backup is of no use.\n"),
-           b->c->config->key_file);
-}
-
-static int run_backup(struct backup *b, struct sw_query *q, int64_t keep)
-{
     struct sw_err err;
-    enum sw_code rc = take_folder(b, &err);
+    enum sw_code rc = lock_folder(b, &err);
 
     if (rc == SW_OK) {
         name_backup(b);
         rc = write_backup(b, q, &err);
     }
     if (rc != SW_OK)
-        return cli_fail(_("no backup was made: %s"), err.text);
-    tell_backup(b);
+        return sw_call_fail(call, SW_STATUS_FAILED, _("no backup was made: %s"), err.text);
+    sw_jw_member(&call->w, "path", sw_buf_view(&b->path));
+    fprintf(call->text, _("%s: the county until %s, checked, and its settings\n"), b->path.p,
+            format_until(b->until, until));
+    fprintf(call->text,
+            _("Not in it, and to be kept in another place: the key %s and the gateways' passwords. "
+              "Without the key the backup is of no use.\n"),
+            call->config->key_file);
     if (keep > 0 && drop_older(b, keep, &err) != SW_OK)
-        return cli_fail(_("the backup is good, but older ones could not be removed: %s"), err.text);
-    return CLI_GOOD;
+        return sw_call_fail(call, SW_STATUS_FAILED,
+                            _("the backup is good, but older ones could not be removed: %s"),
+                            err.text);
+    return SW_STATUS_OK;
 }
 
-int cli_backup(struct sw_call *c, int argc, char **argv)
+enum sw_status sw_db_backup_command(struct sw_call *call)
 {
-    const char *keep = cli_option(&argc, argv, "--keep");
-    struct backup b = {.c = c, .lock = -1};
+    struct backup b = {
+        .call = call, .folder = without_slash(call, sw_arg(call, "folder").p), .lock = -1};
     struct sw_query *q;
-    int64_t n = 0;
-    int result;
+    enum sw_status status;
 
-    if (cli_unknown_options(argc, argv) || argc != 2)
-        return CLI_USAGE;
-    if (keep != NULL && (!sw_str_int(sw_str(keep), &n) || n < 1))
-        return cli_fail(_("--keep: expected a number from 1"));
-    if (cli_open_store(c, &q) != CLI_GOOD)
-        return CLI_FAILED;
+    if (sw_arg_number(call, "keep", 1) < 1)
+        return sw_call_fail(call, SW_STATUS_INVALID, _("--keep: expected a number from 1"));
+    q = sw_call_database(call);
+    if (q == NULL)
+        return SW_STATUS_FAILED;
     umask(077);
-    b.folder = without_slash(c, argv[1]);
-    result = run_backup(&b, q, n);
-    sw_query_close(q);
+    status = run_backup(&b, q, sw_arg_number(call, "keep", 0));
     if (b.lock >= 0)
         close(b.lock);
     sw_buf_free(&b.path);
     sw_buf_free(&b.unfinished);
-    return result;
+    return status;
 }
 
 /* ---- restore -------------------------------------------------------------------------------- */
 
-/* A database, a backup's folder, or a folder of backups: the newest. */
+/* Stores the path of the database to restore. `named` is a database file, the folder of one
+ * backup, or a folder of backups, of which the newest is chosen. Returns false if there is no
+ * database. */
 static bool find_backup(const char *named, struct sw_buf *out)
 {
-    struct backups all = {0};
-    struct stat st;
+    struct path_list all = {0};
 
     sw_buf_cstr(out, named);
-    if (stat(named, &st) != 0 || !S_ISDIR(st.st_mode))
+    if (!sw_file_is_folder(named))
         return access(named, F_OK) == 0;
     sw_buf_cstr(out, "/" DATABASE);
     if (access(out->p, F_OK) == 0)
@@ -391,45 +380,47 @@ static bool find_backup(const char *named, struct sw_buf *out)
     return access(out->p, F_OK) == 0;
 }
 
-static void tell_restored(const struct sw_restore *r, const struct sw_restore_done *done)
+static void print_restored(const struct sw_restore *r, const struct sw_restore_done *done,
+                           FILE *out)
 {
-    char room[STAMP];
-    const char *until = tell_until(done->until, room);
+    char buffer[STAMP];
+    const char *until = format_until(done->until, buffer);
 
-    printf(_("%s is the county until %s, from %s\n"), r->database, until, r->backup);
+    fprintf(out, _("%s is the county until %s, from %s\n"), r->database, until, r->backup);
     if (done->kept)
-        printf(_("What was there is kept as %s.%s; remove it when nobody needs it any more.\n"),
-               r->database, r->suffix);
+        fprintf(out,
+                _("What was there is kept as %s.%s; remove it when nobody needs it any more.\n"),
+                r->database, r->suffix);
     if (done->kept_key)
-        printf(_("The key that was there is kept as %s.%s.\n"), r->key_file, r->suffix);
+        fprintf(out, _("The key that was there is kept as %s.%s.\n"), r->key_file, r->suffix);
     if (done->no_key)
-        printf(_("THE KEY IS MISSING: put the backup's into %s first, the service does not start "
-                 "without it.\n"),
-               r->key_file);
-    printf(_("What is to be done now:\n"
-             "  1. systemctl start shouwangd\n"
-             "  2. shouwang queue show --waiting    these messages may have been sent already; "
-             "nothing is sent before:\n"
-             "     shouwang queue release\n"
-             "  3. Ask the departments to send again what they sent after %s; what is known "
-             "already counts once.\n"
-             "     shouwang feeds list tells which; the inbox does so by itself.\n"),
-           until);
+        fprintf(out,
+                _("THE KEY IS MISSING: put the backup's into %s first, the service does not start "
+                  "without it.\n"),
+                r->key_file);
+    fprintf(out,
+            _("What to do now:\n  1. systemctl start shouwangd\n  2. shouwang message list "
+              "--waiting    these messages may have been sent already; nothing is sent before:\n   "
+              "  shouwang message release\n  3. Ask the departments to send again what they sent "
+              "after %s; repeated events count once.\n     shouwang feed list shows the "
+              "departments; the inbox imports its files again by itself.\n"),
+            until);
 }
 
-static bool is_taken(const char *name, const char *suffix, const char *of)
+static bool is_taken(const char *name, const char *suffix, const char *extension)
 {
     struct sw_buf path = {0};
     bool is;
 
-    sw_buf_printf(&path, "%s.%s%s", name, suffix, of);
+    sw_buf_printf(&path, "%s.%s%s", name, suffix, extension);
     is = access(path.p, F_OK) == 0;
     sw_buf_free(&path);
     return is;
 }
 
-/* What is there now gets a name of its own, also when one restores again and again. */
-static void name_kept(const struct sw_restore *r, char suffix[STAMP])
+/* Chooses an unused timestamp as the suffix of the replaced files, so that repeated restores
+ * never overwrite them. */
+static void choose_suffix(const struct sw_restore *r, char suffix[STAMP])
 {
     sw_time at = r->now;
 
@@ -440,36 +431,29 @@ static void name_kept(const struct sw_restore *r, char suffix[STAMP])
              is_taken(r->key_file, suffix, ""));
 }
 
-int cli_restore(struct sw_call *c, int argc, char **argv)
+enum sw_status sw_db_restore_command(struct sw_call *call)
 {
-    const char *key = cli_option(&argc, argv, "--key");
-    const struct sw_config *config;
+    const struct sw_config *config = sw_call_config(call);
+    const char *named = sw_arg(call, "backup").p;
+    char suffix[STAMP];
+    struct sw_restore r = {.key = sw_arg(call, "key").p, .suffix = suffix, .now = sw_realtime()};
     struct sw_restore_done done;
-    struct sw_restore r = {.key = key, .now = now()};
     struct sw_buf backup = {0};
     struct sw_err err;
-    char suffix[STAMP];
-    int result = CLI_GOOD;
+    bool is_found;
 
-    if (cli_unknown_options(argc, argv) || argc != 2)
-        return CLI_USAGE;
-    config = sw_call_config(c);
     if (config == NULL)
-        return CLI_FAILED;
+        return SW_STATUS_FAILED;
     r.database = config->database;
     r.snapshot = config->snapshot;
     r.key_file = config->key_file;
-    name_kept(&r, suffix);
-    r.suffix = suffix;
-    if (!find_backup(without_slash(c, argv[1]), &backup)) {
-        result = cli_fail(_("there is no backup in %s"), argv[1]);
-    } else {
-        r.backup = backup.p;
-        if (sw_restore(&r, &done, &err) == SW_OK)
-            tell_restored(&r, &done);
-        else
-            result = cli_fail(_("nothing was restored: %s"), err.text);
-    }
-    sw_buf_free(&backup);
-    return result;
+    choose_suffix(&r, suffix);
+    is_found = find_backup(without_slash(call, named), &backup);
+    r.backup = sw_buf_move(&backup, &call->arena).p;
+    if (!is_found)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no backup in %s"), named);
+    if (sw_restore(&r, &done, &err) != SW_OK)
+        return sw_call_fail(call, SW_STATUS_FAILED, _("nothing was restored: %s"), err.text);
+    print_restored(&r, &done, call->text);
+    return SW_STATUS_OK;
 }

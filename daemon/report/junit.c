@@ -1,16 +1,12 @@
-/* junit.c - results of tests as JUnit's XML. Source of the form: what promtool --junit= writes and
- * what Jenkins and GitLab read (testsuites, testsuite, testcase, failure, error). */
-#include "junit.h"
-#include <errno.h>
-#include <fcntl.h>
+/* junit.c - writes test results as JUnit XML. The elements (testsuites, testsuite, testcase,
+ * failure and error) are those that `promtool --junit` writes and that Jenkins and GitLab read. */
 #include <shouwang/base/arena.h>
 #include <shouwang/base/buf.h>
 #include <shouwang/base/date.h>
-#include <shouwang/base/file.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/report/junit.h>
 #include <stdlib.h>
-#include <unistd.h>
 
 struct suite {
     struct suite *next;
@@ -20,21 +16,21 @@ struct suite {
     struct sw_buf cases;
 };
 
-struct cli_junit {
+struct sw_junit {
     struct sw_arena arena;
     struct suite *first, *last;
 };
 
 /* ---- XML ---------------------------------------------------------------------------------- */
 
-/* What XML 1.0 allows in a text at all. */
+/* Returns whether XML 1.0 allows this code point in a document. */
 static bool is_allowed(int32_t cp)
 {
     return cp == '\t' || cp == '\n' || cp == '\r' || (cp >= 0x20 && cp != 0xFFFE && cp != 0xFFFF);
 }
 
-/* What XML cannot hold becomes U+FFFD. A reader makes blanks of the line ends in an attribute
- * unless they are written as numbers. */
+/* Appends escaped text. A character that XML does not allow becomes U+FFFD. In an attribute,
+ * tabs and line ends become character references, because a parser would turn them into spaces. */
 static void put_escaped(struct sw_buf *out, struct sw_str s, bool in_attribute)
 {
     for (size_t at = 0; at < s.n;) {
@@ -70,7 +66,7 @@ static void put_seconds(struct sw_buf *out, sw_time took)
                   (long long)(took % SW_SECOND));
 }
 
-/* <failure> or <error>: the first line as message, all of it as text. */
+/* Appends a <failure> or <error> element. Its `message` is the first line of `text`. */
 static void put_problem(struct sw_buf *out, const char *element, struct sw_str text)
 {
     struct sw_str rest = text;
@@ -86,12 +82,12 @@ static void put_problem(struct sw_buf *out, const char *element, struct sw_str t
 
 /* ---- suites ------------------------------------------------------------------------------- */
 
-struct cli_junit *cli_junit_new(void)
+struct sw_junit *sw_junit_new(void)
 {
-    return sw_calloc(1, sizeof(struct cli_junit));
+    return sw_calloc(1, sizeof(struct sw_junit));
 }
 
-void cli_junit_free(struct cli_junit *j)
+void sw_junit_free(struct sw_junit *j)
 {
     if (j == NULL)
         return;
@@ -101,7 +97,7 @@ void cli_junit_free(struct cli_junit *j)
     free(j);
 }
 
-static struct suite *suite_of(struct cli_junit *j, struct sw_str file)
+static struct suite *suite_of(struct sw_junit *j, struct sw_str file)
 {
     struct suite *s;
 
@@ -119,7 +115,8 @@ static struct suite *suite_of(struct cli_junit *j, struct sw_str file)
     return s;
 }
 
-/* The class of a test that is about no rule in particular: "safety" of rules/safety.yaml. */
+/* Returns a file's name without its folder and ".yaml". It is the class name of tests that
+ * belong to no single rule. */
 static struct sw_str stem(struct sw_str file)
 {
     size_t from = file.n;
@@ -146,8 +143,8 @@ static struct sw_buf *begin_case(struct suite *s, struct sw_str class, struct sw
     return out;
 }
 
-void cli_junit_test(struct cli_junit *j, struct sw_str file, struct sw_str rule, struct sw_str name,
-                    sw_time took, struct sw_str failures)
+void sw_junit_test(struct sw_junit *j, struct sw_str file, struct sw_str rule, struct sw_str name,
+                   sw_time took, struct sw_str failures)
 {
     struct suite *s = suite_of(j, file);
     struct sw_buf *out = begin_case(s, rule.n > 0 ? rule : stem(file), name, took);
@@ -162,18 +159,18 @@ void cli_junit_test(struct cli_junit *j, struct sw_str file, struct sw_str rule,
     sw_buf_cstr(out, "    </testcase>\n");
 }
 
-void cli_junit_error(struct cli_junit *j, struct sw_str file, struct sw_str findings)
+void sw_junit_error(struct sw_junit *j, struct sw_str file, struct sw_str diagnostics)
 {
     struct suite *s = suite_of(j, file);
     struct sw_buf *out = begin_case(s, stem(file), SW_STR("load"), 0);
 
     s->errors++;
     sw_buf_cstr(out, ">\n");
-    put_problem(out, "error", findings);
+    put_problem(out, "error", diagnostics);
     sw_buf_cstr(out, "    </testcase>\n");
 }
 
-/* ---- the file ----------------------------------------------------------------------------- */
+/* ---- the document -------------------------------------------------------------------------- */
 
 static void put_counts(struct sw_buf *out, const struct suite *s)
 {
@@ -182,7 +179,7 @@ static void put_counts(struct sw_buf *out, const struct suite *s)
     put_seconds(out, s->took);
 }
 
-static void put_suites(const struct cli_junit *j, sw_time began, struct sw_buf *out)
+void sw_junit_put(const struct sw_junit *j, sw_time began, struct sw_buf *out)
 {
     struct suite all = {0};
     char at[SW_RFC3339_SIZE];
@@ -207,22 +204,4 @@ static void put_suites(const struct cli_junit *j, sw_time began, struct sw_buf *
         sw_buf_cstr(out, "  </testsuite>\n");
     }
     sw_buf_cstr(out, "</testsuites>\n");
-}
-
-enum sw_code cli_junit_write(const struct cli_junit *j, const char *path, sw_time began,
-                             struct sw_err *err)
-{
-    bool to_stdout = strcmp(path, "-") == 0;
-    struct sw_buf out = {0};
-    int fd = to_stdout ? STDOUT_FILENO : open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
-    enum sw_code rc;
-
-    if (fd < 0)
-        return sw_fail(err, SW_EIO, "%s: %s", path, strerror(errno));
-    put_suites(j, began, &out);
-    rc = sw_file_write_all(fd, out.p, out.n, err);
-    sw_buf_free(&out);
-    if (!to_stdout && close(fd) != 0 && rc == SW_OK)
-        rc = sw_fail(err, SW_EIO, "%s: %s", path, strerror(errno));
-    return rc;
 }
