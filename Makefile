@@ -171,8 +171,8 @@ $(B)/daemon/web/pages/files.inc: $(page_files)
 	$(call q,GEN,$@) for f in $^; do echo "{\"$${f#*/files/}\", (const unsigned char[]){"; \
 	    od -An -v -tu1 $$f | sed 's/[0-9][0-9]*/&,/g'; echo "}, $$(wc -c <$$f)},"; done >$@
 
-$(B)/daemon/web/pages/answer.o: $(B)/daemon/web/pages/files.inc
-$(B)/daemon/web/pages/answer.o: ALL_CFLAGS += -I$(B)/daemon/web/pages
+$(B)/daemon/web/pages/response.o: $(B)/daemon/web/pages/files.inc
+$(B)/daemon/web/pages/response.o: ALL_CFLAGS += -I$(B)/daemon/web/pages
 
 # The store is tested with a stub engine and a fault-injecting disk.
 $(B)/libstore.a: $(call obj,$(call src,base store store/sqlite report))

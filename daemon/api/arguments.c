@@ -228,9 +228,10 @@ static enum sw_status check_arg(struct sw_call *call, const struct sw_arg *arg)
 
 static enum sw_status read_page(struct sw_call *call)
 {
-    bool is_local = call->caller == SW_CALLER_LOCAL;
-    int64_t most = is_local ? INT32_MAX : PAGE_MAX;
-    int64_t limit = sw_arg_number(call, "limit", is_local ? INT32_MAX : PAGE_DEFAULT);
+    bool is_unlimited = call->caller == SW_CALLER_LOCAL ||
+                        sw_str_starts(sw_str(call->op->audit), SW_STR("export/"));
+    int64_t most = is_unlimited ? INT32_MAX : PAGE_MAX;
+    int64_t limit = sw_arg_number(call, "limit", is_unlimited ? INT32_MAX : PAGE_DEFAULT);
     int64_t offset = sw_arg_number(call, "cursor", 0);
 
     if (limit < 1 || limit > most)

@@ -156,6 +156,15 @@ const struct sw_viewer *sw_call_viewer(struct sw_call *call)
     return call->viewer;
 }
 
+const struct sw_json *sw_call_parse(struct sw_call *call, struct sw_str text)
+{
+    struct sw_json *root;
+
+    return sw_json_parse(&call->arena, sw_arena_str(&call->arena, text), &root, NULL) == SW_OK
+               ? root
+               : NULL;
+}
+
 bool sw_call_may(struct sw_call *call, unsigned int permissions, const char *kind, struct sw_str id)
 {
     struct sw_str subject =
@@ -338,6 +347,8 @@ enum sw_status sw_call_handle(struct sw_call *call)
 {
     bool streams = call->has_console && call->output == SW_OUTPUT_TABLE;
 
+    if (call->continuation != NULL)
+        return call->continuation(call);
     call->text = streams ? stdout : open_memstream(&call->captured, &call->captured_size);
     SW_ASSERT(call->text != NULL);
     return call->op->handler(call);
@@ -394,6 +405,9 @@ static enum sw_status run_in_daemon(struct sw_call *call)
     if (call->caller != SW_CALLER_LOCAL && (call->viewer->can & call->op->permission) == 0)
         return sw_call_fail(call, SW_STATUS_FORBIDDEN, _("you have no permission for \"%s\""),
                             call->op->name);
+    if (call->caller != SW_CALLER_PERSON && call->op->needs_person)
+        return sw_call_fail(call, SW_STATUS_FORBIDDEN,
+                            _("only a person who is logged in to the workbench may do this"));
     if (call->caller == SW_CALLER_PERSON && call->op->needs_fresh_login && !call->has_fresh_login)
         return sw_call_fail(call, SW_STATUS_UNAUTHORIZED, _("verify your phone again to do this"));
     status = sw_call_check_args(call);

@@ -85,7 +85,7 @@ static int run_child(struct sw_child *c, int fd)
     int input;
 
     alarm(RUN_SECONDS);
-    if (c->call->op->place == SW_RUNS_ON_ENGINE)
+    if (c->call->op->place != SW_RUNS_ON_DATABASE)
         return handle_and_write(c->call, SW_STATUS_OK, fd);
     input = memfd_create("request", MFD_CLOEXEC);
     if (sw_file_write_all(input, c->request.p, c->request.n, NULL) == SW_OK &&
@@ -293,6 +293,12 @@ enum sw_status sw_child_start(struct sw_call *call)
     restart_timer(c);
     start_queued(calls);
     return SW_STATUS_PENDING;
+}
+
+enum sw_status sw_call_in_child(struct sw_call *call, enum sw_status (*work)(struct sw_call *call))
+{
+    call->continuation = work;
+    return sw_child_start(call);
 }
 
 void sw_children_fail(struct sw_calls *calls)

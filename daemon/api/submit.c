@@ -11,7 +11,8 @@ enum { WAITING_MAX = 200 }; /* calls that wait for a commit; their clients may h
 
 struct queued_event {
     struct queued_event *next;
-    struct sw_str body;
+    struct sw_submission *submission;
+    struct sw_str id, subject, body;
 };
 
 /* The events of one call, in the call's arena. */
@@ -22,6 +23,7 @@ struct sw_submission {
     size_t unacknowledged;
     enum sw_status status;
     enum sw_status (*then)(struct sw_call *call);
+    struct sw_str (*first_refusal)(struct sw_call *call, struct sw_str subject, struct sw_str id);
 };
 
 static struct sw_submission *submission_of(struct sw_call *call)
@@ -65,8 +67,8 @@ struct sw_json *sw_call_object(struct sw_call *call, const struct sw_member_text
     return object;
 }
 
-void sw_call_submit(struct sw_call *call, const char *type, struct sw_str subject,
-                    const struct sw_json *data)
+struct sw_str sw_call_submit(struct sw_call *call, const char *type, struct sw_str subject,
+                             const struct sw_json *data)
 {
     static const char *const sources[] = {
         [SW_CALLER_LOCAL] = "shouwang", [SW_CALLER_PERSON] = "pages", [SW_CALLER_TOKEN] = "api"};
@@ -82,11 +84,22 @@ void sw_call_submit(struct sw_call *call, const char *type, struct sw_str subjec
     sw_jw_member(&w, "subject", subject);
     sw_jw_key(&w, "data");
     sw_jw_value(&w, data);
-    sw_jw_member(&w, "id", event_id(call, sw_buf_view(&body)));
+    event->submission = s;
+    event->subject = sw_arena_str(&call->arena, subject);
+    event->id = event_id(call, sw_buf_view(&body));
+    sw_jw_member(&w, "id", event->id);
     sw_jw_end(&w);
     event->body = sw_buf_move(&body, &call->arena);
     *s->end = event;
     s->end = &event->next;
+    return event->id;
+}
+
+void sw_call_on_repeat(struct sw_call *call,
+                       struct sw_str (*first_refusal)(struct sw_call *call, struct sw_str subject,
+                                                      struct sw_str event_id))
+{
+    submission_of(call)->first_refusal = first_refusal;
 }
 
 void sw_call_then(struct sw_call *call, enum sw_status (*then)(struct sw_call *call))
@@ -148,7 +161,9 @@ static void finish_if_done(struct sw_submission *s)
 
 static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)
 {
-    struct sw_submission *s = (struct sw_submission *)(uintptr_t)token;
+    const struct queued_event *event = (const struct queued_event *)(uintptr_t)token;
+    struct sw_submission *s = event->submission;
+    struct sw_str reason = ack->kind == SW_ACK_REPEATED ? SW_STR("") : ack->text;
     enum sw_status refusal = SW_STATUS_CONFLICT; /* the event is stored, but its case refused it */
 
     (void)ctx;
@@ -156,10 +171,12 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)
         refusal = strcmp(ack->reason, sw_refusal_name(SW_REFUSED_UNKNOWN_SUBJECT)) == 0
                       ? SW_STATUS_NOT_FOUND
                       : SW_STATUS_INVALID;
+    if (ack->kind == SW_ACK_REPEATED && s->first_refusal != NULL)
+        reason = s->first_refusal(s->call, event->subject, event->id);
     if (ack->kind == SW_ACK_LATER)
         s->status = SW_STATUS_UNAVAILABLE;
-    else if (ack->kind == SW_ACK_REFUSED || (ack->kind == SW_ACK_STORED && ack->text.n > 0))
-        s->status = sw_call_fail(s->call, refusal, "%.*s", SW_STR_ARG(ack->text));
+    else if (ack->kind == SW_ACK_REFUSED || reason.n > 0)
+        s->status = sw_call_fail(s->call, refusal, "%.*s", SW_STR_ARG(reason));
     s->unacknowledged--;
     finish_if_done(s);
 }
@@ -171,7 +188,7 @@ static bool offer_events(struct sw_api *api, struct sw_submission *s)
 
     for (; s->unsent != NULL; s->unsent = s->unsent->next) {
         const struct sw_offer offer = {.source = &api->calls->source,
-                                       .token = (uintptr_t)s,
+                                       .token = (uintptr_t)s->unsent,
                                        .kind = SW_IN_EVENT,
                                        .body = s->unsent->body};
 

@@ -20,6 +20,9 @@
     NOUN(N_("Data"), match)                                                                        \
     NOUN(N_("Data"), register)                                                                     \
     NOUN(N_("Rules"), rules)                                                                       \
+    NOUN(N_("Rules"), tuning)                                                                      \
+    NOUN(N_("Workbench"), workbench)                                                               \
+    NOUN(N_("Workbench"), screen)                                                                  \
     NOUN(N_("Service"), config)                                                                    \
     NOUN(N_("Service"), db)                                                                        \
     NOUN(N_("Service"), clock)                                                                     \

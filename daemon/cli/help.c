@@ -174,6 +174,7 @@ void cli_print_help(const struct sw_operation *op, FILE *to)
         print_arg(arg, to);
     for (arg = cli_common_options; arg->name != NULL; arg++)
         print_arg(arg, to);
-    fprintf(to, "\n%s\n  shouwang %s%s%s\n", _("Example:"), op->name,
-            op->example[0] == '\0' ? "" : " ", op->example);
+    if (!op->needs_person)
+        fprintf(to, "\n%s\n  shouwang %s%s%s\n", _("Example:"), op->name,
+                op->example[0] == '\0' ? "" : " ", op->example);
 }

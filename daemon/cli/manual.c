@@ -41,7 +41,8 @@ static void print_manual_command(const struct sw_operation *op, FILE *to)
         print_manual_arg(arg, to);
     sw_buf_clear(&line);
     sw_buf_printf(&line, "%s shouwang %s %s", _("Example:"), op->name, op->example);
-    print_roff(".PP\n", line.p, to);
+    if (!op->needs_person)
+        print_roff(".PP\n", line.p, to);
     sw_buf_free(&line);
 }
 

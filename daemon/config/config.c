@@ -1,7 +1,6 @@
 /* config.c - reads and validates the configuration file. Each YAML mapping has a table of keys,
  * which gives every key's type, help text and destination. */
 #include "config.h"
-#include "service/rulecheck.h"
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -291,9 +290,6 @@ static void read_pages(struct loader *l, const struct sw_yaml *map)
     p->platform = path_at(l, map, "platform_file");
     for (const struct sw_yaml *y = files == NULL ? NULL : files->first; y != NULL; y = y->next)
         p->county[n++] = beside(l, y->text);
-    p->config = l->c->path;
-    p->rules = l->c->rules;
-    p->fails = sw_rules_fail;
 }
 
 static void read_all(struct loader *l, struct sw_yaml *root)

@@ -41,7 +41,7 @@ static void send_formatted(struct sw_exchange *x, struct sw_call *call)
     free(text);
 }
 
-static void respond(void *exchange, struct sw_call *call)
+void sw_http_call_respond(void *exchange, struct sw_call *call)
 {
     if (call->status == SW_STATUS_STILL_RUNNING) {
         sw_exchange_set(exchange, "Retry-After", "0");
@@ -68,7 +68,7 @@ static void respond_as_before(void *exchange, struct sw_call *call)
         sw_buf_clear(&call->out);
         sw_jw_value(&(struct sw_jw){.out = &call->out}, sw_json_get(result, "items"));
     }
-    respond(exchange, call);
+    sw_http_call_respond(exchange, call);
 }
 
 static enum sw_status read_query(struct sw_call *call, struct sw_str rest)
@@ -126,7 +126,7 @@ struct sw_call *sw_http_call_new(struct sw_api *api, struct sw_exchange *x,
     enum sw_status status;
 
     call->client = x;
-    call->respond = is_old ? respond_as_before : respond;
+    call->respond = is_old ? respond_as_before : sw_http_call_respond;
     call->idempotency_key = sw_arena_str(&call->arena, sw_exchange_get(x, "Idempotency-Key"));
     if (language.n > 0)
         call->language =

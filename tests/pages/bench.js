@@ -13,16 +13,15 @@ await until('quiet', async () => !JSON.parse(await county.tool('status', '--json
 const chief = await county.login('county'), cadre = await county.login('cadre');
 const loop = () => fs.readFileSync(`/proc/${county.daemon.pid}/schedstat`, 'utf8').split(' ')[0] / 1e6;
 const children = () => fs.readFileSync(`/proc/${county.daemon.pid}/stat`, 'utf8').split(' ').slice(15, 17).reduce((ms, n) => ms + 10 * n, 0);
-const { of, cases } = (await county.ask(chief, '/api/v1/cases')).json;
-const acts = JSON.stringify(cases.slice(0, 25).map(c => ({ subject: `case/${c.number}`, act: 'acknowledged' })));
+const { total, items } = (await county.ask(chief, '/api/v1/workbench/cases')).json;
 
-console.log(`${of} open cases; the middle of five, in ms\n   loop  in all   child`);
+console.log(`${total} open cases; the middle of five, in ms\n   loop  in all   child`);
 for (const [who, url, form] of [
   [cadre, `/c/${number}`], [cadre, `/story/${number}`], [cadre, '/my'],
-  ...['cases', 'cases?sort=due&skip=9000', `cases?area=${OTHER_TOWN}&level=orange`, 'cases?rule=house_broken&only=held', 'params', 'map',
-    'lists/owners', 'lists/mismatches', 'lists/feeds', 'export', 'figures?by=rule&from=2026-01', 'report?month=2026-11'].map(path => [chief, `/api/v1/${path}`]),
-  [chief, '/api/v1/acts', { type: 'case.act', acts }],
-  [chief, '/api/v1/params/preview', { changes: '{"params":{"ask_line":"9"}}' }],
+  ...['', '&sort=due&cursor=9000', `&area=${OTHER_TOWN}&level=orange`, '&rule=house_broken&only=held'].map(filter => [chief, `/api/v1/workbench/cases?limit=50${filter}`]),
+  ...['tuning/show', 'workbench/map', 'household/unowned', 'match/list', 'feed/list', 'workbench/export', 'report/stats?group_by=rule&from=2026-01',
+    'report/month?month=2026-11', 'tuning/preview?changes={"params":{"ask_line":"9"}}'].map(path => [chief, encodeURI(`/api/v1/${path}`)]),
+  [chief, '/api/v1/case/act', { case: items[0].number, act: 'acknowledged' }],
 ]) {
   const times = [[], [], []];
   let status;

@@ -171,11 +171,12 @@ gateways:
   }
 
   askOnce({ token = '', headers = {} }, url, form, more = {}) {
-    const options = { method: form ? 'POST' : 'GET', agent: false, headers: { ...headers, ...more } };
+    const isApi = url.startsWith('/api/'); // it takes JSON, and the token as a header
+    const options = { method: form ? 'POST' : 'GET', agent: false, headers: { ...isApi && { 'x-csrf-token': token }, ...headers, ...more } };
     return new Promise((good, bad) => http.request(`http://127.0.0.1:${this.port}${url}`, options, async answer => {
       const text = String(Buffer.concat(await answer.toArray()));
       good({ status: answer.statusCode, headers: answer.headers, text, get json() { return JSON.parse(text); } });
-    }).on('error', bad).end(form && String(new URLSearchParams({ token, ...form }))));
+    }).on('error', bad).end(form && (isApi ? JSON.stringify(form) : String(new URLSearchParams({ token, ...form })))));
   }
 
   async codeFor(who) { return (await this.tool('login', who)).match(/验证码 (\d{6})/)[1]; }

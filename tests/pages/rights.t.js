@@ -1,4 +1,5 @@
-// Who may have what, and everybody who tries otherwise. No browser: attackers use none.
+// Tests permissions, sessions and attacks on the pages' server. It uses no browser, as an attacker
+// would not. Every role is tried against every operation by a test that is generated from the table.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -11,12 +12,15 @@ const status = async (...request) => (await county.ask(...request)).status;
 const N = await county.collapse('H1000');
 const as = { nobody: {} };
 for (const who of ['cadre', 'colleague', 'neighbour', 'team', 'town', 'stranger', 'county']) as[who] = await county.login(who);
-const pass = (await county.ask(as.town, '/api/v1/passes', { area: TOWN })).json.link.split('#')[1];
+const pass = (await county.ask(as.town, '/api/v1/screen/add', { area: TOWN })).json.link.split('#')[1];
 as.screen = { headers: { authorization: `Bearer ${pass}` } };
 
 const PEOPLE = 'cadre colleague neighbour team town stranger county', ALL = `${PEOPLE} nobody screen`;
 const DESK = 'team town stranger county', HERE = 'team town county', STEER = 'town county';
-const act = (who, type, values) => [who, '/api/v1/acts', { type, acts: JSON.stringify([{ reason: '试', ...values }]) }];
+const api = path => encodeURI(`/api/v1/${path}`);
+const command = (who, path, args) => [who, api(path), args];
+const isRefusal = status => [401, 403, 404].includes(status);
+// The pages, and the operations that the workbench uses with an object of one area.
 const table = [
   ...['/login', '/screen', '/desk/shell.js', '/vendor/standalone.module.js'].map(url => [ALL, url]),
   [ALL, '/login', { phone: '13900000000' }],
@@ -28,33 +32,33 @@ const table = [
   [STEER, `/c/${N}`, { act: 'remind' }],
   [DESK, '/desk'],
   ...Object.entries({
-    [DESK]: ['me', 'map', 'cases', 'lists/owners', 'lists/phones', 'lists/silences'],
-    [HERE]: [`cases/${N}`, `cases?area=${VILLAGE}`, `why?case=${N}`, `proof/${N}`, `report?month=2026-11&area=${VILLAGE}`],
-    [STEER]: [`figures?by=rule&from=2026-01&area=${TOWN}`, `hushed?area=${VILLAGE}`],
-    'town stranger county': ['passes'],
-    county: ['lists/storms', 'lists/imports', 'lists/mismatches', 'lists/parked', 'lists/feeds', 'lists/warnings', 'lists/replies', 'lists/dead', 'households?search=张德福', 'traces/viewed', 'params', 'export',
-      'rejected', 'report?month=2026-11', 'figures?by=all&from=2026-01&area=6109', 'hushed?area=大溪镇'],
-    '': ['status', 'owners', 'explain', 'lists/nothing', 'cases/99999'],
-  }).flatMap(([who, paths]) => paths.map(path => [who, encodeURI(`/api/v1/${path}`)])),
-  act(HERE, 'case.act', { subject: `case/${N}`, act: 'acknowledged' }),
-  act(STEER, 'registry.assignment', { subject: 'household/H1059', cadre: '程敬堂' }),
-  act(STEER, 'silence.add', { subject: `area/${OTHER_TOWN}`, area: VILLAGE, rule: 'absence', until: '2026-11-20' }),
-  act('county', 'silence.add', { subject: `area/${TOWN}`, rule: 'absence' }),
-  act(STEER, 'silence.end', { subject: 'silence/1' }),
-  ...['storm.release', 'storm.discard', 'storm.undo', 'import.retract', 'registry.match', 'parked.drop', 'warning.done', 'reply.done', 'reply.place', 'message.retry', 'message.drop'].map(type => act('county', type, { subject: `area/${TOWN}` })),
-  ...['registry.cadre', 'person.erase', 'page.pass', 'medical.bill'].map(type => act('', type, { subject: 'household/H1000' })),
-  [STEER, '/api/v1/passes', { area: VILLAGE }], ['county', '/api/v1/passes', { area: COUNTY }],
-  ...['preview', 'propose', 'decline', 'agree', 'back'].map(word => ['county', `/api/v1/params/${word}`, {}]),
+    [DESK]: ['workbench/session', 'workbench/map', 'workbench/cases', 'household/unowned', 'cadre/unreachable', 'silence/list'],
+    [HERE]: [`workbench/case?case=${N}`, `workbench/cases?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `report/month?month=2026-11&area=${VILLAGE}`],
+    [STEER]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}`],
+    'town stranger county': ['screen/list'],
+    county: ['storm/list', 'event/imports', 'match/list', 'event/pending', 'feed/list', 'warning/list', 'reply/list', 'message/dead', 'workbench/search?text=张德福',
+      'audit/list?kind=viewed', 'tuning/show', 'tuning/preview', 'workbench/export', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
+    '': ['why?id=H1000', 'case/show?case=100', 'household/list', 'nothing', 'workbench/case?case=99999'],
+  }).flatMap(([who, paths]) => paths.map(path => [who, api(path)])),
+  command(HERE, 'case/act', { case: N, act: 'acknowledged' }),
+  command(STEER, 'case/act', { case: N, act: 'remind' }),
+  command(STEER, 'workbench/assign', { household: 'H1059', cadre: '程敬堂' }),
+  command(STEER, 'silence/add', { area: VILLAGE, rule: 'absence', until: '2026-11-20', reason: '试' }),
+  command('county', 'silence/add', { rule: 'absence', reason: '试' }),
+  command(STEER, 'silence/expire', { silence: 1, reason: '试' }),
+  command('', 'household/erase', { household: 'H1000', reason: '试' }),
+  command(STEER, 'screen/add', { area: VILLAGE }), command('county', 'screen/add', { area: COUNTY }),
+  ...['propose', 'decline', 'approve', 'revert'].map(verb => command('county', `tuning/${verb}`, {})),
   ['', '/metrics'], ['', '/-/login?cadre=county', {}], ['', '/-/reload', {}], ['', '/desk/%2e%2e/phone/case.html'],
 ];
 
-await test('each role by each path: what is not allowed is 403 or 404, and tells nothing', async () => {
+await test('each role by each path: what is not allowed is refused, and reveals nothing', async () => {
   const wrong = [];
   for (const [allowed, url, form] of table) {
     for (const who of ALL.split(' ')) {
       const { status, text } = await county.ask(as[who], url, form);
-      const isRefused = status === 403 || status === 404;
-      if (status >= 500 || isRefused === allowed.split(' ').includes(who) || (isRefused && /石桥|张[*德]/.test(text))) wrong.push(`${who} ${url} ${form?.type}: ${status}`);
+      const isRefused = isRefusal(status);
+      if (status >= 500 || isRefused === allowed.split(' ').includes(who) || (isRefused && /石桥|张[*德]/.test(text))) wrong.push(`${who} ${url}: ${status}`);
     }
   }
   note(`${table.length * ALL.split(' ').length} cells`);
@@ -65,15 +69,15 @@ await test('a pass shows one place and no person, until somebody of that place e
   const summary = (await county.ask(as.screen, '/api/v1/summary')).json;
   assert.deepEqual([Object.keys(summary), summary.areas.map(a => a.code)], [['at', 'highest', 'areas'], [TOWN, VILLAGE]]);
   assert.equal(await status({}, '/api/v1/summary', null, { authorization: `Bearer ${pass.slice(0, -1)}z` }), 403);
-  table.push(['', '/api/v1/passes/end', { pass: pass.split('.')[0] }]);
-  for (const who of ALL.split(' ').filter(who => !STEER.includes(who))) assert.ok([403, 404].includes(await status(as[who], ...table.at(-1).slice(1))));
+  table.push(['', '/api/v1/screen/revoke', { pass: pass.split('.')[0] }]);
+  for (const who of ALL.split(' ').filter(who => !STEER.includes(who))) assert.ok(isRefusal(await status(as[who], ...table.at(-1).slice(1))));
   assert.equal(await status(as.town, ...table.at(-1).slice(1)), 200);
   assert.equal(await status(as.screen, '/api/v1/summary'), 403);
 });
 
 await test('no path of routes.c is missing above', async () => {
   const routes = [...fs.readFileSync(`${top}/daemon/web/pages/routes.c`, 'utf8').matchAll(/\{"(GET|POST)", "(.*?)"/g)];
-  assert.ok(routes.length > 30);
+  assert.ok(routes.length > 15);
   for (const [, method, path] of routes) {
     assert.ok(table.some(([, url, form]) => !form === (method === 'GET') && RegExp(`^${path.replace('*', '.*')}($|\\?)`).test(url)), `${method} ${path}`);
   }
@@ -81,7 +85,8 @@ await test('no path of routes.c is missing above', async () => {
 
 await test("lists and figures have nothing of another's town", async () => {
   await county.publish(['registry.household', 'household/H2000', { area: VILLAGE, name: '孙新来', kind: 'out' }]);
-  for (const path of ['map', 'cases', 'lists/owners', 'lists/silences', 'passes', 'figures?by=village&from=2026-01&area=OWN', 'report?month=2026-11&area=OWN']) {
+  for (const path of ['workbench/map', 'workbench/cases', 'household/unowned', 'silence/list', 'screen/list',
+    'report/stats?group_by=village&from=2026-01&area=OWN', 'report/month?month=2026-11&area=OWN']) {
     assert.match((await county.ask(as.town, `/api/v1/${path.replace('OWN', TOWN)}`)).text, /大溪|石桥|610999900/, path);
     assert.doesNotMatch((await county.ask(as.stranger, `/api/v1/${path.replace('OWN', OTHER_TOWN)}`)).text, /大溪|石桥|610999900/, path);
   }
@@ -101,13 +106,17 @@ await test('another host, origin, token, cookie or author', async () => {
   for (const token of ['', as.team.token]) assert.equal(await status({ ...as.cadre, token }, ...answer), 403);
   for (const cookie of [`__Host-sw=${btoa('county')}.${time}.${signature}`, `${id}.${time - 1}.${signature}`, `${id}.${time}.`, `${id}.${time}`,
     `${id}.-9223372036854775808.x`, '__Host-sw=', `__Host-sw=.${time}.`, ';;=']) assert.equal(await status({}, '/my', null, { cookie }), 403, cookie);
+  const viaApi = [api('case/act'), { case: number, act: 'helped' }];
+  assert.equal(await status(as.team, ...viaApi, { origin: 'https://evil.example' }), 403);
+  for (const token of ['', as.cadre.token]) assert.equal(await status({ ...as.team, token }, ...viaApi), 403);
+  assert.equal(await status(as.team, api(`case/act?case=${number}&act=helped`)), 405);
   await county.ask(as.cadre, `/c/${number}?act=helped&token=${as.cadre.token}`);
   assert.equal(county.stateOf(number), 'open');
-  await county.ask(...act(as.team, 'case.act', { subject: `case/${number}`, act: 'helped', by: 'county' }));
+  await county.ask(...command(as.team, 'case/act', { case: number, act: 'helped', by: 'county' }));
   assert.equal(county.stepsOf(number, 'team'), 'helped');
 });
 
-await test('an answer that is sent again is told its own fate, not that of a later one', async () => {
+await test('an answer that is sent again gets its first outcome, not that of a later one', async () => {
   const url = `/c/${await county.collapse('H1002')}`, got = [];
   for (const act of ['agreed', 'acknowledged', 'agreed', 'papers', 'acknowledged']) got.push(await status(as.cadre, url, { act, seen: 3 }));
   assert.deepEqual(got, [409, 200, 409, 409, 200]);
@@ -144,33 +153,40 @@ await test('an informant only votes, and nobody is offered what would be refused
 
 await test('who has handed over a household, or a duty phone, has it no more', async () => {
   const number = await county.collapse('H1005'), before = await county.login('stranger');
-  await county.ask(...act(as.town, 'registry.assignment', { subject: `case/${number}`, cadre: '程敬堂' }));
+  await county.ask(...command(as.town, 'workbench/assign', { case: number, cadre: '程敬堂' }));
   assert.deepEqual([await status(as.cadre, `/story/${number}`), await status(as.colleague, `/story/${number}`)], [403, 200]);
   await county.publish(['registry.cadre', 'cadre/next', { name: '新来的', phone: phoneOf('stranger') }], ['registry.team', 'team/T-stranger', { name: '组', leader: 'next' }]);
-  assert.deepEqual([await status(before, '/my'), (await county.ask(await county.login('stranger'), '/api/v1/me')).json.name], [403, '新来的']);
+  assert.deepEqual([await status(before, '/my'), (await county.ask(await county.login('stranger'), api('workbench/session'))).json.name], [403, '新来的']);
 });
 
 await test('garbage in any field of any path harms nothing', async () => {
-  const fields = 'area level state skip case act acts household month from at of before changes proposal pass phone code to text number'.split(' ');
+  const fields = 'skip case act household phone code to text number seen'.split(' ');
+  const operations = [['workbench/cases', 'area level state rule role only storm cursor'], ['workbench/case', 'case'], ['workbench/search', 'text'],
+    ['audit/list?kind=viewed', 'subject cursor limit'], ['tuning/preview', 'changes revert'],
+    ['case/act', 'case act measure if_state until', { case: N, act: 'papers' }], ['workbench/assign', 'case cadre', { case: N, cadre: '没有此人' }],
+    ['screen/add', 'area', {}], ['screen/revoke', 'pass', {}], ['tuning/approve', 'proposal', {}], ['tuning/revert', 'active', { reason: '试' }],
+    ['tuning/propose', 'changes seal concerned', { changes: '{}', seal: 'x', reason: '试' }]];
   for (const value of ['', '\0', '--help', '-1', '4294967296', '[{},1,{"subject":"case"}]', '{"params":{"ask_line":[]},"rules":1}', '户'.repeat(60)]) {
     const all = Object.fromEntries(fields.map(name => [name, value]));
-    for (const [, url, form] of table.filter(([, url]) => !/lists|rejected|proof/.test(url))) {
-      const got = await status(as.county, `${url.split('?')[0]}?${new URLSearchParams(all)}&rule=%ff%`, form && { ...form, ...all });
-      assert.ok(got < 500, `${url} ${value}: ${got}`);
-    }
+    const requests = [
+      ...table.filter(([, url]) => !url.startsWith('/api/')).map(([, url, form]) => [`${url.split('?')[0]}?${new URLSearchParams(all)}&rule=%ff%`, form && { ...form, ...all }]),
+      ...operations.flatMap(([path, names, args]) => names.split(' ').map(name => args ? [api(path), { ...args, [name]: value }]
+        : [`${api(path)}${path.includes('?') ? '&' : '?'}${new URLSearchParams({ [name]: value })}`])),
+    ];
+    for (const request of requests) assert.ok(await status(as.county, ...request) < 500, JSON.stringify(request));
   }
 });
 
 await test('what takes long is asked for again, and only by who asked first', async () => {
-  const file = county.env.SHOUWANG_CONFIG, url = `/api/v1/proof/${N}`;
+  const file = county.env.SHOUWANG_CONFIG, url = api(`case/proof?case=${N}`);
   fs.renameSync(file, `${file}.real`);
-  execFileSync('mkfifo', [file]); // the tool waits for its configuration
+  execFileSync('mkfifo', [file]); // the worker waits for its configuration
   const first = await county.askOnce(as.town, url), pipe = await fs.promises.open(file, 'w');
   fs.renameSync(`${file}.real`, file);
   assert.deepEqual([first.status, await status(as.county, url)], [202, 200]);
   await pipe.writeFile('spoilt: true');
   await pipe.close();
-  assert.deepEqual([await status(as.town, url), await status(as.town, url)], [503, 200]);
+  assert.deepEqual([await status(as.town, url), await status(as.town, url)], [500, 200]);
 });
 
 await test('a code: once, five tries, ten minutes, three an hour; strangers read the same', async () => {
@@ -201,10 +217,10 @@ await test('a platform says who it is, with a signature that is new and its own'
       'x-tif-signature': createHash('sha256').update(`${time}${token}n,${uid},,{}${time}`).digest('hex').toUpperCase(),
     },
   });
-  assert.equal((await county.ask(signed(phoneOf('town')), '/api/v1/me')).json.name, '苏慧梦');
+  assert.equal((await county.ask(signed(phoneOf('town')), api('workbench/session'))).json.name, '苏慧梦');
   for (const bad of [signed('town', county.now - 300), signed('town', county.now, ''), signed('idle')]) assert.equal(await status(bad, '/my'), 403);
   assert.equal(await status(signed('town'), '/my', null, { 'x-tif-uid': 'county' }), 403);
-  assert.equal(await status(signed('county'), '/api/v1/export'), 403);
+  assert.equal(await status(signed('county'), api('workbench/export')), 401);
   await county.tool('logout', 'deputy');
   assert.equal(await status(signed('deputy'), '/my'), 403, 'the phone is lost');
 });
@@ -214,9 +230,9 @@ await test('people.yaml gives and takes rights', async () => {
   await assert.rejects(county.tool('check', 'rules'));
   county.edit('rules/people.yaml', 'can: [tune]', 'can: [export]');
   await county.tool('reload');
-  assert.equal(await status(as.town, '/api/v1/passes'), 403);
-  assert.deepEqual([(await county.ask(await county.login('town'), '/api/v1/export')).json.of > 0,
-    (await county.ask(await county.login('stranger'), '/api/v1/export')).text.includes('石桥')], [true, false]);
+  assert.equal(await status(as.town, api('screen/list')), 403);
+  assert.deepEqual([(await county.ask(await county.login('town'), api('workbench/export'))).json.total > 0,
+    (await county.ask(await county.login('stranger'), api('workbench/export'))).text.includes('石桥')], [true, false]);
 });
 
 await test('a lost phone and a new number end sessions; a restart from the log does not', async () => {
@@ -233,10 +249,10 @@ await test('a lost phone and a new number end sessions; a restart from the log d
 await test('a household is erased, and the service stopped, while pages are asked for', async () => {
   const number = await county.collapse('H1020');
   let asks = true, n = 0;
-  await county.ask(...act(as.county, 'registry.assignment', { subject: `case/${number}`, cadre: '程敬堂' }));
+  await county.ask(...command(as.county, 'workbench/assign', { case: number, cadre: '程敬堂' }));
   for (const who of [as.town, as.county]) await county.ask(who, `/c/${number}`, { act: 'not_true', reason: '重复' });
   const askers = [...Array(16).keys()].map(async i => {
-    const request = () => i > 2 ? [`/c/${N}`, { act: 'papers', seen: ++n }] : [i ? '/api/v1/map' : `/c/${number}`];
+    const request = () => i > 2 ? [`/c/${N}`, { act: 'papers', seen: ++n }] : [i ? api('workbench/map') : `/c/${number}`];
     while (asks) await county.ask(as.county, ...request()).catch(() => 'it is down');
   });
   await county.tool('person', 'erase', 'household/H1020', '--by', '管理员', '--reason', '本人要求');
@@ -254,8 +270,8 @@ await test('people rotate at midnight, and so do their pages; logins grow old', 
     ['registry.assignment', 'assignment/new', { household: 'H1000', cadre: 'colleague', from: '2026-11-19' }],
     ['registry.assignment', 'assignment/A-town', { area: TOWN, team: 'T-town', from: '2025-01-01', until: '2026-11-18' }]);
   county.pass(600);
-  assert.deepEqual([await status(as.colleague, `/c/${N}`), await status(as.county, '/desk'), await status(as.county, '/api/v1/export')], [404, 200, 403]);
-  assert.equal(await status(...act(as.county, 'storm.discard', {})), 403);
+  assert.deepEqual([await status(as.colleague, `/c/${N}`), await status(as.county, '/desk'), await status(as.county, api('workbench/export'))], [404, 200, 401]);
+  assert.equal(await status(...command(as.county, 'storm/discard', {})), 401);
   county.setClock('2026-11-19T00:01');
   await until('midnight', async () => await status(as.colleague, `/c/${N}`) === 200);
   assert.match((await county.ask(as.cadre, `/c/${N}`)).text, /<h1>这件事已由程敬堂负责。/);

@@ -6,19 +6,20 @@ import { done, test } from './tap.js';
 
 const county = await new County().open();
 const first = await county.login('county'), second = await county.login('deputy');
-const post = (who, word, form) => county.ask(who, `/api/v1/params/${word}`, form);
-const all = async () => (await county.ask(first, '/api/v1/params')).json;
+const post = (who, word, form) => county.ask(who, `/api/v1/tuning/${word}`, form);
+const previewed = async (who, args) => (await county.ask(who, `/api/v1/tuning/preview?${new URLSearchParams(args)}`)).json;
+const all = async () => (await county.ask(first, '/api/v1/tuning/show')).json;
 const valueOf = async name => (await all()).params.find(p => p.name === name).value;
 const inFolder = (name, value) => county.edit('rules/params.yaml', RegExp(`^(${name}:.*value: )\\d+`, 'm'), `$1${value}`);
 const filed = await valueOf('ask_line'), water = await valueOf('water_days');
 
 async function propose(what, instead = what) {
-  const { seal, preview, says } = (await post(first, 'preview', { changes: JSON.stringify(what) })).json;
-  assert.ok(seal, says);
+  const { seal, preview, detail } = await previewed(first, { changes: JSON.stringify(what) });
+  assert.ok(seal, detail);
   const { status } = await post(first, 'propose', { changes: JSON.stringify(instead), seal, concerned: preview.households.changed, reason: '试' });
   return status === 200 ? { proposal: (await all()).proposals[0].seq } : status;
 }
-const agree = async (proposal, who = second) => (await post(who, 'agree', proposal)).status;
+const agree = async (proposal, who = second) => (await post(who, 'approve', proposal)).status;
 const line = value => ({ params: { ask_line: value } });
 
 await test('only what was tried is proposed, only another agrees, and to nothing that was declined', async () => {
@@ -32,7 +33,7 @@ await test('only what was tried is proposed, only another agrees, and to nothing
 await test('not when it has come to concern others', async () => {
   const proposal = await propose(line('45'));
   await county.publish(...[1000, 1001, 1002].map(n => county.bill(n, 7000)));
-  assert.match((await post(second, 'agree', proposal)).text, /影响0户，现在影响3户/);
+  assert.match((await post(second, 'approve', proposal)).text, /影响0户，现在影响3户/);
   assert.equal(await valueOf('ask_line'), filed);
 });
 
@@ -54,7 +55,7 @@ await test('it holds after a reload and a crash, and the tool knows of it', asyn
   assert.match(await county.tool('params', 'yaml'), /ask_line:.*value: 20/);
   assert.match(await county.tool('rules', 'history'), /周正提出，吴晓岚同意 +工作台/);
   assert.match(await county.tool('rules', 'diff', '1', '2'), /先问的线（ask_line）[^]*缺课/);
-  assert.equal((await post(first, 'back', { reason: '试', active: (await all()).active })).status, 409, 'the newest change is not of the pages');
+  assert.equal((await post(first, 'revert', { reason: '试', active: (await all()).active })).status, 409, 'the newest change is not of the pages');
 });
 
 await test('when the folder says another number, it wins, says so, and for good', async () => {
@@ -80,7 +81,7 @@ await test("the tool's rollback brings back what was tuned then, and what was no
 await test('red cases are closed only when both have seen the very list, and taken back likewise', async () => {
   const changes = JSON.stringify({ rules: { house_fire: false } });
   const fire = async home => county.publish(['accident.fire', `household/${home}`, {}]).then(() => county.caseOf(home));
-  const look = async (who, form = { changes }) => (await post(who, 'preview', form)).json;
+  const look = (who, args = { changes }) => previewed(who, args);
   const offer = async ({ seal, seen, preview }) => (await post(first, 'propose',
     { changes, seal, seen, ending: preview.ending.code, concerned: preview.households.changed, reason: '试' })).status;
   const newest = async () => ({ proposal: (await all()).proposals[0].seq });
@@ -91,7 +92,7 @@ await test('red cases are closed only when both have seen the very list, and tak
   for (const seen of ['', mine.seen]) assert.equal(await agree({ ...await newest(), seen }), 422);
   const theirs = await look(second);
   await county.tool('case', 'act', answered, 'needs_help', '--by', 'cadre');
-  assert.match((await post(second, 'agree', { ...await newest(), seen: theirs.seen })).text, /和看过的名单不一样/);
+  assert.match((await post(second, 'approve', { ...await newest(), seen: theirs.seen })).text, /和看过的名单不一样/);
   assert.equal(county.stateOf(number), 'open');
   await offer(await look(first));
   assert.equal(await agree({ ...await newest(), seen: (await look(second)).seen }), 200);
@@ -100,14 +101,14 @@ await test('red cases are closed only when both have seen the very list, and tak
   assert.equal(await agree(await propose({ rules: { house_fire: true } })), 200);
   await until('it is open again', () => county.stateOf(number) === 'open');
   const back = { reason: '试', active: (await all()).active };
-  assert.equal((await post(first, 'back', back)).status, 422);
-  const { seen, preview } = await look(first, { ...back, back: 1 });
-  assert.equal((await post(first, 'back', { ...back, seen, ending: preview.ending.code })).status, 200);
+  assert.equal((await post(first, 'revert', back)).status, 422);
+  const { seen, preview } = await look(first, { revert: back.active });
+  assert.equal((await post(first, 'revert', { ...back, seen, ending: preview.ending.code })).status, 200);
   await until('it is closed again', () => county.stateOf(number) === 'closed');
 });
 
 await test("a municipality's screen has another county's numbers, and keeps them when that is gone", async () => {
-  const passOf = async c => (await c.ask(await c.login('county'), '/api/v1/passes', { area: COUNTY })).json.link.split('#')[1];
+  const passOf = async c => (await c.ask(await c.login('county'), '/api/v1/screen/add', { area: COUNTY })).json.link.split('#')[1];
   const other = await new County().open();
   await other.collapse('H1000');
   county.write('other', `http://127.0.0.1:${other.port}/screen#${await passOf(other)}\n`);

@@ -1,6 +1,7 @@
 /* case.c - operations on cases: the follow-up of an alert, from the first message to the outcome.
  */
 #include "api/ids.h"
+#include <shouwang/api/pages.h>
 #include <shouwang/base/clock.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/report/local_time.h>
@@ -11,7 +12,7 @@
 #include <shouwang/rules/steps.h>
 #include <stdlib.h>
 
-enum { MESSAGES_SHOWN = 1000, STEPS_SEARCHED = 100 };
+enum { MESSAGES_SHOWN = 1000 };
 
 /* ---- case list ---------------------------------------------------------------------------- */
 
@@ -195,53 +196,6 @@ static enum sw_status case_proof(struct sw_call *call)
 
 /* ---- case act ----------------------------------------------------------------------------- */
 
-static void find_reminder(void *newest, const struct sw_step_row *s)
-{
-    if (sw_step_called(s->kind) == STEP_REMINDED && *(sw_time *)newest == 0)
-        *(sw_time *)newest = s->at;
-}
-
-/* A person needs a further permission to send a reminder, and a case gets at most one a day. */
-static enum sw_status check_reminder(struct sw_call *call, int64_t number, struct sw_str subject)
-{
-    const struct sw_zone *zone = sw_ruleset_schema(sw_call_rules(call))->zone;
-    sw_day today = sw_zone_day(zone, call->viewer->now);
-    sw_time newest = 0;
-    struct sw_err err;
-
-    if ((sw_viewer_can(sw_call_engine(call), call->viewer, subject) & SW_CAN_STEER) == 0)
-        return sw_call_fail(call, SW_STATUS_FORBIDDEN, _("you have no permission for \"%s\""),
-                            "case act remind");
-    if (sw_call_database(call) == NULL)
-        return SW_STATUS_FAILED;
-    if (sw_query_newest_steps(call->query, number, STEPS_SEARCHED, find_reminder, &newest, &err) !=
-        SW_OK)
-        return sw_call_error(call, &err);
-    if (sw_zone_day(zone, newest) == today)
-        return sw_call_fail(call, SW_STATUS_CONFLICT, _("a reminder was already sent today"));
-    /* The key catches a second request that arrives before the first is committed. */
-    call->idempotency_key = sw_arena_printf(&call->arena, "%d", (int)today);
-    return SW_STATUS_OK;
-}
-
-/* Makes a logged-in person act as the cadre that they are in this case. Only a local caller may
- * name the cadre, so a token cannot stand in for a person's finding or agreement. */
-static enum sw_status set_actor(struct sw_call *call, int64_t number, struct sw_str subject)
-{
-    struct sw_str cadre;
-
-    if (call->caller == SW_CALLER_LOCAL)
-        return SW_STATUS_OK;
-    if (call->caller == SW_CALLER_TOKEN)
-        return sw_call_fail(call, SW_STATUS_FORBIDDEN, _("only a cadre can act on a case"));
-    if (sw_viewer_sight(sw_call_engine(call), call->viewer, number, &cadre) < SW_SEES_BRIEF)
-        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("%s does not exist in your area"),
-                            subject.p);
-    sw_arg_set(call, "by", cadre);
-    return sw_str_is(sw_arg(call, "act"), "remind") ? check_reminder(call, number, subject)
-                                                    : SW_STATUS_OK;
-}
-
 static enum sw_status put_new_state(struct sw_call *call)
 {
     struct sw_case_row row;
@@ -259,20 +213,24 @@ static enum sw_status case_act(struct sw_call *call)
     struct sw_str subject = sw_arena_printf(&call->arena, "case/%lld", (long long)number);
     const char *action = sw_filter_case_action(call, sw_arg(call, "act").p);
     struct sw_str if_state = sw_arg(call, "if_state");
-    enum sw_status status;
+    enum sw_status status = SW_STATUS_OK;
 
     if (action == NULL || !sw_filter_state(call, &if_state))
         return SW_STATUS_INVALID;
     sw_arg_set(call, "act", sw_str(action));
     sw_arg_set(call, "if_state", if_state);
-    status = set_actor(call, number, subject);
-    if (status != SW_STATUS_OK)
-        return status;
+    if (call->caller == SW_CALLER_TOKEN) /* it must not stand in for a person's finding */
+        return sw_call_fail(call, SW_STATUS_FORBIDDEN, _("only a cadre can act on a case"));
     sw_arg_set(call, "case", SW_STR("")); /* the other arguments are the event's data */
-    sw_call_submit(call, SW_CASE_ACT, subject, &call->args);
+    if (call->caller == SW_CALLER_LOCAL) {
+        sw_call_submit(call, SW_CASE_ACT, subject, &call->args);
+    } else {
+        sw_arg_set(call, "by", SW_STR(""));
+        status = sw_case_answer(call, number, &call->args);
+    }
     sw_arg_set(call, "case", id);
     sw_call_then(call, put_new_state);
-    return SW_STATUS_OK;
+    return status;
 }
 
 static void print_new_state(const struct sw_json *result, FILE *out)
@@ -359,6 +317,7 @@ const struct sw_operation sw_case_operations[] = {
         .place = SW_RUNS_ON_DATABASE,
         .permission = SW_CAN_DESK,
         .scope = "area",
+        .audit = "list/cases",
         .handler = case_list,
         SW_COLUMNS(sw_case_columns),
         .default_limit = 50,
@@ -405,6 +364,7 @@ const struct sw_operation sw_case_operations[] = {
         .place = SW_RUNS_ON_DATABASE,
         .permission = SW_CAN_DESK,
         .scope = "case",
+        .audit = "case",
         .handler = case_proof,
         .render = sw_proof_print,
     },

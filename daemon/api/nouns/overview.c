@@ -20,6 +20,7 @@ const struct sw_operation sw_overview_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .permission = SW_CAN_DESK,
         .scope = "case",
+        .audit = "case",
         .handler = sw_call_explain,
         .render = sw_explanation_print,
     },

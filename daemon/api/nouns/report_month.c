@@ -349,6 +349,11 @@ static void put_report(struct month_report *r, sw_day today)
                 r->month / YEAR, r->month % YEAR + 1,
                 day.year * YEAR + day.month - 1 == r->month ? "（还没有过完）" : "",
                 sw_date_format(today, text));
+    sw_jw_key(r->w, "titles");
+    sw_jw_object(r->w);
+    for (int i = 0; i < SW_HAPPENINGS; i++)
+        sw_jw_member(r->w, columns[i].key, sw_str(columns[i].title));
+    sw_jw_end(r->w);
     sw_jw_list(r->w, "rows");
     put_totals(r);
     put_names(r, "按原因", offsetof(struct selection, cause));

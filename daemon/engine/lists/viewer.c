@@ -1,8 +1,8 @@
-/* viewer.c - who somebody is today, and what they may. */
+/* viewer.c - identifies a user from today's register, and finds that user's permissions. */
 #include "engine/lists/viewer.h"
 
-/* Who does that cadre's work has the viewer's phone, and is who the viewer is from then on: a duty
- * phone stays registered with those who have left. */
+/* Returns whether the viewer is this cadre or stands in for that cadre today. The first such match
+ * sets v->id. This matters for a duty phone, which stays registered to cadres who have left. */
 static bool works_for(const struct sw_engine *e, struct sw_viewer *v, uint32_t cadre)
 {
     uint32_t who = sw_viewer_is(e, v, cadre) ? cadre : sw_stands_in(e, cadre);
@@ -23,7 +23,8 @@ static bool has_role(const struct sw_engine *e, struct sw_viewer *v, uint32_t ar
     return false;
 }
 
-/* The highest of their roles; NULL: they lead no team. */
+/* Collects the areas in which the viewer has a role, with their permissions. Returns the viewer's
+ * highest role, or NULL if there is none. */
 static const struct sw_role *find_places(const struct sw_engine *e, struct sw_viewer *v)
 {
     const struct sw_role *highest = NULL;
@@ -108,8 +109,7 @@ void sw_viewer_administrator(const struct sw_engine *e, sw_time now, struct sw_v
     }
 }
 
-/* ---- what they may ----------------------------------------------------------------------------
- */
+/* ---- permissions ---- */
 
 unsigned int sw_viewer_can_in(const struct sw_engine *e, const struct sw_viewer *v, uint32_t area)
 {
@@ -123,7 +123,7 @@ unsigned int sw_viewer_can_in(const struct sw_engine *e, const struct sw_viewer 
     return can;
 }
 
-static uint32_t place_called(const struct sw_engine *e, struct sw_str id)
+static uint32_t area_of_subject(const struct sw_engine *e, struct sw_str id)
 {
     uint32_t subject = SW_NONE;
     struct sw_str kind;
@@ -145,7 +145,7 @@ static uint32_t place_called(const struct sw_engine *e, struct sw_str id)
 unsigned int sw_viewer_can(const struct sw_engine *e, const struct sw_viewer *v,
                            struct sw_str subject)
 {
-    return sw_viewer_can_in(e, v, place_called(e, subject));
+    return sw_viewer_can_in(e, v, area_of_subject(e, subject));
 }
 
 uint32_t sw_viewer_asked(const struct sw_engine *e, const struct sw_viewer *v,
@@ -158,8 +158,8 @@ uint32_t sw_viewer_asked(const struct sw_engine *e, const struct sw_viewer *v,
     return SW_NONE;
 }
 
-const struct sw_notice *sw_viewer_told(const struct sw_engine *e, const struct sw_viewer *v,
-                                       const struct sw_case *c)
+const struct sw_notice *sw_viewer_notice(const struct sw_engine *e, const struct sw_viewer *v,
+                                         const struct sw_case *c)
 {
     for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
         if (sw_viewer_is(e, v, sw_notice_get(e, i)->to))
@@ -192,12 +192,13 @@ enum sw_sight sw_viewer_sight(const struct sw_engine *e, const struct sw_viewer 
     if (knows && sw_case_is_asking(e, c))
         cadre = sw_viewer_asked(e, v, c);
     else if (sw_viewer_is(e, v, c->proposer))
-        cadre = c->proposer; /* who is registered twice does not agree with themselves */
+        /* a person who is registered twice must not approve their own proposal */
+        cadre = c->proposer;
     *as = cadre == SW_NONE ? v->id : sw_intern_text(&r->cadre_id, cadre);
     if ((sw_viewer_can_in(e, v, sw_place_of(e, c->subject)) & SW_CAN_DESK) != 0 ||
         (roles & SW_IS(ROLE_CADRE)) != 0 || (roles != 0 && sw_viewer_is(e, v, c->acting)))
         return SW_SEES_ALL;
-    if (!knows && sw_viewer_told(e, v, c) == NULL)
+    if (!knows && sw_viewer_notice(e, v, c) == NULL)
         return SW_SEES_NOTHING;
     if (roles != 0)
         return SW_SEES_BRIEF;
@@ -205,10 +206,9 @@ enum sw_sight sw_viewer_sight(const struct sw_engine *e, const struct sw_viewer 
     return SW_SEES_OWNER;
 }
 
-/* ---- what things are called -------------------------------------------------------------------
- */
+/* ---- names and labels ---- */
 
-static void put_called(struct sw_jw *w, struct sw_str name, struct sw_str label)
+static void put_label(struct sw_jw *w, struct sw_str name, struct sw_str label)
 {
     sw_jw_object(w);
     sw_jw_member(w, "name", name);
@@ -229,25 +229,25 @@ void sw_viewer_put(const struct sw_engine *e, const struct sw_viewer *v, struct 
     sw_jw_end(w);
     sw_jw_list(w, "places");
     for (size_t i = 0; i < v->n_places; i++)
-        put_called(w, sw_area_code(&e->registry, v->place[i].area),
-                   sw_area_name(&e->registry, v->place[i].area));
+        put_label(w, sw_area_code(&e->registry, v->place[i].area),
+                  sw_area_name(&e->registry, v->place[i].area));
     sw_jw_end(w);
     sw_jw_list(w, "levels");
     for (size_t i = rs->n_levels; i > 0; i--)
-        put_called(w, rs->level[i].name, rs->level[i].label);
+        put_label(w, rs->level[i].name, rs->level[i].label);
     sw_jw_end(w);
     sw_jw_list(w, "states");
     for (size_t i = 0; i < rs->workflow->n_states; i++)
-        put_called(w, rs->workflow->state[i].name, rs->workflow->state[i].label);
+        put_label(w, rs->workflow->state[i].name, rs->workflow->state[i].label);
     sw_jw_end(w);
     sw_jw_list(w, "roles");
     for (size_t i = 0; i < rs->routing.n_roles; i++)
-        put_called(w, rs->routing.role[i].name, rs->routing.role[i].label);
+        put_label(w, rs->routing.role[i].name, rs->routing.role[i].label);
     sw_jw_end(w);
     sw_jw_list(w, "rules");
     for (size_t i = 0; i < rs->n_rules; i++) {
         if (!rs->rule[i].task)
-            put_called(w, rs->rule[i].name, rs->rule[i].label);
+            put_label(w, rs->rule[i].name, rs->rule[i].label);
     }
     sw_jw_end(w);
 }

@@ -1,28 +1,34 @@
-/* viewer.h - what the files behind shouwang/engine/viewer.h share. Private to engine. */
+/* viewer.h - helpers shared by the files that implement shouwang/engine/viewer.h. Private to
+ * engine/. */
 #ifndef ENGINE_VIEWER_H
 #define ENGINE_VIEWER_H
 
 #include "engine/lists/cells.h"
 #include <shouwang/engine/viewer.h>
 
+/* Returns whether the cadre with this index has the viewer's phone number. */
 static inline bool sw_viewer_is(const struct sw_engine *e, const struct sw_viewer *v,
                                 uint32_t cadre)
 {
     return cadre < e->registry.cadre_id.count && e->registry.cadre[cadre].phone == v->number;
 }
 
-/* `area` SW_NONE: in the whole county. */
+/* Returns the viewer's permissions (enum sw_can) in an area, or in the whole county if `area` is
+ * SW_NONE. */
 unsigned int sw_viewer_can_in(const struct sw_engine *e, const struct sw_viewer *v, uint32_t area);
-/* As which cadre they were asked about the case, or told of it; SW_NONE: they were not. */
+/* Returns the index of the cadre under which the viewer was asked to vote on the case, or
+ * SW_NONE. */
 uint32_t sw_viewer_asked(const struct sw_engine *e, const struct sw_viewer *v,
                          const struct sw_case *c);
-const struct sw_notice *sw_viewer_told(const struct sw_engine *e, const struct sw_viewer *v,
-                                       const struct sw_case *c);
-/* sw_view_open() at the viewer's time. */
+/* Returns the case's first notice that is addressed to the viewer, or NULL. */
+const struct sw_notice *sw_viewer_notice(const struct sw_engine *e, const struct sw_viewer *v,
+                                         const struct sw_case *c);
+/* Opens a read-only view of the engine at the viewer's time. Close it with sw_view_close(). */
 struct sw_engine *sw_viewer_view(const struct sw_engine *e, const struct sw_viewer *v);
-/* The last four characters of a household's id. */
+/* Returns the last four characters of a household id, as a slice of `id`. */
 struct sw_str sw_viewer_tail(struct sw_str id);
-/* Members that a case has in lists and on its page. */
+/* Writes the members that describe a case, both in lists and on its own page, to the open
+ * object. */
 void sw_viewer_row(struct sw_engine *view, uint32_t index, struct sw_jw *w);
 
 #endif

@@ -1,5 +1,5 @@
-/* viewer_case.c - one case for one person: what it is about, what is asked, what they can answer.
- */
+/* viewer_case.c - the page of one case for one user: its subject, the request to that user, and the
+ * possible answers. */
 #include "engine/lists/viewer.h"
 
 struct page {
@@ -9,8 +9,8 @@ struct page {
     struct sw_jw *w;
 };
 
-/* A button, in words that a farmer's neighbour uses. The table of cases.yaml says which there are.
- */
+/* An answer button with a label in everyday Chinese. It is shown only if the workflow in cases.yaml
+ * allows its event. */
 struct button {
     enum sw_case_event event;
     const char *label;
@@ -65,7 +65,8 @@ static void put_choice(struct sw_jw *w, struct sw_str label)
         sw_jw_str(w, label);
 }
 
-/* `field`: what has to be said with it, one of choices[] or in own words. */
+/* Writes one button. If the answer needs a reason or a measure, "field" names that argument and
+ * "choices" suggests values for it. */
 static void put_button(const struct page *p, const struct button *b, bool is_voice)
 {
     const struct sw_life *l = p->e->rules->workflow;
@@ -128,14 +129,16 @@ static void put_question(const struct page *p, const struct sw_asked *voice)
                                  : sw_str(of_place ? "哪些户扛不住？" : "这家扛得住吗？"));
     sw_jw_flag(p->w, "has_said", voice->answer > VOICE_LATE);
     sw_jw_flag(p->w, "ticks", of_place);
-    sw_jw_flag(p->w, "in_a_row", !of_place); /* no answer is to be seen before the others */
+    /* side by side, so that the layout favours no answer */
+    sw_jw_flag(p->w, "in_a_row", !of_place);
     if (of_place)
         put_households(p, sw_area_of(p->c->subject));
     put_acts(p, of_place ? of_a_place : of_a_household, true);
 }
 
-/* States are known by their fields, never by their names. */
-static const char *asked_in(const struct page *p, const struct sw_life_state *st)
+/* Returns the sentence that says what the user is asked to do. States are recognised by their
+ * properties, because a county may rename them. */
+static const char *request_text(const struct page *p, const struct sw_life_state *st)
 {
     if (st->end)
         return sw_case_is_withdrawn(p->c) ? "原因已撤回，不用去了" : "这件事办完了";
@@ -156,8 +159,9 @@ static bool waits_for_visit(const struct sw_life_state *st)
     return st->waits && !st->votes && !st->asks;
 }
 
-/* The states, commas between them, in which the page's answers still hold. What a visit found may
- * wait in a phone for hours, and is not to be lost because another said "received" meanwhile. */
+/* Writes the comma-separated states in which this page's answers remain valid. A visit's result may
+ * wait in an offline phone for hours, and must not be refused because a colleague has acknowledged
+ * the case meanwhile. */
 static void put_if_state(const struct page *p, const struct sw_life_state *st)
 {
     const struct sw_life *l = p->e->rules->workflow;
@@ -186,7 +190,7 @@ static void put_helps(const struct page *p)
     sw_jw_end(p->w);
 }
 
-/* One of each role that may come to own it. */
+/* Writes one contact for each role that can own the case, except the viewer. */
 static void put_contacts(const struct page *p, const struct sw_viewer *v)
 {
     const struct sw_role_list *roles = &sw_route_of(p->e, p->c)->owner;
@@ -230,7 +234,7 @@ struct sw_str sw_viewer_case(const struct sw_engine *e, const struct sw_viewer *
     } else if (voice != NULL && !sees_all) {
         sw_jw_member(w, "asks", SW_STR("已经问完了，谢谢你"));
     } else {
-        sw_jw_member(w, "asks", sw_str(asked_in(&p, st)));
+        sw_jw_member(w, "asks", sw_str(request_text(&p, st)));
         put_acts(&p, st->waits ? before_a_visit : st->cleared ? of_a_recheck : after_it, false);
     }
     if (sees_all && !st->end) {

@@ -1,17 +1,18 @@
-/* viewer_cases.c - cases by the page and by the place, out of memory: no filter needs an index. */
+/* viewer_cases.c - the case list and the per-area totals of the pages. Both are computed from the
+ * engine's memory, so no filter needs a database index. */
 #include "engine/lists/viewer.h"
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
-/* ---- a row ------------------------------------------------------------------------------------
- */
+/* ---- one row ---- */
 
 struct sw_str sw_viewer_tail(struct sw_str id)
 {
     return sw_utf8_suffix(id, 4);
 }
 
-/* `number`: of the storm or the silence; 0: any. */
+/* Returns whether a notice of the case is held by the storm or silence with this number. Number 0
+ * matches any. */
 static bool waits_for(const struct sw_engine *e, const struct sw_case *c, enum sw_wait what,
                       uint32_t number)
 {
@@ -51,9 +52,9 @@ void sw_viewer_row(struct sw_engine *view, uint32_t index, struct sw_jw *w)
     sw_jw_member_int(w, "number", c->number);
     sw_jw_member_int(w, "seen", c->steps);
     sw_jw_member(w, "level", rs->level[level].label);
-    sw_jw_member_int(w, "tone", (int64_t)rs->n_levels - level); /* 0: the highest */
+    sw_jw_member_int(w, "tone", (int64_t)rs->n_levels - level); /* 0 is the highest level */
     sw_jw_member(w, "state", rs->workflow->state[c->state].name);
-    sw_jw_member(w, "stands", rs->workflow->state[c->state].label);
+    sw_jw_member(w, "state_label", rs->workflow->state[c->state].label);
     if (c->closed != SW_DAY_NEVER)
         sw_jw_member(w, "outcome", rs->workflow->outcome[c->outcome].label);
     sw_jw_flag(w, "is_held", sw_case_waits(view, c) && waits_for(view, c, WAIT_STORM, 0));
@@ -70,8 +71,7 @@ void sw_viewer_row(struct sw_engine *view, uint32_t index, struct sw_jw *w)
     put_due(view, index, w);
 }
 
-/* ---- which ------------------------------------------------------------------------------------
- */
+/* ---- filters ---- */
 
 static bool is_only(const struct sw_engine *e, const struct sw_case *c, struct sw_str only)
 {
@@ -81,24 +81,25 @@ static bool is_only(const struct sw_engine *e, const struct sw_case *c, struct s
            (sw_str_is(only, "silenced") && waits_for(e, c, WAIT_SILENCE, 0));
 }
 
-/* What is held back or hushed is to send nobody anywhere, by a page no more than by a text; what
- * somebody has found true all the same has to be helped. */
+/* Returns whether the case belongs on the viewer's own to-do list. A case whose alert is held by a
+ * storm or silence is left out, so that the page causes no visit that the SMS would not. It appears
+ * again once the need has been confirmed. */
 static bool is_mine(const struct sw_engine *e, const struct sw_viewer *v, const struct sw_case *c)
 {
     const struct sw_asked *voice = sw_voice_of(c, sw_viewer_asked(e, v, c));
-    const struct sw_notice *told = sw_viewer_told(e, v, c);
+    const struct sw_notice *notice = sw_viewer_notice(e, v, c);
 
-    if (told != NULL && told->sent == 0 && sw_case_waits(e, c) &&
-        (told->waits == WAIT_STORM || told->waits == WAIT_SILENCE))
+    if (notice != NULL && notice->sent == 0 && sw_case_waits(e, c) &&
+        (notice->waits == WAIT_STORM || notice->waits == WAIT_SILENCE))
         return false;
     if (sw_case_is_asking(e, c))
         return voice != NULL && voice->answer <= VOICE_LATE && sw_has_charge(e, c, voice->cadre);
     return sw_viewer_is(e, v, c->acting) ||
-           (told != NULL && told->answers && told->kind != NOTICE_QUESTION && sw_case_waits(e, c) &&
-            sw_has_charge(e, c, told->to));
+           (notice != NULL && notice->answers && notice->kind != NOTICE_QUESTION &&
+            sw_case_waits(e, c) && sw_has_charge(e, c, notice->to));
 }
 
-static bool fits(const struct sw_engine *e, const struct sw_cases_asked *a, uint32_t rule,
+static bool fits(const struct sw_engine *e, const struct sw_viewer_filter *a, uint32_t rule,
                  const struct sw_case *c)
 {
     const struct sw_hit *hit = rule == SW_NONE ? NULL : sw_hit_find(e, c->subject, rule);
@@ -127,9 +128,9 @@ static int sooner(const void *a, const void *b)
     return x->index < y->index ? -1 : 1;
 }
 
-/* The newest first; how many. */
+/* Stores the matching cases in `found`, newest first, and returns their number. */
 static uint32_t find(const struct sw_engine *e, const struct sw_viewer *v,
-                     const struct sw_cases_asked *a, struct found *found)
+                     const struct sw_viewer_filter *a, struct found *found)
 {
     uint8_t state = sw_life_state(e->rules->workflow, a->state);
     bool closed = state != LIFE_REFUSED && e->rules->workflow->state[state].end;
@@ -151,34 +152,26 @@ static uint32_t find(const struct sw_engine *e, const struct sw_viewer *v,
     return n;
 }
 
-void sw_viewer_cases(const struct sw_engine *e, const struct sw_viewer *v,
-                     const struct sw_cases_asked *asked, struct sw_jw *w)
+uint32_t sw_viewer_cases(const struct sw_engine *e, const struct sw_viewer *v,
+                         const struct sw_viewer_filter *filter, struct sw_jw *w)
 {
     struct sw_engine *view = sw_viewer_view(e, v);
     struct found *found = sw_calloc((size_t)sw_case_count(e) + 1, sizeof(*found));
-    uint32_t n = find(e, v, asked, found);
-    uint32_t i = asked->skip;
-    int64_t untouched = 0;
+    uint32_t n = find(e, v, filter, found);
 
-    if (asked->by_urgency)
+    if (filter->by_urgency)
         qsort(found, n, sizeof(*found), sooner);
-    sw_jw_member_int(w, "of", n);
-    sw_jw_list(w, "cases");
-    for (; i < n && i - asked->skip < asked->most; i++) {
+    for (uint32_t i = filter->skip; i < n && i - filter->skip < filter->most; i++) {
         sw_jw_object(w);
         sw_viewer_row(view, found[i].index, w);
         sw_jw_end(w);
-        untouched += sw_case_at(e, found[i].index)->state == e->rules->workflow->start;
     }
-    sw_jw_end(w);
-    sw_jw_member_int(w, "new", untouched);
-    sw_jw_member_int(w, "next", i < n ? i : 0);
     free(found);
     sw_view_close(view);
+    return n;
 }
 
-/* ---- by the place -----------------------------------------------------------------------------
- */
+/* ---- totals per area ---- */
 
 enum { HOUSEHOLDS, OWNERLESS, OPEN, HIGHEST, HIGHEST_HELD, LATE, SUMS };
 static const char *const sum_keys[SUMS] = {"households", "ownerless",    "open",

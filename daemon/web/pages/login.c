@@ -1,7 +1,8 @@
-/* login.c - a phone number, six digits by text message, a session.
+/* login.c - login with a phone number and a six-digit code that is sent by SMS.
  *
- * Codes are in memory alone and go past log and outbox. A number that is nobody's gets the same
- * words as any other, and no GET uses anything up: previews and scanners open every link first. */
+ * Codes are kept only in memory and bypass the log and the outbox. An unregistered number gets the
+ * same response as a registered one. No GET request uses up a code, because link previews and virus
+ * scanners open every link before the user does. */
 #include "request.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
@@ -12,18 +13,18 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define CODE_HOLDS (10 * MINUTE)
-enum { TRIES = 5, TEXTS_AN_HOUR = 3, TEXTS_A_DAY = 10 };
+#define CODE_LIFETIME (10 * MINUTE)
+enum { TRIES = 5, TEXTS_PER_HOUR = 3, TEXTS_PER_DAY = 10 };
 
-/* Of a cadre's phone that has asked for a code since the start. */
+/* The login state of a cadre's phone that has requested a code since the daemon started. */
 struct sw_login {
     struct sw_login *next;
     char phone[SW_PHONE_SIZE], code[8], id[16];
     sw_time made;
-    int tries;                 /* that are left */
-    sw_time sent[TEXTS_A_DAY]; /* the newest first */
-    struct sw_buf text;        /* not empty: it is with the courier */
-    size_t channel;            /* by which it went */
+    int tries;                   /* attempts that are left for `code` */
+    sw_time sent[TEXTS_PER_DAY]; /* when the last codes were sent, newest first */
+    struct sw_buf text;          /* the SMS that is being sent, or empty */
+    size_t channel;              /* index of the channel that was used last */
     struct sw_message_row message;
 };
 
@@ -58,17 +59,17 @@ static bool is_within(sw_time then, sw_time now, sw_time span)
     return now - then < span && then - now < span;
 }
 
-static bool holds(const struct sw_login *l, sw_time now)
+static bool is_code_valid(const struct sw_login *l, sw_time now)
 {
-    return l->tries > 0 && is_within(l->made, now, CODE_HOLDS);
+    return l->tries > 0 && is_within(l->made, now, CODE_LIFETIME);
 }
 
-/* One that holds stays: the first text may only be slow. */
+/* Creates a code, or extends one that is still valid, because the first SMS may only be delayed. */
 static void make_code(struct sw_login *l, sw_time now)
 {
     uint64_t dice;
 
-    if (!holds(l, now)) {
+    if (!is_code_valid(l, now)) {
         sw_random(&dice, sizeof(dice));
         snprintf(l->code, sizeof(l->code), "%06u", (unsigned int)(dice % 1000000));
         l->tries = TRIES;
@@ -80,18 +81,19 @@ static void on_sent(void *ctx, const struct sw_outcome *outcome)
 {
     struct sw_login *l = ctx;
 
-    if (outcome->answer != SW_ANSWER_ACCEPTED) /* its own words may repeat the text */
-        sw_log(SW_LOG_WARN, "pages", "a code was not sent; shouwang login gives one", "class=%s",
-               outcome->class);
+    if (outcome->answer != SW_ANSWER_ACCEPTED) /* the gateway's message might quote the code */
+        sw_log(SW_LOG_WARN, "pages", "a code was not sent; `shouwang cadre login-code` prints one",
+               "class=%s", outcome->class);
     sw_buf_free(&l->text);
 }
 
-/* Who asks again while their code holds did not get it: it goes by the next channel. */
+/* Chooses the gateway for a code. A second request for a valid code means that the first SMS did
+ * not arrive, so the next channel is used. */
 static const struct sw_gateway *gateway_for(struct sw_request *r, struct sw_login *l)
 {
-    const struct sw_ruleset *rules = sw_engine_rules(sw_engine_of(r));
+    const struct sw_ruleset *rules = sw_engine_rules(sw_call_engine(r->call));
 
-    if (!holds(l, r->now) || sw_ruleset_channel(rules, ++l->channel) == NULL)
+    if (!is_code_valid(l, r->now) || sw_ruleset_channel(rules, ++l->channel) == NULL)
         l->channel = 0;
     return sw_gateway_find(r->pages->api->gateways, sw_ruleset_channel(rules, l->channel)->gateway);
 }
@@ -102,31 +104,31 @@ static void send_code(struct sw_request *r, struct sw_login *l)
     const struct sw_message_row *message = &l->message;
     uint32_t dice;
 
-    if (gw == NULL || l->text.n > 0 || is_within(l->sent[TEXTS_AN_HOUR - 1], r->now, HOUR) ||
-        is_within(l->sent[TEXTS_A_DAY - 1], r->now, DAY))
+    if (gw == NULL || l->text.n > 0 || is_within(l->sent[TEXTS_PER_HOUR - 1], r->now, HOUR) ||
+        is_within(l->sent[TEXTS_PER_DAY - 1], r->now, DAY))
         return;
     memmove(l->sent + 1, l->sent, sizeof(l->sent) - sizeof(l->sent[0]));
     l->sent[0] = r->now;
     make_code(l, r->now);
-    sw_login_text(sw_engine_of(r), sw_str(l->code), &l->text);
+    sw_login_text(sw_call_engine(r->call), sw_str(l->code), &l->text);
     sw_random(&dice, sizeof(dice));
-    snprintf(l->id, sizeof(l->id), "0-%u", dice >> 8); /* of no input: its receipt finds nothing */
+    snprintf(l->id, sizeof(l->id), "0-%u", dice >> 8); /* its delivery report matches nothing */
     l->message = (struct sw_message_row){.id = sw_str(l->id),
                                          .kind = SW_STR("login"),
                                          .gateway = sw_gateway_name(gw),
                                          .to = sw_str(l->phone),
                                          .body = sw_buf_view(&l->text),
                                          .created = r->now,
-                                         .expires = r->now + CODE_HOLDS};
-    sw_courier_use(r->pages->courier, r->pages->api->gateways); /* a reload brings others */
-    sw_courier_send(r->pages->courier, gw, &message, 1, on_sent, l);
+                                         .expires = r->now + CODE_LIFETIME};
+    sw_courier_use(r->pages->sender, r->pages->api->gateways); /* a reload replaces the gateways */
+    sw_courier_send(r->pages->sender, gw, &message, 1, on_sent, l);
 }
 
-static bool takes_code(struct sw_login *l, struct sw_str typed, sw_time now)
+static bool check_code(struct sw_login *l, struct sw_str typed, sw_time now)
 {
-    char room[SW_NUMBER_SIZE];
+    char digits[SW_NUMBER_SIZE];
     bool is_right =
-        holds(l, now) && sw_is_same_secret(sw_number_plain(typed, room), sw_str(l->code));
+        is_code_valid(l, now) && sw_is_same_secret(sw_number_plain(typed, digits), sw_str(l->code));
 
     if (!is_right && l->tries == 1)
         sw_log(SW_LOG_WARN, "pages", "a code was guessed at until it was void", NULL);
@@ -137,8 +139,8 @@ static bool takes_code(struct sw_login *l, struct sw_str typed, sw_time now)
 /* ---- the page ---------------------------------------------------------------------------------
  */
 
-/* One of our own paths, whatever a link says. */
-static struct sw_str way_back(struct sw_str to)
+/* Returns `to` if it is a path on this server, and otherwise "/". This prevents open redirects. */
+static struct sw_str safe_return_path(struct sw_str to)
 {
     static const char plain[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/#?=&%_-";
@@ -148,87 +150,94 @@ static struct sw_str way_back(struct sw_str to)
                : SW_STR("/");
 }
 
-static int show_form(struct sw_request *r, int status, const char *says, struct sw_str to,
-                     const char *phone)
+static enum sw_status show_form(struct sw_request *r, int status, const char *says,
+                                struct sw_str to, const char *phone)
 {
-    sw_say(r, status, "%s", says);
+    r->status = status;
+    sw_jw_member(&r->call->w, "says", sw_str(says));
     r->page = "phone/login.html";
-    sw_jw_flag(&r->w, "login", true);
-    sw_jw_member(&r->w, "to", way_back(to));
-    sw_jw_member(&r->w, "phone", sw_str(phone));
-    sw_jw_member(&r->w, "known", r->viewer.phone);
-    return status;
+    sw_jw_member(&r->call->w, "to", safe_return_path(to));
+    sw_jw_member(&r->call->w, "phone", sw_str(phone));
+    sw_jw_member(&r->call->w, "known", r->viewer.phone);
+    return SW_STATUS_OK;
 }
 
-int sw_say_log_in(struct sw_request *r)
+enum sw_status sw_require_login(struct sw_request *r)
 {
     return show_form(r, 403, r->viewer.id.n == 0 ? "请先登录。" : "这一步要再验证一次手机。",
                      r->path, "");
 }
 
-int sw_get_login(struct sw_request *r)
+enum sw_status sw_get_login(struct sw_request *r)
 {
     sw_session_read(r);
     return show_form(r, 200, "", sw_field(r, "to"), "");
 }
 
-int sw_post_login(struct sw_request *r)
+enum sw_status sw_post_login(struct sw_request *r)
 {
     struct sw_str code = sw_field(r, "code");
     struct sw_str to = sw_field(r, "to");
     struct sw_login *l = NULL;
     char phone[SW_PHONE_SIZE];
-    struct sw_viewer who;
+    struct sw_viewer user;
 
     if (!sw_phone_read(sw_field(r, "phone"), phone))
         return show_form(r, 422, "手机号是11位数字，请再看一看。", to, "");
-    if (sw_viewer_find(sw_engine_of(r), sw_str(phone), r->now, &r->arena, &who))
-        l = login_of(r->pages, who.phone);
-    if (code.n == 0 && l != NULL && !sw_phone_is_lost(r, &who))
+    if (sw_viewer_find(sw_call_engine(r->call), sw_str(phone), r->now, &r->call->arena, &user))
+        l = login_of(r->pages, user.phone);
+    if (code.n == 0 && l != NULL && !sw_phone_is_lost(r->call, &user))
         send_code(r, l);
     if (code.n == 0)
         return show_form(r, 200, "这个号码要是登记过，验证码马上就到，10分钟内有效。", to, phone);
-    if (l == NULL || !takes_code(l, code, r->now))
+    if (l == NULL || !check_code(l, code, r->now))
         return show_form(r, 403, "验证码不对，或者已经过期。", to, phone);
-    r->viewer = who;
+    r->viewer = user;
     sw_session_write(r);
-    return sw_go_to(r, way_back(to).p);
+    return sw_redirect(r, safe_return_path(to).p);
 }
 
 static void end_sessions(struct sw_request *r)
 {
-    sw_phone_trace(r, "logout");
+    sw_phone_audit(r->call, "logout");
     login_of(r->pages, r->viewer.phone)->tries = 0;
 }
 
-int sw_post_logout(struct sw_request *r)
+enum sw_status sw_post_logout(struct sw_request *r)
 {
     if (sw_field(r, "everywhere").n > 0)
         end_sessions(r);
-    r->viewer = (struct sw_viewer){0};
+    r->viewer = (struct sw_viewer){.now = r->now};
     sw_session_write(r);
-    sw_exchange_set(r->x, "Clear-Site-Data", "\"cache\", \"storage\""); /* phones are shared */
-    return sw_go_to(r, "/login");
+    sw_exchange_set(r->x, "Clear-Site-Data", "\"cache\", \"storage\""); /* phones may be shared */
+    return sw_redirect(r, "/login");
 }
 
-/* ---- for the tool -----------------------------------------------------------------------------
+/* ---- for the CLI ------------------------------------------------------------------------------
  */
+
+static enum sw_status reply(struct sw_request *r, int status, struct sw_str text)
+{
+    r->status = status;
+    r->type = "text/plain; charset=utf-8";
+    r->body = text;
+    return SW_STATUS_OK;
+}
 
 static bool find_named(struct sw_request *r)
 {
-    r->type = "text/plain; charset=utf-8";
-    sw_buf_clear(&r->out);
-    return sw_viewer_find(sw_engine_of(r), sw_field(r, "cadre"), r->now, &r->arena, &r->viewer);
+    return sw_viewer_find(sw_call_engine(r->call), sw_field(r, "cadre"), r->now, &r->call->arena,
+                          &r->viewer);
 }
 
-static int say_nobody(struct sw_request *r)
+static enum sw_status say_nobody(struct sw_request *r)
 {
-    sw_buf_cstr(&r->out,
-                _("no cadre of this id or phone looks after a household or a place today\n"));
-    return 404;
+    return reply(
+        r, 404,
+        sw_str(_("no cadre of this id or phone looks after a household or a place today\n")));
 }
 
-int sw_control_login(struct sw_request *r)
+enum sw_status sw_control_login(struct sw_request *r)
 {
     struct sw_login *l;
 
@@ -236,17 +245,19 @@ int sw_control_login(struct sw_request *r)
         return say_nobody(r);
     l = login_of(r->pages, r->viewer.phone);
     make_code(l, r->now);
-    sw_phone_trace(r, "code");
-    sw_buf_printf(&r->out, _("%.*s/  %s, phone %s, code %s (for 10 minutes)\n"),
-                  SW_STR_ARG(r->pages->conf.address), r->viewer.name.p, l->phone, l->code);
-    return 200;
+    sw_phone_audit(r->call, "code");
+    return reply(
+        r, 200,
+        sw_arena_printf(&r->call->arena, _("%.*s/  %s, phone %s, code %s (for 10 minutes)\n"),
+                        SW_STR_ARG(r->pages->conf.address), r->viewer.name.p, l->phone, l->code));
 }
 
-int sw_control_logout(struct sw_request *r)
+enum sw_status sw_control_logout(struct sw_request *r)
 {
     if (!find_named(r) && r->viewer.id.n == 0)
         return say_nobody(r);
     end_sessions(r);
-    sw_buf_printf(&r->out, _("%s is logged out everywhere\n"), r->viewer.name.p);
-    return 200;
+    return reply(
+        r, 200,
+        sw_arena_printf(&r->call->arena, _("%s is logged out everywhere\n"), r->viewer.name.p));
 }

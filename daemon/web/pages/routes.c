@@ -1,4 +1,5 @@
-/* routes.c - every path of the pages, who may have it, and the guard that all requests pass. */
+/* routes.c - the paths of the pages' server, and the checks that every request passes. Paths under
+ * /api/v1 that are not listed here belong to the operation table. */
 #include "request.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/file.h>
@@ -6,146 +7,165 @@
 #include <shouwang/delivery/sender.h>
 #include <stdlib.h>
 
-static int get_desk(struct sw_request *r)
+static enum sw_status get_workbench(struct sw_request *r)
 {
     return sw_send_file(r, SW_STR("desk.html"));
 }
 
-static int get_screen(struct sw_request *r)
+static enum sw_status get_screen(struct sw_request *r)
 {
     return sw_send_file(r, SW_STR("screen.html"));
 }
 
-static int get_file(struct sw_request *r)
+static enum sw_status get_file(struct sw_request *r)
 {
     return sw_send_file(r, sw_str(r->path.p + 1));
 }
 
-/* How long ago they may have logged in. */
-#define ANYBODY 0
-#define PHONE   SW_TIME_NEVER /* as long as a session lasts */
-#define DESK    WORKBENCH_SESSION
+#define PUBLIC    0             /* the route needs no login */
+#define ANY_LOGIN SW_TIME_NEVER /* the route accepts a session until it expires */
 
-/* `can`: somewhere; whether it is there where the case or the place lies, the handler asks. */
 static const struct route {
-    const char *method, *path; /* a star: anything */
-    sw_time login;
-    unsigned int can;
-    sw_handler *handler;
+    const char *method, *path; /* a '*' at the end of the path matches any text */
+    sw_time login_age;         /* the oldest login that is accepted */
+    unsigned int permission;   /* enum sw_can, which the user must have in at least one area */
+    sw_page_handler *handler;
 } routes[] = {
-    {"GET", "/login", ANYBODY, 0, sw_get_login},
-    {"POST", "/login", ANYBODY, 0, sw_post_login},
-    {"GET", "/desk/*", ANYBODY, 0, get_file},
-    {"GET", "/vendor/*", ANYBODY, 0, get_file},
-    {"GET", "/screen", ANYBODY, 0, get_screen},
-    {"GET", "/api/v1/summary", ANYBODY, 0, sw_get_summary}, /* with a screen's pass */
+    {"GET", "/login", PUBLIC, 0, sw_get_login},
+    {"POST", "/login", PUBLIC, 0, sw_post_login},
+    {"GET", "/desk/*", PUBLIC, 0, get_file},
+    {"GET", "/vendor/*", PUBLIC, 0, get_file},
+    {"GET", "/screen", PUBLIC, 0, get_screen},
+    {"GET", "/api/v1/summary", PUBLIC, 0, sw_get_summary}, /* the handler checks a screen's pass */
 
-    {"GET", "/", PHONE, 0, sw_get_home},
-    {"GET", "/my", PHONE, 0, sw_get_my},
-    {"POST", "/my", PHONE, 0, sw_post_my},
-    {"GET", "/c/*", PHONE, 0, sw_get_case},
-    {"POST", "/c/*", PHONE, 0, sw_post_case},
-    {"GET", "/story/*", PHONE, 0, sw_get_story},
-    {"GET", "/opinion", PHONE, 0, sw_get_opinion},
-    {"POST", "/opinion", PHONE, 0, sw_post_opinion},
-    {"POST", "/logout", PHONE, 0, sw_post_logout},
+    {"GET", "/", ANY_LOGIN, 0, sw_get_home},
+    {"GET", "/my", ANY_LOGIN, 0, sw_get_my},
+    {"POST", "/my", ANY_LOGIN, 0, sw_post_my},
+    {"GET", "/c/*", ANY_LOGIN, 0, sw_get_case},
+    {"POST", "/c/*", ANY_LOGIN, 0, sw_post_case},
+    {"GET", "/story/*", ANY_LOGIN, 0, sw_get_story},
+    {"GET", "/opinion", ANY_LOGIN, 0, sw_get_opinion},
+    {"POST", "/opinion", ANY_LOGIN, 0, sw_post_opinion},
+    {"POST", "/logout", ANY_LOGIN, 0, sw_post_logout},
 
-    {"GET", "/desk", DESK, SW_CAN_DESK, get_desk},
-    {"GET", "/api/v1/me", DESK, SW_CAN_DESK, sw_get_me},
-    {"GET", "/api/v1/map", DESK, SW_CAN_DESK, sw_get_map},
-    {"GET", "/api/v1/cases", DESK, SW_CAN_DESK, sw_get_cases},
-    {"GET", "/api/v1/cases/*", DESK, SW_CAN_DESK, sw_get_story},
-    {"GET", "/api/v1/lists/*", DESK, SW_CAN_DESK, sw_get_list},
-    {"GET", "/api/v1/households", DESK, SW_CAN_SETTLE, sw_get_households},
-    {"POST", "/api/v1/acts", DESK, SW_CAN_DESK, sw_post_acts},
-    {"GET", "/api/v1/why", DESK, SW_CAN_DESK, sw_get_why},
-    {"GET", "/api/v1/proof/*", DESK, SW_CAN_DESK, sw_get_proof},
-    {"GET", "/api/v1/figures", DESK, SW_CAN_DESK, sw_get_figures},
-    {"GET", "/api/v1/report", DESK, SW_CAN_DESK, sw_get_report},
-    {"GET", "/api/v1/hushed", DESK, SW_CAN_STEER, sw_get_hushed},
-    {"GET", "/api/v1/passes", DESK, SW_CAN_STEER, sw_get_passes},
-    {"POST", "/api/v1/passes", DESK, SW_CAN_STEER, sw_post_pass},
-    {"POST", "/api/v1/passes/end", DESK, SW_CAN_STEER, sw_post_pass_end},
-    {"GET", "/api/v1/traces/*", DESK, SW_CAN_AUDIT, sw_get_traces},
-    {"GET", "/api/v1/params", DESK, SW_CAN_TUNE, sw_get_params},
-    {"POST", "/api/v1/params/preview", DESK, SW_CAN_TUNE, sw_post_preview},
-    {"POST", "/api/v1/params/propose", DESK, SW_CAN_TUNE, sw_post_proposal},
-    {"POST", "/api/v1/params/decline", DESK, SW_CAN_TUNE, sw_post_decline},
-
-    {"POST", "/api/v1/params/agree", FRESH, SW_CAN_TUNE, sw_post_agree},
-    {"POST", "/api/v1/params/back", FRESH, SW_CAN_TUNE, sw_post_take_back},
-    {"GET", "/api/v1/export", FRESH, SW_CAN_EXPORT, sw_get_export},
-    {"GET", "/api/v1/rejected", FRESH, SW_CAN_SETTLE, sw_get_rejected},
-
-    {"GET", "/api/v1/*", ANYBODY, 0, sw_serve_api},
-    {"POST", "/api/v1/*", ANYBODY, 0, sw_serve_api},
+    {"GET", "/desk", WORKBENCH_SESSION, SW_CAN_DESK, get_workbench},
 };
 
-static const struct route *find_route(struct sw_request *r, struct sw_str method)
+static const struct route *find_route(const struct sw_http_incoming *in)
 {
-    for (const struct route *t = routes; t < routes + SW_COUNTOF(routes); t++) {
-        size_t n = strcspn(t->path, "*");
+    struct sw_str method = sw_str_is(in->method, "HEAD") ? SW_STR("GET") : in->method;
 
-        if (sw_str_is(method, t->method) && strncmp(r->path.p, t->path, n) == 0 &&
-            (t->path[n] == '*' || r->path.n == n)) {
-            r->rest = sw_str(r->path.p + n);
+    for (const struct route *t = routes; t < routes + SW_COUNTOF(routes); t++) {
+        struct sw_str fixed = {t->path, strcspn(t->path, "*")};
+
+        if (sw_str_is(method, t->method) && sw_str_starts(in->path, fixed) &&
+            (t->path[fixed.n] == '*' || in->path.n == fixed.n))
             return t;
-        }
     }
     return NULL;
 }
 
-/* Old browsers name no origin; the token protects them. The server has seen to the Host. */
-static int guard(struct sw_request *r, struct sw_str method)
+/* Checks the origin of any request, and that the county is ready. Old browsers send no Origin
+ * header and are protected by the CSRF token alone. httpd.c has already checked the Host header. */
+static enum sw_status check_server(struct sw_request *r)
 {
-    const struct route *t = find_route(r, sw_str_is(method, "HEAD") ? SW_STR("GET") : method);
     struct sw_str origin = sw_exchange_get(r->x, "Origin");
+    struct sw_str address = r->pages->conf.address;
 
-    if (t == NULL)
-        return sw_say(r, 404, "没有这一页。");
-    if (origin.p != NULL && !sw_str_eq(origin, r->pages->conf.address))
-        return sw_say(r, 403, "请从 %.*s 打开。", SW_STR_ARG(r->pages->conf.address));
-    if (sw_engine_day(sw_engine_of(r)) == SW_DAY_NEVER)
-        return sw_say(r, 503, "还没有登记数据：请管理员先用 shouwang import 导入名册。");
-    if (sw_engine_in_history(sw_engine_of(r)))
-        return sw_say(r, 503, "正在补录历史数据，补完就能用。");
-    if (t->login == ANYBODY)
-        return t->handler(r);
+    if (r->pages->is_stopping) /* the loop still runs while the service is being closed */
+        return sw_call_fail(r->call, SW_STATUS_UNAVAILABLE, _("the daemon is stopping"));
+    if (origin.p != NULL && !sw_str_eq(origin, address))
+        return sw_call_fail(r->call, SW_STATUS_FORBIDDEN, _("open this page from %.*s"),
+                            SW_STR_ARG(address));
+    r->is_not_ready = true;
+    if (sw_engine_day(sw_call_engine(r->call)) == SW_DAY_NEVER)
+        return sw_call_fail(r->call, SW_STATUS_UNAVAILABLE,
+                            _("the register is empty; ask the administrator to import it"));
+    if (sw_engine_in_history(sw_call_engine(r->call)))
+        return sw_call_fail(r->call, SW_STATUS_UNAVAILABLE,
+                            _("past data is being loaded; try again when that is done"));
+    r->is_not_ready = false;
+    return SW_STATUS_OK;
+}
+
+/* Checks the login, the CSRF token and the rate limit of a page, and runs its handler. */
+static enum sw_status serve_page(struct sw_request *r, const struct route *route)
+{
+    struct sw_call *call = r->call;
+    bool is_post = call->op->kind == SW_OP_COMMAND;
+
+    if (route == NULL || r->path.n == 0)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, "没有这一页");
+    r->rest = sw_str(r->path.p + strcspn(route->path, "*"));
+    if (route->login_age == PUBLIC)
+        return route->handler(r);
     sw_session_read(r);
-    if (r->viewer.id.n > 0 && (r->viewer.can & t->can) != t->can)
-        return sw_say(r, 403, "这一页不归你看。");
-    if (r->viewer.id.n == 0 || r->age > t->login || r->has_failed)
-        return sw_say_log_in(r);
-    if (sw_str_is(method, "POST") && !sw_is_same_secret(sw_field(r, "token"), sw_session_token(r)))
-        return sw_say(r, 403, "这一页是别人登录时打开的，请重新打开。");
-    if (t->handler != sw_post_logout &&
-        !sw_rate_allows(r, r->viewer.id, sw_str_is(method, "POST"))) {
-        sw_exchange_set(r->x, "Retry-After", "60");
-        return sw_say(r, 429, "操作太频繁，请过一分钟再试。");
-    }
-    return t->handler(r);
+    if (r->viewer.id.n > 0 && (r->viewer.can & route->permission) != route->permission)
+        return sw_call_fail(call, SW_STATUS_FORBIDDEN, "这一页不归你看");
+    if (r->viewer.id.n == 0 || r->login_age > route->login_age || call->has_store_failed)
+        return sw_require_login(r);
+    if (is_post && !sw_is_same_secret(sw_field(r, "token"), sw_call_csrf_token(call)))
+        return sw_call_fail(call, SW_STATUS_FORBIDDEN,
+                            _("this page was opened under another login; open it again"));
+    if (route->handler != sw_post_logout && sw_rate_limit(r, is_post) != SW_STATUS_OK)
+        return SW_STATUS_TOO_MANY_REQUESTS;
+    return route->handler(r);
+}
+
+/* Creates the request for a page. Its call has a placeholder operation that is not in the table. */
+static struct sw_request *page_request_new(struct sw_pages *p, struct sw_exchange *x,
+                                           const struct sw_http_incoming *in)
+{
+    static const struct sw_operation page = {"page", .kind = SW_OP_DOCUMENT};
+    static const struct sw_operation form = {"form", .kind = SW_OP_COMMAND};
+    struct sw_call *call = sw_call_new(sw_str_is(in->method, "POST") ? &form : &page, p->api, NULL);
+
+    call->language = SW_LANGUAGE_CHINESE;
+    call->respond = sw_page_respond;
+    call->client = sw_request_new(p, call, x, in);
+    return call->client;
 }
 
 static void on_request(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
-    struct sw_request *r = sw_request_new(ctx, x, in);
-    /* The loop still turns while the part is closed. */
-    int status = r->pages->query == NULL ? sw_say_busy(r) : guard(r, in->method);
+    struct sw_pages *p = ctx;
+    const struct route *route = find_route(in);
+    bool is_operation = route == NULL && sw_str_starts(in->path, SW_STR("/api/"));
+    enum sw_language previous;
+    struct sw_request *r;
+    struct sw_call *call;
+    enum sw_status status;
 
-    if (status != SW_PENDING)
-        sw_finish(r, status);
+    sw_exchange_set(x, "Content-Security-Policy", p->policy.p);
+    sw_exchange_set(x, "Referrer-Policy", "same-origin"); /* a stricter one hides a form's Origin */
+    call = is_operation ? sw_http_call_new(p->api, x, in) : NULL;
+    if (is_operation && call == NULL)
+        return;
+    r = is_operation ? sw_request_new(p, call, x, in) : page_request_new(p, x, in);
+    call = r->call;
+    previous = sw_language_use(call->language);
+    status = check_server(r);
+    if (status == SW_STATUS_OK)
+        status = is_operation ? sw_api_admit(r) : serve_page(r, route);
+    sw_language_use(previous);
+    if (is_operation && status == SW_STATUS_OK && !call->has_store_failed)
+        sw_call_run(call);
+    else if (status != SW_STATUS_PENDING)
+        sw_call_finish(call, status);
 }
 
 static void on_control(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
-    struct sw_request *r = sw_request_new(ctx, x, in);
-    sw_handler *handler = sw_str_is(in->path, "/-/login") ? sw_control_login : sw_control_logout;
+    struct sw_request *r = page_request_new(ctx, x, in);
+    sw_page_handler *handler =
+        sw_str_is(in->path, "/-/login") ? sw_control_login : sw_control_logout;
 
     r->wants_json = true;
-    sw_finish(r, sw_str_is(in->method, "POST") ? handler(r) : 405);
+    sw_call_finish(r->call, sw_str_is(in->method, "POST") ? handler(r) : SW_STATUS_WRONG_METHOD);
 }
 
-/* ---- life -------------------------------------------------------------------------------------
+/* ---- start and stop
+ * -------------------------------------------------------------------------------------
  */
 
 struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_httpd *control,
@@ -157,18 +177,13 @@ struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_httpd *control
 
     *p = (struct sw_pages){.conf = *conf, .api = api, .http = http};
     if ((conf->platform != NULL && sw_file_secret(conf->platform, &p->platform, &err) != SW_OK) ||
-        sw_counties_load(p, &err) != SW_OK ||
-        sw_query_open(&p->query, api->database, &err) != SW_OK) {
+        sw_counties_load(p, &err) != SW_OK) {
         sw_log(SW_LOG_ERROR, "pages", "cannot open", "error=\"%s\"", err.text);
         sw_pages_free(p);
         return NULL;
     }
-    sw_query_limit(p->query,
-                   SW_SECOND); /* all is asked by an index: this is for a disk that hangs */
-    sw_service_secret(api->service, "pages", p->key);
     sw_policy_put(&p->policy);
-    sw_deeds_begin(p);
-    p->courier = sw_courier_new(api->loop, http, NULL, NULL);
+    p->sender = sw_courier_new(api->loop, http, NULL, NULL);
     sw_httpd_names(own, p->conf.host);
     sw_httpd_route(own, "/", on_request, p);
     sw_httpd_route(control, "/-/login", on_control, p);
@@ -180,12 +195,8 @@ void sw_pages_stop(struct sw_pages *p)
 {
     if (p == NULL)
         return;
-    ev_timer_stop(p->api->loop, &p->stall);
-    sw_query_close(p->query);
-    p->query = NULL;
-    sw_children_stop(p);
-    p->source.resume(p);
-    sw_courier_free(p->courier);
+    p->is_stopping = true;
+    sw_courier_free(p->sender);
 }
 
 void sw_pages_free(struct sw_pages *p)
@@ -194,7 +205,7 @@ void sw_pages_free(struct sw_pages *p)
         return;
     sw_logins_free(p);
     sw_counties_free(p);
-    sw_intern_free(&p->persons);
+    sw_intern_free(&p->callers);
     free(p->due.at);
     sw_buf_free(&p->policy);
     sw_buf_free(&p->platform);

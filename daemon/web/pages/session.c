@@ -1,57 +1,36 @@
-/* session.c - who asks. A session is signed, not stored: cadre, time of the login, signature.
+/* session.c - identifies the user of a request, by a session cookie or a platform's signed headers.
  *
- * The signature covers the phone, so a session ends when the registry has another; it also ends
- * when they look after nothing any more, when it is old, and at a trace "logout". */
+ * Sessions are not stored. The cookie holds the cadre's id, the time of the login and a signature.
+ * The signature covers the phone number, so the session ends when the register changes that number.
+ * It also ends when the cadre has no household or area any more, after 30 days, and at an audit
+ * record "logout". */
 #include "request.h"
 #include <ctype.h>
 #include <shouwang/base/crypt.h>
-#include <stdarg.h>
 
 #define SESSION (30 * DAY)
-enum { SIGN_BYTES = 16, PLATFORM_SECONDS = 180 };
+enum { PLATFORM_SECONDS = 180 }; /* the most by which a platform's timestamp may be off */
 
-/* Letters: digits might be taken for a phone on their way into the log. */
-struct sw_str sw_sign(struct sw_request *r, const char *format, ...)
+static struct sw_str phone_subject(struct sw_call *call, const struct sw_viewer *user)
 {
-    unsigned char mac[SW_DIGEST_MAX];
-    struct sw_buf text = {0};
-    va_list ap;
-
-    va_start(ap, format);
-    sw_buf_vprintf(&text, format, ap);
-    va_end(ap);
-    sw_hmac("sha256", sw_str(r->pages->key), sw_buf_view(&text), mac);
-    sw_buf_clear(&text);
-    for (size_t i = 0; i < SIGN_BYTES; i++)
-        sw_buf_printf(&text, "%c%c", 'a' + mac[i] / 16, 'a' + mac[i] % 16);
-    return sw_buf_move(&text, &r->arena);
+    return sw_arena_printf(&call->arena, "phone/%s",
+                           sw_call_sign(call, "phone %s", user->phone.p).p);
 }
 
-/* Of the person, not of the login: an answer that a phone kept is still theirs after the next. */
-struct sw_str sw_session_token(struct sw_request *r)
+void sw_phone_audit(struct sw_call *call, const char *kind)
 {
-    return r->viewer.id.n == 0 ? SW_STR("")
-                               : sw_sign(r, "form %s %s", r->viewer.phone.p, r->viewer.id.p);
+    sw_audit_add(call, kind, phone_subject(call, call->viewer), NULL);
 }
 
-static struct sw_str subject_of(struct sw_request *r, const struct sw_viewer *who)
+/* Returns the log position of the newest audit record of this kind about a user's phone, or 0. */
+static int64_t newest(struct sw_call *call, const struct sw_viewer *user, const char *kind)
 {
-    return sw_arena_printf(&r->arena, "phone/%s", sw_sign(r, "phone %s", who->phone.p).p);
+    return sw_audit_find(call, kind, phone_subject(call, user), 0, 1)->seq;
 }
 
-void sw_phone_trace(struct sw_request *r, const char *kind)
+bool sw_phone_is_lost(struct sw_call *call, const struct sw_viewer *user)
 {
-    sw_trace(r, kind, subject_of(r, &r->viewer), NULL);
-}
-
-static int64_t last(struct sw_request *r, const struct sw_viewer *who, const char *kind)
-{
-    return sw_traces(r, kind, subject_of(r, who), 0, 1)->seq;
-}
-
-bool sw_phone_is_lost(struct sw_request *r, const struct sw_viewer *who)
-{
-    return last(r, who, "logout") > last(r, who, "code");
+    return newest(call, user, "logout") > newest(call, user, "code");
 }
 
 /* ---- the cookie -------------------------------------------------------------------------------
@@ -67,11 +46,13 @@ static struct sw_str cookie_name(const struct sw_request *r)
     return sw_str(has_tls(r) ? "__Host-sw=" : "sw=");
 }
 
-/* Over the position of their last logout, too: a clock that is set brings no session back. */
+/* Signs a session. The signature covers the log position of the last logout and not its time, so
+ * that setting the clock back cannot revive a session. */
 static struct sw_str signature(struct sw_request *r, sw_time since)
 {
-    return sw_sign(r, "session %lld %lld %s %s", (long long)since,
-                   (long long)last(r, &r->viewer, "logout"), r->viewer.phone.p, r->viewer.id.p);
+    return sw_call_sign(r->call, "session %lld %lld %s %s", (long long)since,
+                        (long long)newest(r->call, &r->viewer, "logout"), r->viewer.phone.p,
+                        r->viewer.id.p);
 }
 
 void sw_session_write(struct sw_request *r)
@@ -105,16 +86,17 @@ static bool read_cookie(struct sw_request *r)
         return false;
     cookie = sw_str_sub(sw_str_trim(cookie), cookie_name(r).n, cookie.n);
     if (!sw_str_split(&cookie, '.', &id) || !sw_str_split(&cookie, '.', &time) ||
-        !sw_str_int(time, &since) || since < r->now - SESSION || since > r->now + FRESH)
+        !sw_str_int(time, &since) || since < r->now - SESSION || since > r->now + FRESH_LOGIN)
         return false;
-    r->age = r->now - since;
+    r->login_age = r->now - since;
     sw_base64_decode(&cadre, id);
-    id = sw_buf_move(&cadre, &r->arena);
-    return sw_viewer_find(sw_engine_of(r), id, r->now, &r->arena, &r->viewer) &&
+    id = sw_buf_move(&cadre, &r->call->arena);
+    return sw_viewer_find(sw_call_engine(r->call), id, r->now, &r->call->arena, &r->viewer) &&
            sw_is_same_secret(cookie, signature(r, since));
 }
 
-/* ---- platforms that know the user -------------------------------------------------------------
+/* ---- login through a government platform
+ * -------------------------------------------------------------
  */
 
 static const char *header(const struct sw_request *r, const char *name)
@@ -124,11 +106,12 @@ static const char *header(const struct sw_request *r, const char *name)
     return value == NULL ? "" : value;
 }
 
-/* As the provinces' TIF gateways sign (粤政易 …); any other proxy can do the same. What cannot be
- * undone still takes a code of ours. */
+/* Verifies headers that are signed in the way of the provinces' TIF gateways, such as 粤政易. Any
+ * other proxy can sign in the same way. Such a login never counts as fresh, so actions that cannot
+ * be undone still need a login code. */
 static bool read_platform(struct sw_request *r)
 {
-    struct sw_str told = sw_exchange_get(r->x, "x-tif-signature");
+    struct sw_str given = sw_exchange_get(r->x, "x-tif-signature");
     const char *time = header(r, "x-tif-timestamp");
     const char *user = header(r, "x-tif-uid");
     const char *nonce = header(r, "x-tif-nonce");
@@ -137,29 +120,31 @@ static bool read_platform(struct sw_request *r)
     char ours[65];
     int64_t at;
 
-    if (r->pages->platform.n == 0 || told.n != sizeof(theirs) || !sw_str_int(sw_str(time), &at) ||
+    if (r->pages->platform.n == 0 || given.n != sizeof(theirs) || !sw_str_int(sw_str(time), &at) ||
         at < r->now / SW_SECOND - PLATFORM_SECONDS || at > r->now / SW_SECOND + PLATFORM_SECONDS ||
-        strchr(nonce, ',') != NULL) /* else any part of what was signed could be made the user */
+        strchr(nonce, ',') !=
+            NULL) /* a comma would let signed fields be shifted into the user id */
         return false;
-    for (size_t i = 0; i < told.n; i++)
-        theirs[i] = (char)tolower((unsigned char)told.p[i]);
-    signed_text =
-        sw_arena_printf(&r->arena, "%s%.*s%s,%s,%s,%s%s", time, SW_STR_ARG(r->pages->platform),
-                        nonce, user, header(r, "x-tif-uinfo"), header(r, "x-tif-ext"), time);
-    r->age = FRESH + 1;
-    return sw_is_same_secret((struct sw_str){theirs, told.n}, sw_sha256_hex(signed_text, ours)) &&
-           sw_viewer_find(sw_engine_of(r), sw_str(user), r->now, &r->arena, &r->viewer) &&
-           !sw_phone_is_lost(r, &r->viewer);
+    for (size_t i = 0; i < given.n; i++)
+        theirs[i] = (char)tolower((unsigned char)given.p[i]);
+    signed_text = sw_arena_printf(&r->call->arena, "%s%.*s%s,%s,%s,%s%s", time,
+                                  SW_STR_ARG(r->pages->platform), nonce, user,
+                                  header(r, "x-tif-uinfo"), header(r, "x-tif-ext"), time);
+    r->login_age = FRESH_LOGIN + 1;
+    return sw_is_same_secret((struct sw_str){theirs, given.n}, sw_sha256_hex(signed_text, ours)) &&
+           sw_viewer_find(sw_call_engine(r->call), sw_str(user), r->now, &r->call->arena,
+                          &r->viewer) &&
+           !sw_phone_is_lost(r->call, &r->viewer);
 }
 
 void sw_session_read(struct sw_request *r)
 {
     bool has_cookie = read_cookie(r);
     struct sw_viewer by_cookie = has_cookie ? r->viewer : (struct sw_viewer){.now = r->now};
-    sw_time age = r->age;
+    sw_time age = r->login_age;
 
-    if (read_platform(r) && !(sw_str_eq(r->viewer.id, by_cookie.id) && age < r->age))
+    if (read_platform(r) && !(sw_str_eq(r->viewer.id, by_cookie.id) && age < r->login_age))
         return;
     r->viewer = by_cookie;
-    r->age = age;
+    r->login_age = age;
 }

@@ -42,6 +42,7 @@ struct sw_call {
     bool has_compiled_rules;
     struct sw_query *query;
     struct sw_engine *engine;
+    struct sw_str child_input; /* data that a handler has read for sw_call_in_child() */
 
     /* The result. */
     struct sw_jw w;        /* the result object, already open */
@@ -63,6 +64,7 @@ struct sw_call {
     size_t captured_size;
     uint32_t offset, limit, n_rows;
     struct sw_submission *submission;
+    enum sw_status (*continuation)(struct sw_call *call); /* see sw_call_in_child() */
 };
 
 /* ---- for clients ------------------------------------------------------------------------------
@@ -127,6 +129,11 @@ const struct sw_viewer *sw_call_viewer(struct sw_call *call);
  * "area" and its code. An empty or unknown id stands for the whole county. */
 bool sw_call_may(struct sw_call *call, unsigned int permissions, const char *kind,
                  struct sw_str id);
+/* Continues a handler on the daemon's loop with `work` in a forked child, which has the engine and
+ * the result so far but must not use the database. The handler returns this function's status. */
+enum sw_status sw_call_in_child(struct sw_call *call, enum sw_status (*work)(struct sw_call *call));
+/* Parses a copy of a JSON text. Returns NULL if the text is malformed. */
+const struct sw_json *sw_call_parse(struct sw_call *call, struct sw_str text);
 /* Runs another operation in the daemon, from outside it, and waits for the result. `args` is a JSON
  * object or NULL. Returns the status and stores the result or problem in *result. Returns
  * SW_STATUS_UNAVAILABLE, with *result NULL and the reason in *err, if the daemon does not answer.
@@ -173,9 +180,14 @@ struct sw_json *sw_call_object(struct sw_call *call, const struct sw_member_text
                    SW_COUNTOF(((const struct sw_member_text[]){__VA_ARGS__})))
 /* Queues a CloudEvent that is submitted to the engine once the handler has returned SW_STATUS_OK.
  * `data` is a JSON object and is copied. If the engine refuses the event, the call fails with the
- * engine's reason. Only in the daemon. */
-void sw_call_submit(struct sw_call *call, const char *type, struct sw_str subject,
-                    const struct sw_json *data);
+ * engine's reason. Returns the event's id. Only in the daemon. */
+struct sw_str sw_call_submit(struct sw_call *call, const char *type, struct sw_str subject,
+                             const struct sw_json *data);
+/* Sets a function that is called for each queued event that repeats an earlier one. It returns why
+ * the earlier event was refused, which then fails this call too, or an empty string. */
+void sw_call_on_repeat(struct sw_call *call,
+                       struct sw_str (*first_refusal)(struct sw_call *call, struct sw_str subject,
+                                                      struct sw_str event_id));
 /* Sets a function that runs after the queued events were committed and accepted. It may add to the
  * result, and returns the final status. */
 void sw_call_then(struct sw_call *call, enum sw_status (*then)(struct sw_call *call));

@@ -113,9 +113,12 @@ struct sw_operation {
     bool filters_by_area;
     /* A person must have entered a login code within the last 15 minutes. */
     bool needs_fresh_login;
+    /* Only a logged-in person may call it. Tokens and the CLI are refused, so it has no example. */
+    bool needs_person;
     /* If set, a person or token gets the result only after an audit record with this subject is on
-     * disk. "list/NAME" is recorded once an hour per caller, and "export/NAME" every time. "case"
-     * stands for the object that the `scope` argument names, and is recorded once an hour. */
+     * disk. "list/NAME" is recorded once an hour per caller, and "export/NAME" every time; an
+     * export is not paginated. "case" stands for the object that the `scope` argument names, and is
+     * recorded once an hour. */
     const char *audit;
 
     bool may_be_anonymous; /* the CLI does not fill in the login name for a missing --by */

@@ -6,8 +6,6 @@
 
 #include <shouwang/base/buf.h>
 
-struct sw_ruleset;
-
 enum { SW_PAGES_COUNTIES = 32 }; /* the most other counties that a wall screen can show */
 
 /* Settings for sw_pages_install(). All strings are borrowed and must outlive the pages. */
@@ -16,15 +14,11 @@ struct sw_pages_conf {
     struct sw_str address;       /* public URL, such as "https://sw.example.gov.cn" */
     const char *host[2];         /* host name of `address`, then NULL, for sw_httpd_names() */
     struct sw_str reply_to;      /* phone number for replies by SMS; empty if there is none */
-    int64_t requests_per_minute; /* rate limit per user; a POST counts as five requests */
+    int64_t requests_per_minute; /* rate limit per user; a posted form counts as five requests */
     /* File with the token of an external platform that authenticates users, or NULL. */
     const char *platform;
     /* Files that each hold the link to another county's wall screen; NULL-terminated. */
     const char *county[SW_PAGES_COUNTIES + 1];
-    const char *config, *rules; /* paths of the configuration file and of the rules folder */
-    /* Runs the rule tests of folder `dir` against `rs`. Returns the number of failures and
-     * describes them in `text`. */
-    size_t (*fails)(const char *dir, struct sw_ruleset *rs, struct sw_buf *text);
 };
 
 #endif

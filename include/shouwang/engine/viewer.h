@@ -1,9 +1,9 @@
-/* viewer.h - the county as one person may see it: what the pages show. Layer: engine.
+/* viewer.h - the county as one user may see it on the pages. Layer: engine.
  *
- * There is no list of users. Who somebody is, and what they may, follows from today's registry and
- * people.yaml, and is found anew for every request. Functions that put something add members to the
- * JSON object that is open; words and dates in them are ready for people, by the county's calendar.
- */
+ * There is no table of users. A user's identity and permissions follow from today's register and
+ * people.yaml, and are computed again for every request. Functions that take a JSON writer add to
+ * the object or array that is open. Labels and dates in their output are ready for display, in the
+ * county's time zone. */
 #ifndef SHOUWANG_ENGINE_VIEWER_H
 #define SHOUWANG_ENGINE_VIEWER_H
 
@@ -11,13 +11,16 @@
 #include <shouwang/engine/engine.h>
 #include <shouwang/rules/permission.h>
 
-enum { SW_VIEWER_PLACES = 1024 }; /* more than a county has */
+/* the most areas in which one user can hold roles; more than a county has */
+enum { SW_VIEWER_PLACES = 1024 };
 
-/* Whoever has a phone, as with text messages: one person may be registered twice. */
+/* A user, identified by phone number as in SMS replies. All cadres that are registered with the
+ * same phone count as one user. */
 struct sw_viewer {
-    struct sw_str id, name, phone, role; /* of one who has work today; the highest role's label */
-    uint32_t number;                     /* of the phone among the registry's texts */
-    unsigned int can;                    /* enum sw_can: anywhere */
+    /* the cadre's id, name and phone, and the label of the highest role */
+    struct sw_str id, name, phone, role;
+    uint32_t number;  /* index of the phone number among the register's strings */
+    unsigned int can; /* union of the permissions (enum sw_can) in all of `place` */
     struct {
         uint32_t area;
         unsigned int can;
@@ -26,63 +29,71 @@ struct sw_viewer {
     sw_time now;
 };
 
-/* By a cadre's id or phone; texts are in `arena`. False: nobody, or somebody who looks after
- * nothing today; `id` is empty only for the former. O(places + assignments): a millisecond at most.
- */
+/* Finds a user by cadre id or phone number; the strings in *out are allocated in `arena`. Returns
+ * false if no such cadre exists, and out->id is then empty. Also returns false if the cadre has no
+ * household or area today. Takes O(areas + assignments), at most about a millisecond. */
 bool sw_viewer_find(const struct sw_engine *e, struct sw_str who, sw_time now,
                     struct sw_arena *arena, struct sw_viewer *out);
-/* A wall screen: nobody, at the desk of this place. False: no place has that code. */
+/* Makes the viewer of a wall screen, which has no identity and may see the totals of one area.
+ * Returns false if no area has this code. */
 bool sw_viewer_screen(const struct sw_engine *e, struct sw_str area, sw_time now,
                       struct sw_viewer *out);
 /* Makes a viewer with every permission in the whole county, for callers on the control socket. */
 void sw_viewer_administrator(const struct sw_engine *e, sw_time now, struct sw_viewer *out);
-/* What they may (enum sw_can) about "area/CODE", "household/ID", "case/N" or "silence/N". About
- * anything else, and what is not there: what they may in the whole county. */
+/* Returns the viewer's permissions (enum sw_can) for "area/CODE", "household/ID", "case/N" or
+ * "silence/N". For any other or unknown subject, returns the permissions in the whole county. */
 unsigned int sw_viewer_can(const struct sw_engine *e, const struct sw_viewer *v,
                            struct sw_str subject);
-/* can[], places[], and what levels[], states[], roles[] and rules[] are called. */
+/* Writes the viewer's permissions ("can") and areas ("places"), the names and labels of all levels,
+ * states, roles and rules, and the year whose holidays are missing ("provisional_year"). */
 void sw_viewer_put(const struct sw_engine *e, const struct sw_viewer *v, struct sw_jw *w);
-/* Empty: no cadre has this id. Borrowed. */
+/* Returns the borrowed name of the cadre with this id, or an empty string if there is none. */
 struct sw_str sw_cadre_name(const struct sw_engine *e, struct sw_str id);
-/* The text message that carries a code, appended to `out`. */
+/* Appends the text of the SMS that carries a login code to `out`. */
 void sw_login_text(const struct sw_engine *e, struct sw_str code, struct sw_buf *out);
 
-/* ---- one case ---------------------------------------------------------------------------------
- */
+/* ---- one case ---- */
 
 enum sw_sight {
-    SW_SEES_NOTHING, /* not even whether there is one */
-    SW_SEES_OWNER,   /* was told of it, and has left: whose it is now */
-    SW_SEES_BRIEF,   /* was asked or told: what a text message says, no amounts and no story */
+    SW_SEES_NOTHING, /* the user must not learn that the case exists */
+    /* the user was notified but has since left, and sees only the current owner's name */
+    SW_SEES_OWNER,
+    /* the user was asked or notified, and sees what the SMS said, without amounts or timeline */
+    SW_SEES_BRIEF,
     SW_SEES_ALL
 };
-/* *as: the id of the cadre as whom they act on it, or the name of its owner (SW_SEES_OWNER). */
+/* Returns how much of a case the viewer may see. Stores in *as the borrowed cadre id under which
+ * the viewer acts on it or, for SW_SEES_OWNER, the name of its owner. */
 enum sw_sight sw_viewer_sight(const struct sw_engine *e, const struct sw_viewer *v, int64_t number,
                               struct sw_str *as);
-/* Of a case that they see in brief at least: its row as in lists, what is asked of them, the acts[]
- * that they may do now, households[] to tick, helps[] and contacts[]. Gives the name of the rule
- * that set its level; may be empty. */
+/* Writes a case that the viewer may see at least in brief: its list row, the request to the viewer
+ * ("asks"), the possible answers ("acts"), the "households" to choose from, suggested measures
+ * ("helps") and "contacts". Returns the name of the rule that set the level, or an empty string. */
 struct sw_str sw_viewer_case(const struct sw_engine *e, const struct sw_viewer *v, int64_t number,
                              struct sw_jw *w);
 
-/* ---- many -------------------------------------------------------------------------------------
- */
+/* ---- many cases ---- */
 
-struct sw_cases_asked {
-    struct sw_str area, level, rule, role; /* code and names; empty: any */
-    struct sw_str state;                   /* empty: all that are open */
-    struct sw_str only;                    /* "late", "ownerless", "held", "silenced"; empty: any */
-    bool mine;                             /* that they are to answer for, else all of their desk */
-    bool by_urgency;                       /* else the newest first */
-    uint32_t storm;                        /* that this one holds; 0: any */
+struct sw_viewer_filter {
+    /* an area code, and names from the rules; an empty string matches any */
+    struct sw_str area, level, rule, role;
+    struct sw_str state; /* a state's name; an empty string matches all open cases */
+    /* "late", "ownerless", "held" or "silenced"; an empty string matches any case */
+    struct sw_str only;
+    /* selects the cases that the viewer must answer, instead of all in the viewer's areas */
+    bool mine;
+    bool by_urgency; /* sorts by deadline instead of newest first */
+    uint32_t storm;  /* selects the cases that this storm holds; 0 matches any case */
     uint32_t skip, most;
 };
-/* `of`, cases[], how many of these are `new`, and what to skip for the `next` (0: no more). A name
- * that is nobody's finds nothing. O(open cases); of closed ones O(all). */
-void sw_viewer_cases(const struct sw_engine *e, const struct sw_viewer *v,
-                     const struct sw_cases_asked *asked, struct sw_jw *w);
-/* areas[] of their desk, each with the sums of all inside it; nothing of persons. Judges every
- * household that has no cadre: not for the loop. */
+/* Writes one page of the matching cases to the open array, and returns the number of all matches.
+ * An unknown name in the filter matches nothing. Takes O(open cases), or O(all cases) if the filter
+ * names a closed state. */
+uint32_t sw_viewer_cases(const struct sw_engine *e, const struct sw_viewer *v,
+                         const struct sw_viewer_filter *filter, struct sw_jw *w);
+/* Writes "areas", the viewer's areas with their totals including sub-areas, and "highest", the
+ * label of the highest level. No personal data is included. This evaluates every household that has
+ * no cadre, so it is too slow for the event loop. */
 void sw_viewer_map(const struct sw_engine *e, const struct sw_viewer *v, struct sw_jw *w);
 
 #endif

@@ -1,15 +1,18 @@
-// cases.js - cases by filter, and one word for many of them.
+// cases.js - the filtered case list, with commands for all ticked cases.
 import { html, useState } from '../vendor/standalone.module.js';
-import { act, ask, can, me, query, saveCsv, useData } from './data.js';
-import { Card, Choice, Deed, Level, Loaded, Pager, Table, options } from './parts.js';
+import { act, can, download, me, query, useData } from './data.js';
+import { Card, Choice, Action, Level, Loaded, Pager, ROWS, Table, options } from './components.js';
 
 export const actOn = (cases, values) =>
-  act('case.act', cases.map(c => ({ subject: `case/${c.number}`, once: c.seen, if_state: c.state, ...values })));
+  act('case/act', ...cases.map(c => ({ case: c.number, once: `seen ${c.seen}`, if_state: c.state, ...values })));
 
-export const Steering = ({ cases }) => can('steer') && html`
-  <${Deed} label="催办" disabled=${cases.length === 0} run=${() => actOn(cases, { act: 'remind' })} />
-  <${Deed} label="转交" disabled=${cases.length === 0} asks="这些户今后由谁负责（姓名或手机号）"
-    run=${cadre => act('registry.assignment', cases.map(c => ({ subject: `case/${c.number}`, cadre })))} />`;
+export const ManageButtons = ({ cases }) => can('steer') && html`
+  <${Action} label="催办" disabled=${cases.length === 0} run=${() => actOn(cases, { act: 'remind' })} />
+  <${Action} label="转交" disabled=${cases.length === 0} asks="这些户今后由谁负责（姓名或手机号）"
+    run=${cadre => act('workbench/assign', ...cases.map(c => ({ case: c.number, cadre })))} />`;
+
+// Picks the API's filters from the page's parameters.
+const filtersOf = ({ area, level, state, rule, role, only, storm, sort }) => ({ area, level, state, rule, role, only, storm, sort });
 
 export function CaseRows({ filter, go, ticks }) {
   const [ticked, setTicked] = useState({});
@@ -22,19 +25,19 @@ export function CaseRows({ filter, go, ticks }) {
     '地点、户主…': c => `${c.place || ''} ${c.name || ''}`,
     '为什么…': 'cause',
     '责任人': c => c.owner || html`<b class="bad">没有</b>`,
-    '状态': c => c.is_held ? html`<b class=${c.tone === 0 && 'bad'}>激增扣住</b>` : c.outcome || c.stands,
+    '状态': c => c.is_held ? html`<b class=${c.tone === 0 && 'bad'}>激增扣住</b>` : c.outcome || c.state_label,
     '最晚': c => c.late ? html`<b class="bad">${c.left}</b>` : c.provisional ? `${c.due}（暂定）` : c.due,
   };
-  return html`<${Loaded} from=${useData(`cases?${query(filter)}`)} show=${({ of, cases }) => {
+  return html`<${Loaded} from=${useData(`workbench/cases?${query({ ...filtersOf(filter), limit: ROWS, cursor: filter.skip })}`)} show=${({ total: of, items: cases }) => {
     const chosen = cases.filter(c => ticked[c.number]);
-    const fresh = chosen.filter(c => c.is_new); // to a question the same word would mean "cannot say"
+    const fresh = chosen.filter(c => c.is_new); // as the answer to a question, "acknowledged" would mean "cannot say"
     return html`
       <div class="row"><span class="dim">共${of}个${chosen.length > 0 && `，选了${chosen.length}个`}</span>
         ${ticks && of > 0 && html`
           <label><input type="checkbox" checked=${chosen.length === cases.length}
             onChange=${e => tick(cases, e.target.checked)} /> 这一页全选</label>
-          <${Steering} cases=${chosen} />
-          <${Deed} label="收到" disabled=${fresh.length === 0} run=${() => actOn(fresh, { act: 'acknowledged' })} />`}
+          <${ManageButtons} cases=${chosen} />
+          <${Action} label="收到" disabled=${fresh.length === 0} run=${() => actOn(fresh, { act: 'acknowledged' })} />`}
       </div>
       <${Table} label="个案" id="number" columns=${columns} rows=${cases} none="没有这样的个案。" />
       <${Pager} of=${of} skip=${Number(filter.skip) || 0} go=${skip => go({ skip })} />`;
@@ -42,10 +45,8 @@ export function CaseRows({ filter, go, ticks }) {
 }
 
 async function save(filter) {
-  const titles = { number: '编号', level: '等级', place: '地点', name: '户主', tail: '户尾号', cause: '原因', owner: '责任人', stands: '状态', outcome: '结果', due: '最晚' };
-  const { cases } = await ask(`export?${query({ ...filter, skip: 0 })}`);
-  saveCsv(`个案-${me.name}-${me.today}`, [titles, ...cases].map(c => Object.keys(titles).map(key => c[key])));
-  return `导出了${cases.length}个，已记下是你导出的。`;
+  const lines = await download(`个案-${me.name}-${me.today}`, 'workbench/export', filtersOf(filter));
+  return `导出了${lines - 1}个，已记下是你导出的。`;
 }
 
 export function Cases({ at, go, places }) {
@@ -64,7 +65,7 @@ export function Cases({ at, go, places }) {
         <${Choice} ...${{ label, any, options }} value=${at[key]} set=${value => go({ [key]: value })} />`)}
       <form onSubmit=${e => { e.preventDefault(); location.hash = `case/${e.target.number.value}`; }}>
         <label>编号 <input name="number" type="number" required /></label> <button>打开</button></form>
-      ${can('export') && html`<${Deed} label="导出" run=${() => save(at)} />`}
+      ${can('export') && html`<${Action} label="导出" run=${() => save(at)} />`}
     </div>
     <${CaseRows} ticks filter=${at} go=${go} />
   <//>`;

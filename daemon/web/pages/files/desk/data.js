@@ -1,86 +1,75 @@
-// data.js - asking the daemon, and the address that holds page and filters.
+// data.js - the client of the daemon's API, and links to the workbench's own pages.
 import { useEffect, useState } from '../vendor/standalone.module.js';
 
-export const me = {}; // as /api/v1/me says, before any page is drawn
-export const can = right => me.can.includes(right);
+export const me = {}; // the result of `workbench session`, loaded before any page is drawn
+export const can = permission => me.can.includes(permission);
 export const labelOf = (list, name) => (list.find(e => e.name === name) || { label: name }).label;
 
 export const query = values => String(new URLSearchParams(Object.entries(values).filter(([, v]) => v)));
 export const link = (page, values = {}) => `#${page}?${query(values)}`.replace(/\?$/, '');
 
-// JSON or text; throws an Error whose message is for people.
-export async function ask(path, options) {
-  const patience = new AbortController();
-  let answer, told;
-  setTimeout(() => patience.abort(), 40000); // the daemon says something within 30 s
+// Sends a request and returns the response as JSON or text. Throws an Error whose message is meant for the user.
+export async function request(path, options = {}) {
+  const timeout = new AbortController();
+  let response, body;
+  setTimeout(() => timeout.abort(), 40000); // the daemon always responds within 30 s
   try {
-    answer = await fetch(`/api/v1/${path}`, { ...options, signal: patience.signal });
-    told = await (answer.headers.get('Content-Type') === 'application/json' ? answer.json() : answer.text());
+    response = await fetch(`/api/v1/${path}`, { ...options, headers: { 'Accept-Language': 'zh-CN', ...options.headers }, signal: timeout.signal });
+    body = await (/json$/.test(response.headers.get('Content-Type')) ? response.json() : response.text());
   } catch (e) {
     throw new Error('连不上');
   }
-  if (answer.status === 202) return ask(path, options); // still being worked out
-  if (answer.ok || told.refused) return told;
-  const words = told.says || (answer.status === 422 ? told : '系统没有答复，请刷新看看办成了没有');
-  throw Object.assign(new Error(words), { login: told.login, status: answer.status });
+  if (response.status === 202) return request(path, options); // a slow query is still running
+  if (response.ok) return body;
+  throw Object.assign(new Error(body.detail || '系统没有答复，请刷新看看办成了没有'), { needsLogin: response.status === 401, status: response.status });
 }
 
-export const post = (path, values) =>
-  ask(path, { method: 'POST', body: new URLSearchParams({ ...values, token: me.token }) });
+// Runs a command. Two requests with the same arguments and `once` count as one.
+export const post = (path, { once, ...args }) => request(path, {
+  method: 'POST', body: JSON.stringify(args),
+  headers: { 'Content-Type': 'application/json', 'X-CSRF-Token': me.token, ...once && { 'Idempotency-Key': once } },
+});
 
 export const refresh = () => dispatchEvent(new Event('changed'));
 
-// Acts of one type, each with its subject; throws what was refused.
-export async function act(type, acts) {
-  const AT_ONCE = 25, once = String(Math.random()), refused = [];
-  for (let i = 0; i < acts.length; i += AT_ONCE) {
-    const some = acts.slice(i, i + AT_ONCE).map(a => ({ once, ...a }));
-    refused.push(...(await post('acts', { type, acts: JSON.stringify(some) })).refused);
-  }
-  if (refused.length === 0) return `办好了${acts.length}件。`;
-  const which = refused.map(r => `${r.subject.startsWith('case/') ? `编号${r.subject.slice(5)}：` : ''}${r.why}`);
-  throw new Error(`办好了${acts.length - refused.length}件，没办成${refused.length}件。${which.slice(0, 5).join('；')}`);
+// Runs a command once for each set of arguments and returns a confirmation. Throws if any was refused.
+export async function act(path, ...calls) {
+  const errors = (await Promise.all(calls.map(args => post(path, args).then(() => null, error => Object.assign(error, { args }))))).filter(Boolean);
+  if (errors.length === 0) return `办好了${calls.length}件。`;
+  const reasons = errors.slice(0, 5).map(e => `${e.args.case ? `编号${e.args.case}：` : ''}${e.message}`);
+  throw errors.find(e => e.needsLogin) || new Error(`办好了${calls.length - errors.length}件，没办成${errors.length}件。${reasons.join('；')}`);
 }
 
-// What `path` says; a `live` one anew after every change, and twice a minute while it is seen.
-// After an error the data before stay.
+// Loads a query. A `live` one is reloaded after every command, and every 30 s while the tab is visible.
+// After an error, the previous data stays available.
 export function useData(path, { live = true, headers } = {}) {
   const [state, set] = useState({});
   useEffect(() => {
     let newest = 0, answered = 0;
-    const again = () => {
+    const reload = () => {
       const turn = ++newest;
-      ask(path, { headers }).finally(() => answered++).then(
+      request(path, { headers }).finally(() => answered++).then(
         data => turn === newest && set({ path, data, from: path }),
-        error => turn === newest && set(old => ({ ...(old.from === path && old), path, error, again })));
+        error => turn === newest && set(old => ({ ...(old.from === path && old), path, error, reload })));
     };
-    const timer = setInterval(() => live && answered === newest && !document.hidden && again(), 30000);
-    if (live) addEventListener('changed', again);
-    again();
+    const timer = setInterval(() => live && answered === newest && !document.hidden && reload(), 30000);
+    if (live) addEventListener('changed', reload);
+    reload();
     return () => {
       newest++;
       clearInterval(timer);
-      removeEventListener('changed', again);
+      removeEventListener('changed', reload);
     };
   }, [path]);
   return { ...state, isLoading: state.path !== path };
 }
 
-// ---- tables as files ----
-
-export function readCsv(text) {
-  const rows = [[]];
-  text.replace(/("(?:[^"]|"")*"|[^,\r\n]*)(,|\r\n)/g, (_, cell, end) => {
-    rows[rows.length - 1].push(cell[0] === '"' ? cell.slice(1, -1).replace(/""/g, '"') : cell);
-    if (end !== ',') rows.push([]);
-  });
-  return rows.slice(0, -1);
-}
-
-// A cell that begins like a formula is none.
-export function saveCsv(name, rows) {
-  const cell = v => `"${String(v === undefined ? '' : v).replace(/^[=+\-@\t\r]/, "'$&").replace(/"/g, '""')}"`;
-  const href = URL.createObjectURL(new Blob(['\ufeff', ...rows.map(row => `${row.map(cell)}\r\n`)], { type: 'text/csv' }));
+// Saves a query's CSV as a file, and returns its number of lines. The byte order mark, which spreadsheets
+// need, is added again because fetch() removes it.
+export async function download(name, path, args) {
+  const csv = await request(`${path}?${query({ ...args, format: 'csv' })}`);
+  const href = URL.createObjectURL(new Blob(['\ufeff', csv], { type: 'text/csv' }));
   Object.assign(document.createElement('a'), { href, download: `${name}.csv` }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60000);
+  return csv.split('\n').length - 1;
 }

@@ -1,58 +1,59 @@
-// lists.js - the county's lists (daemon/engine/lists), each with what can be done about a row.
+// lists.js - the pages that show the county's lists, each with the commands for its rows.
 import { html, useState } from '../vendor/standalone.module.js';
-import { act, ask, can, labelOf, link, me, query, readCsv, saveCsv, useData } from './data.js';
-import { Card, Choice, Deed, Loaded, Pager, ROWS, Table, tell } from './parts.js';
+import { act, can, download, labelOf, link, me, query, request, useData } from './data.js';
+import { Card, Choice, Action, Loaded, Pager, ROWS, Table, notify } from './components.js';
 
 const minute = time => time.slice(0, 16).replace('T', ' ');
 const toCase = n => n && html`<a href="#case/${n}">${n}</a>${' '}`;
 const level = name => name === 'none' ? '' : labelOf(me.levels, name);
-const withReason = (label, type, subject) => html`
-  <${Deed} label=${label} asks="为什么" run=${reason => act(type, [{ subject, reason }])} />${' '}`;
+const withReason = (label, path, args) => html`
+  <${Action} label=${label} asks="为什么" run=${reason => act(path, { ...args, reason })} />${' '}`;
 
-function List({ name, title, note, show, children, ...table }) {
+// One page of a list operation, as a table or as drawn by `show`.
+function List({ path, args, title, note, show, children, ...table }) {
   const [skip, go] = useState(0);
   return html`<${Card} title=${title} note=${note}>
-    <${Loaded} from=${useData(`lists/${name}?${query({ skip })}`)} show=${({ of, rows }) => html`
+    <${Loaded} from=${useData(`${path}?${query({ ...args, limit: ROWS, cursor: skip })}`)} show=${({ total: of, items: rows }) => html`
       ${show ? show(rows) : html`<${Table} label=${title} rows=${rows} ...${table} />`}<${Pager} ...${{ of, skip, go }} />`} />
     ${children}
   <//>`;
 }
 
-export const Nobodys = () => html`
+export const Unowned = () => html`
   <p class="card row"><a href=${link('cases', { only: 'late', sort: 'due' })}>逾期的个案，去催办</a>
     <a href=${link('cases', { only: 'ownerless' })}>没人管的个案</a></p>
-  <${List} name="phones" title="短信送不到的人" note="请在名册里改手机号" columns=${{
+  <${List} path="cadre/unreachable" title="短信送不到的人" note="请在名册里改手机号" columns=${{
     '姓名': 'name', '手机号': 'phone', '从哪天起': p => p.since.slice(0, 10), '失败次数': 'failures', '在办的个案…': p => p.cases.map(toCase),
   }} />
-  <${List} name="owners" id="household" title="没有责任人的户" columns=${{
+  <${List} path="household/unowned" id="household" title="没有责任人的户" columns=${{
     '地点': 'place', '户主': 'name', '户尾号': h => h.household.slice(-4), '等级': h => level(h.level), '个案': h => toCase(h.case),
     '眼下由谁代管': h => h.acting_name ? `${h.role} ${h.acting_name}` : '没有人',
-    '办理…': can('steer') && (h => h.household && html`<${Deed} label="指定责任人" asks="姓名或手机号"
-      run=${cadre => act('registry.assignment', [{ subject: `household/${h.household}`, cadre }])} />`),
+    '办理…': can('steer') && (h => h.household && html`<${Action} label="指定责任人" asks="姓名或手机号"
+      run=${cadre => act('workbench/assign', { household: h.household, cadre })} />`),
   }} />`;
 
 // ---- storms and silences ----
 
-// Only through its preview: any change of the form takes the button away again.
+// A silence can be added only after its preview. Any change of the form removes the button again.
 function NewSilence({ places }) {
   const [form, setForm] = useState({ area: me.places[0].name, until: me.today });
   const [seen, setSeen] = useState({});
   const set = key => value => setForm({ ...form, [key]: value });
-  const hushed = seen.form === form && seen.hushed;
-  const add = reason => act('silence.add', [{ subject: 'silence/new', reason, ...form }]).finally(() => setSeen({}));
+  const preview = seen.form === form && seen.preview;
+  const add = reason => act('silence/add', { reason, ...form }).finally(() => setSeen({}));
   return html`<${Card} title="新的静默" note="照常立案，只是先不发短信；${me.levels[0].label}不能静默">
     <div class="row">
       <${Choice} label="地点" options=${places} value=${form.area} set=${set('area')} />
       <${Choice} label="原因" any="全部" options=${me.rules} value=${form.rule} set=${set('rule')} />
       <${Choice} label="到哪一级" any="按现在的" options=${me.levels.slice(1)} value=${form.level} set=${set('level')} />
       <label>到哪天 <input type="date" min=${me.today} value=${form.until} onInput=${e => set('until')(e.target.value)} /></label>
-      <${Deed} label="先看看影响谁" run=${async () => setSeen({ form, ...await ask(`hushed?${query(form)}`) })} />
+      <${Action} label="先看看影响谁" run=${async () => setSeen({ form, preview: await request(`silence/preview?${query(form)}`) })} />
     </div>
-    ${hushed && (hushed.refused ? html`<p role="alert" class="bad">${hushed.refused}</p>` : html`
-      <div class="row">涉及${hushed.households}户，静默到${level(hushed.level)}。<${Deed} main label="就这样静默" asks="为什么" run=${add} /></div>
-      <${Table} label="涉及的户" rows=${hushed.list.slice(0, 20)} columns=${{
+    ${preview && html`
+      <div class="row">涉及${preview.households}户，静默到${level(preview.level)}。<${Action} main label="就这样静默" asks="为什么" run=${add} /></div>
+      <${Table} label="涉及的户" rows=${preview.list.slice(0, 20)} columns=${{
         '地点': 'place', '户尾号': h => h.household.slice(-4), '等级': h => level(h.level), '会不会静默': h => h.hushed ? '会' : '不会，等级更高',
-      }} />`)}
+      }} />`}
   <//>`;
 }
 
@@ -63,7 +64,7 @@ const endsSoon = s => s.state === 'active' && Date.parse(s.until) - Date.parse(m
 function DiscardPreview({ storm, close }) {
   const total = key => storm.levels.reduce((n, l) => n + l[key], 0);
   const discards = storm.held - total('stay');
-  const discard = reason => act('storm.discard', [{ subject: `storm/${storm.storm}`, reason }]).finally(close);
+  const discard = reason => act('storm/discard', { storm: storm.storm, reason }).finally(close);
   return html`<div role="group" aria-label="作废前先看看">
     <h3>作废“${storm.label}”会怎样</h3>
     <${Table} label="按等级" rows=${storm.levels} none="扣住的是待办，不是个案。" columns=${{
@@ -71,7 +72,7 @@ function DiscardPreview({ storm, close }) {
     }} />
     ${total('stay') > 0 && html`<p>等级高、原因还在的${total('stay')}户不能作废。情况属实，请放行。</p>`}
     <p>是导错了文件？到<a href="#feeds">部门</a>页撤回那份文件，由它引起的预警全部撤销。是写错了数字？改回来就行。</p>
-    <div class="row"><${Deed} main label="作废这${discards}户" disabled=${discards === 0} asks="为什么" run=${discard} />
+    <div class="row"><${Action} main label="作废这${discards}户" disabled=${discards === 0} asks="为什么" run=${discard} />
       <button onClick=${close}>不作废了</button><span class="dim">作废以后可以撤回。</span></div>
   </div>`;
 }
@@ -87,32 +88,30 @@ function Storms({ rows }) {
       <a href=${link('cases', { storm: s.storm, level: highest.name })}><b class="bad">${s.red}户</b></a>，${minute(s.review).slice(5)}起分批放出`,
     '平常一天': s => `${s.usual}户`,
     '办理…': s => html`${s.by} ${s.reason} ${s.state === 'held' && html`
-      ${withReason('放行', 'storm.release', `storm/${s.storm}`)}<button onClick=${() => choose(s.storm)}>作废</button>`}
-      ${' '}${s.discarded > 0 && withReason('撤回作废', 'storm.undo', `storm/${s.storm}`)}`,
+      ${withReason('放行', 'storm/release', { storm: s.storm })}<button onClick=${() => choose(s.storm)}>作废</button>`}
+      ${' '}${s.discarded > 0 && withReason('撤回作废', 'storm/undo', { storm: s.storm })}`,
   }} />
   ${previewed && html`<${DiscardPreview} storm=${previewed} close=${() => choose(0)} />`}`;
 }
 
 export const Quiet = ({ places }) => html`
-  ${can('settle') && html`<${List} name="storms" title="激增" note="一下子比平常多得多，先扣住，等你核对"
+  ${can('settle') && html`<${List} path="storm/list" title="激增" note="一下子比平常多得多，先扣住，等你核对"
     show=${rows => html`<${Storms} rows=${rows} />`} />`}
-  <${List} name="silences" id="silence" title="静默" columns=${{
+  <${List} path="silence/list" id="silence" title="静默" columns=${{
     '地点': s => s.place || (s.household ? `户尾号${s.household.slice(-4)}` : '全县'), '规则': s => labelOf(me.rules, s.rule) || '全部',
     '到哪天': s => html`${s.until} ${endsSoon(s) && html`<b class="bad">快到期了</b>`}`,
     '静默了': 'hushed', '谁定的': 'by', '为什么…': 'reason',
-    '办理…': s => s.state === 'active' ? withReason('提前结束', 'silence.end', `silence/${s.silence}`) : states[s.state],
+    '办理…': s => s.state === 'active' ? withReason('提前结束', 'silence/expire', { silence: s.silence }) : states[s.state],
   }} />
   <${NewSilence} places=${places} />`;
 
-// ---- who it is ----
+// ---- identity mismatches and pending events ----
 
-// One at a time. The keys 1 2 3 work while the focus is in the card, and 1 only where there is one to mean.
-function Doubtful({ rows }) {
+// Shows one mismatch at a time. The keys 1, 2 and 3 work while the card has the focus; 1 only if there is a single candidate.
+function Mismatch({ rows }) {
   const [turn, setTurn] = useState(0);
   const m = rows[turn % rows.length];
   if (!m) return html`<p class="dim">都对得上。</p>`;
-  const subject = `match/${m.id}`;
-  const idno = ['unknown', 'shared'].includes(m.number) ? m.idno : ''; // a registered number stays its owner's
   const marked = (key, what) => p => (p.differs || []).includes(what) ? html`<b class="bad">${p[key]}（不一样）</b>` : p[key];
   const press = e => {
     const buttons = /^[123]$/.test(e.key) && e.target.tagName !== 'INPUT' ? e.currentTarget.querySelectorAll(`[data-key="${e.key}"] > button`) : [];
@@ -124,42 +123,42 @@ function Doubtful({ rows }) {
       '来自': p => p === m ? '部门报的' : '名册里的', '姓名': marked('name', 'name'), '出生年': marked('birth_year', 'birth'),
       '地点': marked('area', 'area'), '证件尾号': 'last_four',
       '是他吗': p => p !== m && html`<span data-key="1">
-        <${Deed} main label="就是他" run=${() => act('registry.match', [{ subject, person: p.person, idno }])} /></span>`,
+        <${Action} main label="就是他" run=${() => act('match/accept', { match: m.id, as: p.person })} /></span>`,
     }} />
-    <div class="row"><div data-key="2">${withReason('都不是', 'registry.match', subject)}</div>
+    <div class="row"><div data-key="2">${withReason('都不是', 'match/decline', { match: m.id })}</div>
       <span data-key="3"><button onClick=${() => setTurn(turn + 1)}>过后再看</button></span></div>
   </div></div>`;
 }
 
 export const Mismatches = () => html`
-  <${List} name="mismatches" title="对不上是谁" note="点一下表格，就能按键：1 就是他，2 都不是，3 过后再看"
-    show=${rows => html`<${Doubtful} rows=${rows} />`} />
-  <${List} name="parked" id="handle" title="等登记的事件" note="名册里补上这户、这个人，就会自动记账" columns=${{
+  <${List} path="match/list" title="对不上是谁" note="点一下表格，就能按键：1 就是他，2 都不是，3 过后再看"
+    show=${rows => html`<${Mismatch} rows=${rows} />`} />
+  <${List} path="event/pending" id="handle" title="等登记的事件" note="名册里补上这户、这个人，就会自动记账" columns=${{
     '事件': p => p.in_words.label, '等了': p => `${p.days}天`,
     '等谁…': p => p.doubt ? '对不上是谁' : p.waits_for.replace('household/', '户 ').replace('person/', '人 ').replace(/^person-idno.*~/, '证件尾号 '),
     '情况…': p => p.refused || (p.red && html`<b class="bad">可能是${me.levels[0].label}</b>`),
-    '办理…': p => withReason('不再等', 'parked.drop', `parked/${p.handle}`),
+    '办理…': p => withReason('不再等', 'event/drop', { event: p.handle }),
   }} />`;
 
-// ---- departments, texts, looks ----
+// ---- feeds, messages and audit records ----
 
-const saveRefused = feed => async () => saveCsv(`${feed}没收下的-${me.today}`, readCsv(await ask(`rejected?${query({ feed })}`)));
+const saveRefused = feed => () => download(`${feed}没收下的-${me.today}`, 'event/rejected', { feed, limit: 5000 }).then(() => '');
 
 export const Feeds = () => html`
-  <${List} name="warnings" id="warning" title="待核对的预警信号" note="灾种不明的没有派人；对不上的更新和解除没有结束任何预警" columns=${{
+  <${List} path="warning/list" id="warning" title="待核对的预警信号" note="灾种不明的没有派人；对不上的更新和解除没有结束任何预警" columns=${{
     '时间': w => minute(w.at), '发自': 'feed', '地点': 'place', '内容…': 'text', '怎么回事…': w => w.in_words.why,
-    '办理…': w => withReason('核对过了', 'warning.done', `warning/${w.warning}`),
+    '办理…': w => withReason('核对过了', 'warning/close', { warning: w.warning }),
   }} />
-  <${List} name="feeds" title="部门" columns=${{
+  <${List} path="feed/list" title="部门" columns=${{
     '部门': 'name', '几天一报': 'period_days', '最近消息': f => f.heard || '还没有', '最近一批到了': f => f.in_words.rows_arrived,
     '等它的预警': 'held', '情况…': f => html`<span class=${(f.stale || f.troubles.length > 0) && 'bad'}>${f.in_words.troubles}</span>`,
-    '没收下的和原因': f => html`<${Deed} label="导出" run=${saveRefused(f.name)} />`,
+    '没收下的和原因': f => html`<${Action} label="导出" run=${saveRefused(f.name)} />`,
   }}>
-    <div class="row"><${Deed} label="导出全部没收下的" run=${saveRefused('')} /></div>
+    <div class="row"><${Action} label="导出全部没收下的" run=${saveRefused('')} /></div>
   <//>
-  <${List} name="imports" title="导入的文件" note="导错了就撤回：只撤销由它引起的预警。撤回后请导入改好的文件；后来的文件里有相同行的，也请再导一次" columns=${{
+  <${List} path="event/imports" title="导入的文件" note="导错了就撤回：只撤销由它引起的预警。撤回后请导入改好的文件；后来的文件里有相同行的，也请再导一次" columns=${{
     '导入时间': f => minute(f.at), '内容…': 'label', '新增条数': 'events',
-    '办理…': f => f.retracted ? `${minute(f.retracted)} 已撤回：${f.by} ${f.reason}` : withReason('撤回这份文件', 'import.retract', `import/${f.import}`),
+    '办理…': f => f.retracted ? `${minute(f.retracted)} 已撤回：${f.by} ${f.reason}` : withReason('撤回这份文件', 'event/retract', { import: f.import }),
   }} />`;
 
 const whys = { unclear: '没看懂', refused: '没有受理', other_family: '可能说的是别的户', lead: '上报别的户，未确认', stranger: '陌生号码', help: '求助' };
@@ -169,9 +168,9 @@ function PlaceReply({ reply, close }) {
   const [found, setFound] = useState();
   const search = e => {
     e.preventDefault();
-    ask(`households?${query({ search: e.target.search.value })}`).then(setFound, error => tell(error.message, error));
+    request(`workbench/search?${query({ text: e.target.search.value })}`).then(setFound, error => notify(error.message, error));
   };
-  const place = household => reason => act('reply.place', [{ subject: `reply/${reply.reply}`, household, reason }]);
+  const place = household => reason => act('reply/assign', { reply: reply.reply, household, reason });
   return html`<div role="group" aria-label="记到一户">
     <h3>“${reply.text}”说的是哪一户</h3>
     <form class="row" onSubmit=${search}>
@@ -180,7 +179,7 @@ function PlaceReply({ reply, close }) {
     </form>
     ${found && html`<${Table} label="找到的户" id="household" rows=${found.rows} none="名册里没有找到。请写户主的全名，或户号的后四位。" columns=${{
       '地点': 'place', '户主': 'name', '户尾号': h => h.household.slice(-4), '人口': 'persons', '责任人': 'owner', '在办的个案': h => toCase(h.case),
-      '办理…': h => html`<${Deed} label="就是这户" asks="怎么查明的" run=${place(h.household)} />`,
+      '办理…': h => html`<${Action} label="就是这户" asks="怎么查明的" run=${place(h.household)} />`,
     }} />`}
     ${found && found.of > found.rows.length && html`<p>共${found.of}户，只列出前${found.rows.length}户。请写完整的户号。</p>`}
     <p class="dim">干部反映别的户的，记成干部排查线索；其余记成这户的自主申报。记上以后照规则立案，或并入在办的个案。</p>
@@ -193,31 +192,31 @@ function Replies({ rows }) {
   return placing ? html`<${PlaceReply} reply=${placing} close=${() => choose(0)} />` : html`
     <${Table} label="等人看的短信" id="reply" rows=${rows} columns=${{
       '时间': r => minute(r.at), '谁': r => `${r.name} ${r.phone}`, '为什么': r => whys[r.why], '写了什么…': 'text',
-      '办理…': r => html`<button onClick=${() => choose(r.reply)}>记到一户</button> ${withReason('办完了', 'reply.done', `reply/${r.reply}`)}`,
+      '办理…': r => html`<button onClick=${() => choose(r.reply)}>记到一户</button> ${withReason('办完了', 'reply/close', { reply: r.reply })}`,
     }} />`;
 }
 
-export const Letters = () => html`
-  <${List} name="dead" id="id" title="没送到的消息" note="哪个渠道都试过了；急事请先打电话" columns=${{
+export const Messages = () => html`
+  <${List} path="message/dead" id="id" title="没送到的消息" note="哪个渠道都试过了；急事请先打电话" columns=${{
     '时间': m => minute(m.made), '给谁': m => m.phone ? `${m.name} ${m.phone}` : '工作群', '个案…': m => m.cases.map(toCase), '由谁处理': 'owner_name',
-    '办理…': m => [withReason('重发', 'message.retry', `message/${m.id}`), withReason('不发了', 'message.drop', `message/${m.id}`)],
+    '办理…': m => [withReason('重发', 'message/retry', { message: m.id }), withReason('不发了', 'message/drop', { message: m.id })],
   }} />
-  <${List} name="replies" title="等人看的短信" note="说某一户有困难的，点“记到一户”；“办完了”只是从单子上去掉，不会立案"
+  <${List} path="reply/list" title="等人看的短信" note="说某一户有困难的，点“记到一户”；“办完了”只是从单子上去掉，不会立案"
     show=${rows => html`<${Replies} rows=${rows} />`} />`;
 
-function TraceList({ kind, of, title, note, columns, children }) {
-  const [before, setBefore] = useState(0);
+function AuditList({ kind, of, title, note, columns, children }) {
+  const [cursor, setCursor] = useState(0);
   return html`<${Card} title=${title} note=${note}>${children}
-    <${Loaded} from=${useData(`traces/${kind}?${query({ of, before })}`)} show=${({ traces }) => html`
-      <${Table} label=${title} rows=${traces} columns=${{ '时间': 'at', '谁': 'who', ...columns }} />
-      <p class="row">${before > 0 && html`<button onClick=${() => setBefore(0)}>最新的</button>`}
-        ${traces.length === ROWS && html`<button onClick=${() => setBefore(traces[ROWS - 1].seq)}>更早的</button>`}</p>`} />
+    <${Loaded} from=${useData(`audit/list?${query({ kind, subject: of, limit: ROWS, cursor })}`)} show=${({ items, next_cursor }) => html`
+      <${Table} label=${title} rows=${items} columns=${{ '时间': 'at', '谁': 'who', ...columns }} />
+      <p class="row">${cursor > 0 && html`<button onClick=${() => setCursor(0)}>最新的</button>`}
+        ${next_cursor && html`<button onClick=${() => setCursor(next_cursor)}>更早的</button>`}</p>`} />
   <//>`;
 }
 
 const lists = {
   cases: '个案', owners: '没有责任人的户', phones: '送不到的人', storms: '激增', silences: '静默', mismatches: '对不上的人',
-  parked: '等登记的事件', feeds: '部门', warnings: '预警信号', imports: '导入的文件', replies: '短信', households: '查找农户', dead: '没送到的消息', preview: '试算', rejected: '没收下的数据',
+  'parked': '等登记的事件', feeds: '部门', warnings: '预警信号', imports: '导入的文件', replies: '短信', households: '查找农户', dead: '没送到的消息', preview: '试算', rejected: '没收下的数据',
 };
 
 function lookedAt({ subject }) {
@@ -225,12 +224,12 @@ function lookedAt({ subject }) {
   return kind === 'case' ? html`个案 ${toCase(id)}` : `${kind === 'export' ? '导出' : '名单'}：${lists[id] || '其他'}`;
 }
 
-export const Traces = ({ at, go }) => html`<div class="beside">
+export const Audit = ({ at, go }) => html`<div class="beside">
   <div>
-    <${TraceList} kind="opinion" title="大家提的意见" columns=${{ '意见…': t => t.data.text }} />
-    <${TraceList} kind="code" title="管理员替谁取过验证码" />
+    <${AuditList} kind="opinion" title="大家提的意见" columns=${{ '意见…': t => t.data.text }} />
+    <${AuditList} kind="code" title="管理员替谁取过验证码" />
   </div>
-  <${TraceList} key=${at.case} kind="viewed" of=${at.case && `case/${at.case}`} title="谁看过什么"
+  <${AuditList} key=${at.case} kind="viewed" of=${at.case && `case/${at.case}`} title="谁看过什么"
     note="用来保护农户，不用来考核" columns=${{ '看了…': lookedAt }}>
     <label class="row">只看一个编号 <input type="number" defaultValue=${at.case} onChange=${e => go({ case: e.target.value })} /></label>
   <//>

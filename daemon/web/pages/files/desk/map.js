@@ -1,11 +1,12 @@
-// map.js - a block for each place and a tile for each inside it: no outline, and so no 审图号, is needed.
+// map.js - a schematic map with a block for each area and a tile for each sub-area. It draws no borders, so it
+// needs no map approval number (审图号).
 import { html } from '../vendor/standalone.module.js';
 
 export const inside = (areas, area) => areas.filter(a => a.parent === area.code);
 export const outermost = areas => areas.filter(a => !areas.some(b => b.code === a.parent));
 export const sum = (areas, key) => areas.reduce((n, a) => n + a[key], 0);
 
-// `measure` of a place; five shades by quintile of those that have any. `isFlat`: the next tier alone.
+// Shades each tile by the quintile of its `measure` among the non-zero ones. With `isFlat`, only one tier of areas is shown.
 export function Tiles({ areas, within, measure, chosen, choose, isFlat }) {
   const below = within.length === 1 ? inside(areas, within[0]) : [];
   const blocks = (!isFlat && below.some(a => inside(areas, a).length > 0) ? below : within)

@@ -1,9 +1,9 @@
-// overview.js - what needs a word today, where it is bad, and the rows behind it.
+// overview.js - the start page: decisions that are waiting, a map of the cases, and the cases of the chosen area.
 import { html } from '../vendor/standalone.module.js';
 import { CaseRows } from './cases.js';
 import { labelOf, link, me } from './data.js';
 import { Tiles, outermost, sum } from './map.js';
-import { Card, Chips, Figure, Loaded } from './parts.js';
+import { Card, Chips, Figure, Loaded } from './components.js';
 
 function Waiting({ data }) {
   const own = outermost(data.areas);
@@ -16,7 +16,7 @@ function Waiting({ data }) {
     [data.mismatches, '对不上是谁', '#mismatches'],
     [data.warnings || undefined, '预警信号待核对', '#feeds'],
     [data.feeds, '部门没报或报错', '#feeds'],
-    [data.parked, '等登记的事件', '#mismatches'],
+    [data.pending, '等登记的事件', '#mismatches'],
     [data.dead, '消息没送到', '#letters'],
     [data.replies, '短信等人看', '#letters'],
   ].filter(([n]) => n !== undefined);

@@ -1,13 +1,13 @@
-// screen.js - the wall: the same picture tier by tier, and nobody's name. Its pass is behind the #.
+// screen.js - the wall screen: the same totals for each tier of areas, without any names. The pass follows the # of its URL.
 import { html, render, useLayoutEffect, useState } from '../vendor/standalone.module.js';
 import { refresh, useData } from './data.js';
 import { Tiles, inside, outermost, sum } from './map.js';
-import { Figure, Table } from './parts.js';
+import { Figure, Table } from './components.js';
 
-const ANEW_AFTER = 6 * 3600e3; // ms; only while there is an answer, or the browser's error page would stay
-const PLACES = 13; // that a screen has room for
+const RELOAD_AFTER = 6 * 3600e3; // in ms; only while the daemon responds, or the browser's error page would stay on the wall
+const PLACES = 13; // the number of rows that fit on a screen
 
-// Another daemon's words, which may be anything.
+// Parses the summary of another county, which may be malformed.
 function read({ summary, is_silent }) {
   try {
     const { areas, at } = JSON.parse(summary);
@@ -20,12 +20,12 @@ function read({ summary, is_silent }) {
 function Wall() {
   const { data, error } = useData('summary', { headers: { Authorization: `Bearer ${location.hash.slice(1)}` } });
   const [code, choose] = useState();
-  const [tooLarge, setTooLarge] = useState(null); // the place whose two tiers do not fit: nobody scrolls a wall
+  const [tooLarge, setTooLarge] = useState(null); // the area whose two tiers do not fit, since a wall screen cannot scroll
   useLayoutEffect(() => {
     if (innerWidth > innerHeight && document.documentElement.scrollHeight > innerHeight) setTooLarge(code);
   });
   if (!data || (error && error.status === 403)) return html`<main aria-busy=${!error}><h1>${error ? error.message : '正在取……'}</h1></main>`;
-  if (!error && performance.now() > ANEW_AFTER) location.reload();
+  if (!error && performance.now() > RELOAD_AFTER) location.reload();
   const counties = (data.counties || []).map(read);
   const areas = [data, ...counties].flatMap(c => c.areas);
   const chosen = areas.find(a => a.code === code);
@@ -53,6 +53,6 @@ function Wall() {
 
 addEventListener('hashchange', () => location.reload());
 addEventListener('online', refresh);
-setTimeout(refresh, 3000); // other counties were asked only now
+setTimeout(refresh, 3000); // by then the daemon has the other counties' summaries
 document.body.textContent = '';
 render(html`<${Wall} />`, document.body);

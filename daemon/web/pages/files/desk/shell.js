@@ -1,38 +1,38 @@
-// shell.js - the workbench: which pages there are, and for whom.
+// shell.js - the workbench's frame: its pages, the permission that each needs, and the navigation.
 import { html, render, useEffect, useState } from '../vendor/standalone.module.js';
 import { Case } from './case.js';
 import { Cases } from './cases.js';
 import { can, link, me, useData } from './data.js';
-import { Figures, Report } from './figures.js';
-import { Feeds, Letters, Mismatches, Nobodys, Quiet, Traces } from './lists.js';
+import { Figures, Report } from './reports.js';
+import { Feeds, Messages, Mismatches, Unowned, Quiet, Audit } from './lists.js';
 import { Overview } from './overview.js';
-import { Loaded, LogIn } from './parts.js';
+import { Loaded, LogIn } from './components.js';
 import { Passes } from './passes.js';
 import { Tune } from './tune.js';
 
 const pages = {
   overview: ['总览', 'desk', Overview],
   cases: ['个案', 'desk', Cases],
-  nobodys: ['没人管', 'desk', Nobodys],
+  nobodys: ['没人管', 'desk', Unowned],
   tune: ['调数字', 'tune', Tune],
   quiet: ['安静与激增', 'steer', Quiet],
   mismatches: ['对不上的人', 'settle', Mismatches],
   feeds: ['部门', 'settle', Feeds],
-  letters: ['短信', 'settle', Letters],
+  letters: ['短信', 'settle', Messages],
   figures: ['数字', 'desk', Figures],
   report: ['月报', 'desk', Report],
   passes: ['大屏', 'steer', Passes],
-  traces: ['谁看过', 'audit', Traces],
+  traces: ['谁看过', 'audit', Audit],
   case: ['一个个案', 'desk', Case],
 };
 
 function Shell() {
   const [hash, setHash] = useState(location.hash);
-  const [told, setTold] = useState({});
-  const map = useData('map');
+  const [notice, setNotice] = useState({});
+  const map = useData('workbench/map');
   useEffect(() => {
-    addEventListener('hashchange', () => { setHash(location.hash); setTold({}); });
-    addEventListener('told', e => setTold(e.detail));
+    addEventListener('hashchange', () => { setHash(location.hash); setNotice({}); });
+    addEventListener('notice', e => setNotice(e.detail));
     setHash(location.hash);
   }, []);
   const [path, search] = hash.slice(1).split('?');
@@ -57,8 +57,8 @@ function Shell() {
     <main data-page=${name}>
       <h1 class="unseen">${title}</h1>
       ${can(right) ? html`<${Page} key=${path} ...${{ id, at, go, map, places }} />` : html`<p class="card">这一页归县专班看。</p>`}
-      <div class="told" role="status">${told.words && html`<p class=${told.error && 'failed'}>${told.words}${' '}
-        ${told.error && told.error.login && html`<${LogIn} />`} <button onClick=${() => setTold({})}>知道了</button></p>`}</div>
+      <div class="notice" role="status">${notice.words && html`<p class=${notice.error && 'failed'}>${notice.words}${' '}
+        ${notice.error && notice.error.needsLogin && html`<${LogIn} />`} <button onClick=${() => setNotice({})}>知道了</button></p>`}</div>
     </main>
     <footer class="row">
       <span>${map.data && `数据截至 ${map.data.at} · `}${me.name} 查看 · 请勿外传</span>
@@ -68,7 +68,7 @@ function Shell() {
     <div class="watermark" style=${{ backgroundImage: watermark() }}></div>`;
 }
 
-// A photograph of the screen says whose it was.
+// Returns a background image with the user's name, so that a photograph of the screen can be traced.
 function watermark() {
   const words = `${me.name} ${me.today}`.replace(/[<&]/g, '');
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="420" height="260"><text y="180" opacity=".05" transform="rotate(-15)">${words}</text></svg>`;
@@ -76,7 +76,7 @@ function watermark() {
 }
 
 const Start = () => html`
-  <${Loaded} from=${useData('me', { live: false })} show=${data => Object.assign(me, data) && html`<${Shell} />`} />`;
+  <${Loaded} from=${useData('workbench/session', { live: false })} show=${data => Object.assign(me, data) && html`<${Shell} />`} />`;
 
 document.body.textContent = '';
 render(html`<${Start} />`, document.body);

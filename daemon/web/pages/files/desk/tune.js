@@ -1,26 +1,27 @@
-// tune.js - change a number, see whom it brings and what it costs, have another agree, take it back.
+// tune.js - changes parameters: preview the effect and cost, propose, have a second person approve, or revert.
 import { html, useState } from '../vendor/standalone.module.js';
-import { labelOf, me, post, useData } from './data.js';
-import { noisierFirst, useFigures, visitsPerTrue } from './figures.js';
-import { Bar, Card, Deed, Figure, Level, Loaded, Pager, ROWS, Table } from './parts.js';
+import { labelOf, me, post, query, request, useData } from './data.js';
+import { noisierFirst, useFigures, visitsPerTrue } from './reports.js';
+import { Bar, Card, Action, Figure, Level, Loaded, Pager, ROWS, Table } from './components.js';
 
-const VISITS_A_DAY = 4; // of one person, in the hills
+const VISITS_A_DAY = 4; // that one person can make in hill country
 const signed = n => n > 0 ? `+${n}` : String(n);
 const moreOrFewer = n => n === 0 ? '不变' : `${n > 0 ? '多' : '少'}${Math.abs(n)}户`;
-const tryOut = async changes => ({ changes, ...await post('params/preview', { changes }) });
+const preview = args => request(`tuning/preview?${query(args)}`);
+const tryOut = async changes => ({ changes, ...await preview({ changes }) });
 
-function inWords(changes, all) {
-  const [params, rules] = ['params', 'rules'].map(key => ({ ...JSON.parse(changes)[key] })); // of whatever shape
+function describe(changes, all) {
+  const [params, rules] = ['params', 'rules'].map(key => ({ ...JSON.parse(changes)[key] })); // spreading tolerates any JSON value
   return [
     ...all.params.filter(p => p.name in params).map(p => `${p.label}：${p.value} → ${params[p.name]}${p.unit}`),
     ...all.rules.filter(r => r.name in rules).map(r => `${rules[r.name] === false ? '停用' : '恢复'}“${r.label}”`),
   ].join('；');
 }
 
-// ---- what it would bring ----
+// ---- the preview ----
 
-// Who is asked about first is visited as often as the cases were that have been decided lately. Without
-// enough of them all that can be said is: between none of them and all.
+// Estimates the extra visits. Households about which informants are asked first are assumed to be visited at the rate
+// of recently decided cases. With fewer than 30 of those, the estimate is a range from none of them to all.
 function Cost({ preview: { ways_now: now, ways_then: then, households, messages }, record }) {
   const [go, one, more] = ['go', 'one', 'more'].map(way => then[way] - now[way]);
   const asked = one + more, isKnown = record && record.verified >= 30;
@@ -36,7 +37,7 @@ function Cost({ preview: { ways_now: now, ways_then: then, households, messages 
     <p class="dim">${isKnown ? '入户按近三个月的比例估，约' : '入户记录还少，说不准问过以后要去几户；最多'}${visits.some(n => n > 0) ? '增加' : '省下'}${days}个工作日（一天${VISITS_A_DAY}户）。</p>`;
 }
 
-// The orange and red cases that a change closes: all of them, above the button that approves it.
+// Lists all orange and red cases that a change closes, above the button that approves the change.
 const Ending = ({ ending }) => ending.n > 0 && html`
   <p class="bad">这${ending.n}个橙色、红色个案会被撤销，不再有人入户。请逐户看过：</p>
   <${Table} label="会被撤销的个案" rows=${ending.list} id="case" columns=${{
@@ -92,7 +93,7 @@ function Form({ all, rule, changes, setChanges, children }) {
   <//>`;
 }
 
-// ---- the record, proposals, the past ----
+// ---- the rules' results, proposals and past changes ----
 
 function Record({ all, figures, chosen }) {
   const of = (rows, r) => ({ opened: 0, visits: 0, true: 0, ...rows.find(f => f.key === r.name), ...r });
@@ -105,37 +106,39 @@ function Record({ all, figures, chosen }) {
   <//>`;
 }
 
-const agree = (p, seen = '') => post('params/agree', { proposal: p.seq, seen }).then(() => '已经生效。');
+// In a large county the daemon may still be trying the change when the request ends.
+const confirmation = done => result => result.outcome === 'done' ? done : '还在核算，请过一会儿刷新看看。';
+const agree = (p, seen = '') => post('tuning/approve', { proposal: p.seq, seen }).then(confirmation('已经生效。'));
 
 function AgreeToEnding({ tried: { proposal: p, seen, preview: { ending } } }) {
   if (ending.n > 0 && ending.code !== p.data.ending) return html`<p class="bad">名单和提出时不一样了，请重新提。</p>`;
-  return !p.is_own && p.data.ending && html`<div class="row"><${Deed} main label="名单看过了，同意生效" run=${() => agree(p, seen)} /></div>`;
+  return !p.is_own && p.data.ending && html`<div class="row"><${Action} main label="名单看过了，同意生效" run=${() => agree(p, seen)} /></div>`;
 }
 
 function TakeBack({ active }) {
   const [tried, setTried] = useState();
   const takeBack = (reason, shown) =>
-    post('params/back', { reason, active, ...seenIn(shown) }).then(() => '已经撤回，因它而起的预警也一并撤销。');
+    post('tuning/revert', { reason, active, ...seenIn(shown) }).then(confirmation('已经撤回，因它而起的预警也一并撤销。'));
   async function begin(reason) {
-    const found = await post('params/preview', { back: 1, active });
+    const found = await preview({ revert: active });
     if (found.preview.ending.n === 0) return takeBack(reason, found);
     setTried({ ...found, reason });
     return '还没有撤回：请先看名单。';
   }
   return tried ? html`<${Ending} ending=${tried.preview.ending} />
-    <div class="row"><${Deed} main label="名单看过了，撤回" run=${() => takeBack(tried.reason, tried).finally(() => setTried())} />
+    <div class="row"><${Action} main label="名单看过了，撤回" run=${() => takeBack(tried.reason, tried).finally(() => setTried())} />
       <button onClick=${() => setTried()}>算了</button></div>`
-    : html`<div class="row"><${Deed} label="撤回最近这一次" asks="为什么" run=${begin} /></div>`;
+    : html`<div class="row"><${Action} label="撤回最近这一次" asks="为什么" run=${begin} /></div>`;
 }
 
 const Proposal = ({ p, all, setTried }) => html`<${Card} title="等另一位同意" note="${p.who} ${p.at} 提出，7天内有效">
-  <p><b>${inWords(p.data.changes, all)}</b></p>
+  <p><b>${describe(p.data.changes, all)}</b></p>
   <p>因为：${p.data.reason}。提出时影响${p.data.concerned}户。</p>
   ${p.data.ending && html`<p class="bad">会撤销橙色、红色个案，看过名单才能同意。</p>`}
   <div class="row">
-    <${Deed} label="看影响哪些户" run=${() => tryOut(p.data.changes).then(tried => setTried({ ...tried, proposal: p }))} />
-    ${!p.is_own && !p.data.ending && html`<${Deed} main label="同意，马上生效" run=${() => agree(p)} />`}
-    <${Deed} label=${p.is_own ? '不提了' : '不同意'} run=${() => post('params/decline', { proposal: p.seq }).then(() => '这个提议作罢了。')} />
+    <${Action} label="看影响哪些户" run=${() => tryOut(p.data.changes).then(tried => setTried({ ...tried, proposal: p }))} />
+    ${!p.is_own && !p.data.ending && html`<${Action} main label="同意，马上生效" run=${() => agree(p)} />`}
+    <${Action} label=${p.is_own ? '不提了' : '不同意'} run=${() => post('tuning/decline', { proposal: p.seq }).then(() => '这个提议作罢了。')} />
   </div>
 <//>`;
 
@@ -143,7 +146,7 @@ const Past = ({ all }) => html`<${Card} title="改过什么">
   <${Table} label="改过什么" rows=${all.past} columns=${{
     '时间': 'at', '怎么改的': a => ({ pages: '工作台', rollback: '撤回' })[a.origin] || '规则文件', '谁…': 'by', '为什么…': 'reason',
   }} />
-  ${all.can_go_back && html`<${TakeBack} active=${all.active} />`}
+  ${all.can_revert && html`<${TakeBack} active=${all.active} />`}
 <//>`;
 
 function Tuning({ all, name, byRule, record }) {
@@ -152,7 +155,7 @@ function Tuning({ all, name, byRule, record }) {
   const [tried, setTried] = useState({});
   const rule = all.rules.find(r => r.name === name), text = JSON.stringify(changes);
   async function propose(reason) {
-    await post('params/propose', { changes: text, reason, seal: tried.seal, ...seenIn(tried), concerned: tried.preview.households.changed });
+    await post('tuning/propose', { changes: text, reason, seal: tried.seal, ...seenIn(tried), concerned: tried.preview.households.changed });
     setChanges(nothing);
     return '已提交。请另一位有权限的人打开“调数字”，同意后生效。';
   }
@@ -160,14 +163,14 @@ function Tuning({ all, name, byRule, record }) {
     ${all.proposals.map(p => html`<${Proposal} key=${p.seq} ...${{ p, all, setTried }} />`)}
     <div class="beside">
       <${Form} ...${{ all, rule, changes, setChanges }}>
-        <${Deed} main label="试算：影响哪些户" disabled=${!inWords(text, all)} run=${() => tryOut(text).then(setTried)} />
-        <span class="dim">${inWords(text, all) || '先改一个数字；试算不会改动任何东西'}</span>
+        <${Action} main label="试算：影响哪些户" disabled=${!describe(text, all)} run=${() => tryOut(text).then(setTried)} />
+        <span class="dim">${describe(text, all) || '先改一个数字；试算不会改动任何东西'}</span>
       <//>
       <div>
         ${(tried.changes === text || tried.proposal) && html`<div key=${tried.seal} ref=${reveal}>
-          <${Card} title="如果现在生效" note=${inWords(tried.changes, all)}>
+          <${Card} title="如果现在生效" note=${describe(tried.changes, all)}>
             <${Ending} ending=${tried.preview.ending} />
-            ${tried.proposal ? html`<${AgreeToEnding} tried=${tried} />` : html`<div class="row"><${Deed} main label="提交审批" asks="为什么改" run=${propose} />
+            ${tried.proposal ? html`<${AgreeToEnding} tried=${tried} />` : html`<div class="row"><${Action} main label="提交审批" asks="为什么改" run=${propose} />
               <span class="dim">另一位有权限的人同意后生效</span></div>`}
             <${Preview} preview=${tried.preview} record=${record} />
           <//></div>`}
@@ -183,5 +186,5 @@ function reveal(card) {
 
 export function Tune({ at }) {
   const byRule = useFigures('rule', 11), [record] = useFigures('all', 3).data || [];
-  return html`<${Loaded} from=${useData('params')} show=${all => html`<${Tuning} key=${all.active} name=${at.rule} ...${{ all, byRule, record }} />`} />`;
+  return html`<${Loaded} from=${useData('tuning/show')} show=${all => html`<${Tuning} key=${all.active} name=${at.rule} ...${{ all, byRule, record }} />`} />`;
 }

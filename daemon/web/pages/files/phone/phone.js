@@ -1,4 +1,4 @@
-// ES5, for old phones. Every form works without it; it adds undo, and keeps answers until they arrive.
+// Adds undo, and stores answers until they are delivered. Forms also work without it. ES5, for old phones.
 (function () {
   var $ = function (id) { return document.getElementById(id); };
   var data = function (e, name) { return e.getAttribute('data-' + name); };
@@ -7,10 +7,10 @@
 
   function load(key) { try { return JSON.parse(localStorage[key]); } catch (e) { return null; } }
   function save(key, v) { try { localStorage[key] = JSON.stringify(v); return true; } catch (e) { return false; } }
-  // Under the person's token: who shares the phone neither sees nor sends them.
-  function kept() { return (load(token) || []).concat(unsaved); }
-  function keep(list) { unsaved = save(token, list) ? [] : list; }
-  function drop(a) { keep(kept().filter(function (b) { return b.body != a.body || b.to != a.to; })); }
+  // Answers are stored under the user's token, so other users of the phone neither see nor send them.
+  function stored() { return (load(token) || []).concat(unsaved); }
+  function store(list) { unsaved = save(token, list) ? [] : list; }
+  function drop(a) { store(stored().filter(function (b) { return b.body != a.body || b.to != a.to; })); }
   function offer(is) { if ($('acts')) $('acts').hidden = !is; }
 
   function say(text, ways) {
@@ -31,7 +31,7 @@
   }
 
   function send() {
-    var a = kept()[0], x = new XMLHttpRequest();
+    var a = stored()[0], x = new XMLHttpRequest();
     if (!a || busy) return;
     busy = true;
     clearTimeout(timer);
@@ -41,15 +41,15 @@
     x.setRequestHeader('Content-Type', 'application/x-www-form-urlencoded');
     x.setRequestHeader('Accept', 'application/json');
     x.onreadystatechange = function () {
-      var told = {};
+      var reply = {};
       if (x.readyState < 4) return;
       busy = false;
-      try { told = JSON.parse(x.responseText); } catch (e) { /* not from us */ }
-      if (x.status == 403 && told.says) return say('还没有送出，登录以后会送出。', [['登录', '/login?to=' + a.to]]);
-      if (!told.says || x.status > 499 || x.status == 429) return wait(a, told.says || (x.status ? '系统忙。' : '现在没有网络。'));
+      try { reply = JSON.parse(x.responseText); } catch (e) { /* e.g. a proxy error page */ }
+      if (x.status == 403 && reply.says) return say('还没有送出，登录以后会送出。', [['登录', '/login?to=' + a.to]]);
+      if (!reply.says || x.status > 499 || x.status == 429) return wait(a, reply.says || (x.status ? '系统忙。' : '现在没有网络。'));
       drop(a);
-      if (x.status == 200 && kept().length) return send();
-      say((a.to == location.pathname ? '' : '先前答的' + a.to.replace(/\D/g, '') + '，') + told.says + (x.status == 200 ? '：' + a.says : '要是已经用短信答过，就不用再办。'), [['看最新情况', a.to]]);
+      if (x.status == 200 && stored().length) return send();
+      say((a.to == location.pathname ? '' : '先前答的' + a.to.replace(/\D/g, '') + '，') + reply.says + (x.status == 200 ? '：' + a.says : '要是已经用短信答过，就不用再办。'), [['看最新情况', a.to]]);
     };
     x.send(a.body);
   }
@@ -67,14 +67,14 @@
 
   document.addEventListener('click', function (e) { tapped = e.target; });
   document.addEventListener('submit', function (e) {
-    if (e.target.id == 'out' && kept().length) {
+    if (e.target.id == 'out' && stored().length) {
       e.preventDefault();
-      return say('还有答复没送出，退出就没了。', [['再试', send], ['不要了', function () { keep([]); say('可以退出了。'); }]]);
+      return say('还有答复没送出，退出就没了。', [['再试', send], ['不要了', function () { store([]); say('可以退出了。'); }]]);
     }
     if (data(e.target, 'says') === null) return;
     var a = answer(e.target);
     e.preventDefault();
-    keep(kept().concat(a)); // at once: the page may be closed within the three seconds
+    store(stored().concat(a)); // stored now, since the page may close during the undo delay
     offer(false);
     if (busy) return;
     busy = true;
@@ -105,7 +105,7 @@
       each(document.querySelectorAll('.tick'), function (e) { e.hidden = !e.firstChild.checked && e.textContent.indexOf($('find').value) < 0; });
     };
   }
-  each(kept(), function (a) { if (a.to == location.pathname) offer(false); });
+  each(stored(), function (a) { if (a.to == location.pathname) offer(false); });
   addEventListener('online', send);
   send();
 })();

@@ -1,7 +1,7 @@
-// figures.js - what became of alerts, and the month's report. Never by person.
+// reports.js - statistics on the outcomes of alerts, and the monthly report. Neither is ever broken down by person.
 import { html } from '../vendor/standalone.module.js';
-import { can, labelOf, link, me, query, readCsv, saveCsv, useData } from './data.js';
-import { Bar, Card, Chips, Choice, Loaded, Table } from './parts.js';
+import { can, download, labelOf, link, me, query, useData } from './data.js';
+import { Action, Bar, Card, Chips, Choice, Loaded, Table } from './components.js';
 
 function monthsAgo(n) {
   const [year, month] = me.today.split('-');
@@ -9,11 +9,11 @@ function monthsAgo(n) {
 }
 
 export function useFigures(by, months, area) {
-  const state = useData(`figures?${query({ by, from: monthsAgo(months), area })}`, { live: false });
-  return { ...state, data: state.data === undefined ? undefined : state.data.split('\n').filter(Boolean).map(line => JSON.parse(line)) };
+  const state = useData(`report/stats?${query({ group_by: by, from: monthsAgo(months), area, limit: 1000 })}`, { live: false });
+  return { ...state, data: state.data && state.data.items };
 }
 
-// Visits for one household in need, and where that lies nine times of ten: Wilson's interval, as in base/share.c.
+// Returns the visits needed to find one household in need, with the 90 % Wilson interval as in base/share.c.
 export function visitsPerTrue({ visits: n, true: found }) {
   if (!n || !found) return n ? `跑了${n}次，没有一户属实` : '还没有入户';
   const z = 1.645, p = Math.min(1, found / n);
@@ -22,7 +22,7 @@ export function visitsPerTrue({ visits: n, true: found }) {
   return `${(1 / p).toFixed(1)}次（${visits(middle + half)}～${visits(middle - half)}${n < 30 ? '，数还少' : ''}）`;
 }
 
-// Who sent people most often for nothing, then who had most people asked.
+// Sorts rules by their fruitless visits, and then by the cases that they opened.
 export const noisierFirst = (a, b) => (b.visits - b.true) - (a.visits - a.true) || b.opened - a.opened;
 
 export function Figures({ at, go, places }) {
@@ -46,27 +46,28 @@ export function Figures({ at, go, places }) {
   <//>`;
 }
 
-function Sections({ rows: [head, ...rows] }) {
-  const counts = Object.fromEntries(head.map((title, i) =>
-    [title.slice(0, -1) + (i % 2 ? '人' : ''), i >= 2 && i % 2 === 0 && (r => r[i] > 0 && `${r[i]}户${r[i + 1]}人`)]));
-  const shares = { '数值': r => r[2], '怎么算的…': r => r[3].includes('shouwang') ? '名单见“没人管”' : r[3] };
-  return [...new Set(rows.map(r => r[0]))].map(section => html`<h3>${section}</h3>
-    <${Table} label=${section} rows=${rows.filter(r => r[0] === section)}
-      columns=${{ '名称': r => r[1], ...section === '指标' ? shares : counts }} />`);
+function Sections({ titles, rows, indicators }) {
+  const counts = Object.fromEntries(Object.entries(titles).map(([key, title]) =>
+    [title, r => r[key].households > 0 && `${r[key].households}户${r[key].persons}人`]));
+  return html`${[...new Set(rows.map(r => r.section))].map(section => html`<h3>${section}</h3>
+      <${Table} label=${section} rows=${rows.filter(r => r.section === section)} columns=${{ '名称': 'name', ...counts }} />`)}
+    <h3>指标</h3><${Table} label="指标" rows=${indicators} columns=${{
+      '名称': 'name', '数值': 'value', '怎么算的…': r => r.method.includes('shouwang') ? '名单见“没人管”' : r.method,
+    }} />`;
 }
 
 export function Report({ at, go, places }) {
   const month = at.month || monthsAgo(1), area = at.area || me.places[0].name;
   const months = [...Array(24).keys()].map(monthsAgo).map(name => ({ name, label: `${name.replace('-', '年')}月` }));
   const title = `${labelOf(places, area)}防止返贫监测帮扶月报 ${labelOf(months, month)}`;
-  const report = useData(`report?${query({ month, area })}`, { live: false });
+  const report = useData(`report/month?${query({ month, area })}`, { live: false });
   return html`<${Card} title=${title} note="每户一个月里同一件事只算一次">
     <div class="row">
       <${Choice} label="月份" options=${months} value=${month} set=${month => go({ month })} />
       <${Choice} label="地点" options=${places} value=${area} set=${area => go({ area })} />
       <button onClick=${() => print()}>打印</button>
-      <button disabled=${report.isLoading || !report.data} onClick=${() => saveCsv(title, readCsv(report.data))}>存成表格</button>
+      <${Action} label="存成表格" run=${() => download(title, 'report/month', { month, area }).then(() => '')} />
     </div>
-    <${Loaded} from=${report} show=${text => html`<${Sections} rows=${readCsv(text)} />`} />
+    <${Loaded} from=${report} show=${Sections} />
   <//>`;
 }

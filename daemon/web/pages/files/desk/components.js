@@ -1,4 +1,4 @@
-// parts.js - what every page is made of.
+// components.js - the components that all workbench pages share.
 import { html, useState } from '../vendor/standalone.module.js';
 import { refresh } from './data.js';
 
@@ -16,15 +16,15 @@ export function Figure({ n, label, href, calls }) {
 
 export const LogIn = () => html`<a href="/login?to=${encodeURIComponent(`/desk${location.hash}`)}">去验证</a>`;
 
-// `from`: what useData() gave; `show` draws its data.
-export const Loaded = ({ from: { data, error, again, isLoading }, show }) => html`
+// Shows the state `from` of useData(): a progress note, an error, or the data as drawn by `show`.
+export const Loaded = ({ from: { data, error, reload, isLoading }, show }) => html`
   ${error && html`<p role="alert" class="bad">没有取到数据（${error.message}）${' '}
-    ${error.login ? html`<${LogIn} />` : html`<button onClick=${again}>再试</button>`}</p>`}
+    ${error.needsLogin ? html`<${LogIn} />` : html`<button onClick=${reload}>再试</button>`}</p>`}
   <div class=${error && 'stale'} aria-busy=${isLoading}>
     ${data === undefined ? !error && html`<p class="loading">正在取……</p>` : show(data)}
   </div>`;
 
-// columns: {title: a row's key, or a function of the row}; a title that ends in … may wrap.
+// `columns` maps each title to a key of the row or to a function of the row. A column whose title ends in … may wrap.
 export function Table({ label, columns, rows, id, none = '没有。' }) {
   const all = Object.entries(columns).filter(([, cell]) => cell);
   return rows.length === 0 ? html`<p class="dim">${none}</p>` : html`
@@ -40,7 +40,7 @@ export const Pager = ({ of, skip, go }) => (of > ROWS || skip > 0) && html`<p cl
   ${skip > 0 && html`<button onClick=${() => go(Math.max(0, skip - ROWS))}>前${ROWS}个</button>`}
   ${of > skip + ROWS && html`<button onClick=${() => go(skip + ROWS)}>往后看，还有${of - skip - ROWS}个</button>`}</p>`;
 
-// options: [{name, label}]; `any`: what choosing none is called.
+// A drop-down list of `options`, each {name, label}. `any` is the label of the empty choice, if there is one.
 export const Choice = ({ label, name, options, any, value, set }) => html`
   <label>${label} <select name=${name} value=${set ? value || '' : undefined} onChange=${e => set && set(e.target.value)}>
     ${any && html`<option value="">${any}</option>`}
@@ -52,17 +52,17 @@ export const options = labels => Object.entries(labels).map(([name, label]) => (
 export const Chips = ({ labels, value, set }) => html`<p class="row">${options(labels).map(o => html`
   <button class="chip" aria-pressed=${o.name === value} onClick=${() => set(o.name)}>${o.label}</button>`)}</p>`;
 
-// The shell shows it at the foot: the row that it is about may be gone by then.
-export const tell = (words, error) => dispatchEvent(new CustomEvent('told', { detail: { words, error } }));
+// Shows a message at the foot of the page, because the row that it concerns may have disappeared.
+export const notify = (words, error) => dispatchEvent(new CustomEvent('notice', { detail: { words, error } }));
 
-// A button that does something, after it has unfolded to `asks` for a word. `run` gets that word and
-// gives what to tell, or throws it.
-export function Deed({ label, asks, choices = [], run, main, disabled }) {
+// A button that runs a command. If `asks` is set, it first opens a text field with that label. `run` receives
+// the text, and returns the message to show or throws an error.
+export function Action({ label, asks, choices = [], run, main, disabled }) {
   const [state, set] = useState('');
   async function go(word) {
     set('busy');
-    tell('');
-    await run(word).then(tell, error => tell(error.message, error));
+    notify('');
+    await run(word).then(notify, error => notify(error.message, error));
     set('');
     refresh();
   }
@@ -70,7 +70,7 @@ export function Deed({ label, asks, choices = [], run, main, disabled }) {
     return html`<button class=${main && 'main'} disabled=${disabled || state === 'busy'} aria-busy=${state === 'busy'}
       onClick=${() => asks ? set('open') : go()}>${label}${state === 'busy' && '……'}</button>`;
   }
-  return html`<form class="row deed" onSubmit=${e => { e.preventDefault(); go(e.target.word.value); }}>
+  return html`<form class="row action" onSubmit=${e => { e.preventDefault(); go(e.target.word.value); }}>
     ${choices.map(c => html`<button type="button" onClick=${() => go(c)}>${c}</button>`)}
     <label>${asks} <input name="word" required maxlength="60" ref=${focus} /></label>
     <button class="main">${label}</button><button type="button" onClick=${() => set('')}>算了</button>

@@ -1,0 +1,144 @@
+/* case_answer.c - the commands of a logged-in person on a case: answering it, and assigning its
+ * household to another cadre. The server sets the author; a client never names one. */
+#include "workbench.h"
+#include <shouwang/model/registry.h>
+#include <shouwang/rules/steps.h>
+#include <shouwang/store/query.h>
+
+enum { STEPS_SEARCHED = 100 }; /* the newest steps of a case, which bounds the time on the loop */
+
+/* ---- answers ----------------------------------------------------------------------------------
+ */
+
+struct search {
+    struct sw_str event_id;
+    bool is_found;
+};
+
+static void match_input(void *ctx, const struct sw_input *input)
+{
+    struct search *s = ctx;
+
+    s->is_found = memmem(input->body.p, input->body.n, s->event_id.p, s->event_id.n) != NULL;
+}
+
+/* Returns the reason why the case refused this event when it was first sent, or an empty string.
+ * The acknowledgement of a repeated event does not carry the first outcome. */
+static struct sw_str first_refusal(struct sw_call *call, struct sw_str subject,
+                                   struct sw_str event_id)
+{
+    struct search search = {event_id, false};
+    int64_t number = 0;
+    struct sw_err err;
+
+    sw_str_int(sw_str_sub(subject, strlen("case/"), subject.n), &number);
+    for (const struct sw_step_row *s = sw_case_steps(call, number, STEPS_SEARCHED); s->number != 0;
+         s++) {
+        enum sw_code rc;
+
+        if (sw_step_called(s->kind) != STEP_ANSWER_REFUSED)
+            continue;
+        rc = sw_query_input(sw_call_database(call), s->seq, match_input, &search, &err);
+        call->has_store_failed |= rc != SW_OK && rc != SW_ENOTFOUND;
+        if (search.is_found)
+            return s->text;
+    }
+    return SW_STR("");
+}
+
+static struct sw_str local_date(struct sw_call *call, sw_time at)
+{
+    return sw_arena_str(&call->arena,
+                        sw_str_sub(sw_call_local_minute(call, at), 0, SW_DATE_SIZE - 1));
+}
+
+static bool was_reminded_on(struct sw_call *call, int64_t number, struct sw_str date)
+{
+    for (const struct sw_step_row *s = sw_case_steps(call, number, STEPS_SEARCHED); s->number != 0;
+         s++) {
+        if (sw_step_called(s->kind) == STEP_REMINDED && sw_str_eq(local_date(call, s->at), date))
+            return true;
+    }
+    return false;
+}
+
+enum sw_status sw_case_answer(struct sw_call *call, int64_t number, const struct sw_json *data)
+{
+    const struct sw_engine *engine = sw_call_engine(call);
+    struct sw_str subject = sw_arena_printf(&call->arena, "case/%lld", (long long)number);
+    struct sw_str today = local_date(call, call->viewer->now);
+    bool reminds = sw_str_is(sw_json_text(data, "act"), "remind");
+    struct sw_json *event;
+    struct sw_str author;
+
+    if (sw_viewer_sight(engine, call->viewer, number, &author) < SW_SEES_BRIEF ||
+        (reminds && (sw_viewer_can(engine, call->viewer, subject) & SW_CAN_STEER) == 0))
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND,
+                            _("this case does not exist or is not yours"));
+    if (reminds && was_reminded_on(call, number, today))
+        return sw_call_fail(call, SW_STATUS_CONFLICT, _("a reminder was already sent today"));
+    if (reminds) /* also merges two reminders that arrive before the first is committed */
+        call->idempotency_key = today;
+    event = SW_OBJECT(call, {"by", author});
+    event->first->next = data->first;
+    sw_call_submit(call, SW_CASE_ACT, subject, event);
+    sw_call_on_repeat(call, first_refusal);
+    return SW_STATUS_OK;
+}
+
+/* ---- assignment -------------------------------------------------------------------------------
+ */
+
+/* Returns the id of the household's assignment that is in force today, and stores its last day if
+ * it has one. Returns a new id if there is no such assignment. */
+static struct sw_str assignment_id(struct sw_call *call, struct sw_str household,
+                                   char until[SW_DATE_SIZE])
+{
+    const struct sw_registry *reg = sw_engine_registry(sw_call_engine(call));
+    const struct sw_assignment *all = reg->assignment;
+    uint32_t h = sw_registry_household(reg, household);
+    uint32_t at = h == SW_NONE ? SW_NONE : reg->household[h].assignment;
+    sw_day today = sw_engine_day(sw_call_engine(call));
+
+    while (at != SW_NONE && (all[at].ended || all[at].from > today || all[at].until < today))
+        at = all[at].older;
+    if (at != SW_NONE && all[at].until != SW_DAY_NEVER)
+        sw_date_format(all[at].until, until);
+    for (uint32_t id = 0; at != SW_NONE && id < reg->assignment_id.count; id++) {
+        if (reg->current_assignment[id] == at)
+            return sw_arena_str(&call->arena, sw_intern_text(&reg->assignment_id, id));
+    }
+    return sw_call_sign(call, "assignment %.*s", SW_STR_ARG(household));
+}
+
+/* The existing assignment is changed, so the previous cadre loses the household. The register does
+ * not record who changed it, so an audit record names the event and its author. */
+enum sw_status sw_workbench_assign(struct sw_call *call)
+{
+    struct sw_str cadre = sw_arg(call, "cadre");
+    struct sw_case_row row = {.household = sw_arg(call, "household")};
+    bool is_case = sw_arg(call, "case").n > 0;
+    char until[SW_DATE_SIZE] = "";
+    struct sw_str id;
+
+    if (is_case == (row.household.n > 0))
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("name either a household or a case"));
+    if (!sw_call_may(call, SW_CAN_STEER, is_case ? "case" : "household",
+                     is_case ? sw_arg(call, "case") : row.household) ||
+        (is_case && !sw_engine_case(sw_call_engine(call), sw_arg_number(call, "case", 0), &row)))
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND,
+                            _("this case does not exist or is not yours"));
+    if (sw_cadre_name(sw_call_engine(call), cadre).n == 0)
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("no cadre or more than one has this name; give the phone number"));
+    if (row.household.n == 0)
+        return sw_call_fail(call, SW_STATUS_CONFLICT,
+                            _("this case is about an area, whose work team is responsible"));
+    id =
+        sw_arena_printf(&call->arena, "assignment/%s", assignment_id(call, row.household, until).p);
+    id = sw_call_submit(
+        call, "registry.assignment", id,
+        SW_OBJECT(call, {"household", row.household}, {"cadre", cadre}, {"until", sw_str(until)}));
+    sw_audit_add(call, "assigned", sw_arena_printf(&call->arena, "event/%s", id.p), NULL);
+    return SW_STATUS_OK;
+}

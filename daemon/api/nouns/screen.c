@@ -1,0 +1,198 @@
+/* screen.c - operations on audit records, and on the passes of wall screens, which are stored as
+ * audit records.
+ *
+ * A pass shows the totals of one area and no personal data, and is valid until it is revoked. The
+ * log holds only its id, "pass/ID". The signature of that id appears only in the screen's link. */
+#include "config/config.h"
+#include "workbench.h"
+#include <shouwang/base/crypt.h>
+#include <shouwang/base/utf8.h>
+
+enum { PASSES_PER_DAY = 50, LABEL_CHARACTERS = 30, RECORDS_PER_PAGE_MAX = 1000 };
+
+void sw_audit_put(struct sw_call *call, const struct sw_trace_row *record, struct sw_jw *w)
+{
+    struct sw_str name = sw_cadre_name(sw_call_engine(call), record->by);
+
+    sw_jw_object(w);
+    sw_jw_member_int(w, "seq", record->seq);
+    sw_jw_member(w, "at", sw_call_local_minute(call, record->at));
+    sw_jw_member(w, "who", name.n > 0 ? name : record->by);
+    sw_jw_flag(w, "is_own", sw_str_eq(record->by, sw_call_viewer(call)->id));
+    sw_jw_member(w, "subject", record->subject);
+    sw_jw_key(w, "data");
+    sw_jw_raw(w, record->data);
+    sw_jw_end(w);
+}
+
+/* The cursor is the seq of the previous page's last record, so that every page is one index lookup.
+ * There is deliberately no filter by author: the records must not serve to rank staff. */
+static enum sw_status audit_list(struct sw_call *call)
+{
+    uint32_t limit = call->limit < RECORDS_PER_PAGE_MAX ? call->limit : RECORDS_PER_PAGE_MAX;
+    const struct sw_trace_row *records =
+        sw_audit_find(call, sw_arg(call, "kind").p, sw_arg(call, "subject"),
+                      sw_arg_number(call, "cursor", 0), limit + 1);
+
+    for (uint32_t i = 0; i < limit && records[i].seq != 0; i++)
+        sw_audit_put(call, &records[i], &call->rows);
+    if (records[limit].seq != 0)
+        sw_jw_member(&call->w, "next_cursor",
+                     sw_arena_printf(&call->arena, "%lld", (long long)records[limit - 1].seq));
+    return SW_STATUS_OK;
+}
+
+/* ---- passes -----------------------------------------------------------------------------------
+ */
+
+static struct sw_str area_of(struct sw_call *call, const struct sw_trace_row *pass)
+{
+    return sw_json_text(sw_call_parse(call, pass->data), "area");
+}
+
+/* Returns the record that issued a pass, or NULL if the pass was never issued or is revoked. */
+static const struct sw_trace_row *find_pass(struct sw_call *call, struct sw_str subject)
+{
+    const struct sw_trace_row *pass = sw_audit_find(call, "pass", subject, 0, 1);
+    bool is_revoked = sw_audit_find(call, "pass_ended", subject, 0, 1)->seq != 0;
+
+    return subject.n > 0 && pass->seq != 0 && !is_revoked ? pass : NULL;
+}
+
+bool sw_screen_authenticate(struct sw_call *call, struct sw_str pass)
+{
+    const struct sw_trace_row *record = NULL;
+    struct sw_viewer screen;
+    struct sw_str subject;
+
+    if (sw_str_split(&pass, '.', &subject) &&
+        sw_is_same_secret(pass, sw_call_sign(call, "screen %.*s", SW_STR_ARG(subject))))
+        record = find_pass(call, subject);
+    if (record == NULL || !sw_viewer_screen(sw_call_engine(call), area_of(call, record),
+                                            sw_call_viewer(call)->now, &screen))
+        return false;
+    sw_call_set_viewer(call, &screen);
+    return true;
+}
+
+static enum sw_status screen_list(struct sw_call *call)
+{
+    for (const struct sw_trace_row *t = sw_audit_find(call, "pass", SW_STR(""), 0, 1); t->seq != 0;
+         t = sw_audit_find(call, "pass", SW_STR(""), t->seq, 1)) {
+        if (sw_call_may(call, SW_CAN_STEER, "area", area_of(call, t)) &&
+            find_pass(call, t->subject) != NULL && sw_call_next_row(call))
+            sw_audit_put(call, t, &call->rows);
+    }
+    return SW_STATUS_OK;
+}
+
+static enum sw_status screen_add(struct sw_call *call)
+{
+    struct sw_str area = sw_arg(call, "area");
+    sw_time now = sw_call_viewer(call)->now;
+    struct sw_viewer screen;
+    struct sw_str subject;
+    unsigned long long dice;
+
+    if (!sw_viewer_screen(sw_call_engine(call), area, now, &screen))
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no %.*s"),
+                            SW_STR_ARG(sw_arena_printf(&call->arena, "area/%s", area.p)));
+    if (sw_audit_find(call, "pass", SW_STR(""), 0, PASSES_PER_DAY)[PASSES_PER_DAY - 1].at >
+        now - 86400 * SW_SECOND)
+        return sw_call_fail(call, SW_STATUS_TOO_MANY_REQUESTS,
+                            _("the county may issue %d passes a day; try again tomorrow"),
+                            PASSES_PER_DAY);
+    sw_random(&dice, sizeof(dice));
+    subject = sw_arena_printf(&call->arena, "pass/%.12s", sw_call_sign(call, "pass %llu", dice).p);
+    sw_audit_add(call, "pass", subject,
+                 SW_OBJECT(call, {"area", area},
+                           {"label", sw_utf8_prefix(sw_arg(call, "label"), LABEL_CHARACTERS)}));
+    sw_jw_member(&call->w, "link",
+                 sw_arena_printf(&call->arena, "%.*s" SW_SCREEN_LINK "%s.%s",
+                                 SW_STR_ARG(call->api->config->pages.address), subject.p,
+                                 sw_call_sign(call, "screen %s", subject.p).p));
+    return SW_STATUS_OK;
+}
+
+static void print_link(const struct sw_json *result, FILE *out)
+{
+    fprintf(out, "%.*s\n", SW_STR_ARG(sw_json_text(result, "link")));
+}
+
+static enum sw_status screen_revoke(struct sw_call *call)
+{
+    const struct sw_trace_row *pass = find_pass(call, sw_arg(call, "pass"));
+
+    if (pass == NULL || !sw_call_may(call, SW_CAN_STEER, "area", area_of(call, pass)))
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no %.*s"),
+                            SW_STR_ARG(sw_arg(call, "pass")));
+    sw_audit_add(call, "pass_ended", pass->subject, NULL);
+    return SW_STATUS_OK;
+}
+
+static void format_data(const struct sw_json *row, struct sw_buf *out)
+{
+    for (const struct sw_json *m = sw_json_first(row, "data"); m != NULL; m = m->next) {
+        if (!sw_str_is(m->key, "by"))
+            sw_buf_printf(out, "%s%.*s", out->n > 0 ? " " : "", SW_STR_ARG(m->text));
+    }
+}
+
+static const struct sw_column record_columns[] = {
+    {.key = "at", "时间", "TIME"},
+    {.key = "who", "谁", "BY"},
+    {.key = "subject", "对象", "SUBJECT"},
+    {.key = "data", "内容", "DETAILS", .formatter = format_data},
+};
+
+const struct sw_operation sw_screen_operations[] = {
+    {
+        .name = "screen list",
+        .summary = N_("List the valid passes of wall screens"),
+        .example = "",
+        .permission = SW_CAN_STEER,
+        .filters_by_area = true,
+        .handler = screen_list,
+        SW_COLUMNS(record_columns),
+    },
+    {
+        .name = "screen add",
+        .summary = N_("Issue a pass for a wall screen, and print its link once"),
+        .details = N_("The link shows the totals of one area and no personal data. It is valid "
+                      "until the pass is revoked."),
+        .args = SW_ARGS(SW_ARG_ID("area", "AREA", N_("the full code of the area to show")),
+                        {"label", "TEXT", N_("the location of the screen"), .type = SW_ARG_TEXT}),
+        .example = "522327101000 --label 三楼会议室",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_CAN_STEER,
+        .scope = "area",
+        .handler = screen_add,
+        .render = print_link,
+    },
+    {
+        .name = "screen revoke",
+        .summary = N_("Revoke the pass of a wall screen"),
+        .args = SW_ARGS({"pass", "PASS", N_("the subject of the pass in `screen list`"),
+                         .is_required = true, .is_positional = true}),
+        .example = "pass/abcdefghijkl",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_CAN_STEER,
+        .filters_by_area = true,
+        .handler = screen_revoke,
+    },
+    {
+        .name = "audit list",
+        .summary = N_("List audit records, such as views of cases, newest first"),
+        .args = SW_ARGS(
+            {"kind", "KIND", N_("the kind of record"),
+             .choices = "viewed|opinion|code|logout|assigned|pass|pass_ended|proposed|declined",
+             .is_required = true, .is_positional = true},
+            {"subject", "SUBJECT", N_("only records about this object, such as case/107"),
+             .type = SW_ARG_TEXT}),
+        .example = "viewed --subject case/1",
+        .permission = SW_CAN_AUDIT,
+        .handler = audit_list,
+        SW_COLUMNS(record_columns),
+    },
+    {NULL},
+};

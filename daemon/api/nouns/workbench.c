@@ -1,0 +1,256 @@
+/* workbench.c - the operations behind the workbench's own views. They return labels and dates that
+ * are ready for display, and only for the caller's areas. */
+#include "workbench.h"
+
+enum { CASES_PER_PAGE_MAX = 100 }; /* `workbench cases` runs on the loop */
+
+struct sw_str sw_call_local_minute(struct sw_call *call, sw_time at)
+{
+    const struct sw_zone *zone = sw_ruleset_schema(sw_engine_rules(sw_call_engine(call)))->zone;
+    char text[SW_RFC3339_SIZE];
+
+    sw_rfc3339_format(at, sw_zone_offset(zone, at), text);
+    return sw_arena_printf(&call->arena, "%.10s %.5s", text, text + 11);
+}
+
+struct sw_str sw_call_csrf_token(struct sw_call *call)
+{
+    return call->caller != SW_CALLER_PERSON || call->viewer->id.n == 0
+               ? SW_STR("")
+               : sw_call_sign(call, "form %s %s", call->viewer->phone.p, call->viewer->id.p);
+}
+
+static enum sw_status workbench_session(struct sw_call *call)
+{
+    const struct sw_viewer *viewer = sw_call_viewer(call);
+
+    sw_jw_member(&call->w, "name", viewer->name);
+    sw_jw_member(&call->w, "role", viewer->role);
+    sw_jw_member(&call->w, "token", sw_call_csrf_token(call));
+    sw_jw_member(&call->w, "today",
+                 sw_str_sub(sw_call_local_minute(call, viewer->now), 0, SW_DATE_SIZE - 1));
+    sw_viewer_put(sw_call_engine(call), viewer, &call->w);
+    return SW_STATUS_OK;
+}
+
+/* ---- the map ----------------------------------------------------------------------------------
+ */
+
+static int64_t count_unfinished(struct sw_call *call, const struct sw_county_list *list)
+{
+    int64_t n = 0;
+
+    for (const struct sw_json *row = sw_list_read(sw_call_engine(call), list, &call->arena)->first;
+         row != NULL; row = row->next)
+        n += list->finished_state == NULL ||
+             !sw_str_is(sw_json_text(row, "state"), list->finished_state);
+    return n;
+}
+
+/* Writes how many items of each kind wait for a decision of the county office. */
+static void put_backlog(struct sw_call *call)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    struct sw_engine_counts counts;
+    int64_t troubled = 0;
+
+    sw_engine_count(e, &counts);
+    for (const struct sw_json *f = sw_list_read(e, &sw_list_feeds, &call->arena)->first; f != NULL;
+         f = f->next)
+        troubled += sw_json_is_true(f, "stale") || sw_json_first(f, "troubles") != NULL;
+    sw_jw_member_int(&call->w, "storms", (int64_t)counts.storms);
+    sw_jw_member_int(&call->w, "pending", (int64_t)counts.pending);
+    sw_jw_member_int(&call->w, "mismatches", count_unfinished(call, &sw_list_mismatches));
+    sw_jw_member_int(&call->w, "feeds", troubled);
+    sw_jw_member_int(&call->w, "warnings", count_unfinished(call, &sw_list_warnings));
+    sw_jw_member_int(&call->w, "dead", count_unfinished(call, &sw_list_dead));
+    sw_jw_member_int(&call->w, "replies", count_unfinished(call, &sw_list_replies));
+}
+
+static enum sw_status put_totals(struct sw_call *call)
+{
+    sw_jw_member(&call->w, "at", sw_call_local_minute(call, call->viewer->now));
+    sw_viewer_map(sw_call_engine(call), call->viewer, &call->w);
+    if (sw_call_may(call, SW_CAN_SETTLE, "area", SW_STR("")))
+        put_backlog(call);
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_area_totals_put(struct sw_call *call)
+{
+    if ((sw_call_viewer(call)->can & SW_CAN_TUNE) != 0) /* the child cannot read the database */
+        sw_jw_member_int(&call->w, "proposals", sw_tuning_awaiting_approval(call));
+    return sw_call_in_child(call, put_totals);
+}
+
+/* ---- cases and households ---------------------------------------------------------------------
+ */
+
+static enum sw_status list_cases(struct sw_call *call, const struct sw_viewer *viewer)
+{
+    const struct sw_viewer_filter filter = {
+        .area = sw_arg(call, "area"),
+        .level = sw_arg(call, "level"),
+        .rule = sw_arg(call, "rule"),
+        .role = sw_arg(call, "role"),
+        .state = sw_arg(call, "state"),
+        .only = sw_arg(call, "only"),
+        .by_urgency = sw_str_is(sw_arg(call, "sort"), "due"),
+        .storm = (uint32_t)sw_arg_number(call, "storm", 0),
+        .skip = call->offset,
+        .most = call->limit,
+    };
+
+    call->n_rows = sw_viewer_cases(sw_call_engine(call), viewer, &filter, &call->rows);
+    sw_jw_member_int(&call->w, "total", call->n_rows);
+    return SW_STATUS_OK;
+}
+
+static enum sw_status workbench_cases(struct sw_call *call)
+{
+    if (call->limit > CASES_PER_PAGE_MAX)
+        call->limit = CASES_PER_PAGE_MAX;
+    return list_cases(call, sw_call_viewer(call));
+}
+
+/* Leaves out the areas in which the caller may view cases but not export them. */
+static enum sw_status workbench_export(struct sw_call *call)
+{
+    struct sw_viewer viewer;
+
+    if (sw_call_engine(call) == NULL)
+        return SW_STATUS_FAILED;
+    viewer = *sw_call_viewer(call);
+    for (size_t i = 0; i < viewer.n_places; i++) {
+        if ((viewer.place[i].can & SW_CAN_EXPORT) == 0)
+            viewer.place[i].can = 0;
+    }
+    return list_cases(call, &viewer);
+}
+
+static enum sw_status workbench_case(struct sw_call *call)
+{
+    return sw_case_page_put(call, sw_arg_number(call, "case", 0), true);
+}
+
+static enum sw_status workbench_search(struct sw_call *call)
+{
+    if (sw_call_engine(call) == NULL)
+        return SW_STATUS_FAILED;
+    sw_engine_find_households(sw_call_engine(call), sw_str_trim(sw_arg(call, "text")), &call->w);
+    return SW_STATUS_OK;
+}
+
+static const struct sw_column case_columns[] = {
+    {.key = "number", "编号", "CASE", SW_FORMAT_NUMBER},
+    {.key = "level", "等级", "LEVEL"},
+    {.key = "place", "地点", "PLACE"},
+    {.key = "name", "户主", "HEAD"},
+    {.key = "tail", "户尾号", "ID ENDS IN"},
+    {.key = "cause", "原因", "CAUSE"},
+    {.key = "owner", "责任人", "OWNER"},
+    {.key = "state_label", "状态", "STATE"},
+    {.key = "outcome", "结果", "OUTCOME"},
+    {.key = "due", "最晚", "DUE"},
+};
+
+static const struct sw_arg case_filters[] = {
+    {"area", "AREA", N_("only cases in this area, given by its full code"), .kind = "area"},
+    {"level", "LEVEL", N_("only cases at this level"), .type = SW_ARG_TEXT},
+    {"state", "STATE", N_("only cases in this state; by default all open cases"),
+     .type = SW_ARG_TEXT},
+    {"rule", "RULE", N_("only cases that this rule is a cause of"), .type = SW_ARG_TEXT},
+    {"role", "ROLE", N_("only cases whose owner has this role"), .type = SW_ARG_TEXT},
+    {"only", "KIND", N_("only cases that are late, have no owner, or are held or silenced"),
+     .choices = "late|ownerless|held|silenced"},
+    {"storm", "STORM", N_("only cases that this storm holds"), .type = SW_ARG_NUMBER},
+    {"sort", "ORDER", N_("newest first, which is the default, or by deadline"),
+     .choices = "new|due"},
+    {NULL},
+};
+
+const struct sw_operation sw_workbench_operations[] = {
+    {
+        .name = "workbench session",
+        .summary = N_("Show the caller's name, permissions and areas, and the county's labels"),
+        .details = N_("A logged-in person must repeat the member \"token\" in the header "
+                      "X-CSRF-Token of every command."),
+        .example = "",
+        .kind = SW_OP_DOCUMENT,
+        .permission = SW_CAN_DESK,
+        .filters_by_area = true,
+        .handler = workbench_session,
+    },
+    {
+        .name = "workbench map",
+        .summary = N_("Count households and open cases per area, and waiting decisions"),
+        .example = "",
+        .kind = SW_OP_DOCUMENT,
+        .permission = SW_CAN_DESK,
+        .filters_by_area = true,
+        .handler = sw_area_totals_put,
+    },
+    {
+        .name = "workbench cases",
+        .summary = N_("List cases with their owners and deadlines, at most 100 at a time"),
+        .args = case_filters,
+        .example = "--only late --sort due",
+        .permission = SW_CAN_DESK,
+        .scope = "area",
+        .filters_by_area = true,
+        .audit = "list/cases",
+        .handler = workbench_cases,
+        SW_COLUMNS(case_columns),
+    },
+    {
+        .name = "workbench export",
+        .summary = N_("Export all rows of `workbench cases` at once"),
+        .args = case_filters,
+        .example = "--level red --format csv",
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_CAN_EXPORT,
+        .filters_by_area = true,
+        .needs_fresh_login = true,
+        .audit = "export/cases",
+        .handler = workbench_export,
+        SW_COLUMNS(case_columns),
+    },
+    {
+        .name = "workbench case",
+        .summary = N_("Show a case with the possible answers, its timeline and its viewers"),
+        .args = SW_ARGS(SW_ARG_ID("case", "CASE", N_("the number of the case"))),
+        .example = "1",
+        .kind = SW_OP_DOCUMENT,
+        .permission = SW_CAN_DESK,
+        .scope = "case",
+        .audit = "case",
+        .handler = workbench_case,
+    },
+    {
+        .name = "workbench search",
+        .summary = N_("Find up to 50 households by the head's full name or by id"),
+        .args = SW_ARGS({"text", "TEXT",
+                         N_("a full name, or at least the last four characters of an id"),
+                         .is_required = true, .is_positional = true}),
+        .example = "张德福",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_CAN_SETTLE,
+        .audit = "list/households",
+        .handler = workbench_search,
+    },
+    {
+        .name = "workbench assign",
+        .summary = N_("Make a cadre responsible for a household"),
+        .args =
+            SW_ARGS(SW_ARG_ID("cadre", "CADRE", N_("the cadre's id, name or phone number")),
+                    {"household", "HOUSEHOLD", N_("the household to assign"), .kind = "household"},
+                    {"case", "CASE", N_("assign the household of this case"), .kind = "case"}),
+        .example = "C1 --household H1",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_CAN_STEER,
+        .filters_by_area = true,
+        .handler = sw_workbench_assign,
+    },
+    {NULL},
+};

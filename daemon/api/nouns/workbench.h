@@ -1,0 +1,21 @@
+/* workbench.h - handlers and helpers of the operations that exist for the workbench. Private to
+ * api/nouns/. */
+#ifndef API_NOUNS_WORKBENCH_H
+#define API_NOUNS_WORKBENCH_H
+
+#include <shouwang/api/audit.h>
+#include <shouwang/api/daemon.h>
+#include <shouwang/api/pages.h>
+
+/* Writes an audit record as one JSON object, with the name of its author. */
+void sw_audit_put(struct sw_call *call, const struct sw_trace_row *record, struct sw_jw *w);
+/* Returns the `newest` steps of a case, newest first, or with 0 all of them, oldest first. A row
+ * whose number is 0 follows the last. Sets call->has_store_failed if the store does not answer. */
+const struct sw_step_row *sw_case_steps(struct sw_call *call, int64_t number, uint32_t newest);
+/* Returns the number of proposals that are waiting for the caller's approval. */
+int64_t sw_tuning_awaiting_approval(struct sw_call *call);
+
+/* Handles `workbench assign`. */
+enum sw_status sw_workbench_assign(struct sw_call *call);
+
+#endif

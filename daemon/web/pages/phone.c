@@ -1,0 +1,182 @@
+/* phone.c - the cadres' phone pages: their own cases, one case, its timeline, and the feedback
+ * form. The rules for viewing and answering a case are in api/, where the workbench shares them. */
+#include "request.h"
+#include <shouwang/base/utf8.h>
+
+enum { CASES_PER_PAGE = 30, ANSWERS_MAX = 200, OPINION_CHARACTERS = 500, OPINIONS_PER_DAY = 5 };
+
+enum sw_status sw_get_home(struct sw_request *r)
+{
+    int64_t number = sw_number(sw_field(r, "number"));
+
+    if (number > 0)
+        return sw_redirect(r, sw_arena_printf(&r->call->arena, "/c/%lld", (long long)number).p);
+    return sw_redirect(r, (r->viewer.can & ~(unsigned int)SW_CAN_DESK) != 0 ? "/desk" : "/my");
+}
+
+enum sw_status sw_get_my(struct sw_request *r)
+{
+    const struct sw_viewer_filter filter = {.mine = true,
+                                            .by_urgency = true,
+                                            .skip = (uint32_t)sw_number(sw_field(r, "skip")),
+                                            .most = CASES_PER_PAGE};
+    struct sw_call *call = r->call;
+    uint32_t total = sw_viewer_cases(sw_call_engine(call), &r->viewer, &filter, &call->rows);
+    uint32_t next = filter.skip + filter.most;
+    int64_t n_new = 0;
+
+    sw_jw_end(&call->rows);
+    for (const struct sw_json *c = sw_call_parse(call, sw_buf_view(call->rows.out))->first;
+         c != NULL; c = c->next)
+        n_new += sw_json_is_true(c, "is_new");
+    sw_jw_key(&call->w, "cases");
+    sw_jw_raw(&call->w, sw_buf_view(call->rows.out));
+    sw_jw_member_int(&call->w, "of", total);
+    sw_jw_member_int(&call->w, "new", n_new);
+    sw_jw_member_int(&call->w, "next", next < total ? next : 0);
+    r->page = "phone/my.html";
+    r->is_cacheable = true;
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_get_case(struct sw_request *r)
+{
+    r->page = "phone/case.html";
+    r->is_cacheable = true;
+    return sw_case_page_put(r->call, sw_number(r->rest), false);
+}
+
+/* The timeline is a page of its own because it grows, and the page with the buttons must stay
+ * small. */
+enum sw_status sw_get_story(struct sw_request *r)
+{
+    r->page = "phone/story.html";
+    return sw_case_page_put(r->call, sw_number(r->rest), true);
+}
+
+/* ---- answers ----------------------------------------------------------------------------------
+ */
+
+/* The answers of one form. Each is accepted or refused on its own. */
+struct answers {
+    struct sw_request *request;
+    size_t n_queued;
+    enum sw_status refusal; /* of the last answer that was not queued */
+};
+
+/* Queues one answer. `seen` is the number of steps that the case had when the page was made, so the
+ * same answer to the same page counts once. */
+static void answer(struct answers *a, int64_t number, const struct sw_json *data,
+                   struct sw_str seen)
+{
+    struct sw_call *call = a->request->call;
+    enum sw_status status;
+
+    call->idempotency_key = sw_arena_printf(&call->arena, "seen %.*s", SW_STR_ARG(seen));
+    status = sw_case_answer(call, number, data);
+    a->request->n_answers++;
+    if (status == SW_STATUS_OK)
+        a->n_queued++;
+    else
+        a->refusal = status;
+}
+
+static enum sw_status report_refusal(struct sw_call *call)
+{
+    (void)call;
+    return SW_STATUS_CONFLICT;
+}
+
+/* The confirmation is sent only after every answer is committed and accepted by its case. */
+static enum sw_status confirm(const struct answers *a)
+{
+    struct sw_request *r = a->request;
+
+    if (r->n_answers == 0)
+        return sw_call_fail(r->call, SW_STATUS_INVALID, "还没有选。请先打勾，再送出");
+    if (a->n_queued == 0)
+        return a->refusal;
+    if (a->n_queued < r->n_answers)
+        sw_call_then(r->call, report_refusal);
+    sw_jw_member(&r->call->w, "says", SW_STR("县里已收到"));
+    sw_jw_member(&r->call->w, "back", r->path);
+    r->page = "phone/says.html";
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_post_case(struct sw_request *r)
+{
+    struct answers a = {.request = r};
+    struct sw_str seen = sw_field(r, "seen");
+    struct sw_str rest = r->form;
+    struct sw_str id;
+
+    while ((id = sw_field_next(r, &rest, "household")).n > 0) {
+        if (r->n_answers == ANSWERS_MAX) {
+            r->n_answers = 0; /* a failed call submits nothing */
+            return sw_call_fail(r->call, SW_STATUS_INVALID, "一次最多选%d户", ANSWERS_MAX);
+        }
+        answer(&a, sw_number(r->rest),
+               SW_OBJECT(r->call, {"act", SW_STR("needs_help")}, {"household", id}), seen);
+    }
+    if (sw_field(r, "act").n > 0)
+        answer(&a, sw_number(r->rest),
+               SW_OBJECT(r->call, {"act", sw_field(r, "act")}, {"reason", sw_field(r, "reason")},
+                         {"measure", sw_field(r, "measure")},
+                         {"if_state", sw_field(r, "if_state")}),
+               seen);
+    return confirm(&a);
+}
+
+/* Acknowledges the case in each field "case", whose value is NUMBER.SEEN.STATE. A case that is
+ * named several times is acknowledged once, so that one request cannot fill it with steps. */
+enum sw_status sw_post_my(struct sw_request *r)
+{
+    struct answers a = {.request = r};
+    int64_t answered[ANSWERS_MAX];
+    struct sw_str rest = r->form;
+    struct sw_str state;
+
+    for (size_t n = 0; n < ANSWERS_MAX && (state = sw_field_next(r, &rest, "case")).n > 0; n++) {
+        struct sw_str number;
+        struct sw_str seen = SW_STR("");
+        size_t first = 0;
+
+        sw_str_split(&state, '.', &number);
+        sw_str_split(&state, '.', &seen);
+        answered[n] = sw_number(number);
+        while (answered[first] != answered[n])
+            first++;
+        if (first == n)
+            answer(&a, answered[n],
+                   SW_OBJECT(r->call, {"act", SW_STR("acknowledged")}, {"if_state", state}), seen);
+    }
+    return confirm(&a);
+}
+
+/* ---- feedback ---------------------------------------------------------------------------------
+ */
+
+enum sw_status sw_get_opinion(struct sw_request *r)
+{
+    r->page = "phone/opinion.html";
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_post_opinion(struct sw_request *r)
+{
+    struct sw_call *call = r->call;
+    struct sw_str author = sw_arena_printf(&call->arena, "cadre/%s", r->viewer.id.p);
+    struct sw_str text = sw_field(r, "text");
+
+    if (text.n == 0 || sw_utf8_length(text) > OPINION_CHARACTERS)
+        return sw_call_fail(call, SW_STATUS_INVALID, "请写几个字，最多%d个", OPINION_CHARACTERS);
+    if (sw_audit_find(call, "opinion", author, 0, OPINIONS_PER_DAY)[OPINIONS_PER_DAY - 1].at >
+        r->now - DAY)
+        return sw_call_fail(call, SW_STATUS_TOO_MANY_REQUESTS, "今天已经提了%d条，请明天再提",
+                            OPINIONS_PER_DAY);
+    sw_audit_add(call, "opinion", author, SW_OBJECT(call, {"text", text}));
+    sw_jw_member(&call->w, "says", SW_STR("收到了，县里会看到。谢谢你。"));
+    r->page = "phone/says.html";
+    return SW_STATUS_OK;
+}

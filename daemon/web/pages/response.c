@@ -1,0 +1,149 @@
+/* response.c - sends the result of a page's call, filled into its template or as JSON, and serves
+ * the embedded copies of files/. Compression is left to the reverse proxy. */
+#include "request.h"
+#include "template.h"
+#include <shouwang/base/crypt.h>
+#include <shouwang/web/no_space.h>
+
+static const struct {
+    const char *name;
+    const unsigned char *bytes;
+    size_t n;
+} files[] = {
+#include "files.inc"
+};
+
+#define HTML "text/html; charset=utf-8"
+
+static struct sw_str find_file(struct sw_str name)
+{
+    for (size_t i = 0; i < SW_COUNTOF(files); i++) {
+        if (sw_str_is(name, files[i].name))
+            return (struct sw_str){(const char *)files[i].bytes, files[i].n};
+    }
+    return (struct sw_str){NULL, 0};
+}
+
+/* A phone page is a single response with its script and style inline. The policy allows these by
+ * their digests, because a nonce would change every response and so rule out 304. */
+void sw_policy_put(struct sw_buf *out)
+{
+    static const char *const inlined[][2] = {{"script", "phone/phone.js"},
+                                             {"style", "phone/phone.css"}};
+
+    sw_buf_cstr(out, "default-src 'none'; img-src data:; connect-src 'self'; form-action 'self'; "
+                     "base-uri 'none'; frame-ancestors 'none'");
+    for (size_t i = 0; i < SW_COUNTOF(inlined); i++) {
+        unsigned char digest[SW_DIGEST_MAX];
+        size_t n = sw_digest("sha256", find_file(sw_str(inlined[i][1])), digest);
+
+        sw_buf_printf(out, "; %s-src 'self' 'sha256-", inlined[i][0]);
+        sw_base64_put(out, (struct sw_str){(const char *)digest, n});
+        sw_buf_char(out, '\'');
+    }
+}
+
+enum sw_status sw_send_file(struct sw_request *r, struct sw_str name)
+{
+    struct sw_str extension = sw_str_sub(name, name.n - 3, 3);
+
+    r->body = find_file(name);
+    if (r->body.p == NULL)
+        return sw_call_fail(r->call, SW_STATUS_NOT_FOUND, "没有这一页");
+    r->type = sw_str_is(extension, ".js")   ? "text/javascript; charset=utf-8"
+              : sw_str_is(extension, "css") ? "text/css; charset=utf-8"
+                                            : HTML;
+    r->is_cacheable = true;
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_redirect(struct sw_request *r, const char *path)
+{
+    sw_exchange_set(r->x, "Location", path);
+    r->status = 303;
+    return SW_STATUS_OK;
+}
+
+/* Returns the sentence that explains a failed call to a cadre. The problem's detail has one line
+ * per error, and the last one is shown. */
+static struct sw_str failure_text(struct sw_request *r, struct sw_call *call)
+{
+    struct sw_str detail = sw_json_text(sw_call_parse(call, sw_buf_view(&call->out)), "detail");
+    struct sw_service_counts counts = {.store_full = false};
+    struct sw_str last = SW_STR("");
+    size_t n_errors = 0;
+
+    if (call->status == SW_STATUS_UNAVAILABLE && !r->is_not_ready) {
+        if (!r->pages->is_stopping)
+            sw_service_count(call->api->service, &counts);
+        return sw_str(counts.store_full ? SW_NO_SPACE_SAYS
+                                        : "系统忙，请过一分钟再试；急事请直接回短信。");
+    }
+    for (struct sw_str line; sw_str_split(&detail, '\n', &line); n_errors++)
+        last = line;
+    return sw_arena_printf(&call->arena, "%s%s%.*s。", r->n_answers > n_errors ? "有的" : "",
+                           r->n_answers > 0 ? "没有办成。" : "", SW_STR_ARG(last));
+}
+
+/* Replaces the problem by the document that phone.js and says.html expect. */
+static void put_failure(struct sw_request *r, struct sw_call *call)
+{
+    const struct sw_json *document = SW_OBJECT(call, {"says", failure_text(r, call)},
+                                               {"back", r->n_answers > 0 ? r->path : SW_STR("")});
+
+    sw_buf_clear(&call->out);
+    sw_jw_value(&(struct sw_jw){.out = &call->out}, document);
+    r->status = (int)call->status;
+    r->page = "phone/says.html";
+    r->type = NULL;
+}
+
+static void fill_template(struct sw_request *r, struct sw_call *call)
+{
+    const struct sw_section common = {
+        SW_OBJECT(call, {"me", r->viewer.name}, {"token", sw_call_csrf_token(call)},
+                  {"today", sw_str_sub(sw_call_local_minute(call, r->now), 0, SW_DATE_SIZE - 1)},
+                  {"desk", sw_str((r->viewer.can & SW_CAN_DESK) != 0 ? "/desk" : "")},
+                  {"reply_to", r->pages->conf.reply_to}),
+        NULL};
+    const struct sw_section own = {sw_call_parse(call, sw_buf_view(&call->out)), &common};
+    struct sw_buf html = {0};
+
+    if (own.value == NULL || !sw_template_put(find_file(sw_str(r->page)), &own, find_file, &html))
+        r->status = 500;
+    r->type = HTML;
+    r->body = sw_buf_move(&html, &call->arena);
+}
+
+/* Lets the browser cache the response but revalidate it on every use, so that permissions are still
+ * checked each time. An unchanged body is replaced by status 304. */
+static void allow_caching(struct sw_request *r)
+{
+    char digest[65];
+    struct sw_str etag =
+        sw_arena_printf(&r->call->arena, "\"%.24s\"", sw_sha256_hex(r->body, digest).p);
+
+    sw_exchange_set(r->x, "Cache-Control", "private, no-cache");
+    sw_exchange_set(r->x, "ETag", etag.p);
+    if (strstr(r->etags.p, etag.p) != NULL) { /* a compressing proxy adds the prefix W/ */
+        r->status = 304;
+        r->body = SW_STR("");
+    }
+}
+
+void sw_page_respond(void *request, struct sw_call *call)
+{
+    struct sw_request *r = request;
+
+    if (call->status != SW_STATUS_OK)
+        put_failure(r, call);
+    if (r->type == NULL && r->page != NULL && !r->wants_json)
+        fill_template(r, call);
+    if (r->type == NULL) {
+        r->type = "application/json";
+        r->body = sw_buf_view(&call->out);
+    }
+    if (r->status == 200 && r->is_cacheable)
+        allow_caching(r);
+    sw_exchange_answer(r->x, r->status, r->type, r->body);
+}

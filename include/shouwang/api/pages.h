@@ -1,0 +1,39 @@
+/* pages.h - the parts of operations that the phone pages and wall screens share with the API.
+ *
+ * These functions work only in the daemon. They check the caller's permission themselves, record an
+ * error in the call if they refuse, and otherwise write to call->w or queue events.
+ * Layer: api. */
+#ifndef SHOUWANG_API_PAGES_H
+#define SHOUWANG_API_PAGES_H
+
+#include <shouwang/api/call.h>
+
+/* The path of a wall screen's link. The screen's pass follows the '#'. */
+#define SW_SCREEN_LINK "/screen#"
+
+/* Returns an instant as local time in the county, such as "2026-12-19 10:32". */
+struct sw_str sw_call_local_minute(struct sw_call *call, sw_time at);
+/* Returns the token that a person's forms and commands must carry, against cross-site request
+ * forgery. It depends on the person and not on the login, so that an answer stored in an offline
+ * phone stays valid after the next login. Returns an empty string if no person is logged in. */
+struct sw_str sw_call_csrf_token(struct sw_call *call);
+
+/* Writes as much of a case as the caller may see, and queues the audit record of that view. With
+ * `with_timeline` it adds the "steps" and the recent "looks", and needs full visibility. Returns
+ * SW_STATUS_NOT_FOUND if the case does not exist or is hidden from the caller, and
+ * SW_STATUS_FORBIDDEN if the caller has handed the case over. */
+enum sw_status sw_case_page_put(struct sw_call *call, int64_t number, bool with_timeline);
+/* Queues a logged-in person's answer to a case. `data` holds the fields of a case.act event except
+ * "by". Two answers with the same content and call->idempotency_key count once and get the same
+ * outcome. Returns SW_STATUS_NOT_FOUND if the caller may not give this answer, and
+ * SW_STATUS_CONFLICT for a second reminder on one day. */
+enum sw_status sw_case_answer(struct sw_call *call, int64_t number, const struct sw_json *data);
+
+/* Checks the pass of a wall screen, and makes that screen the call's viewer. Returns false if the
+ * pass is forged or revoked, or if its area no longer exists. */
+bool sw_screen_authenticate(struct sw_call *call, struct sw_str pass);
+/* Writes the totals of the viewer's areas, in a child process. Returns SW_STATUS_PENDING, or
+ * SW_STATUS_UNAVAILABLE if too many queries are waiting. */
+enum sw_status sw_area_totals_put(struct sw_call *call);
+
+#endif
