@@ -55,15 +55,11 @@ static void respond_listed(struct sw_engine *e, uint32_t cadre)
 {
     struct sw_answerable open = sw_find_answerable(e, e->registry.cadre[cadre].phone);
     size_t n = open.waiting > 0 ? open.waiting : open.others;
-    uint32_t *index = SW_ARENA_ARRAY(&e->arena, uint32_t, n + 1);
     struct sw_pair cases = {"cases", SW_STR("")};
 
-    for (uint32_t i = 0; i < n; i++)
-        index[i] = sw_answerable_at(&open, i);
     if (n > 0)
-        cases.value = sw_list_cases(e, index, &n, LIST_CHARACTERS);
+        cases.value = sw_list_cases(e, open.index, &n, LIST_CHARACTERS);
     respond(e, cadre, cases.value.n > 0 ? TEXT_SET_ASIDE : TEXT_LISTED, &cases, 1);
-    free(open.at);
 }
 
 void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,

@@ -129,9 +129,8 @@ static void find_cases(struct scan *c)
     uint32_t last[ANSWER_CASES_MAX];
 
     for (uint32_t i = 0; i < open.waiting + open.others; i++)
-        *SW_ADD(c->cases) = sw_answerable_at(&open, i);
+        *SW_ADD(c->cases) = open.index[i];
     c->waiting = open.waiting;
-    free(open.at);
     for (uint32_t i = sw_sent_last(c->e, c->phone, ON_NEEDS_HELP, last); i-- > 0;)
         add_case(c, last[i]);
     for (size_t at = 0, n; at < c->s.n; at += n + 1) {

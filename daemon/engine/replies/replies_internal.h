@@ -55,14 +55,12 @@ enum { ANSWER_CASES_MAX = 64 };
 /* The open cases that a phone may answer for. Those that wait for its answer come first. Within
  * each of the two groups the newest comes first, because the sender has read about it last. */
 struct sw_answerable {
-    struct sw_due *at; /* read it with sw_answerable_at() */
-    uint32_t waiting, others;
+    uint32_t *index;          /* the cases; the array is in the engine's arena */
+    uint32_t waiting, others; /* the sizes of the two groups */
 };
 
-/* Returns the open cases that the phone may answer for. The caller must free() the member `at`. */
+/* Returns the open cases that the phone may answer for. */
 struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone);
-/* Returns the index of the case at position `i` of the list. */
-uint32_t sw_answerable_at(const struct sw_answerable *a, uint32_t i);
 /* Returns the index of the case with this number, or SW_NONE if there is no such case or the phone
  * may not answer for it. */
 uint32_t sw_case_of_phone(const struct sw_engine *e, int64_t number, uint32_t phone);

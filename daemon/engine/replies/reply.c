@@ -14,7 +14,6 @@
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
-#include <stdlib.h>
 
 enum { WHO_MAX = 3, LIST_CHARACTERS = 80 };
 
@@ -65,14 +64,11 @@ static void text_about(const struct dialogue *t, enum sw_template wording, uint3
  * as many as fit. */
 static struct sw_str which_text(struct sw_engine *e, const struct sw_answerable *found, size_t n)
 {
-    uint32_t *index = SW_ARENA_ARRAY(&e->arena, uint32_t, n);
     struct sw_pair pairs[] = {
         {"count", sw_arena_printf(&e->arena, "%zu", n)}, {"case", {NULL, 0}}, {"cases", {NULL, 0}}};
 
-    for (uint32_t i = 0; i < n; i++)
-        index[i] = sw_answerable_at(found, i);
-    pairs[1].value = sw_arena_printf(&e->arena, "%u", sw_case_number(e, index[0]));
-    pairs[2].value = sw_list_cases(e, index, &n, LIST_CHARACTERS);
+    pairs[1].value = sw_arena_printf(&e->arena, "%u", sw_case_number(e, found->index[0]));
+    pairs[2].value = sw_list_cases(e, found->index, &n, LIST_CHARACTERS);
     return sw_fill(e, e->rules->wording.text[TEXT_CLARIFY_MANY], pairs, SW_COUNTOF(pairs));
 }
 
@@ -103,7 +99,7 @@ static void ask_back(const struct dialogue *t, const struct sw_answerable *found
     uint8_t stage = stage_of(t);
 
     if (index == SW_NONE && n == 1)
-        index = sw_answerable_at(found, 0);
+        index = found->index[0];
     if (stage == DIALOGUE_ASKED)
         respond(t, index, sw_fill(e, text[TEXT_PASSED_ON], NULL, 0));
     else if (stage > DIALOGUE_ASKED || ask_again(t, index))
@@ -163,13 +159,13 @@ static uint32_t owed_by(const struct sw_engine *e, uint32_t phone,
     uint32_t owed = SW_NONE;
 
     for (uint32_t i = 0; i < found->waiting + found->others; i++) {
-        const struct sw_case *c = sw_case_at(e, sw_answerable_at(found, i));
+        const struct sw_case *c = sw_case_at(e, found->index[i]);
 
         if (c->asked_of == SW_NONE || e->registry.cadre[c->asked_of].phone != phone)
             continue;
-        if (n == 1 && last[0] == sw_answerable_at(found, i))
+        if (n == 1 && last[0] == found->index[i])
             return last[0];
-        owed = owed == SW_NONE ? sw_answerable_at(found, i) : several;
+        owed = owed == SW_NONE ? found->index[i] : several;
     }
     return owed == several ? SW_NONE : owed;
 }
@@ -347,7 +343,6 @@ static void handle_answer(const struct dialogue *t, struct sw_reply_answer *answ
                        answer->text);
         ask_back(t, &found, n == 1 ? index[0] : SW_NONE);
     }
-    free(found.at);
 }
 
 static bool is_own_case(const void *ctx, int64_t number)
@@ -395,7 +390,7 @@ static struct sw_str with_numbers(const struct dialogue *t, const struct sw_ment
     uint32_t last[ANSWER_CASES_MAX];
 
     for (uint32_t i = 0; i < n; i++)
-        index[i] = sw_answerable_at(&found, i);
+        index[i] = found.index[i];
     for (uint32_t i = sw_sent_last(e, t->phone, CASE_EVENTS, last); i-- > 0;) {
         if (sw_voice_by_phone(e, last[i], t->phone) != NULL &&
             !sw_case_is_asking(e, sw_case_at(e, last[i])))
@@ -403,7 +398,6 @@ static struct sw_str with_numbers(const struct dialogue *t, const struct sw_ment
             index[n++] = last[i];
     }
     text = sw_number_families(e, text, &(struct sw_families){index, found.waiting, n}, unsure);
-    free(found.at);
     if (m->n_own == 1 && !m->has_case_number && !sw_has_word(text, "哪 谁") &&
         /* The reply names one family in another way, as in "李四需帮扶", so its case number is
          * prefixed. */

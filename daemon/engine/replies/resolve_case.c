@@ -7,11 +7,6 @@
 
 enum { RANGE_MAX = 1000 };
 
-uint32_t sw_answerable_at(const struct sw_answerable *a, uint32_t i)
-{
-    return UINT32_MAX - (uint32_t)a->at[i].who;
-}
-
 /* Checks whether a message about the case has been sent to this phone. A case left open by a
  * backfill may not have been announced yet. */
 static bool was_notified(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
@@ -39,8 +34,8 @@ static bool is_waiting(const struct sw_engine *e, const struct sw_case *c, uint3
 
 struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone)
 {
-    struct sw_answerable a = {.at = NULL};
-    size_t cap = 0;
+    struct sw_answerable a = {.index = NULL};
+    struct sw_heap order = {.n = 0};
 
     for (uint32_t cadre = e->registry.cadre_of_phone[phone]; cadre != SW_NONE;
          cadre = e->registry.cadre[cadre].next_same_phone) {
@@ -57,14 +52,15 @@ struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone)
             if (!sw_case_is_asking(e, c) && sw_voice_by_phone(e, index, phone) != NULL)
                 /* The questions are over, and the case is now another person's job. */
                 continue;
-            a.at = sw_grow(a.at, &cap, a.waiting + a.others + 1, sizeof(*a.at));
-            a.at[a.waiting + a.others] = (struct sw_due){!waits, UINT32_MAX - index};
+            sw_heap_push(&order, !waits, UINT32_MAX - index);
             a.waiting += waits;
             a.others += !waits;
         }
     }
-    if (a.at != NULL)
-        qsort(a.at, a.waiting + a.others, sizeof(*a.at), sw_due_order);
+    a.index = SW_ARENA_ARRAY(&e->arena, uint32_t, order.n + 1);
+    for (uint32_t i = 0; order.n > 0; sw_heap_pop(&order))
+        a.index[i++] = UINT32_MAX - (uint32_t)sw_heap_top(&order)->who;
+    sw_heap_free(&order);
     return a;
 }
 
@@ -187,7 +183,7 @@ uint32_t sw_resolve_unnumbered(const struct sw_engine *e, const struct sw_reply_
     if (before > 0)
         return resolve_vote(e, answer, phone, 0, index, before);
     if (n == 0 && (found->waiting == 1 || (found->waiting == 0 && found->others == 1))) {
-        index[0] = sw_answerable_at(found, 0);
+        index[0] = found->index[0];
         return 1;
     }
     if (n > 0 && are_asked(e, phone, index, n))
@@ -241,13 +237,13 @@ uint32_t sw_guess_case(const struct sw_engine *e, const struct sw_reply_answer *
     uint32_t like = SW_NONE;
 
     if (answer->from == 0)
-        return n == 1 ? sw_answerable_at(found, 0) : SW_NONE;
+        return n == 1 ? found->index[0] : SW_NONE;
     for (uint32_t i = 0; i < n; i++) {
-        if (!is_slip(answer->from, sw_case_number(e, sw_answerable_at(found, i))))
+        if (!is_slip(answer->from, sw_case_number(e, found->index[i])))
             continue;
         if (like != SW_NONE)
             return SW_NONE;
-        like = sw_answerable_at(found, i);
+        like = found->index[i];
     }
     return like;
 }
