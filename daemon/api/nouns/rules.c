@@ -443,7 +443,6 @@ const struct sw_operation sw_rules_operations[] = {
         .summary = N_("List when rules were activated, by whom, why and with what effect"),
         .example = "--limit 5",
         .place = SW_RUNS_ON_DATABASE,
-        .permission = SW_CAN_TUNE,
         .handler = rules_history,
         SW_COLUMNS(activation_columns),
         .default_limit = 100,
@@ -509,6 +508,7 @@ const struct sw_operation sw_rules_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = rules_export,
+        .has_own_csv = true,
         .old_names = "params csv=params.csv|params yaml=params.yaml|case "
                      "states=workflow|texts=texts|measures=measures",
     },
