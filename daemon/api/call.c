@@ -351,6 +351,8 @@ enum sw_status sw_call_handle(struct sw_call *call)
         return call->continuation(call);
     call->text = streams ? stdout : open_memstream(&call->captured, &call->captured_size);
     SW_ASSERT(call->text != NULL);
+    if (call->api == NULL && call->op->cli_handler != NULL)
+        return call->op->cli_handler(call);
     return call->op->handler(call);
 }
 
@@ -418,8 +420,7 @@ static enum sw_status run_in_daemon(struct sw_call *call)
     return call->op->place == SW_RUNS_IN_DAEMON ? sw_call_handle(call) : sw_child_start(call);
 }
 
-/* Sends the call to the daemon, and takes over its sealed result. */
-static enum sw_status forward(struct sw_call *call)
+enum sw_status sw_call_forward(struct sw_call *call)
 {
     struct sw_json *result;
     struct sw_err err;
@@ -445,7 +446,7 @@ static enum sw_status run_outside_daemon(struct sw_call *call)
         return SW_STATUS_FAILED;
     if (place == SW_RUNS_ON_ENGINE && !sw_daemon_is_up(call->config, NULL))
         return sw_call_handle(call);
-    return forward(call);
+    return call->op->cli_handler != NULL ? sw_call_handle(call) : sw_call_forward(call);
 }
 
 void sw_call_run(struct sw_call *call)

@@ -133,14 +133,6 @@ static void on_release(void *ctx, struct sw_exchange *x, const struct sw_http_in
     sw_buf_free(&until);
 }
 
-static void on_rejected(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
-{
-    struct sw_api_state *s = ctx;
-
-    if (is_method(x, in, "POST"))
-        sw_api_rejected(s->api, x, in->query);
-}
-
 static sw_time wall_clock(void)
 {
     struct timespec ts;
@@ -356,46 +348,6 @@ static void on_list(void *ctx, struct sw_exchange *x, const struct sw_http_incom
     sw_buf_free(&out);
 }
 
-/* That list; or, asked with person=ID, who that is. */
-static void on_mismatches(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
-{
-    struct sw_api_state *s = ctx;
-    struct sw_arena arena = {0};
-    struct sw_buf person = {0};
-    struct sw_buf out = {0};
-
-    if (!sw_query_get(in->query, "person", &person)) {
-        on_list(ctx, x, in);
-        return;
-    }
-    if (is_method(x, in, "GET")) {
-        if (sw_engine_person(sw_service_engine(s->api->service),
-                             sw_service_veil(s->api->service, sw_buf_view(&person), &arena), &out))
-            sw_exchange_answer(x, 200, "application/json", sw_buf_view(&out));
-        else
-            answer_text(x, 404, "no such person\n");
-    }
-    sw_buf_free(&person);
-    sw_buf_free(&out);
-    sw_arena_free(&arena);
-}
-
-static void on_gaps(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
-{
-    struct sw_api_state *s = ctx;
-
-    if (is_method(x, in, "GET"))
-        sw_api_gaps(s->api->service, x);
-}
-
-static void on_gaps_drop(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
-{
-    struct sw_api_state *s = ctx;
-
-    if (is_method(x, in, "POST"))
-        sw_api_gaps_drop(s->api->service, x, in->query);
-}
-
 static void on_silence_preview(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
     struct sw_api_state *s = ctx;
@@ -418,13 +370,9 @@ static const struct {
     {"/in/", on_inbound, true},
 
     {"/-/clock", on_clock, false},
-    {"/-/rejected", on_rejected, false},
-    {"/-/gaps", on_gaps_drop, false},
     {"/-/release", on_release, false},
     {"/-/reload", on_reload, false},
-    {"/api/v1/gaps", on_gaps, false},
     {"/api/v1/gateways", on_gateways, false},
-    {"/api/v1/mismatches", on_mismatches, false},
     {"/api/v1/silences/preview", on_silence_preview, false},
 };
 

@@ -10,8 +10,6 @@ void sw_operations_install(struct sw_httpd *control, struct sw_api *api);
 void sw_api_metrics(const struct sw_api *api, bool open, struct sw_buf *out);
 /* Answers with whom a silence would hush. */
 void sw_api_silence_preview(const struct sw_engine *e, struct sw_exchange *x, struct sw_str query);
-/* Offers refused inputs again or drops them, and answers after the commit. */
-void sw_api_rejected(const struct sw_api *api, struct sw_exchange *x, struct sw_str query);
 
 /* doors.c: those that are open, all subscriptions as one. */
 enum { DOORS_MAX = 3 };
@@ -22,7 +20,5 @@ struct named_door {
 size_t sw_api_doors(const struct sw_api *api, struct named_door out[DOORS_MAX]);
 /* `open` and `lost` of a feed's publishers together; NULL: of all. */
 struct sw_gaps_row sw_api_gaps_of(const struct sw_service *service, const struct sw_str *feed);
-void sw_api_gaps(const struct sw_service *service, struct sw_exchange *x);
-void sw_api_gaps_drop(struct sw_service *service, struct sw_exchange *x, struct sw_str query);
 
 #endif

@@ -6,12 +6,17 @@
 #include <shouwang/base/url.h>
 #include <stdlib.h>
 
-/* Returns the operation served at `path`, or NULL. *is_old is set for a path of version 0.2. */
-static const struct sw_operation *find_operation(struct sw_str path, bool *is_old)
+/* Returns the operation that a request asks for, or NULL. *is_old is set for a path of version 0.2.
+ */
+static const struct sw_operation *find_operation(const struct sw_http_incoming *in, bool *is_old)
 {
     const struct sw_operation *op;
+    struct sw_str path = in->path;
     struct sw_buf own = {0};
 
+    /* Version 0.2 served two queries at this path. */
+    if (sw_str_is(path, "/api/v1/mismatches") && sw_str_starts(in->query, SW_STR("person=")))
+        path = SW_STR("/api/v1/match/person");
     for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
         sw_buf_clear(&own);
         sw_operation_path(op, &own);
@@ -121,7 +126,7 @@ struct sw_call *sw_http_call_new(struct sw_api *api, struct sw_exchange *x,
 {
     struct sw_str language = sw_exchange_get(x, "Accept-Language");
     bool is_old = false;
-    struct sw_call *call = sw_call_new(find_operation(in->path, &is_old), api, NULL);
+    struct sw_call *call = sw_call_new(find_operation(in, &is_old), api, NULL);
     enum sw_language before;
     enum sw_status status;
 

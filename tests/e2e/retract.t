@@ -21,7 +21,7 @@ shouwang import "$bills" >/dev/null 2>&1
 wait_for has_open 1
 ok $? "a department's table opens a case"
 out=$(shouwang retract "$bills" --by 李主任 2>&1)
-like "$out" "--by and --reason are wanted" "a retraction needs a reason"
+like "$out" "--reason is required" "a retraction needs a reason"
 out=$(shouwang retract "$bills" --by 李主任 --reason 多了两个零 2>&1)
 like "$out" "is retracted: 1 events" "the table is retracted, and the command says what it did"
 wait_for has_open 0
@@ -40,7 +40,7 @@ ok $? "a published file opens a case"
 echo >>"$work/more.jsonl"
 out=$(shouwang retract "$work/more.jsonl" --by 李主任 --reason 报错了 2>&1)
 is $? 1 "a file that was edited since is not found"
-like "$out" "shouwang imports list" "and the error says where its id is"
+like "$out" "shouwang event imported" "and the error says where its id is"
 shouwang retract "$(shouwang imports list --json | jq -rs '.[0].import')" --by 李主任 --reason 报错了 >/dev/null
 wait_for has_open 0
 ok $? "it is retracted by its id"

@@ -1,6 +1,217 @@
-/* event.c - operations of the noun "event". */
-#include <shouwang/api/call.h>
+/* event.c - operations on events: sending them, and handling those that are pending, were rejected
+ * or were imported by mistake. */
+#include "event.h"
+#include <shouwang/base/file.h>
+#include <shouwang/engine/engine.h>
+#include <shouwang/model/event.h>
+#include <shouwang/model/registry.h>
+
+/* Checks all ids first, so that one wrong id discards nothing. */
+static enum sw_status drop_pending(struct sw_call *call)
+{
+    for (const struct sw_json *id = sw_arg_values(call, "ids"); id != NULL; id = id->next) {
+        struct sw_str subject = sw_arena_printf(&call->arena, "parked/%s", id->text.p);
+
+        if (!sw_engine_has_pending(sw_call_engine(call), id->text))
+            return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("%.*s: no such event waits"),
+                                SW_STR_ARG(id->text));
+        sw_call_submit(
+            call, SW_PARKED_DROP, subject,
+            SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "reason")}));
+        sw_call_note(call, _("%s is dropped"), id->text.p);
+    }
+    return SW_STATUS_OK;
+}
+
+/* Replaces a file name by the file's import id. This runs in the CLI, so that the daemon never
+ * opens a path that a caller names. */
+static enum sw_status retract_file(struct sw_call *call)
+{
+    struct sw_str typed = sw_arg(call, "import");
+    struct sw_buf bytes = {0};
+    char id[SW_MATCH_SIZE];
+    struct sw_err err;
+    uint64_t number;
+    bool is_file = sw_file_read(typed.p, SIZE_MAX, &bytes, &err) == SW_OK;
+
+    if (is_file) {
+        sw_import_id(sw_buf_view(&bytes), id);
+        sw_arg_set(call, "import", sw_str(id));
+    }
+    sw_buf_free(&bytes);
+    if (!is_file && !sw_match_number(typed, &number))
+        return sw_call_fail(
+            call, SW_STATUS_NOT_FOUND,
+            _("%s; name the file as it was imported, or its id in `shouwang event imported`"),
+            err.text);
+    return sw_call_forward(call);
+}
+
+/* Writes the retracted file's row, and the later files that may have repeated some of its rows. */
+static enum sw_status report_retraction(struct sw_call *call)
+{
+    const struct sw_json *rows = sw_list_read(sw_call_engine(call), &sw_list_imports, &call->arena);
+    const struct sw_json *file = rows->first;
+    struct sw_str id = sw_arg(call, "import");
+
+    while (file != NULL && !sw_str_eq(sw_json_text(file, "import"), id))
+        file = file->next;
+    if (file == NULL)
+        return SW_STATUS_OK;
+    sw_call_put_members(call, file);
+    sw_call_note(call,
+                 _("import %s is retracted: %.*s events (%.*s) no longer count\n"
+                   "Alerts that depended on them are withdrawn. The corrected file can be imported "
+                   "now."),
+                 id.p, SW_STR_ARG(sw_json_word(file, "events")),
+                 SW_STR_ARG(sw_json_text(file, "label")));
+    for (const struct sw_json *later = rows->first; later != file; later = later->next) {
+        if (sw_json_get(later, "retracted") == NULL &&
+            sw_str_eq(sw_json_text(later, "type"), sw_json_text(file, "type")))
+            sw_call_note(call,
+                         _("import %.*s came later: if it repeats rows of the retracted file, "
+                           "import it again"),
+                         SW_STR_ARG(sw_json_text(later, "import")));
+    }
+    return SW_STATUS_OK;
+}
+
+static enum sw_status retract(struct sw_call *call)
+{
+    char id[SW_MATCH_SIZE];
+    uint64_t number;
+
+    if (sw_match_number(sw_arg(call, "import"), &number)) {
+        sw_match_letters(number, id);
+        sw_arg_set(call, "import", sw_str(id));
+    }
+    sw_call_submit(call, SW_IMPORT_RETRACT,
+                   sw_arena_printf(&call->arena, "import/%s", sw_arg(call, "import").p),
+                   SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "reason")}));
+    sw_call_then(call, report_retraction);
+    return SW_STATUS_OK;
+}
+
+/* clang-format off */
+#define REJECTED_FILTER                                                                            \
+    {"feed", "FEED", N_("only inputs of this feed"), .kind = "feed"},                              \
+    {"for", "REASON", N_("only inputs rejected for this reason, such as bad_field"),               \
+     .type = SW_ARG_TEXT}
+#define REJECTED_SELECTION                                                                         \
+    {"numbers", "NUMBER", N_("numbers in `event rejected`"), SW_ARG_NUMBER,                        \
+     .is_positional = true, .is_repeated = true},                                                  \
+    REJECTED_FILTER,                                                                               \
+    {"all", NULL, N_("all open rejected inputs"), .type = SW_ARG_FLAG}
+/* clang-format on */
 
 const struct sw_operation sw_event_operations[] = {
+    {
+        .name = "event imported",
+        .summary = N_("List the recently imported files that can be retracted"),
+        .example = "",
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_CAN_SETTLE,
+        .audit = "list/imports",
+        .handler = sw_call_county_list,
+        .list = &sw_list_imports,
+        .old_names = "imports list",
+        .old_path = "/api/v1/imports",
+    },
+    {
+        .name = "event retract",
+        .summary = N_("Retract a file that was imported by mistake, and its alerts"),
+        .args =
+            SW_ARGS({"import", "FILE|IMPORT",
+                     N_("the id in `event imported` or, on the command line, the unchanged file"),
+                     .is_required = true, .is_positional = true},
+                    SW_ARGS_SIGNED),
+        .example = "医保局3月.csv --by 王芳 --reason 金额单位是分",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_CAN_SETTLE,
+        .needs_fresh_login = true,
+        .handler = retract,
+        .cli_handler = retract_file,
+        .old_names = "retract",
+    },
+    {
+        .name = "event pending",
+        .summary = N_("List the events whose household or person is not registered"),
+        .details = N_("A pending event takes effect as soon as its household or person is "
+                      "registered, or is identified with `match accept`."),
+        .example = "",
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_CAN_SETTLE,
+        .audit = "list/parked",
+        .handler = sw_call_county_list,
+        .list = &sw_list_parked,
+        .old_names = "parked list",
+        .old_path = "/api/v1/parked",
+    },
+    {
+        .name = "event drop-pending",
+        .summary = N_("Discard pending events"),
+        .args = SW_ARGS({"ids", "ID",
+                         N_("an id in `event pending`, or one in `match list` for all events about "
+                            "that person"),
+                         .kind = "parked", .is_required = true, .is_positional = true,
+                         .is_repeated = true},
+                        SW_ARG_BY(false), SW_ARG_REASON(true)),
+        .example = "kfhcbdnemoap --reason 重复报送",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_CAN_SETTLE,
+        .handler = drop_pending,
+        .old_names = "parked drop",
+    },
+    {
+        .name = "event rejected",
+        .summary = N_("List the rejected inputs and the reasons, newest first"),
+        .args = SW_ARGS(REJECTED_FILTER,
+                        {"all", NULL, N_("include inputs that were dropped or accepted on retry"),
+                         .type = SW_ARG_FLAG}),
+        .example = "--feed 医保局 --format csv",
+        .place = SW_RUNS_ON_DATABASE,
+        .permission = SW_CAN_SETTLE,
+        .needs_fresh_login = true,
+        .audit = "export/rejected",
+        .handler = sw_event_list_rejected,
+        SW_COLUMNS(sw_rejected_columns),
+        .default_limit = 50,
+        .old_names = "rejected list",
+    },
+    {
+        .name = "event show",
+        .summary = N_("Show a rejected input with the text that was sent"),
+        .args = SW_ARGS({"number", "NUMBER", N_("a number in `event rejected`"), SW_ARG_NUMBER,
+                         .is_required = true, .is_positional = true}),
+        .example = "1",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_ON_DATABASE,
+        .handler = sw_event_show_rejected,
+        SW_COLUMNS(sw_rejected_columns),
+        .old_names = "rejected show",
+    },
+    {
+        .name = "event retry",
+        .summary = N_("Retry rejected events after fixing the schema or the register"),
+        .details = N_("Commands are never retried. An event that its sender has corrected since is "
+                      "retried only by its number. The HTTP API takes numbers only, at most 200 "
+                      "per call, and returns how many of them are done."),
+        .args = SW_ARGS(REJECTED_SELECTION),
+        .example = "--feed 医保局 --for unknown_type",
+        .kind = SW_OP_COMMAND,
+        .handler = sw_event_submit_rejected,
+        .cli_handler = sw_event_select_rejected,
+        .old_names = "rejected retry",
+    },
+    {
+        .name = "event drop",
+        .summary = N_("Close rejected inputs without retrying them"),
+        .args = SW_ARGS(REJECTED_SELECTION, SW_ARG_BY(false), SW_ARG_REASON(true)),
+        .example = "1 --reason 已退回部门",
+        .kind = SW_OP_COMMAND,
+        .handler = sw_event_submit_rejected,
+        .cli_handler = sw_event_select_rejected,
+        .old_names = "rejected drop",
+    },
     {NULL},
 };

@@ -1,6 +1,132 @@
-/* match.c - operations of the noun "match". */
+/* match.c - operations on identity matches: deciding which registered person an event is about. */
 #include <shouwang/api/call.h>
+#include <shouwang/api/daemon.h>
+#include <shouwang/engine/engine.h>
+
+/* Returns what is registered about a person, or NULL after recording that the id is unknown. */
+static const struct sw_json *find_person(struct sw_call *call, struct sw_str id)
+{
+    struct sw_buf text = {0};
+    struct sw_json *person;
+
+    if (sw_engine_person(sw_call_engine(call),
+                         sw_service_veil(call->api->service, id, &call->arena), &text) &&
+        sw_json_parse(&call->arena, sw_buf_move(&text, &call->arena), &person, NULL) == SW_OK)
+        return person;
+    sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no person %s is registered"), id.p);
+    return NULL;
+}
+
+/* Returns the row of `match list` that the argument names, or NULL after recording the error. */
+static const struct sw_json *find_mismatch(struct sw_call *call)
+{
+    const struct sw_json *row =
+        sw_list_read(sw_call_engine(call), &sw_list_mismatches, &call->arena)->first;
+
+    while (row != NULL && !sw_str_eq(sw_json_text(row, "id"), sw_arg(call, "match")))
+        row = row->next;
+    if (row == NULL)
+        sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no mismatch %s; see `shouwang match list`"),
+                     sw_arg(call, "match").p);
+    return row;
+}
+
+/* Submits the decision. An empty `person` declines, and an empty `idno` assigns no number. */
+static enum sw_status decide(struct sw_call *call, struct sw_str person, struct sw_str idno)
+{
+    const char *id = sw_arg(call, "match").p;
+
+    sw_call_submit(call, "registry.match", sw_arena_printf(&call->arena, "match/%s", id),
+                   SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "reason")},
+                             {"person", person}, {"idno", idno}));
+    sw_call_note(call, person.n > 0 ? _("%s is accepted") : _("%s is declined"), id);
+    return SW_STATUS_OK;
+}
+
+/* The reported identity number is assigned to the person only if nobody or several persons are
+ * registered with it. A number that belongs to exactly one person stays with that person. */
+static enum sw_status match_accept(struct sw_call *call)
+{
+    struct sw_str id = sw_arg(call, "person");
+    const struct sw_json *mismatch = find_mismatch(call);
+    const struct sw_json *person = mismatch == NULL ? NULL : find_person(call, id);
+    struct sw_str number = sw_json_text(mismatch, "number");
+    struct sw_buf summary = {0};
+
+    if (person == NULL)
+        return SW_STATUS_NOT_FOUND;
+    sw_person_format(person, &summary);
+    sw_call_note(call, _("%s: %s, household %.*s"), id.p, sw_buf_move(&summary, &call->arena).p,
+                 SW_STR_ARG(sw_json_text(person, "household")));
+    return decide(call, id,
+                  sw_str_is(number, "unknown") || sw_str_is(number, "shared")
+                      ? sw_json_text(mismatch, "idno")
+                      : SW_STR(""));
+}
+
+static enum sw_status match_decline(struct sw_call *call)
+{
+    return find_mismatch(call) == NULL ? SW_STATUS_NOT_FOUND : decide(call, SW_STR(""), SW_STR(""));
+}
+
+static enum sw_status match_person(struct sw_call *call)
+{
+    const struct sw_json *person = find_person(call, sw_arg(call, "person"));
+
+    if (person == NULL)
+        return SW_STATUS_NOT_FOUND;
+    sw_call_put_members(call, person);
+    return SW_STATUS_OK;
+}
+
+#define MATCH SW_ARG_ID("match", "ID", N_("an id in `match list`"))
 
 const struct sw_operation sw_match_operations[] = {
+    {
+        .name = "match list",
+        .summary = N_("List reported persons who do not clearly match the register"),
+        .details = N_("Events about such a person stay pending until the match is accepted. Each "
+                      "entry is followed by the registered persons that it could be."),
+        .args = SW_ARGS({"all", NULL, N_("include declined entries"), .type = SW_ARG_FLAG}),
+        .example = "",
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_CAN_SETTLE,
+        .audit = "list/mismatches",
+        .handler = sw_call_county_list,
+        .list = &sw_list_mismatches,
+        .old_names = "mismatch list",
+        .old_path = "/api/v1/mismatches",
+    },
+    {
+        .name = "match person",
+        .summary = N_("Show a registered person, to compare with a reported one"),
+        .args = SW_ARGS(SW_ARG_ID("person", "PERSON", N_("the registered person's id"))),
+        .example = "P1",
+        .kind = SW_OP_DOCUMENT,
+        .handler = match_person,
+    },
+    {
+        .name = "match accept",
+        .summary = N_("Identify a reported person, so that the pending events take effect"),
+        .args = SW_ARGS(MATCH,
+                        {"person", "PERSON", N_("the registered person's id"), .kind = "person",
+                         .is_required = true, .old_name = "as"},
+                        SW_ARG_BY(false), SW_ARG_REASON(false)),
+        .example = "kfhcbdnemoap --person P1 --by 王芳",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_CAN_SETTLE,
+        .handler = match_accept,
+        .old_names = "mismatch accept",
+    },
+    {
+        .name = "match decline",
+        .summary = N_("Record that a reported person is not in the register"),
+        .args = SW_ARGS(MATCH, SW_ARG_BY(false), SW_ARG_REASON(true)),
+        .example = "kfhcbdnemoap --reason 外县人员",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_CAN_SETTLE,
+        .handler = match_decline,
+        .old_names = "mismatch decline",
+    },
     {NULL},
 };

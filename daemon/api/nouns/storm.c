@@ -24,10 +24,7 @@ static enum sw_status storm_preview(struct sw_call *call)
     if (!sw_str_is(sw_json_text(row, "state"), "held"))
         return sw_call_fail(call, SW_STATUS_CONFLICT, _("storm %.*s holds nothing"),
                             SW_STR_ARG(number));
-    for (const struct sw_json *m = row->first; m != NULL; m = m->next) {
-        sw_jw_key_str(&call->w, m->key);
-        sw_jw_value(&call->w, m);
-    }
+    sw_call_put_members(call, row);
     return SW_STATUS_OK;
 }
 

@@ -273,7 +273,7 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
         return sw_refuse(
             e, SW_REFUSED_UNKNOWN_SUBJECT,
             _("no events are on record for this file: it was changed after the import, "
-              "brought nothing new, or is older than %d days; see shouwang imports list"),
+              "brought nothing new, or is older than %d days; see shouwang event imported"),
             IMPORT_DAYS);
     if (file != NULL && file->retracted != 0 && !e->ctx.replaying)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("this file is retracted already"));

@@ -91,3 +91,18 @@ static void put(struct sw_engine *e, struct sw_jw *w)
 SW_COUNTY_LIST(parked, .path = "/api/v1/parked", .verb = "parked list",
                .chinese = "等户或人登记后才能记账的事件",
                .english = "events that wait for households and persons to be registered");
+
+bool sw_engine_has_pending(const struct sw_engine *e, struct sw_str id)
+{
+    uint64_t number;
+
+    if (!sw_match_number(id, &number))
+        return false;
+    for (uint32_t i = 0; i < sw_n_pending(e); i++) {
+        const struct sw_parked *p = sw_pending_get(e, i);
+
+        if (sw_parked_number(e, p) == number || (number != 0 && p->identity == number))
+            return true;
+    }
+    return false;
+}

@@ -141,6 +141,9 @@ const struct sw_json *sw_call_parse(struct sw_call *call, struct sw_str text);
 enum sw_status sw_call_daemon(struct sw_call *call, const struct sw_operation *op,
                               const struct sw_json *args, struct sw_json **result,
                               struct sw_err *err);
+/* Sends the call with its current arguments to the daemon, from outside it. The daemon's result or
+ * problem becomes the call's own, and its status is returned. */
+enum sw_status sw_call_forward(struct sw_call *call);
 
 /* ---- for handlers: the result -----------------------------------------------------------------
  */

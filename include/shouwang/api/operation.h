@@ -125,6 +125,9 @@ struct sw_operation {
 
     /* Reads the arguments, writes the result and returns the outcome. See call.h. */
     enum sw_status (*handler)(struct sw_call *call);
+    /* If set, the CLI runs this function instead of sending the call to the daemon. It does the
+     * local share of the work, and then uses sw_call_forward() or sw_call_daemon(). */
+    enum sw_status (*cli_handler)(struct sw_call *call);
     const char *event;                 /* for sw_call_event_command(): the event type */
     const struct sw_county_list *list; /* for sw_call_county_list(): the rows and columns */
 

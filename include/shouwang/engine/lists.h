@@ -122,6 +122,9 @@ void sw_list_put(const struct sw_engine *e, const struct sw_county_list *l, stru
 struct sw_json *sw_list_read(const struct sw_engine *e, const struct sw_county_list *l,
                              struct sw_arena *arena);
 
+/* Returns whether `id` names a pending event, or the reported person of at least one. */
+bool sw_engine_has_pending(const struct sw_engine *e, struct sw_str id);
+
 /* ---- households --------------------------------------------------------------------------- */
 
 #define SW_YES "是"

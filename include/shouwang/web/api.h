@@ -20,14 +20,8 @@ struct sw_api_state;
  *   POST /-/clock                     somebody says that it is right: 200; 409: it is behind
  *   POST /-/release?until=TIME        after a restore: messages go out again, those made later than
  *                                     TIME; 400
- *   POST /-/rejected?numbers=1,2&drop=WHO: WHY   refused inputs are dropped or, without `drop`,
- *                                     offered again. JSON: the first `done` of them were got to;
- *                                     so many `ended`, were `refused` again, are `unfit` for it
  *   GET  each list of engine/lists.h  JSON
- *   GET  /api/v1/mismatches?person=ID JSON: who that is, or 404
  *   GET  /api/v1/areas?code=BEGINNING JSON: the other codes that the same places had or have
- *   GET  /api/v1/gaps                 JSON: each sw_gaps_row
- *   POST /-/gaps?publisher=NAME       what is missing of it counts as lost; 404
  *   GET  /api/v1/gateways             JSON: what to write into the gateways' own configuration
  *   GET  /api/v1/silences/preview?…   JSON: whom a silence would hush
  * `open` may be NULL. */

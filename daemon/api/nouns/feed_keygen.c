@@ -1,11 +1,11 @@
-/* keygen.c - a new key or token. The secret goes into a file and is never shown; what the other
- * side has to know of it is printed, also of a file that is there already. */
-#include "cli.h"
+/* feed_keygen.c - creates a key pair for a secured ZeroMQ endpoint, or a token for HTTP. The secret
+ * is written to a file. Only the public key, or the token's SHA-256 digest, is printed. */
+#include "feed.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/file.h>
-#include <shouwang/base/i18n.h>
+#include <shouwang/intake/credentials.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -20,11 +20,11 @@ static enum sw_code write_new(const char *path, const char *secret, struct sw_er
         close(fd);
     if (fd >= 0 && rc != SW_OK)
         unlink(path);
-    /* Made by root for a service, it is for whoever may read the folder. */
+    /* If root creates the file for a service, the folder's group must be able to read it. */
     return rc == SW_OK && geteuid() == 0 ? sw_file_give(path, 0640, path, err) : rc;
 }
 
-static enum sw_code show_key(const char *path, bool is_new, struct sw_err *err)
+static enum sw_code print_key(const char *path, bool is_new, FILE *out, struct sw_err *err)
 {
     struct sw_curve pair;
     enum sw_code rc = is_new ? sw_curve_make(&pair, err) : sw_curve_load(&pair, path, err);
@@ -32,11 +32,11 @@ static enum sw_code show_key(const char *path, bool is_new, struct sw_err *err)
     if (rc == SW_OK && is_new)
         rc = write_new(path, pair.secret, err);
     if (rc == SW_OK)
-        puts(pair.public);
+        fprintf(out, "%s\n", pair.public);
     return rc;
 }
 
-static enum sw_code show_token(const char *path, bool is_new, struct sw_err *err)
+static enum sw_code print_digest(const char *path, bool is_new, FILE *out, struct sw_err *err)
 {
     struct sw_buf token = {0};
     char bytes[32];
@@ -49,28 +49,24 @@ static enum sw_code show_token(const char *path, bool is_new, struct sw_err *err
     }
     rc = is_new ? write_new(path, token.p, err) : sw_file_secret(path, &token, err);
     if (rc == SW_OK)
-        puts(sw_sha256_hex(sw_buf_view(&token), digest).p);
+        fprintf(out, "%s\n", sw_sha256_hex(sw_buf_view(&token), digest).p);
     sw_buf_free(&token);
     return rc;
 }
 
-int cli_keygen(struct sw_call *c, int argc, char **argv)
+enum sw_status sw_feed_keygen(struct sw_call *call)
 {
-    bool is_token = cli_flag(&argc, argv, "--token");
+    const char *path = sw_arg(call, "file").p;
+    bool is_token = sw_arg_flag(call, "token");
+    bool is_new = access(path, F_OK) != 0;
     struct sw_err err = {.code = SW_OK};
-    bool is_new;
 
-    (void)c;
-    if (cli_unknown_options(argc, argv) || argc != 2)
-        return CLI_USAGE;
-    is_new = access(argv[1], F_OK) != 0;
-    if ((is_token ? show_token : show_key)(argv[1], is_new, &err) != SW_OK)
-        return cli_fail("%s", err.text);
-    fflush(stdout);
-    fprintf(stderr,
-            is_new
-                ? _("the secret is in %s; the line above is public, for the other side (%s)\n")
-                : _("%s was there and stays; the line above is public, for the other side (%s)\n"),
-            argv[1], is_token ? "token_sha256:" : "key:, --server-key");
-    return CLI_GOOD;
+    if ((is_token ? print_digest : print_key)(path, is_new, call->text, &err) != SW_OK)
+        return sw_call_error(call, &err);
+    sw_call_note(call,
+                 is_new
+                     ? _("the secret is in %s; give the line above to the other side (%s)")
+                     : _("%s exists and is unchanged; give the line above to the other side (%s)"),
+                 path, is_token ? "token_sha256:" : "key:, --server-key");
+    return SW_STATUS_OK;
 }

@@ -1,0 +1,477 @@
+/* event_rejected.c - lists, shows, retries and drops rejected inputs.
+ *
+ * A retry or drop has two halves. The CLI selects the inputs, which may require reading the whole
+ * log, and the daemon processes their numbers in small batches. The daemon takes the text and the
+ * sender from the stored row, so a retry never gives a caller or a feed additional rights. */
+#include "api/ids.h"
+#include "event.h"
+#include <shouwang/api/daemon.h>
+#include <shouwang/base/crypt.h>
+#include <shouwang/base/mem.h>
+#include <shouwang/base/utf8.h>
+#include <shouwang/model/cloudevent.h>
+#include <shouwang/report/local_time.h>
+#include <shouwang/report/text_table.h>
+#include <shouwang/store/query.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+enum {
+    BATCH_MAX = 200,   /* inputs per call, which take the daemon's loop a few milliseconds */
+    PAUSE_US = 100000, /* between attempts while the daemon is at capacity */
+    PAUSES_MAX = 300
+};
+
+/* ---- listing ---- */
+
+static void format_end(const struct sw_json *row, struct sw_buf *out)
+{
+    struct sw_str dropped = sw_json_text(row, "dropped");
+    char when[32];
+
+    if (sw_json_get(row, "ended_us") == NULL)
+        return;
+    sw_buf_printf(out, "%s ", sw_local_time(sw_json_int(row, "ended_us"), when));
+    sw_buf_str(out, dropped.n > 0 ? dropped : sw_str(_("accepted on retry")));
+}
+
+/* The column "id" is the event's own id, by which the department finds it in its system. */
+#define REJECTED(COLUMN)                                                                           \
+    COLUMN("number", sw_cell_int(r->id), "序号", "NUMBER", SW_FORMAT_NUMBER)                       \
+    COLUMN("at_us", sw_cell_int(r->at), "时间", "TIME", SW_FORMAT_CLOCK)                           \
+    COLUMN("feed", sw_cell_text(r->feed), "部门", "FEED")                                          \
+    COLUMN("door", sw_cell_text(r->endpoint), "入口", "ENDPOINT")                                  \
+    COLUMN("type", sw_cell_text(sw_json_text(event, "type")), "事件", "EVENT")                     \
+    COLUMN("id", sw_cell_text(sw_json_text(event, "id")), "部门的编号", "ITS ID")                  \
+    COLUMN("reason", sw_cell_text(r->reason), "原因", "REASON")                                    \
+    COLUMN("ended_us", SW_CELL_IF(r->ended != 0, sw_cell_int(r->ended)), "了结", "ENDED",          \
+           .is_rare = true, .formatter = format_end)                                               \
+    COLUMN("dropped", SW_CELL_IF(r->note.n > 0, sw_cell_text(r->note)), NULL)                      \
+    COLUMN("text", sw_cell_text(r->text), "内容", "TEXT")                                          \
+    COLUMN("body",                                                                                 \
+           SW_CELL_IF(with_body &&sw_utf8_check(r->body) == r->body.n, sw_cell_text(r->body)),     \
+           NULL)
+
+const struct sw_column sw_rejected_columns[] = {REJECTED(SW_COLUMN)};
+
+/* Writes the columns as members of the open object. */
+static void put_members(struct sw_jw *w, const struct sw_rejected_row *r, bool with_body)
+{
+    struct sw_arena arena = {0};
+    struct sw_json *event;
+
+    if (sw_json_parse(&arena, r->body, &event, NULL) != SW_OK)
+        event = NULL;
+    sw_members_put(w, sw_rejected_columns, (const struct sw_cell[]){REJECTED(SW_VALUE)},
+                   SW_REJECTED_COLUMNS);
+    sw_arena_free(&arena);
+}
+
+/* A rejected text may contain personal data, so the list has it only under the CLI's --json. */
+static void list_row(void *ctx, const struct sw_rejected_row *r)
+{
+    struct sw_call *call = ctx;
+
+    if (!sw_call_next_row(call))
+        return;
+    sw_jw_object(&call->rows);
+    put_members(&call->rows, r, call->output == SW_OUTPUT_JSON_LINES);
+    sw_jw_end(&call->rows);
+}
+
+static enum sw_status query(struct sw_call *call, const struct sw_rejected_filter *filter,
+                            void (*row)(void *ctx, const struct sw_rejected_row *r), void *ctx)
+{
+    struct sw_query *q = sw_call_database(call);
+    struct sw_err err;
+
+    if (q == NULL)
+        return SW_STATUS_FAILED;
+    return sw_query_rejected(q, filter, row, ctx, &err) == SW_OK ? SW_STATUS_OK
+                                                                 : sw_call_error(call, &err);
+}
+
+/* Reads the arguments "feed" and "for". Returns false after recording an unknown value. */
+static bool read_filter(struct sw_call *call, struct sw_rejected_filter *filter)
+{
+    filter->feed = sw_arg(call, "feed");
+    filter->reason = sw_arg(call, "for");
+    return sw_filter_refusal(call, &filter->reason) &&
+           (filter->feed.n == 0 || sw_call_rules(call) == NULL ||
+            sw_filter_feed(call, sw_call_rules(call), filter->feed.p) != SW_NONE);
+}
+
+enum sw_status sw_event_list_rejected(struct sw_call *call)
+{
+    struct sw_rejected_filter filter = {.open_only = !sw_arg_flag(call, "all"),
+                                        .limit = sw_call_rows_needed(call)};
+
+    return read_filter(call, &filter) ? query(call, &filter, list_row, call) : SW_STATUS_INVALID;
+}
+
+/* Prints untrusted bytes with control characters escaped, so that no terminal interprets them. */
+static void print_escaped(struct sw_str text, FILE *out)
+{
+    for (size_t at = 0, from = 0; at < text.n; from = at) {
+        int32_t c = sw_utf8_next(text, &at);
+
+        if ((c < ' ' && c != '\n') || (c >= 0x7f && c < 0xa0))
+            fprintf(out, "\\x%02x", (unsigned char)text.p[at - 1]);
+        else
+            fwrite(text.p + from, 1, at - from, out);
+    }
+}
+
+static void show_row(void *ctx, const struct sw_rejected_row *r)
+{
+    struct sw_call *call = ctx;
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+    struct sw_json *rows;
+
+    call->n_rows++;
+    if (call->output != SW_OUTPUT_TABLE) {
+        put_members(&call->w, r, true);
+        return;
+    }
+    sw_jw_array(&w);
+    sw_jw_object(&w);
+    put_members(&w, r, false);
+    sw_jw_end(&w);
+    sw_jw_end(&w);
+    if (sw_json_parse(&call->arena, sw_buf_move(&text, &call->arena), &rows, NULL) == SW_OK)
+        sw_rows_print(sw_rejected_columns, SW_REJECTED_COLUMNS, rows, call->text);
+    fputc('\n', call->text);
+    print_escaped(r->body, call->text);
+    fputc('\n', call->text);
+}
+
+static enum sw_status fail_no_number(struct sw_call *call, int64_t number)
+{
+    return sw_call_fail(call, SW_STATUS_NOT_FOUND,
+                        _("`shouwang event rejected` has no number %lld"), (long long)number);
+}
+
+enum sw_status sw_event_show_rejected(struct sw_call *call)
+{
+    struct sw_rejected_filter filter = {.id = sw_arg_number(call, "number", 0), .limit = 1};
+    enum sw_status status = filter.id > 0 ? query(call, &filter, show_row, call) : SW_STATUS_OK;
+
+    return status == SW_STATUS_OK && call->n_rows == 0 ? fail_no_number(call, filter.id) : status;
+}
+
+/* ---- one batch, in the daemon ---- */
+
+struct totals {
+    int64_t done;    /* numbers that were processed; the others must be sent again */
+    int64_t ended;   /* inputs that were accepted or dropped */
+    int64_t refused; /* inputs that were rejected again */
+    int64_t unfit;   /* inputs that cannot be retried */
+};
+
+struct batch {
+    struct sw_call *call;
+    struct sw_str note; /* the author and reason of a drop; empty for a retry */
+    struct totals totals;
+    uint32_t awaited; /* outstanding acknowledgements, plus one while the handler runs */
+    bool is_at_capacity;
+    enum sw_status status;
+};
+
+static bool is_drop(const struct sw_call *call)
+{
+    return strcmp(call->op->name, "event drop") == 0;
+}
+
+static void put_totals(struct sw_call *call, const struct totals *t)
+{
+    sw_jw_member_int(&call->w, "done", t->done);
+    sw_jw_member_int(&call->w, "ended", t->ended);
+    sw_jw_member_int(&call->w, "refused", t->refused);
+    sw_jw_member_int(&call->w, "unfit", t->unfit);
+}
+
+static void finish_if_done(struct batch *b)
+{
+    if (--b->awaited > 0)
+        return;
+    put_totals(b->call, &b->totals);
+    sw_call_finish(b->call, b->status);
+}
+
+static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)
+{
+    struct batch *b = (struct batch *)(uintptr_t)token;
+
+    (void)ctx;
+    if (ack->kind == SW_ACK_LATER && b->status == SW_STATUS_OK)
+        b->status = sw_call_fail(b->call, SW_STATUS_UNAVAILABLE, "%.*s", SW_STR_ARG(ack->text));
+    b->totals.ended += ack->kind == SW_ACK_STORED || ack->kind == SW_ACK_REPEATED;
+    b->totals.refused += ack->kind == SW_ACK_REFUSED;
+    finish_if_done(b);
+}
+
+/* Returns whether the event reports a fact, which stays true. A command (to erase a household or
+ * close a case) or the end of a batch was only valid at its time and must not be retried. */
+static bool is_fact(struct sw_call *call, const struct sw_rejected_row *r, struct sw_str type)
+{
+    if (sw_str_starts(type, SW_STR("registry.")))
+        return !sw_str_is(type, "registry.match");
+    return sw_schema_stream(sw_ruleset_schema(sw_call_rules(call)), type) != NULL ||
+           sw_str_is(r->reason, sw_refusal_name(SW_REFUSED_UNKNOWN_TYPE));
+}
+
+/* Returns the event to retry, or an empty string if the input cannot be retried. An event without a
+ * time gets the time at which it first arrived. */
+static struct sw_str event_to_retry(struct sw_call *call, const struct sw_rejected_row *r,
+                                    struct sw_arena *arena)
+{
+    struct sw_buf out = {0};
+    struct sw_jw w = {.out = &out};
+    struct sw_envelope env;
+    struct sw_err err;
+
+    if (!r->is_whole || sw_envelope_read(arena, r->body, &env, &err) != SW_ACCEPTED ||
+        !is_fact(call, r, env.type))
+        return SW_STR("");
+    sw_jw_object(&w);
+    for (const struct sw_json *m = env.whole->first; m != NULL; m = m->next) {
+        sw_jw_key_str(&w, m->key);
+        sw_jw_value(&w, m);
+    }
+    if (!env.has_time)
+        sw_cloudevent_time(&w, "time", r->at, 0);
+    sw_jw_end(&w);
+    return sw_buf_move(&out, arena);
+}
+
+static void offer_row(void *ctx, const struct sw_rejected_row *r)
+{
+    static const struct sw_source source = {.name = "retry", .ack = on_ack};
+    struct batch *b = ctx;
+    struct sw_service *service = b->call->api->service;
+    struct sw_arena arena = {0};
+    bool drops = b->note.n > 0;
+    const struct sw_offer offer = {.source = &source,
+                                   .token = (uintptr_t)b,
+                                   .kind = SW_IN_EVENT,
+                                   .feed = r->sender,
+                                   .rejected = r->id,
+                                   .body = drops ? b->note : event_to_retry(b->call, r, &arena)};
+
+    if (offer.body.n == 0) {
+        b->totals.unfit++;
+    } else {
+        b->awaited++;
+        b->is_at_capacity = !(drops ? sw_service_drop : sw_service_push)(service, &offer);
+        b->awaited -= b->is_at_capacity;
+    }
+    sw_arena_free(&arena);
+}
+
+enum sw_status sw_event_submit_rejected(struct sw_call *call)
+{
+    const struct sw_json *number = sw_arg_values(call, "numbers");
+    struct batch *b = SW_ARENA_NEW(&call->arena, struct batch);
+    struct sw_rejected_filter filter = {.open_only = true};
+
+    if (number == NULL || sw_arg(call, "feed").n + sw_arg(call, "for").n > 0)
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                            _("the HTTP API selects rejected inputs by their numbers only"));
+    *b = (struct batch){.call = call, .awaited = 1, .status = SW_STATUS_OK};
+    if (is_drop(call))
+        b->note = sw_arena_printf(&call->arena, "%.*s: %s", SW_STR_ARG(sw_arg(call, "by")),
+                                  sw_arg(call, "reason").p);
+    for (; number != NULL && b->totals.done < BATCH_MAX; number = number->next) {
+        enum sw_status status = sw_str_int(number->text, &filter.id) && filter.id > 0
+                                    ? query(call, &filter, offer_row, b)
+                                    : SW_STATUS_OK;
+
+        if (status != SW_STATUS_OK)
+            b->status = status;
+        if (b->status != SW_STATUS_OK || b->is_at_capacity)
+            break;
+        b->totals.done++;
+    }
+    call->is_unfinished = number != NULL;
+    finish_if_done(b);
+    return SW_STATUS_PENDING;
+}
+
+/* ---- selecting, in the CLI ---- */
+
+struct selected {
+    int64_t number;
+    sw_time at;
+    uint32_t key; /* an index into selection.keys; SW_NONE if the input is not an event */
+};
+
+struct selection {
+    struct sw_intern keys;  /* see key_of() */
+    sw_time *last_accepted; /* for each key, the time of the newest event in the log */
+    struct selected *row;   /* the remaining inputs; the last is processed first */
+    size_t n, cap;
+};
+
+/* Returns the index of the key that a corrected event would share with this one: the subject of a
+ * register change, and otherwise the source and id. */
+static uint32_t key_of(struct selection *s, struct sw_str event, bool may_add)
+{
+    struct sw_arena arena = {0};
+    uint32_t index = SW_NONE;
+    struct sw_envelope env;
+    struct sw_err err;
+
+    if (sw_envelope_read(&arena, event, &env, &err) == SW_ACCEPTED) {
+        struct sw_str key =
+            sw_str_starts(env.type, SW_STR("registry."))
+                ? env.subject
+                : sw_arena_printf(&arena, "%.*s %.*s", SW_STR_ARG(env.source), SW_STR_ARG(env.id));
+
+        index = may_add ? sw_intern_add(&s->keys, key) : sw_intern_find(&s->keys, key);
+    }
+    sw_arena_free(&arena);
+    return index;
+}
+
+static void select_row(void *ctx, const struct sw_rejected_row *r)
+{
+    struct selection *s = ctx;
+
+    s->row = sw_grow(s->row, &s->cap, s->n + 1, sizeof(*s->row));
+    s->row[s->n++] = (struct selected){r->id, r->at, key_of(s, r->body, true)};
+}
+
+static void note_accepted(void *ctx, const struct sw_input *in)
+{
+    struct selection *s = ctx;
+    uint32_t key = in->kind == SW_IN_EVENT && in->now >= s->row[s->n - 1].at
+                       ? key_of(s, in->body, false)
+                       : SW_NONE;
+
+    if (key != SW_NONE)
+        s->last_accepted[key] = in->now;
+}
+
+/* Removes the inputs that their sender has corrected since. Retrying them would count an event
+ * twice or undo the correction. */
+static enum sw_status skip_corrected(struct sw_call *call, struct selection *s)
+{
+    struct sw_err err;
+    size_t n = 0;
+
+    s->last_accepted = SW_ARENA_ARRAY(&call->arena, sw_time, s->keys.count + 1);
+    if (sw_query_log(sw_call_database(call), 0, note_accepted, s, &err) != SW_OK)
+        return sw_call_error(call, &err);
+    for (size_t i = 0; i < s->n; i++) {
+        if (s->row[i].key == SW_NONE || s->last_accepted[s->row[i].key] < s->row[i].at)
+            s->row[n++] = s->row[i];
+        else
+            fprintf(call->text,
+                    _("%lld is left out, because a newer event has replaced it; drop it, or retry "
+                      "it by its number\n"),
+                    (long long)s->row[i].number);
+    }
+    s->n = n;
+    return SW_STATUS_OK;
+}
+
+/* Selects the inputs with the given numbers, so that they are processed in the given order. */
+static enum sw_status select_numbers(struct sw_call *call, struct selection *s)
+{
+    struct sw_rejected_filter filter = {.open_only = true};
+
+    for (const struct sw_json *v = sw_arg_values(call, "numbers"); v != NULL; v = v->next) {
+        size_t n = s->n;
+
+        if (sw_str_int(v->text, &filter.id) && filter.id > 0 &&
+            query(call, &filter, select_row, s) != SW_STATUS_OK)
+            return SW_STATUS_FAILED;
+        if (s->n == n)
+            return fail_no_number(call, filter.id);
+        memmove(s->row + 1, s->row, n * sizeof(*s->row));
+        s->row[0].number = filter.id;
+    }
+    return SW_STATUS_OK;
+}
+
+/* Selecting everything takes --all, so that a forgotten argument cannot have that effect. */
+static enum sw_status select_inputs(struct sw_call *call, struct selection *s)
+{
+    struct sw_rejected_filter filter = {.open_only = true, .limit = INT32_MAX};
+    bool has_numbers = sw_arg_values(call, "numbers") != NULL;
+    enum sw_status status;
+
+    if (!read_filter(call, &filter))
+        return SW_STATUS_INVALID;
+    if (has_numbers == (sw_arg_flag(call, "all") || filter.feed.n + filter.reason.n > 0))
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                            _("give either numbers, or --feed, --for or --all"));
+    if (has_numbers)
+        return select_numbers(call, s);
+    status = query(call, &filter, select_row, s);
+    return status == SW_STATUS_OK && !is_drop(call) && s->n > 0 ? skip_corrected(call, s) : status;
+}
+
+static enum sw_status send_batch(struct sw_call *call, struct selection *s, struct totals *t)
+{
+    struct sw_json *result;
+    struct sw_err err;
+    enum sw_status status;
+
+    sw_arg_set(call, "numbers", SW_STR(""));
+    for (size_t i = 0; i < s->n && i < BATCH_MAX; i++)
+        sw_call_add_arg(
+            call, SW_STR("numbers"),
+            sw_arena_printf(&call->arena, "%lld", (long long)s->row[s->n - 1 - i].number));
+    status = sw_call_daemon(call, call->op, &call->args, &result, &err);
+    if (result == NULL)
+        return sw_call_fail(call, status, _("the daemon does not answer: %s"), err.text);
+    if (status != SW_STATUS_OK)
+        return sw_call_fail(call, status, "%.*s", SW_STR_ARG(sw_json_text(result, "detail")));
+    s->n -= (size_t)sw_json_int(result, "done");
+    t->done += sw_json_int(result, "done");
+    t->ended += sw_json_int(result, "ended");
+    t->refused += sw_json_int(result, "refused");
+    t->unfit += sw_json_int(result, "unfit");
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_event_select_rejected(struct sw_call *call)
+{
+    struct selection s = {.n = 0};
+    struct totals t = {0};
+    struct sw_hash_key key;
+    enum sw_status status;
+
+    if (is_drop(call) && sw_str_trim(sw_arg(call, "reason")).n == 0)
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("the reason must not be blank"));
+    sw_random(&key, sizeof(key));
+    sw_intern_init(&s.keys, key);
+    status = select_inputs(call, &s);
+    sw_arg_set(call, "feed", SW_STR(""));
+    sw_arg_set(call, "for", SW_STR(""));
+    for (int pauses = 0; status == SW_STATUS_OK && s.n > 0;) {
+        size_t left = s.n;
+
+        if (pauses > 0)
+            usleep(PAUSE_US);
+        status = pauses < PAUSES_MAX ? send_batch(call, &s, &t)
+                                     : sw_call_fail(call, SW_STATUS_UNAVAILABLE,
+                                                    _("the daemon is busy; try again in a moment"));
+        pauses = s.n == left ? pauses + 1 : 0;
+    }
+    free(s.row);
+    sw_intern_free(&s.keys);
+    if (status != SW_STATUS_OK)
+        return status;
+    put_totals(call, &t);
+    if (is_drop(call))
+        fprintf(call->text, _("%lld dropped\n"), (long long)t.ended);
+    else
+        fprintf(call->text,
+                _("%lld taken, %lld refused again, %lld that only their sender can send again\n"),
+                (long long)t.ended, (long long)t.refused, (long long)t.unfit);
+    call->exit_code = t.refused + t.unfit > 0;
+    return SW_STATUS_OK;
+}
