@@ -17,7 +17,7 @@
 #include <shouwang/explain/preview.h>
 #include <shouwang/import/table.h>
 #include <shouwang/intake/posted.h>
-#include <shouwang/report/figures.h>
+#include <shouwang/report/statistics.h>
 #include <shouwang/store/query.h>
 #include <shouwang/store/record.h>
 #include <sys/statvfs.h>
@@ -1352,10 +1352,10 @@ static bool expect_count(struct play *p, struct sw_str *word, size_t n)
 
 struct figures {
     struct sw_str key;
-    struct sw_figures_row row; /* all zero if the row was not found */
+    struct sw_stats_row row; /* all zero if the row was not found */
 };
 
-static void on_figures(void *ctx, const struct sw_figures_row *r)
+static void on_figures(void *ctx, const struct sw_stats_row *r)
 {
     struct figures *f = ctx;
 
@@ -1364,24 +1364,24 @@ static void on_figures(void *ctx, const struct sw_figures_row *r)
 }
 
 /* Returns the grouping that a row key belongs to: total, role, rule, month, town or village. */
-static enum sw_figures_by figures_by(struct sw_str key)
+static enum sw_grouping figures_by(struct sw_str key)
 {
     bool digits = key.n > 0 && key.p[0] >= '0' && key.p[0] <= '9';
 
-    return key.n == 0                     ? SW_FIGURES_IN_ALL
-           : sw_str_is(key, "cadre")      ? SW_FIGURES_BY_ROLE
-           : !digits                      ? SW_FIGURES_BY_RULE
-           : key.n > 4 && key.p[4] == '-' ? SW_FIGURES_BY_MONTH
-           : key.n == 9                   ? SW_FIGURES_BY_TOWN
-                                          : SW_FIGURES_BY_VILLAGE;
+    return key.n == 0                     ? SW_GROUP_ALL
+           : sw_str_is(key, "cadre")      ? SW_GROUP_BY_ROLE
+           : !digits                      ? SW_GROUP_BY_RULE
+           : key.n > 4 && key.p[4] == '-' ? SW_GROUP_BY_MONTH
+           : key.n == 9                   ? SW_GROUP_BY_TOWN
+                                          : SW_GROUP_BY_VILLAGE;
 }
 
 static bool figure_is(const struct figures *f, struct sw_str name, struct sw_str value)
 {
     int64_t want;
 
-    for (int i = 0; i < SW_FIGURES; i++) {
-        if (!sw_str_is(name, sw_figure_name((enum sw_figure)i)) || !sw_str_int(value, &want))
+    for (int i = 0; i < SW_STATS; i++) {
+        if (!sw_str_is(name, sw_stat_name((enum sw_stat)i)) || !sw_str_int(value, &want))
             continue;
         if ((int64_t)f->row.n[i] != want)
             note("%.*s is %lld", SW_STR_ARG(name), (long long)f->row.n[i]);
@@ -1395,7 +1395,7 @@ static bool figure_is(const struct figures *f, struct sw_str name, struct sw_str
 static bool expect_figures(struct play *p, struct sw_str *word, size_t n)
 {
     struct figures f = {.key = sw_str_is(word[2], "all") ? SW_STR("") : word[2]};
-    struct sw_figures_filter filter = {
+    struct sw_stats_filter filter = {
         .until = INT64_MAX, .zone = sw_ruleset_schema(p->ruleset)->zone, .now = p->now};
     struct sw_query *q;
     struct sw_err err;
@@ -1403,7 +1403,7 @@ static bool expect_figures(struct play *p, struct sw_str *word, size_t n)
 
     filter.by = figures_by(f.key);
     if (sw_query_open(&q, p->database, &err) != SW_OK ||
-        sw_query_figures(q, &filter, on_figures, &f, &err) != SW_OK)
+        sw_query_stats(q, &filter, on_figures, &f, &err) != SW_OK)
         bail(p, err.text);
     sw_query_close(q);
     for (size_t i = 3; i < n; i++) {

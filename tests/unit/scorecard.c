@@ -2,8 +2,8 @@
  * sample of households to visit. */
 #include "../tap.h"
 #include "arrays.h"
-#include <shouwang/report/figures.h>
 #include <shouwang/report/sample.h>
+#include <shouwang/report/statistics.h>
 
 #define VILLAGE "522635101201"
 
@@ -47,35 +47,35 @@ static const struct answer record[] = {
     {QUERY_RECORD, steps, SW_COUNTOF(steps), false},
 };
 
-static void count_row(void *ctx, const struct sw_figures_row *r)
+static void count_row(void *ctx, const struct sw_stats_row *r)
 {
     int *rows = ctx;
 
-    *rows += r->n[SW_FIGURE_OPENED] == 4;
+    *rows += r->n[SW_STAT_OPENED] == 4;
 }
 
 static void test_votes(void)
 {
     static const struct {
-        enum sw_figure figure;
+        enum sw_stat figure;
         uint64_t want;
     } known[] = {
-        {SW_FIGURE_OPENED, 4}, {SW_FIGURE_VERIFIED, 3},    {SW_FIGURE_TRUE, 1},
-        {SW_FIGURE_ASKED, 7},  {SW_FIGURE_SAID, 7},        {SW_FIGURE_JUDGED, 4},
-        {SW_FIGURE_AGREED, 2}, {SW_FIGURE_NEEDY, 2},       {SW_FIGURE_NEEDY_SEEN, 1},
-        {SW_FIGURE_COPING, 1}, {SW_FIGURE_COPING_SEEN, 1},
+        {SW_STAT_OPENED, 4}, {SW_STAT_VERIFIED, 3},    {SW_STAT_TRUE, 1},
+        {SW_STAT_ASKED, 7},  {SW_STAT_VOTES, 7},       {SW_STAT_COMPARED, 4},
+        {SW_STAT_AGREED, 2}, {SW_STAT_NEEDY, 2},       {SW_STAT_NEEDY_SEEN, 1},
+        {SW_STAT_COPING, 1}, {SW_STAT_COPING_SEEN, 1},
     };
     struct arrays arrays = {record, SW_COUNTOF(record)};
     struct sw_query q = {.backend = &arrays_backend, .reader = &arrays, .limit = SW_SECOND};
-    uint64_t all[SW_FIGURES];
-    struct sw_figures_filter f = {.by = SW_FIGURES_BY_RULE, .until = 100, .now = 100, .all = all};
+    uint64_t all[SW_STATS];
+    struct sw_stats_filter f = {.by = SW_GROUP_BY_RULE, .until = 100, .now = 100, .all = all};
     struct sw_err err;
     int rows = 0;
 
-    is_int(sw_query_figures(&q, &f, count_row, &rows, &err), SW_OK);
+    is_int(sw_query_stats(&q, &f, count_row, &rows, &err), SW_OK);
     is_int_named(rows, 2, "both rules have all cases");
     for (size_t i = 0; i < SW_COUNTOF(known); i++)
-        is_int_named(all[known[i].figure], known[i].want, sw_figure_name(known[i].figure));
+        is_int_named(all[known[i].figure], known[i].want, sw_stat_name(known[i].figure));
 }
 
 /* ---- the random sample ----------------------------------------------------------------------- */

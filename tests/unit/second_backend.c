@@ -2,7 +2,7 @@
  * code that reads stores works with it unchanged. */
 #include "../tap.h"
 #include "arrays.h"
-#include <shouwang/report/figures.h>
+#include <shouwang/report/statistics.h>
 #include <shouwang/store/record.h>
 
 #define CASE(number, area, state, at)                                                              \
@@ -38,18 +38,17 @@ static void see_case(void *ctx, const struct sw_case_row *c)
                   SW_STR_ARG(c->state), c->score);
 }
 
-static void see_figures(void *ctx, const struct sw_figures_row *r)
+static void see_figures(void *ctx, const struct sw_stats_row *r)
 {
     sw_buf_printf(ctx, "%.*s: %d opened, %d open, %d true; ", SW_STR_ARG(r->key),
-                  (int)r->n[SW_FIGURE_OPENED], (int)r->n[SW_FIGURE_OPEN],
-                  (int)r->n[SW_FIGURE_TRUE]);
+                  (int)r->n[SW_STAT_OPENED], (int)r->n[SW_STAT_OPEN], (int)r->n[SW_STAT_TRUE]);
 }
 
 int main(void)
 {
     struct arrays arrays = {answers, SW_COUNTOF(answers)};
     struct sw_query q = {.backend = &arrays_backend, .reader = &arrays, .limit = SW_SECOND};
-    struct sw_figures_filter by_town = {.by = SW_FIGURES_BY_TOWN, .until = 100, .now = 100};
+    struct sw_stats_filter by_town = {.by = SW_GROUP_BY_TOWN, .until = 100, .now = 100};
     struct sw_record_head head;
     struct sw_buf out = {0};
     struct sw_err err;
@@ -58,7 +57,7 @@ int main(void)
     is_str(sw_buf_view(&out), "8 522635102201 closed 1.5");
     is_int(sw_query_case(&q, 9, see_case, &out, &err), SW_ENOTFOUND);
     sw_buf_clear(&out);
-    is_int(sw_query_figures(&q, &by_town, see_figures, &out, &err), SW_OK);
+    is_int(sw_query_stats(&q, &by_town, see_figures, &out, &err), SW_OK);
     is_str(sw_buf_view(&out),
            "522635101: 1 opened, 1 open, 0 true; 522635102: 1 opened, 0 open, 1 true; ");
     is_int_named(sw_query_record_head(&q, &head, &err), SW_EBAD, "its errors are reported");

@@ -8,7 +8,7 @@
 #include "service_help.h"
 #include "store_fixture.h"
 #include <shouwang/base/mem.h>
-#include <shouwang/report/figures.h>
+#include <shouwang/report/statistics.h>
 #include <shouwang/store/record.h>
 
 enum { BOOK_FIGURES = 6 };
@@ -114,12 +114,12 @@ static inline void books_write(struct books *b, const struct sw_engine *e,
 
 /* ---- comparing with the store's statistics --------------------------------------------------- */
 
-static inline void books_sum(const struct books *b, const char *month, uint64_t sum[SW_FIGURES])
+static inline void books_sum(const struct books *b, const char *month, uint64_t sum[SW_STATS])
 {
     int year = 0;
     int of_year = 0;
 
-    memset(sum, 0, SW_FIGURES * sizeof(*sum));
+    memset(sum, 0, SW_STATS * sizeof(*sum));
     if (month[0] != '\0')
         sscanf(month, "%d-%d", &year, &of_year);
     for (size_t i = 0; i < b->n; i++) {
@@ -127,22 +127,22 @@ static inline void books_sum(const struct books *b, const char *month, uint64_t 
 
         if (c->month == 0 || (month[0] != '\0' && c->month != year * 12 + of_year))
             continue;
-        sum[SW_FIGURE_OPENED]++;
-        sum[SW_FIGURE_OPEN] += c->open;
-        sum[SW_FIGURE_ANSWERED] += c->answered;
-        sum[SW_FIGURE_OVERDUE] += c->overdue;
-        sum[SW_FIGURE_VERIFIED] += c->verified;
-        sum[SW_FIGURE_TRUE] += c->verified && c->is_true;
+        sum[SW_STAT_OPENED]++;
+        sum[SW_STAT_OPEN] += c->open;
+        sum[SW_STAT_ANSWERED] += c->answered;
+        sum[SW_STAT_OVERDUE] += c->overdue;
+        sum[SW_STAT_VERIFIED] += c->verified;
+        sum[SW_STAT_TRUE] += c->verified && c->is_true;
     }
 }
 
-static inline void books_compare(void *ctx, const struct sw_figures_row *r)
+static inline void books_compare(void *ctx, const struct sw_stats_row *r)
 {
-    static const enum sw_figure figures[BOOK_FIGURES] = {SW_FIGURE_OPENED,   SW_FIGURE_OPEN,
-                                                         SW_FIGURE_ANSWERED, SW_FIGURE_OVERDUE,
-                                                         SW_FIGURE_VERIFIED, SW_FIGURE_TRUE};
+    static const enum sw_stat figures[BOOK_FIGURES] = {SW_STAT_OPENED,   SW_STAT_OPEN,
+                                                       SW_STAT_ANSWERED, SW_STAT_OVERDUE,
+                                                       SW_STAT_VERIFIED, SW_STAT_TRUE};
     struct books *b = ctx;
-    uint64_t sum[SW_FIGURES];
+    uint64_t sum[SW_STATS];
     char month[16];
 
     snprintf(month, sizeof(month), "%.*s", SW_STR_ARG(r->key));
@@ -150,7 +150,7 @@ static inline void books_compare(void *ctx, const struct sw_figures_row *r)
     b->rows++;
     for (size_t i = 0; i < BOOK_FIGURES; i++) {
         if (r->n[figures[i]] != sum[figures[i]] && b->differs++ == 0)
-            note("%s %s: %llu in the figures, %llu counted", month, sw_figure_name(figures[i]),
+            note("%s %s: %llu in the figures, %llu counted", month, sw_stat_name(figures[i]),
                  (unsigned long long)r->n[figures[i]], (unsigned long long)sum[figures[i]]);
     }
 }
@@ -164,9 +164,8 @@ static inline void books_wrong(void *ctx, const struct sw_wrong *w)
 
 static inline void books_check(struct books *b, const struct sw_engine *e)
 {
-    static const enum sw_figures_by ways[] = {SW_FIGURES_IN_ALL, SW_FIGURES_BY_MONTH};
-    struct sw_figures_filter f = {
-        .until = INT64_MAX, .zone = e->rules->schema->zone, .now = e->now};
+    static const enum sw_grouping ways[] = {SW_GROUP_ALL, SW_GROUP_BY_MONTH};
+    struct sw_stats_filter f = {.until = INT64_MAX, .zone = e->rules->schema->zone, .now = e->now};
     struct sw_err err = {.code = SW_OK};
     struct sw_query *q;
     size_t wrong = 0;
@@ -176,7 +175,7 @@ static inline void books_check(struct books *b, const struct sw_engine *e)
         books_fail(&err);
     for (size_t i = 0; i < SW_COUNTOF(ways); i++) {
         f.by = ways[i];
-        if (sw_query_figures(q, &f, books_compare, b, &err) != SW_OK)
+        if (sw_query_stats(q, &f, books_compare, b, &err) != SW_OK)
             books_fail(&err);
     }
     ok_named(b->rows > 6, "there are figures of many months");

@@ -7,19 +7,19 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/share.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/report/figures.h>
+#include <shouwang/report/statistics.h>
 #include <shouwang/report/text_table.h>
 #include <stdlib.h>
 
 /* Percentages of one count in another. */
 static const struct {
     const char *name;
-    enum sw_figure of, in;
+    enum sw_stat of, in;
     uint64_t least; /* the smallest denominator for which the percentage is shown */
 } shares[] = {
-    {"in_time_percent", SW_FIGURE_IN_TIME, SW_FIGURE_TIMED, 1},
-    {"precision_percent", SW_FIGURE_TRUE, SW_FIGURE_VERIFIED, SW_SHARE_LEAST},
-    {"agreed_percent", SW_FIGURE_AGREED, SW_FIGURE_JUDGED, SW_SHARE_LEAST},
+    {"in_time_percent", SW_STAT_IN_TIME, SW_STAT_TIMED, 1},
+    {"precision_percent", SW_STAT_TRUE, SW_STAT_VERIFIED, SW_SHARE_LEAST},
+    {"agreed_percent", SW_STAT_AGREED, SW_STAT_COMPARED, SW_SHARE_LEAST},
 };
 
 enum {
@@ -30,45 +30,45 @@ enum {
     VOTES_LEAST = 5
 };
 
-/* Table cells beyond enum sw_figure: the three shares[], and the visits per confirmed case. */
-enum { IN_TIME = SW_FIGURES, PRECISION, AGREED, VISITS_EACH };
+/* Table cells beyond enum sw_stat: the three shares[], and the visits per confirmed case. */
+enum { IN_TIME = SW_STATS, PRECISION, AGREED, VISITS_EACH };
 
 struct stats_column {
     const char *title;
-    int cell; /* an enum sw_figure or one of the values above */
+    int cell; /* an enum sw_stat or one of the values above */
 };
 
 static const struct stats_column stats_columns[] = {
-    {N_("CASES"), SW_FIGURE_OPENED},
-    {N_("OPEN"), SW_FIGURE_OPEN},
-    {N_("ANSWERED"), SW_FIGURE_ANSWERED},
+    {N_("CASES"), SW_STAT_OPENED},
+    {N_("OPEN"), SW_STAT_OPEN},
+    {N_("ANSWERED"), SW_STAT_ANSWERED},
     {N_("IN TIME %"), IN_TIME},
-    {N_("OVERDUE"), SW_FIGURE_OVERDUE},
-    {N_("VISITS"), SW_FIGURE_VISITS},
-    {N_("TRUE"), SW_FIGURE_TRUE},
-    {N_("NOT TRUE"), SW_FIGURE_NOT_TRUE},
+    {N_("OVERDUE"), SW_STAT_OVERDUE},
+    {N_("VISITS"), SW_STAT_VISITS},
+    {N_("TRUE"), SW_STAT_TRUE},
+    {N_("NOT TRUE"), SW_STAT_NOT_TRUE},
     {N_("VISITS EACH (90 %)"), VISITS_EACH},
-    {N_("PASSED UP"), SW_FIGURE_PASSED_UP},
-    {N_("UNOWNED"), SW_FIGURE_UNOWNED},
-    {N_("TEXTS"), SW_FIGURE_TEXTS},
-    {N_("UNDELIVERED"), SW_FIGURE_UNDELIVERED},
-    {N_("MISSED"), SW_FIGURE_MISSED},
+    {N_("PASSED UP"), SW_STAT_PASSED_UP},
+    {N_("UNOWNED"), SW_STAT_UNOWNED},
+    {N_("TEXTS"), SW_STAT_TEXTS},
+    {N_("UNDELIVERED"), SW_STAT_UNDELIVERED},
+    {N_("MISSED"), SW_STAT_MISSED},
     {NULL},
 };
 
 static const struct stats_column worth_columns[] = {
-    {N_("VISITED"), SW_FIGURE_VERIFIED},
-    {N_("TRUE"), SW_FIGURE_TRUE},
+    {N_("VISITED"), SW_STAT_VERIFIED},
+    {N_("TRUE"), SW_STAT_TRUE},
     {N_("VISITS EACH (90 %)"), VISITS_EACH},
-    {N_("QUESTIONS"), SW_FIGURE_ASKED},
-    {N_("ANSWERED"), SW_FIGURE_SAID},
+    {N_("QUESTIONS"), SW_STAT_ASKED},
+    {N_("ANSWERED"), SW_STAT_VOTES},
     {N_("AGREED %"), AGREED},
     {NULL},
 };
 
 struct stats_output {
     struct sw_call *call;
-    enum sw_figures_by by;
+    enum sw_grouping by;
     /* Township names by nine-digit code. They come from the engine, since cases store only the
      * village's name. */
     struct sw_intern town_codes;
@@ -76,30 +76,30 @@ struct stats_output {
     const struct stats_column *columns;
     struct sw_text_table *table; /* NULL if the output is CSV or JSON */
     struct sw_buf text;          /* the whole CSV, or one cell of the table */
-    uint64_t others[SW_FIGURES]; /* with --worth, the sum of the areas with too few visits */
+    uint64_t others[SW_STATS];   /* with --worth, the sum of the areas with too few visits */
     unsigned int n_others;
 };
 
 /* Appends a percentage, or nothing if its denominator is too small. */
-static void put_share(struct sw_buf *out, const uint64_t n[SW_FIGURES], int share)
+static void put_share(struct sw_buf *out, const uint64_t n[SW_STATS], int share)
 {
     if (n[shares[share].in] >= shares[share].least)
         sw_buf_printf(out, "%.1f", 100 * (double)n[shares[share].of] / (double)n[shares[share].in]);
 }
 
 /* Appends the visits needed per confirmed case and their 90 % confidence interval. */
-static void put_visits_each(struct sw_buf *out, const uint64_t n[SW_FIGURES], bool csv)
+static void put_visits_each(struct sw_buf *out, const uint64_t n[SW_STATS], bool csv)
 {
-    struct sw_share_span s = sw_share_span(n[SW_FIGURE_TRUE], n[SW_FIGURE_VERIFIED]);
-    double visited = (double)n[SW_FIGURE_VERIFIED];
+    struct sw_share_span s = sw_share_span(n[SW_STAT_TRUE], n[SW_STAT_VERIFIED]);
+    double visited = (double)n[SW_STAT_VERIFIED];
 
-    if (n[SW_FIGURE_VERIFIED] < SW_SHARE_LEAST)
+    if (n[SW_STAT_VERIFIED] < SW_SHARE_LEAST)
         sw_buf_cstr(out, csv ? ",," : _("too few to tell"));
-    else if (n[SW_FIGURE_TRUE] == 0)
+    else if (n[SW_STAT_TRUE] == 0)
         sw_buf_printf(out, csv ? ",%.1f," : _("more than %.0f"), 1 / s.high);
     else
         sw_buf_printf(out, csv ? "%.1f,%.1f,%.1f" : "%.1f (%.1f–%.1f)",
-                      visited / (double)n[SW_FIGURE_TRUE], 1 / s.high, 1 / s.low);
+                      visited / (double)n[SW_STAT_TRUE], 1 / s.high, 1 / s.low);
 }
 
 /* ---- tables ------------------------------------------------------------------------------- */
@@ -115,31 +115,31 @@ static void start_table(struct stats_output *o)
     o->table = sw_text_table_new(headings, n);
 }
 
-static void add_cells(struct stats_output *o, struct sw_str label, const uint64_t n[SW_FIGURES])
+static void add_cells(struct stats_output *o, struct sw_str label, const uint64_t n[SW_STATS])
 {
     sw_text_table_add(o->table, label);
     for (const struct stats_column *c = o->columns; c->title != NULL; c++) {
         sw_buf_clear(&o->text);
-        if (c->cell < SW_FIGURES)
+        if (c->cell < SW_STATS)
             sw_buf_printf(&o->text, "%llu", (unsigned long long)n[c->cell]);
         else if (c->cell == VISITS_EACH)
             put_visits_each(&o->text, n, false);
         else
-            put_share(&o->text, n, c->cell - SW_FIGURES);
+            put_share(&o->text, n, c->cell - SW_STATS);
         sw_text_table_add(o->table, sw_buf_view(&o->text));
     }
 }
 
 /* Adds a row to the --worth table. Areas with too few visits for a result are summed in one row. */
-static void add_worth_row(struct stats_output *o, const struct sw_figures_row *r)
+static void add_worth_row(struct stats_output *o, const struct sw_stats_row *r)
 {
-    bool is_area = o->by == SW_FIGURES_BY_TOWN || o->by == SW_FIGURES_BY_VILLAGE;
+    bool is_area = o->by == SW_GROUP_BY_TOWN || o->by == SW_GROUP_BY_VILLAGE;
 
-    if (is_area && r->n[SW_FIGURE_VERIFIED] < SW_SHARE_LEAST) {
-        for (int i = 0; i < SW_FIGURES; i++)
+    if (is_area && r->n[SW_STAT_VERIFIED] < SW_SHARE_LEAST) {
+        for (int i = 0; i < SW_STATS; i++)
             o->others[i] += r->n[i];
         o->n_others++;
-    } else if (o->by != SW_FIGURES_IN_ALL) {
+    } else if (o->by != SW_GROUP_ALL) {
         add_cells(o, r->label.n > 0 ? r->label : r->key, r->n);
     }
 }
@@ -155,24 +155,23 @@ static void print_accuracy(FILE *out, const char *title, uint64_t right, uint64_
                 100 * (double)right / (double)n, 100 * s.low, 100 * s.high, (unsigned long long)n);
 }
 
-static void print_worth(struct stats_output *o, const uint64_t all[SW_FIGURES])
+static void print_worth(struct stats_output *o, const uint64_t all[SW_STATS])
 {
     FILE *out = o->call->text;
 
-    if (o->n_others > 0 && o->others[SW_FIGURE_OPENED] < all[SW_FIGURE_OPENED])
+    if (o->n_others > 0 && o->others[SW_STAT_OPENED] < all[SW_STAT_OPENED])
         add_cells(o, sw_arena_printf(&o->call->arena, _("%u others"), o->n_others), o->others);
     add_cells(o, sw_str(_("all")), all);
     sw_text_table_print(o->table, out);
-    if (all[SW_FIGURE_ASKED] == 0)
+    if (all[SW_STAT_ASKED] == 0)
         return;
     fprintf(out, _("\nHow well people judge, where somebody went whatever they had said:\n"));
-    print_accuracy(out, _("of a household in need they say so"), all[SW_FIGURE_NEEDY_SEEN],
-                   all[SW_FIGURE_NEEDY]);
-    print_accuracy(out, _("of one that copes they say so"), all[SW_FIGURE_COPING_SEEN],
-                   all[SW_FIGURE_COPING]);
+    print_accuracy(out, _("of a household in need they say so"), all[SW_STAT_NEEDY_SEEN],
+                   all[SW_STAT_NEEDY]);
+    print_accuracy(out, _("of one that copes they say so"), all[SW_STAT_COPING_SEEN],
+                   all[SW_STAT_COPING]);
     fprintf(out, _("Visited later though people had said that they cope: %llu; in need: %llu\n"),
-            (unsigned long long)all[SW_FIGURE_SAMPLED],
-            (unsigned long long)all[SW_FIGURE_OVERLOOKED]);
+            (unsigned long long)all[SW_STAT_SAMPLED], (unsigned long long)all[SW_STAT_OVERLOOKED]);
 }
 
 /* ---- CSV and JSON, which always have every count ------------------------------------------ */
@@ -180,18 +179,18 @@ static void print_worth(struct stats_output *o, const uint64_t all[SW_FIGURES])
 static void put_csv_titles(struct sw_buf *out, const char *by)
 {
     sw_buf_printf(out, "\xef\xbb\xbf%s,label", by); /* Excel needs the byte order mark */
-    for (int i = 0; i < SW_FIGURES; i++)
-        sw_buf_printf(out, ",%s", sw_figure_name((enum sw_figure)i));
+    for (int i = 0; i < SW_STATS; i++)
+        sw_buf_printf(out, ",%s", sw_stat_name((enum sw_stat)i));
     for (int i = 0; i < SHARES; i++)
         sw_buf_printf(out, ",%s", shares[i].name);
     sw_buf_cstr(out, ",visits_per_true,visits_per_true_low,visits_per_true_high\r\n");
 }
 
-static void put_csv(struct sw_buf *out, const struct sw_figures_row *r)
+static void put_csv(struct sw_buf *out, const struct sw_stats_row *r)
 {
     sw_csv_put(out, r->key, true);
     sw_csv_put(out, r->label, false);
-    for (int i = 0; i < SW_FIGURES; i++)
+    for (int i = 0; i < SW_STATS; i++)
         sw_buf_printf(out, ",%llu", (unsigned long long)r->n[i]);
     for (int i = 0; i < SHARES; i++) {
         sw_buf_char(out, ',');
@@ -202,13 +201,13 @@ static void put_csv(struct sw_buf *out, const struct sw_figures_row *r)
     sw_buf_cstr(out, "\r\n");
 }
 
-static void put_json(struct sw_jw *w, const struct sw_figures_row *r)
+static void put_json(struct sw_jw *w, const struct sw_stats_row *r)
 {
     sw_jw_object(w);
     sw_jw_member(w, "key", r->key);
     sw_jw_member(w, "label", r->label);
-    for (int i = 0; i < SW_FIGURES; i++)
-        sw_jw_member_int(w, sw_figure_name((enum sw_figure)i), (int64_t)r->n[i]);
+    for (int i = 0; i < SW_STATS; i++)
+        sw_jw_member_int(w, sw_stat_name((enum sw_stat)i), (int64_t)r->n[i]);
     sw_jw_end(w);
 }
 
@@ -224,10 +223,10 @@ static void add_town(void *ctx, const struct sw_named_text *text, size_t n)
             sw_arena_str(&o->call->arena, sw_text_named(text, n, SW_STR("town"))->value);
 }
 
-static void add_row(void *ctx, const struct sw_figures_row *row)
+static void add_row(void *ctx, const struct sw_stats_row *row)
 {
     struct stats_output *o = ctx;
-    struct sw_figures_row r = *row;
+    struct sw_stats_row r = *row;
     uint32_t town = sw_intern_find(&o->town_codes, r.key);
 
     if (r.label.n == 0 && town != SW_NONE)
@@ -241,21 +240,21 @@ static void add_row(void *ctx, const struct sw_figures_row *row)
     } else if (o->columns == worth_columns) {
         add_worth_row(o, &r);
     } else {
-        sw_text_table_add(
-            o->table, r.key.n > 0 ? r.key : sw_str(o->by == SW_FIGURES_IN_ALL ? _("all") : "-"));
+        sw_text_table_add(o->table,
+                          r.key.n > 0 ? r.key : sw_str(o->by == SW_GROUP_ALL ? _("all") : "-"));
         add_cells(o, r.label, r.n);
     }
 }
 
-static enum sw_status read_filter(struct sw_call *call, struct sw_figures_filter *f)
+static enum sw_status read_filter(struct sw_call *call, struct sw_stats_filter *f)
 {
     const char *from = sw_arg(call, "from").p;
     const char *until = sw_arg(call, "until").p;
     const struct sw_ruleset *rules = sw_call_valid_rules(call);
 
-    f->by = sw_arg_flag(call, "worth") ? SW_FIGURES_BY_RULE : SW_FIGURES_BY_MONTH;
-    for (enum sw_figures_by by = SW_FIGURES_IN_ALL; by < SW_FIGURES_BYS; by++) {
-        if (sw_str_is(sw_arg(call, "group_by"), sw_figures_by_name(by)))
+    f->by = sw_arg_flag(call, "worth") ? SW_GROUP_BY_RULE : SW_GROUP_BY_MONTH;
+    for (enum sw_grouping by = SW_GROUP_ALL; by < SW_GROUPINGS; by++) {
+        if (sw_str_is(sw_arg(call, "group_by"), sw_grouping_name(by)))
             f->by = by;
     }
     if (rules == NULL)
@@ -273,8 +272,8 @@ static enum sw_status read_filter(struct sw_call *call, struct sw_figures_filter
 
 static enum sw_status report_stats(struct sw_call *call)
 {
-    uint64_t all[SW_FIGURES];
-    struct sw_figures_filter f = {.until = INT64_MAX, .now = sw_realtime(), .all = all};
+    uint64_t all[SW_STATS];
+    struct sw_stats_filter f = {.until = INT64_MAX, .now = sw_realtime(), .all = all};
     enum sw_status status = read_filter(call, &f);
     struct stats_output o = {.call = call,
                              .by = f.by,
@@ -284,16 +283,16 @@ static enum sw_status report_stats(struct sw_call *call)
     if (status != SW_STATUS_OK)
         return status;
     if (sw_call_database(call) == NULL ||
-        (f.by == SW_FIGURES_BY_TOWN && sw_call_engine(call) == NULL))
+        (f.by == SW_GROUP_BY_TOWN && sw_call_engine(call) == NULL))
         return SW_STATUS_FAILED;
     sw_intern_init(&o.town_codes, (struct sw_hash_key){0, 0});
-    if (f.by == SW_FIGURES_BY_TOWN)
+    if (f.by == SW_GROUP_BY_TOWN)
         sw_engine_households(call->engine, add_town, &o);
     if (call->output == SW_OUTPUT_CSV)
-        put_csv_titles(&o.text, sw_figures_by_name(f.by));
+        put_csv_titles(&o.text, sw_grouping_name(f.by));
     else if (call->output == SW_OUTPUT_TABLE)
         start_table(&o);
-    if (sw_query_figures(call->query, &f, add_row, &o, &err) != SW_OK)
+    if (sw_query_stats(call->query, &f, add_row, &o, &err) != SW_OK)
         status = sw_call_error(call, &err);
     if (call->output == SW_OUTPUT_CSV)
         fwrite(o.text.p, 1, o.text.n, call->text);

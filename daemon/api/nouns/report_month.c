@@ -8,7 +8,7 @@
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/number.h>
-#include <shouwang/report/happened.h>
+#include <shouwang/report/milestones.h>
 #include <shouwang/report/text_table.h>
 #include <stdlib.h>
 
@@ -17,14 +17,14 @@ enum { YEAR = 12, ANY = -1, UNREGISTERED = 0 };
 /* The JSON key and the column title of each outcome. */
 static const struct {
     const char *key, *title;
-} columns[SW_HAPPENINGS] = {
-    [SW_HAPPENED_ALERT] = {"alerts", "新增预警"},
-    [SW_HAPPENED_TRUE] = {"true", "核实属实"},
-    [SW_HAPPENED_NOT_TRUE] = {"not_true", "不属实"},
-    [SW_HAPPENED_HELPED] = {"helped", "落实帮扶"},
-    [SW_HAPPENED_CLEARED] = {"cleared", "风险消除"},
-    [SW_HAPPENED_RELAPSED] = {"relapsed", "又反弹"},
-    [SW_HAPPENED_MISSED] = {"missed", "漏报"},
+} columns[SW_MILESTONE_KINDS] = {
+    [SW_MILESTONE_ALERT] = {"alerts", "新增预警"},
+    [SW_MILESTONE_TRUE] = {"true", "核实属实"},
+    [SW_MILESTONE_NOT_TRUE] = {"not_true", "不属实"},
+    [SW_MILESTONE_HELPED] = {"helped", "落实帮扶"},
+    [SW_MILESTONE_CLEARED] = {"cleared", "风险消除"},
+    [SW_MILESTONE_RELAPSED] = {"relapsed", "又反弹"},
+    [SW_MILESTONE_MISSED] = {"missed", "漏报"},
 };
 
 /* A household; the first is whoever is registered no more. */
@@ -37,7 +37,7 @@ struct home {
 struct fact {
     int32_t month, cause; /* name by number */
     uint32_t home;
-    uint8_t what; /* enum sw_happening */
+    uint8_t what; /* enum sw_milestone_kind */
 };
 
 /* The page, the CSV and the JSON are all built, and only the requested one is output. */
@@ -95,7 +95,7 @@ static void take_home(void *ctx, const struct sw_named_text *text, size_t n)
                             .owned = field(text, n, "owner").n > 0});
 }
 
-static void take_fact(void *ctx, const struct sw_happened *h)
+static void take_fact(void *ctx, const struct sw_milestone *h)
 {
     struct month_report *r = ctx;
     uint32_t home = sw_intern_find(&r->ids, h->household);
@@ -130,8 +130,8 @@ static bool is_in(const struct month_report *r, const struct selection *c, const
 }
 
 /* Each family once, whatever happened to it twice; `with`: only who had this, too. */
-static struct sum count(struct month_report *r, const struct selection *c, enum sw_happening what,
-                        enum sw_happening with)
+static struct sum count(struct month_report *r, const struct selection *c,
+                        enum sw_milestone_kind what, enum sw_milestone_kind with)
 {
     struct sum sum = {0, 0};
     uint32_t had = ++r->mark;
@@ -165,7 +165,7 @@ static void put_line(struct month_report *r, const char *section, struct sw_str 
     sw_jw_object(r->w);
     sw_jw_member(r->w, "section", sw_str(section));
     sw_jw_member(r->w, "name", name);
-    for (enum sw_happening i = 0; i < SW_HAPPENINGS; i++) {
+    for (enum sw_milestone_kind i = 0; i < SW_MILESTONE_KINDS; i++) {
         struct sum s = count(r, c, i, i);
         char text[32];
 
@@ -193,9 +193,9 @@ static bool has_any(struct month_report *r, const struct selection *c)
 
 static void begin(struct month_report *r, const char *section)
 {
-    struct sw_heading column[SW_HAPPENINGS + 1] = {{section, SW_ALIGN_LEFT}};
+    struct sw_heading column[SW_MILESTONE_KINDS + 1] = {{section, SW_ALIGN_LEFT}};
 
-    for (int i = 0; i < SW_HAPPENINGS; i++)
+    for (int i = 0; i < SW_MILESTONE_KINDS; i++)
         column[i + 1] = (struct sw_heading){columns[i].title, SW_ALIGN_RIGHT};
     r->table = sw_text_table_new(column, SW_COUNTOF(column));
 }
@@ -302,12 +302,12 @@ static void put_shares(struct month_report *r)
     static const struct sw_heading headings[] = {
         {"指标（今年以来）", SW_ALIGN_LEFT}, {"数值", SW_ALIGN_LEFT}, {"怎么算的", SW_ALIGN_LEFT}};
     const struct selection year = {r->month - r->month % YEAR, r->month, ANY, ANY, ANY};
-    uint32_t is_true = count(r, &year, SW_HAPPENED_TRUE, SW_HAPPENED_TRUE).homes;
-    uint32_t not_true = count(r, &year, SW_HAPPENED_NOT_TRUE, SW_HAPPENED_NOT_TRUE).homes;
-    uint32_t helped = count(r, &year, SW_HAPPENED_TRUE, SW_HAPPENED_HELPED).homes;
-    uint32_t cleared = count(r, &year, SW_HAPPENED_CLEARED, SW_HAPPENED_CLEARED).homes;
-    uint32_t relapsed = count(r, &year, SW_HAPPENED_CLEARED, SW_HAPPENED_RELAPSED).homes;
-    uint32_t missed = count(r, &year, SW_HAPPENED_MISSED, SW_HAPPENED_MISSED).homes;
+    uint32_t is_true = count(r, &year, SW_MILESTONE_TRUE, SW_MILESTONE_TRUE).homes;
+    uint32_t not_true = count(r, &year, SW_MILESTONE_NOT_TRUE, SW_MILESTONE_NOT_TRUE).homes;
+    uint32_t helped = count(r, &year, SW_MILESTONE_TRUE, SW_MILESTONE_HELPED).homes;
+    uint32_t cleared = count(r, &year, SW_MILESTONE_CLEARED, SW_MILESTONE_CLEARED).homes;
+    uint32_t relapsed = count(r, &year, SW_MILESTONE_CLEARED, SW_MILESTONE_RELAPSED).homes;
+    uint32_t missed = count(r, &year, SW_MILESTONE_MISSED, SW_MILESTONE_MISSED).homes;
     uint32_t monitored = 0;
     uint32_t owned = 0;
     char phones[32];
@@ -339,7 +339,7 @@ static void put_report(struct month_report *r, sw_day today)
 
     sw_jw_member(r->w, "month", month_text(r->month, text));
     sw_buf_cstr(&r->csv, "\xef\xbb\xbf分类,名称"); /* Excel needs the byte order mark */
-    for (int i = 0; i < SW_HAPPENINGS; i++)
+    for (int i = 0; i < SW_MILESTONE_KINDS; i++)
         sw_buf_printf(&r->csv, ",%s户,%s人", columns[i].title, columns[i].title);
     sw_buf_cstr(&r->csv, "\r\n");
     if (r->page != NULL)
@@ -401,7 +401,7 @@ enum sw_status sw_report_month(struct sw_call *call)
     sw_intern_init(&r.names, (struct sw_hash_key){0, 0});
     add_home(&r, SW_STR(""), &(struct home){.town = name_of(&r, SW_STR(""))});
     sw_engine_households(call->engine, take_home, &r);
-    rc = sw_query_happened(call->query, zone, take_fact, &r, &err);
+    rc = sw_query_milestones(call->query, zone, take_fact, &r, &err);
     if (rc == SW_OK)
         put_report(&r, sw_zone_day(zone, sw_realtime()));
     if (rc == SW_OK && call->output == SW_OUTPUT_CSV)

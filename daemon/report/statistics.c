@@ -5,7 +5,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/delivery_status.h>
-#include <shouwang/report/figures.h>
+#include <shouwang/report/statistics.h>
 #include <shouwang/rules/steps.h>
 #include <shouwang/store/query.h>
 #include <shouwang/store/record.h>
@@ -42,51 +42,51 @@ struct told {
 };
 
 struct counting {
-    const struct sw_figures_filter *f;
+    const struct sw_stats_filter *f;
     struct sw_intern keys, words; /* of rows; persons and states */
-    struct sw_figures_row *row;   /* by key */
+    struct sw_stats_row *row;     /* by key */
     size_t rows, row_cap;
     struct told *told; /* by number of the case */
     size_t cases, cap;
     struct sw_arena labels, arena; /* as long as all; one step */
 };
 
-static const char *const names[SW_FIGURES] = {
-    [SW_FIGURE_OPENED] = "opened",
-    [SW_FIGURE_OPEN] = "open",
-    [SW_FIGURE_ANSWERED] = "answered",
-    [SW_FIGURE_TIMED] = "timed",
-    [SW_FIGURE_IN_TIME] = "in_time",
-    [SW_FIGURE_OVERDUE] = "overdue",
-    [SW_FIGURE_VISITS] = "visits",
-    [SW_FIGURE_VERIFIED] = "verified",
-    [SW_FIGURE_TRUE] = "true",
-    [SW_FIGURE_NOT_TRUE] = "not_true",
-    [SW_FIGURE_PASSED_UP] = "passed_up",
-    [SW_FIGURE_UNOWNED] = "unowned",
-    [SW_FIGURE_TEXTS] = "texts",
-    [SW_FIGURE_UNDELIVERED] = "undelivered",
-    [SW_FIGURE_MISSED] = "missed",
-    [SW_FIGURE_ASKED] = "asked",
-    [SW_FIGURE_SAID] = "said",
-    [SW_FIGURE_JUDGED] = "judged",
-    [SW_FIGURE_AGREED] = "agreed",
-    [SW_FIGURE_NEEDY] = "needy",
-    [SW_FIGURE_NEEDY_SEEN] = "needy_seen",
-    [SW_FIGURE_COPING] = "coping",
-    [SW_FIGURE_COPING_SEEN] = "coping_seen",
-    [SW_FIGURE_SAMPLED] = "sampled",
-    [SW_FIGURE_OVERLOOKED] = "overlooked",
+static const char *const names[SW_STATS] = {
+    [SW_STAT_OPENED] = "opened",
+    [SW_STAT_OPEN] = "open",
+    [SW_STAT_ANSWERED] = "answered",
+    [SW_STAT_TIMED] = "timed",
+    [SW_STAT_IN_TIME] = "in_time",
+    [SW_STAT_OVERDUE] = "overdue",
+    [SW_STAT_VISITS] = "visits",
+    [SW_STAT_VERIFIED] = "verified",
+    [SW_STAT_TRUE] = "true",
+    [SW_STAT_NOT_TRUE] = "not_true",
+    [SW_STAT_PASSED_UP] = "passed_up",
+    [SW_STAT_UNOWNED] = "unowned",
+    [SW_STAT_TEXTS] = "texts",
+    [SW_STAT_UNDELIVERED] = "undelivered",
+    [SW_STAT_MISSED] = "missed",
+    [SW_STAT_ASKED] = "asked",
+    [SW_STAT_VOTES] = "said",
+    [SW_STAT_COMPARED] = "judged",
+    [SW_STAT_AGREED] = "agreed",
+    [SW_STAT_NEEDY] = "needy",
+    [SW_STAT_NEEDY_SEEN] = "needy_seen",
+    [SW_STAT_COPING] = "coping",
+    [SW_STAT_COPING_SEEN] = "coping_seen",
+    [SW_STAT_SAMPLED] = "sampled",
+    [SW_STAT_OVERLOOKED] = "overlooked",
 };
 
-const char *sw_figure_name(enum sw_figure f)
+const char *sw_stat_name(enum sw_stat f)
 {
     return names[f];
 }
 
-const char *sw_figures_by_name(enum sw_figures_by by)
+const char *sw_grouping_name(enum sw_grouping by)
 {
-    static const char *const by_names[SW_FIGURES_BYS] = {
+    static const char *const by_names[SW_GROUPINGS] = {
         "all", "month", "level", "rule", "role", "town", "village",
     };
 
@@ -101,7 +101,7 @@ static uint32_t row_named(struct counting *c, struct sw_str key, struct sw_str l
 
     if (id == c->rows) {
         c->row = sw_grow(c->row, &c->row_cap, c->rows + 1, sizeof(*c->row));
-        c->row[c->rows++] = (struct sw_figures_row){.label = sw_arena_str(&c->labels, label)};
+        c->row[c->rows++] = (struct sw_stats_row){.label = sw_arena_str(&c->labels, label)};
     }
     return id;
 }
@@ -124,16 +124,16 @@ static uint32_t row_of(struct counting *c, sw_time at, struct sw_str area, struc
     struct sw_civil day = sw_civil_of(sw_zone_day(c->f->zone, at));
 
     switch (c->f->by) {
-    case SW_FIGURES_IN_ALL: return row_named(c, SW_STR(""), SW_STR(""));
-    case SW_FIGURES_BY_MONTH:
+    case SW_GROUP_ALL: return row_named(c, SW_STR(""), SW_STR(""));
+    case SW_GROUP_BY_MONTH:
         return row_named(c, sw_arena_printf(&c->arena, "%04d-%02d", day.year, day.month),
                          SW_STR(""));
-    case SW_FIGURES_BY_TOWN: return row_named(c, sw_utf8_prefix(area, TOWN_DIGITS), SW_STR(""));
-    case SW_FIGURES_BY_VILLAGE: return row_named(c, area, place);
-    case SW_FIGURES_BY_LEVEL:
-    case SW_FIGURES_BY_RULE:
-    case SW_FIGURES_BY_ROLE:
-    case SW_FIGURES_BYS: break;
+    case SW_GROUP_BY_TOWN: return row_named(c, sw_utf8_prefix(area, TOWN_DIGITS), SW_STR(""));
+    case SW_GROUP_BY_VILLAGE: return row_named(c, area, place);
+    case SW_GROUP_BY_LEVEL:
+    case SW_GROUP_BY_RULE:
+    case SW_GROUP_BY_ROLE:
+    case SW_GROUPINGS: break;
     }
     return SW_NONE;
 }
@@ -211,11 +211,11 @@ static void take_data(struct counting *c, struct told *t, const struct sw_step_r
         t->due = 0;
     if (!sw_str_is(s->kind, "raised"))
         return;
-    if (c->f->by == SW_FIGURES_BY_RULE)
+    if (c->f->by == SW_GROUP_BY_RULE)
         count_by_rule(c, t, data);
-    else if (c->f->by == SW_FIGURES_BY_LEVEL)
+    else if (c->f->by == SW_GROUP_BY_LEVEL)
         count_in(c, t, sw_json_text(data, "level"), sw_json_text(data, "level_label"));
-    else if (c->f->by == SW_FIGURES_BY_ROLE)
+    else if (c->f->by == SW_GROUP_BY_ROLE)
         count_in(c, t, sw_json_text(data, "owner_role"), sw_json_text(data, "owner_role_label"));
 }
 
@@ -265,7 +265,7 @@ static struct told *told_of(struct counting *c, int64_t number)
 }
 
 /* A code has no quotes in it, so that it is in a JSON array of codes only as one of them. */
-static bool is_within(const struct sw_figures_filter *f, struct sw_str area)
+static bool is_within(const struct sw_stats_filter *f, struct sw_str area)
 {
     char quoted[40];
     int n = snprintf(quoted, sizeof(quoted), "\"%.*s\"", SW_STR_ARG(area));
@@ -278,7 +278,7 @@ static bool is_within(const struct sw_figures_filter *f, struct sw_str area)
 static void take_case(void *ctx, const struct sw_case_row *r)
 {
     struct counting *c = ctx;
-    const struct sw_figures_filter *f = c->f;
+    const struct sw_stats_filter *f = c->f;
     struct told *t = told_of(c, r->number);
     uint32_t row;
 
@@ -298,7 +298,7 @@ static void take_case(void *ctx, const struct sw_case_row *r)
 static void take_missed(void *ctx, const struct sw_task_row *m)
 {
     struct counting *c = ctx;
-    const struct sw_figures_filter *f = c->f;
+    const struct sw_stats_filter *f = c->f;
     uint32_t row;
 
     sw_arena_reset(&c->arena);
@@ -306,23 +306,23 @@ static void take_missed(void *ctx, const struct sw_task_row *m)
         return;
     row = row_of(c, m->opened, m->area, SW_STR(""));
     if (row != SW_NONE)
-        c->row[row].n[SW_FIGURE_MISSED]++;
+        c->row[row].n[SW_STAT_MISSED]++;
     if (f->all != NULL)
-        f->all[SW_FIGURE_MISSED]++;
+        f->all[SW_STAT_MISSED]++;
 }
 
 /* What people said, held against what the visit found. */
-static void count_voices(const struct told *t, uint64_t worth[SW_FIGURES])
+static void count_voices(const struct told *t, uint64_t worth[SW_STATS])
 {
-    const enum sw_figure found = t->is_true ? SW_FIGURE_NEEDY : SW_FIGURE_COPING;
-    const enum sw_figure seen = t->is_true ? SW_FIGURE_NEEDY_SEEN : SW_FIGURE_COPING_SEEN;
+    const enum sw_stat found = t->is_true ? SW_STAT_NEEDY : SW_STAT_COPING;
+    const enum sw_stat seen = t->is_true ? SW_STAT_NEEDY_SEEN : SW_STAT_COPING_SEEN;
 
     for (uint8_t i = 0; i < t->n_voices; i++) {
         bool judges = t->verified && t->voice[i].said != STEP_SAID_UNSURE;
         bool agrees = judges && (t->voice[i].said == STEP_SAID_NEEDY) == t->is_true;
 
-        worth[SW_FIGURE_JUDGED] += judges;
-        worth[SW_FIGURE_AGREED] += agrees;
+        worth[SW_STAT_COMPARED] += judges;
+        worth[SW_STAT_AGREED] += agrees;
         worth[found] += judges && t->is_check;
         worth[seen] += agrees && t->is_check;
     }
@@ -331,29 +331,29 @@ static void count_voices(const struct told *t, uint64_t worth[SW_FIGURES])
 static void add_up(struct counting *c, const struct told *t)
 {
     const bool is_timed = t->due > 0 && (t->answered > 0 || t->due <= c->f->now);
-    uint64_t worth[SW_FIGURES] = {
-        [SW_FIGURE_OPENED] = 1,
-        [SW_FIGURE_OPEN] = t->is_open,
-        [SW_FIGURE_ANSWERED] = t->answered > 0,
-        [SW_FIGURE_TIMED] = is_timed,
-        [SW_FIGURE_IN_TIME] = is_timed && t->answered > 0 && t->answered <= t->due,
-        [SW_FIGURE_OVERDUE] = t->overdue,
-        [SW_FIGURE_VISITS] = t->visits,
-        [SW_FIGURE_VERIFIED] = t->verified,
-        [SW_FIGURE_TRUE] = t->verified && t->is_true,
-        [SW_FIGURE_NOT_TRUE] = t->verified && !t->is_true,
-        [SW_FIGURE_PASSED_UP] = t->passed_up,
-        [SW_FIGURE_UNOWNED] = t->is_unowned,
-        [SW_FIGURE_TEXTS] = t->texts,
-        [SW_FIGURE_UNDELIVERED] = t->undelivered,
-        [SW_FIGURE_ASKED] = t->asked,
-        [SW_FIGURE_SAID] = t->n_voices,
-        [SW_FIGURE_SAMPLED] = t->copes && t->verified,
-        [SW_FIGURE_OVERLOOKED] = t->copes && t->verified && t->is_true,
+    uint64_t worth[SW_STATS] = {
+        [SW_STAT_OPENED] = 1,
+        [SW_STAT_OPEN] = t->is_open,
+        [SW_STAT_ANSWERED] = t->answered > 0,
+        [SW_STAT_TIMED] = is_timed,
+        [SW_STAT_IN_TIME] = is_timed && t->answered > 0 && t->answered <= t->due,
+        [SW_STAT_OVERDUE] = t->overdue,
+        [SW_STAT_VISITS] = t->visits,
+        [SW_STAT_VERIFIED] = t->verified,
+        [SW_STAT_TRUE] = t->verified && t->is_true,
+        [SW_STAT_NOT_TRUE] = t->verified && !t->is_true,
+        [SW_STAT_PASSED_UP] = t->passed_up,
+        [SW_STAT_UNOWNED] = t->is_unowned,
+        [SW_STAT_TEXTS] = t->texts,
+        [SW_STAT_UNDELIVERED] = t->undelivered,
+        [SW_STAT_ASKED] = t->asked,
+        [SW_STAT_VOTES] = t->n_voices,
+        [SW_STAT_SAMPLED] = t->copes && t->verified,
+        [SW_STAT_OVERLOOKED] = t->copes && t->verified && t->is_true,
     };
 
     count_voices(t, worth);
-    for (size_t i = 0; i < SW_FIGURES; i++) {
+    for (size_t i = 0; i < SW_STATS; i++) {
         for (uint8_t k = 0; k < t->n_keys; k++)
             c->row[t->key[k]].n[i] += worth[i];
         if (c->f->all != NULL && t->counts)
@@ -365,15 +365,15 @@ static void add_up(struct counting *c, const struct told *t)
 
 static int by_key(const void *a, const void *b)
 {
-    const struct sw_figures_row *x = a;
-    const struct sw_figures_row *y = b;
+    const struct sw_stats_row *x = a;
+    const struct sw_stats_row *y = b;
 
     return sw_str_cmp(x->key, y->key);
 }
 
-enum sw_code sw_query_figures(struct sw_query *q, const struct sw_figures_filter *f,
-                              void (*row)(void *ctx, const struct sw_figures_row *r), void *ctx,
-                              struct sw_err *err)
+enum sw_code sw_query_stats(struct sw_query *q, const struct sw_stats_filter *f,
+                            void (*row)(void *ctx, const struct sw_stats_row *r), void *ctx,
+                            struct sw_err *err)
 {
     struct counting c = {.f = f};
     enum sw_code rc = sw_query_begin(q, err); /* cases and steps of one moment */
@@ -381,7 +381,7 @@ enum sw_code sw_query_figures(struct sw_query *q, const struct sw_figures_filter
     sw_intern_init(&c.keys, (struct sw_hash_key){0, 0});
     sw_intern_init(&c.words, (struct sw_hash_key){0, 0});
     if (f->all != NULL)
-        memset(f->all, 0, SW_FIGURES * sizeof(*f->all));
+        memset(f->all, 0, SW_STATS * sizeof(*f->all));
     if (rc == SW_OK)
         rc = sw_query_all_cases(q, take_case, &c, err);
     if (rc == SW_OK)

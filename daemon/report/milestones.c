@@ -1,7 +1,7 @@
 /* happened.c - a fold over the record: what happened to each family, month by month. */
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
-#include <shouwang/report/happened.h>
+#include <shouwang/report/milestones.h>
 #include <shouwang/rules/steps.h>
 #include <shouwang/store/query.h>
 #include <shouwang/store/record.h>
@@ -10,13 +10,13 @@
 struct life {
     struct sw_str household, area, rule; /* NULL: of a place, or nothing is known */
     int32_t month;                       /* in hand */
-    uint8_t seen;                        /* set of enum sw_happening, of that month */
+    uint8_t seen;                        /* set of enum sw_milestone_kind, of that month */
     bool is_cleared;
 };
 
 struct reading {
     const struct sw_zone *zone;
-    void (*row)(void *ctx, const struct sw_happened *h);
+    void (*row)(void *ctx, const struct sw_milestone *h);
     void *ctx;
     struct life *life; /* by number of the case */
     size_t cases, cap;
@@ -35,13 +35,13 @@ static int32_t month_of(const struct reading *r, sw_time at)
 /* The month is over. */
 static void tell(struct reading *r, struct life *l)
 {
-    for (int i = 0; i < SW_HAPPENINGS && l->household.n > 0; i++) {
+    for (int i = 0; i < SW_MILESTONE_KINDS && l->household.n > 0; i++) {
         if ((l->seen & BIT(i)) != 0)
-            r->row(r->ctx, &(struct sw_happened){.what = (enum sw_happening)i,
-                                                 .month = l->month,
-                                                 .household = l->household,
-                                                 .area = l->area,
-                                                 .rule = l->rule});
+            r->row(r->ctx, &(struct sw_milestone){.what = (enum sw_milestone_kind)i,
+                                                  .month = l->month,
+                                                  .household = l->household,
+                                                  .area = l->area,
+                                                  .rule = l->rule});
     }
     l->seen = 0;
 }
@@ -71,14 +71,14 @@ static void take_outcome(struct life *l, struct sw_str outcome)
     bool is_cleared = sw_str_is(outcome, "cleared");
 
     if (is_cleared != l->is_cleared)
-        l->seen |= is_cleared ? BIT(SW_HAPPENED_CLEARED) : BIT(SW_HAPPENED_RELAPSED);
+        l->seen |= is_cleared ? BIT(SW_MILESTONE_CLEARED) : BIT(SW_MILESTONE_RELAPSED);
     l->is_cleared = is_cleared;
 }
 
 static void take_visit(struct life *l, enum sw_step_says says)
 {
-    l->seen &= (uint8_t) ~(BIT(SW_HAPPENED_TRUE) | BIT(SW_HAPPENED_NOT_TRUE));
-    l->seen |= says == SAYS_TRUE ? BIT(SW_HAPPENED_TRUE) : BIT(SW_HAPPENED_NOT_TRUE);
+    l->seen &= (uint8_t) ~(BIT(SW_MILESTONE_TRUE) | BIT(SW_MILESTONE_NOT_TRUE));
+    l->seen |= says == SAYS_TRUE ? BIT(SW_MILESTONE_TRUE) : BIT(SW_MILESTONE_NOT_TRUE);
 }
 
 static void take_step(void *ctx, const struct sw_sealed_step *sealed)
@@ -99,11 +99,11 @@ static void take_step(void *ctx, const struct sw_sealed_step *sealed)
         sw_json_parse(&r->arena, s->data, &data, NULL) != SW_OK)
         data = NULL; /* shouwang db verify finds it */
     if (step == STEP_RAISED)
-        l->seen |= BIT(SW_HAPPENED_ALERT);
+        l->seen |= BIT(SW_MILESTONE_ALERT);
     else if (step == STEP_WITHDRAWN || step == STEP_DISCARDED || step == STEP_MERGED)
-        l->seen &= (uint8_t)~BIT(SW_HAPPENED_ALERT);
+        l->seen &= (uint8_t)~BIT(SW_MILESTONE_ALERT);
     if (step == STEP_MEASURE || step == STEP_HELPED)
-        l->seen |= BIT(SW_HAPPENED_HELPED);
+        l->seen |= BIT(SW_MILESTONE_HELPED);
     if (step < SW_STEP_KINDS && sw_step_kinds[step].says >= SAYS_TRUE)
         take_visit(l, sw_step_kinds[step].says);
     if (data != NULL && sw_json_get(data, "outcome") != NULL)
@@ -131,16 +131,16 @@ static void take_missed(void *ctx, const struct sw_task_row *m)
 {
     struct reading *r = ctx;
 
-    r->row(r->ctx, &(struct sw_happened){.what = SW_HAPPENED_MISSED,
-                                         .month = month_of(r, m->opened),
-                                         .household = m->household,
-                                         .area = m->area,
-                                         .rule = {NULL, 0}});
+    r->row(r->ctx, &(struct sw_milestone){.what = SW_MILESTONE_MISSED,
+                                          .month = month_of(r, m->opened),
+                                          .household = m->household,
+                                          .area = m->area,
+                                          .rule = {NULL, 0}});
 }
 
-enum sw_code sw_query_happened(struct sw_query *q, const struct sw_zone *zone,
-                               void (*row)(void *ctx, const struct sw_happened *h), void *ctx,
-                               struct sw_err *err)
+enum sw_code sw_query_milestones(struct sw_query *q, const struct sw_zone *zone,
+                                 void (*row)(void *ctx, const struct sw_milestone *h), void *ctx,
+                                 struct sw_err *err)
 {
     struct reading r = {.zone = zone, .row = row, .ctx = ctx};
     enum sw_code rc = sw_query_begin(q, err); /* cases and steps of one moment */
