@@ -1,60 +1,52 @@
-/* happened.c - a fold over the record: what happened to each family, month by month. */
-#include <shouwang/base/json.h>
-#include <shouwang/base/mem.h>
+/* milestones.c - finds the milestones that each case reached in each month. */
+#include "scan.h"
 #include <shouwang/report/milestones.h>
-#include <shouwang/rules/steps.h>
-#include <shouwang/store/query.h>
-#include <shouwang/store/record.h>
 #include <stdlib.h>
 
-struct life {
-    struct sw_str household, area, rule; /* NULL: of a place, or nothing is known */
-    int32_t month;                       /* in hand */
-    uint8_t seen;                        /* set of enum sw_milestone_kind, of that month */
+struct case_progress {
+    struct sw_str household, area, rule;
+    int32_t month;        /* of the latest step */
+    unsigned int reached; /* the milestones of that month so far, as BIT()s */
     bool is_cleared;
 };
 
-struct reading {
+struct milestone_scan {
     const struct sw_zone *zone;
-    void (*row)(void *ctx, const struct sw_milestone *h);
+    void (*row)(void *ctx, const struct sw_milestone *m);
     void *ctx;
-    struct life *life; /* by number of the case */
-    size_t cases, cap;
-    struct sw_arena texts, arena; /* as long as all; one step */
+    struct sw_arena texts; /* holds the strings of every case_progress */
 };
 
-#define BIT(happening) ((uint8_t)(1U << (happening)))
+#define BIT(kind) (1U << (kind))
 
-static int32_t month_of(const struct reading *r, sw_time at)
+static int32_t month_of(const struct milestone_scan *r, sw_time at)
 {
     struct sw_civil day = sw_civil_of(sw_zone_day(r->zone, at));
 
     return day.year * 12 + day.month - 1;
 }
 
-/* The month is over. */
-static void tell(struct reading *r, struct life *l)
+/* Outputs the milestones of the case's current month, and clears them. */
+static void end_month(void *ctx, void *state, int64_t number)
 {
-    for (int i = 0; i < SW_MILESTONE_KINDS && l->household.n > 0; i++) {
-        if ((l->seen & BIT(i)) != 0)
-            r->row(r->ctx, &(struct sw_milestone){.what = (enum sw_milestone_kind)i,
-                                                  .month = l->month,
-                                                  .household = l->household,
-                                                  .area = l->area,
-                                                  .rule = l->rule});
+    const struct milestone_scan *r = ctx;
+    struct case_progress *c = state;
+
+    (void)number;
+    for (enum sw_milestone_kind i = 0; i < SW_MILESTONE_KINDS; i++) {
+        if ((c->reached & BIT(i)) != 0)
+            r->row(r->ctx, &(struct sw_milestone){i, c->month, c->household, c->area, c->rule});
     }
-    l->seen = 0;
+    c->reached = 0;
 }
 
-/* ---- steps --------------------------------------------------------------------------------- */
-
+/* Returns the name of the rule with the most points among a step's causes. */
 static struct sw_str main_cause(const struct sw_json *data)
 {
-    const struct sw_json *causes = sw_json_get(data, "causes");
     struct sw_str rule = {NULL, 0};
     double most = -1;
 
-    for (const struct sw_json *v = causes == NULL ? NULL : causes->first; v != NULL; v = v->next) {
+    for (const struct sw_json *v = sw_json_first(data, "causes"); v != NULL; v = v->next) {
         double points = strtod(sw_json_word(v, "points").p, NULL);
 
         if (points <= most)
@@ -65,97 +57,60 @@ static struct sw_str main_cause(const struct sw_json *data)
     return rule;
 }
 
-/* The outcome that a step leaves says whether the matter is cleared. */
-static void take_outcome(struct life *l, struct sw_str outcome)
+static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
 {
-    bool is_cleared = sw_str_is(outcome, "cleared");
+    struct milestone_scan *r = ctx;
+    struct case_progress *c = state;
+    bool is_cleared = sw_str_is(sw_json_text(s->data, "outcome"), "cleared");
 
-    if (is_cleared != l->is_cleared)
-        l->seen |= is_cleared ? BIT(SW_MILESTONE_CLEARED) : BIT(SW_MILESTONE_RELAPSED);
-    l->is_cleared = is_cleared;
+    if (month_of(r, s->row->at) != c->month)
+        end_month(r, c, s->row->number);
+    c->month = month_of(r, s->row->at);
+    if (s->kind == STEP_RAISED)
+        c->reached |= BIT(SW_MILESTONE_ALERT);
+    else if (s->kind == STEP_WITHDRAWN || s->kind == STEP_DISCARDED || s->kind == STEP_MERGED)
+        c->reached &= ~BIT(SW_MILESTONE_ALERT);
+    if (s->kind == STEP_MEASURE || s->kind == STEP_HELPED)
+        c->reached |= BIT(SW_MILESTONE_HELPED);
+    if (s->response >= SAYS_TRUE) { /* a visit's finding replaces an earlier one of the month */
+        c->reached &= ~(BIT(SW_MILESTONE_TRUE) | BIT(SW_MILESTONE_NOT_TRUE));
+        c->reached |= BIT(s->response == SAYS_TRUE ? SW_MILESTONE_TRUE : SW_MILESTONE_NOT_TRUE);
+    }
+    if (sw_json_get(s->data, "outcome") != NULL && is_cleared != c->is_cleared) {
+        c->reached |= BIT(is_cleared ? SW_MILESTONE_CLEARED : SW_MILESTONE_RELAPSED);
+        c->is_cleared = is_cleared;
+    }
+    if (s->data != NULL && s->kind == STEP_RAISED)
+        c->rule = sw_arena_str(&r->texts, main_cause(s->data));
 }
 
-static void take_visit(struct life *l, enum sw_step_says says)
+static bool take_case(void *ctx, void *state, const struct sw_case_row *row)
 {
-    l->seen &= (uint8_t) ~(BIT(SW_MILESTONE_TRUE) | BIT(SW_MILESTONE_NOT_TRUE));
-    l->seen |= says == SAYS_TRUE ? BIT(SW_MILESTONE_TRUE) : BIT(SW_MILESTONE_NOT_TRUE);
+    struct milestone_scan *r = ctx;
+    struct case_progress *c = state;
+
+    c->household = sw_arena_str(&r->texts, row->household);
+    c->area = sw_arena_str(&r->texts, row->area);
+    return row->household.n > 0;
 }
 
-static void take_step(void *ctx, const struct sw_sealed_step *sealed)
-{
-    struct reading *r = ctx;
-    const struct sw_step_row *s = &sealed->step;
-    struct life *l = s->number >= 0 && (size_t)s->number < r->cases ? &r->life[s->number] : NULL;
-    enum sw_step step = sw_step_called(s->kind);
-    struct sw_json *data = NULL;
-
-    if (l == NULL || l->household.n == 0)
-        return;
-    if (month_of(r, s->at) != l->month)
-        tell(r, l);
-    l->month = month_of(r, s->at);
-    sw_arena_reset(&r->arena);
-    if (s->data.n > 0 && step != STEP_MESSAGE && step != STEP_RECEIPT &&
-        sw_json_parse(&r->arena, s->data, &data, NULL) != SW_OK)
-        data = NULL; /* shouwang db verify finds it */
-    if (step == STEP_RAISED)
-        l->seen |= BIT(SW_MILESTONE_ALERT);
-    else if (step == STEP_WITHDRAWN || step == STEP_DISCARDED || step == STEP_MERGED)
-        l->seen &= (uint8_t)~BIT(SW_MILESTONE_ALERT);
-    if (step == STEP_MEASURE || step == STEP_HELPED)
-        l->seen |= BIT(SW_MILESTONE_HELPED);
-    if (step < SW_STEP_KINDS && sw_step_kinds[step].says >= SAYS_TRUE)
-        take_visit(l, sw_step_kinds[step].says);
-    if (data != NULL && sw_json_get(data, "outcome") != NULL)
-        take_outcome(l, sw_json_text(data, "outcome"));
-    if (data != NULL && step == STEP_RAISED)
-        l->rule = sw_arena_str(&r->texts, main_cause(data));
-}
-
-/* ---- the whole ----------------------------------------------------------------------------- */
-
-static void take_case(void *ctx, const struct sw_case_row *c)
-{
-    struct reading *r = ctx;
-    size_t before = r->cases;
-
-    r->life = sw_grow(r->life, &r->cap, (size_t)c->number + 1, sizeof(*r->life));
-    r->cases = (size_t)c->number + 1;
-    memset(r->life + before, 0, (r->cases - before) * sizeof(*r->life));
-    r->life[c->number].household = sw_arena_str(&r->texts, c->household);
-    r->life[c->number].area = sw_arena_str(&r->texts, c->area);
-}
-
-/* The engine tells of each in a task that is over at once. */
 static void take_missed(void *ctx, const struct sw_task_row *m)
 {
-    struct reading *r = ctx;
+    const struct milestone_scan *r = ctx;
 
-    r->row(r->ctx, &(struct sw_milestone){.what = SW_MILESTONE_MISSED,
-                                          .month = month_of(r, m->opened),
-                                          .household = m->household,
-                                          .area = m->area,
-                                          .rule = {NULL, 0}});
+    r->row(r->ctx, &(struct sw_milestone){SW_MILESTONE_MISSED, month_of(r, m->opened), m->household,
+                                          .area = m->area});
 }
 
 enum sw_code sw_query_milestones(struct sw_query *q, const struct sw_zone *zone,
-                                 void (*row)(void *ctx, const struct sw_milestone *h), void *ctx,
+                                 void (*row)(void *ctx, const struct sw_milestone *m), void *ctx,
                                  struct sw_err *err)
 {
-    struct reading r = {.zone = zone, .row = row, .ctx = ctx};
-    enum sw_code rc = sw_query_begin(q, err); /* cases and steps of one moment */
+    struct milestone_scan r = {.zone = zone, .row = row, .ctx = ctx};
+    const struct sw_scan scan = {
+        &r, sizeof(struct case_progress), .on_case = take_case, take_step, end_month, take_missed};
+    enum sw_code rc = sw_scan_cases(q, &scan, err);
 
-    if (rc == SW_OK)
-        rc = sw_query_all_cases(q, take_case, &r, err);
-    if (rc == SW_OK)
-        rc = sw_query_record(q, 0, take_step, &r, err);
-    for (size_t i = 0; i < r.cases; i++)
-        tell(&r, &r.life[i]);
-    if (rc == SW_OK)
-        rc = sw_query_all_missed(q, take_missed, &r, err);
-    sw_query_end(q);
-    sw_arena_free(&r.arena);
     sw_arena_free(&r.texts);
-    free(r.life);
     return rc;
 }

@@ -1,23 +1,21 @@
-/* sample.c - a fold over the record up to the end of a month, and a lot for each case. */
+/* sample.c - finds how each case had ended by the end of a month, and draws a sample of them. */
+#include "scan.h"
 #include <math.h>
 #include <shouwang/base/crypt.h>
-#include <shouwang/base/json.h>
-#include <shouwang/base/mem.h>
 #include <shouwang/base/number.h>
 #include <shouwang/model/registry.h>
 #include <shouwang/report/sample.h>
-#include <shouwang/rules/steps.h>
 #include <shouwang/store/cursor.h>
-#include <shouwang/store/record.h>
 #include <stdlib.h>
 
-/* What costs nothing, as a household's own report, is drawn as if it took so much of its means. */
+/* The smallest weight in the draw, so that cases with no expense behind them, such as a household's
+ * own report, have a chance too. */
 #define LIGHTEST 10.0
 
-struct life {
-    int64_t area;  /* its code; 0: of a place, or somebody who was erased */
-    sw_time ended; /* 0: it goes on */
-    double burden;
+struct case_ending {
+    int64_t area;  /* the village's code */
+    sw_time ended; /* 0 if the case is open */
+    double score;
     bool visited, copes;
 };
 
@@ -29,64 +27,41 @@ struct drawn {
 struct drawing {
     sw_time from, until;
     struct sw_hash_key key;
-    struct life *life; /* by number of the case */
-    size_t cases, cap;
-    struct drawn drawn[SW_SAMPLES][SW_SAMPLE_SIZE]; /* the lowest lots, in order */
+    struct drawn drawn[SW_SAMPLES][SW_SAMPLE_SIZE]; /* the lowest lots so far, in order */
     size_t n[SW_SAMPLES];
-    struct sw_arena arena; /* of one step */
-    void (*row)(void *ctx, enum sw_sample what, const struct sw_case_row *c);
+    void (*row)(void *ctx, enum sw_sample kind, const struct sw_case_row *c);
     void *ctx;
-    enum sw_sample telling;
+    enum sw_sample kind; /* of the cases that are being passed to `row` */
 };
 
-/* ---- how cases ended ----------------------------------------------------------------------- */
-
-static void take_case(void *ctx, const struct sw_case_row *c)
+/* Skips cases about areas and about erased households. */
+static bool take_case(void *ctx, void *state, const struct sw_case_row *c)
 {
-    struct drawing *d = ctx;
-    size_t before = d->cases;
-    int64_t area;
-
-    d->life = sw_grow(d->life, &d->cap, (size_t)c->number + 1, sizeof(*d->life));
-    d->cases = (size_t)c->number + 1;
-    memset(d->life + before, 0, (d->cases - before) * sizeof(*d->life));
-    if (c->household.n > 0 && !sw_is_erased_name(c->household) && sw_str_int(c->area, &area))
-        d->life[c->number].area = area;
+    (void)ctx;
+    return c->household.n > 0 && !sw_is_erased_name(c->household) &&
+           sw_str_int(c->area, &((struct case_ending *)state)->area);
 }
 
-static void take_state(struct life *l, const struct sw_json *data, sw_time at)
+static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
 {
-    if (!sw_str_is(sw_json_text(data, "state"), "closed"))
-        l->ended = 0;
-    else if (l->ended == 0)
-        l->ended = at;
-    l->copes = sw_str_is(sw_json_text(data, "outcome"), "copes");
-    if (!sw_double_parse(sw_json_word(data, "score"), &l->burden))
-        l->burden = 0; /* its words were erased */
-}
+    struct case_ending *c = state;
 
-static void take_step(void *ctx, const struct sw_sealed_step *sealed)
-{
-    struct drawing *d = ctx;
-    const struct sw_step_row *s = &sealed->step;
-    struct life *l = s->number >= 0 && (size_t)s->number < d->cases ? &d->life[s->number] : NULL;
-    enum sw_step step = sw_step_called(s->kind);
-    struct sw_json *data;
-
-    if (l == NULL || l->area == 0 || s->at >= d->until)
+    if (s->row->at >= ((const struct drawing *)ctx)->until)
         return;
-    l->visited |= step < SW_STEP_KINDS && sw_step_kinds[step].says >= SAYS_TRUE;
-    sw_arena_reset(&d->arena);
-    if (s->data.n > 0 && step != STEP_MESSAGE && step != STEP_RECEIPT &&
-        sw_json_parse(&d->arena, s->data, &data, NULL) == SW_OK &&
-        sw_json_get(data, "state") != NULL)
-        take_state(l, data, s->at);
+    c->visited |= s->response >= SAYS_TRUE;
+    if (sw_json_get(s->data, "state") == NULL)
+        return;
+    if (!sw_str_is(sw_json_text(s->data, "state"), "closed"))
+        c->ended = 0;
+    else if (c->ended == 0)
+        c->ended = s->row->at;
+    c->copes = sw_str_is(sw_json_text(s->data, "outcome"), "copes");
+    if (!sw_double_parse(sw_json_word(s->data, "score"), &c->score))
+        c->score = 0; /* the step's details were erased */
 }
 
-/* ---- lots ---------------------------------------------------------------------------------- */
-
-/* The lowest of such lots are a sample in which each weighs what it should: Efraimidis, Spirakis,
- * "Weighted random sampling with a reservoir", 2006. */
+/* Returns a case's random key. The cases with the lowest keys form a weighted sample: Efraimidis
+ * and Spirakis, "Weighted random sampling with a reservoir", 2006. */
 static double lot_of(const struct drawing *d, int64_t number, double weight)
 {
     uint64_t hash = sw_siphash(d->key, &number, sizeof(number));
@@ -94,36 +69,34 @@ static double lot_of(const struct drawing *d, int64_t number, double weight)
     return -log(((double)(hash >> 11) + 0.5) * 0x1p-53) / weight;
 }
 
-static void draw(struct drawing *d, enum sw_sample what, struct drawn one)
+/* Inserts a case into the sorted list of its kind, if its lot is among the lowest. */
+static void draw(struct drawing *d, enum sw_sample kind, struct drawn one)
 {
-    struct drawn *at = d->drawn[what];
-    size_t i = d->n[what];
+    struct drawn *at = d->drawn[kind];
+    size_t i = d->n[kind];
 
     if (i == SW_SAMPLE_SIZE && one.lot >= at[i - 1].lot)
         return;
     if (i == SW_SAMPLE_SIZE)
         i--;
     else
-        d->n[what]++;
+        d->n[kind]++;
     for (; i > 0 && at[i - 1].lot > one.lot; i--)
         at[i] = at[i - 1];
     at[i] = one;
 }
 
-static void draw_all(struct drawing *d)
+static void enter_case(void *ctx, void *state, int64_t number)
 {
-    for (size_t i = 0; i < d->cases; i++) {
-        const struct life *l = &d->life[i];
-        struct drawn one = {.area = l->area, .number = (int64_t)i};
+    struct drawing *d = ctx;
+    const struct case_ending *c = state;
 
-        if (l->ended < d->from || l->ended == 0 || (!l->visited && !l->copes))
-            continue;
-        one.lot = lot_of(d, one.number, l->visited ? 1 : fmax(l->burden, LIGHTEST));
-        draw(d, l->visited ? SW_SAMPLE_CALL : SW_SAMPLE_VISIT, one);
-    }
+    if (c->ended < d->from || c->ended == 0 || (!c->visited && !c->copes))
+        return;
+    draw(d, c->visited ? SW_SAMPLE_CALL : SW_SAMPLE_VISIT,
+         (struct drawn){lot_of(d, number, c->visited ? 1 : fmax(c->score, LIGHTEST)), c->area,
+                        number});
 }
-
-/* ---- the whole ----------------------------------------------------------------------------- */
 
 static int by_place(const void *a, const void *b)
 {
@@ -134,27 +107,27 @@ static int by_place(const void *a, const void *b)
                               : (x->number > y->number) - (x->number < y->number);
 }
 
-static void tell(void *ctx, const struct sw_case_row *c)
+static void output_case(void *ctx, const struct sw_case_row *c)
 {
     const struct drawing *d = ctx;
 
-    d->row(d->ctx, d->telling, c);
+    d->row(d->ctx, d->kind, c);
 }
 
-static enum sw_code tell_all(struct sw_query *q, struct drawing *d, struct sw_err *err)
+static enum sw_code output_all(struct sw_query *q, struct drawing *d, struct sw_err *err)
 {
     enum sw_code rc = SW_OK;
 
-    for (int what = 0; what < SW_SAMPLES; what++) {
-        d->telling = (enum sw_sample)what;
-        qsort(d->drawn[what], d->n[what], sizeof(d->drawn[what][0]), by_place);
-        for (size_t i = 0; rc == SW_OK && i < d->n[what]; i++)
-            rc = sw_query_case(q, d->drawn[what][i].number, tell, d, err);
+    for (int kind = 0; kind < SW_SAMPLES; kind++) {
+        d->kind = (enum sw_sample)kind;
+        qsort(d->drawn[kind], d->n[kind], sizeof(d->drawn[kind][0]), by_place);
+        for (size_t i = 0; rc == SW_OK && i < d->n[kind]; i++)
+            rc = sw_query_case(q, d->drawn[kind][i].number, output_case, d, err);
     }
     return rc;
 }
 
-/* Every database has an id of its own, which is random and stays with its copies. */
+/* Takes the hash key from the database's id, which is random and is the same in its backups. */
 static enum sw_code read_key(struct sw_query *q, struct sw_hash_key *key, struct sw_err *err)
 {
     struct sw_use u = sw_query_use(q, QUERY_META);
@@ -169,25 +142,21 @@ static enum sw_code read_key(struct sw_query *q, struct sw_hash_key *key, struct
 }
 
 enum sw_code sw_query_sample(struct sw_query *q, sw_time from, sw_time until,
-                             void (*row)(void *ctx, enum sw_sample what,
+                             void (*row)(void *ctx, enum sw_sample kind,
                                          const struct sw_case_row *c),
                              void *ctx, struct sw_err *err)
 {
     struct drawing d = {.from = from, .until = until, .row = row, .ctx = ctx};
-    enum sw_code rc = sw_query_begin(q, err); /* cases and steps of one moment */
+    const struct sw_scan scan = {&d, sizeof(struct case_ending), .on_case = take_case, take_step,
+                                 enter_case};
+    enum sw_code rc = sw_query_begin(q, err);
 
     if (rc == SW_OK)
         rc = read_key(q, &d.key, err);
     if (rc == SW_OK)
-        rc = sw_query_all_cases(q, take_case, &d, err);
+        rc = sw_scan_cases(q, &scan, err);
     if (rc == SW_OK)
-        rc = sw_query_record(q, 0, take_step, &d, err);
-    if (rc == SW_OK) {
-        draw_all(&d);
-        rc = tell_all(q, &d, err);
-    }
+        rc = output_all(q, &d, err);
     sw_query_end(q);
-    sw_arena_free(&d.arena);
-    free(d.life);
     return rc;
 }

@@ -105,7 +105,7 @@ static void take_fact(void *ctx, const struct sw_milestone *h)
     *SW_ADD(r->facts) = (struct fact){.month = h->month,
                                       .cause = name_of(r, sw_ruleset_category(r->rules, h->rule)),
                                       .home = home == SW_NONE ? UNREGISTERED : home,
-                                      .what = (uint8_t)h->what};
+                                      .what = (uint8_t)h->kind};
 }
 
 /* ---- counting ------------------------------------------------------------------------------ */

@@ -1,36 +1,37 @@
-/* happened.h - what became of families month by month, read off the record of cases.
- * Layer: store. One pass over cases and steps (about 10 µs a step). Figures (figures.h) follow a
- * case from the month in which it opened; here each thing counts in the month in which it happened,
- * as monthly reports want it. */
+/* milestones.h - what happened to households in each month, for the monthly report.
+ * Layer: report. statistics.h counts a case in the month in which it opened. Here each milestone
+ * counts in the month in which it was reached. */
 #ifndef SHOUWANG_REPORT_MILESTONES_H
 #define SHOUWANG_REPORT_MILESTONES_H
 
 #include <shouwang/base/zone.h>
 #include <shouwang/store/query.h>
 
-/* Each once a month and case. */
+/* A case reaches each milestone at most once per month. */
 enum sw_milestone_kind {
-    SW_MILESTONE_ALERT,    /* a case began; not one that was withdrawn in the same month */
-    SW_MILESTONE_TRUE,     /* the last word of a visit in that month was: it is so */
-    SW_MILESTONE_NOT_TRUE, /* … it is not so */
-    SW_MILESTONE_HELPED,   /* a measure was taken, or it was found that the family is helped */
-    SW_MILESTONE_CLEARED,  /* the risk is over: one proposed it, another agreed */
-    SW_MILESTONE_RELAPSED, /* it came back after that */
-    SW_MILESTONE_MISSED,   /* registered as monitored without a case in the year before */
+    SW_MILESTONE_ALERT,    /* the case opened, and was not withdrawn in the same month */
+    SW_MILESTONE_TRUE,     /* the month's last visit confirmed the alert */
+    SW_MILESTONE_NOT_TRUE, /* the month's last visit found the alert untrue */
+    SW_MILESTONE_HELPED,   /* a measure was taken, or a visit found the household already helped */
+    SW_MILESTONE_CLEARED,  /* one person proposed that the risk is over, and another agreed */
+    SW_MILESTONE_RELAPSED, /* the risk returned after it was cleared */
+    SW_MILESTONE_MISSED,   /* registered as monitored, with no case in the preceding year */
     SW_MILESTONE_KINDS
 };
 
 struct sw_milestone {
-    enum sw_milestone_kind what;
-    int32_t month;           /* year * 12 + month, January being 0 */
-    struct sw_str household; /* its id */
-    struct sw_str area;      /* the village's code when it was last written */
-    struct sw_str rule;      /* the cause with the most points at the alert; empty: not known */
+    enum sw_milestone_kind kind;
+    int32_t month;           /* year * 12 + month, with January as 0 */
+    struct sw_str household; /* the household's id */
+    struct sw_str area;      /* the village's code when the case was last stored */
+    struct sw_str rule;      /* the alert's cause with the most points; empty if unknown */
 };
 
-/* In no particular order; strings are valid during the call. Cases of places are left out. */
+/* Passes the milestones of all households to `row`, in no particular order. Strings are valid
+ * during the callback. Cases about areas are left out. Reads every step, at about 10 µs each, and
+ * returns the database's error if that fails. */
 enum sw_code sw_query_milestones(struct sw_query *q, const struct sw_zone *zone,
-                                 void (*row)(void *ctx, const struct sw_milestone *h), void *ctx,
+                                 void (*row)(void *ctx, const struct sw_milestone *m), void *ctx,
                                  struct sw_err *err);
 
 #endif

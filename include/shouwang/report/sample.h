@@ -1,25 +1,28 @@
-/* sample.h - a few cases of a month, drawn by lot, for somebody to look at with their own eyes.
- * Layer: store. Who is only ever told of whom they visited never learns whom they missed.
+/* sample.h - draws a random sample of a month's closed cases for checking in person. Without such
+ * checks, a county would never learn which households it wrongly left unvisited.
+ * Layer: report.
  *
- * Each case has one lot for good, and only what had happened when the month was over counts: the
- * same month is drawn the same whenever it is asked for. Nobody can know a lot before who cannot
- * read the database. */
-#ifndef SHOUWANG_STORE_SAMPLE_H
-#define SHOUWANG_STORE_SAMPLE_H
+ * Each case has a fixed random number, and only steps up to the end of the month count, so a past
+ * month always gives the same sample. The numbers cannot be predicted without reading the
+ * database. */
+#ifndef SHOUWANG_REPORT_SAMPLE_H
+#define SHOUWANG_REPORT_SAMPLE_H
 
 #include <shouwang/store/query.h>
 
 enum sw_sample {
-    SW_SAMPLE_VISIT, /* it ended because people said that the household copes; the heavier what it
-                        bears, the likelier it is drawn */
-    SW_SAMPLE_CALL,  /* somebody had been there, and it ended */
+    /* To visit: the case ended because informants said that the household copes. A higher score
+     * makes it more likely to be drawn. */
+    SW_SAMPLE_VISIT,
+    SW_SAMPLE_CALL, /* to telephone: the case ended after a visit */
     SW_SAMPLES
 };
-enum { SW_SAMPLE_SIZE = 10 }; /* of each, if there are so many */
+enum { SW_SAMPLE_SIZE = 10 }; /* the most cases drawn of each kind */
 
-/* Of the cases that ended in [from, until), by kind and place. */
+/* Draws from the cases that ended in [from, until), and passes them to `row` in order of kind and
+ * area code. Strings are valid during the callback. Returns the database's error on failure. */
 enum sw_code sw_query_sample(struct sw_query *q, sw_time from, sw_time until,
-                             void (*row)(void *ctx, enum sw_sample what,
+                             void (*row)(void *ctx, enum sw_sample kind,
                                          const struct sw_case_row *c),
                              void *ctx, struct sw_err *err);
 

@@ -1,0 +1,64 @@
+/* scan.c - reads all cases and their steps once, and holds a block of state for each case. */
+#include "scan.h"
+#include <shouwang/base/mem.h>
+#include <shouwang/store/record.h>
+#include <stdlib.h>
+
+struct scanner {
+    const struct sw_scan *scan;
+    SW_ROWS(void *) states; /* by case number; NULL for a case that is skipped */
+    struct sw_arena arena;  /* holds the states */
+    struct sw_arena step_arena;
+};
+
+static void take_case(void *ctx, const struct sw_case_row *c)
+{
+    struct scanner *s = ctx;
+    void *state = sw_arena_zalloc(&s->arena, s->scan->state_size);
+
+    while (s->states.n <= c->number)
+        *SW_ADD(s->states) = NULL;
+    if (s->scan->on_case(s->scan->ctx, state, c))
+        s->states.at[c->number] = state;
+}
+
+static void take_step(void *ctx, const struct sw_sealed_step *sealed)
+{
+    struct scanner *s = ctx;
+    const struct sw_step_row *row = &sealed->step;
+    struct sw_scanned_step step = {.row = row, .kind = sw_step_called(row->kind)};
+    bool is_message = step.kind == STEP_MESSAGE || step.kind == STEP_RECEIPT;
+    struct sw_json *data;
+
+    if (row->number < 0 || row->number >= s->states.n || s->states.at[row->number] == NULL)
+        return;
+    step.response = step.kind < SW_STEP_KINDS ? sw_step_kinds[step.kind].says : SAYS_NOTHING;
+    sw_arena_reset(&s->step_arena);
+    if (row->data.n > 0 && (s->scan->reads_messages || !is_message) &&
+        sw_json_parse(&s->step_arena, row->data, &data, NULL) == SW_OK)
+        step.data = data; /* damaged data is left for `shouwang db verify` to report */
+    s->scan->on_step(s->scan->ctx, s->states.at[row->number], &step);
+}
+
+enum sw_code sw_scan_cases(struct sw_query *q, const struct sw_scan *scan, struct sw_err *err)
+{
+    struct scanner s = {.scan = scan};
+    enum sw_code rc = sw_query_begin(q, err);
+
+    if (rc != SW_OK)
+        return rc;
+    rc = sw_query_all_cases(q, take_case, &s, err);
+    if (rc == SW_OK)
+        rc = sw_query_record(q, 0, take_step, &s, err);
+    for (uint32_t i = 0; rc == SW_OK && i < s.states.n; i++) {
+        if (s.states.at[i] != NULL)
+            scan->on_end(scan->ctx, s.states.at[i], i);
+    }
+    if (rc == SW_OK && scan->on_missed != NULL)
+        rc = sw_query_all_missed(q, scan->on_missed, scan->ctx, err);
+    sw_query_end(q);
+    sw_arena_free(&s.step_arena);
+    sw_arena_free(&s.arena);
+    free(s.states.at);
+    return rc;
+}

@@ -1,0 +1,37 @@
+/* scan.h - the one pass over all cases and steps from which statistics, milestones and samples are
+ * computed. Private to report/. */
+#ifndef REPORT_SCAN_H
+#define REPORT_SCAN_H
+
+#include <shouwang/base/json.h>
+#include <shouwang/rules/steps.h>
+#include <shouwang/store/query.h>
+
+/* A step, decoded. Its strings are valid during the callback. */
+struct sw_scanned_step {
+    const struct sw_step_row *row;
+    enum sw_step kind;          /* SW_STEP_KINDS if this version does not know the kind */
+    enum sw_step_says response; /* the kind of human response that the step records */
+    const struct sw_json *data; /* NULL if it is absent, unreadable or was not requested */
+};
+
+/* The callbacks of a scan. `state` is a block of `state_size` bytes per case, initially zero. */
+struct sw_scan {
+    void *ctx;
+    size_t state_size;
+    bool reads_messages; /* also parse the data of message and delivery steps, the majority */
+    /* Receives every case first. Returns false to skip its steps and its on_end(). */
+    bool (*on_case)(void *ctx, void *state, const struct sw_case_row *c);
+    /* Receives the steps in the order in which they were recorded. */
+    void (*on_step)(void *ctx, void *state, const struct sw_scanned_step *s);
+    /* Receives each case again after all steps, in order of number. */
+    void (*on_end)(void *ctx, void *state, int64_t number);
+    /* Receives the households found in need without an alert. May be NULL. */
+    void (*on_missed)(void *ctx, const struct sw_task_row *m);
+};
+
+/* Runs the scan inside one read transaction, at about 10 µs per step. Returns the error of the
+ * first query that fails. */
+enum sw_code sw_scan_cases(struct sw_query *q, const struct sw_scan *scan, struct sw_err *err);
+
+#endif
