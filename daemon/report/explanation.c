@@ -1,6 +1,6 @@
-/* explain.c - one household's page: what holds, what nearly holds, what is missing, and when that
- * changes by itself. The running daemon is asked, for the county lives in its memory; labels and
- * words come from the rule files, the words around them from LANG. */
+/* explanation.c - prints the page of `shouwang explain`: which rules hold, which nearly hold, which
+ * facts are missing, and when time alone changes a result. Labels come from the rule files, and the
+ * text around them is in the current language. */
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
@@ -10,7 +10,8 @@
 
 enum { RULES_MAX = 512 };
 
-/* A rule that does not hold is shown in full when it is this near, or will hold so soon. */
+/* A rule that does not hold is printed in full if its closeness (0 to 1) is at least NEARLY, or if
+ * it will hold within SOON_DAYS. */
 #define NEARLY 0.7
 enum { SOON_DAYS = 60 };
 
@@ -21,10 +22,10 @@ struct explanation_page {
     const struct sw_json *rule[RULES_MAX];
     double near[RULES_MAX];
     size_t n;
-    bool in_full; /* one rule was asked for: show it whatever it says */
+    bool in_full; /* print every rule in full, without section titles */
 };
 
-/* ---- reading the answer ------------------------------------------------------------------- */
+/* ---- reading the JSON --------------------------------------------------------------------- */
 
 static bool is(const struct sw_json *object, const char *key, const char *word)
 {
@@ -48,12 +49,12 @@ static const char *mark_of(struct sw_str holds)
                                          : "!";
 }
 
-/* What a value is shown as, with its unit. */
+/* Appends a value with its unit, or the word for "unknown" or "error". */
 static void put_value(const struct sw_json *v, struct sw_str unit, struct sw_buf *out)
 {
     struct sw_str text = sw_json_word(v, "text");
 
-    if (sw_str_is(unit, "比例")) /* a share is a bare number */
+    if (sw_str_is(unit, "比例")) /* the unit "ratio" is not printed */
         unit.n = 0;
     if (text.n > 0)
         sw_buf_printf(out, "%.*s%.*s", SW_STR_ARG(text), SW_STR_ARG(unit));
@@ -70,7 +71,7 @@ static void value_cell(struct sw_text_table *t, const struct sw_json *v, struct 
     sw_buf_free(&text);
 }
 
-/* How far the left side is from the right one. */
+/* Adds a cell with the distance between the two sides of a comparison. */
 static void gap_cell(struct sw_text_table *t, const struct sw_json *expr)
 {
     struct sw_str gap = sw_json_word(expr, "gap");
@@ -115,7 +116,7 @@ static void add_subexpression(struct sw_text_table *t, const struct sw_json *exp
     if (is(expr, "kind", "relation")) {
         struct sw_str unit = sw_json_word(expr, "unit");
 
-        bool is_list = is(expr, "sign", "in"); /* which the words name */
+        bool is_list = is(expr, "sign", "in"); /* the last column names the list */
 
         value_cell(t, sw_json_get(expr, "left"), unit);
         sw_text_table_add(t, is_list ? SW_STR("") : sw_json_word(expr, "sign"));
@@ -134,7 +135,8 @@ static void add_subexpression(struct sw_text_table *t, const struct sw_json *exp
     sw_buf_free(&cell);
 }
 
-/* The outermost "all of these" goes without saying. */
+/* Prints a condition as a table with one row per subexpression. The row of an outermost "all of
+ * these" is left out. */
 static void print_condition(const struct sw_json *rule, const char *key, const char *title,
                             FILE *out)
 {
@@ -179,7 +181,7 @@ static void print_list(const struct sw_json *rule, const char *key, const char *
     fputc('\n', out);
 }
 
-/* "年自付医疗费预警线 1000元 (in 东沟村: 高寒山区)" */
+/* Prints each parameter that the rule read, with the area and reason of an override. */
 static void print_params(const struct sw_json *rule, FILE *out)
 {
     for (const struct sw_json *v = sw_json_first(rule, "params"); v != NULL; v = v->next) {
@@ -401,7 +403,7 @@ static enum section section_of(const struct explanation_page *p, size_t i)
     return p->near[i] >= NEARLY || holds_soon(p, r) ? NEAR : REST;
 }
 
-/* The nearest first; rules alike keep the order of their files. */
+/* Sorts the rules by closeness, the closest first. Equally close rules stay in file order. */
 static void sort_rules(struct explanation_page *p)
 {
     for (const struct sw_json *r = sw_json_first(p->root, "rules"); r != NULL && p->n < RULES_MAX;
@@ -427,7 +429,7 @@ static size_t count_section(const struct explanation_page *p, enum section s)
     return n;
 }
 
-/* The gap of the first relation that does not hold. */
+/* Adds a cell with the gap of the rule's first comparison that is false. */
 static void first_gap(struct sw_text_table *t, const struct sw_json *rule)
 {
     static const struct sw_json none = {.kind = SW_JOBJECT};
@@ -483,7 +485,7 @@ static void print_sections(const struct explanation_page *p, FILE *out)
     }
 }
 
-/* The newest events of the streams that the rules look at. */
+/* Prints the newest events of the types that the rules read. */
 static void print_events(const struct sw_json *root, FILE *out)
 {
     static const struct sw_heading columns[] = {
@@ -503,7 +505,7 @@ static void print_events(const struct sw_json *root, FILE *out)
     sw_text_table_print(t, stream != NULL ? out : NULL);
 }
 
-/* The households that an area's rules choose. */
+/* Prints the households that an area's rules select for checking. */
 static void print_lists(const struct sw_json *root, FILE *out)
 {
     for (const struct sw_json *l = sw_json_first(root, "lists"); l != NULL; l = l->next) {

@@ -1,4 +1,4 @@
-/* proof.c - `case proof`: everything about a case in one document that proves itself. */
+/* proof.c - collects a case, its steps, its messages and the text of its rules into a proof. */
 #include <shouwang/base/clock.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
@@ -38,7 +38,8 @@ static void on_case(void *ctx, const struct sw_case_row *r)
     sw_jw_object(w);
     sw_jw_member_int(w, "number", r->number);
     sw_case_put_members(w, r, true);
-    sw_jw_member(w, "causes", r->causes); /* as bytes: the row's digest goes over them */
+    /* as a string, because the row's digest covers these exact bytes */
+    sw_jw_member(w, "causes", r->causes);
     sw_jw_end(w);
 }
 
@@ -65,7 +66,8 @@ void sw_proof_step_json(struct sw_jw *w, const struct sw_sealed_step *s)
     sw_jw_member(w, "text", s->step.text);
     sw_jw_member(w, "data", s->step.data);
     if (sw_step_is_blank(&s->step))
-        put_hex(w, "content", s->content); /* otherwise it follows from these */
+        /* for other steps, a verifier computes this digest from the members above */
+        put_hex(w, "content", s->content);
     put_hex(w, "hash", s->hash);
     put_hex(w, "link", s->link);
     sw_jw_end(w);
@@ -144,7 +146,8 @@ static bool begins_rule(struct sw_str line, struct sw_str rule)
     return sw_str_starts(rest, rule) && (rest.n == rule.n || rest.p[rule.n] == ' ');
 }
 
-/* The lines of a rule: from its "- rule:" to the next line that is not deeper. */
+/* Returns a rule's source text: from its "- rule:" line up to the next line that is not indented
+ * deeper. The result is empty if the file does not have the rule. */
 static struct sw_str lines_of(struct sw_str file, struct sw_str rule)
 {
     struct sw_str rest = file;

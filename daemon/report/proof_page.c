@@ -1,5 +1,5 @@
-/* proof_page.c - a case's proof as a page for the paper file. Chinese whatever the locale says: it
- * is read in the county, and it must come out the same wherever it is checked. */
+/* proof_page.c - renders a proof as a page for the paper file. The page is in Chinese in every
+ * locale, because county offices read it and it must be identical wherever it is verified. */
 #include <shouwang/base/zone.h>
 #include <shouwang/engine/delivery_status.h>
 #include <shouwang/report/proof.h>
@@ -15,7 +15,7 @@ static const struct {
     {"gateway", "网关"},
 };
 
-/* A word the page has no Chinese for stands as it is. */
+/* Returns the Chinese label of a step kind, delivery status or actor, or else the word itself. */
 static struct sw_str label_of(struct sw_str word)
 {
     enum sw_step step = sw_step_called(word);
@@ -31,7 +31,7 @@ static struct sw_str label_of(struct sw_str word)
     return word;
 }
 
-/* "2026-03-01 09:00:00" */
+/* Appends a time as "2026-03-01 09:00:00". */
 static void put_when(struct sw_buf *out, sw_time at, int32_t offset)
 {
     char text[SW_RFC3339_SIZE];
@@ -57,7 +57,7 @@ static void put_value(struct sw_buf *out, const char *indent, const char *what,
     sw_buf_char(out, '\n');
 }
 
-/* "28.25分" */
+/* Appends a member's value as points, such as "28.25分". */
 static void put_points(struct sw_buf *out, const struct sw_json *v, const char *key)
 {
     char text[64];
@@ -84,7 +84,7 @@ static void put_ground(struct sw_buf *out, const struct sw_json *ground, bool in
     }
 }
 
-/* The causes of a step, each with what its rule has read. */
+/* Appends the causes of a step, each with the parameters, facts and events that its rule read. */
 static void put_causes(struct sw_buf *out, const struct sw_json *data, bool in_brief)
 {
     for (const struct sw_json *c = sw_json_first(data, "causes"); c != NULL; c = c->next) {
@@ -100,7 +100,7 @@ static void put_causes(struct sw_buf *out, const struct sw_json *data, bool in_b
     }
 }
 
-/* By id, and by name where the record has it. */
+/* Appends a prefix, a person's id and, if the step recorded one, the name. */
 static void put_person(struct sw_buf *out, const char *what, struct sw_str id, struct sw_str name)
 {
     sw_buf_printf(out, "%s%.*s%s%.*s", what, SW_STR_ARG(id), name.n > 0 ? " " : "",
@@ -110,7 +110,7 @@ static void put_person(struct sw_buf *out, const char *what, struct sw_str id, s
 static void put_state(struct sw_buf *out, const struct sw_json *data, int32_t offset)
 {
     if (sw_json_word(data, "row").n == 0)
-        return; /* about a message */
+        return; /* a step about a message records no state */
     sw_buf_printf(out, "     此后：%.*s，%.*s ", SW_STR_ARG(sw_json_word(data, "state_label")),
                   SW_STR_ARG(sw_json_word(data, "level_label")));
     put_points(out, data, "score");

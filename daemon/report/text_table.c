@@ -1,4 +1,4 @@
-/* table.c - tables whose columns line up, Chinese or not; and the progress bar. */
+/* text_table.c - prints aligned tables and CSV, and translates stored words into labels. */
 #include <shouwang/base/arena.h>
 #include <shouwang/base/csv.h>
 #include <shouwang/base/i18n.h>
@@ -23,11 +23,12 @@ struct sw_text_table {
     size_t columns;
     enum sw_align align[COLUMNS_MAX];
     size_t width[COLUMNS_MAX];
-    struct sw_str *cell; /* titles first */
+    struct sw_str *cell; /* row by row, beginning with the titles */
     size_t n, cap;
 };
 
-/* A copy without the escape by which a stranger's text would command the terminal. */
+/* Returns a copy with ESC replaced by '?', so that text from outside cannot control the
+ * terminal. */
 static struct sw_str harmless(struct sw_arena *arena, struct sw_str text)
 {
     char *copy = sw_arena_zalloc(arena, text.n + 1);
@@ -61,7 +62,7 @@ struct sw_text_table *sw_text_table_new(const struct sw_heading *columns, size_t
     return t;
 }
 
-/* The lines of a row's last cell, one below the other. */
+/* Prints a row's last cell, with its further lines aligned under the first. */
 static void print_lines(const struct sw_text_table *t, struct sw_str text, FILE *to)
 {
     struct sw_str line;
@@ -90,7 +91,8 @@ static void print_cell(const struct sw_text_table *t, size_t i, FILE *to)
                 t->align[column] == SW_ALIGN_RIGHT ? 0 : pad, "");
 }
 
-/* Cells quote what others sent, and a spreadsheet would run it. */
+/* Checks whether a spreadsheet would run the cell as a formula. Cells may hold text from
+ * outside. */
 static bool is_formula(struct sw_str cell)
 {
     return cell.n > 1 && strchr("=@+-", cell.p[0]) != NULL && strpbrk(cell.p, "=(|!") != NULL;
@@ -100,7 +102,7 @@ void sw_text_table_print_csv(struct sw_text_table *t, FILE *to)
 {
     struct sw_buf out = {0};
 
-    sw_buf_cstr(&out, "\xef\xbb\xbf"); /* for Excel */
+    sw_buf_cstr(&out, "\xef\xbb\xbf"); /* Excel needs the byte order mark */
     for (size_t i = 0; i < t->n; i++) {
         if (is_formula(t->cell[i]))
             t->cell[i] = sw_arena_printf(&t->arena, "'%s", t->cell[i].p);
@@ -150,7 +152,7 @@ static void put_word(enum sw_column_format look, struct sw_str word, struct sw_b
     }
 }
 
-/* What people see of a row. */
+/* Appends the text of one column of a row. */
 static void put_value(const struct sw_column *c, const struct sw_json *row, struct sw_buf *out)
 {
     const struct sw_json *v = sw_json_first(row, c->key);
@@ -213,7 +215,7 @@ void sw_rows_print(const struct sw_column *column, size_t n, const struct sw_jso
 
 /* ---- texts -------------------------------------------------------------------------------- */
 
-/* The words that stand in the database and in --json, as people read them. */
+/* The label of each word that is stored in the database and appears in JSON. */
 static const struct {
     const char *word, *label;
 } labels[] = {
@@ -300,10 +302,10 @@ static const struct {
     {"storm", N_("storm")},
     {"engine", N_("engine")},
     {"gateway", N_("gateway")},
-    /* what is to be done with a sample */
+    /* the kinds of check in `case sample` */
     {"visit", N_("visit")},
     {"call", N_("telephone")},
-    /* what rules are about */
+    /* the kinds of subject that a rule can have */
     {"household", N_("household")},
     {"village", N_("village")},
     {"township", N_("township")},

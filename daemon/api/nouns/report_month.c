@@ -1,6 +1,6 @@
-/* report.c - the county's month on one page, or as CSV: families and persons by cause, town, kind
- * of household and month, and the shares that offices ask for, as far as there are data. It is a
- * paper for offices, so its words are Chinese whatever LANG says. */
+/* report_month.c - the monthly report: households and persons by cause, township, household kind
+ * and month, and the indicators that higher offices ask for. It is an official paper, so it is in
+ * Chinese in every locale. */
 #include "api/ids.h"
 #include "report.h"
 #include <shouwang/base/clock.h>
@@ -14,7 +14,7 @@
 
 enum { YEAR = 12, ANY = -1, UNREGISTERED = 0 };
 
-/* The JSON key and the column title of each outcome. */
+/* The JSON key and the column title of each milestone. */
 static const struct {
     const char *key, *title;
 } columns[SW_MILESTONE_KINDS] = {
@@ -27,17 +27,17 @@ static const struct {
     [SW_MILESTONE_MISSED] = {"missed", "漏报"},
 };
 
-/* A household; the first is whoever is registered no more. */
+/* A household. The one at index UNREGISTERED represents all that are no longer in the register. */
 struct home {
-    int32_t town, kind, persons; /* names by number */
+    int32_t town, kind, persons; /* `town` and `kind` are indexes into month_report.names */
     bool monitored, owned;
-    uint32_t mark; /* the count that has met it last */
+    uint32_t mark; /* set by count(), so that it counts the household once */
 };
 
 struct fact {
-    int32_t month, cause; /* name by number */
+    int32_t month, cause; /* `cause` is an index into month_report.names */
     uint32_t home;
-    uint8_t what; /* enum sw_milestone_kind */
+    uint8_t what; /* an enum sw_milestone_kind */
 };
 
 /* The page, the CSV and the JSON are all built, and only the requested one is output. */
@@ -57,14 +57,14 @@ struct month_report {
     struct sw_jw *w;
 };
 
-/* ---- what there is -------------------------------------------------------------------------- */
+/* ---- collecting households and milestones ------------------------------------------------- */
 
 static int32_t name_of(struct month_report *r, struct sw_str name)
 {
     return (int32_t)sw_intern_add(&r->names, name.n > 0 ? name : SW_STR("其他"));
 }
 
-/* Empty also where the county's schema has no such fact. */
+/* Returns a household's field, or an empty string if the county's schema does not define it. */
 static struct sw_str field(const struct sw_named_text *text, size_t n, const char *name)
 {
     const struct sw_named_text *t = sw_text_named(text, n, sw_str(name));
@@ -110,9 +110,9 @@ static void take_fact(void *ctx, const struct sw_milestone *h)
 
 /* ---- counting ------------------------------------------------------------------------------ */
 
-/* Which facts a line of the report counts; ANY: all. */
+/* The milestones that one line of the report counts. ANY matches every value. */
 struct selection {
-    int32_t from, until; /* months, both within */
+    int32_t from, until; /* the first and the last month */
     int32_t cause, town, kind;
 };
 
@@ -129,7 +129,8 @@ static bool is_in(const struct month_report *r, const struct selection *c, const
            (c->kind == ANY || c->kind == h->kind);
 }
 
-/* Each family once, whatever happened to it twice; `with`: only who had this, too. */
+/* Counts the households that reached both the milestones `what` and `with`. A registered household
+ * counts once, even if it has several cases. */
 static struct sum count(struct month_report *r, const struct selection *c,
                         enum sw_milestone_kind what, enum sw_milestone_kind with)
 {
@@ -227,12 +228,13 @@ static void put_totals(struct month_report *r)
     end(r);
 }
 
-/* A line for each name that something happened to in the month. */
+/* Writes a section with one line per cause, township or household kind that has a milestone in the
+ * month. `member` is the offset of that field in struct selection. */
 static void put_names(struct month_report *r, const char *section, size_t member)
 {
     begin(r, section);
     for (uint32_t k = 1; k <= r->names.count; k++) {
-        uint32_t i = k % r->names.count; /* "其他" comes last */
+        uint32_t i = k % r->names.count; /* name 0, "其他" (other), comes last */
         struct selection c = {r->month, r->month, ANY, ANY, ANY};
 
         *(int32_t *)((char *)&c + member) = (int32_t)i;
@@ -255,7 +257,7 @@ static void put_months(struct month_report *r)
     end(r);
 }
 
-/* ---- shares -------------------------------------------------------------------------------- */
+/* ---- indicators --------------------------------------------------------------------------- */
 
 static void put_indicator(struct month_report *r, const char *name, const char *value,
                           const char *how)
@@ -283,7 +285,7 @@ static void put_share(struct month_report *r, const char *name, uint32_t some, u
     put_indicator(r, name, text, how);
 }
 
-/* Nobody told what these are made of. */
+/* Writes the official indicators for which Shouwang has no data, each with the reason. */
 static void put_missing(struct month_report *r)
 {
     static const char *const missing[][2] = {
@@ -330,7 +332,7 @@ static void put_shares(struct month_report *r)
     end(r);
 }
 
-/* ---- the whole ----------------------------------------------------------------------------- */
+/* ---- the report --------------------------------------------------------------------------- */
 
 static void put_report(struct month_report *r, sw_day today)
 {
