@@ -120,7 +120,7 @@ done <<END
 C1|message list --to C1
 cadre/C2|message list --to C2
 med_stay|rules show med_stay
-$pending|event list --pending
+$pending|event pending
 13800138001|message list --to 13800138001
 storm/3|storm list
 END

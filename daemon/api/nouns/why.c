@@ -84,10 +84,7 @@ enum sw_status sw_call_explain(struct sw_call *call)
     sw_buf_free(&text);
     if (rc != SW_OK)
         return sw_call_error(call, &err);
-    for (const struct sw_json *m = result->first; m != NULL; m = m->next) {
-        sw_jw_key_str(&call->w, m->key);
-        sw_jw_value(&call->w, m);
-    }
+    sw_call_put_members(call, result);
     return SW_STATUS_OK;
 }
 
@@ -333,8 +330,8 @@ static void put_pending(struct why *y)
     struct sw_json *list;
     struct sw_err err;
 
-    sw_call_daemon(y->call, &(struct sw_operation){.name = "parked"}, NULL, &list, &err);
-    for (const struct sw_json *p = list == NULL ? NULL : list->first; p != NULL; p = p->next) {
+    sw_call_daemon(y->call, sw_operation_find(SW_STR("event pending")), NULL, &list, &err);
+    for (const struct sw_json *p = sw_json_first(list, "items"); p != NULL; p = p->next) {
         if (!names_subject(sw_json_word(p, "subject"), y->subject) &&
             !names_subject(sw_json_word(p, "waits_for"), y->subject))
             continue;
@@ -416,16 +413,11 @@ static void suggest_command(struct why *y, const char *kind, const char *id)
         const char *kind, *command;
         bool takes_id;
     } of[] = {
-        {"rule", "rules show", true},
-        {"cadre", "message list --to", true},
-        {"phone", "message list --to", true},
-        {"gateway", "message list --gateway", true},
-        {"parked", "event list --pending", false},
-        {"match", "match list", false},
-        {"storm", "storm list", false},
-        {"silence", "silence list", false},
-        {"feed", "feed list", false},
-        {"team", "status", false},
+        {"rule", "rules show", true},         {"cadre", "message list --to", true},
+        {"phone", "message list --to", true}, {"gateway", "message list --gateway", true},
+        {"parked", "event pending", false},   {"match", "match list", false},
+        {"storm", "storm list", false},       {"silence", "silence list", false},
+        {"feed", "feed list", false},         {"team", "status", false},
     };
 
     for (size_t i = 0; i < SW_COUNTOF(of) && y->rc == SW_OK; i++) {
