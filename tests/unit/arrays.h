@@ -34,7 +34,7 @@ static inline bool arrays_row(struct sw_use *u)
     const struct answer *a = all->answer;
     int64_t number = u->cell[0].i;
 
-    while (a < all->answer + all->n && a->question != u->question)
+    while (a < all->answer + all->n && a->question != u->query)
         a++;
     if (a == all->answer + all->n) {
         u->result = NOT_KNOWN;
@@ -52,7 +52,7 @@ static inline bool arrays_row(struct sw_use *u)
 
 static inline enum sw_code arrays_end(struct sw_use *u, struct sw_err *err)
 {
-    return u->result == NOT_KNOWN ? sw_fail(err, SW_EBAD, "question %d", u->question) : SW_OK;
+    return u->result == NOT_KNOWN ? sw_fail(err, SW_EBAD, "question %d", u->query) : SW_OK;
 }
 
 static const struct sw_backend arrays_backend = {
