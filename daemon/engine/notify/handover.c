@@ -1,6 +1,6 @@
 /* handover.c - notifies a cadre, in one message, of all the cases that the cadre has taken over.
  *
- * The message is delayed a little (see cases/follow.c). An import of three hundred rows that
+ * The message is delayed a little (see cases/reassign.c). An import of three hundred rows that
  * replaces the old staff with new staff therefore results in one message to each newcomer. People
  * that have left get no message.
  *
