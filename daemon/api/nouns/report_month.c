@@ -327,7 +327,7 @@ static void put_shares(struct month_report *r)
     put_share(r, "纳入监测", monitored, r->homes.n - 1, "登记的农户里的监测户");
     put_share(r, "责任落实", owned, monitored, "监测户里有责任人的");
     snprintf(phones, sizeof(phones), "%u个", r->bad_phones);
-    put_indicator(r, "送不到的手机号", phones, "名单见 shouwang cadre list --unreachable");
+    put_indicator(r, "送不到的手机号", phones, "名单见 shouwang cadre unreachable");
     put_missing(r);
     end(r);
 }
@@ -353,7 +353,7 @@ static void put_report(struct month_report *r, sw_day today)
                 sw_date_format(today, text));
     sw_jw_key(r->w, "titles");
     sw_jw_object(r->w);
-    for (int i = 0; i < SW_HAPPENINGS; i++)
+    for (int i = 0; i < SW_MILESTONE_KINDS; i++)
         sw_jw_member(r->w, columns[i].key, sw_str(columns[i].title));
     sw_jw_end(r->w);
     sw_jw_list(r->w, "rows");
