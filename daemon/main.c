@@ -532,8 +532,7 @@ static bool open_pages(struct daemon *d)
     if (d->config->pages.listen.n == 0)
         return true;
     if (listen_http(d, &d->pages_httpd, d->config->pages.listen))
-        d->pages =
-            sw_pages_install(d->pages_httpd, d->control, &d->api, d->http, &d->config->pages);
+        d->pages = sw_pages_install(d->pages_httpd, &d->api, d->http, &d->config->pages);
     return d->pages != NULL;
 }
 

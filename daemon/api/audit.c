@@ -25,6 +25,11 @@ struct sw_str sw_call_sign(struct sw_call *call, const char *format, ...)
     return sw_buf_move(&text, &call->arena);
 }
 
+struct sw_str sw_audit_phone(struct sw_call *call, struct sw_str phone)
+{
+    return sw_arena_printf(&call->arena, "phone/%s", sw_call_sign(call, "phone %s", phone.p).p);
+}
+
 void sw_audit_add(struct sw_call *call, const char *kind, struct sw_str subject,
                   const struct sw_json *data)
 {

@@ -277,6 +277,8 @@ static void put_result(struct sw_call *call)
 {
     if (call->op->kind == SW_OP_COMMAND)
         sw_jw_member(&call->w, "outcome", sw_str(call->is_unfinished ? "running" : "done"));
+    if (call->api != NULL && call->exit_code != 0)
+        sw_jw_member_int(&call->w, "exit_code", call->exit_code);
     if (call->captured_size > 0)
         sw_jw_member(&call->w, "text", (struct sw_str){call->captured, call->captured_size});
     if (call->op->kind != SW_OP_LIST)
@@ -430,6 +432,7 @@ enum sw_status sw_call_forward(struct sw_call *call)
         return sw_call_fail(call, status, _("the daemon does not answer: %s"), err.text);
     sw_buf_clear(&call->out);
     sw_jw_value(&(struct sw_jw){.out = &call->out}, result);
+    call->exit_code = (int)sw_json_int(result, "exit_code");
     return call->status = status;
 }
 
@@ -440,7 +443,7 @@ static enum sw_status run_outside_daemon(struct sw_call *call)
 
     if (status != SW_STATUS_OK)
         return status;
-    if (place != SW_RUNS_IN_DAEMON && place != SW_RUNS_ON_ENGINE)
+    if ((place != SW_RUNS_IN_DAEMON && place != SW_RUNS_ON_ENGINE) || call->op->wraps_daemon_call)
         return sw_call_handle(call);
     if (sw_call_config(call) == NULL)
         return SW_STATUS_FAILED;

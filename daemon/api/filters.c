@@ -84,7 +84,7 @@ bool sw_filter_delivery_status(struct sw_call *c, struct sw_str *word)
         names[i] = sw_str(sw_fate_words[i]);
         labels[i] = sw_str(sw_label(names[i]));
     }
-    return is_one_of(c, "--fate", word, names, labels, SW_FATE_OTHER);
+    return is_one_of(c, "--status", word, names, labels, SW_FATE_OTHER);
 }
 
 bool sw_filter_area(struct sw_call *c, struct sw_str code)

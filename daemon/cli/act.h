@@ -21,7 +21,5 @@ struct act_word {
  * told. */
 int act_send(struct sw_call *c, const struct act *a, const char *type, const char *subject,
              const struct act_word *data, size_t n);
-/* Runs a command of the form NUMBER --by WHO --reason WHY about the subject KIND/NUMBER. */
-int act_on(struct sw_call *c, int argc, char **argv, const char *type, const char *kind);
 
 #endif

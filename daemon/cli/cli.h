@@ -28,32 +28,10 @@ struct cli_verb {
     int (*run)(struct sw_call *c, int argc, char **argv); /* NULL: of a list, shows it */
 };
 
-int cli_status(struct sw_call *c, int argc, char **argv);
-int cli_login(struct sw_call *c, int argc, char **argv);
-int cli_logout(struct sw_call *c, int argc, char **argv);
-int cli_queue_show(struct sw_call *c, int argc, char **argv);
-int cli_gateways_list(struct sw_call *c, int argc, char **argv);
-int cli_gateways_test(struct sw_call *c, int argc, char **argv);
-int cli_render(struct sw_call *c, int argc, char **argv);
-int cli_warnings_done(struct sw_call *c, int argc, char **argv);
-int cli_replies_done(struct sw_call *c, int argc, char **argv);
-int cli_replies_place(struct sw_call *c, int argc, char **argv);
-int cli_silence_add(struct sw_call *c, int argc, char **argv);
-int cli_silence_end(struct sw_call *c, int argc, char **argv);
 int cli_publish(struct sw_call *c, int argc, char **argv);
 int cli_import(struct sw_call *c, int argc, char **argv);
 int cli_history_end(struct sw_call *c, int argc, char **argv);
-int cli_gateways_setup(struct sw_call *c, int argc, char **argv);
-int cli_queue_release(struct sw_call *c, int argc, char **argv);
-int cli_queue_shape(struct sw_call *c, int argc, char **argv);
-int cli_queue_pause(struct sw_call *c, int argc, char **argv);
-int cli_queue_resume(struct sw_call *c, int argc, char **argv);
-int cli_queue_retry(struct sw_call *c, int argc, char **argv);
-int cli_queue_drop(struct sw_call *c, int argc, char **argv);
-int cli_clock_confirm(struct sw_call *c, int argc, char **argv);
 
-/* Its gateways, for the caller to free; NULL: findings were printed. */
-struct sw_gateways *cli_gateways(struct sw_call *c);
 /* Print "shouwang: …" to stderr; returns CLI_FAILED. */
 int cli_fail(const char *fmt, ...) SW_PRINTF(1, 2);
 /* Value of `--name value` or `--name=value` taken out of argv; NULL: not given. */
@@ -73,8 +51,6 @@ int cli_tell(struct sw_call *c, const char *path);
  * such thing (404) and `is_there` can say so. */
 struct sw_json *cli_ask(struct sw_call *c, struct sw_arena *arena, const char *path,
                         bool *is_there);
-/* How a gateway of the status stands, in words. */
-void cli_tell_gateway(const struct sw_json *g, struct sw_buf *out);
 /* A verb that shows a list of the running daemon; --json: an entry a line. */
 int cli_show_list(struct sw_call *c, int argc, char **argv, const struct sw_county_list *l);
 /* The same of lists that stand in an answer: its `member`, NULL: itself; `show` is for people. */
@@ -125,8 +101,6 @@ int cli_show_asked(struct sw_call *c, int argc, char **argv, const struct cli_as
                    void *filter);
 /* The county as the log has it, beside the service; the caller's own. */
 int cli_open_engine(struct sw_call *c, struct sw_engine **e);
-/* "138****8001"; empty when it is no phone. */
-void cli_mask_phone(struct sw_str to, char out[16]);
 
 /* Before something is dated by this machine's clock; false: the daemon does not believe it, which
  * was told. Without a daemon nothing speaks against it. */

@@ -10,52 +10,6 @@
 
 /* All but the lists of lists.h, which tell their own. */
 static const struct cli_verb own_verbs[] = {
-    {"status", "[--json]", N_("how the daemon and the county are"), cli_status},
-    {"login", "CADRE|PHONE", N_("a code for the pages, when no text message arrives"), cli_login},
-    {"logout", "CADRE|PHONE", N_("end all sessions of somebody on the pages: a phone is lost"),
-     cli_logout},
-    {"queue show",
-     "[--to PHONE|NAME|CADRE] [--gateway G] [--case NUMBER] [--fate F] [--waiting] [--limit N] "
-     "[--json]",
-     N_("messages and what became of them"), cli_queue_show},
-    {"queue shape", "[--json]", N_("what waits, by gateway and age"), cli_queue_shape},
-    {"queue pause", "GATEWAY --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("send nothing by a gateway for now; its messages wait"), cli_queue_pause},
-    {"queue resume", "GATEWAY --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("send by a paused gateway again"), cli_queue_resume},
-    {"queue retry", "MESSAGE|dead [--gateway G] --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("send a message, or all dead letters, anew from the first channel"), cli_queue_retry},
-    {"queue release", "", N_("after a restore: what waits may be sent"), cli_queue_release},
-    {"queue drop",
-     "MESSAGE|dead [--gateway G] --by WHO --reason WHY [--endpoint ADDRESS] | --until TIME",
-     N_("give up a message, or all dead letters. --until, after a restore: what was made until "
-        "then is not sent again, the rest is"),
-     cli_queue_drop},
-    {"silence add",
-     "[--rule R] [--area A] [--household H] [--level L] --until DATE --reason WHY --by WHO "
-     "[--preview] [--endpoint ADDRESS]",
-     N_("hush messages for a while; --preview: only show whom"), cli_silence_add},
-    {"replies done", "NUMBER --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("somebody has answered a text of the list `replies list`"), cli_replies_done},
-    {"replies place", "NUMBER HOUSEHOLD --by WHO [--kind KIND] [--endpoint ADDRESS]",
-     N_("assign a listed reply to a household, as a cadre's lead or as its own report"),
-     cli_replies_place},
-    {"warnings done", "NUMBER --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("a warning of `warnings list` has been reviewed"), cli_warnings_done},
-    {"silence end", "NUMBER --by WHO --reason WHY [--endpoint ADDRESS]",
-     N_("end a silence before its time"), cli_silence_end},
-    {"gateways list", "[--json]", N_("the ways out: what waits, what was accepted, what is wrong"),
-     cli_gateways_list},
-    {"gateways test", "GATEWAY [PHONE]",
-     N_("send a test message now, past the queue, and tell what the gateway answers"),
-     cli_gateways_test},
-    {"gateways setup", "[--json]",
-     N_("what to write into the gateways' own configuration, so that replies reach us"),
-     cli_gateways_setup},
-    {"render", "CASE|- [--gateway G] [--json]",
-     N_("a case's messages (-: texts that are piped in) as each reader sees them: template, "
-        "segments, cost"),
-     cli_render},
     {"import",
      "[--feed NAME] [--history] [--quiet] [--as-of DATE] [--endpoint ADDRESS] FOLDER|FILE… | "
      "--watch [FOLDER]",
@@ -67,8 +21,6 @@ static const struct cli_verb own_verbs[] = {
      N_("send events, one JSON text a line"), cli_publish},
     {"history end", "[--endpoint ADDRESS]", N_("the county's past is told: go live"),
      cli_history_end},
-    {"clock confirm", "", N_("the machine's clock is right: go on from where the county stood"),
-     cli_clock_confirm},
 };
 
 /* All there is: help, suggestions and dispatch read these. */
@@ -80,14 +32,13 @@ static void gather_verbs(void)
 {
     const struct sw_county_list *l;
 
-    verbs[n_verbs++] = own_verbs[0];
     for (size_t i = 0; (l = sw_list_at(i)) != NULL; i++)
         verbs[n_verbs++] =
             (struct cli_verb){.name = l->verb,
                               .usage = l->finished_state != NULL ? "[--all] [--json]" : "[--json]",
                               .help = sw_speaks_chinese() ? l->chinese : l->english};
     SW_ASSERT(n_verbs + SW_COUNTOF(own_verbs) <= SW_COUNTOF(verbs));
-    for (size_t i = 1; i < SW_COUNTOF(own_verbs); i++)
+    for (size_t i = 0; i < SW_COUNTOF(own_verbs); i++)
         verbs[n_verbs++] = own_verbs[i];
 }
 
@@ -215,7 +166,7 @@ bool cli_run_legacy(int matched, int argc, char **argv, const char *config, bool
     c->output = cli_flag(&argc, argv, "--json") ? SW_OUTPUT_JSON_LINES : SW_OUTPUT_TABLE;
     *status = wants_help       ? CLI_GOOD
               : v->run != NULL ? v->run(c, argc, argv)
-                               : cli_show_list(c, argc, argv, sw_list_at((size_t)(v - verbs - 1)));
+                               : cli_show_list(c, argc, argv, sw_list_at((size_t)(v - verbs)));
     if (wants_help || *status == CLI_USAGE)
         fprintf(wants_help ? stdout : stderr, "usage: shouwang %s %s\n", v->name, v->usage);
     fprintf(stderr, "%.*s", SW_STR_ARG(sw_buf_view(&c->notes)));

@@ -7,11 +7,9 @@
  * again. */
 #include "api_internal.h"
 #include <ev.h>
-#include <shouwang/base/i18n.h>
+#include <shouwang/api/status.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
-#include <shouwang/base/url.h>
-#include <shouwang/engine/lists.h>
 #include <stdlib.h>
 #include <time.h>
 
@@ -94,45 +92,6 @@ static void on_reload(void *ctx, struct sw_exchange *x, const struct sw_http_inc
     }
 }
 
-static void on_clock(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
-{
-    struct sw_api_state *s = ctx;
-    const struct sw_zone *zone =
-        sw_ruleset_schema(sw_engine_rules(sw_service_engine(s->api->service)))->zone;
-    char text[SW_RFC3339_SIZE];
-    struct sw_buf out = {0};
-    sw_time off;
-    sw_time at;
-
-    if (!is_method(x, in, "POST"))
-        return;
-    sw_service_confirm_clock(s->api->service);
-    at = sw_service_clock(s->api->service, &off);
-    sw_buf_printf(&out, _("the county's time is %s\n"),
-                  sw_rfc3339_format(at, sw_zone_offset(zone, at), text));
-    sw_exchange_answer(x, off == 0 ? 200 : 409, "text/plain; charset=utf-8", sw_buf_view(&out));
-    sw_buf_free(&out);
-}
-
-/* After a restore what waits may be sent; `until`: but not what was made till then. */
-static void on_release(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
-{
-    struct sw_api_state *s = ctx;
-    struct sw_buf until = {0};
-    sw_time at = 0;
-
-    if (!is_method(x, in, "POST"))
-        return;
-    if (sw_query_get(in->query, "until", &until) && !sw_rfc3339_parse(sw_buf_view(&until), &at)) {
-        answer_text(x, 400, _("until: a time like 2026-12-18T20:15:00+08:00 is expected\n"));
-    } else {
-        sw_outbox_drop(s->api->outbox, at);
-        sw_service_release(s->api->service);
-        answer_text(x, 200, _("messages go out again\n"));
-    }
-    sw_buf_free(&until);
-}
-
 static sw_time wall_clock(void)
 {
     struct timespec ts;
@@ -145,10 +104,14 @@ static void on_status(void *ctx, struct sw_exchange *x, const struct sw_http_inc
 {
     struct sw_api_state *s = ctx;
     struct sw_buf out = {0};
+    struct sw_jw w = {.out = &out};
 
     if (!is_method(x, in, "GET"))
         return;
-    sw_api_status(s->api, wall_clock(), &out);
+    sw_jw_object(&w);
+    sw_status_put(s->api, &w);
+    sw_jw_end(&w);
+    sw_buf_char(&out, '\n');
     sw_exchange_answer(x, 200, "application/json", sw_buf_view(&out));
     sw_buf_free(&out);
 }
@@ -303,59 +266,6 @@ static void on_inbound(void *ctx, struct sw_exchange *x, const struct sw_http_in
     sw_arena_free(&arena);
 }
 
-/* ---- what tells about persons, or changes something ---------------------------------------- */
-
-/* What is to be written into the gateways' own configuration: it holds secrets. */
-static void on_gateways(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
-{
-    struct sw_api_state *s = ctx;
-    struct sw_arena arena = {0};
-    struct sw_buf out = {0};
-    struct sw_jw w = {.out = &out};
-
-    if (!is_method(x, in, "GET"))
-        return;
-    sw_jw_array(&w);
-    for (size_t i = 0; i < sw_gateways_count(s->api->gateways); i++) {
-        const struct sw_gateway *gw = sw_gateway_at(s->api->gateways, i);
-
-        sw_jw_object(&w);
-        sw_jw_member(&w, "name", sw_gateway_name(gw));
-        sw_jw_member(&w, "setup", sw_gateway_setup(gw, &arena));
-        sw_jw_end(&w);
-    }
-    sw_jw_end(&w);
-    sw_exchange_answer(x, 200, "application/json", sw_buf_view(&out));
-    sw_buf_free(&out);
-    sw_arena_free(&arena);
-}
-
-/* One of lists.h. */
-static void on_list(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
-{
-    struct sw_api_state *s = ctx;
-    const struct sw_county_list *l;
-    struct sw_buf out = {0};
-    struct sw_jw w = {.out = &out};
-    size_t i = 0;
-
-    if (!is_method(x, in, "GET"))
-        return;
-    while ((l = sw_list_at(i)) != NULL && !sw_str_is(in->path, l->path))
-        i++;
-    sw_list_put(sw_service_engine(s->api->service), l, &w);
-    sw_exchange_answer(x, 200, "application/json", sw_buf_view(&out));
-    sw_buf_free(&out);
-}
-
-static void on_silence_preview(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
-{
-    struct sw_api_state *s = ctx;
-
-    if (is_method(x, in, "GET"))
-        sw_api_silence_preview(sw_service_engine(s->api->service), x, in->query);
-}
-
 /* ---- installing --------------------------------------------------------------------------- */
 
 static const struct {
@@ -363,17 +273,10 @@ static const struct {
     sw_http_handler handler;
     bool is_public; /* tells nothing about persons, and changes nothing without a secret */
 } routes[] = {
-    {"/-/healthy", on_healthy, true},
-    {"/-/ready", on_ready, true},
-    {"/metrics", on_metrics, true},
-    {"/api/v1/status", on_status, true},
-    {"/in/", on_inbound, true},
+    {"/-/healthy", on_healthy, true}, {"/-/ready", on_ready, true},
+    {"/metrics", on_metrics, true},   {"/in/", on_inbound, true},
 
-    {"/-/clock", on_clock, false},
-    {"/-/release", on_release, false},
     {"/-/reload", on_reload, false},
-    {"/api/v1/gateways", on_gateways, false},
-    {"/api/v1/silences/preview", on_silence_preview, false},
 };
 
 struct sw_api_state *sw_api_install(struct sw_httpd *control, struct sw_httpd *open,
@@ -384,13 +287,13 @@ struct sw_api_state *sw_api_install(struct sw_httpd *control, struct sw_httpd *o
     s->api = api;
     s->source = (struct sw_source){"http", s, on_ack, on_room};
     sw_operations_install(control, api);
+    if (open != NULL)
+        sw_httpd_route(open, "/api/v1/status", on_status, s);
     for (size_t i = 0; i < SW_COUNTOF(routes); i++) {
         sw_httpd_route(control, routes[i].path, routes[i].handler, s);
         if (open != NULL && routes[i].is_public)
             sw_httpd_route(open, routes[i].path, routes[i].handler, s);
     }
-    for (size_t i = 0; sw_list_at(i) != NULL; i++) /* of a path's routes the first counts */
-        sw_httpd_route(control, sw_list_at(i)->path, on_list, s);
     return s;
 }
 

@@ -1,6 +1,7 @@
 /* metrics.c - the daemon's figures for Prometheus, in either of its text formats. They differ in
  * the name that a family has: OpenMetrics leaves out what its type adds to each sample's. */
 #include "api_internal.h"
+#include <shouwang/api/status.h>
 #include <shouwang/base/version.h>
 #include <shouwang/engine/lists.h>
 #include <stdio.h>
@@ -108,8 +109,8 @@ static const struct member of_gaps[] = {
 
 static void put_door_metrics(struct sheet *s, const struct sw_api *api)
 {
-    struct named_door door[DOORS_MAX];
-    size_t doors = sw_api_doors(api, door);
+    struct sw_named_endpoint door[SW_STATUS_ENDPOINTS];
+    size_t doors = sw_status_endpoints(api, door);
     size_t feeds;
     const struct sw_feed_counts *feed = sw_service_feeds(api->service, &feeds);
 
@@ -126,7 +127,7 @@ static void put_door_metrics(struct sheet *s, const struct sw_api *api)
     for (const struct member *m = of_gaps; m < of_gaps + SW_COUNTOF(of_gaps); m++) {
         family(s, m->name, m->type, m->help);
         for (size_t i = 0; i < feeds; i++) {
-            const struct sw_gaps_row sum = sw_api_gaps_of(api->service, &feed[i].name);
+            const struct sw_gaps_row sum = sw_status_gaps(api, &feed[i].name);
 
             put_member(s, m, "feed", feed[i].name, &sum);
         }

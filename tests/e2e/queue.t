@@ -28,7 +28,7 @@ fail_newest() {
 }
 
 like "$(shouwang check config 2>&1)" "spare" "a channel that is no gateway is found beforehand"
-like "$(say pause smss)" "no gateway is called smss" "a slip pauses nothing, and says so"
+like "$(say pause smss)" "no gateway smss is configured" "a slip pauses nothing, and says so"
 say pause sms
 alert 1 6000
 stop_daemon KILL

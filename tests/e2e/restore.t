@@ -38,7 +38,7 @@ is "$(cases)" "100|H100421|open| 101|H100422|open| " "two cases, the second afte
 lost=$(db "select id from message where number = 101 order by id")
 
 put_back
-like "$(shouwang status)" "NOTHING IS SENT until shouwang queue release" "status says that a backup was restored"
+like "$(shouwang status)" "NOTHING IS SENT until shouwang message release" "status says that a backup was restored"
 like "$(shouwang status)" "$(county_date +%F)" "and of when it is"
 is "$(curl -s "http://127.0.0.1:$http_port/metrics" | sed -n 's/^shouwang_messages_held //p')" 1 "so does a metric"
 hurt a3 H100422

@@ -1,6 +1,106 @@
-/* cadre.c - operations of the noun "cadre". */
-#include <shouwang/api/call.h>
+/* cadre.c - operations on cadres: whether messages reach them, and their access to the pages. */
+#include "config/config.h"
+#include <shouwang/api/audit.h>
+#include <shouwang/api/daemon.h>
+
+/* Makes the named cadre the call's viewer, so that the audit record carries that cadre's id. With
+ * `needs_duties`, the cadre must be responsible for a household or an area today. */
+static enum sw_status find_cadre(struct sw_call *call, bool needs_duties)
+{
+    struct sw_viewer cadre;
+
+    if (call->api->pages == NULL)
+        return sw_call_fail(call, SW_STATUS_CONFLICT,
+                            _("there are no pages: the configuration lacks pages:"));
+    if (!sw_viewer_find(sw_call_engine(call), sw_arg(call, "cadre"), sw_call_viewer(call)->now,
+                        &call->arena, &cadre) &&
+        (needs_duties || cadre.id.n == 0))
+        return sw_call_fail(
+            call, SW_STATUS_NOT_FOUND,
+            _("no cadre with this id or phone is responsible for a household or area today"));
+    sw_call_set_viewer(call, &cadre);
+    return SW_STATUS_OK;
+}
+
+/* The record "code" also lifts the lock that an earlier `cadre logout` put on the phone. */
+static enum sw_status cadre_login_code(struct sw_call *call)
+{
+    enum sw_status status = find_cadre(call, true);
+    const struct sw_viewer *cadre = call->viewer;
+    const char *code;
+
+    if (status != SW_STATUS_OK)
+        return status;
+    code = call->api->issue_login_code(call->api->pages, cadre->phone, cadre->now);
+    sw_audit_add(call, "code", sw_audit_phone(call, cadre->phone), NULL);
+    sw_jw_member(&call->w, "code", sw_str(code));
+    fprintf(call->text, _("%.*s/  %s, phone %s, code %s (for 10 minutes)\n"),
+            SW_STR_ARG(call->api->config->pages.address), cadre->name.p, cadre->phone.p, code);
+    return SW_STATUS_OK;
+}
+
+/* The pages reject every session that is older than the phone's newest record "logout". */
+static enum sw_status cadre_logout(struct sw_call *call)
+{
+    enum sw_status status = find_cadre(call, false);
+
+    if (status != SW_STATUS_OK)
+        return status;
+    call->api->revoke_login_code(call->api->pages, call->viewer->phone);
+    sw_audit_add(call, "logout", sw_audit_phone(call, call->viewer->phone), NULL);
+    fprintf(call->text, _("%s is logged out everywhere\n"), call->viewer->name.p);
+    return SW_STATUS_OK;
+}
+
+#define CADRE SW_ARG_ID("cadre", "CADRE", N_("the cadre's id, name or phone number"))
 
 const struct sw_operation sw_cadre_operations[] = {
+    {
+        .name = "cadre list",
+        .summary = N_("List the cadres, with their last delivered message and last reply"),
+        .example = "",
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_CAN_SETTLE,
+        .audit = "list/reach",
+        .handler = sw_call_county_list,
+        .list = &sw_list_reach,
+        .old_names = "phones list",
+        .old_path = "/api/v1/reach",
+    },
+    {
+        .name = "cadre unreachable",
+        .summary = N_("List the cadres whom messages do not reach, and their open cases"),
+        .example = "",
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_CAN_DESK,
+        .filters_by_area = true,
+        .audit = "list/phones",
+        .handler = sw_call_county_list,
+        .list = &sw_list_phones,
+        .old_names = "phones bad|cadre list --unreachable",
+        .old_path = "/api/v1/phones",
+    },
+    {
+        .name = "cadre login-code",
+        .summary = N_("Print a login code for a cadre who receives no text message"),
+        .details = N_("The code is valid for 10 minutes, and issuing it is audited. It also "
+                      "unlocks a phone number after `cadre logout`."),
+        .args = SW_ARGS(CADRE),
+        .example = "C1",
+        .kind = SW_OP_COMMAND,
+        .handler = cadre_login_code,
+        .old_names = "login",
+    },
+    {
+        .name = "cadre logout",
+        .summary = N_("End all sessions of a cadre whose phone is lost"),
+        .details = N_("No login code is sent to that phone number until `cadre login-code` is "
+                      "used for it."),
+        .args = SW_ARGS(CADRE),
+        .example = "C1",
+        .kind = SW_OP_COMMAND,
+        .handler = cadre_logout,
+        .old_names = "logout",
+    },
     {NULL},
 };

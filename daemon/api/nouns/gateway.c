@@ -1,6 +1,317 @@
-/* gateway.c - operations of the noun "gateway". */
-#include <shouwang/api/call.h>
+/* gateway.c - operations on gateways, the SMS services and webhooks that carry messages. */
+#include "alerting.h"
+#include "api/ids.h"
+#include "config/config.h"
+#include <ev.h>
+#include <shouwang/delivery/sender.h>
+#include <shouwang/report/local_time.h>
+#include <stdlib.h>
+#include <time.h>
+
+enum { PHONE_DIGITS = 11, RESPONSE_SHOWN = 200 };
+
+/* ---- the list ---------------------------------------------------------------------------------
+ */
+
+void sw_gateway_format_state(const struct sw_json *row, struct sw_buf *out)
+{
+    char since[32];
+    sw_time at;
+
+    if (!sw_json_is_true(row, "configured"))
+        sw_buf_cstr(out, _("(not configured)"));
+    else if (sw_rfc3339_parse(sw_json_text(row, "paused_since"), &at))
+        sw_buf_printf(out, _("PAUSED since %s: shouwang gateway resume"), sw_local_time(at, since));
+    else if (sw_rfc3339_parse(sw_json_text(row, "down_since"), &at))
+        sw_buf_printf(out, _("TAKES NO MESSAGES since %s: %.*s"), sw_local_time(at, since),
+                      SW_STR_ARG(sw_json_text(row, "why")));
+    else
+        sw_buf_cstr(out, _("works"));
+}
+
+/* P50 and P99 are percentiles of the time from an event's arrival to the gateway's acceptance. */
+const struct sw_column sw_gateway_columns[SW_GATEWAY_COLUMNS] = {
+    {.key = "name", "网关", "GATEWAY"},
+    {.key = "waiting", "待发送", "WAITING", SW_FORMAT_NUMBER, .none = "-"},
+    {.key = "accepted", "已接受", "ACCEPTED", SW_FORMAT_NUMBER, .none = "-"},
+    {.key = "retried", "重试", "RETRIED", SW_FORMAT_NUMBER, .none = "-"},
+    {.key = "rejected", "被拒绝", "REJECTED", SW_FORMAT_NUMBER, .none = "-"},
+    {.key = "expired", "已过期", "EXPIRED", SW_FORMAT_NUMBER, .none = "-"},
+    {.key = "taken_p50_us", "P50 毫秒", "P50 MS", SW_FORMAT_MS, .none = "-"},
+    {.key = "taken_p99_us", "P99 毫秒", "P99 MS", SW_FORMAT_MS, .none = "-"},
+    {.key = "down_since", "状态", "STATE", .formatter = sw_gateway_format_state},
+};
+
+static void put_queue(struct sw_jw *w, const struct sw_api *api, const struct sw_lane_counts *queue)
+{
+    sw_time paused = sw_engine_paused(sw_service_engine(api->service), queue->gateway);
+    char text[SW_RFC3339_SIZE];
+
+    sw_jw_object(w);
+    sw_jw_member(w, "name", queue->gateway);
+    sw_jw_member_int(w, "waiting", (int64_t)queue->waiting);
+    for (size_t i = 0; i < SW_AGES - 1; i++) {
+        snprintf(text, sizeof(text), "under_%dm", sw_age_minutes[i]);
+        sw_jw_member_int(w, text, (int64_t)queue->by_age[i]);
+    }
+    sw_jw_member_int(w, "older", (int64_t)queue->by_age[SW_AGES - 1]);
+    sw_jw_key(w, "configured");
+    sw_jw_bool(w, queue->is_configured);
+    if (paused > 0)
+        sw_jw_member(w, "paused_since", sw_str(sw_rfc3339_format(paused, 0, text)));
+    sw_jw_member_int(w, "in_flight", (int64_t)queue->in_flight);
+    sw_jw_member_int(w, "accepted", (int64_t)queue->ended[SW_FATE_ACCEPTED]);
+    sw_jw_member_int(w, "retried", (int64_t)queue->retried);
+    sw_jw_member_int(w, "repeated", (int64_t)queue->repeated);
+    sw_jw_member_int(w, "rejected", (int64_t)queue->ended[SW_FATE_REJECTED]);
+    sw_jw_member_int(w, "expired", (int64_t)queue->ended[SW_FATE_EXPIRED]);
+    sw_jw_member_int(w, "taken_p50_us", sw_hist_quantile(queue->taken, 0.5));
+    sw_jw_member_int(w, "taken_p99_us", sw_hist_quantile(queue->taken, 0.99));
+    if (queue->down_since > 0) {
+        sw_jw_member(w, "down_since", sw_str(sw_rfc3339_format(queue->down_since, 0, text)));
+        sw_jw_member(w, "why", queue->why);
+    }
+    sw_jw_end(w);
+}
+
+void sw_gateway_rows_put(const struct sw_api *api, struct sw_call *page, struct sw_jw *w)
+{
+    size_t n;
+    struct sw_lane_counts *queues = sw_outbox_count(api->outbox, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        if (page == NULL || sw_call_next_row(page))
+            put_queue(w, api, &queues[i]);
+    }
+    free(queues);
+}
+
+enum sw_status sw_call_gateway_rows(struct sw_call *call)
+{
+    sw_gateway_rows_put(call->api, call, &call->rows);
+    return SW_STATUS_OK;
+}
+
+/* ---- a test message ---------------------------------------------------------------------------
+ */
+
+struct trial {
+    struct sw_call *call;
+    const struct sw_gateway *gateway;
+    bool is_done;
+};
+
+struct sw_gateways *sw_call_load_gateways(struct sw_call *call)
+{
+    const struct sw_config *config = sw_call_config(call);
+    struct sw_diag diag = {0};
+    struct sw_gateways *all;
+
+    if (config == NULL)
+        return NULL;
+    all = sw_gateways_load(config->gateways, config->profiles, &diag);
+    sw_diag_print(&diag, stderr);
+    sw_diag_free(&diag);
+    if (all != NULL)
+        sw_gateways_link(all, config->pages.address);
+    return all;
+}
+
+/* Returns the gateway that the argument "gateway" names, or NULL after recording the error. */
+static const struct sw_gateway *find_gateway(struct sw_call *call, const struct sw_gateways *all)
+{
+    const struct sw_gateway *gateway = sw_gateway_find(all, sw_arg(call, "gateway"));
+    struct sw_buf names = {0};
+
+    for (size_t i = 0; gateway == NULL && i < sw_gateways_count(all); i++)
+        sw_buf_printf(&names, "%s%.*s", i == 0 ? "" : _(", "),
+                      SW_STR_ARG(sw_gateway_name(sw_gateway_at(all, i))));
+    if (gateway == NULL)
+        sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no gateway %s is configured; there is: %s"),
+                     sw_arg(call, "gateway").p, names.n > 0 ? names.p : _("none"));
+    sw_buf_free(&names);
+    return gateway;
+}
+
+/* Returns the body of the test message: the text for SMS, and a JSON event for a webhook. */
+static struct sw_str test_body(struct sw_call *call, const struct sw_gateway *gateway, sw_time now)
+{
+    char when[SW_RFC3339_SIZE];
+    struct sw_str text = sw_arena_printf(&call->arena, "这是守望的测试短信，收到请忽略。%s",
+                                         sw_local_time(now, when));
+    struct sw_buf body = {0};
+    struct sw_jw w = {.out = &body};
+
+    text = sw_gateway_sample(gateway, text, &call->arena);
+    if (sw_gateway_is_sms(gateway))
+        return text;
+    sw_jw_object(&w);
+    sw_jw_member(&w, "type", SW_STR("test"));
+    sw_jw_member(&w, "timestamp", sw_str(sw_rfc3339_format(now, sw_local_utc_offset(now), when)));
+    sw_jw_key(&w, "data");
+    sw_jw_value(&w, SW_OBJECT(call, {"text", text}));
+    sw_jw_end(&w);
+    return sw_buf_move(&body, &call->arena);
+}
+
+static void on_test_done(void *ctx, const struct sw_outcome *outcome)
+{
+    static const char *const meanings[] = {
+        [SW_ANSWER_ACCEPTED] = N_("accepted: it is on its way"),
+        [SW_ANSWER_RETRY] = N_("not now: an alert would be sent again later"),
+        [SW_ANSWER_RECIPIENT_LIMITED] =
+            N_("too much for this phone: its alerts would wait a while"),
+        [SW_ANSWER_RATE_LIMITED] = N_("too fast: alerts would wait a while"),
+        [SW_ANSWER_UNFIT] = N_("not by this gateway: it cannot carry this message"),
+        [SW_ANSWER_PERMANENT] = N_("refused: an alert would not be sent again"),
+        [SW_ANSWER_DISABLED] =
+            N_("out of order: look at user, password and address; all alerts would wait"),
+    };
+    struct trial *trial = ctx;
+    struct sw_call *call = trial->call;
+    struct sw_str response = sw_str_trim(
+        sw_safe_text(trial->gateway, &call->arena, outcome->response_body, RESPONSE_SHOWN));
+
+    fprintf(call->text, "%.*s%s%.*s\n%s\n", SW_STR_ARG(outcome->detail), response.n > 0 ? ": " : "",
+            SW_STR_ARG(response), _(meanings[outcome->answer]));
+    sw_jw_key(&call->w, "accepted");
+    sw_jw_bool(&call->w, outcome->answer == SW_ANSWER_ACCEPTED);
+    call->exit_code = outcome->answer != SW_ANSWER_ACCEPTED;
+    trial->is_done = true;
+}
+
+static void send_test(struct trial *trial, const struct sw_gateways *all, struct sw_str phone)
+{
+    struct sw_call *call = trial->call;
+    sw_time now = (sw_time)time(NULL) * SW_SECOND;
+    const struct sw_message_row *message = &(struct sw_message_row){
+        .id = sw_arena_printf(&call->arena, "test-%lld", (long long)(now / SW_SECOND)),
+        .kind = SW_STR("test"),
+        .gateway = sw_gateway_name(trial->gateway),
+        .to = sw_gateway_is_sms(trial->gateway) ? phone : SW_STR(""),
+        .body = test_body(call, trial->gateway, now),
+        .created = now,
+        .expires = now + SW_SECOND};
+    struct ev_loop *loop = ev_loop_new(EVFLAG_AUTO);
+    struct sw_http *http = sw_http_new(loop, call->config->ca_file);
+    struct sw_courier *sender = sw_courier_new(loop, http, NULL, NULL);
+
+    sw_courier_use(sender, all);
+    sw_courier_send(sender, trial->gateway, &message, 1, on_test_done, trial);
+    while (!trial->is_done)
+        ev_run(loop, EVRUN_ONCE);
+    sw_courier_free(sender);
+    sw_http_free(http);
+    ev_loop_destroy(loop);
+}
+
+static enum sw_status gateway_test(struct sw_call *call)
+{
+    struct sw_str phone = sw_str(sw_call_phone(call, sw_arg(call, "phone").p));
+    struct sw_gateways *all = sw_call_load_gateways(call);
+    struct trial trial = {.call = call, .gateway = all == NULL ? NULL : find_gateway(call, all)};
+    enum sw_status status = SW_STATUS_OK;
+
+    if (trial.gateway == NULL)
+        status = SW_STATUS_NOT_FOUND;
+    else if (sw_gateway_is_sms(trial.gateway) &&
+             (phone.n != PHONE_DIGITS || strspn(phone.p, "0123456789") != PHONE_DIGITS))
+        status = sw_call_fail(call, SW_STATUS_INVALID,
+                              _("to which phone? give an 11-digit number after the gateway"));
+    else
+        send_test(&trial, all, phone);
+    sw_gateways_free(all);
+    return status;
+}
+
+/* ---- setup and pauses -------------------------------------------------------------------------
+ */
+
+#define SETUP(COLUMN)                                                                              \
+    COLUMN("name", sw_cell_text(sw_gateway_name(gateway)), "网关", "GATEWAY")                      \
+    COLUMN("setup", sw_cell_text(sw_gateway_setup(gateway, &call->arena)), "配置", "SETUP")
+
+static const struct sw_column setup_columns[] = {SETUP(SW_COLUMN)};
+
+static enum sw_status gateway_setup(struct sw_call *call)
+{
+    for (size_t i = 0; i < sw_gateways_count(call->api->gateways); i++) {
+        const struct sw_gateway *gateway = sw_gateway_at(call->api->gateways, i);
+
+        SW_CALL_ROW(call, setup_columns, SETUP);
+    }
+    return SW_STATUS_OK;
+}
+
+static void print_setup(const struct sw_json *result, FILE *out)
+{
+    for (const struct sw_json *g = sw_json_first(result, "items"); g != NULL; g = g->next) {
+        if (sw_json_text(g, "setup").n > 0)
+            fprintf(out, "# %.*s\n%.*s\n", SW_STR_ARG(sw_json_text(g, "name")),
+                    SW_STR_ARG(sw_json_text(g, "setup")));
+    }
+}
+
+/* The engine does not know the configuration, and would accept a misspelt name. */
+static enum sw_status gateway_pause(struct sw_call *call)
+{
+    return find_gateway(call, call->api->gateways) == NULL ? SW_STATUS_NOT_FOUND
+                                                           : sw_call_event_command(call);
+}
+
+#define GATEWAY SW_ARG_ID("gateway", "GATEWAY", N_("the gateway's name in the configuration"))
 
 const struct sw_operation sw_gateway_operations[] = {
+    {
+        .name = "gateway list",
+        .summary = N_("List the gateways with their counts, latency and state"),
+        .example = "",
+        .handler = sw_call_gateway_rows,
+        SW_COLUMNS(sw_gateway_columns),
+    },
+    {
+        .name = "gateway test",
+        .summary = N_("Send a test message now and show the gateway's response"),
+        .details = N_("The request is built like that of an alert, but bypasses the daemon and its "
+                      "outbox. Exits with 1 unless the gateway accepts the message."),
+        .args = SW_ARGS(GATEWAY, {"phone", "PHONE", N_("the recipient, for an SMS gateway"),
+                                  .is_positional = true}),
+        .example = "sms 13800138000",
+        .kind = SW_OP_COMMAND,
+        .place = SW_RUNS_LOCALLY,
+        .handler = gateway_test,
+    },
+    {
+        .name = "gateway setup",
+        .summary = N_("Print the settings that let each gateway send replies back"),
+        .details = N_("Copy them into the gateway's own configuration. They contain secrets."),
+        .example = "",
+        .handler = gateway_setup,
+        SW_COLUMNS(setup_columns),
+        .render = print_setup,
+        .old_path = "/api/v1/gateways",
+    },
+    {
+        .name = "gateway pause",
+        .summary = N_("Stop sending through a gateway, and let its messages wait"),
+        .details = N_("The pause survives a restart. A message that has a fallback channel moves "
+                      "to it when its time is up."),
+        .args = SW_ARGS(GATEWAY, SW_ARGS_SIGNED),
+        .example = "sms --by 王芳 --reason 网关检修",
+        .kind = SW_OP_COMMAND,
+        .handler = gateway_pause,
+        .event = "gateway.pause",
+        .old_names = "queue pause",
+    },
+    {
+        .name = "gateway resume",
+        .summary = N_("Send through a paused gateway again"),
+        .args = SW_ARGS(GATEWAY, SW_ARGS_SIGNED),
+        .example = "sms --by 王芳 --reason 检修完毕",
+        .kind = SW_OP_COMMAND,
+        .handler = sw_call_event_command,
+        .event = "gateway.resume",
+        .old_names = "queue resume",
+    },
     {NULL},
 };

@@ -1,6 +1,175 @@
-/* message.c - operations of the noun "message". */
-#include <shouwang/api/call.h>
+/* message.c - operations on outgoing messages and dead letters. */
+#include "alerting.h"
+#include "api/ids.h"
+#include <shouwang/report/rows.h>
+
+static void put_message(void *ctx, const struct sw_queue_row *message)
+{
+    struct sw_call *call = ctx;
+
+    if (sw_call_next_row(call))
+        sw_message_put_row(&call->rows, message);
+}
+
+static enum sw_status message_list(struct sw_call *call)
+{
+    struct sw_queue_filter filter = {.gateway = sw_arg(call, "gateway"),
+                                     .status = sw_arg(call, "status"),
+                                     .number = sw_arg_number(call, "case", 0),
+                                     .waiting_only = sw_arg_flag(call, "waiting"),
+                                     .to = sw_str(sw_call_phone(call, sw_arg(call, "to").p)),
+                                     .limit = sw_call_rows_needed(call)};
+    struct sw_err err;
+
+    if (!sw_filter_delivery_status(call, &filter.status))
+        return SW_STATUS_INVALID;
+    if (sw_arg_number(call, "case", 1) == 0) /* the filter would read 0 as "every case" */
+        return SW_STATUS_OK;
+    if (sw_call_database(call) == NULL)
+        return SW_STATUS_FAILED;
+    if (sw_query_queue(call->query, &filter, put_message, call, &err) != SW_OK)
+        return sw_call_error(call, &err);
+    if (call->n_rows == 0 && filter.to.n > 0) /* nothing was sent, or the name is unknown */
+        sw_call_note(call, _("no such message to %.*s"), SW_STR_ARG(filter.to));
+    return SW_STATUS_OK;
+}
+
+static enum sw_status retry_or_drop(struct sw_call *call)
+{
+    if (sw_arg(call, "gateway").n > 0 && !sw_str_is(sw_arg(call, "message"), "dead"))
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                            _("a gateway can be given only together with \"dead\""));
+    return sw_call_event_command(call);
+}
+
+static enum sw_status message_release(struct sw_call *call)
+{
+    struct sw_str until = sw_arg(call, "drop_until");
+    sw_time at = 0;
+
+    if (until.n > 0 && !sw_rfc3339_parse(until, &at))
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                            _("expected a time such as 2026-12-18T20:15:00+08:00"));
+    sw_outbox_drop(call->api->outbox, at);
+    sw_service_release(call->api->service);
+    fprintf(call->text, _("messages go out again\n"));
+    return SW_STATUS_OK;
+}
+
+static const struct sw_column summary_columns[] = {
+    {.key = "name", "网关", "GATEWAY"},
+    {.key = "waiting", "待发送", "WAITING", SW_FORMAT_NUMBER},
+    {.key = "under_1m", "<1分", "<1m", SW_FORMAT_COUNT},
+    {.key = "under_5m", "<5分", "<5m", SW_FORMAT_COUNT},
+    {.key = "under_20m", "<20分", "<20m", SW_FORMAT_COUNT},
+    {.key = "under_60m", "<1时", "<1h", SW_FORMAT_COUNT},
+    {.key = "under_360m", "<6时", "<6h", SW_FORMAT_COUNT},
+    {.key = "under_1440m", "<1天", "<1d", SW_FORMAT_COUNT},
+    {.key = "older", "更久", "OLDER", SW_FORMAT_COUNT},
+    {.key = "down_since", "状态", "STATE", .formatter = sw_gateway_format_state},
+};
+
+static const struct sw_arg decision_args[] = {
+    SW_ARG_ID("message", "MESSAGE", N_("a message's id, or \"dead\" for all dead letters")),
+    {"gateway", "GATEWAY", N_("with \"dead\": only the dead letters of this gateway"),
+     .kind = "gateway"},
+    SW_ARGS_SIGNED,
+    {NULL},
+};
 
 const struct sw_operation sw_message_operations[] = {
+    {
+        .name = "message list",
+        .summary = N_("List messages and their delivery status, newest first"),
+        .args = SW_ARGS(
+            {"to", "CADRE", .help = N_("only to this phone number, or this cadre's id or name")},
+            {"gateway", "GATEWAY", N_("only through this gateway"), .kind = "gateway"},
+            {"case", "CASE", N_("only about this case"), SW_ARG_NUMBER, .kind = "case"},
+            {"status", "STATUS", N_("only with this delivery status, such as delivered or failed"),
+             .old_name = "fate"},
+            {"waiting", NULL, N_("only messages that are not sent yet"), .type = SW_ARG_FLAG}),
+        .example = "--case 1",
+        .place = SW_RUNS_ON_DATABASE,
+        .handler = message_list,
+        SW_COLUMNS(sw_message_columns),
+        .default_limit = 50,
+        .old_names = "queue show",
+    },
+    {
+        .name = "message dead",
+        .summary = N_("List the dead letters: messages that no channel delivered"),
+        .details = N_("Each stays listed while it still matters, until `message retry` sends it "
+                      "again or `message drop` gives it up."),
+        .example = "",
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_CAN_SETTLE,
+        .audit = "list/dead",
+        .handler = sw_call_county_list,
+        .list = &sw_list_dead,
+        .old_names = "queue dead|message list --dead",
+        .old_path = "/api/v1/dead",
+    },
+    {
+        .name = "message summary",
+        .summary = N_("Count the waiting messages by gateway and age"),
+        .example = "",
+        .handler = sw_call_gateway_rows,
+        SW_COLUMNS(summary_columns),
+        .old_names = "queue shape",
+    },
+    {
+        .name = "message render",
+        .summary = N_("Show messages as recipients see them, with template and cost"),
+        .details = N_("Uses the gateways as they are configured now, and sends nothing. Exits with "
+                      "1 if a message cannot be sent or would lose its link."),
+        .args = SW_ARGS({"case", "CASE",
+                         N_("a case's number, or - to read one text per line from stdin"),
+                         .is_required = true, .is_positional = true},
+                        {"gateway", "GATEWAY", N_("use this gateway instead of each message's own"),
+                         .kind = "gateway"}),
+        .example = "1",
+        .place = SW_RUNS_LOCALLY,
+        .handler = sw_call_render_messages,
+        SW_COLUMNS(sw_rendered_columns),
+        .render = sw_rendered_print,
+        .old_names = "render",
+    },
+    {
+        .name = "message retry",
+        .summary = N_("Send a message or all dead letters again, from the first channel"),
+        .args = decision_args,
+        .example = "dead --by 王芳 --reason 网关已修好",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_CAN_SETTLE,
+        .handler = retry_or_drop,
+        .event = "message.retry",
+        .old_names = "queue retry",
+    },
+    {
+        .name = "message drop",
+        .summary = N_("Give up a message or all dead letters"),
+        .args = decision_args,
+        .example = "dead --by 王芳 --reason 已电话通知",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_CAN_SETTLE,
+        .handler = retry_or_drop,
+        .event = "message.drop",
+        .old_names = "queue drop",
+    },
+    {
+        .name = "message release",
+        .summary = N_("Resume sending after a backup was restored"),
+        .details = N_("After a restore nothing is sent, because the waiting messages may have been "
+                      "sent already. Review them with `message list --waiting`."),
+        .args = SW_ARGS({"drop_until", "TIME",
+                         N_("first drop the messages created up to this time, such as "
+                            "2026-12-18T20:15:00+08:00"),
+                         .old_name = "until"}),
+        .example = "",
+        .kind = SW_OP_COMMAND,
+        .handler = message_release,
+        .old_names = "queue release|queue drop --until=--drop-until",
+        .old_path = "/-/release",
+    },
     {NULL},
 };

@@ -1,8 +1,19 @@
 /* overview.c - operations of the noun "overview". */
+#include "alerting.h"
 #include "why.h"
 #include <shouwang/report/explanation.h>
 
 const struct sw_operation sw_overview_operations[] = {
+    {
+        .name = "status",
+        .summary = N_("Show the state of the daemon and the county"),
+        .details = N_("Lines with words in capitals need attention. While the daemon is down, it "
+                      "prints the counts in the database and exits with 1."),
+        .example = "",
+        .kind = SW_OP_DOCUMENT,
+        .wraps_daemon_call = true,
+        .handler = sw_call_status,
+    },
     {
         .name = "explain",
         .summary = N_("Explain the level of a household or area, rule by rule"),

@@ -1,6 +1,146 @@
-/* silence.c - operations of the noun "silence". */
-#include <shouwang/api/call.h>
+/* silence.c - operations on silences, which hold back the alerts of a rule, area or household. */
+#include "api/ids.h"
+#include <shouwang/engine/engine.h>
+#include <shouwang/report/text_table.h>
+
+/* Replaces a rule's label by its name, and checks the permission for a single household. The
+ * workbench offers no silence for one household, so a person who is logged in cannot add one. */
+static enum sw_status read_matchers(struct sw_call *call)
+{
+    struct sw_str household = sw_arg(call, "household");
+
+    sw_arg_set(call, "rule",
+               sw_str(sw_call_rule(call, sw_call_rules(call), sw_arg(call, "rule").p)));
+    if (household.n > 0 && (call->caller == SW_CALLER_PERSON ||
+                            !sw_call_may(call, call->op->permission, "household", household)))
+        return sw_call_fail(call, SW_STATUS_FORBIDDEN,
+                            _("you have no permission to silence this household"));
+    return SW_STATUS_OK;
+}
+
+/* A silence that would be refused is still previewed, so that the caller can narrow it. */
+static enum sw_status silence_preview(struct sw_call *call)
+{
+    enum sw_status status = read_matchers(call);
+
+    if (status == SW_STATUS_OK && !sw_silence_preview(sw_call_engine(call), &call->args, &call->w))
+        call->exit_code = 1;
+    return status;
+}
+
+static void print_preview(const struct sw_json *preview, FILE *out)
+{
+    struct sw_str refusal = sw_json_text(preview, "refused");
+
+    if (sw_json_get(preview, "list") != NULL) {
+        sw_rows_print(sw_silence_preview_columns, SW_SILENCE_PREVIEW_COLUMNS,
+                      sw_json_get(preview, "list"), out);
+        fprintf(out, _("%lld households of %lld; silenced up to level %s\n"),
+                (long long)sw_json_int(preview, "households"),
+                (long long)sw_json_int(preview, "of"), sw_label(sw_json_text(preview, "level")));
+    }
+    if (refusal.n > 0)
+        fprintf(out, _("this silence would be refused: %.*s\n"), SW_STR_ARG(refusal));
+}
+
+/* Adds the new silence's number to the result. The same commit may have added other silences, so
+ * this looks for the newest one with the same matchers. */
+static enum sw_status put_number(struct sw_call *call)
+{
+    static const char *const keys[] = {"rule", "area", "household", "until"};
+
+    for (const struct sw_json *row =
+             sw_list_read(sw_call_engine(call), &sw_list_silences, &call->arena)->first;
+         row != NULL; row = row->next) {
+        size_t i = 0;
+
+        while (i < SW_COUNTOF(keys) &&
+               sw_str_eq(sw_json_text(row, keys[i]), sw_json_text(&call->args, keys[i])))
+            i++;
+        if (i < SW_COUNTOF(keys))
+            continue;
+        sw_jw_member_int(&call->w, "silence", sw_json_int(row, "silence"));
+        sw_call_note(call, _("added silence %lld"), (long long)sw_json_int(row, "silence"));
+        break;
+    }
+    return SW_STATUS_OK;
+}
+
+static enum sw_status silence_add(struct sw_call *call)
+{
+    enum sw_status status = read_matchers(call);
+
+    if (status == SW_STATUS_OK) {
+        sw_call_submit(call, call->op->event, SW_STR("silence/new"), &call->args);
+        sw_call_then(call, put_number);
+    }
+    return status;
+}
+
+/* clang-format off */
+#define MATCHERS                                                                                   \
+    {"rule", "RULE", .help = N_("only this rule, by its name or label")},                          \
+    {"area", "AREA", N_("only this area, by its code or name"), .kind = "area"},                   \
+    {"household", "HOUSEHOLD", N_("only this household"), .kind = "household"},                    \
+    {"level", "LEVEL", .help = N_("the highest level that is silenced")},                          \
+    {"until", "DATE", N_("the last day of the silence"), SW_ARG_DATE, .is_required = true}
+/* clang-format on */
 
 const struct sw_operation sw_silence_operations[] = {
+    {
+        .name = "silence list",
+        .summary = N_("List the silences, newest first"),
+        .example = "",
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_CAN_DESK,
+        .filters_by_area = true,
+        .audit = "list/silences",
+        .handler = sw_call_county_list,
+        .list = &sw_list_silences,
+        .old_path = "/api/v1/silences",
+    },
+    {
+        .name = "silence preview",
+        .summary = N_("Show which households a new silence would cover"),
+        .details = N_("Takes the same options as `silence add` and changes nothing. Lists at most "
+                      "200 households. Exits with 1 if the silence would be refused."),
+        .args = SW_ARGS(MATCHERS, SW_ARG_BY(false), SW_ARG_REASON(false)),
+        .example = "--household H1 --until 2027-01-10",
+        .kind = SW_OP_DOCUMENT,
+        .permission = SW_CAN_STEER,
+        .scope = "area",
+        .audit = "list/silences",
+        .handler = silence_preview,
+        .render = print_preview,
+        .old_names = "silence add --preview",
+        .old_path = "/api/v1/silences/preview",
+    },
+    {
+        .name = "silence add",
+        .summary = N_("Hold back the alerts of a rule, area or household until a date"),
+        .details = N_("Cases are still opened and recorded. A silence that covers too many "
+                      "households is refused; `silence preview` shows which it would cover."),
+        .args = SW_ARGS(MATCHERS, SW_ARGS_SIGNED),
+        .example = "--household H1 --until 2027-01-10 --by 王芳 --reason 昨天刚走访过",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_CAN_STEER,
+        .scope = "area",
+        .handler = silence_add,
+        .event = "silence.add",
+    },
+    {
+        .name = "silence expire",
+        .summary = N_("End a silence before its last day"),
+        .args =
+            SW_ARGS(SW_ARG_ID("silence", "SILENCE", N_("the silence's number in `silence list`")),
+                    SW_ARGS_SIGNED),
+        .example = "1 --by 王芳 --reason 情况有变",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_CAN_STEER,
+        .scope = "silence",
+        .handler = sw_call_event_command,
+        .event = "silence.end",
+        .old_names = "silence end",
+    },
     {NULL},
 };

@@ -1,6 +1,32 @@
-/* warning.c - operations of the noun "warning". */
+/* warning.c - operations on hazard warnings that the engine could not handle without a person. */
 #include <shouwang/api/call.h>
 
 const struct sw_operation sw_warning_operations[] = {
+    {
+        .name = "warning list",
+        .summary = N_("List the hazard warnings that a person has to review"),
+        .details = N_("These are warnings of an unknown kind, and updates or cancellations that "
+                      "match no earlier warning or several."),
+        .example = "",
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_CAN_SETTLE,
+        .audit = "list/warnings",
+        .handler = sw_call_county_list,
+        .list = &sw_list_warnings,
+        .old_path = "/api/v1/warnings",
+    },
+    {
+        .name = "warning close",
+        .summary = N_("Record that a hazard warning was reviewed"),
+        .args =
+            SW_ARGS(SW_ARG_ID("warning", "WARNING", N_("the warning's number in `warning list`")),
+                    SW_ARGS_SIGNED),
+        .example = "1 --by 王芳 --reason 已问过气象台",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_CAN_SETTLE,
+        .handler = sw_call_event_command,
+        .event = SW_WARNING_DONE,
+        .old_names = "warnings done",
+    },
     {NULL},
 };

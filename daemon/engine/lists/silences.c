@@ -53,7 +53,7 @@ static void tell_hushed(const struct sw_json *row, struct sw_buf *out)
     sw_buf_cstr(out, sw_json_is_true(row, "hushed") ? _("yes") : _("no: above"));
 }
 
-const struct sw_column sw_hushed_columns[SW_HUSHED_COLUMNS] = {HUSHED(SW_COLUMN)};
+const struct sw_column sw_silence_preview_columns[SW_SILENCE_PREVIEW_COLUMNS] = {HUSHED(SW_COLUMN)};
 
 static void put_preview(const struct sw_engine *e, const struct sw_silence *s, uint32_t rule,
                         struct sw_jw *w)
@@ -69,28 +69,25 @@ static void put_preview(const struct sw_engine *e, const struct sw_silence *s, u
         uint8_t level = sw_subject_of(e, h)->level;
 
         if (sw_silence_hushes(e, s, rule, h) && n++ < SHOWN)
-            SW_PUT_ROW(w, sw_hushed_columns, HUSHED);
+            SW_PUT_ROW(w, sw_silence_preview_columns, HUSHED);
     }
     sw_jw_end(w);
     sw_jw_member_int(w, "households", n);
     sw_jw_member_int(w, "of", sw_silence_of_all(e, rule));
 }
 
-void sw_engine_silence_preview(const struct sw_engine *e, const struct sw_json *asked,
-                               struct sw_buf *out)
+bool sw_silence_preview(const struct sw_engine *e, const struct sw_json *data, struct sw_jw *w)
 {
-    struct sw_jw w = {.out = out};
     struct sw_silence s;
     uint32_t rule;
     struct sw_err err = {.text = ""};
-    enum sw_refusal why = sw_silence_read(e, asked, &s, &rule, &err);
+    enum sw_refusal why = sw_silence_read(e, data, &s, &rule, &err);
 
-    sw_jw_object(&w);
     if (why == SW_ACCEPTED) {
         why = sw_silence_check(e, &s, rule, &err);
-        sw_jw_member(&w, "level", e->rules->level[sw_silence_level(e, &s, rule)].name);
-        put_preview(e, &s, rule, &w);
+        sw_jw_member(w, "level", e->rules->level[sw_silence_level(e, &s, rule)].name);
+        put_preview(e, &s, rule, w);
     }
-    sw_jw_member(&w, "refused", sw_str(why == SW_ACCEPTED ? "" : err.text));
-    sw_jw_end(&w);
+    sw_jw_member(w, "refused", sw_str(why == SW_ACCEPTED ? "" : err.text));
+    return why == SW_ACCEPTED;
 }

@@ -213,51 +213,15 @@ enum sw_status sw_post_logout(struct sw_request *r)
     return sw_redirect(r, "/login");
 }
 
-/* ---- for the CLI ------------------------------------------------------------------------------
- */
-
-static enum sw_status reply(struct sw_request *r, int status, struct sw_str text)
+const char *sw_login_code_issue(struct sw_pages *p, struct sw_str phone, sw_time now)
 {
-    r->status = status;
-    r->type = "text/plain; charset=utf-8";
-    r->body = text;
-    return SW_STATUS_OK;
+    struct sw_login *l = login_of(p, phone);
+
+    make_code(l, now);
+    return l->code;
 }
 
-static bool find_named(struct sw_request *r)
+void sw_login_code_revoke(struct sw_pages *p, struct sw_str phone)
 {
-    return sw_viewer_find(sw_call_engine(r->call), sw_field(r, "cadre"), r->now, &r->call->arena,
-                          &r->viewer);
-}
-
-static enum sw_status say_nobody(struct sw_request *r)
-{
-    return reply(
-        r, 404,
-        sw_str(_("no cadre of this id or phone looks after a household or a place today\n")));
-}
-
-enum sw_status sw_control_login(struct sw_request *r)
-{
-    struct sw_login *l;
-
-    if (!find_named(r))
-        return say_nobody(r);
-    l = login_of(r->pages, r->viewer.phone);
-    make_code(l, r->now);
-    sw_phone_audit(r->call, "code");
-    return reply(
-        r, 200,
-        sw_arena_printf(&r->call->arena, _("%.*s/  %s, phone %s, code %s (for 10 minutes)\n"),
-                        SW_STR_ARG(r->pages->conf.address), r->viewer.name.p, l->phone, l->code));
-}
-
-enum sw_status sw_control_logout(struct sw_request *r)
-{
-    if (!find_named(r) && r->viewer.id.n == 0)
-        return say_nobody(r);
-    end_sessions(r);
-    return reply(
-        r, 200,
-        sw_arena_printf(&r->call->arena, _("%s is logged out everywhere\n"), r->viewer.name.p));
+    login_of(p, phone)->tries = 0;
 }

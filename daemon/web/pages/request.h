@@ -118,8 +118,10 @@ enum sw_status sw_api_admit(struct sw_request *r);
 
 /* Handle GET /login, POST /login and POST /logout. */
 sw_page_handler sw_get_login, sw_post_login, sw_post_logout;
-/* Handle POST /-/login and POST /-/logout on the control socket. */
-sw_page_handler sw_control_login, sw_control_logout;
+/* Implements issue_login_code of struct sw_api. */
+const char *sw_login_code_issue(struct sw_pages *p, struct sw_str phone, sw_time now);
+/* Implements revoke_login_code of struct sw_api. */
+void sw_login_code_revoke(struct sw_pages *p, struct sw_str phone);
 /* Makes the response the login form, with status 403 and the request's path as the way back. */
 enum sw_status sw_require_login(struct sw_request *r);
 /* Frees the login codes. */

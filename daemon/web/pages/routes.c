@@ -154,22 +154,11 @@ static void on_request(void *ctx, struct sw_exchange *x, const struct sw_http_in
         sw_call_finish(call, status);
 }
 
-static void on_control(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
-{
-    struct sw_request *r = page_request_new(ctx, x, in);
-    sw_page_handler *handler =
-        sw_str_is(in->path, "/-/login") ? sw_control_login : sw_control_logout;
-
-    r->wants_json = true;
-    sw_call_finish(r->call, sw_str_is(in->method, "POST") ? handler(r) : SW_STATUS_WRONG_METHOD);
-}
-
 /* ---- start and stop
  * -------------------------------------------------------------------------------------
  */
 
-struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_httpd *control,
-                                  struct sw_api *api, struct sw_http *http,
+struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_api *api, struct sw_http *http,
                                   const struct sw_pages_conf *conf)
 {
     struct sw_pages *p = sw_calloc(1, sizeof(*p));
@@ -186,8 +175,9 @@ struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_httpd *control
     p->sender = sw_courier_new(api->loop, http, NULL, NULL);
     sw_httpd_names(own, p->conf.host);
     sw_httpd_route(own, "/", on_request, p);
-    sw_httpd_route(control, "/-/login", on_control, p);
-    sw_httpd_route(control, "/-/logout", on_control, p);
+    api->pages = p;
+    api->issue_login_code = sw_login_code_issue;
+    api->revoke_login_code = sw_login_code_revoke;
     return p;
 }
 

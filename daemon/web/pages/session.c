@@ -11,21 +11,15 @@
 #define SESSION (30 * DAY)
 enum { PLATFORM_SECONDS = 180 }; /* the most by which a platform's timestamp may be off */
 
-static struct sw_str phone_subject(struct sw_call *call, const struct sw_viewer *user)
-{
-    return sw_arena_printf(&call->arena, "phone/%s",
-                           sw_call_sign(call, "phone %s", user->phone.p).p);
-}
-
 void sw_phone_audit(struct sw_call *call, const char *kind)
 {
-    sw_audit_add(call, kind, phone_subject(call, call->viewer), NULL);
+    sw_audit_add(call, kind, sw_audit_phone(call, call->viewer->phone), NULL);
 }
 
 /* Returns the log position of the newest audit record of this kind about a user's phone, or 0. */
 static int64_t newest(struct sw_call *call, const struct sw_viewer *user, const char *kind)
 {
-    return sw_audit_find(call, kind, phone_subject(call, user), 0, 1)->seq;
+    return sw_audit_find(call, kind, sw_audit_phone(call, user->phone), 0, 1)->seq;
 }
 
 bool sw_phone_is_lost(struct sw_call *call, const struct sw_viewer *user)

@@ -10,6 +10,7 @@
 struct sw_activation_request;
 struct sw_calls;
 struct sw_config;
+struct sw_pages;
 
 struct sw_api {
     const struct sw_config *config;
@@ -31,6 +32,12 @@ struct sw_api {
     void *ctx;
     bool last_reload_good;
     struct sw_str held; /* why the newest rule files wait for a release; empty if they do not */
+
+    struct sw_pages *pages; /* holds the login codes; NULL if no pages are configured */
+    /* Returns a phone's six-digit login code, valid for 10 minutes from `now`. `pages` owns it. */
+    const char *(*issue_login_code)(struct sw_pages *pages, struct sw_str phone, sw_time now);
+    /* Invalidates a phone's login code, if it has one. */
+    void (*revoke_login_code)(struct sw_pages *pages, struct sw_str phone);
 };
 
 #endif

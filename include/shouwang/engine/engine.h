@@ -217,10 +217,6 @@ struct sw_engine_counts {
 /* Fills *out with the engine's present counts. Scans the areas, open cases and pending events. */
 void sw_engine_count(const struct sw_engine *e, struct sw_engine_counts *out);
 struct sw_json;
-/* Appends to `out`, as JSON, which households a proposed silence would cover. `asked` has the
- * members "rule", "area", "household", "until" and "level". Other lists are in lists.h. */
-void sw_engine_silence_preview(const struct sw_engine *e, const struct sw_json *asked,
-                               struct sw_buf *out);
 /* Appends a person to `out` as a JSON object, masked as in lists. Returns false if no person has
  * this id. */
 bool sw_engine_person(const struct sw_engine *e, struct sw_str id, struct sw_buf *out);

@@ -108,9 +108,14 @@ struct sw_county_list {
 SW_LISTS(LIST)
 #undef LIST
 
-/* Whom a silence to come would hush: the rows of sw_engine_silence_preview(). */
-enum { SW_HUSHED_COLUMNS = 5 };
-extern const struct sw_column sw_hushed_columns[SW_HUSHED_COLUMNS];
+enum { SW_SILENCE_PREVIEW_COLUMNS = 5 };
+extern const struct sw_column sw_silence_preview_columns[SW_SILENCE_PREVIEW_COLUMNS];
+/* Previews a silence that is described as in the data of a silence.add event. Writes into the open
+ * object "level" (the highest level silenced), "list" (the first 200 households covered, in the
+ * columns above), "households" (how many are covered), "of" (how many could be) and "refused" (the
+ * reason, or empty). If the description is invalid, it writes only "refused". Returns false if the
+ * silence would be refused. */
+bool sw_silence_preview(const struct sw_engine *e, const struct sw_json *data, struct sw_jw *w);
 /* "张* 1962 石桥村 …002X": what is known of a person, as a row or an answer tells it. */
 void sw_person_format(const struct sw_json *person, struct sw_buf *out);
 

@@ -37,7 +37,4 @@ void sw_http_call_respond(void *exchange, struct sw_call *call);
 struct sw_call *sw_http_call_new(struct sw_api *api, struct sw_exchange *x,
                                  const struct sw_http_incoming *in);
 
-/* The status document, also for tests. */
-void sw_api_status(const struct sw_api *api, sw_time now, struct sw_buf *out);
-
 #endif

@@ -14,11 +14,9 @@ struct sw_http;
 struct sw_httpd;
 struct sw_pages;
 
-/* On `control`:  POST /-/login?cadre=ID    a code, for when no text message arrives; 404
- *                POST /-/logout?cadre=ID   all their sessions end; 404
+/* Serves the pages on `own`, and sets the login hooks in `api`.
  * api->loop is libev's default one. NULL: a file with a secret cannot be used, which was logged. */
-struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_httpd *control,
-                                  struct sw_api *api, struct sw_http *http,
+struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_api *api, struct sw_http *http,
                                   const struct sw_pages_conf *conf);
 /* Before the part is closed: who waits is told to come again. Both take NULL. */
 void sw_pages_stop(struct sw_pages *p);

@@ -1,0 +1,41 @@
+/* alerting.h - what the operations on status, messages and gateways share. Private to api/nouns/.
+ */
+#ifndef API_NOUNS_ALERTING_H
+#define API_NOUNS_ALERTING_H
+
+#include <shouwang/api/call.h>
+#include <shouwang/api/daemon.h>
+
+/* ---- gateway.c ---- */
+
+enum { SW_GATEWAY_COLUMNS = 9 };
+extern const struct sw_column sw_gateway_columns[SW_GATEWAY_COLUMNS];
+
+/* Loads the gateways from the configuration file and prints their diagnostics to stderr. Returns
+ * NULL if they cannot be used. The caller frees them with sw_gateways_free(). Only in the CLI. */
+struct sw_gateways *sw_call_load_gateways(struct sw_call *call);
+/* Writes one object per gateway queue, with its counts and state, into the open array. If `page`
+ * is not NULL, only the rows on that call's page are written. */
+void sw_gateway_rows_put(const struct sw_api *api, struct sw_call *page, struct sw_jw *w);
+/* Handles a list whose rows are those of sw_gateway_rows_put(). */
+enum sw_status sw_call_gateway_rows(struct sw_call *call);
+/* Appends the state of such a row in words: working, paused, down or not configured. */
+void sw_gateway_format_state(const struct sw_json *row, struct sw_buf *out);
+
+/* ---- message_render.c ---- */
+
+enum { SW_RENDERED_COLUMNS = 11 };
+extern const struct sw_column sw_rendered_columns[SW_RENDERED_COLUMNS];
+
+/* Handles `message render`. Besides the rows, the result has the totals "segments" and "yuan". */
+enum sw_status sw_call_render_messages(struct sw_call *call);
+/* Prints the result of `message render` as a table, followed by its totals. */
+void sw_rendered_print(const struct sw_json *result, FILE *out);
+
+/* ---- status_text.c ---- */
+
+/* Handles `status`. The daemon writes the status document. The CLI asks the daemon for it and adds
+ * to the text what only the database knows; if the daemon is down, the exit code is 1. */
+enum sw_status sw_call_status(struct sw_call *call);
+
+#endif

@@ -1,0 +1,179 @@
+/* message_render.c - shows messages as their recipients see them, and what they cost. Each request
+ * is built as for sending, with the gateways as they are configured now, but is not sent. */
+#include "alerting.h"
+#include "api/ids.h"
+#include <shouwang/base/utf8.h>
+#include <shouwang/report/rows.h>
+#include <shouwang/report/text_table.h>
+#include <stdlib.h>
+
+struct rendering {
+    struct sw_call *call;
+    struct sw_gateways *gateways;
+    /* If not NULL, replaces the gateway of every message of its kind (SMS or webhook). */
+    const struct sw_gateway *substitute;
+    SW_ROWS(struct sw_str) ids;
+    size_t segments;
+    double yuan;
+};
+
+static void format_text(const struct sw_json *row, struct sw_buf *out)
+{
+    struct sw_str link = sw_json_text(row, "link");
+
+    sw_buf_str(out, sw_json_text(row, "text"));
+    if (link.n > 0)
+        sw_buf_printf(out, "\n%.*s", SW_STR_ARG(link));
+    if (sw_json_is_true(row, "shortened"))
+        sw_buf_printf(out, "\n%s", _("(shortened for the template)"));
+    if (sw_json_is_true(row, "link_dropped"))
+        sw_buf_printf(
+            out, "\n%s",
+            _("the link is left out: this gateway takes no web address in a template variable; "
+              "have a template approved with the address among its fixed words"));
+    if (sw_json_get(row, "unfit") != NULL)
+        sw_buf_printf(out, _("\ncannot be sent: %.*s"), SW_STR_ARG(sw_json_text(row, "unfit")));
+}
+
+#define SOME(s) SW_CELL_IF((s).n > 0, sw_cell_text(s))
+#define ROW(COLUMN)                                                                                \
+    COLUMN("id", sw_cell_text(m->id), "消息", "MESSAGE")                                           \
+    COLUMN("gateway", sw_cell_text(gw == NULL ? m->gateway : sw_gateway_name(gw)), "网关",         \
+           "GATEWAY")                                                                              \
+    COLUMN("to", SOME(sw_str(phone)), "收件人", "TO", .is_rare = true)                             \
+    COLUMN("template", SOME(shown.template_id), "模板", "TEMPLATE", .is_rare = true)               \
+    COLUMN("segments", sw_cell_int((int64_t)shown.segments), "条数", "SEGMENTS", SW_FORMAT_COUNT)  \
+    COLUMN("yuan",                                                                                 \
+           SW_CELL_IF(shown.yuan > 0, sw_cell_json(sw_arena_printf(arena, "%.3f", shown.yuan))),   \
+           "元", "YUAN", SW_FORMAT_NUMBER, .is_rare = true)                                        \
+    COLUMN("link", SOME(shown.link), NULL)                                                         \
+    COLUMN("shortened", sw_cell_bool(shown.is_shortened), NULL)                                    \
+    COLUMN("link_dropped", sw_cell_bool(shown.is_link_dropped), NULL)                              \
+    COLUMN("unfit", SOME(sw_str(err.text)), NULL)                                                  \
+    COLUMN("text", sw_cell_text(shown.text), "内容", "TEXT", .formatter = format_text)
+
+const struct sw_column sw_rendered_columns[SW_RENDERED_COLUMNS] = {ROW(SW_COLUMN)};
+
+static void render(struct rendering *r, const struct sw_message_row *m)
+{
+    const struct sw_gateway *gw = sw_gateway_find(r->gateways, m->gateway);
+    struct sw_arena *arena = &r->call->arena;
+    struct sw_rendered shown = {.text = m->body};
+    struct sw_http_request request;
+    struct sw_err err = {0};
+    char phone[16] = "";
+
+    if (r->substitute != NULL && sw_gateway_is_sms(r->substitute) == (m->to.n > 0))
+        gw = r->substitute;
+    if (gw == NULL)
+        sw_fail(&err, SW_ENOTFOUND, _("no gateway %.*s is configured"), SW_STR_ARG(m->gateway));
+    else
+        sw_gateway_request(gw, &(struct sw_attempt){&m, .n = 1}, arena, &request, &shown, &err);
+    if (m->number > 0)
+        sw_mask_phone(m->to, phone);
+    r->call->exit_code |= err.code != SW_OK || shown.is_link_dropped;
+    r->segments += shown.segments;
+    r->yuan += shown.yuan;
+    SW_CALL_ROW(r->call, sw_rendered_columns, ROW);
+}
+
+/* Collects the id of the message that a step records. A case's messages are found through its
+ * steps, because a message about several cases is stored under only one of them. */
+static void on_step(void *ctx, const struct sw_step_row *step)
+{
+    struct rendering *r = ctx;
+    struct sw_arena *arena = &r->call->arena;
+    struct sw_json *data;
+
+    if (sw_str_is(step->kind, "message") &&
+        sw_json_parse(arena, sw_arena_str(arena, step->data), &data, NULL) == SW_OK)
+        *SW_ADD(r->ids) = sw_json_text(data, "message");
+}
+
+static void on_message(void *ctx, const struct sw_queue_row *row)
+{
+    render(ctx, &row->out.message);
+}
+
+static enum sw_status render_case(struct rendering *r, int64_t number)
+{
+    struct sw_query *query = sw_call_database(r->call);
+    struct sw_err err;
+    enum sw_code rc;
+
+    if (query == NULL)
+        return SW_STATUS_FAILED;
+    rc = sw_query_steps(query, number, on_step, r, &err);
+    for (uint32_t i = 0; i < r->ids.n && (rc == SW_OK || rc == SW_ENOTFOUND); i++)
+        rc = sw_query_message(query, r->ids.at[i], on_message, r, &err);
+    free(r->ids.at);
+    if (rc != SW_OK && rc != SW_ENOTFOUND) /* old messages are purged, which is not an error */
+        return sw_call_error(r->call, &err);
+    if (r->call->n_rows == 0)
+        return sw_call_fail(r->call, SW_STATUS_NOT_FOUND,
+                            _("there is no message of case %lld; `shouwang why` shows the reason"),
+                            (long long)number);
+    return SW_STATUS_OK;
+}
+
+/* Renders each line of stdin that begins with an SMS signature such as 【平川县】. */
+static enum sw_status render_lines(struct rendering *r)
+{
+    struct sw_message_row m = {.gateway = SW_STR("sms"), .to = SW_STR("13800138000")};
+    char *line = NULL;
+    size_t capacity = 0;
+
+    while (getline(&line, &capacity, stdin) > 0) {
+        m.id = sw_arena_printf(&r->call->arena, "%u", r->call->n_rows + 1);
+        m.body = sw_str_trim(sw_str(line));
+        if (sw_str_starts(m.body, SW_STR("【")) && sw_utf8_check(m.body) == m.body.n)
+            render(r, &m);
+    }
+    free(line);
+    return r->call->n_rows > 0
+               ? SW_STATUS_OK
+               : sw_call_fail(r->call, SW_STATUS_INVALID,
+                              _("expected one text per line, each beginning with its signature"));
+}
+
+enum sw_status sw_call_render_messages(struct sw_call *call)
+{
+    struct sw_str gateway = sw_arg(call, "gateway");
+    const char *typed = sw_arg(call, "case").p;
+    struct rendering r = {.call = call};
+    enum sw_status status;
+    int64_t number = 0;
+
+    if (strcmp(typed, "-") != 0 && !sw_call_number(call, "case", typed, &number))
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("%s: expected %s, not \"%s\""), "CASE",
+                            _("a whole number"), typed);
+    r.gateways = sw_call_load_gateways(call);
+    if (r.gateways == NULL)
+        return SW_STATUS_FAILED;
+    r.substitute = sw_gateway_find(r.gateways, gateway);
+    if (gateway.n > 0 && r.substitute == NULL)
+        status = sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no gateway %.*s is configured"),
+                              SW_STR_ARG(gateway));
+    else
+        status = number == 0 ? render_lines(&r) : render_case(&r, number);
+    sw_jw_member_int(&call->w, "segments", (int64_t)r.segments);
+    if (r.yuan > 0) {
+        sw_jw_key(&call->w, "yuan");
+        sw_jw_raw(&call->w, sw_arena_printf(&call->arena, "%.3f", r.yuan));
+    }
+    sw_gateways_free(r.gateways);
+    return status;
+}
+
+void sw_rendered_print(const struct sw_json *result, FILE *out)
+{
+    struct sw_str yuan = sw_json_word(result, "yuan");
+    size_t segments = (size_t)sw_json_int(result, "segments");
+
+    sw_rows_print(sw_rendered_columns, SW_RENDERED_COLUMNS, sw_json_get(result, "items"), out);
+    if (yuan.n > 0)
+        fprintf(out, _("in all %zu short messages, %.*s yuan\n"), segments, SW_STR_ARG(yuan));
+    else
+        fprintf(out, _("in all %zu short messages; for their cost give the gateway a price\n"),
+                segments);
+}

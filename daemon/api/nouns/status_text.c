@@ -1,0 +1,225 @@
+/* status_text.c - the command `status`: prints the status document (api/status.c) for people. */
+#include "alerting.h"
+#include "config/config.h"
+#include <shouwang/api/status.h>
+#include <shouwang/model/calendar.h>
+#include <shouwang/report/local_time.h>
+#include <shouwang/report/text_table.h>
+#include <shouwang/store/query.h>
+
+/* The arguments for "%.*s" that print a string or number member of a JSON object. */
+#define WORD(object, key) SW_STR_ARG(sw_json_word(object, key))
+
+/* Prints the reasons why nothing is being sent: a clock that is not trusted, or a restore. */
+static void print_holds(const struct sw_json *store, FILE *out)
+{
+    const struct sw_json *restored = sw_json_get(store, "restored");
+    int64_t seconds = sw_json_int(store, "clock_off_s");
+    char when[32];
+
+    if (seconds > 0)
+        fprintf(out,
+                _("clock       %lld days AHEAD of the county's time: NOTHING IS SENT. If `date` is "
+                  "right: shouwang clock confirm\n"),
+                (long long)(seconds / 86400));
+    if (seconds < 0)
+        fprintf(out, _("clock       BEHIND the county's time, which waits for it: set the "
+                       "machine's clock\n"));
+    if (sw_json_is_true(restored, "holds"))
+        fprintf(out,
+                _("restored    a backup of %s: NOTHING IS SENT until shouwang message release. "
+                  "Departments must resend their later events\n"),
+                sw_local_time(sw_json_int(restored, "from_us"), when));
+}
+
+static void print_activation(void *out, const struct sw_activation *a)
+{
+    char when[32];
+
+    fprintf(out, _("            since %s, activation %lld%s%.*s%s%.*s\n"),
+            sw_local_time(a->at, when), (long long)a->number, a->by.n > 0 ? _(", by ") : "",
+            SW_STR_ARG(a->by), a->reason.n > 0 ? _(": ") : "", SW_STR_ARG(a->reason));
+}
+
+/* The author of the active rules comes from the database, because the status document is public.
+ * That line is left out if the account may use the control socket but not read the database. */
+static void print_rules(const struct sw_json *rules, const char *database, FILE *out)
+{
+    struct sw_str held = sw_json_text(rules, "held");
+    struct sw_query *query;
+    struct sw_str line;
+    struct sw_err err;
+
+    fprintf(out, _("rules       %.*s active (%.12s)%s\n"), WORD(rules, "count"),
+            sw_json_text(rules, "digest").p,
+            held.n > 0 ? _(" - the files on disk WAIT FOR A WORD")
+            : !sw_json_is_true(rules, "last_reload_good") ? _(" - the files on disk were refused")
+                                                          : "");
+    while (held.n > 0 && sw_str_split(&held, '\n', &line))
+        fprintf(out, "            %.*s\n", SW_STR_ARG(line));
+    if (sw_query_open(&query, database, &err) == SW_OK) {
+        sw_query_activations(query, 0, 1, print_activation, out, &err);
+        sw_query_close(query);
+    }
+    for (const struct sw_json *v = sw_json_first(rules, "rulesets"); v != NULL; v = v->next)
+        fprintf(out, _("            %.*s %.*s (%.*s)\n"), WORD(v, "name"), WORD(v, "version"),
+                WORD(v, "file"));
+    if (sw_json_int(rules, "params") != 0)
+        fprintf(out, _("            parameters, edition %.*s\n"), WORD(rules, "params"));
+    for (const struct sw_json *v = sw_json_first(rules, "warnings"); v != NULL; v = v->next)
+        fprintf(out, _("            warning, areas.yaml: %.*s\n"), SW_STR_ARG(v->text));
+}
+
+static void print_county(const struct sw_json *county, FILE *out)
+{
+    /* Counts that are printed only if they are not zero. Serious pending events come first. */
+    static const struct {
+        const char *key, *label, *text;
+    } backlogs[] = {
+        {"ownerless", N_("owners      "),
+         N_("households without a cadre of their own: shouwang household unowned")},
+        {"storms", N_("storms      "), N_("HELD, nothing of them was sent: shouwang storm list")},
+        {"notices", N_("notices     "), N_("are scheduled or held")},
+        {"dead_letters", N_("messages    "), N_("REACHED NOBODY: shouwang message dead")},
+        {"parked_red", N_("pending     "),
+         N_("SERIOUS events about people who are not registered: shouwang event pending")},
+        {"parked", N_("pending     "),
+         N_("events wait for households and persons to be registered")},
+        {"doubtful", N_("doubtful    "),
+         N_("of them are about somebody to be decided on: shouwang match list")},
+    };
+
+    fprintf(out,
+            _("county      %.*s households, %.*s persons, %.*s areas, %.*s cadres, %.*s teams\n"),
+            WORD(county, "households"), WORD(county, "persons"), WORD(county, "areas"),
+            WORD(county, "cadres"), WORD(county, "teams"));
+    fprintf(out, _("levels    "));
+    for (const struct sw_json *l = sw_json_first(county, "by_level"); l != NULL; l = l->next)
+        fprintf(out, "  %s %.*s", sw_label(l->key), SW_STR_ARG(l->text));
+    fputc('\n', out);
+    fprintf(out,
+            _("cases       %.*s open of %.*s, %.*s without an owner, %.*s overdue, %.*s paused\n"),
+            WORD(county, "open_cases"), WORD(county, "cases"), WORD(county, "without_owner"),
+            WORD(county, "overdue"), WORD(county, "paused"));
+    for (size_t i = 0; i < SW_COUNTOF(backlogs); i++) {
+        if (sw_json_int(county, backlogs[i].key) > 0)
+            fprintf(out, "%s%.*s %s\n", _(backlogs[i].label), WORD(county, backlogs[i].key),
+                    _(backlogs[i].text));
+    }
+}
+
+static void print_store(const struct sw_json *status, FILE *out)
+{
+    const struct sw_json *inputs = sw_json_get(status, "inputs");
+    const struct sw_json *store = sw_json_get(status, "store");
+
+    fprintf(out, _("inputs      %.*s accepted, %.*s repeated, %.*s refused since start\n"),
+            WORD(inputs, "accepted"), WORD(inputs, "duplicates"), WORD(inputs, "rejected"));
+    fprintf(out, _("store       position %.*s, %.*s commits, slowest %.*s us\n"),
+            WORD(store, "position"), WORD(store, "commits"), WORD(store, "commit_max_us"));
+    if (sw_json_is_true(sw_json_get(status, "county"), "in_history"))
+        fprintf(
+            out,
+            _("backfill    in progress; nothing is sent until `shouwang event end-backfill`\n"));
+    if (sw_json_is_true(store, "damaged"))
+        fprintf(out,
+                _("store       DAMAGED: the log of the service says where; restore a backup\n"));
+    if (sw_json_is_true(store, "full"))
+        fprintf(out,
+                _("store       CANNOT WRITE: nothing is acknowledged until the disk has space\n"));
+}
+
+/* Prints the data that is missing or faulty: holidays, feeds, and numbered events. */
+static void print_sources(const struct sw_json *status, FILE *out)
+{
+    const struct sw_json *gaps = sw_json_get(status, "gaps");
+    int64_t year = sw_json_int(sw_json_get(status, "calendar"), "missing");
+    struct sw_buf text = {0};
+
+    if (year != 0) {
+        sw_provisional_put((int32_t)year, &text);
+        fprintf(out, _("calendar    %s\n"), text.p);
+        sw_buf_free(&text);
+    }
+    for (const struct sw_json *f = sw_json_first(status, "feeds"); f != NULL; f = f->next) {
+        struct sw_str heard = sw_json_text(f, "heard");
+
+        if (sw_json_is_true(f, "stale"))
+            fprintf(out,
+                    _("feed        %.*s is silent: last heard %.*s, expected every %.*s days; %.*s "
+                      "alerts held\n"),
+                    WORD(f, "name"), SW_STR_ARG(heard.n > 0 ? heard : sw_str(_("never"))),
+                    WORD(f, "period_days"), WORD(f, "held"));
+        for (const struct sw_json *t = sw_json_first(f, "troubles"); t != NULL; t = t->next) {
+            if (!sw_str_is(sw_json_text(t, "trouble"), "silent"))
+                fprintf(out, _("feed        %.*s: %.*s (since %.*s)\n"), WORD(f, "name"),
+                        WORD(t, "text"), WORD(t, "since"));
+        }
+    }
+    if (sw_json_int(gaps, "open") > 0 || sw_json_int(gaps, "lost") > 0)
+        fprintf(out,
+                _("gaps        %.*s numbered events have not come, %.*s are lost: shouwang feed "
+                  "gaps\n"),
+                WORD(gaps, "open"), WORD(gaps, "lost"));
+}
+
+static void print_status(const struct sw_json *status, const char *database, FILE *out)
+{
+    fprintf(out, _("shouwangd %.*s, running for %.*s s\n"), WORD(status, "version"),
+            WORD(status, "uptime_s"));
+    print_holds(sw_json_get(status, "store"), out);
+    print_rules(sw_json_get(status, "rules"), database, out);
+    print_county(sw_json_get(status, "county"), out);
+    print_store(status, out);
+    print_sources(status, out);
+    if (sw_json_first(status, "gateways") != NULL)
+        sw_rows_print(sw_gateway_columns, SW_GATEWAY_COLUMNS, sw_json_get(status, "gateways"), out);
+}
+
+static void print_count(void *out, struct sw_str name, int64_t count)
+{
+    fprintf(out, "  %-32.*s %lld\n", SW_STR_ARG(name), (long long)count);
+}
+
+/* Prints why the daemon does not answer, and the counts that the database has without it. */
+static enum sw_status print_offline(struct sw_call *call, const char *reason)
+{
+    struct sw_query *query;
+    struct sw_err err;
+
+    call->exit_code = 1;
+    fprintf(call->text, _("shouwangd does not answer (%s)\n"), reason);
+    if (sw_query_open(&query, call->config->database, &err) == SW_OK) {
+        fprintf(call->text, _("in the database:\n"));
+        sw_query_counts(query, print_count, call->text, &err);
+        sw_query_close(query);
+    }
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_call_status(struct sw_call *call)
+{
+    struct sw_json *result;
+    struct sw_err err;
+    enum sw_status status;
+
+    if (call->api != NULL) {
+        sw_status_put(call->api, &call->w);
+        return SW_STATUS_OK;
+    }
+    if (sw_call_config(call) == NULL)
+        return SW_STATUS_FAILED;
+    status = sw_call_daemon(call, call->op, NULL, &result, &err);
+    if (result == NULL && call->output == SW_OUTPUT_TABLE)
+        return print_offline(call, err.text);
+    if (status != SW_STATUS_OK)
+        return sw_call_fail(call, status, _("the daemon does not answer: %s"),
+                            result == NULL
+                                ? err.text
+                                : sw_arena_str(&call->arena, sw_json_text(result, "detail")).p);
+    if (call->output == SW_OUTPUT_TABLE)
+        print_status(result, call->config->database, call->text);
+    else
+        sw_call_put_members(call, result);
+    return SW_STATUS_OK;
+}
