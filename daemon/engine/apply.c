@@ -376,8 +376,8 @@ static bool handle_erased(struct sw_engine *e, const struct sw_envelope *env,
     if (erases || !sw_is_about_erased(e, env))
         return erases;
     *verdict = sw_refuse(e, SW_REFUSED_ERASED,
-                         _("this is about somebody who was erased on request; to take them in "
-                           "again, register them anew, with the time of today"));
+                         _("this event is about a person who was erased on request; to admit the "
+                           "person again, register them with today's date"));
     return true;
 }
 

@@ -212,21 +212,23 @@ static enum sw_refusal refuse(struct sw_erasure *x, const struct sw_envelope *en
     struct sw_str head;
 
     if (!find(x, env->subject)) {
-        sw_fail(err, SW_ENOTFOUND, _("no household/ID or person/ID is registered so"));
+        sw_fail(err, SW_ENOTFOUND, _("the subject is not a registered household/ID or person/ID"));
         return SW_REFUSED_UNKNOWN_SUBJECT;
     }
     open = sw_open_case(x->e, x->household);
     if (open != SW_NONE) {
         sw_fail(err, SW_EINVALID,
-                _("case %u of this household is open: end it first, then nothing that is owed to "
-                  "them is lost"),
+                _("case %u of this household is open: end it first, so that no help owed to the "
+                  "household is lost"),
                 sw_case_number(x->e, open));
         return SW_REFUSED_CONFLICT;
     }
     head = sw_head_name(x->e, x->household);
     if (sw_erasure_names(x, reason) ||
         (head.n > 0 && memmem(reason.p, reason.n, head.p, head.n) != NULL)) {
-        sw_fail(err, SW_EINVALID, _("reason: it is kept, so it must not name whom it is about"));
+        sw_fail(
+            err, SW_EINVALID,
+            _("reason: it is stored, so it must not name the person or household being erased"));
         return SW_REFUSED_BAD_FIELD;
     }
     return SW_ACCEPTED;

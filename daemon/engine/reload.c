@@ -71,7 +71,7 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
 
     if (e->pipeline->next_rules == NULL ||
         !sw_str_is(in->body, sw_ruleset_digest(e->pipeline->next_rules)))
-        return sw_refuse(e, SW_REFUSED_CONFLICT, _("these rules were not made ready"));
+        return sw_refuse(e, SW_REFUSED_CONFLICT, _("this ruleset was not prepared for activation"));
     was = e->ctx.replaying ? NULL : sw_before_of(e);
     sw_forget_params(e);
     sw_frames_free(e->frames);

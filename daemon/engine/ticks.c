@@ -239,7 +239,8 @@ enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in)
         return SW_VERDICT_ACCEPTED;
     }
     if (!begins && !sw_str_is(in->body, "end"))
-        return sw_refuse(e, SW_REFUSED_ENVELOPE, _("a history or an outage begins or ends"));
+        return sw_refuse(e, SW_REFUSED_ENVELOPE,
+                         _("a backfill or outage input must be \"begin\" or \"end\""));
     if (in->kind == SW_IN_OUTAGE) {
         e->ctx.outage = begins;
         if (!begins)

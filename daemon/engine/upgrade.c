@@ -53,7 +53,8 @@ enum sw_verdict sw_upgrade_apply(struct sw_engine *e, const struct sw_input *in)
 
     if (in->body.n >= sizeof(e->pipeline->program) || !sw_str_split(&rest, ' ', &fingerprint) ||
         rest.n == 0)
-        return sw_refuse(e, SW_REFUSED_ENVELOPE, _("a program says its print and its version"));
+        return sw_refuse(e, SW_REFUSED_ENVELOPE,
+                         _("an upgrade input must give the program's fingerprint and version"));
     is_same = strncmp(e->pipeline->program, fingerprint.p, fingerprint.n) == 0;
     memset(e->pipeline->program, 0, sizeof(e->pipeline->program));
     memcpy(e->pipeline->program, in->body.p, in->body.n);
@@ -82,8 +83,9 @@ enum sw_verdict sw_restored_apply(struct sw_engine *e, const struct sw_input *in
     while (i < SW_COUNTOF(n) && sw_str_split(&rest, ' ', &word) && sw_str_int(word, &n[i]))
         i++;
     if (i < SW_COUNTOF(n) || n[2] < 0 || n[2] > UINT32_MAX)
-        return sw_refuse(e, SW_REFUSED_ENVELOPE,
-                         _("a restore says when it was, of when, and the next case"));
+        return sw_refuse(
+            e, SW_REFUSED_ENVELOPE,
+            _("a restore input must give its time, the backup's time and the next case number"));
     now = (struct sw_restored){.at = n[0], .from = n[1], .holds = true};
     sw_feeds_restored(e, &now);
     sw_notify_set_restored(e, now);

@@ -529,7 +529,7 @@ static bool read_act(struct sw_engine *e, const struct sw_act_told *request, str
     }
     e->ctx.why = SW_REFUSED_BAD_FIELD;
     if (event >= ON_BY_ENGINE && !is_of_clock(request)) {
-        sw_fail(e->ctx.err, SW_EINVALID, _("act: nobody can do \"%.*s\""),
+        sw_fail(e->ctx.err, SW_EINVALID, _("act: \"%.*s\" is not an action that a person can take"),
                 SW_STR_ARG(request->act));
         return false;
     }
@@ -537,7 +537,7 @@ static bool read_act(struct sw_engine *e, const struct sw_act_told *request, str
     e->ctx.why = SW_REFUSED_CONFLICT;
     if (sw_case_roles(e, index, a->by) == 0) {
         sw_fail(e->ctx.err, SW_EINVALID,
-                _("%.*s was not told of this case and does not look after the household or place"),
+                _("%.*s has no role in this case and does not look after the household or area"),
                 SW_STR_ARG(request->by));
         return false;
     }
@@ -566,7 +566,7 @@ static enum sw_refusal name_household(struct sw_engine *e, uint32_t index, const
         c->closed < e->today - VOICE_DAYS || household == SW_NONE ||
         !sw_area_within(&e->registry, sw_place_of(e, household), sw_area_of(c->subject))) {
         sw_fail(e->ctx.err, SW_EINVALID,
-                _("only who was asked about a place names its households"));
+                _("only a person who was asked about an area can name its households"));
         return SW_REFUSED_CONFLICT;
     }
     sw_decide(e, household, FAMILY_NAMED, 0, SW_STR(""));

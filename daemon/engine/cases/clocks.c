@@ -460,8 +460,7 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index, const struct s
     if (sw_str_is(request->act, "remind"))
         return remind_by_hand(e, index, request->by);
     if (request->reason.n == 0 || (pauses && request->until == SW_DAY_NEVER)) {
-        sw_fail(e->ctx.err, SW_EINVALID,
-                _("%s is missing: a clock stands with a reason and an end"),
+        sw_fail(e->ctx.err, SW_EINVALID, _("%s is missing: a pause needs a reason and an end date"),
                 request->reason.n == 0 ? "reason" : "until");
         return SW_REFUSED_MISSING_FIELD;
     }
@@ -477,7 +476,8 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index, const struct s
                                   sw_zone_midnight(e->rules->schema->zone, request->until + 1))
                  : sw_clock_resume(e, index))) {
         sw_fail(e->ctx.err, SW_EINVALID,
-                _("the clock of this case does not go, or does not stand"));
+                _("the case's clock cannot be paused because it is not running, or resumed because "
+                  "it is not paused"));
         return SW_REFUSED_CONFLICT;
     }
     sw_step_by(e, index, pauses ? STEP_PAUSED : STEP_RESUMED, request->by,
