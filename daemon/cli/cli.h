@@ -51,8 +51,6 @@ int cli_tell(struct sw_call *c, const char *path);
  * such thing (404) and `is_there` can say so. */
 struct sw_json *cli_ask(struct sw_call *c, struct sw_arena *arena, const char *path,
                         bool *is_there);
-/* A verb that shows a list of the running daemon; --json: an entry a line. */
-int cli_show_list(struct sw_call *c, int argc, char **argv, const struct sw_county_list *l);
 /* The same of lists that stand in an answer: its `member`, NULL: itself; `show` is for people. */
 int cli_show_member(struct sw_call *c, int argc, char **argv, const char *path, const char *member,
                     void (*show)(const struct sw_json *list));

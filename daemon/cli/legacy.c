@@ -8,8 +8,7 @@
 #include <stdarg.h>
 #include <stdlib.h>
 
-/* All but the lists of lists.h, which tell their own. */
-static const struct cli_verb own_verbs[] = {
+static const struct cli_verb verbs[] = {
     {"import",
      "[--feed NAME] [--history] [--quiet] [--as-of DATE] [--endpoint ADDRESS] FOLDER|FILE… | "
      "--watch [FOLDER]",
@@ -22,25 +21,6 @@ static const struct cli_verb own_verbs[] = {
     {"history end", "[--endpoint ADDRESS]", N_("the county's past is told: go live"),
      cli_history_end},
 };
-
-/* All there is: help, suggestions and dispatch read these. */
-static struct cli_verb verbs[100];
-static size_t n_verbs;
-
-/* How the daemon is and what it lists come first. */
-static void gather_verbs(void)
-{
-    const struct sw_county_list *l;
-
-    for (size_t i = 0; (l = sw_list_at(i)) != NULL; i++)
-        verbs[n_verbs++] =
-            (struct cli_verb){.name = l->verb,
-                              .usage = l->finished_state != NULL ? "[--all] [--json]" : "[--json]",
-                              .help = sw_speaks_chinese() ? l->chinese : l->english};
-    SW_ASSERT(n_verbs + SW_COUNTOF(own_verbs) <= SW_COUNTOF(verbs));
-    for (size_t i = 0; i < SW_COUNTOF(own_verbs); i++)
-        verbs[n_verbs++] = own_verbs[i];
-}
 
 /* ---- shared ------------------------------------------------------------------------------- */
 
@@ -138,7 +118,7 @@ static int match(const struct cli_verb *v, int argc, char **argv, bool *whole)
 
 static const struct cli_verb *find_verb(int argc, char **argv, int *words)
 {
-    for (size_t i = 0; i < n_verbs; i++) {
+    for (size_t i = 0; i < SW_COUNTOF(verbs); i++) {
         bool whole;
 
         *words = match(&verbs[i], argc, argv, &whole);
@@ -155,7 +135,6 @@ bool cli_run_legacy(int matched, int argc, char **argv, const char *config, bool
     struct sw_call *c;
     int words = 0;
 
-    gather_verbs();
     v = find_verb(argc, argv, &words);
     if (v == NULL || words <= matched)
         return false;
@@ -164,9 +143,7 @@ bool cli_run_legacy(int matched, int argc, char **argv, const char *config, bool
     argc -= words - 1;
     argv += words - 1;
     c->output = cli_flag(&argc, argv, "--json") ? SW_OUTPUT_JSON_LINES : SW_OUTPUT_TABLE;
-    *status = wants_help       ? CLI_GOOD
-              : v->run != NULL ? v->run(c, argc, argv)
-                               : cli_show_list(c, argc, argv, sw_list_at((size_t)(v - verbs)));
+    *status = wants_help ? CLI_GOOD : v->run(c, argc, argv);
     if (wants_help || *status == CLI_USAGE)
         fprintf(wants_help ? stdout : stderr, "usage: shouwang %s %s\n", v->name, v->usage);
     fprintf(stderr, "%.*s", SW_STR_ARG(sw_buf_view(&c->notes)));

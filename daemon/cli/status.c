@@ -135,35 +135,6 @@ struct sw_json *cli_ask(struct sw_call *c, struct sw_arena *arena, const char *p
     return answer;
 }
 
-static void leave_out(struct sw_json *list, const char *state)
-{
-    for (struct sw_json **row = &list->first; *row != NULL;) {
-        if (sw_str_is(sw_json_text(*row, "state"), state))
-            *row = (*row)->next;
-        else
-            row = &(*row)->next;
-    }
-}
-
-int cli_show_list(struct sw_call *c, int argc, char **argv, const struct sw_county_list *l)
-{
-    bool all = l->finished_state == NULL || cli_flag(&argc, argv, "--all");
-    struct sw_arena arena = {0};
-    struct sw_json *list;
-
-    if (cli_unknown_options(argc, argv) || argc > 1)
-        return CLI_USAGE;
-    list = sw_call_config(c) == NULL ? NULL : cli_ask(c, &arena, l->path, NULL);
-    if (list != NULL && !(c->output == SW_OUTPUT_JSON_LINES) && !all)
-        leave_out(list, l->finished_state);
-    if (list != NULL && (c->output == SW_OUTPUT_JSON_LINES))
-        show_lines(list);
-    else if (list != NULL)
-        sw_rows_print(l->column, l->n, list, stdout);
-    sw_arena_free(&arena);
-    return list == NULL ? CLI_FAILED : CLI_GOOD;
-}
-
 int cli_show_member(struct sw_call *c, int argc, char **argv, const char *path, const char *member,
                     void (*show)(const struct sw_json *list))
 {

@@ -78,12 +78,12 @@ static enum sw_status silence_add(struct sw_call *call)
 }
 
 /* clang-format off */
-#define MATCHERS                                                                                   \
+#define MATCHERS(needs_until)                                                                      \
     {"rule", "RULE", .help = N_("only this rule, by its name or label")},                          \
     {"area", "AREA", N_("only this area, by its code or name"), .kind = "area"},                   \
     {"household", "HOUSEHOLD", N_("only this household"), .kind = "household"},                    \
     {"level", "LEVEL", .help = N_("the highest level that is silenced")},                          \
-    {"until", "DATE", N_("the last day of the silence"), SW_ARG_DATE, .is_required = true}
+    {"until", "DATE", N_("the last day of the silence"), SW_ARG_DATE, .is_required = (needs_until)}
 /* clang-format on */
 
 const struct sw_operation sw_silence_operations[] = {
@@ -104,7 +104,7 @@ const struct sw_operation sw_silence_operations[] = {
         .summary = N_("Show which households a new silence would cover"),
         .details = N_("Takes the same options as `silence add` and changes nothing. Lists at most "
                       "200 households. Exits with 1 if the silence would be refused."),
-        .args = SW_ARGS(MATCHERS, SW_ARG_BY(false), SW_ARG_REASON(false)),
+        .args = SW_ARGS(MATCHERS(false), SW_ARG_BY(false), SW_ARG_REASON(false)),
         .example = "--household H1 --until 2027-01-10",
         .kind = SW_OP_DOCUMENT,
         .permission = SW_CAN_STEER,
@@ -120,7 +120,7 @@ const struct sw_operation sw_silence_operations[] = {
         .summary = N_("Hold back the alerts of a rule, area or household until a date"),
         .details = N_("Cases are still opened and recorded. A silence that covers too many "
                       "households is refused; `silence preview` shows which it would cover."),
-        .args = SW_ARGS(MATCHERS, SW_ARGS_SIGNED),
+        .args = SW_ARGS(MATCHERS(true), SW_ARGS_SIGNED),
         .example = "--household H1 --until 2027-01-10 --by 王芳 --reason 昨天刚走访过",
         .kind = SW_OP_COMMAND,
         .permission = SW_CAN_STEER,

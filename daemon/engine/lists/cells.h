@@ -1,4 +1,4 @@
-/* cells.h - what the county's lists have in common. Private to engine. */
+/* cells.h - helpers that build the cells of the county's lists. Private to engine/. */
 #ifndef ENGINE_CELLS_H
 #define ENGINE_CELLS_H
 
@@ -6,20 +6,18 @@
 #include "engine/replies/replies.h"
 #include <shouwang/engine/lists.h>
 
-/* Values that take some making; texts are in the view's arena. */
-struct sw_cell sw_cell_time(struct sw_engine *view, sw_time at); /* by the county's clock */
+/* Returns an instant as RFC 3339 text in the county's time zone, in the view's arena. */
+struct sw_cell sw_cell_time(struct sw_engine *view, sw_time at);
+/* Returns an instant as RFC 3339 text in UTC, in the view's arena. */
 struct sw_cell sw_cell_utc(struct sw_engine *view, sw_time at);
+/* Returns a day as text such as "2026-11-21", in the view's arena. */
 struct sw_cell sw_cell_day(struct sw_engine *view, sw_day day);
-/* A household's or cadre's id, or a text of the registry; SW_NONE: empty. */
+/* Returns the i-th interned string, such as a household's id, or an empty text for SW_NONE. */
 struct sw_cell sw_cell_name(const struct sw_intern *names, uint32_t i);
-/* A value in words; of what is not known, nothing. */
+/* Returns a fact's value as people read it, or an empty text if the value is unknown. The text lies
+ * in the engine's arena or in the rules. */
 struct sw_str sw_fact_text(struct sw_engine *e, const struct sw_field *f, struct sw_value v);
-/* JSON that was made, and is freed. */
+/* Moves the JSON text of a buffer into the view's arena, frees the buffer and returns the cell. */
 struct sw_cell sw_cell_made(struct sw_engine *view, struct sw_buf *json);
-
-/* The list of a file that has its `columns` and put(). */
-#define SW_COUNTY_LIST(name, ...)                                                                  \
-    const struct sw_county_list sw_list_##name = {                                                 \
-        .column = columns, .n = SW_COUNTOF(columns), .put = put, __VA_ARGS__}
 
 #endif

@@ -1,5 +1,5 @@
-/* dead.c - dead letters: messages that no channel brought to anybody and that still matter, the
- * newest first. Their owner is who leads the county's team, and hears of them on Mondays. */
+/* dead.c - the list of dead letters, newest first: messages that no channel delivered and that
+ * still matter. Their owner is the head of the county's team, who is reminded on Mondays. */
 #include "engine/lists/cells.h"
 
 #define ROW(COLUMN)                                                                                \
@@ -49,6 +49,4 @@ static void put(struct sw_engine *e, struct sw_jw *w)
     }
 }
 
-SW_COUNTY_LIST(dead, .path = "/api/v1/dead", .verb = "queue dead",
-               .chinese = "哪个渠道都没送到、要有人重发或放弃的消息",
-               .english = "dead letters: messages that no channel brought, to retry or to drop");
+const struct sw_county_list sw_list_dead = {columns, SW_COUNTOF(columns), .put = put};

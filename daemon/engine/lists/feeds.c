@@ -104,6 +104,4 @@ static void put(struct sw_engine *e, struct sw_jw *w)
     }
 }
 
-SW_COUNTY_LIST(feeds, .path = "/api/v1/feeds", .verb = "feeds list",
-               .chinese = "各部门：谁静默、迟报，或报来的不像样",
-               .english = "the departments: who is silent, late, or sends what looks wrong");
+const struct sw_county_list sw_list_feeds = {columns, SW_COUNTOF(columns), .put = put};

@@ -1,11 +1,11 @@
-/* households.c - every household as people see it, for tables that a county makes of them. */
+/* households.c - describes households in words, for spreadsheet exports and for the search. */
 #include "engine/lists/cells.h"
 #include <shouwang/base/date.h>
 #include <shouwang/engine/lists.h>
 
 enum { TEXTS_MAX = 16 + SW_FIELDS_MAX, TAIL_MIN = 4, FOUND_MAX = 50 };
 
-struct saying {
+struct description {
     struct sw_engine *view;
     struct sw_named_text text[TEXTS_MAX];
     size_t n;
@@ -21,14 +21,14 @@ const struct sw_named_text *sw_text_named(const struct sw_named_text *text, size
     return i < n ? &text[i] : NULL;
 }
 
-/* What is known otherwise is no fact that a register has to keep up. */
-static void say(struct saying *s, struct sw_str name, struct sw_str value)
+/* Adds a text unless its name is taken, so a computed value wins over a fact of the same name. */
+static void add_text(struct description *s, struct sw_str name, struct sw_str value)
 {
     if (sw_text_named(s->text, s->n, name) == NULL)
         s->text[s->n++] = (struct sw_named_text){name, value};
 }
 
-/* Town and county above the village; NULL: there is none. */
+/* Returns the name of the area `steps` levels above a household's village, or an empty text. */
 static struct sw_str area_above(const struct sw_engine *e, uint32_t household, int steps)
 {
     uint32_t area = sw_place_of(e, household);
@@ -69,7 +69,7 @@ struct sw_str sw_fact_text(struct sw_engine *e, const struct sw_field *f, struct
     return sw_buf_move(&out, &e->arena);
 }
 
-static void say_facts(struct saying *s, uint32_t household)
+static void add_facts(struct description *s, uint32_t household)
 {
     struct sw_engine *e = s->view;
     const struct sw_stream *facts = &e->rules->schema->streams[SW_FACTS];
@@ -79,11 +79,11 @@ static void say_facts(struct saying *s, uint32_t household)
     sw_history_facts(&e->registry.household[household].history, facts, e->today, value, until);
     for (uint32_t i = 1; i < facts->n_fields; i++) {
         if (i != e->rules->fact[FACT_NAME])
-            say(s, facts->fields[i].name, sw_fact_text(e, &facts->fields[i], value[i]));
+            add_text(s, facts->fields[i].name, sw_fact_text(e, &facts->fields[i], value[i]));
     }
 }
 
-static void say_case(struct saying *s, uint32_t household)
+static void add_case(struct description *s, uint32_t household)
 {
     struct sw_engine *e = s->view;
     uint32_t open = sw_open_case(e, household);
@@ -93,22 +93,24 @@ static void say_case(struct saying *s, uint32_t household)
 
     c.route = sw_route_for(e, &c);
     charge = open != SW_NONE ? *sw_case_at(e, open) : sw_charge_of(e, &c);
-    say(s, SW_STR("owner"),
-        charge.owner == SW_NONE
-            ? SW_STR("")
-            : sw_registry_text(&e->registry, e->registry.cadre[charge.owner].name));
-    say(s, SW_STR("level"), c.level == 0 ? SW_STR("") : e->rules->level[c.level].label);
-    say(s, SW_STR("case"),
-        open == SW_NONE ? SW_STR("") : sw_arena_printf(&e->arena, "%u", sw_case_number(e, open)));
-    say(s, SW_STR("cause"),
-        cause == SW_NONE ? SW_STR("") : e->rules->category[e->rules->rule[cause].category].label);
+    add_text(s, SW_STR("owner"),
+             charge.owner == SW_NONE
+                 ? SW_STR("")
+                 : sw_registry_text(&e->registry, e->registry.cadre[charge.owner].name));
+    add_text(s, SW_STR("level"), c.level == 0 ? SW_STR("") : e->rules->level[c.level].label);
+    add_text(s, SW_STR("case"),
+             open == SW_NONE ? SW_STR("")
+                             : sw_arena_printf(&e->arena, "%u", sw_case_number(e, open)));
+    add_text(s, SW_STR("cause"),
+             cause == SW_NONE ? SW_STR("")
+                              : e->rules->category[e->rules->rule[cause].category].label);
 }
 
 void sw_engine_households(const struct sw_engine *e,
                           void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
                           void *ctx)
 {
-    struct saying s = {.view = sw_view_open(e, e->rules, e->today)};
+    struct description s = {.view = sw_view_open(e, e->rules, e->today)};
     const struct sw_registry *r = &e->registry;
 
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
@@ -117,15 +119,15 @@ void sw_engine_households(const struct sw_engine *e,
         if (r->household[h].merged_into != SW_NONE)
             continue;
         s.n = 0;
-        say(&s, SW_STR("household"), sw_intern_text(&r->household_id, h));
-        say(&s, SW_STR("area"), area == SW_NONE ? SW_STR("") : sw_area_code(r, area));
-        say(&s, SW_STR("county"), area_above(e, h, 2));
-        say(&s, SW_STR("town"), area_above(e, h, 1));
-        say(&s, SW_STR("village"), area_above(e, h, 0));
-        say(&s, SW_STR("name"), sw_masked_name(s.view, h));
-        say(&s, SW_STR("persons"), count_persons(s.view, h));
-        say_case(&s, h);
-        say_facts(&s, h);
+        add_text(&s, SW_STR("household"), sw_intern_text(&r->household_id, h));
+        add_text(&s, SW_STR("area"), area == SW_NONE ? SW_STR("") : sw_area_code(r, area));
+        add_text(&s, SW_STR("county"), area_above(e, h, 2));
+        add_text(&s, SW_STR("town"), area_above(e, h, 1));
+        add_text(&s, SW_STR("village"), area_above(e, h, 0));
+        add_text(&s, SW_STR("name"), sw_masked_name(s.view, h));
+        add_text(&s, SW_STR("persons"), count_persons(s.view, h));
+        add_case(&s, h);
+        add_facts(&s, h);
         each(ctx, s.text, s.n);
         sw_arena_reset(&s.view->arena);
     }
@@ -146,7 +148,7 @@ static bool matches(const struct sw_engine *e, uint32_t household, struct sw_str
 
 void sw_engine_find_households(const struct sw_engine *e, struct sw_str text, struct sw_jw *w)
 {
-    struct saying s = {.view = sw_view_open(e, e->rules, e->today)};
+    struct description s = {.view = sw_view_open(e, e->rules, e->today)};
     const struct sw_registry *r = &e->registry;
     int64_t found = 0;
 
@@ -155,11 +157,11 @@ void sw_engine_find_households(const struct sw_engine *e, struct sw_str text, st
         if (r->household[h].merged_into != SW_NONE || !matches(e, h, text) || ++found > FOUND_MAX)
             continue;
         s.n = 0;
-        say(&s, SW_STR("household"), sw_intern_text(&r->household_id, h));
-        say(&s, SW_STR("place"), sw_place_name(s.view, h, true));
-        say(&s, SW_STR("name"), sw_masked_name(s.view, h));
-        say(&s, SW_STR("persons"), count_persons(s.view, h));
-        say_case(&s, h);
+        add_text(&s, SW_STR("household"), sw_intern_text(&r->household_id, h));
+        add_text(&s, SW_STR("place"), sw_place_name(s.view, h, true));
+        add_text(&s, SW_STR("name"), sw_masked_name(s.view, h));
+        add_text(&s, SW_STR("persons"), count_persons(s.view, h));
+        add_case(&s, h);
         sw_jw_object(w);
         for (size_t i = 0; i < s.n; i++)
             sw_jw_member(w, s.text[i].name.p, s.text[i].value);

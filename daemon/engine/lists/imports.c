@@ -41,6 +41,4 @@ static void put(struct sw_engine *e, struct sw_jw *w)
     }
 }
 
-SW_COUNTY_LIST(imports, .path = "/api/v1/imports", .verb = "imports list",
-               .chinese = "近来导入的事件文件，导错了可以撤回",
-               .english = "files of events that were imported lately and can be retracted");
+const struct sw_county_list sw_list_imports = {columns, SW_COUNTOF(columns), .put = put};

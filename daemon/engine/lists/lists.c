@@ -1,4 +1,4 @@
-/* lists.c - rows as JSON, and which lists there are. */
+/* lists.c - writes cells and rows as JSON, and produces the rows of a county list. */
 #include "engine/lists/cells.h"
 
 void sw_members_put(struct sw_jw *w, const struct sw_column *column, const struct sw_cell *cell,
@@ -60,22 +60,10 @@ struct sw_cell sw_cell_name(const struct sw_intern *names, uint32_t i)
 
 struct sw_cell sw_cell_made(struct sw_engine *view, struct sw_buf *json)
 {
-    struct sw_cell cell = sw_cell_json(sw_arena_str(&view->arena, sw_buf_view(json)));
-
-    sw_buf_free(json);
-    return cell;
+    return sw_cell_json(sw_buf_move(json, &view->arena));
 }
 
-/* ---- the lists ---------------------------------------------------------------------------- */
-
-const struct sw_county_list *sw_list_at(size_t i)
-{
-#define LIST(name) &sw_list_##name,
-    static const struct sw_county_list *const all[] = {SW_LISTS(LIST)};
-#undef LIST
-
-    return i < SW_COUNTOF(all) ? all[i] : NULL;
-}
+/* ---- county lists ------------------------------------------------------------------------- */
 
 void sw_list_put(const struct sw_engine *e, const struct sw_county_list *l, struct sw_jw *w)
 {
@@ -97,7 +85,7 @@ struct sw_json *sw_list_read(const struct sw_engine *e, const struct sw_county_l
 
     sw_list_put(e, l, &w);
     if (sw_json_parse(arena, sw_arena_str(arena, sw_buf_view(&text)), &list, &err) != SW_OK)
-        list = SW_ARENA_ARRAY(arena, struct sw_json, 1); /* somebody's bytes are no text */
+        list = SW_ARENA_ARRAY(arena, struct sw_json, 1); /* a text is not valid UTF-8 */
     sw_buf_free(&text);
     return list;
 }

@@ -468,11 +468,8 @@ static void put(struct sw_engine *e, struct sw_jw *w)
     }
 }
 
-SW_COUNTY_LIST(
-    mismatches, .path = "/api/v1/mismatches", .verb = "mismatch list",
-    .chinese = "号码、姓名或出生日期对不上的人；--all 连已否定的也列出",
-    .english = "people whose number, name or birth does not fit; --all: declined ones too",
-    .finished_state = "declined");
+const struct sw_county_list sw_list_mismatches = {columns, SW_COUNTOF(columns), .put = put,
+                                                  .finished_state = "declined"};
 
 bool sw_engine_person(const struct sw_engine *e, struct sw_str id, struct sw_buf *out)
 {

@@ -1,4 +1,4 @@
-/* owners.c - households that somebody should look after and nobody does. */
+/* owners.c - the list of households and areas that need an owner and have none. */
 #include "engine/lists/cells.h"
 #include <shouwang/base/i18n.h>
 
@@ -22,7 +22,8 @@ enum { ROWS_MAX = 10000 };
 
 static const struct sw_column columns[] = {ROW(SW_COLUMN)};
 
-/* Whose a case of the subject is, or would be. */
+/* Writes a subject's row, with the cadres who are in charge of its open case, or who would be if a
+ * case were opened now. */
 static void put_subject(struct sw_engine *e, struct sw_jw *w, uint32_t subject)
 {
     const struct sw_registry *r = &e->registry;
@@ -63,6 +64,4 @@ static void put(struct sw_engine *e, struct sw_jw *w)
     }
 }
 
-SW_COUNTY_LIST(owners, .path = "/api/v1/owners", .verb = "owners missing",
-               .chinese = "没有帮扶责任人的户，眼下由谁负责",
-               .english = "households nobody looks after, and who stands in for now");
+const struct sw_county_list sw_list_owners = {columns, SW_COUNTOF(columns), .put = put};

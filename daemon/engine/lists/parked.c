@@ -88,9 +88,7 @@ static void put(struct sw_engine *e, struct sw_jw *w)
     }
 }
 
-SW_COUNTY_LIST(parked, .path = "/api/v1/parked", .verb = "parked list",
-               .chinese = "等户或人登记后才能记账的事件",
-               .english = "events that wait for households and persons to be registered");
+const struct sw_county_list sw_list_parked = {columns, SW_COUNTOF(columns), .put = put};
 
 bool sw_engine_has_pending(const struct sw_engine *e, struct sw_str id)
 {

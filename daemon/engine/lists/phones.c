@@ -1,4 +1,4 @@
-/* phones.c - cadres whom messages do not reach. */
+/* phones.c - the list of cadres whose phone is unreachable, with their open cases. */
 #include "engine/lists/cells.h"
 
 #define ROW(COLUMN)                                                                                \
@@ -46,6 +46,4 @@ static void put(struct sw_engine *e, struct sw_jw *w)
     }
 }
 
-SW_COUNTY_LIST(phones, .path = "/api/v1/phones", .verb = "phones bad",
-               .chinese = "手机号送不到消息的责任人，和他们在办的个案",
-               .english = "cadres whose phone no message reaches, and their open cases");
+const struct sw_county_list sw_list_phones = {columns, SW_COUNTOF(columns), .put = put};

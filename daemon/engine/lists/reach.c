@@ -1,4 +1,4 @@
-/* reach.c - when each cadre's phone last got something, and last wrote. */
+/* reach.c - the list of all cadres, with the times of their last delivery and last reply. */
 #include "engine/lists/cells.h"
 
 #define WHEN(at) SW_CELL_IF(p != NULL && (at) > 0, sw_cell_time(e, at))
@@ -26,6 +26,4 @@ static void put(struct sw_engine *e, struct sw_jw *w)
     }
 }
 
-SW_COUNTY_LIST(reach, .path = "/api/v1/reach", .verb = "phones list",
-               .chinese = "每个手机号最近什么时候收到过、回复过",
-               .english = "when each phone last got a message, and last replied");
+const struct sw_county_list sw_list_reach = {columns, SW_COUNTOF(columns), .put = put};

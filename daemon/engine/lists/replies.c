@@ -1,4 +1,4 @@
-/* replies.c - texts from phones that a person has to read and answer, the newest first. */
+/* replies.c - the list of unhandled replies, which a person has to read, newest first. */
 #include "engine/lists/cells.h"
 #include <shouwang/base/utf8.h>
 
@@ -21,7 +21,7 @@ static void put(struct sw_engine *e, struct sw_jw *w)
         uint32_t cadre = sw_registry_phone(r, sw_str(u->phone));
         struct sw_str name =
             cadre == SW_NONE ? SW_STR("") : sw_registry_text(r, r->cadre[cadre].name);
-        struct sw_str phone = sw_str(u->phone); /* or its token: both end with the last four */
+        struct sw_str phone = sw_str(u->phone); /* or a pseudonym with the same last 4 digits */
         struct sw_str masked =
             sw_arena_printf(&e->arena, "****%.*s", SW_STR_ARG(sw_utf8_suffix(phone, 4)));
 
@@ -29,6 +29,4 @@ static void put(struct sw_engine *e, struct sw_jw *w)
     }
 }
 
-SW_COUNTY_LIST(replies, .path = "/api/v1/replies", .verb = "replies list",
-               .chinese = "要有人看、有人回的短信：看不懂的、没有受理的、陌生号码的、求助的",
-               .english = "texts that somebody has to read: not understood, refused, of strangers");
+const struct sw_county_list sw_list_replies = {columns, SW_COUNTOF(columns), .put = put};

@@ -1,4 +1,4 @@
-/* silences.c - what is hushed for a while, the newest first, and whom one to come would hush. */
+/* silences.c - the list of silences, newest first, and the preview of a new silence. */
 #include "engine/lists/cells.h"
 #include <shouwang/base/i18n.h>
 
@@ -16,7 +16,7 @@
     COLUMN("by", sw_cell_name(&r->texts, s->by), "操作人", "BY", .order = 1)                       \
     COLUMN("reason", sw_cell_name(&r->texts, s->reason), "原因", "REASON", .order = 1)             \
     COLUMN("ended_by", sw_cell_name(&r->texts, s->ended_by), NULL)                                 \
-    COLUMN("hushed", sw_cell_int(s->silenced), "静默了", "HUSHED", SW_FORMAT_NUMBER)
+    COLUMN("hushed", sw_cell_int(s->silenced), "静默了", "SILENCED", SW_FORMAT_NUMBER)
 
 static const struct sw_column columns[] = {ROW(SW_COLUMN)};
 
@@ -34,26 +34,26 @@ static void put(struct sw_engine *e, struct sw_jw *w)
     }
 }
 
-SW_COUNTY_LIST(silences, .path = "/api/v1/silences", .verb = "silence list",
-               .chinese = "静默，新的在前", .english = "silences, the newest first");
+const struct sw_county_list sw_list_silences = {columns, SW_COUNTOF(columns), .put = put};
 
-/* ---- one to come -------------------------------------------------------------------------- */
+/* ---- the preview -------------------------------------------------------------------------- */
 
-#define HUSHED(COLUMN)                                                                             \
+#define COVERED(COLUMN)                                                                            \
     COLUMN("household", sw_cell_name(&r->household_id, h), "户", "HOUSEHOLD")                      \
     COLUMN("place", sw_cell_text(place == SW_NONE ? SW_STR("") : sw_area_name(r, place)), "地点",  \
            "PLACE")                                                                                \
     COLUMN("score", sw_cell_real(sw_score(e, h)), "分数", "SCORE", SW_FORMAT_NUMBER)               \
     COLUMN("level", sw_cell_text(e->rules->level[level].name), "等级", "LEVEL", SW_FORMAT_WORD)    \
-    COLUMN("hushed", sw_cell_bool(level <= sw_silence_level(e, s, rule)), "静默了", "HUSHED",      \
-           .formatter = tell_hushed)
+    COLUMN("hushed", sw_cell_bool(level <= sw_silence_level(e, s, rule)), "静默了", "SILENCED",    \
+           .formatter = format_silenced)
 
-static void tell_hushed(const struct sw_json *row, struct sw_buf *out)
+static void format_silenced(const struct sw_json *row, struct sw_buf *out)
 {
     sw_buf_cstr(out, sw_json_is_true(row, "hushed") ? _("yes") : _("no: above"));
 }
 
-const struct sw_column sw_silence_preview_columns[SW_SILENCE_PREVIEW_COLUMNS] = {HUSHED(SW_COLUMN)};
+const struct sw_column sw_silence_preview_columns[SW_SILENCE_PREVIEW_COLUMNS] = {
+    COVERED(SW_COLUMN)};
 
 static void put_preview(const struct sw_engine *e, const struct sw_silence *s, uint32_t rule,
                         struct sw_jw *w)
@@ -69,7 +69,7 @@ static void put_preview(const struct sw_engine *e, const struct sw_silence *s, u
         uint8_t level = sw_subject_of(e, h)->level;
 
         if (sw_silence_hushes(e, s, rule, h) && n++ < SHOWN)
-            SW_PUT_ROW(w, sw_silence_preview_columns, HUSHED);
+            SW_PUT_ROW(w, sw_silence_preview_columns, COVERED);
     }
     sw_jw_end(w);
     sw_jw_member_int(w, "households", n);

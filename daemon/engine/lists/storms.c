@@ -1,4 +1,4 @@
-/* storms.c - rules that gave far more alerts than usual, the newest first. */
+/* storms.c - the list of storms, newest first: rules that raised far more alerts than usual. */
 #include "engine/lists/cells.h"
 
 /* Returns the preview of a discard: for each level, highest first, how many cases are held, how
@@ -60,6 +60,4 @@ static void put(struct sw_engine *e, struct sw_jw *w)
     }
 }
 
-SW_COUNTY_LIST(storms, .path = "/api/v1/storms", .verb = "storm list",
-               .chinese = "预警比平常多得多的规则，扣住了什么",
-               .english = "rules that gave far more alerts than usual; what of it is held");
+const struct sw_county_list sw_list_storms = {columns, SW_COUNTOF(columns), .put = put};

@@ -19,9 +19,9 @@ static const struct {
     COLUMN("place", sw_cell_text(places_of(e, u)), "地点", "PLACE", .none = "-")                   \
     COLUMN("text", sw_cell_text(sw_str(u->text)), "内容", "TEXT")                                  \
     COLUMN("why", sw_cell_text(sw_str(reasons[u->why].name)), "为什么", "WHY",                     \
-           .formatter = tell_why)
+           .formatter = format_advice)
 
-static void tell_why(const struct sw_json *row, struct sw_buf *out)
+static void format_advice(const struct sw_json *row, struct sw_buf *out)
 {
     for (size_t i = 0; i < SW_COUNTOF(reasons); i++) {
         if (sw_str_is(sw_json_text(row, "why"), reasons[i].name))
@@ -49,7 +49,4 @@ static void put(struct sw_engine *e, struct sw_jw *w)
     }
 }
 
-SW_COUNTY_LIST(
-    warnings, .path = "/api/v1/warnings", .verb = "warnings list",
-    .chinese = "要有人核对的预警信号：灾种不明的，对不上原预警的更新和解除",
-    .english = "hazard warnings to review: unknown kinds, unmatched updates and cancellations");
+const struct sw_county_list sw_list_warnings = {columns, SW_COUNTOF(columns), .put = put};

@@ -1,14 +1,16 @@
-/* lists.h - what people see as tables and programs as JSON: a list is a table of columns, each told
- * once: its key, its value in a row, its titles and how people read it. The JSON, the tool's table
- * and verb and the daemon's address follow.
- * Layer: engine. A new list is a file in daemon/engine/lists/, and its name in SW_LISTS.
+/* lists.h - lists: rows that programs read as JSON and people read as tables.
  *
- *     #define ROW(COLUMN)                                                                   \
- *         COLUMN("held", sw_cell_int(s->held), "扣住", "HELD", SW_FORMAT_NUMBER)              \
- *         COLUMN("bound", sw_cell_int(s->bound), NULL)          for programs alone
+ * Each column is declared once, with its JSON key, its value in a row, its titles and its format:
+ *
+ *     #define ROW(COLUMN)                                                        \
+ *         COLUMN("held", sw_cell_int(s->held), "扣住", "HELD", SW_FORMAT_NUMBER) \
+ *         COLUMN("bound", sw_cell_int(s->bound), NULL)
  *     static const struct sw_column columns[] = {ROW(SW_COLUMN)};
  *     … SW_PUT_ROW(w, columns, ROW);
- */
+ *
+ * A column without titles, like "bound", appears only in JSON. daemon/engine/lists/README.md shows
+ * how to add a list.
+ * Layer: engine. */
 #ifndef SHOUWANG_ENGINE_LISTS_H
 #define SHOUWANG_ENGINE_LISTS_H
 
@@ -17,96 +19,89 @@
 
 struct sw_engine;
 
-/* How people read a value. */
+/* How a value is shown in a table. */
 enum sw_column_format {
-    SW_FORMAT_TEXT,   /* as it is; of a list all that it has */
-    SW_FORMAT_NUMBER, /* on the right */
-    SW_FORMAT_WORD,   /* of ours, by its name: "open" is 待核实 */
-    SW_FORMAT_DAY,    /* of a time … */
-    SW_FORMAT_MINUTE, /* … so much */
-    SW_FORMAT_COUNT,  /* a number; 0: nothing, so that what changes is seen */
-    SW_FORMAT_CLOCK,  /* microseconds, in the county's time; 0: nothing */
-    SW_FORMAT_MS      /* microseconds that something takes; 0: nothing */
+    SW_FORMAT_TEXT,   /* unchanged; the elements of an array are joined by spaces */
+    SW_FORMAT_NUMBER, /* aligned to the right */
+    SW_FORMAT_WORD,   /* a stored word, shown by its label: "open" becomes 待核实 */
+    SW_FORMAT_DAY,    /* an RFC 3339 time, cut after the date */
+    SW_FORMAT_MINUTE, /* an RFC 3339 time, cut after the minutes */
+    SW_FORMAT_COUNT,  /* a number that is left blank if 0, so that other values stand out */
+    SW_FORMAT_CLOCK,  /* microseconds since 1970, shown in the county's time; blank if 0 */
+    SW_FORMAT_MS      /* a duration in microseconds, shown in milliseconds; blank if 0 */
 };
 
 struct sw_column {
-    const char *key;
-    const char *chinese, *english; /* titles; NULL: not for people */
+    const char *key;               /* the member's name in JSON */
+    const char *chinese, *english; /* the titles; if NULL, tables leave the column out */
     enum sw_column_format format;
-    union {
-        uint8_t order;
-        uint8_t behind;
-    };                /* people see columns in this order, equal ones as they stand */
-    bool is_rare;     /* they see it only if some row has a value */
-    const char *none; /* what they see where there is nothing */
-    /* In words made of the whole row; NULL: the value. More lines than one: of the last column. */
-    union {
-        void (*formatter)(const struct sw_json *row, struct sw_buf *out);
-        void (*tell)(const struct sw_json *row, struct sw_buf *out);
-    };
+    uint8_t order;    /* tables sort columns by this number (below 64), then as declared */
+    bool is_rare;     /* tables show the column only if at least one row has a value */
+    const char *none; /* the text for an empty cell, marked with N_(); may be NULL */
+    /* If set, appends the cell's text in place of the value, and may use the whole row. Only the
+     * last column's text may have several lines. */
+    void (*formatter)(const struct sw_json *row, struct sw_buf *out);
 };
+/* Arguments for a ROW macro, which then expands to its column declarations or to its values. */
 #define SW_COLUMN(name, value, ...) {.key = (name), __VA_ARGS__},
 #define SW_VALUE(name, value, ...)  value,
 
-/* Values of a row. */
+/* Returns a cell that holds an integer. */
 static inline struct sw_cell sw_cell_int(int64_t i)
 {
     return (struct sw_cell){.kind = SW_CELL_INT, .i = i};
 }
+/* Returns a cell that holds a floating-point number. */
 static inline struct sw_cell sw_cell_real(double d)
 {
     return (struct sw_cell){.kind = SW_CELL_REAL, .d = d};
 }
+/* Returns a cell that holds a string, which is borrowed. */
 static inline struct sw_cell sw_cell_text(struct sw_str s)
 {
     return (struct sw_cell){.kind = SW_CELL_TEXT, .s = s};
 }
-/* One that is JSON already. */
+/* Returns a cell whose borrowed text is valid JSON and is written unchanged. */
 static inline struct sw_cell sw_cell_json(struct sw_str s)
 {
     return (struct sw_cell){.kind = SW_CELL_BYTES, .s = s};
 }
+/* Returns a cell that holds true or false. */
 static inline struct sw_cell sw_cell_bool(bool b)
 {
     return sw_cell_json(b ? SW_STR("true") : SW_STR("false"));
 }
-/* Left out, and not looked at, unless … */
+/* Yields `cell` if the condition holds. Otherwise `cell` is not evaluated, and the row omits it. */
 #define SW_CELL_IF(is_there, cell) ((is_there) ? (cell) : (struct sw_cell){.kind = SW_CELL_NULL})
 
-/* A row as members of the object that is open; or as one of its own. */
+/* Writes n cells as members of the open JSON object. Cells without a value are left out. */
 void sw_members_put(struct sw_jw *w, const struct sw_column *column, const struct sw_cell *cell,
                     size_t n);
+/* Writes n cells in the same way, as one new JSON object. */
 void sw_row_put(struct sw_jw *w, const struct sw_column *column, const struct sw_cell *cell,
                 size_t n);
+/* Writes one row whose values come from a ROW macro. */
 #define SW_PUT_ROW(w, columns, ROW)                                                                \
     sw_row_put(w, columns, (const struct sw_cell[]){ROW(SW_VALUE)}, SW_COUNTOF(columns))
 
 /* ---- the county's lists ------------------------------------------------------------------- */
 
+/* A list whose rows are computed from the engine's state. */
 struct sw_county_list {
-    const char *path;              /* GET, by the control socket */
-    const char *verb;              /* of the tool: "storm list" */
-    const char *chinese, *english; /* what it is about, in a line */
     const struct sw_column *column;
-    size_t n;
-    void (*put)(struct sw_engine *view, struct sw_jw *w); /* each row; state is only read */
-    union {
-        const char *finished_state;
-        const char *settled;
-    }; /* people see rows of this state only with --all; NULL: there are none */
+    size_t n; /* the number of columns */
+    /* Writes all rows into the open array. It only reads the state, and may use the view's arena.
+     */
+    void (*put)(struct sw_engine *view, struct sw_jw *w);
+    /* Rows whose "state" has this value are listed only with --all. NULL if there is no such state.
+     */
+    const char *finished_state;
 };
 
-#define SW_LISTS(LIST)                                                                             \
-    LIST(dead)                                                                                     \
-    LIST(reach)                                                                                    \
-    LIST(feeds)                                                                                    \
-    LIST(warnings)                                                                                 \
-    LIST(imports)                                                                                  \
-    LIST(mismatches)                                                                               \
-    LIST(owners) LIST(parked) LIST(phones) LIST(replies) LIST(silences) LIST(storms)
-#define LIST(name) extern const struct sw_county_list sw_list_##name;
-SW_LISTS(LIST)
-#undef LIST
+/* Each list is defined in a file of daemon/engine/lists/, whose first comment describes it. */
+extern const struct sw_county_list sw_list_dead, sw_list_feeds, sw_list_imports, sw_list_mismatches,
+    sw_list_owners, sw_list_parked, sw_list_phones, sw_list_reach, sw_list_replies,
+    sw_list_silences, sw_list_storms, sw_list_warnings;
 
 enum { SW_SILENCE_PREVIEW_COLUMNS = 5 };
 extern const struct sw_column sw_silence_preview_columns[SW_SILENCE_PREVIEW_COLUMNS];
@@ -116,14 +111,14 @@ extern const struct sw_column sw_silence_preview_columns[SW_SILENCE_PREVIEW_COLU
  * reason, or empty). If the description is invalid, it writes only "refused". Returns false if the
  * silence would be refused. */
 bool sw_silence_preview(const struct sw_engine *e, const struct sw_json *data, struct sw_jw *w);
-/* "张* 1962 石桥村 …002X": what is known of a person, as a row or an answer tells it. */
+/* Appends a person, given as a JSON object of a mismatch row or of `match person`, in the form
+ * "张* 1962 石桥村 …002X": masked name, year of birth, village and the end of the identity number.
+ */
 void sw_person_format(const struct sw_json *person, struct sw_buf *out);
 
-/* One after the other; NULL: there are no more. */
-const struct sw_county_list *sw_list_at(size_t i);
-/* All rows as one JSON array. */
+/* Writes all rows of a list as one JSON array. */
 void sw_list_put(const struct sw_engine *e, const struct sw_county_list *l, struct sw_jw *w);
-/* The same, read; in `arena`. */
+/* Returns all rows as a parsed JSON array in `arena`. It is empty if a text is not valid UTF-8. */
 struct sw_json *sw_list_read(const struct sw_engine *e, const struct sw_county_list *l,
                              struct sw_arena *arena);
 
@@ -132,20 +127,21 @@ bool sw_engine_has_pending(const struct sw_engine *e, struct sw_str id);
 
 /* ---- households --------------------------------------------------------------------------- */
 
+/* The text of a fact that is true. */
 #define SW_YES "是"
 
 struct sw_named_text {
     struct sw_str name, value;
 };
-/* The one of that name; NULL: nothing is called so. */
+/* Returns the first of n texts that has this name, or NULL. */
 const struct sw_named_text *sw_text_named(const struct sw_named_text *text, size_t n,
                                           struct sw_str name);
 
-/* Each household that is one of its own, in order of registration, by what is said of it in words:
- * household (its code), area, county, town, village, name (masked), persons (registered ones),
- * owner, level, case, cause, and every fact of schema.yaml by its name; empty: not known, or none.
- * Texts are valid during the call. About 5 µs a household: for who opens the county beside the
- * service, not for its loop. */
+/* Calls `each` for every household that was not merged into another, in order of registration. The
+ * texts are named household (its id), area, county, town, village, name (masked), persons (the
+ * number registered), owner, level, case and cause, followed by every fact of schema.yaml. An
+ * unknown or absent value is empty. The texts are valid only during the callback. This takes about
+ * 5 µs per household, which is too slow for the daemon's loop. */
 void sw_engine_households(const struct sw_engine *e,
                           void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
                           void *ctx);
@@ -153,20 +149,23 @@ void sw_engine_households(const struct sw_engine *e,
  * id. Writes the members "rows" (the first 50, names masked) and "of" (how many match). */
 void sw_engine_find_households(const struct sw_engine *e, struct sw_str text, struct sw_jw *w);
 
-/* Where the newest whole lists of a feed (its number) and the register contradict each other, but
- * for what was settled: rows of these columns, into the array that is open. Returns how many lists
- * there were to compare. About 2 µs a household and list, as above. */
 enum { SW_DIFFERENCE_COLUMNS = 13 };
 extern const struct sw_column sw_difference_columns[SW_DIFFERENCE_COLUMNS];
+/* Compares the newest complete lists of a feed, given by its number, with the register. Writes each
+ * unresolved difference into the open array, in the columns above, and returns the number of lists
+ * compared. This takes about 2 µs per household and list, which is too slow for the daemon's loop.
+ */
 size_t sw_engine_differences(const struct sw_engine *e, uint32_t feed, struct sw_jw *w);
 
-/* A village of which a department told nothing for so many days, while it told of others. */
+/* A village about which a feed has long reported nothing, although it reported on other villages.
+ */
 struct sw_silent_area {
     struct sw_str area, town, village, feed;
     uint32_t households;
-    sw_day last; /* SW_DAY_NEVER: nothing is known that it ever told */
+    sw_day last; /* the day of the feed's last report; SW_DAY_NEVER if none is known */
 };
-/* By departments; about 5 µs a household, as above. */
+/* Calls `each`, feed by feed, for every village without a report in the last `days` days. This
+ * takes about 5 µs per household, which is too slow for the daemon's loop. */
 void sw_engine_silent_areas(const struct sw_engine *e, int32_t days,
                             void (*each)(void *ctx, const struct sw_silent_area *s), void *ctx);
 

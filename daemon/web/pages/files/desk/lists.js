@@ -49,11 +49,11 @@ function NewSilence({ places }) {
       <label>到哪天 <input type="date" min=${me.today} value=${form.until} onInput=${e => set('until')(e.target.value)} /></label>
       <${Action} label="先看看影响谁" run=${async () => setSeen({ form, preview: await request(`silence/preview?${query(form)}`) })} />
     </div>
-    ${preview && html`
+    ${preview && (preview.refused ? html`<p role="alert" class="bad">${preview.refused}</p>` : html`
       <div class="row">涉及${preview.households}户，静默到${level(preview.level)}。<${Action} main label="就这样静默" asks="为什么" run=${add} /></div>
       <${Table} label="涉及的户" rows=${preview.list.slice(0, 20)} columns=${{
         '地点': 'place', '户尾号': h => h.household.slice(-4), '等级': h => level(h.level), '会不会静默': h => h.hushed ? '会' : '不会，等级更高',
-      }} />`}
+      }} />`)}
   <//>`;
 }
 
