@@ -36,7 +36,7 @@ const table = [
     [HERE]: [`workbench/case?case=${N}`, `workbench/cases?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `report/month?month=2026-11&area=${VILLAGE}`],
     [STEER]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}`],
     'town stranger county': ['screen/list'],
-    county: ['storm/list', 'event/imports', 'match/list', 'event/pending', 'feed/list', 'warning/list', 'reply/list', 'message/dead', 'workbench/search?text=张德福',
+    county: ['storm/list', 'event/imported', 'match/list', 'event/pending', 'feed/list', 'warning/list', 'reply/list', 'message/dead', 'workbench/search?text=张德福',
       'audit/list?kind=viewed', 'tuning/show', 'tuning/preview', 'workbench/export', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
     '': ['why?id=H1000', 'case/show?case=100', 'household/list', 'nothing', 'workbench/case?case=99999'],
   }).flatMap(([who, paths]) => paths.map(path => [who, api(path)])),

@@ -1,4 +1,5 @@
-/* template.c - one pass; a section without a value is read like any other and writes nothing. */
+/* template.c - fills a template in one pass. A section that is not shown is still parsed, but
+ * writes nothing. */
 #include "template.h"
 
 enum { DEPTH_MAX = 12 };
@@ -22,7 +23,7 @@ static const struct sw_json *look_up(const struct sw_section *s, struct sw_str n
     return NULL;
 }
 
-static bool is_something(const struct sw_json *v)
+static bool is_truthy(const struct sw_json *v)
 {
     return v != NULL &&
            (v->kind == SW_JTRUE || v->first != NULL || (v->kind == SW_JSTRING && v->text.n > 0) ||
@@ -39,7 +40,8 @@ static void put_escaped(const struct sw_json *v, struct sw_buf *out)
     }
 }
 
-/* What stands before `mark`, two characters; false: all of it does. */
+/* Moves the text before the two-character `mark` from *rest to *before, and skips the mark. Returns
+ * false if there is no mark, and *before is then all of the text. */
 static bool cut_at(struct sw_str *rest, const char *mark, struct sw_str *before)
 {
     const char *at = rest->n == 0 ? NULL : memmem(rest->p, rest->n, mark, 2);
@@ -59,7 +61,7 @@ static bool fill_section(struct filling f, struct sw_str *rest, const struct sw_
     const struct sw_str begin = *rest;
     bool good = true;
 
-    if (!is_something(v))
+    if (!is_truthy(v))
         return fill(f, rest, NULL, name);
     if (v->kind != SW_JARRAY)
         return fill(f, rest, &(struct sw_section){v, s}, name);
@@ -70,7 +72,8 @@ static bool fill_section(struct filling f, struct sw_str *rest, const struct sw_
     return good;
 }
 
-/* Up to the end of the section `until`, or (empty) of the text. `s` NULL: nothing is written. */
+/* Fills the template up to the end of the section `until`, or to the end of the text if `until` is
+ * empty. If `s` is NULL, the text is parsed but not written. */
 static bool fill(struct filling f, struct sw_str *rest, const struct sw_section *s,
                  struct sw_str until)
 {
@@ -91,7 +94,7 @@ static bool fill(struct filling f, struct sw_str *rest, const struct sw_section 
         switch (text.p[0]) {
         case '/': return until.n > 0 && sw_str_eq(name, until);
         case '#': good = fill_section(f, rest, s, name); break;
-        case '^': good = fill(f, rest, is_something(look_up(s, name)) ? NULL : s, name); break;
+        case '^': good = fill(f, rest, is_truthy(look_up(s, name)) ? NULL : s, name); break;
         case '>':
             text = f.file(name);
             good = text.p != NULL && fill(f, &text, s, SW_STR(""));

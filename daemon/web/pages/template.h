@@ -1,9 +1,11 @@
-/* template.h - JSON filled into HTML: as much of Mustache as the phone pages need. Private to web.
+/* template.h - fills JSON into HTML, with the subset of Mustache that the phone pages need. Private
+ * to web/pages/.
  *
- *   {{name}} {{.}}     a value, always escaped; looked for from the innermost section outwards
- *   {{#name}}…{{/name}}  once for each of a list, or once if there is a value
- *   {{^name}}…{{/name}}  if there is none: absent, null, false, 0, "" or []
- *   {{>file}}          another template */
+ *     {{name}} {{.}}       a value, always escaped; names are resolved from the innermost section
+ *     {{#name}}…{{/name}}  repeated for each element of an array, or shown once for any other value
+ *     {{^name}}…{{/name}}  shown if the value is absent, null, false, 0, "" or []
+ *     {{>file}}            includes another template
+ */
 #ifndef WEB_TEMPLATE_H
 #define WEB_TEMPLATE_H
 
@@ -11,11 +13,12 @@
 
 struct sw_section {
     const struct sw_json *value;
-    const struct sw_section *outer; /* NULL: none */
+    const struct sw_section *outer; /* the enclosing section, or NULL */
 };
 
-/* Appends to `out`. `file` gives a template by its name, p NULL: there is none. False: a tag is not
- * closed, a file is missing, or they are nested deeper than 12. */
+/* Appends the filled template `text` to `out`. `file` returns an included template by name, or
+ * {NULL, 0} if there is none. Returns false if a tag is not closed, a file is missing, or sections
+ * and includes nest deeper than 12. */
 bool sw_template_put(struct sw_str text, const struct sw_section *scope,
                      struct sw_str (*file)(struct sw_str name), struct sw_buf *out);
 

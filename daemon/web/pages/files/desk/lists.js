@@ -123,7 +123,7 @@ function Mismatch({ rows }) {
       '来自': p => p === m ? '部门报的' : '名册里的', '姓名': marked('name', 'name'), '出生年': marked('birth_year', 'birth'),
       '地点': marked('area', 'area'), '证件尾号': 'last_four',
       '是他吗': p => p !== m && html`<span data-key="1">
-        <${Action} main label="就是他" run=${() => act('match/accept', { match: m.id, as: p.person })} /></span>`,
+        <${Action} main label="就是他" run=${() => act('match/accept', { match: m.id, person: p.person })} /></span>`,
     }} />
     <div class="row"><div data-key="2">${withReason('都不是', 'match/decline', { match: m.id })}</div>
       <span data-key="3"><button onClick=${() => setTurn(turn + 1)}>过后再看</button></span></div>
@@ -137,7 +137,7 @@ export const Mismatches = () => html`
     '事件': p => p.in_words.label, '等了': p => `${p.days}天`,
     '等谁…': p => p.doubt ? '对不上是谁' : p.waits_for.replace('household/', '户 ').replace('person/', '人 ').replace(/^person-idno.*~/, '证件尾号 '),
     '情况…': p => p.refused || (p.red && html`<b class="bad">可能是${me.levels[0].label}</b>`),
-    '办理…': p => withReason('不再等', 'event/drop', { event: p.handle }),
+    '办理…': p => withReason('不再等', 'event/drop-pending', { ids: [p.handle] }),
   }} />`;
 
 // ---- feeds, messages and audit records ----
@@ -156,7 +156,7 @@ export const Feeds = () => html`
   }}>
     <div class="row"><${Action} label="导出全部没收下的" run=${saveRefused('')} /></div>
   <//>
-  <${List} path="event/imports" title="导入的文件" note="导错了就撤回：只撤销由它引起的预警。撤回后请导入改好的文件；后来的文件里有相同行的，也请再导一次" columns=${{
+  <${List} path="event/imported" title="导入的文件" note="导错了就撤回：只撤销由它引起的预警。撤回后请导入改好的文件；后来的文件里有相同行的，也请再导一次" columns=${{
     '导入时间': f => minute(f.at), '内容…': 'label', '新增条数': 'events',
     '办理…': f => f.retracted ? `${minute(f.retracted)} 已撤回：${f.by} ${f.reason}` : withReason('撤回这份文件', 'event/retract', { import: f.import }),
   }} />`;
