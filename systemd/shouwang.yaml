@@ -56,7 +56,7 @@ http:
 #   listen: 127.0.0.1:7481
 #   address: https://sw.example.gov.cn # 人们打开的网址
 #   reply_to: "10690000" # 收短信回复的号码：没有网络时可以改发短信
-#   requests_per_minute: 300 # 每人每分钟最多请求多少次；提交一次算五次
+#   requests_per_minute: 300 # 每人每分钟最多请求多少次；手机页提交一次算五次
 #   platform_file: secrets/platform.token # 政务平台给用户身份签名的令牌
 #   county_files: [secrets/qingling.link] # 大屏上还要显示的县
 

@@ -474,6 +474,33 @@ static bool is_in_callers_area(struct sw_call *call, const struct sw_json *row)
     return is_in;
 }
 
+/* Writes a row. For a person, the texts of the columns that have a formatter are added as
+ * "display", so that the workbench words them exactly as the CLI's table does. */
+static void put_list_row(struct sw_call *call, const struct sw_json *row)
+{
+    const struct sw_county_list *list = call->op->list;
+
+    sw_jw_object(&call->rows);
+    for (const struct sw_json *m = row->first; m != NULL; m = m->next) {
+        sw_jw_key_str(&call->rows, m->key);
+        sw_jw_value(&call->rows, m);
+    }
+    if (call->caller == SW_CALLER_PERSON) {
+        sw_jw_key(&call->rows, "display");
+        sw_jw_object(&call->rows);
+        for (const struct sw_column *c = list->column; c < list->column + list->n; c++) {
+            struct sw_buf text = {0};
+
+            if (c->formatter == NULL)
+                continue;
+            c->formatter(row, &text);
+            sw_jw_member(&call->rows, c->key, sw_buf_move(&text, &call->arena));
+        }
+        sw_jw_end(&call->rows);
+    }
+    sw_jw_end(&call->rows);
+}
+
 enum sw_status sw_call_county_list(struct sw_call *call)
 {
     const struct sw_county_list *list = call->op->list;
@@ -486,7 +513,7 @@ enum sw_status sw_call_county_list(struct sw_call *call)
          row = row->next) {
         if ((wants_all || !sw_str_is(sw_json_text(row, "state"), list->finished_state)) &&
             (!call->op->filters_by_area || is_in_callers_area(call, row)) && sw_call_next_row(call))
-            sw_jw_value(&call->rows, row);
+            put_list_row(call, row);
     }
     sw_jw_member_int(&call->w, "total", call->n_rows);
     return SW_STATUS_OK;

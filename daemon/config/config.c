@@ -83,7 +83,7 @@ static const struct sw_key pages_keys[] = {
      N_("the number that takes answers by text message, offered when a page has no network"),
      SW_FILLED, SW_INTO(sw_config, pages.reply_to)},
     {"requests_per_minute",
-     N_("most requests of one person in a minute; one that changes something counts as five"),
+     N_("the most requests of one caller per minute; a phone page's form counts as five"),
      SW_INT(5, 1000000), SW_INTO(sw_config, pages.requests_per_minute), .usual = "300"},
     {"platform_file", N_("file with the token by which a platform signs who its user is"),
      SW_FILLED},

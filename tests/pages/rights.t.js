@@ -34,7 +34,7 @@ const table = [
   ...Object.entries({
     [DESK]: ['workbench/session', 'workbench/map', 'workbench/cases', 'household/unowned', 'cadre/unreachable', 'silence/list'],
     [HERE]: [`workbench/case?case=${N}`, `workbench/cases?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `report/month?month=2026-11&area=${VILLAGE}`],
-    [STEER]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}`],
+    [STEER]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
     'town stranger county': ['screen/list'],
     county: ['storm/list', 'event/imported', 'match/list', 'event/pending', 'feed/list', 'warning/list', 'reply/list', 'message/dead', 'workbench/search?text=张德福',
       'audit/list?kind=viewed', 'tuning/show', 'tuning/preview', 'workbench/export', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
@@ -44,7 +44,7 @@ const table = [
   command(STEER, 'case/act', { case: N, act: 'remind' }),
   command(STEER, 'workbench/assign', { household: 'H1059', cadre: '程敬堂' }),
   command(STEER, 'silence/add', { area: VILLAGE, rule: 'absence', until: '2026-11-20', reason: '试' }),
-  command('county', 'silence/add', { rule: 'absence', reason: '试' }),
+  command('county', 'silence/add', { rule: 'absence', until: '2026-11-20', reason: '试' }),
   command(STEER, 'silence/expire', { silence: 1, reason: '试' }),
   command('', 'household/erase', { household: 'H1000', reason: '试' }),
   command(STEER, 'screen/add', { area: VILLAGE }), command('county', 'screen/add', { area: COUNTY }),

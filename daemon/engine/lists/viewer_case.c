@@ -119,7 +119,7 @@ static void put_households(const struct page *p, uint32_t area)
     sw_jw_end(p->w);
 }
 
-static void put_question(const struct page *p, const struct sw_asked *voice)
+static void put_question(const struct page *p, const struct sw_asked *vote)
 {
     uint32_t rule = sw_open_question(p->e, p->c->subject);
     bool of_place = sw_is_area(p->c->subject);
@@ -127,7 +127,7 @@ static void put_question(const struct page *p, const struct sw_asked *voice)
     sw_jw_member(p->w, "asks",
                  rule != SW_NONE ? p->e->rules->rule[rule].question
                                  : sw_str(of_place ? "哪些户扛不住？" : "这家扛得住吗？"));
-    sw_jw_flag(p->w, "has_said", voice->answer > VOICE_LATE);
+    sw_jw_flag(p->w, "has_voted", vote->answer > VOICE_LATE);
     sw_jw_flag(p->w, "ticks", of_place);
     /* side by side, so that the layout favours no answer */
     sw_jw_flag(p->w, "in_a_row", !of_place);
@@ -221,17 +221,17 @@ struct sw_str sw_viewer_case(const struct sw_engine *e, const struct sw_viewer *
     uint32_t leading = sw_leading_cause(e, index);
     struct sw_str as = v->id;
     bool sees_all = sw_viewer_sight(e, v, number, &as) == SW_SEES_ALL;
-    const struct sw_asked *voice;
+    const struct sw_asked *vote;
 
     p.cadre = sw_intern_find(&e->registry.cadre_id, as);
-    voice = sw_voice_of(p.c, p.cadre);
+    vote = sw_voice_of(p.c, p.cadre);
     sw_viewer_row(p.e, index, w);
     put_if_state(&p, st);
-    if (!st->end && (voice != NULL || sw_viewer_is(e, v, p.c->acting)))
+    if (!st->end && (vote != NULL || sw_viewer_is(e, v, p.c->acting)))
         sw_jw_member(w, "head", sw_head_name(e, p.c->subject));
-    if (st->votes && voice != NULL) {
-        put_question(&p, voice);
-    } else if (voice != NULL && !sees_all) {
+    if (st->votes && vote != NULL) {
+        put_question(&p, vote);
+    } else if (vote != NULL && !sees_all) {
         sw_jw_member(w, "asks", SW_STR("已经问完了，谢谢你"));
     } else {
         sw_jw_member(w, "asks", sw_str(request_text(&p, st)));

@@ -86,14 +86,14 @@ static bool is_only(const struct sw_engine *e, const struct sw_case *c, struct s
  * again once the need has been confirmed. */
 static bool is_mine(const struct sw_engine *e, const struct sw_viewer *v, const struct sw_case *c)
 {
-    const struct sw_asked *voice = sw_voice_of(c, sw_viewer_asked(e, v, c));
+    const struct sw_asked *vote = sw_voice_of(c, sw_viewer_asked(e, v, c));
     const struct sw_notice *notice = sw_viewer_notice(e, v, c);
 
     if (notice != NULL && notice->sent == 0 && sw_case_waits(e, c) &&
         (notice->waits == WAIT_STORM || notice->waits == WAIT_SILENCE))
         return false;
     if (sw_case_is_asking(e, c))
-        return voice != NULL && voice->answer <= VOICE_LATE && sw_has_charge(e, c, voice->cadre);
+        return vote != NULL && vote->answer <= VOICE_LATE && sw_has_charge(e, c, vote->cadre);
     return sw_viewer_is(e, v, c->acting) ||
            (notice != NULL && notice->answers && notice->kind != NOTICE_QUESTION &&
             sw_case_waits(e, c) && sw_has_charge(e, c, notice->to));

@@ -1,8 +1,8 @@
-/* pages.h - the cadre's phone page, the supervisors' workbench and the wall screen. Layer: web.
+/* pages.h - the cadres' phone pages, the supervisors' workbench and the wall screen. Layer: web.
  *
- * They have a server of their own, which a reverse proxy with TLS may show to the world whole:
- * nothing of monitoring, gateways or departments is on it. daemon/web/pages/routes.c lists every
- * path with who may have it. */
+ * The pages have a server of their own, which a reverse proxy with TLS may expose to the internet
+ * in full. It also serves the operation table under /api/v1 to authenticated callers. It has none
+ * of the paths for monitoring, gateways or feeds. */
 #ifndef SHOUWANG_WEB_PAGES_H
 #define SHOUWANG_WEB_PAGES_H
 
@@ -14,13 +14,16 @@ struct sw_http;
 struct sw_httpd;
 struct sw_pages;
 
-/* Serves the pages on `own`, and sets the login hooks in `api`.
- * api->loop is libev's default one. NULL: a file with a secret cannot be used, which was logged. */
+/* Adds the pages' routes to the server `own`, and sets the login hooks in `api`. All arguments are
+ * borrowed, except that `conf` is copied. Returns NULL after logging the error if a configured
+ * secret file cannot be used. */
 struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_api *api, struct sw_http *http,
                                   const struct sw_pages_conf *conf);
-/* Before the part is closed: who waits is told to come again. Both take NULL. */
+/* Makes further requests fail with 503 and stops sending login codes. Call this before the service
+ * is closed. `p` may be NULL. */
 void sw_pages_stop(struct sw_pages *p);
-/* After the servers and `http` are gone. */
+/* Frees the pages, which may be NULL. Call this after the servers and the HTTP client are
+ * closed. */
 void sw_pages_free(struct sw_pages *p);
 
 #endif

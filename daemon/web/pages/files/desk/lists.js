@@ -52,7 +52,7 @@ function NewSilence({ places }) {
     ${preview && (preview.refused ? html`<p role="alert" class="bad">${preview.refused}</p>` : html`
       <div class="row">涉及${preview.households}户，静默到${level(preview.level)}。<${Action} main label="就这样静默" asks="为什么" run=${add} /></div>
       <${Table} label="涉及的户" rows=${preview.list.slice(0, 20)} columns=${{
-        '地点': 'place', '户尾号': h => h.household.slice(-4), '等级': h => level(h.level), '会不会静默': h => h.hushed ? '会' : '不会，等级更高',
+        '地点': 'place', '户尾号': h => h.household.slice(-4), '等级': h => level(h.level), '会不会静默': h => h['hushed'] ? '会' : '不会，等级更高',
       }} />`)}
   <//>`;
 }
@@ -118,7 +118,7 @@ function Mismatch({ rows }) {
     if (buttons.length === 1) buttons[0].click();
   };
   return html`<div role="group" tabindex="0" aria-label="是不是同一个人" onKeyUp=${press}><div key=${m.id}>
-    <p>第${turn % rows.length + 1}个，共${rows.length}个：<b>${m.in_words.kind}</b>。${m.events}条事件等了${m.days || 0}天${m.red > 0 && html`，<b class="bad">其中${m.red}条可能是${me.levels[0].label}</b>`}。</p>
+    <p>第${turn % rows.length + 1}个，共${rows.length}个：<b>${m.display.kind}</b>。${m.events}条事件等了${m.days || 0}天${m.red > 0 && html`，<b class="bad">其中${m.red}条可能是${me.levels[0].label}</b>`}。</p>
     <${Table} label="报来的和登记的" rows=${[m, ...m.candidates]} columns=${{
       '来自': p => p === m ? '部门报的' : '名册里的', '姓名': marked('name', 'name'), '出生年': marked('birth_year', 'birth'),
       '地点': marked('area', 'area'), '证件尾号': 'last_four',
@@ -134,7 +134,7 @@ export const Mismatches = () => html`
   <${List} path="match/list" title="对不上是谁" note="点一下表格，就能按键：1 就是他，2 都不是，3 过后再看"
     show=${rows => html`<${Mismatch} rows=${rows} />`} />
   <${List} path="event/pending" id="handle" title="等登记的事件" note="名册里补上这户、这个人，就会自动记账" columns=${{
-    '事件': p => p.in_words.label, '等了': p => `${p.days}天`,
+    '事件': p => p.display.label, '等了': p => `${p.days}天`,
     '等谁…': p => p.doubt ? '对不上是谁' : p.waits_for.replace('household/', '户 ').replace('person/', '人 ').replace(/^person-idno.*~/, '证件尾号 '),
     '情况…': p => p.refused || (p.red && html`<b class="bad">可能是${me.levels[0].label}</b>`),
     '办理…': p => withReason('不再等', 'event/drop-pending', { ids: [p.handle] }),
@@ -146,12 +146,12 @@ const saveRefused = feed => () => download(`${feed}没收下的-${me.today}`, 'e
 
 export const Feeds = () => html`
   <${List} path="warning/list" id="warning" title="待核对的预警信号" note="灾种不明的没有派人；对不上的更新和解除没有结束任何预警" columns=${{
-    '时间': w => minute(w.at), '发自': 'feed', '地点': 'place', '内容…': 'text', '怎么回事…': w => w.in_words.why,
+    '时间': w => minute(w.at), '发自': 'feed', '地点': 'place', '内容…': 'text', '怎么回事…': w => w.display.why,
     '办理…': w => withReason('核对过了', 'warning/close', { warning: w.warning }),
   }} />
   <${List} path="feed/list" title="部门" columns=${{
-    '部门': 'name', '几天一报': 'period_days', '最近消息': f => f.heard || '还没有', '最近一批到了': f => f.in_words.rows_arrived,
-    '等它的预警': 'held', '情况…': f => html`<span class=${(f.stale || f.troubles.length > 0) && 'bad'}>${f.in_words.troubles}</span>`,
+    '部门': 'name', '几天一报': 'period_days', '最近消息': f => f.heard || '还没有', '最近一批到了': f => f.display.rows_arrived,
+    '等它的预警': 'held', '情况…': f => html`<span class=${(f.stale || f.troubles.length > 0) && 'bad'}>${f.display.troubles}</span>`,
     '没收下的和原因': f => html`<${Action} label="导出" run=${saveRefused(f.name)} />`,
   }}>
     <div class="row"><${Action} label="导出全部没收下的" run=${saveRefused('')} /></div>
