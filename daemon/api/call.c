@@ -49,7 +49,8 @@ void sw_call_free(struct sw_call *call)
     free(call->captured);
     if (call->engine != NULL)
         sw_engine_free(call->engine);
-    sw_query_close(call->query);
+    if (call->api == NULL) /* the daemon's connection is shared */
+        sw_query_close(call->query);
     sw_ruleset_free(call->rules);
     sw_config_free(call->config);
     sw_buf_free(&call->out);
@@ -114,7 +115,7 @@ struct sw_query *sw_call_database(struct sw_call *call)
         return NULL;
     }
     if (config == NULL || *query != NULL)
-        return *query;
+        return call->query = *query;
     if (sw_query_open(query, config->database, &err) != SW_OK) {
         sw_call_error(call, &err);
         return *query = NULL;
@@ -122,7 +123,7 @@ struct sw_query *sw_call_database(struct sw_call *call)
     sw_query_key_file(*query, config->key_file);
     if (call->api != NULL) /* protects the loop from a disk that hangs */
         sw_query_limit(*query, SW_SECOND);
-    return *query;
+    return call->query = *query;
 }
 
 const struct sw_engine *sw_call_engine(struct sw_call *call)

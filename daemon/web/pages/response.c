@@ -93,7 +93,8 @@ static void put_failure(struct sw_request *r, struct sw_call *call)
 
     sw_buf_clear(&call->out);
     sw_jw_value(&(struct sw_jw){.out = &call->out}, document);
-    r->status = (int)call->status;
+    r->status = (int)(r->n_answers > 0 && call->status == SW_STATUS_INVALID ? SW_STATUS_CONFLICT
+                                                                            : call->status);
     r->page = "phone/says.html";
     r->type = NULL;
 }
