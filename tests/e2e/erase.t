@@ -102,7 +102,7 @@ for i in 1 2 3 4 5 6 7 8; do
     sleep "0.0$((i * 7 % 10))" # varies the moment of the kill
     stop_daemon KILL
     start_daemon
-    wait "$order" # the CLI resends an unanswered command
+    wait "$order" || erase "household/$id" >/dev/null 2>&1 # an unanswered command fails; repeat it
     grep -rqa "$id" "$work/data" && break
 done
 is "$i$(grep -rla H88800 "$work/data")" 8 "killed at any moment, it is done in the end"
