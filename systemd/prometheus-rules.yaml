@@ -71,7 +71,7 @@ groups:
         labels: {severity: ticket}
         annotations: {summary: "有部门的密钥或令牌过期了，报不进来；是哪个部门见日志"}
       - alert: ShouwangSeriousParked
-        expr: shouwang_parked_red > 0
+        expr: shouwang_pending_serious_events > 0
         for: 1h
         labels: {severity: ticket}
         annotations: {summary: "严重事件涉及的人没有登记，没有人收到预警：shouwang parked list"}

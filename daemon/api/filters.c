@@ -1,5 +1,5 @@
-/* filters.c - words that choose rows of a list: one that nothing can ever match is an error that
- * names the words there are, not an empty list somebody believes. */
+/* filters.c - checks the filter words of lists. A word that can never match is an error that names
+ * the valid words, because an empty list would be taken for a true answer. */
 #include "ids.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/engine/delivery_status.h>
@@ -11,13 +11,14 @@
 
 enum { AREA_DIGITS = 12, WORDS_MAX = 80 };
 
-/* *word becomes the name where the label stands, as lists show it. Empty: not asked for. */
+/* Checks that *word is empty or one of the n names or labels, and replaces a label by its name.
+ * Otherwise it records an error for `option` and returns false. */
 static bool is_one_of(struct sw_call *c, const char *option, struct sw_str *word,
                       const struct sw_str *names, const struct sw_str *labels, size_t n)
 {
-    struct sw_buf there = {0};
+    struct sw_buf choices = {0};
 
-    if (word->n == 0 || n == 0) /* the rules cannot be read: nothing is known */
+    if (word->n == 0 || n == 0) /* n is 0 if the rules do not compile */
         return true;
     for (size_t i = 0; i < n; i++) {
         if (!sw_str_eq(names[i], *word) && !sw_str_eq(labels[i], *word))
@@ -25,10 +26,10 @@ static bool is_one_of(struct sw_call *c, const char *option, struct sw_str *word
         *word = names[i];
         return true;
     }
-    sw_put_choices(&there, *word, names, labels, n);
+    sw_put_choices(&choices, *word, names, labels, n);
     sw_call_fail(c, SW_STATUS_INVALID, _("%s: there is no %.*s%s"), option, SW_STR_ARG(*word),
-                 there.p);
-    sw_buf_free(&there);
+                 choices.p);
+    sw_buf_free(&choices);
     return false;
 }
 
@@ -68,7 +69,7 @@ bool sw_filter_level(struct sw_call *c, struct sw_str *word)
     while (rs != NULL && n < WORDS_MAX && n <= sw_ruleset_levels(rs)) {
         names[n] = sw_ruleset_level(rs, n);
         labels[n] = sw_str(sw_label(names[n]));
-        if (sw_str_eq(labels[n], names[n])) /* in English */
+        if (sw_str_eq(labels[n], names[n])) /* the English label only repeats the name */
             labels[n].n = 0;
         n++;
     }
@@ -106,7 +107,8 @@ const char *sw_filter_case_action(struct sw_call *c, const char *typed)
     const char *found = typed;
     size_t n = 0;
 
-    for (enum sw_step s = 0; s <= STEP_PROPOSED; s++) { /* what people do */
+    /* the steps that are people's actions */
+    for (enum sw_step s = 0; s <= STEP_PROPOSED; s++) {
         const struct sw_step_kind *k = &sw_step_kinds[s];
 
         if (strcmp(typed, k->word) == 0 || strcmp(typed, k->chinese) == 0 ||
@@ -162,15 +164,15 @@ uint32_t sw_filter_feed(struct sw_call *c, const struct sw_ruleset *rs, const ch
 {
     const struct sw_schema *s = sw_ruleset_schema(rs);
     const struct sw_feed *f = sw_schema_feed(s, sw_str(name));
-    struct sw_buf there = {0};
+    struct sw_buf choices = {0};
 
     if (f != NULL)
         return (uint32_t)(f - s->feeds);
     for (size_t i = 0; i < s->n_feeds; i++)
-        sw_buf_printf(&there, " %.*s", SW_STR_ARG(s->feeds[i].name));
+        sw_buf_printf(&choices, " %.*s", SW_STR_ARG(s->feeds[i].name));
     sw_call_fail(c, SW_STATUS_INVALID, _("schema.yaml has no feed %s; there is:%.*s"), name,
-                 SW_STR_ARG(sw_buf_view(&there)));
-    sw_buf_free(&there);
+                 SW_STR_ARG(sw_buf_view(&choices)));
+    sw_buf_free(&choices);
     return SW_NONE;
 }
 

@@ -1,6 +1,6 @@
-/* ids.c - what a list, a page, a message or an error prints as an id is understood when it is
- * pasted back: with the word in front that it was printed with, with the brackets, quotes and stops
- * around it, and typed on a Chinese keyboard. */
+/* ids.c - reads ids as people paste them from a list, page, message or error. An id may come with
+ * the word that was printed before it, with brackets, quotes and punctuation around it, and in the
+ * full-width characters of a Chinese keyboard. */
 #include "ids.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
@@ -8,7 +8,7 @@
 #include <shouwang/base/utf8.h>
 #include <shouwang/rules/describe.h>
 
-/* Words in front of ids: in subjects of events ("household/H1"), and in what people read. */
+/* Words that name an id's kind, in event subjects ("household/H1") and in printed text. */
 static const struct {
     const char *kind, *word;
 } words[] = {
@@ -20,25 +20,25 @@ static const struct {
     {"match", "mismatch"},
 };
 
-/* ---- what stands around it ---------------------------------------------------------------- */
+/* ---- surrounding punctuation and words ----------------------------------------------------- */
 
 static bool drop_front(struct sw_str *s, const char *sign)
 {
-    bool there = sw_str_starts(*s, sw_str(sign));
+    bool is_there = sw_str_starts(*s, sw_str(sign));
 
-    if (there)
+    if (is_there)
         *s = sw_str_sub(*s, strlen(sign), s->n);
-    return there;
+    return is_there;
 }
 
 static bool drop_end(struct sw_str *s, const char *sign)
 {
     size_t n = strlen(sign);
-    bool there = s->n >= n && memcmp(s->p + s->n - n, sign, n) == 0;
+    bool is_there = s->n >= n && memcmp(s->p + s->n - n, sign, n) == 0;
 
-    if (there)
+    if (is_there)
         s->n -= n;
-    return there;
+    return is_there;
 }
 
 static bool has(struct sw_str s, const char *sign)
@@ -46,7 +46,8 @@ static bool has(struct sw_str s, const char *sign)
     return s.n > 0 && memmem(s.p, s.n, sign, strlen(sign)) != NULL;
 }
 
-/* Brackets around all of it, or the half of a pair that was copied with it. "Li(2)" stays. */
+/* Removes one pair of enclosing brackets, or a single bracket that was copied without its partner.
+ * "Li(2)" is left unchanged. Returns whether anything was removed. */
 static bool drop_brackets(struct sw_str *s)
 {
     static const char *const pairs[][2] = {
@@ -73,7 +74,7 @@ static bool drop_brackets(struct sw_str *s)
     return false;
 }
 
-static bool drop_stops(struct sw_str *s)
+static bool drop_punctuation(struct sw_str *s)
 {
     static const char *const signs[] = {",",  ";",  ":", ".",  "，", "；", "：",
                                         "。", "、", "#", "　", "→",  "←"};
@@ -88,11 +89,12 @@ static struct sw_str bare(struct sw_str s)
 {
     do
         s = sw_str_trim(s);
-    while (drop_brackets(&s) || drop_stops(&s));
+    while (drop_brackets(&s) || drop_punctuation(&s));
     return s;
 }
 
-/* "household/H1", "case 107", "个案107": *s becomes what stands behind the word. */
+/* Removes the word before an id, as in "household/H1", "case 107" or "个案107", and returns the
+ * kind that the word names. Returns NULL, leaving *s unchanged, if there is no such word. */
 static const char *drop_word(struct sw_str *s)
 {
     for (size_t i = 0; i < SW_COUNTOF(words); i++) {
@@ -112,8 +114,8 @@ static const char *drop_word(struct sw_str *s)
 static struct sw_named_id without_words(struct sw_call *c, const char *typed)
 {
     struct sw_named_id out = {.kind = ""};
-    char room[SW_NUMBER_SIZE];
-    struct sw_str id = sw_number_plain(bare(sw_str(typed)), room);
+    char buffer[SW_NUMBER_SIZE];
+    struct sw_str id = sw_number_plain(bare(sw_str(typed)), buffer);
     const char *kind = drop_word(&id);
     char other[SW_NUMBER_SIZE];
 
@@ -149,7 +151,7 @@ static const struct sw_json *find_by_name(struct sw_call *c, struct sw_str name)
 
 /* Resolves a name to the id of the one object of that kind, or of any kind if the kind is "". An
  * unknown name is returned unchanged, and so is an ambiguous one after recording an error. */
-static struct sw_named_id called(struct sw_call *c, struct sw_named_id as)
+static struct sw_named_id resolve_name(struct sw_call *c, struct sw_named_id as)
 {
     struct sw_buf all = {0};
     struct sw_named_id found = as;
@@ -171,7 +173,8 @@ static struct sw_named_id called(struct sw_call *c, struct sw_named_id as)
     return n == 1 ? found : as;
 }
 
-/* Ids are of letters, digits and signs; names are Chinese, or phones. */
+/* Returns whether the text must be looked up as a name. Only areas, cadres and teams have names,
+ * which are recognised by a non-ASCII character. A cadre's 11-digit phone number also counts. */
 static bool is_name(const char *kind, const char *id)
 {
     static const char *const kinds[] = {"", "area", "cadre", "team"};
@@ -192,10 +195,10 @@ struct sw_named_id sw_call_named(struct sw_call *c, const char *typed)
 {
     struct sw_named_id named = without_words(c, typed);
 
-    return is_name(named.kind, named.id) ? called(c, named) : named;
+    return is_name(named.kind, named.id) ? resolve_name(c, named) : named;
 }
 
-/* An id as typed, where no name can stand; of another kind it keeps its word. */
+/* Returns the bare id if it is unmarked or of the expected kind, and otherwise "KIND/ID". */
 static const char *id_of(struct sw_call *c, const char *kind, struct sw_named_id named)
 {
     if (named.kind[0] == '\0' || strcmp(named.kind, kind) == 0)
@@ -212,7 +215,7 @@ const char *sw_call_id(struct sw_call *c, const char *kind, const char *typed)
     named = without_words(c, typed);
     if (named.kind[0] == '\0' && is_name(kind, named.id))
         named.kind = kind;
-    return id_of(c, kind, is_name(named.kind, named.id) ? called(c, named) : named);
+    return id_of(c, kind, is_name(named.kind, named.id) ? resolve_name(c, named) : named);
 }
 
 bool sw_call_number(struct sw_call *c, const char *kind, const char *typed, int64_t *out)
@@ -220,7 +223,6 @@ bool sw_call_number(struct sw_call *c, const char *kind, const char *typed, int6
     return sw_str_int(sw_str(sw_call_id(c, kind, typed)), out) && *out >= 1;
 }
 
-/* "+86 138-0013-8001" is the phone 13800138001; anything else stays. */
 const char *sw_call_phone(struct sw_call *c, const char *typed)
 {
     enum { DIGITS = 11 };
@@ -239,7 +241,6 @@ const char *sw_call_phone(struct sw_call *c, const char *typed)
     return n < DIGITS ? id : sw_arena_str(&c->arena, sw_str(digits + n - DIGITS)).p;
 }
 
-/* Lists, cases and messages call a rule by its label. */
 const char *sw_call_rule(struct sw_call *c, const struct sw_ruleset *rs, const char *typed)
 {
     const char *name = sw_call_id(c, "rule", typed);

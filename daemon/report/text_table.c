@@ -1,4 +1,5 @@
-/* text_table.c - prints aligned tables and CSV, and translates stored words into labels. */
+/* text_table.c - prints tables with aligned columns or as CSV, and translates stored words into
+ * labels. */
 #include <shouwang/base/arena.h>
 #include <shouwang/base/csv.h>
 #include <shouwang/base/i18n.h>
@@ -27,9 +28,9 @@ struct sw_text_table {
     size_t n, cap;
 };
 
-/* Returns a copy with ESC replaced by '?', so that text from outside cannot control the
- * terminal. */
-static struct sw_str harmless(struct sw_arena *arena, struct sw_str text)
+/* Returns a copy in which each ESC is replaced by '?', so that text from outside cannot send
+ * control sequences to the terminal. */
+static struct sw_str without_escapes(struct sw_arena *arena, struct sw_str text)
 {
     char *copy = sw_arena_zalloc(arena, text.n + 1);
 
@@ -44,7 +45,7 @@ void sw_text_table_add(struct sw_text_table *t, struct sw_str text)
     size_t column = t->n % t->columns;
 
     t->cell = sw_grow(t->cell, &t->cap, t->n + 1, sizeof(*t->cell));
-    t->cell[t->n++] = harmless(&t->arena, text);
+    t->cell[t->n++] = without_escapes(&t->arena, text);
     if (width > t->width[column])
         t->width[column] = width;
 }
@@ -62,18 +63,18 @@ struct sw_text_table *sw_text_table_new(const struct sw_heading *columns, size_t
     return t;
 }
 
-/* Prints a row's last cell, with its further lines aligned under the first. */
+/* Prints a row's last cell. Its further lines are indented to the start of that column. */
 static void print_lines(const struct sw_text_table *t, struct sw_str text, FILE *to)
 {
     struct sw_str line;
-    size_t before = 0;
+    size_t indent = 0;
 
     for (size_t i = 0; i + 1 < t->columns; i++)
-        before += t->width[i] + 2;
+        indent += t->width[i] + 2;
     sw_str_split(&text, '\n', &line);
     fprintf(to, "%.*s\n", SW_STR_ARG(line));
     while (sw_str_split(&text, '\n', &line))
-        fprintf(to, "%*s%.*s\n", (int)before, "", SW_STR_ARG(line));
+        fprintf(to, "%*s%.*s\n", (int)indent, "", SW_STR_ARG(line));
 }
 
 static void print_cell(const struct sw_text_table *t, size_t i, FILE *to)
@@ -91,8 +92,8 @@ static void print_cell(const struct sw_text_table *t, size_t i, FILE *to)
                 t->align[column] == SW_ALIGN_RIGHT ? 0 : pad, "");
 }
 
-/* Checks whether a spreadsheet would run the cell as a formula. Cells may hold text from
- * outside. */
+/* Returns whether a spreadsheet might run the cell as a formula (CSV injection). Cells can contain
+ * text from outside. */
 static bool is_formula(struct sw_str cell)
 {
     return cell.n > 1 && strchr("=@+-", cell.p[0]) != NULL && strpbrk(cell.p, "=(|!") != NULL;
@@ -102,7 +103,7 @@ void sw_text_table_print_csv(struct sw_text_table *t, FILE *to)
 {
     struct sw_buf out = {0};
 
-    sw_buf_cstr(&out, "\xef\xbb\xbf"); /* Excel needs the byte order mark */
+    sw_buf_cstr(&out, "\xef\xbb\xbf"); /* the byte order mark makes Excel read UTF-8 */
     for (size_t i = 0; i < t->n; i++) {
         if (is_formula(t->cell[i]))
             t->cell[i] = sw_arena_printf(&t->arena, "'%s", t->cell[i].p);
@@ -126,18 +127,18 @@ void sw_text_table_print(struct sw_text_table *t, FILE *to)
 
 /* ---- rows of JSON ------------------------------------------------------------------------- */
 
-static bool is_number(enum sw_column_format look)
+static bool is_number(enum sw_column_format format)
 {
-    return look == SW_FORMAT_NUMBER || look == SW_FORMAT_COUNT || look == SW_FORMAT_MS;
+    return format == SW_FORMAT_NUMBER || format == SW_FORMAT_COUNT || format == SW_FORMAT_MS;
 }
 
-static void put_word(enum sw_column_format look, struct sw_str word, struct sw_buf *out)
+static void put_word(enum sw_column_format format, struct sw_str word, struct sw_buf *out)
 {
     char when[32];
     int64_t n;
     bool is_nothing = !sw_str_int(word, &n) || n == 0;
 
-    switch (look) {
+    switch (format) {
     case SW_FORMAT_WORD: sw_buf_cstr(out, sw_label(word)); break;
     case SW_FORMAT_DAY: sw_buf_str(out, sw_str_sub(word, 0, 10)); break;
     case SW_FORMAT_MINUTE: sw_buf_str(out, sw_str_sub(word, 0, 16)); break;
@@ -152,7 +153,7 @@ static void put_word(enum sw_column_format look, struct sw_str word, struct sw_b
     }
 }
 
-/* Appends the text of one column of a row. */
+/* Appends the text of one column of a row, as a table shows it. */
 static void put_value(const struct sw_column *c, const struct sw_json *row, struct sw_buf *out)
 {
     const struct sw_json *v = sw_json_first(row, c->key);
@@ -184,11 +185,11 @@ struct sw_text_table *sw_text_table_of(const struct sw_column *column, size_t n,
     struct sw_text_table *t;
     size_t k = 0;
 
-    for (unsigned int behind = 0; behind < COLUMNS_MAX; behind++) {
+    for (unsigned int order = 0; order < COLUMNS_MAX; order++) {
         for (size_t i = 0; i < n && k < COLUMNS_MAX; i++) {
             const struct sw_column *c = &column[i];
 
-            if (c->order != behind || !is_shown(c, rows))
+            if (c->order != order || !is_shown(c, rows))
                 continue;
             title[k] = (struct sw_heading){sw_speaks_chinese() ? c->chinese : c->english,
                                            is_number(c->format) ? SW_ALIGN_RIGHT : SW_ALIGN_LEFT};
@@ -213,13 +214,13 @@ void sw_rows_print(const struct sw_column *column, size_t n, const struct sw_jso
     sw_text_table_print(sw_text_table_of(column, n, rows), to);
 }
 
-/* ---- texts -------------------------------------------------------------------------------- */
+/* ---- labels ------------------------------------------------------------------------------- */
 
-/* The label of each word that is stored in the database and appears in JSON. */
+/* The labels that people see for the words in the database and in JSON. The first match wins. */
 static const struct {
     const char *word, *label;
 } labels[] = {
-    /* states of cases, levels, outcomes */
+    /* case states, levels and outcomes */
     {"open", N_("open")},
     {"acknowledged", N_("acknowledged")},
     {"helping", N_("helping")},
@@ -238,7 +239,7 @@ static const struct {
     {"copes", N_("the family copes")},
     {"unanswered", N_("nobody answered")},
     {"named", N_("families were named")},
-    /* states and kinds of messages */
+    /* delivery statuses, kinds of replies and messages, later case states, and storms */
     {"pending", N_("waiting")},
     {"sending", N_("sending")},
     {"accepted", N_("accepted")},
@@ -302,10 +303,10 @@ static const struct {
     {"storm", N_("storm")},
     {"engine", N_("engine")},
     {"gateway", N_("gateway")},
-    /* the kinds of check in `case sample` */
+    /* how a sampled household is checked */
     {"visit", N_("visit")},
     {"call", N_("telephone")},
-    /* the kinds of subject that a rule can have */
+    /* the subjects of rules */
     {"household", N_("household")},
     {"village", N_("village")},
     {"township", N_("township")},

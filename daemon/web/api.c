@@ -1,10 +1,12 @@
-/* api.c - health, reload, and receipts and replies on their way to the part.
+/* api.c - the HTTP paths outside the operation table: health checks, metrics, the public status,
+ * and the gateways' callbacks with delivery reports and replies.
  *
- * There are two servers: what is public is on both, everything else on the control socket alone,
- * whose file's mode says who may ask. So no handler has to find out who is asking.
+ * There are two servers. The monitoring port has only what reveals nothing about people and changes
+ * nothing without a secret. Everything else is on the control socket, where the file mode decides
+ * who may connect.
  *
- * A receipt or reply is answered only after it is committed: a gateway that gets no 2xx tells us
- * again. */
+ * A callback is answered only after its inputs are committed, because a gateway repeats a callback
+ * until it gets a 2xx status. */
 #include "api_internal.h"
 #include <ev.h>
 #include <shouwang/api/status.h>
@@ -13,16 +15,16 @@
 #include <stdlib.h>
 #include <time.h>
 
-/* An answer that waits for its commit. */
-struct pending {
-    struct pending *next; /* spare */
-    uint32_t number;
+/* A gateway's callback whose response waits until its inputs are committed. */
+struct callback {
+    struct callback *next; /* in the list of unused entries */
+    uint32_t number;       /* the index in `callbacks`, used as the token of its inputs */
     struct sw_exchange *exchange;
     enum sw_input_kind kind;
-    struct sw_buf inputs;  /* of the call, a NUL behind each */
-    size_t offered;        /* bytes of them */
-    size_t awaited, taken; /* inputs */
-    bool is_deferred;      /* one of them: the gateway is to tell all again */
+    struct sw_buf inputs;  /* the callback's inputs, each followed by a NUL */
+    size_t offered;        /* bytes of `inputs` that the service has taken */
+    size_t awaited, taken; /* numbers of inputs: not yet acknowledged, and not refused */
+    bool is_deferred; /* an input was deferred, so the gateway must repeat the whole callback */
     int status;
     struct sw_buf body;
 };
@@ -30,9 +32,9 @@ struct pending {
 struct sw_api_state {
     struct sw_api *api;
     struct sw_source source;
-    struct pending **pending;
+    struct callback **callbacks;
     size_t n, cap;
-    struct pending *spare;
+    struct callback *spare;
 };
 
 static void answer_text(struct sw_exchange *x, int status, const char *text)
@@ -120,24 +122,25 @@ static void on_metrics(void *ctx, struct sw_exchange *x, const struct sw_http_in
 {
     struct sw_api_state *s = ctx;
     struct sw_str accept = sw_exchange_get(x, "Accept");
-    bool open = accept.p != NULL && strstr(accept.p, "application/openmetrics-text") != NULL;
+    bool is_openmetrics =
+        accept.p != NULL && strstr(accept.p, "application/openmetrics-text") != NULL;
     struct sw_buf out = {0};
 
     if (!is_method(x, in, "GET"))
         return;
-    sw_api_metrics(s->api, open, &out);
+    sw_api_metrics(s->api, is_openmetrics, &out);
     sw_exchange_answer(x, 200,
-                       open ? "application/openmetrics-text; version=1.0.0; charset=utf-8"
-                            : "text/plain; version=0.0.4; charset=utf-8",
+                       is_openmetrics ? "application/openmetrics-text; version=1.0.0; charset=utf-8"
+                                      : "text/plain; version=0.0.4; charset=utf-8",
                        sw_buf_view(&out));
     sw_buf_free(&out);
 }
 
-/* ---- receipts and replies ----------------------------------------------------------------- */
+/* ---- delivery reports and replies ---------------------------------------------------------- */
 
-static struct pending *take_pending(struct sw_api_state *s)
+static struct callback *new_callback(struct sw_api_state *s)
 {
-    struct pending *p = s->spare;
+    struct callback *p = s->spare;
 
     if (p != NULL) {
         s->spare = p->next;
@@ -145,12 +148,12 @@ static struct pending *take_pending(struct sw_api_state *s)
     }
     p = sw_calloc(1, sizeof(*p));
     p->number = (uint32_t)s->n;
-    s->pending = sw_grow(s->pending, &s->cap, s->n + 1, sizeof(*s->pending));
-    s->pending[s->n++] = p;
+    s->callbacks = sw_grow(s->callbacks, &s->cap, s->n + 1, sizeof(*s->callbacks));
+    s->callbacks[s->n++] = p;
     return p;
 }
 
-static void give_back(struct sw_api_state *s, struct pending *p)
+static void recycle(struct sw_api_state *s, struct callback *p)
 {
     sw_buf_free(&p->body);
     sw_buf_free(&p->inputs);
@@ -159,7 +162,7 @@ static void give_back(struct sw_api_state *s, struct pending *p)
     s->spare = p;
 }
 
-static void count_down(struct sw_api_state *s, struct pending *p)
+static void count_down(struct sw_api_state *s, struct callback *p)
 {
     struct sw_str body = sw_buf_view(&p->body);
 
@@ -174,52 +177,52 @@ static void count_down(struct sw_api_state *s, struct pending *p)
                            sw_str_starts(body, SW_STR("{")) ? "application/json"
                                                             : "text/plain; charset=utf-8",
                            body);
-    give_back(s, p);
+    recycle(s, p);
 }
 
 static void on_ack(void *ctx, uint64_t token, const struct sw_ack *a)
 {
     struct sw_api_state *s = ctx;
-    struct pending *p = s->pending[token];
+    struct callback *p = s->callbacks[token];
 
     p->taken += a->kind != SW_ACK_REFUSED;
     p->is_deferred |= a->kind == SW_ACK_LATER;
     count_down(s, p);
 }
 
-/* Its inputs, as far as the part has room. */
-static void offer(struct sw_api_state *s, struct pending *p)
+/* Offers a callback's remaining inputs to the service, as far as the service has capacity. */
+static void offer(struct sw_api_state *s, struct callback *p)
 {
     struct sw_offer o = {.source = &s->source, .token = p->number, .kind = p->kind};
 
-    p->awaited++; /* nobody answers meanwhile */
+    p->awaited++; /* prevents a response while this loop runs */
     for (; p->offered < p->inputs.n; p->offered += o.body.n + 1) {
         o.body = sw_str(p->inputs.p + p->offered);
         if (!sw_service_push(s->api->service, &o))
             break;
     }
-    if (p->offered == 0 && p->inputs.n > 0) { /* only a call that is begun waits for room */
+    if (p->offered == 0 && p->inputs.n > 0) { /* no input was taken: answer 503, do not wait */
         p->is_deferred = true;
         p->awaited = 1;
     }
     count_down(s, p);
 }
 
-static void on_room(void *ctx)
+static void on_capacity(void *ctx)
 {
     struct sw_api_state *s = ctx;
 
     for (size_t i = 0; i < s->n; i++) {
-        if (s->pending[i]->offered < s->pending[i]->inputs.n)
-            offer(s, s->pending[i]);
+        if (s->callbacks[i]->offered < s->callbacks[i]->inputs.n)
+            offer(s, s->callbacks[i]);
     }
 }
 
 static void push(struct sw_api_state *s, struct sw_exchange *x, const struct sw_inbound *inbound)
 {
-    struct pending *p = take_pending(s);
+    struct callback *p = new_callback(s);
 
-    *p = (struct pending){
+    *p = (struct callback){
         .number = p->number,
         .exchange = x,
         .kind = inbound->kind == SW_INBOUND_REPLY ? SW_IN_REPLY : SW_IN_FATE,
@@ -246,7 +249,7 @@ static void on_inbound(void *ctx, struct sw_exchange *x, const struct sw_http_in
                                          wall_clock(), header_of, x};
     struct sw_inbound inbound;
 
-    /* Browsers say whose page asks; a gateway is none, and no page may speak for a phone. */
+    /* Only browsers send these headers. Refusing them stops a web page from forging a reply. */
     if (sw_exchange_get(x, "Sec-Fetch-Site").p != NULL || sw_exchange_get(x, "Origin").p != NULL) {
         answer_text(x, 403, "for gateways, not for browsers\n");
         return;
@@ -271,7 +274,7 @@ static void on_inbound(void *ctx, struct sw_exchange *x, const struct sw_http_in
 static const struct {
     const char *path;
     sw_http_handler handler;
-    bool is_public; /* tells nothing about persons, and changes nothing without a secret */
+    bool is_public; /* also served on the monitoring port */
 } routes[] = {
     {"/-/healthy", on_healthy, true}, {"/-/ready", on_ready, true},
     {"/metrics", on_metrics, true},   {"/in/", on_inbound, true},
@@ -285,7 +288,7 @@ struct sw_api_state *sw_api_install(struct sw_httpd *control, struct sw_httpd *o
     struct sw_api_state *s = sw_calloc(1, sizeof(*s));
 
     s->api = api;
-    s->source = (struct sw_source){"http", s, on_ack, on_room};
+    s->source = (struct sw_source){"http", s, on_ack, on_capacity};
     sw_operations_install(control, api);
     if (open != NULL)
         sw_httpd_route(open, "/api/v1/status", on_status, s);
@@ -302,10 +305,10 @@ void sw_api_free(struct sw_api_state *s)
     if (s == NULL)
         return;
     for (size_t i = 0; i < s->n; i++) {
-        sw_buf_free(&s->pending[i]->body);
-        sw_buf_free(&s->pending[i]->inputs);
-        free(s->pending[i]);
+        sw_buf_free(&s->callbacks[i]->body);
+        sw_buf_free(&s->callbacks[i]->inputs);
+        free(s->callbacks[i]);
     }
-    free(s->pending);
+    free(s->callbacks);
     free(s);
 }

@@ -115,6 +115,7 @@ is "$(shouwang parked list --json | jq -r '.subject + " " + .waits_for + " " + (
 like "$(shouwang parked list)" 意外 "in words"
 like "$(shouwang status)" "1 SERIOUS events about people who are not registered" "status says so at once"
 like "$(curl -s "http://127.0.0.1:$http_port/metrics")" "shouwang_parked_red 1" "and metrics"
+like "$(curl -s "http://127.0.0.1:$http_port/metrics")" "shouwang_pending_serious_events 1" "under the new name too"
 printf 'id,household,name\nP9,H100422,王五\n' >"$work/more.csv"
 cp "$work/more.csv" "$work/persons-more.csv"
 shouwang import "$work/persons-more.csv"

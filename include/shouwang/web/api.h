@@ -1,5 +1,5 @@
-/* api.h - what the daemon serves over HTTP: health, status, metrics, reload, and the gateways' way
- * back (receipts and replies).
+/* api.h - what the daemon serves over HTTP besides the pages: the operation table, health checks,
+ * metrics, and the gateways' callbacks with delivery reports and replies.
  * Layer: web. */
 #ifndef SHOUWANG_WEB_API_H
 #define SHOUWANG_WEB_API_H
@@ -10,23 +10,19 @@
 
 struct sw_api_state;
 
-/* Answered by both servers:
- *   GET  /-/healthy /-/ready          200, or 503 and why
- *   GET  /api/v1/status               JSON, counts only
- *   GET  /metrics                     for Prometheus; OpenMetrics when asked for
- *   *    /in/…                        receipts and replies, by the gateways' profiles
- * By `control` alone:
- *   POST /-/reload?by=WHO&reason=WHY&release=1   200, or 422 and the findings
- *   POST /-/clock                     somebody says that it is right: 200; 409: it is behind
- *   POST /-/release?until=TIME        after a restore: messages go out again, those made later than
- *                                     TIME; 400
- *   GET  each list of engine/lists.h  JSON
- *   GET  /api/v1/areas?code=BEGINNING JSON: the other codes that the same places had or have
- *   GET  /api/v1/gateways             JSON: what to write into the gateways' own configuration
- *   GET  /api/v1/silences/preview?…   JSON: whom a silence would hush
- * `open` may be NULL. */
+/* Adds the routes to the server on the control socket, and to `open`, the server on the monitoring
+ * port, which may be NULL. Both servers answer:
+ *   GET  /-/healthy, /-/ready   200, or 503 and the reason
+ *   GET  /api/v1/status         the status document, which has totals only
+ *   GET  /metrics               for Prometheus; as OpenMetrics if the client accepts that
+ *   any  /in/…                  delivery reports and replies, as the gateways' profiles define them
+ * The control socket also answers:
+ *   /api/v1/NOUN/VERB           every operation, also at its `old_path`
+ *   POST /-/reload              `rules reload`, with the result as plain text
+ * Free the result with sw_api_free(). */
 struct sw_api_state *sw_api_install(struct sw_httpd *control, struct sw_httpd *open,
                                     struct sw_api *api);
+/* Frees the state of the routes, after the service and the servers are closed. Accepts NULL. */
 void sw_api_free(struct sw_api_state *s);
 
 /* Sends a finished call as JSON, CSV or text, or as a problem. It is a call's `respond` function
