@@ -37,7 +37,7 @@ needs_owner: hh.kind != "none"
 bad_number_after: 3
 
 # channels：短信按这个顺序试，名字是配置里的网关；不写就只有 sms。前一个发送失败，或 minutes 分钟内没有送达回执，
-# 同一条消息改由下一个发；都不行就列入 shouwang queue dead。不给回执的网关写 receipts: false，它受理了就算数。
+# 同一条消息改由下一个发；都不行就列入 shouwang message dead。不给回执的网关写 receipts: false，它受理了就算数。
 # channels:
 #   - {gateway: sms, minutes: 30}
 #   - {gateway: spare}

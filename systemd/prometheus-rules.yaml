@@ -26,7 +26,7 @@ groups:
         expr: shouwang_messages_held == 1
         for: 1h
         labels: {severity: page}
-        annotations: {summary: "恢复备份以后还没有放行，什么都不发：shouwang queue release"}
+        annotations: {summary: "恢复备份以后还没有放行，什么都不发：shouwang message release"}
       - alert: ShouwangClockOff
         expr: shouwang_clock_off_seconds != 0
         for: 1m
@@ -50,7 +50,7 @@ groups:
       - alert: ShouwangMessagesLost
         expr: sum by (instance, gateway) (increase(shouwang_messages_total{outcome=~"rejected|expired"}[1h])) > 0
         labels: {severity: ticket}
-        annotations: {summary: "一小时内有消息被拒绝或过期：shouwang queue show"}
+        annotations: {summary: "一小时内有消息被拒绝或过期：shouwang message list"}
       - alert: ShouwangRulesRefused
         expr: shouwang_config_last_reload_successful == 0
         for: 5m

@@ -110,7 +110,7 @@ static void log_restore(struct sw_service *p, sw_time at, int64_t first)
              (long long)first);
     sw_service_apply_own(p, SW_IN_RESTORED, sw_service_now(p), sw_str(body));
     sw_log(SW_LOG_WARN, "store",
-           "a backup was restored; nothing is sent until `shouwang queue release`",
+           "a backup was restored; nothing is sent until `shouwang message release`",
            "next_case=%lld", (long long)first);
 }
 

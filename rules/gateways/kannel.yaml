@@ -54,7 +54,7 @@ limits:
 
 retry: {delays_s: [0, 5, 15, 45, 120, 300, 600, 900], jitter: 0.2}
 
-# 写进 Kannel 自己的配置（group = sms-service）；运行 shouwang gateways setup 会打印出填好的这一行。
+# 写进 Kannel 自己的配置（group = sms-service）；运行 shouwang gateway setup 会打印出填好的这一行。
 setup: 'get-url = "${our_base}/in/${gateway}/mo/${path_token}?from=%p&to=%P&text=%a&id=%I"'
 
 # 下面两个地址的最后一段都是口令（path_token），守望自动生成，不知道它的人冒充不了手机和网关。
