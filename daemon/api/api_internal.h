@@ -5,6 +5,8 @@
 #include <ev.h>
 #include <shouwang/api/call.h>
 #include <shouwang/api/daemon.h>
+#include <shouwang/base/intern.h>
+#include <shouwang/base/mem.h>
 
 /* The daemon's calls that are not finished yet. */
 struct sw_calls {
@@ -15,6 +17,8 @@ struct sw_calls {
     struct sw_query *query;       /* shared by the handlers on the loop; opened on first use */
     char key[65];                 /* for sw_call_sign() */
     struct sw_ruleset *explained; /* cached by `explain`; NULL until it is first called */
+    struct sw_intern callers;     /* the people and tokens whose rate is limited */
+    SW_ROWS(sw_time) due;         /* for each caller; see rate.c */
     bool is_stopping;
 };
 
@@ -34,6 +38,10 @@ void sw_submission_start(struct sw_submission *s);
 enum sw_status sw_child_start(struct sw_call *call);
 /* Kills all children and fails their calls. */
 void sw_children_fail(struct sw_calls *calls);
+/* Handles `schema openapi`: writes the OpenAPI document as the call's result. */
+enum sw_status sw_call_openapi(struct sw_call *call);
+/* Prints that document as JSON, which is also its form for people. */
+void sw_openapi_print(const struct sw_json *document, FILE *out);
 /* Returns whether the daemon accepts connections on its control socket. If not, *err says why. */
 bool sw_daemon_is_up(const struct sw_config *config, struct sw_err *err);
 

@@ -373,6 +373,19 @@ static void audit(struct sw_call *call, struct sw_str object)
         sw_audit_view(call, object.n > 0 ? object : subject);
 }
 
+/* Queues the audit record of a token's call whose row asks for none. A command is recorded every
+ * time, and a query once an hour for each operation or case. */
+static void audit_token(struct sw_call *call, struct sw_str object)
+{
+    if (call->op->kind == SW_OP_COMMAND)
+        sw_audit_add(call, "token_command", call->viewer->id,
+                     SW_OBJECT(call, {"operation", sw_str(call->op->name)}));
+    else if (sw_str_starts(object, SW_STR("case/")))
+        sw_audit_view(call, object);
+    else
+        sw_audit_view(call, sw_arena_printf(&call->arena, "list/%s", call->op->name));
+}
+
 /* Checks the permission of a person or token, and queues the audit record if there is one. An
  * object outside the caller's area is reported as not found, so that its existence is not revealed.
  */
@@ -392,6 +405,8 @@ static enum sw_status authorize(struct sw_call *call)
         (sw_viewer_can(sw_call_engine(call), call->viewer, subject) & op->permission) != 0) {
         if (op->audit != NULL)
             audit(call, subject);
+        else if (call->caller == SW_CALLER_TOKEN)
+            audit_token(call, subject);
         return SW_STATUS_OK;
     }
     if (subject.n > 0)

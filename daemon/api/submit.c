@@ -297,7 +297,10 @@ void sw_calls_stop(struct sw_api *api)
 
 void sw_calls_free(struct sw_api *api)
 {
-    if (api->calls != NULL)
-        sw_ruleset_free(api->calls->explained);
+    if (api->calls == NULL)
+        return;
+    sw_ruleset_free(api->calls->explained);
+    sw_intern_free(&api->calls->callers);
+    free(api->calls->due.at);
     free(api->calls);
 }

@@ -289,7 +289,7 @@ struct sw_api_state *sw_api_install(struct sw_httpd *control, struct sw_httpd *o
 
     s->api = api;
     s->source = (struct sw_source){"http", s, on_ack, on_capacity};
-    sw_operations_install(control, api);
+    sw_operations_install(control, open, api);
     if (open != NULL)
         sw_httpd_route(open, "/api/v1/status", on_status, s);
     for (size_t i = 0; i < SW_COUNTOF(routes); i++) {

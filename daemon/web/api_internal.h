@@ -4,8 +4,9 @@
 
 #include <shouwang/web/api.h>
 
-/* Adds the routes of all operations to the server on the control socket. */
-void sw_operations_install(struct sw_httpd *control, struct sw_api *api);
+/* Adds the routes of all operations to the server on the control socket and, for tokens, to the
+ * server `open` unless that is NULL. */
+void sw_operations_install(struct sw_httpd *control, struct sw_httpd *open, struct sw_api *api);
 /* Appends all metrics to the empty buffer `out`, as OpenMetrics or in Prometheus' text format
  * 0.0.4. */
 void sw_api_metrics(const struct sw_api *api, bool is_openmetrics, struct sw_buf *out);

@@ -340,22 +340,12 @@ static struct sw_str certificate_subject(const struct sw_events *endpoint,
     return sw_exchange_get(x, "X-Client-Subject");
 }
 
-static struct sw_str bearer(const struct sw_exchange *x)
-{
-    struct sw_str header = sw_exchange_get(x, "Authorization");
-    const size_t n = strlen("Bearer ");
-
-    return header.n > n && strncasecmp(header.p, "Bearer ", n) == 0
-               ? sw_str_trim(sw_str_sub(header, n, header.n))
-               : SW_STR("");
-}
-
 /* Checks the request's method and credentials, and returns its feed. Returns NULL after sending an
  * error response. */
 static const struct sw_feed *admit(struct sw_events *endpoint, struct sw_exchange *x,
                                    struct sw_str asked, const char *method)
 {
-    struct sw_str token = bearer(x);
+    struct sw_str token = sw_exchange_bearer(x);
     struct sw_str shown = token.n > 0 ? token : certificate_subject(endpoint, x);
     char from[SW_ADDRESS_SIZE];
     const struct sw_feed *feed;

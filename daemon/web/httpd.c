@@ -243,6 +243,16 @@ struct sw_str sw_exchange_get(const struct sw_exchange *x, const char *name)
     return sw_str(MHD_lookup_connection_value(x->connection, MHD_HEADER_KIND, name));
 }
 
+struct sw_str sw_exchange_bearer(const struct sw_exchange *x)
+{
+    struct sw_str header = sw_exchange_get(x, "Authorization");
+    const size_t n = strlen("Bearer ");
+
+    return header.n > n && strncasecmp(header.p, "Bearer ", n) == 0
+               ? sw_str_trim(sw_str_sub(header, n, header.n))
+               : SW_STR("");
+}
+
 struct sw_str sw_exchange_from(const struct sw_exchange *x, char out[SW_ADDRESS_SIZE])
 {
     return sw_peer_address(x->client->fd, out, SW_ADDRESS_SIZE);

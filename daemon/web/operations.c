@@ -3,6 +3,7 @@
  * A query takes its arguments from the query string, and a command from a JSON body. Errors are
  * RFC 9457 problems. The parameter "format" selects JSON (the default), CSV or a text table. */
 #include "api_internal.h"
+#include <shouwang/api/token.h>
 #include <shouwang/base/url.h>
 #include <stdlib.h>
 
@@ -156,10 +157,39 @@ static void on_control_request(void *api, struct sw_exchange *x, const struct sw
         sw_call_run(call);
 }
 
-void sw_operations_install(struct sw_httpd *control, struct sw_api *api)
+enum sw_status sw_http_admit_token(struct sw_call *call, struct sw_exchange *x)
+{
+    enum sw_language before = sw_language_use(call->language);
+    enum sw_status status = sw_token_authenticate(call, sw_exchange_bearer(x));
+
+    sw_language_use(before);
+    if (status == SW_STATUS_UNAUTHORIZED) /* RFC 6750, section 3 */
+        sw_exchange_set(x, "WWW-Authenticate", "Bearer");
+    if (status == SW_STATUS_TOO_MANY_REQUESTS)
+        sw_exchange_set(x, "Retry-After", "60");
+    return status;
+}
+
+static void on_token_request(void *api, struct sw_exchange *x, const struct sw_http_incoming *in)
+{
+    struct sw_call *call = sw_http_call_new(api, x, in);
+    enum sw_status status;
+
+    if (call == NULL)
+        return;
+    status = sw_http_admit_token(call, x);
+    if (status == SW_STATUS_OK)
+        sw_call_run(call);
+    else
+        sw_call_finish(call, status);
+}
+
+void sw_operations_install(struct sw_httpd *control, struct sw_httpd *open, struct sw_api *api)
 {
     const struct sw_operation *op;
 
+    if (open != NULL)
+        sw_httpd_route(open, "/api/v1/", on_token_request, api);
     sw_httpd_route(control, "/api/v1/", on_control_request, api);
     for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
         if (op->old_path != NULL)

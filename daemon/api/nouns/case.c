@@ -219,8 +219,6 @@ static enum sw_status case_act(struct sw_call *call)
         return SW_STATUS_INVALID;
     sw_arg_set(call, "act", sw_str(action));
     sw_arg_set(call, "if_state", if_state);
-    if (call->caller == SW_CALLER_TOKEN) /* it must not stand in for a person's finding */
-        return sw_call_fail(call, SW_STATUS_FORBIDDEN, _("only a cadre can act on a case"));
     sw_arg_set(call, "case", SW_STR("")); /* the other arguments are the event's data */
     if (call->caller == SW_CALLER_LOCAL) {
         sw_call_submit(call, SW_CASE_ACT, subject, &call->args);
@@ -351,6 +349,7 @@ const struct sw_operation sw_case_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_CAN_DESK,
         .scope = "case",
+        .refuses_tokens = true,
         .handler = case_act,
         .render = print_new_state,
     },

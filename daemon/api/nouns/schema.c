@@ -1,4 +1,5 @@
 /* schema.c - machine-readable descriptions of the files, events and API that Shouwang accepts. */
+#include "api/api_internal.h"
 #include "config/config.h"
 #include "rules.h"
 #include <shouwang/delivery/gateway.h>
@@ -94,6 +95,17 @@ const struct sw_operation sw_schema_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = schema_of_kind,
+    },
+    {
+        .name = "schema openapi",
+        .summary = N_("Print the OpenAPI 3.1 description of the HTTP API"),
+        .example = "",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_ON_DATABASE, /* needs no daemon, and stays off the daemon's loop */
+        .permission = SW_CAN_DESK,
+        .filters_by_area = true,
+        .handler = sw_call_openapi,
+        .render = sw_openapi_print,
     },
     {NULL},
 };

@@ -166,6 +166,7 @@ const struct sw_operation sw_screen_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_CAN_STEER,
         .scope = "area",
+        .refuses_tokens = true,
         .handler = screen_add,
         .render = print_link,
     },
@@ -185,7 +186,8 @@ const struct sw_operation sw_screen_operations[] = {
         .summary = N_("List audit records, such as views of cases, newest first"),
         .args = SW_ARGS(
             {"kind", "KIND", N_("the kind of record"),
-             .choices = "viewed|opinion|code|logout|assigned|pass|pass_ended|proposed|declined",
+             .choices = "viewed|opinion|code|logout|assigned|pass|pass_ended|proposed|declined|"
+                        "token|token_revoked|token_command",
              .is_required = true, .is_positional = true},
             {"subject", "SUBJECT", N_("only records about this object, such as case/107"),
              .type = SW_ARG_TEXT}),

@@ -20,10 +20,23 @@ static enum sw_status authenticate(struct sw_request *r, struct sw_call *call)
     return SW_STATUS_OK;
 }
 
+enum sw_status sw_rate_limit(struct sw_request *r, bool is_form)
+{
+    enum sw_status status = sw_call_rate_limit(r->call, r->call->viewer->id,
+                                               r->pages->conf.requests_per_minute, is_form);
+
+    if (status != SW_STATUS_OK)
+        sw_exchange_set(r->x, "Retry-After", "60");
+    return status;
+}
+
 enum sw_status sw_api_admit(struct sw_request *r)
 {
-    enum sw_status status = authenticate(r, r->call);
+    enum sw_status status;
 
+    if (sw_exchange_bearer(r->x).n > 0)
+        return sw_http_admit_token(r->call, r->x);
+    status = authenticate(r, r->call);
     if (status == SW_STATUS_UNAUTHORIZED) /* RFC 9110, section 11.6.1 */
         sw_exchange_set(r->x, "WWW-Authenticate", "Bearer");
     return status == SW_STATUS_OK ? sw_rate_limit(r, false) : status;

@@ -10,12 +10,13 @@
 #include <shouwang/web/api.h>
 #include <shouwang/web/pages.h>
 
-#define MINUTE            (60 * SW_SECOND)
-#define HOUR              (60 * MINUTE)
-#define DAY               (24 * HOUR)
-#define WORKBENCH_SESSION (12 * HOUR) /* how long a login is valid for the workbench and the API   \
-                                       */
-#define FRESH_LOGIN (15 * MINUTE)     /* how long it is valid for actions that cannot be undone */
+#define MINUTE (60 * SW_SECOND)
+#define HOUR   (60 * MINUTE)
+#define DAY    (24 * HOUR)
+#define WORKBENCH_SESSION                                                                          \
+    (12 * HOUR)                   /* how long a login is valid for the workbench and the API       \
+                                   */
+#define FRESH_LOGIN (15 * MINUTE) /* how long it is valid for actions that cannot be undone */
 
 /* A request. It is allocated in the arena of its call, and is freed with that call. */
 struct sw_request {
@@ -55,8 +56,6 @@ struct sw_pages {
     struct sw_courier *sender; /* sends login codes */
     struct sw_login *logins;
     struct sw_county *counties;
-    struct sw_intern callers; /* ids of the callers that rate.c has counted */
-    SW_ROWS(sw_time) due;     /* the rate limiter's due time for each of `callers` */
 };
 
 /* ---- request.c --------------------------------------------------------------------------------
@@ -98,9 +97,6 @@ void sw_phone_audit(struct sw_call *call, const char *kind);
  * administrator issues a login code. A lost phone is sent no code, and platform logins are refused.
  */
 bool sw_phone_is_lost(struct sw_call *call, const struct sw_viewer *user);
-
-/* ---- rate.c -----------------------------------------------------------------------------------
- */
 
 /* Counts a request of the call's viewer; a posted form counts as several. Returns SW_STATUS_OK, or
  * fails the call with 429 if that caller has made too many requests lately. */

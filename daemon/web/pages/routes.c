@@ -195,8 +195,6 @@ void sw_pages_free(struct sw_pages *p)
         return;
     sw_logins_free(p);
     sw_counties_free(p);
-    sw_intern_free(&p->callers);
-    free(p->due.at);
     sw_buf_free(&p->policy);
     sw_buf_free(&p->platform);
     free(p);

@@ -88,6 +88,11 @@ void sw_call_run(struct sw_call *call);
 /* Completes a call: builds call->out, passes the call to call->respond and frees it. If the handler
  * queued events and `status` is SW_STATUS_OK, all that happens after they are committed. */
 void sw_call_finish(struct sw_call *call, enum sw_status status);
+/* Counts a request against the allowance of `caller`, which is `per_minute` requests. A costly
+ * request counts as five. Returns SW_STATUS_OK, or records an error and returns
+ * SW_STATUS_TOO_MANY_REQUESTS. Only in the daemon. */
+enum sw_status sw_call_rate_limit(struct sw_call *call, struct sw_str caller, int64_t per_minute,
+                                  bool is_costly);
 /* Frees a call that was never run. */
 void sw_call_free(struct sw_call *call);
 

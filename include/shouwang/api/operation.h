@@ -121,6 +121,8 @@ struct sw_operation {
      * recorded once an hour. */
     const char *audit;
 
+    /* No token may call it, because it speaks for a cadre or hands out a credential. */
+    bool refuses_tokens;
     bool may_be_anonymous; /* the CLI does not fill in the login name for a missing --by */
     /* The CLI runs the handler of this SW_RUNS_IN_DAEMON operation too, instead of forwarding the
      * call. There the handler asks the daemon with sw_call_daemon(). */

@@ -33,4 +33,8 @@ void sw_http_call_respond(void *exchange, struct sw_call *call);
 struct sw_call *sw_http_call_new(struct sw_api *api, struct sw_exchange *x,
                                  const struct sw_http_incoming *in);
 
+/* Authenticates the API token of the request `x`, as sw_token_authenticate() does, and sets the
+ * response headers that belong to a refusal. */
+enum sw_status sw_http_admit_token(struct sw_call *call, struct sw_exchange *x);
+
 #endif

@@ -47,6 +47,8 @@ uint16_t sw_httpd_port(const struct sw_httpd *h);
 void sw_httpd_route(struct sw_httpd *h, const char *path, sw_http_handler handler, void *ctx);
 /* Returns a request header, or {NULL, 0} if it is absent. Valid until the handler returns. */
 struct sw_str sw_exchange_get(const struct sw_exchange *x, const char *name);
+/* Returns the token of the header "Authorization: Bearer TOKEN" (RFC 6750), or an empty string. */
+struct sw_str sw_exchange_bearer(const struct sw_exchange *x);
 /* Writes the client's numeric address to `out` and returns it; it is empty on a unix socket. Call
  * this only before the handler returns. */
 #define SW_ADDRESS_SIZE 64

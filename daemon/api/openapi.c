@@ -1,0 +1,306 @@
+/* openapi.c - describes the operation table as an OpenAPI 3.1 document. */
+#include "api_internal.h"
+#include <ctype.h>
+#include <shouwang/api/token.h>
+#include <shouwang/base/version.h>
+#include <wordexp.h>
+
+/* Writes a member whose value is the JSON text that follows the key in the source code. */
+#define PUT_JSON(w, key, ...) (sw_jw_key(w, key), sw_jw_raw(w, SW_STR(#__VA_ARGS__)))
+
+static void open_object(struct sw_jw *w, const char *key)
+{
+    sw_jw_key(w, key);
+    sw_jw_object(w);
+}
+
+static void close_to_depth(struct sw_jw *w, uint32_t depth)
+{
+    while (w->depth > depth)
+        sw_jw_end(w);
+}
+
+/* ---- arguments ---- */
+
+/* Returns the argument that an option such as "--if-state" names or, for any other word, the
+ * positional argument that comes next. Returns NULL if there is none. */
+static const struct sw_arg *argument_for(const struct sw_call *example, char *word)
+{
+    bool is_option = strncmp(word, "--", 2) == 0;
+    const struct sw_arg *arg;
+
+    for (char *p = word; is_option && (p = strchr(p, '-')) != NULL;)
+        *p = '_';
+    for (size_t i = 0; (arg = sw_operation_arg(example->op, i)) != NULL; i++) {
+        if (is_option ? strcmp(word + 2, arg->name) == 0
+                      : arg->is_positional && (arg->is_repeated || !sw_arg(example, arg->name).n))
+            break;
+    }
+    return arg;
+}
+
+/* Returns a new call with the arguments of the operation's example command line. */
+static struct sw_call *read_example(const struct sw_operation *op)
+{
+    struct sw_call *example = sw_call_new(op, NULL, NULL);
+    wordexp_t words;
+
+    if (op->example == NULL || wordexp(op->example, &words, WRDE_NOCMD) != 0)
+        return example;
+    for (size_t i = 0; i < words.we_wordc; i++) {
+        bool is_option = words.we_wordv[i][0] == '-';
+        const struct sw_arg *arg = argument_for(example, words.we_wordv[i]);
+        bool is_flag = arg != NULL && arg->type == SW_ARG_FLAG;
+
+        i += is_option && !is_flag;
+        if (arg != NULL)
+            sw_call_add_arg(example, sw_str(arg->name),
+                            sw_str(is_flag ? "true" : words.we_wordv[i]));
+    }
+    wordfree(&words);
+    return example;
+}
+
+static void put_argument_schema(struct sw_jw *w, const struct sw_arg *arg,
+                                const struct sw_call *example)
+{
+    static const char *const types[] = {[SW_ARG_TEXT] = "string",
+                                        [SW_ARG_NUMBER] = "integer",
+                                        [SW_ARG_FLAG] = "boolean",
+                                        [SW_ARG_DATE] = "string",
+                                        [SW_ARG_MONTH] = "string"};
+    const char *type = strcmp(arg->name, "cursor") == 0 ? "string" : types[arg->type];
+    const struct sw_json *value = sw_json_get(&example->args, arg->name);
+    struct sw_str choices = sw_str(arg->choices);
+    uint32_t depth = w->depth;
+    struct sw_str choice;
+
+    sw_jw_object(w);
+    sw_jw_member(w, "description", sw_str(_(arg->help)));
+    if (arg->kind != NULL)
+        sw_jw_member(w, "x-kind", sw_str(arg->kind));
+    if (arg->is_repeated) {
+        sw_jw_member(w, "type", SW_STR("array"));
+        open_object(w, "items");
+    }
+    sw_jw_member(w, "type", sw_str(type));
+    if (arg->type == SW_ARG_DATE)
+        sw_jw_member(w, "format", SW_STR("date"));
+    if (arg->type == SW_ARG_MONTH)
+        sw_jw_member(w, "pattern", SW_STR("^[0-9]{4}-[0-9]{2}$"));
+    if (value != NULL) {
+        sw_jw_list(w, "examples");
+        (strcmp(type, "string") == 0 ? sw_jw_str : sw_jw_raw)(
+            w, arg->is_repeated ? value->first->text : value->text);
+        sw_jw_end(w);
+    }
+    if (arg->choices != NULL)
+        sw_jw_list(w, "enum");
+    while (arg->choices != NULL && sw_str_split(&choices, '|', &choice))
+        sw_jw_str(w, choice);
+    close_to_depth(w, depth);
+}
+
+/* The server sets "by" itself for every person and token. */
+static bool is_required(const struct sw_arg *arg)
+{
+    return arg->is_required && strcmp(arg->name, "by") != 0;
+}
+
+static void put_query_parameters(struct sw_jw *w, const struct sw_call *example)
+{
+    const struct sw_arg *arg;
+
+    sw_jw_list(w, "parameters");
+    for (size_t i = 0; (arg = sw_operation_arg(example->op, i)) != NULL; i++) {
+        sw_jw_object(w);
+        sw_jw_member(w, "name", sw_str(arg->name));
+        sw_jw_member(w, "in", SW_STR("query"));
+        sw_jw_flag(w, "required", is_required(arg));
+        sw_jw_key(w, "schema");
+        put_argument_schema(w, arg, example);
+        sw_jw_end(w);
+    }
+    sw_jw_raw(w, SW_STR("{\"$ref\":\"#/components/parameters/Format\"}"));
+    sw_jw_end(w);
+}
+
+/* Opens the objects down to the properties of the schema of a JSON request or response. */
+static void open_json_schema(struct sw_jw *w)
+{
+    open_object(w, "content");
+    open_object(w, "application/json");
+    open_object(w, "schema");
+    sw_jw_member(w, "type", SW_STR("object"));
+    open_object(w, "properties");
+}
+
+static void put_request_body(struct sw_jw *w, const struct sw_call *example)
+{
+    uint32_t depth = w->depth;
+    const struct sw_arg *arg;
+
+    PUT_JSON(w, "parameters", [ {"$ref" : "#/components/parameters/IdempotencyKey"} ]);
+    open_object(w, "requestBody");
+    open_json_schema(w);
+    for (size_t i = 0; (arg = sw_operation_arg(example->op, i)) != NULL; i++) {
+        sw_jw_key(w, arg->name);
+        put_argument_schema(w, arg, example);
+    }
+    sw_jw_end(w);
+    sw_jw_list(w, "required");
+    for (size_t i = 0; (arg = sw_operation_arg(example->op, i)) != NULL; i++) {
+        if (is_required(arg))
+            sw_jw_cstr(w, arg->name);
+    }
+    close_to_depth(w, depth);
+}
+
+/* ---- results ---- */
+
+/* A column has a type only if its format implies one. A text column may also hold an array. */
+static void put_columns(struct sw_jw *w, const struct sw_operation *op)
+{
+    static const char *const types[] = {
+        [SW_FORMAT_NUMBER] = "number", [SW_FORMAT_DAY] = "string",    [SW_FORMAT_MINUTE] = "string",
+        [SW_FORMAT_COUNT] = "integer", [SW_FORMAT_CLOCK] = "integer", [SW_FORMAT_MS] = "integer"};
+    size_t n;
+    const struct sw_column *columns = sw_operation_columns(op, &n);
+
+    for (const struct sw_column *c = columns; n > 0; c++, n--) {
+        open_object(w, c->key);
+        if (c->chinese != NULL)
+            sw_jw_member(w, "description", sw_str(sw_speaks_chinese() ? c->chinese : c->english));
+        if (types[c->format] != NULL && c->formatter == NULL)
+            sw_jw_member(w, "type", sw_str(types[c->format]));
+        sw_jw_end(w);
+    }
+}
+
+static void put_responses(struct sw_jw *w, const struct sw_operation *op)
+{
+    open_object(w, "responses");
+    PUT_JSON(w, "default", {"$ref" : "#/components/responses/Problem"});
+    if (op->kind != SW_OP_COMMAND)
+        PUT_JSON(w, "202", {"$ref" : "#/components/responses/StillRunning"});
+    open_object(w, "200");
+    sw_jw_member(w, "description", SW_STR("OK"));
+    open_json_schema(w);
+    if (op->kind == SW_OP_COMMAND)
+        PUT_JSON(w, "outcome", {"$ref" : "#/components/schemas/Outcome"});
+    if (op->kind == SW_OP_LIST) {
+        PUT_JSON(w, "next_cursor", {"$ref" : "#/components/schemas/NextCursor"});
+        open_object(w, "items");
+        sw_jw_member(w, "type", SW_STR("array"));
+        open_object(w, "items");
+        if (op->list != NULL || op->columns != NULL)
+            sw_jw_member(w, "type", SW_STR("object"));
+        open_object(w, "properties");
+    }
+    put_columns(w, op);
+}
+
+/* ---- the document ---- */
+
+/* Returns the name in camel case: "cadre login-code" becomes "cadreLoginCode". */
+static struct sw_str operation_id(struct sw_arena *arena, const char *name)
+{
+    struct sw_buf id = {0};
+
+    for (const char *p = name; *p != '\0'; p++)
+        sw_buf_char(&id, *p == ' ' || *p == '-' ? (char)toupper((unsigned char)*++p) : *p);
+    return sw_buf_move(&id, arena);
+}
+
+static void put_operation(struct sw_jw *w, const struct sw_operation *op)
+{
+    static const char *const token_access[] = {"never", "named", "wildcard"};
+    struct sw_call *example = read_example(op);
+    struct sw_buf path = {0};
+    uint32_t depth = w->depth;
+
+    sw_operation_path(op, &path);
+    open_object(w, sw_buf_move(&path, &example->arena).p);
+    open_object(w, op->kind == SW_OP_COMMAND ? "post" : "get");
+    sw_jw_member(w, "operationId", operation_id(&example->arena, op->name));
+    sw_jw_member(w, "summary", sw_str(_(op->summary)));
+    if (op->details != NULL)
+        sw_jw_member(w, "description", sw_str(_(op->details)));
+    sw_jw_list(w, "tags");
+    sw_jw_str(w, (struct sw_str){op->name, strcspn(op->name, " ")});
+    sw_jw_end(w);
+    sw_jw_list(w, "x-permission");
+    for (size_t i = 0; sw_can_words[i] != NULL; i++) {
+        if ((op->permission >> i & 1) != 0)
+            sw_jw_cstr(w, sw_can_words[i]);
+    }
+    sw_jw_end(w);
+    if (op->scope != NULL)
+        sw_jw_member(w, "x-scope", sw_str(op->scope));
+    sw_jw_flag(w, "x-filters-by-area", op->filters_by_area);
+    sw_jw_flag(w, "x-fresh-login", op->needs_fresh_login);
+    sw_jw_member(w, "x-token", sw_str(token_access[sw_token_access(op)]));
+    (op->kind == SW_OP_COMMAND ? put_request_body : put_query_parameters)(w, example);
+    put_responses(w, op);
+    close_to_depth(w, depth);
+    sw_call_free(example);
+}
+
+/* clang-format off */
+static void put_components(struct sw_jw *w)
+{
+    PUT_JSON(w, "components", {
+        "securitySchemes": {"token": {"type": "http", "scheme": "bearer",
+            "description": "An API token from `shouwang token create`."}},
+        "parameters": {
+            "Format": {"name": "format", "in": "query",
+                "description": "csv answers with text/csv, and table with text/plain.",
+                "schema": {"type": "string", "enum": ["json", "csv", "table"]}},
+            "IdempotencyKey": {"name": "Idempotency-Key", "in": "header",
+                "description": "A command repeated with the same key takes effect only once.",
+                "schema": {"type": "string"}}},
+        "responses": {
+            "StillRunning": {"description": "The query is still running. Repeat the request.",
+                "headers": {"Retry-After": {"schema": {"type": "integer"}}}},
+            "Problem": {"description": "The request failed (RFC 9457).",
+                "content": {"application/problem+json": {
+                    "schema": {"$ref": "#/components/schemas/Problem"}}}}},
+        "schemas": {
+            "Outcome": {"type": "string", "enum": ["done", "running"]},
+            "NextCursor": {"type": "string",
+                "description": "The cursor of the next page. The last page has none."},
+            "Problem": {"type": "object", "required": ["type", "title", "status", "detail"],
+                "properties": {"type": {"type": "string"}, "title": {"type": "string"},
+                    "status": {"type": "integer"}, "detail": {"type": "string"}}}}});
+}
+/* clang-format on */
+
+enum sw_status sw_call_openapi(struct sw_call *call)
+{
+    struct sw_jw *w = &call->w;
+    const struct sw_operation *op;
+
+    sw_jw_member(w, "openapi", SW_STR("3.1.0"));
+    open_object(w, "info");
+    sw_jw_member(w, "title", SW_STR("Shouwang"));
+    sw_jw_member(w, "version", sw_str(sw_version));
+    sw_jw_member(w, "description",
+                 SW_STR("See daemon/api/http.md. An operation with an empty x-permission is served "
+                        "only on the control socket. x-token says whether a token can be allowed "
+                        "an operation by a wildcard, only by its name, or never."));
+    sw_jw_end(w);
+    PUT_JSON(w, "security", [ {"token" : []} ]);
+    open_object(w, "paths");
+    for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
+        if (op->place != SW_RUNS_LOCALLY)
+            put_operation(w, op);
+    }
+    sw_jw_end(w);
+    put_components(w);
+    return SW_STATUS_OK;
+}
+
+void sw_openapi_print(const struct sw_json *document, FILE *out)
+{
+    sw_operation_print(sw_operation_find(SW_STR("schema openapi")), document, SW_OUTPUT_JSON, out);
+}
