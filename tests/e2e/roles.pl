@@ -1,0 +1,168 @@
+# roles.pl refused|admitted URL FOLDER - makes the requests of roles.t that should have this outcome.
+# Prints one line per caller: its name, the number of requests, and the unexpected answers.
+#
+# The document supplies each operation's permission and scope. The rights of the callers, the
+# operations that must stay closed and the check for data of the other township are written here,
+# so that they catch a wrong row too.
+use strict;
+use warnings;
+use Encode qw(encode_utf8);
+use HTTP::Tiny;
+use JSON::PP;
+
+my ($phase, $url, $work) = @ARGV;
+my $http = HTTP::Tiny->new(max_redirect => 0);
+my $json = JSON::PP->new->utf8->canonical;
+
+sub slurp { open my $in, '<', "$work/$_[0]" or die "$_[0]: $!"; local $/; <$in> =~ s/\n\z//r }
+sub bearer { (token => 1, headers => {Authorization => 'Bearer ' . slurp("$_[0].bearer")}) }
+sub login {
+    my @cookies = map { /\t(\S+)\t(\S+)$/ ? "$1=$2" : () } split /\n/, slurp("$_[0].cookies");
+    (headers => {Cookie => join('; ', @cookies), 'X-CSRF-Token' => slurp("$_[0].token")});
+}
+
+# These need the control socket, whatever their rows say.
+my $LOCAL = qr{^(token|db|config|clock)/|^cadre/(login-code|logout)|^household/erase|^gateway/setup
+    |^rules/(reload|rollback)|^event/publish}x;
+# These speak for a person or hand out a credential, so no token may call them.
+my $HUMAN = qr{^case/(act|answer)|^tuning/(propose|approve|decline|revert)|^screen/add};
+sub is_sensitive { $_[0]{permission} =~ /export|tune|audit/ || $_[0]{'x-fresh-login'} }
+
+my $ALL = 'desk steer export settle tune audit';
+my @callers = (
+    {name => 'anonymous', can => '', headers => {}},
+    {name => 'cadre', can => '', login('C1')},
+    {name => 'team', can => 'desk', has_one_area => 1, login('C2')},
+    {name => 'township', can => 'desk steer', has_one_area => 1, login('C3')},
+    {name => 'county', can => $ALL, login('C4')},
+    {name => 'token with default rights', can => $ALL, bearer('default'),
+     allows => sub { $_[0]{method} eq 'GET' && !is_sensitive($_[0]) }},
+    {name => 'token with a wildcard', can => $ALL, bearer('wildcard'),
+     allows => sub { !is_sensitive($_[0]) }},
+    {name => 'token with named operations', can => $ALL, bearer('named'),
+     allows => sub { is_sensitive($_[0]) || $_[0]{name} eq 'schema/openapi' }},
+    {name => 'token of one township', can => 'desk steer export', has_one_area => 1,
+     bearer('township')},
+);
+
+my %inside = (area => '610999101201', household => 'H100421', case => 100, silence => 1);
+my %outside = (area => '610999102201', household => 'H200421', case => 101, silence => 2);
+my @secrets = ('远山村', '孙干部', '13800138005', '钱*', '钱五', 'H200421'); # of the other township
+
+sub operations {
+    my $paths = $json->decode(slurp('openapi.json'))->{paths};
+    map {
+        my ($method, $op) = %{$paths->{$_}};
+        my $body = $op->{requestBody}{content}{'application/json'}{schema};
+        my %args = $body ? %{$body->{properties}}
+                         : map { $_->{name} ? ($_->{name} => $_->{schema}) : () } @{$op->{parameters}};
+        +{%$op, name => s{^/api/v1/}{}r, method => uc $method, args => \%args,
+          permission => join('|', @{$op->{'x-permission'}})};
+    } sort keys %$paths;
+}
+
+sub may_call {
+    my ($caller, $op) = @_;
+    return 0 if $op->{permission} eq '' || $op->{name} =~ $LOCAL;
+    return 0 if $caller->{token} && $op->{name} =~ $HUMAN;
+    return $caller->{can} =~ /$op->{permission}/ && (!$caller->{allows} || $caller->{allows}($op));
+}
+
+# Returns the requests of one caller to one operation as [is admitted, arguments]. The arguments are
+# the example's, with objects of this county. A caller of one area also tries each object of the
+# other township, and the whole county.
+sub requests {
+    my ($caller, $op) = @_;
+    my $scope = $op->{'x-scope'} // '';
+    my $has_scope = $scope || $op->{'x-filters-by-area'};
+    my %kind = map { $_ => $op->{args}{$_}{'x-kind'} // $_ } keys %{$op->{args}};
+    my (%plain, %objects, @requests);
+
+    for my $name (keys %kind) {
+        my $example = ($op->{args}{$name}{items} // $op->{args}{$name})->{examples} or next;
+        my $object = $inside{$kind{$name}};
+        ($object ? $objects{$name} : $plain{$name}) = $object // $example->[0];
+    }
+    my %scope = $scope ? ($scope => $inside{$kind{$scope}}) : ();
+    my %args = (%plain, $scope ? %scope : %objects);
+
+    return [0, \%args] if !may_call($caller, $op) || ($caller->{has_one_area} && !$has_scope);
+    return [1, \%args] if !$caller->{has_one_area};
+    for my $name (grep { $outside{$kind{$_}} } sort keys %kind) {
+        push @requests, [$name eq $scope || $op->{method} eq 'POST' ? 0 : undef,
+                         {%plain, %scope, $name => $outside{$kind{$name}}}];
+    }
+    push @requests, [$op->{'x-filters-by-area'} ? undef : 0, \%plain] if $scope;
+    return @requests, [1, \%args];
+}
+
+sub send_request {
+    my ($caller, $op, $args) = @_;
+    my $is_get = $op->{method} eq 'GET';
+    my %query = map { $_ => JSON::PP::is_bool($args->{$_}) ? 'true' : $args->{$_} } keys %$args;
+    my $target = "$url/api/v1/$op->{name}" . ($is_get ? '?' . $http->www_form_urlencode(\%query) : '');
+
+    while (1) {
+        my $answer = $http->request($op->{method}, $target,
+            {headers => {%{$caller->{headers}}, 'Accept-Language' => 'en'},
+             $is_get ? () : (content => $json->encode($args))});
+        return $answer if $answer->{status} != 202 && $answer->{status} != 429;
+        sleep 1;
+    }
+}
+
+# Returns why an answer is wrong, or nothing. If $is_admitted is undefined, the request may be
+# admitted or refused, but must reveal nothing of the other township.
+sub fault {
+    my ($caller, $op, $is_admitted, $args, $answer) = @_;
+    my ($status, $text) = @$answer{qw(status content)};
+    my $is_refused = $status == 401 || $status == 403 || ($status == 404 && $text =~ /in your area/);
+    my $asked = $json->encode($args);
+
+    return 'a server error' if $status >= 500;
+    return 'not a problem document'
+        if $status >= 400 && $answer->{headers}{'content-type'} !~ m{^application/problem\+json};
+    return 'not 401' if $caller->{name} eq 'anonymous' && $status != 401;
+    return 'refused' if $is_admitted && $is_refused;
+    return 'the example is malformed' if $is_admitted && $status == 400 && $op->{method} eq 'GET'
+        && grep { $_->{examples} } values %{$op->{args}};
+    # An operation that the caller has may also call a foreign object unknown, or require its scope.
+    return 'admitted' if defined $is_admitted && !$is_admitted && !$is_refused
+        && !(may_call($caller, $op) && ($status == 404 || $text =~ /is required/));
+    return 'reveals the other township' if $caller->{can} ne $ALL
+        && grep { index($text, $_) >= 0 && index($asked, $_) < 0 } @secrets;
+    return $status == 200 ? wrong_type($op, $json->decode($text)) : ();
+}
+
+# Returns the first column of a list whose value lacks the type that the document promises.
+sub wrong_type {
+    my ($op, $result) = @_;
+    my $items = $op->{responses}{200}{content}{'application/json'}{schema}{properties}{items} or return;
+    my %form = (string => qr/^"/, integer => qr/^-?\d+$/, number => qr/^-?\d/);
+
+    for my $row (grep { ref eq 'HASH' } @{$result->{items}}) {
+        for my $key (sort keys %$row) {
+            my $type = $items->{items}{properties}{$key}{type} or next;
+            return encode_utf8("$key is no $type") if $json->encode($row->{$key}) !~ $form{$type};
+        }
+    }
+    return;
+}
+
+my @operations = operations();
+die "the document has too few operations\n" if @operations < 20;
+for my $caller (@callers) {
+    my ($n, @faults) = (0);
+
+    for my $op (@operations) {
+        for (requests($caller, $op)) {
+            my ($is_admitted, $args) = @$_;
+            next if $phase ne ($is_admitted // 1 ? 'admitted' : 'refused');
+            my $answer = send_request($caller, $op, $args);
+            $n++;
+            push @faults, encode_utf8("$op->{name} ") . $json->encode($args) . " $answer->{status}: $_"
+                for fault($caller, $op, $is_admitted, $args, $answer);
+        }
+    }
+    print join("\t", $caller->{name}, $n, join '; ', @faults), "\n" if $n > 0;
+}
