@@ -78,6 +78,21 @@ static bool has_human_finding(const struct sw_case *c)
     return c->verdict_by != SW_NONE || sw_voices(c, VOICE_COPES) > 0;
 }
 
+/* Returns true if the rule only adds a cost to sums, none of which has reached its line. Costs are
+ * a cause as a share of the household's means, so a small bill alone is not one. */
+static bool is_below_every_line(const struct sw_engine *e, uint32_t household, uint32_t rule)
+{
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, household, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        if (sw_is_cause(e, &hits[i]) && e->rules->rule[hits[i].rule].again != NULL &&
+            sw_rules_has(&e->rules->askers[rule], hits[i].rule))
+            return false;
+    }
+    return sw_is_part(e->rules, rule) && e->rules->rule[rule].hard == 0;
+}
+
 /* Returns the day of the household's latest cause. A rule on the sum of costs is not a new cause
  * while the informants' answer covers that sum; the rules define the increase that asks again. */
 static sw_day latest_cause(const struct sw_engine *e, uint32_t household)
@@ -91,7 +106,8 @@ static sw_day latest_cause(const struct sw_engine *e, uint32_t household)
             e->rules->rule[hits[i].rule].again != NULL || sw_is_part(e->rules, hits[i].rule);
 
         if (sw_is_cause(e, &hits[i]) && hits[i].since > latest &&
-            !(is_sum && sw_answer_holds(e, household)))
+            !(is_sum && sw_answer_holds(e, household)) &&
+            !is_below_every_line(e, household, hits[i].rule))
             latest = hits[i].since;
     }
     return latest;
