@@ -28,9 +28,13 @@ enum { SLICE = 1000, SLICE_CASES = 50 };
 static const char count_purged[] =
     "INSERT INTO forgotten (month, until, n, pos) SELECT ?1, ?2, ?3, pos FROM part WHERE part = 0"
     " ON CONFLICT (month) DO UPDATE SET until = max(until, ?2), n = n + ?3, pos = excluded.pos";
+/* A case waits while the table `sent` lists a message about it, which is for 60 days. Until then
+ * the outbox and the engine may hold the text in order to send it. An expired case can have such a
+ * message after a long outage. */
 static const char closed_cases[] =
     "SELECT number, causes FROM cases WHERE state = 'closed' AND updated < ?1"
-    " AND length(salt) > 0 ORDER BY number LIMIT ?2";
+    " AND length(salt) > 0 AND number NOT IN (SELECT number FROM sent WHERE number IS NOT NULL)"
+    " ORDER BY number LIMIT ?2";
 static const char *const statements[STATEMENTS] = {
     [OLD] = "SELECT seq, now, CASE WHEN kind = 1 AND body <> '' THEN json_extract(body, '$.type')"
             " WHEN kind = 2 THEN 'reply' WHEN kind = 3 THEN 'fate' WHEN kind = 4 AND seq <>"
