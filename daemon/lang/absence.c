@@ -46,6 +46,22 @@ static bool is_zero(const struct node *n)
                       literal->value.i == 0);
 }
 
+static bool is_bool_literal(const struct node *n)
+{
+    return sw_literal_of(n) != NULL && sw_literal_of(n)->value.kind == SW_KBOOL;
+}
+
+/* Handles == and != with a literal on one side: x == 0, and x == false, which is the same as !x. */
+static void add_equality(struct emitter *e, const struct node *n, bool is_equal)
+{
+    for (size_t i = 0; i < 2; i++) {
+        if (is_bool_literal(n->arg[i]))
+            sw_collect_absences(e, n->arg[1 - i], sw_literal_of(n->arg[i])->value.b != is_equal);
+        else if (is_equal && is_zero(n->arg[i]))
+            add(e, n->arg[1 - i]);
+    }
+}
+
 static void add_relation(struct emitter *e, const struct node *n, bool negated)
 {
     switch ((int)n->op) {
@@ -54,10 +70,7 @@ static void add_relation(struct emitter *e, const struct node *n, bool negated)
     case OP_GT:
     case OP_GE: add(e, n->arg[!negated]); break;
     case OP_EQ:
-    case OP_NE:
-        if ((n->op == OP_EQ) == !negated && (is_zero(n->arg[0]) || is_zero(n->arg[1])))
-            add(e, n->arg[is_zero(n->arg[0])]);
-        break;
+    case OP_NE: add_equality(e, n, (n->op == OP_EQ) != negated); break;
     default: break;
     }
 }
@@ -65,6 +78,8 @@ static void add_relation(struct emitter *e, const struct node *n, bool negated)
 void sw_collect_absences(struct emitter *e, const struct node *n, bool negated)
 {
     n = sw_skip_alias(n);
+    if (n->kind == N_LOOP && negated) /* !stream.exists(e, …); `op` is not an operator here */
+        add(e, n);
     if (n->kind != N_CALL)
         return;
     if (n->op == OP_AND || n->op == OP_OR) {

@@ -228,6 +228,14 @@ static void test_uses(void)
         {"fired(\"dim\") && fired(\"lit\") && fired(\"dim\")", "rule0 rule2"},
         {"medical.bill.where(self_paid > p.med_floor && hh.dibao).exists()", "medical.bill hh4 p4"},
         {"hh.members.exists(m, m.age > p.visit_days)", "p18 other0"},
+        {"!hh.members.exists(m, m.age > p.visit_days)", "p18 other0"},
+        {"!medical.bill.exists(self_paid > 0)", "medical.bill -medical.bill"},
+        {"!medical.bill.exists(e, e.self_paid > 0)", "medical.bill -medical.bill"},
+        {"medical.bill.exists(e, e.self_paid > 0)", "medical.bill"},
+        {"medical.bill.exists(self_paid > 0) == false", "medical.bill -medical.bill"},
+        {"medical.bill.exists(self_paid > 0) != true", "medical.bill -medical.bill"},
+        {"medical.bill.exists(self_paid > 0) == true", "medical.bill"},
+        {"!(false == medical.bill.exists(self_paid > 0))", "medical.bill"},
     };
 
     ask_begin(&c);
