@@ -5,6 +5,9 @@
 
 enum mark { UNSEEN, UNDER_WAY, PLACED };
 
+/* Adds the rules that `r` refers to with fired(). `again.more` is left out: it is evaluated after
+ * all rules, so it needs no order, and a rule that it merely consults must not become a summand
+ * (see sw_is_part()). */
 static void referenced_rules(const struct sw_rule *r, struct sw_rule_set *out)
 {
     const struct sw_prog *progs[] = {r->when, r->clear, r->score, r->message};
@@ -86,7 +89,7 @@ void sw_sort_rules(struct sw_ruleset *rs, struct sw_diag *diag)
 static void add_streams(struct sw_rule_set *by_stream, const struct sw_rule *r,
                         const struct sw_rule_set *askers)
 {
-    const struct sw_prog *progs[] = {r->when, r->clear, r->score};
+    const struct sw_prog *progs[] = {r->when, r->clear, r->score, r->again};
 
     for (size_t p = 0; p < SW_COUNTOF(progs); p++) {
         const uint16_t *ids = NULL;

@@ -318,6 +318,7 @@ static bool is_more(struct evaluation *j, const struct sw_subject *st, const str
     if (r->again == NULL)
         return false;
     more = sw_eval(r->again, &j->frame);
+    due_by(j, j->frame.horizon); /* `more` can depend on a window or a dated parameter */
     return more.kind == SW_KDOUBLE && st->spent >= round(more.d * 100);
 }
 
