@@ -1,6 +1,5 @@
 /* main.c - the command-line tool `shouwang`. It finds the command in the operation table, parses
  * the arguments that the table declares, runs the call and prints its result. */
-#include "cli.h"
 #include "config/config.h"
 #include "help.h"
 #include <getopt.h>
@@ -434,7 +433,6 @@ int main(int argc, char **argv)
     bool wants_help = take_flag(&w, "--help") || take_flag(&w, "-h");
     const struct sw_operation *op;
     struct sw_str spelling;
-    int legacy;
 
     sw_i18n_init();
     sw_local_time_configure(config);
@@ -457,9 +455,6 @@ int main(int argc, char **argv)
     if (match(SW_STR("version"), &w) + match(SW_STR("--version"), &w) + match(SW_STR("-V"), &w) > 0)
         return printf("shouwang %s\n", sw_version) > 0 ? EXIT_SUCCESS : EXIT_FAILURE;
     op = find_command(&w, &spelling);
-    if (cli_run_legacy(op == NULL ? 0 : match(spelling, &w), w.argc, w.argv, config, wants_help,
-                       &legacy))
-        return legacy;
     if (op == NULL)
         return w.argc == 1 && print_noun(w.argv[0], stderr) ? EXIT_USAGE : report_unknown(&w);
     drop_command(&w, spelling);

@@ -25,15 +25,16 @@ static const struct sw_key sub_keys[] = {
     {"topics", N_("only topics that begin like one of these; without any, all"),
      SW_LIST_TO(SW_TOPICS_MAX, SW_TEXT)},
     {"feed", N_("the feed of schema.yaml whose publisher it is"), SW_FILLED},
-    {"key", N_("a public key, as shouwang keygen prints it"), SW_TEXT},
-    {"key_file", N_("file with our own secret key, made by shouwang keygen"), SW_FILLED},
+    {"key", N_("a public key, as shouwang feed keygen prints it"), SW_TEXT},
+    {"key_file", N_("file with our own secret key, made by shouwang feed keygen"), SW_FILLED},
 };
 static const struct sw_keys sub_map = {SW_TABLE("subscription", sub_keys)};
 
 static const struct sw_key secure_keys[] = {
     {"listen", N_("address and port, such as tcp://*:7412"),
      SW_PATTERN("^tcp://.", N_("address and port, such as tcp://*:7412")), SW_MUST},
-    {"key_file", N_("file with our own secret key, made by shouwang keygen"), SW_FILLED, SW_MUST},
+    {"key_file", N_("file with our own secret key, made by shouwang feed keygen"), SW_FILLED,
+     SW_MUST},
 };
 static const struct sw_keys secure_map = {SW_TABLE("secure", secure_keys)};
 
@@ -106,7 +107,7 @@ static const struct sw_key top_keys[] = {
     {"rules", N_("folder of the rule files"), SW_FILLED, SW_MUST},
     {"profiles", N_("folder of the gateways' profiles; else gateways in the folder of the rules"),
      SW_FILLED},
-    {"inbox", N_("folder where departments' tables are put, for shouwang import --watch"),
+    {"inbox", N_("folder where departments' tables are put, for shouwang event import --watch"),
      SW_FILLED},
     {"control",
      N_("unix socket where this tool asks the daemon; else control in the folder of the "
@@ -219,7 +220,7 @@ static void check_sub(struct loader *l, const struct sw_yaml *y, const struct sw
 
     if (s->key != NULL && !sw_curve_is_key(sw_str(s->key)))
         sw_diag_add(l->diag, SW_ERROR, y->at,
-                    _("%s: expected a key as shouwang keygen makes it, 40 characters"), "key");
+                    _("%s: expected a key as shouwang feed keygen makes it, 40 characters"), "key");
     else if ((s->key != NULL || s->key_file != NULL) &&
              (s->key == NULL || s->key_file == NULL || s->feed == NULL))
         sw_diag_add(l->diag, SW_ERROR, y->at,

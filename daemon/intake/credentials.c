@@ -7,9 +7,10 @@
 #include <shouwang/intake/credentials.h>
 
 static const struct sw_key credential[] = {
-    [SW_CURVE_KEY] = {"key", N_("a public key, as shouwang keygen prints it"), SW_TEXT,
+    [SW_CURVE_KEY] = {"key", N_("a public key, as shouwang feed keygen prints it"), SW_TEXT,
                       SW_INTO(sw_credential, text), SW_ONE_OF},
-    [SW_TOKEN] = {"token_sha256", N_("the digest of a token, as shouwang keygen --token prints it"),
+    [SW_TOKEN] = {"token_sha256",
+                  N_("the digest of a token, as shouwang feed keygen --token prints it"),
                   SW_PATTERN("^[0-9a-f]{64}$", N_("64 hexadecimal digits")),
                   SW_INTO(sw_credential, text), SW_ONE_OF},
     [SW_CERTIFICATE] = {"certificate", N_("the subject of a certificate that the proxy verifies"),
@@ -46,7 +47,7 @@ static void read_one(struct sw_credentials *all, struct sw_str feed, const struc
                     SW_STR_ARG(twin->feed));
     else if (c.kind == SW_CURVE_KEY && !sw_curve_is_key(c.text))
         sw_diag_add(diag, SW_ERROR, y->at,
-                    _("%s: expected a key as shouwang keygen makes it, 40 characters"), "key");
+                    _("%s: expected a key as shouwang feed keygen makes it, 40 characters"), "key");
     else if (c.kind == SW_TOKEN && c.until == SW_DAY_NEVER)
         sw_diag_add(diag, SW_ERROR, y->at, _("a token needs its last day, as until: 2027-12-31"));
     all->at[all->n++] = c;

@@ -45,7 +45,7 @@ enum sw_code sw_curve_load(struct sw_curve *out, const char *path, struct sw_err
 
     if (rc == SW_OK && !sw_curve_is_key(sw_buf_view(&line))) {
         rc = sw_fail(err, SW_EINVALID,
-                     _("%s: expected a key as shouwang keygen makes it, 40 characters"), path);
+                     _("%s: expected a key as shouwang feed keygen makes it, 40 characters"), path);
     } else if (rc == SW_OK) {
         memcpy(out->secret, line.p, SW_CURVE_SIZE);
         rc = zmq_curve_public(out->public, out->secret) == 0 ? SW_OK : lack_curve(err);

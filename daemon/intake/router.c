@@ -119,7 +119,7 @@ static void send_answer(struct sw_router *r, const struct queued_message *msg)
         sw_ranges_put(&msg->unexplained, &places);
         put(r, sw_buf_move(&places, &r->texts));
         put(r, SW_STR("more"));
-        put(r, sw_str(_("refused as well; `shouwang rejected list` shows why")));
+        put(r, sw_str(_("refused as well; `shouwang event rejected` shows why")));
     }
     if (msg->waiting > 0)
         put_number(r, msg->waiting);

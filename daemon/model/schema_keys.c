@@ -95,7 +95,7 @@ static const struct sw_key stream[] = {
      SW_INTO(sw_stream, keep)},
     {"cap", N_("CAP 1.2 alerts become events of this type: where each field comes from"),
      SW_MAP(cap_keys), SW_INTO(sw_stream, cap)},
-    {"compare", N_("its whole lists are compared with the register by `shouwang feeds compare`"),
+    {"compare", N_("its whole lists are compared with the register by `shouwang feed compare`"),
      SW_MAP(compare_keys)},
 };
 const struct sw_keys sw_stream_keys = {SW_TABLE("event", stream)};

@@ -52,7 +52,7 @@ cat >"$work/医保局3月.csv" <<'END'
 张三,18264,,住院,2026/3/1,6000,K1
 李四,17604,,住院,2026/3/1,6000,K2
 END
-like "$(shouwang import "$work/医保局3月.csv" 2>&1)" "2 stored (2 of them wait for who is not registered), 0 known already, 0 refused" \
+like "$(shouwang import "$work/医保局3月.csv" 2>&1)" "2 stored (2 of them pending until registration), 0 known already, 0 refused" \
     "days of birth as Excel counts them, before 1950, too"
 like "$(shouwang mismatch list)" "李* 1948" "and the county sees them"
 

@@ -4,6 +4,13 @@
 
 #include <shouwang/api/call.h>
 
+/* Handles `event publish`. */
+enum sw_status sw_event_publish(struct sw_call *call);
+/* Handles `event import`. With --watch it runs until a signal arrives. */
+enum sw_status sw_event_import(struct sw_call *call);
+/* Handles `event end-backfill`. */
+enum sw_status sw_event_end_backfill(struct sw_call *call);
+
 /* ---- event_rejected.c ---- */
 
 enum { SW_REJECTED_COLUMNS = 11 };

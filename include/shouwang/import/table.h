@@ -7,6 +7,7 @@
 
 #include <shouwang/base/csv.h>
 #include <shouwang/base/err.h>
+#include <shouwang/base/json.h>
 #include <shouwang/import/layout.h>
 
 struct sw_table;
@@ -40,6 +41,12 @@ bool sw_table_value(struct sw_arena *arena, const struct sw_layout *l, const str
  * numbers. Other codes come from sw_workbook_open() or mean that the text could not be decoded. */
 enum sw_code sw_table_open(struct sw_table **out, const struct sw_layout *layout,
                            struct sw_str bytes, struct sw_err *err) SW_MUST_USE;
+/* Opens a table with the one layout whose header it has. The candidates are the layouts whose name
+ * or feed is `feed` or, if that is NULL, those whose `files:` match the file name `name`. Returns
+ * SW_EINVALID with advice in *err, and sets *out to NULL, if no layout or more than one fits. */
+enum sw_code sw_table_choose(struct sw_table **out, const struct sw_layouts *layouts,
+                             const char *name, const char *feed, struct sw_str bytes,
+                             struct sw_err *err) SW_MUST_USE;
 /* Frees a table. Accepts NULL. */
 void sw_table_close(struct sw_table *t);
 /* Sets the time at which the list was drawn up, overriding the table's own column. Affects only

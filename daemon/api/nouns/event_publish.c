@@ -1,0 +1,173 @@
+/* event_publish.c - `event publish` sends the events of a file or a pipe, one JSON text per line.
+ * `event end-backfill` uses the same ZeroMQ protocol. */
+#include "event_upload.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <shouwang/base/file.h>
+#include <shouwang/intake/endpoints.h>
+#include <unistd.h>
+
+enum { READ_SIZE = 256 << 10, WAIT_SECONDS = 60 };
+
+bool sw_lines_are_ready(const struct sw_line_reader *in)
+{
+    return poll(&(struct pollfd){.fd = in->fd, .events = POLLIN}, 1, 0) != 0;
+}
+
+enum sw_code sw_lines_read(struct sw_line_reader *in, struct sw_err *err)
+{
+    ssize_t n;
+
+    sw_buf_reserve(&in->text, READ_SIZE);
+    in->text.n -= in->at;
+    memmove(in->text.p, in->text.p + in->at, in->text.n);
+    in->at = 0;
+    do
+        n = read(in->fd, in->text.p + in->text.n, READ_SIZE);
+    while (n < 0 && errno == EINTR);
+    if (n < 0)
+        return sw_fail(err, SW_EIO, "%s: %s", in->name, strerror(errno));
+    in->text.n += (size_t)n;
+    in->has_ended = n == 0;
+    return SW_OK;
+}
+
+bool sw_lines_next(struct sw_line_reader *in, struct sw_str *line)
+{
+    while (in->at < in->text.n) {
+        struct sw_str rest = sw_str_sub(sw_buf_view(&in->text), in->at, in->text.n);
+
+        sw_str_split(&rest, '\n', line);
+        if (rest.p == NULL && !in->has_ended)
+            return false;
+        in->at = in->text.n - rest.n;
+        in->number++;
+        *line = sw_str_trim(*line);
+        if (line->n > 0)
+            return true;
+    }
+    return false;
+}
+
+/* Sets the import id of a regular file, so that it can be retracted, and starts the progress bar.
+ */
+static void begin_file(struct sw_upload *u, const char *path, bool backfill)
+{
+    struct sw_buf text = {0};
+    struct sw_err err;
+
+    if (sw_file_read(path, SIZE_MAX, &text, &err) == SW_OK) {
+        sw_import_id(sw_buf_view(&text), u->import);
+        sw_upload_begin_bar(u, backfill ? _("backfill") : _("events"), sw_buf_view(&text));
+    }
+    sw_buf_free(&text);
+}
+
+/* Flushes whenever no input is ready, because the program that writes to the pipe may be waiting
+ * for its events to be stored. */
+static bool publish_lines(struct sw_upload *u, struct sw_line_reader *in, bool backfill)
+{
+    struct sw_str line;
+    struct sw_err err;
+    bool good = true;
+
+    if (in->fd != STDIN_FILENO && sw_file_is_regular(in->name))
+        begin_file(u, in->name, backfill);
+    while (good && !in->has_ended) {
+        good = sw_lines_read(in, &err) == SW_OK;
+        if (!good)
+            sw_call_error(u->call, &err);
+        while (good && sw_lines_next(in, &line))
+            good = sw_upload_send(u, line, in->number);
+        if (good && (in->has_ended || !sw_lines_are_ready(in)))
+            good = sw_upload_flush(u);
+    }
+    sw_upload_end_bar(u, good);
+    return good;
+}
+
+/* Returns what is wrong with the combination of arguments, or NULL. */
+static const char *usage_error(const struct sw_call *call, int64_t wait)
+{
+    bool has_key = sw_arg(call, "key").n > 0;
+
+    if (wait < 1 || wait > INT32_MAX)
+        return _("--wait is out of range");
+    if (has_key != (sw_arg(call, "server_key").n > 0) ||
+        (has_key && sw_arg(call, "endpoint").n == 0))
+        return _("a secured connection needs --key, --server-key and --endpoint");
+    if (sw_arg(call, "spool").n > 0)
+        return sw_arg_flag(call, "backfill") ? _("a backfill cannot use --spool") : NULL;
+    if (sw_arg(call, "pub").n > 0)
+        return _("--pub needs --spool");
+    return sw_arg(call, "file").n == 0 ? _("name a file, or - for stdin") : NULL;
+}
+
+/* Opens the input and, if the arguments name them, loads the key and opens the spool. */
+static enum sw_code open_files(struct sw_call *call, struct sw_line_reader *in,
+                               struct sw_publisher_conf *conf, struct sw_curve *key,
+                               struct sw_err *err)
+{
+    const char *spool = sw_arg(call, "spool").p;
+
+    in->name = sw_arg(call, "file").n > 0 ? sw_arg(call, "file").p : "/dev/null";
+    if (strcmp(in->name, "-") == 0)
+        in->name = "stdin";
+    else if ((in->fd = open(in->name, O_RDONLY | O_CLOEXEC)) < 0)
+        return sw_fail(err, SW_EIO, "%s: %s", in->name, strerror(errno));
+    if (conf->server_key != NULL) {
+        if (!sw_curve_is_key(sw_str(conf->server_key)))
+            return sw_fail(err, SW_EINVALID,
+                           _("%s: expected a key as shouwang feed keygen makes it, 40 characters"),
+                           "--server-key");
+        if (sw_curve_load(key, sw_arg(call, "key").p, err) != SW_OK)
+            return err->code;
+        conf->key = key;
+    }
+    return spool == NULL ? SW_OK : sw_spool_open(&conf->spool, spool, err);
+}
+
+enum sw_status sw_event_publish(struct sw_call *call)
+{
+    int64_t wait = sw_arg_number(call, "wait", WAIT_SECONDS);
+    struct sw_publisher_conf conf = {.server_key = sw_arg(call, "server_key").p,
+                                     .backfill = sw_arg_flag(call, "backfill")};
+    struct sw_line_reader in = {.fd = STDIN_FILENO};
+    struct sw_upload u;
+    struct sw_curve key;
+    struct sw_err err;
+    bool good = false;
+
+    if (usage_error(call, wait) != NULL)
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, "%s", usage_error(call, wait));
+    conf.patience = sw_arg(call, "spool").n > 0 ? SW_TIME_NEVER : wait * SW_SECOND;
+    if (open_files(call, &in, &conf, &key, &err) != SW_OK) {
+        sw_call_error(call, &err);
+    } else if (sw_upload_open(&u, call, conf)) {
+        u.file = in.name;
+        u.is_quiet = sw_arg_flag(call, "quiet");
+        good = conf.spool != NULL
+                   ? sw_upload_spooled(&u, &conf, &in, sw_arg(call, "pub").p, wait * SW_SECOND)
+                   : publish_lines(&u, &in, conf.backfill);
+        sw_upload_finish(&u);
+    }
+    if (in.fd > STDIN_FILENO)
+        close(in.fd);
+    sw_buf_free(&in.text);
+    sw_spool_close(conf.spool);
+    return good ? SW_STATUS_OK : SW_STATUS_FAILED;
+}
+
+enum sw_status sw_event_end_backfill(struct sw_call *call)
+{
+    struct sw_upload u;
+    struct sw_err err;
+    enum sw_code rc;
+
+    if (!sw_upload_open(&u, call, (struct sw_publisher_conf){.backfill = false}))
+        return SW_STATUS_FAILED;
+    rc = sw_publisher_end_history(u.publisher, &err);
+    sw_publisher_close(u.publisher);
+    return rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &err);
+}

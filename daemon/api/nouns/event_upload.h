@@ -1,0 +1,92 @@
+/* event_upload.h - sends many events to the daemon over ZeroMQ, with a progress bar and a summary.
+ * Shared by `event publish` and `event import`. Private to api/nouns/.
+ *
+ * These functions run in the CLI only. Those that return a bool return false after printing the
+ * error. */
+#ifndef API_NOUNS_EVENT_UPLOAD_H
+#define API_NOUNS_EVENT_UPLOAD_H
+
+#include "event.h"
+#include <shouwang/import/inbox.h>
+#include <shouwang/import/layout.h>
+#include <shouwang/intake/publisher.h>
+#include <shouwang/model/registry.h>
+
+struct sw_upload {
+    struct sw_call *call;
+    struct sw_publisher *publisher;
+    const char *file;                  /* the input's name in messages */
+    char import[SW_MATCH_SIZE];        /* the import id that events are marked with; may be empty */
+    uint64_t stored, refused;          /* `stored` includes repeats */
+    uint64_t own_stored, own_repeated; /* generated events, which the summary leaves out */
+    uint64_t unprinted;                /* refusals that were only counted */
+    uint64_t subscribed;               /* events that reached the daemon through the PUB socket */
+    bool has_printed_waiting;
+    bool is_quiet;     /* refusals are counted but not printed */
+    bool resends_lost; /* the caller handles a restore itself, so no warning is printed */
+    /* Receives the daemon's refusals. If it is NULL, the first few are printed. */
+    void (*refuse)(void *ctx, uint64_t mark, struct sw_str reason, struct sw_str text);
+    void *refuse_ctx;
+    struct {
+        const char *title;          /* NULL while no bar is shown */
+        uint64_t total;             /* the expected number of events */
+        uint64_t answered, refused; /* the upload's counts when the bar began */
+        sw_time begun, drawn;
+    } bar;
+};
+
+/* Returns the argument "endpoint", or else the first ROUTER address of the configuration. Returns
+ * NULL after printing the error. */
+const char *sw_upload_endpoint(struct sw_call *call);
+/* Initialises *u and connects to sw_upload_endpoint(). The endpoint and callbacks of `conf` are
+ * ignored. */
+bool sw_upload_open(struct sw_upload *u, struct sw_call *call, struct sw_publisher_conf conf);
+/* Queues one event. `line` identifies it if it is refused. */
+bool sw_upload_send(struct sw_upload *u, struct sw_str event, uint64_t line);
+/* Waits until all queued events are answered. */
+bool sw_upload_flush(struct sw_upload *u);
+/* Closes the connection, prints the summary and writes it to the call's result. Sets the call's
+ * exit code to 1 if an event was refused. */
+void sw_upload_finish(struct sw_upload *u);
+/* Appends "12 stored, 3 known already, 0 refused", and the number of pending events if any. */
+void sw_upload_put_counts(struct sw_buf *out, const struct sw_publisher_counts *counts);
+
+/* Starts a progress bar for the lines of `text`, if stderr is a terminal. */
+void sw_upload_begin_bar(struct sw_upload *u, const char *title, struct sw_str text);
+/* Ends the progress bar, and shows it as full if `is_complete`. Returns whether there was one. */
+bool sw_upload_end_bar(struct sw_upload *u, bool is_complete);
+
+/* ---- event_publish.c and event_spool.c ---- */
+
+/* Reads a file or a pipe line by line. */
+struct sw_line_reader {
+    const char *name;
+    int fd;
+    bool has_ended;
+    struct sw_buf text;
+    size_t at;       /* the offset of the first unread byte in `text` */
+    uint64_t number; /* of the line that was returned last, from 1 */
+};
+
+/* Returns whether sw_lines_read() would return without blocking. */
+bool sw_lines_are_ready(const struct sw_line_reader *in);
+/* Reads more input, and sets has_ended at its end. Returns SW_EIO on a read error. */
+enum sw_code sw_lines_read(struct sw_line_reader *in, struct sw_err *err);
+/* Stores the next complete line that is not blank. Returns false if more input is needed. */
+bool sw_lines_next(struct sw_line_reader *in, struct sw_str *line);
+/* Sends all of `in` through conf->spool and, unless `pub` is NULL, through a PUB socket at that
+ * address. Gives up once the input has ended and the daemon has not answered for `wait`
+ * microseconds. If events remain in the spool, it sets the call's exit code to 75 (EX_TEMPFAIL). */
+bool sw_upload_spooled(struct sw_upload *u, const struct sw_publisher_conf *conf,
+                       struct sw_line_reader *in, const char *pub, sw_time wait);
+
+/* ---- event_table.c ---- */
+
+/* Returns whether a job's file is one of the county's own tables rather than a department's. */
+bool sw_job_is_register(const struct sw_import_job *job);
+/* Sends the rows of a table and writes the job's report. Valid rows are stored even if others are
+ * refused. `schema` may be NULL for a register table. */
+enum sw_import_outcome sw_upload_table(struct sw_upload *u, const struct sw_schema *schema,
+                                       const struct sw_layouts *layouts, struct sw_import_job *job);
+
+#endif
