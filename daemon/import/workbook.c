@@ -382,6 +382,8 @@ enum sw_code sw_workbook_open(struct sw_workbook **out, struct sw_str bytes, str
         rc = parse_file(&r, SW_STR("xl/_rels/workbook.xml.rels"), on_relation, NULL, err);
     if (rc == SW_OK)
         rc = parse_file(&r, SW_STR("xl/workbook.xml"), on_workbook, NULL, err);
+    if (rc == SW_ENOTFOUND) /* unlike the next two files, these two are required */
+        rc = damaged(err);
     if (rc == SW_OK)
         rc = parse_file(&r, SW_STR("xl/styles.xml"), on_style, on_style_end, err);
     if (is_there(rc))

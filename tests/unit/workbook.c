@@ -212,6 +212,23 @@ static void test_doctype(void)
     sw_buf_free(&out);
 }
 
+static void test_required_files(void)
+{
+    static const char *const only[] = {"xl/_rels/workbook.xml.rels", "xl/workbook.xml"};
+
+    for (size_t i = 0; i < SW_COUNTOF(only); i++) {
+        struct archive a = {.n = 0};
+        struct sw_buf out = {0};
+
+        put_file(&a, only[i], "<a b='xl/workbook.xml'/>"); /* passes sw_workbook_is() */
+        end_archive(&a);
+        read(sw_buf_view(&a.files), &out);
+        is_str(sw_buf_view(&out), "the workbook is damaged, or was not copied whole");
+        sw_buf_free(&a.files);
+        sw_buf_free(&out);
+    }
+}
+
 /* Changed or missing bytes must never cause an out-of-bounds read. */
 static void test_mutants(void)
 {
@@ -243,6 +260,7 @@ int main(void)
     test_since_1904();
     test_checksum();
     test_doctype();
+    test_required_files();
     test_mutants();
     return done_testing();
 }
