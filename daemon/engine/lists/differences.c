@@ -1,21 +1,23 @@
-/* differences.c - where a department's newest whole list and the register contradict each other.
- * Work for the county office: no rule reads it and nobody is sent anything.
+/* differences.c - lists where a department's newest full list contradicts the register. The result
+ * is work for the county office; no rule reads it and it sends no messages.
  *
- * A difference is known by whom it is about and by both values, not by their dates. So one that was
- * settled does not come back with next month's list, and is a new one when either side changes. */
+ * A difference is identified by its household or person and by both values, but not by their dates.
+ * A resolved difference therefore does not return with next month's list, unless a value
+ * changes. */
 #include "engine/lists/cells.h"
 
-/* What one side says of somebody. */
+/* The value that the department's list, or the register, has for a household or person. */
 struct said {
-    struct sw_value value; /* SW_KUNKNOWN: nothing */
-    sw_day day;            /* 0: it has no row for them */
+    struct sw_value value; /* SW_KUNKNOWN if there is no value */
+    sw_day day;            /* the date of the record; 0 if there is no record */
 };
 
 struct comparison {
     struct sw_engine *view;
     const struct sw_stream *st;
     const struct sw_full_list *list;
-    uint32_t household, person; /* in hand; SW_NONE: the household itself */
+    /* being compared; `person` is SW_NONE for a fact of the household */
+    uint32_t household, person;
     struct sw_jw *w;
 };
 
@@ -42,17 +44,18 @@ struct comparison {
 
 const struct sw_column sw_difference_columns[] = {ROW(SW_COLUMN)};
 
-/* ---- what each side says ------------------------------------------------------------------ */
+/* ---- reading and comparing the values ---- */
 
-/* Of the list's stream a day of its period, of any other one until today. */
+/* Returns whether a record of this day is relevant. A record of the list's event type must lie in
+ * the list's period, and any other record must not lie in the future. */
 static bool counts(const struct comparison *c, const struct sw_stream *st, sw_day day)
 {
     return st == c->st ? sw_period_start(c->view->rules->schema, st, day) == c->list->period
                        : day <= c->view->today;
 }
 
-/* The newest record of a stream about who is in hand that has the field; SW_NONE: any does, and
- * says "true". */
+/* Returns a field's value in the newest relevant record about the current household or person. If
+ * `field` is SW_NONE, the value is true if any such record exists. */
 static struct said newest(const struct comparison *c, const struct sw_stream *st, uint32_t field)
 {
     struct sw_value room[SW_FIELDS_MAX];
@@ -77,7 +80,8 @@ static int64_t number_of(struct sw_value v)
     return v.kind == SW_KBOOL ? v.b : v.i;
 }
 
-/* Who died or moved away is rightly on no list. */
+/* Returns whether the current person has died or moved away, and so is rightly missing from
+ * lists. */
 static bool has_left(const struct comparison *c)
 {
     const struct sw_schema *s = c->view->rules->schema;
@@ -102,9 +106,10 @@ static bool contradict(const struct comparison *c, struct said theirs, struct sa
                          : number_of(theirs.value) != number_of(ours.value);
 }
 
-/* ---- rows --------------------------------------------------------------------------------- */
+/* ---- rows ---- */
 
-/* As events write it: labels, and the order of an enum, may change. */
+/* Returns a value as events spell it. Unlike a label or an enum's index, that spelling is
+ * stable. */
 static struct sw_str word_of(struct sw_engine *e, const struct sw_field *f, struct sw_value v)
 {
     return v.kind == SW_KENUM ? f->of->items[v.i].name : sw_fact_text(e, f, v);

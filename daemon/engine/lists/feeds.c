@@ -1,7 +1,9 @@
-/* feeds.c - the departments: who was heard of when, how the last batch was, what is wrong. */
+/* feeds.c - lists the feeds with their latest input, their latest batch and their current
+ * problems. */
 #include "engine/lists/cells.h"
 #include <shouwang/base/i18n.h>
 
+/* Counts a subject's held hits in `held`, by the feed that each one is waiting for. */
 static void count_held(struct sw_engine *e, uint32_t subject, uint64_t *held)
 {
     const struct sw_subject *st = sw_subject_of(e, subject);
@@ -37,7 +39,7 @@ static void count_held(struct sw_engine *e, uint32_t subject, uint64_t *held)
            "SEND AGAIN FROM", SW_FORMAT_CLOCK, .order = 2, .is_rare = true, .none = "-")           \
     COLUMN("troubles", troubles(e, i), "状态", "STATE", .order = 1, .formatter = tell_state)
 
-/* "990/1000": of the rows the last batch said it has, so many were new. */
+/* Formats the latest batch as "990/1000": the rows that arrived and the rows that it declared. */
 static void tell_rows(const struct sw_json *row, struct sw_buf *out)
 {
     if (sw_json_get(row, "rows_told") != NULL)
@@ -60,7 +62,8 @@ static void tell_state(const struct sw_json *row, struct sw_buf *out)
 
 static const struct sw_column columns[] = {ROW(SW_COLUMN)};
 
-/* {"trouble":"short","since":"2026-03-05","text":"…"} */
+/* Returns a feed's problems as a JSON array of
+ * {"trouble":"short","since":"2026-03-05","text":"…"}. */
 static struct sw_cell troubles(struct sw_engine *e, uint32_t feed)
 {
     const sw_day *since = sw_feed_get(e, feed)->trouble;
@@ -82,7 +85,8 @@ static struct sw_cell troubles(struct sw_engine *e, uint32_t feed)
     return sw_cell_made(e, &out);
 }
 
-/* Those that declare how often they report, close batches, or need looking after. */
+/* Writes a row for each feed that declares a reporting period, has closed a batch, must resend
+ * events after a restore, or has too many rejected events. */
 static void put(struct sw_engine *e, struct sw_jw *w)
 {
     const struct sw_schema *s = e->rules->schema;

@@ -1,4 +1,4 @@
-/* imports.c - the files of events that were imported lately, the newest first. */
+/* imports.c - lists the recently imported files of events, newest first. */
 #include "engine/lists/cells.h"
 
 static struct sw_cell id_of(struct sw_engine *e, const struct sw_import *f)

@@ -1,8 +1,8 @@
-/* mismatches.c - what the county has to decide: whom events are about of which it is not certain.
+/* mismatches.c - lists the reported persons that the county must match with the register.
  *
- * A list made anew whenever somebody asks, of what waits (parked.c), the registry and the county's
- * decisions; nothing of it is kept. All events that say the same of a person are one entry. Names
- * are compared by their hashes and shown as their first character. */
+ * The list is computed on each request from the pending events, the register and the county's
+ * decisions, and is never stored. All events that describe a person in the same way form one entry.
+ * Names are compared by their hashes and are shown as their first character only. */
 #include "engine/lists/cells.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -11,14 +11,15 @@
 
 enum { CANDIDATES_SHOWN = 5 };
 
-/* What is told of one person. */
+/* One reported person, and the pending events about that person. */
 struct entry {
     uint64_t told;
-    const struct sw_parked *const *event; /* in order of arrival */
+    const struct sw_parked *const *event; /* the pending events, in order of arrival */
     uint32_t events, red;
-    struct sw_str subject; /* as it was told */
+    struct sw_str subject; /* the subject as the sender wrote it */
     struct sw_who who;
-    struct sw_str number; /* the token; empty: none, or one that is wrong */
+    /* the identity number's pseudonym; empty if the number is missing or invalid */
+    struct sw_str number;
     uint32_t candidates;
     uint32_t candidate[CANDIDATES_SHOWN];
     enum sw_doubt doubt;
@@ -33,11 +34,11 @@ struct list {
     struct sw_engine *e;
     struct entry *at;
     size_t n;
-    struct named *by_name; /* in order of the name's hash */
+    struct named *by_name; /* the entries that have a name, sorted by the name's hash */
     size_t named;
 };
 
-/* ---- what waits --------------------------------------------------------------------------- */
+/* ---- collecting the entries ---- */
 
 static int by_told(const void *a, const void *b)
 {
@@ -46,7 +47,7 @@ static int by_told(const void *a, const void *b)
 
     if ((*x)->identity != (*y)->identity)
         return (*x)->identity < (*y)->identity ? -1 : 1;
-    return *x < *y ? -1 : *x > *y; /* in order of arrival */
+    return *x < *y ? -1 : *x > *y; /* the addresses are in order of arrival */
 }
 
 static int by_arrival(const void *a, const void *b)
@@ -57,7 +58,7 @@ static int by_arrival(const void *a, const void *b)
     return x->event[0] < y->event[0] ? -1 : x->event[0] > y->event[0];
 }
 
-/* What the first of an entry's events says. */
+/* Fills in an entry's subject, name and number from its first event. */
 static void read_entry(struct list *l, struct entry *t)
 {
     enum sw_idno_fault fault;
@@ -77,7 +78,8 @@ static void read_entry(struct list *l, struct entry *t)
         t->number = id;
 }
 
-/* Two persons or more are registered with the number, and the county has not said whose it is. */
+/* Returns whether several persons are registered with an identity number, and the county has not
+ * decided which of them owns it. */
 static bool is_shared(const struct sw_registry *r, uint32_t idno)
 {
     uint32_t first = r->person_of_idno[idno];
@@ -86,7 +88,7 @@ static bool is_shared(const struct sw_registry *r, uint32_t idno)
            sw_match_of_number(r, sw_intern_text(&r->idno, idno)) == NULL;
 }
 
-/* Begins the list: what waits, an entry for all that says the same of a person. */
+/* Allocates the list, and adds one entry for each reported person that has pending events. */
 static void gather(struct list *l)
 {
     const struct sw_registry *r = &l->e->registry;
@@ -116,7 +118,7 @@ static void gather(struct list *l)
         read_entry(l, &l->at[i]);
 }
 
-/* Numbers that several persons have, although no event is about them yet. */
+/* Adds an entry for each shared identity number that no pending event mentions yet. */
 static void gather_shared(struct list *l)
 {
     const struct sw_registry *r = &l->e->registry;
@@ -138,9 +140,10 @@ static void gather_shared(struct list *l)
     }
 }
 
-/* ---- who it could be ---------------------------------------------------------------------- */
+/* ---- finding candidates ---- */
 
-/* By name and at least one thing more, and nothing that says it is not. */
+/* Returns whether a person with the entry's name is a candidate. The birth date or the area must
+ * agree, and neither may contradict the entry. */
 static bool could_be(const struct sw_registry *r, const struct entry *t, uint32_t person)
 {
     enum sw_fit birth = sw_birth_fits(r, person, &t->who);
@@ -171,7 +174,7 @@ static void index_names(struct list *l)
     qsort(l->by_name, l->named, sizeof(*l->by_name), by_name);
 }
 
-/* The first entry by name whose name is not less. */
+/* Returns the index of the first element of by_name whose hash is not less than `name`. */
 static size_t first_of(const struct list *l, uint64_t name)
 {
     return SW_FIRST(struct named, name, l->by_name, l->named, name);
@@ -184,7 +187,8 @@ static void add_candidate(struct entry *t, uint32_t person)
     t->candidates++;
 }
 
-/* Whoever is registered with the number, or under the id, or was decided to have the number. */
+/* Adds the persons that are registered with the entry's identity number as candidates. If there are
+ * none, adds the person that the subject names, or to which the county has assigned the number. */
 static void add_registered(struct list *l, struct entry *t)
 {
     const struct sw_registry *r = &l->e->registry;
@@ -227,7 +231,7 @@ static void find_candidates(struct list *l)
     }
 }
 
-/* ---- telling ------------------------------------------------------------------------------ */
+/* ---- cell values ---- */
 
 static void put_year(struct sw_jw *w, sw_day day)
 {
@@ -275,7 +279,7 @@ static const char *kind_of(const struct entry *t)
     return t->candidates == 0 ? "nobody" : t->candidates == 1 ? "candidate" : "several";
 }
 
-/* The different ones among the entry's events: their sources, and what they are. */
+/* Returns up to eight distinct pairs of source and event type of the entry, as a JSON array. */
 static struct sw_cell sources(struct sw_engine *e, const struct entry *t)
 {
     struct sw_buf out = {0};
@@ -320,7 +324,8 @@ static struct sw_cell candidates(struct list *l, const struct entry *t)
     return sw_cell_made(l->e, &out);
 }
 
-/* Empty: the subject is an id of ours. */
+/* Returns the state of the reported identity number, or an empty string if the subject is a
+ * register id instead of a number. */
 static const char *number_of(const struct list *l, const struct entry *t)
 {
     uint32_t n;
@@ -333,7 +338,7 @@ static const char *number_of(const struct list *l, const struct entry *t)
     return n == 0 ? "unknown" : n == 1 ? "known" : "shared";
 }
 
-/* ---- as people see it --------------------------------------------------------------------- */
+/* ---- formatting for people ---- */
 
 static void tell_state(const struct sw_json *row, struct sw_buf *out)
 {
@@ -363,7 +368,6 @@ static void tell_matter(const struct sw_json *row, struct sw_buf *out)
     }
 }
 
-/* "张* 1962 石桥村 …002X": what is known of somebody. */
 void sw_person_format(const struct sw_json *person, struct sw_buf *out)
 {
     static const char *const keys[] = {"name", "birth_year", "area", "last_four"};
@@ -379,7 +383,8 @@ void sw_person_format(const struct sw_json *person, struct sw_buf *out)
     }
 }
 
-/* Who is told of by whom, the county's word on it, and below it who it could be. */
+/* Formats the reported person, the sources and the county's decision, followed by one line for each
+ * candidate. */
 static void tell_who(const struct sw_json *row, struct sw_buf *out)
 {
     const struct sw_json *told = sw_json_first(row, "told");
@@ -396,7 +401,7 @@ static void tell_who(const struct sw_json *row, struct sw_buf *out)
     }
 }
 
-/* ---- the list ----------------------------------------------------------------------------- */
+/* ---- the list ---- */
 
 #define ROW(COLUMN)                                                                                \
     COLUMN("id", sw_cell_text(sw_str(id)), "编号", "ID")                                           \
@@ -446,8 +451,9 @@ static void put_entry(struct list *l, struct sw_jw *w, const struct entry *t)
     SW_PUT_ROW(w, columns, ROW);
 }
 
-/* Nobody can say yet who an unknown number is of whom nothing else fits: it waits to be registered,
- * and is in the list of parked events. What was decided and still waits may be decided anew. */
+/* Returns whether the county can decide on an entry. An unknown number without any candidate can
+ * only wait for its registration, and appears in `event pending` instead. An entry that was decided
+ * but is still pending stays listed, so that the decision can be changed. */
 static bool is_for_county(const struct list *l, const struct entry *t)
 {
     return t->doubt > SW_DOUBT_UNKNOWN || t->candidates > 0 ||

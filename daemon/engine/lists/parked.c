@@ -1,5 +1,5 @@
-/* parked.c - events that wait for who is not registered, or for the county's word, in order of
- * arrival. */
+/* pending.c - lists the pending events in order of arrival. An event is pending while its household
+ * or person is not registered, or while the county has not decided which person it is about. */
 #include "engine/lists/cells.h"
 #include <shouwang/base/i18n.h>
 
@@ -47,7 +47,8 @@ static void tell_state(const struct sw_json *row, struct sw_buf *out)
 
 static const struct sw_column columns[] = {ROW(SW_COLUMN)};
 
-/* Empty when it is certain, or not known to be uncertain; "declined" when the county has looked. */
+/* Returns why the event's person is uncertain, or "declined" if the county has declined the match.
+ * Returns an empty string if the person is certain or simply not registered. */
 static const char *doubt_of(const struct sw_engine *e, const struct sw_parked *p)
 {
     static const char *const names[SW_DOUBTS] = {

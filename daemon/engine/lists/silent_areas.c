@@ -1,5 +1,5 @@
-/* silent_areas.c - villages of which a department has told nothing for long, while it tells of
- * others: nobody there can be warned of what it knows. */
+/* silent_areas.c - finds the villages about which an otherwise active feed has sent nothing for a
+ * long time. Households there get no alerts from that department's data. */
 #include "engine/feeds/feeds.h"
 #include "engine/replies/replies.h"
 #include <shouwang/base/date.h>
@@ -7,13 +7,13 @@
 #include <shouwang/engine/lists.h>
 #include <stdlib.h>
 
-/* The newest event by area and feed, SW_DAY_NEVER as 0. */
+/* The day of the newest event for each area and feed, or 0 if there is none. */
 struct heard {
     sw_day *day;
     size_t feeds;
 };
 
-/* Of a stream of households that a department sends. */
+/* Records, for each area, the day of its households' newest event of one type. */
 static void hear(const struct sw_engine *e, struct heard *h, const struct sw_stream *st)
 {
     struct sw_value room[SW_FIELDS_MAX];
@@ -31,7 +31,7 @@ static void hear(const struct sw_engine *e, struct heard *h, const struct sw_str
     }
 }
 
-/* It tells of households, and did so not long ago. */
+/* Returns whether a feed has sent an event about any household on or after the day `since`. */
 static bool tells(const struct sw_engine *e, const struct heard *h, uint32_t feed, sw_day since)
 {
     bool any = false;
