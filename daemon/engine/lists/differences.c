@@ -7,7 +7,7 @@
 #include "engine/lists/cells.h"
 
 /* The value that the department's list, or the register, has for a household or person. */
-struct said {
+struct side {
     struct sw_value value; /* SW_KUNKNOWN if there is no value */
     sw_day day;            /* the date of the record; 0 if there is no record */
 };
@@ -48,7 +48,7 @@ const struct sw_column sw_difference_columns[] = {ROW(SW_COLUMN)};
 
 /* Returns whether a record of this day is relevant. A record of the list's event type must lie in
  * the list's period, and any other record must not lie in the future. */
-static bool counts(const struct comparison *c, const struct sw_stream *st, sw_day day)
+static bool is_relevant(const struct comparison *c, const struct sw_stream *st, sw_day day)
 {
     return st == c->st ? sw_period_start(c->view->rules->schema, st, day) == c->list->period
                        : day <= c->view->today;
@@ -56,23 +56,24 @@ static bool counts(const struct comparison *c, const struct sw_stream *st, sw_da
 
 /* Returns a field's value in the newest relevant record about the current household or person. If
  * `field` is SW_NONE, the value is true if any such record exists. */
-static struct said newest(const struct comparison *c, const struct sw_stream *st, uint32_t field)
+static struct side newest(const struct comparison *c, const struct sw_stream *st, uint32_t field)
 {
-    struct sw_value room[SW_FIELDS_MAX];
-    struct sw_cursor at = {.stream = st->id, .buffer = room, .need = UINT64_MAX};
-    struct said said = {sw_value_unknown(0), 0};
-    uint32_t who = sw_stream_person(st);
+    struct sw_value values[SW_FIELDS_MAX];
+    struct sw_cursor at = {.stream = st->id, .buffer = values, .need = UINT64_MAX};
+    struct side found = {sw_value_unknown(0), 0};
+    uint32_t person = sw_stream_person(st);
 
     sw_history_open(&c->view->registry.household[c->household].history, &at);
     while (sw_history_next(st, &at)) {
-        if (!counts(c, st, at.day))
+        if (!is_relevant(c, st, at.day))
             continue;
-        if (c->person != SW_NONE && (room[who].kind == SW_KUNKNOWN || room[who].i != c->person))
+        if (c->person != SW_NONE &&
+            (values[person].kind == SW_KUNKNOWN || values[person].i != c->person))
             continue;
-        if (field == SW_NONE || room[field].kind != SW_KUNKNOWN || !st->facts)
-            said = (struct said){field == SW_NONE ? sw_value_bool(true) : room[field], at.day};
+        if (field == SW_NONE || values[field].kind != SW_KUNKNOWN || !st->facts)
+            found = (struct side){field == SW_NONE ? sw_value_bool(true) : values[field], at.day};
     }
-    return said;
+    return found;
 }
 
 static int64_t number_of(struct sw_value v)
@@ -93,7 +94,7 @@ static bool has_left(const struct comparison *c)
     return false;
 }
 
-static bool contradict(const struct comparison *c, struct said theirs, struct said ours)
+static bool contradict(const struct comparison *c, struct side theirs, struct side ours)
 {
     uint64_t value = (uint64_t)number_of(ours.value);
 
@@ -115,21 +116,21 @@ static struct sw_str word_of(struct sw_engine *e, const struct sw_field *f, stru
     return v.kind == SW_KENUM ? f->of->items[v.i].name : sw_fact_text(e, f, v);
 }
 
-static uint64_t key_of(const struct comparison *c, const struct sw_field *f, struct said theirs,
-                       struct said ours)
+static uint64_t key_of(const struct comparison *c, const struct sw_field *f, struct side theirs,
+                       struct side ours)
 {
     struct sw_engine *e = c->view;
     struct sw_str listed = word_of(e, f, theirs.value);
     struct sw_str registered = word_of(e, f, ours.value);
-    struct sw_str who = c->person == SW_NONE
-                            ? sw_intern_text(&e->registry.household_id, c->household)
-                            : sw_intern_text(&e->registry.person_id, c->person);
+    struct sw_str person = c->person == SW_NONE
+                               ? sw_intern_text(&e->registry.household_id, c->household)
+                               : sw_intern_text(&e->registry.person_id, c->person);
 
     return sw_event_key(&e->registry,
                         sw_arena_printf(&e->arena, "%.*s %.64s %.64s", SW_STR_ARG(c->st->name),
                                         sw_arena_str(&e->arena, listed).p,
                                         sw_arena_str(&e->arena, registered).p),
-                        who);
+                        person);
 }
 
 static struct sw_cell area_name(const struct sw_registry *r, uint32_t area)
@@ -145,7 +146,7 @@ static struct sw_cell name_of(const struct comparison *c)
                                              : sw_registry_text(r, r->person[c->person].shown));
 }
 
-static void put_unsettled(const struct comparison *c, struct said theirs, struct said ours)
+static void put_unresolved(const struct comparison *c, struct side theirs, struct side ours)
 {
     struct sw_engine *e = c->view;
     const struct sw_registry *r = &e->registry;
@@ -163,15 +164,15 @@ static void put_unsettled(const struct comparison *c, struct said theirs, struct
 
 static void compare(struct comparison *c, uint32_t household, uint32_t person)
 {
-    struct said theirs;
-    struct said ours;
+    struct side theirs;
+    struct side ours;
 
     c->household = household;
     c->person = person;
     theirs = newest(c, c->st, c->st->compare.field);
     ours = newest(c, c->st->compare.facts, c->st->compare.fact);
     if (contradict(c, theirs, ours))
-        put_unsettled(c, theirs, ours);
+        put_unresolved(c, theirs, ours);
 }
 
 static void compare_all(struct comparison *c)

@@ -33,14 +33,14 @@ static void count_held(struct sw_engine *e, uint32_t subject, uint64_t *held)
            .none = "-")                                                                            \
     COLUMN("rows_told", SW_CELL_IF(b->day > 0, sw_cell_int(b->declared)), NULL)                    \
     COLUMN("rows_arrived", SW_CELL_IF(b->day > 0, sw_cell_int(b->rows)), "到/应到", "ROWS",        \
-           SW_FORMAT_NUMBER, .formatter = tell_rows)                                               \
+           SW_FORMAT_NUMBER, .formatter = format_rows)                                             \
     COLUMN("rows_since", sw_cell_int(watch->rows), "其后", "SINCE", SW_FORMAT_NUMBER)              \
     COLUMN("send_again_from_us", SW_CELL_IF(again != 0, sw_cell_int(again)), "补报起点",           \
            "SEND AGAIN FROM", SW_FORMAT_CLOCK, .order = 2, .is_rare = true, .none = "-")           \
-    COLUMN("troubles", troubles(e, i), "状态", "STATE", .order = 1, .formatter = tell_state)
+    COLUMN("troubles", troubles(e, i), "状态", "STATE", .order = 1, .formatter = format_state)
 
 /* Formats the latest batch as "990/1000": the rows that arrived and the rows that it declared. */
-static void tell_rows(const struct sw_json *row, struct sw_buf *out)
+static void format_rows(const struct sw_json *row, struct sw_buf *out)
 {
     if (sw_json_get(row, "rows_told") != NULL)
         sw_buf_printf(out, "%.*s/%.*s", SW_STR_ARG(sw_json_word(row, "rows_arrived")),
@@ -49,7 +49,7 @@ static void tell_rows(const struct sw_json *row, struct sw_buf *out)
         sw_buf_char(out, '-');
 }
 
-static void tell_state(const struct sw_json *row, struct sw_buf *out)
+static void format_state(const struct sw_json *row, struct sw_buf *out)
 {
     const struct sw_json *trouble = sw_json_first(row, "troubles");
 

@@ -13,7 +13,7 @@ enum { CANDIDATES_SHOWN = 5 };
 
 /* One reported person, and the pending events about that person. */
 struct entry {
-    uint64_t told;
+    uint64_t identity;
     const struct sw_parked *const *event; /* the pending events, in order of arrival */
     uint32_t events, red;
     struct sw_str subject; /* the subject as the sender wrote it */
@@ -40,7 +40,7 @@ struct list {
 
 /* ---- collecting the entries ---- */
 
-static int by_told(const void *a, const void *b)
+static int by_identity(const void *a, const void *b)
 {
     const struct sw_parked *const *x = a;
     const struct sw_parked *const *y = b;
@@ -102,14 +102,14 @@ static void gather(struct list *l)
         if (sw_pending_get(e, i)->identity != 0)
             p[n++] = sw_pending_get(e, i);
     }
-    qsort(p, n, sizeof(const struct sw_parked *), by_told);
+    qsort(p, n, sizeof(const struct sw_parked *), by_identity);
     for (uint32_t i = 0; i < r->idno.count; i++)
         shared += is_shared(r, i);
     l->at = SW_ARENA_ARRAY(&l->e->arena, struct entry, n + shared + 1);
     for (size_t i = 0; i < n; i++) {
         if (i == 0 || p[i]->identity != p[i - 1]->identity)
             l->at[l->n++] = (struct entry){
-                .told = p[i]->identity, .event = &p[i], .doubt = (enum sw_doubt)p[i]->doubt};
+                .identity = p[i]->identity, .event = &p[i], .doubt = (enum sw_doubt)p[i]->doubt};
         l->at[l->n - 1].events++;
         l->at[l->n - 1].red += p[i]->task != 0;
     }
@@ -135,7 +135,7 @@ static void gather_shared(struct list *l)
         if (waits)
             continue;
         t.subject = sw_arena_printf(&l->e->arena, SW_IDNO_SUBJECT "/%.*s", SW_STR_ARG(t.number));
-        t.told = sw_told_of(r, t.subject, &t.who);
+        t.identity = sw_told_of(r, t.subject, &t.who);
         l->at[l->n++] = t;
     }
 }
@@ -144,7 +144,7 @@ static void gather_shared(struct list *l)
 
 /* Returns whether a person with the entry's name is a candidate. The birth date or the area must
  * agree, and neither may contradict the entry. */
-static bool could_be(const struct sw_registry *r, const struct entry *t, uint32_t person)
+static bool is_candidate(const struct sw_registry *r, const struct entry *t, uint32_t person)
 {
     enum sw_fit birth = sw_birth_fits(r, person, &t->who);
     enum sw_fit area = sw_area_fits(r, person, &t->who);
@@ -225,7 +225,7 @@ static void find_candidates(struct list *l)
              i < l->named && l->by_name[i].name == r->person[p].name; i++) {
             struct entry *t = &l->at[l->by_name[i].entry];
 
-            if (t->doubt != SW_DOUBT_SHARED && could_be(r, t, p))
+            if (t->doubt != SW_DOUBT_SHARED && is_candidate(r, t, p))
                 add_candidate(t, p);
         }
     }
@@ -256,7 +256,7 @@ static void put_person(struct sw_engine *e, struct sw_jw *w, uint32_t person)
 static void put_fits(struct list *l, struct sw_jw *w, const struct entry *t, uint32_t person)
 {
     static const char *const keys[] = {[SW_FITS] = "agrees", [SW_FIT_NOT] = "differs"};
-    static const char *const whats[] = {"name", "birth", "area"};
+    static const char *const aspects[] = {"name", "birth", "area"};
     const struct sw_registry *r = &l->e->registry;
     const enum sw_fit fits[] = {sw_name_fits(r, person, &t->who), sw_birth_fits(r, person, &t->who),
                                 sw_area_fits(r, person, &t->who)};
@@ -266,7 +266,7 @@ static void put_fits(struct list *l, struct sw_jw *w, const struct entry *t, uin
         sw_jw_array(w);
         for (size_t i = 0; i < SW_COUNTOF(fits); i++) {
             if (fits[i] == (enum sw_fit)k)
-                sw_jw_cstr(w, whats[i]);
+                sw_jw_cstr(w, aspects[i]);
         }
         sw_jw_end(w);
     }
@@ -340,7 +340,7 @@ static const char *number_of(const struct list *l, const struct entry *t)
 
 /* ---- formatting for people ---- */
 
-static void tell_state(const struct sw_json *row, struct sw_buf *out)
+static void format_state(const struct sw_json *row, struct sw_buf *out)
 {
     struct sw_str state = sw_json_text(row, "state");
 
@@ -352,9 +352,9 @@ static void tell_state(const struct sw_json *row, struct sw_buf *out)
         sw_buf_cstr(out, _("serious"));
 }
 
-static void tell_matter(const struct sw_json *row, struct sw_buf *out)
+static void format_problem(const struct sw_json *row, struct sw_buf *out)
 {
-    static const char *const matters[][3] = {
+    static const char *const problems[][3] = {
         {"kind", "differs", N_("name or birth differs")},
         {"number", "shared", N_("several have this number")},
         {"number", "wrong", N_("wrong number")},
@@ -362,9 +362,9 @@ static void tell_matter(const struct sw_json *row, struct sw_buf *out)
         {"number", "unknown", N_("unknown number")},
     };
 
-    for (size_t i = 0; i < SW_COUNTOF(matters) && out->n == 0; i++) {
-        if (sw_str_is(sw_json_text(row, matters[i][0]), matters[i][1]))
-            sw_buf_cstr(out, _(matters[i][2]));
+    for (size_t i = 0; i < SW_COUNTOF(problems) && out->n == 0; i++) {
+        if (sw_str_is(sw_json_text(row, problems[i][0]), problems[i][1]))
+            sw_buf_cstr(out, _(problems[i][2]));
     }
 }
 
@@ -385,13 +385,13 @@ void sw_person_format(const struct sw_json *person, struct sw_buf *out)
 
 /* Formats the reported person, the sources and the county's decision, followed by one line for each
  * candidate. */
-static void tell_who(const struct sw_json *row, struct sw_buf *out)
+static void format_person(const struct sw_json *row, struct sw_buf *out)
 {
-    const struct sw_json *told = sw_json_first(row, "told");
+    const struct sw_json *first = sw_json_first(row, "told");
 
     sw_person_format(row, out);
-    for (const struct sw_json *v = told; v != NULL; v = v->next)
-        sw_buf_printf(out, "%s%.*s", v == told ? " ← " : "；", SW_STR_ARG(v->text));
+    for (const struct sw_json *v = first; v != NULL; v = v->next)
+        sw_buf_printf(out, "%s%.*s", v == first ? " ← " : "；", SW_STR_ARG(v->text));
     if (sw_json_word(row, "reason").n > 0)
         sw_buf_printf(out, " (%.*s: %.*s)", SW_STR_ARG(sw_json_word(row, "by")),
                       SW_STR_ARG(sw_json_word(row, "reason")));
@@ -406,16 +406,16 @@ static void tell_who(const struct sw_json *row, struct sw_buf *out)
 #define ROW(COLUMN)                                                                                \
     COLUMN("id", sw_cell_text(sw_str(id)), "编号", "ID")                                           \
     COLUMN("kind", sw_cell_text(sw_str(kind_of(t))), "问题", "MATTER", .order = 3,                 \
-           .formatter = tell_matter)                                                               \
+           .formatter = format_problem)                                                            \
     COLUMN("number", sw_cell_text(sw_str(number_of(l, t))), NULL)                                  \
-    COLUMN("state", sw_cell_text(state), "状态", "STATE", .order = 2, .formatter = tell_state)     \
+    COLUMN("state", sw_cell_text(state), "状态", "STATE", .order = 2, .formatter = format_state)   \
     COLUMN("as",                                                                                   \
            SW_CELL_IF(m != NULL && m->person != SW_NONE, sw_cell_name(&r->texts, m->person)),      \
            NULL)                                                                                   \
     COLUMN("by", SW_CELL_IF(m != NULL, sw_cell_name(&r->texts, m->by)), NULL)                      \
     COLUMN("reason", SW_CELL_IF(m != NULL, sw_cell_name(&r->texts, m->reason)), NULL)              \
     COLUMN("name", sw_cell_text(shown), "报来的人，可能是谁", "WHO, AND WHO IT COULD BE",          \
-           .order = 4, .formatter = tell_who)                                                      \
+           .order = 4, .formatter = format_person)                                                 \
     COLUMN("last_four", SW_CELL_IF(t->number.n > 0, sw_cell_text(sw_veil_tail(t->number))), NULL)  \
     COLUMN("idno", SW_CELL_IF(t->number.n > 0, sw_cell_text(t->number)), NULL)                     \
     COLUMN("birth_year", SW_CELL_IF(birth != SW_DAY_NEVER, sw_cell_int(sw_civil_of(birth).year)),  \
@@ -437,7 +437,7 @@ static void put_entry(struct list *l, struct sw_jw *w, const struct entry *t)
     struct sw_engine *e = l->e;
     const struct sw_registry *r = &e->registry;
     const struct sw_zone *zone = e->rules->schema->zone;
-    const struct sw_match *m = sw_match_find(r, t->told);
+    const struct sw_match *m = sw_match_find(r, t->identity);
     sw_day birth = t->who.has_birth ? t->who.birth : SW_DAY_NEVER;
     sw_time since = t->events > 0 ? t->event[0]->arrived : 0;
     struct sw_str state = m == NULL              ? SW_STR("open")
@@ -446,7 +446,7 @@ static void put_entry(struct list *l, struct sw_jw *w, const struct entry *t)
     struct sw_str shown = {NULL, 0};
     char id[SW_MATCH_SIZE];
 
-    sw_match_letters(t->told, id);
+    sw_match_letters(t->identity, id);
     sw_veil_name(t->who.name, &shown);
     SW_PUT_ROW(w, columns, ROW);
 }
@@ -454,10 +454,10 @@ static void put_entry(struct list *l, struct sw_jw *w, const struct entry *t)
 /* Returns whether the county can decide on an entry. An unknown number without any candidate can
  * only wait for its registration, and appears in `event pending` instead. An entry that was decided
  * but is still pending stays listed, so that the decision can be changed. */
-static bool is_for_county(const struct list *l, const struct entry *t)
+static bool needs_decision(const struct list *l, const struct entry *t)
 {
     return t->doubt > SW_DOUBT_UNKNOWN || t->candidates > 0 ||
-           sw_match_find(&l->e->registry, t->told) != NULL;
+           sw_match_find(&l->e->registry, t->identity) != NULL;
 }
 
 static void put(struct sw_engine *e, struct sw_jw *w)
@@ -469,7 +469,7 @@ static void put(struct sw_engine *e, struct sw_jw *w)
     index_names(&l);
     find_candidates(&l);
     for (size_t i = 0; i < l.n; i++) {
-        if (is_for_county(&l, &l.at[i]))
+        if (needs_decision(&l, &l.at[i]))
             put_entry(&l, w, &l.at[i]);
     }
 }

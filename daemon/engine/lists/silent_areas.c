@@ -14,12 +14,12 @@ struct heard {
 };
 
 /* Records, for each area, the day of its households' newest event of one type. */
-static void hear(const struct sw_engine *e, struct heard *h, const struct sw_stream *st)
+static void note_events(const struct sw_engine *e, struct heard *h, const struct sw_stream *st)
 {
-    struct sw_value room[SW_FIELDS_MAX];
+    struct sw_value values[SW_FIELDS_MAX];
 
     for (uint32_t i = 0; i < sw_household_count(e); i++) {
-        struct sw_cursor c = {.stream = st->id, .buffer = room};
+        struct sw_cursor c = {.stream = st->id, .buffer = values};
         uint32_t area = sw_place_of(e, i);
 
         sw_history_open(&e->registry.household[i].history, &c);
@@ -32,7 +32,7 @@ static void hear(const struct sw_engine *e, struct heard *h, const struct sw_str
 }
 
 /* Returns whether a feed has sent an event about any household on or after the day `since`. */
-static bool tells(const struct sw_engine *e, const struct heard *h, uint32_t feed, sw_day since)
+static bool is_active(const struct sw_engine *e, const struct heard *h, uint32_t feed, sw_day since)
 {
     bool any = false;
 
@@ -64,10 +64,10 @@ void sw_engine_silent_areas(const struct sw_engine *e, int32_t days,
         const struct sw_stream *st = &schema->streams[i];
 
         if (st->scope != SW_AREA && !st->of_engine && st != schema->persons)
-            hear(e, &h, st);
+            note_events(e, &h, st);
     }
     for (uint32_t feed = 0; feed < h.feeds; feed++) {
-        uint32_t areas = tells(e, &h, feed, since) ? r->area_code.count : 0;
+        uint32_t areas = is_active(e, &h, feed, since) ? r->area_code.count : 0;
 
         for (uint32_t a = 0; a < areas; a++) {
             sw_day last = h.day[a * h.feeds + feed];

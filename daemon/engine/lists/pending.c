@@ -12,23 +12,23 @@
     COLUMN("waits_for", sw_cell_text(missing), "等待", "WAITS FOR", .order = 1)                    \
     COLUMN("type", sw_cell_text(env.type), NULL)                                                   \
     COLUMN("label", sw_cell_text(st == NULL ? SW_STR("") : st->label), "事件", "EVENT",            \
-           .formatter = tell_event)                                                                \
+           .formatter = format_event)                                                              \
     COLUMN("source", sw_cell_text(env.source), "来源", "FROM")                                     \
     COLUMN("id", sw_cell_text(env.id), NULL)                                                       \
     COLUMN("red", sw_cell_bool(p->task != 0), NULL)                                                \
     COLUMN("withdrawn", sw_cell_bool(p->withdrawn), NULL)                                          \
     COLUMN("refused", sw_cell_text(sw_str(p->refused == 0 ? "" : err.text)), NULL)                 \
     COLUMN("doubt", sw_cell_text(sw_str(doubt_of(e, p))), "状态", "STATE", .order = 1,             \
-           .formatter = tell_state)
+           .formatter = format_state)
 
-static void tell_event(const struct sw_json *row, struct sw_buf *out)
+static void format_event(const struct sw_json *row, struct sw_buf *out)
 {
     struct sw_str label = sw_json_text(row, "label");
 
     sw_buf_str(out, label.n > 0 ? label : sw_json_text(row, "type"));
 }
 
-static void tell_state(const struct sw_json *row, struct sw_buf *out)
+static void format_state(const struct sw_json *row, struct sw_buf *out)
 {
     struct sw_str refused = sw_json_text(row, "refused");
     struct sw_str doubt = sw_json_text(row, "doubt");
@@ -60,7 +60,7 @@ static const char *doubt_of(const struct sw_engine *e, const struct sw_parked *p
     return m != NULL && m->person == SW_NONE ? "declined" : names[p->doubt];
 }
 
-static void put_parked(struct sw_engine *e, struct sw_jw *w, const struct sw_parked *p)
+static void put_event(struct sw_engine *e, struct sw_jw *w, const struct sw_parked *p)
 {
     const struct sw_schema *s = e->rules->schema;
     struct sw_str missing = {NULL, 0};
@@ -84,7 +84,7 @@ static void put_parked(struct sw_engine *e, struct sw_jw *w, const struct sw_par
 static void put(struct sw_engine *e, struct sw_jw *w)
 {
     for (uint32_t i = 0; i < sw_n_pending(e); i++) {
-        put_parked(e, w, sw_pending_get(e, i));
+        put_event(e, w, sw_pending_get(e, i));
         sw_arena_reset(&e->arena);
     }
 }
