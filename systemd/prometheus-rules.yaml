@@ -60,12 +60,12 @@ groups:
         expr: shouwang_feed_trouble == 1
         for: 1h
         labels: {severity: ticket}
-        annotations: {summary: "{{ $labels.feed }} 的数据有问题（{{ $labels.trouble }}）：shouwang feeds list"}
+        annotations: {summary: "{{ $labels.feed }} 的数据有问题（{{ $labels.trouble }}）：shouwang feed list"}
       - alert: ShouwangEventsMissing
         expr: shouwang_feed_missing > 0 or increase(shouwang_feed_lost_total[1d]) > 0
         for: 1h
         labels: {severity: ticket}
-        annotations: {summary: "{{ $labels.feed }} 发出的事件有的没有到：shouwang gaps list"}
+        annotations: {summary: "{{ $labels.feed }} 发出的事件有的没有到：shouwang feed gaps"}
       - alert: ShouwangCredentialExpired
         expr: increase(shouwang_credentials_expired_total[1d]) > 0
         labels: {severity: ticket}
@@ -74,7 +74,7 @@ groups:
         expr: shouwang_pending_serious_events > 0
         for: 1h
         labels: {severity: ticket}
-        annotations: {summary: "严重事件涉及的人没有登记，没有人收到预警：shouwang parked list"}
+        annotations: {summary: "严重事件涉及的人没有登记，没有人收到预警：shouwang event pending"}
       - alert: ShouwangStormHeld
         expr: shouwang_storms_held > 0
         for: 30m

@@ -25,7 +25,7 @@ intake:
   memory: 64 # MiB，每个入口存放已到达、还没处理的内容；满了就让报得最多的部门稍后再报
   allow_plain: false # 允许本机不加密的端口，如 tcp://127.0.0.1:7411
   allow_remote: false # 允许别的机器不加密地连接；只用在专网里
-  # 给部门的加密入口（CURVE）。密钥用 shouwang keygen 生成；换县里的密钥时，新旧各开一个端口
+  # 给部门的加密入口（CURVE）。密钥用 shouwang feed keygen 生成；换县里的密钥时，新旧各开一个端口
   # secure:
   #   - {listen: "tcp://*:7412", key_file: secrets/door.key}
   # 凭什么认出各部门，这里没有秘密；各部门可以报什么写在 schema.yaml 的 feeds:。改完 shouwang rules reload；intake 的其他键要重启
@@ -36,7 +36,7 @@ intake:
   #   气象局:
   #     - {token_sha256: "令牌的摘要", until: 2027-12-31}
   #     - {certificate: "CN=qixiang"}
-  # 部门自己发布、我们订阅的。路上可能丢；事件编了序号就看得出来：shouwang gaps list
+  # 部门自己发布、我们订阅的。路上可能丢；事件编了序号就看得出来：shouwang feed gaps
   # sub:
   #   - {connect: "tcp://10.0.0.8:5556", feed: 医保局, key: "它的公钥", key_file: secrets/door.key, topics: [medical.]}
   # 别的系统在这里收听个案的进展（daemon/intake/protocol.md）
@@ -49,7 +49,7 @@ http:
   # 监控或反向代理不用地址、而用名字访问时，把名字列在这里，否则回答 421
   # names: [shouwang.example.gov.cn]
   # 部门凭令牌向这个地址的 /events 报送（daemon/intake/http.md）。由代理验证部门证书时，代理自己也要有令牌：
-  # proxy_token_sha256: "…" # shouwang keygen --token 文件
+  # proxy_token_sha256: "…" # shouwang feed keygen --token 文件
 
 # 手机页、工作台和大屏，不写就不开。怎么开通见 systemd/pages/README.md
 # pages:

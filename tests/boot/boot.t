@@ -118,7 +118,7 @@ like "$(as yibao "shouwang publish --endpoint ipc:///run/shouwang/events /srv/ev
     "not every account may report"
 
 # A department publishes to the secured endpoint with its own key.
-server_key=$(inside "$(grep -o 'shouwang keygen /[a-z/.]*' "$guide") 2>/dev/null")
+server_key=$(inside "$(grep -o 'shouwang feed keygen /[a-z/.]*' "$guide") 2>/dev/null")
 own_key=$(as yibao 'shouwang keygen ~yibao/key 2>/dev/null')
 config=$machine/etc/shouwang/shouwang.yaml
 sed -i -E 's/^  # (secure:|  - \{listen: "tcp)/  \1/' "$config"

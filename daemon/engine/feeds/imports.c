@@ -1,6 +1,6 @@
 /* imports.c - remembers which file each event came in, so that a wrong file can be retracted.
  *
- * `shouwang import` and `shouwang publish` mark the events of a file with its import id
+ * `shouwang event import` and `shouwang event publish` mark the events of a file with its import id
  * (SW_IMPORT_ID). Only events that were new are recorded here: a row that an earlier file had
  * already brought belongs to that file. A retraction removes the records from the histories instead
  * of marking them as reversed, so the same ids can be imported again.

@@ -42,7 +42,7 @@ static void format_state(const struct sw_json *row, struct sw_buf *out)
     else if (sw_json_is_true(row, "red"))
         sw_buf_cstr(out, _("serious"));
     else if (doubt.n > 0)
-        sw_buf_cstr(out, _("see mismatch list"));
+        sw_buf_cstr(out, _("see match list"));
 }
 
 static const struct sw_column columns[] = {ROW(SW_COLUMN)};
