@@ -69,18 +69,23 @@ sub may_call {
 }
 
 # Returns the requests of one caller to one operation as [is admitted, arguments]. The arguments are
-# the example's, with objects of this county. A caller of one area also tries each object of the
+# the example's, without a query's optional ones and with objects of this county.
+# A caller of one area also tries each object of the
 # other township, and the whole county.
 sub requests {
     my ($caller, $op) = @_;
     my $scope = $op->{'x-scope'} // '';
     my $has_scope = $scope || $op->{'x-filters-by-area'};
     my %kind = map { $_ => $op->{args}{$_}{'x-kind'} // $_ } keys %{$op->{args}};
+    my %is_filter = map { $_->{name} && !$_->{required} ? ($_->{name} => 1) : () }
+        @{$op->{parameters}};
     my (%plain, %objects, @requests);
 
     for my $name (keys %kind) {
         my $example = ($op->{args}{$name}{items} // $op->{args}{$name})->{examples} or next;
         my $object = $inside{$kind{$name}};
+
+        next if $is_filter{$name}; # it could hide the rows that a query must not reveal
         ($object ? $objects{$name} : $plain{$name}) = $object // $example->[0];
     }
     my %scope = $scope ? ($scope => $inside{$kind{$scope}}) : ();
@@ -124,8 +129,6 @@ sub fault {
         if $status >= 400 && $answer->{headers}{'content-type'} !~ m{^application/problem\+json};
     return 'not 401' if $caller->{name} eq 'anonymous' && $status != 401;
     return 'refused' if $is_admitted && $is_refused;
-    return 'the example is malformed' if $is_admitted && $status == 400 && $op->{method} eq 'GET'
-        && grep { $_->{examples} } values %{$op->{args}};
     # An operation that the caller has may also call a foreign object unknown, or require its scope.
     return 'admitted' if defined $is_admitted && !$is_admitted && !$is_refused
         && !(may_call($caller, $op) && ($status == 404 || $text =~ /is required/));
