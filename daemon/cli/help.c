@@ -42,13 +42,13 @@ void cli_put_synopsis(const struct sw_operation *op, struct sw_buf *out)
 }
 
 /* Returns the length of the next piece of `text` that must stay on one line: a word with its
- * trailing space, or one Chinese character with any punctuation after it. */
+ * trailing space or '|', or one Chinese character with any punctuation after it. */
 static size_t next_piece(struct sw_str text)
 {
     bool is_chinese = sw_utf8_width(sw_utf8_prefix(text, 1)) == 2;
     size_t n = sw_utf8_prefix(text, 1).n;
 
-    while (n < text.n && text.p[n - 1] != ' ') {
+    while (n < text.n && text.p[n - 1] != ' ' && text.p[n - 1] != '|') {
         struct sw_str c = sw_utf8_prefix(sw_str_sub(text, n, text.n), 1);
         bool is_stop = c.p[0] == ' ' || memmem("，。；：、）", 18, c.p, c.n) != NULL;
 
@@ -85,40 +85,33 @@ static void print_entry(struct sw_str label, size_t indent, struct sw_str text, 
     sw_buf_free(&line);
 }
 
-/* Prints one line for each noun of the array: the noun, and its verbs. */
-static void print_nouns(const struct sw_operation *op, const char **section, FILE *to)
+/* Appends the nouns of the array, each followed by its verbs: "storm list|release, why". */
+static void put_nouns(const struct sw_operation *first, struct sw_buf *out)
 {
-    struct sw_buf text = {0};
-
-    for (; op->name != NULL; op++) {
+    for (const struct sw_operation *op = first; op->name != NULL; op++) {
         struct sw_str noun = cli_noun(op);
-        const char *verb = op->name + noun.n;
 
-        if (text.n == 0)
-            sw_buf_str(&text, noun);
-        else if (*verb == '\0' || !sw_str_eq(noun, cli_noun(op - 1)))
-            sw_buf_printf(&text, ", %.*s", SW_STR_ARG(noun));
+        if (op != first && op->name[noun.n] != '\0' && sw_str_eq(noun, cli_noun(op - 1)))
+            sw_buf_printf(out, "|%s", op->name + noun.n + 1);
         else
-            sw_buf_char(&text, *verb++ == ' ' ? '|' : ' ');
-        sw_buf_cstr(&text, verb);
+            sw_buf_printf(out, "%s%s", out->n > 0 ? ", " : "", op->name);
     }
-    if (text.n > 0)
-        print_entry(sw_str(*section), SECTION_WIDTH, sw_buf_view(&text), to);
-    *section = text.n > 0 ? "" : *section;
-    sw_buf_free(&text);
 }
 
 void cli_print_overview(FILE *to)
 {
     const struct sw_noun *noun;
-    const char *section = "";
+    struct sw_buf text = {0};
 
     fprintf(to, "%s\n", _("usage: shouwang [--config FILE] COMMAND [--format table|json|csv]"));
     for (size_t i = 0; (noun = sw_noun_at(i)) != NULL; i++) {
-        if (i == 0 || strcmp(noun->section, sw_noun_at(i - 1)->section) != 0)
-            section = _(noun->section);
-        print_nouns(noun->operations, &section, to);
+        put_nouns(noun->operations, &text);
+        if (sw_noun_at(i + 1) != NULL && strcmp(noun->section, sw_noun_at(i + 1)->section) == 0)
+            continue;
+        print_entry(sw_str(_(noun->section)), SECTION_WIDTH, sw_buf_view(&text), to);
+        sw_buf_clear(&text);
     }
+    sw_buf_free(&text);
     fprintf(to, "%s\n",
             _("More help: `shouwang case`, `shouwang case list --help`, `man shouwang`"));
 }
