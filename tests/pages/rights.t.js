@@ -123,6 +123,13 @@ await test('an answer that is sent again gets its first outcome, not that of a l
   assert.equal(await status(as.cadre, url, { household: 'H1030' }), 409, 'nobody asked them for names');
 });
 
+await test('a case gets one reminder a day', async () => {
+  const remind = command(as.town, 'case/act', { case: await county.collapse('H1006'), act: 'remind' });
+  assert.equal(await status(...remind), 200);
+  county.pass(61);
+  assert.equal(await status(...remind), 409);
+});
+
 await test('a word for the household is heard though it comes late', async () => {
   const [doubted, asked] = [await county.collapse('H1003'), await county.publish(county.bill(1004, 7000)).then(() => county.caseOf('H1004'))];
   for (const who of [as.cadre, as.team]) await county.ask(who, `/c/${doubted}`, { act: 'not_true', reason: '重复' });

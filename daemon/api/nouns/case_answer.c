@@ -46,17 +46,12 @@ static struct sw_str first_refusal(struct sw_call *call, struct sw_str subject,
     return SW_STR("");
 }
 
-static struct sw_str local_date(struct sw_call *call, sw_time at)
-{
-    return sw_arena_str(&call->arena,
-                        sw_str_sub(sw_call_local_minute(call, at), 0, SW_DATE_SIZE - 1));
-}
-
 static bool was_reminded_on(struct sw_call *call, int64_t number, struct sw_str date)
 {
     for (const struct sw_step_row *s = sw_case_steps(call, number, STEPS_SEARCHED); s->number != 0;
          s++) {
-        if (sw_step_called(s->kind) == STEP_REMINDED && sw_str_eq(local_date(call, s->at), date))
+        if (sw_step_called(s->kind) == STEP_REMINDED &&
+            sw_str_eq(sw_call_local_date(call, s->at), date))
             return true;
     }
     return false;
@@ -66,7 +61,7 @@ enum sw_status sw_case_answer(struct sw_call *call, int64_t number, const struct
 {
     const struct sw_engine *engine = sw_call_engine(call);
     struct sw_str subject = sw_arena_printf(&call->arena, "case/%lld", (long long)number);
-    struct sw_str today = local_date(call, call->viewer->now);
+    struct sw_str today = sw_call_local_date(call, call->viewer->now);
     bool reminds = sw_str_is(sw_json_text(data, "act"), "remind");
     struct sw_json *event;
     struct sw_str author;

@@ -13,6 +13,11 @@ struct sw_str sw_call_local_minute(struct sw_call *call, sw_time at)
     return sw_arena_printf(&call->arena, "%.10s %.5s", text, text + 11);
 }
 
+struct sw_str sw_call_local_date(struct sw_call *call, sw_time at)
+{
+    return sw_arena_printf(&call->arena, "%.10s", sw_call_local_minute(call, at).p);
+}
+
 struct sw_str sw_call_csrf_token(struct sw_call *call)
 {
     return call->caller != SW_CALLER_PERSON || call->viewer->id.n == 0
@@ -27,8 +32,7 @@ static enum sw_status workbench_session(struct sw_call *call)
     sw_jw_member(&call->w, "name", viewer->name);
     sw_jw_member(&call->w, "role", viewer->role);
     sw_jw_member(&call->w, "token", sw_call_csrf_token(call));
-    sw_jw_member(&call->w, "today",
-                 sw_str_sub(sw_call_local_minute(call, viewer->now), 0, SW_DATE_SIZE - 1));
+    sw_jw_member(&call->w, "today", sw_call_local_date(call, viewer->now));
     sw_viewer_put(sw_call_engine(call), viewer, &call->w);
     return SW_STATUS_OK;
 }
