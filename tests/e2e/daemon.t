@@ -87,7 +87,7 @@ is "$(awk '/^# TYPE/ { type[$3] = $4; next } /^#/ { next }
     "which holds to its own rules"
 documented=$(cat "$top/daemon/web/metrics.md")
 is "$(sed -n 's/^# TYPE \([^ ]*\) .*/\1/p' "$work/metrics" | while read -r name; do
-    case $documented in *"\`$name\`"*) ;; *) echo "$name" ;; esac
+    case $documented in *"\`$name"[\`{]*) ;; *) echo "$name" ;; esac
 done)" "" "every metric is in the document"
 is "$(grep -o 'expr:.*' "$top/systemd/prometheus-rules.yaml" | grep -o 'shouwang_[a-z_]*' | sort -u | while read -r name; do
     grep -q "^$name[ {]" "$work/metrics" || echo "$name"
