@@ -1,9 +1,9 @@
 /* api.c - the HTTP paths outside the operation table: health checks, metrics, the public status,
  * and the gateways' callbacks with delivery reports and replies.
  *
- * There are two servers. The monitoring port has only what reveals nothing about people and changes
- * nothing without a secret. Everything else is on the control socket, where the file mode decides
- * who may connect.
+ * There are two servers. These paths are on the monitoring port only if they reveal no personal
+ * data and change nothing without a secret. The control socket has all of them, and its file mode
+ * controls access.
  *
  * A callback is answered only after its inputs are committed, because a gateway repeats a callback
  * until it gets a 2xx status. */

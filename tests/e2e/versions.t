@@ -55,7 +55,7 @@ out=$(shouwang reload 2>&1)
 is "$? $(active)" "1 $good" "rules that concern forty households are held"
 like "$out" "households that get a level or a higher one: 40; more than 10" "with the numbers"
 like "$out" "shouwang rules reload --release" "and the way to release them"
-like "$(shouwang status)" "WAIT FOR A WORD" "status says so"
+like "$(shouwang status)" "WAIT FOR A RELEASE" "status says so"
 is "$(status_of .county.open_cases)" 0 "no household was evaluated with them"
 shouwang reload --release >/dev/null 2>&1
 is "$? $(active)" "1 $good" "nobody releases them without a name"

@@ -52,7 +52,7 @@ static void print_rules(const struct sw_json *rules, const char *database, FILE 
 
     fprintf(out, _("rules       %.*s active (%.12s)%s\n"), WORD(rules, "count"),
             sw_json_text(rules, "digest").p,
-            held.n > 0 ? _(" - the files on disk WAIT FOR A WORD")
+            held.n > 0 ? _(" - the files on disk WAIT FOR A RELEASE")
             : !sw_json_is_true(rules, "last_reload_good") ? _(" - the files on disk were refused")
                                                           : "");
     while (held.n > 0 && sw_str_split(&held, '\n', &line))
