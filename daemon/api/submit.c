@@ -159,24 +159,30 @@ static void finish_if_done(struct sw_submission *s)
         sw_call_finish(call, status);
 }
 
+/* An event that was stored, but that its case did not accept, is a conflict too. */
+static enum sw_status status_of_refusal(const struct sw_ack *ack)
+{
+    if (ack->kind != SW_ACK_REFUSED ||
+        strcmp(ack->reason, sw_refusal_name(SW_REFUSED_CONFLICT)) == 0)
+        return SW_STATUS_CONFLICT;
+    return strcmp(ack->reason, sw_refusal_name(SW_REFUSED_UNKNOWN_SUBJECT)) == 0
+               ? SW_STATUS_NOT_FOUND
+               : SW_STATUS_INVALID;
+}
+
 static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)
 {
     const struct queued_event *event = (const struct queued_event *)(uintptr_t)token;
     struct sw_submission *s = event->submission;
     struct sw_str reason = ack->kind == SW_ACK_REPEATED ? SW_STR("") : ack->text;
-    enum sw_status refusal = SW_STATUS_CONFLICT; /* the event is stored, but its case refused it */
 
     (void)ctx;
-    if (ack->kind == SW_ACK_REFUSED)
-        refusal = strcmp(ack->reason, sw_refusal_name(SW_REFUSED_UNKNOWN_SUBJECT)) == 0
-                      ? SW_STATUS_NOT_FOUND
-                      : SW_STATUS_INVALID;
     if (ack->kind == SW_ACK_REPEATED && s->first_refusal != NULL)
         reason = s->first_refusal(s->call, event->subject, event->id);
     if (ack->kind == SW_ACK_LATER)
         s->status = SW_STATUS_UNAVAILABLE;
     else if (ack->kind == SW_ACK_REFUSED || reason.n > 0)
-        s->status = sw_call_fail(s->call, refusal, "%.*s", SW_STR_ARG(reason));
+        s->status = sw_call_fail(s->call, status_of_refusal(ack), "%.*s", SW_STR_ARG(reason));
     s->unacknowledged--;
     finish_if_done(s);
 }
